@@ -67,9 +67,14 @@ func (c *connections) heardIn(v *roomView) map[ordering.DeviceKey]bool {
 	heard := make(map[ordering.DeviceKey]bool)
 	for _, p := range c.where(func(p peer) bool { return !p.vital.Suspected }) {
 		for _, d := range p.vital.Hears {
-			heard[d] = v.member[d] && d != v.origin.Device && !slices.Contains(v.connected, d)
+			if v.member[d] {
+				heard[d] = true
+			}
 		}
 	}
-	maps.DeleteFunc(heard, func(_ ordering.DeviceKey, is bool) bool { return !is })
+	delete(heard, v.origin.Device)
+	for _, d := range v.connected {
+		delete(heard, d)
+	}
 	return heard
 }

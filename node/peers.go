@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -29,6 +30,8 @@ type connections struct {
 	mu       sync.Mutex // guards what follows; never held across a post or a wait
 	peers    map[ordering.DeviceKey]peer
 	sessions uint64 // that there were
+
+	version atomic.Uint64 // grows after each change of peers
 }
 
 // change notes something of a peer, and reports whether it is connected.
@@ -38,6 +41,7 @@ func (c *connections) change(d ordering.DeviceKey, note func(*peer)) (p peer, ok
 	if p, ok = c.peers[d]; ok {
 		note(&p)
 		c.peers[d] = p
+		c.version.Add(1)
 	}
 	return p, ok
 }
@@ -184,6 +188,7 @@ func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
 	n.connections.mu.Lock()
 	n.sessions++
 	n.peers[d] = peer{session: n.sessions, name: shownName(hello.Name, ""), vital: core.Vital{DiskOK: true}}
+	n.connections.version.Add(1)
 	n.connections.mu.Unlock()
 	n.share(d)
 	n.tellPeer(d, n.nameOf(d), chat.PeerConnected)
@@ -217,6 +222,7 @@ func (n handler) PeerDown(d ordering.DeviceKey, reason p2p.DownReason) {
 	name := n.nameOf(d)
 	n.connections.mu.Lock()
 	delete(n.peers, d)
+	n.connections.version.Add(1)
 	n.connections.mu.Unlock()
 	n.reconcileAll()
 	n.tellPeer(d, name, chat.PeerLeft)
@@ -314,7 +320,7 @@ func (n handler) Message(d ordering.DeviceKey, id ordering.RoomID, m ordering.Me
 			if r.broken {
 				return
 			}
-			r.sharing.reconcile()
+			r.sharing.reconcileFor(d)
 			r.refused(r.core.Hear(time.Now(), d, m))
 		})
 	}

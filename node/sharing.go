@@ -19,10 +19,19 @@ type sharing struct {
 	strangers  *strangers
 	presence   *presence
 	separation *separation
+	reconciled uint64 // the version of the connections at the last reconcile
+}
+
+// reconcileFor is reconcile before a message of a peer. It costs little if nothing has changed.
+func (sh *sharing) reconcileFor(d ordering.DeviceKey) {
+	if _, shares := sh.peers[d]; !shares || !sh.mayShare(d) || sh.reconciled != sh.n.connections.version.Load() {
+		sh.reconcile()
+	}
 }
 
 // reconcile connects the core with the members that share the room now.
 func (sh *sharing) reconcile() {
+	sh.reconciled = sh.n.connections.version.Load()
 	sharing := sh.n.sharing(sh.id)
 	now := time.Now()
 	left := false

@@ -78,19 +78,21 @@ type views struct {
 	presence      *presence
 	separation    *separation
 	requests      *requests
-	shownHeld     uint64 // HeldVersion last shown
-	shownReceipts uint64 // version of people last shown
+	shownHeld     uint64               // HeldVersion last shown
+	shownReceipts uint64               // version of people last shown
+	shownLinks    uint64               // version of the connections last shown
+	shownPeers    []ordering.DeviceKey // that shared the room then
 }
 
-// show publishes the room's view, and tells what reads otherwise in it. A room has a
-// look at itself ten times a second.
+// show publishes the room's view, and tells what reads otherwise in it. It runs after every
+// input, so it takes from the last view all that cannot have changed.
 func (vs *views) show() {
 	g, old := vs.core.Graph(), vs.view.Load()
 	if vs.census != g.MembersVersion() {
 		vs.strangers.endVouching()
 	}
 	v := &roomView{
-		meta: vs.meta, approval: vs.approval, connected: slices.DeleteFunc(vs.core.Connected(), vs.n.silent), entries: g.Have().Count(), parked: g.Parked(), refused: maps.Clone(g.Refused()),
+		meta: vs.meta, approval: vs.approval, entries: g.Have().Count(), parked: g.Parked(), refused: maps.Clone(g.Refused()),
 		self: vs.isMember(), origin: vs.self, order: vs.core.Order(), readers: vs.presence.durable,
 	}
 	v.remover = vs.removedBy()
@@ -108,15 +110,27 @@ func (vs *views) show() {
 		v.near, v.quick = v.circle()
 		sameMembers = sameMembers && slices.Equal(v.near, old.near) && slices.Equal(v.quick, old.quick)
 	}
-	v.heard = vs.n.heardIn(v)
+	vs.showConnections(v, old, sameMembers)
 	vs.showPeople(v, old)
 	vs.showRoom(v)
 	vs.view.Store(v)
-	if !sameMembers {
+	if !sameMembers || v.meta.State != old.meta.State {
 		vs.n.membersChanged()
 	}
 	vs.tellRemoved(old)
 	vs.tellChanges(old, v, !sameMembers)
+}
+
+// showConnections fills in which members are there.
+func (vs *views) showConnections(v, old *roomView, sameMembers bool) {
+	version, peers := vs.n.connections.version.Load(), vs.core.Connected()
+	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
+		v.connected, v.heard = old.connected, old.heard
+		return
+	}
+	vs.shownLinks, vs.shownPeers = version, peers
+	v.connected = slices.DeleteFunc(slices.Clone(peers), vs.n.silent)
+	v.heard = vs.n.heardIn(v)
 }
 
 // tellChanges tells what reads otherwise in v than in old.

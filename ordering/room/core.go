@@ -322,7 +322,7 @@ func (c *Core) Disconnect(now time.Time, d ordering.DeviceKey) {
 
 // Connected returns the members that share the room now.
 func (c *Core) Connected() []ordering.DeviceKey {
-	var list []ordering.DeviceKey
+	list := make([]ordering.DeviceKey, 0, len(c.peers.connected))
 	for _, p := range c.peers.all() {
 		list = append(list, p.device)
 	}

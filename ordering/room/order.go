@@ -45,6 +45,7 @@ type Replica struct {
 // Order returns where the order stands.
 func (c *Core) Order() Order {
 	v := Order{SetBack: c.silent, Forks: slices.Concat(c.graph.Forks(), c.peers.accused())}
+	v.Replicas = slices.Grow(v.Replicas, len(c.peers.connected))
 	for _, o := range c.peers.instances() {
 		if s := c.peers.standing(o); s != nil {
 			v.Replicas = append(v.Replicas, Replica{Origin: o, FinalIndex: s.FinalIndex, OrderHash: s.OrderHash, Clock: s.Clock, Diverged: s.Diverged})

@@ -135,7 +135,7 @@ func (ps *peers) all() []*peer {
 
 // instances returns the origins of the connected members, by device.
 func (ps *peers) instances() []ordering.Origin {
-	var list []ordering.Origin
+	list := make([]ordering.Origin, 0, len(ps.connected))
 	for _, p := range ps.all() {
 		if v, ok := ps.live[p.device]; ok {
 			list = append(list, v)
