@@ -119,7 +119,7 @@ bench: ## the benchmarks, some minutes; a room of 1,000,000 messages too with LA
 	$(PLAIN) go test ./node -tags ci -run '^$$' -bench . -benchtime $(BENCHTIME) -benchmem -timeout 40m -largest $(LARGEST)
 
 compare: N = 5
-compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side by side, ten minutes; ONLY="leader lamport etcd nats"
+compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side by side, ten minutes; ONLY="leader lamport readers etcd nats"
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	bin/compare -rounds $(N) $(ONLY)
 

@@ -87,8 +87,10 @@ type Node interface {
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	s := &service{node: n, log: log, streams: make(chan struct{}, maxStreams)}
 	mux := http.NewServeMux()
-	mux.Handle(tertuliav1connect.NewChatServiceHandler(s, connect.WithReadMaxBytes(maxRequestBytes),
-		connect.WithCompressMinBytes(minCompressed), connect.WithInterceptors(errorFilter{log})))
+	path, calls := tertuliav1connect.NewChatServiceHandler(s, connect.WithReadMaxBytes(maxRequestBytes),
+		connect.WithCompressMinBytes(minCompressed), connect.WithInterceptors(errorFilter{log}))
+	mux.Handle(path, calls)
+	mux.Handle(tertuliav1connect.ChatServiceMessagesProcedure, batched(calls))
 	s.handlePlain(mux)
 	return guestGate(mux)
 }
@@ -155,5 +157,5 @@ func (s *service) Messages(ctx context.Context, req *connect.Request[pb.Messages
 		return err
 	}
 	defer release()
-	return deliver(ctx, s.node, req.Msg, stream.Send)
+	return deliver(ctx, s.node, req.Msg, connectReceiver{batchOf(ctx), stream}, false)
 }

@@ -93,7 +93,7 @@ func httpStatus(code chat.Code) int {
 	return http.StatusInternalServerError
 }
 
-// sendPlain sends a message and answers once the node has it on its disk.
+// sendPlain sends a message and answers once the node has it on its disk, or once it is final.
 func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 	d, err := plainDraft(r)
 	if err != nil {
@@ -104,18 +104,25 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft) error {
+	until := cmp.Or(r.URL.Query().Get("until"), "sent")
+	if d.UntilFinal = until == "final"; !d.UntilFinal && until != "sent" {
+		return chat.Errorf(chat.CodeInvalid, "until is sent or final, not %q.", until)
+	}
 	sent, err := s.node.Send(r.Context(), d)
 	if err != nil {
 		return err
 	}
 	w.Header().Set("Content-Type", "application/json")
+	if d.UntilFinal && sent.Index == 0 {
+		w.WriteHeader(http.StatusAccepted)
+	}
 	return jsonline.Write(w, jsonline.SentOf(sent))
 }
 
 // plainDraft reads the message that a request has: its body is the text, or JSON. What
 // JSON does not say may stand in the query.
 func plainDraft(r *http.Request) (chat.Draft, error) {
-	q, err := query(r, "username", "reply_to", "client_id")
+	q, err := query(r, "username", "reply_to", "client_id", "until")
 	if err != nil {
 		return chat.Draft{}, err
 	}
@@ -173,12 +180,6 @@ func query(r *http.Request, known ...string) (url.Values, error) {
 	return q, nil
 }
 
-// plainLine is one line of a stream.
-type plainLine struct {
-	event any
-	index *uint64 // the client has the final messages up to here when it has the line; nil = as before
-}
-
 // streamPlain sends the messages of a room until the client has enough.
 func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 	req, tentative, err := plainRequest(r)
@@ -193,33 +194,10 @@ func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	defer release()
-	ctx, cancel := context.WithCancel(r.Context())
-	lines := make(chan plainLine)
-	go func() {
-		defer close(lines)
-		err := deliver(ctx, s.node, req, func(m *pb.MessagesResponse) error {
-			if l := plainLineOf(m); l.index != nil || l.event != nil && tentative {
-				lines <- l
-			}
-			return ctx.Err()
-		})
-		err = cmp.Or(context.Cause(r.Context()), err)
-		logFault(s.log, r.Pattern, err)
-		lines <- plainLine{event: errorLine(err)}
-	}()
 	out := newPlainStream(w, r)
-	for open := true; open && err == nil; { // an error says that the client is gone
-		l := plainLine{event: jsonline.Ping{Event: "ping"}}
-		select {
-		case l, open = <-lines:
-		case <-time.After(quietTime):
-		}
-		if open {
-			err = out.write(l)
-		}
-	}
-	cancel()
-	for range lines { // until deliver has returned
+	err = deliver(r.Context(), s.node, req, out, !tentative)
+	if err = cmp.Or(context.Cause(r.Context()), err); out.write(errorLine(err), nil) == nil && out.send() == nil { // else the client is gone
+		logFault(s.log, r.Pattern, err)
 	}
 	return nil
 }
@@ -251,32 +229,16 @@ func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err
 	return req, tentative, nil
 }
 
-// plainLineOf returns the line of an event, without one if there is none.
-func plainLineOf(m *pb.MessagesResponse) plainLine {
-	switch e := m.GetEvent().(type) {
-	case *pb.MessagesResponse_Attached:
-		a := e.Attached
-		return plainLine{jsonline.Attached{
-			Event: "attached", NodeID: a.GetNodeId(), PeerID: a.GetPeerId(), Room: a.GetRoom(), RoomID: a.GetRoomId(),
-			FinalIndex: a.GetFinalIndex(), Index: a.GetIndex(),
-		}, &a.Index}
-	case *pb.MessagesResponse_Message:
-		l := jsonline.MessageOf(schema.ChatMessage(e.Message))
-		return plainLine{l, l.Index}
-	}
-	return plainLine{}
-}
-
 // plainStream writes lines to one client, as they are or as server-sent events.
 type plainStream struct {
-	w       http.ResponseWriter
-	control *http.ResponseController
-	events  bool
+	*batch
+	events bool
+	quiet  *time.Timer // since the last line
 }
 
 func newPlainStream(w http.ResponseWriter, r *http.Request) plainStream {
 	const events = "text/event-stream"
-	p := plainStream{w, http.NewResponseController(w), strings.Contains(r.Header.Get("Accept"), events)}
+	p := plainStream{newBatch(w), strings.Contains(r.Header.Get("Accept"), events), time.NewTimer(quietTime)}
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	if p.events {
 		w.Header().Set("Content-Type", events)
@@ -286,18 +248,44 @@ func newPlainStream(w http.ResponseWriter, r *http.Request) plainStream {
 	return p
 }
 
-func (p plainStream) write(l plainLine) error {
-	if p.events {
-		if l.index != nil {
-			fmt.Fprintf(p.w, "id: %d\n", *l.index)
+func (p plainStream) event(e *pb.MessagesResponse) error {
+	a := e.GetAttached()
+	if a == nil {
+		return nil
+	}
+	return p.write(jsonline.Attached{
+		Event: "attached", NodeID: a.GetNodeId(), PeerID: a.GetPeerId(), Room: a.GetRoom(), RoomID: a.GetRoomId(),
+		FinalIndex: a.GetFinalIndex(), Index: a.GetIndex(),
+	}, &a.Index)
+}
+
+func (p plainStream) message(m *chat.Message) error {
+	l := jsonline.MessageOf(*m)
+	return p.write(&l, l.Index)
+}
+
+func (p plainStream) await(changes <-chan chat.Changes) (chat.Changes, error) {
+	err := p.send()
+	for err == nil {
+		select {
+		case c, open := <-changes:
+			return c, stoppingUnless(open)
+		case <-p.quiet.C:
+			err = cmp.Or(p.write(jsonline.Ping{Event: "ping"}, nil), p.send())
 		}
-		fmt.Fprint(p.w, "data: ")
 	}
-	if err := jsonline.Write(p.w, l.event); err != nil {
-		return err
-	}
+	return chat.Changes{}, err
+}
+
+// write writes a line. With it, the client has the final messages up to index; nil = as before.
+func (p plainStream) write(event any, index *uint64) error {
+	p.quiet.Reset(quietTime)
 	if p.events {
-		fmt.Fprintln(p.w)
+		if index != nil {
+			fmt.Fprintf(p, "id: %d\n", *index)
+		}
+		fmt.Fprint(p, "data: ")
+		defer fmt.Fprintln(p)
 	}
-	return p.control.Flush()
+	return jsonline.Write(p, event)
 }

@@ -224,3 +224,28 @@ func TestAQuietStreamSendsAPing(t *testing.T) {
 		<-c.lines // why it ends
 	})
 }
+
+// placing is a node at which a message with the text "final" gets the index 7.
+type placing struct{ *apitest.Node }
+
+func (placing) Send(_ context.Context, d chat.Draft) (sent chat.Sent, _ error) {
+	if d.UntilFinal && d.Text == "final" {
+		sent.Index = 7
+	}
+	return sent, nil
+}
+
+func TestTheAnswerSaysWhetherAMessageBecameFinalInTime(t *testing.T) {
+	c := httpClient(apitest.Serve(t, placing{apitest.New()}), false)
+	for _, want := range []struct {
+		until, text string
+		status      int
+		line        string
+	}{{"final", "final", 200, "sent 7"}, {"final", "slow", 202, "sent -"}, {"sent", "final", 200, "sent -"}, {"read", "final", 400, "error -"}} {
+		resp := must(c.Post(plainURL+"?until="+want.until, "text/plain", strings.NewReader(want.text)))(t)
+		line := brief(t, string(must(io.ReadAll(resp.Body))(t)))
+		if resp.Body.Close(); resp.StatusCode != want.status || line != want.line {
+			t.Errorf("%+v: %d, %s", want, resp.StatusCode, line)
+		}
+	}
+}

@@ -11,7 +11,7 @@ import (
 
 // addPlain sends a file: the body of the request.
 func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
-	q, err := query(r, "name", "text", "username", "reply_to", "client_id")
+	q, err := query(r, "name", "text", "username", "reply_to", "client_id", "until")
 	if err != nil {
 		return err
 	}

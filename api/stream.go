@@ -4,6 +4,8 @@ import (
 	"context"
 	"math"
 
+	"connectrpc.com/connect"
+
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
@@ -12,6 +14,48 @@ import (
 // stepMessages is how many messages a stream reads at once. For a client that has stopped
 // reading, the node keeps so many in memory: 1 MB of the longest ones.
 const stepMessages = 16
+
+// receiver is the client of a stream. Events and messages may wait until await.
+type receiver interface {
+	event(*pb.MessagesResponse) error
+	message(*chat.Message) error
+	// await sends all that waits, and returns the next changes.
+	await(<-chan chat.Changes) (chat.Changes, error)
+}
+
+// stoppingUnless returns the error of a channel of changes that is closed.
+func stoppingUnless(open bool) error {
+	if open {
+		return nil
+	}
+	return errStopping
+}
+
+// connectReceiver is a client that speaks Connect or gRPC.
+type connectReceiver struct {
+	*batch
+	stream *connect.ServerStream[pb.MessagesResponse]
+}
+
+func (c connectReceiver) event(e *pb.MessagesResponse) error {
+	err := c.stream.Send(e)
+	if err == nil && e.GetAttached() != nil { // the client goes on while the first messages are read
+		err = c.send()
+	}
+	return err
+}
+
+func (c connectReceiver) message(m *chat.Message) error {
+	return c.event(&pb.MessagesResponse{Event: &pb.MessagesResponse_Message{Message: schema.Message(*m)}})
+}
+
+func (c connectReceiver) await(changes <-chan chat.Changes) (chat.Changes, error) {
+	if err := c.send(); err != nil {
+		return chat.Changes{}, connect.NewError(connect.CodeCanceled, err) // the client is gone
+	}
+	changed, open := <-changes
+	return changed, stoppingUnless(open)
+}
 
 // delivery is one Messages stream.
 //
@@ -24,10 +68,11 @@ const stepMessages = 16
 // one, it skips it: it comes with the finals, and a tentative line never follows the
 // final line of the same message.
 type delivery struct {
-	ctx  context.Context
-	node Node
-	room string // id
-	send func(*pb.MessagesResponse) error
+	ctx        context.Context
+	node       Node
+	room       string // id
+	out        receiver
+	finalsOnly bool
 
 	index    uint64 // final messages up to here were sent or are not wanted
 	mark     uint64 // arrivals up to here belong to the first part
@@ -37,21 +82,21 @@ type delivery struct {
 	readers map[string]uint64 // up to which index the client knows that each person has read; nil = not wanted
 }
 
-// deliver serves one Messages stream until send fails or ctx ends.
-func deliver(ctx context.Context, n Node, req *pb.MessagesRequest, send func(*pb.MessagesResponse) error) error {
+// deliver serves one Messages stream until out fails or ctx ends.
+func deliver(ctx context.Context, n Node, req *pb.MessagesRequest, out receiver, finalsOnly bool) error {
 	if ctx.Err() != nil { // the server is stopping
 		return errStopping
 	}
 	changes := n.Changes(ctx) // before the first read, so that no change is missed
-	d := &delivery{ctx: ctx, node: n, send: send, position: chat.BeforeTentative}
+	d := &delivery{ctx: ctx, node: n, out: out, finalsOnly: finalsOnly, position: chat.BeforeTentative}
 	room, err := d.attach(req)
 	if err != nil {
 		return err
 	}
 	// The client may know more final messages than this node.
 	for req.GetResume() != nil && room.FinalIndex < d.index {
-		if _, open := <-changes; !open {
-			return errStopping
+		if _, err := out.await(changes); err != nil {
+			return err
 		}
 		if room, err = n.Room(ctx, d.room); err != nil {
 			return err
@@ -63,7 +108,7 @@ func deliver(ctx context.Context, n Node, req *pb.MessagesRequest, send func(*pb
 	if err := d.catchUp(room.FinalIndex); err != nil {
 		return err
 	}
-	for c, open := (chat.Changes{All: true}), true; open; c, open = <-changes {
+	for c := (chat.Changes{All: true}); err == nil; c, err = out.await(changes) {
 		from, changed := c.Rooms[d.room]
 		if c.All || from != "" {
 			if err := d.sendNew(); err != nil {
@@ -76,7 +121,7 @@ func deliver(ctx context.Context, n Node, req *pb.MessagesRequest, send func(*pb
 			}
 		}
 	}
-	return errStopping
+	return err
 }
 
 // attach finds the room and where to begin, and tells the client.
@@ -110,7 +155,7 @@ func (d *delivery) attach(req *pb.MessagesRequest) (chat.Room, error) {
 	} else if d.mark, err = newestArrival(d.ctx, d.node, d.room); err != nil {
 		return chat.Room{}, err
 	}
-	return room, d.send(&pb.MessagesResponse{Event: &pb.MessagesResponse_Attached{Attached: &pb.Attached{
+	return room, d.out.event(&pb.MessagesResponse{Event: &pb.MessagesResponse_Attached{Attached: &pb.Attached{
 		NodeId:     view.NodeID,
 		PeerId:     view.PeerID,
 		Room:       room.Name,
@@ -131,7 +176,7 @@ func (d *delivery) catchUp(last uint64) error {
 			break
 		}
 	}
-	for !d.walked {
+	for !d.walked && !d.finalsOnly {
 		page, err := d.node.Page(d.ctx, chat.PageQuery{Room: d.room, After: d.position, Limit: stepMessages})
 		if err != nil {
 			return err
@@ -141,17 +186,13 @@ func (d *delivery) catchUp(last uint64) error {
 			if m.Arrival > d.mark || m.State == chat.Final {
 				continue
 			}
-			if err := d.sendMessage(m); err != nil {
+			if err := d.out.message(&m); err != nil {
 				return err
 			}
 		}
 		d.walked = !page.Newer || len(page.Messages) == 0
 	}
-	return d.send(&pb.MessagesResponse{Event: &pb.MessagesResponse_CaughtUp{CaughtUp: &pb.CaughtUp{}}})
-}
-
-func (d *delivery) sendMessage(m chat.Message) error {
-	return d.send(&pb.MessagesResponse{Event: &pb.MessagesResponse_Message{Message: schema.Message(m)}})
+	return d.out.event(&pb.MessagesResponse{Event: &pb.MessagesResponse_CaughtUp{CaughtUp: &pb.CaughtUp{}}})
 }
 
 // sendFinals sends the next final messages up to last, at most stepMessages, and
@@ -161,11 +202,12 @@ func (d *delivery) sendFinals(last uint64) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	for _, m := range messages {
+	for i := range messages {
+		m := &messages[i]
 		if m.Index != d.index+1 {
 			return 0, chat.Errorf(chat.CodeInternal, "In the node's final list, index %d follows %d.", m.Index, d.index)
 		}
-		if err := d.sendMessage(m); err != nil {
+		if err := d.out.message(m); err != nil {
 			return 0, err
 		}
 		d.index = m.Index
@@ -181,22 +223,27 @@ func (d *delivery) sendNew() error {
 		if err != nil {
 			return err
 		}
-		arrived, err := d.node.Since(d.ctx, d.room, d.mark, stepMessages)
-		if err != nil {
+		arrived, err := d.sendArrived()
+		if err != nil || finals < stepMessages && arrived < stepMessages {
 			return err
 		}
-		for _, m := range arrived {
-			if m.State != chat.Final {
-				if err := d.sendMessage(m); err != nil {
-					return err
-				}
-			}
-			d.mark = m.Arrival
-		}
-		if finals < stepMessages && len(arrived) < stepMessages {
-			return nil
-		}
 	}
+}
+
+// sendArrived sends the tentative ones of the next stepMessages that arrived, and returns how many arrived.
+func (d *delivery) sendArrived() (int, error) {
+	if d.finalsOnly {
+		return 0, nil
+	}
+	arrived, err := d.node.Since(d.ctx, d.room, d.mark, stepMessages)
+	for i := 0; i < len(arrived) && err == nil; i++ {
+		m := &arrived[i]
+		if m.State != chat.Final {
+			err = d.out.message(m)
+		}
+		d.mark = m.Arrival
+	}
+	return len(arrived), err
 }
 
 // sendReaders tells the client which persons have read further.
@@ -213,7 +260,7 @@ func (d *delivery) sendReaders() error {
 			continue
 		}
 		d.readers[r.ID] = r.UpTo
-		if err := d.send(&pb.MessagesResponse{Event: &pb.MessagesResponse_Reader{Reader: schema.Reader(r)}}); err != nil {
+		if err := d.out.event(&pb.MessagesResponse{Event: &pb.MessagesResponse_Reader{Reader: schema.Reader(r)}}); err != nil {
 			return err
 		}
 	}

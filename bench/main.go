@@ -44,10 +44,13 @@ type cluster interface {
 func programs(tertulia string) []program {
 	return []program{
 		{"leader", "Tertulia, order `leader`", func(ctx context.Context, dir string) (cluster, error) {
-			return startTertulia(ctx, dir, tertulia, "leader")
+			return startTertulia(ctx, dir, tertulia, "leader", false)
 		}},
 		{"lamport", "Tertulia, order `lamport`", func(ctx context.Context, dir string) (cluster, error) {
-			return startTertulia(ctx, dir, tertulia, "lamport")
+			return startTertulia(ctx, dir, tertulia, "lamport", false)
+		}},
+		{"readers", "`leader`, with three readers", func(ctx context.Context, dir string) (cluster, error) {
+			return startTertulia(ctx, dir, tertulia, "leader", true)
 		}},
 		{"etcd", "etcd " + version("go.etcd.io/etcd/server/v3"), startEtcd},
 		{"nats", "NATS JetStream " + version("github.com/nats-io/nats-server/v2"), startNATS},
@@ -106,8 +109,8 @@ func run(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	for _, p := range chosen {
-		for i := range *rounds {
+	for i := range *rounds { // in turns: a machine is faster at some times than at others
+		for _, p := range chosen {
 			r, err := measure(ctx, p, *out)
 			if err != nil {
 				return fmt.Errorf("%s: %w", p.key, err)
@@ -139,7 +142,7 @@ next:
 				continue next
 			}
 		}
-		return nil, fmt.Errorf("there is no program %q: choose from leader, lamport, etcd and nats", key)
+		return nil, fmt.Errorf("there is no program %q: choose from leader, lamport, readers, etcd and nats", key)
 	}
 	return chosen, nil
 }

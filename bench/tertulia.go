@@ -14,7 +14,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"sync/atomic"
 )
 
@@ -25,24 +24,19 @@ const room = "lobby"
 type tertulia struct {
 	nodes
 	http    http.Client
-	stop    context.CancelFunc // ends the readers
-	readers sync.WaitGroup
+	readers nodes        // clients that follow the room
 	api     [size]string // addresses of the nodes' services
 	count   atomic.Int64
-	waiting [size]sync.Map // by client_id: a channel to close when the message is final
 }
 
-// event is a line of a node or of a room, as far as we read it.
+// event is a line of a node, as far as we read it.
 type event struct {
-	Event    string `json:"event"`
-	API      string `json:"api"`
-	Invite   string `json:"invite"`
-	ClientID string `json:"client_id"`
+	API    string `json:"api"`
+	Invite string `json:"invite"`
 }
 
-func startTertulia(ctx context.Context, dir, file, order string) (cluster, error) {
-	reading, stop := context.WithCancel(ctx)
-	t := &tertulia{nodes: nodes{dir: dir}, stop: stop}
+func startTertulia(ctx context.Context, dir, file, order string, readers bool) (cluster, error) {
+	t := &tertulia{nodes: nodes{dir: dir}}
 	t.http.Transport = &http.Transport{MaxIdleConnsPerHost: manyAuthors}
 	secret := filepath.Join(dir, "passphrase") // without one, the nodes ask the person's keyring for a key
 	if err := os.WriteFile(secret, []byte("only for this measurement"), 0o600); err != nil {
@@ -60,7 +54,7 @@ func startTertulia(ctx context.Context, dir, file, order string) (cluster, error
 		} else {
 			args = append(args, "--join", invite)
 		}
-		ready, err := t.startNode(i, file, args)
+		ready, err := t.startJSON(i, file, args)
 		if err != nil {
 			return t, err
 		}
@@ -72,21 +66,19 @@ func startTertulia(ctx context.Context, dir, file, order string) (cluster, error
 	if _, err := t.leader(ctx); err != nil {
 		return t, err
 	}
-	for i := range size {
-		if err := t.listen(reading, i); err != nil {
-			return t, err
-		}
+	if readers {
+		return t, t.attach(file)
 	}
 	return t, nil
 }
 
-// startNode returns the first line of a node, which says how to reach it.
-func (t *tertulia) startNode(i int, file string, args []string) (ready event, err error) {
+// startJSON starts a process and returns its first line. That of a node says how to reach it.
+func (n *nodes) startJSON(i int, file string, args []string) (ready event, err error) {
 	out, in, err := os.Pipe()
 	if err != nil {
 		return event{}, err
 	}
-	err = t.start(i, in, file, args...)
+	err = n.start(i, in, file, args...)
 	in.Close() // the node has it
 	if err != nil {
 		out.Close()
@@ -95,8 +87,8 @@ func (t *tertulia) startNode(i int, file string, args []string) (ready event, er
 	lines := bufio.NewReader(out)
 	line, err := lines.ReadBytes('\n')
 	if err != nil {
-		<-t.procs[i].ended
-		return event{}, t.explain(err)
+		<-n.procs[i].ended
+		return event{}, n.explain(err)
 	}
 	go func() {
 		defer out.Close()
@@ -105,56 +97,33 @@ func (t *tertulia) startNode(i int, file string, args []string) (ready event, er
 	return ready, json.Unmarshal(line, &ready)
 }
 
-// listen reads what becomes final in the room of a node, from now on.
-func (t *tertulia) listen(ctx context.Context, node int) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, t.messages(node), nil)
-	if err != nil {
-		return err
-	}
-	res, err := t.http.Do(req)
-	if err != nil {
-		return err
-	}
-	lines := bufio.NewScanner(res.Body)
-	if !lines.Scan() { // attached
-		res.Body.Close()
-		return errors.New("a node does not tell what is said in its room")
-	}
-	t.readers.Go(func() {
-		defer res.Body.Close()
-		for lines.Scan() {
-			var e event
-			if json.Unmarshal(lines.Bytes(), &e) != nil {
-				continue
-			}
-			if final, ok := t.waiting[node].LoadAndDelete(e.ClientID); ok {
-				close(final.(chan struct{}))
-			}
+// attach starts a `tertulia chat --json` at each node, and returns when all of them listen.
+func (t *tertulia) attach(file string) error {
+	for i := range size {
+		args := []string{"chat", "--json", "--follow", "--data", filepath.Join(t.dir, strconv.Itoa(i)), "--username", "Reader " + strconv.Itoa(i)}
+		if _, err := t.readers.startJSON(i, file, args); err != nil {
+			return err
 		}
-	})
+	}
 	return nil
 }
 
-func (t *tertulia) messages(node int) string { return t.api[node] + "/v1/rooms/" + room + "/messages" }
-
 // write returns when the message is final at the author's own node.
 func (t *tertulia) write(ctx context.Context, node int) error {
-	id := strconv.FormatInt(t.count.Add(1), 10)
-	final := make(chan struct{})
-	t.waiting[node].Store(id, final)
-	defer t.waiting[node].Delete(id)
-	if err := t.post(ctx, t.messages(node), map[string]string{"username": "Author", "text": text, "client_id": id}, nil); err != nil {
-		return err
+	said := struct {
+		Username string `json:"username"`
+		Text     string `json:"text"`
+		ClientID string `json:"client_id"`
+	}{"Author", text, strconv.FormatInt(t.count.Add(1), 10)}
+	var sent struct{ Index uint64 }
+	err := t.post(ctx, t.api[node]+"/v1/rooms/"+room+"/messages?until=final", said, &sent)
+	if err == nil && sent.Index == 0 {
+		return errors.New("a message has no place in the final list")
 	}
-	select {
-	case <-final:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	return err
 }
 
-// post sends a JSON object and reads another into answer, unless that is nil.
+// post sends a JSON object and reads another into answer.
 func (t *tertulia) post(ctx context.Context, url string, question, answer any) error {
 	body, err := json.Marshal(question)
 	if err != nil {
@@ -176,9 +145,6 @@ func (t *tertulia) post(ctx context.Context, url string, question, answer any) e
 	}
 	if res.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s: %s", res.Status, strings.TrimSpace(string(text)))
-	}
-	if answer == nil {
-		return nil
 	}
 	return json.Unmarshal(text, answer)
 }
@@ -210,8 +176,7 @@ func (t *tertulia) findLeader(ctx context.Context) (int, error) {
 }
 
 func (t *tertulia) end() {
-	t.stop()
+	t.readers.end()
 	t.nodes.end()
-	t.readers.Wait()
 	t.http.CloseIdleConnections()
 }

@@ -133,7 +133,13 @@ type Draft struct {
 	// Written is when the person wrote it, which may be long before a node takes it. A time
 	// that is zero, in the future or more than MaxWaited ago counts as now.
 	Written time.Time
+	// UntilFinal has the node answer when the message is final, or after FinalWait. It is for the plain
+	// form of the API; other clients follow the room.
+	UntilFinal bool
 }
+
+// FinalWait is how long a node waits for a Draft with UntilFinal.
+const FinalWait = 30 * time.Second
 
 // MaxWaited is how long a message may wait for a node and keep the time when it was written.
 const MaxWaited = 30 * 24 * time.Hour
@@ -142,7 +148,8 @@ const MaxWaited = 30 * 24 * time.Hour
 type Sent struct {
 	ID        string
 	ClientID  string
-	Duplicate bool // the same client id and text were sent before
+	Duplicate bool   // the same client id and text were sent before
+	Index     uint64 // with Draft.UntilFinal, its place in the final list; 0 if it has none yet
 }
 
 // Outcome is what became of one of several drafts: Sent, unless there is an Err.

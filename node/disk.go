@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"time"
 
@@ -36,18 +37,8 @@ func (r *room) load(ctx context.Context) error {
 	r.wishes.at, r.wishes.mode = ordering.Key{}, 0
 	clear(r.wishes.titles)
 	r.wishes.first = ""
-	for stored, err := range r.n.store.Restore(ctx, r.id) {
-		if err != nil {
-			return err
-		}
-		e := stored.Entry
-		c.Restore(e, stored.Run, stored.Beside)
-		if stored.Recent.Index > 0 {
-			c.RestoreRecent(stored.Recent)
-		}
-		r.separation.has(e)
-		r.keys.take(e, c.Graph())
-		r.wishes.take(e, c.Graph())
+	if err := r.restore(ctx, c); err != nil {
+		return err
 	}
 	if err := r.wishes.place(ctx); err != nil {
 		return err
@@ -80,6 +71,39 @@ func (r *room) load(ctx context.Context) error {
 	r.outbox.timed = nil
 	if r.keys.owed() {
 		r.keys.plan()
+	}
+	return nil
+}
+
+// restore hands a new core the entries on the disk.
+func (r *room) restore(ctx context.Context, c *core.Core) error {
+	restored := func(e *ordering.Entry) {
+		r.separation.has(e)
+		r.keys.take(e, c.Graph())
+		r.wishes.take(e, c.Graph())
+	}
+	var outlined uint64
+	for o, err := range r.n.store.Outlines(ctx, r.id) {
+		if err == nil {
+			err = c.RestoreOutline(o.Graph, restored)
+		}
+		if err != nil {
+			return err
+		}
+		for _, final := range o.Recent {
+			c.RestoreRecent(final)
+		}
+		outlined = o.UpTo
+	}
+	for stored, err := range r.n.store.Restore(ctx, r.id, outlined) {
+		if err != nil {
+			return err
+		}
+		c.Restore(stored.Entry, stored.Run, stored.Beside)
+		if stored.Recent.Index > 0 {
+			c.RestoreRecent(stored.Recent)
+		}
+		restored(stored.Entry)
 	}
 	return nil
 }
@@ -146,17 +170,23 @@ func (r *room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	if len(ready.Final) > 0 {
 		r.presence.plan(time.Now())
 	}
+	if r.log.Enabled(r.ctx, slog.LevelDebug) {
+		r.logWrite(w)
+	}
+	return w.Keys, nil
+}
+
+func (r *room) logWrite(w *storage.Write) {
 	for _, e := range w.Entries {
 		r.log.Debug("journaled", "entry", e.Entry.ID().String(), "kind", int(e.Entry.Kind))
 	}
-	for _, f := range ready.Final {
+	for _, f := range w.Finals {
 		if f.Fate == linear.Lost {
 			r.log.Debug("lost to another branch", "entry", f.ID.String())
 			continue
 		}
 		r.log.Debug("final", "entry", f.ID.String(), "index", f.Index)
 	}
-	return w.Keys, nil
 }
 
 // fill adds entries to a commit, with their readable text, and the room keys among them. What

@@ -17,7 +17,7 @@ import (
 )
 
 // Send takes a message. It returns when the message is on this node's disk, and
-// waits on nobody else.
+// waits on nobody else unless the draft says UntilFinal.
 func (n *Node) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
 	o := n.SendAll(ctx, []chat.Draft{d})[0]
 	return o.Sent, o.Err
@@ -41,7 +41,9 @@ func (n *Node) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 // sendAll fills in what became of each draft. Its error is that of all others.
 func (n *Node) sendAll(ctx context.Context, r *room, drafts []chat.Draft, outcomes []chat.Outcome) error {
 	type answer struct {
-		i int
+		i     int
+		said  *saying
+		pause <-chan struct{} // as outbox.pause returns it
 		chat.Outcome
 	}
 	began := time.Now()
@@ -70,7 +72,7 @@ func (n *Node) sendAll(ctx context.Context, r *room, drafts []chat.Draft, outcom
 			if err == nil {
 				o.Sent = chat.Sent{ID: ref.EntryID.String(), ClientID: m.Client.ID, Duplicate: duplicate}
 			}
-			answers <- answer{i, o}
+			answers <- answer{i, m.saying, r.outbox.pause(ordering.PersonKey(m.Client.Key)), o}
 		}
 		says = append(says, m.saying)
 		asked++
@@ -81,6 +83,7 @@ func (n *Node) sendAll(ctx context.Context, r *room, drafts []chat.Draft, outcom
 	if err := r.post(ctx, func() { r.outbox.say(says...) }); err != nil {
 		return err
 	}
+	var pause <-chan struct{}
 	for range asked {
 		a, err := await(ctx, r.shared, answers)
 		if err != nil {
@@ -89,8 +92,12 @@ func (n *Node) sendAll(ctx context.Context, r *room, drafts []chat.Draft, outcom
 		if outcomes[a.i] = a.Outcome; a.Err == nil {
 			n.metrics.tentative.Observe(time.Since(began).Seconds())
 		}
+		if pause = a.pause; a.Err == nil && a.said.final != nil {
+			r.awaitFinal(ctx, a.said, &outcomes[a.i].Sent)
+			pause = nil
+		}
 	}
-	r.pace(ctx, ordering.PersonKey(says[len(says)-1].Client.Key))
+	r.pace(ctx, pause)
 	return nil
 }
 
@@ -137,6 +144,9 @@ func (n *Node) messageFrom(ctx context.Context, r *room, d chat.Draft) (message,
 		m.saying = n.decision(r, key, id, ordering.Decision{Deed: ordering.Delete, By: name, Message: about.ID})
 	} else {
 		m.saying = r.person(key, kind, id, p)
+	}
+	if d.UntilFinal {
+		m.final = make(chan uint64, 1)
 	}
 	if ago := time.Since(d.Written); ago > 0 && ago <= chat.MaxWaited {
 		m.WallMS = d.Written.UnixMilli()

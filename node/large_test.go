@@ -73,6 +73,7 @@ func filled(b *testing.B, n int) Config {
 	must(r.CreateRoom(b.Context(), "tea", chat.Lamport))(b)
 	must(r.Send(b.Context(), chat.Draft{Room: "tea", Text: vocabulary[0] + " " + vocabulary[1]}))(b)
 	r.fill(n) // last, so that a window opens this room
+	r.untilOutlined(n)
 	r.stop()
 	if err := os.Rename(unfinished.Dir, cfg.Dir); err != nil {
 		b.Fatal(err)
@@ -122,6 +123,34 @@ func (r *rig) fill(n int) {
 	if err := r.MarkRead(r.t.Context(), lobby, rows[0].Position); err != nil {
 		r.t.Fatal(err)
 	}
+}
+
+// untilOutlined waits until the store has made the outlines of n entries, as it does when people pause.
+func (r *rig) untilOutlined(n int) {
+	const rest = 2048 // entries that may be too few for another one
+	for upTo, until := 0, time.Now().Add(5*time.Minute); upTo+rest < n; <-time.After(time.Second) {
+		for o, err := range r.store.Outlines(r.t.Context(), r.inner().id) {
+			upTo = int(must(o, err)(r.t).UpTo)
+		}
+		if time.Now().After(until) {
+			r.t.Fatalf("%d of %d entries have an outline", upTo, n)
+		}
+	}
+}
+
+func TestALongRoomGoesOnFromItsOutlines(t *testing.T) {
+	const n = 2200
+	r := party(t, "n1")[0]
+	r.fill(n)
+	r.untilOutlined(n)
+	before := r.inner().view.Load().order
+	r.stop()
+	r = r.again()
+	if m := r.untilFinal(r.say("again").ID); m.Index != before.FinalIndex+1 {
+		t.Errorf("index %d follows %d", m.Index, before.FinalIndex)
+	}
+	_, err := r.Send(t.Context(), chat.Draft{Room: lobby, Username: person, Text: "another text", ClientID: "7"})
+	wantCode(t, err, chat.CodeConflict)
 }
 
 func (r *rig) message(key ed25519.PrivateKey, id, text string) *saying {

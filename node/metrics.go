@@ -40,12 +40,13 @@ const maxTimed = 1024
 
 // timed is a message of this node that is not final yet.
 type timed struct {
-	id ordering.EntryID
-	by ordering.PersonKey
-	at time.Time // when it was written
+	id    ordering.EntryID
+	by    ordering.PersonKey
+	at    time.Time     // when it was written
+	final chan<- uint64 // as in saying
 }
 
-// timeFinals measures how long those of o.timed took that are in finals. The entries of
+// timeFinals measures how long those of o.timed took that are in finals, and tells their senders. The entries of
 // an origin become final in their order.
 func (o *outbox) timeFinals(finals []linear.Final) {
 	for _, f := range finals {
@@ -53,8 +54,11 @@ func (o *outbox) timeFinals(finals []linear.Final) {
 			continue
 		}
 		for len(o.timed) > 0 && o.timed[0].id.Seq <= f.ID.Seq {
-			if o.timed[0].id == f.ID {
-				o.n.metrics.final.Observe(time.Since(o.timed[0].at).Seconds())
+			if t := o.timed[0]; t.id == f.ID {
+				o.n.metrics.final.Observe(time.Since(t.at).Seconds())
+				if t.final != nil {
+					t.final <- f.Index
+				}
 			}
 			o.timed = o.timed[1:]
 			o.finalAt = time.Now()

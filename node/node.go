@@ -22,6 +22,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
+	"tertulia/node/signature"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
@@ -78,6 +79,7 @@ type Node struct {
 	history               // the messages (history.go)
 	nearby        nearby
 	offers        offers
+	signatures    signature.Verifier
 	metrics       metrics // how long messages take (metrics.go)
 
 	cfg       Config

@@ -19,45 +19,45 @@ const (
 	paceStuck = 10 * paceMost // if nothing becomes final for so long, waiting does not help
 )
 
-// pace returns when a person may say more.
-func (r *room) pace(ctx context.Context, person ordering.PersonKey) {
-	room := make(chan struct{})
-	busy, err := ask(ctx, r.shared, func() bool { return r.outbox.mustWait(person, room) })
-	if err != nil || !busy {
+// pace returns when a pause is over.
+func (r *room) pace(ctx context.Context, pause <-chan struct{}) {
+	if pause == nil {
 		return
 	}
 	select {
-	case <-room:
+	case <-pause:
 	case <-time.After(paceMost):
 	case <-ctx.Done():
 	case <-r.done:
 	}
 }
 
-// mustWait reports whether a person has to wait. If so, free is closed when there is room.
-func (o *outbox) mustWait(person ordering.PersonKey, free chan struct{}) bool {
+// pause returns nil if a person may say more at once, or else a channel that is closed when there is room.
+func (o *outbox) pause(person ordering.PersonKey) <-chan struct{} {
+	if len(o.timed) <= paceBusy || len(o.peers) == 0 || time.Since(o.finalAt) > paceStuck {
+		return nil
+	}
 	own := 0
-	for _, t := range o.timed {
-		if t.by == person {
+	for i := range o.timed {
+		if o.timed[i].by == person {
 			own++
 		}
 	}
-	if own <= paceFree || len(o.timed) <= paceBusy || len(o.core.Connected()) == 0 || time.Since(o.finalAt) > paceStuck {
-		return false
+	if own <= paceFree {
+		return nil
 	}
-	o.paced = append(o.paced, free)
-	return true
+	if o.paced == nil {
+		o.paced = make(chan struct{})
+	}
+	return o.paced
 }
 
 // letGo answers those who wait, if there is room for more.
 func (o *outbox) letGo() {
-	if len(o.timed) > paceBusy {
-		return
+	if o.paced != nil && len(o.timed) <= paceBusy {
+		close(o.paced)
+		o.paced = nil
 	}
-	for _, free := range o.paced {
-		close(free)
-	}
-	o.paced = nil
 }
 
 // SendAll takes messages for one room, in their order, and tells what became of each. What keeps one of

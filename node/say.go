@@ -25,10 +25,10 @@ type outbox struct {
 	keys    *keys
 	lines   *lines
 	sayings []*saying
-	waits   []func(error)   // told when the next commit is done
-	timed   []timed         // own messages that are not final yet, oldest first, at most maxTimed
-	finalAt time.Time       // when one of them last became final
-	paced   []chan struct{} // closed when those who write too much may go on
+	waits   []func(error) // told when the next commit is done
+	timed   []timed       // own messages that are not final yet, oldest first, at most maxTimed
+	finalAt time.Time     // when one of them last became final
+	paced   chan struct{} // closed when those who write too much may go on
 }
 
 // saying is an entry on its way in. An encrypted kind has its payload in plain, until
@@ -37,6 +37,7 @@ type saying struct {
 	core.Draft
 	plain []byte
 	reply func(ref ordering.Ref, duplicate bool, err error) // nil: a failure is only logged
+	final chan uint64                                       // one place, for its index; nil: nobody waits for that
 }
 
 // act makes an entry whose body is plain.
@@ -210,8 +211,8 @@ func (o *outbox) sayRun(says []*saying, key ordering.RoomKey) int {
 	for i, ref := range refs {
 		o.log.Debug("said", "entry", ref.EntryID.String())
 		s := said[i]
-		if s.Kind.Said() && len(o.timed) < maxTimed {
-			o.timed = append(o.timed, timed{ref.EntryID, ordering.PersonKey(s.Client.Key), now})
+		if (s.Kind.Said() || s.final != nil) && len(o.timed) < maxTimed {
+			o.timed = append(o.timed, timed{ref.EntryID, ordering.PersonKey(s.Client.Key), now, s.final})
 		}
 		o.waits = append(o.waits, func(err error) { s.reply(ref, false, err) })
 	}

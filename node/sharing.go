@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"runtime"
 	"time"
 
 	"tertulia/chat"
@@ -75,7 +74,7 @@ type transfers struct {
 // verify checks a run from outside and reads what can be read. It is called off the
 // room's goroutine.
 func (t *transfers) verify(run ordering.Run) (ordering.Verified, error) {
-	v, err := ordering.VerifyRun(run)
+	v, err := ordering.VerifyRunBy(t.n.signatures.Verify, run)
 	if ref, ok := errors.AsType[*ordering.Refusal](err); ok {
 		t.n.count(ref.Reason) // the graph counts what it refuses itself
 	}
@@ -150,6 +149,9 @@ func (t *transfers) fetch(f core.Fetch) {
 	})
 }
 
+// maxChecks is how many runs of a fetch are being verified, or wait for their turn: 16 MiB at most.
+const maxChecks = 64
+
 // checks verifies several runs at once: a long history has many signatures.
 type checks struct {
 	verify func(ordering.Run) (ordering.Verified, error)
@@ -165,7 +167,7 @@ type checkedRun struct {
 // checkRuns returns checks that hand the runs to take, one after the other in their order. After an
 // error of a run or of take they call cancel, and take gets no more.
 func (t *transfers) checkRuns(cancel func(), take func(ordering.Verified) error) *checks {
-	c := &checks{verify: t.verify, queue: make(chan chan checkedRun, runtime.GOMAXPROCS(0)), ended: make(chan error, 1)}
+	c := &checks{verify: t.verify, queue: make(chan chan checkedRun, maxChecks), ended: make(chan error, 1)}
 	go func() {
 		var failed error
 		for next := range c.queue {

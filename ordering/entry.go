@@ -14,6 +14,7 @@ const (
 	MaxDeps      = 64             // links
 	MaxClientID  = 64             // bytes
 	entryVersion = 2
+	headHint     = 384 // bytes of a head without links, at most
 )
 
 // Kind says what an entry's body is.
@@ -139,7 +140,7 @@ const (
 
 // Seal returns a copy of e with its encoding and hash.
 func Seal(e Entry) *Entry {
-	var w Encoder
+	w := Encoder{B: make([]byte, 0, headHint+len(e.Deps)*(IDSize+HashSize)+len(e.Body))}
 	w.U8(entryVersion)
 	w.Raw(e.Room[:])
 	w.U64(e.Gen)
@@ -263,7 +264,7 @@ func (s *Stamp) Verify(room RoomID, gen uint64, node DeviceKey) bool {
 }
 
 func clientMessage(room RoomID, gen uint64, node DeviceKey, s *Stamp) []byte {
-	e := Encoder{B: []byte(clientDomain)}
+	e := Encoder{B: append(make([]byte, 0, headHint/2), clientDomain...)}
 	e.Raw(room[:])
 	e.U64(gen)
 	e.Raw(node[:])

@@ -109,8 +109,10 @@ func ParseEntryID(s string) (originTag string, seq uint64, err error) {
 
 func tag(b []byte, chars int) string {
 	h := sha256.Sum256(b)
-	return strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(h[:]))[:chars]
+	return tagLetters.EncodeToString(h[:(5*chars+7)/8])[:chars]
 }
+
+var tagLetters = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567")
 
 // Ref is an entry by its place and its hash.
 type Ref struct {

@@ -123,7 +123,10 @@ func (v Verified) Run() Run { return v.run }
 
 // VerifyRun checks the signatures of the author and of the clients, and that the entries
 // are consecutive. The error is a *Refusal.
-func VerifyRun(r Run) (Verified, error) {
+func VerifyRun(r Run) (Verified, error) { return VerifyRunBy(ed25519.Verify, r) }
+
+// VerifyRunBy is VerifyRun with a faster verify, which must judge every signature as ed25519.Verify does.
+func VerifyRunBy(verify func(key ed25519.PublicKey, message, sig []byte) bool, r Run) (Verified, error) {
 	if len(r.Entries) == 0 || len(r.Entries) > MaxRunEntries {
 		return Verified{}, Refuse(Malformed, EntryID{})
 	}
@@ -135,11 +138,11 @@ func VerifyRun(r Run) (Verified, error) {
 				return Verified{}, Refuse(BadChain, e.ID())
 			}
 		}
-		if c := e.Client; c != nil && !c.Verify(e.Room, e.Gen, e.Origin.Device) {
+		if c := e.Client; c != nil && !verify(c.Key[:], clientMessage(e.Room, e.Gen, e.Origin.Device, c), c.Sig[:]) {
 			return Verified{}, Refuse(BadClientSignature, e.ID())
 		}
 	}
-	if !ed25519.Verify(first.Origin.Device[:], runMessage(r), r.Sig[:]) {
+	if !verify(first.Origin.Device[:], runMessage(r), r.Sig[:]) {
 		return Verified{}, Refuse(BadSignature, r.Last().ID())
 	}
 	return Verified{run: r, Plain: make([]*Payload, len(r.Entries))}, nil

@@ -110,7 +110,7 @@ func BenchmarkRestore(b *testing.B) {
 	s, room := filled(b, rows)
 	for b.Loop() {
 		n := 0
-		for _, err := range s.Restore(b.Context(), room) {
+		for _, err := range s.Restore(b.Context(), room, 0) {
 			if err != nil {
 				b.Fatal(err)
 			}

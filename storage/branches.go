@@ -43,6 +43,9 @@ func (x *emission) entry(num int64) *ordering.Entry {
 // choose returns the entry that a final names, nil when it fails. If its origin forked
 // there, the entry takes its place in the chain, and the others are emitted as lost.
 func (x *emission) choose(f *linear.Final) *stored {
+	if r := x.fresh[f.ID]; r != nil {
+		return &r.stored
+	}
 	all := x.at(x.origin(f.ID.Origin), f.ID.Seq)
 	if len(all) == 1 && all[0].branch == 0 {
 		return &all[0]

@@ -3,8 +3,6 @@ package storage
 import (
 	"context"
 	"fmt"
-	"slices"
-	"time"
 
 	"tertulia/ordering"
 	"tertulia/ordering/control"
@@ -90,9 +88,8 @@ type Room struct {
 type job struct {
 	task  string // for its error
 	bytes int
-	adds  bool // its news say how it changes the lines of rooms
-	lazy  bool // its commit need not be synced
-	apply func(*writer)
+	write *Write        // that apply makes; nil for a change of another kind
+	apply func(*writer) // nil: it only waits until the database has caught up
 	err   error
 	done  chan error // one slot
 }
@@ -101,50 +98,18 @@ func newJob(task string, bytes int, apply func(*writer)) *job {
 	return &job{task: task, bytes: bytes, apply: apply, done: make(chan error, 1)}
 }
 
-// Run commits what waits until ctx ends, then what still waits, and returns nil.
-func (s *Store) Run(ctx context.Context) error {
-	defer s.stop()
-	var index <-chan time.Time
-	for {
-		if index == nil && s.unindexed.Load() {
-			index = time.After(indexPause)
-		}
-		select {
-		case <-s.wake:
-			s.commitWaiting()
-		case <-index:
-			index = nil
-			j := newJob("index words", 0, (*writer).index)
-			j.adds = true
-			s.commit([]*job{j})
-			if <-j.done != nil {
-				index = time.After(indexAgain) // messages need what space there is
-			}
-		case <-ctx.Done():
-			s.refuseMore()
-			s.commitWaiting()
-			return nil
-		}
-	}
-}
-
 // Commit returns nil only when w would survive a power cut, unless it Follows. All callers that
-// wait share one transaction. When the disk refuses, the error is a chat.Error of
+// wait share one sync. When the disk refuses, the error is a chat.Error of
 // CodeDisk and nothing of w is kept; any other error is w's own fault. When ctx
 // ends first, w may become durable or not.
 func (s *Store) Commit(ctx context.Context, w *Write) error {
-	n := 0
-	for _, e := range w.Entries {
-		n += len(e.Entry.Bytes())
-	}
-	if w.Control != nil {
-		for _, r := range w.Control.Append {
-			n += len(r.Data)
-		}
-	}
-	j := newJob("write to room "+w.Room.String(), n, func(t *writer) { t.apply(w) })
-	j.adds, j.lazy = w.Install == nil, w.Follows
-	return s.hand(ctx, j)
+	return s.hand(ctx, writeJob(w))
+}
+
+func writeJob(w *Write) *job {
+	j := newJob("write to a room", w.size(), func(t *writer) { t.apply(w) })
+	j.write = w
+	return j
 }
 
 // do is hand for a change of another kind. An error says which task failed.
@@ -194,42 +159,7 @@ func (s *Store) stop() {
 		j.done <- ErrClosed
 	}
 	s.waiting = nil
-}
-
-// commitWaiting commits everything that waits, a group at a time.
-func (s *Store) commitWaiting() {
-	for {
-		group := s.takeGroup()
-		if len(group) == 0 {
-			return
-		}
-		s.commit(group)
-	}
-}
-
-// commit commits jobs together, and tells those who wait for them.
-func (s *Store) commit(group []*job) {
-	began := time.Now()
-	err := s.w.commit(group)
-	s.Commits.Observe(time.Since(began).Seconds())
-	if err == nil {
-		s.transactions.Add(1)
-		s.w.scrubLog()
-	}
-	s.unindexed.Store(s.w.unindexed > 0)
-	if err != nil || slices.ContainsFunc(group, func(j *job) bool { return !j.adds || j.err != nil }) {
-		s.newest.forget()
-	} else {
-		for room, w := range s.w.news {
-			s.newest.take(room, w)
-		}
-	}
-	for _, j := range group {
-		if err != nil {
-			j.err = diskError(s.dir, err)
-		}
-		j.done <- j.err
-	}
+	s.hasStopped()
 }
 
 // takeGroup takes all waiting jobs, up to maxGroupBytes.

@@ -112,7 +112,7 @@ func TestAFullDatabaseFailsVisiblyAndRecovers(t *testing.T) {
 	}
 	limit(pages + 40)
 	stop := run(t, s)
-	acked := fillUp(t, s, testRoom(1))
+	acked := fillUp(t, s, testRoom(1), map[string][]byte{"not for the journal": nil})
 	stop()
 	limit(1 << 30)
 	a := newAuthor(9, testRoom(1))
@@ -135,13 +135,13 @@ func (s *Store) again() *Store {
 
 // fillUp commits until the disk refuses and checks that reading goes on. It
 // returns how many entries were acknowledged.
-func fillUp(t *testing.T, s *Store, room ordering.RoomID) int {
+func fillUp(t *testing.T, s *Store, room ordering.RoomID, put map[string][]byte) int {
 	t.Helper()
 	a := newAuthor(1, room)
 	const tries = 10_000
 	text := strings.Repeat("word ", 200)
 	for n := range tries {
-		err := s.Commit(t.Context(), &Write{Room: room, Entries: []Entry{a.say(uint64(n+1), text)}})
+		err := s.Commit(t.Context(), &Write{Room: room, Entries: []Entry{a.say(uint64(n+1), text)}, Put: put})
 		if err == nil {
 			continue
 		}

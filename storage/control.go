@@ -10,6 +10,8 @@ import (
 	"tertulia/ordering/linear"
 )
 
+const cutLog = `DELETE FROM control_log WHERE room = ? AND idx >= ?`
+
 // keepControl does what control.Saved.Apply does, and replaces the mark. nil changes
 // nothing.
 func (t *writer) keepControl(room int64, d *control.Save, mark []byte) {
@@ -20,7 +22,7 @@ func (t *writer) keepControl(room int64, d *control.Save, mark []byte) {
 		t.exec(`DELETE FROM control_log WHERE room = ? AND idx <= ?`, room, number(d.CompactTo))
 	}
 	if len(d.Append) > 0 {
-		t.exec(`DELETE FROM control_log WHERE room = ? AND idx >= ?`, room, number(d.Append[0].Index))
+		t.exec(cutLog, room, number(d.Append[0].Index))
 	}
 	for _, r := range d.Append {
 		t.exec(`INSERT INTO control_log (room, idx, term, kind, data) VALUES (?, ?, ?, ?, ?)`,
@@ -50,6 +52,9 @@ func (t *writer) keepControl(room int64, d *control.Save, mark []byte) {
 // when it has none. LinApplied is what the mark says, or the snapshot's index
 // where the mark is not behind the snapshot.
 func (s *Store) Control(ctx context.Context, room ordering.RoomID) (saved control.Saved, mark []byte, err error) {
+	if err := s.catchUp(ctx); err != nil { // a replica must not go on from less than it has promised
+		return saved, nil, err
+	}
 	now, end, err := s.snapshot(ctx) // so that the parts belong together
 	if err != nil {
 		return saved, nil, err

@@ -22,6 +22,9 @@ func (s *Store) WithCopy(ctx context.Context, without []string, use func(name st
 		return chat.Errorf(chat.CodeBusy, "Another backup of %s is being made.", s.dir).WithHint("Wait until it is done.")
 	}
 	defer s.copying.Unlock()
+	if err := s.catchUp(ctx); err != nil {
+		return err
+	}
 	from := database{path: filepath.Join(s.dir, DatabaseFile), key: s.Key.Database()}
 	to := database{path: filepath.Join(s.dir, copyName), key: from.key}
 	if err := to.remove(); err != nil { // of a process that was killed

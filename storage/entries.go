@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/ordering/linear"
 )
 
 const (
@@ -14,6 +15,8 @@ const (
 	addTotal = `UPDATE rooms SET total = total + ? WHERE num = ?`
 	countRun = `SELECT count(DISTINCT seq) FROM entries WHERE room = ? AND origin = ? AND seq BETWEEN ? AND ?`
 )
+
+var errPlaceTaken = errors.New("another entry has its place")
 
 // keepEntries stores w's entries and counts them.
 func (t *writer) keepEntries(room int64, w *Write) {
@@ -27,7 +30,7 @@ func (t *writer) keepEntries(room int64, w *Write) {
 		if x.Run == 0 && !runGoesOn(w.Entries[i:]) {
 			t.fail(errors.New("its run is cut"))
 		}
-		num, more := t.keepEntry(room, x)
+		num, more := t.keepEntry(w.Room, room, x)
 		if t.failed("keep entry %s", x.Entry.ID()) {
 			return
 		}
@@ -43,7 +46,7 @@ func (t *writer) keepEntries(room int64, w *Write) {
 		}
 		shown += more
 	}
-	t.indexLater(text)
+	t.unindexed += text
 	if first > 0 {
 		t.readAgain(w.Room, room, first, last)
 	}
@@ -60,46 +63,68 @@ func (t *writer) count(room int64, shown int) {
 // keepEntry stores an entry and settles which of two repeats is shown. It returns the
 // row's number, 0 when the entry is here already, and by how much the room's count of
 // shown lines grows.
-func (t *writer) keepEntry(room int64, x *Entry) (num int64, shown int) {
-	e := x.Entry
-	origin := t.origin(e.Origin)
-	var sig, place []byte
-	if x.Run > 0 {
-		sig = x.Sig[:]
-	}
-	var st stamp
-	if x.Line != nil {
-		place = tailPlace(e.Key())
-		st = stampOf(e.Client, x.Line)
-		t.dropPreviewsOf(room, place, st)
-	}
-	about, aboutSeq := t.about(x.Line)
-	add := func(branch int64) (row int64) { // 0: the branch has another entry there
-		_, row = t.exec(`INSERT INTO entries (room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read, record, about, about_seq, `+lineColumns+`)
-			VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`,
-			append(args{room, origin, int64(e.Seq), x.Run, sig, e.Bytes(), place, st.client, st.payload,
-				time.Now().UnixMilli(), branch, branch > 0, x.Quiet || about != nil, x.Record, about, aboutSeq}, lineValues(x.Line)...)...)
-		return row
-	}
+func (t *writer) keepEntry(id ordering.RoomID, room int64, x *Entry) (num int64, shown int) {
+	origin := t.origin(x.Entry.Origin)
+	r := t.newRow(room, x, 0, time.Now().UnixMilli())
 	if !x.Beside {
-		num = add(0)
+		num = t.insert(room, &r)
 	}
 	if num > 0 {
 		if x.Line != nil {
 			t.now.lines = append(t.now.lines, rowOf(num, x))
-			shown = 1 + t.settle(room, num, place, st)
+			t.stamps.add(id, r.stamp)
+			shown = 1 + t.settle(room, num, r.place, r.stamp)
 			if x.Line.Changes {
 				shown, t.now.others, t.changes = 0, true, true
 			}
 		}
-	} else if branch := t.freeBranch(room, origin, x); branch > 0 {
-		st = stamp{} // a line that is not shown has no repeats
-		num = add(branch)
+	} else if r.branch = t.freeBranch(room, origin, x); r.branch > 0 {
+		r.hidden, r.stamp = true, stamp{} // a line that is not shown has no repeats
+		num = t.insert(room, &r)
 	}
 	if num > 0 && x.Run > 1 {
-		t.checkRun(room, origin, e.Seq, x.Run)
+		t.checkRun(room, origin, x.Entry.Seq, x.Run)
 	}
 	return num, shown
+}
+
+// newRow is an entry that is about to be inserted.
+type newRow struct {
+	*Entry
+	stored    // a num of 0 takes the next number
+	arrivedMS int64
+	emitted   *linear.Final // nil while it is tentative
+}
+
+// newRow returns the row of a tentative entry, and removes the previews that it replaces.
+func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
+	r := newRow{Entry: x, stored: stored{num: num, read: x.Quiet, lines: 1}, arrivedMS: arrivedMS}
+	if x.Line == nil {
+		return r
+	}
+	r.place, r.stamp = tailPlace(x.Entry.Key()), stampOf(x.Entry.Client, x.Line)
+	if x.Line.Changes {
+		r.read, r.lines = true, 0
+	}
+	t.dropPreviewsOf(room, r.place, r.stamp)
+	return r
+}
+
+// insert returns the number of the row, 0 if its branch has another entry there.
+func (t *writer) insert(room int64, r *newRow) int64 {
+	e := r.Entry.Entry
+	var sig []byte
+	if r.Run > 0 {
+		sig = r.Sig[:]
+	}
+	about, aboutSeq := t.about(r.Line)
+	values := append(make(args, 0, 32), r.num, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, e.Bytes(), r.place, r.stamp.client, r.stamp.payload,
+		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq)
+	_, num := t.exec(`INSERT OR IGNORE INTO entries (num, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
+			record, about, about_seq, `+lineColumns+`, `+finalColumns+`)
+		VALUES (nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+		t.appendFinal(append(values, lineValues(r.Line)...), r.emitted)...)
+	return num
 }
 
 // runGoesOn reports whether the next entry of the first's origin continues its run.
@@ -135,14 +160,14 @@ func (t *writer) freeBranch(room, origin int64, x *Entry) int64 {
 		return 0
 	}
 	if !x.Beside && final == 0 {
-		t.fail(errors.New("another entry has its place"))
+		t.fail(errPlaceTaken)
 	}
 	return last + 1
 }
 
 // openLine replaces an unreadable line. A readable one may be a repeat, or show that
 // another line is.
-func (t *writer) openLine(room int64, o *Opened) {
+func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	var num int64
 	var place []byte
 	var hidden, readable bool
@@ -155,6 +180,7 @@ func (t *writer) openLine(room int64, o *Opened) {
 		return
 	}
 	st := stampOf(e.Client, &o.Line)
+	t.stamps.add(id, st)
 	t.index()
 	t.now.others = true
 	about, aboutSeq := t.about(&o.Line)

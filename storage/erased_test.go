@@ -51,8 +51,10 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 	if err := s.Forget(t.Context(), erase); err != nil {
 		t.Fatal(err)
 	}
-	if n, err := size(filepath.Join(dir, DatabaseFile+"-wal")); err != nil || n > 0 {
-		t.Errorf("the log still has %d bytes, %v", n, err)
+	for _, log := range []string{DatabaseFile + "-wal", journalFile} {
+		if n, err := size(filepath.Join(dir, log)); err != nil || n > 0 {
+			t.Errorf("%s still has %d bytes, %v", log, n, err)
+		}
 	}
 	b := whole()
 	if i := bytes.Index(b, []byte("xyzzy")); i >= 0 {

@@ -25,6 +25,11 @@ const (
 	newestFinals = fromFinals + ` ORDER BY place DESC LIMIT ?2`
 )
 
+// head returns the newest index of a room.
+func (q statements) head(ctx context.Context, room ordering.RoomID) (uint64, error) {
+	return first(ctx, q, "end of the final list", `SELECT final`+newestFinals, args{room[:], 1}, itself[uint64])
+}
+
 // Finals returns up to limit (at most chat.MaxPage) lines of the final list after
 // an index.
 func (s *Store) Finals(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {

@@ -38,7 +38,7 @@ func wantLines(t *testing.T, s *Store, room ordering.RoomID, what string, want .
 func besides(t *testing.T, s *Store, room ordering.RoomID) map[ordering.Hash]bool {
 	t.Helper()
 	is := make(map[ordering.Hash]bool)
-	for e, err := range s.Restore(t.Context(), room) {
+	for e, err := range s.Restore(t.Context(), room, 0) {
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -30,7 +30,7 @@ func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
 	}
 	stop := run(t, s)
 	room := testRoom(1)
-	acked := fillUp(t, s, room)
+	acked := fillUp(t, s, room, nil)
 	if err := os.Remove(ballast); err != nil {
 		t.Fatal(err)
 	}

@@ -31,6 +31,7 @@ var migrations = []string{
 	mustRead("migrations/0013.sql"),
 	mustRead("migrations/0014.sql"),
 	mustRead("migrations/0015.sql"),
+	mustRead("migrations/0016.sql"),
 }
 
 func mustRead(name string) string {

@@ -26,6 +26,7 @@ type emission struct {
 	moved     bool   // one of the two has changed
 	shown     int    // by how much the count of shown lines grows
 	emitted   map[ordering.Origin]ordering.Ref
+	fresh     map[ordering.EntryID]*newRow // not inserted yet
 }
 
 func (t *writer) emission(room int64) *emission {
@@ -44,17 +45,21 @@ func (t *writer) keepFinals(room int64, finals []linear.Final) {
 		return
 	}
 	x := t.emission(room)
+	x.emitAll(finals)
+	x.end()
+}
+
+func (x *emission) emitAll(finals []linear.Final) {
 	for i := range finals {
 		f := &finals[i]
 		x.emit(f)
-		if t.failed("keep final %s", f.ID) {
+		if x.err != nil && x.failed("keep final %s", f.ID) {
 			return
 		}
 		if f.Fate != linear.Lost {
 			x.emitted[f.ID.Origin] = ordering.Ref{EntryID: f.ID, Hash: f.Hash}
 		}
 	}
-	x.end()
 }
 
 // emit gives an entry its index, or emits it without one. An entry that has just this
@@ -83,15 +88,14 @@ func (x *emission) emit(f *linear.Final) {
 // show moves a line from the tail to its index.
 func (x *emission) show(f *linear.Final, e *stored) {
 	was := e.place
-	if e.hidden {
+	if e.hidden { // a tentative line that is shown has no twin
 		x.shown += e.lines
-	}
-	twin, twinPlace := x.shownTwin(x.room, e.num, e.stamp)
-	if twin != 0 && !isFinal(twinPlace) {
-		x.hide(twin, true)
-		x.shown -= e.lines
-		if bytes.Compare(twinPlace, was) < 0 {
-			was = twinPlace // the same words were shown there
+		if twin, twinPlace := x.shownTwin(x.room, e.num, e.stamp); twin != 0 && !isFinal(twinPlace) {
+			x.hide(twin, true)
+			x.shown -= e.lines
+			if bytes.Compare(twinPlace, was) < 0 {
+				was = twinPlace // the same words were shown there
+			}
 		}
 	}
 	x.head = f.Index
@@ -100,14 +104,14 @@ func (x *emission) show(f *linear.Final, e *stored) {
 	if read && (f.Index == 1 || bytes.Equal(x.readFinal, FinalPlace(f.Index-1))) {
 		x.readFinal, x.moved, read = place, true, false
 	}
-	x.put(f, e.num, place, false, read)
-	x.now.finals = append(x.now.finals, finalLine{uint64(e.num), *f}) //nolint:gosec // SQLite counts from 1
+	x.put(f, e, place, false, read)
+	x.now.finals = append(x.now.finals, finalLine{uint64(e.num), f}) //nolint:gosec // SQLite counts from 1
 }
 
 // consume emits an entry without an index. Its line, if it has one, is hidden, and a
 // repeat is shown instead unless the same words are shown already.
 func (x *emission) consume(f *linear.Final, e *stored) {
-	x.put(f, e.num, e.place, e.place != nil, false)
+	x.put(f, e, e.place, e.place != nil, false)
 	x.now.others = x.now.others || e.place != nil
 	if e.place == nil || e.hidden {
 		return
@@ -122,7 +126,25 @@ func (x *emission) consume(f *linear.Final, e *stored) {
 	}
 }
 
-func (x *emission) put(f *linear.Final, num int64, place []byte, hidden, read bool) {
+func (x *emission) put(f *linear.Final, e *stored, place []byte, hidden, read bool) {
+	if r := x.fresh[f.ID]; r != nil {
+		r.emitted, r.place, r.hidden, r.read = f, place, hidden, read
+		return
+	}
+	x.exec(`UPDATE entries SET (place, was_read, `+finalColumns+`) = (?2, ?3, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?1`,
+		x.appendFinal(append(make(args, 0, 10), e.num, place, read), f)...)
+	if hidden != e.hidden { // by itself, since SQLite rewrites every index that names a column which is set
+		x.hide(e.num, hidden)
+	}
+}
+
+const finalColumns = `final, fate, order_hash, epoch, term, leader, late`
+
+// appendFinal appends the values of finalColumns; nil stands for a tentative entry.
+func (t *writer) appendFinal(values args, f *linear.Final) args {
+	if f == nil {
+		return append(values, nil, nil, nil, nil, nil, nil, nil)
+	}
 	var fate, orderHash, leader any
 	if f.Fate != 0 {
 		fate = int(f.Fate)
@@ -131,15 +153,14 @@ func (x *emission) put(f *linear.Final, num int64, place []byte, hidden, read bo
 		orderHash = f.OrderHash[:]
 	}
 	if f.Leader != (ordering.Origin{}) {
-		leader = x.origin(f.Leader)
+		leader = t.origin(f.Leader)
 	}
-	x.exec(`UPDATE entries SET (place, hidden, was_read, final, fate, order_hash, epoch, term, leader, late) =
-		(?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
-		place, hidden, read, int64(f.Index), fate, orderHash, int64(f.Epoch), int64(f.Term), leader, f.Late, num)
+	return append(values, int64(f.Index), fate, orderHash, int64(f.Epoch), int64(f.Term), leader, f.Late)
 }
 
 // end stores the sums of the emission.
 func (x *emission) end() {
+	x.grown[x.room] = true
 	for _, e := range x.emitted {
 		x.exec(`INSERT INTO emitted (room, origin, seq, hash) VALUES (?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET seq = excluded.seq, hash = excluded.hash WHERE excluded.seq > seq`,

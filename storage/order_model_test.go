@@ -155,6 +155,7 @@ type play struct {
 	authors []*author
 	places  [][]byte // that lines ever had
 	hides   int      // percent of lines that take no index
+	routine bool     // the next write brings no repeat, and changes or hides no line
 
 	remembered int // answers from memory
 }
@@ -183,6 +184,9 @@ func (p *play) add() Entry {
 		e.line, e.readable = false, false
 	case kind < 6:
 		said := fmt.Sprint(p.r.IntN(8))
+		if p.routine {
+			said = "only " + e.text
+		}
 		x = a.handed(ts, seed(50), said, said)
 		x.Line.Text = e.text
 		e.stamp = linear.DigestOf(x.Entry.Client)
@@ -193,7 +197,7 @@ func (p *play) add() Entry {
 		x.Line = &Line{KeyID: ordering.KeyID{7}}
 		e.readable = false
 	}
-	if e.line && len(p.m.entries) > 0 && chance(p.r, 20) {
+	if e.line && len(p.m.entries) > 0 && chance(p.r, 20) && !p.routine {
 		id := p.m.entries[p.r.IntN(len(p.m.entries))].id
 		e.changes, x.Line.Changes = &id, true
 		if e.readable {
@@ -223,7 +227,7 @@ func (p *play) emit() (linear.Final, bool) {
 		}
 		if e.line {
 			f.Fate = linear.Shown
-			if chance(p.r, p.hides) {
+			if chance(p.r, p.hides) && !p.routine {
 				f.Fate = []linear.Fate{linear.Repeat, linear.Void}[p.r.IntN(2)]
 			}
 		}
@@ -248,13 +252,14 @@ func (p *play) open() (Opened, bool) {
 	return Opened{}, false
 }
 
-func (p *play) step() {
+// next returns a write that the model has taken.
+func (p *play) next() *Write {
 	w := &Write{Room: p.room}
 	switch {
 	case chance(p.r, 15) && len(p.places) > 0:
 		w.ReadTo = p.places[p.r.IntN(len(p.places))]
 		p.m.markRead(w.ReadTo)
-	case chance(p.r, 15):
+	case chance(p.r, 15) && !p.routine:
 		if o, ok := p.open(); ok {
 			w.Opened = []Opened{o}
 		}
@@ -272,6 +277,11 @@ func (p *play) step() {
 			p.m.settle(upTo)
 		}
 	}
+	return w
+}
+
+func (p *play) step() {
+	w := p.next()
 	before := p.lines()
 	p.s.write(w)
 	if now := linesBefore(p.lines(), w.From()); !slices.EqualFunc(now, linesBefore(before, w.From()), func(a, b Row) bool { return reflect.DeepEqual(a, b) }) {
@@ -326,7 +336,7 @@ func (p *play) check(what string) {
 		p.t.Fatalf("%s: %d recent finals, %v; want %d", what, len(recent), err, n)
 	}
 	var restored []linear.Recent
-	for e, err := range p.s.Restore(ctx, p.room) {
+	for e, err := range p.s.Restore(ctx, p.room, 0) {
 		if err != nil {
 			p.t.Fatalf("%s: restore: %v", what, err)
 		}
@@ -388,9 +398,10 @@ func TestTheFinalListAgreesWithANaiveModel(t *testing.T) {
 			t.Error("nothing came from memory")
 		}
 	}()
-	for seed := range uint64(10) {
+	for seed := range uint64(13) {
 		p := newPlay(t, seed)
 		for step := range 90 {
+			p.routine = seed >= 10 && chance(p.r, 80)
 			p.step()
 			if chance(p.r, 3) {
 				p.s.restart()

@@ -104,7 +104,7 @@ func (p *pager) around(ctx context.Context, place []byte, limit int) (rows []Row
 // writtenAt returns the place before a page of Query.At. It is found by halving:
 // some 30 reads, however long the room is.
 func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
-	last, err := first(ctx, p.now, "end of the final list", `SELECT final`+newestFinals, args{p.room[:], 1}, itself[uint64])
+	last, err := p.now.head(ctx, p.room)
 	if err != nil {
 		return nil, err
 	}

@@ -34,7 +34,7 @@ func (s *Store) Rooms(ctx context.Context) ([]Room, error) {
 
 // Get returns a setting, nil when there is none.
 func (s *Store) Get(ctx context.Context, key string) ([]byte, error) {
-	return first(ctx, s.stmts, "setting "+key, `SELECT value FROM settings WHERE key = ?`, args{key}, itself[[]byte])
+	return first(ctx, s.asIs, "setting "+key, `SELECT value FROM settings WHERE key = ?`, args{key}, itself[[]byte])
 }
 
 // Settings returns the settings whose key begins with prefix, at most
@@ -44,7 +44,7 @@ func (s *Store) Settings(ctx context.Context, prefix string) (map[string][]byte,
 		key   string
 		value []byte
 	}
-	list, err := query(ctx, s.stmts, "settings", `SELECT key, value FROM settings WHERE substr(key, 1, length(?1)) = ?1 ORDER BY key LIMIT ?2`,
+	list, err := query(ctx, s.asIs, "settings", `SELECT key, value FROM settings WHERE substr(key, 1, length(?1)) = ?1 ORDER BY key LIMIT ?2`,
 		args{prefix, MaxSettings}, func(x *setting) []any { return []any{&x.key, &x.value} })
 	found := make(map[string][]byte, len(list))
 	for _, x := range list {
@@ -84,6 +84,9 @@ func (s *Store) Since(ctx context.Context, room ordering.RoomID, arrival uint64,
 // Find returns the line, or the preview, that an id's string names, a hidden one too.
 // The error is ErrNotFound when it is not here.
 func (s *Store) Find(ctx context.Context, room ordering.RoomID, originTag string, seq uint64) (Row, error) {
+	if row, known := s.newest.line(room, originTag, seq); known {
+		return row, nil
+	}
 	return s.stmts.line(ctx, room, originTag, seq)
 }
 
@@ -100,6 +103,9 @@ func (q statements) line(ctx context.Context, room ordering.RoomID, originTag st
 // Client returns the first shown readable line of the room that the client with this key
 // handed in under this id, and whether there is one.
 func (s *Store) Client(ctx context.Context, room ordering.RoomID, key [32]byte, id string) (Row, bool, error) {
+	if isNew, _ := s.stamps.isNew(room, clientNumber(key, id)); isNew {
+		return Row{}, false, nil
+	}
 	rows, err := query(ctx, s.stmts, "client line", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_stamp
 		WHERE room = `+roomNum+` AND stamp = ?2 AND hidden = 0 ORDER BY place`, args{room[:], clientNumber(key, id)}, (*Row).columns)
 	for _, r := range rows {

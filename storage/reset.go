@@ -38,6 +38,7 @@ func asideID(room ordering.RoomID, n int) ordering.RoomID {
 // of Commit. Lines that were read count as read again when they come back.
 func (s *Store) SetAside(ctx context.Context, w *Write) error {
 	return s.do(ctx, "set aside room "+w.Room.String(), func(t *writer) {
+		t.stamps.forget(w.Room) // its lines will come again
 		t.setAside(w.Room)
 		t.apply(w)
 	})
@@ -57,9 +58,8 @@ func (t *writer) setAside(id ordering.RoomID) {
 	}
 }
 
-// readAgain marks those entries of a room, by their numbers, as read that were read in a
-// copy of it that is set aside.
-func (t *writer) readAgain(id ordering.RoomID, room, first, last int64) {
+// asidesOf returns the numbers of the copies of a room that are set aside.
+func (t *writer) asidesOf(id ordering.RoomID, room int64) []int64 {
 	asides, known := t.asides[room]
 	if !known {
 		for n := range maxAside {
@@ -70,7 +70,13 @@ func (t *writer) readAgain(id ordering.RoomID, room, first, last int64) {
 		}
 		t.asides[room] = asides
 	}
-	for _, aside := range asides {
+	return asides
+}
+
+// readAgain marks those entries of a room, by their numbers, as read that were read in a
+// copy of it that is set aside.
+func (t *writer) readAgain(id ordering.RoomID, room, first, last int64) {
+	for _, aside := range t.asidesOf(id, room) {
 		t.exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND num BETWEEN ? AND ? AND EXISTS (
 			SELECT 1 FROM entries old JOIN rooms r ON r.num = old.room
 				WHERE old.room = ? AND old.origin = entries.origin AND old.seq = entries.seq
@@ -141,7 +147,7 @@ func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 		t.exec(setSearchable) // numbers may be given again
 		return true
 	}
-	for _, table := range []string{"authors", "emitted", "control", "control_snapshots", "control_log", "seen"} {
+	for _, table := range []string{"authors", "emitted", "control", "control_snapshots", "control_log", "seen", "outlines"} {
 		t.exec(`DELETE FROM `+table+` WHERE room = ?`, num)
 	}
 	t.exec(`DELETE FROM rooms WHERE num = ?`, num)

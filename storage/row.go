@@ -94,8 +94,8 @@ func (r *Row) describe(e *ordering.Entry) {
 }
 
 // rowOf returns the row of a new line as it will be read.
-func rowOf(num int64, x *Entry) Row {
-	r := Row{Arrival: uint64(num), Line: *x.Line} //nolint:gosec // SQLite counts from 1
+func rowOf(num int64, x *Entry) *Row {
+	r := &Row{Arrival: uint64(num), Line: *x.Line} //nolint:gosec // SQLite counts from 1
 	r.describe(x.Entry)
 	if !r.Line.Readable {
 		r.Line.Text = ""

@@ -41,13 +41,13 @@ type Restored struct {
 	Recent linear.Recent
 }
 
-// Restore returns all entries of the room in acceptance order, each with its Run, as they are
+// Restore returns the entries of the room after an Outline.UpTo in acceptance order, each with its Run, as they are
 // signed. It reads a bounded number at a time; entries committed meanwhile may be among them.
-func (s *Store) Restore(ctx context.Context, room ordering.RoomID) iter.Seq2[Restored, error] {
+func (s *Store) Restore(ctx context.Context, room ordering.RoomID, after uint64) iter.Seq2[Restored, error] {
 	return func(yield func(Restored, error) bool) {
 		reading, stop := context.WithCancel(ctx)
 		parts := make(chan chan restoredPart, min(runtime.GOMAXPROCS(0), readConns-1)) // each is read while those before are used
-		go s.restore(reading, room, parts)
+		go s.restore(reading, room, number(after), parts)
 		defer func() {
 			stop()
 			for part := range parts { // until all readers have ended
@@ -76,17 +76,13 @@ type restoredPart struct {
 
 // restore starts a reader for each restoreEntries of a room. Their parts come in acceptance order; the
 // last one may have an error.
-func (s *Store) restore(ctx context.Context, room ordering.RoomID, parts chan<- chan restoredPart) {
+func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, parts chan<- chan restoredPart) {
 	defer close(parts)
-	head, err := first(ctx, s.stmts, "newest final", `SELECT place`+newestFinals, args{room[:], 1}, itself[[]byte])
-	var old int64 // the newest index that is not wanted
-	if head != nil {
-		old = max(0, number(indexAt(head))-linear.Window)
-	}
-	for after := int64(0); ; {
+	old, err := s.beforeRecent(ctx, room)
+	for {
 		var upTo int64
 		if err == nil {
-			upTo, err = first(ctx, s.stmts, "numbers of entries", `SELECT coalesce(max(num), 0) FROM
+			upTo, err = first(ctx, s.asIs, "numbers of entries", `SELECT coalesce(max(num), 0) FROM
 				(SELECT num FROM entries INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 ORDER BY num LIMIT ?3)`,
 				args{room[:], after, restoreEntries}, itself[int64])
 		}
@@ -100,9 +96,9 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, parts chan<- 
 			return
 		}
 		go func(after int64) {
-			entries, err := query(ctx, s.stmts, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), bytes
+			entries, err := query(ctx, s.asIs, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), bytes
 				FROM entries INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 AND num <= ?3 ORDER BY num`,
-				args{room[:], after, upTo, old}, (*Restored).columns)
+				args{room[:], after, upTo, number(old)}, (*Restored).columns)
 			part <- restoredPart{entries, err}
 		}(after)
 		after = upTo
@@ -133,17 +129,18 @@ type runEnd struct {
 	seq    uint64
 	length int
 	sig    [64]byte
+	only   *ordering.Entry // if the run is one short entry, as most are
 }
 
 const (
-	selectEnds = `SELECT num, seq, run, sig FROM entries `
+	selectEnds = `SELECT num, seq, run, sig, iif(run = 1 AND length(bytes) <= 2048, bytes, NULL) FROM entries `
 	ofOrigin   = `WHERE room = ` + roomNum + ` AND origin = ` + originNum + ` `
 )
 
 // runEnds runs a statement of selectEnds and ofOrigin; values are its parameters from ?3 on.
 func (s *Store) runEnds(ctx context.Context, room ordering.RoomID, o ordering.Origin, text string, values ...any) ([]runEnd, error) {
-	ends, err := query(ctx, s.stmts, "ends of runs", text, append(args{room[:], o.Bytes()}, values...), func(e *runEnd) []any {
-		return []any{&e.num, &e.seq, &e.length, scanArray(e.sig[:])}
+	ends, err := query(ctx, s.asIs, "ends of runs", text, append(args{room[:], o.Bytes()}, values...), func(e *runEnd) []any {
+		return []any{&e.num, &e.seq, &e.length, scanArray(e.sig[:]), scanEntry(&e.only)}
 	})
 	for i := range ends {
 		ends[i].origin = o
@@ -285,7 +282,10 @@ func (s *Store) runs(ctx context.Context, room ordering.RoomID, wants []ordering
 
 // run reads the run that ends at e.
 func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (ordering.Run, error) {
-	all, err := query(ctx, s.stmts, "run", `SELECT num, bytes FROM entries `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
+	if e.only != nil {
+		return ordering.Run{Entries: []*ordering.Entry{e.only}, Sig: e.sig}, nil
+	}
+	all, err := query(ctx, s.asIs, "run", `SELECT num, bytes FROM entries `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
 		args{room[:], e.origin.Bytes(), number(e.seq - uint64(e.length) + 1), number(e.seq)},
 		func(n *accepted) []any { return []any{&n.num, scanEntry(&n.Entry.Entry)} })
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 func restored(t *testing.T, s *Store, room ordering.RoomID) []ordering.EntryID {
 	t.Helper()
 	var ids []ordering.EntryID
-	for e, err := range s.Restore(t.Context(), room) {
+	for e, err := range s.Restore(t.Context(), room, 0) {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -134,7 +134,7 @@ func TestAnErasedEntryKeepsItsPlace(t *testing.T) {
 	if got := served(t, s, room, 0, ordering.Want{Origin: a.origin}); !slices.Equal(got, []string{"1:1-3"}) { // and verified
 		t.Errorf("served %q", got)
 	}
-	for e, err := range s.Restore(t.Context(), room) {
+	for e, err := range s.Restore(t.Context(), room, 0) {
 		if err != nil || e.Beside || e.Entry.Erased != (e.Entry.Seq == 2) {
 			t.Errorf("entry %d: beside %t, erased %t, %v", e.Entry.Seq, e.Beside, e.Entry.Erased, err)
 		}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 	"unicode"
 
 	"tertulia/chat"
@@ -16,9 +15,7 @@ import (
 const (
 	maxSearchBytes = 1024
 	maxSearchWords = 32
-	maxUnindexed   = 32 << 10    // bytes of text whose words are not indexed yet
-	indexPause     = time.Second // between a line and its words
-	indexAgain     = time.Minute // after the disk did not take them
+	maxUnindexed   = 512 << 10 // bytes of text whose words are not indexed yet
 )
 
 // Hit is a row found by Search.
@@ -35,6 +32,7 @@ func (s *Store) Search(ctx context.Context, rooms []ordering.RoomID, text string
 	if match == "" {
 		return nil, nil
 	}
+	now := s.stmts.current(ctx)
 	if s.unindexed.Load() {
 		err := s.do(ctx, "index words", (*writer).index)
 		if err != nil && chat.CodeOf(err) != chat.CodeDisk { // on a full disk, the newest words are not found
@@ -44,7 +42,7 @@ func (s *Store) Search(ctx context.Context, rooms []ordering.RoomID, text string
 	if rooms != nil {
 		var in []string
 		for _, r := range rooms {
-			num, err := first(ctx, s.stmts, "room", `SELECT num FROM rooms WHERE id = ?`, args{r[:]}, itself[int64])
+			num, err := first(ctx, now, "room", `SELECT num FROM rooms WHERE id = ?`, args{r[:]}, itself[int64])
 			if err != nil {
 				return nil, err
 			}
@@ -55,7 +53,7 @@ func (s *Store) Search(ctx context.Context, rooms []ordering.RoomID, text string
 		}
 		match += " AND room : (" + strings.Join(in, " OR ") + ")"
 	}
-	return query(ctx, s.stmts, "search", `SELECT r.id, `+rowColumns+` FROM words w
+	return query(ctx, now, "search", `SELECT r.id, `+rowColumns+` FROM words w
 		CROSS JOIN entries e ON e.num = w.rowid AND e.hidden = 0
 		CROSS JOIN rooms r ON r.num = e.room
 		WHERE words MATCH ?1 ORDER BY w.rowid DESC LIMIT ?2`, args{match, bound(limit)}, func(h *Hit) []any {
@@ -65,15 +63,7 @@ func (s *Store) Search(ctx context.Context, rooms []ordering.RoomID, text string
 
 const setSearchable = `UPDATE searchable SET up_to = (SELECT coalesce(max(num), 0) FROM entries)`
 
-// indexLater notes that there is more text whose words are not indexed. The commit of a short line would
-// take twice as long with its words.
-func (t *writer) indexLater(bytes int) {
-	if t.unindexed += bytes; t.unindexed > maxUnindexed {
-		t.index()
-	}
-}
-
-// index has the words of all lines found.
+// index has the words of all lines found. The commit of a short line would take twice as long with its words.
 func (t *writer) index() {
 	if t.unindexed == 0 {
 		return

@@ -15,6 +15,7 @@ import (
 type statements struct {
 	prepare func(context.Context, string) (*sql.Stmt, error) // on one connection or on a pool
 	ready   *sync.Map                                        // *sql.Stmt by text
+	catchUp func(context.Context) error                      // nil: the database is read as it is
 
 	tx     *sql.Tx   // if set, the statements run in it
 	missed *[]string // texts that were not ready when tx needed them
@@ -38,6 +39,7 @@ func (q statements) makeReady(ctx context.Context, text string) error {
 
 // with calls use with the statement of a text.
 func (q statements) with(ctx context.Context, text string, use func(*sql.Stmt) error) error {
+	q = q.current(ctx)
 	if q.tx == nil {
 		if err := q.makeReady(ctx, text); err != nil {
 			return err
@@ -59,15 +61,19 @@ func (q statements) with(ctx context.Context, text string, use func(*sql.Stmt) e
 	return use(own)
 }
 
-func (q statements) close() {
-	for _, st := range q.ready.Range {
-		st.(*sql.Stmt).Close()
+// current returns statements that see all that was committed so far, and wait for nothing later. If the disk
+// keeps the database from catching up, people still read what it has.
+func (q statements) current(ctx context.Context) statements {
+	if q.catchUp != nil {
+		_ = q.catchUp(ctx)
 	}
+	q.catchUp = nil
+	return q
 }
 
 // snapshot returns statements that all see the database as it is now, until end.
 func (s *Store) snapshot(ctx context.Context) (now statements, end func(), err error) {
-	now = s.stmts
+	now = s.stmts.current(ctx)
 	now.missed = new([]string)
 	now.tx, err = s.read.BeginTx(ctx, nil)
 	if err != nil {
@@ -162,8 +168,12 @@ func scanOrigin(to *ordering.Origin) blob {
 	}
 }
 
+// scanEntry changes nothing for NULL.
 func scanEntry(to **ordering.Entry) blob {
 	return func(b []byte) error {
+		if b == nil {
+			return nil
+		}
 		e, err := ordering.DecodeEntry(bytes.Clone(b))
 		if err == nil {
 			*to = e

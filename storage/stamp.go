@@ -1,8 +1,11 @@
 package storage
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"slices"
+	"sync"
 
 	"tertulia/ordering"
 )
@@ -29,4 +32,74 @@ func stampOf(c *ordering.Stamp, l *Line) stamp {
 func clientNumber(key [32]byte, id string) int64 {
 	h := sha256.Sum256(append(key[:], id...))
 	return int64(binary.BigEndian.Uint64(h[:]))
+}
+
+// stamps tells without the database that a client's id is new in a room. It has 32 bits of each: of a
+// million lines, one in 4,000 new ids seems known, and the database is asked.
+type stamps struct {
+	mu    sync.Mutex
+	rooms map[ordering.RoomID]*roomStamps // those that were written to since the start
+}
+
+type roomStamps struct {
+	stored []int32 // when the room was first written to, ascending
+	added  map[int32]bool
+}
+
+func shorten(client int64) int32 { return int32(client >> 32) }
+
+// isNew reports whether it is certain that no shown line has a clientNumber, and whether the room is known.
+func (s *stamps) isNew(room ordering.RoomID, client int64) (isNew, known bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r := s.rooms[room]
+	if r == nil {
+		return false, false
+	}
+	_, stored := slices.BinarySearch(r.stored, shorten(client))
+	return !stored && !r.added[shorten(client)], true
+}
+
+// add notes the stamp of a line that is being stored.
+func (s *stamps) add(room ordering.RoomID, st stamp) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if r := s.rooms[room]; r != nil && st.client != nil {
+		r.added[shorten(st.client.(int64))] = true
+	}
+}
+
+// addNew is add for a line on its way to the journal. It reports whether the line is certainly no repeat.
+func (s *stamps) addNew(db statements, room ordering.RoomID, st stamp) bool {
+	if st.client == nil {
+		return true
+	}
+	isNew, known := s.isNew(room, st.client.(int64))
+	if !known && s.load(db, room) == nil {
+		isNew, _ = s.isNew(room, st.client.(int64))
+	}
+	s.add(room, st)
+	return isNew
+}
+
+func (s *stamps) load(db statements, room ordering.RoomID) error {
+	stored, err := query(context.Background(), db, "stamps", `SELECT stamp FROM entries INDEXED BY lines_stamp
+		WHERE room = `+roomNum+` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`, args{room[:]}, func(u *unsigned) []any { return []any{u} })
+	if err != nil {
+		return err
+	}
+	r := &roomStamps{stored: make([]int32, len(stored)), added: make(map[int32]bool)}
+	for i, client := range stored {
+		r.stored[i] = shorten(int64(client))
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.rooms[room] = r
+	return nil
+}
+
+func (s *stamps) forget(room ordering.RoomID) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.rooms, room)
 }

@@ -1,11 +1,10 @@
 package storage
 
 import (
-	"database/sql"
 	"fmt"
+	"slices"
 
 	"github.com/ncruces/go-sqlite3"
-	"github.com/ncruces/go-sqlite3/driver"
 	"github.com/ncruces/go-sqlite3/util/vfsutil"
 	"github.com/ncruces/go-sqlite3/vfs"
 	"github.com/ncruces/go-sqlite3/vfs/adiantum"
@@ -17,6 +16,7 @@ import (
 const (
 	encryptedVFS = "tertulia"
 	walPieces    = 1 << 20 // bytes put together at most
+	walBlock     = 4096    // bytes that are encrypted together
 	walHead      = 32
 	walFrame     = 24 + 4096 // a page and what SQLite writes before it
 )
@@ -43,22 +43,29 @@ type wal struct {
 	pieces []byte
 	at     int64 // where the pieces belong
 	lazy   bool  // the commit under way may be lost with the power, but not before those that follow it
+	synced bool  // no commit may be lost; a killed process may have left one
+
+	sole   bool   // nobody else writes the file, so blocks that were read stay as they are
+	read   []byte // the blocks that were read last
+	readAt int64
 }
 
-// walOf returns the log of a connection.
-func walOf(conn *sql.Conn) (w *wal, err error) {
-	err = conn.Raw(func(c any) error {
-		file, err := c.(driver.Conn).Raw().FileControl("main", sqlite3.FCNTL_JOURNAL_POINTER)
-		w, _ = file.(*wal)
-		if err == nil && w == nil {
-			return fmt.Errorf("storage: the log is a %T", file)
-		}
-		return err
-	})
-	return w, err
+// walOf returns the log of the connection that writes.
+func walOf(conn *sqlite3.Conn) (*wal, error) {
+	file, err := conn.FileControl("main", sqlite3.FCNTL_JOURNAL_POINTER)
+	if err != nil {
+		return nil, err
+	}
+	w, ok := file.(*wal)
+	if !ok {
+		return nil, fmt.Errorf("storage: the log is a %T", file)
+	}
+	w.sole = true
+	return w, nil
 }
 
 func (w *wal) WriteAt(p []byte, at int64) (int, error) {
+	w.read = w.read[:0]
 	if at != w.at+int64(len(w.pieces)) || len(w.pieces)+len(p) > walPieces {
 		if err := w.flush(); err != nil {
 			return 0, err
@@ -85,18 +92,47 @@ func (w *wal) ReadAt(p []byte, at int64) (int, error) {
 	if err := w.flush(); err != nil {
 		return 0, err
 	}
+	if w.sole && len(p) == walBlock && w.readBlocks(at-at%walBlock) {
+		return copy(p, w.read[at-w.readAt:]), nil
+	}
 	return w.File.ReadAt(p, at)
+}
+
+// readBlocks reads the two blocks over which a page lies. Whole blocks need no lock, and the first one was
+// mostly decrypted for the page before.
+func (w *wal) readBlocks(at int64) bool {
+	kept := 0
+	if len(w.read) > 0 && at == w.readAt+walBlock {
+		kept = copy(w.read, w.read[walBlock:])
+	}
+	w.read, w.readAt = slices.Grow(w.read[:kept], 2*walBlock-kept)[:2*walBlock], at
+	if _, err := w.File.ReadAt(w.read[kept:], at+int64(kept)); err != nil {
+		w.read = w.read[:0]
+	}
+	return len(w.read) > 0
 }
 
 func (w *wal) Sync(flags vfs.SyncFlag) error {
 	commits := len(w.pieces) > 0 // else it is the head of a new log, or a checkpoint
+	w.synced = false
 	if err := w.flush(); err != nil || commits && w.lazy {
 		return err
 	}
-	return w.File.Sync(flags)
+	err := w.File.Sync(flags)
+	w.synced = err == nil
+	return err
+}
+
+// syncEarlier syncs lazy commits. A later commit does so only if it changes something.
+func (w *wal) syncEarlier() error {
+	if w.synced {
+		return nil
+	}
+	return w.Sync(vfs.SYNC_NORMAL)
 }
 
 func (w *wal) Truncate(size int64) error {
+	w.read = w.read[:0]
 	if err := w.flush(); err != nil {
 		return err
 	}

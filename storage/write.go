@@ -1,25 +1,28 @@
 package storage
 
 import (
-	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"reflect"
-	"slices"
 	"time"
+
+	"github.com/ncruces/go-sqlite3"
+	"github.com/ncruces/go-sqlite3/driver"
 
 	"tertulia/ordering"
 )
 
-// writer makes the changes of jobs. It belongs to Run's goroutine.
+// writer makes the changes of jobs. One goroutine at a time has it.
 //
 // The first error of a job stays in err. From then on no statement runs, those that
 // read find nothing, and commit undoes the job. So the methods need not check each step.
 type writer struct {
-	statements
-	log *wal
-	err error
+	conn      *sqlite3.Conn
+	prepared  map[string]*sqlite3.Stmt // by text
+	log       *wal
+	stamps    *stamps
+	journaled uint64 // the number of the newest record that the database has
+	err       error
 
 	rooms     map[ordering.RoomID]int64
 	origins   map[ordering.Origin]int64
@@ -28,16 +31,26 @@ type writer struct {
 	news      map[ordering.RoomID]*news // of this transaction
 	now       *news                     // of the room that is written to
 	changes   bool                      // so far, the Write has lines that change others
+	grown     map[int64]bool            // rooms that may have enough entries for another outline
 	scrub     bool                      // the log has texts that were erased
 	scrubAt   time.Time                 // not to be tried before
 	unindexed int                       // bytes of text whose words are not indexed, at most
 }
 
-func newWriter(conn *sql.Conn) (*writer, error) {
-	log, err := walOf(conn)
-	t := &writer{statements: newStatements(conn.PrepareContext), log: log}
+// newWriter takes a connection that nobody else uses until close.
+func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
+	t := &writer{prepared: make(map[string]*sqlite3.Stmt), stamps: s, grown: make(map[int64]bool)}
 	t.forget()
-	return t, err
+	t.err = conn.Raw(func(c any) (err error) {
+		t.conn = c.(driver.Conn).Raw()
+		t.log, err = walOf(t.conn)
+		return err
+	})
+	t.find(`SELECT up_to FROM journaled`, nil, &t.journaled)
+	for _, room := range findAll(t, `SELECT room FROM control`, nil, itself[int64]) {
+		t.grown[room] = true
+	}
+	return t, t.err
 }
 
 // forget drops what may not have become durable.
@@ -65,65 +78,28 @@ func (t *writer) failed(format string, args ...any) bool {
 	return true
 }
 
-// do calls use with the statement of a text, unless the job has failed.
-func (t *writer) do(text string, use func(*sql.Stmt) error) {
-	if t.err == nil {
-		t.err = t.with(context.Background(), text, use)
-	}
-}
-
-// exec runs a statement. It returns how many rows changed, and the number of the row
-// inserted last, 0 if none was.
-func (t *writer) exec(text string, values ...any) (changed, last int64) {
-	t.do(text, func(st *sql.Stmt) error {
-		done, err := st.Exec(values...)
-		if err == nil {
-			changed, err = done.RowsAffected()
-		}
-		if err == nil && changed > 0 {
-			last, err = done.LastInsertId()
-		}
-		return err
-	})
-	return changed, last
-}
-
-// find scans the first row of a SELECT and reports whether there is one.
-func (t *writer) find(text string, values args, into ...any) (found bool) {
-	t.do(text, func(st *sql.Stmt) error {
-		err := st.QueryRow(values...).Scan(into...)
-		if errors.Is(err, sql.ErrNoRows) {
-			return nil
-		}
-		found = err == nil
-		return err
-	})
-	return found
-}
-
-// findAll returns all rows of a SELECT, like query.
-func findAll[T any](t *writer, text string, values args, columns func(*T) []any) []T {
-	if t.err != nil {
-		return nil
-	}
-	all, err := collect(context.Background(), t.statements, text, values, columns)
-	t.fail(err)
-	return all
-}
-
-// commit applies the jobs in one transaction. A job that fails by itself gets its
-// error in job.err and leaves no trace; the error returned is the disk's, and then
-// nothing is kept.
-func (t *writer) commit(group []*job) error {
+// commit applies the records of a round and then the jobs, in one transaction. A job that fails by itself
+// gets its error in job.err and leaves no trace; the error returned is the disk's, and then nothing is kept.
+func (t *writer) commit(r *round, group []*job) error {
 	t.err = nil
-	t.news, t.now = make(map[ordering.RoomID]*news), &news{}
+	t.news, t.now = make(map[ordering.RoomID]*news), &news{} // those of records were told already
 	t.exec(`BEGIN IMMEDIATE`)
+	t.keepBacklog(r)
 	for _, j := range group {
-		t.run(j, len(group) == 1)
+		t.run(j, len(group) == 1 && r.upTo == t.journaled)
 	}
-	t.log.lazy = !slices.ContainsFunc(group, func(j *job) bool { return !j.lazy })
+	if t.unindexed > maxUnindexed {
+		t.index()
+	}
+	t.log.lazy = !r.synced
 	t.exec(`COMMIT`)
 	t.log.lazy = false
+	if t.err == nil {
+		t.journaled = r.upTo
+	}
+	if t.err == nil && r.synced {
+		t.err = t.log.syncEarlier()
+	}
 	if !t.failed("storage: commit") {
 		return nil
 	}
@@ -201,19 +177,23 @@ func (t *writer) apply(w *Write) {
 	}
 	t.keepEntries(room, w)
 	for i := range w.Opened {
-		t.openLine(room, &w.Opened[i])
+		t.openLine(w.Room, room, &w.Opened[i])
 	}
 	t.keepFinals(room, w.Finals)
 	t.keepControl(room, w.Control, w.Mark)
-	for _, s := range w.Seen {
-		t.exec(`INSERT OR REPLACE INTO seen (room, origin, seq, pledge) VALUES (?, ?, ?, ?)`,
-			room, t.origin(s.Origin), int64(s.Seq), ordering.EncodePledge(s.Pledge))
-	}
+	t.keepSeen(room, w.Seen)
 	if w.Install != nil {
 		t.install(room, w.Install)
 	}
 	if w.ReadTo != nil {
 		t.markRead(room, w.ReadTo)
+	}
+}
+
+func (t *writer) keepSeen(room int64, seen []ordering.Seen) {
+	for _, s := range seen {
+		t.exec(`INSERT OR REPLACE INTO seen (room, origin, seq, pledge) VALUES (?, ?, ?, ?)`,
+			room, t.origin(s.Origin), int64(s.Seq), ordering.EncodePledge(s.Pledge))
 	}
 }
 

@@ -29,7 +29,11 @@ func Write(w io.Writer, event any) error {
 // Escape returns JSON in which characters that could act on a terminal are \u escapes, which
 // stand for the same text.
 func Escape(text []byte) []byte {
-	if !bytes.ContainsFunc(text, unsafe) {
+	ascii := 0
+	for ascii < len(text) && text[ascii] < 0x7f {
+		ascii++
+	}
+	if !bytes.ContainsFunc(text[ascii:], unsafe) {
 		return text
 	}
 	var escaped bytes.Buffer
@@ -279,10 +283,11 @@ type Sent struct {
 	ClientID  string `json:"client_id"`
 	ID        string `json:"id"`
 	Duplicate bool   `json:"duplicate,omitempty"`
+	Index     uint64 `json:"index,omitempty"`
 }
 
 // SentOf returns the line of s.
-func SentOf(s chat.Sent) Sent { return Sent{"sent", s.ClientID, s.ID, s.Duplicate} }
+func SentOf(s chat.Sent) Sent { return Sent{"sent", s.ClientID, s.ID, s.Duplicate, s.Index} }
 
 // Error says what could not be done, and what to do.
 type Error struct {

@@ -8,8 +8,10 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// AckPause is the time between two Acks while there is something new to acknowledge (L3).
+// AckPause is the longest time between two Acks while there is something new to acknowledge (L3).
 const AckPause = 5 * time.Millisecond
+
+const listenerPause = 250 * time.Microsecond // of that, for each member that gets the Ack
 
 const ackRepeat = time.Second // between two Acks without anything new, while something waits (L3)
 
@@ -51,7 +53,7 @@ func (q *Queue) Ack(now time.Time) (ordering.Ack, bool) {
 		return ordering.Ack{}, false
 	}
 	a := q.currentAck()
-	q.lastAck, q.lastAckAt = a, now
+	q.lastAck, q.lastAckAt, q.pause = a, now, AckPause
 	if a.Ask = len(q.natives) > 0 && !now.Before(q.askedAt.Add(ackRepeat)); a.Ask {
 		q.askedAt = now
 	}
@@ -60,6 +62,9 @@ func (q *Queue) Ack(now time.Time) (ordering.Ack, bool) {
 	}
 	return a, true
 }
+
+// Sent says to how many members the last Ack went. The fewer they are, the sooner the next may follow.
+func (q *Queue) Sent(listeners int) { q.pause = min(AckPause, time.Duration(listeners)*listenerPause) }
 
 // AckDue returns when Ack has something to send if nothing changes until then; zero means
 // never.
@@ -76,7 +81,7 @@ func (q *Queue) AckDue() time.Time {
 	}
 	a := q.currentAck()
 	if a.Clock != q.lastAck.Clock || a.Sealed != q.lastAck.Sealed || !slices.Equal(a.Have, q.lastAck.Have) {
-		return q.lastAckAt.Add(AckPause)
+		return q.lastAckAt.Add(q.pause)
 	}
 	if waits || q.seal != nil {
 		return q.lastAckAt.Add(ackRepeat)

@@ -55,7 +55,8 @@ type Queue struct {
 	backdated map[ordering.Origin]bool         // origins that broke the promise of an Ack in this epoch (L4)
 	lastAck   ordering.Ack                     // of this replica
 	lastAckAt time.Time
-	askedAt   time.Time // the last time that this replica asked for Acks
+	pause     time.Duration // after it
+	askedAt   time.Time     // the last time that this replica asked for Acks
 }
 
 // entry is an entry in the queue.

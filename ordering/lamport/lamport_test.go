@@ -537,6 +537,11 @@ func TestAcksWithNewsAreAtLeastAckPauseApart(t *testing.T) {
 	if due := k.AckDue(); !due.Equal(at(0).Add(AckPause)) {
 		t.Errorf("due at %s", due)
 	}
+	for listeners, pause := range map[int]time.Duration{2: AckPause / 10, 59: AckPause} {
+		if k.Sent(listeners); !k.AckDue().Equal(at(0).Add(pause)) {
+			t.Errorf("with %d listeners, due at %s", listeners, k.AckDue())
+		}
+	}
 	k.hold("a2")
 	a, says := k.Ack(at(5))
 	if !says || a.Clock != 2 || !a.Ask {

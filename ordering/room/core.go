@@ -195,6 +195,16 @@ func (c *Core) Restore(e *ordering.Entry, run int, beside bool) {
 	}
 }
 
+// RestoreOutline is Restore for emitted entries of which the disk has a dag.Outline. It calls restored with
+// those that are whole there.
+func (c *Core) RestoreOutline(outline []byte, restored func(*ordering.Entry)) error {
+	c.graph.Reserve(c.disk.emitted)
+	return c.graph.RestoreOutline(outline, func(e *ordering.Entry) {
+		c.Restore(e, 0, false)
+		restored(e)
+	})
+}
+
 // RestoreRecent adds one of the newest linear.Window entries of the final list, in any order. The
 // owner has given them all to New or calls it for all.
 func (c *Core) RestoreRecent(r linear.Recent) { c.disk.Recent = append(c.disk.Recent, r) }

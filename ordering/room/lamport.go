@@ -57,6 +57,7 @@ func (f *finality) acknowledge() {
 		return
 	}
 	a.Pledge = f.pledge()
+	f.holdback.Sent(f.graph.MemberCount() - 1)
 	for _, p := range f.peers.all() {
 		f.peers.signal(p.device, &a)
 	}

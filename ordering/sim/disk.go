@@ -60,6 +60,22 @@ func newDisk() *disk {
 	return &disk{have: make(ordering.Vector), emitted: make(map[ordering.Origin]ordering.Ref), seen: make(map[ordering.Origin]ordering.Seen)}
 }
 
+// outline returns the outline of the first runs that are emitted, and the runs after them. As in the program,
+// a disk with a fork has none.
+func (d *disk) outline() (_ []byte, rest []dag.Accepted) {
+	if slices.ContainsFunc(d.runs, func(a dag.Accepted) bool { return a.Branch != ordering.Hash{} }) {
+		return nil, d.runs
+	}
+	var entries []*ordering.Entry
+	for rest = d.runs; len(rest) > 0; rest = rest[1:] {
+		if last := rest[0].Run.Run().Last(); last.Seq > d.emitted[last.Origin].Seq {
+			break
+		}
+		entries = append(entries, rest[0].Entries()...)
+	}
+	return dag.Outline(entries), rest
+}
+
 // image returns a copy that later commits do not change.
 func (d *disk) image() *disk {
 	c := *d

@@ -51,7 +51,11 @@ func (n *node) reload() {
 	n.generation++
 	n.membersVersion = -1
 	n.said = nil
-	for _, a := range n.disk.runs {
+	outline, rest := n.disk.outline()
+	if err := n.core.RestoreOutline(outline, func(*ordering.Entry) {}); err != nil {
+		w.failf(n.i, "U7", "it cannot read its outline: %v", err)
+	}
+	for _, a := range rest {
 		for _, e := range a.Entries() {
 			run := 0
 			if e == a.Run.Run().Last() {

@@ -16,6 +16,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/natefinch/atomic"
@@ -33,14 +34,19 @@ type Key [chacha20poly1305.KeySize]byte
 const Overhead = chacha20poly1305.NonceSizeX + chacha20poly1305.Overhead
 
 // Seal encrypts text.
-func (k Key) Seal(text []byte) []byte {
-	nonce := make([]byte, chacha20poly1305.NonceSizeX, len(text)+Overhead)
+func (k Key) Seal(text []byte) []byte { return k.AppendSealed(nil, text) }
+
+// AppendSealed appends what Seal returns.
+func (k Key) AppendSealed(to, text []byte) []byte {
+	at := len(to)
+	to = slices.Grow(to, len(text)+Overhead)[:at+chacha20poly1305.NonceSizeX]
+	nonce := to[at:]
 	rand.Read(nonce)
 	aead, err := chacha20poly1305.NewX(k[:])
 	if err != nil {
 		panic(err) // of the key's length alone
 	}
-	return aead.Seal(nonce, nonce, text, nil)
+	return aead.Seal(to, nonce, text, nil)
 }
 
 // Open decrypts what Seal returned. It fails when another key sealed it, or when

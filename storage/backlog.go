@@ -1,0 +1,99 @@
+package storage
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"tertulia/ordering"
+	"tertulia/ordering/control"
+)
+
+// keepBacklog stores the records of a round. Those of a room are stored together, so that a line that is
+// final by now is written only once.
+func (t *writer) keepBacklog(r *round) {
+	if r.upTo == t.journaled {
+		return
+	}
+	t.exec(`UPDATE journaled SET up_to = ?`, number(r.upTo))
+	byRoom := make(map[int64][]*record)
+	for _, x := range r.records {
+		room := t.room(x.Room)
+		byRoom[room] = append(byRoom[room], x)
+	}
+	for room, records := range byRoom {
+		t.keepLog(room, records)
+		for len(records) > 0 && t.err == nil {
+			x := t.emission(room)
+			if bytes.Equal(x.readTail, tailBegins) && len(t.asidesOf(records[0].Room, room)) == 0 {
+				x.keepRecords(records)
+				break
+			}
+			t.keepRecord(room, records[0]) // which lines count as read depends on each step
+			records = records[1:]
+		}
+	}
+}
+
+// keepLog stores the control log of some records, and what they have seen.
+func (t *writer) keepLog(room int64, records []*record) {
+	var sum control.Save
+	var appended control.Saved
+	var mark []byte
+	for _, r := range records {
+		if r.Control != nil {
+			d := *r.Control
+			appended.Apply(d)
+			if len(d.Append) > 0 && len(appended.Log) == len(d.Append) {
+				t.exec(cutLog, room, number(d.Append[0].Index)) // also if a later record drops these again
+			}
+			d.Append = nil
+			sum = sum.Then(d)
+			sum.RaftApplied = cmp.Or(d.RaftApplied, sum.RaftApplied)
+		}
+		if r.Mark != nil {
+			mark = r.Mark
+		}
+		t.keepSeen(room, r.Seen)
+	}
+	sum.Append = appended.Log
+	t.keepControl(room, &sum, mark)
+}
+
+// keepRecord stores the entries of a record, and then its finals.
+func (t *writer) keepRecord(room int64, r *record) {
+	t.emission(room).keepRecords([]*record{{&Write{Room: r.Room, Entries: r.Entries}, r.first, r.arrivedMS}})
+	t.readAgain(r.Room, room, r.first, r.first+int64(len(r.Entries))-1)
+	t.keepFinals(room, r.Finals)
+}
+
+// keepRecords emits the finals of records, and then inserts their entries as they are by then.
+func (x *emission) keepRecords(records []*record) {
+	count := 0
+	for _, r := range records {
+		count += len(r.Entries)
+	}
+	rows := make([]newRow, 0, count)
+	x.fresh = make(map[ordering.EntryID]*newRow, count)
+	for _, r := range records {
+		for i := range r.Entries {
+			rows = append(rows, x.newRow(x.room, &r.Entries[i], r.first+int64(i), r.arrivedMS))
+			x.fresh[r.Entries[i].Entry.ID()] = &rows[len(rows)-1]
+		}
+		x.emitAll(r.Finals)
+	}
+	for i := range rows {
+		if x.insert(x.room, &rows[i]) == 0 {
+			x.fail(errPlaceTaken)
+		}
+		if l := rows[i].Line; l != nil {
+			x.shown++
+			x.unindexed += len(l.Text)
+		}
+	}
+	if slices.ContainsFunc(records, func(r *record) bool { return len(r.Finals) > 0 }) {
+		x.end()
+	} else {
+		x.count(x.room, x.shown)
+	}
+}

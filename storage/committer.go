@@ -1,0 +1,256 @@
+package storage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// When the database catches up with the journal, if no reader asks earlier.
+const (
+	maxBacklogBytes = 2 << 20
+	tidyPause       = time.Second           // after a write; then its words are indexed, too
+	tidyAgain       = time.Minute           // after the disk did not take that
+	outlinePause    = 20 * time.Millisecond // between two outlines while nobody writes
+	busyRecords     = 32                    // in the backlog; then outlines wait
+)
+
+// minFreeBytes is the free space below which the journal is not used: the database must be able to follow.
+const minFreeBytes = 16 * maxJournalBytes
+
+// committer makes jobs durable. Routine writes (routine.go) go to the journal, and the database catches up
+// with many of them at once, on a goroutine of its own. All other jobs go to the database, after the
+// backlog. It belongs to Run's goroutine.
+type committer struct {
+	*Store
+	w        *writer // while the database catches up, that goroutine has it
+	journal  *journal
+	forecast *forecast
+	direct   bool // the database has failed, so the journal takes nothing more
+
+	backlog []*record // that the database lacks
+	bytes   int       // of those that it has not begun with
+	readers []*job    // that wait for those
+	round   *round    // under way, or nil
+	ended   chan error
+	tidyAt  <-chan time.Time // nil: nothing is planned
+	tidyDue bool
+}
+
+// round is one transaction in which the database catches up.
+type round struct {
+	records []*record
+	upTo    uint64 // the number of the last one
+	readers []*job
+	chores  []*job // work that could wait
+	synced  bool   // else a power cut may undo it, and the journal is still needed
+}
+
+// recover gives the database the records that a killed process has left in the journal.
+func (c *committer) recover() (err error) {
+	c.journal.last = c.w.journaled
+	if c.backlog, err = c.journal.read(); err != nil {
+		return err
+	}
+	if err := c.toDatabase(nil); err != nil {
+		return err
+	}
+	return c.journal.remove()
+}
+
+// Run commits what waits until ctx ends, then what still waits, and returns nil.
+func (s *Store) Run(ctx context.Context) error {
+	defer s.stop()
+	c := s.committer
+	for {
+		c.plan()
+		select {
+		case <-s.wake:
+			c.commitWaiting()
+		case err := <-c.ended:
+			c.endRound(err)
+		case <-c.tidyAt:
+			c.tidyAt, c.tidyDue = nil, true
+		case <-ctx.Done():
+			s.refuseMore()
+			c.commitWaiting()
+			if c.toDatabase(nil) == nil {
+				_ = c.journal.remove() // the next start does what fails here
+			}
+			return nil
+		}
+	}
+}
+
+// commitWaiting commits everything that waits, a group at a time.
+func (c *committer) commitWaiting() {
+	for group := c.takeGroup(); len(group) > 0; group = c.takeGroup() {
+		group = slices.DeleteFunc(group, func(j *job) bool {
+			if j.apply == nil {
+				c.readers = append(c.readers, j)
+			}
+			return j.apply == nil
+		})
+		if len(group) > 0 {
+			c.commit(group)
+		}
+		c.plan()
+	}
+}
+
+// commit commits jobs together, and tells those who wait for them.
+func (c *committer) commit(group []*job) {
+	began := time.Now()
+	var err error
+	if !c.toJournal(group) {
+		err = c.toDatabase(group)
+	}
+	c.Commits.Observe(time.Since(began).Seconds())
+	if err == nil {
+		c.transactions.Add(1)
+	}
+	answer(group, err)
+}
+
+// answer ends jobs, each with its own error unless there is one of the disk.
+func answer(jobs []*job, disk error) {
+	for _, j := range jobs {
+		if disk != nil {
+			j.err = disk
+		}
+		j.done <- j.err
+	}
+}
+
+// toJournal reports whether the journal took the jobs. If not, toDatabase must follow.
+func (c *committer) toJournal(group []*job) bool {
+	if c.direct || len(c.backlog) == 0 && !c.hasSpace() {
+		return false
+	}
+	records, told := make([]*record, len(group)), make([]*news, len(group))
+	sync := false
+	for i, j := range group {
+		if j.write == nil || j.bytes > maxGroupBytes {
+			return false
+		}
+		if records[i], told[i] = c.forecast.take(j.write); records[i] == nil {
+			return false
+		}
+		c.bytes += j.bytes
+		sync = sync || !j.write.Follows
+	}
+	if c.journal.append(records, sync) != nil {
+		return false
+	}
+	c.backlog = append(c.backlog, records...)
+	c.journaled.Store(c.journal.last)
+	for i, r := range records {
+		c.newest.take(r.Room, told[i])
+	}
+	return true
+}
+
+func (c *committer) hasSpace() bool {
+	free, err := freeSpace(c.dir)
+	return err == nil && free >= minFreeBytes
+}
+
+// toDatabase commits the backlog and the jobs in one synced transaction. The error is the disk's.
+func (c *committer) toDatabase(group []*job) error {
+	if c.round != nil {
+		c.endRound(<-c.ended)
+	}
+	c.forecast = newForecast(c.asIs, &c.stamps)
+	r := c.newRound(true)
+	err := c.w.commit(r, group)
+	if err != nil || slices.ContainsFunc(group, func(j *job) bool { return j.write == nil || j.write.Install != nil || j.err != nil }) {
+		c.newest.forget()
+	} else {
+		for room, n := range c.w.news {
+			c.newest.take(room, n)
+		}
+	}
+	return c.caughtUp(r, err)
+}
+
+// plan begins a round if there is a reason to.
+func (c *committer) plan() {
+	select {
+	case err := <-c.ended:
+		c.endRound(err)
+	default:
+	}
+	switch {
+	case c.round != nil:
+	case c.tidyDue || len(c.readers) > 0 || c.bytes >= maxBacklogBytes:
+		r := c.newRound(c.tidyDue)
+		if c.tidyDue {
+			r.chores = append(r.chores, newJob("index words", 0, (*writer).index))
+		}
+		if c.tidyDue && len(r.records) < busyRecords {
+			r.chores = append(r.chores, newJob("make an outline", 0, (*writer).outlineSome))
+		}
+		c.round, c.tidyDue = r, false
+		go func() { c.ended <- c.w.commit(r, r.chores) }()
+	case c.tidyAt != nil:
+	case c.journal.end > 0 || c.w.unindexed > 0 || c.w.scrub:
+		c.tidyAt = time.After(tidyPause)
+	case len(c.w.grown) > 0:
+		c.tidyAt = time.After(outlinePause)
+	}
+}
+
+func (c *committer) newRound(synced bool) *round {
+	r := &round{records: c.backlog, upTo: c.journal.last, readers: c.readers, synced: synced}
+	c.bytes, c.readers = 0, nil
+	return r
+}
+
+func (c *committer) endRound(err error) {
+	r := c.round
+	c.round = nil
+	if c.caughtUp(r, err) != nil || slices.ContainsFunc(r.chores, func(j *job) bool { return j.err != nil }) {
+		c.tidyAt = time.After(tidyAgain) // messages need what space there is
+	}
+}
+
+// caughtUp takes the outcome of a transaction, and returns it in words.
+func (c *committer) caughtUp(r *round, err error) error {
+	c.unindexed.Store(c.w.unindexed > 0)
+	if err != nil {
+		c.direct, err = true, diskError(c.dir, err)
+		answer(r.readers, err)
+		return err
+	}
+	c.backlog = slices.Delete(c.backlog, 0, len(r.records))
+	c.applied.Store(r.upTo)
+	answer(r.readers, nil)
+	if r.synced && len(c.backlog) == 0 {
+		c.journal.rewind()
+		c.direct = false
+		if c.w.scrub && c.journal.remove() == nil {
+			c.w.scrubLog()
+		}
+	}
+	return nil
+}
+
+// catchUp returns when the database has all that was committed.
+func (s *Store) catchUp(ctx context.Context) error {
+	if s.applied.Load() >= s.journaled.Load() {
+		return nil
+	}
+	err := s.hand(ctx, newJob("catch up", 0, nil))
+	if errors.Is(err, ErrClosed) {
+		<-s.stopped // Run catches up before it ends
+		if s.applied.Load() >= s.journaled.Load() {
+			return nil
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("storage: catch up with the journal: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,15 @@
+package storage
+
+import (
+	"errors"
+	"syscall"
+)
+
+// Sync is fdatasync.
+func (f dataFile) Sync() error {
+	for {
+		if err := syscall.Fdatasync(int(f.Fd())); !errors.Is(err, syscall.EINTR) {
+			return err
+		}
+	}
+}

@@ -1,0 +1,112 @@
+package storage
+
+import (
+	"context"
+	"database/sql"
+	"iter"
+
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/ordering/linear"
+)
+
+// Limits of one outline.
+const (
+	outlineEntries = 2048
+	outlineBytes   = 8 << 20 // of entries; the one that passes it is the last
+)
+
+// Outline stands for entries of a room that are all emitted, when the room is opened. The store makes
+// outlines when it has little else to do. A room with a fork is opened without them.
+type Outline struct {
+	UpTo   uint64          // the number of the last entry
+	Graph  []byte          // as dag.Outline returns it
+	Recent []linear.Recent // those that are among the newest linear.Window of the final list
+}
+
+const noFork = `NOT EXISTS (SELECT 1 FROM entries INDEXED BY entries_beside WHERE room = r.num AND branch > 0)`
+
+// Outlines returns the outlines of a room in their order. Restore returns the entries after them.
+func (s *Store) Outlines(ctx context.Context, room ordering.RoomID) iter.Seq2[Outline, error] {
+	return func(yield func(Outline, error) bool) {
+		old, err := s.beforeRecent(ctx, room)
+		for o := (Outline{}); err == nil; {
+			o, err = first(ctx, s.asIs, "outline", `SELECT up_to, graph, finals FROM outlines JOIN rooms r ON r.num = room
+				WHERE r.id = ? AND up_to > ? AND `+noFork+` ORDER BY up_to LIMIT 1`, args{room[:], number(o.UpTo)}, func(o *Outline) []any {
+				return []any{&o.UpTo, &o.Graph, blob(func(b []byte) error { return o.decodeRecent(b, old) })}
+			})
+			if err == nil && (o.UpTo == 0 || !yield(o, nil)) {
+				return
+			}
+		}
+		yield(Outline{}, err)
+	}
+}
+
+// beforeRecent returns the index before the newest linear.Window, once the database has caught up.
+func (s *Store) beforeRecent(ctx context.Context, room ordering.RoomID) (uint64, error) {
+	if err := s.catchUp(ctx); err != nil {
+		return 0, err
+	}
+	head, err := s.asIs.head(ctx, room)
+	return head - min(head, linear.Window), err
+}
+
+func encodeRecent(e *ordering.Encoder, r linear.Recent) {
+	e.U64(r.Index)
+	e.ID(r.ID)
+	e.Raw(r.OrderHash[:])
+	e.Raw(r.Stamp[:])
+}
+
+func (o *Outline) decodeRecent(b []byte, after uint64) error {
+	d := ordering.Decoder{B: b}
+	for len(d.B) > 0 && d.Err == nil {
+		r := linear.Recent{Index: d.U64(), ID: d.ID(), OrderHash: d.Hash()}
+		if d.Fill(r.Stamp[:]); r.Index > after {
+			o.Recent = append(o.Recent, r)
+		}
+	}
+	return d.Err
+}
+
+// outlineSome makes one outline, if a room has enough entries for it.
+func (t *writer) outlineSome() {
+	for room := range t.grown {
+		if t.outline(room) {
+			return
+		}
+		delete(t.grown, room)
+	}
+}
+
+// outline reports whether it could make the next outline of a room.
+func (t *writer) outline(room int64) bool {
+	const following = ` FROM entries INDEXED BY entries_room WHERE room = ? AND num > ? ORDER BY num LIMIT `
+	var upTo, lastFinal int64
+	var final sql.NullInt64
+	if !t.find(`SELECT (SELECT max(up_to) FROM outlines WHERE room = r.num) FROM rooms r WHERE num = ? AND `+noFork, args{room}, &upTo) ||
+		!t.find(`SELECT final`+following+`1 OFFSET ?`, args{room, upTo, outlineEntries - 1}, &final) || !final.Valid {
+		return false
+	}
+	var entries []*ordering.Entry
+	var e *ordering.Entry
+	var order ordering.Hash
+	var finals ordering.Encoder
+	size := 0
+	for range t.each(`SELECT num, final, order_hash, bytes`+following+`?`, args{room, upTo, outlineEntries}, &upTo, &final, scanArray(order[:]), scanEntry(&e)) {
+		if !final.Valid {
+			return false
+		}
+		if final.Int64 > 0 {
+			encodeRecent(&finals, linear.Recent{Index: uint64(final.Int64), ID: e.ID(), Stamp: linear.DigestOf(e.Client), OrderHash: order})
+		}
+		entries, lastFinal = append(entries, e), max(lastFinal, final.Int64)
+		if size += len(e.Bytes()); size > outlineBytes {
+			break
+		}
+	}
+	t.exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals) VALUES (?, ?, ?, ?, ?)`, room, upTo, lastFinal, dag.Outline(entries), finals.B)
+	t.exec(`UPDATE outlines SET finals = NULL WHERE room = ? AND last_final <= ? AND finals IS NOT NULL`, room, number(t.emission(room).head)-linear.Window)
+	return t.err == nil
+}

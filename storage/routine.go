@@ -1,0 +1,159 @@
+package storage
+
+import (
+	"context"
+	"time"
+
+	"tertulia/ordering"
+	"tertulia/ordering/linear"
+)
+
+// A write is routine if it only continues chains, the final list and the control log: it has no fork, no
+// repeat, no correction, no file and no setting. The database cannot refuse such a write, and its lines
+// can be told without the database. So it may go to the journal.
+
+// maxLookups is how many finals of one routine write may be of entries that only the database knows.
+const maxLookups = 512
+
+// forecast knows where the rooms end once the database has the whole journal. It reads each fact when a write
+// first needs it; until then, no record has changed that fact. A write that is not routine ends the forecast.
+type forecast struct {
+	db     statements
+	stamps *stamps
+	last   int64 // the highest number of an entry; 0: not read yet
+	rooms  map[ordering.RoomID]*roomEnd
+}
+
+// roomEnd is where a room ends.
+type roomEnd struct {
+	id     ordering.RoomID
+	head   uint64 // the newest index
+	chains map[ordering.Origin]*chainEnd
+}
+
+// chainEnd is where a chain ends.
+type chainEnd struct {
+	forked    bool
+	last      uint64      // its highest seq
+	emitted   uint64      // the highest seq that a record has emitted
+	tentative []tentative // the entries that records brought after that one; they end at last
+}
+
+// tentative is an entry that is not emitted.
+type tentative struct {
+	num  int64
+	line bool
+}
+
+func newForecast(db statements, s *stamps) *forecast {
+	return &forecast{db: db, stamps: s, rooms: make(map[ordering.RoomID]*roomEnd)}
+}
+
+// take returns the record of a routine write and its news, or nil.
+func (f *forecast) take(w *Write) (*record, *news) {
+	if w.Meta != nil || w.Install != nil || w.ReadTo != nil || len(w.Opened)+len(w.Keys)+len(w.Read)+len(w.Authors)+len(w.Put) > 0 {
+		return nil, nil
+	}
+	room, err := f.room(w.Room)
+	if err != nil {
+		return nil, nil
+	}
+	r, n := &record{w, f.last + 1, time.Now().UnixMilli()}, &news{}
+	if !f.takeEntries(room, w.Entries, n) || !f.takeFinals(room, w.Finals, n) {
+		return nil, nil
+	}
+	return r, n
+}
+
+func (f *forecast) takeEntries(room *roomEnd, entries []Entry, n *news) bool {
+	run := 0 // entries so far
+	for i := range entries {
+		x, e := &entries[i], entries[i].Entry
+		c := f.chain(room, e.Origin)
+		if c == nil || e.Seq != c.last+1 || e.Room != room.id || x.Beside || x.Record != nil || run > 0 && e.Origin != entries[i-1].Entry.Origin {
+			return false
+		}
+		if run++; x.Run == run && run <= ordering.MaxRunEntries {
+			run = 0
+		} else if x.Run != 0 {
+			return false
+		}
+		f.last++
+		c.last, c.tentative = e.Seq, append(c.tentative, tentative{f.last, x.Line != nil})
+		if x.Line == nil {
+			continue
+		}
+		if x.Line.Changes || x.Line.File != nil || !f.stamps.addNew(f.db, room.id, stampOf(e.Client, x.Line)) {
+			return false
+		}
+		n.lines = append(n.lines, rowOf(f.last, x))
+	}
+	return run == 0
+}
+
+func (f *forecast) takeFinals(room *roomEnd, finals []linear.Final, n *news) bool {
+	lookups := 0
+	for i := range finals {
+		x := &finals[i]
+		c := f.chain(room, x.ID.Origin)
+		if c == nil || x.ID.Seq <= c.emitted || x.ID.Seq > c.last {
+			return false
+		}
+		c.emitted = x.ID.Seq
+		var e tentative
+		if later := c.last - x.ID.Seq; later < uint64(len(c.tentative)) {
+			at := len(c.tentative) - 1 - int(later)
+			e, c.tentative = c.tentative[at], c.tentative[at+1:]
+		} else if lookups++; lookups <= maxLookups {
+			e = f.lookUp(room.id, x.ID)
+		}
+		switch {
+		case e.line && x.Fate == linear.Shown && x.Index == room.head+1:
+			room.head++
+			n.finals = append(n.finals, finalLine{uint64(e.num), x})
+		case e.num == 0 || e.line || x.Fate != linear.Silent || x.Index != 0:
+			return false
+		}
+	}
+	return true
+}
+
+func (f *forecast) room(id ordering.RoomID) (_ *roomEnd, err error) {
+	if r := f.rooms[id]; r != nil {
+		return r, nil
+	}
+	if f.last == 0 {
+		f.last, err = first(context.Background(), f.db, "newest entry", `SELECT coalesce(max(num), 0) FROM entries`, nil, itself[int64])
+		if err != nil {
+			return nil, err
+		}
+	}
+	r := &roomEnd{id: id, chains: make(map[ordering.Origin]*chainEnd)}
+	r.head, err = f.db.head(context.Background(), id)
+	f.rooms[id] = r
+	return r, err
+}
+
+// chain returns nil if the chain has branches, or cannot be read.
+func (f *forecast) chain(room *roomEnd, o ordering.Origin) *chainEnd {
+	if c := room.chains[o]; c != nil {
+		return c
+	}
+	c, err := first(context.Background(), f.db, "end of a chain", `SELECT (SELECT max(seq) FROM entries `+ofOrigin+`),
+		EXISTS (SELECT 1 FROM entries INDEXED BY entries_beside `+ofOrigin+`AND branch > 0)`,
+		args{room.id[:], o.Bytes()}, func(c *chainEnd) []any { return []any{(*unsigned)(&c.last), &c.forked} })
+	if err != nil || c.forked {
+		return nil
+	}
+	room.chains[o] = &c
+	return &c
+}
+
+// lookUp returns an entry that is neither emitted nor hidden, and changes no line. Otherwise, and after an
+// error, it returns zero.
+func (f *forecast) lookUp(room ordering.RoomID, id ordering.EntryID) tentative {
+	e, _ := first(context.Background(), f.db, "entry", `SELECT num, place IS NOT NULL FROM entries `+ofOrigin+
+		`AND seq = ?3 AND final IS NULL AND hidden = 0 AND about IS NULL`,
+		args{room[:], id.Origin.Bytes(), number(id.Seq)}, func(e *tentative) []any { return []any{&e.num, &e.line} })
+	return e
+}
