@@ -83,7 +83,7 @@ func (f *forecast) takeEntries(room *roomEnd, entries []Entry, n *news) bool {
 		if x.Line == nil {
 			continue
 		}
-		if x.Line.Changes || x.Line.File != nil || !f.stamps.addNew(f.db, room.id, stampOf(e.Client, x.Line)) {
+		if x.Line.Changes || x.Line.File != nil || !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {
 			return false
 		}
 		n.lines = append(n.lines, rowOf(f.last, x))

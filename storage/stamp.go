@@ -37,12 +37,13 @@ func clientNumber(key [32]byte, id string) int64 {
 // stamps tells without the database that a client's id is new in a room. It has 32 bits of each: of a
 // million lines, one in 4,000 new ids seems known, and the database is asked.
 type stamps struct {
-	mu    sync.Mutex
-	rooms map[ordering.RoomID]*roomStamps // those that were written to since the start
+	mu      sync.Mutex
+	rooms   map[ordering.RoomID]*roomStamps // those that were written to since the start
+	loading sync.WaitGroup
 }
 
 type roomStamps struct {
-	stored []int32 // when the room was first written to, ascending
+	stored []int32 // when the room was first written to, ascending; nil until they are read
 	added  map[int32]bool
 }
 
@@ -57,7 +58,7 @@ func (s *stamps) isNew(room ordering.RoomID, client int64) (isNew, known bool) {
 		return false, false
 	}
 	_, stored := slices.BinarySearch(r.stored, shorten(client))
-	return !stored && !r.added[shorten(client)], true
+	return r.stored != nil && !stored && !r.added[shorten(client)], true
 }
 
 // add notes the stamp of a line that is being stored.
@@ -70,32 +71,42 @@ func (s *stamps) add(room ordering.RoomID, st stamp) {
 }
 
 // addNew is add for a line on its way to the journal. It reports whether the line is certainly no repeat.
-func (s *stamps) addNew(db statements, room ordering.RoomID, st stamp) bool {
+func (s *stamps) addNew(db statements, room *roomEnd, st stamp) bool {
 	if st.client == nil {
 		return true
 	}
-	isNew, known := s.isNew(room, st.client.(int64))
-	if !known && s.load(db, room) == nil {
-		isNew, _ = s.isNew(room, st.client.(int64))
+	isNew, known := s.isNew(room.id, st.client.(int64))
+	if !known {
+		s.begin(db, room)
+		isNew, _ = s.isNew(room.id, st.client.(int64))
 	}
-	s.add(room, st)
+	s.add(room.id, st)
 	return isNew
 }
 
-func (s *stamps) load(db statements, room ordering.RoomID) error {
-	stored, err := query(context.Background(), db, "stamps", `SELECT stamp FROM entries INDEXED BY lines_stamp
-		WHERE room = `+roomNum+` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`, args{room[:]}, func(u *unsigned) []any { return []any{u} })
-	if err != nil {
-		return err
-	}
-	r := &roomStamps{stored: make([]int32, len(stored)), added: make(map[int32]bool)}
-	for i, client := range stored {
-		r.stored[i] = shorten(int64(client))
-	}
+// maxStampsAwaited is the length of a room, in lines, up to which a write waits until its stamps are read.
+const maxStampsAwaited = 4096
+
+// begin has the stamps of a room read. Until that has succeeded, its lines go to the database.
+func (s *stamps) begin(db statements, room *roomEnd) {
+	id, r := room.id, &roomStamps{added: make(map[int32]bool)}
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.rooms[room] = r
-	return nil
+	s.rooms[id] = r
+	s.mu.Unlock()
+	load := func() {
+		stored, err := query(context.Background(), db, "stamps", `SELECT stamp >> 32 FROM entries INDEXED BY lines_stamp
+			WHERE room = `+roomNum+` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`, args{id[:]}, itself[int32])
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if err == nil {
+			r.stored = append([]int32{}, stored...)
+		}
+	}
+	if room.head > maxStampsAwaited {
+		s.loading.Go(load)
+	} else {
+		load()
+	}
 }
 
 func (s *stamps) forget(room ordering.RoomID) {
