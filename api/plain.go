@@ -104,10 +104,6 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft) error {
-	until := cmp.Or(r.URL.Query().Get("until"), "sent")
-	if d.UntilFinal = until == "final"; !d.UntilFinal && until != "sent" {
-		return chat.Errorf(chat.CodeInvalid, "until is sent or final, not %q.", until)
-	}
 	sent, err := s.node.Send(r.Context(), d)
 	if err != nil {
 		return err
@@ -131,19 +127,26 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 		return chat.Draft{}, err
 	}
 	said := jsonline.Said{Text: string(body), Username: q.Get("username"), ReplyTo: q.Get("reply_to"), ClientID: q.Get("client_id")}
+	asked := struct {
+		*jsonline.Said
+		Until string `json:"until"`
+	}{&said, q.Get("until")}
 	if isJSON(r, body) {
 		said.Text = ""
-		if err := json.Unmarshal(body, &said); err != nil {
+		if err := json.Unmarshal(body, &asked); err != nil {
 			return chat.Draft{}, notJSON(err)
 		}
 	}
-	return botDraft(said), nil
+	return botDraft(said, asked.Until)
 }
 
-func botDraft(said jsonline.Said) chat.Draft {
+func botDraft(said jsonline.Said, until string) (chat.Draft, error) {
 	d := said.Draft()
 	d.Username, d.Bot = cmp.Or(d.Username, plainName), true
-	return d
+	if d.UntilFinal = until == "final"; !d.UntilFinal && cmp.Or(until, "sent") != "sent" {
+		return d, chat.Errorf(chat.CodeInvalid, "until is sent or final, not %q.", until)
+	}
+	return d, nil
 }
 
 // readBody returns the body of a request without line breaks at its end.

@@ -241,8 +241,8 @@ func TestTheAnswerSaysWhetherAMessageBecameFinalInTime(t *testing.T) {
 		until, text string
 		status      int
 		line        string
-	}{{"final", "final", 200, "sent 7"}, {"final", "slow", 202, "sent -"}, {"sent", "final", 200, "sent -"}, {"read", "final", 400, "error -"}} {
-		resp := must(c.Post(plainURL+"?until="+want.until, "text/plain", strings.NewReader(want.text)))(t)
+	}{{"final", "final", 200, "sent 7"}, {"final", "slow", 202, "sent -"}, {"", `{"text":"final","until":"final"}`, 200, "sent 7"}, {"sent", "final", 200, "sent -"}, {"read", "final", 400, "error -"}} {
+		resp := must(c.Post(plainURL+"?until="+want.until, "application/x-www-form-urlencoded", strings.NewReader(want.text)))(t)
 		line := brief(t, string(must(io.ReadAll(resp.Body))(t)))
 		if resp.Body.Close(); resp.StatusCode != want.status || line != want.line {
 			t.Errorf("%+v: %d, %s", want, resp.StatusCode, line)

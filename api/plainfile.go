@@ -28,7 +28,10 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	said := jsonline.Said{Text: q.Get("text"), Username: q.Get("username"), ReplyTo: q.Get("reply_to"), ClientID: q.Get("client_id")}
-	d := botDraft(said)
+	d, err := botDraft(said, q.Get("until"))
+	if err != nil {
+		return err
+	}
 	d.Room = room.ID
 	if d.File, err = s.node.AddFile(r.Context(), q.Get("name"), r.Body); err != nil {
 		return err

@@ -22,7 +22,8 @@ func (p program) verifyCommand() *cobra.Command {
 		Short: "Check data or an export, and compare it with another",
 		Long: `Checks that nothing was changed or lost in a data directory that no node uses, or in a file of
 tertulia export. With OTHER it compares the two, and names the first message that differs. The exit
-status is 0 if all is sound and nothing differs, otherwise 1.`,
+status is 0 if all is sound and nothing differs, otherwise 1. After a crash it first completes the
+database from the files beside it, as a start of the node does.`,
 	}
 	pathFlag(cmd, &phrase, "passphrase-file", "", "open a data directory with the passphrase in this `FILE`")
 	cmd.RunE = p.action(func(ctx context.Context, args []string) error {

@@ -22,7 +22,7 @@ type villager struct {
 	errands sync.WaitGroup // commands that the storm does not wait for
 }
 
-const villagerDisk = "64m"
+const villagerDisk = "320m" // with less than 256 MiB free, a node uses no journal
 
 func newVillager(village *village, i int, person, record string) *villager {
 	t := village.t

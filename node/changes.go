@@ -141,7 +141,7 @@ func (n *Node) mayChange(ctx context.Context, r *room, d *chat.Draft, of *storag
 	switch {
 	case !m.Kind.Said():
 		return 0, chat.Errorf(chat.CodeInvalid, "Only what people wrote can be changed.")
-	case m.Deleted():
+	case m.Deleted() && !n.handedIn(ctx, r, by, d.ClientID):
 		return 0, chat.Errorf(chat.CodeNotFound, "%s has deleted the message.", m.DeletedBy.Called())
 	case d.Kind == chat.KindEdited && !own:
 		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can correct this message.", m.Author())
@@ -151,4 +151,10 @@ func (n *Node) mayChange(ctx context.Context, r *room, d *chat.Draft, of *storag
 		return ordering.LineDecision, nil
 	}
 	return changeKinds[d.Kind], nil
+}
+
+// handedIn reports whether a person is known to have used a client id. The room answers such a draft as a repeat.
+func (n *Node) handedIn(ctx context.Context, r *room, by ordering.PersonKey, id string) bool {
+	_, found, _ := n.store.Client(ctx, r.id, by, id)
+	return found
 }

@@ -144,3 +144,18 @@ func TestChangesOfMembersThatWereApartSettleAlike(t *testing.T) {
 		}
 	}
 }
+
+func TestADeletionMayBeRepeatedUnderItsClientID(t *testing.T) {
+	t.Parallel()
+	a := party(t, "n1")[0]
+	for _, by := range []string{"", "an administrator"} {
+		d := chat.Draft{Room: lobby, Username: by, Kind: chat.KindDeleted, ReplyTo: a.say("oops").ID, ClientID: "once"}
+		first := must(a.Send(t.Context(), d))(t)
+		if again := must(a.Send(t.Context(), d))(t); !again.Duplicate || again.ID != first.ID {
+			t.Errorf("first %+v, then %+v", first, again)
+		}
+		d.ClientID = "twice"
+		_, err := a.Send(t.Context(), d)
+		wantCode(t, err, chat.CodeNotFound)
+	}
+}

@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -8,6 +9,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/storage/datakey"
 )
@@ -17,16 +19,20 @@ import (
 const journalFile = "tertulia.recent"
 
 const (
+	recordMark      = "Tert" // by which records are found behind a broken one
 	maxJournalBytes = 16 << 20
 	journalStep     = 256 << 10 // bytes by which the file grows; a sync that changes its size is slow
 )
 
-// journal is a file of numbered records, each sealed and preceded by its length. It makes a write durable
-// for a fraction of what a transaction costs. New records overwrite those that the database has synced.
+// journal is a file of numbered records, each sealed and preceded by recordMark and its length. It makes a
+// write durable for a fraction of what a transaction costs. New records overwrite those that the database has
+// synced. Each record also says up to which number all were synced before it. That tells damage from a write
+// that a power cut has ended.
 type journal struct {
-	path string
-	key  datakey.Key
-	last uint64 // the number of the newest record
+	path   string
+	key    datakey.Key
+	last   uint64 // the number of the newest record
+	synced uint64 // and of the newest that survives a power cut
 
 	file      journalDisk // nil until the first record
 	end, size int64       // of the records, and of the file
@@ -46,8 +52,7 @@ var errJournalFull = errors.New("storage: the journal is full")
 
 var buffers = sync.Pool{New: func() any { return new([2]ordering.Encoder) }}
 
-// read returns the records after the number j.last, and counts them. They end where a write was cut, or
-// where older ones are left.
+// read returns the records after the number j.last, and counts them. They end where one is missing.
 func (j *journal) read() ([]*record, error) {
 	b, err := os.ReadFile(j.path)
 	if errors.Is(err, os.ErrNotExist) {
@@ -57,21 +62,23 @@ func (j *journal) read() ([]*record, error) {
 		return nil, fmt.Errorf("storage: read the journal: %w", err)
 	}
 	var records []*record
-	for file := (ordering.Decoder{B: b}); ; {
-		plain, cut := j.key.Open(file.Bytes(maxJournalBytes))
-		d := ordering.Decoder{B: plain}
-		number := d.U64()
-		if cut != nil || number > j.last+1 {
-			return records, nil //nolint:nilerr // nobody was promised what follows
-		}
-		if number <= j.last {
+	for more := true; more; {
+		_, b, more = bytes.Cut(b, []byte(recordMark))
+		plain, err := j.key.Open((&ordering.Decoder{B: b}).Bytes(maxJournalBytes))
+		if err != nil {
 			continue
 		}
-		records, j.last = append(records, decodeRecord(&d)), number
-		if err := d.End(); err != nil {
-			return nil, damaged(j.path, err)
+		d := ordering.Decoder{B: plain}
+		number, synced := d.U64(), d.U64()
+		if d.Check(synced <= j.last); number == j.last+1 {
+			records, j.last = append(records, decodeRecord(&d)), number
+		}
+		if d.Err != nil {
+			return nil, chat.Errorf(chat.CodeDisk, "%s is damaged. It has the messages of the last moments before a crash.", j.path).
+				WithHint("Move the file away and try again. Messages that another member has come back from there.")
 		}
 	}
+	return records, nil
 }
 
 // append adds records. They survive the process; if synced they survive a power cut, and so do all before
@@ -85,7 +92,9 @@ func (j *journal) append(records []*record, synced bool) error {
 		j.last++
 		plain.B = plain.B[:0]
 		plain.U64(j.last)
+		plain.U64(j.synced)
 		r.encode(plain)
+		sealed.Raw([]byte(recordMark))
 		sealed.U32(uint32(len(plain.B) + datakey.Overhead))
 		sealed.B = j.key.AppendSealed(sealed.B, plain.B)
 	}
@@ -103,10 +112,14 @@ func (j *journal) append(records []*record, synced bool) error {
 		return err
 	}
 	j.end, j.size = end, max(j.size, j.end+int64(len(sealed.B)))
-	if synced {
-		return j.file.Sync()
+	if !synced {
+		return nil
 	}
-	return nil
+	err := j.file.Sync()
+	if err == nil {
+		j.synced = j.last
+	}
+	return err
 }
 
 // create makes an empty file unless one is open. No record of an earlier start is in it after a power cut.
@@ -126,7 +139,7 @@ func (j *journal) create() error {
 }
 
 // rewind frees the place of all records. The database must have synced them.
-func (j *journal) rewind() { j.end = 0 }
+func (j *journal) rewind() { j.end, j.synced = 0, j.last }
 
 // remove deletes the file, with the texts in it. The database must have synced all records.
 func (j *journal) remove() error {

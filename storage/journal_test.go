@@ -273,3 +273,21 @@ func TestADiskThatIsSuddenlyFullLosesNothingThatTheJournalTook(t *testing.T) {
 	rows, err := page(t, m.die(nil).Store, a.room)
 	wantTexts(t, "page", rows, err, long, "next")
 }
+
+func TestADamagedJournalIsRefusedAndLeftAlone(t *testing.T) {
+	m, a := openMortal(t, t.TempDir()), newAuthor(1, testRoom(1))
+	for _, text := range []string{"one", "two"} {
+		check(t, m.put(&Write{Room: a.room, Entries: []Entry{a.say(1, text)}}))
+	}
+	m.Close()
+	for part, at := range map[string]int{"mark": 0, "length": 6, "text": 100} {
+		broken := bytes.Clone(m.synced[journalFile])
+		broken[at] ^= 1
+		check(t, os.WriteFile(m.journal.path, broken, 0o600))
+		if _, err := Open(m.dir, datakey.Access{}); err == nil || !strings.Contains(err.Error(), journalFile+" is damaged") || !bytes.Equal(m.file(journalFile), broken) {
+			t.Fatalf("with a wrong %s: %v", part, err)
+		}
+	}
+	check(t, os.Remove(m.journal.path))
+	open(t, m.dir)
+}

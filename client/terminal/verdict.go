@@ -66,7 +66,10 @@ func (s *session) unsent(lines []input, refused string) error {
 	case s.pane != nil:
 		hint = "See what arrived with: tertulia history --tentative --last 20"
 	}
-	text := fmt.Sprintf("%s not known to be %s: %s. %s", count, goal, list(names, len(lines)), refused)
+	if !s.ended && s.full() && s.pane == nil {
+		refused += fmt.Sprintf(" The input after %s was not read.", s.named(lines[len(lines)-1]))
+	}
+	text := fmt.Sprintf("%s not known to be %s: %s. %s", count, goal, list(names, len(lines)), strings.TrimSpace(refused))
 	return chat.Errorf(chat.CodeUnreachable, "%s", strings.TrimSpace(text)).WithHint("%s", hint)
 }
 
