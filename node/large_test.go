@@ -138,7 +138,7 @@ func (r *rig) untilOutlined(n int) {
 	}
 }
 
-func TestALongRoomGoesOnFromItsOutlines(t *testing.T) {
+func TestALongRoomGoesOnFromItsOutlinesAndTakesANewcomer(t *testing.T) {
 	const n = 2200
 	r := party(t, "n1")[0]
 	r.fill(n)
@@ -151,6 +151,15 @@ func TestALongRoomGoesOnFromItsOutlines(t *testing.T) {
 	}
 	_, err := r.Send(t.Context(), chat.Draft{Room: lobby, Username: person, Text: "another text", ClientID: "7"})
 	wantCode(t, err, chat.CodeConflict)
+
+	newcomer := start(t, loopback(t, "n2"))
+	room := must(newcomer.JoinRoom(t.Context(), r.invite(chat.InviteOptions{})))(t)
+	newcomer.until("the history is here", func() bool {
+		if room = newcomer.state(room.ID); room.State == chat.Joining && room.Unread > 0 {
+			t.Fatalf("%d messages count as unread while they are loaded", room.Unread)
+		}
+		return room.FinalIndex > before.FinalIndex
+	})
 }
 
 func (r *rig) message(key ed25519.PrivateKey, id, text string) *saying {

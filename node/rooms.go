@@ -119,6 +119,9 @@ func (n *Node) roomOf(ctx context.Context, r *room) (chat.Room, error) {
 	if err != nil {
 		return c, err
 	}
+	if c.State == chat.Joining { // the history is no news, and the number would change all the time
+		unread = 0
+	}
 	c.Total, c.Unread = total, int(unread)
 	if unread > 0 {
 		switch first, err := n.store.FirstUnread(ctx, r.id); {

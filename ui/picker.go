@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -41,6 +42,7 @@ type picker struct {
 	list   *choices
 	box    *fyne.Container // around list
 	none   *widget.RichText
+	limit  string // why there may be more than items; none says it
 	items  []pickItem
 	chosen int
 	most   int  // items in sight at once
@@ -90,7 +92,8 @@ func (p *picker) set(items []pickItem, asked bool) {
 	p.items, p.chosen = items, 0
 	p.box.Layout.(*tall).height = float32(min(len(items), p.most)) * (pickHeight + theme.Padding())
 	p.box.Hidden = len(items) == 0
-	p.none.Hidden = len(items) > 0 || !asked
+	setParagraph(p.none, cmp.Or(p.limit, tr(textNothing)))
+	p.none.Hidden = len(items) > 0 && p.limit == "" || !asked
 	p.list.Refresh()
 	p.list.ScrollToTop()
 	p.root.Refresh()

@@ -1,9 +1,15 @@
 package ui
 
-import "tertulia/chat"
+import (
+	"slices"
+
+	"tertulia/chat"
+)
 
 // Two fields search: one across the open room finds what was said there, one above the
 // list of rooms finds rooms by name, and what was said in any of them.
+
+const maxHits = 100 // messages of one search
 
 func (w *Window) openFinder() {
 	w.closeNetwork()
@@ -30,12 +36,14 @@ func (w *Window) searchRoom(text string) {
 		for i := range hits {
 			items[i] = hitItem(&hits[i], text, visibleLine(hits[i].Author()), w.loop.now())
 		}
+		w.finder.limit = w.whyMore(hits)
 		w.finder.set(items, text != "")
 	})
 }
 
 // ask searches; use gets what is found, unless another search was begun since.
 func (w *Window) ask(q chat.SearchQuery, use func([]chat.Message)) {
+	q.Limit = maxHits
 	w.query, w.onFound = q, use
 	if q.Text == "" {
 		use(nil)
@@ -52,6 +60,24 @@ func (w *Window) found(q chat.SearchQuery, hits []chat.Message, err error) {
 	default:
 		w.onFound(w.shown.names.of(hits))
 	}
+}
+
+// whyMore says why the last search may have more hits than these, or "".
+func (w *Window) whyMore(hits []chat.Message) string {
+	switch {
+	case w.searchesLoading(w.shown.view.Rooms):
+		return tr(textHitsLoading)
+	case len(hits) >= maxHits:
+		return tr(textHitsNewest)
+	}
+	return ""
+}
+
+// searchesLoading reports whether the last search is in one of these rooms whose messages are on their way.
+func (w *Window) searchesLoading(rooms []chat.Room) bool {
+	return w.query.Text != "" && slices.ContainsFunc(rooms, func(r chat.Room) bool {
+		return r.State == chat.Joining && r.Progress.Want > 0 && (w.query.Room == "" || w.query.Room == r.ID)
+	})
 }
 
 // openSearch puts the cursor into the field above the rooms.
@@ -89,6 +115,7 @@ func (w *Window) buildSearch() {
 			items = append(items, hitItem(m, text, visibleLine(m.Author())+", "+where, w.loop.now()))
 			all = append(all, found{m.RoomID, m.ID})
 		}
+		p.limit = w.whyMore(hits)
 		p.set(items, searched && text != "")
 	}
 	p.OnType = func(text string) {

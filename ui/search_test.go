@@ -1,10 +1,13 @@
 package ui
 
 import (
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
+
+	"tertulia/chat"
 )
 
 func TestTheFieldAboveTheConversationsSearchesAllOfThem(t *testing.T) {
@@ -29,5 +32,26 @@ func TestTheFieldAboveTheConversationsSearchesAllOfThem(t *testing.T) {
 	press(p.entry, fyne.KeyDown)
 	if s.win.win.Canvas().Focused() != s.win.rooms.list {
 		t.Error("Down does not go to the conversations")
+	}
+}
+
+func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
+	n, s := inRooms(t)
+	n.changeRoom("a", func(r *chat.Room) { r.State, r.Progress = chat.Joining, chat.Progress{Have: 1, Want: 9} })
+	s.until("no composer", s.win.composer.Disabled)
+	p := s.win.rooms.search
+	says := func(text string) func() bool {
+		return func() bool { return p.none.Visible() && strings.TrimSpace(p.none.String()) == text }
+	}
+	s.win.openSearch()
+	test.Type(p.entry, "some words")
+	s.until("that more may come", says(textHitsLoading))
+	n.mu.Lock()
+	n.messages["a"] = messages(maxHits)
+	n.mu.Unlock()
+	n.changeRoom("a", func(r *chat.Room) { r.State = chat.Joined })
+	s.until("that there are older ones", says(textHitsNewest))
+	if s.win.composer.Disabled() || s.win.win.Canvas().Focused() != p.entry {
+		t.Error("the next word of the search would be a message")
 	}
 }

@@ -130,6 +130,8 @@ const (
 	textSearchHint   = "Search in this conversation"
 	textSwitchHint   = "Search conversations and messages"
 	textNothing      = "No results"
+	textHitsLoading  = "Messages are still being loaded. More may be found when they are here."
+	textHitsNewest   = "These are the newest results. Type more words to find older ones."
 	textReply        = "Reply"
 	textReplyTo      = "Reply to {{.Name}}"
 	textReact        = "React"

@@ -189,6 +189,9 @@ func (w *Window) show(s *state) {
 	w.onboarding.root.Hide()
 	w.main.Show()
 	w.revealed()
+	if w.searchesLoading(before.view.Rooms) && !w.searchesLoading(s.view.Rooms) {
+		w.loop.search(w.query)
+	}
 	room, ok := s.openRoom()
 	if !ok {
 		w.listRooms()
@@ -222,7 +225,7 @@ func (w *Window) show(s *state) {
 	w.tellNew(room.Unread)
 	w.stuck(w.list.stuck)
 	w.showHint(&room, len(s.rows) == 0)
-	if w.allowWriting(&room) {
+	if _, searches := w.win.Canvas().Focused().(*pickEntry); w.allowWriting(&room) && !searches {
 		w.win.Canvas().Focus(w.composer)
 	}
 	if entered {
