@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"encoding/base64"
 	"errors"
 	"image"
@@ -13,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/p2p/wire"
@@ -35,7 +37,9 @@ func (r *rig) sends(name string, data []byte, text string) chat.Sent {
 func (r *rig) receives(id string, want []byte) {
 	r.t.Helper()
 	var got bytes.Buffer
-	if err := r.ReadFile(r.t.Context(), lobby, id, &got); err != nil || !bytes.Equal(got.Bytes(), want) {
+	ctx, cancel := context.WithTimeout(r.t.Context(), 3*time.Minute)
+	defer cancel()
+	if err := r.ReadFile(ctx, lobby, id, &got); err != nil || !bytes.Equal(got.Bytes(), want) {
 		r.t.Errorf("%s reads %d bytes, %v; want %d", r.NodeID(), got.Len(), err, len(want))
 	}
 }

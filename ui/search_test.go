@@ -37,7 +37,11 @@ func TestTheFieldAboveTheConversationsSearchesAllOfThem(t *testing.T) {
 
 func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	n, s := inRooms(t)
+	n.mu.Lock()
+	n.changeRoom("c", func(r *chat.Room) { r.State = chat.Joined })
 	n.changeRoom("a", func(r *chat.Room) { r.State, r.Progress = chat.Joining, chat.Progress{Have: 1, Want: 9} })
+	n.mu.Unlock()
+	n.signal()
 	s.until("no composer", s.win.composer.Disabled)
 	p := s.win.rooms.search
 	says := func(text string) func() bool {
@@ -48,8 +52,9 @@ func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	s.until("that more may come", says(textHitsLoading))
 	n.mu.Lock()
 	n.messages["a"] = messages(maxHits)
-	n.mu.Unlock()
 	n.changeRoom("a", func(r *chat.Room) { r.State = chat.Joined })
+	n.mu.Unlock()
+	n.signal()
 	s.until("that there are older ones", says(textHitsNewest))
 	if s.win.composer.Disabled() || s.win.win.Canvas().Focused() != p.entry {
 		t.Error("the next word of the search would be a message")
