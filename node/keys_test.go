@@ -106,7 +106,7 @@ func TestASaltIsTheSameForTheSameClientRoomAndID(t *testing.T) {
 	}
 	s1, p1 := stamped(ana, ordering.RoomID{1}, ordering.DeviceKey{2}, "c1", ordering.Payload{Name: "Ana", Text: "olá"})
 	s2, p2 := stamped(ana, ordering.RoomID{1}, ordering.DeviceKey{2}, "c1", ordering.Payload{Name: "Ana", Text: "olá"})
-	if s1.Hash != s2.Hash || !bytes.Equal(p1, p2) || !s1.Verify(ordering.RoomID{1}, 0, ordering.DeviceKey{2}) || s1.Verify(ordering.RoomID{2}, 0, ordering.DeviceKey{2}) {
+	if s1.Hash != s2.Hash || !bytes.Equal(p1, p2) || !s1.Verify(ed25519.Verify, ordering.RoomID{1}, 0, ordering.DeviceKey{2}) || s1.Verify(ed25519.Verify, ordering.RoomID{2}, 0, ordering.DeviceKey{2}) {
 		t.Error("a repeat cannot be recognised")
 	}
 }

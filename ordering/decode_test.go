@@ -2,6 +2,7 @@ package ordering_test
 
 import (
 	"bytes"
+	"crypto/ed25519"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -336,7 +337,7 @@ func TestADecodedEntryIsEqual(t *testing.T) {
 			f.Client != nil && *f.Client != *e.Client {
 			t.Fatalf("a field changed: %+v, was %+v", f, e)
 		}
-		if e.Client != nil && !f.Client.Verify(f.Room, f.Gen, f.Origin.Device) {
+		if e.Client != nil && !f.Client.Verify(ed25519.Verify, f.Room, f.Gen, f.Origin.Device) {
 			t.Fatal("the stamp does not verify")
 		}
 	}

@@ -259,8 +259,8 @@ func SignClient(key ed25519.PrivateKey, room RoomID, gen uint64, node DeviceKey,
 // Verify reports whether the client has handed this payload to this node, for this room.
 // The stamp names the node's device, so that no other member can put it on an entry of
 // its own and make the real message look like a repeat.
-func (s *Stamp) Verify(room RoomID, gen uint64, node DeviceKey) bool {
-	return ed25519.Verify(s.Key[:], clientMessage(room, gen, node, s), s.Sig[:])
+func (s *Stamp) Verify(verify VerifyFunc, room RoomID, gen uint64, node DeviceKey) bool {
+	return verify(s.Key[:], clientMessage(room, gen, node, s), s.Sig[:])
 }
 
 func clientMessage(room RoomID, gen uint64, node DeviceKey, s *Stamp) []byte {

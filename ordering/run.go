@@ -125,8 +125,11 @@ func (v Verified) Run() Run { return v.run }
 // are consecutive. The error is a *Refusal.
 func VerifyRun(r Run) (Verified, error) { return VerifyRunBy(ed25519.Verify, r) }
 
-// VerifyRunBy is VerifyRun with a faster verify, which must judge every signature as ed25519.Verify does.
-func VerifyRunBy(verify func(key ed25519.PublicKey, message, sig []byte) bool, r Run) (Verified, error) {
+// VerifyFunc is ed25519.Verify, or a faster function that judges every signature alike.
+type VerifyFunc func(key ed25519.PublicKey, message, sig []byte) bool
+
+// VerifyRunBy is VerifyRun with another VerifyFunc.
+func VerifyRunBy(verify VerifyFunc, r Run) (Verified, error) {
 	if len(r.Entries) == 0 || len(r.Entries) > MaxRunEntries {
 		return Verified{}, Refuse(Malformed, EntryID{})
 	}
@@ -138,7 +141,7 @@ func VerifyRunBy(verify func(key ed25519.PublicKey, message, sig []byte) bool, r
 				return Verified{}, Refuse(BadChain, e.ID())
 			}
 		}
-		if c := e.Client; c != nil && !verify(c.Key[:], clientMessage(e.Room, e.Gen, e.Origin.Device, c), c.Sig[:]) {
+		if c := e.Client; c != nil && !c.Verify(verify, e.Room, e.Gen, e.Origin.Device) {
 			return Verified{}, Refuse(BadClientSignature, e.ID())
 		}
 	}

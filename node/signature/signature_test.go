@@ -124,18 +124,23 @@ func FuzzATableMultipliesAsTheLibraryDoes(f *testing.F) {
 func TestOnlyKeysThatSignOftenTakeMemoryAndNotForLong(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var v Verifier
+		tables := func() int {
+			v.mu.Lock()
+			defer v.mu.Unlock()
+			return len(v.tables)
+		}
 		public, private := signer(1)
 		sig := ed25519.Sign(private, nil)
 		for i := range 2 * often {
 			if !v.Verify(public, nil, sig) || v.Verify(public, []byte("forged"), sig) {
 				t.Fatalf("wrong verdict %d", i)
 			}
-			if has := len(v.tables) > 0; has != (i+1 >= often) {
-				t.Fatalf("after %d signatures there are %d tables", i+1, len(v.tables))
+			if has := tables() > 0; has != (i+1 >= often) {
+				t.Fatalf("after %d signatures there are %d tables", i+1, tables())
 			}
 		}
 		<-time.After(keptFor)
-		if synctest.Wait(); v.tables != nil {
+		if synctest.Wait(); tables() > 0 {
 			t.Error("the table stays")
 		}
 	})
