@@ -17,6 +17,9 @@ func (w *World) disagreement(nodes []*node) string {
 		if !n.runs() || n.core == nil {
 			return fmt.Sprintf("n%d has no core", n.i)
 		}
+		if n.core.Graph().Have()[n.self] > n.disk.have[n.self] {
+			return fmt.Sprintf("n%d has written an entry that its disk has not taken yet", n.i)
+		}
 		for o, seq := range n.disk.have {
 			if w.forger(o) {
 				continue // only one branch becomes final
