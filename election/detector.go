@@ -16,7 +16,7 @@ const (
 )
 
 // paces has the time between two heartbeats and the silence after which a peer is suspected: on a busy
-// link, an idle one and a quiet one. A calm link has the next pace.
+// link, an idle one, a quiet one and a calm one.
 var paces = [...]struct{ interval, timeout time.Duration }{
 	{Interval, 0}, // the time-out follows from the jitter
 	{time.Second, 3 * time.Second},
@@ -27,6 +27,7 @@ var paces = [...]struct{ interval, timeout time.Duration }{
 const (
 	minTimeout = 300 * time.Millisecond
 	maxTimeout = 2 * time.Second
+	answerWait = 3 * time.Second // see Ask
 
 	// maxStall is how late a call of Suspects may come. After a longer pause, this
 	// process itself was held up, and the silence says nothing about the peer.
@@ -44,6 +45,7 @@ type Detector struct {
 	beat    time.Time // the last heartbeat; zero after a change of rate
 	traffic time.Time // the last frame of either side that was not a heartbeat
 	checked time.Time // the last call of Suspects
+	asked   time.Time // when an answer was asked for; it has come if alive is later
 	jitter  time.Duration
 	pace    int // of paces
 	calm    bool
@@ -57,7 +59,7 @@ func NewDetector(now time.Time) *Detector {
 // Beat records a heartbeat.
 func (d *Detector) Beat(now time.Time) {
 	d.updateRate(now)
-	if !d.beat.IsZero() {
+	if !d.beat.IsZero() && !d.calm { // on a calm link, heartbeats also come early
 		// A pause above the time-out was an outage, not jitter, so it counts only as much
 		// as the time-out. The next loss is then noticed as soon as this one. If the
 		// pauses go on, the average still grows to what the link needs.
@@ -80,6 +82,18 @@ func (d *Detector) Said(now time.Time) {
 	d.updateRate(now)
 }
 
+// Ask reports whether the peer is to be asked for a heartbeat now, because something important was sent
+// on a calm link. If so, the peer is suspected unless it is heard within 3 s.
+func (d *Detector) Ask(now time.Time) bool {
+	if !d.calm || d.waits() || d.Silence(now) < answerWait {
+		return false
+	}
+	d.asked = now
+	return true
+}
+
+func (d *Detector) waits() bool { return d.calm && d.asked.After(d.alive) }
+
 // Alive records a sign of life that does not change the rate.
 func (d *Detector) Alive(now time.Time) { d.alive = now }
 
@@ -89,6 +103,9 @@ func (d *Detector) Interval() time.Duration { return paces[d.pace].interval }
 // Timeout returns the silence after which the peer is suspected: on a busy link 300 ms + 4*jitter, at
 // most 2 s.
 func (d *Detector) Timeout() time.Duration {
+	if d.waits() {
+		return min(d.asked.Sub(d.alive)+answerWait, paces[d.pace].timeout)
+	}
 	if t := paces[d.pace].timeout; t > 0 {
 		return t
 	}
@@ -98,7 +115,11 @@ func (d *Detector) Timeout() time.Duration {
 // Suspects reports whether the peer was silent for too long. Call it at least once
 // an Interval: after a longer pause between two calls, the time-out begins anew.
 func (d *Detector) Suspects(now time.Time) bool {
-	if now.Sub(d.checked) > d.Interval()+maxStall {
+	due := d.checked.Add(d.Interval())
+	if d.waits() && d.checked.Before(d.Deadline()) {
+		due = d.Deadline()
+	}
+	if now.Sub(due) > maxStall {
 		d.alive, d.beat = now, time.Time{}
 	}
 	d.checked = now
@@ -126,7 +147,7 @@ func (d *Detector) setRate(now time.Time, calm bool) {
 		pace++
 	}
 	if calm {
-		pace++
+		pace = len(paces) - 1
 	}
 	d.calm = calm
 	if pace != d.pace {

@@ -157,12 +157,12 @@ func TestTheLessIsSaidTheFewerHeartbeatsAreNeeded(t *testing.T) {
 		interval, timeout time.Duration
 	}{
 		{false, 0, Interval, minTimeout},
-		{true, 0, time.Second, 3 * time.Second},
-		{true, idleAfter, 5 * time.Second, 12 * time.Second},
+		{true, 0, 20 * time.Second, 45 * time.Second},
+		{true, idleAfter, 20 * time.Second, 45 * time.Second},
 		{false, idleAfter, time.Second, 3 * time.Second},
 		{false, quietAfter, 5 * time.Second, 12 * time.Second},
 		{true, quietAfter, 20 * time.Second, 45 * time.Second},
-		{true, 0, time.Second, 3 * time.Second},
+		{true, 0, 20 * time.Second, 45 * time.Second},
 	} {
 		now = now.Add(time.Hour)
 		d.Said(now.Add(-c.silent))
@@ -173,6 +173,27 @@ func TestTheLessIsSaidTheFewerHeartbeatsAreNeeded(t *testing.T) {
 		}
 		if d.Interval() != before && d.Silence(now) > 0 {
 			t.Error("the time-out did not begin anew")
+		}
+	}
+}
+
+func TestAPeerThatIsAskedOnACalmLinkHasToAnswerSoon(t *testing.T) {
+	for _, c := range []struct {
+		answers  bool
+		late     time.Duration // this process looks, after the deadline
+		suspects bool
+	}{{false, 0, true}, {true, 0, false}, {false, time.Second, false}} {
+		now := time.Unix(0, 0)
+		d := NewDetector(now)
+		d.Calm(now, true)
+		if now = now.Add(10 * time.Second); !d.Ask(now) || d.Ask(now.Add(time.Second)) {
+			t.Fatal("the peer is not asked exactly once")
+		}
+		if c.answers {
+			d.Beat(now.Add(time.Second))
+		}
+		if d.Suspects(now.Add(answerWait)) || d.Suspects(now.Add(answerWait+1+c.late)) != c.suspects {
+			t.Errorf("%+v does not hold", c)
 		}
 	}
 }

@@ -28,6 +28,7 @@ const (
 	joinWaiting = 4 * time.Second  // between rounds, while an administrator is asked; nobody is served much more often
 	seekOften   = 30 * time.Second // while a room has nobody reachable
 	seekRarely  = 5 * time.Minute
+	offerAgain  = 30 * time.Minute // between two times that the rendezvous is told of a room whose members are reached
 	seekTimeout = 20 * time.Second
 	joinStall   = 30 * time.Second // without progress, after which joining looks for another way
 	joinLeft    = 3 * time.Second  // likewise, where nothing but the admission is missing
@@ -514,7 +515,7 @@ func (n *Node) seek(ctx context.Context) error {
 	if n.cfg.NoDHT {
 		return nil
 	}
-	wait := seekOften
+	wait, offered := seekOften, map[ordering.RoomID]time.Time{}
 	for {
 		select {
 		case <-ctx.Done():
@@ -527,6 +528,9 @@ func (n *Node) seek(ctx context.Context) error {
 			if v.meta.State != string(chat.Joined) || len(v.members) < 2 && len(n.net.Peers()) == 0 {
 				continue
 			}
+			if len(v.connected) > 0 && time.Since(offered[r.id]) < offerAgain {
+				continue
+			}
 			lookup, cancel := context.WithTimeout(ctx, seekTimeout)
 			if len(v.connected) == 0 {
 				wait = seekOften
@@ -536,6 +540,8 @@ func (n *Node) seek(ctx context.Context) error {
 			}
 			if err := n.net.Provide(lookup, r.id); err != nil {
 				r.log.Debug("rendezvous not offered", "err", err)
+			} else {
+				offered[r.id] = time.Now()
 			}
 			cancel()
 		}

@@ -256,7 +256,7 @@ func meetStranger(t *testing.T, a *rig) (s *stranger, key ed25519.PrivateKey, de
 		}
 	})
 	s.net.Remember(a.device(), a.Addrs())
-	s.net.Members([]ordering.DeviceKey{a.device()})
+	s.net.Members(map[ordering.DeviceKey]p2p.Tie{a.device(): p2p.Quick})
 	if _, ok := within(s.up); !ok {
 		t.Fatal("not connected")
 	}

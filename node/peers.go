@@ -86,9 +86,7 @@ func (n *Node) membersChanged() {
 	n.telling.Lock()
 	defer n.telling.Unlock()
 	topics := map[ordering.RoomID][]ordering.DeviceKey{}
-	var members, distant, calm []ordering.DeviceKey
-	quick := map[ordering.DeviceKey]bool{}
-	listed := map[ordering.DeviceKey]bool{n.id.origin.Device: true}
+	ties := map[ordering.DeviceKey]p2p.Tie{}
 	for _, r := range n.all() {
 		v := r.view.Load()
 		if v.meta.State != string(chat.Joined) && v.meta.State != string(chat.Joining) {
@@ -96,27 +94,16 @@ func (n *Node) membersChanged() {
 		}
 		present := slices.Collect(maps.Keys(v.member))
 		if via := v.meta.Via; via != (ordering.DeviceKey{}) && v.meta.State == string(chat.Joining) {
-			present, members = append(present, via), append(members, via)
+			present, ties[via] = append(present, via), p2p.Quick
 		}
 		topics[r.id] = present
-		for _, d := range present {
-			if !listed[d] {
-				listed[d] = true
-				distant = append(distant, d)
+		for tie, devices := range [...][]ordering.DeviceKey{p2p.Distant: present, p2p.Calm: v.near, p2p.Quick: v.quick} {
+			for _, d := range devices {
+				ties[d] = max(ties[d], p2p.Tie(tie))
 			}
 		}
-		members = append(members, v.near...)
-		for _, d := range v.quick {
-			quick[d] = true
-		}
 	}
-	for d := range listed {
-		if !quick[d] {
-			calm = append(calm, d)
-		}
-	}
-	n.net.Members(members, distant...)
-	n.net.Calm(calm)
+	n.net.Members(ties)
 	n.net.Topics(topics)
 
 	for d := range n.where(func(peer) bool { return true }) {

@@ -31,7 +31,7 @@ const (
 // gossipProtocols leave out FloodSub, which sends to everybody who asks.
 var gossipProtocols = []protocol.ID{pubsub.GossipSubID_v13, pubsub.GossipSubID_v12, pubsub.GossipSubID_v11, pubsub.GossipSubID_v10}
 
-// gossip carries runs in large rooms. It may lose, repeat and reorder them. Only members of a
+// gossip carries runs to members that are not connected. It may lose, repeat and reorder them. Only members of a
 // room get its runs, and only theirs are passed on. Strangers are not even told the topics.
 type gossip struct {
 	*base

@@ -11,6 +11,7 @@ import (
 
 const (
 	silenceExtra = 700 * time.Millisecond // after the time-out of B1, until the connection is closed
+	newsPause    = 2 * time.Second        // between two heartbeats of a slow link that tell of other members
 	rttWeight    = 8                      // a new round trip has a weight of 1/8 in the average
 )
 
@@ -24,25 +25,58 @@ type beat struct {
 	calm    bool
 }
 
-// beatDue returns when the next heartbeat is due: at once after a change of this node's
-// health or of its wish for a calm link, else in its time.
+// beatDue returns when the next heartbeat is due: at once if one side asks, or after a change of this
+// node's health or of its wish for a calm link; soon if it hears other members; else in its time.
 func (s *session) beatDue() time.Time {
-	if s.k.health.Load() != s.beat.health || s.link.calm.Load() != s.beat.calm {
+	if s.asks || s.asked.Load() || s.k.health.Load() != s.beat.health || s.link.calm() != s.beat.calm {
 		return time.Time{}
 	}
 	s.mu.Lock()
+	pause := s.detector.Interval()
+	s.mu.Unlock()
+	if pause > newsPause && s.hasNews() {
+		return s.beat.at.Add(newsPause)
+	}
+	// The heartbeats to all peers go at the same moments, so that an idle node seldom wakes.
+	return s.k.epoch.Add(s.beat.at.Sub(s.k.epoch).Truncate(pause) + pause)
+}
+
+// hasNews reports whether this node may hear other members than it told the peer.
+func (s *session) hasNews() bool {
+	hears := s.k.peers.hears.Load()
+	if hears != s.beat.hears && time.Since(s.beat.at) >= newsPause && slices.Equal(s.k.peers.heardWith(s.device), s.beat.told) {
+		s.beat.hears = hears
+	}
+	return hears != s.beat.hears
+}
+
+// sent notes that the peer was sent a message. An author must learn soon if its words reach nobody, so on a
+// calm link it asks for a heartbeat.
+func (s *session) sent(f *wire.Room) {
+	if traffic(f) {
+		s.note((*election.Detector).Said)
+	}
+	if push, ok := f.Msg.(*ordering.Push); !ok || push.Run.Origin().Device != s.k.self || !push.Run.Last().Kind.IsLine() {
+		return
+	}
+	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.beat.at.Add(s.detector.Interval())
+	if s.detector.Ask(time.Now()) {
+		s.asks = true
+		s.look.wake()
+	}
 }
 
 // heartbeat makes the next one.
 func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	last := s.beat
-	s.beat = beat{now, last.counter + 1, s.k.peers.hears.Load(), last.told, s.k.health.Load(), s.link.calm.Load()}
+	s.beat = beat{now, last.counter + 1, s.k.peers.hears.Load(), last.told, s.k.health.Load(), s.link.calm()}
 	h := &wire.Heartbeat{
 		Counter: s.beat.counter, SentNS: uint64(now.Sub(s.k.epoch)),
-		DiskOK: s.beat.health.DiskOK, Draining: s.beat.health.Draining, Clock: now.UnixMilli(), Twin: s.link.twins.recent(), Calm: s.beat.calm,
+		DiskOK: s.beat.health.DiskOK, Draining: s.beat.health.Draining, Clock: now.UnixMilli(), Twin: s.link.twins.recent(), Calm: s.beat.calm, Ask: s.asks,
 	}
+	s.asks = false
+	s.asked.Store(false)
 	if s.beat.hears != last.hears {
 		s.beat.told = s.k.peers.heardWith(s.device)
 		h.HearsChanged, h.Hears = last.hears == nil || !slices.Equal(s.beat.told, last.told), s.beat.told
@@ -62,7 +96,7 @@ func (s *session) beaten(f *wire.Heartbeat) {
 	health := Health{f.DiskOK, f.Draining}
 	s.mu.Lock()
 	s.peerCalm = f.Calm
-	s.calm(now, s.link.calm.Load())
+	s.calm(now, s.link.calm())
 	s.detector.Beat(now)
 	s.echo, s.echoAt = f.SentNS, now
 	changed := health != s.state.health
@@ -82,6 +116,10 @@ func (s *session) beaten(f *wire.Heartbeat) {
 	}
 	s.mu.Unlock()
 	s.judge(now)
+	if f.Ask {
+		s.asked.Store(true)
+		s.out.ready.wake()
+	}
 	if f.Twin {
 		s.hearOfTwin()
 	}
@@ -151,16 +189,19 @@ func (s *session) watch() {
 // judge applies B1. It returns after what time to judge again, and whether the silence has
 // lasted so long that the connection is to be closed.
 func (s *session) judge(now time.Time) (next time.Duration, dead bool) {
-	changed, suspects := false, false
+	changed := false
 	s.mu.Lock()
 	if !s.busy.Load() {
-		suspects = s.detector.Suspects(now)
+		suspects := s.detector.Suspects(now)
 		changed = suspects != s.state.suspected
 		s.state.suspected = suspects
 		dead = suspects && s.detector.Silence(now) > s.detector.Timeout()+silenceExtra
 	}
 	next = s.detector.Interval()
-	if !s.state.suspected {
+	next -= now.Sub(s.k.epoch) % next // when the node wakes for its heartbeats
+	if s.state.suspected {
+		next = min(next, silenceExtra)
+	} else {
 		next = min(next, s.detector.Deadline().Sub(now))
 	}
 	s.mu.Unlock()
@@ -168,7 +209,16 @@ func (s *session) judge(now time.Time) (next time.Duration, dead bool) {
 		s.k.peers.mu.Lock()
 		s.k.peers.renewHears()
 		s.k.peers.mu.Unlock()
-		s.tell(func(h Handler) { h.PeerSuspected(s.device, suspects) })
+		s.tell(s.tellSuspicion)
 	}
 	return max(next, time.Millisecond), dead
+}
+
+// tellSuspicion tells whether the peer is suspected now, if that is news. Both the reader and the watch
+// judge, and either may be the first to tell.
+func (s *session) tellSuspicion(h Handler) {
+	if now := s.status().suspected; now != s.toldSuspected {
+		s.toldSuspected = now
+		h.PeerSuspected(s.device, now)
+	}
 }

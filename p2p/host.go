@@ -54,7 +54,7 @@ const (
 	connsPerLoopback  = 1024
 	newConnsPerSecond = 20 // per IPv4 address or IPv6 /56
 	newConnsAtOnce    = 256
-	quicHandicap      = 50 * time.Millisecond  // on private networks
+	quicHandicap      = 200 * time.Millisecond // on private networks
 	relayHandicap     = 250 * time.Millisecond // after direct addresses
 	punchWait         = 3 * time.Second        // for both routers to let a direct connection in
 	// streamWindow is the number of bytes that a TCP stream may have sent and the peer
@@ -120,6 +120,7 @@ func connections() []libp2p.Option {
 func newYamux() network.Multiplexer {
 	t := *yamux.DefaultTransport
 	t.MaxStreamWindowSize = streamWindow
+	t.MeasureRTTInterval = 10 * time.Minute // its pings would be two fifths of all packets of a calm link
 	return &t
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -59,43 +58,49 @@ type keeper struct {
 	health  atomic.Pointer[Health]
 }
 
-// Members says with whom this node is to stay connected. It replaces the list before. All
-// are dialled until maxHeld are connected. Distant members may connect, but are not dialled: others
-// are between.
-func (k *keeper) Members(members []ordering.DeviceKey, distant ...ordering.DeviceKey) {
-	near := map[ordering.DeviceKey]bool{} // all members, and whether they are near
-	for _, d := range distant {
-		near[d] = false
-	}
-	for _, d := range members {
-		near[d] = true
-	}
-	delete(near, k.self)
+// Tie says how closely this node is connected with a member.
+type Tie int
+
+// The ties, the loosest first.
+const (
+	Distant Tie = iota // it may connect, but is not dialled: others are between
+	Calm               // it stays connected, with few heartbeats
+	Quick              // its failure is noticed at once
+)
+
+// Members says who the members of all rooms are. It replaces those before. All but the distant ones
+// are dialled until maxHeld are connected.
+func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
 	var joined []ordering.DeviceKey
 	k.peers.mu.Lock()
 	for d, l := range k.peers.links {
-		if _, is := near[d]; l.member && !is {
+		if _, is := ties[d]; l.member && !is {
 			l.member, l.near = false, false
+			l.setQuick(l.bootstrap)
 			k.host.ConnManager().Unprotect(l.id, memberTag)
 			l.retry.wake()
 			k.peers.forget(l)
 		}
 	}
-	for d, isNear := range near {
+	for d, tie := range ties {
+		if d == k.self {
+			continue
+		}
 		delete(k.peers.welcomed, d)
 		l := k.peers.link(d)
+		l.setQuick(tie == Quick)
+		if l.member && l.near == (tie != Distant) {
+			continue
+		}
 		if !l.member {
-			l.member = true
 			k.host.ConnManager().Protect(l.id, memberTag)
 			joined = append(joined, d)
 		}
-		if was := l.near; was != isNear {
-			l.near = isNear
-			if l.retry.wake(); isNear {
-				k.start(l)
-			} else {
-				k.spawn(func() { k.part(l) })
-			}
+		l.member, l.near = true, tie != Distant
+		if l.retry.wake(); l.near {
+			k.start(l)
+		} else {
+			k.spawn(func() { k.part(l) })
 		}
 	}
 	k.peers.renewHears()
@@ -124,7 +129,9 @@ func (k *keeper) seek(infos []peer.AddrInfo) {
 	for _, i := range infos {
 		if d, err := deviceOf(i.ID); err == nil && d != k.self {
 			l := k.peers.link(d)
-			l.bootstrap = true
+			if l.bootstrap = true; !l.member {
+				l.setQuick(true) // it may be a relay, and dials hang at one that is gone
+			}
 			l.retry.wake()
 			k.start(l)
 		}
@@ -184,14 +191,10 @@ func (k *keeper) helloTo(d ordering.DeviceKey) *wire.Hello {
 	return &hello
 }
 
-// Calm says with whom few heartbeats are enough: nobody needs to know at once when such a peer fails.
-func (k *keeper) Calm(devices []ordering.DeviceKey) {
-	k.peers.mu.Lock()
-	defer k.peers.mu.Unlock()
-	for d, l := range k.peers.links {
-		if calm := slices.Contains(devices, d); l.calm.Swap(calm) != calm && l.cur != nil {
-			l.cur.out.ready.wake()
-		}
+// setQuick says whether the failure of a peer has to be noticed at once. peers.mu is held.
+func (l *link) setQuick(quick bool) {
+	if l.quick.Swap(quick) != quick && l.cur != nil {
+		l.cur.out.ready.wake()
 	}
 }
 

@@ -39,7 +39,7 @@ func child(setup string) error {
 	var d ordering.DeviceKey
 	copy(d[:], testKey(1)[32:])
 	n.Remember(d, s.Peer)
-	n.Members([]ordering.DeviceKey{d})
+	n.keeps([]ordering.DeviceKey{d})
 	if err := json.NewEncoder(os.Stdout).Encode(map[string]any{"Addrs": n.Addrs(), "Listen": listeningAddrs(&node{Network: n})}); err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func TestKilledProcessIsDownAndUpAgainAfterItsRestart(t *testing.T) {
 			var d ordering.DeviceKey
 			copy(d[:], testKey(2)[32:])
 			a.Remember(d, p.Addrs)
-			a.Members([]ordering.DeviceKey{d})
+			a.keeps([]ordering.DeviceKey{d})
 			a.await(t, "up", d)
 			began := time.Now()
 			p.kill(t)
@@ -131,7 +131,7 @@ func TestProcessRestartedAtOnceIsUpBeforeItsSilenceIsJudged(t *testing.T) {
 			var d ordering.DeviceKey
 			copy(d[:], testKey(2)[32:])
 			a.Remember(d, p.Addrs)
-			a.Members([]ordering.DeviceKey{d})
+			a.keeps([]ordering.DeviceKey{d})
 			a.await(t, "up", d)
 			p.kill(t)
 			began := time.Now()

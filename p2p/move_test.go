@@ -18,7 +18,7 @@ func apart(t *testing.T) (a, b *node) {
 	if a.self.Compare(b.self) > 0 {
 		a, b = b, a
 	}
-	between.Members([]ordering.DeviceKey{a.Self(), b.Self()})
+	between.keeps([]ordering.DeviceKey{a.Self(), b.Self()})
 	for _, x := range []*node{a, b} {
 		between.records.mu.Lock()
 		between.records.signed[x.Self()] = discovery.Signed{Seq: math.MaxUint64} // so that it does not pass on where they are
@@ -27,7 +27,7 @@ func apart(t *testing.T) (a, b *node) {
 	}
 	for _, x := range [][2]*node{{a, b}, {b, a}} {
 		x[0].Remember(between.Self(), between.Addrs())
-		x[0].Members([]ordering.DeviceKey{between.Self(), x[1].Self()})
+		x[0].keeps([]ordering.DeviceKey{between.Self(), x[1].Self()})
 	}
 	a.await(t, "up", b.Self())
 	b.await(t, "up", a.Self())

@@ -17,14 +17,15 @@ import (
 
 // Limits of neighbours, the nodes on the local network.
 const (
-	foundLasts   = 10 * time.Minute // a node counts as there since mDNS found it last
-	maxFound     = 64               // remembered
-	maxNearby    = 16               // strangers that are dialled
-	maxAskNearby = 16               // asked at a time
+	foundLasts   = 10 * time.Minute       // a node counts as there since mDNS found it last
+	maxFound     = 64                     // remembered
+	maxNearby    = 16                     // strangers that are dialled
+	greetAfter   = 200 * time.Millisecond // by then it is known how many there are
+	maxAskNearby = 16                     // asked at a time
 )
 
 // foundNearby is called for each node that mDNS finds. A wanted peer is dialled again. Of two
-// strangers, the one with the smaller key dials, once.
+// strangers, the one with the smaller key dials, once, unless the network is crowded.
 func (k *keeper) foundNearby(info peer.AddrInfo) {
 	d, err := deviceOf(info.ID)
 	if err != nil || d == k.self {
@@ -51,13 +52,24 @@ func (k *keeper) foundNearby(info peer.AddrInfo) {
 }
 
 func (k *keeper) greetNearby(l *link) {
-	if err := k.open(k.ctx, l.device, attemptLong); err != nil {
-		k.log.Debug("neighbour not reached", "peer", l.id, "err", err)
-		k.peers.mu.Lock()
-		defer k.peers.mu.Unlock()
-		l.nearby = false
-		k.peers.forget(l)
+	select {
+	case <-time.After(greetAfter):
+	case <-k.ctx.Done():
 	}
+	k.peers.mu.Lock()
+	crowded := len(k.peers.found) > maxNearby
+	k.peers.mu.Unlock()
+	if !crowded {
+		err := k.open(k.ctx, l.device, attemptLong)
+		if err == nil {
+			return
+		}
+		k.log.Debug("neighbour not reached", "peer", l.id, "err", err)
+	}
+	k.peers.mu.Lock()
+	defer k.peers.mu.Unlock()
+	l.nearby = false
+	k.peers.forget(l)
 }
 
 // neighbours lists the nodes on the local network: those that mDNS found, and those that are

@@ -127,13 +127,14 @@ func (n *Network) Run(ctx context.Context) error {
 			n.log.Warn("dht does not start", "err", err)
 		}
 	}
-	for ctx.Err() == nil {
+	n.spawn(n.closeUnused)
+	for again := recordsAgain; ctx.Err() == nil; {
 		select {
 		case <-ctx.Done():
 		case <-n.changed:
-		case <-time.After(recordsAgain):
+		case <-time.After(again):
 		}
-		n.spread()
+		again = n.spread()
 		select { // several changes at once are one round
 		case <-ctx.Done():
 		case <-time.After(recordsEvery):

@@ -29,6 +29,7 @@ type outbox struct {
 
 	mu       sync.Mutex
 	rooms    *wire.Rooms
+	shared   *wire.Rooms // the last that were queued
 	records  []*wire.PeerRecords
 	signals  list.List // of *wire.Room
 	carried  int       // bytes that the signals carry
@@ -134,11 +135,14 @@ func (o *outbox) drop(e *list.Element) {
 	o.bytes -= e.Value.(*wire.Room).Msg.(*ordering.Push).Run.Size()
 }
 
-// share replaces the Rooms that wait.
+// share replaces the Rooms that wait, unless the peer was told the same.
 func (o *outbox) share(rooms *wire.Rooms) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.rooms = rooms
+	if o.shared != nil && slices.Equal(o.shared.IDs, rooms.IDs) {
+		return
+	}
+	o.rooms, o.shared = rooms, rooms
 	o.ready.wake()
 }
 

@@ -224,6 +224,15 @@ func start(t testing.TB, seed byte, change ...func(*Config)) *node {
 	return x
 }
 
+// keeps says who the members are, as in a small room.
+func (k *keeper) keeps(members []ordering.DeviceKey) {
+	ties := map[ordering.DeviceKey]Tie{}
+	for _, d := range members {
+		ties[d] = Quick
+	}
+	k.Members(ties)
+}
+
 // gossipsWith says who the members of testRoom are.
 func (x *node) gossipsWith(members ...ordering.DeviceKey) {
 	x.Topics(map[ordering.RoomID][]ordering.DeviceKey{testRoom: members})
@@ -239,7 +248,7 @@ func befriend(nodes ...*node) {
 				others = append(others, y.Self())
 			}
 		}
-		x.Members(others)
+		x.keeps(others)
 	}
 }
 
@@ -282,7 +291,7 @@ func TestOneSidedMembershipConnects(t *testing.T) {
 	for _, seeds := range [][2]byte{{1, 2}, {2, 1}} { // whichever key is the smaller
 		a, b := start(t, seeds[0]), start(t, seeds[1])
 		a.Remember(b.Self(), b.Addrs())
-		a.Members([]ordering.DeviceKey{b.Self()})
+		a.keeps([]ordering.DeviceKey{b.Self()})
 		a.await(t, "up", b.Self())
 		b.await(t, "up", a.Self())
 	}
@@ -420,7 +429,7 @@ func TestSlowPeerLosesHintsAndNobodyElseDoes(t *testing.T) {
 	befriend(a, slow)
 	a.await(t, "up", slow.Self())
 	quick.Remember(a.Self(), a.Addrs())
-	quick.Members([]ordering.DeviceKey{a.Self()})
+	quick.keeps([]ordering.DeviceKey{a.Self()})
 	a.await(t, "up", quick.Self())
 	const count = 400
 	for i := range uint64(count) {
@@ -519,7 +528,7 @@ func TestTwoProgramsOfOneDeviceDoNotTakeTurns(t *testing.T) {
 func TestOnlyAMemberIsBelievedThatThereIsATwin(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	b.Remember(a.Self(), a.Addrs())
-	b.Members([]ordering.DeviceKey{a.Self()}) // for a, b is a stranger
+	b.keeps([]ordering.DeviceKey{a.Self()}) // for a, b is a stranger
 	a.await(t, "up", b.Self())
 	b.await(t, "up", a.Self())
 	says := func() {
@@ -531,7 +540,7 @@ func TestOnlyAMemberIsBelievedThatThereIsATwin(t *testing.T) {
 	if says(); a.HasTwin() {
 		t.Error("a stranger is believed")
 	}
-	a.Members([]ordering.DeviceKey{b.Self()})
+	a.keeps([]ordering.DeviceKey{b.Self()})
 	if says(); !a.HasTwin() {
 		t.Error("a member is not believed")
 	}
@@ -716,7 +725,7 @@ func TestJoinBringsARefusal(t *testing.T) {
 	if tries(joinsInWindow) == joinsInWindow {
 		t.Error("a stranger may ask without end")
 	}
-	a.Members([]ordering.DeviceKey{b.Self()}) // it may ask for others
+	a.keeps([]ordering.DeviceKey{b.Self()}) // it may ask for others
 	if n := tries(2 * joinsInWindow); n < 2*joinsInWindow {
 		t.Errorf("a member may ask %d times", n)
 	}
@@ -956,7 +965,7 @@ func TestGossipReachesWhoIsNotConnectedToTheAuthor(t *testing.T) {
 	a, b, c := start(t, 1), start(t, 2), start(t, 3)
 	befriend(a, b)
 	befriend(b, c)
-	b.Members([]ordering.DeviceKey{a.Self(), c.Self()})
+	b.keeps([]ordering.DeviceKey{a.Self(), c.Self()})
 	a.await(t, "up", b.Self())
 	c.await(t, "up", b.Self())
 	for _, x := range []*node{a, b, c} {
@@ -998,7 +1007,7 @@ func TestMembersPassOnAddresses(t *testing.T) {
 		if x != b {
 			x.Remember(b.Self(), b.Addrs())
 		}
-		x.Members(others)
+		x.keeps(others)
 	}
 	c.await(t, "up", a.Self())
 }
@@ -1009,10 +1018,10 @@ func TestAMembersAddressesStayKnownWhileItIsAway(t *testing.T) {
 	a, b, c := start(t, 1), start(t, 2), start(t, 3)
 	for _, x := range []*node{a, c} {
 		x.Remember(b.Self(), b.Addrs())
-		x.Members([]ordering.DeviceKey{b.Self()})
+		x.keeps([]ordering.DeviceKey{b.Self()})
 		b.await(t, "up", x.Self())
 	}
-	b.Members([]ordering.DeviceKey{a.Self()})
+	b.keeps([]ordering.DeviceKey{a.Self()})
 	b.await(t, "addrs", a.Self())
 	for _, x := range []*node{a, c} {
 		id := idOf(x.Self())
@@ -1040,8 +1049,8 @@ func TestAddressesArePassedOnOnlyInsideARoom(t *testing.T) {
 	b.await(t, "up", a.Self())
 	befriend(b, c)
 	b.await(t, "up", c.Self())
-	b.Members([]ordering.DeviceKey{a.Self(), c.Self()})
-	c.Members([]ordering.DeviceKey{a.Self(), b.Self()}) // c would like to know where a is
+	b.keeps([]ordering.DeviceKey{a.Self(), c.Self()})
+	c.keeps([]ordering.DeviceKey{a.Self(), b.Self()}) // c would like to know where a is
 	b.Share(a.Self(), []ordering.RoomID{{1}})
 	b.Share(c.Self(), []ordering.RoomID{{2}})
 	b.spread()
@@ -1061,14 +1070,14 @@ func TestAnAddressToldTooEarlyIsToldAgain(t *testing.T) {
 	b.await(t, "up", a.Self())
 	befriend(b, c)
 	b.await(t, "up", c.Self())
-	b.Members([]ordering.DeviceKey{a.Self(), c.Self()})
+	b.keeps([]ordering.DeviceKey{a.Self(), c.Self()})
 	b.Share(a.Self(), []ordering.RoomID{{1}})
 	b.Share(c.Self(), []ordering.RoomID{{1}})
 	b.spread()
 	b.Send(c.Self(), testRoom, &ordering.Digest{}) // comes after what was spread
 	c.await(t, "message", b.Self())
 	// Only now does c hear that a is a member.
-	c.Members([]ordering.DeviceKey{a.Self(), b.Self()})
+	c.keeps([]ordering.DeviceKey{a.Self(), b.Self()})
 	c.await(t, "up", a.Self())
 }
 
@@ -1089,7 +1098,7 @@ func TestDHTBringsMembersTogether(t *testing.T) {
 			break
 		}
 	}
-	b.Members([]ordering.DeviceKey{a.Self()})
+	b.keeps([]ordering.DeviceKey{a.Self()})
 	b.await(t, "up", a.Self())
 }
 
@@ -1201,7 +1210,7 @@ func TestHealthMayBeSetBeforeRun(t *testing.T) {
 	}
 	n.SetHealth(false, true)
 	n.Remember(b.Self(), b.Addrs())
-	n.Members([]ordering.DeviceKey{b.Self()})
+	n.keeps([]ordering.DeviceKey{b.Self()})
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- n.Run(ctx) }()

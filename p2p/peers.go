@@ -19,7 +19,7 @@ type link struct {
 	id        peer.ID
 	member    bool
 	near      bool        // a member with whom this node stays connected
-	calm      atomic.Bool // few heartbeats are enough
+	quick     atomic.Bool // its failure has to be noticed at once
 	bootstrap bool
 	nearby    bool       // a stranger on the local network that this node dialled
 	kept      bool       // keeper.keep runs for it
@@ -38,6 +38,9 @@ type link struct {
 }
 
 func (l *link) wanted() bool { return l.near || l.bootstrap }
+
+// calm reports whether few heartbeats are enough.
+func (l *link) calm() bool { return !l.quick.Load() }
 
 // session returns the session with a peer that has said hello, or nil.
 func (l *link) session() *session {
@@ -200,6 +203,11 @@ func (p *peers) renewHears() {
 	}
 	slices.SortFunc(hears, ordering.DeviceKey.Compare)
 	p.hears.Store(&hears)
+	for _, l := range p.links {
+		if l.cur != nil {
+			l.cur.out.ready.wake()
+		}
+	}
 }
 
 // Send says something to a peer in a room. It never blocks, and does nothing if the peer

@@ -18,6 +18,7 @@ import (
 const (
 	recordsEvery = 100 * time.Millisecond // signed addresses are passed on at most this often
 	recordsAgain = 2 * time.Second        // and again to peers that do not hear their owner, with pauses that double
+	recordsRest  = time.Minute            // at most, between two looks at what is due
 	eventQueue   = 256                    // identifications not yet looked at
 )
 
@@ -49,9 +50,9 @@ func (r *records) Share(with ordering.DeviceKey, rooms []ordering.RoomID) {
 	}
 	if changed {
 		p.renewHears()
+		r.changed.wake()
 	}
 	p.mu.Unlock()
-	r.changed.wake()
 }
 
 // watchIdentified learns the signed addresses of peers that connect.
@@ -119,11 +120,13 @@ func (r *records) hold(d ordering.DeviceKey) {
 	r.mu.Unlock()
 	if known {
 		discovery.Consume(r.host, rec)
+		r.peers.retry(d)
 		r.cfg.Handler.PeerAddrs(d)
 	}
 }
 
-// learnAll takes in the records that a member passed on, if they belong to known devices.
+// learnAll takes in the records that a member passed on. Those of a stranger are not used until it
+// turns out to be a member.
 func (r *records) learnAll(from ordering.DeviceKey, envelopes [][]byte) {
 	if !r.peers.isMember(from) {
 		return // before we check any signature
@@ -141,7 +144,7 @@ func (r *records) learnAll(from ordering.DeviceKey, envelopes [][]byte) {
 		if err != nil || d == r.self {
 			continue
 		}
-		if known, _ := r.peers.access(d); known && discovery.Consume(r.host, rec) {
+		if known, _ := r.peers.access(d); !known || discovery.Consume(r.host, rec) {
 			r.learn(d, rec)
 			r.peers.retry(d)
 		}
@@ -161,8 +164,9 @@ func (r *records) holds(envelope []byte) bool {
 }
 
 // spread tells each connected peer the signed addresses of the devices that share a room
-// with it.
-func (r *records) spread() {
+// with it. It returns after what time some are to be told again.
+func (r *records) spread() (again time.Duration) {
+	again = recordsRest
 	r.peers.mu.Lock()
 	defer r.peers.mu.Unlock()
 	r.mu.Lock()
@@ -189,8 +193,9 @@ func (r *records) spread() {
 				}
 			}
 		}
-		s.tellRecords(due)
+		again = min(again, s.tellRecords(due))
 	}
+	return max(again, recordsAgain)
 }
 
 // telling is what a peer was sent of another's signed addresses.
@@ -200,25 +205,34 @@ type telling struct {
 	pause time.Duration
 }
 
-// tellRecords queues the records that the peer was not sent yet. A peer drops the addresses
-// of a device that it does not know yet, so they are sent again until it hears that device.
-func (s *session) tellRecords(due map[ordering.DeviceKey]discovery.Signed) {
-	now := time.Now()
+// tellRecords queues the records that the peer was not sent yet. A peer drops them while it does
+// not know this node as a member, so they are sent again until it hears their device. A peer
+// on a calm link is not meant to hear everybody: it gets them twice, and several at a time. The
+// result is the time until the next are due.
+func (s *session) tellRecords(due map[ordering.DeviceKey]discovery.Signed) (again time.Duration) {
+	now, again := time.Now(), recordsRest
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.peerCalm && now.Sub(s.toldAt) < recordsAgain {
+		return recordsAgain
+	}
 	var envelopes [][]byte
 	for d, rec := range due {
 		t := s.told[d]
-		if t.seq >= rec.Seq && (now.Sub(t.at) < t.pause || slices.Contains(s.state.hears, d)) {
+		if t.seq < rec.Seq {
+			t = telling{}
+		} else if s.peerCalm && t.pause > recordsAgain || slices.Contains(s.state.hears, d) {
 			continue
 		}
-		if t.seq < rec.Seq {
-			t.pause = 0
+		if now.Sub(t.at) >= t.pause {
+			t = telling{rec.Seq, now, max(recordsAgain, 2*t.pause)}
+			s.told[d], s.toldAt = t, now
+			envelopes = append(envelopes, rec.Bytes)
 		}
-		s.told[d] = telling{rec.Seq, now, max(recordsAgain, 2*t.pause)}
-		envelopes = append(envelopes, rec.Bytes)
+		again = min(again, t.pause-now.Sub(t.at))
 	}
 	for part := range slices.Chunk(envelopes, wire.MaxPeerRecords) {
 		s.out.tell(&wire.PeerRecords{Envelopes: part})
 	}
+	return again
 }

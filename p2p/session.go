@@ -39,9 +39,13 @@ type session struct {
 	look    waker         // the watch is to judge by a new rate of heartbeats
 	parting waker         // the writer is to say goodbye
 	busy    atomic.Bool   // the reader waits for the Handler
+	asked   atomic.Bool   // the peer waits for a heartbeat
 
 	beat   beat        // the writer's
+	asks   bool        // the writer's: the next heartbeat asks for one
 	shared *wire.Rooms // the reader's: the last that the Handler was told; nil: none
+
+	toldSuspected bool // as the Handler knows it; link.deliver guards it
 
 	mu       sync.Mutex
 	state    status
@@ -50,6 +54,7 @@ type session struct {
 	echo     uint64    // SentNS of the peer's last heartbeat
 	echoAt   time.Time // when it came
 	told     map[ordering.DeviceKey]telling
+	toldAt   time.Time // when signed addresses were queued last
 }
 
 // status is what is known of the peer.
@@ -292,8 +297,8 @@ func (s *session) drain() error {
 		if err != nil {
 			return err
 		}
-		if r, ok := f.(*wire.Room); ok && traffic(r) {
-			s.note((*election.Detector).Said)
+		if r, ok := f.(*wire.Room); ok {
+			s.sent(r)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func neighbour(t *testing.T, listen []string) (*node, *process, ordering.DeviceK
 	var d ordering.DeviceKey
 	copy(d[:], testKey(2)[32:])
 	a.Remember(d, p.Addrs)
-	a.Members([]ordering.DeviceKey{d})
+	a.keeps([]ordering.DeviceKey{d})
 	a.await(t, "up", d)
 	for deadline := time.After(patience); a.RTT(d) == 0; { // until it answers heartbeats
 		select {

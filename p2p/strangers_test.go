@@ -96,7 +96,7 @@ func TestStrangersLeavePlacesForMembersWhoJoin(t *testing.T) {
 	put(a.scribe, &a.scribe.admit, func(ordering.DeviceKey, wire.JoinRequest) wire.JoinReply {
 		return wire.JoinReply{Refused: wire.RefusedUsedUp}
 	})
-	a.Members([]ordering.DeviceKey{b.Self()})
+	a.keeps([]ordering.DeviceKey{b.Self()})
 	crowd(t, a, protocolJoin, a.gates[protocolJoin])
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
@@ -109,7 +109,7 @@ func TestStrangersLeavePlacesForMembersWhoJoin(t *testing.T) {
 func TestStrangersLeavePlacesForMembersWhoConnect(t *testing.T) {
 	a := start(t, 1)
 	a.idle = time.Hour
-	a.Members([]ordering.DeviceKey{ordering.DeviceKey(testKey(2).Public().(ed25519.PublicKey))})
+	a.keeps([]ordering.DeviceKey{ordering.DeviceKey(testKey(2).Public().(ed25519.PublicKey))})
 	crowd(t, a, protocolPeer, a.gates[protocolPeer])
 	fake, _, _ := mute(t, a) // has one try
 	fake.Close()
@@ -208,8 +208,8 @@ func TestWhoWasAdmittedMayAskAtOnce(t *testing.T) {
 	if more, err := fetch(); !more || err != nil {
 		t.Errorf("who was admitted is answered %v, %v", more, err)
 	}
-	a.Members([]ordering.DeviceKey{b.Self()})
-	a.Members(nil)
+	a.keeps([]ordering.DeviceKey{b.Self()})
+	a.keeps(nil)
 	if _, err := fetch(); err == nil {
 		t.Error("who is no member any more is answered")
 	}

@@ -5,12 +5,15 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 
 	dht "github.com/libp2p/go-libp2p-kad-dht"
 	coredisc "github.com/libp2p/go-libp2p/core/discovery"
 	"github.com/libp2p/go-libp2p/core/host"
+	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/p2p/discovery/routing"
+	manet "github.com/multiformats/go-multiaddr/net"
 
 	"tertulia/ordering"
 )
@@ -32,7 +35,12 @@ func NewRendezvous(h host.Host, server bool, bootstraps []peer.AddrInfo) (Rendez
 	if server {
 		mode = dht.ModeServer
 	}
-	d, err := dht.New(h, dht.Mode(mode), dht.ProtocolPrefix(dhtPrefix), dht.BootstrapPeers(bootstraps...))
+	// A query dials no node of a private network: there, it would connect each with each. An address at
+	// a public relay counts as public: nodes that have met there can go on when the relay fails.
+	mayAsk := func(_ any, p peer.AddrInfo) bool {
+		return h.Network().Connectedness(p.ID) == network.Connected || slices.ContainsFunc(p.Addrs, manet.IsPublicAddr)
+	}
+	d, err := dht.New(h, dht.QueryFilter(mayAsk), dht.Mode(mode), dht.ProtocolPrefix(dhtPrefix), dht.BootstrapPeers(bootstraps...))
 	if err != nil {
 		return Rendezvous{}, fmt.Errorf("discovery: make the dht: %w", err)
 	}

@@ -77,6 +77,7 @@ type Heartbeat struct {
 	Clock        int64 // the sender's Unix time in milliseconds; 0: not told
 	Twin         bool  // another program runs with the receiver's identity
 	Calm         bool  // the sender is content with few heartbeats
+	Ask          bool  // the receiver is to answer with a heartbeat at once
 }
 
 func (f *Heartbeat) fields(c *coder) {
@@ -95,8 +96,10 @@ func (f *Heartbeat) fields(c *coder) {
 	if c.out != nil || len(c.in.B) > 0 {
 		c.flag(&f.Twin)
 	}
-	if c.out != nil || len(c.in.B) > 0 {
+	if c.out != nil || len(c.in.B) >= 3 {
+		c.flag(new(bool)) // older programs ask here for a calm link with other time-outs
 		c.flag(&f.Calm)
+		c.flag(&f.Ask)
 	}
 	c.pad(minHeartbeat)
 }
