@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 )
 
 // In a small room, everybody is connected with everybody. In a large one, that would be far too many
@@ -13,8 +14,8 @@ import (
 // the others do is told by those between.
 
 const (
-	smallRoom  = 16 // members who are all connected with each other
-	neighbours = 2  // on each side
+	smallRoom  = core.SmallRoom // members who are all connected with each other
+	neighbours = 2              // on each side
 )
 
 // circle returns the members with whom this device stays connected, and those of them whose failure it
@@ -57,6 +58,11 @@ func (v *roomView) sameHubs(old *roomView) bool {
 	a, b := &v.order, &old.order
 	return v.mode() == old.mode() && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
 		slices.Equal(a.Learners, b.Learners) && slices.Equal(a.View, b.View)
+}
+
+// sameTies reports whether the network has to know the same of both views.
+func (v *roomView) sameTies(old *roomView) bool {
+	return slices.Equal(v.members, old.members) && maps.Equal(v.guests, old.guests) && slices.Equal(v.near, old.near) && slices.Equal(v.quick, old.quick)
 }
 
 // heardIn returns the members of a large room that are there, but not connected with this device.

@@ -79,6 +79,12 @@ func TestALargeRoomNeedsFewConnections(t *testing.T) {
 	for _, r := range nodes {
 		r.untilFinal(m.ID)
 	}
+	if err := last.ConfirmRead(t.Context(), lobby, "", m.ID); err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range nodes {
+		r.until("the receipt is here", func() bool { return len(must(r.Readers(t.Context(), lobby))(t)) > 0 })
+	}
 	for _, m := range must(last.Members(t.Context(), lobby))(t) {
 		if m.State != chat.PeerConnected {
 			t.Errorf("%s is shown as %s", m.Name, m.State)

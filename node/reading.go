@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"encoding/hex"
 	"errors"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -16,8 +17,9 @@ import (
 type presence struct {
 	*shared
 	people
-	lines   *lines
-	durable []reader // as last made durable
+	lines    *lines
+	durable  []reader           // as last made durable
+	spreader ordering.DeviceKey // passes receipts on in a large room; zero: nobody does
 }
 
 // load reads the receipts on disk.
@@ -82,6 +84,10 @@ func (p *presence) heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 // tells them to the members that are connected.
 func (p *presence) tell(now time.Time) {
 	p.expire(now)
+	if spreader := p.core.Spreader(); spreader != p.spreader {
+		p.spreader = spreader
+		p.plan(now) // the last one may not have told everything
+	}
 	if p.due.IsZero() || now.Before(p.due) {
 		return
 	}
@@ -104,7 +110,14 @@ func (p *presence) tell(now time.Time) {
 	sharing := p.n.sharing(p.id)
 	p.due = time.Time{} // what noteOwnReading found is told now
 	for d := range p.listeners {
-		list, more := p.news(d, sharing[d].vital.Hears, p.n.id.origin.Device, hidden)
+		hears := sharing[d].vital.Hears
+		switch {
+		case p.spreader == p.self.Device || p.spreader == d:
+			hears = nil // the device of a receipt may have told the spreader alone
+		case slices.Contains(sharing[p.spreader].vital.Hears, d):
+			continue
+		}
+		list, more := p.news(d, hears, p.n.id.origin.Device, hidden)
 		if len(list) > 0 {
 			p.n.net.Send(d, p.id, &ordering.Ephemeral{Receipts: list})
 		}

@@ -114,7 +114,7 @@ func (vs *views) show() {
 	vs.showPeople(v, old)
 	vs.showRoom(v)
 	vs.view.Store(v)
-	if !sameMembers || v.meta.State != old.meta.State {
+	if old == nil || v.meta.State != old.meta.State || !sameMembers && !v.sameTies(old) {
 		vs.n.membersChanged()
 	}
 	vs.tellRemoved(old)

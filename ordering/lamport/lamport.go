@@ -226,3 +226,6 @@ func (q *Queue) AdoptDue() time.Time {
 
 // Adopted says that this member has written an entry because of AdoptDue.
 func (q *Queue) Adopted(now time.Time) { q.adoptedAt = now }
+
+// AdoptedAt returns when this member last adopted entries, or else when the epoch opened.
+func (q *Queue) AdoptedAt() time.Time { return later(q.adoptedAt, q.openedAt) }

@@ -425,7 +425,8 @@ func (l *List) late(e *ordering.Entry) bool {
 	if e.Key().Compare(l.closed.ofOthers(e.Origin)) < 0 {
 		return true
 	}
-	absent := len(l.epoch.View) < ordering.MaxView && !slices.Contains(l.epoch.View, e.Origin)
+	hasPlace := len(l.epoch.View) < ordering.MaxView && len(l.members.admitted) <= ordering.MaxView // for all that are present (L12)
+	absent := hasPlace && !slices.Contains(l.epoch.View, e.Origin)
 	return absent && e.Key().Compare(l.open.ofOthers(e.Origin)) < 0
 }
 

@@ -17,3 +17,12 @@ const (
 	// VoteTwice (docs/protocol.md#twice): nobody compares the votes of others. P-1.
 	VoteTwice Mutant = "vote-twice"
 )
+
+// Mistakes in large rooms.
+const (
+	// NoSpreading (docs/protocol.md#large-rooms): the leader passes nothing on, though the others count
+	// on it. U8.
+	NoSpreading Mutant = "no-spreading"
+	// WideView (L12): members without a seat are in the view, so everybody waits for them. U8.
+	WideView Mutant = "wide-view"
+)

@@ -141,6 +141,9 @@ func (in *install) fetch() {
 		}
 	}
 	if !found {
+		for _, p := range in.peers.all() {
+			p.regained = p.regained || in.isLarge() // it is asked: there, standings may be old
+		}
 		in.again = in.now.Add(FetchRetry)
 		return
 	}

@@ -14,7 +14,7 @@
 // Core takes every input and hands it to the part that it concerns:
 //
 //	peers      knows who is connected and what replicas said of themselves (peers.go), and
-//	           reaches members that are not connected (relay.go)
+//	           reaches members that are not connected (relay.go); large.go has the rules of large rooms
 //	exchange   brings every entry to every member (exchange.go, fork.go, holders.go)
 //	standings  tells other replicas how far this one is and what it remembers of them, so that
 //	           a replica that was set back to an older disk learns of it (standing.go, pledge.go)
@@ -55,6 +55,7 @@ type Config struct {
 	Seed     uint64             // of the jitter in elections; differs between replicas
 	Waits    Waits              // zero fields mean the defaults
 	Keep     Keep               // zero fields mean the defaults
+	Small    int                // members up to which the room is small; zero means SmallRoom. Only tests set it
 	Mutant   mutant.Mutant      // None but in tests
 }
 
@@ -168,6 +169,7 @@ type storedEntry struct {
 // and Resume, then Receive of the genesis if nothing was restored.
 func New(cfg Config, saved Saved) *Core {
 	cfg.Waits, cfg.Keep = cfg.Waits.withDefaults(), cfg.Keep.withDefaults()
+	cfg.Small = cmp.Or(cfg.Small, SmallRoom)
 	s := &shared{cfg: cfg, graph: dag.New(cfg.Room, cfg.Mutant)}
 	ps := newPeers(s)
 	x := newExchange(ps)
@@ -478,6 +480,7 @@ func (c *Core) Ready() Ready {
 	if c.finality != nil {
 		c.finality.makeReady()
 	}
+	c.peers.markCalm()
 	c.standings.tick()
 	r := c.ready
 	r.Follows = !c.opened && len(r.Persist) == 0 && r.Control.Follows() && r.Seal == nil && len(r.Seen) == 0 && r.Install == nil

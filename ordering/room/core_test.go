@@ -308,26 +308,6 @@ func TestSayRefusesWhatOthersWould(t *testing.T) {
 	}
 }
 
-func TestALargeRoomPublishesInsteadOfPushing(t *testing.T) {
-	for n, publishes := range map[int]bool{MaxDirect: false, MaxDirect + 1: true} {
-		w := newNetwork(t, 8, n)
-		w.shared()
-		w.mesh()
-		w.run(2*time.Second, nil)
-		clear(w.pushes)
-		x := w.nodes[n-1]
-		x.published = nil
-		x.say(line)
-		x.drive()
-		if len(x.published) == 1 != publishes || len(w.pushes) == 0 != publishes {
-			t.Errorf("%d members: %d published, %d pushed", n, len(x.published), len(w.pushes))
-		}
-		if w.run(2*DigestInterval, w.equal); !w.equal() {
-			t.Errorf("%d members: not everybody has it", n)
-		}
-	}
-}
-
 func TestOwnWordsArePublishedWhenAMemberIsNotConnected(t *testing.T) {
 	w := newNetwork(t, 9, 3)
 	w.shared()

@@ -9,12 +9,13 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
+	"tertulia/ordering/mutant"
 )
 
 // Limits and waits of exchange.
 const (
-	MaxDirect      = 32                    // members up to which runs are pushed to each; beyond, they are published
 	DigestInterval = 10 * time.Second      // between digests to each peer
+	calmInterval   = time.Minute           // the same to a calm peer, and once nothing was written for so long
 	FetchDelay     = 20 * time.Millisecond // pushes under way may bring the missing entries
 	FetchRetry     = 2 * time.Second       // after a fetch that failed or brought nothing
 	maxFetch       = 10_000                // entries that count in the choice of a peer to fetch from
@@ -31,6 +32,7 @@ type exchange struct {
 	fetch   fetch
 	tips    map[tipOf]bool     // missing entries of other branches
 	proofs  []ordering.EntryID // places with two entries, which sendProofs is to show
+	grown   time.Time          // when the graph last took a run
 }
 
 // fetch is the state of fetching. One fetch waits for the one before, unless that is slow.
@@ -153,7 +155,7 @@ func (x *exchange) forgot(run ordering.Run) bool {
 // accepted adds runs that the graph took to the next commit. It pushes on new runs and forks.
 func (x *exchange) accepted(runs []dag.Accepted, pushed bool) {
 	for _, a := range runs {
-		x.ready.Persist = append(x.ready.Persist, a)
+		x.ready.Persist, x.grown = append(x.ready.Persist, a), x.now
 		if a.Branch != (ordering.Hash{}) {
 			x.foundFork(a)
 		}
@@ -178,21 +180,19 @@ func (p *peer) holdsUpTo(o ordering.Origin, seq uint64) {
 }
 
 // push sends a run to the members that do not get it otherwise, to the leader first (P3). An own
-// run is published too if a member is not connected or the room is large.
+// run is published too if a member is not connected, unless the leader passes it on.
 func (x *exchange) push(a dag.Accepted) {
 	run := a.Run.Run()
 	last, members, all := run.Last(), x.graph.MemberCount(), x.peers.all()
 	met := slices.ContainsFunc(all, func(p *peer) bool { return p.met }) // until then nothing is published either (docs/protocol.md#set-back)
-	if met && last.Origin.Device == x.cfg.Self.Device && (members > MaxDirect || len(all) < members-1) {
+	spreader, spreads := x.peers.spreader()
+	if met && last.Origin.Device == x.cfg.Self.Device && len(all) < members-1 && !spreads {
 		x.ready.Publish = append(x.ready.Publish, run)
-	}
-	if members > MaxDirect {
-		return
 	}
 	leader := x.peers.leader().Device
 	for _, first := range []bool{true, false} {
 		for _, p := range all {
-			if (p.device == leader) == first && x.needs(p, a) {
+			if (p.device == leader) == first && x.needs(p, a, spreads && spreader == x.cfg.Self.Device) {
 				p.holdsUpTo(last.Origin, last.Seq)
 				x.send(p.device, &ordering.Push{Run: run})
 			}
@@ -200,9 +200,10 @@ func (x *exchange) push(a dag.Accepted) {
 	}
 }
 
-// needs reports whether a peer lacks a run, and gets it neither from the author nor from the member
-// that sent it here. Every peer is to have both branches of a fork.
-func (x *exchange) needs(p *peer, a dag.Accepted) bool {
+// needs reports whether a peer lacks a run, and gets it neither from the author, nor from the member
+// that sent it here, nor from the leader of a large room. Spreads says that this replica is that
+// leader. Every peer is to have both branches of a fork.
+func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
 	last := a.Run.Run().Last()
 	_, removes := last.Removes()
 	author, sender := last.Origin.Device, x.peers.connected[a.From]
@@ -213,8 +214,12 @@ func (x *exchange) needs(p *peer, a dag.Accepted) bool {
 		return true
 	case p.holds[last.Origin] >= last.Seq:
 		return false
+	case author == x.cfg.Self.Device:
+		return true
+	case spreads:
+		return !p.hears[author] && x.cfg.Mutant != mutant.NoSpreading
 	}
-	return author == x.cfg.Self.Device || !p.hears[author] && (sender == nil || !sender.hears[p.device])
+	return !p.calm && !p.hears[author] && (sender == nil || !sender.hears[p.device])
 }
 
 // compare begins an exchange with a peer: one side sends its vector, the other a digest.
@@ -238,7 +243,7 @@ func (x *exchange) sendVector(p *peer, answer bool) {
 }
 
 func (x *exchange) handleDigest(p *peer, m *ordering.Digest) {
-	if x.opens(p) && m.Hash != x.graph.Sync().Hash() {
+	if p.differs = m.Hash != x.graph.Sync().Hash(); p.differs && x.opens(p) {
 		x.sendVector(p, true)
 	}
 }
@@ -277,7 +282,11 @@ func (x *exchange) handleTips(d ordering.DeviceKey, view []ordering.Origin, tips
 
 // scheduleFetch starts a fetch after FetchDelay, if something is missing by then.
 func (x *exchange) scheduleFetch() {
-	if due := x.now.Add(FetchDelay); !x.fetch.wants || due.Before(x.fetch.due) {
+	delay := FetchDelay
+	if _, spreads := x.peers.spreader(); spreads && !x.peers.hasSeat(x.cfg.Self.Device) {
+		delay = calmFetchDelay
+	}
+	if due := x.now.Add(delay); !x.fetch.wants || due.Before(x.fetch.due) {
 		x.fetch.wants, x.fetch.due = true, due
 	}
 }
@@ -285,8 +294,8 @@ func (x *exchange) scheduleFetch() {
 // tick sends the digests that are due, and starts the next fetch.
 func (x *exchange) tick() {
 	for _, p := range x.peers.all() {
-		if p.met && !x.now.Before(p.digest) {
-			p.digest = x.now.Add(DigestInterval)
+		if p.met && !x.now.Before(x.digestDue(p)) {
+			p.digest, p.differs = x.now, false
 			x.sendDigest(p)
 		}
 	}
@@ -298,11 +307,23 @@ func (x *exchange) tick() {
 	}
 }
 
+// digestDue returns when a peer is to get the next digest. The seldom ones go to all peers of all rooms at
+// the same moment, which differs between devices. So they share packets, and an idle node seldom wakes.
+func (x *exchange) digestDue(p *peer) time.Time {
+	if p.differs || !p.calm && p.digest.Before(x.grown.Add(calmInterval)) {
+		return p.digest.Add(DigestInterval)
+	}
+	phase := calmInterval * time.Duration(x.cfg.Self.Device[0]) / 256
+	soonest := p.digest.Add(DigestInterval)
+	next := soonest.Add(-phase).Truncate(calmInterval).Add(phase + calmInterval)
+	return soonest.Add(next.Sub(soonest)) // next has no monotonic clock
+}
+
 // deadline returns when tick is next of use.
 func (x *exchange) deadline() (due time.Time) {
 	for _, p := range x.peers.connected {
 		if p.met {
-			due = earliest(due, p.digest)
+			due = earliest(due, x.digestDue(p))
 		}
 	}
 	return earliest(due, x.fetchDue())
@@ -408,7 +429,7 @@ func (x *exchange) fetched(from ordering.DeviceKey, err error) {
 		f.turn = max(0, f.turn-1) // a peer with one entry of a branch has those before it too
 	}
 	for _, p := range x.peers.all() {
-		if p.device != from && p.met {
+		if p.device != from && p.met && (!p.calm || x.status.Leading) {
 			x.compare(p, false)
 		}
 	}

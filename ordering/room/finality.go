@@ -32,6 +32,8 @@ type finality struct {
 	loading  bool   // runs are being read back from the own disk
 	differs  uint64 // index at which another replica differs, as people were told; 0: none does
 
+	ackedAll ordering.Ack // the last Ack that went to all members
+
 	recovering time.Time // since when this replica tries to go on alone (P11); zero: it does not
 }
 
@@ -451,8 +453,11 @@ func (f *finality) tick() {
 
 // offerOverdue sends the leader once more the runs that should have their place by now (P3).
 func (f *finality) offerOverdue() {
+	if f.status.Leading || f.isLamport() || f.queue.Len() == 0 {
+		return
+	}
 	leader := f.peers.leader()
-	if f.status.Leading || leader == (ordering.Origin{}) || f.isLamport() {
+	if leader == (ordering.Origin{}) {
 		return
 	}
 	p := f.peers.connected[leader.Device]

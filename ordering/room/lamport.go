@@ -58,8 +58,16 @@ func (f *finality) acknowledge() {
 	}
 	a.Pledge = f.pledge()
 	f.holdback.Sent(f.graph.MemberCount() - 1)
+	// A higher clock alone makes nothing final, and the others ask for an Ack that was lost.
+	old := f.ackedAll
+	all := !f.isLarge() || a.Epoch != old.Epoch || !slices.Equal(a.Have, old.Have)
+	if all {
+		f.ackedAll = a
+	}
 	for _, p := range f.peers.all() {
-		f.peers.signal(p.device, &a)
+		if all || f.peers.hasSeat(p.device) {
+			f.peers.signal(p.device, &a)
+		}
 	}
 	for _, v := range f.list.Epoch().View {
 		if f.peers.connected[v.Device] == nil {
@@ -169,7 +177,7 @@ func (l *ledger) holding(cut []ordering.Tip) []ordering.Tip {
 // adopt writes an empty entry over entries that no member of the view links to (L8). If the graph
 // refuses it, this replica tries again later.
 func (f *finality) adopt() {
-	due := f.holdback.AdoptDue()
+	due := f.adoptDue()
 	if due.IsZero() || f.now.Before(due) {
 		return
 	}
@@ -179,10 +187,26 @@ func (f *finality) adopt() {
 	}
 }
 
+// adoptDue returns when adopt has to write; zero means never. In a large room most authors are outside
+// the view, so the leader does not wait: its entry travels with the one that it passes on.
+func (f *finality) adoptDue() time.Time {
+	due := f.holdback.AdoptDue()
+	if due.IsZero() {
+		return due
+	}
+	switch spreader, spreads := f.peers.spreader(); {
+	case !spreads:
+		return due
+	case spreader == f.cfg.Self.Device:
+		return f.holdback.AdoptedAt().Add(adoptPause)
+	}
+	return due.Add(adoptPatience)
+}
+
 // lamportDeadline returns when acknowledge or adopt has something to do though nothing happens.
 func (f *finality) lamportDeadline() time.Time {
 	if !f.graph.IsMember(f.cfg.Self.Device) {
 		return f.holdback.AckDue()
 	}
-	return earliest(f.holdback.AckDue(), f.holdback.AdoptDue())
+	return earliest(f.holdback.AckDue(), f.adoptDue())
 }

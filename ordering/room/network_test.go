@@ -76,7 +76,7 @@ func newNetworkOf(t testing.TB, seed int64, n int, mode ordering.Mode) *network 
 	for i := range n {
 		x := &replica{network: w, n: i, have: make(ordering.Vector), peers: make(map[int]bool)}
 		x.states = map[ordering.Hash]bool{x.have.Hash(): true}
-		x.key = ed25519.NewKeyFromSeed(bytes.Repeat([]byte{byte(i), byte(seed)}, ed25519.SeedSize/2))
+		x.key = ed25519.NewKeyFromSeed(bytes.Repeat([]byte{byte(i), byte(seed) + byte(i>>8)}, ed25519.SeedSize/2))
 		copy(x.self.Device[:], x.key.Public().(ed25519.PublicKey))
 		w.nodes = append(w.nodes, x)
 		if i == 0 {

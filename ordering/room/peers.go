@@ -43,6 +43,7 @@ type peer struct {
 	hears  map[ordering.DeviceKey]bool // vital.Hears
 	since  time.Time                   // up and unsuspected without a break
 	down   time.Time                   // suspected since then; zero: it is not
+	calm   bool                        // it need not know soon how far this replica is (large.go)
 
 	// For standings.
 	met      bool // it told what it remembers of us; until then it hears nothing but our standing
@@ -57,9 +58,10 @@ type peer struct {
 	claimSought bool // the entry was asked for
 
 	// For exchange.
-	holds  ordering.Vector // the entries that it holds or was sent
-	digest time.Time       // when the next digest is due
-	failed time.Time       // no fetch from it before then
+	holds   ordering.Vector // the entries that it holds or was sent
+	digest  time.Time       // when it was last sent a digest, or connected
+	differs bool            // since then, it sent a digest that was not ours
+	failed  time.Time       // no fetch from it before then
 
 	fetched  time.Time // when the last fetch from it began
 	failures int       // fetches in a row that failed or brought nothing
@@ -90,7 +92,7 @@ func newPeers(s *shared) *peers {
 func (ps *peers) connect(d ordering.DeviceKey) *peer {
 	p := &peer{
 		device: d, vital: Vital{DiskOK: true}, since: ps.now, hears: make(map[ordering.DeviceKey]bool),
-		holds: make(ordering.Vector), digest: ps.now.Add(DigestInterval),
+		holds: make(ordering.Vector), digest: ps.now,
 	}
 	ps.connected[d], ps.sorted = p, nil
 	return p
@@ -237,9 +239,9 @@ func (ps *peers) leader() ordering.Origin {
 	}
 	var best ordering.Origin
 	var term uint64
-	for _, v := range ps.instances() {
-		if s := ps.standing(v); ps.known[v].seated && s.Term > term && s.Leader != (ordering.Origin{}) {
-			best, term = s.Leader, s.Term
+	for _, p := range ps.all() {
+		if k := ps.known[ps.live[p.device]]; k != nil && k.seated && k.standing.Term > term && k.standing.Leader != (ordering.Origin{}) {
+			best, term = k.standing.Leader, k.standing.Term
 		}
 	}
 	return best
@@ -247,8 +249,8 @@ func (ps *peers) leader() ordering.Origin {
 
 // hasSeat reports whether an instance of a device has a seat of the control log.
 func (ps *peers) hasSeat(d ordering.DeviceKey) bool {
-	conf := ps.status.Conf
-	return slices.ContainsFunc(slices.Concat(conf.Voters, conf.Outgoing, conf.Learners), func(v ordering.Origin) bool { return v.Device == d })
+	conf, is := &ps.status.Conf, func(v ordering.Origin) bool { return v.Device == d }
+	return slices.ContainsFunc(conf.Voters, is) || slices.ContainsFunc(conf.Outgoing, is) || slices.ContainsFunc(conf.Learners, is)
 }
 
 // mayOrder reports whether a device takes part in ordering: as a member, or by a seat it still has.

@@ -201,18 +201,25 @@ func (l *leader) wantedView(is []ordering.Origin) []ordering.Origin {
 	var view []ordering.Origin
 	late := l.holdback.Late(l.now)
 	for _, v := range is {
-		if l.stays(v) && !slices.Contains(late, v) && !slices.Contains(l.accused, v) {
+		switch {
+		case !l.fitsView(v):
+		case l.stays(v) && !slices.Contains(late, v) && !slices.Contains(l.accused, v):
 			view = append(view, v)
-		} else {
+		default:
 			l.countFlap(v)
 		}
 	}
 	for _, v := range slices.Concat([]ordering.Origin{l.cfg.Self}, l.peers.instances()) {
-		if len(view) < ordering.MaxView && !slices.Contains(is, v) && l.joins(v) {
+		if len(view) < ordering.MaxView && !slices.Contains(is, v) && l.fitsView(v) && l.joins(v) {
 			view = append(view, v)
 		}
 	}
 	return view
+}
+
+// fitsView reports whether the size of the room lets a replica be in the view (L12).
+func (l *leader) fitsView(v ordering.Origin) bool {
+	return l.status.Conf.Seats(v) || !l.isLarge() || l.cfg.Mutant == mutant.WideView
 }
 
 // heardLate is called when nothing becomes final at another replica, because of some members of the

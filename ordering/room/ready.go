@@ -25,7 +25,7 @@ type Ready struct {
 	Follows bool
 
 	Send        []Envelope
-	Publish     []ordering.Run // on the hint channel of large rooms
+	Publish     []ordering.Run // by gossip, for members that are not connected
 	Fetch       *Fetch
 	FetchFinals *FetchFinals
 	Load        []ordering.Want // runs after these, from the own disk; the owner answers with Loaded

@@ -61,7 +61,7 @@ func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
 	if ps.relays.nonce == 0 {
 		ps.relays.nonce = uint64(ps.now.UnixNano()) // above those of earlier processes
 	}
-	if _, flood := ps.routes(to, ps.cfg.Self.Device, ps.cfg.Self.Device); flood && !ps.mayFlood(to) {
+	if routes, flood := ps.routes(to, ps.cfg.Self.Device, ps.cfg.Self.Device); flood && !ps.mayFlood(to) || !flood && len(routes) == 0 {
 		return
 	}
 	ps.relays.nonce++
@@ -95,7 +95,8 @@ func (ps *peers) forward(r *ordering.Relay, sender ordering.DeviceKey) {
 	}
 }
 
-// routes returns the members that get a relay: those that hear its receiver, or else all (flood).
+// routes returns the members that get a relay: those that hear its receiver, or else all (flood). A large
+// room is not flooded: there, all members would do so for one voter that is away.
 func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.DeviceKey, flood bool) {
 	var near []ordering.DeviceKey
 	for _, p := range ps.all() {
@@ -107,7 +108,7 @@ func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.
 			near = append(near, p.device)
 		}
 	}
-	if len(near) > 0 {
+	if len(near) > 0 || ps.isLarge() {
 		return near[:min(len(near), relayFanout)], false
 	}
 	return routes, true

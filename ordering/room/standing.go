@@ -210,15 +210,23 @@ func (st *standings) tick() {
 }
 
 // dueAt returns when a peer is to be told our standing: it changed, or that of the peer did not
-// come, or the peer has committed records that nobody feeds us.
+// come, or the peer has committed records that nobody feeds us. A calm peer is told of mere progress
+// together with a digest.
 func (st *standings) dueAt(p *peer) time.Time {
 	last := p.told.standing
 	last.Ask = false
-	if p.told.owed || !p.met || st.of(last.Seen.Origin) != last {
+	if p.told.owed || !p.met {
+		return p.told.at.Add(StandingInterval)
+	}
+	now := st.of(last.Seen.Origin)
+	if p.calm && !p.digest.Equal(st.now) {
+		now, last = withoutProgress(now), withoutProgress(last)
+	}
+	if now != last {
 		return p.told.at.Add(StandingInterval)
 	}
 	s := st.peers.standing(st.peers.live[p.device])
-	if st.finality != nil && s != nil && s.Commit > st.status.Commit && !st.status.Conf.Seats(st.cfg.Self) {
+	if st.finality != nil && !p.calm && s != nil && s.Commit > st.status.Commit && !st.status.Conf.Seats(st.cfg.Self) {
 		return p.told.at.Add(feedRetry)
 	}
 	return time.Time{}

@@ -46,7 +46,7 @@ func (n *node) reload() {
 	w := n.w
 	n.core = room.New(room.Config{
 		Room: w.room, Self: n.self, Key: w.lab.devices[n.i], Priority: n.priority,
-		Seed: uint64(n.i)<<32 | uint64(n.life), Waits: w.plan.waits, Keep: w.plan.keep, Mutant: n.mistake(),
+		Seed: uint64(n.i)<<32 | uint64(n.life), Waits: w.plan.waits, Keep: w.plan.keep, Small: w.small(), Mutant: n.mistake(),
 	}, n.disk.saved(w.canon))
 	n.generation++
 	n.membersVersion = -1

@@ -144,8 +144,11 @@ func (s *script) unsettled() string {
 	if s.leader() == "" {
 		return "nobody leads"
 	}
+	if len(all) <= w.small() {
+		want = len(all)
+	}
 	for _, n := range all {
-		if o := n.core.Order(); len(o.View) < min(len(all), ordering.MaxView) || len(o.WaitingFor) > 0 {
+		if o := n.core.Order(); len(o.View) < want || len(o.WaitingFor) > 0 {
 			return n.title() + " has a view of " + s.names(o.View)
 		}
 	}

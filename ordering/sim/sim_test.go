@@ -30,6 +30,7 @@ var (
 	faultsFlag = flag.String("faults", "", "classes of faults, separated by commas, or all or none; empty: the seed chooses")
 	modeFlag   = flag.String("mode", "", "modes of the rooms: leader, lamport or mixed; empty: the seed chooses")
 	mutantFlag = flag.String("mutant", "", "make this mistake in all replicas and look for a world that shows it")
+	largeFlag  = flag.Bool("large", false, "the rules of large rooms hold in all worlds, not only in every seventh")
 	fullFlag   = flag.Bool("full", false, "print the whole trace of a failed world, or of the world of -seed")
 )
 
@@ -43,7 +44,7 @@ func TestMain(m *testing.M) {
 }
 
 func options(t testing.TB, seed uint64) Options {
-	opt := Options{Seed: seed, Ordering: OrderingOf(seed)}
+	opt := Options{Seed: seed, Ordering: OrderingOf(seed), Large: *largeFlag || seed%7 == 0 && *mutantFlag == ""}
 	if *modeFlag != "" {
 		o, err := ParseOrdering(*modeFlag)
 		if err != nil {

@@ -43,6 +43,7 @@ type Options struct {
 	Mutant   mutant.Mutant // of all replicas
 	Trace    *Trace        // nil: no trace
 	Ordering Ordering      // of the room
+	Large    bool          // the rules of large rooms hold from three members on
 	Walls    bool          // all wall clocks are right, whatever the faults (U13)
 }
 
@@ -214,6 +215,14 @@ func (w *World) choosePlan(r *rand.Rand) {
 	if r.IntN(6) == 0 {
 		w.plan.warm = time.Duration(r.IntN(500)) * time.Millisecond
 	}
+}
+
+// small returns the number of members up to which the room is small.
+func (w *World) small() int {
+	if w.opt.Large {
+		return 2
+	}
+	return room.SmallRoom
 }
 
 // stable and hold return the waits of all replicas.
