@@ -27,7 +27,7 @@ LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 CONCURRENT := ./chat/... ./storage/... ./p2p/... ./node/... ./client/... ./api/...
 
 .PHONY: help run three quick check test sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
-	shot shots generate generated lint vet fuzz model bench compare measure size vuln clean
+	shot shots generate generated lint vet fuzz model bench compare classroom measure size vuln clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 16
@@ -122,6 +122,12 @@ compare: N = 5
 compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side by side, ten minutes; ONLY="leader lamport readers etcd nats"
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	bin/compare -rounds $(N) $(ONLY)
+
+classroom: N = 60
+classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle node cost, then 100 and 512 simulated; as root, 25 minutes
+	@.ci/packages test
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasure' -pupils $(N)
+	for n in 100 512; do $(PLAIN) go test -tags ci -v -count=1 ./ordering/room -run TestTheCostOfALargeRoom -members $$n; done
 
 measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
 	@.ci/packages test

@@ -104,13 +104,16 @@ func (l *listener) hears(t *testing.T, said map[string]time.Time) (took []time.D
 }
 
 // memory returns the resident memory of a process in MB.
-func memory(t *testing.T, pid int) int {
+func memory(t *testing.T, pid int) int { return memoryOf(t, pid, "VmRSS:") }
+
+// memoryOf returns one kind of the memory of a process in MB.
+func memoryOf(t *testing.T, pid int, kind string) int {
 	t.Helper()
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
 		t.Skip("this system does not tell the memory of a process: ", err)
 	}
-	_, rest, _ := strings.Cut(string(status), "VmRSS:")
+	_, rest, _ := strings.Cut(string(status), kind)
 	var kb int
 	fmt.Sscan(rest, &kb)
 	return kb / 1000
