@@ -425,8 +425,7 @@ func (l *List) late(e *ordering.Entry) bool {
 	if e.Key().Compare(l.closed.ofOthers(e.Origin)) < 0 {
 		return true
 	}
-	hasPlace := len(l.epoch.View) < ordering.MaxView && len(l.members.admitted) <= ordering.MaxView // for all that are present (L12)
-	absent := hasPlace && !slices.Contains(l.epoch.View, e.Origin)
+	absent := len(l.epoch.View) < ordering.MaxView && !slices.Contains(l.epoch.View, e.Origin)
 	return absent && e.Key().Compare(l.open.ofOthers(e.Origin)) < 0
 }
 

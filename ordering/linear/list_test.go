@@ -207,12 +207,6 @@ func TestAnEntryIsLateIfItSortsBeforeAnotherOfAnEarlierEpoch(t *testing.T) {
 	if !late(4, at(eva, 80)) || late(4, at(ana, 80)) {
 		t.Fatal("who is outside the view is late in its epoch too, and nobody else")
 	}
-	for i := range byte(ordering.MaxView - 2) {
-		r.apply(1, batch(4, s.admit(ana, origin(100+i))))
-	}
-	if late(4, at(eva, 81)) {
-		t.Fatal("in a large room, a member is late though the view has no place for it")
-	}
 }
 
 // filled returns a room with n entries in the list.
