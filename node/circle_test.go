@@ -74,6 +74,11 @@ func TestALargeRoomNeedsFewConnections(t *testing.T) {
 			return v.room.Online == size && (v.hubs()[v.origin.Device] || len(v.connected) < smallRoom)
 		})
 	}
+	for _, r := range nodes {
+		r.until("nobody seems to be behind a router", func() bool {
+			return !slices.ContainsFunc(r.peerList(), func(p chat.Peer) bool { return len(p.HeardBy) > 0 })
+		})
+	}
 	last := nodes[size-1]
 	m := last.say("hello, all of you")
 	for _, r := range nodes {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"runtime/debug"
 	"time"
 
 	"tertulia/chat"
@@ -166,6 +167,9 @@ func (r *room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	if len(ready.Final) > 0 && r.deletes.Load() {
 		r.n.lookAtTexts()
 	}
+	if len(ready.Final) > manyFinals || ready.Install != nil && len(ready.Install.Order) > manyFinals {
+		r.n.goFor(freeMemory)
+	}
 	r.outbox.timeFinals(ready.Final)
 	if len(ready.Final) > 0 {
 		r.presence.plan(time.Now())
@@ -174,6 +178,20 @@ func (r *room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 		r.logWrite(w)
 	}
 	return w.Keys, nil
+}
+
+// A history takes much memory while it waits for its order. An idle program would keep that for minutes.
+const (
+	manyFinals = 10_000          // in one commit
+	freeAfter  = 3 * time.Second // until nothing refers to them any more
+)
+
+func freeMemory(ctx context.Context) {
+	select {
+	case <-time.After(freeAfter):
+		debug.FreeOSMemory()
+	case <-ctx.Done():
+	}
 }
 
 func (r *room) logWrite(w *storage.Write) {

@@ -137,6 +137,9 @@ func (n *Node) peerList() []chat.Peer {
 				c.HeardBy = append(c.HeardBy, n.titleOf(o.Device))
 			}
 		}
+		if len(c.HeardBy) > 0 && !slices.ContainsFunc(n.all(), func(r *room) bool { return slices.Contains(r.view.Load().near, p.Device) }) {
+			continue // it is there, and a large room needs no connection with it
+		}
 		switch p.State {
 		case p2p.Connected:
 			c.State = chat.PeerConnected

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"slices"
+	"strings"
 
 	"tertulia/chat"
 )
@@ -59,8 +60,21 @@ func (w *Window) found(q chat.SearchQuery, hits []chat.Message, err error) {
 		w.notice.fail(err)
 	default:
 		w.onFound(w.shown.names.of(hits))
+		w.renewOther()
 	}
 }
+
+// renewOther repeats the search of a field that still speaks of messages which have been loaded since.
+func (w *Window) renewOther() {
+	for _, p := range []*picker{w.finder, w.rooms.search} {
+		if p.limit == tr(textHitsLoading) && p.entry.Text != "" && !slices.ContainsFunc(w.shown.view.Rooms, isLoading) {
+			p.OnType(strings.TrimSpace(p.entry.Text))
+			return
+		}
+	}
+}
+
+func isLoading(r chat.Room) bool { return r.State == chat.Joining && r.Progress.Want > 0 }
 
 // whyMore says why the last search may have more hits than these, or "".
 func (w *Window) whyMore(hits []chat.Message) string {
@@ -76,7 +90,7 @@ func (w *Window) whyMore(hits []chat.Message) string {
 // searchesLoading reports whether the last search is in one of these rooms whose messages are on their way.
 func (w *Window) searchesLoading(rooms []chat.Room) bool {
 	return w.query.Text != "" && slices.ContainsFunc(rooms, func(r chat.Room) bool {
-		return r.State == chat.Joining && r.Progress.Want > 0 && (w.query.Room == "" || w.query.Room == r.ID)
+		return isLoading(r) && (w.query.Room == "" || w.query.Room == r.ID)
 	})
 }
 

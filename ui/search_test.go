@@ -50,13 +50,15 @@ func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	s.win.openSearch()
 	test.Type(p.entry, "some words")
 	s.until("that more may come", says(textHitsLoading))
+	s.win.openFinder()
+	test.Type(s.win.finder.entry, "words")
 	n.mu.Lock()
 	n.messages["a"] = messages(maxHits)
 	n.changeRoom("a", func(r *chat.Room) { r.State = chat.Joined })
 	n.mu.Unlock()
 	n.signal()
 	s.until("that there are older ones", says(textHitsNewest))
-	if s.win.composer.Disabled() || s.win.win.Canvas().Focused() != p.entry {
+	if s.win.composer.Disabled() || s.win.win.Canvas().Focused() != s.win.finder.entry {
 		t.Error("the next word of the search would be a message")
 	}
 }
