@@ -356,7 +356,6 @@ func TestADirectoryOfSomebodyElseIsLeftAsItIs(t *testing.T) {
 
 func TestAddressesOfEarlierTimesStayBehindTheNewest(t *testing.T) {
 	s := open(t, t.TempDir())
-	defer run(t, s)()
 	device := ordering.DeviceKey{1}
 	save := func(addrs ...string) []string {
 		t.Helper()
