@@ -84,48 +84,57 @@ func (h *history) earlier(ctx context.Context, r *room, of *storage.Row) (list [
 	return list
 }
 
-// noteDeletion has what is deleted or corrected looked at once it is final.
-func (r *room) noteDeletion(e *ordering.Entry, l *storage.Line) {
-	if e.Kind == ordering.LineEdited || e.Kind == ordering.LineDeleted || e.Kind == ordering.LineDecision && l.Changes {
-		r.deletes.Store(true)
+// noteDeletions has what a commit deletes or corrects looked at, once that is final. The commit is on the disk.
+func (r *shared) noteDeletions(w *storage.Write) {
+	deletes := func(e storage.Entry) bool {
+		k := e.Entry.Kind
+		return k == ordering.LineEdited || k == ordering.LineDeleted || k == ordering.LineDecision && e.Line.Changes
+	}
+	if len(w.Opened) > 0 || slices.ContainsFunc(w.Entries, deletes) {
+		r.deletes.Add(1)
+	}
+	if r.deletes.Load() > 0 && (len(w.Finals) > 0 || len(w.Opened) > 0 || w.Install != nil) {
+		r.n.lookAtTexts()
 	}
 }
 
 // eraseDeleted erases the texts of messages whose deletion is final, and of their corrections. It looks at all that
 // could be one, since members may write many that delete nothing.
 func (n *Node) eraseDeleted(ctx context.Context, r *room) error {
-	if !r.deletes.Swap(false) {
-		return nil
-	}
-	for after, more := uint64(0), true; more; {
+	noted, allFinal := r.deletes.Load(), true
+	for after, more := uint64(0), noted > 0; more; {
 		page, err := n.store.Deletions(ctx, r.id, after, chat.MaxPage)
-		if err == nil {
-			err = n.forget(ctx, n.deletedBy(ctx, r, page))
-		}
 		if err != nil {
-			r.deletes.Store(true)
 			return err
 		}
+		texts, waits := n.deletedBy(ctx, r, page)
+		if err := n.forget(ctx, texts); err != nil {
+			return err
+		}
+		allFinal = allFinal && !waits
 		if more = len(page) == chat.MaxPage; more {
 			after = page[len(page)-1].Arrival
 		}
 	}
+	if allFinal {
+		r.deletes.CompareAndSwap(noted, 0) // unless more have come meanwhile
+	}
 	return nil
 }
 
-// deletedBy returns the lines whose texts are to be erased.
-func (n *Node) deletedBy(ctx context.Context, r *room, deletions []storage.Row) (texts []storage.Row) {
+// deletedBy returns the lines whose texts are to be erased, and whether others wait until their deletion is final.
+func (n *Node) deletedBy(ctx context.Context, r *room, deletions []storage.Row) (texts []storage.Row, waits bool) {
 	for _, d := range deletions {
 		of, err := n.store.Find(ctx, r.id, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
 		switch {
 		case err != nil || !changes(&d, &of):
 		case d.Index == 0:
-			r.deletes.Store(true) // look again
+			waits = true
 		default:
 			texts = append(append(texts, of), n.changesOf(ctx, r, &of)...)
 		}
 	}
-	return texts
+	return texts, waits
 }
 
 // mayChange returns the kind of the entry by which a person changes a message, which may be nil. An administrator

@@ -64,7 +64,7 @@ func TestADeletedMessageIsGoneFromEveryDisk(t *testing.T) {
 	_, err := c.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindDeleted, ReplyTo: others.ID})
 	wantCode(t, err, chat.CodeForbidden)
 	a.does(chat.KindDeleted, own.ID, "")
-	a.until("it has what n2 wrote", func() bool { return a.shown(others.ID).ID != "" })
+	a.untilShown(others.ID)
 	a.does(chat.KindDeleted, others.ID, "") // n1 made the room
 	for _, r := range nodes {
 		for _, id := range []string{own.ID, others.ID} {

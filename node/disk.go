@@ -164,9 +164,6 @@ func (r *room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 		return nil, err
 	}
 	r.meta = meta
-	if len(ready.Final) > 0 && r.deletes.Load() {
-		r.n.lookAtTexts()
-	}
 	if len(ready.Final) > manyFinals || ready.Install != nil && len(ready.Install.Order) > manyFinals {
 		r.n.goFor(freeMemory)
 	}
@@ -219,9 +216,6 @@ func (r *room) fill(w *storage.Write, accepted []dag.Accepted) {
 				plain, _ = given.read(e)
 			}
 			s := storage.Entry{Entry: e, Line: r.lines.line(e, plain), Beside: a.Branch != ordering.Hash{}, Quiet: r.lines.quiet(e)}
-			if s.Line != nil {
-				r.noteDeletion(e, s.Line)
-			}
 			r.wishes.take(e, r.core.Graph()) // a name may be final in the same commit
 			if author, ok := authorOf(e, s.Line); ok {
 				w.Authors = append(w.Authors, author)

@@ -60,6 +60,7 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 		return err
 	}
 	ls.n.cabinet.came(ls.shared, w)
+	ls.noteDeletions(w)
 	from := hex.EncodeToString(w.From())
 	if from != "" && ls.meta.State == string(chat.Joining) {
 		from = chat.BeforeAll

@@ -45,7 +45,6 @@ type room struct {
 	served     *served     // what members fetched (serve.go)
 
 	started atomic.Bool
-	deletes atomic.Bool   // something was deleted, or corrected, and may still be on the disk (changes.go)
 	again   chan struct{} // one place: look again at whom the room is shared with
 	turns   []chat.Turn
 	probeAt time.Time // when to try the disk again
@@ -59,6 +58,8 @@ type shared struct {
 	inbox chan func()
 	done  chan struct{} // closed when run returned
 	view  atomic.Pointer[roomView]
+
+	deletes atomic.Uint64 // commits that deleted or corrected something which may still be on the disk (changes.go)
 
 	// The room's goroutine alone touches what follows.
 	ctx      context.Context // of run: ends what the room started
@@ -92,7 +93,7 @@ func newRoom(n *Node, meta storage.Room) *room {
 		presence: &presence{shared: s, people: newPeople()}, separation: &separation{shared: s, seams: newSeams()},
 		served: &served{measure: func(ctx context.Context) (int, error) { return n.store.Size(ctx, meta.ID) }},
 	}
-	r.deletes.Store(true)
+	r.deletes.Store(1)
 	r.lines = &lines{shared: s, keys: r.keys, wanted: make(map[ordering.KeyID]*wanted)}
 	r.presence.lines = r.lines
 	r.outbox = &outbox{shared: s, keys: r.keys, lines: r.lines}
