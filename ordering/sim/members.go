@@ -65,3 +65,15 @@ func (w *World) known(n *node) bool {
 		return !m.leaving && (m.core == nil || !m.saidNothing() || !m.core.Graph().IsMember(n.self.Device))
 	})
 }
+
+// admits reports whether a disk has the entry by which a node became a member.
+func (d *disk) admits(m *node) bool {
+	for _, run := range d.runs {
+		for _, e := range run.Entries() {
+			if a, err := ordering.DecodeAdmit(e.Body); e.Kind == ordering.KindAdmit && err == nil && a.Device == m.self.Device {
+				return true
+			}
+		}
+	}
+	return m.creator
+}

@@ -99,7 +99,7 @@ func TestSim(t *testing.T) {
 	t.Logf("%s", tally.report(took))
 	switch {
 	case *mutantFlag == "" && tally.failed != 0:
-		t.Errorf("%s", explain(t, tally.failed))
+		t.Errorf("%v\n%s", tally.failure, explain(t, tally.failed))
 	case *mutantFlag != "" && tally.failed == 0:
 		t.Errorf("mutant %s survives %d worlds", *mutantFlag, tally.worlds)
 	case *mutantFlag != "":
@@ -146,7 +146,7 @@ func play(t *testing.T, budget time.Duration) *tally {
 	var mu sync.Mutex
 	var next atomic.Uint64
 	var g sync.WaitGroup
-	opt := options(t, 0)
+	options(t, 0) // wrong flags end the test here
 	for range runtime.GOMAXPROCS(0) {
 		g.Go(func() {
 			lab := NewLab()
@@ -155,11 +155,7 @@ func play(t *testing.T, budget time.Duration) *tally {
 				if *worldsFlag > 0 && k >= *worldsFlag || (*worldsFlag == 0 || isSet("for")) && time.Now().After(deadline) {
 					return
 				}
-				opt := opt
-				opt.Seed = *fromFlag + k
-				if *modeFlag == "" {
-					opt.Ordering = OrderingOf(opt.Seed)
-				}
+				opt := options(t, *fromFlag+k) // the same as when it is played again
 				o := lab.Play(opt)
 				if o.Failure != nil && opt.Mutant != mutant.None {
 					sound := opt
@@ -439,4 +435,12 @@ func mutants(t testing.TB) map[string]mutant.Mutant {
 		}
 	}
 	return all
+}
+
+// In this world, a newcomer is killed while it knows only the creator, which then stays away.
+func TestANewcomerThatKnowsNobodyNeedNotCatchUp(t *testing.T) {
+	const seed = 500014440
+	if o := NewLab().Play(Options{Seed: seed, Ordering: OrderingOf(seed), Large: true}); o.Failure != nil {
+		t.Fatal(o.Failure)
+	}
 }
