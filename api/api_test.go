@@ -59,12 +59,12 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	last := chat.Message{ID: "n2/1", Room: "x", RoomID: "ab", Origin: "n2", Sender: "Bob", Text: "hi", Lamport: 8, ClientID: "c", Mine: true, Kind: chat.KindRenamed, State: chat.Final, Index: 3, Hash: "aa", Epoch: 4, Leader: "n3", Late: true, Bot: true, Verified: true, Namesake: chat.NamesakeKnown, Tag: "00ff", Unreadable: true, SenderID: "00ff", ReplyTo: "n1/1", Time: apitest.Start, Position: "\x00\xff", Arrival: 9, Received: 2, Change: chat.Change{Who: "Bob", Old: "Rob", New: "Bob", By: "Eve", Overruled: true, At: "Eve"}}
 	ana, at := chat.Person{Name: "Ana", ID: "00ff", Bot: true, Owner: true, Verified: true, Namesake: chat.NamesakeVerified, Tag: "00ff"}, apitest.Start
 	last.Edited, last.DeletedBy, last.Reactions = true, ana, []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}, Mine: true}}
-	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileComing, Here: 3}
+	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull}
 	n.Answers.View = chat.View{
 		Username: "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Peers: peers,
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true,
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
-			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365},
+			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9},
 			Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
 	}
 	n.Answers.Status = chat.Status{
@@ -156,7 +156,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	same("imported", []any{imported.Name, imported.State, added, err}, []any{"old", chat.Archived, uint64(len(file)), nil})
 	same("confirmations", must(c.Confirmations(ctx, "lobby", "Ana", "n2/1"))(t), n.Answers.Confirmations)
 	same("calls", n.Calls(), []string{"join user Ana", "leave user Ana", "username Eva", "read lobby \xff", "leave room two", "switch lobby to leader",
-		"confirm lobby Ana n1/1", "rename lobby to foyer", "settings lobby {Notify: HideRead:true Nearby:false KeepDays:0}", "typing lobby", "revoke ab12 of lobby", "info lobby n2/1", "compare Bob with Ana in lobby", "Ana of lobby is verified: true", "import old", "confirmations lobby Ana n2/1"})
+		"confirm lobby Ana n1/1", "rename lobby to foyer", "settings lobby {Notify: HideRead:true Nearby:false KeepDays:0 FetchBelow:0}", "typing lobby", "revoke ab12 of lobby", "info lobby n2/1", "compare Bob with Ana in lobby", "Ana of lobby is verified: true", "import old", "confirmations lobby Ana n2/1"})
 }
 
 // noneMissing fails the test if a field in v or below is zero: if it got lost on

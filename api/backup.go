@@ -14,17 +14,7 @@ func (s *service) Backup(ctx context.Context, req *connect.Request[pb.BackupRequ
 		return err
 	}
 	defer release()
-	return s.node.SealedBackup(ctx, req.Msg.GetKeyFile(), backupWriter{stream})
-}
-
-// backupWriter sends what is written.
-type backupWriter struct {
-	stream *connect.ServerStream[pb.BackupResponse]
-}
-
-func (w backupWriter) Write(p []byte) (int, error) {
-	if err := w.stream.Send(&pb.BackupResponse{Data: p}); err != nil {
-		return 0, err
-	}
-	return len(p), nil
+	return s.node.SealedBackup(ctx, req.Msg.GetKeyFile(), download(func(part []byte) error {
+		return stream.Send(&pb.BackupResponse{Data: part})
+	}))
 }

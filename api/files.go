@@ -8,6 +8,7 @@ import (
 
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
+	"tertulia/chat"
 )
 
 // exportedAtOnce is how many bytes of messages go into one answer, at least.
@@ -36,30 +37,21 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 }
 
 func (s *service) Import(ctx context.Context, stream *connect.ClientStream[pb.ImportRequest]) (*connect.Response[pb.ImportResponse], error) {
-	release, err := s.open()
-	if err != nil {
-		return nil, err
-	}
-	defer release()
-	if !stream.Receive() {
-		return nil, stream.Err()
-	}
-	file := newUpload(stream, (*pb.ImportRequest).GetFile)
-	room, added, err := s.node.Import(ctx, stream.Msg().GetName(), file)
-	return connect.NewResponse(&pb.ImportResponse{Room: schema.Room(room), Added: added}), err
+	return receiveFile(s, stream, (*pb.ImportRequest).GetFile, func(first *pb.ImportRequest, r io.Reader) (*pb.ImportResponse, error) {
+		room, added, err := s.node.Import(ctx, first.GetName(), r)
+		return &pb.ImportResponse{Room: schema.Room(room), Added: added}, err
+	})
 }
 
 func (s *service) AddFile(ctx context.Context, stream *connect.ClientStream[pb.AddFileRequest]) (*connect.Response[pb.AddFileResponse], error) {
-	release, err := s.open()
-	if err != nil {
-		return nil, err
-	}
-	defer release()
-	if !stream.Receive() {
-		return nil, stream.Err()
-	}
-	file, err := s.node.AddFile(ctx, stream.Msg().GetName(), newUpload(stream, (*pb.AddFileRequest).GetData))
-	return connect.NewResponse(&pb.AddFileResponse{File: file}), err
+	return receiveFile(s, stream, (*pb.AddFileRequest).GetData, func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
+		file, err := s.node.AddFile(ctx, first.GetName(), r, chat.FileOptions{KeepMetadata: first.GetKeepMetadata()})
+		return &pb.AddFileResponse{File: file}, err
+	})
+}
+
+func (s *service) CancelFile(ctx context.Context, req *connect.Request[pb.CancelFileRequest]) (*connect.Response[pb.CancelFileResponse], error) {
+	return connect.NewResponse(&pb.CancelFileResponse{}), s.node.CancelFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
 }
 
 func (s *service) FetchFile(ctx context.Context, req *connect.Request[pb.FetchFileRequest]) (*connect.Response[pb.FetchFileResponse], error) {
@@ -72,44 +64,7 @@ func (s *service) ReadFile(ctx context.Context, req *connect.Request[pb.ReadFile
 		return err
 	}
 	defer release()
-	return s.node.ReadFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId(), fileWriter{stream})
-}
-
-// fileWriter sends what is written.
-type fileWriter struct {
-	stream *connect.ServerStream[pb.ReadFileResponse]
-}
-
-func (w fileWriter) Write(p []byte) (int, error) {
-	if err := w.stream.Send(&pb.ReadFileResponse{Data: p}); err != nil {
-		return 0, err
-	}
-	return len(p), nil
-}
-
-// upload reads the file that a client sends in parts.
-type upload[T any] struct {
-	stream *connect.ClientStream[T]
-	part   func(*T) []byte
-	rest   []byte // of the last part
-}
-
-// newUpload returns a file whose first part has come.
-func newUpload[T any](s *connect.ClientStream[T], part func(*T) []byte) *upload[T] {
-	return &upload[T]{s, part, part(s.Msg())}
-}
-
-func (u *upload[T]) Read(b []byte) (int, error) {
-	for len(u.rest) == 0 {
-		if !u.stream.Receive() {
-			if err := u.stream.Err(); err != nil {
-				return 0, err
-			}
-			return 0, io.EOF
-		}
-		u.rest = u.part(u.stream.Msg())
-	}
-	n := copy(b, u.rest)
-	u.rest = u.rest[n:]
-	return n, nil
+	return s.node.ReadFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId(), download(func(part []byte) error {
+		return stream.Send(&pb.ReadFileResponse{Data: part})
+	}))
 }

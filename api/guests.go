@@ -22,6 +22,7 @@ var guestCalls = map[string]bool{
 	tertuliav1connect.ChatServiceSendMessagesProcedure:  true,
 	tertuliav1connect.ChatServiceAddFileProcedure:       true,
 	tertuliav1connect.ChatServiceFetchFileProcedure:     true,
+	tertuliav1connect.ChatServiceCancelFileProcedure:    true,
 	tertuliav1connect.ChatServiceReadFileProcedure:      true,
 	tertuliav1connect.ChatServiceConfirmReadProcedure:   true,
 	tertuliav1connect.ChatServiceMessagesProcedure:      true,

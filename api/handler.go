@@ -76,8 +76,9 @@ type Node interface {
 	SealedBackup(ctx context.Context, keyFile string, w io.Writer) error
 	Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error
 	Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error)
-	AddFile(ctx context.Context, name string, r io.Reader) (file string, err error)
+	AddFile(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (file string, err error)
 	FetchFile(ctx context.Context, room, id string) error
+	CancelFile(ctx context.Context, room, id string) error
 	ReadFile(ctx context.Context, room, id string, w io.Writer) error
 	Events(ctx context.Context) <-chan chat.Event
 }

@@ -11,7 +11,7 @@ import (
 
 // addPlain sends a file: the body of the request.
 func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
-	q, err := query(r, "name", "text", "username", "reply_to", "client_id", "until")
+	q, err := query(r, "name", "text", "username", "reply_to", "client_id", "until", "keep_metadata")
 	if err != nil {
 		return err
 	}
@@ -33,7 +33,7 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	d.Room = room.ID
-	if d.File, err = s.node.AddFile(r.Context(), q.Get("name"), r.Body); err != nil {
+	if d.File, err = s.node.AddFile(r.Context(), q.Get("name"), r.Body, chat.FileOptions{KeepMetadata: q.Get("keep_metadata") == "true"}); err != nil {
 		return err
 	}
 	return s.sendDraft(w, r, d)

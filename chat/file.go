@@ -8,6 +8,8 @@ type File struct {
 	ID    string // 64 hex digits, by what the file is
 	State FileState
 	Here  int64 // bytes that this node has
+
+	Failure FileFailure // with FileFailed
 }
 
 // FileState says where a file is.
@@ -18,4 +20,26 @@ const (
 	FileHere      FileState = "here"
 	FileComing    FileState = "loading"
 	FileElsewhere FileState = "waiting"
+	FileFailed    FileState = "failed" // it is tried again when somebody asks for it
+)
+
+// FileFailure says why a file could not be fetched.
+type FileFailure string
+
+// The failures. A file that no member has now does not fail: it comes later.
+const (
+	FileDiskFull FileFailure = "disk-full"
+	FileDisk     FileFailure = "disk"    // the disk does not take it for another reason
+	FileInvalid  FileFailure = "invalid" // its message gives a wrong size
+)
+
+// FileOptions say how a file is sent.
+type FileOptions struct {
+	KeepMetadata bool // a photo or film keeps its place, time and camera
+}
+
+// Values of RoomSettings.FetchBelow.
+const (
+	DefaultFetchBelow = 8 << 20 // bytes
+	FetchNothing      = -1
 )

@@ -62,6 +62,8 @@ type RoomSettings struct {
 	HideRead bool // do not tell others how far the person has read
 	Nearby   bool // offer the room to everybody on the same network
 	KeepDays int  // erase the texts of final messages here after so many days; 0: never
+	// FetchBelow is the size in bytes below which a file is fetched at once. 0 stands for DefaultFetchBelow.
+	FetchBelow int64
 }
 
 // Notify says which messages show a notification.

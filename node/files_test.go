@@ -30,7 +30,7 @@ func randomBytes(size int) []byte {
 // sends sends a file with a text.
 func (r *rig) sends(name string, data []byte, text string) chat.Sent {
 	r.t.Helper()
-	file := must(r.AddFile(r.t.Context(), name, bytes.NewReader(data)))(r.t)
+	file := must(r.AddFile(r.t.Context(), name, bytes.NewReader(data), chat.FileOptions{}))(r.t)
 	return must(r.Send(r.t.Context(), chat.Draft{Room: lobby, Text: text, File: file}))(r.t)
 }
 
@@ -48,7 +48,7 @@ func TestASmallFileComesByItselfAndALargeOneWhenSomebodyAsks(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
-	small, large := randomBytes(300<<10), randomBytes(maxUnasked+100_000)
+	small, large := randomBytes(300<<10), randomBytes(chat.DefaultFetchBelow+100_000)
 	id := a.sends("../../etc/plan\u202efdp.exe", small, "").ID
 	b.untilShown(id)
 	b.until("it is here", func() bool { m := b.shown(id); return m.File != nil && m.File.State == chat.FileHere })
@@ -80,7 +80,7 @@ func TestAFileComesFromSeveralMembersThatHaveAPartOfIt(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2", "n3", "n4")
 	a, b, c, d := nodes[0], nodes[1], nodes[2], nodes[3]
-	data := randomBytes(maxUnasked + 1)
+	data := randomBytes(chat.DefaultFetchBelow + 1)
 	id := a.sends("film.mkv", data, "").ID
 	for _, r := range nodes[1:] {
 		r.untilShown(id)
@@ -175,7 +175,7 @@ func TestAFileThatBreaksOffLeavesNothing(t *testing.T) {
 	t.Parallel()
 	a := start(t, loopback(t, "n1"))
 	a.create(lobby)
-	if _, err := a.AddFile(t.Context(), "x", io.MultiReader(strings.NewReader(strings.Repeat("x", 1<<20)), broken{})); err == nil {
+	if _, err := a.AddFile(t.Context(), "x", io.MultiReader(strings.NewReader(strings.Repeat("x", 1<<20)), broken{}), chat.FileOptions{}); err == nil {
 		t.Error("it was taken")
 	}
 	if left, err := os.ReadDir(filepath.Join(a.cfg.Dir, filesDir)); err != nil || len(left) > 0 {

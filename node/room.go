@@ -61,6 +61,8 @@ type shared struct {
 
 	deletes atomic.Uint64 // commits that deleted or corrected something which may still be on the disk (changes.go)
 
+	wrongPieces wrongPieces // members that sent some (pull.go)
+
 	// The room's goroutine alone touches what follows.
 	ctx      context.Context // of run: ends what the room started
 	self     ordering.Origin // under which this device writes here

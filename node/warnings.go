@@ -66,6 +66,9 @@ func (n *Node) roomWarnings(ctx context.Context, r *room) (all []chat.Warning, _
 	if len(strays) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnStray, Members: v.titlesOf(strays)})
 	}
+	if senders := r.wrongPieces.senders(v); len(senders) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnWrongPiece, Members: senders})
+	}
 	if v.room.LoneAdmin {
 		all = append(all, chat.Warning{Kind: chat.WarnLoneAdmin})
 	}

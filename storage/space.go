@@ -32,3 +32,9 @@ func Space(dir string) (used, free uint64, err error) {
 	}
 	return used, free, nil
 }
+
+// Fits reports whether the disk of dir has so many bytes free, or does not tell.
+func Fits(dir string, bytes uint64) bool {
+	free, err := freeSpace(dir)
+	return err != nil || free >= bytes
+}

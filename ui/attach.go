@@ -30,7 +30,7 @@ func fileText(f *chat.File, named bool) string {
 	switch f.State {
 	case chat.FileComing:
 		return "… " + text + " · " + count(uint64(100*f.Here/max(f.Size, 1))) + " %"
-	case chat.FileElsewhere:
+	case chat.FileElsewhere, chat.FileFailed:
 		return "↓ " + text
 	case chat.FileHere:
 	}
@@ -74,7 +74,7 @@ func (w *Window) sendFile(path string) {
 		case info.Size() > maxFile:
 			return errTooLarge
 		}
-		if d.File, err = node.AddFile(ctx, filepath.Base(path), file); err == nil {
+		if d.File, err = node.AddFile(ctx, filepath.Base(path), file, chat.FileOptions{}); err == nil {
 			_, err = node.Send(ctx, d)
 		}
 		return err

@@ -288,13 +288,17 @@ func (n *fakeNode) changes() []chat.Draft {
 	return slices.Clone(n.edits)
 }
 
-func (n *fakeNode) AddFile(_ context.Context, name string, file io.Reader) (string, error) {
+func (n *fakeNode) AddFile(_ context.Context, name string, file io.Reader, _ chat.FileOptions) (string, error) {
 	data, err := io.ReadAll(file)
 	return name + ":" + string(data), errors.Join(err, n.do("add file "+name, func() {}))
 }
 
 func (n *fakeNode) FetchFile(_ context.Context, _, id string) error {
 	return n.do("fetch file "+id, func() {})
+}
+
+func (n *fakeNode) CancelFile(_ context.Context, _, id string) error {
+	return n.do("cancel file "+id, func() {})
 }
 
 func (n *fakeNode) ReadFile(_ context.Context, _, id string, w io.Writer) error {

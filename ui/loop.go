@@ -82,10 +82,12 @@ type Node interface {
 	// Import makes an archive of an exported history, and returns how many messages were new.
 	Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error)
 	// AddFile gives the node a file. A chat.Draft names it by what this returns.
-	AddFile(ctx context.Context, name string, file io.Reader) (string, error)
+	AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error)
 	// FetchFile has the file of a message fetched, without waiting. ReadFile writes it once it is here.
 	FetchFile(ctx context.Context, room, id string) error
 	ReadFile(ctx context.Context, room, id string, w io.Writer) error
+	// CancelFile ends a fetch. The file then waits until somebody asks for it again.
+	CancelFile(ctx context.Context, room, id string) error
 	// Nearby returns the rooms that nodes on the same network offer.
 	Nearby(ctx context.Context) ([]chat.Nearby, error)
 }

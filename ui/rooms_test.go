@@ -435,12 +435,12 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 	notify, toggles := s.selects()[0], onTop[*toggle](s)
 	press(notify, fyne.KeyRight, fyne.KeyRight) // past mentions, while that is being saved
 	test.Tap(toggles[0])
-	last := "settings a {Notify:none HideRead:true Nearby:false KeepDays:0}"
+	last := "settings a {Notify:none HideRead:true Nearby:false KeepDays:0 FetchBelow:0}"
 	s.until("the last of them", func() bool {
 		said := n.said("settings")
 		return len(said) > 0 && said[len(said)-1] == last
 	})
-	if got := n.said("settings"); len(got) != 2 || got[0] != "settings a {Notify:mentions HideRead:false Nearby:false KeepDays:0}" {
+	if got := n.said("settings"); len(got) != 2 || got[0] != "settings a {Notify:mentions HideRead:false Nearby:false KeepDays:0 FetchBelow:0}" {
 		t.Errorf("saved %q", got)
 	}
 	s.until("the settings", func() bool { return s.room("a").Settings.HideRead })
@@ -462,7 +462,7 @@ func TestTheMenuOfARoomMutesIt(t *testing.T) {
 		return func(m *fyne.MenuItem) bool { return m.Label == label }
 	}
 	items[slices.IndexFunc(items, labelled(textMute))].Action()
-	s.said(n, "settings", "settings b {Notify:none HideRead:false Nearby:false KeepDays:0}")
+	s.said(n, "settings", "settings b {Notify:none HideRead:false Nearby:false KeepDays:0 FetchBelow:0}")
 	s.until("the mark", func() bool { return s.room("b").Settings.Notify == chat.NotifyNone })
 	if !slices.ContainsFunc(s.win.roomMenuItems(*s.room("b"), false), labelled(textUnmute)) {
 		t.Error("the menu does not offer to end it")

@@ -273,7 +273,7 @@ func (n *Node) Import(_ context.Context, name string, file io.Reader) (chat.Room
 }
 
 // AddFile notes the length of the file.
-func (n *Node) AddFile(_ context.Context, name string, file io.Reader) (string, error) {
+func (n *Node) AddFile(_ context.Context, name string, file io.Reader, _ chat.FileOptions) (string, error) {
 	size, err := io.Copy(io.Discard, file)
 	if err != nil {
 		return "", err
@@ -283,6 +283,10 @@ func (n *Node) AddFile(_ context.Context, name string, file io.Reader) (string, 
 
 func (n *Node) FetchFile(_ context.Context, room, id string) error {
 	return n.note("fetch file %s %s", room, id)
+}
+
+func (n *Node) CancelFile(_ context.Context, room, id string) error {
+	return n.note("cancel file %s %s", room, id)
 }
 
 // ReadFile writes the id of the message.

@@ -41,12 +41,12 @@ func ChatComparison(c *pb.CompareResponse) chat.Comparison {
 
 // RoomSettings returns s as the service sends it.
 func RoomSettings(s chat.RoomSettings) *pb.RoomSettings {
-	return &pb.RoomSettings{Notify: string(s.Notify), HideRead: s.HideRead, Nearby: s.Nearby, KeepDays: int64(s.KeepDays)}
+	return &pb.RoomSettings{Notify: string(s.Notify), HideRead: s.HideRead, Nearby: s.Nearby, KeepDays: int64(s.KeepDays), FetchBelow: s.FetchBelow}
 }
 
 // ChatRoomSettings is the inverse of RoomSettings.
 func ChatRoomSettings(s *pb.RoomSettings) chat.RoomSettings {
-	return chat.RoomSettings{Notify: chat.Notify(s.GetNotify()), HideRead: s.GetHideRead(), Nearby: s.GetNearby(), KeepDays: int(s.GetKeepDays())}
+	return chat.RoomSettings{Notify: chat.Notify(s.GetNotify()), HideRead: s.GetHideRead(), Nearby: s.GetNearby(), KeepDays: int(s.GetKeepDays()), FetchBelow: s.GetFetchBelow()}
 }
 
 func merge(m chat.Merge) *pb.Merge {

@@ -48,7 +48,7 @@ func Message(m chat.Message) *pb.Message {
 		}),
 	}
 	if f := m.File; f != nil {
-		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here}
+		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure)}
 	}
 	if m.Deleted() {
 		sent.DeletedBy = person(m.DeletedBy)
@@ -60,7 +60,7 @@ func Message(m chat.Message) *pb.Message {
 func ChatMessage(m *pb.Message) chat.Message {
 	var file *chat.File
 	if f := m.GetFile(); f != nil {
-		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere()}
+		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere(), Failure: chat.FileFailure(f.GetFailure())}
 	}
 	return chat.Message{
 		File:       file,

@@ -3,6 +3,7 @@ package terminal
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"tertulia/chat"
 )
@@ -18,7 +19,9 @@ var commandHelp = [...]struct{ usage, what string }{
 	{"/delete MESSAGE", "delete a message for everybody"},
 	{"/react MESSAGE [EMOJI]", "put an emoji under a message, or take it away"},
 	{"/file PATH", "send a file of this computer"},
+	{"/original PATH", "the same, but a photo keeps its place and camera"},
 	{"/get MESSAGE [PATH]", "save the file that comes with a message"},
+	{"/cancel MESSAGE", "stop fetching that file"},
 	{"/history [N]", "the last messages"},
 	{"/search WORDS", "messages with all these words, or their beginnings"},
 	{"/who", "the members of the room"},
@@ -64,13 +67,13 @@ func (s *session) command(in input, room chat.Room) (show func(), err error) {
 		return func() { s.print.replyConfirmations(room, list) }, err
 	case "/accept", "/refuse":
 		return s.answer(in, room)
-	case "/file":
+	case "/file", "/original":
 		if in.argument == "" {
-			return nil, chat.Errorf(chat.CodeInvalid, "/file needs the file to send.")
+			return nil, chat.Errorf(chat.CodeInvalid, "%s needs the file to send.", in.command)
 		}
 		return s.sendFile(in, room)
-	case "/get":
-		return s.saveFile(in, room)
+	case "/cancel":
+		return s.cancelFile(strings.TrimSpace(in.argument), room)
 	}
 	return nil, chat.Errorf(chat.CodeInvalid, "There is no command %s; the line was not sent.", Escape(in.command)).
 		WithHint("/help lists the commands; // begins a message with a slash.")

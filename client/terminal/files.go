@@ -1,24 +1,27 @@
 package terminal
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 
 	"tertulia/chat"
 )
 
 // fileLine says where the file of a message is now.
 type fileLine struct {
-	Event string `json:"event"` // file
-	ID    string `json:"id"`    // of the message
-	State string `json:"state"` // here
-	Done  int64  `json:"done"`
-	Size  int64  `json:"size"`
-	Path  string `json:"path"`
+	Event  string `json:"event"` // file
+	ID     string `json:"id"`    // of the message
+	State  string `json:"state"` // a chat.FileState
+	Done   int64  `json:"done"`
+	Size   int64  `json:"size"`
+	Path   string `json:"path,omitempty"`   // with here
+	Reason string `json:"reason,omitempty"` // with failed: a chat.FileFailure
 }
 
 // sendFile sends a file of this computer.
@@ -29,7 +32,7 @@ func (s *session) sendFile(in input, room chat.Room) (show func(), err error) {
 		return nil, unreadable(path, err)
 	}
 	defer file.Close()
-	name, err := s.node.AddFile(s.ctx, filepath.Base(path), file)
+	name, err := s.node.AddFile(s.ctx, filepath.Base(path), file, chat.FileOptions{KeepMetadata: in.command == "/original"})
 	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
 		return nil, unreadable(path, err)
 	}
@@ -90,7 +93,7 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 	if path = fromHome(strings.TrimSpace(path)); path == "" {
 		path = f.Name
 	}
-	if folder, err := os.Stat(path); err == nil && folder.IsDir() {
+	if there, err := os.Stat(path); err == nil && there.IsDir() {
 		path = filepath.Join(path, f.Name)
 	}
 	if _, err := os.Lstat(path); err == nil {
@@ -100,7 +103,9 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 	if err != nil {
 		return nil, &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The file %s cannot be written.", path), Err: err}
 	}
+	stop := s.followFile(room.ID, id)
 	err = errors.Join(s.node.ReadFile(s.ctx, room.ID, id, to), to.Close())
+	stop()
 	if err == nil {
 		err = os.Rename(to.Name(), path)
 	}
@@ -114,9 +119,55 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 	return func() { s.print.saved(id, f, path) }, nil
 }
 
+// followFile tells a program how far a file is, until stop is called. Saving it tells that it is here.
+func (s *session) followFile(room, id string) (stop func()) {
+	if !s.print.JSON {
+		return func() {}
+	}
+	var told fileLine
+	look := func() {
+		info, err := s.node.Info(s.ctx, room, id)
+		f := info.Message.File
+		if err != nil || f == nil || f.State == chat.FileHere {
+			return
+		}
+		if line := (fileLine{"file", id, string(f.State), f.Here, f.Size, "", string(f.Failure)}); line != told {
+			told = line
+			s.post(s.ctx, func() { s.print.json(line) })
+		}
+	}
+	_ = s.node.FetchFile(s.ctx, room, id) // so that an earlier failure is not told; reading the file has the same errors
+	ctx, cancel := context.WithCancel(s.ctx)
+	var following sync.WaitGroup
+	following.Go(func() {
+		for changed := range s.node.Changes(ctx) {
+			if changed.All || changed.Rooms[room] == chat.BeforeAll {
+				look()
+			}
+		}
+		look()
+	})
+	return func() {
+		cancel()
+		following.Wait()
+	}
+}
+
+// cancelFile ends the fetch of a file. A /get that waits for it fails.
+func (s *session) cancelFile(id string, room chat.Room) (show func(), err error) {
+	if id == "" {
+		return nil, chat.Errorf(chat.CodeInvalid, "/cancel needs the message that the file comes with.")
+	}
+	return func() {
+		if !s.print.JSON {
+			s.print.status("the file is not being fetched any more")
+		}
+	}, s.node.CancelFile(s.ctx, room.ID, id)
+}
+
 func (p *Printer) saved(id string, f *chat.File, path string) {
 	if p.JSON {
-		p.json(fileLine{"file", id, string(chat.FileHere), f.Size, f.Size, path})
+		p.json(fileLine{"file", id, string(chat.FileHere), f.Size, f.Size, path, ""})
 		return
 	}
 	p.status("saved as " + path)

@@ -53,6 +53,9 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			File string `json:"file"` // a path
 			Get  string `json:"get"`  // the id of a message, whose file is written
 			To   string `json:"to"`   // to this path
+
+			Cancel       string `json:"cancel"` // the id of a message, whose file is fetched no more
+			KeepMetadata bool   `json:"keep_metadata"`
 		}
 		if err := json.Unmarshal([]byte(line), &said); err != nil {
 			return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not JSON and was not sent.").
@@ -60,7 +63,13 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		}
 		switch {
 		case said.File != "":
-			return input{command: "/file", argument: said.File, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
+			command := "/file"
+			if said.KeepMetadata {
+				command = "/original"
+			}
+			return input{command: command, argument: said.File, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
+		case said.Cancel != "":
+			return input{command: "/cancel", argument: said.Cancel, clientID: said.ClientID}, true
 		case said.Get != "":
 			return input{command: "/get", argument: strings.TrimSpace(said.Get + " " + said.To), clientID: said.ClientID}, true
 		}

@@ -91,7 +91,7 @@ func (s *session) resolve(in *input) (problem *chat.Error) {
 			return chat.Errorf(chat.CodeInvalid, "/reply needs a message and your answer to it.").WithHint("As in: /reply 12 I agree.")
 		}
 		*in = input{text: text, replyTo: name}
-	case "/get":
+	case "/get", "/cancel":
 		if s.pane != nil {
 			name, path, _ := strings.Cut(in.argument, " ")
 			name, problem = s.pane.idOf(name)

@@ -30,6 +30,9 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnStray:
 		return fmt.Sprintf("%s came in through a member that did not know what administrators had decided. This may be somebody who was removed, at another computer.", people),
 			"Ask who it is. Then remove the member (tertulia members remove), or compare codes (tertulia members verify)."
+	case chat.WarnWrongPiece:
+		return fmt.Sprintf("%s sent wrong pieces of a file. They were refused, and other members are asked.", people),
+			"That computer is faulty, or its program was changed. Ask its owner, or remove it: tertulia members remove ROOM NODE"
 	case chat.WarnTwin:
 		return "This data also runs on another computer, or in another directory: as a copy, or from a backup. Members talk to one of the two at a time.",
 			"Stop the one that you do not need any more, and never start it again."

@@ -37,6 +37,7 @@ var (
 	ErrTooLarge = errors.New("files: the file is too large")
 	ErrWrong    = errors.New("files: not what the id stands for")
 	ErrNotHere  = errors.New("files: the file is not here")
+	ErrSize     = errors.New("files: the file has another size")
 )
 
 // ID names a file by what it is.
@@ -56,8 +57,9 @@ type Store struct {
 }
 
 const (
-	begun = ".new"  // of a file that is being added
-	some  = ".part" // of one that is not whole yet
+	begun    = ".new"  // of a file that is being added
+	some     = ".part" // of one that is not whole yet
+	declined = ".no"   // of an empty file, which says that this one is not wanted
 )
 
 // Open returns the store in a directory, which need not exist. What was being added when the program ended is deleted.
@@ -72,7 +74,7 @@ func Open(dir string) (*Store, error) {
 		unread = nil
 	}
 	for _, f := range all {
-		id, err := hex.DecodeString(strings.TrimSuffix(f.Name(), some))
+		id, err := hex.DecodeString(strings.TrimSuffix(f.Name(), filepath.Ext(f.Name())))
 		if err == nil && len(id) == len(ID{}) {
 			s.Found = append(s.Found, ID(id))
 		}
@@ -97,12 +99,23 @@ func (s *Store) Begun(id ID) bool {
 // Remove deletes a file, or what there is of it.
 func (s *Store) Remove(id ID) error {
 	var failed error
-	for _, path := range []string{s.path(id), s.path(id) + some} {
+	for _, path := range []string{s.path(id), s.path(id) + some, s.path(id) + declined} {
 		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
 			failed = err
 		}
 	}
 	return failed
+}
+
+// Decline deletes a file, and notes until the next Fill that it is not wanted.
+func (s *Store) Decline(id ID) error {
+	return errors.Join(s.Remove(id), os.MkdirAll(s.dir, 0o700), os.WriteFile(s.path(id)+declined, nil, 0o600))
+}
+
+// Declined reports whether a file is not wanted.
+func (s *Store) Declined(id ID) bool {
+	_, err := os.Stat(s.path(id) + declined)
+	return err == nil
 }
 
 // pieces returns how many pieces a file of a size has.
@@ -225,6 +238,9 @@ func (s *Store) Fill(id ID, size int64) (*File, error) {
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {
 		return nil, err
 	}
+	if err := os.Remove(s.path(id) + declined); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return nil, err
+	}
 	f, err := os.OpenFile(s.path(id)+some, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
 		return nil, err
@@ -260,8 +276,11 @@ func (f *File) Hashes() []byte { return f.hashes }
 
 // SetHashes puts in the hashes of the pieces. The error is ErrWrong if they are not.
 func (f *File) SetHashes(hashes []byte) error {
-	if len(hashes) != pieces(f.size)*sha256.Size || idOf(hashes) != f.id {
+	if idOf(hashes) != f.id {
 		return ErrWrong
+	}
+	if len(hashes) != pieces(f.size)*sha256.Size {
+		return ErrSize
 	}
 	if _, err := f.f.WriteAt(hashes, sealedSize(f.size)-int64(len(hashes))); err != nil {
 		return err
@@ -291,13 +310,16 @@ func (f *File) lengthOf(i int) int {
 }
 
 func (f *File) isPiece(i int, sealed []byte) bool {
-	return len(sealed) == f.lengthOf(i) && sha256.Sum256(sealed) == [sha256.Size]byte(f.hashes[i*sha256.Size:])
+	return sha256.Sum256(sealed) == [sha256.Size]byte(f.hashes[i*sha256.Size:])
 }
 
 // Put puts in a piece. The error is ErrWrong if it is not.
 func (f *File) Put(i int, sealed []byte) error {
 	if f.hashes == nil || i < 0 || i >= pieces(f.size) || !f.isPiece(i, sealed) {
 		return ErrWrong
+	}
+	if len(sealed) != f.lengthOf(i) {
+		return ErrSize
 	}
 	if _, err := f.f.WriteAt(sealed, int64(i)*SealedPiece); err != nil {
 		return err

@@ -431,10 +431,12 @@ type File struct {
 	Size int64  `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`
 	// 64 hex digits, by what the file is.
 	Id string `protobuf:"bytes,4,opt,name=id,proto3" json:"id,omitempty"`
-	// here, loading, waiting (until somebody asks for it).
+	// here, loading, waiting (until somebody asks for it), failed.
 	State string `protobuf:"bytes,5,opt,name=state,proto3" json:"state,omitempty"`
 	// Bytes that the node has.
-	Here          int64 `protobuf:"varint,6,opt,name=here,proto3" json:"here,omitempty"`
+	Here int64 `protobuf:"varint,6,opt,name=here,proto3" json:"here,omitempty"`
+	// With failed: disk-full, disk, invalid.
+	Failure       string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -511,11 +513,20 @@ func (x *File) GetHere() int64 {
 	return 0
 }
 
+func (x *File) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
+}
+
 type AddFileRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Only in the first request.
-	Name          string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Data          []byte `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
+	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Data []byte `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
+	// Only in the first request: a photo keeps its place, time and camera.
+	KeepMetadata  bool `protobuf:"varint,3,opt,name=keep_metadata,json=keepMetadata,proto3" json:"keep_metadata,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -562,6 +573,13 @@ func (x *AddFileRequest) GetData() []byte {
 		return x.Data
 	}
 	return nil
+}
+
+func (x *AddFileRequest) GetKeepMetadata() bool {
+	if x != nil {
+		return x.KeepMetadata
+	}
+	return false
 }
 
 type AddFileResponse struct {
@@ -698,6 +716,95 @@ func (*FetchFileResponse) Descriptor() ([]byte, []int) {
 	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{6}
 }
 
+type CancelFileRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// Of the message.
+	Id            string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CancelFileRequest) Reset() {
+	*x = CancelFileRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CancelFileRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CancelFileRequest) ProtoMessage() {}
+
+func (x *CancelFileRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CancelFileRequest.ProtoReflect.Descriptor instead.
+func (*CancelFileRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *CancelFileRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *CancelFileRequest) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+type CancelFileResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CancelFileResponse) Reset() {
+	*x = CancelFileResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CancelFileResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CancelFileResponse) ProtoMessage() {}
+
+func (x *CancelFileResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CancelFileResponse.ProtoReflect.Descriptor instead.
+func (*CancelFileResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{8}
+}
+
 type ReadFileRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
@@ -709,7 +816,7 @@ type ReadFileRequest struct {
 
 func (x *ReadFileRequest) Reset() {
 	*x = ReadFileRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[7]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -721,7 +828,7 @@ func (x *ReadFileRequest) String() string {
 func (*ReadFileRequest) ProtoMessage() {}
 
 func (x *ReadFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[7]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -734,7 +841,7 @@ func (x *ReadFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFileRequest.ProtoReflect.Descriptor instead.
 func (*ReadFileRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{7}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ReadFileRequest) GetRoom() string {
@@ -760,7 +867,7 @@ type ReadFileResponse struct {
 
 func (x *ReadFileResponse) Reset() {
 	*x = ReadFileResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[8]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -772,7 +879,7 @@ func (x *ReadFileResponse) String() string {
 func (*ReadFileResponse) ProtoMessage() {}
 
 func (x *ReadFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[8]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -785,7 +892,7 @@ func (x *ReadFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFileResponse.ProtoReflect.Descriptor instead.
 func (*ReadFileResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{8}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ReadFileResponse) GetData() []byte {
@@ -808,7 +915,7 @@ type Reaction struct {
 
 func (x *Reaction) Reset() {
 	*x = Reaction{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[9]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -820,7 +927,7 @@ func (x *Reaction) String() string {
 func (*Reaction) ProtoMessage() {}
 
 func (x *Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[9]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -833,7 +940,7 @@ func (x *Reaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reaction.ProtoReflect.Descriptor instead.
 func (*Reaction) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{9}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Reaction) GetEmoji() string {
@@ -868,7 +975,7 @@ type Version struct {
 
 func (x *Version) Reset() {
 	*x = Version{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[10]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -880,7 +987,7 @@ func (x *Version) String() string {
 func (*Version) ProtoMessage() {}
 
 func (x *Version) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[10]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -893,7 +1000,7 @@ func (x *Version) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Version.ProtoReflect.Descriptor instead.
 func (*Version) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{10}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Version) GetText() string {
@@ -931,7 +1038,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[11]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -943,7 +1050,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[11]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -956,7 +1063,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{11}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Change) GetWho() string {
@@ -1024,7 +1131,7 @@ type Waiting struct {
 
 func (x *Waiting) Reset() {
 	*x = Waiting{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[12]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1036,7 +1143,7 @@ func (x *Waiting) String() string {
 func (*Waiting) ProtoMessage() {}
 
 func (x *Waiting) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[12]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1049,7 +1156,7 @@ func (x *Waiting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Waiting.ProtoReflect.Descriptor instead.
 func (*Waiting) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{12}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Waiting) GetReason() string {
@@ -1097,7 +1204,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[13]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1109,7 +1216,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[13]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1122,7 +1229,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{13}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Progress) GetHave() uint64 {
@@ -1183,7 +1290,7 @@ type RoomInfo struct {
 
 func (x *RoomInfo) Reset() {
 	*x = RoomInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[14]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1195,7 +1302,7 @@ func (x *RoomInfo) String() string {
 func (*RoomInfo) ProtoMessage() {}
 
 func (x *RoomInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[14]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1208,7 +1315,7 @@ func (x *RoomInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomInfo.ProtoReflect.Descriptor instead.
 func (*RoomInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{14}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *RoomInfo) GetId() string {
@@ -1392,7 +1499,7 @@ type Newcomer struct {
 
 func (x *Newcomer) Reset() {
 	*x = Newcomer{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[15]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1404,7 +1511,7 @@ func (x *Newcomer) String() string {
 func (*Newcomer) ProtoMessage() {}
 
 func (x *Newcomer) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[15]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1417,7 +1524,7 @@ func (x *Newcomer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Newcomer.ProtoReflect.Descriptor instead.
 func (*Newcomer) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{15}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Newcomer) GetName() string {
@@ -1492,7 +1599,7 @@ type Person struct {
 
 func (x *Person) Reset() {
 	*x = Person{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[16]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1504,7 +1611,7 @@ func (x *Person) String() string {
 func (*Person) ProtoMessage() {}
 
 func (x *Person) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[16]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1517,7 +1624,7 @@ func (x *Person) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Person.ProtoReflect.Descriptor instead.
 func (*Person) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{16}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Person) GetName() string {
@@ -1581,7 +1688,7 @@ type Reader struct {
 
 func (x *Reader) Reset() {
 	*x = Reader{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[17]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1593,7 +1700,7 @@ func (x *Reader) String() string {
 func (*Reader) ProtoMessage() {}
 
 func (x *Reader) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[17]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1606,7 +1713,7 @@ func (x *Reader) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reader.ProtoReflect.Descriptor instead.
 func (*Reader) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{17}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Reader) GetPerson() *Person {
@@ -1631,14 +1738,16 @@ type RoomSettings struct {
 	Nearby   bool   `protobuf:"varint,3,opt,name=nearby,proto3" json:"nearby,omitempty"`
 	// The node erases the texts of final messages after so many days; 0 = never.
 	// Other members keep theirs.
-	KeepDays      int64 `protobuf:"varint,4,opt,name=keep_days,json=keepDays,proto3" json:"keep_days,omitempty"`
+	KeepDays int64 `protobuf:"varint,4,opt,name=keep_days,json=keepDays,proto3" json:"keep_days,omitempty"`
+	// Files below so many bytes are fetched at once; 0 = 8 MiB, -1 = none.
+	FetchBelow    int64 `protobuf:"varint,5,opt,name=fetch_below,json=fetchBelow,proto3" json:"fetch_below,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RoomSettings) Reset() {
 	*x = RoomSettings{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[18]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1650,7 +1759,7 @@ func (x *RoomSettings) String() string {
 func (*RoomSettings) ProtoMessage() {}
 
 func (x *RoomSettings) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[18]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1663,7 +1772,7 @@ func (x *RoomSettings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomSettings.ProtoReflect.Descriptor instead.
 func (*RoomSettings) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{18}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *RoomSettings) GetNotify() string {
@@ -1694,6 +1803,13 @@ func (x *RoomSettings) GetKeepDays() int64 {
 	return 0
 }
 
+func (x *RoomSettings) GetFetchBelow() int64 {
+	if x != nil {
+		return x.FetchBelow
+	}
+	return 0
+}
+
 // Merge is the end of a separation.
 type Merge struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -1708,7 +1824,7 @@ type Merge struct {
 
 func (x *Merge) Reset() {
 	*x = Merge{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[19]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1720,7 +1836,7 @@ func (x *Merge) String() string {
 func (*Merge) ProtoMessage() {}
 
 func (x *Merge) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[19]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1733,7 +1849,7 @@ func (x *Merge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merge.ProtoReflect.Descriptor instead.
 func (*Merge) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{19}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Merge) GetFromUnixMs() int64 {
@@ -1777,7 +1893,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[20]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1789,7 +1905,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[20]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1802,7 +1918,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{20}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Link) GetA() string {
@@ -1851,7 +1967,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[21]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1863,7 +1979,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[21]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1876,7 +1992,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{21}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Turn) GetTimeUnixMs() int64 {
@@ -1959,7 +2075,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[22]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1971,7 +2087,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[22]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1984,7 +2100,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{22}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Member) GetName() string {
@@ -2080,7 +2196,7 @@ type Peer struct {
 
 func (x *Peer) Reset() {
 	*x = Peer{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[23]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2092,7 +2208,7 @@ func (x *Peer) String() string {
 func (*Peer) ProtoMessage() {}
 
 func (x *Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[23]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2105,7 +2221,7 @@ func (x *Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peer.ProtoReflect.Descriptor instead.
 func (*Peer) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{23}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Peer) GetName() string {
@@ -2192,7 +2308,7 @@ type Relaying struct {
 
 func (x *Relaying) Reset() {
 	*x = Relaying{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[24]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2204,7 +2320,7 @@ func (x *Relaying) String() string {
 func (*Relaying) ProtoMessage() {}
 
 func (x *Relaying) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[24]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2217,7 +2333,7 @@ func (x *Relaying) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Relaying.ProtoReflect.Descriptor instead.
 func (*Relaying) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{24}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Relaying) GetPlaces() int64 {
@@ -2254,7 +2370,7 @@ type Replica struct {
 
 func (x *Replica) Reset() {
 	*x = Replica{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[25]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2266,7 +2382,7 @@ func (x *Replica) String() string {
 func (*Replica) ProtoMessage() {}
 
 func (x *Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[25]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2279,7 +2395,7 @@ func (x *Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replica.ProtoReflect.Descriptor instead.
 func (*Replica) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{25}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Replica) GetNodeId() string {
@@ -2351,7 +2467,7 @@ type RoomStatus struct {
 
 func (x *RoomStatus) Reset() {
 	*x = RoomStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[26]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2363,7 +2479,7 @@ func (x *RoomStatus) String() string {
 func (*RoomStatus) ProtoMessage() {}
 
 func (x *RoomStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[26]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2376,7 +2492,7 @@ func (x *RoomStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomStatus.ProtoReflect.Descriptor instead.
 func (*RoomStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{26}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *RoomStatus) GetName() string {
@@ -2550,7 +2666,7 @@ type JoinUserRequest struct {
 
 func (x *JoinUserRequest) Reset() {
 	*x = JoinUserRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[27]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2562,7 +2678,7 @@ func (x *JoinUserRequest) String() string {
 func (*JoinUserRequest) ProtoMessage() {}
 
 func (x *JoinUserRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[27]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2575,7 +2691,7 @@ func (x *JoinUserRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinUserRequest.ProtoReflect.Descriptor instead.
 func (*JoinUserRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{27}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *JoinUserRequest) GetRoom() string {
@@ -2600,7 +2716,7 @@ type JoinUserResponse struct {
 
 func (x *JoinUserResponse) Reset() {
 	*x = JoinUserResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[28]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2612,7 +2728,7 @@ func (x *JoinUserResponse) String() string {
 func (*JoinUserResponse) ProtoMessage() {}
 
 func (x *JoinUserResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[28]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2625,7 +2741,7 @@ func (x *JoinUserResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinUserResponse.ProtoReflect.Descriptor instead.
 func (*JoinUserResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{28}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{30}
 }
 
 type SendMessageRequest struct {
@@ -2651,7 +2767,7 @@ type SendMessageRequest struct {
 
 func (x *SendMessageRequest) Reset() {
 	*x = SendMessageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[29]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2663,7 +2779,7 @@ func (x *SendMessageRequest) String() string {
 func (*SendMessageRequest) ProtoMessage() {}
 
 func (x *SendMessageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[29]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2676,7 +2792,7 @@ func (x *SendMessageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessageRequest.ProtoReflect.Descriptor instead.
 func (*SendMessageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{29}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *SendMessageRequest) GetRoom() string {
@@ -2754,7 +2870,7 @@ type SendMessageResponse struct {
 
 func (x *SendMessageResponse) Reset() {
 	*x = SendMessageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[30]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2766,7 +2882,7 @@ func (x *SendMessageResponse) String() string {
 func (*SendMessageResponse) ProtoMessage() {}
 
 func (x *SendMessageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[30]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2779,7 +2895,7 @@ func (x *SendMessageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessageResponse.ProtoReflect.Descriptor instead.
 func (*SendMessageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{30}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *SendMessageResponse) GetId() string {
@@ -2812,7 +2928,7 @@ type SendMessagesRequest struct {
 
 func (x *SendMessagesRequest) Reset() {
 	*x = SendMessagesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[31]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2824,7 +2940,7 @@ func (x *SendMessagesRequest) String() string {
 func (*SendMessagesRequest) ProtoMessage() {}
 
 func (x *SendMessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[31]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2837,7 +2953,7 @@ func (x *SendMessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessagesRequest.ProtoReflect.Descriptor instead.
 func (*SendMessagesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{31}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *SendMessagesRequest) GetMessages() []*SendMessageRequest {
@@ -2857,7 +2973,7 @@ type SendMessagesResponse struct {
 
 func (x *SendMessagesResponse) Reset() {
 	*x = SendMessagesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[32]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2869,7 +2985,7 @@ func (x *SendMessagesResponse) String() string {
 func (*SendMessagesResponse) ProtoMessage() {}
 
 func (x *SendMessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[32]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2882,7 +2998,7 @@ func (x *SendMessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessagesResponse.ProtoReflect.Descriptor instead.
 func (*SendMessagesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{32}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *SendMessagesResponse) GetOutcomes() []*Outcome {
@@ -2903,7 +3019,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[33]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2915,7 +3031,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[33]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2928,7 +3044,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{33}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Outcome) GetSent() *SendMessageResponse {
@@ -2966,7 +3082,7 @@ type Cursor struct {
 
 func (x *Cursor) Reset() {
 	*x = Cursor{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[34]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2978,7 +3094,7 @@ func (x *Cursor) String() string {
 func (*Cursor) ProtoMessage() {}
 
 func (x *Cursor) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[34]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2991,7 +3107,7 @@ func (x *Cursor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cursor.ProtoReflect.Descriptor instead.
 func (*Cursor) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{34}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Cursor) GetArrival() uint64 {
@@ -3057,7 +3173,7 @@ type MessagesRequest struct {
 
 func (x *MessagesRequest) Reset() {
 	*x = MessagesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3069,7 +3185,7 @@ func (x *MessagesRequest) String() string {
 func (*MessagesRequest) ProtoMessage() {}
 
 func (x *MessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3082,7 +3198,7 @@ func (x *MessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessagesRequest.ProtoReflect.Descriptor instead.
 func (*MessagesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{35}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *MessagesRequest) GetRoom() string {
@@ -3145,7 +3261,7 @@ type Attached struct {
 
 func (x *Attached) Reset() {
 	*x = Attached{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3157,7 +3273,7 @@ func (x *Attached) String() string {
 func (*Attached) ProtoMessage() {}
 
 func (x *Attached) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3170,7 +3286,7 @@ func (x *Attached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attached.ProtoReflect.Descriptor instead.
 func (*Attached) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{36}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Attached) GetNodeId() string {
@@ -3230,7 +3346,7 @@ type CaughtUp struct {
 
 func (x *CaughtUp) Reset() {
 	*x = CaughtUp{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3242,7 +3358,7 @@ func (x *CaughtUp) String() string {
 func (*CaughtUp) ProtoMessage() {}
 
 func (x *CaughtUp) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3255,7 +3371,7 @@ func (x *CaughtUp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CaughtUp.ProtoReflect.Descriptor instead.
 func (*CaughtUp) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{37}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{39}
 }
 
 type MessagesResponse struct {
@@ -3273,7 +3389,7 @@ type MessagesResponse struct {
 
 func (x *MessagesResponse) Reset() {
 	*x = MessagesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3285,7 +3401,7 @@ func (x *MessagesResponse) String() string {
 func (*MessagesResponse) ProtoMessage() {}
 
 func (x *MessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3298,7 +3414,7 @@ func (x *MessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessagesResponse.ProtoReflect.Descriptor instead.
 func (*MessagesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{38}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *MessagesResponse) GetEvent() isMessagesResponse_Event {
@@ -3383,7 +3499,7 @@ type ConfirmReadRequest struct {
 
 func (x *ConfirmReadRequest) Reset() {
 	*x = ConfirmReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3395,7 +3511,7 @@ func (x *ConfirmReadRequest) String() string {
 func (*ConfirmReadRequest) ProtoMessage() {}
 
 func (x *ConfirmReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3408,7 +3524,7 @@ func (x *ConfirmReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReadRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{39}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ConfirmReadRequest) GetRoom() string {
@@ -3440,7 +3556,7 @@ type ConfirmReadResponse struct {
 
 func (x *ConfirmReadResponse) Reset() {
 	*x = ConfirmReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3452,7 +3568,7 @@ func (x *ConfirmReadResponse) String() string {
 func (*ConfirmReadResponse) ProtoMessage() {}
 
 func (x *ConfirmReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3465,7 +3581,7 @@ func (x *ConfirmReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReadResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{40}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{42}
 }
 
 type LeaveUserRequest struct {
@@ -3478,7 +3594,7 @@ type LeaveUserRequest struct {
 
 func (x *LeaveUserRequest) Reset() {
 	*x = LeaveUserRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3490,7 +3606,7 @@ func (x *LeaveUserRequest) String() string {
 func (*LeaveUserRequest) ProtoMessage() {}
 
 func (x *LeaveUserRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3503,7 +3619,7 @@ func (x *LeaveUserRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveUserRequest.ProtoReflect.Descriptor instead.
 func (*LeaveUserRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{41}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *LeaveUserRequest) GetRoom() string {
@@ -3528,7 +3644,7 @@ type LeaveUserResponse struct {
 
 func (x *LeaveUserResponse) Reset() {
 	*x = LeaveUserResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3540,7 +3656,7 @@ func (x *LeaveUserResponse) String() string {
 func (*LeaveUserResponse) ProtoMessage() {}
 
 func (x *LeaveUserResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3553,7 +3669,7 @@ func (x *LeaveUserResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveUserResponse.ProtoReflect.Descriptor instead.
 func (*LeaveUserResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{42}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{44}
 }
 
 type HistoryRequest struct {
@@ -3573,7 +3689,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3585,7 +3701,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3598,7 +3714,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{43}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *HistoryRequest) GetRoom() string {
@@ -3648,7 +3764,7 @@ type HistoryResponse struct {
 
 func (x *HistoryResponse) Reset() {
 	*x = HistoryResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3660,7 +3776,7 @@ func (x *HistoryResponse) String() string {
 func (*HistoryResponse) ProtoMessage() {}
 
 func (x *HistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3673,7 +3789,7 @@ func (x *HistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryResponse.ProtoReflect.Descriptor instead.
 func (*HistoryResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{44}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *HistoryResponse) GetMessages() []*Message {
@@ -3702,7 +3818,7 @@ type ConfirmationsRequest struct {
 
 func (x *ConfirmationsRequest) Reset() {
 	*x = ConfirmationsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3714,7 +3830,7 @@ func (x *ConfirmationsRequest) String() string {
 func (*ConfirmationsRequest) ProtoMessage() {}
 
 func (x *ConfirmationsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3727,7 +3843,7 @@ func (x *ConfirmationsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmationsRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmationsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{45}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *ConfirmationsRequest) GetRoom() string {
@@ -3761,7 +3877,7 @@ type Confirmation struct {
 
 func (x *Confirmation) Reset() {
 	*x = Confirmation{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3773,7 +3889,7 @@ func (x *Confirmation) String() string {
 func (*Confirmation) ProtoMessage() {}
 
 func (x *Confirmation) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3786,7 +3902,7 @@ func (x *Confirmation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Confirmation.ProtoReflect.Descriptor instead.
 func (*Confirmation) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{46}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Confirmation) GetMessage() *Message {
@@ -3813,7 +3929,7 @@ type ConfirmationsResponse struct {
 
 func (x *ConfirmationsResponse) Reset() {
 	*x = ConfirmationsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3825,7 +3941,7 @@ func (x *ConfirmationsResponse) String() string {
 func (*ConfirmationsResponse) ProtoMessage() {}
 
 func (x *ConfirmationsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3838,7 +3954,7 @@ func (x *ConfirmationsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmationsResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmationsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{47}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *ConfirmationsResponse) GetConfirmations() []*Confirmation {
@@ -3857,7 +3973,7 @@ type ReadersRequest struct {
 
 func (x *ReadersRequest) Reset() {
 	*x = ReadersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3869,7 +3985,7 @@ func (x *ReadersRequest) String() string {
 func (*ReadersRequest) ProtoMessage() {}
 
 func (x *ReadersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3882,7 +3998,7 @@ func (x *ReadersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadersRequest.ProtoReflect.Descriptor instead.
 func (*ReadersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{48}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *ReadersRequest) GetRoom() string {
@@ -3901,7 +4017,7 @@ type ReadersResponse struct {
 
 func (x *ReadersResponse) Reset() {
 	*x = ReadersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3913,7 +4029,7 @@ func (x *ReadersResponse) String() string {
 func (*ReadersResponse) ProtoMessage() {}
 
 func (x *ReadersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3926,7 +4042,7 @@ func (x *ReadersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadersResponse.ProtoReflect.Descriptor instead.
 func (*ReadersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{49}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *ReadersResponse) GetReaders() []*Reader {
@@ -3949,7 +4065,7 @@ type Parent struct {
 
 func (x *Parent) Reset() {
 	*x = Parent{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3961,7 +4077,7 @@ func (x *Parent) String() string {
 func (*Parent) ProtoMessage() {}
 
 func (x *Parent) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3974,7 +4090,7 @@ func (x *Parent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Parent.ProtoReflect.Descriptor instead.
 func (*Parent) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{50}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Parent) GetId() string {
@@ -4008,7 +4124,7 @@ type InfoRequest struct {
 
 func (x *InfoRequest) Reset() {
 	*x = InfoRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4020,7 +4136,7 @@ func (x *InfoRequest) String() string {
 func (*InfoRequest) ProtoMessage() {}
 
 func (x *InfoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4033,7 +4149,7 @@ func (x *InfoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InfoRequest.ProtoReflect.Descriptor instead.
 func (*InfoRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{51}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *InfoRequest) GetRoom() string {
@@ -4073,7 +4189,7 @@ type InfoResponse struct {
 
 func (x *InfoResponse) Reset() {
 	*x = InfoResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4085,7 +4201,7 @@ func (x *InfoResponse) String() string {
 func (*InfoResponse) ProtoMessage() {}
 
 func (x *InfoResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4098,7 +4214,7 @@ func (x *InfoResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InfoResponse.ProtoReflect.Descriptor instead.
 func (*InfoResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{52}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *InfoResponse) GetMessage() *Message {
@@ -4188,7 +4304,7 @@ type RenameRoomRequest struct {
 
 func (x *RenameRoomRequest) Reset() {
 	*x = RenameRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4200,7 +4316,7 @@ func (x *RenameRoomRequest) String() string {
 func (*RenameRoomRequest) ProtoMessage() {}
 
 func (x *RenameRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4213,7 +4329,7 @@ func (x *RenameRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRoomRequest.ProtoReflect.Descriptor instead.
 func (*RenameRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{53}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *RenameRoomRequest) GetRoom() string {
@@ -4238,7 +4354,7 @@ type RenameRoomResponse struct {
 
 func (x *RenameRoomResponse) Reset() {
 	*x = RenameRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4250,7 +4366,7 @@ func (x *RenameRoomResponse) String() string {
 func (*RenameRoomResponse) ProtoMessage() {}
 
 func (x *RenameRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4263,7 +4379,7 @@ func (x *RenameRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRoomResponse.ProtoReflect.Descriptor instead.
 func (*RenameRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{54}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{56}
 }
 
 type SetRoomSettingsRequest struct {
@@ -4276,7 +4392,7 @@ type SetRoomSettingsRequest struct {
 
 func (x *SetRoomSettingsRequest) Reset() {
 	*x = SetRoomSettingsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4288,7 +4404,7 @@ func (x *SetRoomSettingsRequest) String() string {
 func (*SetRoomSettingsRequest) ProtoMessage() {}
 
 func (x *SetRoomSettingsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4301,7 +4417,7 @@ func (x *SetRoomSettingsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomSettingsRequest.ProtoReflect.Descriptor instead.
 func (*SetRoomSettingsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{55}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *SetRoomSettingsRequest) GetRoom() string {
@@ -4326,7 +4442,7 @@ type SetRoomSettingsResponse struct {
 
 func (x *SetRoomSettingsResponse) Reset() {
 	*x = SetRoomSettingsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4338,7 +4454,7 @@ func (x *SetRoomSettingsResponse) String() string {
 func (*SetRoomSettingsResponse) ProtoMessage() {}
 
 func (x *SetRoomSettingsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4351,7 +4467,7 @@ func (x *SetRoomSettingsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomSettingsResponse.ProtoReflect.Descriptor instead.
 func (*SetRoomSettingsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{56}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{58}
 }
 
 type TypingRequest struct {
@@ -4363,7 +4479,7 @@ type TypingRequest struct {
 
 func (x *TypingRequest) Reset() {
 	*x = TypingRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4375,7 +4491,7 @@ func (x *TypingRequest) String() string {
 func (*TypingRequest) ProtoMessage() {}
 
 func (x *TypingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4388,7 +4504,7 @@ func (x *TypingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypingRequest.ProtoReflect.Descriptor instead.
 func (*TypingRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{57}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *TypingRequest) GetRoom() string {
@@ -4406,7 +4522,7 @@ type TypingResponse struct {
 
 func (x *TypingResponse) Reset() {
 	*x = TypingResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4418,7 +4534,7 @@ func (x *TypingResponse) String() string {
 func (*TypingResponse) ProtoMessage() {}
 
 func (x *TypingResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4431,7 +4547,7 @@ func (x *TypingResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypingResponse.ProtoReflect.Descriptor instead.
 func (*TypingResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{58}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{60}
 }
 
 type NearbyRoom struct {
@@ -4447,7 +4563,7 @@ type NearbyRoom struct {
 
 func (x *NearbyRoom) Reset() {
 	*x = NearbyRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4459,7 +4575,7 @@ func (x *NearbyRoom) String() string {
 func (*NearbyRoom) ProtoMessage() {}
 
 func (x *NearbyRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4472,7 +4588,7 @@ func (x *NearbyRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyRoom.ProtoReflect.Descriptor instead.
 func (*NearbyRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{59}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *NearbyRoom) GetRoom() string {
@@ -4511,7 +4627,7 @@ type NearbyRequest struct {
 
 func (x *NearbyRequest) Reset() {
 	*x = NearbyRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4523,7 +4639,7 @@ func (x *NearbyRequest) String() string {
 func (*NearbyRequest) ProtoMessage() {}
 
 func (x *NearbyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4536,7 +4652,7 @@ func (x *NearbyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyRequest.ProtoReflect.Descriptor instead.
 func (*NearbyRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{60}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{62}
 }
 
 type NearbyResponse struct {
@@ -4548,7 +4664,7 @@ type NearbyResponse struct {
 
 func (x *NearbyResponse) Reset() {
 	*x = NearbyResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4560,7 +4676,7 @@ func (x *NearbyResponse) String() string {
 func (*NearbyResponse) ProtoMessage() {}
 
 func (x *NearbyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4573,7 +4689,7 @@ func (x *NearbyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyResponse.ProtoReflect.Descriptor instead.
 func (*NearbyResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{61}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *NearbyResponse) GetRooms() []*NearbyRoom {
@@ -4595,7 +4711,7 @@ type SearchRequest struct {
 
 func (x *SearchRequest) Reset() {
 	*x = SearchRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4607,7 +4723,7 @@ func (x *SearchRequest) String() string {
 func (*SearchRequest) ProtoMessage() {}
 
 func (x *SearchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4620,7 +4736,7 @@ func (x *SearchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchRequest.ProtoReflect.Descriptor instead.
 func (*SearchRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{62}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *SearchRequest) GetText() string {
@@ -4653,7 +4769,7 @@ type SearchResponse struct {
 
 func (x *SearchResponse) Reset() {
 	*x = SearchResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4665,7 +4781,7 @@ func (x *SearchResponse) String() string {
 func (*SearchResponse) ProtoMessage() {}
 
 func (x *SearchResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4678,7 +4794,7 @@ func (x *SearchResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchResponse.ProtoReflect.Descriptor instead.
 func (*SearchResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{63}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *SearchResponse) GetMessages() []*Message {
@@ -4701,7 +4817,7 @@ type CompareRequest struct {
 
 func (x *CompareRequest) Reset() {
 	*x = CompareRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4713,7 +4829,7 @@ func (x *CompareRequest) String() string {
 func (*CompareRequest) ProtoMessage() {}
 
 func (x *CompareRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4726,7 +4842,7 @@ func (x *CompareRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompareRequest.ProtoReflect.Descriptor instead.
 func (*CompareRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{64}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *CompareRequest) GetRoom() string {
@@ -4761,7 +4877,7 @@ type CompareResponse struct {
 
 func (x *CompareResponse) Reset() {
 	*x = CompareResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4773,7 +4889,7 @@ func (x *CompareResponse) String() string {
 func (*CompareResponse) ProtoMessage() {}
 
 func (x *CompareResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4786,7 +4902,7 @@ func (x *CompareResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompareResponse.ProtoReflect.Descriptor instead.
 func (*CompareResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{65}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *CompareResponse) GetPerson() *Person {
@@ -4815,7 +4931,7 @@ type SetVerifiedRequest struct {
 
 func (x *SetVerifiedRequest) Reset() {
 	*x = SetVerifiedRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4827,7 +4943,7 @@ func (x *SetVerifiedRequest) String() string {
 func (*SetVerifiedRequest) ProtoMessage() {}
 
 func (x *SetVerifiedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4840,7 +4956,7 @@ func (x *SetVerifiedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetVerifiedRequest.ProtoReflect.Descriptor instead.
 func (*SetVerifiedRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{66}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *SetVerifiedRequest) GetRoom() string {
@@ -4872,7 +4988,7 @@ type SetVerifiedResponse struct {
 
 func (x *SetVerifiedResponse) Reset() {
 	*x = SetVerifiedResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4884,7 +5000,7 @@ func (x *SetVerifiedResponse) String() string {
 func (*SetVerifiedResponse) ProtoMessage() {}
 
 func (x *SetVerifiedResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4897,7 +5013,7 @@ func (x *SetVerifiedResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetVerifiedResponse.ProtoReflect.Descriptor instead.
 func (*SetVerifiedResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{67}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{69}
 }
 
 type MembersRequest struct {
@@ -4909,7 +5025,7 @@ type MembersRequest struct {
 
 func (x *MembersRequest) Reset() {
 	*x = MembersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4921,7 +5037,7 @@ func (x *MembersRequest) String() string {
 func (*MembersRequest) ProtoMessage() {}
 
 func (x *MembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4934,7 +5050,7 @@ func (x *MembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersRequest.ProtoReflect.Descriptor instead.
 func (*MembersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{68}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *MembersRequest) GetRoom() string {
@@ -4953,7 +5069,7 @@ type MembersResponse struct {
 
 func (x *MembersResponse) Reset() {
 	*x = MembersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4965,7 +5081,7 @@ func (x *MembersResponse) String() string {
 func (*MembersResponse) ProtoMessage() {}
 
 func (x *MembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4978,7 +5094,7 @@ func (x *MembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersResponse.ProtoReflect.Descriptor instead.
 func (*MembersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{69}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *MembersResponse) GetMembers() []*Member {
@@ -4996,7 +5112,7 @@ type RoomsRequest struct {
 
 func (x *RoomsRequest) Reset() {
 	*x = RoomsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5008,7 +5124,7 @@ func (x *RoomsRequest) String() string {
 func (*RoomsRequest) ProtoMessage() {}
 
 func (x *RoomsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5021,7 +5137,7 @@ func (x *RoomsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomsRequest.ProtoReflect.Descriptor instead.
 func (*RoomsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{70}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{72}
 }
 
 type RoomsResponse struct {
@@ -5033,7 +5149,7 @@ type RoomsResponse struct {
 
 func (x *RoomsResponse) Reset() {
 	*x = RoomsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5045,7 +5161,7 @@ func (x *RoomsResponse) String() string {
 func (*RoomsResponse) ProtoMessage() {}
 
 func (x *RoomsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5058,7 +5174,7 @@ func (x *RoomsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomsResponse.ProtoReflect.Descriptor instead.
 func (*RoomsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{71}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *RoomsResponse) GetRooms() []*RoomInfo {
@@ -5077,7 +5193,7 @@ type RoomRequest struct {
 
 func (x *RoomRequest) Reset() {
 	*x = RoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5089,7 +5205,7 @@ func (x *RoomRequest) String() string {
 func (*RoomRequest) ProtoMessage() {}
 
 func (x *RoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5102,7 +5218,7 @@ func (x *RoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomRequest.ProtoReflect.Descriptor instead.
 func (*RoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{72}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *RoomRequest) GetRoom() string {
@@ -5121,7 +5237,7 @@ type RoomResponse struct {
 
 func (x *RoomResponse) Reset() {
 	*x = RoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5133,7 +5249,7 @@ func (x *RoomResponse) String() string {
 func (*RoomResponse) ProtoMessage() {}
 
 func (x *RoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5146,7 +5262,7 @@ func (x *RoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomResponse.ProtoReflect.Descriptor instead.
 func (*RoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{73}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *RoomResponse) GetRoom() *RoomInfo {
@@ -5167,7 +5283,7 @@ type CreateRoomRequest struct {
 
 func (x *CreateRoomRequest) Reset() {
 	*x = CreateRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5179,7 +5295,7 @@ func (x *CreateRoomRequest) String() string {
 func (*CreateRoomRequest) ProtoMessage() {}
 
 func (x *CreateRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5192,7 +5308,7 @@ func (x *CreateRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateRoomRequest.ProtoReflect.Descriptor instead.
 func (*CreateRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{74}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *CreateRoomRequest) GetName() string {
@@ -5218,7 +5334,7 @@ type CreateRoomResponse struct {
 
 func (x *CreateRoomResponse) Reset() {
 	*x = CreateRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5230,7 +5346,7 @@ func (x *CreateRoomResponse) String() string {
 func (*CreateRoomResponse) ProtoMessage() {}
 
 func (x *CreateRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5243,7 +5359,7 @@ func (x *CreateRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateRoomResponse.ProtoReflect.Descriptor instead.
 func (*CreateRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{75}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *CreateRoomResponse) GetRoom() *RoomInfo {
@@ -5262,7 +5378,7 @@ type JoinRoomRequest struct {
 
 func (x *JoinRoomRequest) Reset() {
 	*x = JoinRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5274,7 +5390,7 @@ func (x *JoinRoomRequest) String() string {
 func (*JoinRoomRequest) ProtoMessage() {}
 
 func (x *JoinRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5287,7 +5403,7 @@ func (x *JoinRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRoomRequest.ProtoReflect.Descriptor instead.
 func (*JoinRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{76}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *JoinRoomRequest) GetInvite() string {
@@ -5306,7 +5422,7 @@ type JoinRoomResponse struct {
 
 func (x *JoinRoomResponse) Reset() {
 	*x = JoinRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5318,7 +5434,7 @@ func (x *JoinRoomResponse) String() string {
 func (*JoinRoomResponse) ProtoMessage() {}
 
 func (x *JoinRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5331,7 +5447,7 @@ func (x *JoinRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRoomResponse.ProtoReflect.Descriptor instead.
 func (*JoinRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{77}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *JoinRoomResponse) GetRoom() *RoomInfo {
@@ -5350,7 +5466,7 @@ type LeaveRoomRequest struct {
 
 func (x *LeaveRoomRequest) Reset() {
 	*x = LeaveRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5362,7 +5478,7 @@ func (x *LeaveRoomRequest) String() string {
 func (*LeaveRoomRequest) ProtoMessage() {}
 
 func (x *LeaveRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5375,7 +5491,7 @@ func (x *LeaveRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoomRequest.ProtoReflect.Descriptor instead.
 func (*LeaveRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{78}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *LeaveRoomRequest) GetRoom() string {
@@ -5393,7 +5509,7 @@ type LeaveRoomResponse struct {
 
 func (x *LeaveRoomResponse) Reset() {
 	*x = LeaveRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5405,7 +5521,7 @@ func (x *LeaveRoomResponse) String() string {
 func (*LeaveRoomResponse) ProtoMessage() {}
 
 func (x *LeaveRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5418,7 +5534,7 @@ func (x *LeaveRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoomResponse.ProtoReflect.Descriptor instead.
 func (*LeaveRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{79}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{81}
 }
 
 type RemoveMemberRequest struct {
@@ -5431,7 +5547,7 @@ type RemoveMemberRequest struct {
 
 func (x *RemoveMemberRequest) Reset() {
 	*x = RemoveMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5443,7 +5559,7 @@ func (x *RemoveMemberRequest) String() string {
 func (*RemoveMemberRequest) ProtoMessage() {}
 
 func (x *RemoveMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5456,7 +5572,7 @@ func (x *RemoveMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMemberRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{80}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *RemoveMemberRequest) GetRoom() string {
@@ -5481,7 +5597,7 @@ type RemoveMemberResponse struct {
 
 func (x *RemoveMemberResponse) Reset() {
 	*x = RemoveMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5493,7 +5609,7 @@ func (x *RemoveMemberResponse) String() string {
 func (*RemoveMemberResponse) ProtoMessage() {}
 
 func (x *RemoveMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5506,7 +5622,7 @@ func (x *RemoveMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMemberResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{81}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{83}
 }
 
 type PromoteMemberRequest struct {
@@ -5519,7 +5635,7 @@ type PromoteMemberRequest struct {
 
 func (x *PromoteMemberRequest) Reset() {
 	*x = PromoteMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5531,7 +5647,7 @@ func (x *PromoteMemberRequest) String() string {
 func (*PromoteMemberRequest) ProtoMessage() {}
 
 func (x *PromoteMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5544,7 +5660,7 @@ func (x *PromoteMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteMemberRequest.ProtoReflect.Descriptor instead.
 func (*PromoteMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{82}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *PromoteMemberRequest) GetRoom() string {
@@ -5569,7 +5685,7 @@ type PromoteMemberResponse struct {
 
 func (x *PromoteMemberResponse) Reset() {
 	*x = PromoteMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5581,7 +5697,7 @@ func (x *PromoteMemberResponse) String() string {
 func (*PromoteMemberResponse) ProtoMessage() {}
 
 func (x *PromoteMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5594,7 +5710,7 @@ func (x *PromoteMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteMemberResponse.ProtoReflect.Descriptor instead.
 func (*PromoteMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{83}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{85}
 }
 
 type DemoteMemberRequest struct {
@@ -5607,7 +5723,7 @@ type DemoteMemberRequest struct {
 
 func (x *DemoteMemberRequest) Reset() {
 	*x = DemoteMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5619,7 +5735,7 @@ func (x *DemoteMemberRequest) String() string {
 func (*DemoteMemberRequest) ProtoMessage() {}
 
 func (x *DemoteMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5632,7 +5748,7 @@ func (x *DemoteMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteMemberRequest.ProtoReflect.Descriptor instead.
 func (*DemoteMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{84}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *DemoteMemberRequest) GetRoom() string {
@@ -5657,7 +5773,7 @@ type DemoteMemberResponse struct {
 
 func (x *DemoteMemberResponse) Reset() {
 	*x = DemoteMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5669,7 +5785,7 @@ func (x *DemoteMemberResponse) String() string {
 func (*DemoteMemberResponse) ProtoMessage() {}
 
 func (x *DemoteMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5682,7 +5798,7 @@ func (x *DemoteMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteMemberResponse.ProtoReflect.Descriptor instead.
 func (*DemoteMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{85}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{87}
 }
 
 type AcceptNewcomerRequest struct {
@@ -5695,7 +5811,7 @@ type AcceptNewcomerRequest struct {
 
 func (x *AcceptNewcomerRequest) Reset() {
 	*x = AcceptNewcomerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5707,7 +5823,7 @@ func (x *AcceptNewcomerRequest) String() string {
 func (*AcceptNewcomerRequest) ProtoMessage() {}
 
 func (x *AcceptNewcomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5720,7 +5836,7 @@ func (x *AcceptNewcomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptNewcomerRequest.ProtoReflect.Descriptor instead.
 func (*AcceptNewcomerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{86}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *AcceptNewcomerRequest) GetRoom() string {
@@ -5745,7 +5861,7 @@ type AcceptNewcomerResponse struct {
 
 func (x *AcceptNewcomerResponse) Reset() {
 	*x = AcceptNewcomerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5757,7 +5873,7 @@ func (x *AcceptNewcomerResponse) String() string {
 func (*AcceptNewcomerResponse) ProtoMessage() {}
 
 func (x *AcceptNewcomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5770,7 +5886,7 @@ func (x *AcceptNewcomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptNewcomerResponse.ProtoReflect.Descriptor instead.
 func (*AcceptNewcomerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{87}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{89}
 }
 
 type RefuseNewcomerRequest struct {
@@ -5783,7 +5899,7 @@ type RefuseNewcomerRequest struct {
 
 func (x *RefuseNewcomerRequest) Reset() {
 	*x = RefuseNewcomerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5795,7 +5911,7 @@ func (x *RefuseNewcomerRequest) String() string {
 func (*RefuseNewcomerRequest) ProtoMessage() {}
 
 func (x *RefuseNewcomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5808,7 +5924,7 @@ func (x *RefuseNewcomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseNewcomerRequest.ProtoReflect.Descriptor instead.
 func (*RefuseNewcomerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{88}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *RefuseNewcomerRequest) GetRoom() string {
@@ -5833,7 +5949,7 @@ type RefuseNewcomerResponse struct {
 
 func (x *RefuseNewcomerResponse) Reset() {
 	*x = RefuseNewcomerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5845,7 +5961,7 @@ func (x *RefuseNewcomerResponse) String() string {
 func (*RefuseNewcomerResponse) ProtoMessage() {}
 
 func (x *RefuseNewcomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5858,7 +5974,7 @@ func (x *RefuseNewcomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseNewcomerResponse.ProtoReflect.Descriptor instead.
 func (*RefuseNewcomerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{89}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{91}
 }
 
 type SetRuleRequest struct {
@@ -5872,7 +5988,7 @@ type SetRuleRequest struct {
 
 func (x *SetRuleRequest) Reset() {
 	*x = SetRuleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5884,7 +6000,7 @@ func (x *SetRuleRequest) String() string {
 func (*SetRuleRequest) ProtoMessage() {}
 
 func (x *SetRuleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5897,7 +6013,7 @@ func (x *SetRuleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRuleRequest.ProtoReflect.Descriptor instead.
 func (*SetRuleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{90}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *SetRuleRequest) GetRoom() string {
@@ -5929,7 +6045,7 @@ type SetRuleResponse struct {
 
 func (x *SetRuleResponse) Reset() {
 	*x = SetRuleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5941,7 +6057,7 @@ func (x *SetRuleResponse) String() string {
 func (*SetRuleResponse) ProtoMessage() {}
 
 func (x *SetRuleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5954,7 +6070,7 @@ func (x *SetRuleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRuleResponse.ProtoReflect.Descriptor instead.
 func (*SetRuleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{91}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{93}
 }
 
 type SwitchRoomRequest struct {
@@ -5967,7 +6083,7 @@ type SwitchRoomRequest struct {
 
 func (x *SwitchRoomRequest) Reset() {
 	*x = SwitchRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5979,7 +6095,7 @@ func (x *SwitchRoomRequest) String() string {
 func (*SwitchRoomRequest) ProtoMessage() {}
 
 func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5992,7 +6108,7 @@ func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomRequest.ProtoReflect.Descriptor instead.
 func (*SwitchRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{92}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *SwitchRoomRequest) GetRoom() string {
@@ -6017,7 +6133,7 @@ type SwitchRoomResponse struct {
 
 func (x *SwitchRoomResponse) Reset() {
 	*x = SwitchRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6029,7 +6145,7 @@ func (x *SwitchRoomResponse) String() string {
 func (*SwitchRoomResponse) ProtoMessage() {}
 
 func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6042,7 +6158,7 @@ func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomResponse.ProtoReflect.Descriptor instead.
 func (*SwitchRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{93}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{95}
 }
 
 type RecoverRoomRequest struct {
@@ -6054,7 +6170,7 @@ type RecoverRoomRequest struct {
 
 func (x *RecoverRoomRequest) Reset() {
 	*x = RecoverRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6066,7 +6182,7 @@ func (x *RecoverRoomRequest) String() string {
 func (*RecoverRoomRequest) ProtoMessage() {}
 
 func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6079,7 +6195,7 @@ func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomRequest.ProtoReflect.Descriptor instead.
 func (*RecoverRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{94}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *RecoverRoomRequest) GetRoom() string {
@@ -6097,7 +6213,7 @@ type RecoverRoomResponse struct {
 
 func (x *RecoverRoomResponse) Reset() {
 	*x = RecoverRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6109,7 +6225,7 @@ func (x *RecoverRoomResponse) String() string {
 func (*RecoverRoomResponse) ProtoMessage() {}
 
 func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6122,7 +6238,7 @@ func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomResponse.ProtoReflect.Descriptor instead.
 func (*RecoverRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{95}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{97}
 }
 
 type InviteRequest struct {
@@ -6138,7 +6254,7 @@ type InviteRequest struct {
 
 func (x *InviteRequest) Reset() {
 	*x = InviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6150,7 +6266,7 @@ func (x *InviteRequest) String() string {
 func (*InviteRequest) ProtoMessage() {}
 
 func (x *InviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6163,7 +6279,7 @@ func (x *InviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteRequest.ProtoReflect.Descriptor instead.
 func (*InviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{96}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *InviteRequest) GetRoom() string {
@@ -6196,7 +6312,7 @@ type InviteResponse struct {
 
 func (x *InviteResponse) Reset() {
 	*x = InviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6208,7 +6324,7 @@ func (x *InviteResponse) String() string {
 func (*InviteResponse) ProtoMessage() {}
 
 func (x *InviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6221,7 +6337,7 @@ func (x *InviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteResponse.ProtoReflect.Descriptor instead.
 func (*InviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{97}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *InviteResponse) GetInvite() string {
@@ -6252,7 +6368,7 @@ type OpenInvite struct {
 
 func (x *OpenInvite) Reset() {
 	*x = OpenInvite{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6264,7 +6380,7 @@ func (x *OpenInvite) String() string {
 func (*OpenInvite) ProtoMessage() {}
 
 func (x *OpenInvite) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6277,7 +6393,7 @@ func (x *OpenInvite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenInvite.ProtoReflect.Descriptor instead.
 func (*OpenInvite) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{98}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *OpenInvite) GetId() string {
@@ -6338,7 +6454,7 @@ type ListInvitesRequest struct {
 
 func (x *ListInvitesRequest) Reset() {
 	*x = ListInvitesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6350,7 +6466,7 @@ func (x *ListInvitesRequest) String() string {
 func (*ListInvitesRequest) ProtoMessage() {}
 
 func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6363,7 +6479,7 @@ func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesRequest.ProtoReflect.Descriptor instead.
 func (*ListInvitesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{99}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *ListInvitesRequest) GetRoom() string {
@@ -6382,7 +6498,7 @@ type ListInvitesResponse struct {
 
 func (x *ListInvitesResponse) Reset() {
 	*x = ListInvitesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6394,7 +6510,7 @@ func (x *ListInvitesResponse) String() string {
 func (*ListInvitesResponse) ProtoMessage() {}
 
 func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6407,7 +6523,7 @@ func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesResponse.ProtoReflect.Descriptor instead.
 func (*ListInvitesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{100}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *ListInvitesResponse) GetInvites() []*OpenInvite {
@@ -6427,7 +6543,7 @@ type RevokeInviteRequest struct {
 
 func (x *RevokeInviteRequest) Reset() {
 	*x = RevokeInviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6439,7 +6555,7 @@ func (x *RevokeInviteRequest) String() string {
 func (*RevokeInviteRequest) ProtoMessage() {}
 
 func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6452,7 +6568,7 @@ func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteRequest.ProtoReflect.Descriptor instead.
 func (*RevokeInviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{101}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *RevokeInviteRequest) GetRoom() string {
@@ -6477,7 +6593,7 @@ type RevokeInviteResponse struct {
 
 func (x *RevokeInviteResponse) Reset() {
 	*x = RevokeInviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6489,7 +6605,7 @@ func (x *RevokeInviteResponse) String() string {
 func (*RevokeInviteResponse) ProtoMessage() {}
 
 func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6502,7 +6618,7 @@ func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteResponse.ProtoReflect.Descriptor instead.
 func (*RevokeInviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{102}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
 }
 
 type OpenGrant struct {
@@ -6527,7 +6643,7 @@ type OpenGrant struct {
 
 func (x *OpenGrant) Reset() {
 	*x = OpenGrant{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6539,7 +6655,7 @@ func (x *OpenGrant) String() string {
 func (*OpenGrant) ProtoMessage() {}
 
 func (x *OpenGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6552,7 +6668,7 @@ func (x *OpenGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGrant.ProtoReflect.Descriptor instead.
 func (*OpenGrant) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{103}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *OpenGrant) GetId() string {
@@ -6619,7 +6735,7 @@ type GrantRequest struct {
 
 func (x *GrantRequest) Reset() {
 	*x = GrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6631,7 +6747,7 @@ func (x *GrantRequest) String() string {
 func (*GrantRequest) ProtoMessage() {}
 
 func (x *GrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6644,7 +6760,7 @@ func (x *GrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantRequest.ProtoReflect.Descriptor instead.
 func (*GrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *GrantRequest) GetKind() string {
@@ -6693,7 +6809,7 @@ type GrantResponse struct {
 
 func (x *GrantResponse) Reset() {
 	*x = GrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6705,7 +6821,7 @@ func (x *GrantResponse) String() string {
 func (*GrantResponse) ProtoMessage() {}
 
 func (x *GrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6718,7 +6834,7 @@ func (x *GrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantResponse.ProtoReflect.Descriptor instead.
 func (*GrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *GrantResponse) GetGrant() *OpenGrant {
@@ -6744,7 +6860,7 @@ type ListGrantsRequest struct {
 
 func (x *ListGrantsRequest) Reset() {
 	*x = ListGrantsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6756,7 +6872,7 @@ func (x *ListGrantsRequest) String() string {
 func (*ListGrantsRequest) ProtoMessage() {}
 
 func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6769,7 +6885,7 @@ func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsRequest.ProtoReflect.Descriptor instead.
 func (*ListGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *ListGrantsRequest) GetKind() string {
@@ -6789,7 +6905,7 @@ type ListGrantsResponse struct {
 
 func (x *ListGrantsResponse) Reset() {
 	*x = ListGrantsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6801,7 +6917,7 @@ func (x *ListGrantsResponse) String() string {
 func (*ListGrantsResponse) ProtoMessage() {}
 
 func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6814,7 +6930,7 @@ func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsResponse.ProtoReflect.Descriptor instead.
 func (*ListGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *ListGrantsResponse) GetGrants() []*OpenGrant {
@@ -6833,7 +6949,7 @@ type RevokeGrantRequest struct {
 
 func (x *RevokeGrantRequest) Reset() {
 	*x = RevokeGrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6845,7 +6961,7 @@ func (x *RevokeGrantRequest) String() string {
 func (*RevokeGrantRequest) ProtoMessage() {}
 
 func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6858,7 +6974,7 @@ func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *RevokeGrantRequest) GetId() string {
@@ -6876,7 +6992,7 @@ type RevokeGrantResponse struct {
 
 func (x *RevokeGrantResponse) Reset() {
 	*x = RevokeGrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6888,7 +7004,7 @@ func (x *RevokeGrantResponse) String() string {
 func (*RevokeGrantResponse) ProtoMessage() {}
 
 func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6901,7 +7017,7 @@ func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
 }
 
 type StatusRequest struct {
@@ -6912,7 +7028,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6924,7 +7040,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6937,7 +7053,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
 }
 
 type StatusResponse struct {
@@ -6966,7 +7082,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6978,7 +7094,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6991,7 +7107,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *StatusResponse) GetNodeId() string {
@@ -7113,7 +7229,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7125,7 +7241,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7138,7 +7254,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Warning) GetKind() string {
@@ -7212,7 +7328,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7224,7 +7340,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7237,7 +7353,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
 }
 
 type ViewResponse struct {
@@ -7258,7 +7374,7 @@ type ViewResponse struct {
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7270,7 +7386,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7283,7 +7399,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -7343,7 +7459,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7355,7 +7471,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7368,7 +7484,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
 }
 
 type ChangesResponse struct {
@@ -7386,7 +7502,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7398,7 +7514,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7411,7 +7527,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -7452,7 +7568,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7464,7 +7580,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7477,7 +7593,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -7534,7 +7650,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7546,7 +7662,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7559,7 +7675,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -7601,7 +7717,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7613,7 +7729,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7626,7 +7742,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -7659,7 +7775,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7671,7 +7787,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7684,7 +7800,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -7706,7 +7822,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7718,7 +7834,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7731,7 +7847,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -7764,7 +7880,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7776,7 +7892,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7789,7 +7905,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -7808,7 +7924,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7820,7 +7936,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7833,7 +7949,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -7851,7 +7967,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7863,7 +7979,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7876,7 +7992,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
 }
 
 type MarkReadRequest struct {
@@ -7889,7 +8005,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7901,7 +8017,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7914,7 +8030,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -7939,7 +8055,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7951,7 +8067,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7964,7 +8080,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
 }
 
 type ExportRequest struct {
@@ -7978,7 +8094,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7990,7 +8106,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8003,7 +8119,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -8030,7 +8146,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8042,7 +8158,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8055,7 +8171,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -8077,7 +8193,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8089,7 +8205,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8102,7 +8218,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -8130,7 +8246,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8142,7 +8258,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8155,7 +8271,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -8180,7 +8296,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8192,7 +8308,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8205,7 +8321,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
 }
 
 type EventsResponse struct {
@@ -8232,7 +8348,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8244,7 +8360,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8257,7 +8373,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -8362,7 +8478,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8374,7 +8490,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8387,7 +8503,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -8406,7 +8522,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8418,7 +8534,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8431,7 +8547,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -8489,23 +8605,29 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"deleted_by\x18\x1e \x01(\v2\x13.tertulia.v1.PersonR\tdeletedBy\x123\n" +
 	"\treactions\x18\x1f \x03(\v2\x15.tertulia.v1.ReactionR\treactions\x12%\n" +
-	"\x04file\x18  \x01(\v2\x11.tertulia.v1.FileR\x04file\"|\n" +
+	"\x04file\x18  \x01(\v2\x11.tertulia.v1.FileR\x04file\"\x96\x01\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
 	"\x04size\x18\x03 \x01(\x03R\x04size\x12\x0e\n" +
 	"\x02id\x18\x04 \x01(\tR\x02id\x12\x14\n" +
 	"\x05state\x18\x05 \x01(\tR\x05state\x12\x12\n" +
-	"\x04here\x18\x06 \x01(\x03R\x04here\"8\n" +
+	"\x04here\x18\x06 \x01(\x03R\x04here\x12\x18\n" +
+	"\afailure\x18\a \x01(\tR\afailure\"]\n" +
 	"\x0eAddFileRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
-	"\x04data\x18\x02 \x01(\fR\x04data\"%\n" +
+	"\x04data\x18\x02 \x01(\fR\x04data\x12#\n" +
+	"\rkeep_metadata\x18\x03 \x01(\bR\fkeepMetadata\"%\n" +
 	"\x0fAddFileResponse\x12\x12\n" +
 	"\x04file\x18\x01 \x01(\tR\x04file\"6\n" +
 	"\x10FetchFileRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"\x13\n" +
-	"\x11FetchFileResponse\"5\n" +
+	"\x11FetchFileResponse\"7\n" +
+	"\x11CancelFileRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\"\x14\n" +
+	"\x12CancelFileResponse\"5\n" +
 	"\x0fReadFileRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"&\n" +
@@ -8583,12 +8705,14 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x03tag\x18\a \x01(\tR\x03tag\"J\n" +
 	"\x06Reader\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
-	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"x\n" +
+	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\x99\x01\n" +
 	"\fRoomSettings\x12\x16\n" +
 	"\x06notify\x18\x01 \x01(\tR\x06notify\x12\x1b\n" +
 	"\thide_read\x18\x02 \x01(\bR\bhideRead\x12\x16\n" +
 	"\x06nearby\x18\x03 \x01(\bR\x06nearby\x12\x1b\n" +
-	"\tkeep_days\x18\x04 \x01(\x03R\bkeepDays\"u\n" +
+	"\tkeep_days\x18\x04 \x01(\x03R\bkeepDays\x12\x1f\n" +
+	"\vfetch_below\x18\x05 \x01(\x03R\n" +
+	"fetchBelow\"u\n" +
 	"\x05Merge\x12 \n" +
 	"\ffrom_unix_ms\x18\x01 \x01(\x03R\n" +
 	"fromUnixMs\x12\x1c\n" +
@@ -9044,13 +9168,15 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data2\xbc\x1e\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data2\x8b\x1f\n" +
 	"\vChatService\x12G\n" +
 	"\bJoinUser\x12\x1c.tertulia.v1.JoinUserRequest\x1a\x1d.tertulia.v1.JoinUserResponse\x12P\n" +
 	"\vSendMessage\x12\x1f.tertulia.v1.SendMessageRequest\x1a .tertulia.v1.SendMessageResponse\x12S\n" +
 	"\fSendMessages\x12 .tertulia.v1.SendMessagesRequest\x1a!.tertulia.v1.SendMessagesResponse\x12F\n" +
 	"\aAddFile\x12\x1b.tertulia.v1.AddFileRequest\x1a\x1c.tertulia.v1.AddFileResponse(\x01\x12J\n" +
-	"\tFetchFile\x12\x1d.tertulia.v1.FetchFileRequest\x1a\x1e.tertulia.v1.FetchFileResponse\x12I\n" +
+	"\tFetchFile\x12\x1d.tertulia.v1.FetchFileRequest\x1a\x1e.tertulia.v1.FetchFileResponse\x12M\n" +
+	"\n" +
+	"CancelFile\x12\x1e.tertulia.v1.CancelFileRequest\x1a\x1f.tertulia.v1.CancelFileResponse\x12I\n" +
 	"\bReadFile\x12\x1c.tertulia.v1.ReadFileRequest\x1a\x1d.tertulia.v1.ReadFileResponse0\x01\x12I\n" +
 	"\bMessages\x12\x1c.tertulia.v1.MessagesRequest\x1a\x1d.tertulia.v1.MessagesResponse0\x01\x12P\n" +
 	"\vConfirmRead\x12\x1f.tertulia.v1.ConfirmReadRequest\x1a .tertulia.v1.ConfirmReadResponse\x12J\n" +
@@ -9115,7 +9241,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 139)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 141)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                   // 0: tertulia.v1.Error
 	(*Message)(nil),                 // 1: tertulia.v1.Message
@@ -9124,311 +9250,315 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*AddFileResponse)(nil),         // 4: tertulia.v1.AddFileResponse
 	(*FetchFileRequest)(nil),        // 5: tertulia.v1.FetchFileRequest
 	(*FetchFileResponse)(nil),       // 6: tertulia.v1.FetchFileResponse
-	(*ReadFileRequest)(nil),         // 7: tertulia.v1.ReadFileRequest
-	(*ReadFileResponse)(nil),        // 8: tertulia.v1.ReadFileResponse
-	(*Reaction)(nil),                // 9: tertulia.v1.Reaction
-	(*Version)(nil),                 // 10: tertulia.v1.Version
-	(*Change)(nil),                  // 11: tertulia.v1.Change
-	(*Waiting)(nil),                 // 12: tertulia.v1.Waiting
-	(*Progress)(nil),                // 13: tertulia.v1.Progress
-	(*RoomInfo)(nil),                // 14: tertulia.v1.RoomInfo
-	(*Newcomer)(nil),                // 15: tertulia.v1.Newcomer
-	(*Person)(nil),                  // 16: tertulia.v1.Person
-	(*Reader)(nil),                  // 17: tertulia.v1.Reader
-	(*RoomSettings)(nil),            // 18: tertulia.v1.RoomSettings
-	(*Merge)(nil),                   // 19: tertulia.v1.Merge
-	(*Link)(nil),                    // 20: tertulia.v1.Link
-	(*Turn)(nil),                    // 21: tertulia.v1.Turn
-	(*Member)(nil),                  // 22: tertulia.v1.Member
-	(*Peer)(nil),                    // 23: tertulia.v1.Peer
-	(*Relaying)(nil),                // 24: tertulia.v1.Relaying
-	(*Replica)(nil),                 // 25: tertulia.v1.Replica
-	(*RoomStatus)(nil),              // 26: tertulia.v1.RoomStatus
-	(*JoinUserRequest)(nil),         // 27: tertulia.v1.JoinUserRequest
-	(*JoinUserResponse)(nil),        // 28: tertulia.v1.JoinUserResponse
-	(*SendMessageRequest)(nil),      // 29: tertulia.v1.SendMessageRequest
-	(*SendMessageResponse)(nil),     // 30: tertulia.v1.SendMessageResponse
-	(*SendMessagesRequest)(nil),     // 31: tertulia.v1.SendMessagesRequest
-	(*SendMessagesResponse)(nil),    // 32: tertulia.v1.SendMessagesResponse
-	(*Outcome)(nil),                 // 33: tertulia.v1.Outcome
-	(*Cursor)(nil),                  // 34: tertulia.v1.Cursor
-	(*MessagesRequest)(nil),         // 35: tertulia.v1.MessagesRequest
-	(*Attached)(nil),                // 36: tertulia.v1.Attached
-	(*CaughtUp)(nil),                // 37: tertulia.v1.CaughtUp
-	(*MessagesResponse)(nil),        // 38: tertulia.v1.MessagesResponse
-	(*ConfirmReadRequest)(nil),      // 39: tertulia.v1.ConfirmReadRequest
-	(*ConfirmReadResponse)(nil),     // 40: tertulia.v1.ConfirmReadResponse
-	(*LeaveUserRequest)(nil),        // 41: tertulia.v1.LeaveUserRequest
-	(*LeaveUserResponse)(nil),       // 42: tertulia.v1.LeaveUserResponse
-	(*HistoryRequest)(nil),          // 43: tertulia.v1.HistoryRequest
-	(*HistoryResponse)(nil),         // 44: tertulia.v1.HistoryResponse
-	(*ConfirmationsRequest)(nil),    // 45: tertulia.v1.ConfirmationsRequest
-	(*Confirmation)(nil),            // 46: tertulia.v1.Confirmation
-	(*ConfirmationsResponse)(nil),   // 47: tertulia.v1.ConfirmationsResponse
-	(*ReadersRequest)(nil),          // 48: tertulia.v1.ReadersRequest
-	(*ReadersResponse)(nil),         // 49: tertulia.v1.ReadersResponse
-	(*Parent)(nil),                  // 50: tertulia.v1.Parent
-	(*InfoRequest)(nil),             // 51: tertulia.v1.InfoRequest
-	(*InfoResponse)(nil),            // 52: tertulia.v1.InfoResponse
-	(*RenameRoomRequest)(nil),       // 53: tertulia.v1.RenameRoomRequest
-	(*RenameRoomResponse)(nil),      // 54: tertulia.v1.RenameRoomResponse
-	(*SetRoomSettingsRequest)(nil),  // 55: tertulia.v1.SetRoomSettingsRequest
-	(*SetRoomSettingsResponse)(nil), // 56: tertulia.v1.SetRoomSettingsResponse
-	(*TypingRequest)(nil),           // 57: tertulia.v1.TypingRequest
-	(*TypingResponse)(nil),          // 58: tertulia.v1.TypingResponse
-	(*NearbyRoom)(nil),              // 59: tertulia.v1.NearbyRoom
-	(*NearbyRequest)(nil),           // 60: tertulia.v1.NearbyRequest
-	(*NearbyResponse)(nil),          // 61: tertulia.v1.NearbyResponse
-	(*SearchRequest)(nil),           // 62: tertulia.v1.SearchRequest
-	(*SearchResponse)(nil),          // 63: tertulia.v1.SearchResponse
-	(*CompareRequest)(nil),          // 64: tertulia.v1.CompareRequest
-	(*CompareResponse)(nil),         // 65: tertulia.v1.CompareResponse
-	(*SetVerifiedRequest)(nil),      // 66: tertulia.v1.SetVerifiedRequest
-	(*SetVerifiedResponse)(nil),     // 67: tertulia.v1.SetVerifiedResponse
-	(*MembersRequest)(nil),          // 68: tertulia.v1.MembersRequest
-	(*MembersResponse)(nil),         // 69: tertulia.v1.MembersResponse
-	(*RoomsRequest)(nil),            // 70: tertulia.v1.RoomsRequest
-	(*RoomsResponse)(nil),           // 71: tertulia.v1.RoomsResponse
-	(*RoomRequest)(nil),             // 72: tertulia.v1.RoomRequest
-	(*RoomResponse)(nil),            // 73: tertulia.v1.RoomResponse
-	(*CreateRoomRequest)(nil),       // 74: tertulia.v1.CreateRoomRequest
-	(*CreateRoomResponse)(nil),      // 75: tertulia.v1.CreateRoomResponse
-	(*JoinRoomRequest)(nil),         // 76: tertulia.v1.JoinRoomRequest
-	(*JoinRoomResponse)(nil),        // 77: tertulia.v1.JoinRoomResponse
-	(*LeaveRoomRequest)(nil),        // 78: tertulia.v1.LeaveRoomRequest
-	(*LeaveRoomResponse)(nil),       // 79: tertulia.v1.LeaveRoomResponse
-	(*RemoveMemberRequest)(nil),     // 80: tertulia.v1.RemoveMemberRequest
-	(*RemoveMemberResponse)(nil),    // 81: tertulia.v1.RemoveMemberResponse
-	(*PromoteMemberRequest)(nil),    // 82: tertulia.v1.PromoteMemberRequest
-	(*PromoteMemberResponse)(nil),   // 83: tertulia.v1.PromoteMemberResponse
-	(*DemoteMemberRequest)(nil),     // 84: tertulia.v1.DemoteMemberRequest
-	(*DemoteMemberResponse)(nil),    // 85: tertulia.v1.DemoteMemberResponse
-	(*AcceptNewcomerRequest)(nil),   // 86: tertulia.v1.AcceptNewcomerRequest
-	(*AcceptNewcomerResponse)(nil),  // 87: tertulia.v1.AcceptNewcomerResponse
-	(*RefuseNewcomerRequest)(nil),   // 88: tertulia.v1.RefuseNewcomerRequest
-	(*RefuseNewcomerResponse)(nil),  // 89: tertulia.v1.RefuseNewcomerResponse
-	(*SetRuleRequest)(nil),          // 90: tertulia.v1.SetRuleRequest
-	(*SetRuleResponse)(nil),         // 91: tertulia.v1.SetRuleResponse
-	(*SwitchRoomRequest)(nil),       // 92: tertulia.v1.SwitchRoomRequest
-	(*SwitchRoomResponse)(nil),      // 93: tertulia.v1.SwitchRoomResponse
-	(*RecoverRoomRequest)(nil),      // 94: tertulia.v1.RecoverRoomRequest
-	(*RecoverRoomResponse)(nil),     // 95: tertulia.v1.RecoverRoomResponse
-	(*InviteRequest)(nil),           // 96: tertulia.v1.InviteRequest
-	(*InviteResponse)(nil),          // 97: tertulia.v1.InviteResponse
-	(*OpenInvite)(nil),              // 98: tertulia.v1.OpenInvite
-	(*ListInvitesRequest)(nil),      // 99: tertulia.v1.ListInvitesRequest
-	(*ListInvitesResponse)(nil),     // 100: tertulia.v1.ListInvitesResponse
-	(*RevokeInviteRequest)(nil),     // 101: tertulia.v1.RevokeInviteRequest
-	(*RevokeInviteResponse)(nil),    // 102: tertulia.v1.RevokeInviteResponse
-	(*OpenGrant)(nil),               // 103: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),            // 104: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),           // 105: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),       // 106: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),      // 107: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),      // 108: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),     // 109: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),           // 110: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),          // 111: tertulia.v1.StatusResponse
-	(*Warning)(nil),                 // 112: tertulia.v1.Warning
-	(*ViewRequest)(nil),             // 113: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),            // 114: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),          // 115: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),         // 116: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),             // 117: tertulia.v1.PageRequest
-	(*PageResponse)(nil),            // 118: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),            // 119: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),           // 120: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),           // 121: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),          // 122: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),      // 123: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),     // 124: tertulia.v1.SetUsernameResponse
-	(*MarkReadRequest)(nil),         // 125: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),        // 126: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),           // 127: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),          // 128: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),           // 129: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),          // 130: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),           // 131: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),          // 132: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),           // 133: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),          // 134: tertulia.v1.BackupResponse
-	nil,                             // 135: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                             // 136: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                             // 137: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                             // 138: tertulia.v1.ChangesResponse.RoomsEntry
+	(*CancelFileRequest)(nil),       // 7: tertulia.v1.CancelFileRequest
+	(*CancelFileResponse)(nil),      // 8: tertulia.v1.CancelFileResponse
+	(*ReadFileRequest)(nil),         // 9: tertulia.v1.ReadFileRequest
+	(*ReadFileResponse)(nil),        // 10: tertulia.v1.ReadFileResponse
+	(*Reaction)(nil),                // 11: tertulia.v1.Reaction
+	(*Version)(nil),                 // 12: tertulia.v1.Version
+	(*Change)(nil),                  // 13: tertulia.v1.Change
+	(*Waiting)(nil),                 // 14: tertulia.v1.Waiting
+	(*Progress)(nil),                // 15: tertulia.v1.Progress
+	(*RoomInfo)(nil),                // 16: tertulia.v1.RoomInfo
+	(*Newcomer)(nil),                // 17: tertulia.v1.Newcomer
+	(*Person)(nil),                  // 18: tertulia.v1.Person
+	(*Reader)(nil),                  // 19: tertulia.v1.Reader
+	(*RoomSettings)(nil),            // 20: tertulia.v1.RoomSettings
+	(*Merge)(nil),                   // 21: tertulia.v1.Merge
+	(*Link)(nil),                    // 22: tertulia.v1.Link
+	(*Turn)(nil),                    // 23: tertulia.v1.Turn
+	(*Member)(nil),                  // 24: tertulia.v1.Member
+	(*Peer)(nil),                    // 25: tertulia.v1.Peer
+	(*Relaying)(nil),                // 26: tertulia.v1.Relaying
+	(*Replica)(nil),                 // 27: tertulia.v1.Replica
+	(*RoomStatus)(nil),              // 28: tertulia.v1.RoomStatus
+	(*JoinUserRequest)(nil),         // 29: tertulia.v1.JoinUserRequest
+	(*JoinUserResponse)(nil),        // 30: tertulia.v1.JoinUserResponse
+	(*SendMessageRequest)(nil),      // 31: tertulia.v1.SendMessageRequest
+	(*SendMessageResponse)(nil),     // 32: tertulia.v1.SendMessageResponse
+	(*SendMessagesRequest)(nil),     // 33: tertulia.v1.SendMessagesRequest
+	(*SendMessagesResponse)(nil),    // 34: tertulia.v1.SendMessagesResponse
+	(*Outcome)(nil),                 // 35: tertulia.v1.Outcome
+	(*Cursor)(nil),                  // 36: tertulia.v1.Cursor
+	(*MessagesRequest)(nil),         // 37: tertulia.v1.MessagesRequest
+	(*Attached)(nil),                // 38: tertulia.v1.Attached
+	(*CaughtUp)(nil),                // 39: tertulia.v1.CaughtUp
+	(*MessagesResponse)(nil),        // 40: tertulia.v1.MessagesResponse
+	(*ConfirmReadRequest)(nil),      // 41: tertulia.v1.ConfirmReadRequest
+	(*ConfirmReadResponse)(nil),     // 42: tertulia.v1.ConfirmReadResponse
+	(*LeaveUserRequest)(nil),        // 43: tertulia.v1.LeaveUserRequest
+	(*LeaveUserResponse)(nil),       // 44: tertulia.v1.LeaveUserResponse
+	(*HistoryRequest)(nil),          // 45: tertulia.v1.HistoryRequest
+	(*HistoryResponse)(nil),         // 46: tertulia.v1.HistoryResponse
+	(*ConfirmationsRequest)(nil),    // 47: tertulia.v1.ConfirmationsRequest
+	(*Confirmation)(nil),            // 48: tertulia.v1.Confirmation
+	(*ConfirmationsResponse)(nil),   // 49: tertulia.v1.ConfirmationsResponse
+	(*ReadersRequest)(nil),          // 50: tertulia.v1.ReadersRequest
+	(*ReadersResponse)(nil),         // 51: tertulia.v1.ReadersResponse
+	(*Parent)(nil),                  // 52: tertulia.v1.Parent
+	(*InfoRequest)(nil),             // 53: tertulia.v1.InfoRequest
+	(*InfoResponse)(nil),            // 54: tertulia.v1.InfoResponse
+	(*RenameRoomRequest)(nil),       // 55: tertulia.v1.RenameRoomRequest
+	(*RenameRoomResponse)(nil),      // 56: tertulia.v1.RenameRoomResponse
+	(*SetRoomSettingsRequest)(nil),  // 57: tertulia.v1.SetRoomSettingsRequest
+	(*SetRoomSettingsResponse)(nil), // 58: tertulia.v1.SetRoomSettingsResponse
+	(*TypingRequest)(nil),           // 59: tertulia.v1.TypingRequest
+	(*TypingResponse)(nil),          // 60: tertulia.v1.TypingResponse
+	(*NearbyRoom)(nil),              // 61: tertulia.v1.NearbyRoom
+	(*NearbyRequest)(nil),           // 62: tertulia.v1.NearbyRequest
+	(*NearbyResponse)(nil),          // 63: tertulia.v1.NearbyResponse
+	(*SearchRequest)(nil),           // 64: tertulia.v1.SearchRequest
+	(*SearchResponse)(nil),          // 65: tertulia.v1.SearchResponse
+	(*CompareRequest)(nil),          // 66: tertulia.v1.CompareRequest
+	(*CompareResponse)(nil),         // 67: tertulia.v1.CompareResponse
+	(*SetVerifiedRequest)(nil),      // 68: tertulia.v1.SetVerifiedRequest
+	(*SetVerifiedResponse)(nil),     // 69: tertulia.v1.SetVerifiedResponse
+	(*MembersRequest)(nil),          // 70: tertulia.v1.MembersRequest
+	(*MembersResponse)(nil),         // 71: tertulia.v1.MembersResponse
+	(*RoomsRequest)(nil),            // 72: tertulia.v1.RoomsRequest
+	(*RoomsResponse)(nil),           // 73: tertulia.v1.RoomsResponse
+	(*RoomRequest)(nil),             // 74: tertulia.v1.RoomRequest
+	(*RoomResponse)(nil),            // 75: tertulia.v1.RoomResponse
+	(*CreateRoomRequest)(nil),       // 76: tertulia.v1.CreateRoomRequest
+	(*CreateRoomResponse)(nil),      // 77: tertulia.v1.CreateRoomResponse
+	(*JoinRoomRequest)(nil),         // 78: tertulia.v1.JoinRoomRequest
+	(*JoinRoomResponse)(nil),        // 79: tertulia.v1.JoinRoomResponse
+	(*LeaveRoomRequest)(nil),        // 80: tertulia.v1.LeaveRoomRequest
+	(*LeaveRoomResponse)(nil),       // 81: tertulia.v1.LeaveRoomResponse
+	(*RemoveMemberRequest)(nil),     // 82: tertulia.v1.RemoveMemberRequest
+	(*RemoveMemberResponse)(nil),    // 83: tertulia.v1.RemoveMemberResponse
+	(*PromoteMemberRequest)(nil),    // 84: tertulia.v1.PromoteMemberRequest
+	(*PromoteMemberResponse)(nil),   // 85: tertulia.v1.PromoteMemberResponse
+	(*DemoteMemberRequest)(nil),     // 86: tertulia.v1.DemoteMemberRequest
+	(*DemoteMemberResponse)(nil),    // 87: tertulia.v1.DemoteMemberResponse
+	(*AcceptNewcomerRequest)(nil),   // 88: tertulia.v1.AcceptNewcomerRequest
+	(*AcceptNewcomerResponse)(nil),  // 89: tertulia.v1.AcceptNewcomerResponse
+	(*RefuseNewcomerRequest)(nil),   // 90: tertulia.v1.RefuseNewcomerRequest
+	(*RefuseNewcomerResponse)(nil),  // 91: tertulia.v1.RefuseNewcomerResponse
+	(*SetRuleRequest)(nil),          // 92: tertulia.v1.SetRuleRequest
+	(*SetRuleResponse)(nil),         // 93: tertulia.v1.SetRuleResponse
+	(*SwitchRoomRequest)(nil),       // 94: tertulia.v1.SwitchRoomRequest
+	(*SwitchRoomResponse)(nil),      // 95: tertulia.v1.SwitchRoomResponse
+	(*RecoverRoomRequest)(nil),      // 96: tertulia.v1.RecoverRoomRequest
+	(*RecoverRoomResponse)(nil),     // 97: tertulia.v1.RecoverRoomResponse
+	(*InviteRequest)(nil),           // 98: tertulia.v1.InviteRequest
+	(*InviteResponse)(nil),          // 99: tertulia.v1.InviteResponse
+	(*OpenInvite)(nil),              // 100: tertulia.v1.OpenInvite
+	(*ListInvitesRequest)(nil),      // 101: tertulia.v1.ListInvitesRequest
+	(*ListInvitesResponse)(nil),     // 102: tertulia.v1.ListInvitesResponse
+	(*RevokeInviteRequest)(nil),     // 103: tertulia.v1.RevokeInviteRequest
+	(*RevokeInviteResponse)(nil),    // 104: tertulia.v1.RevokeInviteResponse
+	(*OpenGrant)(nil),               // 105: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),            // 106: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),           // 107: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),       // 108: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),      // 109: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),      // 110: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),     // 111: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),           // 112: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),          // 113: tertulia.v1.StatusResponse
+	(*Warning)(nil),                 // 114: tertulia.v1.Warning
+	(*ViewRequest)(nil),             // 115: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),            // 116: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),          // 117: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),         // 118: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),             // 119: tertulia.v1.PageRequest
+	(*PageResponse)(nil),            // 120: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),            // 121: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),           // 122: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),           // 123: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),          // 124: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),      // 125: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),     // 126: tertulia.v1.SetUsernameResponse
+	(*MarkReadRequest)(nil),         // 127: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),        // 128: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),           // 129: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),          // 130: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),           // 131: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),          // 132: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),           // 133: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),          // 134: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),           // 135: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),          // 136: tertulia.v1.BackupResponse
+	nil,                             // 137: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                             // 138: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                             // 139: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                             // 140: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
-	11,  // 0: tertulia.v1.Message.change:type_name -> tertulia.v1.Change
-	16,  // 1: tertulia.v1.Message.deleted_by:type_name -> tertulia.v1.Person
-	9,   // 2: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
+	13,  // 0: tertulia.v1.Message.change:type_name -> tertulia.v1.Change
+	18,  // 1: tertulia.v1.Message.deleted_by:type_name -> tertulia.v1.Person
+	11,  // 2: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	2,   // 3: tertulia.v1.Message.file:type_name -> tertulia.v1.File
-	16,  // 4: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
-	13,  // 5: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
+	18,  // 4: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
+	15,  // 5: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
 	1,   // 6: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
-	12,  // 7: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
-	17,  // 8: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
-	16,  // 9: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
-	18,  // 10: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
-	19,  // 11: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
-	15,  // 12: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
-	15,  // 13: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
-	16,  // 14: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	16,  // 15: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	135, // 16: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	25,  // 17: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	20,  // 18: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	21,  // 19: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	136, // 20: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	29,  // 21: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	33,  // 22: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	30,  // 23: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	14,  // 7: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
+	19,  // 8: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
+	18,  // 9: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
+	20,  // 10: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
+	21,  // 11: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
+	17,  // 12: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
+	17,  // 13: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
+	18,  // 14: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	18,  // 15: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	137, // 16: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	27,  // 17: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	22,  // 18: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	23,  // 19: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	138, // 20: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	31,  // 21: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	35,  // 22: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	32,  // 23: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
 	0,   // 24: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	34,  // 25: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	36,  // 26: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	36,  // 25: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	38,  // 26: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
 	1,   // 27: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	37,  // 28: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	17,  // 29: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	39,  // 28: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	19,  // 29: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
 	1,   // 30: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
 	1,   // 31: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	16,  // 32: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	46,  // 33: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	17,  // 34: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	18,  // 32: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	48,  // 33: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	19,  // 34: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
 	1,   // 35: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	22,  // 36: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	50,  // 37: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	16,  // 38: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	10,  // 39: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	18,  // 40: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	59,  // 41: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	24,  // 36: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	52,  // 37: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	18,  // 38: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	12,  // 39: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	20,  // 40: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	61,  // 41: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
 	1,   // 42: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	16,  // 43: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	22,  // 44: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	14,  // 45: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	14,  // 46: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	14,  // 47: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	14,  // 48: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	98,  // 49: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	103, // 50: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	103, // 51: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	23,  // 52: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	26,  // 53: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	137, // 54: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	24,  // 55: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	112, // 56: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	14,  // 57: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	23,  // 58: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	138, // 59: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	18,  // 43: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	24,  // 44: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	16,  // 45: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	16,  // 46: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	16,  // 47: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	16,  // 48: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	100, // 49: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	105, // 50: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	105, // 51: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	25,  // 52: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	28,  // 53: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	139, // 54: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	26,  // 55: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	114, // 56: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	16,  // 57: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	25,  // 58: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	140, // 59: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
 	1,   // 60: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
 	1,   // 61: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
 	1,   // 62: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	14,  // 63: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	12,  // 64: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	27,  // 65: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	29,  // 66: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	31,  // 67: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	16,  // 63: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	14,  // 64: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	29,  // 65: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	31,  // 66: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	33,  // 67: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
 	3,   // 68: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
 	5,   // 69: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	7,   // 70: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	35,  // 71: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	39,  // 72: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	41,  // 73: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	43,  // 74: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	45,  // 75: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	48,  // 76: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	62,  // 77: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	68,  // 78: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	64,  // 79: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	66,  // 80: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	70,  // 81: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	72,  // 82: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	74,  // 83: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	76,  // 84: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	78,  // 85: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	80,  // 86: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	82,  // 87: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	84,  // 88: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	86,  // 89: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	88,  // 90: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	90,  // 91: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	92,  // 92: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	94,  // 93: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	96,  // 94: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	99,  // 95: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	101, // 96: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	104, // 97: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	106, // 98: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	108, // 99: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	110, // 100: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	113, // 101: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	115, // 102: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	117, // 103: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	119, // 104: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	121, // 105: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	123, // 106: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	125, // 107: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	51,  // 108: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	53,  // 109: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	55,  // 110: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	57,  // 111: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	60,  // 112: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	133, // 113: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	127, // 114: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	129, // 115: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	131, // 116: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	28,  // 117: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	30,  // 118: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	32,  // 119: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	4,   // 120: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	6,   // 121: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	8,   // 122: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	38,  // 123: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	40,  // 124: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	42,  // 125: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	44,  // 126: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	47,  // 127: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	49,  // 128: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	63,  // 129: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	69,  // 130: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	65,  // 131: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	67,  // 132: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	71,  // 133: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	73,  // 134: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	75,  // 135: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	77,  // 136: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	79,  // 137: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	81,  // 138: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	83,  // 139: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	85,  // 140: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	87,  // 141: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	89,  // 142: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	91,  // 143: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	93,  // 144: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	95,  // 145: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	97,  // 146: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	100, // 147: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	102, // 148: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	105, // 149: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	107, // 150: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	109, // 151: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	111, // 152: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	114, // 153: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	116, // 154: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	118, // 155: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	120, // 156: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	122, // 157: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	124, // 158: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	126, // 159: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	52,  // 160: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	54,  // 161: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	56,  // 162: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	58,  // 163: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	61,  // 164: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	134, // 165: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	128, // 166: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	130, // 167: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	132, // 168: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	117, // [117:169] is the sub-list for method output_type
-	65,  // [65:117] is the sub-list for method input_type
+	7,   // 70: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	9,   // 71: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	37,  // 72: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	41,  // 73: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	43,  // 74: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	45,  // 75: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	47,  // 76: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	50,  // 77: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	64,  // 78: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	70,  // 79: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	66,  // 80: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	68,  // 81: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	72,  // 82: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	74,  // 83: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	76,  // 84: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	78,  // 85: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	80,  // 86: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	82,  // 87: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	84,  // 88: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	86,  // 89: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	88,  // 90: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	90,  // 91: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	92,  // 92: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	94,  // 93: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	96,  // 94: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	98,  // 95: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	101, // 96: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	103, // 97: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	106, // 98: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	108, // 99: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	110, // 100: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	112, // 101: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	115, // 102: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	117, // 103: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	119, // 104: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	121, // 105: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	123, // 106: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	125, // 107: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	127, // 108: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	53,  // 109: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	55,  // 110: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	57,  // 111: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	59,  // 112: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	62,  // 113: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	135, // 114: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	129, // 115: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	131, // 116: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	133, // 117: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	30,  // 118: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	32,  // 119: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	34,  // 120: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	4,   // 121: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	6,   // 122: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	8,   // 123: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	10,  // 124: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	40,  // 125: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	42,  // 126: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	44,  // 127: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	46,  // 128: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	49,  // 129: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	51,  // 130: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	65,  // 131: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	71,  // 132: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	67,  // 133: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	69,  // 134: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	73,  // 135: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	75,  // 136: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	77,  // 137: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	79,  // 138: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	81,  // 139: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	83,  // 140: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	85,  // 141: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	87,  // 142: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	89,  // 143: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	91,  // 144: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	93,  // 145: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	95,  // 146: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	97,  // 147: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	99,  // 148: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	102, // 149: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	104, // 150: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	107, // 151: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	109, // 152: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	111, // 153: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	113, // 154: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	116, // 155: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	118, // 156: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	120, // 157: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	122, // 158: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	124, // 159: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	126, // 160: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	128, // 161: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	54,  // 162: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	56,  // 163: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	58,  // 164: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	60,  // 165: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	63,  // 166: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	136, // 167: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	130, // 168: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	132, // 169: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	134, // 170: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	118, // [118:171] is the sub-list for method output_type
+	65,  // [65:118] is the sub-list for method input_type
 	65,  // [65:65] is the sub-list for extension type_name
 	65,  // [65:65] is the sub-list for extension extendee
 	0,   // [0:65] is the sub-list for field type_name
@@ -9439,8 +9569,8 @@ func file_tertulia_v1_tertulia_proto_init() {
 	if File_tertulia_v1_tertulia_proto != nil {
 		return
 	}
-	file_tertulia_v1_tertulia_proto_msgTypes[35].OneofWrappers = []any{}
-	file_tertulia_v1_tertulia_proto_msgTypes[38].OneofWrappers = []any{
+	file_tertulia_v1_tertulia_proto_msgTypes[37].OneofWrappers = []any{}
+	file_tertulia_v1_tertulia_proto_msgTypes[40].OneofWrappers = []any{
 		(*MessagesResponse_Attached)(nil),
 		(*MessagesResponse_Message)(nil),
 		(*MessagesResponse_CaughtUp)(nil),
@@ -9452,7 +9582,7 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   139,
+			NumMessages:   141,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

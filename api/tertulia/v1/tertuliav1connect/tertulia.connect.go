@@ -56,6 +56,8 @@ const (
 	ChatServiceAddFileProcedure = "/tertulia.v1.ChatService/AddFile"
 	// ChatServiceFetchFileProcedure is the fully-qualified name of the ChatService's FetchFile RPC.
 	ChatServiceFetchFileProcedure = "/tertulia.v1.ChatService/FetchFile"
+	// ChatServiceCancelFileProcedure is the fully-qualified name of the ChatService's CancelFile RPC.
+	ChatServiceCancelFileProcedure = "/tertulia.v1.ChatService/CancelFile"
 	// ChatServiceReadFileProcedure is the fully-qualified name of the ChatService's ReadFile RPC.
 	ChatServiceReadFileProcedure = "/tertulia.v1.ChatService/ReadFile"
 	// ChatServiceMessagesProcedure is the fully-qualified name of the ChatService's Messages RPC.
@@ -177,6 +179,8 @@ type ChatServiceClient interface {
 	AddFile(context.Context) *connect.ClientStreamForClient[v1.AddFileRequest, v1.AddFileResponse]
 	// FetchFile has the file of a message fetched from the members. It does not wait.
 	FetchFile(context.Context, *connect.Request[v1.FetchFileRequest]) (*connect.Response[v1.FetchFileResponse], error)
+	// CancelFile ends that. The file then waits until somebody asks for it again.
+	CancelFile(context.Context, *connect.Request[v1.CancelFileRequest]) (*connect.Response[v1.CancelFileResponse], error)
 	// ReadFile sends the file of a message, in parts, once the node has it.
 	ReadFile(context.Context, *connect.Request[v1.ReadFileRequest]) (*connect.ServerStreamForClient[v1.ReadFileResponse], error)
 	// Messages attaches to a room: first `attached`, then the final messages that
@@ -327,6 +331,12 @@ func NewChatServiceClient(httpClient connect.HTTPClient, baseURL string, opts ..
 			httpClient,
 			baseURL+ChatServiceFetchFileProcedure,
 			connect.WithSchema(chatServiceMethods.ByName("FetchFile")),
+			connect.WithClientOptions(opts...),
+		),
+		cancelFile: connect.NewClient[v1.CancelFileRequest, v1.CancelFileResponse](
+			httpClient,
+			baseURL+ChatServiceCancelFileProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("CancelFile")),
 			connect.WithClientOptions(opts...),
 		),
 		readFile: connect.NewClient[v1.ReadFileRequest, v1.ReadFileResponse](
@@ -621,6 +631,7 @@ type chatServiceClient struct {
 	sendMessages    *connect.Client[v1.SendMessagesRequest, v1.SendMessagesResponse]
 	addFile         *connect.Client[v1.AddFileRequest, v1.AddFileResponse]
 	fetchFile       *connect.Client[v1.FetchFileRequest, v1.FetchFileResponse]
+	cancelFile      *connect.Client[v1.CancelFileRequest, v1.CancelFileResponse]
 	readFile        *connect.Client[v1.ReadFileRequest, v1.ReadFileResponse]
 	messages        *connect.Client[v1.MessagesRequest, v1.MessagesResponse]
 	confirmRead     *connect.Client[v1.ConfirmReadRequest, v1.ConfirmReadResponse]
@@ -693,6 +704,11 @@ func (c *chatServiceClient) AddFile(ctx context.Context) *connect.ClientStreamFo
 // FetchFile calls tertulia.v1.ChatService.FetchFile.
 func (c *chatServiceClient) FetchFile(ctx context.Context, req *connect.Request[v1.FetchFileRequest]) (*connect.Response[v1.FetchFileResponse], error) {
 	return c.fetchFile.CallUnary(ctx, req)
+}
+
+// CancelFile calls tertulia.v1.ChatService.CancelFile.
+func (c *chatServiceClient) CancelFile(ctx context.Context, req *connect.Request[v1.CancelFileRequest]) (*connect.Response[v1.CancelFileResponse], error) {
+	return c.cancelFile.CallUnary(ctx, req)
 }
 
 // ReadFile calls tertulia.v1.ChatService.ReadFile.
@@ -947,6 +963,8 @@ type ChatServiceHandler interface {
 	AddFile(context.Context, *connect.ClientStream[v1.AddFileRequest]) (*connect.Response[v1.AddFileResponse], error)
 	// FetchFile has the file of a message fetched from the members. It does not wait.
 	FetchFile(context.Context, *connect.Request[v1.FetchFileRequest]) (*connect.Response[v1.FetchFileResponse], error)
+	// CancelFile ends that. The file then waits until somebody asks for it again.
+	CancelFile(context.Context, *connect.Request[v1.CancelFileRequest]) (*connect.Response[v1.CancelFileResponse], error)
 	// ReadFile sends the file of a message, in parts, once the node has it.
 	ReadFile(context.Context, *connect.Request[v1.ReadFileRequest], *connect.ServerStream[v1.ReadFileResponse]) error
 	// Messages attaches to a room: first `attached`, then the final messages that
@@ -1093,6 +1111,12 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 		ChatServiceFetchFileProcedure,
 		svc.FetchFile,
 		connect.WithSchema(chatServiceMethods.ByName("FetchFile")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceCancelFileHandler := connect.NewUnaryHandler(
+		ChatServiceCancelFileProcedure,
+		svc.CancelFile,
+		connect.WithSchema(chatServiceMethods.ByName("CancelFile")),
 		connect.WithHandlerOptions(opts...),
 	)
 	chatServiceReadFileHandler := connect.NewServerStreamHandler(
@@ -1389,6 +1413,8 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 			chatServiceAddFileHandler.ServeHTTP(w, r)
 		case ChatServiceFetchFileProcedure:
 			chatServiceFetchFileHandler.ServeHTTP(w, r)
+		case ChatServiceCancelFileProcedure:
+			chatServiceCancelFileHandler.ServeHTTP(w, r)
 		case ChatServiceReadFileProcedure:
 			chatServiceReadFileHandler.ServeHTTP(w, r)
 		case ChatServiceMessagesProcedure:
@@ -1510,6 +1536,10 @@ func (UnimplementedChatServiceHandler) AddFile(context.Context, *connect.ClientS
 
 func (UnimplementedChatServiceHandler) FetchFile(context.Context, *connect.Request[v1.FetchFileRequest]) (*connect.Response[v1.FetchFileResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.FetchFile is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) CancelFile(context.Context, *connect.Request[v1.CancelFileRequest]) (*connect.Response[v1.CancelFileResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.CancelFile is not implemented"))
 }
 
 func (UnimplementedChatServiceHandler) ReadFile(context.Context, *connect.Request[v1.ReadFileRequest], *connect.ServerStream[v1.ReadFileResponse]) error {

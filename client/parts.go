@@ -1,0 +1,63 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"connectrpc.com/connect"
+)
+
+const uploadBytes = 256 << 10 // of a file in one request
+
+// upload sends a file in parts. The node reads all but the part from the first request.
+func upload[Req, Resp any](ctx context.Context, method func(context.Context) *connect.ClientStreamForClient[Req, Resp], file io.Reader, request func(part []byte) *Req) (*Resp, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel() // else the node waits for the rest of a file that cannot be read
+	stream := method(ctx)
+	part := make([]byte, uploadBytes)
+	for end := false; !end; {
+		n, err := io.ReadFull(file, part)
+		end = errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+		if err != nil && !end {
+			return nil, err
+		}
+		if stream.Send(request(part[:n])) != nil {
+			break // the node says why
+		}
+	}
+	resp, err := stream.CloseAndReceive()
+	if err != nil {
+		return nil, failure(ctx, err)
+	}
+	return resp.Msg, nil
+}
+
+// download hands each part of an answer to take, until that returns an error.
+func download[Req, Resp any](ctx context.Context, method func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error), req *Req, take func(*Resp) error) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	stream, err := method(ctx, connect.NewRequest(req))
+	if err != nil {
+		return failure(ctx, err)
+	}
+	defer stream.Close()
+	for stream.Receive() {
+		if err := take(stream.Msg()); err != nil {
+			cancel() // else Close waits until the node has sent everything
+			return err
+		}
+	}
+	if err := stream.Err(); err != nil {
+		return failure(ctx, err)
+	}
+	return nil
+}
+
+// writeTo returns a function that writes the parts of a download to w.
+func writeTo[Resp interface{ GetData() []byte }](w io.Writer) func(Resp) error {
+	return func(part Resp) error {
+		_, err := w.Write(part.GetData())
+		return err
+	}
+}

@@ -1,0 +1,208 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/storage"
+	"tertulia/storage/files"
+)
+
+// Limits and waits of fetching files.
+const (
+	maxFetches   = 256             // files of one author that wait or are fetched
+	fetchesOfOne = 2               // of them, at a time
+	fetchesNow   = 4               // of all authors, at a time
+	fetchTurn    = 3 * time.Minute // before others have their turn
+	leastPause   = time.Second     // before the members are asked again; doubles
+	longestPause = time.Minute
+	progressTold = 500 * time.Millisecond
+	spareDisk    = 32 << 20 // bytes that files leave free for messages
+)
+
+var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.").WithHint("Free some space, and ask for the file again.")
+
+// fileFetch is a file on its way.
+type fileFetch struct {
+	room *shared
+	ordering.File
+	author ordering.DeviceKey
+	part   *files.File   // what has come of it; nil before the first turn
+	here   atomic.Int64  // bytes
+	ended  chan struct{} // closed when it is here, or err is set
+	cancel func()        // it is not wanted any more
+	again  chan struct{} // one place: a member is there that was not
+
+	err     error
+	failure chat.FileFailure
+}
+
+// fetch begins to fetch a file. It returns nil if that is here, or if too many of its author's wait.
+func (c *cabinet) fetch(r *shared, author ordering.DeviceKey, f *ordering.File) *fileFetch {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	id := files.ID(f.ID)
+	x := c.fetches[id]
+	waiting := 0
+	for _, other := range c.fetches {
+		if other.author == author {
+			waiting++
+		}
+	}
+	if x != nil || c.store.Has(id) || waiting >= maxFetches {
+		return x
+	}
+	if c.placesOf[author] == nil {
+		c.placesOf[author] = make(chan struct{}, fetchesOfOne)
+	}
+	wanted, cancel := context.WithCancel(context.Background())
+	x = &fileFetch{room: r, File: *f, author: author, ended: make(chan struct{}), cancel: cancel, again: make(chan struct{}, 1)}
+	c.fetches[id] = x
+	delete(c.failed, id)
+	c.n.goFor(func(ctx context.Context) {
+		ctx, end := context.WithCancel(ctx)
+		defer end()
+		defer context.AfterFunc(wanted, end)()
+		c.tell(r)
+		err := c.bring(ctx, x)
+		switch {
+		case wanted.Err() != nil:
+			x.err = chat.Errorf(chat.CodeNotFound, "The file was cancelled, or its message was deleted.")
+		case ctx.Err() != nil:
+			x.err = errStopping
+		case err != nil:
+			r.log.Warn("could not fetch a file", "file", id.String(), "err", err)
+			x.failure, x.err = c.failureOf(err)
+		}
+		c.end(x)
+	})
+	return x
+}
+
+// end ends a fetch. A part of a file is only kept for the next start: after a failure, messages need its space.
+func (c *cabinet) end(x *fileFetch) {
+	id := files.ID(x.ID)
+	x.cancel()
+	x.part = nil
+	if x.err != nil && !errors.Is(x.err, errStopping) {
+		if err := c.store.Remove(id); err != nil {
+			x.room.log.Warn("could not delete a part of a file", "file", id.String(), "err", err)
+		}
+	}
+	c.mu.Lock()
+	delete(c.fetches, id)
+	if x.failure != "" {
+		c.failed[id] = x
+	}
+	c.mu.Unlock()
+	close(x.ended)
+	c.tell(x.room)
+}
+
+// failureOf returns why a fetch has failed, as a fact and in words.
+func (c *cabinet) failureOf(err error) (chat.FileFailure, error) {
+	switch {
+	case errors.Is(err, errNoSpace) || storage.IsFull(err):
+		return chat.FileDiskFull, errNoSpace
+	case errors.Is(err, files.ErrSize) || errors.Is(err, files.ErrTooLarge):
+		return chat.FileInvalid, chat.Errorf(chat.CodeNotFound, "The file is not what its message says.").WithHint("Ask its sender to send it again.")
+	}
+	return chat.FileDisk, &chat.Error{Code: chat.CodeDisk, Message: "The disk does not take the file.", Err: err,
+		Hint: "Look at the disk and the permissions of " + c.n.cfg.Dir + "."}
+}
+
+// bring asks the members for a file until it is here.
+func (c *cabinet) bring(ctx context.Context, x *fileFetch) error {
+	for pause := leastPause; ; pause = min(2*pause, longestPause) {
+		before := x.here.Load()
+		if whole, err := c.pull(ctx, x); whole || err != nil {
+			return err
+		}
+		if x.here.Load() > before {
+			pause = leastPause
+		}
+		select {
+		case <-time.After(pause):
+		case <-x.again:
+			pause = leastPause
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// tryAgain has what is missing asked for at once: a member has come.
+func (c *cabinet) tryAgain() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, x := range c.fetches {
+		select {
+		case x.again <- struct{}{}:
+		default: // it is about to
+		}
+	}
+}
+
+// pull waits for a turn and asks the members that can be reached once. After an error the file cannot come.
+func (c *cabinet) pull(ctx context.Context, x *fileFetch) (whole bool, err error) {
+	c.mu.Lock()
+	own := c.placesOf[x.author]
+	c.mu.Unlock()
+	for _, places := range []chan struct{}{own, c.places} {
+		select {
+		case places <- struct{}{}:
+			defer func() { <-places }()
+		case <-ctx.Done():
+			return false, ctx.Err()
+		}
+	}
+	first := x.part == nil
+	if first {
+		x.part, err = c.store.Fill(files.ID(x.ID), int64(min(x.Size, files.MaxSize+1))) //nolint:gosec // within the limit
+	} else {
+		err = x.part.Reopen()
+	}
+	if err != nil {
+		return false, err
+	}
+	f := x.part
+	defer f.Close()
+	ctx, cancel := context.WithTimeout(ctx, fetchTurn)
+	defer cancel()
+	stopTelling := c.tellProgress(ctx, x)
+	defer stopTelling()
+	p := &pull{cabinet: c, x: x, f: f, done: cancel, asked: make(map[int]int)}
+	if !storage.Fits(c.n.cfg.Dir, uint64(p.count())*files.SealedPiece+spareDisk) {
+		return false, errNoSpace
+	}
+	p.fromAll(ctx, x.room.view.Load().sources(x.author, !first))
+	if p.failed != nil {
+		return false, p.failed
+	}
+	if f.Hashes() == nil || p.count() > 0 {
+		return false, nil
+	}
+	return true, f.Finish()
+}
+
+func (c *cabinet) tellProgress(ctx context.Context, x *fileFetch) (stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		for told := x.here.Load(); ; {
+			select {
+			case <-time.After(progressTold):
+			case <-ctx.Done():
+				return
+			}
+			if here := x.here.Load(); here != told {
+				told = here
+				c.tell(x.room)
+			}
+		}
+	}()
+	return cancel
+}

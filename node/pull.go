@@ -1,0 +1,205 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage/files"
+)
+
+const (
+	fileSources = 4  // members from which a file comes at a time
+	piecesAsked = 64 // in one request, at most
+)
+
+// pull is a file that comes from several members at once.
+type pull struct {
+	*cabinet
+	x    *fileFetch
+	f    *files.File
+	done func() // nobody needs to be asked any more
+
+	mu     sync.Mutex
+	asked  map[int]int // how many members are asked for a piece now
+	failed error
+}
+
+// fromAll asks all sources, some at a time, until the file is here.
+func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
+	var all errgroup.Group
+	all.SetLimit(fileSources)
+	for i, d := range sources {
+		if ctx.Err() != nil {
+			break
+		}
+		all.Go(func() error {
+			if err := p.from(ctx, d, i); errors.Is(err, files.ErrWrong) {
+				p.x.room.wrongPieces.note(d)
+				p.x.room.log.Warn("a member sends another file than it was asked for", "member", p.x.room.view.Load().titleOf(d))
+				p.tell(p.x.room)
+			}
+			return nil
+		})
+	}
+	_ = all.Wait() // a member that fails is asked again in the next turn
+}
+
+// sources returns the members that are asked for a file: its author, then all that are connected. With far, a few
+// follow that are online elsewhere in a large room.
+func (v *roomView) sources(author ordering.DeviceKey, far bool) []ordering.DeviceKey {
+	list := slices.Clone(v.connected)
+	rand.Shuffle(len(list), func(i, k int) { list[i], list[k] = list[k], list[i] })
+	for d := range v.heard { // others each time
+		if far && len(list) < len(v.connected)+fileSources && !slices.Contains(list, d) {
+			list = append(list, d)
+		}
+	}
+	list = slices.DeleteFunc(list, func(d ordering.DeviceKey) bool { return d == author || d == v.origin.Device })
+	if author == v.origin.Device {
+		return list
+	}
+	return slices.Insert(list, 0, author)
+}
+
+// count notes how much is here, and returns how many pieces are not.
+func (p *pull) count() int {
+	missing := p.f.Missing()
+	p.x.here.Store(max(0, p.f.Size()-int64(missing)*files.SealedPiece))
+	return missing
+}
+
+// from asks one member for every missing piece, each once: for few at first, since it may be slow.
+func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
+	if has, err := p.hashes(ctx, d); err != nil || !has {
+		return err
+	}
+	tried := make(map[int]bool)
+	at := nth * p.f.Pieces() / fileSources
+	for most := 1; ctx.Err() == nil; most = min(2*most, piecesAsked) {
+		first, count := p.next(at, most, tried)
+		if count == 0 {
+			break
+		}
+		err := p.n.net.File(ctx, d, wire.FileRequest{Room: p.x.room.id, File: p.x.ID, First: first, Count: count}, p.put)
+		p.mu.Lock()
+		for i := first; i < first+count; i++ {
+			p.asked[i]-- // what it does not have, others may
+		}
+		p.mu.Unlock()
+		if err != nil {
+			return err
+		}
+		if at = first + count; p.count() == 0 {
+			p.done()
+		}
+	}
+	return nil
+}
+
+// hashes asks a member for the hashes of the pieces. It reports whether the member has anything of the file.
+func (p *pull) hashes(ctx context.Context, d ordering.DeviceKey) (has bool, err error) {
+	err = p.n.net.File(ctx, d, wire.FileRequest{Room: p.x.room.id, File: p.x.ID}, func(_ int, data []byte) error {
+		has = true
+		return p.check(p.setHashes(data))
+	})
+	return has, err
+}
+
+func (p *pull) setHashes(data []byte) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.f.Hashes() != nil {
+		return nil
+	}
+	return p.f.SetHashes(data)
+}
+
+// next returns missing pieces that this member was not asked for: up to most for which nobody is asked now, or else
+// one for which others are. So a slow member holds up nothing.
+func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	n := p.f.Pieces()
+	for others := range fileSources {
+		for k := range n {
+			first = (at + k) % n
+			for i := first; i < n && count < most && p.f.Lacks(i) && !tried[i] && p.asked[i] == others; i++ {
+				p.asked[i]++
+				tried[i] = true
+				count++
+			}
+			if count > 0 {
+				return first, count
+			}
+		}
+		most = 1
+	}
+	return 0, 0
+}
+
+func (p *pull) put(i int, data []byte) error {
+	defer p.count()
+	return p.check(p.f.Put(i, data))
+}
+
+// check ends the pull after an error that is not the sender's fault.
+func (p *pull) check(err error) error {
+	if err != nil && !errors.Is(err, files.ErrWrong) {
+		p.mu.Lock()
+		p.failed = err
+		p.mu.Unlock()
+		p.done()
+	}
+	return err
+}
+
+// wrongPieces knows when members of a room last sent a wrong piece.
+type wrongPieces struct{ last sync.Map }
+
+func (w *wrongPieces) note(d ordering.DeviceKey) { w.last.Store(d, time.Now()) }
+
+// senders names the members that did so within a day.
+func (w *wrongPieces) senders(v *roomView) (names []string) {
+	for d := range v.member {
+		if at, ok := w.last.Load(d); ok && time.Since(at.(time.Time)) < day {
+			names = append(names, v.titleOf(d))
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// ServeFile gives a member what is here of a file. Whoever knows its id has read the message.
+func (n handler) ServeFile(_ context.Context, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error {
+	r := n.room(req.Room)
+	if r == nil || !r.view.Load().member[d] {
+		n.count(ordering.NotMember)
+		return nil
+	}
+	f, err := n.cabinet.store.Read(files.ID(req.File))
+	if err != nil {
+		return nil // it is not here, or not enough of it
+	}
+	defer f.Close()
+	if req.Count == 0 {
+		return send(&wire.FileHashes{Hashes: f.Hashes()})
+	}
+	for i := req.First; i < req.First+min(req.Count, piecesAsked); i++ {
+		piece, err := f.Piece(i)
+		if err == nil && piece != nil {
+			err = send(&wire.FilePiece{Index: i, Data: piece})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
