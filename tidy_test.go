@@ -77,6 +77,7 @@ var closed = []struct {
 	{"chat", nil, nil},
 	{"chat/emoji", nil, nil},
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
+	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image"}},
 	{"chat/jsonline", []string{"chat"}, nil},
 	{"ordering", nil, nil},
 	{"ordering/control", []string{"ordering/..."}, []string{"go.etcd.io/raft"}},

@@ -61,7 +61,8 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	last.Edited, last.DeletedBy, last.Reactions = true, ana, []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}, Mine: true}}
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull}
 	n.Answers.View = chat.View{
-		Username: "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Peers: peers,
+		Portraits: []chat.Portrait{{Person: "ab12", Version: 7, Mine: true}},
+		Username:  "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Peers: peers,
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true,
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
 			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9},
@@ -140,6 +141,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		}
 	}
 	same("info", must(c.Info(ctx, "lobby", "n2/1"))(t), n.Answers.Info)
+	same("portrait", string(must(c.Portrait(ctx, "ab12"))(t)), "portrait of ab12")
 	same("comparison", must(c.Compare(ctx, "lobby", "Bob", "Ana"))(t), n.Answers.Comparison)
 	if err := c.SetVerified(ctx, "lobby", "Ana", true); err != nil {
 		t.Error(err)

@@ -38,6 +38,8 @@ var guestCalls = map[string]bool{
 	tertuliav1connect.ChatServiceConfirmationsProcedure: true,
 	tertuliav1connect.ChatServiceReadersProcedure:       true,
 	tertuliav1connect.ChatServiceMembersProcedure:       true,
+	tertuliav1connect.ChatServicePortraitProcedure:      true,
+	tertuliav1connect.ChatServiceSetPortraitProcedure:   true,
 	tertuliav1connect.ChatServiceCompareProcedure:       true,
 	tertuliav1connect.ChatServiceRoomsProcedure:         true,
 	tertuliav1connect.ChatServiceRoomProcedure:          true,

@@ -62,6 +62,8 @@ type Node interface {
 	JoinUser(ctx context.Context, room, username string) error
 	LeaveUser(ctx context.Context, room, username string) error
 	SetUsername(ctx context.Context, name string) error
+	SetPortrait(ctx context.Context, username string, jpeg []byte) error
+	Portrait(ctx context.Context, person string) ([]byte, error)
 	MarkRead(ctx context.Context, room, position string) error
 	ConfirmRead(ctx context.Context, room, username, id string) error
 	Confirmations(ctx context.Context, room, username, id string) ([]chat.Confirmation, error)

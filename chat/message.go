@@ -28,6 +28,7 @@ const (
 	KindDemoted  Kind = "demoted"  // a person is no administrator any more
 	KindRevoked  Kind = "revoked"  // an administrator ended an invite
 	KindRule     Kind = "rule"     // the room has another Rule, or has lost one
+	KindPortrait Kind = "picture"  // a person chose or removed a profile picture; on no page
 	KindUnknown  Kind = "unknown"
 )
 

@@ -11,6 +11,8 @@ type View struct {
 	Peers    []Peer
 	Online   int  // members of our rooms that are connected, apart from this node
 	Healthy  bool // the disk takes writes
+
+	Portraits []Portrait // without those of namesakes
 }
 
 // Status is what `tertulia status` shows.

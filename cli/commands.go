@@ -94,6 +94,7 @@ func (p program) rootCommand() *cobra.Command {
 		p.webhookCommand(),
 		p.roomsCommand(),
 		p.membersCommand(),
+		p.pictureCommand(),
 		p.backupCommand(),
 		p.restoreCommand(),
 		p.exportCommand(),

@@ -29,7 +29,7 @@ type authors map[ordering.DeviceKey][]storage.Author
 // authorOf returns what a line says of its author, if it says anything. The author is nobody's
 // namesake yet, but if he is one, this is the line.
 func authorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
-	if l == nil || !l.Readable || l.Sender == "" || e.Client == nil || !e.Kind.Encrypted() {
+	if l == nil || !l.Readable || l.Sender == "" || e.Client == nil || !e.Kind.Encrypted() || e.Kind == ordering.LinePortrait {
 		return storage.Author{}, false
 	}
 	a := storage.Author{Device: e.Origin.Device, Person: e.Client.Key, Name: l.Sender, Namesake: storage.Namesake{Line: e.Client.ID}}

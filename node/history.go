@@ -223,7 +223,7 @@ func (h *history) messageOf(ctx context.Context, r *room, row storage.Row) chat.
 // changeOf returns what a line that nobody spoke tells.
 func changeOf(k chat.Kind, l storage.Line) chat.Change {
 	switch k {
-	case chat.KindJoined, chat.KindLeft:
+	case chat.KindJoined, chat.KindLeft, chat.KindPortrait:
 		return chat.Change{Who: l.Sender}
 	case chat.KindRenamed:
 		return chat.Change{Who: l.Sender, Old: l.Text, New: l.Sender}
@@ -250,6 +250,8 @@ var kinds = map[ordering.Kind]chat.Kind{
 	ordering.LineSwitch:  chat.KindOrdering,
 	ordering.LineTitle:   chat.KindTitle,
 	ordering.LineRemoved: chat.KindRemoved,
+
+	ordering.LinePortrait: chat.KindPortrait,
 
 	ordering.LineEdited:    chat.KindEdited,
 	ordering.LineDeleted:   chat.KindDeleted,

@@ -22,6 +22,8 @@ type lines struct {
 	changedFrom string // the position from which on lines read otherwise than people were told
 	wanted      map[ordering.KeyID]*wanted
 	askAt       time.Time // the earliest that members are asked for keys again
+
+	portraitsDue bool // the room may lack a profile picture of somebody who writes here
 }
 
 // wanted says when to ask for a room key again.
@@ -48,7 +50,7 @@ func (ls *lines) load(ctx context.Context) error {
 	ls.authors = make(authors)
 	ls.authors.take(known)
 	ls.n.remember(ls.id, ls.n.id.origin.Device, known)
-	ls.census = -1
+	ls.census, ls.portraitsDue = -1, true
 	return err
 }
 
@@ -66,6 +68,7 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 		from = chat.BeforeAll
 	}
 	ls.changedFrom = chat.FirstOf(ls.changedFrom, from)
+	ls.notePortraits(w)
 	if len(w.Authors) > 0 {
 		ls.authors.take(w.Authors)
 		ls.n.remember(ls.id, ls.n.id.origin.Device, w.Authors)
@@ -106,6 +109,9 @@ func (ls *lines) line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		}
 	}
 	l := lineOf(e, p)
+	if e.Kind == ordering.LinePortrait && l.Readable {
+		l.Portrait = portraitIn(e, p)
+	}
 	if e.Kind == ordering.LineRenamed && l.Readable {
 		l.Text = ls.authors.formerName(e.Origin.Device, l.SenderKey, shownName(l.Text, e.Origin.Tag()))
 	}
@@ -117,7 +123,7 @@ func lineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if !e.Kind.Encrypted() {
 		return plainLine(e)
 	}
-	l := &storage.Line{Changes: e.Kind.Changes()}
+	l := &storage.Line{Changes: e.Kind.Changes() || e.Kind == ordering.LinePortrait}
 	if e.Client == nil {
 		return l // no person signed it
 	}
@@ -125,6 +131,9 @@ func lineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if p != nil {
 		l.Sender, l.Text, l.ReplyTo, l.Readable = shownName(p.Name, e.Origin.Tag()), p.Text, p.ReplyTo, true
 		l.Bot, l.File = p.Bot, p.File
+	}
+	if e.Kind == ordering.LinePortrait { // nothing to search, to fetch or to change
+		l.Text, l.File, l.ReplyTo = "", nil, nil
 	}
 	return l
 }

@@ -298,6 +298,7 @@ func (r *room) due(now time.Time) {
 		_, _ = r.outbox.rekey() // it logs what fails
 	}
 	r.presence.tell(now)
+	r.outbox.presentPortraits()
 	r.separation.settle(now)
 	if due := r.lines.keysDue(); !due.IsZero() && !now.Before(due) {
 		r.lines.askKeys(now)

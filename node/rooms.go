@@ -160,10 +160,11 @@ func (n *Node) View(ctx context.Context) (chat.View, error) {
 	if err != nil {
 		return chat.View{}, err
 	}
+	portraits, err := n.portraits(ctx)
 	return chat.View{
 		NodeID: n.id.nodeID, PeerID: n.PeerID(), Username: n.chosen(), Rooms: rooms,
-		Peers: n.peerList(), Online: n.online(), Healthy: n.diskState.Load() == nil,
-	}, nil
+		Peers: n.peerList(), Online: n.online(), Healthy: n.diskState.Load() == nil, Portraits: portraits,
+	}, err
 }
 
 // online counts the members of our rooms that are connected: whoever else is

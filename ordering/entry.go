@@ -48,6 +48,8 @@ const (
 	LineDeleted   Kind = 25 // Payload: the message ReplyTo is deleted
 	LineReacted   Kind = 26 // Payload: the person puts the emoji Text under the message ReplyTo
 	LineUnreacted Kind = 27 // Payload: the person takes it away
+
+	LinePortrait Kind = 30 // Payload: Text is the profile picture of the person in base64, or empty for none
 )
 
 // IsLine reports whether the kind is a line of the history.
@@ -73,7 +75,7 @@ func (k Kind) NeedsStamp() bool { return k == LineMessage || k > LineRemoved }
 
 // Known reports whether this version of the program knows the kind.
 func (k Kind) Known() bool {
-	return k >= KindGenesis && k <= KindNull || k >= LineMessage && k <= LineUnreacted
+	return k >= KindGenesis && k <= KindNull || k >= LineMessage && k <= LineUnreacted || k == LinePortrait
 }
 
 // Stamp is a client's signature on a message that it hands to a node

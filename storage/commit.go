@@ -63,6 +63,8 @@ type Line struct {
 	Readable  bool
 	Changes   bool           // it changes the line ReplyTo, and is none to read itself
 	KeyID     ordering.KeyID // the room key that sealed it
+
+	Portrait *Portrait // only with Changes; Store.Portrait reads it, and rows need not have it
 }
 
 // Opened replaces an unreadable line. One that stays unreadable may change its

@@ -73,6 +73,7 @@ func (t *writer) keepEntry(id ordering.RoomID, room int64, x *Entry) (num int64,
 		if x.Line != nil {
 			t.now.lines = append(t.now.lines, rowOf(num, x))
 			t.stamps.add(id, r.stamp)
+			t.keepPortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
 			shown = 1 + t.settle(room, num, r.place, r.stamp)
 			if x.Line.Changes {
 				shown, t.now.others, t.changes = 0, true, true
@@ -181,6 +182,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	}
 	st := stampOf(e.Client, &o.Line)
 	t.stamps.add(id, st)
+	t.keepPortrait(room, o.ID.Origin.Device, o.Line.Portrait)
 	t.index()
 	t.now.others = true
 	about, aboutSeq := t.about(&o.Line)

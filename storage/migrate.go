@@ -32,6 +32,7 @@ var migrations = []string{
 	mustRead("migrations/0014.sql"),
 	mustRead("migrations/0015.sql"),
 	mustRead("migrations/0016.sql"),
+	mustRead("migrations/0017.sql"),
 }
 
 func mustRead(name string) string {

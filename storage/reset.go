@@ -147,7 +147,7 @@ func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 		t.exec(setSearchable) // numbers may be given again
 		return true
 	}
-	for _, table := range []string{"authors", "emitted", "control", "control_snapshots", "control_log", "seen", "outlines"} {
+	for _, table := range []string{"authors", "portraits", "emitted", "control", "control_snapshots", "control_log", "seen", "outlines"} {
 		t.exec(`DELETE FROM `+table+` WHERE room = ?`, num)
 	}
 	t.exec(`DELETE FROM rooms WHERE num = ?`, num)

@@ -248,7 +248,7 @@ func rowOf(m *chat.Message) row {
 		case m.Edited:
 			r.clock = tr(textEdited) + " " + r.clock
 		}
-	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule:
+	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait:
 		if r.kind, r.text = rowSystem, changeText(m); m.Change.Overruled {
 			r.text = tr(textOverruled, args{"Line": r.text})
 		}
@@ -281,6 +281,8 @@ func changeText(m *chat.Message) string {
 		return tr(textJoinedRoom, args{"Name": author})
 	case chat.KindLeft:
 		return tr(textLeftRoom, args{"Name": author})
+	case chat.KindPortrait: // only an earlier version stores it as a line
+		return tr(textPortraitLine, args{"Name": author})
 	case chat.KindRemoved:
 		return tr(textRemovedLine, who)
 	case chat.KindRenamed:

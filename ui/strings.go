@@ -330,6 +330,8 @@ const (
 	textSend             = "Send"
 	textCancelReply      = "Cancel reply"
 
+	textPortraitLine = "{{.Name}} changed their profile picture"
+
 	textKeyHelp     = "Keyboard shortcuts"
 	textKeySend     = "Send the message"
 	textKeyLine     = "Begin a new line"

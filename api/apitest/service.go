@@ -321,6 +321,14 @@ func (n *Node) LeaveUser(_ context.Context, _, username string) error {
 
 func (n *Node) SetUsername(_ context.Context, name string) error { return n.note("username %s", name) }
 
+func (n *Node) SetPortrait(_ context.Context, username string, jpeg []byte) error {
+	return n.note("portrait of %s: %s", username, jpeg)
+}
+
+func (n *Node) Portrait(_ context.Context, person string) ([]byte, error) {
+	return []byte("portrait of " + person), nil
+}
+
 func (n *Node) Typing(_ context.Context, room string) error { return n.note("typing %s", room) }
 
 func (n *Node) LeaveRoom(_ context.Context, room string) error { return n.note("leave room %s", room) }

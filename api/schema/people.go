@@ -29,6 +29,14 @@ func chatPerson(p *pb.Person) chat.Person {
 	return chat.Person{Name: p.GetName(), ID: p.GetId(), Bot: p.GetBot(), Owner: p.GetOwner(), Verified: p.GetVerified(), Namesake: chat.Namesake(p.GetNamesake()), Tag: p.GetTag()}
 }
 
+func portrait(p chat.Portrait) *pb.PortraitInfo {
+	return &pb.PortraitInfo{Person: p.Person, Version: p.Version, Mine: p.Mine}
+}
+
+func chatPortrait(p *pb.PortraitInfo) chat.Portrait {
+	return chat.Portrait{Person: p.GetPerson(), Version: p.GetVersion(), Mine: p.GetMine()}
+}
+
 // Comparison returns c as the service sends it.
 func Comparison(c chat.Comparison) *pb.CompareResponse {
 	return &pb.CompareResponse{Person: person(c.Person), Code: c.Code}

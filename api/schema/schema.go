@@ -222,26 +222,28 @@ func chatMember(m *pb.Member) chat.Member {
 // View returns v as the service sends it.
 func View(v chat.View) *pb.ViewResponse {
 	return &pb.ViewResponse{
-		NodeId:   v.NodeID,
-		PeerId:   v.PeerID,
-		Username: v.Username,
-		Rooms:    Rooms(v.Rooms),
-		Peers:    each(v.Peers, peer),
-		Online:   int64(v.Online),
-		Healthy:  v.Healthy,
+		NodeId:    v.NodeID,
+		PeerId:    v.PeerID,
+		Username:  v.Username,
+		Portraits: each(v.Portraits, portrait),
+		Rooms:     Rooms(v.Rooms),
+		Peers:     each(v.Peers, peer),
+		Online:    int64(v.Online),
+		Healthy:   v.Healthy,
 	}
 }
 
 // ChatView is the inverse of View.
 func ChatView(v *pb.ViewResponse) chat.View {
 	return chat.View{
-		NodeID:   v.GetNodeId(),
-		PeerID:   v.GetPeerId(),
-		Username: v.GetUsername(),
-		Rooms:    ChatRooms(v.GetRooms()),
-		Peers:    each(v.GetPeers(), chatPeer),
-		Online:   int(v.GetOnline()),
-		Healthy:  v.GetHealthy(),
+		NodeID:    v.GetNodeId(),
+		PeerID:    v.GetPeerId(),
+		Username:  v.GetUsername(),
+		Portraits: each(v.GetPortraits(), chatPortrait),
+		Rooms:     ChatRooms(v.GetRooms()),
+		Peers:     each(v.GetPeers(), chatPeer),
+		Online:    int(v.GetOnline()),
+		Healthy:   v.GetHealthy(),
 	}
 }
 
@@ -492,7 +494,7 @@ func ChatTime(ms int64) time.Time {
 // kindOf returns the kind that a node tells. A newer one may know others.
 func kindOf(name string) chat.Kind {
 	switch k := chat.Kind(name); k {
-	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindUnknown,
+	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindUnknown,
 		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted:
 		return k
 	}

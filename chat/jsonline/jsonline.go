@@ -192,6 +192,8 @@ func changed(m *chat.Message) string {
 		return who + " joined"
 	case chat.KindLeft:
 		return who + " left"
+	case chat.KindPortrait:
+		return who + " changed their profile picture"
 	case chat.KindRemoved:
 		return by + " removed " + c.Who
 	case chat.KindRenamed:

@@ -14,6 +14,9 @@ func (p *Printer) Message(m chat.Message) {
 		p.json(jsonline.MessageOf(m))
 		return
 	}
+	if m.Kind == chat.KindPortrait {
+		return
+	}
 	if p.pane != nil {
 		p.pane.add(m)
 		return

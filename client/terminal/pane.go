@@ -132,7 +132,7 @@ func (p *pane) update(m chat.Message, known bool) {
 		i = p.typed(m.ClientID)
 	}
 	if i == nil {
-		if !known {
+		if !known && m.Kind != chat.KindPortrait {
 			p.add(m)
 		}
 		return

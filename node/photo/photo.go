@@ -8,6 +8,8 @@ import (
 	"errors"
 	"io"
 	"slices"
+
+	"tertulia/chat/picture"
 )
 
 // Clean returns a file of a type without what it tells of its author. It leaves types that it does not know as they
@@ -118,31 +120,12 @@ var exifHead = []byte("Exif\x00\x00")
 
 // sideUp returns metadata that only say which side of the picture is up, as other metadata do; nil if they do not.
 func sideUp(tiff []byte) []byte {
-	const orientation = 0x0112
-	var order binary.ByteOrder = binary.BigEndian
-	if bytes.HasPrefix(tiff, []byte("II")) {
-		order = binary.LittleEndian
-	}
-	if len(tiff) < 8 {
+	orientation := picture.Orientation(tiff)
+	if orientation == 0 {
 		return nil
 	}
-	at := int64(order.Uint32(tiff[4:]))
-	if at+2 > int64(len(tiff)) {
-		return nil
-	}
-	fields := tiff[at+2:]
-	for range order.Uint16(tiff[at:]) {
-		if len(fields) < 12 {
-			return nil
-		}
-		if order.Uint16(fields) == orientation {
-			value := order.Uint16(fields[8:])
-			only := slices.Concat(exifHead, []byte("MM\x00\x2a\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01"))
-			return append(binary.BigEndian.AppendUint16(only, value), 0, 0, 0, 0, 0, 0)
-		}
-		fields = fields[12:]
-	}
-	return nil
+	only := slices.Concat(exifHead, []byte("MM\x00\x2a\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01"))
+	return append(binary.BigEndian.AppendUint16(only, orientation), 0, 0, 0, 0, 0, 0)
 }
 
 // copyScan copies the points of a picture, up to the next marker.

@@ -14,7 +14,7 @@ import (
 	"testing"
 )
 
-func picture() image.Image {
+func sample() image.Image {
 	p := image.NewRGBA(image.Rect(0, 0, 320, 200))
 	for x := range 320 {
 		for y := range 200 {
@@ -90,7 +90,7 @@ func clean(t *testing.T, b []byte, mediaType string) []byte {
 
 func TestAPhotoKeepsItsPointsAndWhichSideIsUpAndNothingElse(t *testing.T) {
 	var b bytes.Buffer
-	if err := jpeg.Encode(&b, picture(), nil); err != nil {
+	if err := jpeg.Encode(&b, sample(), nil); err != nil {
 		t.Fatal(err)
 	}
 	plain := b.Bytes()
@@ -118,7 +118,7 @@ func TestAPhotoKeepsItsPointsAndWhichSideIsUpAndNothingElse(t *testing.T) {
 
 func TestAPNGLosesItsTexts(t *testing.T) {
 	var b bytes.Buffer
-	if err := png.Encode(&b, picture()); err != nil {
+	if err := png.Encode(&b, sample()); err != nil {
 		t.Fatal(err)
 	}
 	plain := b.Bytes()
@@ -135,7 +135,7 @@ func TestAWebPAndAPhotoWithStrayBytesLoseTheirPlace(t *testing.T) {
 		t.Errorf("it became %q", got)
 	}
 	var b bytes.Buffer
-	if err := jpeg.Encode(&b, picture(), nil); err != nil {
+	if err := jpeg.Encode(&b, sample(), nil); err != nil {
 		t.Fatal(err)
 	}
 	stray := slices.Concat(b.Bytes()[:2], []byte("ab"), segment(0xe1, exif()), b.Bytes()[2:])

@@ -7367,7 +7367,9 @@ type ViewResponse struct {
 	// Members of the node's rooms that are connected, the node excepted.
 	Online int64 `protobuf:"varint,6,opt,name=online,proto3" json:"online,omitempty"`
 	// The disk takes writes.
-	Healthy       bool `protobuf:"varint,7,opt,name=healthy,proto3" json:"healthy,omitempty"`
+	Healthy bool `protobuf:"varint,7,opt,name=healthy,proto3" json:"healthy,omitempty"`
+	// Without those of namesakes.
+	Portraits     []*PortraitInfo `protobuf:"bytes,8,rep,name=portraits,proto3" json:"portraits,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7449,6 +7451,13 @@ func (x *ViewResponse) GetHealthy() bool {
 		return x.Healthy
 	}
 	return false
+}
+
+func (x *ViewResponse) GetPortraits() []*PortraitInfo {
+	if x != nil {
+		return x.Portraits
+	}
+	return nil
 }
 
 type ChangesRequest struct {
@@ -7995,6 +8004,248 @@ func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
 	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
 }
 
+type SetPortraitRequest struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Username string                 `protobuf:"bytes,1,opt,name=username,proto3" json:"username,omitempty"`
+	// A square of at most 160 pixels a side and 16 KiB. Empty removes the picture.
+	Jpeg          []byte `protobuf:"bytes,2,opt,name=jpeg,proto3" json:"jpeg,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetPortraitRequest) Reset() {
+	*x = SetPortraitRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetPortraitRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetPortraitRequest) ProtoMessage() {}
+
+func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
+func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
+}
+
+func (x *SetPortraitRequest) GetUsername() string {
+	if x != nil {
+		return x.Username
+	}
+	return ""
+}
+
+func (x *SetPortraitRequest) GetJpeg() []byte {
+	if x != nil {
+		return x.Jpeg
+	}
+	return nil
+}
+
+type SetPortraitResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetPortraitResponse) Reset() {
+	*x = SetPortraitResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetPortraitResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetPortraitResponse) ProtoMessage() {}
+
+func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
+func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
+}
+
+type PortraitRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// As Person.id.
+	Person        string `protobuf:"bytes,1,opt,name=person,proto3" json:"person,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PortraitRequest) Reset() {
+	*x = PortraitRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PortraitRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PortraitRequest) ProtoMessage() {}
+
+func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
+func (*PortraitRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
+}
+
+func (x *PortraitRequest) GetPerson() string {
+	if x != nil {
+		return x.Person
+	}
+	return ""
+}
+
+type PortraitResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Jpeg          []byte                 `protobuf:"bytes,1,opt,name=jpeg,proto3" json:"jpeg,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PortraitResponse) Reset() {
+	*x = PortraitResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PortraitResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PortraitResponse) ProtoMessage() {}
+
+func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
+func (*PortraitResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
+}
+
+func (x *PortraitResponse) GetJpeg() []byte {
+	if x != nil {
+		return x.Jpeg
+	}
+	return nil
+}
+
+// PortraitInfo says that a person has a profile picture.
+type PortraitInfo struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// As Person.id.
+	Person string `protobuf:"bytes,1,opt,name=person,proto3" json:"person,omitempty"`
+	// Rises with each picture that the person chooses.
+	Version int64 `protobuf:"varint,2,opt,name=version,proto3" json:"version,omitempty"`
+	// The person is ViewResponse.username.
+	Mine          bool `protobuf:"varint,3,opt,name=mine,proto3" json:"mine,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PortraitInfo) Reset() {
+	*x = PortraitInfo{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PortraitInfo) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PortraitInfo) ProtoMessage() {}
+
+func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
+func (*PortraitInfo) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
+}
+
+func (x *PortraitInfo) GetPerson() string {
+	if x != nil {
+		return x.Person
+	}
+	return ""
+}
+
+func (x *PortraitInfo) GetVersion() int64 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
+func (x *PortraitInfo) GetMine() bool {
+	if x != nil {
+		return x.Mine
+	}
+	return false
+}
+
 type MarkReadRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
@@ -8005,7 +8256,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8017,7 +8268,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8030,7 +8281,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -8055,7 +8306,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8067,7 +8318,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8080,7 +8331,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
 }
 
 type ExportRequest struct {
@@ -8094,7 +8345,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8106,7 +8357,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8119,7 +8370,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -8146,7 +8397,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8158,7 +8409,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8171,7 +8422,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -8193,7 +8444,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8205,7 +8456,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8218,7 +8469,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -8246,7 +8497,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8258,7 +8509,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8271,7 +8522,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -8296,7 +8547,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8308,7 +8559,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8321,7 +8572,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
 }
 
 type EventsResponse struct {
@@ -8348,7 +8599,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8360,7 +8611,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8373,7 +8624,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -8478,7 +8729,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8490,7 +8741,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8503,7 +8754,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -8522,7 +8773,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8534,7 +8785,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8547,7 +8798,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -9087,7 +9338,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\atime_ms\x18\a \x01(\x03R\x06timeMs\x12\x16\n" +
 	"\x06enough\x18\b \x01(\x03R\x06enough\x12\x18\n" +
 	"\acreator\x18\t \x01(\bR\acreator\"\r\n" +
-	"\vViewRequest\"\xe4\x01\n" +
+	"\vViewRequest\"\x9d\x02\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x1a\n" +
@@ -9095,7 +9346,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05rooms\x18\x04 \x03(\v2\x15.tertulia.v1.RoomInfoR\x05rooms\x12'\n" +
 	"\x05peers\x18\x05 \x03(\v2\x11.tertulia.v1.PeerR\x05peers\x12\x16\n" +
 	"\x06online\x18\x06 \x01(\x03R\x06online\x12\x18\n" +
-	"\ahealthy\x18\a \x01(\bR\ahealthy\"\x10\n" +
+	"\ahealthy\x18\a \x01(\bR\ahealthy\x127\n" +
+	"\tportraits\x18\b \x03(\v2\x19.tertulia.v1.PortraitInfoR\tportraits\"\x10\n" +
 	"\x0eChangesRequest\"\xb0\x01\n" +
 	"\x0fChangesResponse\x12\x10\n" +
 	"\x03all\x18\x01 \x01(\bR\x03all\x12\x12\n" +
@@ -9132,7 +9384,19 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bmessages\x18\x01 \x03(\v2\x14.tertulia.v1.MessageR\bmessages\"0\n" +
 	"\x12SetUsernameRequest\x12\x1a\n" +
 	"\busername\x18\x01 \x01(\tR\busername\"\x15\n" +
-	"\x13SetUsernameResponse\"A\n" +
+	"\x13SetUsernameResponse\"D\n" +
+	"\x12SetPortraitRequest\x12\x1a\n" +
+	"\busername\x18\x01 \x01(\tR\busername\x12\x12\n" +
+	"\x04jpeg\x18\x02 \x01(\fR\x04jpeg\"\x15\n" +
+	"\x13SetPortraitResponse\")\n" +
+	"\x0fPortraitRequest\x12\x16\n" +
+	"\x06person\x18\x01 \x01(\tR\x06person\"&\n" +
+	"\x10PortraitResponse\x12\x12\n" +
+	"\x04jpeg\x18\x01 \x01(\fR\x04jpeg\"T\n" +
+	"\fPortraitInfo\x12\x16\n" +
+	"\x06person\x18\x01 \x01(\tR\x06person\x12\x18\n" +
+	"\aversion\x18\x02 \x01(\x03R\aversion\x12\x12\n" +
+	"\x04mine\x18\x03 \x01(\bR\x04mine\"A\n" +
 	"\x0fMarkReadRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\bposition\x18\x02 \x01(\fR\bposition\"\x12\n" +
@@ -9168,7 +9432,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data2\x8b\x1f\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data2\xa6 \n" +
 	"\vChatService\x12G\n" +
 	"\bJoinUser\x12\x1c.tertulia.v1.JoinUserRequest\x1a\x1d.tertulia.v1.JoinUserResponse\x12P\n" +
 	"\vSendMessage\x12\x1f.tertulia.v1.SendMessageRequest\x1a .tertulia.v1.SendMessageResponse\x12S\n" +
@@ -9216,7 +9480,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04Page\x12\x18.tertulia.v1.PageRequest\x1a\x19.tertulia.v1.PageResponse\x12>\n" +
 	"\x05Since\x12\x19.tertulia.v1.SinceRequest\x1a\x1a.tertulia.v1.SinceResponse\x12A\n" +
 	"\x06Finals\x12\x1a.tertulia.v1.FinalsRequest\x1a\x1b.tertulia.v1.FinalsResponse\x12P\n" +
-	"\vSetUsername\x12\x1f.tertulia.v1.SetUsernameRequest\x1a .tertulia.v1.SetUsernameResponse\x12G\n" +
+	"\vSetUsername\x12\x1f.tertulia.v1.SetUsernameRequest\x1a .tertulia.v1.SetUsernameResponse\x12P\n" +
+	"\vSetPortrait\x12\x1f.tertulia.v1.SetPortraitRequest\x1a .tertulia.v1.SetPortraitResponse\x12G\n" +
+	"\bPortrait\x12\x1c.tertulia.v1.PortraitRequest\x1a\x1d.tertulia.v1.PortraitResponse\x12G\n" +
 	"\bMarkRead\x12\x1c.tertulia.v1.MarkReadRequest\x1a\x1d.tertulia.v1.MarkReadResponse\x12;\n" +
 	"\x04Info\x12\x18.tertulia.v1.InfoRequest\x1a\x19.tertulia.v1.InfoResponse\x12M\n" +
 	"\n" +
@@ -9241,7 +9507,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 141)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 146)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                   // 0: tertulia.v1.Error
 	(*Message)(nil),                 // 1: tertulia.v1.Message
@@ -9370,20 +9636,25 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*FinalsResponse)(nil),          // 124: tertulia.v1.FinalsResponse
 	(*SetUsernameRequest)(nil),      // 125: tertulia.v1.SetUsernameRequest
 	(*SetUsernameResponse)(nil),     // 126: tertulia.v1.SetUsernameResponse
-	(*MarkReadRequest)(nil),         // 127: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),        // 128: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),           // 129: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),          // 130: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),           // 131: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),          // 132: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),           // 133: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),          // 134: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),           // 135: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),          // 136: tertulia.v1.BackupResponse
-	nil,                             // 137: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                             // 138: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                             // 139: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                             // 140: tertulia.v1.ChangesResponse.RoomsEntry
+	(*SetPortraitRequest)(nil),      // 127: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),     // 128: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),         // 129: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),        // 130: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),            // 131: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),         // 132: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),        // 133: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),           // 134: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),          // 135: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),           // 136: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),          // 137: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),           // 138: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),          // 139: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),           // 140: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),          // 141: tertulia.v1.BackupResponse
+	nil,                             // 142: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                             // 143: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                             // 144: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                             // 145: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	13,  // 0: tertulia.v1.Message.change:type_name -> tertulia.v1.Change
@@ -9402,11 +9673,11 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	17,  // 13: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	18,  // 14: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	18,  // 15: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	137, // 16: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	142, // 16: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	27,  // 17: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	22,  // 18: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	23,  // 19: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	138, // 20: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	143, // 20: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
 	31,  // 21: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
 	35,  // 22: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
 	32,  // 23: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
@@ -9440,128 +9711,133 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	105, // 51: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
 	25,  // 52: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
 	28,  // 53: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	139, // 54: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	144, // 54: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
 	26,  // 55: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
 	114, // 56: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
 	16,  // 57: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
 	25,  // 58: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	140, // 59: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	1,   // 60: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 61: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 62: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	16,  // 63: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	14,  // 64: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	29,  // 65: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	31,  // 66: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	33,  // 67: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	3,   // 68: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	5,   // 69: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	7,   // 70: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	9,   // 71: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	37,  // 72: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	41,  // 73: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	43,  // 74: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	45,  // 75: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	47,  // 76: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	50,  // 77: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	64,  // 78: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	70,  // 79: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	66,  // 80: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	68,  // 81: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	72,  // 82: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	74,  // 83: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	76,  // 84: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	78,  // 85: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	80,  // 86: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	82,  // 87: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	84,  // 88: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	86,  // 89: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	88,  // 90: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	90,  // 91: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	92,  // 92: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	94,  // 93: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	96,  // 94: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	98,  // 95: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	101, // 96: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	103, // 97: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	106, // 98: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	108, // 99: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	110, // 100: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	112, // 101: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	115, // 102: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	117, // 103: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	119, // 104: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	121, // 105: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	123, // 106: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	125, // 107: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	127, // 108: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	53,  // 109: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	55,  // 110: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	57,  // 111: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	59,  // 112: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	62,  // 113: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	135, // 114: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	129, // 115: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	131, // 116: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	133, // 117: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	30,  // 118: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	32,  // 119: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	34,  // 120: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	4,   // 121: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	6,   // 122: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	8,   // 123: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	10,  // 124: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	40,  // 125: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	42,  // 126: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	44,  // 127: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	46,  // 128: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	49,  // 129: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	51,  // 130: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	65,  // 131: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	71,  // 132: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	67,  // 133: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	69,  // 134: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	73,  // 135: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	75,  // 136: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	77,  // 137: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	79,  // 138: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	81,  // 139: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	83,  // 140: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	85,  // 141: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	87,  // 142: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	89,  // 143: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	91,  // 144: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	93,  // 145: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	95,  // 146: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	97,  // 147: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	99,  // 148: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	102, // 149: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	104, // 150: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	107, // 151: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	109, // 152: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	111, // 153: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	113, // 154: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	116, // 155: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	118, // 156: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	120, // 157: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	122, // 158: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	124, // 159: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	126, // 160: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	128, // 161: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	54,  // 162: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	56,  // 163: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	58,  // 164: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	60,  // 165: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	63,  // 166: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	136, // 167: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	130, // 168: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	132, // 169: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	134, // 170: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	118, // [118:171] is the sub-list for method output_type
-	65,  // [65:118] is the sub-list for method input_type
-	65,  // [65:65] is the sub-list for extension type_name
-	65,  // [65:65] is the sub-list for extension extendee
-	0,   // [0:65] is the sub-list for field type_name
+	131, // 59: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	145, // 60: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	1,   // 61: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 62: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 63: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	16,  // 64: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	14,  // 65: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	29,  // 66: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	31,  // 67: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	33,  // 68: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	3,   // 69: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	5,   // 70: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	7,   // 71: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	9,   // 72: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	37,  // 73: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	41,  // 74: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	43,  // 75: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	45,  // 76: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	47,  // 77: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	50,  // 78: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	64,  // 79: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	70,  // 80: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	66,  // 81: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	68,  // 82: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	72,  // 83: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	74,  // 84: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	76,  // 85: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	78,  // 86: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	80,  // 87: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	82,  // 88: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	84,  // 89: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	86,  // 90: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	88,  // 91: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	90,  // 92: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	92,  // 93: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	94,  // 94: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	96,  // 95: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	98,  // 96: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	101, // 97: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	103, // 98: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	106, // 99: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	108, // 100: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	110, // 101: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	112, // 102: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	115, // 103: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	117, // 104: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	119, // 105: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	121, // 106: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	123, // 107: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	125, // 108: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	127, // 109: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	129, // 110: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	132, // 111: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	53,  // 112: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	55,  // 113: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	57,  // 114: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	59,  // 115: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	62,  // 116: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	140, // 117: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	134, // 118: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	136, // 119: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	138, // 120: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	30,  // 121: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	32,  // 122: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	34,  // 123: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	4,   // 124: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	6,   // 125: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	8,   // 126: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	10,  // 127: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	40,  // 128: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	42,  // 129: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	44,  // 130: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	46,  // 131: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	49,  // 132: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	51,  // 133: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	65,  // 134: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	71,  // 135: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	67,  // 136: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	69,  // 137: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	73,  // 138: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	75,  // 139: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	77,  // 140: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	79,  // 141: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	81,  // 142: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	83,  // 143: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	85,  // 144: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	87,  // 145: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	89,  // 146: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	91,  // 147: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	93,  // 148: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	95,  // 149: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	97,  // 150: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	99,  // 151: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	102, // 152: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	104, // 153: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	107, // 154: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	109, // 155: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	111, // 156: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	113, // 157: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	116, // 158: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	118, // 159: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	120, // 160: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	122, // 161: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	124, // 162: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	126, // 163: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	128, // 164: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	130, // 165: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	133, // 166: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	54,  // 167: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	56,  // 168: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	58,  // 169: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	60,  // 170: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	63,  // 171: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	141, // 172: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	135, // 173: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	137, // 174: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	139, // 175: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	121, // [121:176] is the sub-list for method output_type
+	66,  // [66:121] is the sub-list for method input_type
+	66,  // [66:66] is the sub-list for extension type_name
+	66,  // [66:66] is the sub-list for extension extendee
+	0,   // [0:66] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -9582,7 +9858,7 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   141,
+			NumMessages:   146,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

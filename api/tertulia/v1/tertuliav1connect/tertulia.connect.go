@@ -139,6 +139,10 @@ const (
 	ChatServiceFinalsProcedure = "/tertulia.v1.ChatService/Finals"
 	// ChatServiceSetUsernameProcedure is the fully-qualified name of the ChatService's SetUsername RPC.
 	ChatServiceSetUsernameProcedure = "/tertulia.v1.ChatService/SetUsername"
+	// ChatServiceSetPortraitProcedure is the fully-qualified name of the ChatService's SetPortrait RPC.
+	ChatServiceSetPortraitProcedure = "/tertulia.v1.ChatService/SetPortrait"
+	// ChatServicePortraitProcedure is the fully-qualified name of the ChatService's Portrait RPC.
+	ChatServicePortraitProcedure = "/tertulia.v1.ChatService/Portrait"
 	// ChatServiceMarkReadProcedure is the fully-qualified name of the ChatService's MarkRead RPC.
 	ChatServiceMarkReadProcedure = "/tertulia.v1.ChatService/MarkRead"
 	// ChatServiceInfoProcedure is the fully-qualified name of the ChatService's Info RPC.
@@ -265,6 +269,10 @@ type ChatServiceClient interface {
 	Finals(context.Context, *connect.Request[v1.FinalsRequest]) (*connect.Response[v1.FinalsResponse], error)
 	// SetUsername chooses the name of the node's profile.
 	SetUsername(context.Context, *connect.Request[v1.SetUsernameRequest]) (*connect.Response[v1.SetUsernameResponse], error)
+	// SetPortrait gives a person a profile picture in all rooms, or removes it.
+	SetPortrait(context.Context, *connect.Request[v1.SetPortraitRequest]) (*connect.Response[v1.SetPortraitResponse], error)
+	// Portrait returns a profile picture that View lists.
+	Portrait(context.Context, *connect.Request[v1.PortraitRequest]) (*connect.Response[v1.PortraitResponse], error)
 	// MarkRead moves the mark up to which the profile has read a room. It stays
 	// on the node.
 	MarkRead(context.Context, *connect.Request[v1.MarkReadRequest]) (*connect.Response[v1.MarkReadResponse], error)
@@ -561,6 +569,18 @@ func NewChatServiceClient(httpClient connect.HTTPClient, baseURL string, opts ..
 			connect.WithSchema(chatServiceMethods.ByName("SetUsername")),
 			connect.WithClientOptions(opts...),
 		),
+		setPortrait: connect.NewClient[v1.SetPortraitRequest, v1.SetPortraitResponse](
+			httpClient,
+			baseURL+ChatServiceSetPortraitProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("SetPortrait")),
+			connect.WithClientOptions(opts...),
+		),
+		portrait: connect.NewClient[v1.PortraitRequest, v1.PortraitResponse](
+			httpClient,
+			baseURL+ChatServicePortraitProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("Portrait")),
+			connect.WithClientOptions(opts...),
+		),
 		markRead: connect.NewClient[v1.MarkReadRequest, v1.MarkReadResponse](
 			httpClient,
 			baseURL+ChatServiceMarkReadProcedure,
@@ -669,6 +689,8 @@ type chatServiceClient struct {
 	since           *connect.Client[v1.SinceRequest, v1.SinceResponse]
 	finals          *connect.Client[v1.FinalsRequest, v1.FinalsResponse]
 	setUsername     *connect.Client[v1.SetUsernameRequest, v1.SetUsernameResponse]
+	setPortrait     *connect.Client[v1.SetPortraitRequest, v1.SetPortraitResponse]
+	portrait        *connect.Client[v1.PortraitRequest, v1.PortraitResponse]
 	markRead        *connect.Client[v1.MarkReadRequest, v1.MarkReadResponse]
 	info            *connect.Client[v1.InfoRequest, v1.InfoResponse]
 	renameRoom      *connect.Client[v1.RenameRoomRequest, v1.RenameRoomResponse]
@@ -896,6 +918,16 @@ func (c *chatServiceClient) SetUsername(ctx context.Context, req *connect.Reques
 	return c.setUsername.CallUnary(ctx, req)
 }
 
+// SetPortrait calls tertulia.v1.ChatService.SetPortrait.
+func (c *chatServiceClient) SetPortrait(ctx context.Context, req *connect.Request[v1.SetPortraitRequest]) (*connect.Response[v1.SetPortraitResponse], error) {
+	return c.setPortrait.CallUnary(ctx, req)
+}
+
+// Portrait calls tertulia.v1.ChatService.Portrait.
+func (c *chatServiceClient) Portrait(ctx context.Context, req *connect.Request[v1.PortraitRequest]) (*connect.Response[v1.PortraitResponse], error) {
+	return c.portrait.CallUnary(ctx, req)
+}
+
 // MarkRead calls tertulia.v1.ChatService.MarkRead.
 func (c *chatServiceClient) MarkRead(ctx context.Context, req *connect.Request[v1.MarkReadRequest]) (*connect.Response[v1.MarkReadResponse], error) {
 	return c.markRead.CallUnary(ctx, req)
@@ -1049,6 +1081,10 @@ type ChatServiceHandler interface {
 	Finals(context.Context, *connect.Request[v1.FinalsRequest]) (*connect.Response[v1.FinalsResponse], error)
 	// SetUsername chooses the name of the node's profile.
 	SetUsername(context.Context, *connect.Request[v1.SetUsernameRequest]) (*connect.Response[v1.SetUsernameResponse], error)
+	// SetPortrait gives a person a profile picture in all rooms, or removes it.
+	SetPortrait(context.Context, *connect.Request[v1.SetPortraitRequest]) (*connect.Response[v1.SetPortraitResponse], error)
+	// Portrait returns a profile picture that View lists.
+	Portrait(context.Context, *connect.Request[v1.PortraitRequest]) (*connect.Response[v1.PortraitResponse], error)
 	// MarkRead moves the mark up to which the profile has read a room. It stays
 	// on the node.
 	MarkRead(context.Context, *connect.Request[v1.MarkReadRequest]) (*connect.Response[v1.MarkReadResponse], error)
@@ -1341,6 +1377,18 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 		connect.WithSchema(chatServiceMethods.ByName("SetUsername")),
 		connect.WithHandlerOptions(opts...),
 	)
+	chatServiceSetPortraitHandler := connect.NewUnaryHandler(
+		ChatServiceSetPortraitProcedure,
+		svc.SetPortrait,
+		connect.WithSchema(chatServiceMethods.ByName("SetPortrait")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServicePortraitHandler := connect.NewUnaryHandler(
+		ChatServicePortraitProcedure,
+		svc.Portrait,
+		connect.WithSchema(chatServiceMethods.ByName("Portrait")),
+		connect.WithHandlerOptions(opts...),
+	)
 	chatServiceMarkReadHandler := connect.NewUnaryHandler(
 		ChatServiceMarkReadProcedure,
 		svc.MarkRead,
@@ -1489,6 +1537,10 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 			chatServiceFinalsHandler.ServeHTTP(w, r)
 		case ChatServiceSetUsernameProcedure:
 			chatServiceSetUsernameHandler.ServeHTTP(w, r)
+		case ChatServiceSetPortraitProcedure:
+			chatServiceSetPortraitHandler.ServeHTTP(w, r)
+		case ChatServicePortraitProcedure:
+			chatServicePortraitHandler.ServeHTTP(w, r)
 		case ChatServiceMarkReadProcedure:
 			chatServiceMarkReadHandler.ServeHTTP(w, r)
 		case ChatServiceInfoProcedure:
@@ -1688,6 +1740,14 @@ func (UnimplementedChatServiceHandler) Finals(context.Context, *connect.Request[
 
 func (UnimplementedChatServiceHandler) SetUsername(context.Context, *connect.Request[v1.SetUsernameRequest]) (*connect.Response[v1.SetUsernameResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.SetUsername is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) SetPortrait(context.Context, *connect.Request[v1.SetPortraitRequest]) (*connect.Response[v1.SetPortraitResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.SetPortrait is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) Portrait(context.Context, *connect.Request[v1.PortraitRequest]) (*connect.Response[v1.PortraitResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.Portrait is not implemented"))
 }
 
 func (UnimplementedChatServiceHandler) MarkRead(context.Context, *connect.Request[v1.MarkReadRequest]) (*connect.Response[v1.MarkReadResponse], error) {

@@ -1,0 +1,78 @@
+package picture
+
+import (
+	"bytes"
+	"encoding/binary"
+	"image"
+)
+
+const markerExif, markerScan = 0xe1, 0xda // of a JPEG
+
+// orientationOf returns the Orientation of a JPEG, and 0 for other files.
+func orientationOf(file []byte) uint16 {
+	rest, isJPEG := bytes.CutPrefix(file, []byte{0xff, 0xd8})
+	for isJPEG && len(rest) >= 4 && rest[0] == 0xff && rest[1] != markerScan {
+		end := min(max(2+int(binary.BigEndian.Uint16(rest[2:])), 4), len(rest))
+		if tiff, ok := bytes.CutPrefix(rest[4:end], []byte("Exif\x00\x00")); ok && rest[1] == markerExif {
+			return Orientation(tiff)
+		}
+		rest = rest[end:]
+	}
+	return 0
+}
+
+// Orientation returns which side of a photo is up by its Exif data, from 1 to 8. It is 0 if they do not say.
+func Orientation(tiff []byte) uint16 {
+	const tag, fieldBytes = 0x0112, 12
+	var order binary.ByteOrder = binary.BigEndian
+	if bytes.HasPrefix(tiff, []byte("II")) {
+		order = binary.LittleEndian
+	}
+	if len(tiff) < 8 {
+		return 0
+	}
+	at := int64(order.Uint32(tiff[4:]))
+	if at+2 > int64(len(tiff)) {
+		return 0
+	}
+	for n, fields := order.Uint16(tiff[at:]), tiff[at+2:]; n > 0 && len(fields) >= fieldBytes; n, fields = n-1, fields[fieldBytes:] {
+		if order.Uint16(fields) == tag {
+			return order.Uint16(fields[8:])
+		}
+	}
+	return 0
+}
+
+// turns has what puts each orientation right: mirroring from side to side and from top to bottom, then swapping the axes.
+var turns = map[uint16]struct{ x, y, swap bool }{
+	2: {x: true}, 3: {x: true, y: true}, 4: {y: true},
+	5: {swap: true}, 6: {y: true, swap: true}, 7: {x: true, y: true, swap: true}, 8: {x: true, swap: true},
+}
+
+func upright(p *image.RGBA, orientation uint16) *image.RGBA {
+	turn, needed := turns[orientation]
+	if !needed {
+		return p
+	}
+	w, h, bounds := p.Rect.Dx(), p.Rect.Dy(), p.Rect
+	if turn.swap {
+		bounds = image.Rect(0, 0, h, w)
+	}
+	to := image.NewRGBA(bounds)
+	for y := range h {
+		for x := range w {
+			at := image.Pt(x, y)
+			if turn.x {
+				at.X = w - 1 - x
+			}
+			if turn.y {
+				at.Y = h - 1 - y
+			}
+			if turn.swap {
+				at.X, at.Y = at.Y, at.X
+			}
+			to.SetRGBA(at.X, at.Y, p.RGBAAt(x, y))
+		}
+	}
+	return to
+}

@@ -1,0 +1,11 @@
+-- Version 17. Profile pictures: the newest that each person has shown in a room.
+
+CREATE TABLE portraits (
+  room    INTEGER NOT NULL, -- 0: it was chosen on this node
+  device  BLOB NOT NULL,    -- that first brought one of the person
+  person  BLOB NOT NULL,
+  version INTEGER NOT NULL,
+  picture BLOB,             -- NULL: the person has removed it
+  UNIQUE (person, room)
+);
+CREATE INDEX portraits_device ON portraits (room, device);
