@@ -51,6 +51,10 @@ type Node interface {
 	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 	Invites(ctx context.Context, room string) ([]chat.Invite, error)
 	RevokeInvite(ctx context.Context, room, id string) error
+	Devices(ctx context.Context) ([]chat.Device, error)
+	LinkCode(ctx context.Context, username string) (string, error)
+	LinkDevice(ctx context.Context, code string) error
+	RemoveDevice(ctx context.Context, device string) error
 	Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Grant, secret string, err error)
 	Grants(ctx context.Context, kind chat.GrantKind) ([]chat.Grant, error)
 	RevokeGrant(ctx context.Context, id string) error

@@ -119,6 +119,8 @@ type Change struct {
 	At  string // KindJoined: whose computer the person writes at, "" if it is the person's own
 	// Overruled: it has no effect, because another administrator had decided otherwise.
 	Overruled bool
+	// OwnDevice: Who has linked a further device, made it an administrator, or removed it.
+	OwnDevice bool
 }
 
 // Draft is a message that a person wants to send.

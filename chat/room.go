@@ -22,7 +22,7 @@ type Room struct {
 	Order       Order
 	State       RoomState
 	Progress    Progress
-	Members     int // devices that may write
+	Members     int // devices that may write; the linked ones of a person count once
 	Online      int // of these, connected now, this node included
 	Unread      int
 	Last        *Message // newest in predicted order, nil if there is none; a KindRenamed only after a run of them

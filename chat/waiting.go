@@ -3,11 +3,12 @@ package chat
 // Waiting says what a room waits for, or why this device cannot use it. The zero value
 // says that nothing is wrong. The terminal and the window put it into words.
 type Waiting struct {
-	Reason  WaitReason
-	Members []string // names for people; their meaning depends on Reason
-	Enough  int      // WaitReturn: how many of Members have to return; 0 = all
-	Away    bool     // WaitApproval: none of Members is online
-	Index   uint64   // WaitDiffers: the first position at which the orders differ
+	Reason   WaitReason
+	Members  []string // names for people; their meaning depends on Reason
+	Enough   int      // WaitReturn: how many of Members have to return; 0 = all
+	Away     bool     // WaitApproval: none of Members is online
+	Unlinked bool     // WaitRemoved: the person did so, on another device
+	Index    uint64   // WaitDiffers: the first position at which the orders differ
 }
 
 // WaitReason says what is wrong.

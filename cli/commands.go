@@ -90,6 +90,7 @@ func (p program) rootCommand() *cobra.Command {
 		p.historyCommand(),
 		p.searchCommand(),
 		p.inviteCommand(),
+		p.devicesCommand(),
 		p.attachLinkCommand(),
 		p.webhookCommand(),
 		p.roomsCommand(),

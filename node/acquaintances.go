@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"encoding/hex"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -138,6 +139,12 @@ func (as *acquaintances) isVerified(ctx context.Context, person ordering.PersonK
 	as.mu.RLock()
 	defer as.mu.RUnlock()
 	return as.verified[person] && mayKnow(ctx)
+}
+
+func (as *acquaintances) allVerified() []ordering.PersonKey {
+	as.mu.RLock()
+	defer as.mu.RUnlock()
+	return slices.Collect(maps.Keys(as.verified))
 }
 
 // mayKnow reports whether a call may be told whom the person here has verified: guests may not.

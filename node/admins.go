@@ -40,7 +40,9 @@ func (v *roomView) admins() (titles []string) {
 	admins := slices.DeleteFunc(slices.Clone(v.members), func(m dag.Member) bool { return m.Admin == 0 })
 	slices.SortFunc(admins, func(a, b dag.Member) int { return cmp.Compare(a.Admin, b.Admin) })
 	for _, m := range admins {
-		titles = append(titles, v.titles[m.Device])
+		if title := v.titles[v.firstOf(m.Device)]; !slices.Contains(titles, title) {
+			titles = append(titles, title)
+		}
 	}
 	return titles
 }
@@ -83,7 +85,10 @@ func (n *Node) memberCalled(ctx context.Context, r *room, name, about string) (m
 	if err != nil {
 		return m, d, err
 	}
-	found := chat.MembersCalled(members, name)
+	found := chat.ByPerson(chat.MembersCalled(members, name))
+	if members = chat.ByPerson(members); len(found) == 1 { // any device stands for its person
+		found = chat.MembersCalled(members, cmp.Or(found[0].LinkedTo, found[0].PeerID))
+	}
 	switch {
 	case len(found) > 1:
 		var nodes []string
@@ -102,7 +107,7 @@ func (n *Node) memberCalled(ctx context.Context, r *room, name, about string) (m
 	self := members[slices.IndexFunc(members, func(m chat.Member) bool { return m.Self })]
 	if !m.Self && !self.Outranks(&m) {
 		err := chat.Errorf(chat.CodeForbidden, "%s has been an administrator for longer than you, and keeps that right.", m.Title)
-		if elders := v.admins()[:m.Admin-1]; len(elders) > 0 {
+		if elders := v.admins()[:max(0, slices.Index(v.admins(), m.Title))]; len(elders) > 0 {
 			return m, d, err.WithHint("Ask %s.", strings.Join(elders, " or "))
 		}
 		return m, d, err.WithHint("Nobody can take it from the person that made the room.")
@@ -134,9 +139,18 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.De
 	case m.Creator:
 		return chat.Errorf(chat.CodeForbidden, "The person that made a room stays its administrator.")
 	}
-	s, err := n.decides(ctx, r, ordering.Decision{Deed: deed, Device: d, Name: m.Title}, 0, nil)
-	if err != nil {
-		return err
+	v := r.view.Load()
+	for _, d := range v.devicesWith(d) {
+		if v.isAdmin(d) == (deed == ordering.Appoint) {
+			continue
+		}
+		s, err := n.decides(ctx, r, ordering.Decision{Deed: deed, Device: d, Name: v.titleOf(d)}, 0, nil)
+		if err == nil {
+			err = r.outbox.sayAndWait(ctx, s)
+		}
+		if err != nil {
+			return err
+		}
 	}
-	return r.outbox.sayAndWait(ctx, s)
+	return nil
 }

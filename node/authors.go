@@ -34,6 +34,8 @@ func authorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 	}
 	a := storage.Author{Device: e.Origin.Device, Person: e.Client.Key, Name: l.Sender, Namesake: storage.Namesake{Line: e.Client.ID}}
 	switch {
+	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, clientLinked):
+		a.Marks = storage.AuthorAtHome | storage.AuthorLinked
 	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, clientJoined):
 		a.Marks = storage.AuthorAtHome
 	case e.Kind.Said() && l.Bot:
@@ -260,7 +262,11 @@ func (o *outbox) presentSelf() {
 	}
 	known := o.lines.authors[o.n.id.origin.Device]
 	if i := o.lines.authors.find(o.n.id.origin.Device, own.person); i < 0 || known[i].Marks&storage.AuthorAtHome == 0 {
-		o.say(o.person(own.key, ordering.LineJoined, clientJoined, ordering.Payload{Name: own.name}))
+		id := clientJoined
+		if _, there := o.lines.authors.nameOf(o.self.Device, own.person); there && len(o.n.devices.book()) > 0 {
+			id = clientLinked + o.self.Tag()
+		}
+		o.say(o.person(own.key, ordering.LineJoined, id, ordering.Payload{Name: own.name}))
 	} else if known[i].Name != own.name {
 		o.say(o.person(own.key, ordering.LineRenamed, uuid.NewString(), ordering.Payload{Name: own.name, Text: known[i].Name}))
 	}
@@ -268,6 +274,9 @@ func (o *outbox) presentSelf() {
 
 // farewells are the lines that those who write at this device leave.
 func (o *outbox) farewells() (says []*saying) {
+	if o.n.devices.leftElsewhere(o.id) { // they were said there
+		return nil
+	}
 	for _, a := range o.view.Load().authors[o.n.id.origin.Device] {
 		if key, ok := o.n.keyOf(a.Person); ok {
 			says = append(says, o.person(key, ordering.LineLeft, uuid.NewString(), ordering.Payload{Name: a.Name}))
@@ -312,7 +321,7 @@ func (v *roomView) titlesOf(origins []ordering.Origin) []string {
 // titlesBut returns what people call the members apart from one, by name.
 func (v *roomView) titlesBut(one ordering.DeviceKey) (titles []string) {
 	for d := range v.member {
-		if d != one {
+		if v.firstOf(d) == d && d != v.firstOf(one) {
 			titles = append(titles, v.titles[d])
 		}
 	}

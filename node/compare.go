@@ -83,6 +83,11 @@ func (n *Node) SetVerified(ctx context.Context, room, person string, verified bo
 	if own, err := n.ownPerson(ctx, r, ""); verified && err == nil && own == key {
 		return chat.Errorf(chat.CodeInvalid, "%s is you.", name).WithHint("Name somebody else.")
 	}
+	return n.markVerified(ctx, key, verified)
+}
+
+// markVerified keeps whether a person is verified, and has all rooms show it.
+func (n *Node) markVerified(ctx context.Context, key ordering.PersonKey, verified bool) error {
 	if err := n.verify(ctx, key, verified); err != nil {
 		return err
 	}

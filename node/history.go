@@ -187,6 +187,7 @@ func (h *history) messageOf(ctx context.Context, r *room, row storage.Row) chat.
 		}
 	case !m.Kind.Said():
 		m.Text, m.Change = "", changeOf(m.Kind, row.Line)
+		m.Change.OwnDevice = isAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
 	case row.Changed:
 		h.asChanged(ctx, r, &m, &row)
 	}

@@ -33,6 +33,7 @@ const (
 	settingPort     = "port"    // the node's own, in decimal
 	settingRelays   = "relays"  // through which the node is found, with spaces between
 	settingChecked  = "checked" // when Check last wrote
+	settingDevices  = "devices" // the devicebook.Book as JSON
 	settingUsername = "username"
 	settingClient   = "client/"   // + username: seed of the client key
 	settingVerified = "verified/" // + person key in hex: that its code was compared
@@ -293,6 +294,20 @@ func (p *persons) rename(ctx context.Context, name string) error {
 		}
 		p.add(name, key)
 	}
+	return nil
+}
+
+// adopt makes this profile that of a person who has a key already.
+func (p *persons) adopt(ctx context.Context, name string, key ed25519.PrivateKey) error {
+	p.naming.Lock()
+	defer p.naming.Unlock()
+	if err := p.store.Commit(ctx, &storage.Write{Put: map[string][]byte{settingUsername: []byte(name), settingClient + name: key.Seed()}}); err != nil {
+		return err
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.username = name
+	p.add(name, key)
 	return nil
 }
 

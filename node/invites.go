@@ -248,9 +248,14 @@ func addrsOf(link string) []string {
 	l, _ := invite.Parse(link, time.Time{}) // an expired one still names addresses
 	var addrs []string
 	for _, p := range l.Peers {
-		for _, a := range p.Addrs {
-			addrs = append(addrs, a+"/p2p/"+p2p.PeerIDOf(p.Device))
-		}
+		addrs = append(addrs, fullAddrs(p)...)
+	}
+	return addrs
+}
+
+func fullAddrs(p invite.Peer) (addrs []string) {
+	for _, a := range p.Addrs {
+		addrs = append(addrs, a+"/p2p/"+p2p.PeerIDOf(p.Device))
 	}
 	return addrs
 }

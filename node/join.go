@@ -466,7 +466,8 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	if r.isArchive() {
 		return n.dropArchive(ctx, r)
 	}
-	if v := r.view.Load(); v.self && v.meta.State == string(chat.Joined) {
+	inside := r.view.Load().inside()
+	if inside {
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
 			return err
 		}
@@ -484,6 +485,9 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 		return err
 	})
 	n.membersChanged()
+	if err == nil && inside {
+		err = n.devices.left(ctx, r.id)
+	}
 	return err
 }
 

@@ -57,7 +57,7 @@ func (ls *lines) load(ctx context.Context) error {
 // commit makes lines durable, notes their authors, and has people told of what changed. While
 // the room is being joined that may be anything: previews are removed.
 func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
-	w.Authors = ls.authors.news(w.Authors, ls.namesake)
+	w.Authors = ls.authors.onAllDevices(ls.authors.news(w.Authors, ls.namesake))
 	if err := ls.n.store.Commit(ctx, w); err != nil {
 		return err
 	}

@@ -286,6 +286,10 @@ func (s *stranger) Refused(ordering.DeviceKey, ordering.Reason)                 
 func (s *stranger) AdmitJoin(context.Context, ordering.DeviceKey, wire.JoinRequest) wire.JoinReply {
 	return wire.JoinReply{Refused: wire.RefusedNotMember}
 }
+func (s *stranger) ServeDevices(context.Context, ordering.DeviceKey, wire.DevicesRequest) wire.DevicesReply {
+	return wire.DevicesReply{Refused: wire.RefusedLink}
+}
+
 func (s *stranger) ServeFetch(context.Context, ordering.DeviceKey, wire.FetchRequest, func(ordering.Run) error) (bool, error) {
 	return false, nil
 }

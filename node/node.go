@@ -88,6 +88,7 @@ type Node struct {
 	store     *storage.Store
 	net       *p2p.Network
 	cabinet   *cabinet
+	devices   *devices // of the same person (devices.go)
 	relays    []string // full multiaddrs
 	started   time.Time
 	ctx       context.Context // of Run: ends the rooms and what goFor started
@@ -157,6 +158,7 @@ func Open(cfg Config) (*Node, error) {
 	}
 	n.cabinet = newCabinet(n, sealed)
 	n.history = history{files: n.cabinet, store: store, registry: &n.registry, persons: &n.persons, acquaintances: &n.acquaintances}
+	n.devices = &devices{n: n, linked: make(chan struct{}, 1)}
 	// A first start writes, so the committer runs from now on.
 	diskCtx, stop := context.WithCancel(ctx)
 	n.stopDisk = stop
@@ -180,7 +182,7 @@ func (n *Node) load(ctx context.Context) error {
 		return err
 	}
 	n.instance.Store(&n.id.origin.Instance)
-	if err := errors.Join(n.loadPersons(ctx), n.loadAcquaintances(ctx), n.loadGrants(ctx)); err != nil {
+	if err := errors.Join(n.loadPersons(ctx), n.loadAcquaintances(ctx), n.loadGrants(ctx), n.devices.load(ctx)); err != nil {
 		return err
 	}
 	metas, err := n.store.Rooms(ctx)
@@ -252,6 +254,7 @@ func (n *Node) Run(ctx context.Context) error {
 	err := n.greet(roomsCtx)
 	if err == nil {
 		close(n.ready)
+		n.goFor(n.devices.run)
 		<-roomsCtx.Done()
 	} else if roomsCtx.Err() != nil {
 		err = nil // it was interrupted

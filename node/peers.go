@@ -103,6 +103,9 @@ func (n *Node) membersChanged() {
 			}
 		}
 	}
+	for _, d := range n.devices.book().Linked() {
+		ties[d.Key] = max(ties[d.Key], p2p.Calm)
+	}
 	n.net.Members(ties)
 	n.net.Topics(topics)
 

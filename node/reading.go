@@ -51,7 +51,7 @@ func (p *presence) heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 		return
 	}
 	typing := m.Typing
-	if !v.member[d] {
+	if !v.member[d] || p.n.devices.has(d) {
 		typing = nil
 	}
 	var good []ordering.Receipt
@@ -75,6 +75,9 @@ func (p *presence) heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 			p.receive(now, d, x, counts)
 		}
 		if typing != nil {
+			if p.lines.authors.find(d, typing.Person) >= 0 { // the person may have read at another device
+				p.owner[typing.Person] = d
+			}
 			p.writes(now, d, *typing)
 		}
 	})

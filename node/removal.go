@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"tertulia/chat"
 	"tertulia/node/invite"
@@ -11,7 +12,7 @@ import (
 	"tertulia/storage"
 )
 
-// RemoveMember ends a device's membership, tells the room, and hands the others a new
+// RemoveMember ends the membership of a device and of those linked to it, tells the room, and hands the others a new
 // room key. Only an administrator can. Which member is meant, chat.MembersCalled says.
 func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 	r, err := n.findOpen(ref)
@@ -25,7 +26,17 @@ func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 	if m.Self {
 		return chat.Errorf(chat.CodeInvalid, "This is your own device.").WithHint("To go, use `tertulia rooms leave`.")
 	}
-	removal, err := n.decides(ctx, r, ordering.Decision{Deed: ordering.Expel, Device: device, Name: m.Title}, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
+	v := r.view.Load()
+	for _, d := range slices.Backward(v.devicesWith(device)) {
+		if err := n.expel(ctx, r, d, v.titleOf(d)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (n *Node) expel(ctx context.Context, r *room, device ordering.DeviceKey, title string) error {
+	removal, err := n.decides(ctx, r, ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
 	if err != nil {
 		return err
 	}
@@ -89,11 +100,11 @@ func (s *strangers) showEntry(at ordering.Ref, to ...ordering.DeviceKey) {
 }
 
 // removes reports whether a run says that this device is removed from the room, by an
-// administrator that is known here. Its signature was checked.
+// administrator that is known here or a device of the same person. Its signature was checked.
 func (s *strangers) removes(v ordering.Verified) bool {
 	e := v.Run().First()
 	gone, removes := e.Removes()
-	return removes && gone == s.n.id.origin.Device && e.Room == s.id && s.core.Graph().IsAdmin(e.Origin.Device)
+	return removes && gone == s.n.id.origin.Device && e.Room == s.id && (s.core.Graph().IsAdmin(e.Origin.Device) || s.core.Graph().IsMember(e.Origin.Device) && e.Consented())
 }
 
 // learnRemoval takes the removal of this device whose past is not here. While it asks to

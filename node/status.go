@@ -177,6 +177,9 @@ func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
 			Name: v.names[m.Device], Title: v.titles[m.Device], PeerID: p2p.PeerIDOf(m.Device), Fingerprint: m.Device.Fingerprint(),
 			Creator: m.Creator, Admin: m.Admin, Self: m.Device == n.id.origin.Device,
 		}
+		if first, linked := v.firsts[m.Device]; linked {
+			c.LinkedTo = p2p.PeerIDOf(first)
+		}
 		if m.LetIn != (ordering.DeviceKey{}) {
 			c.LetInBy = v.titleOf(m.LetIn)
 		}

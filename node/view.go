@@ -29,11 +29,12 @@ type roomView struct {
 	authors   authors
 	keepers   keepers
 	member    map[ordering.DeviceKey]bool
-	overruled []ordering.EntryID          // decisions without effect
-	near      []ordering.DeviceKey        // members with whom this device stays connected, sorted
-	quick     []ordering.DeviceKey        // those whose failure it has to notice at once
-	heard     map[ordering.DeviceKey]bool // in a large room: members that others are connected with
-	strays    []ordering.DeviceKey        // members that came in by an invite that had ended
+	firsts    map[ordering.DeviceKey]ordering.DeviceKey // of members that are further devices of a person
+	overruled []ordering.EntryID                        // decisions without effect
+	near      []ordering.DeviceKey                      // members with whom this device stays connected, sorted
+	quick     []ordering.DeviceKey                      // those whose failure it has to notice at once
+	heard     map[ordering.DeviceKey]bool               // in a large room: members that others are connected with
+	strays    []ordering.DeviceKey                      // members that came in by an invite that had ended
 	rules     []chat.Rule
 	connected []ordering.DeviceKey // and answering
 	entries   uint64
@@ -101,6 +102,7 @@ func (vs *views) show() {
 	sameMembers := old != nil && vs.census == g.MembersVersion() && maps.Equal(v.guests, old.guests)
 	if sameMembers {
 		v.members, v.names, v.member, v.titles, v.authors, v.keepers, v.strays, v.overruled, v.rules = old.members, old.names, old.member, old.titles, old.authors, old.keepers, old.strays, old.overruled, old.rules
+		v.firsts = old.firsts
 	} else {
 		vs.showMembers(v)
 	}
@@ -176,6 +178,7 @@ func (vs *views) showMembers(v *roomView) {
 			v.member[m.Device] = true
 		}
 	}
+	v.firsts = v.firstDevices()
 	v.strays, v.overruled, v.rules = g.Strays(), g.Overruled(), rulesOf(g)
 	vs.presence.plan(time.Now()) // new members are told what is known
 }
@@ -205,14 +208,14 @@ func (vs *views) showRoom(v *roomView) {
 	v.room = chat.Room{
 		ID: vs.id.String(), Name: v.meta.Name, Order: orderOf(v.mode()),
 		State: chat.RoomState(v.meta.State), Waiting: v.waiting(),
-		Members: len(v.member), Online: v.present(), FinalIndex: v.order.FinalIndex,
+		Members: len(v.member) - len(v.firsts), Online: v.present() - v.onlineTwice(), FinalIndex: v.order.FinalIndex,
 		Readers: v.readersBut(own.person), Typing: vs.presence.writing(v.personOf), Settings: vs.settings, Merges: vs.separation.merges, Rules: v.rules,
 		Forked: v.titlesOf(slices.DeleteFunc(slices.Clone(v.order.Forks), func(o ordering.Origin) bool { return !v.member[o.Device] })),
 	}
 	if v.self {
 		v.room.Online++
 		v.room.Admin = v.isAdmin(v.origin.Device)
-		v.room.LoneAdmin = len(v.member) >= chat.SeveralMembers && v.room.Admin && len(v.admins()) == 1
+		v.room.LoneAdmin = v.room.Members >= chat.SeveralMembers && v.room.Admin && len(v.admins()) == 1
 	}
 	vs.requests.show(v)
 	if v.room.State == chat.Joining {
@@ -292,7 +295,7 @@ func (v *roomView) waiting() chat.Waiting {
 		return chat.Waiting{Reason: chat.WaitArchive}
 	case chat.Joined:
 	}
-	switch others := len(v.member) - 1; {
+	switch others := len(v.member) - len(v.firsts) - 1; {
 	case v.order.Diverged > 0:
 		return chat.Waiting{Reason: chat.WaitDiffers, Index: v.order.Diverged}
 	case !v.self:
@@ -331,7 +334,9 @@ func (v *roomView) because(reason chat.WaitReason) chat.Waiting {
 	case reason == v.approval.Reason:
 		return v.approval
 	case reason == chat.WaitRemoved && v.removed:
-		w.Members = []string{v.titleOf(v.remover)}
+		own, _ := v.authors.owner(v.origin.Device)
+		by, known := v.authors.owner(v.remover)
+		w.Members, w.Unlinked = []string{v.titleOf(v.remover)}, known && by.Person == own.Person
 	case reason == chat.WaitRemoved || reason == chat.WaitCreator:
 		w.Members = v.admins()
 	}

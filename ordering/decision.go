@@ -42,6 +42,7 @@ type Decision struct {
 	On     bool      // of Restrict
 
 	Message EntryID // of Delete
+	Consent Consent // of Expel: with that of Device, the author need not be an administrator
 }
 
 // maxDecision is the most bytes of a Decision, with what later versions add. A longer one has no
@@ -57,6 +58,9 @@ func (d Decision) Encode() []byte {
 	case Appoint, Withdraw, Expel:
 		e.Raw(d.Device[:])
 		e.Str(d.Name)
+		if d.Consent != (Consent{}) {
+			e.Raw(d.Consent[:])
+		}
 	case EndInvite:
 		e.Raw(d.Invite[:])
 	case Rename:
@@ -84,6 +88,9 @@ func DecodeDecision(b []byte) (d Decision, err error) {
 	case Appoint, Withdraw, Expel:
 		d.Device = r.Device()
 		d.Name = r.Name()
+		if d.Deed == Expel && len(r.B) >= len(d.Consent) {
+			r.Fill(d.Consent[:])
+		}
 	case EndInvite:
 		d.Invite = InviteKey(r.Hash())
 	case Rename:

@@ -78,6 +78,11 @@ func (c *client) Keys(ctx context.Context, from ordering.DeviceKey, req wire.Key
 	return exchange[wire.KeysReply](ctx, c, from, protocolKeys, &req, requestWait)
 }
 
+// Devices tells another device of the same person what this one knows.
+func (c *client) Devices(ctx context.Context, to ordering.DeviceKey, req wire.DevicesRequest) (wire.DevicesReply, error) {
+	return exchange[wire.DevicesReply](ctx, c, to, protocolDevice, &req, admitWait)
+}
+
 // stream asks for many frames and hands each to take, until that says that it was the last.
 // size is what the frame counts for the pace. stream fails when take does, when ctx ends,
 // when a frame takes too long, and when fetchWindow of waiting brings too little.

@@ -39,6 +39,7 @@ const (
 	protocolJoin   = "/tertulia/join/2"
 	protocolFetch  = "/tertulia/fetch/2"
 	protocolFinals = "/tertulia/finals/2"
+	protocolDevice = "/tertulia/device/2"
 	protocolKeys   = "/tertulia/keys/2"
 	protocolFile   = "/tertulia/file/1"
 	protocolNearby = "/tertulia/nearby/2"

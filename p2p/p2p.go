@@ -92,6 +92,8 @@ type Handler interface {
 	ServeFile(ctx context.Context, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error
 	// ServeNearby answers a device on the same network, member or not.
 	ServeNearby(ctx context.Context, d ordering.DeviceKey) wire.NearbyReply
+	// ServeDevices answers anybody who claims to be another device of the same person.
+	ServeDevices(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) wire.DevicesReply
 	// AdmitClient answers a client on another machine. Unless the reply refuses it, serve is
 	// called with the connection, and closes it in the end. It must not wait.
 	AdmitClient(ctx context.Context, req wire.AttachRequest) (reply wire.AttachReply, serve func(net.Conn))

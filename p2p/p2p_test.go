@@ -99,6 +99,10 @@ func (s *scribe) Gossip(d ordering.DeviceKey, _ ordering.RoomID, v ordering.Veri
 func (s *scribe) AdmitJoin(_ context.Context, d ordering.DeviceKey, req wire.JoinRequest) wire.JoinReply {
 	return get(s, &s.admit)(d, req)
 }
+func (s *scribe) ServeDevices(context.Context, ordering.DeviceKey, wire.DevicesRequest) wire.DevicesReply {
+	return wire.DevicesReply{Refused: wire.RefusedLink}
+}
+
 func (s *scribe) ServeFetch(ctx context.Context, _ ordering.DeviceKey, req wire.FetchRequest, send func(ordering.Run) error) (bool, error) {
 	return get(s, &s.answer)(ctx, req, send)
 }

@@ -101,10 +101,11 @@ type server struct {
 
 func newServer(b *base, p *peers) *server {
 	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate{}}
-	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolFetch, protocolFinals, protocolKeys, protocolFile, protocolNearby, protocolAttach} {
+	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolNearby, protocolAttach} {
 		s.gates[id] = newGate()
 	}
 	s.gates[protocolJoin].seldom, s.gates[protocolNearby].seldom = true, true
+	s.gates[protocolDevice].seldom = true
 	return s
 }
 
@@ -177,6 +178,10 @@ func (v *server) handleRequests() {
 	})
 	answer(v, protocolKeys, v.members, func(d ordering.DeviceKey, req *wire.KeysRequest, w *wire.Writer) error {
 		reply := h.ServeKeys(v.ctx, d, *req)
+		return w.Send(&reply)
+	})
+	answer(v, protocolDevice, anybody, func(d ordering.DeviceKey, req *wire.DevicesRequest, w *wire.Writer) error {
+		reply := h.ServeDevices(v.ctx, d, *req)
 		return w.Send(&reply)
 	})
 	answer(v, protocolFetch, v.members, func(d ordering.DeviceKey, req *wire.FetchRequest, w *wire.Writer) error {

@@ -55,6 +55,7 @@ const (
 	AuthorAtHome  AuthorMarks = 1 << iota // joined on the device itself, not by an attach link
 	AuthorProgram                         // a program has written under the name
 	AuthorHuman                           // a human has
+	AuthorLinked                          // the device was linked to another one of the person
 )
 
 // IsBot reports whether only programs write under the name.

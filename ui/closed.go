@@ -41,7 +41,7 @@ func (c *closed) set(r *chat.Room) bool {
 		return false
 	}
 	setParagraph(c.why, text)
-	show(c.invite, r.State != chat.Archived && !knocks(r))
+	show(c.invite, r.State != chat.Archived && !knocks(r) && !r.Waiting.Unlinked)
 	c.remove.SetText(goName(r))
 	relayout(c.buttons)
 	show(c.buttons, text != tr(textWaitMoment)) // a moment later one can write

@@ -41,6 +41,8 @@ func closedText(r *chat.Room) string {
 	switch {
 	case !ok:
 		text = textWaitNoInvite
+	case r.Waiting.Unlinked:
+		text = textDeviceGone
 	case text == textWaitRemoved && len(r.Waiting.Members) > 0:
 		text = textWaitRemovedBy
 	case text == textWaitApproval && r.Waiting.Away:

@@ -43,6 +43,11 @@ type Node interface {
 	CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error)
 	JoinRoom(ctx context.Context, invite string) (chat.Room, error)
 	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
+	// Devices lists the person's devices. A LinkCode of one is what LinkDevice of a new one takes.
+	Devices(ctx context.Context) ([]chat.Device, error)
+	LinkCode(ctx context.Context, username string) (string, error)
+	LinkDevice(ctx context.Context, code string) error
+	RemoveDevice(ctx context.Context, device string) error
 	// Invites lists the invites by which somebody can come into a room now.
 	Invites(ctx context.Context, room string) ([]chat.Invite, error)
 	RevokeInvite(ctx context.Context, room, id string) error

@@ -20,7 +20,7 @@ func (d *dialogs) withMembers(room string, use func([]chat.Member)) {
 			d.notice.fail(err)
 			return
 		}
-		use(members)
+		use(chat.ByPerson(members))
 	})
 }
 
@@ -57,7 +57,7 @@ func (d *dialogs) follow(s *sheet, room string, use func([]chat.Member)) {
 	d.followers = append(d.followers, follower{s, func() {
 		fetch(d.loop, func(ctx context.Context) ([]chat.Member, error) { return d.loop.node.Members(ctx, room) }, func(members []chat.Member, err error) {
 			if err == nil && s.popup.Visible() { // an error is told by what the person does next
-				use(members)
+				use(chat.ByPerson(members))
 			}
 		})
 	}})

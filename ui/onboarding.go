@@ -24,6 +24,7 @@ type onboarding struct {
 	OnFocus  func(fyne.Focusable) // the field to be typed into now
 	// OnRestore has the person choose a backup instead of a name; nil: there can be none.
 	OnRestore func()
+	OnLink    func() // has the person link this device to another one
 	OnSource  func() // has the person choose another node for the conversations
 
 	root     *fyne.Container
@@ -33,6 +34,7 @@ type onboarding struct {
 	name     *nameField
 	next     *button
 	restore  *button
+	link     *button
 	source   *button
 	near     *nearbyList
 	room     *nameField
@@ -52,7 +54,9 @@ func newOnboarding(now func() time.Time) *onboarding {
 	picture.SetMinSize(fyne.NewSize(72, 72))
 	o.source = newButton(tr(textElsewhere), nil, func() { o.OnSource() })
 	o.source.Importance = widget.LowImportance
-	body := column(10, picture, o.naming, o.starting, o.source)
+	o.link = newButton(tr(textDeviceHave), nil, func() { o.OnLink() })
+	o.link.Importance = widget.LowImportance
+	body := column(10, picture, o.naming, o.starting, container.NewGridWithColumns(2, o.link, o.source))
 	form := newScroll(container.New(centered{}, container.New(fixedWidth(sizeForm), padded(12, 12, 0, 0, body))))
 	o.root = container.NewStack(newGround(theme.ColorNameBackground, 0), container.NewBorder(nil, o.network.root, nil, nil, form))
 	return o
@@ -196,6 +200,7 @@ func (w *Window) buildOnboarding() {
 			done(err)
 		})
 	}
+	o.OnLink = func() { w.dialogs.askLinkCode() }
 	o.OnFocus = w.win.Canvas().Focus
 	if w.config.Restore != nil && !w.elsewhere() {
 		o.OnRestore = w.askRestore

@@ -36,6 +36,10 @@ func (w *Window) showSettings() {
 		setting(tr(textLanguage), language), setting(tr(textLook), look), setting(tr(textTextSize), size),
 		setting(tr(textAccent), accent), setting(tr(textNotify), column(-6, alert, small(tr(textAlertAbout)))),
 		setting(tr(textTray), w.traySetting()))
+	body.Add(setting(tr(textDevices), container.NewHBox(newButton(tr(textDevicesShow), nil, func() {
+		hide()
+		w.dialogs.showDevices()
+	}))))
 	if w.config.Use != nil {
 		body.Add(setting(tr(textNode), w.sourceSetting(hide)))
 	}

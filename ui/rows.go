@@ -273,6 +273,9 @@ func changeText(m *chat.Message) string {
 	c := &m.Change
 	author := visibleLine(chat.Called(c.Who, m.Tag))
 	who := args{"Name": visibleLine(c.Who), "By": visibleLine(chat.Called(cmp.Or(c.By, tr(textAnAdmin)), m.Tag))} // earlier versions do not say who it was
+	if text, known := ownDeviceTexts[m.Kind]; known && c.OwnDevice {
+		return tr(text, args{"Name": author})
+	}
 	switch m.Kind {
 	case chat.KindJoined:
 		if c.At != "" {

@@ -237,6 +237,16 @@ func (n *Node) Invite(_ context.Context, o chat.InviteOptions) (string, error) {
 	return fmt.Sprintf("tertulia:%s:%s:%d", o.Room, o.Expires, o.Uses), nil
 }
 
+func (n *Node) Devices(context.Context) ([]chat.Device, error) {
+	return []chat.Device{{Name: n.Name, PeerID: n.Peer, Self: true, Online: true}}, nil
+}
+
+func (n *Node) LinkCode(context.Context, string) (string, error) { return "code", nil }
+
+func (n *Node) LinkDevice(_ context.Context, code string) error { return n.note("link by %s", code) }
+
+func (n *Node) RemoveDevice(_ context.Context, d string) error { return n.note("remove device %s", d) }
+
 func (n *Node) Grant(_ context.Context, o chat.GrantOptions) (chat.Grant, string, error) {
 	return chat.Grant{ID: "ab12", Kind: o.Kind, Username: o.Username, Room: o.Room, Owner: o.Owner}, "secret", nil
 }

@@ -87,7 +87,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Position:   string(m.GetPosition()),
 		Arrival:    m.GetArrival(),
 		Received:   int(m.GetReceived()),
-		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt()},
+		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt(), OwnDevice: m.GetChange().GetOwnDevice()},
 		Bot:        m.GetBot(),
 		Verified:   m.GetVerified(),
 		Namesake:   chat.Namesake(m.GetNamesake()),
@@ -196,6 +196,7 @@ func member(m chat.Member) *pb.Member {
 		Title:       m.Title,
 		People:      each(m.People, person),
 		LetInBy:     m.LetInBy,
+		LinkedTo:    m.LinkedTo,
 	}
 }
 
@@ -216,6 +217,7 @@ func chatMember(m *pb.Member) chat.Member {
 		Title:       m.GetTitle(),
 		People:      each(m.GetPeople(), chatPerson),
 		LetInBy:     m.GetLetInBy(),
+		LinkedTo:    m.GetLinkedTo(),
 	}
 }
 
@@ -449,18 +451,18 @@ func change(c chat.Change) *pb.Change {
 	if c == (chat.Change{}) {
 		return nil
 	}
-	return &pb.Change{Who: c.Who, Old: c.Old, New: c.New, By: c.By, Overruled: c.Overruled, At: c.At}
+	return &pb.Change{Who: c.Who, Old: c.Old, New: c.New, By: c.By, Overruled: c.Overruled, At: c.At, OwnDevice: c.OwnDevice}
 }
 
 func waiting(w chat.Waiting) *pb.Waiting {
 	if w.Reason == "" {
 		return nil
 	}
-	return &pb.Waiting{Reason: string(w.Reason), Members: w.Members, Index: w.Index, Enough: int64(w.Enough), Away: w.Away}
+	return &pb.Waiting{Reason: string(w.Reason), Members: w.Members, Index: w.Index, Enough: int64(w.Enough), Away: w.Away, Unlinked: w.Unlinked}
 }
 
 func chatWaiting(w *pb.Waiting) chat.Waiting {
-	return chat.Waiting{Reason: chat.WaitReason(w.GetReason()), Members: w.GetMembers(), Index: w.GetIndex(), Enough: int(w.GetEnough()), Away: w.GetAway()}
+	return chat.Waiting{Reason: chat.WaitReason(w.GetReason()), Members: w.GetMembers(), Index: w.GetIndex(), Enough: int(w.GetEnough()), Away: w.GetAway(), Unlinked: w.GetUnlinked()}
 }
 
 // each keeps nil for an empty list, as the wire does.

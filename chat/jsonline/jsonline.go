@@ -180,10 +180,17 @@ func ChangeWords(m *chat.Message) string {
 	return changed(m)
 }
 
+var ownDeviceWords = map[chat.Kind]string{
+	chat.KindJoined: "linked another device", chat.KindPromoted: "is an administrator on a new device, too", chat.KindRemoved: "removed one of their devices",
+}
+
 func changed(m *chat.Message) string {
 	c := &m.Change
 	who := chat.Called(c.Who, m.Tag)
 	by := chat.Called(cmp.Or(c.By, "an administrator"), m.Tag) // earlier versions do not say who it was
+	if words, known := ownDeviceWords[m.Kind]; known && c.OwnDevice {
+		return who + " " + words
+	}
 	switch m.Kind {
 	case chat.KindJoined:
 		if c.At != "" {

@@ -23,6 +23,7 @@ type MemberLine struct {
 	State       string       `json:"state"`
 	People      []personLine `json:"people"` // all who write there
 	LetInBy     string       `json:"let_in_by,omitempty"`
+	LinkedTo    string       `json:"linked_to,omitempty"` // as in chat.Member
 }
 
 type personLine struct {
@@ -39,7 +40,7 @@ type personLine struct {
 func MemberLines(ms []chat.Member) []MemberLine {
 	lines := make([]MemberLine, len(ms))
 	for i, m := range ms {
-		lines[i] = MemberLine{m.Name, m.Title, m.PeerID, m.Fingerprint, m.Creator, m.Admin > 0, m.Self, string(m.State), make([]personLine, len(m.People)), m.LetInBy}
+		lines[i] = MemberLine{m.Name, m.Title, m.PeerID, m.Fingerprint, m.Creator, m.Admin > 0, m.Self, string(m.State), make([]personLine, len(m.People)), m.LetInBy, m.LinkedTo}
 		for j, p := range m.People {
 			lines[i].People[j] = personLine{p.Name, p.ID, p.Bot, p.Owner, p.Verified, string(p.Namesake), p.Tag}
 		}
@@ -68,6 +69,9 @@ func MemberWords(m chat.Member) string {
 	}
 	if len(m.People) == 0 {
 		text += doubtWords(m.Name, m.Namesake())
+	}
+	if m.LinkedTo != "" {
+		text += ", a linked device"
 	}
 	if m.LetInBy != "" {
 		text += ", let in by " + Escape(m.LetInBy)

@@ -33,6 +33,9 @@ func WaitingWords(room string, w chat.Waiting) string {
 	case chat.WaitArchive:
 		return "This is an archive. Nobody can write in it."
 	case chat.WaitRemoved:
+		if w.Unlinked {
+			return "You removed this device on another one of yours. It gets no new messages."
+		}
 		if len(w.Members) == 0 {
 			return "You were removed from this room. To come back, ask an administrator for a new invite."
 		}

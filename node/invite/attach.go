@@ -23,13 +23,15 @@ type Attach struct {
 }
 
 // String returns the link. Addresses beyond MaxAddrs are left out.
-func (a Attach) String() string {
+func (a Attach) String() string { return a.write(attachScheme) }
+
+func (a Attach) write(scheme string) string {
 	e := ordering.Encoder{B: []byte{attachVersion}}
 	addPeer(&e, a.Node)
 	addText(&e, a.Secret)
 	addText(&e, a.Username)
 	addTime(&e, a.Expires)
-	return write(attachScheme, e)
+	return write(scheme, e)
 }
 
 // ParseAttach reads the first attach link in s, as Parse reads an invite.

@@ -4,6 +4,7 @@
 //
 //	tertulia:<base32 of version, room, secret, expiry, name, addresses, checksum>
 //	tertulia-attach:<base32 of version, device, secret, expiry, name, addresses, checksum>
+//	tertulia-device:<the same, to link a device (device.go)>
 package invite
 
 import (
@@ -75,6 +76,10 @@ func Parse(s string, now time.Time) (Link, error) {
 	if err != nil && begins(attachScheme).MatchString(s) {
 		return l, chat.Errorf(chat.CodeInvalid, "This is an attach link, not an invite: it lets a client use a node on another computer.").
 			WithHint("Use it with: tertulia chat --connect LINK")
+	}
+	if err != nil && begins(deviceScheme).MatchString(s) {
+		return l, chat.Errorf(chat.CodeInvalid, "This is a link code, not an invite: it links a new device to one that you have.").
+			WithHint("Use it with: tertulia devices join CODE")
 	}
 	if err == nil {
 		err = expired("invite", l.Expires, now)

@@ -2,6 +2,7 @@ package invite
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/base32"
 	"regexp"
@@ -89,13 +90,14 @@ type form[T any] struct {
 	scheme  string
 	version byte
 	name    string                                        // as people call it
+	article string                                        // before the name; "": an
 	none    string                                        // the hint for a text without one, given the scheme
 	read    func(b []byte) (link T, rest []byte, ok bool) // what stands behind the version
 }
 
 // find reads the first link of a form in s.
 func find[T any](s string, f form[T]) (link T, err error) {
-	err = chat.Errorf(chat.CodeInvalid, "This is not an %s.", f.name).WithHint(f.none, f.scheme)
+	err = chat.Errorf(chat.CodeInvalid, "This is not %s %s.", cmp.Or(f.article, "an"), f.name).WithHint(f.none, f.scheme)
 	const most = 8 // mentions of the scheme that are looked at
 	for _, at := range begins(f.scheme).FindAllStringIndex(s, most) {
 		if link, err = parse(s[at[1]:], f); err == nil {

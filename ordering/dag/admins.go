@@ -80,6 +80,9 @@ func (m *membership) elder(a, b int) bool { return a != b && earlier(&m.list[a],
 // mayDecide reports whether an administrator has the right to a decision, with seen in its causal
 // past, and sets its office.
 func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
+	if f.agreed { // it always counts, as leaving does
+		return f.device != f.author && m.isMember(seen, f.author) && m.isMember(seen, f.device)
+	}
 	if f.office, may = m.officeOf(seen, f.author); !may {
 		return false
 	}

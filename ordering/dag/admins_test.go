@@ -221,3 +221,22 @@ func TestOneThatHasLeftDecidesNothingMore(t *testing.T) {
 	}
 	ana.wantAdmins(t, ana)
 }
+
+// Nobody can tell which of the two the thief has. Each removal has reached a member that answered it.
+func TestTwoDevicesOfAPersonThatRemoveEachOtherAreBothOut(t *testing.T) {
+	s, desk, laptop, eva := trio(t)
+	joe := s.author(4)
+	desk.admit(joe)
+	meet(desk, laptop, eva, joe)
+	unlink := func(by, gone, witness *author) {
+		consent := ordering.SignConsent(gone.key, by.origin.Device)
+		witness.hear(by.deciding(ordering.Decision{Deed: ordering.Expel, Device: gone.origin.Device, Name: "x", Consent: consent}))
+		witness.say(1)
+	}
+	unlink(desk, laptop, eva)
+	unlink(laptop, desk, joe)
+	meet(eva, joe)
+	if eva.g.MemberCount() != 2 || joe.g.MemberCount() != 2 {
+		t.Errorf("%d and %d members", eva.g.MemberCount(), joe.g.MemberCount())
+	}
+}

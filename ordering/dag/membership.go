@@ -48,6 +48,7 @@ type fact struct {
 	name   string
 	past   *facts
 	office int  // of a decision: the fact that makes its author an administrator
+	agreed bool // of the deed Expel: the device has given its consent to the author
 	idle   bool // of KindAdmit: a decision in its causal past forbids it, so it has no effect
 }
 
@@ -185,6 +186,7 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 		var d ordering.Decision
 		d, err = ordering.DecodeDecision(e.Body)
 		f.deed, f.device, f.invite.Key, f.rule, f.on = d.Deed, d.Device, d.Invite, d.Rule, d.On
+		f.agreed = e.Consented() || m.mutant == mutant.AnyConsent && d.Consent != ordering.Consent{}
 		f.ends = d.Deed == ordering.Expel || d.Rule == ordering.Class && d.On
 	}
 	return f, err == nil

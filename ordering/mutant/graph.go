@@ -15,6 +15,8 @@ const (
 	// IgnoreDecisions takes the decisions of administrators for lines of an unknown kind, as the
 	// versions before them do. H6. Worlds also have single members that do so, and bear them.
 	IgnoreDecisions Mutant = "ignore-decisions"
+	// AnyConsent takes the consent that a device gave to one member for a consent to all. H6.
+	AnyConsent Mutant = "any-consent"
 	// SelfRank lets a member of a class vote that gives itself a priority. H5.
 	SelfRank Mutant = "self-rank"
 	// HiddenAdmit has a first entry link only to the highest entries. L1: its author can write nothing if

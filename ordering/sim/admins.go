@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 
 	"tertulia/ordering"
 	"tertulia/ordering/mutant"
@@ -56,6 +57,12 @@ func (n *node) decides(deed ordering.Deed, about *node) {
 	n.decidesOn(ordering.Decision{Deed: deed, Device: about.self.Device, Name: about.name()})
 }
 
+// unlinks has a member remove another one with the consent that this one gave to holder.
+func (n *node) unlinks(gone, holder *node) {
+	consent := ordering.SignConsent(n.w.lab.devices[gone.i], holder.self.Device)
+	n.decidesOn(ordering.Decision{Deed: ordering.Expel, Device: gone.self.Device, Name: gone.name(), Consent: consent})
+}
+
 func (n *node) decidesOn(d ordering.Decision) {
 	n.w.messages++
 	d.By = n.name()
@@ -89,10 +96,7 @@ func (s *strike) decide() {
 			}
 		}
 	case 5:
-		if !m.creator && m.runs() && s.expendable(m) {
-			n.decides(ordering.Expel, m)
-			s.goes(m)
-		}
+		s.expel(n, m)
 	case 6:
 		if s.opt.Ordering == Mixed && !s.anyOlder() { // an older leader would not know of it
 			n.decidesOn(ordering.Decision{Deed: ordering.Reorder, Mode: ordering.Mode(1 + s.k%2)})
@@ -103,6 +107,25 @@ func (s *strike) decide() {
 		} else {
 			n.decidesOn(ordering.Decision{Deed: ordering.Rename, Name: fmt.Sprintf("room %d", s.k)})
 		}
+	}
+}
+
+// expel has m removed by the administrator n, or by another device of its person. Of the creator, that one shows
+// a consent which n got.
+func (s *strike) expel(n, m *node) {
+	linked := s.nodes[(m.i+1+s.k%2)%len(s.nodes)]
+	unlinks := s.k%3 == 0 && linked != m && linked.runs() && linked.core != nil && !linked.older && !linked.leaving &&
+		linked.core.Graph().IsMember(linked.self.Device) && linked.core.Graph().IsMember(m.self.Device)
+	switch {
+	case m.creator && unlinks && linked != n:
+		linked.unlinks(m, n)
+	case m.creator || !m.runs() || !s.expendable(m):
+	case unlinks:
+		linked.unlinks(m, linked)
+		s.goes(m)
+	default:
+		n.decides(ordering.Expel, m)
+		s.goes(m)
 	}
 }
 
@@ -127,6 +150,9 @@ func (c *canon) checkAdmins(n *node) {
 	decided := c.decisions(n)
 	for _, m := range n.core.Graph().Known() {
 		switch {
+		case m.Removed && decided.consented(m.Device):
+		case m.Removed && m.Creator:
+			w.failf(n.i, "H6", "the creator is removed without its consent")
 		case m.Creator && m.Admin != 1 && !m.Former:
 			w.failf(n.i, "H6", "the creator is no administrator")
 		case m.Admin > 0 && !m.Creator && !decided.justify(m.Device, ordering.Appoint):
@@ -192,6 +218,11 @@ func (r *rulings) justify(d ordering.DeviceKey, deed ordering.Deed) bool {
 		}
 	}
 	return false
+}
+
+// consented reports whether a device was removed by one to which it gave its consent.
+func (r *rulings) consented(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(r.all, func(x ruling) bool { return x.Decision.Device == d && x.Consented() })
 }
 
 // undisputed reports whether the creator appointed a device, and there is no other decision about it.

@@ -27,6 +27,21 @@ func decides(deed ordering.Deed) func(*script, []string) error {
 	}
 }
 
+// unlink n1 n2 n3: n1 removes n2, and shows the consent that n2 gave to n3.
+func (s *script) unlink(args []string) error {
+	var n [3]*node
+	for i := range n {
+		var err error
+		if n[i], err = s.one(args, i); err != nil {
+			return err
+		}
+	}
+	n[1].leaving = n[1].leaving || n[0] == n[2]
+	n[0].unlinks(n[1], n[2])
+	s.call(n[0], "unlinks "+n[1].title())
+	return nil
+}
+
 // call gives the entry that a node has just written a text, which its line has none of.
 func (s *script) call(n *node, text string) {
 	n.input(func() {

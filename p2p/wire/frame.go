@@ -482,6 +482,8 @@ var frames = [...]func() Frame{
 	45: func() Frame { return &FileRequest{} },
 	46: func() Frame { return &FileHashes{} },
 	47: func() Frame { return &FilePiece{} },
+	50: func() Frame { return &DevicesRequest{} },
+	51: func() Frame { return &DevicesReply{} },
 }
 
 // kinds are the kinds of frames by typeOf.

@@ -60,6 +60,8 @@ func everyFrame(t testing.TB) []Frame {
 		&FetchRequest{Room: ordering.RoomID{1}, Wants: []ordering.Want{{Origin: o, After: 3}}, Newest: 50},
 		&FetchRun{Run: run},
 		&FetchEnd{More: true},
+		&DevicesRequest{Secret: "s", Facts: []Fact{{"name", "Ana", 7}}, Wanted: []ordering.RoomID{{1}}},
+		&DevicesReply{Person: [32]byte{1}, Facts: []Fact{{"name", "", 8}}, Invites: []string{"tertulia:a"}},
 		&KeysRequest{Room: ordering.RoomID{1}, IDs: []ordering.KeyID{{1}, {2}}},
 		&KeysReply{Keys: keys},
 		&FinalsRequest{Room: ordering.RoomID{1}, After: 1 << 40},

@@ -1031,7 +1031,9 @@ type Change struct {
 	// It has no effect, because another administrator had decided otherwise.
 	Overruled bool `protobuf:"varint,5,opt,name=overruled,proto3" json:"overruled,omitempty"`
 	// Of a person that joined: whose computer they write at; empty if it is their own.
-	At            string `protobuf:"bytes,6,opt,name=at,proto3" json:"at,omitempty"`
+	At string `protobuf:"bytes,6,opt,name=at,proto3" json:"at,omitempty"`
+	// The person has linked a further device, made it an administrator, or removed it.
+	OwnDevice     bool `protobuf:"varint,7,opt,name=own_device,json=ownDevice,proto3" json:"own_device,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1108,6 +1110,13 @@ func (x *Change) GetAt() string {
 	return ""
 }
 
+func (x *Change) GetOwnDevice() bool {
+	if x != nil {
+		return x.OwnDevice
+	}
+	return false
+}
+
 // Waiting says what a room waits for, or why it is closed to this device.
 type Waiting struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1124,7 +1133,9 @@ type Waiting struct {
 	// With return: how many of the members have to return; 0 means all.
 	Enough int64 `protobuf:"varint,4,opt,name=enough,proto3" json:"enough,omitempty"`
 	// With approval: none of the members, who are administrators, is online.
-	Away          bool `protobuf:"varint,5,opt,name=away,proto3" json:"away,omitempty"`
+	Away bool `protobuf:"varint,5,opt,name=away,proto3" json:"away,omitempty"`
+	// With removed: the person did so, on another device.
+	Unlinked      bool `protobuf:"varint,6,opt,name=unlinked,proto3" json:"unlinked,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1190,6 +1201,13 @@ func (x *Waiting) GetEnough() int64 {
 func (x *Waiting) GetAway() bool {
 	if x != nil {
 		return x.Away
+	}
+	return false
+}
+
+func (x *Waiting) GetUnlinked() bool {
+	if x != nil {
+		return x.Unlinked
 	}
 	return false
 }
@@ -2068,7 +2086,9 @@ type Member struct {
 	// may remove those that come after it.
 	Admin uint32 `protobuf:"varint,9,opt,name=admin,proto3" json:"admin,omitempty"`
 	// The administrator that let it in; empty if the room did not ask one.
-	LetInBy       string `protobuf:"bytes,10,opt,name=let_in_by,json=letInBy,proto3" json:"let_in_by,omitempty"`
+	LetInBy string `protobuf:"bytes,10,opt,name=let_in_by,json=letInBy,proto3" json:"let_in_by,omitempty"`
+	// The peer id of an earlier member that is a device of the same person.
+	LinkedTo      string `protobuf:"bytes,11,opt,name=linked_to,json=linkedTo,proto3" json:"linked_to,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2169,6 +2189,13 @@ func (x *Member) GetAdmin() uint32 {
 func (x *Member) GetLetInBy() string {
 	if x != nil {
 		return x.LetInBy
+	}
+	return ""
+}
+
+func (x *Member) GetLinkedTo() string {
+	if x != nil {
+		return x.LinkedTo
 	}
 	return ""
 }
@@ -6621,6 +6648,414 @@ func (*RevokeInviteResponse) Descriptor() ([]byte, []int) {
 	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
 }
 
+type Device struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The node id.
+	Name   string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	PeerId string `protobuf:"bytes,2,opt,name=peer_id,json=peerId,proto3" json:"peer_id,omitempty"`
+	Self   bool   `protobuf:"varint,3,opt,name=self,proto3" json:"self,omitempty"`
+	Online bool   `protobuf:"varint,4,opt,name=online,proto3" json:"online,omitempty"`
+	// 0 for a device that was never linked.
+	LinkedUnixMs  int64 `protobuf:"varint,5,opt,name=linked_unix_ms,json=linkedUnixMs,proto3" json:"linked_unix_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Device) Reset() {
+	*x = Device{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Device) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Device) ProtoMessage() {}
+
+func (x *Device) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Device.ProtoReflect.Descriptor instead.
+func (*Device) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
+}
+
+func (x *Device) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Device) GetPeerId() string {
+	if x != nil {
+		return x.PeerId
+	}
+	return ""
+}
+
+func (x *Device) GetSelf() bool {
+	if x != nil {
+		return x.Self
+	}
+	return false
+}
+
+func (x *Device) GetOnline() bool {
+	if x != nil {
+		return x.Online
+	}
+	return false
+}
+
+func (x *Device) GetLinkedUnixMs() int64 {
+	if x != nil {
+		return x.LinkedUnixMs
+	}
+	return 0
+}
+
+type DevicesRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DevicesRequest) Reset() {
+	*x = DevicesRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DevicesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DevicesRequest) ProtoMessage() {}
+
+func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DevicesRequest.ProtoReflect.Descriptor instead.
+func (*DevicesRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
+}
+
+type DevicesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Devices       []*Device              `protobuf:"bytes,1,rep,name=devices,proto3" json:"devices,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DevicesResponse) Reset() {
+	*x = DevicesResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DevicesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DevicesResponse) ProtoMessage() {}
+
+func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DevicesResponse.ProtoReflect.Descriptor instead.
+func (*DevicesResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
+}
+
+func (x *DevicesResponse) GetDevices() []*Device {
+	if x != nil {
+		return x.Devices
+	}
+	return nil
+}
+
+type LinkCodeRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Whose device the node is, if no name was chosen for it yet.
+	Username      string `protobuf:"bytes,1,opt,name=username,proto3" json:"username,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkCodeRequest) Reset() {
+	*x = LinkCodeRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkCodeRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkCodeRequest) ProtoMessage() {}
+
+func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkCodeRequest.ProtoReflect.Descriptor instead.
+func (*LinkCodeRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
+}
+
+func (x *LinkCodeRequest) GetUsername() string {
+	if x != nil {
+		return x.Username
+	}
+	return ""
+}
+
+type LinkCodeResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkCodeResponse) Reset() {
+	*x = LinkCodeResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkCodeResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkCodeResponse) ProtoMessage() {}
+
+func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkCodeResponse.ProtoReflect.Descriptor instead.
+func (*LinkCodeResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
+}
+
+func (x *LinkCodeResponse) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
+}
+
+type LinkDeviceRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkDeviceRequest) Reset() {
+	*x = LinkDeviceRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkDeviceRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkDeviceRequest) ProtoMessage() {}
+
+func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkDeviceRequest.ProtoReflect.Descriptor instead.
+func (*LinkDeviceRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
+}
+
+func (x *LinkDeviceRequest) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
+}
+
+type LinkDeviceResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkDeviceResponse) Reset() {
+	*x = LinkDeviceResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkDeviceResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkDeviceResponse) ProtoMessage() {}
+
+func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkDeviceResponse.ProtoReflect.Descriptor instead.
+func (*LinkDeviceResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
+}
+
+type RemoveDeviceRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its name or peer id.
+	Device        string `protobuf:"bytes,1,opt,name=device,proto3" json:"device,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemoveDeviceRequest) Reset() {
+	*x = RemoveDeviceRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemoveDeviceRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemoveDeviceRequest) ProtoMessage() {}
+
+func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemoveDeviceRequest.ProtoReflect.Descriptor instead.
+func (*RemoveDeviceRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
+}
+
+func (x *RemoveDeviceRequest) GetDevice() string {
+	if x != nil {
+		return x.Device
+	}
+	return ""
+}
+
+type RemoveDeviceResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemoveDeviceResponse) Reset() {
+	*x = RemoveDeviceResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemoveDeviceResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemoveDeviceResponse) ProtoMessage() {}
+
+func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemoveDeviceResponse.ProtoReflect.Descriptor instead.
+func (*RemoveDeviceResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
+}
+
 type OpenGrant struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -6643,7 +7078,7 @@ type OpenGrant struct {
 
 func (x *OpenGrant) Reset() {
 	*x = OpenGrant{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6655,7 +7090,7 @@ func (x *OpenGrant) String() string {
 func (*OpenGrant) ProtoMessage() {}
 
 func (x *OpenGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6668,7 +7103,7 @@ func (x *OpenGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGrant.ProtoReflect.Descriptor instead.
 func (*OpenGrant) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *OpenGrant) GetId() string {
@@ -6735,7 +7170,7 @@ type GrantRequest struct {
 
 func (x *GrantRequest) Reset() {
 	*x = GrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6747,7 +7182,7 @@ func (x *GrantRequest) String() string {
 func (*GrantRequest) ProtoMessage() {}
 
 func (x *GrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6760,7 +7195,7 @@ func (x *GrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantRequest.ProtoReflect.Descriptor instead.
 func (*GrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *GrantRequest) GetKind() string {
@@ -6809,7 +7244,7 @@ type GrantResponse struct {
 
 func (x *GrantResponse) Reset() {
 	*x = GrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6821,7 +7256,7 @@ func (x *GrantResponse) String() string {
 func (*GrantResponse) ProtoMessage() {}
 
 func (x *GrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6834,7 +7269,7 @@ func (x *GrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantResponse.ProtoReflect.Descriptor instead.
 func (*GrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *GrantResponse) GetGrant() *OpenGrant {
@@ -6860,7 +7295,7 @@ type ListGrantsRequest struct {
 
 func (x *ListGrantsRequest) Reset() {
 	*x = ListGrantsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6872,7 +7307,7 @@ func (x *ListGrantsRequest) String() string {
 func (*ListGrantsRequest) ProtoMessage() {}
 
 func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6885,7 +7320,7 @@ func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsRequest.ProtoReflect.Descriptor instead.
 func (*ListGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *ListGrantsRequest) GetKind() string {
@@ -6905,7 +7340,7 @@ type ListGrantsResponse struct {
 
 func (x *ListGrantsResponse) Reset() {
 	*x = ListGrantsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6917,7 +7352,7 @@ func (x *ListGrantsResponse) String() string {
 func (*ListGrantsResponse) ProtoMessage() {}
 
 func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6930,7 +7365,7 @@ func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsResponse.ProtoReflect.Descriptor instead.
 func (*ListGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *ListGrantsResponse) GetGrants() []*OpenGrant {
@@ -6949,7 +7384,7 @@ type RevokeGrantRequest struct {
 
 func (x *RevokeGrantRequest) Reset() {
 	*x = RevokeGrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6961,7 +7396,7 @@ func (x *RevokeGrantRequest) String() string {
 func (*RevokeGrantRequest) ProtoMessage() {}
 
 func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6974,7 +7409,7 @@ func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *RevokeGrantRequest) GetId() string {
@@ -6992,7 +7427,7 @@ type RevokeGrantResponse struct {
 
 func (x *RevokeGrantResponse) Reset() {
 	*x = RevokeGrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7004,7 +7439,7 @@ func (x *RevokeGrantResponse) String() string {
 func (*RevokeGrantResponse) ProtoMessage() {}
 
 func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7017,7 +7452,7 @@ func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
 }
 
 type StatusRequest struct {
@@ -7028,7 +7463,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7040,7 +7475,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7053,7 +7488,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
 }
 
 type StatusResponse struct {
@@ -7082,7 +7517,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7094,7 +7529,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7107,7 +7542,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *StatusResponse) GetNodeId() string {
@@ -7229,7 +7664,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7241,7 +7676,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7254,7 +7689,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Warning) GetKind() string {
@@ -7328,7 +7763,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7340,7 +7775,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7353,7 +7788,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
 }
 
 type ViewResponse struct {
@@ -7376,7 +7811,7 @@ type ViewResponse struct {
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7388,7 +7823,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7401,7 +7836,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -7468,7 +7903,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7480,7 +7915,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7493,7 +7928,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
 }
 
 type ChangesResponse struct {
@@ -7511,7 +7946,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7523,7 +7958,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7536,7 +7971,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -7577,7 +8012,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7589,7 +8024,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7602,7 +8037,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -7659,7 +8094,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7671,7 +8106,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7684,7 +8119,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -7726,7 +8161,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7738,7 +8173,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7751,7 +8186,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -7784,7 +8219,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7796,7 +8231,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7809,7 +8244,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -7831,7 +8266,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7843,7 +8278,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7856,7 +8291,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -7889,7 +8324,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7901,7 +8336,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7914,7 +8349,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -7933,7 +8368,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7945,7 +8380,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7958,7 +8393,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -7976,7 +8411,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7988,7 +8423,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8001,7 +8436,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
 }
 
 type SetPortraitRequest struct {
@@ -8015,7 +8450,7 @@ type SetPortraitRequest struct {
 
 func (x *SetPortraitRequest) Reset() {
 	*x = SetPortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8027,7 +8462,7 @@ func (x *SetPortraitRequest) String() string {
 func (*SetPortraitRequest) ProtoMessage() {}
 
 func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8040,7 +8475,7 @@ func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
 func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *SetPortraitRequest) GetUsername() string {
@@ -8065,7 +8500,7 @@ type SetPortraitResponse struct {
 
 func (x *SetPortraitResponse) Reset() {
 	*x = SetPortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8077,7 +8512,7 @@ func (x *SetPortraitResponse) String() string {
 func (*SetPortraitResponse) ProtoMessage() {}
 
 func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8090,7 +8525,7 @@ func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
 func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
 }
 
 type PortraitRequest struct {
@@ -8103,7 +8538,7 @@ type PortraitRequest struct {
 
 func (x *PortraitRequest) Reset() {
 	*x = PortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8115,7 +8550,7 @@ func (x *PortraitRequest) String() string {
 func (*PortraitRequest) ProtoMessage() {}
 
 func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8128,7 +8563,7 @@ func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
 func (*PortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *PortraitRequest) GetPerson() string {
@@ -8147,7 +8582,7 @@ type PortraitResponse struct {
 
 func (x *PortraitResponse) Reset() {
 	*x = PortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8159,7 +8594,7 @@ func (x *PortraitResponse) String() string {
 func (*PortraitResponse) ProtoMessage() {}
 
 func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8172,7 +8607,7 @@ func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
 func (*PortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *PortraitResponse) GetJpeg() []byte {
@@ -8197,7 +8632,7 @@ type PortraitInfo struct {
 
 func (x *PortraitInfo) Reset() {
 	*x = PortraitInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8209,7 +8644,7 @@ func (x *PortraitInfo) String() string {
 func (*PortraitInfo) ProtoMessage() {}
 
 func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8222,7 +8657,7 @@ func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
 func (*PortraitInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *PortraitInfo) GetPerson() string {
@@ -8256,7 +8691,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8268,7 +8703,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8281,7 +8716,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -8306,7 +8741,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8318,7 +8753,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8331,7 +8766,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
 }
 
 type ExportRequest struct {
@@ -8345,7 +8780,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8357,7 +8792,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8370,7 +8805,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -8397,7 +8832,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8409,7 +8844,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8422,7 +8857,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -8444,7 +8879,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8456,7 +8891,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8469,7 +8904,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -8497,7 +8932,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8509,7 +8944,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8522,7 +8957,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -8547,7 +8982,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8559,7 +8994,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8572,7 +9007,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
 }
 
 type EventsResponse struct {
@@ -8599,7 +9034,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8611,7 +9046,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8624,7 +9059,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -8729,7 +9164,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8741,7 +9176,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8754,7 +9189,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -8773,7 +9208,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8785,7 +9220,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8798,7 +9233,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -8891,20 +9326,23 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aVersion\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12 \n" +
 	"\ftime_unix_ms\x18\x02 \x01(\x03R\n" +
-	"timeUnixMs\"|\n" +
+	"timeUnixMs\"\x9b\x01\n" +
 	"\x06Change\x12\x10\n" +
 	"\x03who\x18\x01 \x01(\tR\x03who\x12\x10\n" +
 	"\x03old\x18\x02 \x01(\tR\x03old\x12\x10\n" +
 	"\x03new\x18\x03 \x01(\tR\x03new\x12\x0e\n" +
 	"\x02by\x18\x04 \x01(\tR\x02by\x12\x1c\n" +
 	"\toverruled\x18\x05 \x01(\bR\toverruled\x12\x0e\n" +
-	"\x02at\x18\x06 \x01(\tR\x02at\"}\n" +
+	"\x02at\x18\x06 \x01(\tR\x02at\x12\x1d\n" +
+	"\n" +
+	"own_device\x18\a \x01(\bR\townDevice\"\x99\x01\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
 	"\x05index\x18\x03 \x01(\x04R\x05index\x12\x16\n" +
 	"\x06enough\x18\x04 \x01(\x03R\x06enough\x12\x12\n" +
-	"\x04away\x18\x05 \x01(\bR\x04away\"2\n" +
+	"\x04away\x18\x05 \x01(\bR\x04away\x12\x1a\n" +
+	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
 	"\x04want\x18\x02 \x01(\x04R\x04want\"\xa5\x06\n" +
@@ -8985,7 +9423,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05epoch\x18\x05 \x01(\x04R\x05epoch\x12\x1a\n" +
 	"\bordering\x18\x06 \x01(\tR\bordering\x12\x12\n" +
 	"\x04view\x18\a \x03(\tR\x04view\x12\x16\n" +
-	"\x06reason\x18\b \x01(\tR\x06reason\"\x90\x02\n" +
+	"\x06reason\x18\b \x01(\tR\x06reason\"\xad\x02\n" +
 	"\x06Member\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12 \n" +
@@ -8997,7 +9435,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06people\x18\b \x03(\v2\x13.tertulia.v1.PersonR\x06people\x12\x14\n" +
 	"\x05admin\x18\t \x01(\rR\x05admin\x12\x1a\n" +
 	"\tlet_in_by\x18\n" +
-	" \x01(\tR\aletInBy\"\xe5\x01\n" +
+	" \x01(\tR\aletInBy\x12\x1b\n" +
+	"\tlinked_to\x18\v \x01(\tR\blinkedTo\"\xe5\x01\n" +
 	"\x04Peer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x14\n" +
@@ -9281,7 +9720,26 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x13RevokeInviteRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"\x16\n" +
-	"\x14RevokeInviteResponse\"\xbf\x01\n" +
+	"\x14RevokeInviteResponse\"\x87\x01\n" +
+	"\x06Device\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
+	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x12\n" +
+	"\x04self\x18\x03 \x01(\bR\x04self\x12\x16\n" +
+	"\x06online\x18\x04 \x01(\bR\x06online\x12$\n" +
+	"\x0elinked_unix_ms\x18\x05 \x01(\x03R\flinkedUnixMs\"\x10\n" +
+	"\x0eDevicesRequest\"@\n" +
+	"\x0fDevicesResponse\x12-\n" +
+	"\adevices\x18\x01 \x03(\v2\x13.tertulia.v1.DeviceR\adevices\"-\n" +
+	"\x0fLinkCodeRequest\x12\x1a\n" +
+	"\busername\x18\x01 \x01(\tR\busername\"&\n" +
+	"\x10LinkCodeResponse\x12\x12\n" +
+	"\x04code\x18\x01 \x01(\tR\x04code\"'\n" +
+	"\x11LinkDeviceRequest\x12\x12\n" +
+	"\x04code\x18\x01 \x01(\tR\x04code\"\x14\n" +
+	"\x12LinkDeviceResponse\"-\n" +
+	"\x13RemoveDeviceRequest\x12\x16\n" +
+	"\x06device\x18\x01 \x01(\tR\x06device\"\x16\n" +
+	"\x14RemoveDeviceResponse\"\xbf\x01\n" +
 	"\tOpenGrant\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x1a\n" +
@@ -9432,7 +9890,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data2\xa6 \n" +
+	"\x04data\x18\x01 \x01(\fR\x04data2\xd9\"\n" +
 	"\vChatService\x12G\n" +
 	"\bJoinUser\x12\x1c.tertulia.v1.JoinUserRequest\x1a\x1d.tertulia.v1.JoinUserResponse\x12P\n" +
 	"\vSendMessage\x12\x1f.tertulia.v1.SendMessageRequest\x1a .tertulia.v1.SendMessageResponse\x12S\n" +
@@ -9469,7 +9927,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vRecoverRoom\x12\x1f.tertulia.v1.RecoverRoomRequest\x1a .tertulia.v1.RecoverRoomResponse\x12A\n" +
 	"\x06Invite\x12\x1a.tertulia.v1.InviteRequest\x1a\x1b.tertulia.v1.InviteResponse\x12P\n" +
 	"\vListInvites\x12\x1f.tertulia.v1.ListInvitesRequest\x1a .tertulia.v1.ListInvitesResponse\x12S\n" +
-	"\fRevokeInvite\x12 .tertulia.v1.RevokeInviteRequest\x1a!.tertulia.v1.RevokeInviteResponse\x12>\n" +
+	"\fRevokeInvite\x12 .tertulia.v1.RevokeInviteRequest\x1a!.tertulia.v1.RevokeInviteResponse\x12D\n" +
+	"\aDevices\x12\x1b.tertulia.v1.DevicesRequest\x1a\x1c.tertulia.v1.DevicesResponse\x12G\n" +
+	"\bLinkCode\x12\x1c.tertulia.v1.LinkCodeRequest\x1a\x1d.tertulia.v1.LinkCodeResponse\x12M\n" +
+	"\n" +
+	"LinkDevice\x12\x1e.tertulia.v1.LinkDeviceRequest\x1a\x1f.tertulia.v1.LinkDeviceResponse\x12S\n" +
+	"\fRemoveDevice\x12 .tertulia.v1.RemoveDeviceRequest\x1a!.tertulia.v1.RemoveDeviceResponse\x12>\n" +
 	"\x05Grant\x12\x19.tertulia.v1.GrantRequest\x1a\x1a.tertulia.v1.GrantResponse\x12M\n" +
 	"\n" +
 	"ListGrants\x12\x1e.tertulia.v1.ListGrantsRequest\x1a\x1f.tertulia.v1.ListGrantsResponse\x12P\n" +
@@ -9507,7 +9970,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 146)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 155)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                   // 0: tertulia.v1.Error
 	(*Message)(nil),                 // 1: tertulia.v1.Message
@@ -9614,47 +10077,56 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*ListInvitesResponse)(nil),     // 102: tertulia.v1.ListInvitesResponse
 	(*RevokeInviteRequest)(nil),     // 103: tertulia.v1.RevokeInviteRequest
 	(*RevokeInviteResponse)(nil),    // 104: tertulia.v1.RevokeInviteResponse
-	(*OpenGrant)(nil),               // 105: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),            // 106: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),           // 107: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),       // 108: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),      // 109: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),      // 110: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),     // 111: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),           // 112: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),          // 113: tertulia.v1.StatusResponse
-	(*Warning)(nil),                 // 114: tertulia.v1.Warning
-	(*ViewRequest)(nil),             // 115: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),            // 116: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),          // 117: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),         // 118: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),             // 119: tertulia.v1.PageRequest
-	(*PageResponse)(nil),            // 120: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),            // 121: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),           // 122: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),           // 123: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),          // 124: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),      // 125: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),     // 126: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),      // 127: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),     // 128: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),         // 129: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),        // 130: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),            // 131: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),         // 132: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),        // 133: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),           // 134: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),          // 135: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),           // 136: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),          // 137: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),           // 138: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),          // 139: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),           // 140: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),          // 141: tertulia.v1.BackupResponse
-	nil,                             // 142: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                             // 143: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                             // 144: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                             // 145: tertulia.v1.ChangesResponse.RoomsEntry
+	(*Device)(nil),                  // 105: tertulia.v1.Device
+	(*DevicesRequest)(nil),          // 106: tertulia.v1.DevicesRequest
+	(*DevicesResponse)(nil),         // 107: tertulia.v1.DevicesResponse
+	(*LinkCodeRequest)(nil),         // 108: tertulia.v1.LinkCodeRequest
+	(*LinkCodeResponse)(nil),        // 109: tertulia.v1.LinkCodeResponse
+	(*LinkDeviceRequest)(nil),       // 110: tertulia.v1.LinkDeviceRequest
+	(*LinkDeviceResponse)(nil),      // 111: tertulia.v1.LinkDeviceResponse
+	(*RemoveDeviceRequest)(nil),     // 112: tertulia.v1.RemoveDeviceRequest
+	(*RemoveDeviceResponse)(nil),    // 113: tertulia.v1.RemoveDeviceResponse
+	(*OpenGrant)(nil),               // 114: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),            // 115: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),           // 116: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),       // 117: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),      // 118: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),      // 119: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),     // 120: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),           // 121: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),          // 122: tertulia.v1.StatusResponse
+	(*Warning)(nil),                 // 123: tertulia.v1.Warning
+	(*ViewRequest)(nil),             // 124: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),            // 125: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),          // 126: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),         // 127: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),             // 128: tertulia.v1.PageRequest
+	(*PageResponse)(nil),            // 129: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),            // 130: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),           // 131: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),           // 132: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),          // 133: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),      // 134: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),     // 135: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),      // 136: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),     // 137: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),         // 138: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),        // 139: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),            // 140: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),         // 141: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),        // 142: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),           // 143: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),          // 144: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),           // 145: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),          // 146: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),           // 147: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),          // 148: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),           // 149: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),          // 150: tertulia.v1.BackupResponse
+	nil,                             // 151: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                             // 152: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                             // 153: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                             // 154: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	13,  // 0: tertulia.v1.Message.change:type_name -> tertulia.v1.Change
@@ -9673,11 +10145,11 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	17,  // 13: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	18,  // 14: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	18,  // 15: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	142, // 16: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	151, // 16: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	27,  // 17: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	22,  // 18: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	23,  // 19: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	143, // 20: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	152, // 20: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
 	31,  // 21: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
 	35,  // 22: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
 	32,  // 23: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
@@ -9707,137 +10179,146 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	16,  // 47: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	16,  // 48: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	100, // 49: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	105, // 50: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	105, // 51: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	25,  // 52: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	28,  // 53: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	144, // 54: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	26,  // 55: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	114, // 56: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	16,  // 57: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	25,  // 58: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	131, // 59: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	145, // 60: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	1,   // 61: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 62: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 63: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	16,  // 64: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	14,  // 65: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	29,  // 66: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	31,  // 67: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	33,  // 68: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	3,   // 69: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	5,   // 70: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	7,   // 71: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	9,   // 72: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	37,  // 73: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	41,  // 74: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	43,  // 75: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	45,  // 76: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	47,  // 77: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	50,  // 78: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	64,  // 79: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	70,  // 80: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	66,  // 81: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	68,  // 82: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	72,  // 83: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	74,  // 84: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	76,  // 85: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	78,  // 86: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	80,  // 87: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	82,  // 88: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	84,  // 89: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	86,  // 90: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	88,  // 91: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	90,  // 92: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	92,  // 93: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	94,  // 94: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	96,  // 95: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	98,  // 96: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	101, // 97: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	103, // 98: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	106, // 99: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	108, // 100: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	110, // 101: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	112, // 102: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	115, // 103: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	117, // 104: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	119, // 105: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	121, // 106: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	123, // 107: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	125, // 108: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	127, // 109: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	129, // 110: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	132, // 111: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	53,  // 112: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	55,  // 113: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	57,  // 114: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	59,  // 115: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	62,  // 116: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	140, // 117: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	134, // 118: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	136, // 119: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	138, // 120: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	30,  // 121: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	32,  // 122: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	34,  // 123: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	4,   // 124: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	6,   // 125: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	8,   // 126: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	10,  // 127: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	40,  // 128: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	42,  // 129: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	44,  // 130: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	46,  // 131: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	49,  // 132: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	51,  // 133: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	65,  // 134: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	71,  // 135: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	67,  // 136: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	69,  // 137: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	73,  // 138: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	75,  // 139: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	77,  // 140: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	79,  // 141: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	81,  // 142: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	83,  // 143: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	85,  // 144: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	87,  // 145: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	89,  // 146: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	91,  // 147: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	93,  // 148: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	95,  // 149: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	97,  // 150: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	99,  // 151: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	102, // 152: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	104, // 153: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	107, // 154: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	109, // 155: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	111, // 156: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	113, // 157: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	116, // 158: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	118, // 159: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	120, // 160: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	122, // 161: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	124, // 162: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	126, // 163: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	128, // 164: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	130, // 165: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	133, // 166: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	54,  // 167: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	56,  // 168: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	58,  // 169: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	60,  // 170: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	63,  // 171: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	141, // 172: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	135, // 173: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	137, // 174: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	139, // 175: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	121, // [121:176] is the sub-list for method output_type
-	66,  // [66:121] is the sub-list for method input_type
-	66,  // [66:66] is the sub-list for extension type_name
-	66,  // [66:66] is the sub-list for extension extendee
-	0,   // [0:66] is the sub-list for field type_name
+	105, // 50: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	114, // 51: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	114, // 52: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	25,  // 53: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	28,  // 54: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	153, // 55: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	26,  // 56: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	123, // 57: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	16,  // 58: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	25,  // 59: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	140, // 60: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	154, // 61: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	1,   // 62: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 63: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 64: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	16,  // 65: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	14,  // 66: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	29,  // 67: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	31,  // 68: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	33,  // 69: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	3,   // 70: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	5,   // 71: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	7,   // 72: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	9,   // 73: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	37,  // 74: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	41,  // 75: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	43,  // 76: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	45,  // 77: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	47,  // 78: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	50,  // 79: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	64,  // 80: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	70,  // 81: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	66,  // 82: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	68,  // 83: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	72,  // 84: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	74,  // 85: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	76,  // 86: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	78,  // 87: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	80,  // 88: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	82,  // 89: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	84,  // 90: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	86,  // 91: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	88,  // 92: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	90,  // 93: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	92,  // 94: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	94,  // 95: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	96,  // 96: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	98,  // 97: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	101, // 98: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	103, // 99: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	106, // 100: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	108, // 101: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	110, // 102: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	112, // 103: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	115, // 104: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	117, // 105: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	119, // 106: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	121, // 107: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	124, // 108: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	126, // 109: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	128, // 110: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	130, // 111: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	132, // 112: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	134, // 113: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	136, // 114: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	138, // 115: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	141, // 116: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	53,  // 117: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	55,  // 118: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	57,  // 119: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	59,  // 120: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	62,  // 121: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	149, // 122: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	143, // 123: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	145, // 124: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	147, // 125: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	30,  // 126: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	32,  // 127: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	34,  // 128: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	4,   // 129: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	6,   // 130: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	8,   // 131: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	10,  // 132: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	40,  // 133: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	42,  // 134: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	44,  // 135: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	46,  // 136: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	49,  // 137: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	51,  // 138: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	65,  // 139: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	71,  // 140: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	67,  // 141: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	69,  // 142: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	73,  // 143: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	75,  // 144: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	77,  // 145: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	79,  // 146: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	81,  // 147: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	83,  // 148: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	85,  // 149: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	87,  // 150: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	89,  // 151: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	91,  // 152: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	93,  // 153: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	95,  // 154: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	97,  // 155: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	99,  // 156: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	102, // 157: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	104, // 158: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	107, // 159: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	109, // 160: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	111, // 161: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	113, // 162: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	116, // 163: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	118, // 164: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	120, // 165: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	122, // 166: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	125, // 167: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	127, // 168: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	129, // 169: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	131, // 170: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	133, // 171: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	135, // 172: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	137, // 173: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	139, // 174: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	142, // 175: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	54,  // 176: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	56,  // 177: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	58,  // 178: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	60,  // 179: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	63,  // 180: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	150, // 181: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	144, // 182: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	146, // 183: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	148, // 184: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	126, // [126:185] is the sub-list for method output_type
+	67,  // [67:126] is the sub-list for method input_type
+	67,  // [67:67] is the sub-list for extension type_name
+	67,  // [67:67] is the sub-list for extension extendee
+	0,   // [0:67] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -9858,7 +10339,7 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   146,
+			NumMessages:   155,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -119,6 +119,15 @@ const (
 	// ChatServiceRevokeInviteProcedure is the fully-qualified name of the ChatService's RevokeInvite
 	// RPC.
 	ChatServiceRevokeInviteProcedure = "/tertulia.v1.ChatService/RevokeInvite"
+	// ChatServiceDevicesProcedure is the fully-qualified name of the ChatService's Devices RPC.
+	ChatServiceDevicesProcedure = "/tertulia.v1.ChatService/Devices"
+	// ChatServiceLinkCodeProcedure is the fully-qualified name of the ChatService's LinkCode RPC.
+	ChatServiceLinkCodeProcedure = "/tertulia.v1.ChatService/LinkCode"
+	// ChatServiceLinkDeviceProcedure is the fully-qualified name of the ChatService's LinkDevice RPC.
+	ChatServiceLinkDeviceProcedure = "/tertulia.v1.ChatService/LinkDevice"
+	// ChatServiceRemoveDeviceProcedure is the fully-qualified name of the ChatService's RemoveDevice
+	// RPC.
+	ChatServiceRemoveDeviceProcedure = "/tertulia.v1.ChatService/RemoveDevice"
 	// ChatServiceGrantProcedure is the fully-qualified name of the ChatService's Grant RPC.
 	ChatServiceGrantProcedure = "/tertulia.v1.ChatService/Grant"
 	// ChatServiceListGrantsProcedure is the fully-qualified name of the ChatService's ListGrants RPC.
@@ -249,6 +258,14 @@ type ChatServiceClient interface {
 	ListInvites(context.Context, *connect.Request[v1.ListInvitesRequest]) (*connect.Response[v1.ListInvitesResponse], error)
 	// RevokeInvite ends an invite before its time.
 	RevokeInvite(context.Context, *connect.Request[v1.RevokeInviteRequest]) (*connect.Response[v1.RevokeInviteResponse], error)
+	// Devices lists the devices of the node's person.
+	Devices(context.Context, *connect.Request[v1.DevicesRequest]) (*connect.Response[v1.DevicesResponse], error)
+	// LinkCode makes a code by which one new device becomes the person's, within ten minutes.
+	LinkCode(context.Context, *connect.Request[v1.LinkCodeRequest]) (*connect.Response[v1.LinkCodeResponse], error)
+	// LinkDevice uses such a code, on a node that is in no room.
+	LinkDevice(context.Context, *connect.Request[v1.LinkDeviceRequest]) (*connect.Response[v1.LinkDeviceResponse], error)
+	// RemoveDevice takes another device away from the person, and out of the person's rooms.
+	RemoveDevice(context.Context, *connect.Request[v1.RemoveDeviceRequest]) (*connect.Response[v1.RemoveDeviceResponse], error)
 	// Grant lets one person use the node from outside.
 	Grant(context.Context, *connect.Request[v1.GrantRequest]) (*connect.Response[v1.GrantResponse], error)
 	// ListGrants tells which grants are valid now.
@@ -509,6 +526,30 @@ func NewChatServiceClient(httpClient connect.HTTPClient, baseURL string, opts ..
 			connect.WithSchema(chatServiceMethods.ByName("RevokeInvite")),
 			connect.WithClientOptions(opts...),
 		),
+		devices: connect.NewClient[v1.DevicesRequest, v1.DevicesResponse](
+			httpClient,
+			baseURL+ChatServiceDevicesProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("Devices")),
+			connect.WithClientOptions(opts...),
+		),
+		linkCode: connect.NewClient[v1.LinkCodeRequest, v1.LinkCodeResponse](
+			httpClient,
+			baseURL+ChatServiceLinkCodeProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("LinkCode")),
+			connect.WithClientOptions(opts...),
+		),
+		linkDevice: connect.NewClient[v1.LinkDeviceRequest, v1.LinkDeviceResponse](
+			httpClient,
+			baseURL+ChatServiceLinkDeviceProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("LinkDevice")),
+			connect.WithClientOptions(opts...),
+		),
+		removeDevice: connect.NewClient[v1.RemoveDeviceRequest, v1.RemoveDeviceResponse](
+			httpClient,
+			baseURL+ChatServiceRemoveDeviceProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("RemoveDevice")),
+			connect.WithClientOptions(opts...),
+		),
 		grant: connect.NewClient[v1.GrantRequest, v1.GrantResponse](
 			httpClient,
 			baseURL+ChatServiceGrantProcedure,
@@ -679,6 +720,10 @@ type chatServiceClient struct {
 	invite          *connect.Client[v1.InviteRequest, v1.InviteResponse]
 	listInvites     *connect.Client[v1.ListInvitesRequest, v1.ListInvitesResponse]
 	revokeInvite    *connect.Client[v1.RevokeInviteRequest, v1.RevokeInviteResponse]
+	devices         *connect.Client[v1.DevicesRequest, v1.DevicesResponse]
+	linkCode        *connect.Client[v1.LinkCodeRequest, v1.LinkCodeResponse]
+	linkDevice      *connect.Client[v1.LinkDeviceRequest, v1.LinkDeviceResponse]
+	removeDevice    *connect.Client[v1.RemoveDeviceRequest, v1.RemoveDeviceResponse]
 	grant           *connect.Client[v1.GrantRequest, v1.GrantResponse]
 	listGrants      *connect.Client[v1.ListGrantsRequest, v1.ListGrantsResponse]
 	revokeGrant     *connect.Client[v1.RevokeGrantRequest, v1.RevokeGrantResponse]
@@ -866,6 +911,26 @@ func (c *chatServiceClient) ListInvites(ctx context.Context, req *connect.Reques
 // RevokeInvite calls tertulia.v1.ChatService.RevokeInvite.
 func (c *chatServiceClient) RevokeInvite(ctx context.Context, req *connect.Request[v1.RevokeInviteRequest]) (*connect.Response[v1.RevokeInviteResponse], error) {
 	return c.revokeInvite.CallUnary(ctx, req)
+}
+
+// Devices calls tertulia.v1.ChatService.Devices.
+func (c *chatServiceClient) Devices(ctx context.Context, req *connect.Request[v1.DevicesRequest]) (*connect.Response[v1.DevicesResponse], error) {
+	return c.devices.CallUnary(ctx, req)
+}
+
+// LinkCode calls tertulia.v1.ChatService.LinkCode.
+func (c *chatServiceClient) LinkCode(ctx context.Context, req *connect.Request[v1.LinkCodeRequest]) (*connect.Response[v1.LinkCodeResponse], error) {
+	return c.linkCode.CallUnary(ctx, req)
+}
+
+// LinkDevice calls tertulia.v1.ChatService.LinkDevice.
+func (c *chatServiceClient) LinkDevice(ctx context.Context, req *connect.Request[v1.LinkDeviceRequest]) (*connect.Response[v1.LinkDeviceResponse], error) {
+	return c.linkDevice.CallUnary(ctx, req)
+}
+
+// RemoveDevice calls tertulia.v1.ChatService.RemoveDevice.
+func (c *chatServiceClient) RemoveDevice(ctx context.Context, req *connect.Request[v1.RemoveDeviceRequest]) (*connect.Response[v1.RemoveDeviceResponse], error) {
+	return c.removeDevice.CallUnary(ctx, req)
 }
 
 // Grant calls tertulia.v1.ChatService.Grant.
@@ -1061,6 +1126,14 @@ type ChatServiceHandler interface {
 	ListInvites(context.Context, *connect.Request[v1.ListInvitesRequest]) (*connect.Response[v1.ListInvitesResponse], error)
 	// RevokeInvite ends an invite before its time.
 	RevokeInvite(context.Context, *connect.Request[v1.RevokeInviteRequest]) (*connect.Response[v1.RevokeInviteResponse], error)
+	// Devices lists the devices of the node's person.
+	Devices(context.Context, *connect.Request[v1.DevicesRequest]) (*connect.Response[v1.DevicesResponse], error)
+	// LinkCode makes a code by which one new device becomes the person's, within ten minutes.
+	LinkCode(context.Context, *connect.Request[v1.LinkCodeRequest]) (*connect.Response[v1.LinkCodeResponse], error)
+	// LinkDevice uses such a code, on a node that is in no room.
+	LinkDevice(context.Context, *connect.Request[v1.LinkDeviceRequest]) (*connect.Response[v1.LinkDeviceResponse], error)
+	// RemoveDevice takes another device away from the person, and out of the person's rooms.
+	RemoveDevice(context.Context, *connect.Request[v1.RemoveDeviceRequest]) (*connect.Response[v1.RemoveDeviceResponse], error)
 	// Grant lets one person use the node from outside.
 	Grant(context.Context, *connect.Request[v1.GrantRequest]) (*connect.Response[v1.GrantResponse], error)
 	// ListGrants tells which grants are valid now.
@@ -1317,6 +1390,30 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 		connect.WithSchema(chatServiceMethods.ByName("RevokeInvite")),
 		connect.WithHandlerOptions(opts...),
 	)
+	chatServiceDevicesHandler := connect.NewUnaryHandler(
+		ChatServiceDevicesProcedure,
+		svc.Devices,
+		connect.WithSchema(chatServiceMethods.ByName("Devices")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceLinkCodeHandler := connect.NewUnaryHandler(
+		ChatServiceLinkCodeProcedure,
+		svc.LinkCode,
+		connect.WithSchema(chatServiceMethods.ByName("LinkCode")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceLinkDeviceHandler := connect.NewUnaryHandler(
+		ChatServiceLinkDeviceProcedure,
+		svc.LinkDevice,
+		connect.WithSchema(chatServiceMethods.ByName("LinkDevice")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceRemoveDeviceHandler := connect.NewUnaryHandler(
+		ChatServiceRemoveDeviceProcedure,
+		svc.RemoveDevice,
+		connect.WithSchema(chatServiceMethods.ByName("RemoveDevice")),
+		connect.WithHandlerOptions(opts...),
+	)
 	chatServiceGrantHandler := connect.NewUnaryHandler(
 		ChatServiceGrantProcedure,
 		svc.Grant,
@@ -1517,6 +1614,14 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 			chatServiceListInvitesHandler.ServeHTTP(w, r)
 		case ChatServiceRevokeInviteProcedure:
 			chatServiceRevokeInviteHandler.ServeHTTP(w, r)
+		case ChatServiceDevicesProcedure:
+			chatServiceDevicesHandler.ServeHTTP(w, r)
+		case ChatServiceLinkCodeProcedure:
+			chatServiceLinkCodeHandler.ServeHTTP(w, r)
+		case ChatServiceLinkDeviceProcedure:
+			chatServiceLinkDeviceHandler.ServeHTTP(w, r)
+		case ChatServiceRemoveDeviceProcedure:
+			chatServiceRemoveDeviceHandler.ServeHTTP(w, r)
 		case ChatServiceGrantProcedure:
 			chatServiceGrantHandler.ServeHTTP(w, r)
 		case ChatServiceListGrantsProcedure:
@@ -1700,6 +1805,22 @@ func (UnimplementedChatServiceHandler) ListInvites(context.Context, *connect.Req
 
 func (UnimplementedChatServiceHandler) RevokeInvite(context.Context, *connect.Request[v1.RevokeInviteRequest]) (*connect.Response[v1.RevokeInviteResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.RevokeInvite is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) Devices(context.Context, *connect.Request[v1.DevicesRequest]) (*connect.Response[v1.DevicesResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.Devices is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) LinkCode(context.Context, *connect.Request[v1.LinkCodeRequest]) (*connect.Response[v1.LinkCodeResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.LinkCode is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) LinkDevice(context.Context, *connect.Request[v1.LinkDeviceRequest]) (*connect.Response[v1.LinkDeviceResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.LinkDevice is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) RemoveDevice(context.Context, *connect.Request[v1.RemoveDeviceRequest]) (*connect.Response[v1.RemoveDeviceResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.RemoveDevice is not implemented"))
 }
 
 func (UnimplementedChatServiceHandler) Grant(context.Context, *connect.Request[v1.GrantRequest]) (*connect.Response[v1.GrantResponse], error) {

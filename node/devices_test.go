@@ -1,0 +1,164 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+)
+
+func (r *rig) succeeds(err error) {
+	r.t.Helper()
+	if err != nil {
+		r.t.Fatal(err)
+	}
+}
+
+// linkNew starts another device of the person, and waits until it has said so in the lobby.
+func (r *rig) linkNew(name string) *rig {
+	r.t.Helper()
+	d := start(r.t, loopback(r.t, name))
+	d.succeeds(d.LinkDevice(r.t.Context(), must(r.LinkCode(r.t.Context(), ""))(r.t)))
+	d.untilInside(lobby)
+	r.untilLinked(d)
+	return d
+}
+
+func (r *rig) untilLinked(d *rig) {
+	r.t.Helper()
+	r.until("it knows whose the device is", func() bool { return must(r.find(lobby))(r.t).view.Load().firstOf(d.device()) != d.device() })
+}
+
+func (r *rig) isInside(ref string) bool {
+	room, err := r.find(ref)
+	return err == nil && room.view.Load().inside()
+}
+
+func (r *rig) untilInside(ref string) {
+	r.t.Helper()
+	r.until("it is in "+ref, func() bool { return r.isInside(ref) })
+}
+
+// anaWithBob returns two people in the lobby, which Ana has made.
+func anaWithBob(t *testing.T) (ana, bob *rig) {
+	nodes := party(t, "desk", "n2")
+	for i, name := range []string{"Ana", "Bob"} {
+		nodes[i].succeeds(nodes[i].SetUsername(t.Context(), name))
+		nodes[1-i].untilShown(nodes[i].say("hello").ID)
+	}
+	return nodes[0], nodes[1]
+}
+
+func TestALinkedDeviceHasTheHistoryAndSpeaksAsTheSamePerson(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	old := desk.say("from the desk")
+	laptop := desk.linkNew("laptop")
+	if !laptop.untilShown(old.ID).Mine {
+		t.Error("the laptop takes Ana's message for somebody else's")
+	}
+	laptop.does(chat.KindEdited, old.ID, "corrected")
+	m := bob.untilShown(laptop.say("from the laptop").ID)
+	if first := bob.shown(old.ID); m.Author() != "Ana" || m.SenderID != first.SenderID || m.Namesake != "" || first.Text != "corrected" {
+		t.Errorf("Bob reads %+v and %+v", first, m)
+	}
+	bob.until("there are two people", func() bool { r := bob.state(lobby); return r.Members == 2 && r.Online == 2 })
+	if !laptop.state(lobby).Admin {
+		t.Error("Ana is no administrator at the laptop")
+	}
+}
+
+func TestWhatIsChosenOnOneDeviceReachesOneThatWasOff(t *testing.T) {
+	t.Parallel()
+	ctx := t.Context()
+	desk, bob := anaWithBob(t)
+	desk.create("old")
+	laptop := desk.linkNew("laptop")
+	laptop.untilInside("old")
+	laptop.until("nothing is open", func() bool { return len(wantedRooms(laptop.devices.book())) == 0 })
+	desk.stop()
+	laptop.create("new")
+	laptop.succeeds(laptop.LeaveRoom(ctx, "old"))
+	laptop.succeeds(laptop.SetUsername(ctx, "Anna"))
+	laptop.succeeds(laptop.SetVerified(ctx, lobby, "Bob", true))
+	laptop.succeeds(laptop.SetRoomSettings(ctx, lobby, chat.RoomSettings{Notify: chat.NotifyNone}))
+	desk = desk.again()
+	desk.until("it is like the laptop", func() bool {
+		return desk.isInside("new") && !desk.isInside("old") && desk.chosen() == "Anna" && len(desk.allVerified()) == 1 &&
+			desk.state(lobby).Settings.Notify == chat.NotifyNone
+	})
+	bob.until("she has her new name", func() bool { return bob.inner().view.Load().titleOf(desk.device()) == "Anna" })
+}
+
+func TestAnyDeviceRemovesAnotherOneWithoutItsHelp(t *testing.T) {
+	t.Parallel()
+	for i, who := range []string{"the creator", "a member"} {
+		t.Run(who, func(t *testing.T) {
+			t.Parallel()
+			stolen, other := anaWithBob(t)
+			if i == 1 {
+				stolen, other = other, stolen
+			}
+			laptop := stolen.linkNew("laptop")
+			key := other.keyInUse()
+			stolen.stop()
+			laptop.succeeds(laptop.RemoveDevice(t.Context(), stolen.NodeID()))
+			secret := other.untilShown(laptop.say("after the theft").ID)
+			other.until("it is out, and the key is new", func() bool {
+				return other.inner().view.Load().expelled(stolen.device()) && other.keyInUse() != key
+			})
+			stolen = stolen.again()
+			stolen.until("it knows", func() bool { return stolen.state(lobby).Waiting.Unlinked && len(stolen.devices.book()) == 0 })
+			if slices.ContainsFunc(stolen.history(), func(m chat.Message) bool { return m.Text == "after the theft" }) {
+				t.Errorf("the thief reads %s", secret.ID)
+			}
+		})
+	}
+}
+
+func TestAnAdministratorRemovesAPersonWithAllDevices(t *testing.T) {
+	t.Parallel()
+	ana, bob := anaWithBob(t)
+	ana.untilLinked(bob.linkNew("laptop"))
+	ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
+	ana.until("she is alone", func() bool { return len(ana.inner().view.Load().member) == 1 })
+}
+
+func TestALinkedDeviceAsksWhereAdministratorsLetNewcomersIn(t *testing.T) {
+	t.Parallel()
+	ana, bob := anaWithBob(t)
+	ana.succeeds(ana.SetRule(t.Context(), lobby, chat.RuleAsk, true))
+	bob.until("he knows the rule", func() bool { return len(bob.state(lobby).Rules) == 1 })
+	laptop := start(t, loopback(t, "laptop"))
+	laptop.succeeds(laptop.LinkDevice(t.Context(), must(bob.LinkCode(t.Context(), ""))(t)))
+	ana.until("she is asked", func() bool { return len(ana.state(lobby).Newcomers) == 1 })
+	ana.succeeds(ana.AcceptNewcomer(t.Context(), lobby, "laptop"))
+	laptop.untilInside(lobby)
+}
+
+func TestALinkCodeLinksOneEmptyDeviceThatCanBeRemoved(t *testing.T) {
+	t.Parallel()
+	ctx := t.Context()
+	ana, bob := anaWithBob(t)
+	code := must(ana.LinkCode(ctx, ""))(t)
+	wantCode(t, bob.LinkDevice(ctx, code), chat.CodeConflict)
+	claim := []wire.Fact{{Key: choiceOf("device", bob.device()), Value: "n2", At: 1}}
+	for _, secret := range []string{"", "guessed", must(invite.ParseDevice(code))(t).Secret} { // the last one without a consent
+		reply := must(bob.net.Devices(ctx, ana.device(), wire.DevicesRequest{Secret: secret, Facts: claim, Wanted: []ordering.RoomID{ana.inner().id}}))(t)
+		if reply.Refused == "" || reply.Person != [32]byte{} || len(reply.Facts)+len(reply.Invites) > 0 {
+			t.Errorf("with the secret %q, Bob gets %+v", secret, reply)
+		}
+	}
+	first, second := start(t, loopback(t, "first")), start(t, loopback(t, "second"))
+	first.succeeds(first.LinkDevice(ctx, code))
+	wantCode(t, second.LinkDevice(ctx, code), chat.CodeExpired)
+	code = must(ana.LinkCode(ctx, ""))(t)
+	ana.devices.mu.Lock()
+	ana.devices.code.expires = time.Now()
+	ana.devices.mu.Unlock()
+	wantCode(t, second.LinkDevice(ctx, code), chat.CodeExpired)
+}

@@ -1,0 +1,26 @@
+package invite
+
+import (
+	"time"
+
+	"tertulia/chat"
+)
+
+const deviceScheme = "tertulia-device:"
+
+// Device is the code by which a new device is linked to one that a person has already.
+type Device Attach
+
+// String returns the code.
+func (d Device) String() string { return Attach(d).write(deviceScheme) }
+
+// ParseDevice reads the first link code in s, as Parse reads an invite. The device that made it knows
+// whether it has expired.
+func ParseDevice(s string) (Device, error) {
+	const hint = "A link code begins with %q. On your other device, make one with: tertulia devices link"
+	a, err := find(s, form[Attach]{scheme: deviceScheme, version: attachVersion, article: "a", name: "link code", read: readAttach, none: hint})
+	if _, wrong := Parse(s, time.Time{}); err != nil && wrong == nil {
+		err = chat.Errorf(chat.CodeInvalid, "This is an invite to a room, not a link code.").WithHint(hint, deviceScheme)
+	}
+	return Device(a), err
+}

@@ -1,0 +1,136 @@
+package ui
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/node/invite"
+)
+
+// followDevices hands over the person's devices now and whenever they change, until the sheet s is closed.
+func (d *dialogs) followDevices(s *sheet, use func([]chat.Device)) {
+	var last []chat.Device
+	look := func() {
+		fetch(d.loop, d.loop.node.Devices, func(devices []chat.Device, err error) {
+			if err != nil {
+				s.fail(err)
+			} else if s.popup.Visible() && !slices.Equal(devices, last) {
+				last = devices
+				use(devices)
+			}
+		})
+	}
+	d.followers = append(d.followers, follower{s, look})
+	look()
+}
+
+// showDevices lists the person's devices, and offers to link and remove one.
+func (d *dialogs) showDevices() {
+	list := column(4)
+	s := newSheet(d.win, tr(textDevices), tr(textClose), tr(textDeviceLink), column(6, small(tr(textDevicesAbout)), list), d.showLinkCode)
+	s.show()
+	d.followDevices(s, func(devices []chat.Device) {
+		list.RemoveAll()
+		for _, device := range devices {
+			list.Add(d.deviceRow(device))
+		}
+		s.fit()
+	})
+}
+
+func (d *dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
+	name := paragraph(visibleLine(device.Name), theme.SizeNameText, theme.ColorNameForeground, true)
+	if device.Self {
+		return column(-10, name, small(tr(textDeviceThis)))
+	}
+	state := textAway
+	if device.Online {
+		state = textPresent
+	}
+	since := tr(textDeviceSince, args{"When": textOfTime(device.Linked, d.loop.now())})
+	remove := newButton(tr(textRemove), nil, func() {
+		d.askSure(tr(textDeviceRemove, args{"Name": visibleLine(device.Name)}), tr(textDeviceRemoveSure), tr(textRemove), func(s *sheet) {
+			s.act.Disable()
+			d.loop.act(func(ctx context.Context) error { return d.loop.node.RemoveDevice(ctx, device.PeerID) }, s.done)
+		})
+	})
+	return container.NewBorder(nil, nil, nil, container.NewCenter(remove), column(-10, name, small(tr(state)+" · "+since)))
+}
+
+// showLinkCode shows a code for a new device, until that has used it.
+func (d *dialogs) showLinkCode() {
+	code := widget.NewLabel("")
+	code.Truncation = fyne.TextTruncateEllipsis
+	how := paragraph(tr(textDeviceHow), theme.SizeNameText, theme.ColorNameForeground, false)
+	var s *sheet
+	s = newSheet(d.win, tr(textDeviceLink), tr(textClose), tr(textDeviceCopy), column(4,
+		how, container.NewStack(newGround(theme.ColorNameInputBackground, 10), code), small(tr(textDeviceSecret))), func() {
+		d.app.Clipboard().SetContent(code.Text)
+		s.act.SetText(tr(textCopied))
+	})
+	s.act.Disable()
+	s.show()
+	fetch(d.loop, func(ctx context.Context) (string, error) { return d.loop.node.LinkCode(ctx, "") }, func(made string, err error) {
+		if err != nil {
+			s.fail(err)
+			return
+		}
+		code.SetText(made)
+		s.act.Enable()
+	})
+	before := chat.MaxDevices
+	d.followDevices(s, func(devices []chat.Device) {
+		if len(devices) > before {
+			s.hide()
+		}
+		before = len(devices)
+	})
+}
+
+// linkRefusals say why this device was not linked.
+var linkRefusals = map[chat.Code]string{chat.CodeExpired: textDeviceCodeOver, chat.CodeNotFound: textDeviceSilent}
+
+// askLinkCode asks for the code from a device that the person has already.
+func (d *dialogs) askLinkCode() {
+	var s *sheet
+	code, remark := newEntry(tr(textDeviceCodeHint)), newRemark()
+	check := func(text string) (good bool) {
+		c, err := invite.ParseDevice(text)
+		if err != nil {
+			remark.say(tr(textDeviceCodeWrong), strings.TrimSpace(text) != "")
+		} else {
+			remark.say(tr(textDeviceCodeGood, args{"Name": visibleLine(c.Username)}), false)
+		}
+		return err == nil
+	}
+	submit := func() {
+		text := code.Text
+		if !check(text) || !s.begin() {
+			return
+		}
+		remark.say(tr(textDeviceSeeking), false)
+		d.loop.act(func(ctx context.Context) error { return d.loop.node.LinkDevice(ctx, text) }, func(err error) {
+			if why, known := linkRefusals[chat.CodeOf(err)]; known {
+				s.act.Enable()
+				remark.say(tr(why), true)
+				return
+			}
+			remark.say("", false)
+			s.done(err)
+		})
+	}
+	code.OnChanged, code.OnSubmitted = func(text string) { check(text) }, func(string) { submit() }
+	s = newSheet(d.win, tr(textDeviceHave), tr(textCancel), tr(textDeviceJoin), column(6, small(tr(textDeviceWhere)), asking(tr(textDeviceCode), code, nil, remark)), submit)
+	remark.OnSize, s.first = s.fit, code
+	s.show()
+}
+
+// ownDeviceTexts are the lines that tell what a person did with another device of theirs.
+var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: textDeviceLinked, chat.KindPromoted: textDeviceAdmin, chat.KindRemoved: textDeviceRemoved}
