@@ -37,7 +37,8 @@ func (s *service) SendMessages(ctx context.Context, req *connect.Request[pb.Send
 }
 
 func draft(m *pb.SendMessageRequest) chat.Draft {
-	return chat.Draft{Room: roomRef(m.GetRoom()), Username: m.GetUsername(), Kind: chat.Kind(m.GetKind()), Text: m.GetText(), ReplyTo: m.GetReplyTo(), File: m.GetFile(), ClientID: m.GetClientId(), Bot: m.GetBot(), Written: schema.ChatTime(m.GetWrittenUnixMs())}
+	from := chat.Source{Room: m.GetForwardRoom(), ID: m.GetForwardId()}
+	return chat.Draft{Room: roomRef(m.GetRoom()), Forward: from, Username: m.GetUsername(), Kind: chat.Kind(m.GetKind()), Text: m.GetText(), ReplyTo: m.GetReplyTo(), File: m.GetFile(), ClientID: m.GetClientId(), Bot: m.GetBot(), Written: schema.ChatTime(m.GetWrittenUnixMs())}
 }
 
 func sentMessage(s chat.Sent) *pb.SendMessageResponse {
@@ -69,6 +70,15 @@ func (s *service) Since(ctx context.Context, req *connect.Request[pb.SinceReques
 func (s *service) Finals(ctx context.Context, req *connect.Request[pb.FinalsRequest]) (*connect.Response[pb.FinalsResponse], error) {
 	messages, err := s.node.Finals(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetAfter(), int(req.Msg.GetLimit()))
 	return connect.NewResponse(&pb.FinalsResponse{Messages: schema.Messages(messages)}), err
+}
+
+func (s *service) Pins(ctx context.Context, req *connect.Request[pb.PinsRequest]) (*connect.Response[pb.PinsResponse], error) {
+	pins, err := s.node.Pins(ctx, roomRef(req.Msg.GetRoom()))
+	return connect.NewResponse(&pb.PinsResponse{Messages: schema.Messages(pins)}), err
+}
+
+func (s *service) Hide(ctx context.Context, req *connect.Request[pb.HideRequest]) (*connect.Response[pb.HideResponse], error) {
+	return connect.NewResponse(&pb.HideResponse{}), s.node.Hide(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetIds())
 }
 
 func (s *service) History(ctx context.Context, req *connect.Request[pb.HistoryRequest]) (*connect.Response[pb.HistoryResponse], error) {

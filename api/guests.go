@@ -35,6 +35,7 @@ var guestCalls = map[string]bool{
 	tertuliav1connect.ChatServiceExportProcedure:        true,
 	tertuliav1connect.ChatServiceSearchProcedure:        true,
 	tertuliav1connect.ChatServiceInfoProcedure:          true,
+	tertuliav1connect.ChatServicePinsProcedure:          true,
 	tertuliav1connect.ChatServiceConfirmationsProcedure: true,
 	tertuliav1connect.ChatServiceReadersProcedure:       true,
 	tertuliav1connect.ChatServiceMembersProcedure:       true,

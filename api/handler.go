@@ -73,6 +73,8 @@ type Node interface {
 	Confirmations(ctx context.Context, room, username, id string) ([]chat.Confirmation, error)
 	Readers(ctx context.Context, room string) ([]chat.Reader, error)
 	Info(ctx context.Context, room, id string) (chat.Info, error)
+	Pins(ctx context.Context, room string) ([]chat.Message, error)
+	Hide(ctx context.Context, room string, ids []string) error
 	RenameRoom(ctx context.Context, room, name string) error
 	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
 	Typing(ctx context.Context, room string) error

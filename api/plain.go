@@ -99,7 +99,14 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	d.Room = r.PathValue("room")
+	switch room := r.PathValue("room"); {
+	case d.Forward.ID == "":
+		d.Room = room
+	case d.Room == "":
+		return chat.Errorf(chat.CodeInvalid, "It is not said where the message is forwarded to.").WithHint(`Add "to":"ROOM".`)
+	default:
+		d.Forward.Room = room
+	}
 	return s.sendDraft(w, r, d)
 }
 

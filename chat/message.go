@@ -38,6 +38,8 @@ const (
 	KindDeleted   Kind = "deleted"   // it is gone for everybody
 	KindReacted   Kind = "reacted"   // a person puts the emoji Text under it
 	KindUnreacted Kind = "unreacted" // and takes it away
+	KindPinned    Kind = "pinned"    // it is pinned for everybody
+	KindUnpinned  Kind = "unpinned"  // and no longer
 )
 
 // Said reports whether a message is what a person said, and no system line.
@@ -45,7 +47,7 @@ func (k Kind) Said() bool { return k == KindText }
 
 // Changes reports whether a message only changes another one.
 func (k Kind) Changes() bool {
-	return k == KindEdited || k == KindDeleted || k == KindReacted || k == KindUnreacted
+	return k == KindEdited || k == KindDeleted || k == KindReacted || k == KindUnreacted || k.Pins()
 }
 
 // Written reports whether a person wrote a message or changed one, as its sender asks for.
@@ -71,6 +73,9 @@ type Message struct {
 	Edited     bool     // its author has corrected it: Info.Earlier has what it said before
 	DeletedBy  Person   // who deleted it for everybody; nobody while it is there
 	Reactions  []Reaction
+	Pinned     bool
+	Forwarded  string // the name of its first author, as the sender claims; "" unless it was forwarded
+	Hidden     bool   // it only keeps its place: it was deleted on this node alone, or changes a message that is gone
 	State      State
 	Index      uint64 // place in the final order, from 1; 0 while tentative
 	Hash       string // order_hash at Index, 64 hex digits; "" while tentative
@@ -98,11 +103,16 @@ func (m *Message) Author() string { return Called(m.Sender, m.Tag) }
 
 // Forgotten reports whether the node keeps the text no longer (RoomSettings.KeepDays).
 func (m *Message) Forgotten() bool {
-	return m.Kind.Said() && m.Text == "" && !m.Unreadable && !m.Deleted() && m.File == nil
+	return m.Kind.Said() && m.Text == "" && !m.Unreadable && !m.Deleted() && !m.Hidden && m.File == nil
 }
 
 // Deleted reports whether a message was deleted for everybody.
 func (m *Message) Deleted() bool { return m.DeletedBy.Name != "" }
+
+// AsDrafted reports whether Text is that of the Draft.
+func (m *Message) AsDrafted() bool {
+	return !m.Edited && !m.Deleted() && !m.Hidden && m.Forwarded == ""
+}
 
 // Positions that no message has.
 const (
@@ -117,7 +127,8 @@ type Change struct {
 	Old string // the name or Order before, if it is known, or the Rule that the room has lost
 	New string // the name, Order or Rule now
 	At  string // KindJoined: whose computer the person writes at, "" if it is the person's own
-	// Overruled: it has no effect, because another administrator had decided otherwise.
+	// Overruled: it has no effect, because another administrator had decided otherwise, or because it is a
+	// pin that only administrators may set.
 	Overruled bool
 	// OwnDevice: Who has linked a further device, made it an administrator, or removed it.
 	OwnDevice bool
@@ -131,6 +142,7 @@ type Draft struct {
 	Text     string
 	ReplyTo  string
 	File     string // as AddFile of the node returned it; "" for none
+	Forward  Source // the message that it repeats; then it has no Text, File or ReplyTo
 	Bot      bool   // a program writes it
 	ClientID string // unique for the person; the node makes one if it is empty
 	// Written is when the person wrote it, which may be long before a node takes it. A time
@@ -139,6 +151,12 @@ type Draft struct {
 	// UntilFinal has the node answer when the message is final, or after FinalWait. It is for the plain
 	// form of the API; other clients follow the room.
 	UntilFinal bool
+}
+
+// Source names a message that is forwarded.
+type Source struct {
+	Room string // as Draft.Room
+	ID   string // "" for none
 }
 
 // FinalWait is how long a node waits for a Draft with UntilFinal.

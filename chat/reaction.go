@@ -17,16 +17,29 @@ type Reaction struct {
 func (m *Message) Take(c *Message) {
 	by := Person{Name: c.Sender, ID: c.SenderID, Tag: c.Tag}
 	switch {
-	case m.Deleted():
+	case m.Deleted() || m.Hidden || c.Hidden || c.Change.Overruled:
 	case c.Kind == KindEdited:
 		m.Text, m.Edited = c.Text, true
 	case c.Kind == KindDeleted:
-		m.Text, m.File, m.Edited, m.Reactions, m.DeletedBy = "", nil, false, nil, by
+		m.empty()
+		m.DeletedBy = by
+	case c.Kind.Pins():
+		m.Pinned = c.Kind == KindPinned
 	case c.Kind == KindReacted:
 		m.react(c.Text, by, c.Mine)
 	case c.Kind == KindUnreacted:
 		m.unreact(c.Text, by, c.Mine)
 	}
+}
+
+// Hide makes m a message that only keeps its place.
+func (m *Message) Hide() {
+	m.empty()
+	m.Hidden = true
+}
+
+func (m *Message) empty() {
+	m.Text, m.File, m.Forwarded, m.Edited, m.Pinned, m.Reactions = "", nil, "", false, false, nil
 }
 
 func (m *Message) react(emoji string, by Person, mine bool) {

@@ -60,6 +60,22 @@ func (c *Client) Finals(ctx context.Context, room string, after uint64, limit in
 	return schema.ChatMessages(resp.GetMessages()), err
 }
 
+// Pins returns the pinned messages of a room, oldest first.
+func (c *Client) Pins(ctx context.Context, room string) ([]chat.Message, error) {
+	resp, err := call(ctx, c.service.Pins, &pb.PinsRequest{Room: room})
+	pins := schema.ChatMessages(resp.GetMessages())
+	for i := range pins {
+		c.unsent.judge(&pins[i])
+	}
+	return pins, err
+}
+
+// Hide deletes messages on the node alone.
+func (c *Client) Hide(ctx context.Context, room string, ids []string) error {
+	_, err := call(ctx, c.service.Hide, &pb.HideRequest{Room: room, Ids: ids})
+	return err
+}
+
 // Room returns the room with a name, an id, or the only id that begins with ref.
 func (c *Client) Room(ctx context.Context, ref string) (chat.Room, error) {
 	resp, err := call(ctx, c.service.Room, &pb.RoomRequest{Room: ref})
@@ -240,7 +256,7 @@ func (c *Client) sendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 }
 
 func sendRequest(d chat.Draft) *pb.SendMessageRequest {
-	return &pb.SendMessageRequest{Room: d.Room, Username: d.Username, Kind: string(d.Kind), Text: d.Text, ReplyTo: d.ReplyTo, File: d.File, ClientId: d.ClientID, Bot: d.Bot, WrittenUnixMs: schema.UnixMS(d.Written)}
+	return &pb.SendMessageRequest{Room: d.Room, Username: d.Username, Kind: string(d.Kind), Text: d.Text, ReplyTo: d.ReplyTo, File: d.File, ForwardRoom: d.Forward.Room, ForwardId: d.Forward.ID, ClientId: d.ClientID, Bot: d.Bot, WrittenUnixMs: schema.UnixMS(d.Written)}
 }
 
 func chatSent(s *pb.SendMessageResponse) chat.Sent {

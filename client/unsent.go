@@ -64,7 +64,8 @@ func (c *Client) handIn(ctx context.Context) error {
 		if o.Err != nil {
 			continue
 		}
-		if d.Kind.Changes() { // pages do not have it
+		page, err := c.Page(ctx, chat.PageQuery{Room: d.Room, Around: o.ID, Limit: near})
+		if d.Kind.Changes() || chat.CodeOf(err) == chat.CodeNotFound { // pages have no changes, and nothing hidden
 			info, err := c.Info(ctx, d.Room, o.ID)
 			if err != nil {
 				return err
@@ -72,7 +73,6 @@ func (c *Client) handIn(ctx context.Context) error {
 			c.unsent.came(info.Message)
 			continue
 		}
-		page, err := c.Page(ctx, chat.PageQuery{Room: d.Room, Around: o.ID, Limit: near})
 		if err != nil {
 			return err
 		}
@@ -100,10 +100,18 @@ func (c *Client) Hold(drafts ...chat.Draft) error {
 
 // came takes a message that the node has told of.
 func (u *unsent) came(m chat.Message) {
-	if j, person := u.kept(); j != nil && m.State == chat.Final && m.SenderID == person && m.Kind.Written() {
-		// A message that stays in the journal is handed in again, and dropped as a repeat.
-		_ = j.Done(chat.Draft{Room: m.RoomID, ClientID: m.ClientID, Text: m.Text})
+	j, person := u.kept()
+	if j == nil || m.State != chat.Final || m.SenderID != person || !m.Kind.Written() {
+		return
 	}
+	done := chat.Draft{Room: m.RoomID, ClientID: m.ClientID, Text: m.Text}
+	if !m.AsDrafted() {
+		kept := j.Drafts()
+		if i := slices.IndexFunc(kept, func(d chat.Draft) bool { return d.Room == m.RoomID && d.ClientID == m.ClientID }); i >= 0 {
+			done = kept[i]
+		}
+	}
+	_ = j.Done(done) // a message that stays in the journal is handed in again, and dropped as a repeat
 }
 
 // judge says whose m is, which may be nil: for the node, the messages of all who write there

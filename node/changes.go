@@ -10,7 +10,7 @@ import (
 	"tertulia/storage"
 )
 
-// Corrections, deletions and reactions. Each is an entry about a message and has a place of its own in
+// Corrections, deletions, reactions and pins. Each is an entry about a message and has a place of its own in
 // the order, so that all members agree which came last.
 
 // changeKinds has the entries that people write to change a message.
@@ -19,6 +19,8 @@ var changeKinds = map[chat.Kind]ordering.Kind{
 	chat.KindDeleted:   ordering.LineDeleted,
 	chat.KindReacted:   ordering.LineReacted,
 	chat.KindUnreacted: ordering.LineUnreacted,
+	chat.KindPinned:    ordering.LinePinned,
+	chat.KindUnpinned:  ordering.LineUnpinned,
 }
 
 // changes reports whether a line has an effect on another one. Only its author corrects a message. Its author or
@@ -36,17 +38,26 @@ func changes(c, of *storage.Row) bool {
 		return own
 	case ordering.LineReacted, ordering.LineUnreacted:
 		return emoji.IsOne(c.Line.Text)
+	case ordering.LinePinned, ordering.LineUnpinned:
+		return true // unless the view overrules it
 	}
 	return c.Line.Changes // a decision of an administrator
 }
 
-// isChange reports whether a line has an effect on a message that is here.
-func (h *history) isChange(ctx context.Context, r *room, c *storage.Row) bool {
-	if c.Line.ReplyTo == nil {
-		return false
+// asChange makes m read as a line that changes another one.
+func (h *history) asChange(ctx context.Context, r *room, m *chat.Message, c *storage.Row) {
+	var of storage.Row // none that can be changed, unless it is found
+	if id := c.Line.ReplyTo; id != nil {
+		of, _ = h.store.Find(ctx, r.id, ordering.OriginTag(id.Origin), id.Seq)
 	}
-	of, err := h.store.Find(ctx, r.id, ordering.OriginTag(c.Line.ReplyTo.Origin), c.Line.ReplyTo.Seq)
-	return err == nil && changes(c, &of)
+	switch {
+	case changes(c, &of):
+		m.Change.Overruled = r.view.Load().overrulesPin(c)
+	case of.Kind.Said() && of.Line.Empty() && c.Line.Empty() && c.Kind != ordering.LineDeleted: // erased with the message
+		m.Hide()
+	default: // as one that corrects what another person wrote
+		m.Kind, m.Text, m.ReplyTo = chat.KindUnknown, "", ""
+	}
 }
 
 // changesOf returns what changes a message, in the order of the room.
@@ -55,7 +66,8 @@ func (h *history) changesOf(ctx context.Context, r *room, of *storage.Row) []sto
 	if err != nil && ctx.Err() == nil {
 		r.log.Warn("could not read how a message was changed", "entry", of.ID.String(), "err", err)
 	}
-	return slices.DeleteFunc(all, func(c storage.Row) bool { return !changes(&c, of) })
+	v := r.view.Load()
+	return slices.DeleteFunc(all, func(c storage.Row) bool { return !changes(&c, of) || v.overrulesPin(&c) })
 }
 
 // asChanged makes m read as it was changed.
@@ -152,6 +164,10 @@ func (n *Node) mayChange(ctx context.Context, r *room, d *chat.Draft, of *storag
 		return 0, chat.Errorf(chat.CodeInvalid, "Only what people wrote can be changed.")
 	case m.Deleted() && !n.handedIn(ctx, r, by, d.ClientID):
 		return 0, chat.Errorf(chat.CodeNotFound, "%s has deleted the message.", m.DeletedBy.Called())
+	case d.Kind.Pins() && !n.handedIn(ctx, r, by, d.ClientID):
+		return changeKinds[d.Kind], n.mayPin(ctx, r, d.Kind == chat.KindPinned && !m.Pinned, decides)
+	case d.Kind == chat.KindEdited && m.Forwarded != "":
+		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be corrected.")
 	case d.Kind == chat.KindEdited && !own:
 		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can correct this message.", m.Author())
 	case d.Kind == chat.KindDeleted && !own && !decides:

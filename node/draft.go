@@ -121,6 +121,11 @@ func (n *Node) messageFrom(ctx context.Context, r *room, d chat.Draft) (message,
 		return message{}, err
 	}
 	p := ordering.Payload{Name: name, Text: d.Text, Bot: d.Bot, File: file}
+	if d.Forward.ID != "" {
+		if err := n.forward(ctx, d.Forward, &p); err != nil {
+			return message{}, err
+		}
+	}
 	var about *storage.Row
 	if d.ReplyTo != "" {
 		row, err := n.row(ctx, r, d.ReplyTo)
@@ -159,7 +164,11 @@ func checkDraft(d *chat.Draft) error {
 	switch {
 	case d.Kind.Changes() && d.File != "":
 		return chat.Errorf(chat.CodeInvalid, "A file comes with a message of its own.")
-	case d.Kind == chat.KindDeleted:
+	case d.Forward.ID != "":
+		if !cmp.Or(d.Kind, chat.KindText).Said() || d.Text+d.File+d.ReplyTo != "" {
+			return chat.Errorf(chat.CodeInvalid, "A message is forwarded as it is.").WithHint("Send your own words as another message.")
+		}
+	case d.Kind == chat.KindDeleted || d.Kind.Pins():
 		d.Text = ""
 	case d.Kind == chat.KindReacted || d.Kind == chat.KindUnreacted:
 		if !emoji.IsOne(d.Text) {

@@ -178,7 +178,7 @@ func (x *exporter) line(ctx context.Context, row storage.Row) (exportedLine, err
 	var p *ordering.Payload
 	if e.Kind.Encrypted() {
 		p, _ = x.ring.read(e) // nil if its key is not here
-		forgotten := p != nil && p.Text != "" && row.Line.Readable && row.Line.Text == ""
+		forgotten := p != nil && (p.Text != "" || p.File != nil) && (row.Line.Empty() || row.Dismissed)
 		if p == nil || e.Client == nil || forgotten {
 			line.Unreadable, line.Sender, line.said = true, row.Line.Sender, &row.Line
 			return line, nil

@@ -45,6 +45,9 @@ func (h *history) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 		if err != nil {
 			return chat.Page{}, err
 		}
+		if row.Dismissed {
+			return chat.Page{}, errHidden
+		}
 		sq.Around = &row.ID
 	}
 	rows, older, newer, err := h.store.Page(ctx, r.id, sq)
@@ -155,7 +158,7 @@ func (h *history) messageOf(ctx context.Context, r *room, row storage.Row) chat.
 		Origin: v.names[row.ID.Origin.Device], Sender: row.Line.Sender, SenderID: hex.EncodeToString(row.ClientKey[:8]),
 		Text: row.Line.Text, Bot: row.Line.Bot, State: chat.Tentative, Lamport: row.TS, Time: writtenAt(row.WallMS), ClientID: row.ClientID,
 		Unreadable: !row.Line.Readable, Arrival: row.Arrival, Verified: h.acquaintances.isVerified(ctx, row.ClientKey),
-		Position: hex.EncodeToString(row.Place()),
+		Position: hex.EncodeToString(row.Place()), Forwarded: row.Line.Forwarded,
 	}
 	if f := row.Final; f.Index > 0 {
 		m.State, m.Index, m.Hash, m.Epoch, m.Late = chat.Final, f.Index, f.OrderHash.String(), f.Epoch, f.Late
@@ -182,14 +185,15 @@ func (h *history) messageOf(ctx context.Context, r *room, row storage.Row) chat.
 	}
 	switch {
 	case m.Kind.Changes():
-		if !h.isChange(ctx, r, &row) { // as one that corrects what another person wrote
-			m.Kind, m.Text, m.ReplyTo = chat.KindUnknown, "", ""
-		}
+		h.asChange(ctx, r, &m, &row)
 	case !m.Kind.Said():
 		m.Text, m.Change = "", changeOf(m.Kind, row.Line)
 		m.Change.OwnDevice = isAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
 	case row.Changed:
 		h.asChanged(ctx, r, &m, &row)
+	}
+	if row.Dismissed {
+		m.Hide()
 	}
 	if owner, known := v.authors.owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && known && owner.Person != row.ClientKey {
 		m.Change.At = v.titleOf(row.ID.Origin.Device)
@@ -237,7 +241,7 @@ func changeOf(k chat.Kind, l storage.Line) chat.Change {
 			return chat.Change{New: rule}
 		}
 		return chat.Change{Old: strings.TrimSuffix(l.Text, ruleOff)}
-	case chat.KindText, chat.KindRevoked, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted:
+	case chat.KindText, chat.KindRevoked, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
 	}
 	return chat.Change{}
 }
@@ -258,6 +262,8 @@ var kinds = map[ordering.Kind]chat.Kind{
 	ordering.LineDeleted:   chat.KindDeleted,
 	ordering.LineReacted:   chat.KindReacted,
 	ordering.LineUnreacted: chat.KindUnreacted,
+	ordering.LinePinned:    chat.KindPinned,
+	ordering.LineUnpinned:  chat.KindUnpinned,
 }
 
 var deeds = map[ordering.Deed]chat.Kind{

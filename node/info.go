@@ -100,7 +100,7 @@ func (n *Node) parents(ctx context.Context, r *room, e *ordering.Entry) ([]chat.
 		row, err := n.store.Find(ctx, r.id, ordering.OriginTag(id.Origin), id.Seq)
 		switch {
 		case err == nil && row.Kind.Said():
-			p.Text = beginning(row.Line.Text)
+			p.Text = beginning(n.messageOf(ctx, r, row).Text)
 		case err != nil && !errors.Is(err, storage.ErrNotFound):
 			return nil, err
 		}

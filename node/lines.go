@@ -131,6 +131,9 @@ func lineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if p != nil {
 		l.Sender, l.Text, l.ReplyTo, l.Readable = shownName(p.Name, e.Origin.Tag()), p.Text, p.ReplyTo, true
 		l.Bot, l.File = p.Bot, p.File
+		if p.From != "" {
+			l.Forwarded = shownName(p.From, "?")
+		}
 	}
 	if e.Kind == ordering.LinePortrait { // nothing to search, to fetch or to change
 		l.Text, l.File, l.ReplyTo = "", nil, nil

@@ -139,7 +139,7 @@ func (vs *views) showConnections(v, old *roomView, sameMembers bool) {
 func (vs *views) tellChanges(old, v *roomView, members bool) {
 	from := vs.lines.changedFrom
 	vs.lines.changedFrom = ""
-	if old == nil || members && (!maps.Equal(v.names, old.names) || !slices.Equal(v.overruled, old.overruled)) {
+	if old == nil || members && (!maps.Equal(v.names, old.names) || !slices.Equal(v.overruled, old.overruled) || !slices.Equal(v.pinners(), old.pinners())) {
 		from = chat.BeforeAll
 	} else {
 		from = chat.FirstOf(from, vs.receivedFrom(old.held, v.held))

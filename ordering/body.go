@@ -121,6 +121,7 @@ type Payload struct {
 	Text    string
 	Bot     bool   // a program wrote it
 	File    *File  // that comes with it, or nil
+	From    string // of a forwarded message: the name of its first author
 	Later   []byte // fields of later versions, which the client signed too
 }
 
@@ -338,14 +339,18 @@ func (p Payload) Encode() []byte {
 		e.U64(p.ReplyTo.Seq)
 	}
 	e.Str(p.Text)
-	if p.Bot || p.File != nil || len(p.Later) > 0 { // else nothing, as before there was a Bot: a repeat has the same bytes
+	more := p.From != "" || len(p.Later) > 0
+	if p.Bot || p.File != nil || more { // else nothing, as before there was a Bot: a repeat has the same bytes
 		e.Flag(p.Bot)
 	}
-	if p.File != nil || len(p.Later) > 0 {
+	if p.File != nil || more {
 		e.Flag(p.File != nil)
 	}
 	if p.File != nil {
 		e.Raw(p.File.Encode()[1:])
+	}
+	if more {
+		e.Str(p.From)
 	}
 	e.Raw(p.Later)
 	return e.B
@@ -366,6 +371,10 @@ func DecodePayload(b []byte) (p Payload, err error) {
 	}
 	if len(d.B) > 0 && d.Flag() {
 		p.File = d.file()
+	}
+	if len(d.B) > 0 {
+		p.From = d.Str(MaxName)
+		d.Check(utf8.ValidString(p.From))
 	}
 	if len(d.B) > 0 {
 		p.Later = d.B

@@ -48,6 +48,8 @@ const (
 	LineDeleted   Kind = 25 // Payload: the message ReplyTo is deleted
 	LineReacted   Kind = 26 // Payload: the person puts the emoji Text under the message ReplyTo
 	LineUnreacted Kind = 27 // Payload: the person takes it away
+	LinePinned    Kind = 28 // Payload: the message ReplyTo is pinned for everybody
+	LineUnpinned  Kind = 29 // Payload: it is pinned no longer
 
 	LinePortrait Kind = 30 // Payload: Text is the profile picture of the person in base64, or empty for none
 )
@@ -60,7 +62,10 @@ func (k Kind) Said() bool { return k == LineMessage }
 
 // Changes reports whether an entry of this kind changes another line, and is none to read itself. Those of
 // administrators are a Decision.
-func (k Kind) Changes() bool { return k >= LineEdited && k <= LineUnreacted }
+func (k Kind) Changes() bool { return k >= LineEdited && k <= LineUnpinned }
+
+// Pins reports whether an entry of this kind pins or unpins a message.
+func (k Kind) Pins() bool { return k == LinePinned || k == LineUnpinned }
 
 // OfCreator reports whether only the creator of the room may write the kind.
 func (k Kind) OfCreator() bool { return k == LineSwitch || k == LineTitle || k == LineRemoved }
@@ -75,7 +80,7 @@ func (k Kind) NeedsStamp() bool { return k == LineMessage || k > LineRemoved }
 
 // Known reports whether this version of the program knows the kind.
 func (k Kind) Known() bool {
-	return k >= KindGenesis && k <= KindNull || k >= LineMessage && k <= LineUnreacted || k == LinePortrait
+	return k >= KindGenesis && k <= KindNull || k >= LineMessage && k <= LinePortrait
 }
 
 // Stamp is a client's signature on a message that it hands to a node

@@ -12,7 +12,7 @@ import (
 // a text, or of what has changed it: those behind a Row.Arrival, in the order they came.
 func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
 	return query(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
-		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = ''
+		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL
 			AND EXISTS (SELECT 1 FROM entries t WHERE t.room = e.room AND (t.text <> '' OR t.file IS NOT NULL) AND (t.origin = e.about AND t.seq = e.about_seq
 				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), number(after)}, (*Row).columns)
 }

@@ -60,12 +60,16 @@ type Line struct {
 	ReplyTo   *ordering.EntryID
 	Bot       bool // a program wrote it
 	File      *ordering.File
+	Forwarded string // the name of its first author
 	Readable  bool
 	Changes   bool           // it changes the line ReplyTo, and is none to read itself
 	KeyID     ordering.KeyID // the room key that sealed it
 
 	Portrait *Portrait // only with Changes; Store.Portrait reads it, and rows need not have it
 }
+
+// Empty reports whether a readable line has neither a text nor a file, as after Store.Forget.
+func (l *Line) Empty() bool { return l.Readable && l.Text == "" && l.File == nil }
 
 // Opened replaces an unreadable line. One that stays unreadable may change its
 // KeyID, so that Unreadable no longer returns it.

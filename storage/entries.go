@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	lineColumns = `readable, sealed_by, sender_key, reply, sender, text, bot, file`
+	lineColumns = `readable, sealed_by, sender_key, reply, sender, text, bot, file, forwarded`
 
 	addTotal = `UPDATE rooms SET total = total + ? WHERE num = ?`
 	countRun = `SELECT count(DISTINCT seq) FROM entries WHERE room = ? AND origin = ? AND seq BETWEEN ? AND ?`
@@ -119,11 +119,11 @@ func (t *writer) insert(room int64, r *newRow) int64 {
 		sig = r.Sig[:]
 	}
 	about, aboutSeq := t.about(r.Line)
-	values := append(make(args, 0, 32), r.num, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, e.Bytes(), r.place, r.stamp.client, r.stamp.payload,
-		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq)
+	values := append(make(args, 0, 34), r.num, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, e.Bytes(), r.place, r.stamp.client, r.stamp.payload,
+		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq, pinOf(e.Kind))
 	_, num := t.exec(`INSERT OR IGNORE INTO entries (num, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
-			record, about, about_seq, `+lineColumns+`, `+finalColumns+`)
-		VALUES (nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+			record, about, about_seq, pin, `+lineColumns+`, `+finalColumns+`)
+		VALUES (nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
 		t.appendFinal(append(values, lineValues(r.Line)...), r.emitted)...)
 	return num
 }
@@ -186,7 +186,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	t.index()
 	t.now.others = true
 	about, aboutSeq := t.about(&o.Line)
-	t.exec(`UPDATE entries SET (stamp, payload, about, about_seq, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
+	t.exec(`UPDATE entries SET (stamp, payload, about, about_seq, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
 		append(append(args{st.client, st.payload, about, aboutSeq}, lineValues(&o.Line)...), num)...)
 	if !hidden {
 		if fewer := t.settle(room, num, place, st); !o.Line.Changes {
@@ -233,7 +233,7 @@ func lineValues(l *Line) []any {
 	if l.File != nil && l.Readable {
 		file = l.File.Encode()
 	}
-	return []any{l.Readable, sealedBy, senderKey, reply, l.Sender, text, l.Bot, file}
+	return []any{l.Readable, sealedBy, senderKey, reply, l.Sender, text, l.Bot, file, l.Forwarded}
 }
 
 // settle hides one of a shown line and its twin, a shown readable line with the same

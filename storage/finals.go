@@ -20,6 +20,7 @@ const (
 	leaderBytes  = `(SELECT o.origin FROM origins o WHERE o.num = e.leader)`
 	fromShown    = ` FROM entries e INDEXED BY lines_shown WHERE room = ` + roomNum + ` AND hidden = 0 AND place IS NOT NULL`
 	fromRead     = fromShown + ` AND about IS NULL`
+	fromPaged    = fromRead + ` AND NOT ` + isDismissed
 	fromFinals   = fromShown + ` AND place < x'01'`
 	nextFinals   = fromFinals + ` AND place > ?2 ORDER BY place LIMIT ?3`
 	newestFinals = fromFinals + ` ORDER BY place DESC LIMIT ?2`

@@ -33,6 +33,7 @@ var migrations = []string{
 	mustRead("migrations/0015.sql"),
 	mustRead("migrations/0016.sql"),
 	mustRead("migrations/0017.sql"),
+	mustRead("migrations/0018.sql"),
 }
 
 func mustRead(name string) string {

@@ -25,7 +25,7 @@ type Query struct {
 
 // Page returns a stretch of the room's lines and previews, and whether there are lines
 // before and after it. The final list comes first, then the tail in predicted order;
-// hidden lines are left out. The error is ErrNotFound when q.Around is not here.
+// hidden and dismissed lines are left out. The error is ErrNotFound when q.Around is not here.
 func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows []Row, older, newer bool, err error) {
 	now, end, err := s.snapshot(ctx) // a line may become final, and move, between two reads
 	if err != nil {
@@ -167,9 +167,9 @@ var (
 func newSide(compare, order string) side {
 	near := ` AND place ` + compare + ` ?2 ORDER BY place ` + order + ` LIMIT ?3`
 	return side{
-		lines: `SELECT ` + rowColumns + fromRead + near,
+		lines: `SELECT ` + rowColumns + fromPaged + near,
 		withPreviews: `SELECT ` + rowNames + ` FROM (
-			SELECT * FROM (SELECT ` + rowColumns + `, place` + fromRead + near + `)
+			SELECT * FROM (SELECT ` + rowColumns + `, place` + fromPaged + near + `)
 			UNION ALL SELECT * FROM (SELECT ` + previewColumns + `, place FROM previews WHERE room = ` + roomNum + near + `)
 			) ORDER BY place ` + order + ` LIMIT ?3`,
 	}

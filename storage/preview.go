@@ -57,7 +57,7 @@ func (t *writer) preview(room int64, x *Entry) {
 		}
 		t.exec(dropSamePreview, room, st.client, st.payload)
 	}
-	t.exec(`INSERT OR REPLACE INTO previews (room, origin, seq, place, stamp, payload, bytes, `+lineColumns+`) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+	t.exec(`INSERT OR REPLACE INTO previews (room, origin, seq, place, stamp, payload, bytes, `+lineColumns+`) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
 		append(args{room, origin, int64(e.Seq), place, st.client, st.payload, e.Bytes()}, lineValues(x.Line)...)...)
 }
 

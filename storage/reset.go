@@ -53,7 +53,7 @@ func (t *writer) setAside(id ordering.RoomID) {
 	t.exec(`DELETE FROM previews WHERE room = ?`, old)
 	t.exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
 	t.exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
-	for _, table := range []string{"room_keys", "receipts", "authors"} {
+	for _, table := range []string{"room_keys", "receipts", "authors", "dismissed"} {
 		t.exec(`UPDATE `+table+` SET room = (SELECT num FROM rooms WHERE id = ?) WHERE room = ?`, id[:], old)
 	}
 }
@@ -147,7 +147,7 @@ func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 		t.exec(setSearchable) // numbers may be given again
 		return true
 	}
-	for _, table := range []string{"authors", "portraits", "emitted", "control", "control_snapshots", "control_log", "seen", "outlines"} {
+	for _, table := range []string{"authors", "dismissed", "portraits", "emitted", "control", "control_snapshots", "control_log", "seen", "outlines"} {
 		t.exec(`DELETE FROM `+table+` WHERE room = ?`, num)
 	}
 	t.exec(`DELETE FROM rooms WHERE num = ?`, num)

@@ -9,7 +9,7 @@ import (
 )
 
 // A write is routine if it only continues chains, the final list and the control log: it has no fork, no
-// repeat, no correction, no file and no setting. The database cannot refuse such a write, and its lines
+// repeat, no correction, no file, nothing forwarded and no setting. The database cannot refuse such a write, and its lines
 // can be told without the database. So it may go to the journal.
 
 // maxLookups is how many finals of one routine write may be of entries that only the database knows.
@@ -83,7 +83,7 @@ func (f *forecast) takeEntries(room *roomEnd, entries []Entry, n *news) bool {
 		if x.Line == nil {
 			continue
 		}
-		if x.Line.Changes || x.Line.File != nil || !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {
+		if x.Line.Changes || x.Line.File != nil || x.Line.Forwarded != "" || !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {
 			return false
 		}
 		n.lines = append(n.lines, rowOf(f.last, x))

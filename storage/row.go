@@ -23,6 +23,7 @@ type Row struct {
 	ClientHash ordering.Hash
 	Line       Line
 	Changed    bool // other lines change it: Changes returns them
+	Dismissed  bool // see Store.Dismiss; also of the lines that change such a one
 	Hidden     bool // not shown: the same words stand earlier in the order (L7), or the final list left it out
 }
 
@@ -40,10 +41,11 @@ func (r Row) Place() []byte {
 // What Row.columns scans: of entries e, of previews, and of a SELECT from one of these.
 const (
 	rowColumns = `e.num, e.hidden, e.final, coalesce(e.fate, 0) AS fate, e.order_hash, e.epoch, e.term, ` + leaderBytes + ` AS leader,
-		coalesce(e.late, 0) AS late, e.readable, e.sealed_by, e.sender_key, e.reply, e.sender, e.text, e.bot, e.file, e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, e.bytes`
+		coalesce(e.late, 0) AS late, e.readable, e.sealed_by, e.sender_key, e.reply, e.sender, e.text, e.bot, e.file, e.forwarded,
+		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + isDismissed + ` AS dismissed, e.bytes`
 	previewColumns = `0 AS num, 0 AS hidden, NULL AS final, 0 AS fate, NULL AS order_hash, NULL AS epoch, NULL AS term, NULL AS leader,
-		0 AS late, ` + lineColumns + `, 0 AS changes, 0 AS changed, bytes`
-	rowNames = `num, hidden, final, fate, order_hash, epoch, term, leader, late, ` + lineColumns + `, changes, changed, bytes`
+		0 AS late, ` + lineColumns + `, 0 AS changes, 0 AS changed, 0 AS dismissed, bytes`
+	rowNames = `num, hidden, final, fate, order_hash, epoch, term, leader, late, ` + lineColumns + `, changes, changed, dismissed, bytes`
 
 	isChanged = `EXISTS (SELECT 1 FROM entries c INDEXED BY lines_changing
 		WHERE c.room = e.room AND c.about = e.origin AND c.about_seq = e.seq AND c.about IS NOT NULL AND c.hidden = 0)`
@@ -54,7 +56,7 @@ func (r *Row) columns() []any {
 		&r.Arrival, &r.Hidden, (*unsigned)(&r.Index), &r.Fate, scanArray(r.OrderHash[:]),
 		(*unsigned)(&r.Epoch), (*unsigned)(&r.Term), scanOrigin(&r.Leader), &r.Late,
 		&r.Line.Readable, scanArray(r.Line.KeyID[:]), scanArray(r.Line.SenderKey[:]), blob(r.Line.scanReply),
-		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, blob(r.Line.scanFile), &r.Line.Changes, &r.Changed, blob(r.scanEntry),
+		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, blob(r.Line.scanFile), &r.Line.Forwarded, &r.Line.Changes, &r.Changed, &r.Dismissed, blob(r.scanEntry),
 	}
 }
 

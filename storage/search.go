@@ -54,7 +54,7 @@ func (s *Store) Search(ctx context.Context, rooms []ordering.RoomID, text string
 		match += " AND room : (" + strings.Join(in, " OR ") + ")"
 	}
 	return query(ctx, now, "search", `SELECT r.id, `+rowColumns+` FROM words w
-		CROSS JOIN entries e ON e.num = w.rowid AND e.hidden = 0
+		CROSS JOIN entries e ON e.num = w.rowid AND e.hidden = 0 AND NOT `+isDismissed+`
 		CROSS JOIN rooms r ON r.num = e.room
 		WHERE words MATCH ?1 ORDER BY w.rowid DESC LIMIT ?2`, args{match, bound(limit)}, func(h *Hit) []any {
 		return append([]any{scanArray(h.Room[:])}, h.columns()...)

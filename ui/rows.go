@@ -252,7 +252,7 @@ func rowOf(m *chat.Message) row {
 		if r.kind, r.text = rowSystem, changeText(m); m.Change.Overruled {
 			r.text = tr(textOverruled, args{"Line": r.text})
 		}
-	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted: // pages have none of the last four
+	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned: // pages have no changes
 		r.note = tr(textUnknown)
 	}
 	return r
@@ -306,7 +306,7 @@ func changeText(m *chat.Message) string {
 	case chat.KindTitle:
 		who["Name"] = visibleLine(c.New)
 		return tr(textTitleSet, who)
-	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted:
+	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
 	}
 	return ""
 }

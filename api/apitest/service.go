@@ -309,6 +309,14 @@ func (n *Node) Info(_ context.Context, room, id string) (chat.Info, error) {
 	return n.Answers.Info, n.note("info %s %s", room, id)
 }
 
+func (n *Node) Pins(_ context.Context, room string) ([]chat.Message, error) {
+	return nil, n.note("pins %s", room)
+}
+
+func (n *Node) Hide(_ context.Context, room string, ids []string) error {
+	return n.note("hide %s %s", room, ids)
+}
+
 func (n *Node) Confirmations(_ context.Context, room, username, id string) ([]chat.Confirmation, error) {
 	return n.Answers.Confirmations, n.note("confirmations %s %s %s", room, username, id)
 }

@@ -43,9 +43,12 @@ func Message(m chat.Message) *pb.Message {
 		Namesake:   string(m.Namesake),
 		Tag:        m.Tag,
 		Edited:     m.Edited,
+		Pinned:     m.Pinned,
+		Hidden:     m.Hidden,
 		Reactions: each(m.Reactions, func(r chat.Reaction) *pb.Reaction {
 			return &pb.Reaction{Emoji: r.Emoji, By: each(r.By, person), Mine: r.Mine}
 		}),
+		ForwardedFrom: m.Forwarded,
 	}
 	if f := m.File; f != nil {
 		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure)}
@@ -93,6 +96,9 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Namesake:   chat.Namesake(m.GetNamesake()),
 		Tag:        m.GetTag(),
 		Edited:     m.GetEdited(),
+		Pinned:     m.GetPinned(),
+		Forwarded:  m.GetForwardedFrom(),
+		Hidden:     m.GetHidden(),
 		DeletedBy:  chatPerson(m.GetDeletedBy()),
 		Reactions: each(m.GetReactions(), func(r *pb.Reaction) chat.Reaction {
 			return chat.Reaction{Emoji: r.GetEmoji(), By: each(r.GetBy(), chatPerson), Mine: r.GetMine()}
@@ -497,7 +503,7 @@ func ChatTime(ms int64) time.Time {
 func kindOf(name string) chat.Kind {
 	switch k := chat.Kind(name); k {
 	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindUnknown,
-		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted:
+		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
 		return k
 	}
 	return chat.KindUnknown

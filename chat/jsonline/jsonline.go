@@ -57,7 +57,7 @@ func Time(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z0
 
 // Message is a message or a system line. A tentative one lacks what only final ones have.
 type Message struct {
-	Event     string `json:"event,omitempty"` // message, system, edited, deleted or reaction
+	Event     string `json:"event,omitempty"` // message, system, edited, deleted, reaction or pin
 	ID        string `json:"id"`
 	Room      string `json:"room"`
 	RoomID    string `json:"room_id"`
@@ -69,15 +69,19 @@ type Message struct {
 	ReplyTo   string `json:"reply_to,omitempty"`
 	Edited    bool   `json:"edited,omitempty"`
 	DeletedBy string `json:"deleted_by,omitempty"`
+	Pinned    bool   `json:"pinned,omitempty"`
+	Forwarded string `json:"forwarded_from,omitempty"`
+	Hidden    bool   `json:"hidden,omitempty"`
 
 	Reactions []reaction `json:"reactions,omitempty"`
 	File      *file      `json:"file,omitempty"`
 
-	// Of edited, deleted and reaction. ID is the message that is changed.
+	// Of edited, deleted, reaction and pin. ID is the message that is changed.
 	ChangeID string `json:"change_id,omitempty"`
 	By       string `json:"by,omitempty"`
 	Emoji    string `json:"emoji,omitempty"`
 	On       *bool  `json:"on,omitempty"`
+	Ignored  bool   `json:"ignored,omitempty"` // a pin without the right to it
 
 	Bot        bool    `json:"bot,omitempty"`      // a program wrote it
 	Verified   bool    `json:"verified,omitempty"` // see chat.Message
@@ -132,6 +136,9 @@ func MessageOf(m chat.Message) Message {
 		Unreadable: m.Unreadable,
 		Edited:     m.Edited,
 		DeletedBy:  m.DeletedBy.Name,
+		Pinned:     m.Pinned,
+		Forwarded:  m.Forwarded,
+		Hidden:     m.Hidden,
 	}
 	if f := m.File; f != nil {
 		l.File = &file{f.Name, f.Type, f.Size, f.ID}
@@ -166,6 +173,9 @@ func (l *Message) change(m *chat.Message) {
 	if m.Kind == chat.KindReacted || m.Kind == chat.KindUnreacted {
 		on := m.Kind == chat.KindReacted
 		l.Event, l.Text, l.Emoji, l.On = "reaction", "", m.Text, &on
+	}
+	if m.Kind.Pins() {
+		l.Event, l.On, l.Ignored = "pin", new(m.Kind == chat.KindPinned), m.Change.Overruled
 	}
 }
 
@@ -221,7 +231,7 @@ func changed(m *chat.Message) string {
 		} else if words := ruleWords[chat.Rule(c.Old)]; words.off != "" {
 			return by + " decided: " + words.off
 		}
-	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted:
+	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
 	}
 	return "this line needs a newer version"
 }
@@ -234,6 +244,11 @@ func ChangeWordsOf(m *chat.Message, message string) string {
 		return m.Author() + " corrected " + message + ": " + m.Text
 	case chat.KindDeleted:
 		return m.Author() + " deleted " + message
+	case chat.KindPinned, chat.KindUnpinned:
+		if m.Change.Overruled {
+			message += " (without effect: in a class, only administrators pin)"
+		}
+		return m.Author() + " " + string(m.Kind) + " " + message
 	case chat.KindReacted:
 		return m.Author() + " put " + m.Text + " under " + message
 	}
@@ -268,6 +283,9 @@ type Said struct {
 	React    string `json:"react"`  // or that gets the Emoji, or loses it if On is false
 	Emoji    string `json:"emoji"`
 	On       *bool  `json:"on"`
+	Pin      string `json:"pin"`     // the id of a message that is pinned, or unpinned if On is false
+	Forward  string `json:"forward"` // or that is forwarded
+	To       string `json:"to"`      // to this room
 }
 
 // Draft returns what s says. One that has nothing to say has no text.
@@ -278,6 +296,12 @@ func (s *Said) Draft() chat.Draft {
 		d.Kind, d.ReplyTo = chat.KindEdited, s.Edit
 	case s.Delete != "":
 		d.Kind, d.ReplyTo, d.Text = chat.KindDeleted, s.Delete, ""
+	case s.Forward != "":
+		d.Room, d.Forward.ID = s.To, s.Forward
+	case s.Pin != "" && s.On != nil && !*s.On:
+		d.Kind, d.ReplyTo, d.Text = chat.KindUnpinned, s.Pin, ""
+	case s.Pin != "":
+		d.Kind, d.ReplyTo, d.Text = chat.KindPinned, s.Pin, ""
 	case s.React != "" && s.On != nil && !*s.On:
 		d.Kind, d.ReplyTo, d.Text = chat.KindUnreacted, s.React, s.Emoji
 	case s.React != "":

@@ -17,6 +17,11 @@ var commandHelp = [...]struct{ usage, what string }{
 	{"/reply MESSAGE TEXT", "answer a message, named by its number"},
 	{"/edit MESSAGE TEXT", "correct what you wrote"},
 	{"/delete MESSAGE", "delete a message for everybody"},
+	{"/hide MESSAGES", "delete messages on this node alone, as in /hide 12,14"},
+	{"/forward MESSAGES ROOM", "send messages on to another room"},
+	{"/pin MESSAGE", "pin a message for everybody"},
+	{"/unpin MESSAGE", "take its pin away"},
+	{"/pins", "the pinned messages"},
 	{"/react MESSAGE [EMOJI]", "put an emoji under a message, or take it away"},
 	{"/file PATH", "send a file of this computer"},
 	{"/original PATH", "the same, but a photo keeps its place and camera"},
@@ -57,11 +62,13 @@ func (s *session) command(in input, room chat.Room) (show func(), err error) {
 	case "/room":
 		return s.changeRoom(in.argument)
 	case "/read":
-		if in.argument == "" {
-			return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id of a message.").WithHint("chat --json shows the ids.")
-		}
-		err := s.node.ConfirmRead(s.ctx, room.ID, s.cfg.Username, in.argument)
-		return func() { s.print.replyRead(room, in.argument) }, err
+		return s.read(in.argument, room)
+	case "/pins":
+		return s.pins(room)
+	case "/hide":
+		return s.hide(in.argument, room)
+	case "/forward":
+		return s.forward(in, room)
 	case "/confirmations":
 		list, err := s.node.Confirmations(s.ctx, room.ID, s.cfg.Username, in.argument)
 		return func() { s.print.replyConfirmations(room, list) }, err
@@ -88,6 +95,31 @@ func (s *session) answer(in input, room chat.Room) (show func(), err error) {
 		return func() { s.print.replyNewcomer("accept", room, in.argument+" may come in") }, s.node.AcceptNewcomer(s.ctx, room.ID, in.argument)
 	}
 	return func() { s.print.replyNewcomer("refuse", room, in.argument+" was refused") }, s.node.RefuseNewcomer(s.ctx, room.ID, in.argument)
+}
+
+// read tells the room that the person has read up to a message, named by its id or its index.
+func (s *session) read(id string, room chat.Room) (show func(), err error) {
+	if id == "" {
+		return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id or the index of a message.").WithHint("chat --json shows both.")
+	}
+	if index, err := strconv.ParseUint(id, 10, 63); err == nil && index > 0 {
+		found, err := s.node.Finals(s.ctx, room.ID, index-1, 1)
+		if err != nil {
+			return nil, err
+		}
+		if len(found) == 0 {
+			return nil, chat.Errorf(chat.CodeNotFound, "No message has the index %d yet.", index)
+		}
+		id = found[0].ID
+	}
+	return func() { s.print.replyRead(room, id) }, s.node.ConfirmRead(s.ctx, room.ID, s.cfg.Username, id)
+}
+
+func (s *session) pins(room chat.Room) (show func(), err error) {
+	pins, err := s.node.Pins(s.ctx, room.ID)
+	return func() {
+		s.print.replyMessages("pins", room, pins, false, nil, count(uint64(len(pins)), "pinned message"))
+	}, err
 }
 
 func (s *session) history(argument string, room chat.Room) (show func(), err error) {

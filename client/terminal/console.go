@@ -300,7 +300,7 @@ func (s *session) complete(before, word string) []string {
 			name, _, _ := strings.Cut(c.usage, " ")
 			all = append(all, name)
 		}
-	case before == "/room ":
+	case before == "/room ", strings.HasPrefix(before, "/forward ") && len(strings.Fields(before)) == 2:
 		all = s.rooms
 	default:
 		all = slices.Clone(s.people)

@@ -321,7 +321,7 @@ func TestPeopleReadALineOnce(t *testing.T) {
 			}
 		}
 	}
-	lines("-- in lobby", clock(1)+" Bob: a …")
+	lines("-- in lobby", clock(1)+" Bob: a")
 	n.Finalise("lobby", "n2/1")
 	m := bob("n2/2", "final at once")
 	m.State = chat.Final
@@ -330,12 +330,12 @@ func TestPeopleReadALineOnce(t *testing.T) {
 	m = bob("n2/3", "it is me")
 	m.Namesake, m.RoomID, m.SenderID = chat.NamesakeVerified, "", "00ff"
 	room := n.Put("lobby", m).RoomID[:12]
-	lines(clock(3)+" Bob: it is me …", "-- CAREFUL: this Bob is not the Bob whom you verified, or has a new computer. ",
+	lines(clock(3)+" Bob: it is me", "-- CAREFUL: this Bob is not the Bob whom you verified, or has a new computer. ",
 		"-- Compare the code: tertulia members verify "+room+" 00ff")
 	m = bob("n2/4", "me again")
 	m.Tag = "00ff 1234"
 	n.Put("lobby", m)
-	lines(clock(4) + " Bob (00ff 1234): me again …")
+	lines(clock(4) + " Bob (00ff 1234): me again")
 }
 
 func TestPeopleAreToldWhomTheRoomWaitsFor(t *testing.T) {

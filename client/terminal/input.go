@@ -51,8 +51,8 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		var said struct {
 			jsonline.Said
 			File string `json:"file"` // a path
-			Get  string `json:"get"`  // the id of a message, whose file is written
-			To   string `json:"to"`   // to this path
+			Get  string `json:"get"`  // the id of a message, whose file is written to the path To
+			Hide string `json:"hide"` // or that is deleted on the node alone
 
 			Cancel       string `json:"cancel"` // the id of a message, whose file is fetched no more
 			KeepMetadata bool   `json:"keep_metadata"`
@@ -62,6 +62,10 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 				WithHint(`Write {"text":"…","client_id":"…"}, or begin the message with another character.`)}, true
 		}
 		switch {
+		case said.Hide != "":
+			return input{command: "/hide", argument: said.Hide, clientID: said.ClientID}, true
+		case said.Forward != "":
+			return input{command: "/forward", argument: said.Forward + " " + said.To, text: said.Text, clientID: said.ClientID}, true
 		case said.File != "":
 			command := "/file"
 			if said.KeepMetadata {
@@ -74,7 +78,7 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			return input{command: "/get", argument: strings.TrimSpace(said.Get + " " + said.To), clientID: said.ClientID}, true
 		}
 		d := said.Draft()
-		if strings.TrimSpace(d.Text) == "" && d.Kind != chat.KindDeleted {
+		if strings.TrimSpace(d.Text) == "" && d.Kind != chat.KindDeleted && !d.Kind.Pins() {
 			return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A JSON line has no text and was not sent."), clientID: said.ClientID}, true
 		}
 		return input{kind: d.Kind, text: d.Text, replyTo: d.ReplyTo, clientID: d.ClientID}, true

@@ -114,7 +114,7 @@ func (s *session) listenOnce(ctx context.Context, room chat.Room, cursor *client
 		}
 	}
 	for stream.Next() {
-		if !s.post(ctx, s.event(stream)) {
+		if !s.post(ctx, s.event(ctx, stream)) {
 			return true, ctx.Err()
 		}
 	}
@@ -122,7 +122,7 @@ func (s *session) listenOnce(ctx context.Context, room chat.Room, cursor *client
 }
 
 // event returns the function with which run handles the stream's newest event.
-func (s *session) event(stream *client.Stream) func() {
+func (s *session) event(ctx context.Context, stream *client.Stream) func() {
 	switch {
 	case stream.CaughtUp:
 		return s.nowCaughtUp
@@ -131,7 +131,13 @@ func (s *session) event(stream *client.Stream) func() {
 		return func() { s.readerCame(r) }
 	}
 	m, known, tentative := stream.Message, stream.Known, stream.Tentative()
-	return func() { s.messageCame(m, known, tentative) }
+	var about *chat.Message
+	if m.ReplyTo != "" && !known && s.pane == nil && !s.cfg.JSON && !s.cfg.Quiet {
+		if info, err := s.node.Info(ctx, m.RoomID, m.ReplyTo); err == nil {
+			about = &info.Message
+		}
+	}
+	return func() { s.messageCame(m, about, known, tentative) }
 }
 
 func (s *session) nowAttached(a client.Attached, index uint64) {
@@ -163,8 +169,8 @@ func (s *session) nowCaughtUp() {
 }
 
 // messageCame takes a message from the stream. If known, it came as tentative before and
-// is final now. tentative is how many messages are not final.
-func (s *session) messageCame(m chat.Message, known bool, tentative int) {
+// is final now. tentative is how many messages are not final. about is for Printer.live.
+func (s *session) messageCame(m chat.Message, about *chat.Message, known bool, tentative int) {
 	s.came++
 	switch {
 	case s.pane != nil:
@@ -176,8 +182,10 @@ func (s *session) messageCame(m chat.Message, known bool, tentative int) {
 			s.print.write("\a")
 		}
 	case s.cfg.Quiet:
-	case s.cfg.JSON || !known: // people read a message once; programs want to know that it is final
+	case s.cfg.JSON:
 		s.print.Message(m)
+	case !known && !silent(&m): // people read a message once; programs want to know that it is final
+		s.print.live(m, about)
 	}
 	if s.own.came(m) {
 		s.cameBack(m.ClientID)

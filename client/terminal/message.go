@@ -14,17 +14,44 @@ func (p *Printer) Message(m chat.Message) {
 		p.json(jsonline.MessageOf(m))
 		return
 	}
-	if m.Kind == chat.KindPortrait {
+	if silent(&m) {
 		return
 	}
 	if p.pane != nil {
 		p.pane.add(m)
 		return
 	}
-	f := frame{tail: " …"}
+	p.line(m, frame{tail: tailOf(&m)})
+}
+
+// silent reports whether a line is only for programs.
+func silent(m *chat.Message) bool { return m.Hidden || m.Kind == chat.KindPortrait }
+
+func tailOf(m *chat.Message) string {
 	if m.State == chat.Final {
-		f.tail = ""
+		return ""
 	}
+	return " …"
+}
+
+// live writes a message that has just come, where lines have no numbers. About is the message that it answers or
+// changes, or nil.
+func (p *Printer) live(m chat.Message, about *chat.Message) {
+	var f frame
+	if m.Mine {
+		f.tail = tailOf(&m)
+	}
+	if about != nil {
+		f.about = escapeName(about.Author()) + "’s message of " + about.Time.Local().Format("15:04")
+		if about.Text != "" && m.Kind != chat.KindEdited {
+			f.about += " “" + escapeName(quote(about.Text)) + "”"
+		}
+		f.to = ", to " + f.about
+	}
+	p.line(m, f)
+}
+
+func (p *Printer) line(m chat.Message, f frame) {
 	p.show(func(width int) []string { return p.rows(m, f, width) })
 	p.warnOfName(m)
 }
@@ -65,6 +92,7 @@ const botMark = " [bot]"
 type frame struct {
 	lead        string // between the time and the name
 	to          string // after the name
+	about       string // names the message that it changes
 	tail        string // at the end
 	own         bool
 	highlighted bool
@@ -82,12 +110,20 @@ func textOf(m *chat.Message) string {
 		return "(deleted)"
 	case m.Deleted():
 		return "(deleted by " + m.DeletedBy.Called() + ")"
+	case m.Hidden:
+		return "(deleted on this node)"
 	case m.Forgotten():
 		return "(no longer kept on this node)"
 	}
 	text := m.Text
 	if m.File != nil {
 		text = strings.TrimSpace(fileWords(m.File) + " " + text)
+	}
+	if m.Forwarded != "" {
+		text = "(forwarded from " + m.Forwarded + ") " + text
+	}
+	if m.Pinned {
+		text += " (pinned)"
 	}
 	if m.Edited {
 		text += " (edited)"
@@ -115,9 +151,12 @@ func (p *Printer) rows(m chat.Message, f frame, width int) []string {
 		width -= len(indent) + columns(f.tail)
 	}
 	var rows []string
-	if !m.Kind.Said() {
+	switch {
+	case m.Kind.Changes() && f.about != "":
+		rows = wrap("* "+jsonline.ChangeWordsOf(&m, f.about), width)
+	case !m.Kind.Said():
 		rows = wrap("* "+jsonline.ChangeWords(&m), width)
-	} else {
+	default:
 		text := textOf(&m)
 		name := escapeName(m.Author())
 		if m.Bot {

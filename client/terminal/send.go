@@ -98,7 +98,11 @@ func (s *session) resolve(in *input) (problem *chat.Error) {
 			in.argument = name + " " + path
 		}
 		return problem
-	case "/edit", "/delete", "/react":
+	case "/hide", "/forward":
+		if s.pane != nil {
+			in.argument, problem = s.pane.withIDs(in.argument)
+		}
+	case "/edit", "/delete", "/react", "/pin", "/unpin":
 		if problem = in.change(); problem != nil {
 			return problem
 		}
@@ -114,6 +118,9 @@ func (s *session) resolve(in *input) (problem *chat.Error) {
 	return problem
 }
 
+// wordless has the commands that change a message and take no text.
+var wordless = map[string]chat.Kind{"/delete": chat.KindDeleted, "/pin": chat.KindPinned, "/unpin": chat.KindUnpinned}
+
 // change turns a command that changes a message into a line that does so.
 func (in *input) change() *chat.Error {
 	name, text, _ := strings.Cut(in.argument, " ")
@@ -122,14 +129,14 @@ func (in *input) change() *chat.Error {
 	switch {
 	case in.command == "/edit" && text != "":
 		changed.kind = chat.KindEdited
-	case in.command == "/delete" && name != "" && text == "":
-		changed.kind = chat.KindDeleted
+	case wordless[in.command] != "" && name != "" && text == "":
+		changed.kind = wordless[in.command]
 	case in.command == "/react" && name != "":
 		changed.kind, changed.text = chat.KindReacted, cmp.Or(text, "👍")
 	case in.command == "/edit":
 		return chat.Errorf(chat.CodeInvalid, "/edit needs a message and what it says from now on.").WithHint("As in: /edit 12 See you at eight.")
-	case in.command == "/delete":
-		return chat.Errorf(chat.CodeInvalid, "/delete needs one message.").WithHint("As in: /delete 12")
+	case wordless[in.command] != "":
+		return chat.Errorf(chat.CodeInvalid, "%s needs one message.", in.command).WithHint("As in: %s 12", in.command)
 	default:
 		return chat.Errorf(chat.CodeInvalid, "/react needs a message.").WithHint("As in: /react 12 👍")
 	}
@@ -219,7 +226,7 @@ func (s *session) send(lines []input, room chat.Room) int {
 // been printed long before this conversation.
 func (s *session) finalID(d chat.Draft, id string) (string, error) {
 	page, err := s.node.Page(s.ctx, chat.PageQuery{Room: d.Room, Around: id, Limit: 3})
-	if d.Kind.Changes() { // pages do not have it
+	if d.Kind.Changes() || chat.CodeOf(err) == chat.CodeNotFound { // pages have no changes, and nothing hidden
 		var info chat.Info
 		info, err = s.node.Info(s.ctx, d.Room, id)
 		page.Messages = []chat.Message{info.Message}

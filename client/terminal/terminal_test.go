@@ -499,9 +499,9 @@ func TestAPipeGetsPlainLinesThatCannotBeForged(t *testing.T) {
 	for _, want := range []string{
 		"-- in lobby",
 		clock(1) + " Bob: hi",
-		`      12:00 Ana: I owe you\r\x1b[2J\u202eevil\u2028x …`,
-		clock(2) + ` Bob\x3a hi\nAna: x …`,
-		clock(3) + ` * E\x1b[1m joined …`,
+		`      12:00 Ana: I owe you\r\x1b[2J\u202eevil\u2028x`,
+		clock(2) + ` Bob\x3a hi\nAna: x`,
+		clock(3) + ` * E\x1b[1m joined`,
 	} {
 		if got := v.line(); got != want {
 			t.Errorf("got  %q\nwant %q", got, want)

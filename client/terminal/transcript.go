@@ -48,7 +48,7 @@ func NewTranscript(out io.Writer, room string, page bool) (*Transcript, error) {
 
 // Add writes the next message.
 func (t *Transcript) Add(m chat.Message) error {
-	if m.Kind.Changes() || m.Kind == chat.KindPortrait { // no line to read
+	if m.Kind.Changes() || silent(&m) { // no line to read
 		return nil
 	}
 	if day := m.Time.Local().Format(dayLayout); day != t.day {

@@ -156,6 +156,10 @@ const (
 	ChatServiceMarkReadProcedure = "/tertulia.v1.ChatService/MarkRead"
 	// ChatServiceInfoProcedure is the fully-qualified name of the ChatService's Info RPC.
 	ChatServiceInfoProcedure = "/tertulia.v1.ChatService/Info"
+	// ChatServicePinsProcedure is the fully-qualified name of the ChatService's Pins RPC.
+	ChatServicePinsProcedure = "/tertulia.v1.ChatService/Pins"
+	// ChatServiceHideProcedure is the fully-qualified name of the ChatService's Hide RPC.
+	ChatServiceHideProcedure = "/tertulia.v1.ChatService/Hide"
 	// ChatServiceRenameRoomProcedure is the fully-qualified name of the ChatService's RenameRoom RPC.
 	ChatServiceRenameRoomProcedure = "/tertulia.v1.ChatService/RenameRoom"
 	// ChatServiceSetRoomSettingsProcedure is the fully-qualified name of the ChatService's
@@ -295,6 +299,10 @@ type ChatServiceClient interface {
 	MarkRead(context.Context, *connect.Request[v1.MarkReadRequest]) (*connect.Response[v1.MarkReadResponse], error)
 	// Info tells all that is known of one message.
 	Info(context.Context, *connect.Request[v1.InfoRequest]) (*connect.Response[v1.InfoResponse], error)
+	// Pins lists the pinned messages of a room, oldest first. SendMessage pins and unpins.
+	Pins(context.Context, *connect.Request[v1.PinsRequest]) (*connect.Response[v1.PinsResponse], error)
+	// Hide deletes messages on this node alone, for all who read there.
+	Hide(context.Context, *connect.Request[v1.HideRequest]) (*connect.Response[v1.HideResponse], error)
 	// RenameRoom gives a room another name. Only an administrator can. It answers
 	// once that is on the node's disk; everybody has the name once it is final.
 	RenameRoom(context.Context, *connect.Request[v1.RenameRoomRequest]) (*connect.Response[v1.RenameRoomResponse], error)
@@ -634,6 +642,18 @@ func NewChatServiceClient(httpClient connect.HTTPClient, baseURL string, opts ..
 			connect.WithSchema(chatServiceMethods.ByName("Info")),
 			connect.WithClientOptions(opts...),
 		),
+		pins: connect.NewClient[v1.PinsRequest, v1.PinsResponse](
+			httpClient,
+			baseURL+ChatServicePinsProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("Pins")),
+			connect.WithClientOptions(opts...),
+		),
+		hide: connect.NewClient[v1.HideRequest, v1.HideResponse](
+			httpClient,
+			baseURL+ChatServiceHideProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("Hide")),
+			connect.WithClientOptions(opts...),
+		),
 		renameRoom: connect.NewClient[v1.RenameRoomRequest, v1.RenameRoomResponse](
 			httpClient,
 			baseURL+ChatServiceRenameRoomProcedure,
@@ -738,6 +758,8 @@ type chatServiceClient struct {
 	portrait        *connect.Client[v1.PortraitRequest, v1.PortraitResponse]
 	markRead        *connect.Client[v1.MarkReadRequest, v1.MarkReadResponse]
 	info            *connect.Client[v1.InfoRequest, v1.InfoResponse]
+	pins            *connect.Client[v1.PinsRequest, v1.PinsResponse]
+	hide            *connect.Client[v1.HideRequest, v1.HideResponse]
 	renameRoom      *connect.Client[v1.RenameRoomRequest, v1.RenameRoomResponse]
 	setRoomSettings *connect.Client[v1.SetRoomSettingsRequest, v1.SetRoomSettingsResponse]
 	typing          *connect.Client[v1.TypingRequest, v1.TypingResponse]
@@ -1003,6 +1025,16 @@ func (c *chatServiceClient) Info(ctx context.Context, req *connect.Request[v1.In
 	return c.info.CallUnary(ctx, req)
 }
 
+// Pins calls tertulia.v1.ChatService.Pins.
+func (c *chatServiceClient) Pins(ctx context.Context, req *connect.Request[v1.PinsRequest]) (*connect.Response[v1.PinsResponse], error) {
+	return c.pins.CallUnary(ctx, req)
+}
+
+// Hide calls tertulia.v1.ChatService.Hide.
+func (c *chatServiceClient) Hide(ctx context.Context, req *connect.Request[v1.HideRequest]) (*connect.Response[v1.HideResponse], error) {
+	return c.hide.CallUnary(ctx, req)
+}
+
 // RenameRoom calls tertulia.v1.ChatService.RenameRoom.
 func (c *chatServiceClient) RenameRoom(ctx context.Context, req *connect.Request[v1.RenameRoomRequest]) (*connect.Response[v1.RenameRoomResponse], error) {
 	return c.renameRoom.CallUnary(ctx, req)
@@ -1163,6 +1195,10 @@ type ChatServiceHandler interface {
 	MarkRead(context.Context, *connect.Request[v1.MarkReadRequest]) (*connect.Response[v1.MarkReadResponse], error)
 	// Info tells all that is known of one message.
 	Info(context.Context, *connect.Request[v1.InfoRequest]) (*connect.Response[v1.InfoResponse], error)
+	// Pins lists the pinned messages of a room, oldest first. SendMessage pins and unpins.
+	Pins(context.Context, *connect.Request[v1.PinsRequest]) (*connect.Response[v1.PinsResponse], error)
+	// Hide deletes messages on this node alone, for all who read there.
+	Hide(context.Context, *connect.Request[v1.HideRequest]) (*connect.Response[v1.HideResponse], error)
 	// RenameRoom gives a room another name. Only an administrator can. It answers
 	// once that is on the node's disk; everybody has the name once it is final.
 	RenameRoom(context.Context, *connect.Request[v1.RenameRoomRequest]) (*connect.Response[v1.RenameRoomResponse], error)
@@ -1498,6 +1534,18 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 		connect.WithSchema(chatServiceMethods.ByName("Info")),
 		connect.WithHandlerOptions(opts...),
 	)
+	chatServicePinsHandler := connect.NewUnaryHandler(
+		ChatServicePinsProcedure,
+		svc.Pins,
+		connect.WithSchema(chatServiceMethods.ByName("Pins")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceHideHandler := connect.NewUnaryHandler(
+		ChatServiceHideProcedure,
+		svc.Hide,
+		connect.WithSchema(chatServiceMethods.ByName("Hide")),
+		connect.WithHandlerOptions(opts...),
+	)
 	chatServiceRenameRoomHandler := connect.NewUnaryHandler(
 		ChatServiceRenameRoomProcedure,
 		svc.RenameRoom,
@@ -1650,6 +1698,10 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 			chatServiceMarkReadHandler.ServeHTTP(w, r)
 		case ChatServiceInfoProcedure:
 			chatServiceInfoHandler.ServeHTTP(w, r)
+		case ChatServicePinsProcedure:
+			chatServicePinsHandler.ServeHTTP(w, r)
+		case ChatServiceHideProcedure:
+			chatServiceHideHandler.ServeHTTP(w, r)
 		case ChatServiceRenameRoomProcedure:
 			chatServiceRenameRoomHandler.ServeHTTP(w, r)
 		case ChatServiceSetRoomSettingsProcedure:
@@ -1877,6 +1929,14 @@ func (UnimplementedChatServiceHandler) MarkRead(context.Context, *connect.Reques
 
 func (UnimplementedChatServiceHandler) Info(context.Context, *connect.Request[v1.InfoRequest]) (*connect.Response[v1.InfoResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.Info is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) Pins(context.Context, *connect.Request[v1.PinsRequest]) (*connect.Response[v1.PinsResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.Pins is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) Hide(context.Context, *connect.Request[v1.HideRequest]) (*connect.Response[v1.HideResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.Hide is not implemented"))
 }
 
 func (UnimplementedChatServiceHandler) RenameRoom(context.Context, *connect.Request[v1.RenameRoomRequest]) (*connect.Response[v1.RenameRoomResponse], error) {

@@ -1,0 +1,90 @@
+package terminal
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"tertulia/chat"
+)
+
+// Commands whose argument begins with several messages, as in "12,14".
+
+// withIDs returns such an argument with ids in place of the numbers.
+func (p *pane) withIDs(argument string) (_ string, problem *chat.Error) {
+	names, rest := several(argument)
+	for i := 0; i < len(names) && problem == nil; i++ {
+		names[i], problem = p.idOf(names[i])
+	}
+	return strings.Join(names, ",") + " " + rest, problem
+}
+
+func several(argument string) (messages []string, rest string) {
+	list, rest, _ := strings.Cut(argument, " ")
+	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' }), strings.TrimSpace(rest)
+}
+
+// hide deletes messages on the node alone.
+func (s *session) hide(argument string, room chat.Room) (show func(), err error) {
+	ids, rest := several(argument)
+	if len(ids) == 0 || rest != "" {
+		return nil, chat.Errorf(chat.CodeInvalid, "/hide needs messages, with only commas between them.").WithHint("As in: /hide 12,14")
+	}
+	return func() {
+		if s.pane != nil {
+			s.pane.hide(ids)
+		}
+		if s.cfg.JSON {
+			s.print.reply("hide", room, reply{ID: strings.Join(ids, ",")})
+		} else {
+			s.print.status(count(uint64(len(ids)), "message") + " deleted on this node alone")
+		}
+	}, s.node.Hide(s.ctx, room.ID, ids)
+}
+
+func (p *pane) hide(ids []string) {
+	for _, id := range ids {
+		if i := p.withID(id); i != nil {
+			i.Hide()
+			p.screen.update(i.block)
+		}
+	}
+}
+
+// forward sends messages of a room on to another one.
+func (s *session) forward(in input, room chat.Room) (show func(), err error) {
+	ids, name := several(in.argument)
+	if len(ids) == 0 || name == "" {
+		return nil, chat.Errorf(chat.CodeInvalid, "/forward needs messages and a room.").WithHint("As in: /forward 12,14 club")
+	}
+	to, err := s.node.Room(s.ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	drafts := make([]chat.Draft, len(ids))
+	for i, id := range ids {
+		d := s.draft(in, to)
+		d.Forward, d.ClientID = chat.Source{Room: room.ID, ID: id}, cmp.Or(in.clientID, uuid.NewString())
+		if i > 0 {
+			d.ClientID += "/" + strconv.Itoa(i)
+		}
+		drafts[i] = d
+	}
+	outcomes := s.node.SendAll(s.ctx, drafts)
+	return func() {
+		var sent uint64
+		for _, o := range outcomes {
+			if o.Err != nil {
+				s.refuse(in, o.Err)
+				continue
+			}
+			sent++
+			s.print.sent(o.Sent)
+		}
+		if sent > 0 && !s.cfg.JSON {
+			s.print.status(count(sent, "message") + " forwarded to " + to.Name)
+		}
+	}, nil
+}

@@ -1,0 +1,22 @@
+package storage
+
+import (
+	"context"
+
+	"tertulia/ordering"
+)
+
+const isDismissed = `EXISTS (SELECT 1 FROM dismissed d
+	WHERE d.room = e.room AND d.origin = coalesce(e.about, e.origin) AND d.seq = coalesce(e.about_seq, e.seq))`
+
+// Dismiss takes lines off all pages and searches, and counts them as read. They keep their place in the final
+// list, and members can still fetch them and their files.
+func (s *Store) Dismiss(ctx context.Context, room ordering.RoomID, lines []ordering.EntryID) error {
+	return s.do(ctx, "dismiss lines", func(t *writer) {
+		for _, id := range lines {
+			line := args{t.room(room), t.origin(id.Origin), number(id.Seq)}
+			t.exec(`INSERT OR IGNORE INTO dismissed (room, origin, seq) VALUES (?, ?, ?)`, line...)
+			t.exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND origin = ? AND seq = ?`, line...)
+		}
+	})
+}

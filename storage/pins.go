@@ -1,0 +1,32 @@
+package storage
+
+import (
+	"context"
+	"fmt"
+
+	"tertulia/ordering"
+)
+
+// pinOf returns the value of the column pin.
+func pinOf(k ordering.Kind) any {
+	if !k.Pins() {
+		return nil
+	}
+	return k == ordering.LinePinned
+}
+
+// Pinned returns up to limit (at most chat.MaxPage) pinned lines that still say something, the last pinned first.
+// If devices are named, only their pins count.
+func (s *Store) Pinned(ctx context.Context, room ordering.RoomID, by []ordering.DeviceKey, limit int) ([]Row, error) {
+	var devices []byte
+	for _, d := range by {
+		devices = fmt.Appendf(devices, "%X ", d[:])
+	}
+	return query(ctx, s.stmts, "pins", `SELECT `+rowColumns+` FROM (
+			SELECT room, about, about_seq, pin, max(place) AS latest FROM entries e INDEXED BY lines_pinning
+			WHERE room = `+roomNum+` AND pin IS NOT NULL AND hidden = 0 AND (?2 = '' OR instr(?2, hex(substr(`+originBytes+`, 1, 32))))
+			GROUP BY about, about_seq) p
+		CROSS JOIN entries e ON e.room = p.room AND e.origin = p.about AND e.seq = p.about_seq AND e.branch = 0
+		WHERE p.pin = 1 AND e.hidden = 0 AND e.about IS NULL AND (e.text <> '' OR e.file IS NOT NULL) ORDER BY p.latest DESC LIMIT ?3`,
+		args{room[:], string(devices), bound(limit)}, (*Row).columns)
+}
