@@ -17,6 +17,9 @@ import (
 // conversation has the widgets of the open room.
 type conversation struct {
 	header   *header
+	titled   *fyne.Container // header and back
+	head     *fyne.Container // that, or the bar of the selected messages
+	pins     *pinBar
 	waiting  *strip
 	door     *door
 	finder   *picker
@@ -55,11 +58,13 @@ func newConversation() *conversation {
 	clip := container.NewClip(c.list)
 	clip.ExtendBaseWidget(clip) // or it forgets a size it is given before it is asked for one
 	messages := container.NewStack(clip, container.NewCenter(c.hint), c.corner)
-	head := container.NewStack(newGround(theme.ColorNameHeaderBackground, 0),
-		container.NewBorder(nil, widget.NewSeparator(), padded(0, 0, 6, -6, container.NewCenter(c.back)), nil, c.header.root))
+	c.pins, c.list.several = newPinBar(), newSeveral(c.list)
+	c.titled = container.NewBorder(nil, nil, padded(0, 0, 6, -6, container.NewCenter(c.back)), nil, c.header.root)
+	c.head = container.NewStack(newGround(theme.ColorNameHeaderBackground, 0),
+		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.list.several.root)))
 	bottom := container.NewStack(newGround(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, padded(9, 9, padEdge, padEdge, container.NewStack(c.writing, c.closed.root))))
-	c.chat = container.New(frame{}, column(0, head, c.waiting.root, c.door.root, c.finder.root), messages, bottom)
+	c.chat = container.New(frame{}, column(0, c.head, c.pins.root, c.waiting.root, c.door.root, c.finder.root), messages, bottom)
 	c.composer.OnGrow = func() { relayout(c.chat) }
 	c.finder.OnSize = func() { relayout(c.chat) }
 	c.composer.OnLeft = func(bytes int) {
@@ -126,6 +131,8 @@ func (w *Window) buildChat() {
 	}
 	w.door.OnResize = func() { relayout(w.chat) }
 	w.reply.OnCancel = func() { w.answer(quote{}) }
+	w.pins.OnGo, w.pins.OnUnpin = w.goTo, w.askUnpin
+	w.buildSeveral()
 
 	w.finder.OnType, w.finder.OnClose, w.finder.OnShortcut = w.searchRoom, w.closeFinder, w.shortcut
 	w.finder.OnPick = func(i int) { w.goTo(w.hits[i].ID) }
@@ -244,9 +251,11 @@ func (w *Window) messageMenu(id, link string, at fyne.Position) {
 	}
 	items = append(items, w.changeItems(m)...)
 	if canRead(m) {
-		items = append(items,
-			fyne.NewMenuItem(tr(textCopy), func() { w.app.Clipboard().SetContent(m.Text) }),
-			fyne.NewMenuItemSeparator())
+		items = append(items, fyne.NewMenuItem(tr(textCopy), func() { w.app.Clipboard().SetContent(m.Text) }))
+	}
+	room, _ := w.shown.openRoom()
+	if items = append(items, w.list.several.items(m, &room)...); len(items) > 0 {
+		items = append(items, fyne.NewMenuItemSeparator())
 	}
 	popMenu(w.win.Canvas(), at, append(items, fyne.NewMenuItem(tr(textInfo), func() { w.dialogs.showInfo(w.shown.room, m) }))...)
 }

@@ -26,6 +26,7 @@ type dialogs struct {
 	notice *notice
 
 	followers []follower
+	reread    func() // brings the info of a message up to date; nil unless one is open
 }
 
 // allOrders are the orders of a room, the usual one first.

@@ -65,7 +65,7 @@ func (w *Window) send(text string) {
 // unsent gives a message that could not be sent back to its author.
 func (w *Window) unsent(d chat.Draft, err error) {
 	w.notice.fail(err)
-	if d.Kind.Changes() && d.Kind != chat.KindEdited {
+	if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" {
 		return
 	}
 	to := quoteOf(d.ReplyTo, nil)

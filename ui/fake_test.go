@@ -269,16 +269,33 @@ func (n *fakeNode) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 			i := indexIn(all, d.ReplyTo)
 			all[i].Take(&chat.Message{Kind: d.Kind, Text: d.Text, Sender: d.Username, SenderID: all[i].SenderID, Mine: true})
 			n.messages[d.Room] = all
+			chat.Changes{Rooms: map[string]string{d.Room: chat.BeforeAll}}.Tell(n.changed)
 			return
 		}
 		m := message(len(all), d.Username)
 		if name, data, is := strings.Cut(d.File, ":"); is {
 			m.File = &chat.File{Name: name, Size: int64(len(data)), State: chat.FileHere}
 		}
+		if from := n.messages[d.Forward.Room]; d.Forward.ID != "" {
+			first := from[indexIn(from, d.Forward.ID)]
+			d.Text, m.Forwarded = first.Text, first.Sender
+		}
 		m.ID, m.ClientID, m.Text, m.Mine, m.ReplyTo = fmt.Sprintf("sent/%d", len(all)), d.ClientID, d.Text, true, d.ReplyTo
 		n.messages[d.Room] = append(all, m)
 	})
 	return chat.Sent{}, err
+}
+
+func (n *fakeNode) Pins(_ context.Context, room string) ([]chat.Message, error) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(n.messages[room]), func(m chat.Message) bool { return !m.Pinned }), nil
+}
+
+func (n *fakeNode) Hide(_ context.Context, room string, ids []string) error {
+	return n.do("hide "+strings.Join(ids, " "), func() {
+		n.messages[room] = slices.DeleteFunc(slices.Clone(n.messages[room]), func(m chat.Message) bool { return slices.Contains(ids, m.ID) })
+	})
 }
 
 // changes returns what was sent to change messages.

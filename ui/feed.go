@@ -22,11 +22,15 @@ type feed struct {
 	node     Node
 	room     string // id; "" = none
 	messages []chat.Message
-	older    bool          // there are messages before the first held
-	newer    bool          // there are messages after the last held
-	newest   int           // counts loadNewest
-	members  []chat.Member // of the room; nil: to be read
-	quoted   map[string]*chat.Message
+	older    bool                     // there are messages before the first held
+	newer    bool                     // there are messages after the last held
+	newest   int                      // counts loadNewest
+	members  []chat.Member            // of the room; nil: to be read
+	quoted   map[string]*chat.Message // a nil one is to be read again
+
+	revisions int // counts the times when any message may have changed, also one that is not held
+	pins      []chat.Message
+	pinsOf    int // the revisions when they were read
 }
 
 // open turns to a room and loads its newest page, or, when around is the ID of
@@ -34,6 +38,7 @@ type feed struct {
 // this is shown.
 func (f *feed) open(ctx context.Context, room, around string) (string, error) {
 	f.room, f.messages, f.older, f.newer, f.quoted, f.members = room, nil, false, false, nil, nil
+	f.revisions++
 	if room == "" {
 		return "", nil
 	}
@@ -96,6 +101,12 @@ func (f *feed) loadNewer(ctx context.Context, at string) error {
 // that position stay; all others are read in one go, so that none is missing or there
 // twice that moves meanwhile.
 func (f *feed) reload(ctx context.Context, from string, following bool, view []string) error {
+	if from <= finalPosition(0) {
+		f.revisions++
+		for id := range f.quoted {
+			f.quoted[id] = nil
+		}
+	}
 	kept := 0
 	for kept < len(f.messages) && f.messages[kept].State == chat.Final && f.messages[kept].Position < from {
 		kept++
@@ -289,10 +300,11 @@ func (f *feed) quotes(ctx context.Context) map[string]*chat.Message {
 			out[id] = m
 			continue
 		}
-		if asked == pageQuotes {
+		if _, again := f.quoted[id]; again {
+			delete(f.quoted, id)
+		} else if asked++; asked > pageQuotes {
 			continue
 		}
-		asked++
 		m, err := f.find(ctx, id)
 		if err != nil {
 			continue

@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,12 +22,22 @@ type fact struct {
 
 // showInfo tells what is known of a message of a room.
 func (d *dialogs) showInfo(room string, m *chat.Message) {
-	fetch(d.loop, func(ctx context.Context) (chat.Info, error) { return d.loop.node.Info(ctx, room, m.ID) }, func(info chat.Info, err error) {
+	read := func(ctx context.Context) (chat.Info, error) { return d.loop.node.Info(ctx, room, m.ID) }
+	fetch(d.loop, read, func(info chat.Info, err error) {
 		if err != nil {
 			d.notice.fail(err)
 			return
 		}
-		d.showFacts(tr(textInfo), infoWords(&info), infoFacts(&info, d.loop.now()))
+		s := d.showFacts(tr(textInfo), infoWords(&info), infoFacts(&info, d.loop.now()))
+		s.OnHide = func() { d.reread = nil }
+		d.reread = func() {
+			fetch(d.loop, read, func(now chat.Info, err error) {
+				if err == nil && s.popup.Visible() && (len(now.Earlier) != len(info.Earlier) || !slices.Equal(now.Parents, info.Parents)) {
+					s.hide() // it may show a text that is deleted
+					d.showInfo(room, m)
+				}
+			})
+		}
 	})
 }
 
@@ -138,7 +149,7 @@ func factsText(words string, facts []fact) string {
 }
 
 // showFacts shows words and facts, which can be copied as text.
-func (d *dialogs) showFacts(title, words string, facts []fact) {
+func (d *dialogs) showFacts(title, words string, facts []fact) *sheet {
 	var s *sheet
 	body := newBoard(func(k *sketch) {
 		drawFacts(k, words, facts, func(id string) {
@@ -151,6 +162,7 @@ func (d *dialogs) showFacts(title, words string, facts []fact) {
 		s.act.SetText(tr(textCopied))
 	})
 	s.show()
+	return s
 }
 
 // drawFacts draws words and, below, the facts; jump is called with the message

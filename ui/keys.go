@@ -41,6 +41,9 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyLeft, alt, w.showRooms},
 		{fyne.KeyUp, ctrl, func() { w.stepMessage(-1) }},
 		{fyne.KeyDown, ctrl, func() { w.stepMessage(1) }},
+		{fyne.KeyUp, ctrl | shift, func() { w.list.several.extend(-1) }},
+		{fyne.KeyDown, ctrl | shift, func() { w.list.several.extend(1) }},
+		{fyne.KeyP, ctrl, func() { w.pins.next() }},
 	}
 	for i, key := range []fyne.KeyName{fyne.Key1, fyne.Key2, fyne.Key3, fyne.Key4, fyne.Key5, fyne.Key6, fyne.Key7, fyne.Key8, fyne.Key9} {
 		all = append(all, shortcut{key, ctrl, func() {
@@ -133,6 +136,8 @@ func (w *Window) escape() {
 		w.closeFinder()
 	case w.rooms.search.entry.Text != "":
 		w.closeSearch()
+	case w.list.several.active():
+		w.list.several.clear()
 	case w.list.unselect():
 	case w.reply.to.id != "":
 		w.list.unlight()

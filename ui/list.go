@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"image/color"
 	"time"
 
@@ -92,7 +93,8 @@ type messageList struct {
 	last    int    // index after the last row in view
 
 	selection marking
-	drifting  bool // it scrolls while the pointer rests beyond an edge
+	several   *several // may be nil
+	drifting  bool     // it scrolls while the pointer rests beyond an edge
 	later     func(time.Duration, func())
 }
 
@@ -555,6 +557,9 @@ func (l *messageList) MouseDown(e *desktop.MouseEvent) {
 		return
 	}
 	l.focus()
+	if l.several.click(e.Position.Y, e.Modifier) {
+		return
+	}
 	l.press(e.Position, e.Modifier&fyne.KeyModifierShift != 0, time.Now())
 }
 
@@ -675,7 +680,7 @@ func (l *messageList) spotAt(at fyne.Position) (what spot, link string, i int, y
 // Tapped implements fyne.Tappable.
 func (l *messageList) Tapped(e *fyne.PointEvent) {
 	l.focus()
-	if l.selection.unit != unitCharacter {
+	if l.selection.unit != unitCharacter || l.several != nil && l.several.took {
 		return // the first click has done it
 	}
 	tell := func(to func(string), what string) {
@@ -786,7 +791,9 @@ func (l *messageList) FocusLost() {}
 
 // TypedRune implements fyne.Focusable.
 func (l *messageList) TypedRune(r rune) {
-	if l.OnTyped != nil {
+	if r == ' ' && l.several.active() {
+		l.several.toggle(cmp.Or(l.lit, l.several.last))
+	} else if l.OnTyped != nil {
 		l.OnTyped(r)
 	}
 }
@@ -805,6 +812,9 @@ func (l *messageList) TypedShortcut(s fyne.Shortcut) {
 // copy puts what is selected into the clipboard; false when nothing is.
 func (l *messageList) copy(to fyne.Clipboard) bool {
 	text := l.selectedText()
+	if l.several.active() {
+		text = l.several.text()
+	}
 	if text != "" {
 		to.SetContent(text)
 	}
@@ -813,6 +823,9 @@ func (l *messageList) copy(to fyne.Clipboard) bool {
 
 // TypedKey implements fyne.Focusable: keys move the view.
 func (l *messageList) TypedKey(e *fyne.KeyEvent) {
+	if l.several.key(e.Name) {
+		return
+	}
 	const line = 40
 	page := l.Size().Height - line
 	switch e.Name {

@@ -74,6 +74,10 @@ type Node interface {
 	Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error)
 	// Info tells all that is known of one message.
 	Info(ctx context.Context, room, id string) (chat.Info, error)
+	// Pins returns the pinned messages of a room, oldest first.
+	Pins(ctx context.Context, room string) ([]chat.Message, error)
+	// Hide deletes messages on the node alone.
+	Hide(ctx context.Context, room string, ids []string) error
 	Status(ctx context.Context) (chat.Status, error)
 	SwitchOrder(ctx context.Context, room string, order chat.Order) error
 	RecoverRoom(ctx context.Context, room string) error
@@ -104,6 +108,8 @@ type state struct {
 	room         string // id of the open room, "" = none
 	rows         []row
 	messages     []chat.Message
+	pins         []chat.Message
+	revisions    int // see feed
 	older, newer bool
 	jumps        int // when it differs from that of the state before, go to aim
 	aim          aim
@@ -648,6 +654,7 @@ func (l *loop) hand(ctx context.Context) {
 		admins: adminsOf(&room, l.feed.members),
 	}
 	l.deliver(&state{
+		pins: f.pinned(ctx), revisions: f.revisions,
 		view: l.view, looks: l.looks, room: f.room, rows: seen.rows(), messages: messages, link: l.link,
 		older: f.older, newer: f.newer, jumps: l.jumps, aim: l.aim, before: f.before(&room), names: book,
 	})

@@ -143,7 +143,7 @@ func (l *loop) onTheWay() []chat.Message {
 	}
 	var coming []chat.Message
 	for _, d := range l.outbox.in(l.feed.room) {
-		if d.Kind.Changes() || slices.ContainsFunc(held, func(m chat.Message) bool { return m.ClientID == d.ClientID }) {
+		if d.Kind.Changes() || d.Forward.ID != "" || slices.ContainsFunc(held, func(m chat.Message) bool { return m.ClientID == d.ClientID }) {
 			continue
 		}
 		m := chat.Message{

@@ -160,19 +160,6 @@ func (w *Window) forgetDeleted() {
 	w.deleted = deleted
 }
 
-// askDelete asks before a message is deleted for everybody.
-func (w *Window) askDelete(m *chat.Message) {
-	says := m.Text
-	if m.File != nil {
-		says = strings.TrimSpace(m.File.Name + " " + says)
-	}
-	about := fitLine(visibleLine(m.Author())+": "+oneLine(says), 2*maxBubbleWidth, theme.TextSize(), false)
-	w.dialogs.askSure(tr(textDeleteTitle), "“"+about+"”\n\n"+tr(textDeleteAbout), tr(textDelete), func(s *sheet) {
-		s.hide()
-		w.change(chat.Draft{Kind: chat.KindDeleted, ReplyTo: m.ID})
-	})
-}
-
 // changeItems are what the menu of a message offers to change it.
 func (w *Window) changeItems(m *chat.Message) []*fyne.MenuItem {
 	room, _ := w.shown.openRoom()
@@ -186,11 +173,11 @@ func (w *Window) changeItems(m *chat.Message) []*fyne.MenuItem {
 	react := fyne.NewMenuItem(tr(textReact), nil)
 	react.ChildMenu = fyne.NewMenu("", emoji...)
 	items = append(items, react)
-	if own(m) {
+	if own(m) && m.Forwarded == "" {
 		items = append(items, fyne.NewMenuItem(tr(textEdit), func() { w.startEdit(m) }))
 	}
-	if own(m) || room.Admin {
-		items = append(items, fyne.NewMenuItem(tr(textDelete)+"…", func() { w.askDelete(m) }))
+	if room.MayPin() && !m.Forgotten() {
+		items = append(items, w.pinItem(m))
 	}
 	return items
 }
@@ -212,7 +199,7 @@ func (w *Window) startEdit(m *chat.Message) {
 // editLast has the last message of one's own corrected.
 func (w *Window) editLast() {
 	for i := range slices.Backward(w.shown.messages) {
-		if m := &w.shown.messages[i]; own(m) && canRead(m) {
+		if m := &w.shown.messages[i]; own(m) && canRead(m) && m.Forwarded == "" {
 			w.startEdit(m)
 			return
 		}

@@ -90,21 +90,22 @@ func TestOnlyWhoMayIsOfferedToEditAndToDelete(t *testing.T) {
 		s.change(n, func(r *chat.Room) { r.Admin = admin })
 		s.until("the rights", func() bool { return s.room(s.win.shown.room).Admin == admin })
 		own, other := menuLabels(s.win.changeItems(s.win.message(mine))), menuLabels(s.win.changeItems(s.win.message(theirs)))
-		if !slices.Equal(own, []string{textReact, textEdit, textDelete + "…"}) {
+		if !slices.Equal(own, []string{textReact, textEdit, textPin}) {
 			t.Errorf("admin %t: for an own message %q", admin, own)
 		}
-		want := []string{textReact}
-		if admin {
-			want = append(want, textDelete+"…")
+		s.win.list.several.OnDelete([]chat.Message{*s.win.message(theirs)})
+		if offered := len(onTop[*toggle](s)) > 0; offered != admin || !s.reads(textDeleteForMe) {
+			t.Errorf("admin %t: for everybody is offered %t, with %q", admin, offered, s.words())
 		}
-		if !slices.Equal(other, want) {
+		s.press(textCancel)
+		if !slices.Equal(other, []string{textReact, textPin}) {
 			t.Errorf("admin %t: for another's message %q", admin, other)
 		}
 	}
 	s.win.startReply(s.win.message(mine))
-	s.win.askDelete(s.win.message(mine))
+	s.win.list.several.OnDelete([]chat.Message{*s.win.message(mine)})
 	s.until("the question", s.sheetOpen)
-	if !s.reads("“Ana: mine”") {
+	if !s.reads("“You: mine”") || s.reads(textDeleteFiles) {
 		t.Errorf("the question does not say which message is meant: %q", s.words())
 	}
 	s.press(textDelete)

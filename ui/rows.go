@@ -67,6 +67,7 @@ type row struct {
 	file      string // that comes with it, as fileText says it
 	picture   string // "" unless that is a picture which is here
 	reactions string // see reactionsOf
+	forwarded string // says whose message it was
 	// Who read an own message.
 	readers string
 }
@@ -247,6 +248,12 @@ func rowOf(m *chat.Message) row {
 			r.note = tr(textForgotten)
 		case m.Edited:
 			r.clock = tr(textEdited) + " " + r.clock
+		}
+		if m.Pinned {
+			r.clock = tr(textPinned) + " · " + r.clock
+		}
+		if m.Forwarded != "" {
+			r.forwarded = tr(textForwarded, args{"Name": visibleLine(m.Forwarded)})
 		}
 	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait:
 		if r.kind, r.text = rowSystem, changeText(m); m.Change.Overruled {

@@ -40,6 +40,8 @@ type shape struct {
 	quote  float32       // height of the quote above the text, 0 = none
 	chips  []chip        // the reactions
 	under  float32       // their height
+
+	forwarded float32 // height of the line that says so, 0 = none
 }
 
 // area is a stretch of a height.
@@ -132,6 +134,7 @@ func (s *shape) measureMessage(width float32, m metrics, open bool) {
 		}
 		widest = max(widest, min(name, room))
 	}
+	widest = max(widest, s.layForwarded(room, m))
 	if r.quote.id != "" {
 		s.quote = 2*m.small + 8
 		q := max(textWidth(r.quote.name, textSizeSmall, fyne.TextStyle{Bold: true}), textWidth(r.quote.text, textSizeSmall, fyne.TextStyle{}))
@@ -256,7 +259,7 @@ func (s *shape) alignRight(edge float32) {
 
 // quoteTop is where the quote begins, below the upper edge of the row.
 func (s *shape) quoteTop(m metrics) float32 {
-	y := s.top.Y + padBubbleTop
+	y := s.top.Y + padBubbleTop + s.forwarded
 	if s.row.first && !s.row.mine {
 		y += m.small + 2
 	}
@@ -498,6 +501,7 @@ func (v *rowView) bindMessage(s shape, m metrics) {
 	if r.first && !r.mine {
 		v.bindName(s, x, y, m)
 	}
+	v.bindForwarded(&s, m)
 	if s.quote > 0 {
 		v.bindQuote(s, x, s.quoteTop(m), m)
 	}

@@ -192,12 +192,16 @@ func (l *messageList) selectedText() string {
 			text = visible(s.row.body) // a folded message shows less
 		}
 		if from.row != to.row {
-			when := time.Unix(s.row.at, 0).Format("2006-01-02 15:04")
-			text = withTag(s.row.name, s.row.tag) + ", [" + when + "]\n" + text
+			text = s.row.signed(text)
 		}
 		said = append(said, text)
 	}
 	return strings.Join(said, "\n\n")
+}
+
+// signed is a text of the row below who wrote it, and when.
+func (r *row) signed(text string) string {
+	return withTag(r.name, r.tag) + ", [" + time.Unix(r.at, 0).Format("2006-01-02 15:04") + "]\n" + text
 }
 
 // isSelected says that some of a message is selected.
@@ -233,6 +237,7 @@ func (l *messageList) drawSelection() {
 		}
 		y += m.height
 	}
+	s.layer.Objects = append(s.layer.Objects, l.several.marks()...)
 	l.bar.Refresh() // which makes the toolkit paint
 }
 

@@ -18,6 +18,8 @@ var allKeyHelp = []keyHelp{
 	{"Ctrl+B  Ctrl+I", textKeyEmphasis},
 	{"↑", textKeyEdit},
 	{"Ctrl+↑  Ctrl+↓", textKeyMessage},
+	{"Ctrl+Shift+↑  Ctrl+Shift+↓", textKeySelect},
+	{"Ctrl+P", textKeyPins},
 	{"Ctrl+F", textSearchHint},
 	{"Ctrl+K", textSwitchHint},
 	{"Ctrl+Tab  Alt+↓", textKeyNext},

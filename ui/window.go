@@ -173,6 +173,9 @@ func (w *Window) show(s *state) {
 	if s.looks != before.looks {
 		w.dialogs.membersChanged()
 	}
+	if s.revisions != before.revisions && w.dialogs.reread != nil {
+		w.dialogs.reread()
+	}
 	w.retitle()
 	if w.absence.set(s) {
 		w.revealed()
@@ -205,9 +208,13 @@ func (w *Window) show(s *state) {
 	if resized := w.waiting.set(trouble); w.door.set(&room) || resized {
 		relayout(w.chat)
 	}
+	if w.pins.set(s.pins, mayPin(&room)) {
+		relayout(w.chat)
+	}
 	w.listed = s.room
 	if s.room != before.room {
 		w.places[before.room] = w.list.position()
+		w.list.several.clear()
 		w.list.clear(s.jumps == before.jumps || s.aim.kind == aimEnd)
 		w.swapDraft(before.room, s.room)
 		w.closeFinder()
@@ -244,6 +251,7 @@ func (w *Window) showMessages(s *state, all uint64, jump bool) {
 	}
 	w.list.before, w.list.all = s.before, all
 	w.list.setRows(s.rows, s.older, s.newer)
+	w.list.several.hold(s.messages)
 	w.forgetDeleted()
 	if !jump {
 		return
@@ -286,6 +294,8 @@ func (w *Window) home() {
 		to = w.rooms.list
 	case w.network.Visible():
 		to = w.network
+	case w.list.several.active():
+		to = w.list
 	}
 	w.win.Canvas().Focus(to)
 }

@@ -123,7 +123,7 @@ func (p *pane) newDay(t time.Time) {
 // update takes a message from the room. It adds the message, unless that is on the
 // screen or, as known says, came before.
 func (p *pane) update(m chat.Message, known bool) {
-	if m.Hidden {
+	if silent(&m) {
 		return
 	}
 	if m.Kind.Changes() {
