@@ -143,7 +143,8 @@ func (n *Node) deletedBy(ctx context.Context, r *room, deletions []storage.Row) 
 		case d.Index == 0:
 			waits = true
 		default:
-			texts = append(append(texts, of), n.changesOf(ctx, r, &of)...)
+			all, _ := n.store.Changes(ctx, r.id, of.ID, of.ClientKey) // also those without effect; after an error, at the next look
+			texts = append(append(texts, of), all...)
 		}
 	}
 	return texts, waits

@@ -33,9 +33,12 @@ func (n *Node) forgetTexts(ctx context.Context) error {
 			if !r.started.Load() {
 				continue
 			}
-			if err := errors.Join(n.forgetIn(ctx, r, forgotten), n.eraseDeleted(ctx, r)); err != nil && ctx.Err() == nil {
+			if err := errors.Join(n.forgetIn(ctx, r, forgotten), n.eraseDeleted(ctx, r), n.eraseRepeats(ctx, r)); err != nil && ctx.Err() == nil {
 				r.log.Warn("could not erase old texts", "err", err)
 			}
+		}
+		if err := n.store.FinishForgetting(ctx); err != nil && ctx.Err() == nil {
+			n.log.Warn("could not remove the traces of erased texts", "err", err)
 		}
 		select {
 		case <-n.forgetting:
@@ -93,6 +96,12 @@ func (n *Node) forgetIn(ctx context.Context, r *room, forgotten map[ordering.Roo
 		})
 	}
 	return err
+}
+
+// eraseRepeats erases the other copies of erased messages that were handed to several nodes (L7).
+func (n *Node) eraseRepeats(ctx context.Context, r *room) error {
+	repeats, err := n.store.RepeatsOfErased(ctx, r.id, chat.MaxPage)
+	return errors.Join(err, n.forget(ctx, repeats))
 }
 
 // forget erases the texts of lines, and the files that came with them.

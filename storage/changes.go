@@ -17,15 +17,24 @@ func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint6
 				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), number(after)}, (*Row).columns)
 }
 
+// RepeatsOfErased returns up to limit (at most chat.MaxPage) hidden lines that still say what was erased of the line
+// that they repeat.
+func (s *Store) RepeatsOfErased(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
+	return query(ctx, s.stmts, "repeats", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_twins
+		WHERE room = `+roomNum+` AND hidden = 1 AND stamp IS NOT NULL AND (text <> '' OR file IS NOT NULL)
+			AND EXISTS (SELECT 1 FROM entries t INDEXED BY lines_stamp WHERE t.room = e.room AND t.stamp = e.stamp AND t.payload = e.payload
+				AND t.hidden = 0 AND t.text = '' AND t.file IS NULL) LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
+}
+
 // maxChanges is how many changes of a line count.
 const maxChanges = 4096
 
-// Changes returns what changes a line, in the order of the room. If there is too much of it, what
-// its own author wrote counts first, and the last of the rest.
+// Changes returns what changes a line, in the order of the room. If there is too much of it, decisions of
+// administrators count first, then what its own author wrote, and then the last of the rest.
 func (s *Store) Changes(ctx context.Context, room ordering.RoomID, id ordering.EntryID, author [32]byte) ([]Row, error) {
 	rows, err := query(ctx, s.stmts, "changes", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about = `+originNum+` AND about_seq = ?3 AND about IS NOT NULL AND hidden = 0
-		ORDER BY sender_key = ?4 DESC, place DESC LIMIT ?5`, args{room[:], id.Origin.Bytes(), number(id.Seq), author[:], maxChanges}, (*Row).columns)
+		ORDER BY sender_key IS NULL DESC, sender_key = ?4 DESC, place DESC LIMIT ?5`, args{room[:], id.Origin.Bytes(), number(id.Seq), author[:], maxChanges}, (*Row).columns)
 	slices.SortFunc(rows, func(a, b Row) int { return bytes.Compare(a.Place(), b.Place()) })
 	return rows, err
 }

@@ -65,6 +65,17 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 	}
 }
 
+func TestTheRepeatOfAnErasedLineIsFound(t *testing.T) {
+	s, room := open(t, t.TempDir()), testRoom(1)
+	for _, a := range []*author{newAuthor(1, room), newAuthor(2, room)} {
+		ts := uint64(a.origin.Instance[0]) * 10
+		commit(t, s, room, a.handed(ts, seed(9), "a", "secret"), a.handed(ts+1, seed(9), "b", "kept"))
+	}
+	must(0, s.Forget(t.Context(), []uint64{1}))(t)
+	rows, err := s.RepeatsOfErased(t.Context(), room, 10)
+	wantTexts(t, "repeats", rows, err, "secret")
+}
+
 // Members may write many lines that delete nothing. They hide none that does.
 func TestAllLinesThatMayDeleteAreFound(t *testing.T) {
 	s := open(t, t.TempDir())

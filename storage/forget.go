@@ -11,13 +11,29 @@ import (
 // members may still fetch them from here.
 func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 	err := s.do(ctx, fmt.Sprintf("forget %d texts", len(arrivals)), func(t *writer) {
+		t.exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
 		t.index()
 		t.exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // else the index keeps the words until it is merged
 		for _, num := range arrivals {
 			t.exec(`INSERT INTO words (words, rowid, text, room) SELECT 'delete', num, text, room FROM entries WHERE num = ? AND text <> ''`, number(num))
-			t.exec(`UPDATE entries SET text = '', file = NULL WHERE num = ?`, number(num))
+			t.exec(`UPDATE entries SET text = '', file = NULL, forwarded = '' WHERE num = ?`, number(num))
 		}
 	})
+	if err != nil {
+		return err
+	}
+	return s.FinishForgetting(ctx)
+}
+
+// settingForgetting is there while the index and the log may have traces of erased texts.
+const settingForgetting = "forgetting"
+
+// FinishForgetting removes the last traces of erased texts. The end of a process may have interrupted that.
+func (s *Store) FinishForgetting(ctx context.Context) error {
+	due, err := s.Get(ctx, settingForgetting)
+	if due == nil {
+		return err
+	}
 	// A page of the index may still begin with an erased word. Writing the index anew drops it, a little at a time, so
 	// that messages need not wait.
 	pages := -pagesMerged // negative: all parts of the index
@@ -28,7 +44,10 @@ func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 		})
 	}
 	if err == nil {
-		err = s.do(ctx, "empty the log", func(t *writer) { t.scrub = true })
+		err = s.do(ctx, "empty the log", func(t *writer) {
+			t.exec(`DELETE FROM settings WHERE key = ?`, settingForgetting)
+			t.scrub = true
+		})
 	}
 	return err
 }

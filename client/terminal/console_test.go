@@ -272,6 +272,10 @@ func TestMessagesAreNamedByTheirNumbers(t *testing.T) {
 	p.until("-- No message here has the number 9.")
 	p.press("/reply 1" + enter)
 	p.until("-- /reply needs a message and your answer to it.")
+	p.press("/forward 1,2 lobby" + enter)
+	p.until("-- 2 messages forwarded to lobby")
+	p.press("/hide 1,4" + enter)
+	p.until("  4 Bob, to 3: (deleted on this node)")
 	p.press("/read 2" + enter + "/confirmations 3" + enter + ctrlD)
 	if err := p.ends(); err != nil {
 		t.Error(err)

@@ -310,7 +310,7 @@ func TestUntilFinalNamesMessagesThatAreNot(t *testing.T) {
 
 func TestPeopleReadALineOnce(t *testing.T) {
 	n := apitest.New()
-	n.Put("lobby", bob("n2/1", "a"))
+	n.Answers.Info.Message = n.Put("lobby", bob("n2/1", "a"))
 	v := talk(t, apitest.Serve(t, n), terminal.Config{Width: 80})
 	clock := func(i int) string { return apitest.Start.Add(time.Duration(i) * time.Second).Local().Format("15:04") }
 	lines := func(want ...string) {
@@ -336,6 +336,10 @@ func TestPeopleReadALineOnce(t *testing.T) {
 	m.Tag = "00ff 1234"
 	n.Put("lobby", m)
 	lines(clock(4) + " Bob (00ff 1234): me again")
+	m = bob("n2/5", "👍")
+	m.Kind, m.ReplyTo = chat.KindReacted, "n2/1"
+	n.Put("lobby", m)
+	lines(clock(5) + " * Bob put 👍 under Bob’s message of " + clock(1) + " “a”")
 }
 
 func TestPeopleAreToldWhomTheRoomWaitsFor(t *testing.T) {

@@ -175,6 +175,9 @@ func (n *node) latency() time.Duration {
 func (n *node) apply(r *room.Ready) {
 	d, w := n.disk, n.w
 	w.stats.Commits++
+	if w.story != nil {
+		w.story.Commit(n.i, r)
+	}
 	if !r.Follows {
 		d.synced = nil
 	} else if d.synced == nil {

@@ -45,6 +45,7 @@ type Options struct {
 	Ordering Ordering      // of the room
 	Large    bool          // the rules of large rooms hold from three members on
 	Walls    bool          // all wall clocks are right, whatever the faults (U13)
+	Nodes    int           // 0: the seed chooses
 }
 
 // Outcome is the result of a world.
@@ -95,7 +96,8 @@ type World struct {
 	fail     *Failure
 	stats    Stats
 	epochs   epochs
-	school   bool // the room is a class from the beginning to the end
+	school   bool  // the room is a class from the beginning to the end
+	story    Story // nil unless the world is played by Apart
 }
 
 // plan has what the seed chooses besides the faults.
@@ -148,6 +150,9 @@ func (l *Lab) begin(opt Options) *World {
 	n := 2 + r.IntN(4) // most worlds are small
 	if r.IntN(4) == 0 {
 		n = 2 + r.IntN(maxNodes-1)
+	}
+	if opt.Nodes > 0 {
+		n = opt.Nodes
 	}
 	w.faults = chooseFaults(opt.Seed, r)
 	if opt.Faults != nil {
