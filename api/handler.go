@@ -61,6 +61,9 @@ type Node interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
 	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)
 	SetVerified(ctx context.Context, room, person string, verified bool) error
+	SetBlocked(ctx context.Context, room, person string, blocked bool) error
+	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
+	AnswerRequest(ctx context.Context, room string, accept bool) error
 	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
 	SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome
 	JoinUser(ctx context.Context, room, username string) error

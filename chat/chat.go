@@ -34,6 +34,7 @@ type Person struct {
 	Bot      bool   // a program; known of a Member's people, as is what follows
 	Owner    bool   // the device is that person's
 	Verified bool   // the person here has compared the code with this one: see Comparison
+	Blocked  bool   // the person here does not want to hear from this one
 	Namesake Namesake
 }
 

@@ -42,6 +42,10 @@ type Room struct {
 	Rules     []Rule
 	Newcomers []Newcomer // newcomers that wait until an administrator lets them in; only administrators know of them
 	Refused   []Newcomer // those that an administrator did not let in within the last day; one can still do so
+
+	Kind      RoomKind
+	With      Person   // the other person of a Direct room, after whom it is named
+	Outsiders []string // members of a Private room, also former ones, that belong to neither of its persons
 }
 
 // SeveralMembers is from how many members on a room should have a second administrator.

@@ -15,7 +15,9 @@ const (
 const ManyMembers = 17
 
 // MayInvite reports whether the rules of the room let people at this node invite others.
-func (r *Room) MayInvite() bool { return r.Admin || !slices.Contains(r.Rules, RuleClass) }
+func (r *Room) MayInvite() bool {
+	return !r.Private() && (r.Admin || !slices.Contains(r.Rules, RuleClass))
+}
 
 // Newcomer asks to join a room with RuleAsk.
 type Newcomer struct {

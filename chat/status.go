@@ -13,6 +13,7 @@ type View struct {
 	Healthy  bool // the disk takes writes
 
 	Portraits []Portrait // without those of namesakes
+	Blocked   []Person   // by name
 }
 
 // Status is what `tertulia status` shows.
@@ -123,6 +124,7 @@ type Event struct {
 	View    []string // EventEpoch
 	// RemovedBy is the same as of a Newcomer: EventNewcomer.
 	RemovedBy string
+	PersonID  string // EventRequest: of the person whom Title names
 }
 
 // StateRemoved is the State of an EventRoom when this device was removed from the room.
@@ -140,4 +142,6 @@ const (
 	EventTwin   EventType = "twin" // another program runs with this node's data: see WarnTwin
 	// EventNewcomer says that somebody waits to be let in: see Room.Newcomers.
 	EventNewcomer EventType = "newcomer"
+	// EventRequest says that somebody asks for a direct conversation: see WaitRequest.
+	EventRequest EventType = "request"
 )

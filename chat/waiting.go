@@ -24,6 +24,14 @@ const (
 	WaitRemoved WaitReason = "removed" // Members, who are administrators, removed this device; also if the room Failed
 )
 
+// The reasons in a Direct room that is Joined. Members has the other person.
+const (
+	WaitRequest WaitReason = "request" // the other person asks for it, and waits for a yes
+	WaitConsent WaitReason = "consent" // the other person has not said yes yet; one can write all the same
+	WaitOver    WaitReason = "over"    // the other person has left it, or refused it
+	WaitBlocked WaitReason = "blocked" // the other person is blocked here
+)
+
 // WaitArchive is the reason in a room that is Archived: nobody can write there.
 const WaitArchive WaitReason = "archive"
 

@@ -27,6 +27,7 @@ const (
 	WarnMajority    WarningKind = "majority"    // nothing becomes final until Enough of Members are back
 	WarnFork        WarningKind = "fork"        // Members signed two messages for one place
 	WarnStray       WarningKind = "stray"       // Members came in by an invite that had ended
+	WarnOutsider    WarningKind = "outsider"    // Members are the Outsiders of a Room
 	WarnWrongPiece  WarningKind = "wrong-piece" // Members sent wrong pieces of a file within the last day
 	WarnTwin        WarningKind = "twin"        // a copy of this node's data runs elsewhere, or the original
 	WarnBehind      WarningKind = "behind"      // Members are connected, but lack what is final here since Time
@@ -42,5 +43,5 @@ const (
 
 // WarningKinds lists all kinds.
 var WarningKinds = []WarningKind{
-	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
+	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
 }

@@ -54,7 +54,7 @@ func (p program) chatCommand() *cobra.Command {
 		if cfg.Room, err = p.roomID(ctx, c, cfg.Room); err != nil {
 			return err
 		}
-		if cfg.Username, err = speaker(ctx, c, cfg.Username); err != nil {
+		if cfg.Username, err = speakerIn(ctx, c, cfg.Room, cfg.Username); err != nil {
 			return err
 		}
 		if flags.remote != nil {

@@ -123,6 +123,14 @@ func eventLine(e chat.Event) any {
 			Name   string `json:"name"`
 			By     string `json:"removed_by,omitempty"`
 		}{"newcomer", e.Room, e.RoomID, e.NodeID, e.Title, e.RemovedBy}
+	case chat.EventRequest:
+		return struct {
+			Event    string `json:"event"`
+			Room     string `json:"room"`
+			RoomID   string `json:"room_id"`
+			Sender   string `json:"sender"`
+			SenderID string `json:"sender_id"`
+		}{"request", e.Room, e.RoomID, e.Title, e.PersonID}
 	case chat.EventTwin:
 	}
 	return struct {
@@ -176,6 +184,8 @@ func eventWords(e chat.Event) string {
 	case chat.EventNewcomer:
 		message, hint := terminal.NewcomerWarning(e)
 		return message + " " + hint
+	case chat.EventRequest:
+		return terminal.RequestWords(e.RoomID, e.Title)
 	case chat.EventTwin:
 		message, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnTwin})
 		return message + " " + hint

@@ -41,6 +41,7 @@ func (p program) membersCommand() *cobra.Command {
 		p.answerCommand("accept ROOM NAME", "Let somebody in who asks to join", "%s may come in.\n", (*client.Client).AcceptNewcomer),
 		p.answerCommand("refuse ROOM NAME", "Refuse somebody who asks to join", "%s was refused.\n", (*client.Client).RefuseNewcomer),
 	)
+	cmd.AddCommand(p.blockCommands()...)
 	return cmd
 }
 

@@ -34,6 +34,7 @@ func (p program) roomsCommand() *cobra.Command {
 	list := &cobra.Command{Use: "list", Short: "List the rooms", RunE: cmd.RunE}
 	flags.add(list)
 	cmd.AddCommand(list, p.roomCreateCommand(), p.roomJoinCommand(), p.roomLeaveCommand(), p.roomRenameCommand(), p.roomKeepCommand(), p.roomSwitchCommand(), p.roomAskCommand(), p.roomClassCommand(), p.roomRecoverCommand())
+	cmd.AddCommand(p.directCommands()...)
 	return cmd
 }
 

@@ -98,14 +98,17 @@ func (p program) roomToLeave(ctx context.Context, c *client.Client, ref string) 
 func roomsCalled(rooms []chat.Room, ref string) []chat.Room {
 	sound := slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool { return r.State == chat.Failed || r.State == chat.Archived })
 	if meant := matching(sound, ref); len(meant) > 0 {
-		return meant
+		return chat.MeantByName(meant, func(r chat.Room) *chat.Room { return &r })
 	}
 	return matching(rooms, ref)
 }
 
 // matching returns the rooms with the name ref, else those whose id begins with ref. If
-// ref is "", it returns the only room, else every lobby, else all rooms.
+// ref is "", it returns the only group, else every lobby, else all groups.
 func matching(rooms []chat.Room, ref string) []chat.Room {
+	rooms = slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool {
+		return r.Private() && (ref == "" || chat.LooksLikeID(ref) && strings.EqualFold(r.Name, ref))
+	})
 	if ref == "" && len(rooms) == 1 {
 		return rooms
 	}

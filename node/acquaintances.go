@@ -122,6 +122,14 @@ func (as *acquaintances) warningOf(ctx context.Context, a storage.Author) chat.N
 	return chat.NamesakeKnown
 }
 
+// doubtOf says what people are to know of the name that a person has now, in whichever room.
+func (as *acquaintances) doubtOf(ctx context.Context, p ordering.PersonKey) chat.Namesake {
+	as.mu.RLock()
+	taken := as.people[p].taken
+	as.mu.RUnlock()
+	return as.warningOf(ctx, storage.Author{Person: p, Namesake: storage.Namesake{Of: taken}})
+}
+
 func (as *acquaintances) loadAcquaintances(ctx context.Context) error {
 	marks, err := as.store.Settings(ctx, settingVerified)
 	for key := range marks {

@@ -21,6 +21,8 @@ import (
 func (n *Node) administrator(v *roomView, act string) error {
 	admins := v.admins()
 	switch {
+	case v.private():
+		return onlyInGroups(v, act)
 	case len(v.members) == 0:
 		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.meta.Name).WithHint("Wait until its history is here.")
 	case v.isAdmin(n.id.origin.Device):
@@ -126,7 +128,7 @@ func (n *Node) DemoteMember(ctx context.Context, ref, member string) error {
 }
 
 func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.Deed) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}

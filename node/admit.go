@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/p2p/wire"
 )
 
@@ -140,6 +141,9 @@ func (r *room) admit(c joiner, answer chan<- wire.JoinReply) {
 		answer <- wire.JoinReply{Refused: wire.RefusedNotMember}
 	case g.IsMember(c.device):
 		answer <- r.welcome()
+	case problem == dag.UnknownInvite && r.n.directs.expects(r, c.device):
+		r.outbox.say(act(ordering.KindInvite, ordering.Invite{Key: c.invite, Uses: 1}.Encode(), nil))
+		r.letIn(c, answer)
 	case problem != "":
 		answer <- wire.JoinReply{Refused: string(problem)}
 	case g.HasRule(ordering.Ask):

@@ -26,8 +26,8 @@ func (r *shared) isArchive() bool { return r.view.Load().meta.State == string(ch
 
 // findOpen returns the room that ref names, as find does, unless it is an archive: nothing can be
 // written or changed there.
-func (g *registry) findOpen(ref string) (*room, error) {
-	r, err := g.find(ref)
+func (g *registry) findOpen(ctx context.Context, ref string) (*room, error) {
+	r, err := g.find(ctx, ref)
 	if err == nil && r.isArchive() {
 		return nil, chat.Errorf(chat.CodeForbidden, "%s is an archive. Nobody can write or change anything there.", r.view.Load().meta.Name)
 	}

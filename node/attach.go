@@ -17,9 +17,12 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 	case chat.GrantClient:
 		o.Room = ""
 	case chat.GrantHook:
-		r, err := n.find(o.Room)
+		r, err := n.find(ctx, o.Room)
 		if err != nil {
 			return granted, "", err
+		}
+		if v := r.view.Load(); v.private() {
+			return granted, "", onlyInGroups(v, "let a program post there")
 		}
 		o.Room, o.Owner = r.id.String(), false
 	default:

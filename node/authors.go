@@ -256,7 +256,7 @@ func (vs *views) claim(m *dag.Member) int {
 // presentSelf writes that this node's person joined or took another name, unless
 // the room knows.
 func (o *outbox) presentSelf() {
-	own, ok := o.n.profile()
+	own, ok := o.resident()
 	if !ok || o.meta.State != string(chat.Joined) || !o.core.Graph().IsMember(o.n.id.origin.Device) {
 		return
 	}

@@ -74,6 +74,9 @@ func (h *history) changesOf(ctx context.Context, r *room, of *storage.Row) []sto
 func (h *history) asChanged(ctx context.Context, r *room, m *chat.Message, of *storage.Row) {
 	v := r.view.Load()
 	for _, c := range h.changesOf(ctx, r, of) {
+		if c.Kind == ordering.LineReacted && h.blocks.hides(ctx, c.ClientKey) {
+			continue
+		}
 		by := v.personOf(c.ClientKey, c.Line.Sender)
 		_, mine := h.persons.keyOf(c.ClientKey)
 		m.Take(&chat.Message{Kind: kindOf(c.Kind, c.Deed), Text: c.Line.Text, Sender: by.Name, SenderID: by.ID, Tag: by.Tag, Mine: mine})
@@ -158,7 +161,7 @@ func (n *Node) mayChange(ctx context.Context, r *room, d *chat.Draft, of *storag
 	}
 	m := n.messageOf(ctx, r, *of)
 	guest := chat.GuestOf(ctx)
-	decides := r.view.Load().isAdmin(n.id.origin.Device) && (guest == nil || guest.Owner)
+	decides := r.view.Load().room.Admin && (guest == nil || guest.Owner)
 	own := of.ClientKey == by
 	switch {
 	case !m.Kind.Said():

@@ -43,7 +43,7 @@ func codeOf(a, b ordering.PersonKey) string {
 // Compare returns the code of two people of a room: username, who uses this node, and person,
 // as personCalled finds it.
 func (n *Node) Compare(ctx context.Context, room, username, person string) (chat.Comparison, error) {
-	r, err := n.findOpen(room)
+	r, err := n.findOpen(ctx, room)
 	if err != nil {
 		return chat.Comparison{}, err
 	}
@@ -72,7 +72,7 @@ func (n *Node) Compare(ctx context.Context, room, username, person string) (chat
 // SetVerified notes at this node alone that the codes of a person were compared and match,
 // or takes that back.
 func (n *Node) SetVerified(ctx context.Context, room, person string, verified bool) error {
-	r, err := n.findOpen(room)
+	r, err := n.findOpen(ctx, room)
 	if err != nil {
 		return err
 	}
@@ -91,14 +91,22 @@ func (n *Node) markVerified(ctx context.Context, key ordering.PersonKey, verifie
 	if err := n.verify(ctx, key, verified); err != nil {
 		return err
 	}
+	return n.showPeopleAnew(ctx)
+}
+
+// showPeopleAnew is called when the person here has decided something about another.
+func (n *Node) showPeopleAnew(ctx context.Context) error {
 	changed := chat.Changes{Node: true, Rooms: make(map[string]string)}
-	for _, r := range n.readable() {
+	for _, r := range n.readable(ctx) {
 		changed.Rooms[r.id.String()] = chat.BeforeAll
 		if !r.started.Load() {
 			continue
 		}
 		if err := r.do(ctx, r.views.showTitles); err != nil { // the person keeps the plain name
 			return err
+		}
+		if r.view.Load().private() {
+			r.hint(r.outbox.presentSelf) // somebody who is verified needs no yes
 		}
 	}
 	n.notify(changed)

@@ -185,7 +185,7 @@ func (n *Node) LinkDevice(ctx context.Context, text string) error {
 		return chat.Errorf(chat.CodeInvalid, "This device has made the code itself.").WithHint("Enter it on the new device.")
 	case len(n.devices.book().Linked()) > 1:
 		return chat.Errorf(chat.CodeConflict, "This is a linked device of %s already.", n.chosen()).WithHint("Remove it on one of the others first.")
-	case slices.ContainsFunc(n.readable(), inUse):
+	case slices.ContainsFunc(n.readable(ctx), inUse):
 		return chat.Errorf(chat.CodeConflict, "Only a device that is in no room can be linked.").WithHint("Leave its rooms first, or start with another --data directory.")
 	}
 	reply, err := n.devices.present(ctx, code)

@@ -30,11 +30,11 @@ func (r *rig) linkNew(name string) *rig {
 
 func (r *rig) untilLinked(d *rig) {
 	r.t.Helper()
-	r.until("it knows whose the device is", func() bool { return must(r.find(lobby))(r.t).view.Load().firstOf(d.device()) != d.device() })
+	r.until("it knows whose the device is", func() bool { return must(r.find(r.t.Context(), lobby))(r.t).view.Load().firstOf(d.device()) != d.device() })
 }
 
 func (r *rig) isInside(ref string) bool {
-	room, err := r.find(ref)
+	room, err := r.find(r.t.Context(), ref)
 	return err == nil && room.view.Load().inside()
 }
 

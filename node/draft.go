@@ -26,7 +26,10 @@ func (n *Node) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
 // sendBatch takes some messages, at least one, which are said at once.
 func (n *Node) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
 	outcomes := make([]chat.Outcome, len(drafts))
-	r, err := n.findOpen(drafts[0].Room)
+	r, err := n.findOpen(ctx, n.directs.successor(drafts[0].Room))
+	if err == nil {
+		err = r.view.Load().mayTalk()
+	}
 	if err == nil {
 		err = n.sendAll(ctx, r, drafts, outcomes)
 	}
@@ -112,7 +115,7 @@ func (n *Node) messageFrom(ctx context.Context, r *room, d chat.Draft) (message,
 	if err := checkDraft(&d); err != nil {
 		return message{}, err
 	}
-	name, err := n.author(ctx, d.Username)
+	name, err := n.authorIn(ctx, r, d.Username)
 	if err != nil {
 		return message{}, err
 	}
@@ -237,8 +240,8 @@ func (n *Node) LeaveUser(ctx context.Context, room, username string) error {
 }
 
 func (n *Node) announce(ctx context.Context, ref, username string, kind ordering.Kind, id string) error {
-	r, err := n.find(ref)
-	if err != nil || r.isArchive() { // people may read there, and nobody hears of it
+	r, err := n.find(ctx, ref)
+	if err != nil || r.isArchive() || r.view.Load().private() { // people may read there, and nobody hears of it
 		return err
 	}
 	name, err := n.author(ctx, username)

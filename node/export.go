@@ -20,7 +20,7 @@ const runsAhead = 64 << 10
 // package archive describes it, until each returns an error. If tentative is set, those that are
 // not final follow, in the order that they would get now.
 func (n *Node) Export(ctx context.Context, ref string, tentative bool, each func(object []byte) error) error {
-	r, err := n.find(ref)
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return err
 	}

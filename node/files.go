@@ -62,7 +62,7 @@ func (n *Node) fileFrom(d *chat.Draft) (*ordering.File, error) {
 
 // fileIn returns the file of a message.
 func (n *Node) fileIn(ctx context.Context, ref, id string) (*room, storage.Row, error) {
-	r, err := n.find(ref)
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return nil, storage.Row{}, err
 	}

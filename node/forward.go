@@ -10,7 +10,7 @@ import (
 
 // forward makes p repeat a message as it reads now. Both name the same file, so its bytes are kept once.
 func (n *Node) forward(ctx context.Context, from chat.Source, p *ordering.Payload) error {
-	r, err := n.find(from.Room)
+	r, err := n.find(ctx, from.Room)
 	if err != nil {
 		return err
 	}

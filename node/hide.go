@@ -11,7 +11,7 @@ var errHidden = chat.Errorf(chat.CodeNotFound, "The message was deleted on this 
 
 // Hide deletes messages for the people of this node alone. Finals and Since still have their places.
 func (n *Node) Hide(ctx context.Context, ref string, ids []string) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}

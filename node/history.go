@@ -22,11 +22,12 @@ type history struct {
 	registry      *registry
 	persons       *persons
 	acquaintances *acquaintances
+	blocks        *blocks
 }
 
 // Page returns messages of a room in predicted order.
 func (h *history) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
-	r, err := h.registry.find(q.Room)
+	r, err := h.registry.find(ctx, q.Room)
 	if err != nil {
 		return chat.Page{}, err
 	}
@@ -75,7 +76,7 @@ func (h *history) Finals(ctx context.Context, ref string, after uint64, limit in
 func (h *history) after(ctx context.Context, ref string, after uint64, limit int,
 	read func(context.Context, ordering.RoomID, uint64, int) ([]storage.Row, error),
 ) ([]chat.Message, error) {
-	r, err := h.registry.find(ref)
+	r, err := h.registry.find(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -90,18 +91,22 @@ func (h *history) after(ctx context.Context, ref string, after uint64, limit int
 func (h *history) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error) {
 	var ids []ordering.RoomID
 	if q.Room != "" {
-		r, err := h.registry.find(q.Room)
+		r, err := h.registry.find(ctx, q.Room)
 		if err != nil {
 			return nil, err
 		}
 		ids = []ordering.RoomID{r.id}
+	} else if !mayKnow(ctx) { // or the number of hits would tell of private rooms
+		for _, r := range h.registry.readable(ctx) {
+			ids = append(ids, r.id)
+		}
 	}
 	hits, err := h.store.Search(ctx, ids, q.Text, min(cmp.Or(q.Limit, 50), chat.MaxPage))
 	if err != nil {
 		return nil, err
 	}
 	var list []chat.Message
-	rooms := h.registry.readable()
+	rooms := h.registry.readable(ctx)
 	for _, hit := range hits {
 		i := slices.IndexFunc(rooms, func(r *room) bool { return r.id == hit.Room })
 		if i < 0 {
@@ -177,6 +182,7 @@ func (h *history) messageOf(ctx context.Context, r *room, row storage.Row) chat.
 		m.Namesake = h.acquaintances.warningOf(ctx, authors[i])
 	}
 	m.Tag = v.keepers.tagOf(row.ClientKey, row.Line.Sender)
+	m.Blocked, m.Implied = h.blocks.hides(ctx, row.ClientKey), m.Kind == chat.KindJoined && row.Line.Changes
 	if row.Line.File != nil {
 		m.File = h.files.fileOf(row.Line.File)
 	}

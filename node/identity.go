@@ -37,6 +37,8 @@ const (
 	settingUsername = "username"
 	settingClient   = "client/"   // + username: seed of the client key
 	settingVerified = "verified/" // + person key in hex: that its code was compared
+	settingBlocked  = "blocked/"  // + person key in hex: the name of somebody who is blocked
+	settingRefused  = "refused/"  // + person key in hex: until when their requests are ignored, in Unix milliseconds
 	settingSeal     = "seal/"     // + room id: what this replica sealed last
 	settingRoom     = "room/"     // + room id: chat.RoomSettings as JSON
 	settingSeams    = "seams/"    // + room id: merges, and who was away

@@ -22,7 +22,7 @@ const (
 
 // Info tells all that this node knows of one message.
 func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
-	r, err := n.find(ref)
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return chat.Info{}, err
 	}
@@ -119,7 +119,7 @@ func beginning(s string) string {
 
 // SetRoomSettings replaces what this node alone keeps of a room.
 func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}

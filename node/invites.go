@@ -30,7 +30,7 @@ const (
 
 // Invite returns a link to a room.
 func (n *Node) Invite(ctx context.Context, o chat.InviteOptions) (string, error) {
-	r, err := n.findOpen(o.Room)
+	r, err := n.findOpen(ctx, o.Room)
 	if err != nil {
 		return "", err
 	}
@@ -137,7 +137,7 @@ func (n *Node) link(r *room, i ordering.Invite, secret inviteSecret) invite.Link
 // Invites lists the invites by which somebody can come into a room now, the newest
 // last.
 func (n *Node) Invites(ctx context.Context, ref string) ([]chat.Invite, error) {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +169,7 @@ func (n *Node) mayRevoke(v *roomView, i dag.Invite) bool {
 // RevokeInvite ends an invite. It returns when that is on this node's disk; members
 // that are away take the invite until they are told.
 func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}

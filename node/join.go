@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -49,14 +50,19 @@ func (n *Node) CreateRoom(ctx context.Context, name string, order chat.Order) (c
 	if err != nil {
 		return chat.Room{}, err
 	}
-	g := ordering.Genesis{Name: name, Mode: mode, NodeName: n.id.nodeID} // without an invite: that would have no end
+	return n.foundRoom(ctx, ordering.Genesis{Name: name, Mode: mode}) // without an invite: that would have no end
+}
+
+// foundRoom makes the room that begins with g. The caller holds entering.
+func (n *Node) foundRoom(ctx context.Context, g ordering.Genesis) (chat.Room, error) {
+	g.NodeName = n.id.nodeID
 	rand.Read(g.Salt[:])
 	n.renewing.Lock()
 	defer n.renewing.Unlock()
 	run := core.Found(n.origin(), n.id.key, g, time.Now())
 	id := ordering.RoomID(run.Run().First().Hash())
 	key := newRoomKey()
-	meta := storage.Room{ID: id, Name: name, State: string(chat.Joined), Mode: mode}
+	meta := storage.Room{ID: id, Name: g.Name, State: string(chat.Joined), Mode: g.Mode}
 	return n.open(ctx, &storage.Write{
 		Room: id, Meta: &meta,
 		Entries: []storage.Entry{{Entry: run.Run().First(), Run: 1, Sig: run.Run().Sig}},
@@ -223,7 +229,7 @@ func (j *joining) askToJoin(ctx context.Context) {
 			j.waitForYes(ctx, reply)
 			pause = min(pause, joinWaiting)
 		case reply.Refused == wire.RefusedNotMember:
-			j.wait(ctx, chat.WaitMember)
+			j.noMember(ctx)
 		case reply.Refused == wire.RefusedUnknownInvite: // it may not have reached them yet
 			if unknown.IsZero() {
 				unknown = time.Now().Add(joinUnknown)
@@ -256,8 +262,12 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
 	var addrs []string
+	var known []ordering.DeviceKey // from other rooms
 	v := j.view.Load()
 	for _, p := range l.Peers {
+		if len(p.Addrs) == 0 {
+			known = append(known, p.Device)
+		}
 		for _, a := range p.Addrs {
 			if !v.removed || v.isAdmin(p.Device) {
 				addrs = append(addrs, a+"/p2p/"+p2p.PeerIDOf(p.Device))
@@ -275,7 +285,7 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 			addrs = append(addrs, j.n.net.AddrsOf(d)...)
 		}
 	}
-	return j.n.net.Join(ctx, addrs, nil, func(admitter ordering.DeviceKey) wire.JoinRequest {
+	return j.n.net.Join(ctx, addrs, known, func(admitter ordering.DeviceKey) wire.JoinRequest {
 		req := wire.JoinRequest{Room: l.Room, Invite: l.PublicKey(), Origin: j.n.origin(), Name: j.n.id.nodeID, TimeMS: time.Now().UnixMilli(), Person: j.askerName(), Look: look}
 		copy(req.Proof[:], ed25519.Sign(l.Key(), joinProof(req, admitter)))
 		return req
@@ -293,6 +303,21 @@ func (j *joining) wait(ctx context.Context, why chat.WaitReason) {
 			j.tellState()
 		}
 	})
+}
+
+// noMember is for an answer of devices that are no members. If the two people of a request have another
+// room, this one was merged into that.
+func (j *joining) noMember(ctx context.Context) {
+	v := j.view.Load()
+	replaces := func(r *room) bool {
+		o := r.view.Load()
+		return o.pair.own == v.pair.own && o.pair.other == v.pair.other && o.room.State == chat.Joined && !o.over()
+	}
+	if !v.private() || !slices.ContainsFunc(j.n.all(), replaces) {
+		j.wait(ctx, chat.WaitMember)
+	} else if err := j.n.LeaveRoom(ctx, j.id.String()); err != nil {
+		j.log.Warn("could not drop a request that was withdrawn", "err", err)
+	}
 }
 
 // waitForYes notes that an administrator is asked, and who they are.
@@ -459,7 +484,7 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 // was said stays on this disk, and the members are told as long as one is
 // reachable. An archive is deleted.
 func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
-	r, err := n.find(ref)
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return err
 	}
@@ -529,7 +554,7 @@ func (n *Node) seek(ctx context.Context) error {
 		wait = seekRarely
 		for _, r := range n.all() {
 			v := r.view.Load()
-			if v.meta.State != string(chat.Joined) || len(v.members) < 2 && len(n.net.Peers()) == 0 {
+			if v.meta.State != string(chat.Joined) || v.private() || len(v.members) < 2 && len(n.net.Peers()) == 0 {
 				continue
 			}
 			if len(v.connected) > 0 && time.Since(offered[r.id]) < offerAgain {

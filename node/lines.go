@@ -102,13 +102,13 @@ func (ls *lines) line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if p == nil && e.Kind.Encrypted() {
 		var err error
 		if p, err = ls.keys.ring.read(e); errors.Is(err, errNoKey) { // the key may have come since it was verified
-			l := lineOf(e, nil)
+			l := inPair(ls.pair, e, lineOf(e, nil))
 			l.KeyID, _ = keyOf(e)
 			ls.wantKey(l.KeyID)
 			return l
 		}
 	}
-	l := lineOf(e, p)
+	l := inPair(ls.pair, e, lineOf(e, p))
 	if e.Kind == ordering.LinePortrait && l.Readable {
 		l.Portrait = portraitIn(e, p)
 	}
@@ -142,13 +142,13 @@ func lineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 }
 
 // quiet reports whether nobody here waits to read an entry: it is no message, or
-// this node's person wrote it.
+// this node's person wrote it, or somebody who is blocked.
 func (ls *lines) quiet(e *ordering.Entry) bool {
 	if e.Kind.Known() && !e.Kind.Said() {
 		return true
 	}
-	own, ok := ls.n.profile()
-	return ok && e.Client != nil && e.Client.Key == own.person
+	own, ok := ls.resident()
+	return e.Client != nil && (ok && e.Client.Key == own.person || ls.n.blocks.has(e.Client.Key))
 }
 
 // addKey takes a room key that is on disk and opens what it sealed.

@@ -305,6 +305,10 @@ func (s *stranger) ServeFile(context.Context, ordering.DeviceKey, wire.FileReque
 	return nil
 }
 
+func (s *stranger) ServeDirect(context.Context, ordering.DeviceKey, wire.DirectRequest) wire.DirectReply {
+	return wire.DirectReply{}
+}
+
 func (s *stranger) ServeKeys(context.Context, ordering.DeviceKey, wire.KeysRequest) wire.KeysReply {
 	return wire.KeysReply{}
 }

@@ -21,7 +21,7 @@ func TestARoomIsOfferedToWhoIsNear(t *testing.T) {
 	if err := a.SetRoomSettings(t.Context(), "open", chat.RoomSettings{Nearby: true}); err != nil {
 		t.Fatal(err)
 	}
-	entries := func() uint64 { return a.room(must(a.find("open"))(t).id).view.Load().entries }
+	entries := func() uint64 { return a.room(must(a.find(t.Context(), "open"))(t).id).view.Load().entries }
 	before := entries()
 	offer := func() chat.Nearby {
 		t.Helper()

@@ -79,6 +79,8 @@ type Node struct {
 	history               // the messages (history.go)
 	nearby        nearby
 	offers        offers
+	directs       directs
+	blocks        blocks
 	signatures    signature.Verifier
 	metrics       metrics // how long messages take (metrics.go)
 
@@ -150,14 +152,15 @@ func Open(cfg Config) (*Node, error) {
 		offers:        offers{made: make(map[ordering.InviteKey]offer)},
 		nearby:        nearby{asking: make(chan struct{}, 1)},
 		connections:   connections{peers: make(map[ordering.DeviceKey]peer)},
-		watchers:      watchers{changes: make(map[chan chat.Changes]struct{}), events: make(map[chan chat.Event]struct{})},
+		watchers:      watchers{changes: make(map[chan chat.Changes]bool), events: make(map[chan chat.Event]bool)},
 	}
+	n.directs, n.watchers.private = directs{n: n, news: make(chan struct{}, 1)}, n.isPrivate
 	sealed, err := files.Open(filepath.Join(cfg.Dir, filesDir))
 	if err != nil {
 		return nil, errors.Join(storage.FileError(cfg.Dir, err), store.Close())
 	}
 	n.cabinet = newCabinet(n, sealed)
-	n.history = history{files: n.cabinet, store: store, registry: &n.registry, persons: &n.persons, acquaintances: &n.acquaintances}
+	n.history = history{files: n.cabinet, store: store, registry: &n.registry, persons: &n.persons, acquaintances: &n.acquaintances, blocks: &n.blocks}
 	n.devices = &devices{n: n, linked: make(chan struct{}, 1)}
 	// A first start writes, so the committer runs from now on.
 	diskCtx, stop := context.WithCancel(ctx)
@@ -182,7 +185,7 @@ func (n *Node) load(ctx context.Context) error {
 		return err
 	}
 	n.instance.Store(&n.id.origin.Instance)
-	if err := errors.Join(n.loadPersons(ctx), n.loadAcquaintances(ctx), n.loadGrants(ctx), n.devices.load(ctx)); err != nil {
+	if err := errors.Join(n.loadPersons(ctx), n.loadAcquaintances(ctx), n.blocks.load(ctx, n.store), n.loadGrants(ctx), n.devices.load(ctx)); err != nil {
 		return err
 	}
 	metas, err := n.store.Rooms(ctx)
@@ -248,6 +251,7 @@ func (n *Node) Run(ctx context.Context) error {
 	network.Go(func() error { return n.net.Run(netCtx) })
 	rooms.Go(func() error { return n.superviseRooms(roomsCtx, rooms) })
 	rooms.Go(func() error { return n.seek(roomsCtx) })
+	rooms.Go(func() error { return n.directs.run(roomsCtx) })
 	rooms.Go(func() error { return n.watchClocks(roomsCtx) })
 	rooms.Go(func() error { return n.forgetTexts(roomsCtx) })
 
@@ -324,7 +328,7 @@ func (n *Node) keepLobby(ctx context.Context) error {
 	alone := true
 	for _, r := range n.all() {
 		v := r.view.Load()
-		if v.meta.State == stateLeft {
+		if v.meta.State == stateLeft || v.private() {
 			continue
 		}
 		alone = false

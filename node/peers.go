@@ -96,7 +96,12 @@ func (n *Node) membersChanged() {
 		if via := v.meta.Via; via != (ordering.DeviceKey{}) && v.meta.State == string(chat.Joining) {
 			present, ties[via] = append(present, via), p2p.Quick
 		}
-		topics[r.id] = present
+		if !v.private() { // all contacts see who has which topic
+			topics[r.id] = present
+		}
+		for d := range n.directs.addressees(r) {
+			ties[d] = max(ties[d], p2p.Calm)
+		}
 		for tie, devices := range [...][]ordering.DeviceKey{p2p.Distant: present, p2p.Calm: v.near, p2p.Quick: v.quick} {
 			for _, d := range devices {
 				ties[d] = max(ties[d], p2p.Tie(tie))
@@ -108,6 +113,7 @@ func (n *Node) membersChanged() {
 	}
 	n.net.Members(ties)
 	n.net.Topics(topics)
+	n.directs.wake()
 
 	for d := range n.where(func(peer) bool { return true }) {
 		n.shareLocked(d)
@@ -215,6 +221,7 @@ func (n handler) PeerDown(d ordering.DeviceKey, reason p2p.DownReason) {
 	n.connections.version.Add(1)
 	n.connections.mu.Unlock()
 	n.reconcileAll()
+	n.directs.wake()
 	n.tellPeer(d, name, chat.PeerLeft)
 	n.log.Debug("peer down", "peer", name, "reason", reason)
 	n.notify(chat.Changes{Node: true})
@@ -281,6 +288,7 @@ func (n handler) SharedRooms(d ordering.DeviceKey, rooms []ordering.RoomID, name
 	})
 	if ok {
 		n.reconcileAll()
+		n.directs.wake()
 	}
 	if named {
 		n.tellPeer(d, n.nameOf(d), chat.PeerConnected)

@@ -38,7 +38,7 @@ func (v *roomView) overrulesPin(c *storage.Row) bool {
 // Pins returns the pinned messages of a room, oldest first. Members that were apart may have pinned more than
 // chat.MaxPins; then these are the last pinned.
 func (h *history) Pins(ctx context.Context, ref string) ([]chat.Message, error) {
-	r, err := h.registry.find(ref)
+	r, err := h.registry.find(ctx, ref)
 	if err != nil {
 		return nil, err
 	}

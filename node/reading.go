@@ -51,7 +51,7 @@ func (p *presence) heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 		return
 	}
 	typing := m.Typing
-	if !v.member[d] || p.n.devices.has(d) {
+	if !v.member[d] || p.n.devices.has(d) || typing != nil && p.n.blocks.has(typing.Person) {
 		typing = nil
 	}
 	var good []ordering.Receipt
@@ -178,6 +178,9 @@ func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) 
 
 // confirm takes a person's own receipt.
 func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, upTo uint64) {
+	if v := p.view.Load(); v.private() && !v.pair.agreed { // a request can be read unnoticed
+		return
+	}
 	device := p.n.id.origin.Device
 	if upTo > p.receipts[readerKey{device, personKey(key)}].UpTo {
 		p.take(now, device, ordering.SignReceipt(p.n.id.key, key, p.id, name, upTo))
@@ -186,7 +189,7 @@ func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, u
 
 // MarkRead notes how far a room was read on this node. It never goes back.
 func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
-	r, err := n.find(ref)
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return err
 	}
@@ -239,11 +242,11 @@ func (p *presence) keepRead(ctx context.Context, to []byte) error {
 // ConfirmRead says that a person has read a room up to a final message. It never
 // goes back.
 func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}
-	name, err := n.author(ctx, username)
+	name, err := n.authorIn(ctx, r, username)
 	if err != nil {
 		return err
 	}
@@ -276,7 +279,7 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 // Typing says that the window's person is writing in a room just now. Members
 // that are connected hear of it once in a while.
 func (n *Node) Typing(ctx context.Context, ref string) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}
@@ -313,8 +316,8 @@ func (p *presence) listeners(yield func(ordering.DeviceKey) bool) {
 }
 
 // Readers tells how far persons have read a room, by name.
-func (n *Node) Readers(_ context.Context, ref string) ([]chat.Reader, error) {
-	r, err := n.find(ref)
+func (n *Node) Readers(ctx context.Context, ref string) ([]chat.Reader, error) {
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -342,7 +345,7 @@ const (
 // Confirmations tells who has read a message or, without an id, each of the newest
 // final messages of a person of this node, oldest first.
 func (n *Node) Confirmations(ctx context.Context, ref, username, id string) ([]chat.Confirmation, error) {
-	r, err := n.find(ref)
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -354,7 +357,7 @@ func (n *Node) Confirmations(ctx context.Context, ref, username, id string) ([]c
 		m := n.messageOf(ctx, r, row)
 		return []chat.Confirmation{{Message: m, Readers: readersOf(r.view.Load(), m)}}, nil
 	}
-	name, err := n.author(ctx, username)
+	name, err := n.authorIn(ctx, r, username)
 	if err != nil {
 		return nil, err
 	}

@@ -20,7 +20,7 @@ const (
 // RecoverRoom lets the creator of a room go on without the members whose computers vote and are lost for
 // good (P11). It returns when messages can become final again.
 func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}

@@ -15,7 +15,7 @@ import (
 // RemoveMember ends the membership of a device and of those linked to it, tells the room, and hands the others a new
 // room key. Only an administrator can. Which member is meant, chat.MembersCalled says.
 func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}

@@ -189,7 +189,7 @@ func (n *Node) RefuseNewcomer(ctx context.Context, ref, who string) error {
 
 // requestOf returns the one newcomer that has a name, a node id or a peer id.
 func (n *Node) requestOf(ctx context.Context, ref, who string) (r *room, x request, err error) {
-	r, err = n.findOpen(ref)
+	r, err = n.findOpen(ctx, ref)
 	if err != nil {
 		return r, x, err
 	}

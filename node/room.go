@@ -68,6 +68,7 @@ type shared struct {
 	self     ordering.Origin // under which this device writes here
 	core     *core.Core
 	meta     storage.Room
+	pair     ordering.Pair // as the genesis has it
 	settings chat.RoomSettings
 	peers    map[ordering.DeviceKey]uint64 // that share the room, and in which session
 	removal  ordering.Ref                  // by which this device was removed, as it was shown (see learnRemoval)

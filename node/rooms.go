@@ -26,10 +26,19 @@ type registry struct {
 }
 
 // readable returns the rooms that people can read: those that this device has not left, and the
-// archives.
-func (g *registry) readable() []*room {
-	left := func(r *room) bool { return r.view.Load().meta.State == stateLeft }
-	return append(slices.DeleteFunc(slices.Clone(g.all()), left), g.archives()...)
+// archives. Guests get no private ones.
+func (g *registry) readable(ctx context.Context) []*room {
+	hidden := func(r *room) bool { return !r.view.Load().shownTo(ctx) }
+	return append(slices.DeleteFunc(slices.Clone(g.all()), hidden), g.archives()...)
+}
+
+func (v *roomView) shownTo(ctx context.Context) bool {
+	return v.meta.State != stateLeft && (!v.private() || mayKnow(ctx))
+}
+
+// isPrivate reports whether the room with an id is kept from guests.
+func (g *registry) isPrivate(id string) bool {
+	return slices.ContainsFunc(g.all(), func(r *room) bool { return r.view.Load().private() && r.id.String() == id })
 }
 
 func (g *registry) all() []*room {
@@ -56,21 +65,17 @@ func (g *registry) room(id ordering.RoomID) *room {
 }
 
 // find returns the room with a name, an id or a unique prefix of one.
-func (g *registry) find(ref string) (*room, error) {
+func (g *registry) find(ctx context.Context, ref string) (*room, error) {
 	var named, prefixed []*room
-	for _, r := range g.readable() {
-		if r.view.Load().meta.Name == ref {
+	for _, r := range g.readable(ctx) {
+		if v := r.view.Load(); v.meta.Name == ref && !(v.private() && chat.LooksLikeID(ref)) {
 			named = append(named, r)
 		}
 		if len(ref) >= shortestPrefix && strings.HasPrefix(r.id.String(), strings.ToLower(ref)) {
 			prefixed = append(prefixed, r)
 		}
 	}
-	open := func(r *room) bool { return !r.isArchive() }
-	if slices.ContainsFunc(named, open) { // an archive often has the name of the room that it came from
-		named = slices.DeleteFunc(named, func(r *room) bool { return !open(r) })
-	}
-	found := named
+	found := chat.MeantByName(named, func(r *room) *chat.Room { return &r.view.Load().room })
 	if len(found) == 0 {
 		found = prefixed
 	}
@@ -91,7 +96,7 @@ func (g *registry) find(ref string) (*room, error) {
 
 // Room returns a room by name, id or unique prefix of 6 or more characters.
 func (n *Node) Room(ctx context.Context, ref string) (chat.Room, error) {
-	r, err := n.find(ref)
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return chat.Room{}, err
 	}
@@ -101,7 +106,7 @@ func (n *Node) Room(ctx context.Context, ref string) (chat.Room, error) {
 // Rooms lists the rooms, as chat.ByNewest orders them.
 func (n *Node) Rooms(ctx context.Context) ([]chat.Room, error) {
 	var list []chat.Room
-	for _, r := range slices.Backward(n.readable()) {
+	for _, r := range slices.Backward(n.readable(ctx)) {
 		c, err := n.roomOf(ctx, r)
 		if err != nil {
 			return nil, err
@@ -114,7 +119,11 @@ func (n *Node) Rooms(ctx context.Context) ([]chat.Room, error) {
 
 // roomOf tells of a room what a list shows.
 func (n *Node) roomOf(ctx context.Context, r *room) (chat.Room, error) {
-	c := r.view.Load().room
+	v := r.view.Load()
+	c := v.room
+	if c.Private() {
+		n.completePair(ctx, v, &c)
+	}
 	total, unread, err := n.store.Counts(ctx, r.id)
 	if err != nil {
 		return c, err
@@ -163,7 +172,7 @@ func (n *Node) View(ctx context.Context) (chat.View, error) {
 	portraits, err := n.portraits(ctx)
 	return chat.View{
 		NodeID: n.id.nodeID, PeerID: n.PeerID(), Username: n.chosen(), Rooms: rooms,
-		Peers: n.peerList(), Online: n.online(), Healthy: n.diskState.Load() == nil, Portraits: portraits,
+		Peers: n.peerList(), Online: n.online(), Healthy: n.diskState.Load() == nil, Portraits: portraits, Blocked: n.blocks.list(ctx),
 	}, err
 }
 

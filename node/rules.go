@@ -38,7 +38,7 @@ func rulesOf(g *dag.Graph) (list []chat.Rule) {
 // SetRule turns a rule of a room on or off. Only an administrator can. It returns when that is on
 // this node's disk.
 func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}

@@ -122,6 +122,8 @@ func (o *outbox) closed() error {
 		v := o.view.Load()
 		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.titleOf(o.removedBy()), o.meta.Name).
 			WithHint("Only an administrator can let you in again: ask %s for a new invite.", strings.Join(v.admins(), " or "))
+	case o.meta.Reason == reasonMerging || o.meta.Reason == reasonMerged:
+		return chat.Errorf(chat.CodeBusy, "Two conversations with %s have just become one.", o.meta.Name).WithHint("Send again.")
 	case o.meta.State == stateLeft || g.MemberCount() > 0 && o.meta.State == string(chat.Joined):
 		return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", o.meta.Name).WithHint("Ask an administrator for a new invite.")
 	}

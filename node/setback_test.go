@@ -218,7 +218,7 @@ func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
 	was := b.id.origin
 	b.untilAnew(was)
 	for _, room := range []chat.Room{alone, quiet} {
-		r := must(b.find(room.ID))(t)
+		r := must(b.find(t.Context(), room.ID))(t)
 		b.until("the instance of "+room.Name+" is settled", func() bool { return (r.view.Load().origin != was) == (room.ID == quiet.ID) })
 		must(b.Send(t.Context(), chat.Draft{Room: room.ID, Text: "after"}))(t)
 	}
@@ -228,7 +228,7 @@ func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
 	})
 	b.stop()
 	b = b.again()
-	if r := must(b.find(alone.ID))(t); r.view.Load().origin != was {
+	if r := must(b.find(t.Context(), alone.ID))(t); r.view.Load().origin != was {
 		t.Error("the room of one voter has lost it")
 	}
 	c = c.again()

@@ -61,6 +61,9 @@ func (sh *sharing) reconcile() {
 }
 
 func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
+	if sh.view.Load().bars(d) {
+		return false
+	}
 	return sh.core.Graph().IsMember(d) || sh.core.HasSeat(d) || sh.strangers.hasVoucher(d) || sh.meta.State == string(chat.Joining) && sh.meta.Via == d
 }
 

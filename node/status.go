@@ -43,7 +43,7 @@ func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 		for reason, c := range v.refused {
 			s.Refused[string(reason)] += c
 		}
-		if v.meta.State == stateLeft {
+		if !v.shownTo(ctx) {
 			continue
 		}
 		rs, err := n.roomStatus(ctx, r)
@@ -159,7 +159,7 @@ func (n *Node) peerList() []chat.Peer {
 
 // Members lists the devices that may write in a room.
 func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
-	r, err := n.find(ref)
+	r, err := n.find(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -180,12 +180,16 @@ func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
 		if first, linked := v.firsts[m.Device]; linked {
 			c.LinkedTo = p2p.PeerIDOf(first)
 		}
+		if v.private() {
+			c.Admin = 0
+		}
 		if m.LetIn != (ordering.DeviceKey{}) {
 			c.LetInBy = v.titleOf(m.LetIn)
 		}
 		for _, a := range v.authors[m.Device] {
 			p := v.personOf(a.Person, a.Name)
 			p.Bot, p.Owner, p.Verified = a.IsBot(), a.IsOwner(), n.isVerified(ctx, a.Person)
+			p.Blocked = n.blocks.hides(ctx, a.Person)
 			if a.Namesake.SeenMS > 0 {
 				p.Namesake = n.warningOf(ctx, a)
 			}

@@ -34,7 +34,7 @@ type title struct {
 // take notes an entry that asks for another order or another name. G has it.
 func (w *wishes) take(e *ordering.Entry, g *dag.Graph) {
 	if first, err := ordering.DecodeGenesis(e.Body); e.Kind == ordering.KindGenesis && err == nil {
-		w.first = roomName(first.Name, w.id)
+		w.first, w.pair = roomName(first.Name, w.id), first.Pair
 	}
 	d, ok := decisionIn(e)
 	if !ok || e.Kind == ordering.LineDecision && !g.Decided(e.Ref()) {
@@ -105,7 +105,7 @@ func plainLine(e *ordering.Entry) *storage.Line {
 // returns when that is on this node's disk; the room has the other order once that
 // is final itself. Of the order that the room has, it says nothing.
 func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}
@@ -130,7 +130,7 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 // RenameRoom gives a room another name. Only an administrator can. It returns when that
 // is on this node's disk; every member has the name once it is final.
 func (n *Node) RenameRoom(ctx context.Context, ref, name string) error {
-	r, err := n.findOpen(ref)
+	r, err := n.findOpen(ctx, ref)
 	if err != nil {
 		return err
 	}
@@ -173,6 +173,9 @@ func (w *wishes) named(ready core.Ready) string {
 
 func (w *wishes) name(g *dag.Graph) string {
 	w.judged = g.MembersVersion()
+	if w.pair != (ordering.Pair{}) { // each side has its own
+		return w.meta.Name
+	}
 	overruled, name, last := g.Overruled(), w.first, uint64(0)
 	for id, t := range w.titles {
 		if t.index > last && !slices.Contains(overruled, id) {

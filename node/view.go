@@ -28,6 +28,7 @@ type roomView struct {
 	titles    map[ordering.DeviceKey]string // what people call the members
 	authors   authors
 	keepers   keepers
+	pair      pairing
 	member    map[ordering.DeviceKey]bool
 	firsts    map[ordering.DeviceKey]ordering.DeviceKey // of members that are further devices of a person
 	overruled []ordering.EntryID                        // decisions without effect
@@ -58,7 +59,7 @@ func (v *roomView) mode() ordering.Mode { return cmp.Or(v.order.Mode, v.meta.Mod
 
 // eligible reports whether a device may be told of the room.
 func (v *roomView) eligible(d ordering.DeviceKey) bool {
-	return v != nil && (v.member[d] || v.guests[d] || v.meta.State == string(chat.Joining) && v.meta.Via == d)
+	return v != nil && !v.bars(d) && (v.member[d] || v.guests[d] || v.meta.State == string(chat.Joining) && v.meta.Via == d)
 }
 
 // former reports whether a device was a member and is none.
@@ -103,6 +104,7 @@ func (vs *views) show() {
 	if sameMembers {
 		v.members, v.names, v.member, v.titles, v.authors, v.keepers, v.strays, v.overruled, v.rules = old.members, old.names, old.member, old.titles, old.authors, old.keepers, old.strays, old.overruled, old.rules
 		v.firsts = old.firsts
+		v.pair = old.pair
 	} else {
 		vs.showMembers(v)
 	}
@@ -120,6 +122,7 @@ func (vs *views) show() {
 		vs.n.membersChanged()
 	}
 	vs.tellRemoved(old)
+	vs.tellPair(old, v, !sameMembers)
 	vs.tellChanges(old, v, !sameMembers)
 }
 
@@ -145,6 +148,7 @@ func (vs *views) tellChanges(old, v *roomView, members bool) {
 		from = chat.FirstOf(from, vs.receivedFrom(old.held, v.held))
 	}
 	switch {
+	case old == nil && v.private(): // it is not registered yet, so guests would be told
 	case members || from != "" || !v.room.Equal(&old.room):
 		vs.n.notify(chat.Changes{Node: members, Rooms: map[string]string{v.room.ID: from}})
 	case !v.sameStatus(old):
@@ -171,6 +175,7 @@ func (vs *views) showMembers(v *roomView) {
 	v.members = g.Known()
 	v.names = namesOf(v.members, g.Have())
 	v.authors, v.keepers = maps.Clone(vs.lines.authors), vs.keepers(v.members)
+	v.pair = vs.pairingOf(v)
 	v.titles = vs.titles(v.members, v.names, v.keepers)
 	v.member = make(map[ordering.DeviceKey]bool)
 	for _, m := range v.members {
@@ -218,6 +223,9 @@ func (vs *views) showRoom(v *roomView) {
 		v.room.LoneAdmin = v.room.Members >= chat.SeveralMembers && v.room.Admin && len(v.admins()) == 1
 	}
 	vs.requests.show(v)
+	if v.private() {
+		v.showPair()
+	}
 	if v.room.State == chat.Joining {
 		v.room.Progress = chat.Progress{Have: v.entries, Want: v.meta.Target.Count()}
 	}

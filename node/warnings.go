@@ -69,6 +69,9 @@ func (n *Node) roomWarnings(ctx context.Context, r *room) (all []chat.Warning, _
 	if senders := r.wrongPieces.senders(v); len(senders) > 0 {
 		all = append(all, chat.Warning{Kind: chat.WarnWrongPiece, Members: senders})
 	}
+	if names := n.outsiders(v); len(names) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnOutsider, Members: names})
+	}
 	if v.room.LoneAdmin {
 		all = append(all, chat.Warning{Kind: chat.WarnLoneAdmin})
 	}
@@ -81,7 +84,7 @@ func (n *Node) roomWarnings(ctx context.Context, r *room) (all []chat.Warning, _
 	}
 	if v.self && v.order.Diverged == 0 {
 		away := slices.DeleteFunc(slices.Clone(v.order.WaitingFor), func(o ordering.Origin) bool { return slices.Contains(v.connected, o.Device) })
-		if len(away) > 0 && !n.net.HasTwin() { // they may talk with the twin
+		if len(away) > 0 && !v.private() && !n.net.HasTwin() { // they may talk with the twin
 			enough := 0
 			if voters, some := v.votersAway(); some > 0 {
 				away, enough = voters, some

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -16,8 +17,9 @@ import (
 type watchers struct {
 	mu      sync.Mutex
 	closed  bool
-	changes map[chan chat.Changes]struct{}
-	events  map[chan chat.Event]struct{}
+	changes map[chan chat.Changes]bool // whether the reader may know of private rooms
+	events  map[chan chat.Event]bool   // the same
+	private func(room string) bool
 }
 
 // Changes returns a channel with one place, for what reads otherwise since the reader took
@@ -33,7 +35,7 @@ func (w *watchers) Events(ctx context.Context) <-chan chat.Event {
 }
 
 // watch adds a channel to a set of w until ctx ends.
-func watch[T any](ctx context.Context, w *watchers, set map[chan T]struct{}, places int) <-chan T {
+func watch[T any](ctx context.Context, w *watchers, set map[chan T]bool, places int) <-chan T {
 	c := make(chan T, places)
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -41,7 +43,7 @@ func watch[T any](ctx context.Context, w *watchers, set map[chan T]struct{}, pla
 		close(c)
 		return c
 	}
-	set[c] = struct{}{}
+	set[c] = mayKnow(ctx)
 	context.AfterFunc(ctx, func() {
 		w.mu.Lock()
 		defer w.mu.Unlock()
@@ -57,15 +59,23 @@ func watch[T any](ctx context.Context, w *watchers, set map[chan T]struct{}, pla
 func (w *watchers) notify(changed chat.Changes) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for c := range w.changes {
-		changed.Tell(c)
+	for c, all := range w.changes {
+		told := changed
+		if !all {
+			told.Rooms = maps.Clone(told.Rooms)
+			maps.DeleteFunc(told.Rooms, func(id, _ string) bool { return w.private(id) })
+		}
+		told.Tell(c)
 	}
 }
 
 func (w *watchers) emit(e chat.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for c := range w.events {
+	for c, all := range w.events {
+		if !all && w.private(e.RoomID) {
+			continue
+		}
 		for {
 			select {
 			case c <- e:

@@ -40,7 +40,11 @@ type Genesis struct {
 	NodeName string    // the creator's node id
 	Invite   InviteKey // without an end; zero if there is none
 	Salt     [SaltSize]byte
+	Pair     Pair // zero in a group, and then not encoded
 }
+
+// Pair names the two persons of a direct conversation. In notes, both are the same.
+type Pair struct{ From, To PersonKey }
 
 // Admit makes a device a member.
 type Admit struct {
@@ -166,6 +170,10 @@ func (g Genesis) Encode() []byte {
 	e.Str(g.NodeName)
 	e.Raw(g.Invite[:])
 	e.Raw(g.Salt[:])
+	if g.Pair != (Pair{}) {
+		e.Raw(g.Pair.From[:])
+		e.Raw(g.Pair.To[:])
+	}
 	return e.B
 }
 
@@ -177,6 +185,11 @@ func DecodeGenesis(b []byte) (g Genesis, err error) {
 	g.NodeName = d.Name()
 	g.Invite = InviteKey(d.Hash())
 	copy(g.Salt[:], d.Raw(SaltSize))
+	if len(d.B) > 0 {
+		d.Fill(g.Pair.From[:])
+		d.Fill(g.Pair.To[:])
+		d.Check(g.Pair.From != PersonKey{} && g.Pair.To != PersonKey{})
+	}
 	return g, d.End()
 }
 

@@ -83,6 +83,11 @@ func (c *client) Devices(ctx context.Context, to ordering.DeviceKey, req wire.De
 	return exchange[wire.DevicesReply](ctx, c, to, protocolDevice, &req, admitWait)
 }
 
+// Direct asks a member for a direct conversation.
+func (c *client) Direct(ctx context.Context, to ordering.DeviceKey, req wire.DirectRequest) (wire.DirectReply, error) {
+	return exchange[wire.DirectReply](ctx, c, to, protocolDirect, &req, requestWait)
+}
+
 // stream asks for many frames and hands each to take, until that says that it was the last.
 // size is what the frame counts for the pace. stream fails when take does, when ctx ends,
 // when a frame takes too long, and when fetchWindow of waiting brings too little.

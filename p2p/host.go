@@ -41,6 +41,7 @@ const (
 	protocolFinals = "/tertulia/finals/2"
 	protocolDevice = "/tertulia/device/2"
 	protocolKeys   = "/tertulia/keys/2"
+	protocolDirect = "/tertulia/direct/1"
 	protocolFile   = "/tertulia/file/1"
 	protocolNearby = "/tertulia/nearby/2"
 	protocolAttach = "/tertulia/attach/1" // for clients, which may have another version

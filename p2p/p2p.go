@@ -87,6 +87,8 @@ type Handler interface {
 	// req.After+1 on, without a gap. Errors are as with ServeFetch.
 	ServeFinals(ctx context.Context, d ordering.DeviceKey, req wire.FinalsRequest, send func(first uint64, part []ordering.Listed) error) error
 	ServeKeys(ctx context.Context, d ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply
+	// ServeDirect answers a member that asks for a direct conversation.
+	ServeDirect(ctx context.Context, d ordering.DeviceKey, req wire.DirectRequest) wire.DirectReply
 	// ServeFile answers with send, if this node has the file and the device may have it. Errors are as with
 	// ServeFetch.
 	ServeFile(ctx context.Context, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error

@@ -116,6 +116,10 @@ func (s *scribe) ServeFile(_ context.Context, _ ordering.DeviceKey, req wire.Fil
 	return nil
 }
 
+func (s *scribe) ServeDirect(context.Context, ordering.DeviceKey, wire.DirectRequest) wire.DirectReply {
+	return wire.DirectReply{}
+}
+
 func (s *scribe) ServeKeys(_ context.Context, _ ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply {
 	var r wire.KeysReply
 	for _, id := range req.IDs {

@@ -101,11 +101,11 @@ type server struct {
 
 func newServer(b *base, p *peers) *server {
 	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate{}}
-	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolNearby, protocolAttach} {
+	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolNearby, protocolAttach} {
 		s.gates[id] = newGate()
 	}
 	s.gates[protocolJoin].seldom, s.gates[protocolNearby].seldom = true, true
-	s.gates[protocolDevice].seldom = true
+	s.gates[protocolDevice].seldom, s.gates[protocolDirect].seldom = true, true
 	return s
 }
 
@@ -174,6 +174,10 @@ func (v *server) handleRequests() {
 		if reply.Refused == "" {
 			v.peers.welcome(d)
 		}
+		return w.Send(&reply)
+	})
+	answer(v, protocolDirect, v.members, func(d ordering.DeviceKey, req *wire.DirectRequest, w *wire.Writer) error {
+		reply := h.ServeDirect(v.ctx, d, *req)
 		return w.Send(&reply)
 	})
 	answer(v, protocolKeys, v.members, func(d ordering.DeviceKey, req *wire.KeysRequest, w *wire.Writer) error {

@@ -375,7 +375,7 @@ func (n *network) turnText(t *chat.Turn) string {
 			text += " · " + textOfNames(n.titles(t.View))
 		}
 		return text
-	case chat.EventPeer, chat.EventRoom, chat.EventTwin, chat.EventNewcomer:
+	case chat.EventPeer, chat.EventRoom, chat.EventTwin, chat.EventNewcomer, chat.EventRequest:
 	}
 	return ""
 }

@@ -378,6 +378,18 @@ func (n *Node) SetVerified(_ context.Context, room, person string, verified bool
 	return n.note("%s of %s is verified: %t", person, room, verified)
 }
 
+func (n *Node) SetBlocked(_ context.Context, room, person string, blocked bool) error {
+	return n.note("%s of %s is blocked: %t", person, room, blocked)
+}
+
+func (n *Node) OpenDirect(_ context.Context, room, username, person string) (chat.Room, error) {
+	return chat.Room{Name: person, Kind: chat.Direct}, n.note("%s writes to %s of %s", username, person, room)
+}
+
+func (n *Node) AnswerRequest(_ context.Context, room string, accept bool) error {
+	return n.note("%s is accepted: %t", room, accept)
+}
+
 func (n *Node) PromoteMember(_ context.Context, room, member string) error {
 	return n.note("promote %s in %s", member, room)
 }

@@ -40,6 +40,8 @@ func Message(m chat.Message) *pb.Message {
 		Change:     change(m.Change),
 		Bot:        m.Bot,
 		Verified:   m.Verified,
+		Blocked:    m.Blocked,
+		Implied:    m.Implied,
 		Namesake:   string(m.Namesake),
 		Tag:        m.Tag,
 		Edited:     m.Edited,
@@ -93,6 +95,8 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt(), OwnDevice: m.GetChange().GetOwnDevice()},
 		Bot:        m.GetBot(),
 		Verified:   m.GetVerified(),
+		Blocked:    m.GetBlocked(),
+		Implied:    m.GetImplied(),
 		Namesake:   chat.Namesake(m.GetNamesake()),
 		Tag:        m.GetTag(),
 		Edited:     m.GetEdited(),
@@ -138,6 +142,11 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Newcomers:   each(r.Newcomers, newcomer),
 		Refused:     each(r.Refused, newcomer),
 		Forked:      r.Forked,
+		Kind:        string(r.Kind),
+		Outsiders:   r.Outsiders,
+	}
+	if r.With.ID != "" {
+		info.With = person(r.With)
 	}
 	if r.Last != nil {
 		info.Last = Message(*r.Last)
@@ -171,6 +180,9 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		Newcomers:   each(r.GetNewcomers(), chatNewcomer),
 		Refused:     each(r.GetRefused(), chatNewcomer),
 		Forked:      r.GetForked(),
+		Kind:        chat.RoomKind(r.GetKind()),
+		With:        chatPerson(r.GetWith()),
+		Outsiders:   r.GetOutsiders(),
 	}
 	if r.GetLast() != nil {
 		last := ChatMessage(r.GetLast())
@@ -238,6 +250,7 @@ func View(v chat.View) *pb.ViewResponse {
 		Peers:     each(v.Peers, peer),
 		Online:    int64(v.Online),
 		Healthy:   v.Healthy,
+		Blocked:   each(v.Blocked, person),
 	}
 }
 
@@ -252,6 +265,7 @@ func ChatView(v *pb.ViewResponse) chat.View {
 		Peers:     each(v.GetPeers(), chatPeer),
 		Online:    int(v.GetOnline()),
 		Healthy:   v.GetHealthy(),
+		Blocked:   each(v.GetBlocked(), chatPerson),
 	}
 }
 
@@ -339,6 +353,7 @@ func Event(e chat.Event) *pb.EventsResponse {
 		View:     e.View,
 
 		RemovedBy: e.RemovedBy,
+		PersonId:  e.PersonID,
 	}
 }
 
@@ -359,6 +374,7 @@ func ChatEvent(e *pb.EventsResponse) chat.Event {
 		View:    e.GetView(),
 
 		RemovedBy: e.GetRemovedBy(),
+		PersonID:  e.GetPersonId(),
 	}
 }
 

@@ -86,6 +86,7 @@ type Message struct {
 	Bot        bool    `json:"bot,omitempty"`      // a program wrote it
 	Verified   bool    `json:"verified,omitempty"` // see chat.Message
 	Namesake   string  `json:"namesake,omitempty"` // the same
+	Blocked    bool    `json:"blocked,omitempty"`  // the same
 	Tag        string  `json:"sender_tag,omitempty"`
 	State      string  `json:"state"`
 	Lamport    uint64  `json:"lamport_ts"`
@@ -127,6 +128,7 @@ func MessageOf(m chat.Message) Message {
 		ReplyTo:    m.ReplyTo,
 		Bot:        m.Bot,
 		Verified:   m.Verified,
+		Blocked:    m.Blocked,
 		Namesake:   string(m.Namesake),
 		Tag:        m.Tag,
 		State:      string(m.State),

@@ -205,9 +205,12 @@ func (s *session) showRecent(r recent) {
 // warn says why messages reach nobody, or never become final. It does not mention
 // members that are away.
 func (s *session) warn() {
-	grave := []chat.WaitReason{chat.WaitAlone, chat.WaitNobody, chat.WaitDiffers, chat.WaitRemoved}
+	grave := []chat.WaitReason{chat.WaitAlone, chat.WaitNobody, chat.WaitDiffers, chat.WaitRemoved, chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked}
 	if slices.Contains(grave, s.room.Waiting.Reason) {
 		s.print.status(WaitingWords(s.room.ID, s.room.Waiting))
+	}
+	if len(s.room.Outsiders) > 0 {
+		s.print.status(outsiderWords(s.room.Outsiders))
 	}
 	for _, n := range s.room.Newcomers {
 		s.tellNewcomer(s.room.Name, s.room.ID, n.Name, n.RemovedBy)
@@ -228,6 +231,9 @@ func (s *session) tellNewcomer(room, id, name, remover string) {
 func (s *session) eventCame(e chat.Event) {
 	if e.Type == chat.EventNewcomer {
 		s.tellNewcomer(e.Room, e.RoomID, e.Title, e.RemovedBy)
+	}
+	if e.Type == chat.EventRequest {
+		s.print.status(RequestWords(e.RoomID, e.Title))
 	}
 	if e.Type == chat.EventTwin {
 		message, hint := WarningWords(chat.Warning{Kind: chat.WarnTwin})

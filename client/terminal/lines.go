@@ -21,12 +21,13 @@ type MemberLine struct {
 	Admin       bool         `json:"administrator"`
 	Self        bool         `json:"self"`
 	State       string       `json:"state"`
-	People      []personLine `json:"people"` // all who write there
+	People      []PersonLine `json:"people"` // all who write there
 	LetInBy     string       `json:"let_in_by,omitempty"`
 	LinkedTo    string       `json:"linked_to,omitempty"` // as in chat.Member
 }
 
-type personLine struct {
+// PersonLine is a person as JSON.
+type PersonLine struct {
 	Name     string `json:"name"`
 	ID       string `json:"sender_id"`
 	Bot      bool   `json:"bot"`
@@ -34,16 +35,14 @@ type personLine struct {
 	Verified bool   `json:"verified"`           // codes were compared
 	Namesake string `json:"namesake,omitempty"` // see chat.Namesake
 	Tag      string `json:"sender_tag,omitempty"`
+	Blocked  bool   `json:"blocked,omitempty"`
 }
 
 // MemberLines returns members as JSON values.
 func MemberLines(ms []chat.Member) []MemberLine {
 	lines := make([]MemberLine, len(ms))
 	for i, m := range ms {
-		lines[i] = MemberLine{m.Name, m.Title, m.PeerID, m.Fingerprint, m.Creator, m.Admin > 0, m.Self, string(m.State), make([]personLine, len(m.People)), m.LetInBy, m.LinkedTo}
-		for j, p := range m.People {
-			lines[i].People[j] = personLine{p.Name, p.ID, p.Bot, p.Owner, p.Verified, string(p.Namesake), p.Tag}
-		}
+		lines[i] = MemberLine{m.Name, m.Title, m.PeerID, m.Fingerprint, m.Creator, m.Admin > 0, m.Self, string(m.State), PersonLines(m.People), m.LetInBy, m.LinkedTo}
 	}
 	return lines
 }
@@ -183,6 +182,11 @@ type RoomLine struct {
 	Waiting    string `json:"waiting,omitempty"`
 
 	Rules []chat.Rule `json:"rules,omitempty"` // ask, class
+
+	Kind      chat.RoomKind `json:"kind,omitempty"`      // direct, notes
+	WithID    string        `json:"with_id,omitempty"`   // the sender_id of the other person
+	Request   bool          `json:"request,omitempty"`   // it waits for `rooms accept` or `rooms refuse`
+	Outsiders []string      `json:"outsiders,omitempty"` // see chat.Room
 }
 
 // RoomLines returns rooms as JSON values.
@@ -190,6 +194,7 @@ func RoomLines(rs []chat.Room) []RoomLine {
 	lines := make([]RoomLine, len(rs))
 	for i, r := range rs {
 		lines[i] = RoomLine{Room: r.Name, RoomID: r.ID, Ordering: string(r.Order), State: string(r.State), Members: r.Members, Online: r.Online, Unread: r.Unread, Total: r.Total, FinalIndex: r.FinalIndex, Rules: r.Rules}
+		lines[i].Kind, lines[i].WithID, lines[i].Request, lines[i].Outsiders = r.Kind, r.With.ID, r.Waiting.Reason == chat.WaitRequest, r.Outsiders
 		if words := WaitingWords(r.ID, r.Waiting); r.State == chat.Joined {
 			lines[i].Waiting = words
 		} else {
@@ -204,7 +209,11 @@ func RoomWords(r chat.Room) string {
 	if r.State == chat.Archived {
 		return fmt.Sprintf("%-20s %s  archive, %s", Escape(r.Name), r.ID[:min(len(r.ID), 12)], count(r.Total, "message"))
 	}
-	text := fmt.Sprintf("%-20s %s  %-7s  %d of %d online, %s", Escape(r.Name), r.ID[:min(len(r.ID), 12)], r.Order, r.Online, r.Members, count(r.Total, "message"))
+	about := fmt.Sprintf("%-7s  %d of %d online", r.Order, r.Online, r.Members)
+	if r.Private() {
+		about = privateWords(&r) + doubtWords(r.With.Name, r.With.Namesake)
+	}
+	text := fmt.Sprintf("%-20s %.12s  %s, %s", Escape(r.Name), r.ID, about, count(r.Total, "message"))
 	if r.Unread > 0 {
 		text += fmt.Sprintf(", %d unread", r.Unread)
 	}
@@ -213,6 +222,9 @@ func RoomWords(r chat.Room) string {
 	}
 	if words := WaitingWords(r.ID, r.Waiting); words != "" {
 		text += "  " + Escape(words)
+	}
+	if len(r.Outsiders) > 0 {
+		text += "  " + Escape(outsiderWords(r.Outsiders))
 	}
 	return text
 }

@@ -25,7 +25,12 @@ func (p *Printer) Message(m chat.Message) {
 }
 
 // silent reports whether a line is only for programs.
-func silent(m *chat.Message) bool { return m.Hidden || m.Kind == chat.KindPortrait }
+func silent(m *chat.Message) bool {
+	if m.Implied || m.Blocked && m.Kind.Changes() && m.Kind != chat.KindDeleted {
+		return true
+	}
+	return m.Hidden || m.Kind == chat.KindPortrait
+}
 
 func tailOf(m *chat.Message) string {
 	if m.State == chat.Final {
@@ -112,6 +117,8 @@ func textOf(m *chat.Message) string {
 		return "(deleted by " + m.DeletedBy.Called() + ")"
 	case m.Hidden:
 		return "(deleted on this node)"
+	case m.Blocked:
+		return "(blocked)"
 	case m.Forgotten():
 		return "(no longer kept on this node)"
 	}

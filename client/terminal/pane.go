@@ -85,7 +85,7 @@ func (p *pane) lower(i *item) {
 // toMe reports whether another person's message names the person here, or answers one
 // of theirs.
 func (p *pane) toMe(m chat.Message) bool {
-	if !m.Kind.Said() || m.Mine && m.Sender == p.name {
+	if !m.Kind.Said() || m.Blocked || m.Mine && m.Sender == p.name {
 		return false
 	}
 	to := p.withID(m.ReplyTo)
@@ -135,7 +135,7 @@ func (p *pane) update(m chat.Message, known bool) {
 		i = p.typed(m.ClientID)
 	}
 	if i == nil {
-		if !known && m.Kind != chat.KindPortrait {
+		if !known && !silent(&m) {
 			p.add(m)
 		}
 		return

@@ -33,6 +33,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnWrongPiece:
 		return fmt.Sprintf("%s sent wrong pieces of a file. They were refused, and other members are asked.", people),
 			"That computer is faulty, or its program was changed. Ask its owner, or remove it: tertulia members remove ROOM NODE"
+	case chat.WarnOutsider:
+		return outsiderWords(w.Members), "A new computer of one of you is named only until it has arrived. If this stays, leave the conversation."
 	case chat.WarnTwin:
 		return "This data also runs on another computer, or in another directory: as a copy, or from a backup. Members talk to one of the two at a time.",
 			"Stop the one that you do not need any more, and never start it again."

@@ -30,6 +30,8 @@ func WaitingWords(room string, w chat.Waiting) string {
 		return "Messages become final after an answer from " + inList(w.Members) + "."
 	case chat.WaitDiffers:
 		return fmt.Sprintf("From message %d on, the order here differs from that of another member. Nothing more becomes final here. To see the difference, export the room on both computers and compare: tertulia verify FILE OTHER", w.Index)
+	case chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked:
+		return directWords(room, w)
 	case chat.WaitArchive:
 		return "This is an archive. Nobody can write in it."
 	case chat.WaitRemoved:

@@ -255,6 +255,16 @@ func (f *JoinReply) fields(c *coder) {
 	c.keys(&f.Keys)
 }
 
+// DirectRequest asks a device to join the direct conversation that begins with Genesis.
+type DirectRequest struct{ Genesis ordering.Run }
+
+func (f *DirectRequest) fields(c *coder) { c.run(&f.Genesis) }
+
+// DirectReply says whether the device has the request on its disk. It does not say why not.
+type DirectReply struct{ Taken bool }
+
+func (f *DirectReply) fields(c *coder) { c.flag(&f.Taken) }
+
 // FetchRequest asks for a room's runs after each of Wants, and for no more than
 // the Newest entries; 0 means all. FetchRuns answer it, then one FetchEnd.
 type FetchRequest struct {
@@ -482,6 +492,8 @@ var frames = [...]func() Frame{
 	45: func() Frame { return &FileRequest{} },
 	46: func() Frame { return &FileHashes{} },
 	47: func() Frame { return &FilePiece{} },
+	48: func() Frame { return &DirectRequest{} },
+	49: func() Frame { return &DirectReply{} },
 	50: func() Frame { return &DevicesRequest{} },
 	51: func() Frame { return &DevicesReply{} },
 }

@@ -59,6 +59,8 @@ func everyFrame(t testing.TB) []Frame {
 		&JoinReply{Genesis: run, Heads: vector, Keys: keys},
 		&FetchRequest{Room: ordering.RoomID{1}, Wants: []ordering.Want{{Origin: o, After: 3}}, Newest: 50},
 		&FetchRun{Run: run},
+		&DirectRequest{Genesis: run},
+		&DirectReply{Taken: true},
 		&FetchEnd{More: true},
 		&DevicesRequest{Secret: "s", Facts: []Fact{{"name", "Ana", 7}}, Wanted: []ordering.RoomID{{1}}},
 		&DevicesReply{Person: [32]byte{1}, Facts: []Fact{{"name", "", 8}}, Invites: []string{"tertulia:a"}},

@@ -167,7 +167,11 @@ type Message struct {
 	// The name of its first author, as the sender claims; empty unless it was forwarded.
 	ForwardedFrom string `protobuf:"bytes,34,opt,name=forwarded_from,json=forwardedFrom,proto3" json:"forwarded_from,omitempty"`
 	// It only keeps its place: it was deleted on this node alone, or changes a message that is gone.
-	Hidden        bool `protobuf:"varint,35,opt,name=hidden,proto3" json:"hidden,omitempty"`
+	Hidden bool `protobuf:"varint,35,opt,name=hidden,proto3" json:"hidden,omitempty"`
+	// As Person.blocked, of the sender.
+	Blocked bool `protobuf:"varint,36,opt,name=blocked,proto3" json:"blocked,omitempty"`
+	// A system line that people are not shown: one of two has joined their own conversation.
+	Implied       bool `protobuf:"varint,37,opt,name=implied,proto3" json:"implied,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -443,6 +447,20 @@ func (x *Message) GetForwardedFrom() string {
 func (x *Message) GetHidden() bool {
 	if x != nil {
 		return x.Hidden
+	}
+	return false
+}
+
+func (x *Message) GetBlocked() bool {
+	if x != nil {
+		return x.Blocked
+	}
+	return false
+}
+
+func (x *Message) GetImplied() bool {
+	if x != nil {
+		return x.Implied
 	}
 	return false
 }
@@ -1149,7 +1167,7 @@ type Waiting struct {
 	// joined: alone, nobody, return, answer, differs, removed; joining: admission,
 	// inviters, member, invite, older, newer, creator, approval, history, restored; failed: expired,
 	// revoked, used-up, unknown-invite, too-often, removed, declined, full, wrong-room, newer, disk;
-	// archive: archive.
+	// archive: archive. In a direct conversation that is joined: request, consent, over, blocked.
 	// Empty: nothing is the matter.
 	Reason string `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"`
 	// Whom the room waits for, by the names people know.
@@ -1327,7 +1345,13 @@ type RoomInfo struct {
 	// This node is an administrator.
 	Admin bool `protobuf:"varint,24,opt,name=admin,proto3" json:"admin,omitempty"`
 	// Those that an administrator did not let in within the last day. AcceptNewcomer still does.
-	Refused       []*Newcomer `protobuf:"bytes,25,rep,name=refused,proto3" json:"refused,omitempty"`
+	Refused []*Newcomer `protobuf:"bytes,25,rep,name=refused,proto3" json:"refused,omitempty"`
+	// direct, notes; empty for a group. Guests see only groups.
+	Kind string `protobuf:"bytes,26,opt,name=kind,proto3" json:"kind,omitempty"`
+	// The other person of a direct conversation.
+	With *Person `protobuf:"bytes,27,opt,name=with,proto3" json:"with,omitempty"`
+	// Members of a direct conversation or of notes that belong to neither of its persons.
+	Outsiders     []string `protobuf:"bytes,28,rep,name=outsiders,proto3" json:"outsiders,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1523,6 +1547,27 @@ func (x *RoomInfo) GetRefused() []*Newcomer {
 	return nil
 }
 
+func (x *RoomInfo) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *RoomInfo) GetWith() *Person {
+	if x != nil {
+		return x.With
+	}
+	return nil
+}
+
+func (x *RoomInfo) GetOutsiders() []string {
+	if x != nil {
+		return x.Outsiders
+	}
+	return nil
+}
+
 type Newcomer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Of the person, else the node id.
@@ -1636,7 +1681,9 @@ type Person struct {
 	// or one like it, and may have been verified.
 	Namesake string `protobuf:"bytes,6,opt,name=namesake,proto3" json:"namesake,omitempty"`
 	// As Message.tag.
-	Tag           string `protobuf:"bytes,7,opt,name=tag,proto3" json:"tag,omitempty"`
+	Tag string `protobuf:"bytes,7,opt,name=tag,proto3" json:"tag,omitempty"`
+	// The owner of the node has blocked them. Guests are not told.
+	Blocked       bool `protobuf:"varint,8,opt,name=blocked,proto3" json:"blocked,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1718,6 +1765,13 @@ func (x *Person) GetTag() string {
 		return x.Tag
 	}
 	return ""
+}
+
+func (x *Person) GetBlocked() bool {
+	if x != nil {
+		return x.Blocked
+	}
+	return false
 }
 
 // Reader is how far a person has read a room.
@@ -5166,6 +5220,299 @@ func (x *CompareResponse) GetCode() string {
 	return ""
 }
 
+type SetBlockedRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Where the person writes; empty: in any room.
+	Room string `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// A name, or the id of a Person.
+	Person        string `protobuf:"bytes,2,opt,name=person,proto3" json:"person,omitempty"`
+	Blocked       bool   `protobuf:"varint,3,opt,name=blocked,proto3" json:"blocked,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetBlockedRequest) Reset() {
+	*x = SetBlockedRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetBlockedRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetBlockedRequest) ProtoMessage() {}
+
+func (x *SetBlockedRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetBlockedRequest.ProtoReflect.Descriptor instead.
+func (*SetBlockedRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{72}
+}
+
+func (x *SetBlockedRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *SetBlockedRequest) GetPerson() string {
+	if x != nil {
+		return x.Person
+	}
+	return ""
+}
+
+func (x *SetBlockedRequest) GetBlocked() bool {
+	if x != nil {
+		return x.Blocked
+	}
+	return false
+}
+
+type SetBlockedResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetBlockedResponse) Reset() {
+	*x = SetBlockedResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetBlockedResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetBlockedResponse) ProtoMessage() {}
+
+func (x *SetBlockedResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetBlockedResponse.ProtoReflect.Descriptor instead.
+func (*SetBlockedResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{73}
+}
+
+type OpenDirectRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Where the person writes; empty: in any room.
+	Room string `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// Who asks; empty: the node's own person.
+	Username string `protobuf:"bytes,2,opt,name=username,proto3" json:"username,omitempty"`
+	// A name, or the id of a Person; empty for notes.
+	Person        string `protobuf:"bytes,3,opt,name=person,proto3" json:"person,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenDirectRequest) Reset() {
+	*x = OpenDirectRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenDirectRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenDirectRequest) ProtoMessage() {}
+
+func (x *OpenDirectRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenDirectRequest.ProtoReflect.Descriptor instead.
+func (*OpenDirectRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{74}
+}
+
+func (x *OpenDirectRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *OpenDirectRequest) GetUsername() string {
+	if x != nil {
+		return x.Username
+	}
+	return ""
+}
+
+func (x *OpenDirectRequest) GetPerson() string {
+	if x != nil {
+		return x.Person
+	}
+	return ""
+}
+
+type OpenDirectResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          *RoomInfo              `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenDirectResponse) Reset() {
+	*x = OpenDirectResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenDirectResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenDirectResponse) ProtoMessage() {}
+
+func (x *OpenDirectResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenDirectResponse.ProtoReflect.Descriptor instead.
+func (*OpenDirectResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{75}
+}
+
+func (x *OpenDirectResponse) GetRoom() *RoomInfo {
+	if x != nil {
+		return x.Room
+	}
+	return nil
+}
+
+type AnswerRequestRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	Accept        bool                   `protobuf:"varint,2,opt,name=accept,proto3" json:"accept,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AnswerRequestRequest) Reset() {
+	*x = AnswerRequestRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AnswerRequestRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AnswerRequestRequest) ProtoMessage() {}
+
+func (x *AnswerRequestRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AnswerRequestRequest.ProtoReflect.Descriptor instead.
+func (*AnswerRequestRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{76}
+}
+
+func (x *AnswerRequestRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *AnswerRequestRequest) GetAccept() bool {
+	if x != nil {
+		return x.Accept
+	}
+	return false
+}
+
+type AnswerRequestResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AnswerRequestResponse) Reset() {
+	*x = AnswerRequestResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AnswerRequestResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AnswerRequestResponse) ProtoMessage() {}
+
+func (x *AnswerRequestResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AnswerRequestResponse.ProtoReflect.Descriptor instead.
+func (*AnswerRequestResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{77}
+}
+
 type SetVerifiedRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
@@ -5178,7 +5525,7 @@ type SetVerifiedRequest struct {
 
 func (x *SetVerifiedRequest) Reset() {
 	*x = SetVerifiedRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5190,7 +5537,7 @@ func (x *SetVerifiedRequest) String() string {
 func (*SetVerifiedRequest) ProtoMessage() {}
 
 func (x *SetVerifiedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5203,7 +5550,7 @@ func (x *SetVerifiedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetVerifiedRequest.ProtoReflect.Descriptor instead.
 func (*SetVerifiedRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{72}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *SetVerifiedRequest) GetRoom() string {
@@ -5235,7 +5582,7 @@ type SetVerifiedResponse struct {
 
 func (x *SetVerifiedResponse) Reset() {
 	*x = SetVerifiedResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5247,7 +5594,7 @@ func (x *SetVerifiedResponse) String() string {
 func (*SetVerifiedResponse) ProtoMessage() {}
 
 func (x *SetVerifiedResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5260,7 +5607,7 @@ func (x *SetVerifiedResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetVerifiedResponse.ProtoReflect.Descriptor instead.
 func (*SetVerifiedResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{73}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{79}
 }
 
 type MembersRequest struct {
@@ -5272,7 +5619,7 @@ type MembersRequest struct {
 
 func (x *MembersRequest) Reset() {
 	*x = MembersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5284,7 +5631,7 @@ func (x *MembersRequest) String() string {
 func (*MembersRequest) ProtoMessage() {}
 
 func (x *MembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5297,7 +5644,7 @@ func (x *MembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersRequest.ProtoReflect.Descriptor instead.
 func (*MembersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{74}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *MembersRequest) GetRoom() string {
@@ -5316,7 +5663,7 @@ type MembersResponse struct {
 
 func (x *MembersResponse) Reset() {
 	*x = MembersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5328,7 +5675,7 @@ func (x *MembersResponse) String() string {
 func (*MembersResponse) ProtoMessage() {}
 
 func (x *MembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5341,7 +5688,7 @@ func (x *MembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersResponse.ProtoReflect.Descriptor instead.
 func (*MembersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{75}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *MembersResponse) GetMembers() []*Member {
@@ -5359,7 +5706,7 @@ type RoomsRequest struct {
 
 func (x *RoomsRequest) Reset() {
 	*x = RoomsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5371,7 +5718,7 @@ func (x *RoomsRequest) String() string {
 func (*RoomsRequest) ProtoMessage() {}
 
 func (x *RoomsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5384,7 +5731,7 @@ func (x *RoomsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomsRequest.ProtoReflect.Descriptor instead.
 func (*RoomsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{76}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{82}
 }
 
 type RoomsResponse struct {
@@ -5396,7 +5743,7 @@ type RoomsResponse struct {
 
 func (x *RoomsResponse) Reset() {
 	*x = RoomsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5408,7 +5755,7 @@ func (x *RoomsResponse) String() string {
 func (*RoomsResponse) ProtoMessage() {}
 
 func (x *RoomsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5421,7 +5768,7 @@ func (x *RoomsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomsResponse.ProtoReflect.Descriptor instead.
 func (*RoomsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{77}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *RoomsResponse) GetRooms() []*RoomInfo {
@@ -5440,7 +5787,7 @@ type RoomRequest struct {
 
 func (x *RoomRequest) Reset() {
 	*x = RoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5452,7 +5799,7 @@ func (x *RoomRequest) String() string {
 func (*RoomRequest) ProtoMessage() {}
 
 func (x *RoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5465,7 +5812,7 @@ func (x *RoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomRequest.ProtoReflect.Descriptor instead.
 func (*RoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{78}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *RoomRequest) GetRoom() string {
@@ -5484,7 +5831,7 @@ type RoomResponse struct {
 
 func (x *RoomResponse) Reset() {
 	*x = RoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5496,7 +5843,7 @@ func (x *RoomResponse) String() string {
 func (*RoomResponse) ProtoMessage() {}
 
 func (x *RoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5509,7 +5856,7 @@ func (x *RoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomResponse.ProtoReflect.Descriptor instead.
 func (*RoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{79}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *RoomResponse) GetRoom() *RoomInfo {
@@ -5530,7 +5877,7 @@ type CreateRoomRequest struct {
 
 func (x *CreateRoomRequest) Reset() {
 	*x = CreateRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5542,7 +5889,7 @@ func (x *CreateRoomRequest) String() string {
 func (*CreateRoomRequest) ProtoMessage() {}
 
 func (x *CreateRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5555,7 +5902,7 @@ func (x *CreateRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateRoomRequest.ProtoReflect.Descriptor instead.
 func (*CreateRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{80}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *CreateRoomRequest) GetName() string {
@@ -5581,7 +5928,7 @@ type CreateRoomResponse struct {
 
 func (x *CreateRoomResponse) Reset() {
 	*x = CreateRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5593,7 +5940,7 @@ func (x *CreateRoomResponse) String() string {
 func (*CreateRoomResponse) ProtoMessage() {}
 
 func (x *CreateRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5606,7 +5953,7 @@ func (x *CreateRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateRoomResponse.ProtoReflect.Descriptor instead.
 func (*CreateRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{81}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *CreateRoomResponse) GetRoom() *RoomInfo {
@@ -5625,7 +5972,7 @@ type JoinRoomRequest struct {
 
 func (x *JoinRoomRequest) Reset() {
 	*x = JoinRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5637,7 +5984,7 @@ func (x *JoinRoomRequest) String() string {
 func (*JoinRoomRequest) ProtoMessage() {}
 
 func (x *JoinRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5650,7 +5997,7 @@ func (x *JoinRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRoomRequest.ProtoReflect.Descriptor instead.
 func (*JoinRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{82}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *JoinRoomRequest) GetInvite() string {
@@ -5669,7 +6016,7 @@ type JoinRoomResponse struct {
 
 func (x *JoinRoomResponse) Reset() {
 	*x = JoinRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5681,7 +6028,7 @@ func (x *JoinRoomResponse) String() string {
 func (*JoinRoomResponse) ProtoMessage() {}
 
 func (x *JoinRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5694,7 +6041,7 @@ func (x *JoinRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRoomResponse.ProtoReflect.Descriptor instead.
 func (*JoinRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{83}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *JoinRoomResponse) GetRoom() *RoomInfo {
@@ -5713,7 +6060,7 @@ type LeaveRoomRequest struct {
 
 func (x *LeaveRoomRequest) Reset() {
 	*x = LeaveRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5725,7 +6072,7 @@ func (x *LeaveRoomRequest) String() string {
 func (*LeaveRoomRequest) ProtoMessage() {}
 
 func (x *LeaveRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5738,7 +6085,7 @@ func (x *LeaveRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoomRequest.ProtoReflect.Descriptor instead.
 func (*LeaveRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{84}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *LeaveRoomRequest) GetRoom() string {
@@ -5756,7 +6103,7 @@ type LeaveRoomResponse struct {
 
 func (x *LeaveRoomResponse) Reset() {
 	*x = LeaveRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5768,7 +6115,7 @@ func (x *LeaveRoomResponse) String() string {
 func (*LeaveRoomResponse) ProtoMessage() {}
 
 func (x *LeaveRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5781,7 +6128,7 @@ func (x *LeaveRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoomResponse.ProtoReflect.Descriptor instead.
 func (*LeaveRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{85}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{91}
 }
 
 type RemoveMemberRequest struct {
@@ -5794,7 +6141,7 @@ type RemoveMemberRequest struct {
 
 func (x *RemoveMemberRequest) Reset() {
 	*x = RemoveMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5806,7 +6153,7 @@ func (x *RemoveMemberRequest) String() string {
 func (*RemoveMemberRequest) ProtoMessage() {}
 
 func (x *RemoveMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5819,7 +6166,7 @@ func (x *RemoveMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMemberRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{86}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *RemoveMemberRequest) GetRoom() string {
@@ -5844,7 +6191,7 @@ type RemoveMemberResponse struct {
 
 func (x *RemoveMemberResponse) Reset() {
 	*x = RemoveMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5856,7 +6203,7 @@ func (x *RemoveMemberResponse) String() string {
 func (*RemoveMemberResponse) ProtoMessage() {}
 
 func (x *RemoveMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5869,7 +6216,7 @@ func (x *RemoveMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMemberResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{87}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{93}
 }
 
 type PromoteMemberRequest struct {
@@ -5882,7 +6229,7 @@ type PromoteMemberRequest struct {
 
 func (x *PromoteMemberRequest) Reset() {
 	*x = PromoteMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5894,7 +6241,7 @@ func (x *PromoteMemberRequest) String() string {
 func (*PromoteMemberRequest) ProtoMessage() {}
 
 func (x *PromoteMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5907,7 +6254,7 @@ func (x *PromoteMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteMemberRequest.ProtoReflect.Descriptor instead.
 func (*PromoteMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{88}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *PromoteMemberRequest) GetRoom() string {
@@ -5932,7 +6279,7 @@ type PromoteMemberResponse struct {
 
 func (x *PromoteMemberResponse) Reset() {
 	*x = PromoteMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5944,7 +6291,7 @@ func (x *PromoteMemberResponse) String() string {
 func (*PromoteMemberResponse) ProtoMessage() {}
 
 func (x *PromoteMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5957,7 +6304,7 @@ func (x *PromoteMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteMemberResponse.ProtoReflect.Descriptor instead.
 func (*PromoteMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{89}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{95}
 }
 
 type DemoteMemberRequest struct {
@@ -5970,7 +6317,7 @@ type DemoteMemberRequest struct {
 
 func (x *DemoteMemberRequest) Reset() {
 	*x = DemoteMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5982,7 +6329,7 @@ func (x *DemoteMemberRequest) String() string {
 func (*DemoteMemberRequest) ProtoMessage() {}
 
 func (x *DemoteMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5995,7 +6342,7 @@ func (x *DemoteMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteMemberRequest.ProtoReflect.Descriptor instead.
 func (*DemoteMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{90}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *DemoteMemberRequest) GetRoom() string {
@@ -6020,7 +6367,7 @@ type DemoteMemberResponse struct {
 
 func (x *DemoteMemberResponse) Reset() {
 	*x = DemoteMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6032,7 +6379,7 @@ func (x *DemoteMemberResponse) String() string {
 func (*DemoteMemberResponse) ProtoMessage() {}
 
 func (x *DemoteMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6045,7 +6392,7 @@ func (x *DemoteMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteMemberResponse.ProtoReflect.Descriptor instead.
 func (*DemoteMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{91}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{97}
 }
 
 type AcceptNewcomerRequest struct {
@@ -6058,7 +6405,7 @@ type AcceptNewcomerRequest struct {
 
 func (x *AcceptNewcomerRequest) Reset() {
 	*x = AcceptNewcomerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6070,7 +6417,7 @@ func (x *AcceptNewcomerRequest) String() string {
 func (*AcceptNewcomerRequest) ProtoMessage() {}
 
 func (x *AcceptNewcomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6083,7 +6430,7 @@ func (x *AcceptNewcomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptNewcomerRequest.ProtoReflect.Descriptor instead.
 func (*AcceptNewcomerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{92}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *AcceptNewcomerRequest) GetRoom() string {
@@ -6108,7 +6455,7 @@ type AcceptNewcomerResponse struct {
 
 func (x *AcceptNewcomerResponse) Reset() {
 	*x = AcceptNewcomerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6120,7 +6467,7 @@ func (x *AcceptNewcomerResponse) String() string {
 func (*AcceptNewcomerResponse) ProtoMessage() {}
 
 func (x *AcceptNewcomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6133,7 +6480,7 @@ func (x *AcceptNewcomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptNewcomerResponse.ProtoReflect.Descriptor instead.
 func (*AcceptNewcomerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{93}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{99}
 }
 
 type RefuseNewcomerRequest struct {
@@ -6146,7 +6493,7 @@ type RefuseNewcomerRequest struct {
 
 func (x *RefuseNewcomerRequest) Reset() {
 	*x = RefuseNewcomerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6158,7 +6505,7 @@ func (x *RefuseNewcomerRequest) String() string {
 func (*RefuseNewcomerRequest) ProtoMessage() {}
 
 func (x *RefuseNewcomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6171,7 +6518,7 @@ func (x *RefuseNewcomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseNewcomerRequest.ProtoReflect.Descriptor instead.
 func (*RefuseNewcomerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{94}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *RefuseNewcomerRequest) GetRoom() string {
@@ -6196,7 +6543,7 @@ type RefuseNewcomerResponse struct {
 
 func (x *RefuseNewcomerResponse) Reset() {
 	*x = RefuseNewcomerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6208,7 +6555,7 @@ func (x *RefuseNewcomerResponse) String() string {
 func (*RefuseNewcomerResponse) ProtoMessage() {}
 
 func (x *RefuseNewcomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6221,7 +6568,7 @@ func (x *RefuseNewcomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseNewcomerResponse.ProtoReflect.Descriptor instead.
 func (*RefuseNewcomerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{95}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{101}
 }
 
 type SetRuleRequest struct {
@@ -6235,7 +6582,7 @@ type SetRuleRequest struct {
 
 func (x *SetRuleRequest) Reset() {
 	*x = SetRuleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6247,7 +6594,7 @@ func (x *SetRuleRequest) String() string {
 func (*SetRuleRequest) ProtoMessage() {}
 
 func (x *SetRuleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6260,7 +6607,7 @@ func (x *SetRuleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRuleRequest.ProtoReflect.Descriptor instead.
 func (*SetRuleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{96}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *SetRuleRequest) GetRoom() string {
@@ -6292,7 +6639,7 @@ type SetRuleResponse struct {
 
 func (x *SetRuleResponse) Reset() {
 	*x = SetRuleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6304,7 +6651,7 @@ func (x *SetRuleResponse) String() string {
 func (*SetRuleResponse) ProtoMessage() {}
 
 func (x *SetRuleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6317,7 +6664,7 @@ func (x *SetRuleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRuleResponse.ProtoReflect.Descriptor instead.
 func (*SetRuleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{97}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{103}
 }
 
 type SwitchRoomRequest struct {
@@ -6330,7 +6677,7 @@ type SwitchRoomRequest struct {
 
 func (x *SwitchRoomRequest) Reset() {
 	*x = SwitchRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6342,7 +6689,7 @@ func (x *SwitchRoomRequest) String() string {
 func (*SwitchRoomRequest) ProtoMessage() {}
 
 func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6355,7 +6702,7 @@ func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomRequest.ProtoReflect.Descriptor instead.
 func (*SwitchRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{98}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *SwitchRoomRequest) GetRoom() string {
@@ -6380,7 +6727,7 @@ type SwitchRoomResponse struct {
 
 func (x *SwitchRoomResponse) Reset() {
 	*x = SwitchRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6392,7 +6739,7 @@ func (x *SwitchRoomResponse) String() string {
 func (*SwitchRoomResponse) ProtoMessage() {}
 
 func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6405,7 +6752,7 @@ func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomResponse.ProtoReflect.Descriptor instead.
 func (*SwitchRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{99}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
 }
 
 type RecoverRoomRequest struct {
@@ -6417,7 +6764,7 @@ type RecoverRoomRequest struct {
 
 func (x *RecoverRoomRequest) Reset() {
 	*x = RecoverRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6429,7 +6776,7 @@ func (x *RecoverRoomRequest) String() string {
 func (*RecoverRoomRequest) ProtoMessage() {}
 
 func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6442,7 +6789,7 @@ func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomRequest.ProtoReflect.Descriptor instead.
 func (*RecoverRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{100}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *RecoverRoomRequest) GetRoom() string {
@@ -6460,7 +6807,7 @@ type RecoverRoomResponse struct {
 
 func (x *RecoverRoomResponse) Reset() {
 	*x = RecoverRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6472,7 +6819,7 @@ func (x *RecoverRoomResponse) String() string {
 func (*RecoverRoomResponse) ProtoMessage() {}
 
 func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6485,7 +6832,7 @@ func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomResponse.ProtoReflect.Descriptor instead.
 func (*RecoverRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{101}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
 }
 
 type InviteRequest struct {
@@ -6501,7 +6848,7 @@ type InviteRequest struct {
 
 func (x *InviteRequest) Reset() {
 	*x = InviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6513,7 +6860,7 @@ func (x *InviteRequest) String() string {
 func (*InviteRequest) ProtoMessage() {}
 
 func (x *InviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6526,7 +6873,7 @@ func (x *InviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteRequest.ProtoReflect.Descriptor instead.
 func (*InviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{102}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *InviteRequest) GetRoom() string {
@@ -6559,7 +6906,7 @@ type InviteResponse struct {
 
 func (x *InviteResponse) Reset() {
 	*x = InviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6571,7 +6918,7 @@ func (x *InviteResponse) String() string {
 func (*InviteResponse) ProtoMessage() {}
 
 func (x *InviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6584,7 +6931,7 @@ func (x *InviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteResponse.ProtoReflect.Descriptor instead.
 func (*InviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{103}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *InviteResponse) GetInvite() string {
@@ -6615,7 +6962,7 @@ type OpenInvite struct {
 
 func (x *OpenInvite) Reset() {
 	*x = OpenInvite{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6627,7 +6974,7 @@ func (x *OpenInvite) String() string {
 func (*OpenInvite) ProtoMessage() {}
 
 func (x *OpenInvite) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6640,7 +6987,7 @@ func (x *OpenInvite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenInvite.ProtoReflect.Descriptor instead.
 func (*OpenInvite) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *OpenInvite) GetId() string {
@@ -6701,7 +7048,7 @@ type ListInvitesRequest struct {
 
 func (x *ListInvitesRequest) Reset() {
 	*x = ListInvitesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6713,7 +7060,7 @@ func (x *ListInvitesRequest) String() string {
 func (*ListInvitesRequest) ProtoMessage() {}
 
 func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6726,7 +7073,7 @@ func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesRequest.ProtoReflect.Descriptor instead.
 func (*ListInvitesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *ListInvitesRequest) GetRoom() string {
@@ -6745,7 +7092,7 @@ type ListInvitesResponse struct {
 
 func (x *ListInvitesResponse) Reset() {
 	*x = ListInvitesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6757,7 +7104,7 @@ func (x *ListInvitesResponse) String() string {
 func (*ListInvitesResponse) ProtoMessage() {}
 
 func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6770,7 +7117,7 @@ func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesResponse.ProtoReflect.Descriptor instead.
 func (*ListInvitesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *ListInvitesResponse) GetInvites() []*OpenInvite {
@@ -6790,7 +7137,7 @@ type RevokeInviteRequest struct {
 
 func (x *RevokeInviteRequest) Reset() {
 	*x = RevokeInviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6802,7 +7149,7 @@ func (x *RevokeInviteRequest) String() string {
 func (*RevokeInviteRequest) ProtoMessage() {}
 
 func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6815,7 +7162,7 @@ func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteRequest.ProtoReflect.Descriptor instead.
 func (*RevokeInviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *RevokeInviteRequest) GetRoom() string {
@@ -6840,7 +7187,7 @@ type RevokeInviteResponse struct {
 
 func (x *RevokeInviteResponse) Reset() {
 	*x = RevokeInviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6852,7 +7199,7 @@ func (x *RevokeInviteResponse) String() string {
 func (*RevokeInviteResponse) ProtoMessage() {}
 
 func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6865,7 +7212,7 @@ func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteResponse.ProtoReflect.Descriptor instead.
 func (*RevokeInviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
 }
 
 type Device struct {
@@ -6883,7 +7230,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6895,7 +7242,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6908,7 +7255,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Device) GetName() string {
@@ -6954,7 +7301,7 @@ type DevicesRequest struct {
 
 func (x *DevicesRequest) Reset() {
 	*x = DevicesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6966,7 +7313,7 @@ func (x *DevicesRequest) String() string {
 func (*DevicesRequest) ProtoMessage() {}
 
 func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6979,7 +7326,7 @@ func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesRequest.ProtoReflect.Descriptor instead.
 func (*DevicesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
 }
 
 type DevicesResponse struct {
@@ -6991,7 +7338,7 @@ type DevicesResponse struct {
 
 func (x *DevicesResponse) Reset() {
 	*x = DevicesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7003,7 +7350,7 @@ func (x *DevicesResponse) String() string {
 func (*DevicesResponse) ProtoMessage() {}
 
 func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7016,7 +7363,7 @@ func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesResponse.ProtoReflect.Descriptor instead.
 func (*DevicesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *DevicesResponse) GetDevices() []*Device {
@@ -7036,7 +7383,7 @@ type LinkCodeRequest struct {
 
 func (x *LinkCodeRequest) Reset() {
 	*x = LinkCodeRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7048,7 +7395,7 @@ func (x *LinkCodeRequest) String() string {
 func (*LinkCodeRequest) ProtoMessage() {}
 
 func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7061,7 +7408,7 @@ func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeRequest.ProtoReflect.Descriptor instead.
 func (*LinkCodeRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *LinkCodeRequest) GetUsername() string {
@@ -7080,7 +7427,7 @@ type LinkCodeResponse struct {
 
 func (x *LinkCodeResponse) Reset() {
 	*x = LinkCodeResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7092,7 +7439,7 @@ func (x *LinkCodeResponse) String() string {
 func (*LinkCodeResponse) ProtoMessage() {}
 
 func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7105,7 +7452,7 @@ func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeResponse.ProtoReflect.Descriptor instead.
 func (*LinkCodeResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *LinkCodeResponse) GetCode() string {
@@ -7124,7 +7471,7 @@ type LinkDeviceRequest struct {
 
 func (x *LinkDeviceRequest) Reset() {
 	*x = LinkDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7136,7 +7483,7 @@ func (x *LinkDeviceRequest) String() string {
 func (*LinkDeviceRequest) ProtoMessage() {}
 
 func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7149,7 +7496,7 @@ func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceRequest.ProtoReflect.Descriptor instead.
 func (*LinkDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *LinkDeviceRequest) GetCode() string {
@@ -7167,7 +7514,7 @@ type LinkDeviceResponse struct {
 
 func (x *LinkDeviceResponse) Reset() {
 	*x = LinkDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7179,7 +7526,7 @@ func (x *LinkDeviceResponse) String() string {
 func (*LinkDeviceResponse) ProtoMessage() {}
 
 func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7192,7 +7539,7 @@ func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceResponse.ProtoReflect.Descriptor instead.
 func (*LinkDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
 }
 
 type RemoveDeviceRequest struct {
@@ -7205,7 +7552,7 @@ type RemoveDeviceRequest struct {
 
 func (x *RemoveDeviceRequest) Reset() {
 	*x = RemoveDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7217,7 +7564,7 @@ func (x *RemoveDeviceRequest) String() string {
 func (*RemoveDeviceRequest) ProtoMessage() {}
 
 func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7230,7 +7577,7 @@ func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceRequest.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *RemoveDeviceRequest) GetDevice() string {
@@ -7248,7 +7595,7 @@ type RemoveDeviceResponse struct {
 
 func (x *RemoveDeviceResponse) Reset() {
 	*x = RemoveDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7260,7 +7607,7 @@ func (x *RemoveDeviceResponse) String() string {
 func (*RemoveDeviceResponse) ProtoMessage() {}
 
 func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7273,7 +7620,7 @@ func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceResponse.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
 }
 
 type OpenGrant struct {
@@ -7298,7 +7645,7 @@ type OpenGrant struct {
 
 func (x *OpenGrant) Reset() {
 	*x = OpenGrant{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7310,7 +7657,7 @@ func (x *OpenGrant) String() string {
 func (*OpenGrant) ProtoMessage() {}
 
 func (x *OpenGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7323,7 +7670,7 @@ func (x *OpenGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGrant.ProtoReflect.Descriptor instead.
 func (*OpenGrant) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *OpenGrant) GetId() string {
@@ -7390,7 +7737,7 @@ type GrantRequest struct {
 
 func (x *GrantRequest) Reset() {
 	*x = GrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7402,7 +7749,7 @@ func (x *GrantRequest) String() string {
 func (*GrantRequest) ProtoMessage() {}
 
 func (x *GrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7415,7 +7762,7 @@ func (x *GrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantRequest.ProtoReflect.Descriptor instead.
 func (*GrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *GrantRequest) GetKind() string {
@@ -7464,7 +7811,7 @@ type GrantResponse struct {
 
 func (x *GrantResponse) Reset() {
 	*x = GrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7476,7 +7823,7 @@ func (x *GrantResponse) String() string {
 func (*GrantResponse) ProtoMessage() {}
 
 func (x *GrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7489,7 +7836,7 @@ func (x *GrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantResponse.ProtoReflect.Descriptor instead.
 func (*GrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *GrantResponse) GetGrant() *OpenGrant {
@@ -7515,7 +7862,7 @@ type ListGrantsRequest struct {
 
 func (x *ListGrantsRequest) Reset() {
 	*x = ListGrantsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7527,7 +7874,7 @@ func (x *ListGrantsRequest) String() string {
 func (*ListGrantsRequest) ProtoMessage() {}
 
 func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7540,7 +7887,7 @@ func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsRequest.ProtoReflect.Descriptor instead.
 func (*ListGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *ListGrantsRequest) GetKind() string {
@@ -7560,7 +7907,7 @@ type ListGrantsResponse struct {
 
 func (x *ListGrantsResponse) Reset() {
 	*x = ListGrantsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7572,7 +7919,7 @@ func (x *ListGrantsResponse) String() string {
 func (*ListGrantsResponse) ProtoMessage() {}
 
 func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7585,7 +7932,7 @@ func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsResponse.ProtoReflect.Descriptor instead.
 func (*ListGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *ListGrantsResponse) GetGrants() []*OpenGrant {
@@ -7604,7 +7951,7 @@ type RevokeGrantRequest struct {
 
 func (x *RevokeGrantRequest) Reset() {
 	*x = RevokeGrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7616,7 +7963,7 @@ func (x *RevokeGrantRequest) String() string {
 func (*RevokeGrantRequest) ProtoMessage() {}
 
 func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7629,7 +7976,7 @@ func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *RevokeGrantRequest) GetId() string {
@@ -7647,7 +7994,7 @@ type RevokeGrantResponse struct {
 
 func (x *RevokeGrantResponse) Reset() {
 	*x = RevokeGrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7659,7 +8006,7 @@ func (x *RevokeGrantResponse) String() string {
 func (*RevokeGrantResponse) ProtoMessage() {}
 
 func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7672,7 +8019,7 @@ func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
 }
 
 type StatusRequest struct {
@@ -7683,7 +8030,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7695,7 +8042,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7708,7 +8055,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
 }
 
 type StatusResponse struct {
@@ -7737,7 +8084,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7749,7 +8096,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7762,7 +8109,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *StatusResponse) GetNodeId() string {
@@ -7884,7 +8231,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7896,7 +8243,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7909,7 +8256,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *Warning) GetKind() string {
@@ -7983,7 +8330,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7995,7 +8342,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8008,7 +8355,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
 }
 
 type ViewResponse struct {
@@ -8025,13 +8372,14 @@ type ViewResponse struct {
 	Healthy bool `protobuf:"varint,7,opt,name=healthy,proto3" json:"healthy,omitempty"`
 	// Without those of namesakes.
 	Portraits     []*PortraitInfo `protobuf:"bytes,8,rep,name=portraits,proto3" json:"portraits,omitempty"`
+	Blocked       []*Person       `protobuf:"bytes,9,rep,name=blocked,proto3" json:"blocked,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8043,7 +8391,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8056,7 +8404,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -8115,6 +8463,13 @@ func (x *ViewResponse) GetPortraits() []*PortraitInfo {
 	return nil
 }
 
+func (x *ViewResponse) GetBlocked() []*Person {
+	if x != nil {
+		return x.Blocked
+	}
+	return nil
+}
+
 type ChangesRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -8123,7 +8478,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8135,7 +8490,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8148,7 +8503,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
 }
 
 type ChangesResponse struct {
@@ -8166,7 +8521,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8178,7 +8533,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8191,7 +8546,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -8232,7 +8587,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8244,7 +8599,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8257,7 +8612,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -8314,7 +8669,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8326,7 +8681,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8339,7 +8694,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -8381,7 +8736,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8393,7 +8748,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8406,7 +8761,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -8439,7 +8794,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8451,7 +8806,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8464,7 +8819,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -8486,7 +8841,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8498,7 +8853,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8511,7 +8866,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -8544,7 +8899,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8556,7 +8911,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8569,7 +8924,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -8588,7 +8943,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8600,7 +8955,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8613,7 +8968,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -8631,7 +8986,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8643,7 +8998,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8656,7 +9011,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
 }
 
 type SetPortraitRequest struct {
@@ -8670,7 +9025,7 @@ type SetPortraitRequest struct {
 
 func (x *SetPortraitRequest) Reset() {
 	*x = SetPortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8682,7 +9037,7 @@ func (x *SetPortraitRequest) String() string {
 func (*SetPortraitRequest) ProtoMessage() {}
 
 func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8695,7 +9050,7 @@ func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
 func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *SetPortraitRequest) GetUsername() string {
@@ -8720,7 +9075,7 @@ type SetPortraitResponse struct {
 
 func (x *SetPortraitResponse) Reset() {
 	*x = SetPortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8732,7 +9087,7 @@ func (x *SetPortraitResponse) String() string {
 func (*SetPortraitResponse) ProtoMessage() {}
 
 func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8745,7 +9100,7 @@ func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
 func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
 }
 
 type PortraitRequest struct {
@@ -8758,7 +9113,7 @@ type PortraitRequest struct {
 
 func (x *PortraitRequest) Reset() {
 	*x = PortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8770,7 +9125,7 @@ func (x *PortraitRequest) String() string {
 func (*PortraitRequest) ProtoMessage() {}
 
 func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8783,7 +9138,7 @@ func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
 func (*PortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *PortraitRequest) GetPerson() string {
@@ -8802,7 +9157,7 @@ type PortraitResponse struct {
 
 func (x *PortraitResponse) Reset() {
 	*x = PortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8814,7 +9169,7 @@ func (x *PortraitResponse) String() string {
 func (*PortraitResponse) ProtoMessage() {}
 
 func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8827,7 +9182,7 @@ func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
 func (*PortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *PortraitResponse) GetJpeg() []byte {
@@ -8852,7 +9207,7 @@ type PortraitInfo struct {
 
 func (x *PortraitInfo) Reset() {
 	*x = PortraitInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8864,7 +9219,7 @@ func (x *PortraitInfo) String() string {
 func (*PortraitInfo) ProtoMessage() {}
 
 func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8877,7 +9232,7 @@ func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
 func (*PortraitInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *PortraitInfo) GetPerson() string {
@@ -8911,7 +9266,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8923,7 +9278,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8936,7 +9291,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -8961,7 +9316,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8973,7 +9328,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8986,7 +9341,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{152}
 }
 
 type ExportRequest struct {
@@ -9000,7 +9355,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9012,7 +9367,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9025,7 +9380,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -9052,7 +9407,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9064,7 +9419,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9077,7 +9432,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -9099,7 +9454,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9111,7 +9466,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9124,7 +9479,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -9152,7 +9507,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9164,7 +9519,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9177,7 +9532,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -9202,7 +9557,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9214,7 +9569,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9227,12 +9582,12 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{151}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
 }
 
 type EventsResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// peer, room, leader, epoch, twin.
+	// peer, room, leader, epoch, twin, newcomer, request.
 	Type     string   `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"`
 	NodeId   string   `protobuf:"bytes,2,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
 	State    string   `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`
@@ -9247,14 +9602,16 @@ type EventsResponse struct {
 	// What people call the peer; empty if it is in no room of this node.
 	Title string `protobuf:"bytes,12,opt,name=title,proto3" json:"title,omitempty"`
 	// Of newcomer: as Newcomer.removed_by.
-	RemovedBy     string `protobuf:"bytes,13,opt,name=removed_by,json=removedBy,proto3" json:"removed_by,omitempty"`
+	RemovedBy string `protobuf:"bytes,13,opt,name=removed_by,json=removedBy,proto3" json:"removed_by,omitempty"`
+	// Of request: the id of the Person who asks.
+	PersonId      string `protobuf:"bytes,14,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9266,7 +9623,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9279,7 +9636,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{152}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -9373,6 +9730,13 @@ func (x *EventsResponse) GetRemovedBy() string {
 	return ""
 }
 
+func (x *EventsResponse) GetPersonId() string {
+	if x != nil {
+		return x.PersonId
+	}
+	return ""
+}
+
 type BackupRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Name of a file in the data directory that has the public key which the copy is
@@ -9384,7 +9748,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9396,7 +9760,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9409,7 +9773,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -9428,7 +9792,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9440,7 +9804,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9453,7 +9817,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -9471,7 +9835,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05Error\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\tR\x04code\x12\x18\n" +
 	"\amessage\x18\x02 \x01(\tR\amessage\x12\x12\n" +
-	"\x04hint\x18\x03 \x01(\tR\x04hint\"\xd4\a\n" +
+	"\x04hint\x18\x03 \x01(\tR\x04hint\"\x88\b\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -9514,7 +9878,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04file\x18  \x01(\v2\x11.tertulia.v1.FileR\x04file\x12\x16\n" +
 	"\x06pinned\x18! \x01(\bR\x06pinned\x12%\n" +
 	"\x0eforwarded_from\x18\" \x01(\tR\rforwardedFrom\x12\x16\n" +
-	"\x06hidden\x18# \x01(\bR\x06hidden\"\x96\x01\n" +
+	"\x06hidden\x18# \x01(\bR\x06hidden\x12\x18\n" +
+	"\ablocked\x18$ \x01(\bR\ablocked\x12\x18\n" +
+	"\aimplied\x18% \x01(\bR\aimplied\"\x96\x01\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -9568,7 +9934,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xa5\x06\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\x80\a\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -9595,7 +9961,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05rules\x18\x16 \x03(\tR\x05rules\x123\n" +
 	"\tnewcomers\x18\x17 \x03(\v2\x15.tertulia.v1.NewcomerR\tnewcomers\x12\x14\n" +
 	"\x05admin\x18\x18 \x01(\bR\x05admin\x12/\n" +
-	"\arefused\x18\x19 \x03(\v2\x15.tertulia.v1.NewcomerR\arefusedJ\x04\b\x05\x10\x06J\x04\b\x0e\x10\x0f\"\xc9\x01\n" +
+	"\arefused\x18\x19 \x03(\v2\x15.tertulia.v1.NewcomerR\arefused\x12\x12\n" +
+	"\x04kind\x18\x1a \x01(\tR\x04kind\x12'\n" +
+	"\x04with\x18\x1b \x01(\v2\x13.tertulia.v1.PersonR\x04with\x12\x1c\n" +
+	"\toutsiders\x18\x1c \x03(\tR\toutsidersJ\x04\b\x05\x10\x06J\x04\b\x0e\x10\x0f\"\xc9\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -9606,7 +9975,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"removed_by\x18\x06 \x01(\tR\tremovedBy\x12\x1d\n" +
 	"\n" +
-	"refused_by\x18\a \x01(\tR\trefusedBy\"\x9e\x01\n" +
+	"refused_by\x18\a \x01(\tR\trefusedBy\"\xb8\x01\n" +
 	"\x06Person\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x10\n" +
@@ -9614,7 +9983,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05owner\x18\x04 \x01(\bR\x05owner\x12\x1a\n" +
 	"\bverified\x18\x05 \x01(\bR\bverified\x12\x1a\n" +
 	"\bnamesake\x18\x06 \x01(\tR\bnamesake\x12\x10\n" +
-	"\x03tag\x18\a \x01(\tR\x03tag\"J\n" +
+	"\x03tag\x18\a \x01(\tR\x03tag\x12\x18\n" +
+	"\ablocked\x18\b \x01(\bR\ablocked\"J\n" +
 	"\x06Reader\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
 	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\x99\x01\n" +
@@ -9871,7 +10241,22 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06person\x18\x03 \x01(\tR\x06person\"R\n" +
 	"\x0fCompareResponse\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x12\n" +
-	"\x04code\x18\x02 \x01(\tR\x04code\"\\\n" +
+	"\x04code\x18\x02 \x01(\tR\x04code\"Y\n" +
+	"\x11SetBlockedRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x16\n" +
+	"\x06person\x18\x02 \x01(\tR\x06person\x12\x18\n" +
+	"\ablocked\x18\x03 \x01(\bR\ablocked\"\x14\n" +
+	"\x12SetBlockedResponse\"[\n" +
+	"\x11OpenDirectRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
+	"\busername\x18\x02 \x01(\tR\busername\x12\x16\n" +
+	"\x06person\x18\x03 \x01(\tR\x06person\"?\n" +
+	"\x12OpenDirectResponse\x12)\n" +
+	"\x04room\x18\x01 \x01(\v2\x15.tertulia.v1.RoomInfoR\x04room\"B\n" +
+	"\x14AnswerRequestRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x16\n" +
+	"\x06accept\x18\x02 \x01(\bR\x06accept\"\x17\n" +
+	"\x15AnswerRequestResponse\"\\\n" +
 	"\x12SetVerifiedRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x16\n" +
 	"\x06person\x18\x02 \x01(\tR\x06person\x12\x1a\n" +
@@ -10031,7 +10416,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\atime_ms\x18\a \x01(\x03R\x06timeMs\x12\x16\n" +
 	"\x06enough\x18\b \x01(\x03R\x06enough\x12\x18\n" +
 	"\acreator\x18\t \x01(\bR\acreator\"\r\n" +
-	"\vViewRequest\"\x9d\x02\n" +
+	"\vViewRequest\"\xcc\x02\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x1a\n" +
@@ -10040,7 +10425,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05peers\x18\x05 \x03(\v2\x11.tertulia.v1.PeerR\x05peers\x12\x16\n" +
 	"\x06online\x18\x06 \x01(\x03R\x06online\x12\x18\n" +
 	"\ahealthy\x18\a \x01(\bR\ahealthy\x127\n" +
-	"\tportraits\x18\b \x03(\v2\x19.tertulia.v1.PortraitInfoR\tportraits\"\x10\n" +
+	"\tportraits\x18\b \x03(\v2\x19.tertulia.v1.PortraitInfoR\tportraits\x12-\n" +
+	"\ablocked\x18\t \x03(\v2\x13.tertulia.v1.PersonR\ablocked\"\x10\n" +
 	"\x0eChangesRequest\"\xb0\x01\n" +
 	"\x0fChangesResponse\x12\x10\n" +
 	"\x03all\x18\x01 \x01(\bR\x03all\x12\x12\n" +
@@ -10105,7 +10491,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x0eImportResponse\x12)\n" +
 	"\x04room\x18\x01 \x01(\v2\x15.tertulia.v1.RoomInfoR\x04room\x12\x14\n" +
 	"\x05added\x18\x02 \x01(\x04R\x05added\"\x0f\n" +
-	"\rEventsRequest\"\xd7\x02\n" +
+	"\rEventsRequest\"\xf4\x02\n" +
 	"\x0eEventsResponse\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x14\n" +
@@ -10121,11 +10507,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04view\x18\v \x03(\tR\x04view\x12\x14\n" +
 	"\x05title\x18\f \x01(\tR\x05title\x12\x1d\n" +
 	"\n" +
-	"removed_by\x18\r \x01(\tR\tremovedBy\"*\n" +
+	"removed_by\x18\r \x01(\tR\tremovedBy\x12\x1b\n" +
+	"\tperson_id\x18\x0e \x01(\tR\bpersonId\"*\n" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data2\xd3#\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data2\xc9%\n" +
 	"\vChatService\x12G\n" +
 	"\bJoinUser\x12\x1c.tertulia.v1.JoinUserRequest\x1a\x1d.tertulia.v1.JoinUserResponse\x12P\n" +
 	"\vSendMessage\x12\x1f.tertulia.v1.SendMessageRequest\x1a .tertulia.v1.SendMessageResponse\x12S\n" +
@@ -10144,7 +10531,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06Search\x12\x1a.tertulia.v1.SearchRequest\x1a\x1b.tertulia.v1.SearchResponse\x12D\n" +
 	"\aMembers\x12\x1b.tertulia.v1.MembersRequest\x1a\x1c.tertulia.v1.MembersResponse\x12D\n" +
 	"\aCompare\x12\x1b.tertulia.v1.CompareRequest\x1a\x1c.tertulia.v1.CompareResponse\x12P\n" +
-	"\vSetVerified\x12\x1f.tertulia.v1.SetVerifiedRequest\x1a .tertulia.v1.SetVerifiedResponse\x12>\n" +
+	"\vSetVerified\x12\x1f.tertulia.v1.SetVerifiedRequest\x1a .tertulia.v1.SetVerifiedResponse\x12M\n" +
+	"\n" +
+	"SetBlocked\x12\x1e.tertulia.v1.SetBlockedRequest\x1a\x1f.tertulia.v1.SetBlockedResponse\x12M\n" +
+	"\n" +
+	"OpenDirect\x12\x1e.tertulia.v1.OpenDirectRequest\x1a\x1f.tertulia.v1.OpenDirectResponse\x12V\n" +
+	"\rAnswerRequest\x12!.tertulia.v1.AnswerRequestRequest\x1a\".tertulia.v1.AnswerRequestResponse\x12>\n" +
 	"\x05Rooms\x12\x19.tertulia.v1.RoomsRequest\x1a\x1a.tertulia.v1.RoomsResponse\x12;\n" +
 	"\x04Room\x12\x18.tertulia.v1.RoomRequest\x1a\x19.tertulia.v1.RoomResponse\x12M\n" +
 	"\n" +
@@ -10207,7 +10599,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 159)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 165)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                   // 0: tertulia.v1.Error
 	(*Message)(nil),                 // 1: tertulia.v1.Message
@@ -10281,93 +10673,99 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*SearchResponse)(nil),          // 69: tertulia.v1.SearchResponse
 	(*CompareRequest)(nil),          // 70: tertulia.v1.CompareRequest
 	(*CompareResponse)(nil),         // 71: tertulia.v1.CompareResponse
-	(*SetVerifiedRequest)(nil),      // 72: tertulia.v1.SetVerifiedRequest
-	(*SetVerifiedResponse)(nil),     // 73: tertulia.v1.SetVerifiedResponse
-	(*MembersRequest)(nil),          // 74: tertulia.v1.MembersRequest
-	(*MembersResponse)(nil),         // 75: tertulia.v1.MembersResponse
-	(*RoomsRequest)(nil),            // 76: tertulia.v1.RoomsRequest
-	(*RoomsResponse)(nil),           // 77: tertulia.v1.RoomsResponse
-	(*RoomRequest)(nil),             // 78: tertulia.v1.RoomRequest
-	(*RoomResponse)(nil),            // 79: tertulia.v1.RoomResponse
-	(*CreateRoomRequest)(nil),       // 80: tertulia.v1.CreateRoomRequest
-	(*CreateRoomResponse)(nil),      // 81: tertulia.v1.CreateRoomResponse
-	(*JoinRoomRequest)(nil),         // 82: tertulia.v1.JoinRoomRequest
-	(*JoinRoomResponse)(nil),        // 83: tertulia.v1.JoinRoomResponse
-	(*LeaveRoomRequest)(nil),        // 84: tertulia.v1.LeaveRoomRequest
-	(*LeaveRoomResponse)(nil),       // 85: tertulia.v1.LeaveRoomResponse
-	(*RemoveMemberRequest)(nil),     // 86: tertulia.v1.RemoveMemberRequest
-	(*RemoveMemberResponse)(nil),    // 87: tertulia.v1.RemoveMemberResponse
-	(*PromoteMemberRequest)(nil),    // 88: tertulia.v1.PromoteMemberRequest
-	(*PromoteMemberResponse)(nil),   // 89: tertulia.v1.PromoteMemberResponse
-	(*DemoteMemberRequest)(nil),     // 90: tertulia.v1.DemoteMemberRequest
-	(*DemoteMemberResponse)(nil),    // 91: tertulia.v1.DemoteMemberResponse
-	(*AcceptNewcomerRequest)(nil),   // 92: tertulia.v1.AcceptNewcomerRequest
-	(*AcceptNewcomerResponse)(nil),  // 93: tertulia.v1.AcceptNewcomerResponse
-	(*RefuseNewcomerRequest)(nil),   // 94: tertulia.v1.RefuseNewcomerRequest
-	(*RefuseNewcomerResponse)(nil),  // 95: tertulia.v1.RefuseNewcomerResponse
-	(*SetRuleRequest)(nil),          // 96: tertulia.v1.SetRuleRequest
-	(*SetRuleResponse)(nil),         // 97: tertulia.v1.SetRuleResponse
-	(*SwitchRoomRequest)(nil),       // 98: tertulia.v1.SwitchRoomRequest
-	(*SwitchRoomResponse)(nil),      // 99: tertulia.v1.SwitchRoomResponse
-	(*RecoverRoomRequest)(nil),      // 100: tertulia.v1.RecoverRoomRequest
-	(*RecoverRoomResponse)(nil),     // 101: tertulia.v1.RecoverRoomResponse
-	(*InviteRequest)(nil),           // 102: tertulia.v1.InviteRequest
-	(*InviteResponse)(nil),          // 103: tertulia.v1.InviteResponse
-	(*OpenInvite)(nil),              // 104: tertulia.v1.OpenInvite
-	(*ListInvitesRequest)(nil),      // 105: tertulia.v1.ListInvitesRequest
-	(*ListInvitesResponse)(nil),     // 106: tertulia.v1.ListInvitesResponse
-	(*RevokeInviteRequest)(nil),     // 107: tertulia.v1.RevokeInviteRequest
-	(*RevokeInviteResponse)(nil),    // 108: tertulia.v1.RevokeInviteResponse
-	(*Device)(nil),                  // 109: tertulia.v1.Device
-	(*DevicesRequest)(nil),          // 110: tertulia.v1.DevicesRequest
-	(*DevicesResponse)(nil),         // 111: tertulia.v1.DevicesResponse
-	(*LinkCodeRequest)(nil),         // 112: tertulia.v1.LinkCodeRequest
-	(*LinkCodeResponse)(nil),        // 113: tertulia.v1.LinkCodeResponse
-	(*LinkDeviceRequest)(nil),       // 114: tertulia.v1.LinkDeviceRequest
-	(*LinkDeviceResponse)(nil),      // 115: tertulia.v1.LinkDeviceResponse
-	(*RemoveDeviceRequest)(nil),     // 116: tertulia.v1.RemoveDeviceRequest
-	(*RemoveDeviceResponse)(nil),    // 117: tertulia.v1.RemoveDeviceResponse
-	(*OpenGrant)(nil),               // 118: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),            // 119: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),           // 120: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),       // 121: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),      // 122: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),      // 123: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),     // 124: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),           // 125: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),          // 126: tertulia.v1.StatusResponse
-	(*Warning)(nil),                 // 127: tertulia.v1.Warning
-	(*ViewRequest)(nil),             // 128: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),            // 129: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),          // 130: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),         // 131: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),             // 132: tertulia.v1.PageRequest
-	(*PageResponse)(nil),            // 133: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),            // 134: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),           // 135: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),           // 136: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),          // 137: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),      // 138: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),     // 139: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),      // 140: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),     // 141: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),         // 142: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),        // 143: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),            // 144: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),         // 145: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),        // 146: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),           // 147: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),          // 148: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),           // 149: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),          // 150: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),           // 151: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),          // 152: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),           // 153: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),          // 154: tertulia.v1.BackupResponse
-	nil,                             // 155: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                             // 156: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                             // 157: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                             // 158: tertulia.v1.ChangesResponse.RoomsEntry
+	(*SetBlockedRequest)(nil),       // 72: tertulia.v1.SetBlockedRequest
+	(*SetBlockedResponse)(nil),      // 73: tertulia.v1.SetBlockedResponse
+	(*OpenDirectRequest)(nil),       // 74: tertulia.v1.OpenDirectRequest
+	(*OpenDirectResponse)(nil),      // 75: tertulia.v1.OpenDirectResponse
+	(*AnswerRequestRequest)(nil),    // 76: tertulia.v1.AnswerRequestRequest
+	(*AnswerRequestResponse)(nil),   // 77: tertulia.v1.AnswerRequestResponse
+	(*SetVerifiedRequest)(nil),      // 78: tertulia.v1.SetVerifiedRequest
+	(*SetVerifiedResponse)(nil),     // 79: tertulia.v1.SetVerifiedResponse
+	(*MembersRequest)(nil),          // 80: tertulia.v1.MembersRequest
+	(*MembersResponse)(nil),         // 81: tertulia.v1.MembersResponse
+	(*RoomsRequest)(nil),            // 82: tertulia.v1.RoomsRequest
+	(*RoomsResponse)(nil),           // 83: tertulia.v1.RoomsResponse
+	(*RoomRequest)(nil),             // 84: tertulia.v1.RoomRequest
+	(*RoomResponse)(nil),            // 85: tertulia.v1.RoomResponse
+	(*CreateRoomRequest)(nil),       // 86: tertulia.v1.CreateRoomRequest
+	(*CreateRoomResponse)(nil),      // 87: tertulia.v1.CreateRoomResponse
+	(*JoinRoomRequest)(nil),         // 88: tertulia.v1.JoinRoomRequest
+	(*JoinRoomResponse)(nil),        // 89: tertulia.v1.JoinRoomResponse
+	(*LeaveRoomRequest)(nil),        // 90: tertulia.v1.LeaveRoomRequest
+	(*LeaveRoomResponse)(nil),       // 91: tertulia.v1.LeaveRoomResponse
+	(*RemoveMemberRequest)(nil),     // 92: tertulia.v1.RemoveMemberRequest
+	(*RemoveMemberResponse)(nil),    // 93: tertulia.v1.RemoveMemberResponse
+	(*PromoteMemberRequest)(nil),    // 94: tertulia.v1.PromoteMemberRequest
+	(*PromoteMemberResponse)(nil),   // 95: tertulia.v1.PromoteMemberResponse
+	(*DemoteMemberRequest)(nil),     // 96: tertulia.v1.DemoteMemberRequest
+	(*DemoteMemberResponse)(nil),    // 97: tertulia.v1.DemoteMemberResponse
+	(*AcceptNewcomerRequest)(nil),   // 98: tertulia.v1.AcceptNewcomerRequest
+	(*AcceptNewcomerResponse)(nil),  // 99: tertulia.v1.AcceptNewcomerResponse
+	(*RefuseNewcomerRequest)(nil),   // 100: tertulia.v1.RefuseNewcomerRequest
+	(*RefuseNewcomerResponse)(nil),  // 101: tertulia.v1.RefuseNewcomerResponse
+	(*SetRuleRequest)(nil),          // 102: tertulia.v1.SetRuleRequest
+	(*SetRuleResponse)(nil),         // 103: tertulia.v1.SetRuleResponse
+	(*SwitchRoomRequest)(nil),       // 104: tertulia.v1.SwitchRoomRequest
+	(*SwitchRoomResponse)(nil),      // 105: tertulia.v1.SwitchRoomResponse
+	(*RecoverRoomRequest)(nil),      // 106: tertulia.v1.RecoverRoomRequest
+	(*RecoverRoomResponse)(nil),     // 107: tertulia.v1.RecoverRoomResponse
+	(*InviteRequest)(nil),           // 108: tertulia.v1.InviteRequest
+	(*InviteResponse)(nil),          // 109: tertulia.v1.InviteResponse
+	(*OpenInvite)(nil),              // 110: tertulia.v1.OpenInvite
+	(*ListInvitesRequest)(nil),      // 111: tertulia.v1.ListInvitesRequest
+	(*ListInvitesResponse)(nil),     // 112: tertulia.v1.ListInvitesResponse
+	(*RevokeInviteRequest)(nil),     // 113: tertulia.v1.RevokeInviteRequest
+	(*RevokeInviteResponse)(nil),    // 114: tertulia.v1.RevokeInviteResponse
+	(*Device)(nil),                  // 115: tertulia.v1.Device
+	(*DevicesRequest)(nil),          // 116: tertulia.v1.DevicesRequest
+	(*DevicesResponse)(nil),         // 117: tertulia.v1.DevicesResponse
+	(*LinkCodeRequest)(nil),         // 118: tertulia.v1.LinkCodeRequest
+	(*LinkCodeResponse)(nil),        // 119: tertulia.v1.LinkCodeResponse
+	(*LinkDeviceRequest)(nil),       // 120: tertulia.v1.LinkDeviceRequest
+	(*LinkDeviceResponse)(nil),      // 121: tertulia.v1.LinkDeviceResponse
+	(*RemoveDeviceRequest)(nil),     // 122: tertulia.v1.RemoveDeviceRequest
+	(*RemoveDeviceResponse)(nil),    // 123: tertulia.v1.RemoveDeviceResponse
+	(*OpenGrant)(nil),               // 124: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),            // 125: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),           // 126: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),       // 127: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),      // 128: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),      // 129: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),     // 130: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),           // 131: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),          // 132: tertulia.v1.StatusResponse
+	(*Warning)(nil),                 // 133: tertulia.v1.Warning
+	(*ViewRequest)(nil),             // 134: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),            // 135: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),          // 136: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),         // 137: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),             // 138: tertulia.v1.PageRequest
+	(*PageResponse)(nil),            // 139: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),            // 140: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),           // 141: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),           // 142: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),          // 143: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),      // 144: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),     // 145: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),      // 146: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),     // 147: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),         // 148: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),        // 149: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),            // 150: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),         // 151: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),        // 152: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),           // 153: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),          // 154: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),           // 155: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),          // 156: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),           // 157: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),          // 158: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),           // 159: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),          // 160: tertulia.v1.BackupResponse
+	nil,                             // 161: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                             // 162: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                             // 163: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                             // 164: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	13,  // 0: tertulia.v1.Message.change:type_name -> tertulia.v1.Change
@@ -10384,187 +10782,196 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	21,  // 11: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
 	17,  // 12: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
 	17,  // 13: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
-	18,  // 14: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	18,  // 15: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	155, // 16: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	27,  // 17: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	22,  // 18: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	23,  // 19: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	156, // 20: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	31,  // 21: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	35,  // 22: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	32,  // 23: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 24: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	36,  // 25: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	38,  // 26: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	1,   // 27: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	39,  // 28: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	19,  // 29: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	1,   // 30: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 31: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	18,  // 32: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	48,  // 33: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	19,  // 34: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	1,   // 35: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 36: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	24,  // 37: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	52,  // 38: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	18,  // 39: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	12,  // 40: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	20,  // 41: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	65,  // 42: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	1,   // 43: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	18,  // 44: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	24,  // 45: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	16,  // 46: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	16,  // 47: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	16,  // 48: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	16,  // 49: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	104, // 50: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	109, // 51: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	118, // 52: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	118, // 53: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	25,  // 54: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	28,  // 55: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	157, // 56: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	26,  // 57: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	127, // 58: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	16,  // 59: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	25,  // 60: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	144, // 61: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	158, // 62: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	1,   // 63: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 64: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 65: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	16,  // 66: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	14,  // 67: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	29,  // 68: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	31,  // 69: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	33,  // 70: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	3,   // 71: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	5,   // 72: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	7,   // 73: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	9,   // 74: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	37,  // 75: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	41,  // 76: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	43,  // 77: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	45,  // 78: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	47,  // 79: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	50,  // 80: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	68,  // 81: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	74,  // 82: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	70,  // 83: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	72,  // 84: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	76,  // 85: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	78,  // 86: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	80,  // 87: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	82,  // 88: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	84,  // 89: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	86,  // 90: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	88,  // 91: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	90,  // 92: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	92,  // 93: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	94,  // 94: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	96,  // 95: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	98,  // 96: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	100, // 97: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	102, // 98: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	105, // 99: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	107, // 100: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	110, // 101: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	112, // 102: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	114, // 103: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	116, // 104: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	119, // 105: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	121, // 106: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	123, // 107: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	125, // 108: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	128, // 109: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	130, // 110: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	132, // 111: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	134, // 112: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	136, // 113: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	138, // 114: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	140, // 115: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	142, // 116: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	145, // 117: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	57,  // 118: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	53,  // 119: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	55,  // 120: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	59,  // 121: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	61,  // 122: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	63,  // 123: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	66,  // 124: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	153, // 125: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	147, // 126: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	149, // 127: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	151, // 128: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	30,  // 129: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	32,  // 130: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	34,  // 131: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	4,   // 132: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	6,   // 133: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	8,   // 134: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	10,  // 135: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	40,  // 136: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	42,  // 137: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	44,  // 138: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	46,  // 139: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	49,  // 140: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	51,  // 141: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	69,  // 142: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	75,  // 143: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	71,  // 144: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	73,  // 145: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	77,  // 146: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	79,  // 147: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	81,  // 148: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	83,  // 149: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	85,  // 150: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	87,  // 151: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	89,  // 152: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	91,  // 153: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	93,  // 154: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	95,  // 155: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	97,  // 156: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	99,  // 157: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	101, // 158: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	103, // 159: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	106, // 160: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	108, // 161: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	111, // 162: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	113, // 163: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	115, // 164: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	117, // 165: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	120, // 166: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	122, // 167: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	124, // 168: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	126, // 169: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	129, // 170: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	131, // 171: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	133, // 172: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	135, // 173: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	137, // 174: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	139, // 175: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	141, // 176: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	143, // 177: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	146, // 178: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	58,  // 179: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	54,  // 180: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	56,  // 181: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	60,  // 182: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	62,  // 183: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	64,  // 184: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	67,  // 185: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	154, // 186: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	148, // 187: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	150, // 188: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	152, // 189: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	129, // [129:190] is the sub-list for method output_type
-	68,  // [68:129] is the sub-list for method input_type
-	68,  // [68:68] is the sub-list for extension type_name
-	68,  // [68:68] is the sub-list for extension extendee
-	0,   // [0:68] is the sub-list for field type_name
+	18,  // 14: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
+	18,  // 15: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	18,  // 16: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	161, // 17: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	27,  // 18: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	22,  // 19: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	23,  // 20: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	162, // 21: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	31,  // 22: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	35,  // 23: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	32,  // 24: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 25: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	36,  // 26: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	38,  // 27: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	1,   // 28: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	39,  // 29: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	19,  // 30: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	1,   // 31: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 32: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	18,  // 33: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	48,  // 34: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	19,  // 35: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	1,   // 36: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 37: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	24,  // 38: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	52,  // 39: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	18,  // 40: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	12,  // 41: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	20,  // 42: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	65,  // 43: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	1,   // 44: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	18,  // 45: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	16,  // 46: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	24,  // 47: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	16,  // 48: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	16,  // 49: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	16,  // 50: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	16,  // 51: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	110, // 52: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	115, // 53: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	124, // 54: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	124, // 55: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	25,  // 56: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	28,  // 57: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	163, // 58: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	26,  // 59: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	133, // 60: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	16,  // 61: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	25,  // 62: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	150, // 63: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	18,  // 64: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	164, // 65: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	1,   // 66: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 67: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 68: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	16,  // 69: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	14,  // 70: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	29,  // 71: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	31,  // 72: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	33,  // 73: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	3,   // 74: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	5,   // 75: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	7,   // 76: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	9,   // 77: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	37,  // 78: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	41,  // 79: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	43,  // 80: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	45,  // 81: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	47,  // 82: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	50,  // 83: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	68,  // 84: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	80,  // 85: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	70,  // 86: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	78,  // 87: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	72,  // 88: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	74,  // 89: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	76,  // 90: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	82,  // 91: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	84,  // 92: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	86,  // 93: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	88,  // 94: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	90,  // 95: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	92,  // 96: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	94,  // 97: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	96,  // 98: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	98,  // 99: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	100, // 100: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	102, // 101: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	104, // 102: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	106, // 103: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	108, // 104: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	111, // 105: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	113, // 106: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	116, // 107: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	118, // 108: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	120, // 109: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	122, // 110: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	125, // 111: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	127, // 112: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	129, // 113: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	131, // 114: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	134, // 115: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	136, // 116: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	138, // 117: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	140, // 118: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	142, // 119: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	144, // 120: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	146, // 121: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	148, // 122: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	151, // 123: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	57,  // 124: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	53,  // 125: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	55,  // 126: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	59,  // 127: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	61,  // 128: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	63,  // 129: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	66,  // 130: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	159, // 131: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	153, // 132: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	155, // 133: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	157, // 134: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	30,  // 135: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	32,  // 136: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	34,  // 137: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	4,   // 138: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	6,   // 139: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	8,   // 140: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	10,  // 141: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	40,  // 142: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	42,  // 143: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	44,  // 144: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	46,  // 145: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	49,  // 146: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	51,  // 147: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	69,  // 148: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	81,  // 149: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	71,  // 150: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	79,  // 151: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	73,  // 152: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	75,  // 153: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	77,  // 154: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	83,  // 155: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	85,  // 156: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	87,  // 157: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	89,  // 158: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	91,  // 159: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	93,  // 160: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	95,  // 161: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	97,  // 162: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	99,  // 163: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	101, // 164: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	103, // 165: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	105, // 166: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	107, // 167: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	109, // 168: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	112, // 169: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	114, // 170: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	117, // 171: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	119, // 172: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	121, // 173: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	123, // 174: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	126, // 175: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	128, // 176: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	130, // 177: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	132, // 178: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	135, // 179: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	137, // 180: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	139, // 181: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	141, // 182: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	143, // 183: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	145, // 184: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	147, // 185: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	149, // 186: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	152, // 187: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	58,  // 188: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	54,  // 189: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	56,  // 190: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	60,  // 191: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	62,  // 192: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	64,  // 193: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	67,  // 194: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	160, // 195: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	154, // 196: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	156, // 197: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	158, // 198: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	135, // [135:199] is the sub-list for method output_type
+	71,  // [71:135] is the sub-list for method input_type
+	71,  // [71:71] is the sub-list for extension type_name
+	71,  // [71:71] is the sub-list for extension extendee
+	0,   // [0:71] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -10585,7 +10992,7 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   159,
+			NumMessages:   165,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -81,6 +81,13 @@ const (
 	ChatServiceCompareProcedure = "/tertulia.v1.ChatService/Compare"
 	// ChatServiceSetVerifiedProcedure is the fully-qualified name of the ChatService's SetVerified RPC.
 	ChatServiceSetVerifiedProcedure = "/tertulia.v1.ChatService/SetVerified"
+	// ChatServiceSetBlockedProcedure is the fully-qualified name of the ChatService's SetBlocked RPC.
+	ChatServiceSetBlockedProcedure = "/tertulia.v1.ChatService/SetBlocked"
+	// ChatServiceOpenDirectProcedure is the fully-qualified name of the ChatService's OpenDirect RPC.
+	ChatServiceOpenDirectProcedure = "/tertulia.v1.ChatService/OpenDirect"
+	// ChatServiceAnswerRequestProcedure is the fully-qualified name of the ChatService's AnswerRequest
+	// RPC.
+	ChatServiceAnswerRequestProcedure = "/tertulia.v1.ChatService/AnswerRequest"
 	// ChatServiceRoomsProcedure is the fully-qualified name of the ChatService's Rooms RPC.
 	ChatServiceRoomsProcedure = "/tertulia.v1.ChatService/Rooms"
 	// ChatServiceRoomProcedure is the fully-qualified name of the ChatService's Room RPC.
@@ -228,6 +235,13 @@ type ChatServiceClient interface {
 	Compare(context.Context, *connect.Request[v1.CompareRequest]) (*connect.Response[v1.CompareResponse], error)
 	// SetVerified notes that the codes were compared and match. It stays on the node.
 	SetVerified(context.Context, *connect.Request[v1.SetVerifiedRequest]) (*connect.Response[v1.SetVerifiedResponse], error)
+	// SetBlocked blocks a person, or ends that. The person is not told.
+	SetBlocked(context.Context, *connect.Request[v1.SetBlockedRequest]) (*connect.Response[v1.SetBlockedResponse], error)
+	// OpenDirect returns the conversation with one person, or one's notes, and begins it if
+	// there is none. One can write there at once.
+	OpenDirect(context.Context, *connect.Request[v1.OpenDirectRequest]) (*connect.Response[v1.OpenDirectResponse], error)
+	// AnswerRequest accepts or refuses a room that waits with the reason "request".
+	AnswerRequest(context.Context, *connect.Request[v1.AnswerRequestRequest]) (*connect.Response[v1.AnswerRequestResponse], error)
 	// Rooms lists the rooms of the node.
 	Rooms(context.Context, *connect.Request[v1.RoomsRequest]) (*connect.Response[v1.RoomsResponse], error)
 	// Room finds one room.
@@ -436,6 +450,24 @@ func NewChatServiceClient(httpClient connect.HTTPClient, baseURL string, opts ..
 			httpClient,
 			baseURL+ChatServiceSetVerifiedProcedure,
 			connect.WithSchema(chatServiceMethods.ByName("SetVerified")),
+			connect.WithClientOptions(opts...),
+		),
+		setBlocked: connect.NewClient[v1.SetBlockedRequest, v1.SetBlockedResponse](
+			httpClient,
+			baseURL+ChatServiceSetBlockedProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("SetBlocked")),
+			connect.WithClientOptions(opts...),
+		),
+		openDirect: connect.NewClient[v1.OpenDirectRequest, v1.OpenDirectResponse](
+			httpClient,
+			baseURL+ChatServiceOpenDirectProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("OpenDirect")),
+			connect.WithClientOptions(opts...),
+		),
+		answerRequest: connect.NewClient[v1.AnswerRequestRequest, v1.AnswerRequestResponse](
+			httpClient,
+			baseURL+ChatServiceAnswerRequestProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("AnswerRequest")),
 			connect.WithClientOptions(opts...),
 		),
 		rooms: connect.NewClient[v1.RoomsRequest, v1.RoomsResponse](
@@ -724,6 +756,9 @@ type chatServiceClient struct {
 	members         *connect.Client[v1.MembersRequest, v1.MembersResponse]
 	compare         *connect.Client[v1.CompareRequest, v1.CompareResponse]
 	setVerified     *connect.Client[v1.SetVerifiedRequest, v1.SetVerifiedResponse]
+	setBlocked      *connect.Client[v1.SetBlockedRequest, v1.SetBlockedResponse]
+	openDirect      *connect.Client[v1.OpenDirectRequest, v1.OpenDirectResponse]
+	answerRequest   *connect.Client[v1.AnswerRequestRequest, v1.AnswerRequestResponse]
 	rooms           *connect.Client[v1.RoomsRequest, v1.RoomsResponse]
 	room            *connect.Client[v1.RoomRequest, v1.RoomResponse]
 	createRoom      *connect.Client[v1.CreateRoomRequest, v1.CreateRoomResponse]
@@ -853,6 +888,21 @@ func (c *chatServiceClient) Compare(ctx context.Context, req *connect.Request[v1
 // SetVerified calls tertulia.v1.ChatService.SetVerified.
 func (c *chatServiceClient) SetVerified(ctx context.Context, req *connect.Request[v1.SetVerifiedRequest]) (*connect.Response[v1.SetVerifiedResponse], error) {
 	return c.setVerified.CallUnary(ctx, req)
+}
+
+// SetBlocked calls tertulia.v1.ChatService.SetBlocked.
+func (c *chatServiceClient) SetBlocked(ctx context.Context, req *connect.Request[v1.SetBlockedRequest]) (*connect.Response[v1.SetBlockedResponse], error) {
+	return c.setBlocked.CallUnary(ctx, req)
+}
+
+// OpenDirect calls tertulia.v1.ChatService.OpenDirect.
+func (c *chatServiceClient) OpenDirect(ctx context.Context, req *connect.Request[v1.OpenDirectRequest]) (*connect.Response[v1.OpenDirectResponse], error) {
+	return c.openDirect.CallUnary(ctx, req)
+}
+
+// AnswerRequest calls tertulia.v1.ChatService.AnswerRequest.
+func (c *chatServiceClient) AnswerRequest(ctx context.Context, req *connect.Request[v1.AnswerRequestRequest]) (*connect.Response[v1.AnswerRequestResponse], error) {
+	return c.answerRequest.CallUnary(ctx, req)
 }
 
 // Rooms calls tertulia.v1.ChatService.Rooms.
@@ -1124,6 +1174,13 @@ type ChatServiceHandler interface {
 	Compare(context.Context, *connect.Request[v1.CompareRequest]) (*connect.Response[v1.CompareResponse], error)
 	// SetVerified notes that the codes were compared and match. It stays on the node.
 	SetVerified(context.Context, *connect.Request[v1.SetVerifiedRequest]) (*connect.Response[v1.SetVerifiedResponse], error)
+	// SetBlocked blocks a person, or ends that. The person is not told.
+	SetBlocked(context.Context, *connect.Request[v1.SetBlockedRequest]) (*connect.Response[v1.SetBlockedResponse], error)
+	// OpenDirect returns the conversation with one person, or one's notes, and begins it if
+	// there is none. One can write there at once.
+	OpenDirect(context.Context, *connect.Request[v1.OpenDirectRequest]) (*connect.Response[v1.OpenDirectResponse], error)
+	// AnswerRequest accepts or refuses a room that waits with the reason "request".
+	AnswerRequest(context.Context, *connect.Request[v1.AnswerRequestRequest]) (*connect.Response[v1.AnswerRequestResponse], error)
 	// Rooms lists the rooms of the node.
 	Rooms(context.Context, *connect.Request[v1.RoomsRequest]) (*connect.Response[v1.RoomsResponse], error)
 	// Room finds one room.
@@ -1328,6 +1385,24 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 		ChatServiceSetVerifiedProcedure,
 		svc.SetVerified,
 		connect.WithSchema(chatServiceMethods.ByName("SetVerified")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceSetBlockedHandler := connect.NewUnaryHandler(
+		ChatServiceSetBlockedProcedure,
+		svc.SetBlocked,
+		connect.WithSchema(chatServiceMethods.ByName("SetBlocked")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceOpenDirectHandler := connect.NewUnaryHandler(
+		ChatServiceOpenDirectProcedure,
+		svc.OpenDirect,
+		connect.WithSchema(chatServiceMethods.ByName("OpenDirect")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceAnswerRequestHandler := connect.NewUnaryHandler(
+		ChatServiceAnswerRequestProcedure,
+		svc.AnswerRequest,
+		connect.WithSchema(chatServiceMethods.ByName("AnswerRequest")),
 		connect.WithHandlerOptions(opts...),
 	)
 	chatServiceRoomsHandler := connect.NewUnaryHandler(
@@ -1630,6 +1705,12 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 			chatServiceCompareHandler.ServeHTTP(w, r)
 		case ChatServiceSetVerifiedProcedure:
 			chatServiceSetVerifiedHandler.ServeHTTP(w, r)
+		case ChatServiceSetBlockedProcedure:
+			chatServiceSetBlockedHandler.ServeHTTP(w, r)
+		case ChatServiceOpenDirectProcedure:
+			chatServiceOpenDirectHandler.ServeHTTP(w, r)
+		case ChatServiceAnswerRequestProcedure:
+			chatServiceAnswerRequestHandler.ServeHTTP(w, r)
 		case ChatServiceRoomsProcedure:
 			chatServiceRoomsHandler.ServeHTTP(w, r)
 		case ChatServiceRoomProcedure:
@@ -1793,6 +1874,18 @@ func (UnimplementedChatServiceHandler) Compare(context.Context, *connect.Request
 
 func (UnimplementedChatServiceHandler) SetVerified(context.Context, *connect.Request[v1.SetVerifiedRequest]) (*connect.Response[v1.SetVerifiedResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.SetVerified is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) SetBlocked(context.Context, *connect.Request[v1.SetBlockedRequest]) (*connect.Response[v1.SetBlockedResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.SetBlocked is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) OpenDirect(context.Context, *connect.Request[v1.OpenDirectRequest]) (*connect.Response[v1.OpenDirectResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.OpenDirect is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) AnswerRequest(context.Context, *connect.Request[v1.AnswerRequestRequest]) (*connect.Response[v1.AnswerRequestResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.AnswerRequest is not implemented"))
 }
 
 func (UnimplementedChatServiceHandler) Rooms(context.Context, *connect.Request[v1.RoomsRequest]) (*connect.Response[v1.RoomsResponse], error) {

@@ -1,0 +1,193 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+	"tertulia/p2p/wire"
+)
+
+// acquainted is a party in which everybody knows the person of each node, who has its name.
+func acquainted(t *testing.T, names ...string) []*rig {
+	t.Helper()
+	nodes := party(t, names...)
+	for i, r := range nodes {
+		r.succeeds(r.SetUsername(t.Context(), names[i]))
+	}
+	for _, r := range nodes {
+		r.until("all are known", func() bool { return len(r.inner().view.Load().authors) == len(nodes) })
+	}
+	return nodes
+}
+
+// writeTo says a text to a person, and returns the ids of the room and of the message.
+func (r *rig) writeTo(person, text string) (room, id string) {
+	r.t.Helper()
+	room = must(r.OpenDirect(r.t.Context(), "", "", person))(r.t).ID
+	return room, must(r.Send(r.t.Context(), chat.Draft{Room: room, Text: text}))(r.t).ID
+}
+
+// untilDirect waits until a room waits for a reason, and its page has these texts in any order, and no other line.
+func (r *rig) untilDirect(ref string, reason chat.WaitReason, texts ...string) (room chat.Room) {
+	r.t.Helper()
+	slices.Sort(texts)
+	r.until(ref+" has its texts, and waits for: "+string(reason), func() bool {
+		room, _ = r.Room(r.t.Context(), ref)
+		page, _ := r.Page(r.t.Context(), chat.PageQuery{Room: ref})
+		var got []string
+		for _, m := range page.Messages {
+			got = append(got, m.Text)
+		}
+		slices.Sort(got)
+		return room.State == chat.Joined && room.Waiting.Reason == reason && slices.Equal(got, texts)
+	})
+	return room
+}
+
+// takes reports whether a node takes a new request that a device makes in the name of a person.
+func (r *rig) takes(device, person *rig, salt byte) bool {
+	from, _ := person.profile()
+	to, _ := r.profile()
+	g := ordering.Genesis{Name: "x", NodeName: "x", Mode: ordering.Lamport, Salt: [ordering.SaltSize]byte{salt}, Pair: ordering.Pair{From: from.person, To: to.person}}
+	run := core.Found(device.origin(), device.id.key, g, time.Now()).Run()
+	return handler{r.Node}.ServeDirect(r.t.Context(), device.device(), wire.DirectRequest{Genesis: run}).Taken
+}
+
+func TestADirectRequestOutlivesRestartsAndWaitsForAYes(t *testing.T) {
+	t.Parallel()
+	nodes, ctx := acquainted(t, "Ana", "Bob", "Eve"), t.Context()
+	ana, bob, eve := nodes[0], nodes[1], nodes[2]
+	bob.stop()
+	id, _ := ana.writeTo("Bob", "oi")
+	ana.stop()
+	bob = bob.again()
+	events := bob.Events(ctx)
+	ana = ana.again()
+	for e, ok := within(events); e.Type != chat.EventRequest; e, ok = within(events) {
+		if !ok {
+			t.Fatal("no event tells of the request")
+		}
+	}
+	bob.stop()
+	bob = bob.again()
+	if room := bob.untilDirect("Ana", chat.WaitRequest, "oi"); room.ID != id || room.Unread != 1 {
+		t.Errorf("the request is %+v", room)
+	}
+	ana.untilDirect("Bob", chat.WaitConsent, "oi")
+	bob.succeeds(bob.AnswerRequest(ctx, id, true))
+	bob.writeTo("Ana", "olá")
+	if room := ana.untilDirect("Bob", "", "oi", "olá"); room.ID != id || room.Admin || room.Outsiders != nil || len(eve.all()) != 1 {
+		t.Errorf("the room is %+v, and Eve has %d", room, len(eve.all()))
+	}
+	bob.until("all is final", func() bool { return bob.state(id).Last.State == chat.Final })
+
+	_, err := ana.Invite(ctx, chat.InviteOptions{Room: id})
+	wantCode(t, err, chat.CodeForbidden)
+	wantCode(t, ana.RenameRoom(ctx, id, "x"), chat.CodeForbidden)
+	r, third := ana.all()[1], joiner{device: eve.device(), invite: ordering.InviteKey{1}, node: "Eve"}
+	if r.askToAdmit(ctx, third).Refused == "" {
+		t.Fatal("Eve is admitted")
+	}
+	ana.succeeds(r.outbox.sayAndWait(ctx, act(ordering.KindInvite, ordering.Invite{Key: third.invite}.Encode(), nil))) // as a changed program could
+	r.askToAdmit(ctx, third)
+	bob.until("Eve is named", func() bool { return slices.Equal(bob.state(id).Outsiders, []string{"Eve"}) })
+}
+
+func TestTwoDirectRequestsThatCrossBecomeOneConversation(t *testing.T) {
+	t.Parallel()
+	nodes := acquainted(t, "Ana", "Bob")
+	var rooms [2]string
+	nodes[1].stop()
+	for i, to := range []string{"Bob", "Ana"} {
+		var id string
+		rooms[i], id = nodes[i].writeTo(to, "typo")
+		must(nodes[i].Send(t.Context(), chat.Draft{Room: rooms[i], Kind: chat.KindEdited, ReplyTo: id, Text: "to " + to}))(t)
+		if i == 0 {
+			nodes[0].stop()
+		}
+		nodes[1-i] = nodes[1-i].again()
+	}
+	nodes[0].untilDirect("Bob", "", "to Ana", "to Bob") // the name would be ambiguous with two
+	nodes[1].untilDirect("Ana", "", "to Ana", "to Bob")
+	for i, r := range nodes {
+		must(r.Send(t.Context(), chat.Draft{Room: rooms[i], Text: "late"}))(t)
+	}
+	nodes[0].untilDirect(min(rooms[0], rooms[1]), "", "to Ana", "to Bob", "late", "late")
+}
+
+func TestDirectRequestsCanBeRefusedAndNotForgedOrHeapedUp(t *testing.T) {
+	t.Parallel()
+	nodes := acquainted(t, "Ana", "Bob", "Eve")
+	ana, bob, eve := nodes[0], nodes[1], nodes[2]
+	if bob.takes(eve, ana, 0) {
+		t.Error("Eve asks as Ana")
+	}
+	for i := range byte(maxUnansweredDevice + 1) {
+		if got := bob.takes(eve, eve, i); got != (i < maxUnansweredDevice) {
+			t.Errorf("request %d is taken: %t", i, got)
+		}
+	}
+	id, _ := ana.writeTo("Bob", "oi")
+	bob.untilDirect(id, chat.WaitRequest, "oi")
+	bob.succeeds(bob.AnswerRequest(t.Context(), id, false))
+	ana.untilDirect(id, chat.WaitOver, "oi")
+	if bob.takes(ana, ana, 0) {
+		t.Error("Ana asks again at once")
+	}
+	bob.writeTo("Ana", "sorry")
+	ana.untilDirect("Bob", "", "sorry")
+}
+
+func TestABlockedPersonIsNotHeardInDirectOrInGroups(t *testing.T) {
+	t.Parallel()
+	nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()
+	ana, bob := nodes[0], nodes[1]
+	bob.succeeds(bob.SetVerified(ctx, lobby, "Ana", true))
+	id, _ := ana.writeTo("Bob", "oi")
+	ana.untilDirect(id, "", "oi") // nobody was asked
+	bob.untilDirect(id, "", "oi")
+	bob.succeeds(bob.SetBlocked(ctx, "", "Ana", true))
+	ana.writeTo("Bob", "hey")
+	if m := bob.untilShown(ana.say("all").ID); !m.Blocked || bob.state(lobby).Unread != 0 {
+		t.Errorf("blocked: %t, unread: %d", m.Blocked, bob.state(lobby).Unread)
+	}
+	bob.stop()
+	bob = bob.again()
+	bob.untilShown(ana.say("again").ID)
+	bob.untilDirect(id, chat.WaitBlocked, "oi")
+	if bob.takes(ana, ana, 0) {
+		t.Error("Ana can ask")
+	}
+	bob.succeeds(bob.SetBlocked(ctx, "", "Ana", false))
+	bob.untilDirect(id, "", "oi", "hey")
+}
+
+func TestGuestsLearnNothingOfDirectRoomsOrNotes(t *testing.T) {
+	t.Parallel()
+	ana := acquainted(t, "Ana")[0]
+	guest := chat.WithGuest(t.Context(), &chat.Guest{})
+	changes, events := ana.Changes(guest), ana.Events(guest)
+	ana.say("secret of all")
+	id, _ := ana.writeTo("", "secret")
+	ana.writeTo("Ana", "more")
+	ana.untilDirect(chat.NotesName, "", "secret", "more")
+	_, err := ana.Page(guest, chat.PageQuery{Room: id})
+	wantCode(t, err, chat.CodeNotFound)
+	hits := must(ana.Search(guest, chat.SearchQuery{Text: "secret", Limit: 1}))(t)
+	if len(hits) != 1 || hits[0].RoomID == id || len(must(ana.Rooms(guest))(t)) != 1 || len(must(ana.Status(guest))(t).Rooms) != 1 {
+		t.Errorf("a guest sees the notes; found: %+v", hits)
+	}
+	ana.stop()
+	if _, told := (<-changes).Rooms[id]; told {
+		t.Error("a guest is told of changes")
+	}
+	for e := range events {
+		if e.RoomID == id {
+			t.Errorf("a guest is told: %+v", e)
+		}
+	}
+}

@@ -1,0 +1,105 @@
+package node
+
+import (
+	"cmp"
+	"context"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Two people who ask each other at once have made two rooms. The one that was never delivered is given
+// up, and what its person wrote there is said again in the other. Client ids make it harmless to do that twice.
+
+// The Reason of a room that was left for that.
+const (
+	reasonMerging = "merging" // its last messages may not be in the other room yet
+	reasonMerged  = "merged"
+)
+
+func (v *roomView) merged() bool {
+	return v.meta.State == stateLeft && (v.meta.Reason == reasonMerging || v.meta.Reason == reasonMerged)
+}
+
+// merge gives up a room if another one has taken its place.
+func (ds *directs) merge(ctx context.Context, r *room) error {
+	v := r.view.Load()
+	if !v.private() || v.meta.Reason != reasonMerging && (v.room.State != chat.Joined || ds.delivered(v)) {
+		return nil
+	}
+	to := ds.between(v.pair.own, v.pair.other)
+	if to == nil || to == r || to.view.Load().room.State != chat.Joined {
+		return nil
+	}
+	for _, reason := range []string{reasonMerging, reasonMerged} { // the second round is for what was written during the first
+		if err := r.sayAllIn(ctx, to); err != nil {
+			return err
+		}
+		err := r.do(ctx, func() error {
+			r.meta.State, r.meta.Reason = stateLeft, reason
+			return r.saveMeta()
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// successor returns the id of the room that has taken the place of the one with the id ref; else ref.
+func (ds *directs) successor(ref string) string {
+	for _, r := range ds.n.all() {
+		if v := r.view.Load(); v.merged() && v.room.ID == ref {
+			if to := ds.between(v.pair.own, v.pair.other); to != nil {
+				return to.id.String()
+			}
+		}
+	}
+	return ref
+}
+
+// sayAllIn says the messages of r in another room, with what changes them.
+func (r *room) sayAllIn(ctx context.Context, to *room) error {
+	copies := make(map[ordering.EntryID]*ordering.EntryID)
+	for after := uint64(0); ; {
+		rows, err := r.n.store.Since(ctx, r.id, after, chat.MaxPage)
+		if err != nil || len(rows) == 0 {
+			return err
+		}
+		for i := range rows {
+			if err := r.sayIn(ctx, to, &rows[i], copies); err != nil {
+				return err
+			}
+			after = rows[i].Arrival
+		}
+	}
+}
+
+// sayIn says one line in another room, and notes its id there in copies.
+func (r *room) sayIn(ctx context.Context, to *room, row *storage.Row, copies map[ordering.EntryID]*ordering.EntryID) error {
+	e, _, err := r.n.store.Entry(ctx, r.id, row.ID)
+	if err != nil {
+		return err
+	}
+	key, own := r.n.keyOf(row.ClientKey)
+	p, _ := r.keys.ring.read(e) // nil if it was erased
+	if !own || p == nil {
+		return nil
+	}
+	if p.ReplyTo != nil {
+		p.ReplyTo = copies[*p.ReplyTo]
+	}
+	if !e.Kind.Said() && p.ReplyTo == nil {
+		return nil
+	}
+	s := to.person(key, e.Kind, row.ClientID, *p)
+	s.WallMS = e.WallMS
+	failed := to.outbox.sayAndWait(ctx, s)
+	said, found, err := r.n.store.Client(ctx, to.id, row.ClientKey, row.ClientID)
+	if !found {
+		return cmp.Or(failed, err)
+	}
+	copies[row.ID] = &said.ID
+	return nil
+}
