@@ -21,6 +21,7 @@ import (
 	"tertulia/cli"
 	"tertulia/client"
 	"tertulia/desktop"
+	"tertulia/desktop/clipboard"
 	"tertulia/storage/backup"
 	"tertulia/storage/datakey"
 	"tertulia/ui"
@@ -59,7 +60,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 	}
 	a := newApp()
 	var restored atomic.Bool
-	win, err := ui.New(a, ui.Config{
+	config := ui.Config{
 		Source:       first,
 		Settings:     settings.Value,
 		Trouble:      cmp.Or(settings.Trouble, trouble, lost),
@@ -104,7 +105,11 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		Version: w.Version,
 		Commit:  w.Commit,
 		Dir:     w.Dir,
-	})
+	}
+	if !native {
+		config.Paste, config.CopyPicture = clipboard.Paste, clipboard.CopyPicture
+	}
+	win, err := ui.New(a, config)
 	if err != nil {
 		return err
 	}

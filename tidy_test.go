@@ -47,6 +47,7 @@ var reserved = []struct {
 	{"Raft", []string{"go.etcd.io/raft"}, []string{"ordering/control"}},
 	{"the command line", []string{"github.com/spf13/"}, []string{"cli"}},
 	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop"}},
+	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop/clipboard"}},
 }
 
 // generated code of schemas may be imported by those who may import protobuf.

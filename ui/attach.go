@@ -3,8 +3,9 @@ package ui
 import (
 	"context"
 	"errors"
-	"os"
-	"path/filepath"
+	"log/slog"
+	"strings"
+	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/dialog"
@@ -12,149 +13,120 @@ import (
 	"tertulia/chat"
 )
 
-// Files come by the clip beside the composer, or are dropped on the window. A click on a file fetches it, or
-// saves it if it is here.
+// Files are chosen by the clip beside the composer, dropped on the window, or pasted. All three lead to a sendSheet.
 
-// chipFile stands for the file of a message among its reactions.
-const chipFile = "file"
-
-// fileText says in a message which file comes with it. The name is left out where it is the text of the message.
-func fileText(f *chat.File, named bool) string {
-	text := textOfSize(int(f.Size))
-	if f.Size >= 10<<20 {
-		text = count(uint64(f.Size>>20)) + " MB"
-	}
-	if !named {
-		text = f.Name + " · " + text
-	}
-	switch f.State {
-	case chat.FileComing:
-		return "… " + text + " · " + count(uint64(100*f.Here/max(f.Size, 1))) + " %"
-	case chat.FileElsewhere, chat.FileFailed:
-		return "↓ " + text
-	case chat.FileHere:
-	}
-	return "📎 " + text
+// askFile lets a person choose a file.
+func askFile(win fyne.Window, chosen func(path string)) {
+	d := dialog.NewFileOpen(func(file fyne.URIReadCloser, err error) {
+		uncover(win.Canvas())
+		if err == nil && file != nil {
+			file.Close()
+			chosen(file.URI().Path())
+		}
+	}, win)
+	d.Show()
+	d.Resize(fyne.NewSize(min(win.Canvas().Size().Width-32, 820), min(win.Canvas().Size().Height-32, 560)))
 }
 
 func (w *Window) chooseFile() {
-	dialog.ShowFileOpen(func(chosen fyne.URIReadCloser, err error) {
-		if err == nil && chosen != nil {
-			chosen.Close()
-			w.sendFile(chosen.URI().Path())
-		}
-	}, w.win)
+	if w.takesFiles() {
+		askFile(w.win, func(path string) { w.attachPaths([]string{path}) })
+	}
 }
 
-// dropped sends what was dropped on the window into the open room.
 func (w *Window) dropped(_ fyne.Position, files []fyne.URI) {
-	if w.covered() || w.composer.Disabled() || !w.atRoom() {
+	paths := make([]string, len(files))
+	for i, f := range files {
+		paths[i] = f.Path()
+	}
+	w.attachPaths(paths)
+}
+
+// paste offers to send the files or the picture in the clipboard. If it has neither, its text goes to a field.
+// Ordinary text does so at once, before the next key.
+func (w *Window) paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
+	text := from.Content()
+	if !utf8.ValidString(text) { // some programs give a picture when they are asked for text
+		text = ""
+	}
+	asText := func() { field(&fyne.ShortcutPaste{Clipboard: &draftClip{text}}) }
+	if w.config.Paste == nil || text != "" && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "file:") {
+		asText()
 		return
 	}
-	for _, f := range files {
-		w.sendFile(f.Path())
-	}
-}
-
-func (w *Window) sendFile(path string) {
-	d := chat.Draft{Room: w.shown.room, Username: w.shown.view.Username}
-	node := w.loop.node
-	w.loop.act(func(ctx context.Context) error {
-		file, err := os.Open(path)
-		if err != nil {
-			return err
-		}
-		defer file.Close()
-		info, err := file.Stat()
-		switch {
-		case err != nil:
-			return err
-		case info.IsDir():
-			return errFolder
-		case info.Size() > maxFile:
-			return errTooLarge
-		}
-		if d.File, err = node.AddFile(ctx, filepath.Base(path), file, chat.FileOptions{}); err == nil {
-			_, err = node.Send(ctx, d)
-		}
+	var paths []string
+	var picture []byte
+	w.loop.act(func(context.Context) (err error) {
+		paths, picture, err = w.config.Paste()
 		return err
 	}, func(err error) {
-		_, ofFile := errors.AsType[*os.PathError](err)
 		switch {
-		case errors.Is(err, errTooLarge):
-			w.notice.say(tr(textFileTooLarge), visibleLine(path))
-		case ofFile || errors.Is(err, errFolder):
-			w.notice.say(tr(textFileUnread), visibleLine(path))
-		case err != nil:
-			w.notice.fail(err)
+		case err != nil && text == "":
+			slog.Warn("clipboard not read", "err", err)
+			w.notice.say(tr(textPasteFailed), tr(textTryAgain))
+		case len(paths) > 0:
+			w.attachPaths(paths)
+		case len(picture) > 0:
+			w.attach([]*upload{pastedUpload(picture, w.loop.now())}, nil)
+		default:
+			asText()
 		}
 	})
 }
 
-// maxFile is how many bytes a file has at most.
-const maxFile = 1 << 30
-
-var (
-	errFolder   = errors.New("ui: a folder")
-	errTooLarge = errors.New("ui: too large")
-)
-
-// openFile fetches the file of a message, or shows or saves it if it is here.
-func (w *Window) openFile(m *chat.Message) {
-	room, id, f, node := w.shown.room, m.ID, m.File, w.loop.node
-	if f.State != chat.FileHere {
-		w.loop.act(func(ctx context.Context) error { return node.FetchFile(ctx, room, id) }, func(err error) {
-			if err != nil {
-				w.notice.fail(err)
+func (w *Window) attachPaths(paths []string) {
+	fetch(w.loop, func(context.Context) (files []*upload, refused error) { // a disk may be slow
+		for _, path := range paths[:min(len(paths), maxUploads+1)] {
+			u, err := fileUpload(path)
+			if refused = errors.Join(refused, err); err == nil {
+				files = append(files, u)
 			}
-		})
-		return
-	}
-	if isPicture(f) {
-		w.showPicture(m)
-		return
-	}
-	w.saveFile(m)
+		}
+		return files, refused
+	}, w.attach)
 }
 
-// saveFile saves the file of a message among the downloads.
-func (w *Window) saveFile(m *chat.Message) {
-	room, id, f, node := w.shown.room, m.ID, m.File, w.loop.node
-	fetch(w.loop, func(ctx context.Context) (string, error) {
-		to, err := newDownload(f.Name)
-		if err != nil {
-			return "", err
-		}
-		if err = errors.Join(node.ReadFile(ctx, room, id, to), to.Close()); err != nil {
-			os.Remove(to.Name())
-		}
-		return to.Name(), err
-	}, func(path string, err error) {
-		if err != nil {
-			w.notice.fail(err)
+func (w *Window) takesFiles() bool { return w.sending != nil || w.atRoom() && !w.composer.Disabled() }
+
+// attach adds files to those that are about to be sent, and tells of others that were refused.
+func (w *Window) attach(files []*upload, refused error) {
+	if !w.takesFiles() {
+		return
+	}
+	if w.sending == nil && len(files) == 0 {
+		failUpload(w.notice, refused)
+		return
+	}
+	if w.sending == nil {
+		w.beginSending()
+	}
+	w.sending.add(files)
+	failUpload(w.sending.notice, refused)
+}
+
+// beginSending opens the sheet. What is being written becomes the caption, and stays if nothing is sent.
+func (w *Window) beginSending() {
+	d, was := chat.Draft{Room: w.shown.room, Username: w.shown.view.Username}, w.draft()
+	if !was.reply.edits {
+		d.Text, d.ReplyTo = was.text, was.reply.id
+	}
+	s := newSendSheet(w.win, w.loop, d)
+	s.more.OnTapped, s.caption.OnPaste = w.chooseFile, w.paste
+	s.OnSent = func() {
+		if w.shown.room != d.Room {
 			return
 		}
-		w.dialogs.showSaved(tr(textFileSaved), path, tr(textFileCareful))
-	})
-}
-
-// newDownload makes a file among the downloads of the person, under a name that no other has.
-func newDownload(name string) (*os.File, error) {
-	home, err := os.UserHomeDir()
-	if err != nil {
-		return nil, err
-	}
-	folder := filepath.Join(home, "Downloads")
-	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
-		folder = home
-	}
-	end := filepath.Ext(name)
-	stem := name[:len(name)-len(end)]
-	for n := 1; ; n++ {
-		f, err := os.OpenFile(filepath.Join(folder, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-		if !errors.Is(err, os.ErrExist) {
-			return f, err
+		if !was.reply.edits && w.composer.Text == was.text {
+			w.composer.SetText("")
+			w.answer(quote{})
 		}
-		name = stem + " (" + count(uint64(n)) + ")" + end
+		w.loop.ask(want{kind: wantAnswer})
+		w.loop.ask(want{kind: wantNewest})
 	}
+	s.OnHide = func() {
+		s.stop()
+		w.sending = nil
+	}
+	w.sending = s
+	s.show()
 }

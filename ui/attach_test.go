@@ -1,89 +1,151 @@
 package ui
 
 import (
-	"bytes"
-	"encoding/binary"
-	"hash/crc32"
-	"image"
-	"image/jpeg"
-	"image/png"
+	"context"
+	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/storage"
+	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
 )
 
-func TestADroppedFileIsSentAndAClickSavesIt(t *testing.T) {
-	home := t.TempDir()
-	t.Setenv("HOME", home)
-	t.Setenv("USERPROFILE", home)
-	n, s := inRooms(t)
-	path := filepath.Join(home, "plan.txt")
+// gallery is a node with one room. All its files have the same bytes.
+type gallery struct {
+	*fakeNode
+	file []byte
+}
+
+func (g *gallery) ReadFile(_ context.Context, _, _ string, w io.Writer) error {
+	_, err := w.Write(g.file)
+	return err
+}
+
+// AddFile takes a file called "slow" until it is stopped.
+func (g *gallery) AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error) {
+	id, err := g.fakeNode.AddFile(ctx, fmt.Sprint(name, " ", o.KeepMetadata), file, o)
+	if name == "slow" {
+		<-ctx.Done()
+		err = g.do("stopped", func() {})
+	}
+	return id, err
+}
+
+// inGallery is a window with so many messages, of which some have a file.
+func inGallery(t *testing.T, count int, file []byte, files map[int]chat.File) (*fakeNode, *stage) {
+	t.Helper()
+	n := newFakeNode()
+	lobby(n, count)
+	for i, f := range files {
+		n.messages[n.view.Rooms[0].ID][i].File = &f
+	}
+	s := newStage(t, &gallery{n, file})
+	s.until("the messages", func() bool { return len(s.win.list.rows) > 0 })
+	return n, s
+}
+
+func tempFile(t *testing.T, name string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), name)
 	if err := os.WriteFile(path, []byte("at eight"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	last := func() *chat.Message { return &s.win.shown.messages[len(s.win.shown.messages)-1] }
-	s.win.dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(path)})
-	s.until("it is there", func() bool { return last().File != nil && last().File.Name == "plan.txt" })
-	r := s.win.list.rows[s.win.list.find(last().ID)]
-	if r.body != "plan.txt" || !strings.Contains(r.file, "1 KB") {
-		t.Errorf("the row says %q, %q", r.body, r.file)
-	}
-	s.win.react(last().ID, chipFile)
-	s.until("it is saved", s.sheetOpen)
-	if got, err := os.ReadFile(filepath.Join(home, "plan (1).txt")); err != nil || string(got) != "file of "+last().ID {
-		t.Errorf("saved %q, %v", got, err)
-	}
-	s.closeSheets()
-	last().File.State = chat.FileElsewhere
-	s.win.react(last().ID, chipFile)
-	s.said(n, "fetch file", "fetch file "+last().ID)
-	s.win.dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(home)})
-	s.until("it says that a folder is no file", func() bool { return s.win.notice.root.Visible() })
+	return path
 }
 
-func TestAPictureStandsInItsFrameAndWhatIsNoneDoesNotHarm(t *testing.T) {
-	var file bytes.Buffer
-	if err := jpeg.Encode(&file, image.NewGray(image.Rect(0, 0, 900, 300)), nil); err != nil {
-		t.Fatal(err)
+func (s *stage) untilAttached(files int) *sendSheet {
+	s.t.Helper()
+	s.until("the files in the sheet", func() bool { return s.win.sending != nil && len(s.win.sending.files) == files })
+	return s.win.sending
+}
+
+func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
+	n, s := inGallery(t, 3, nil, nil)
+	test.Type(s.win.composer, "look")
+	s.win.dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(tempFile(t, "a.txt")), storage.NewFileURI(t.TempDir()), storage.NewFileURI(tempFile(t, "b.txt"))})
+	sheet := s.untilAttached(2)
+	if !strings.Contains(s.words(), textFileIsFolder) || sheet.metadata.Visible() {
+		t.Errorf("the sheet says %q", s.words())
 	}
-	p, err := decodePicture(file.Bytes(), smallShown)
-	if err != nil || p.Bounds().Dx() != smallShown || p.Bounds().Dy() != smallShown/3 {
-		t.Errorf("%v, %v", p.Bounds(), err)
+	copied := photo(t, 90, 60)
+	s.win.config.Paste = func() ([]string, []byte, error) { return nil, copied, nil }
+	sheet.caption.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &draftClip{}})
+	pasted := s.untilAttached(3).files[2]
+	s.until("its preview", func() bool { p, _ := sheet.previews.get(pasted); return p != nil })
+	test.Tap(onTop[*button](s)[0]) // removes the first
+	test.Tap(sheet.metadata)
+	test.Type(sheet.caption, "!")
+	press(sheet.caption, fyne.KeyReturn)
+	s.until("the sheet is gone", func() bool { return !s.win.covered() })
+	s.said(n, "add file", "add file b.txt true", "add file "+pasted.Name+" true")
+	s.said(n, "send", "send look!", "send ")
+	if s.win.composer.Text != "" {
+		t.Errorf("the composer still has %q", s.win.composer.Text)
 	}
-	onItsSide := slices.Concat(file.Bytes()[:2], []byte("\xff\xe1\x00\x22Exif\x00\x00MM\x00\x2a\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00\x06\x00\x00\x00\x00\x00\x00"), file.Bytes()[2:])
-	if p, err = decodePicture(onItsSide, smallShown); err != nil || p.Bounds().Dy() != smallShown {
-		t.Errorf("on its side: %v, %v", p, err)
+}
+
+func TestAFileThatFailsStaysInTheSheetAndCancelSendsNothing(t *testing.T) {
+	n, s := inGallery(t, 3, nil, nil)
+	test.Type(s.win.composer, "look")
+	gone := tempFile(t, "gone")
+	s.win.attachPaths([]string{gone, tempFile(t, "slow")})
+	sheet := s.untilAttached(2)
+	os.Remove(gone)
+	s.press(textSend)
+	s.until("the reason", func() bool { return strings.Contains(s.words(), textFileUnread) })
+	sheet.remove(sheet.files[0])
+	s.press(textSend)
+	s.until("the progress", func() bool { return sheet.progress.Value == 1 })
+	s.press(textCancel)
+	s.said(n, "stopped", "stopped")
+	press(s.win.composer, fyne.KeyReturn)
+	s.said(n, "send", "send look")
+	if slices.ContainsFunc(s.win.shown.messages, func(m chat.Message) bool { return m.File != nil }) {
+		t.Error("the file was sent")
 	}
-	var bomb bytes.Buffer
-	if err := png.Encode(&bomb, image.NewGray(image.Rect(0, 0, 1, 1))); err != nil {
-		t.Fatal(err)
-	}
-	huge := bomb.Bytes()
-	binary.BigEndian.PutUint32(huge[16:], 50_000)
-	binary.BigEndian.PutUint32(huge[20:], 50_000)
-	binary.BigEndian.PutUint32(huge[29:], crc32.ChecksumIEEE(huge[12:29]))
-	for _, b := range [][]byte{huge, file.Bytes()[:99], nil, []byte("GIF89a")} {
-		if broken, err := decodePicture(b, smallShown); err == nil {
-			t.Errorf("%d bytes are a picture: %v", len(b), broken.Bounds())
+}
+
+// clickFile clicks on the file of a message in view.
+func (s *stage) clickFile(id string) {
+	l := s.win.list
+	shape := l.shape(l.find(id))
+	l.Tapped(&fyne.PointEvent{Position: shape.fileCorner(l.metrics).AddXY(5, 5+edges(l)[id]-shape.height)})
+}
+
+func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
+	home := filepath.Dir(tempFile(t, "plan.txt"))
+	t.Setenv("HOME", home)
+	t.Setenv("USERPROFILE", home)
+	n, s := inGallery(t, 4, []byte("at nine"), map[int]chat.File{
+		0: {Name: "a", State: chat.FileElsewhere}, 1: {Name: "b", State: chat.FileComing, Here: 1500, Size: 177_000},
+		2: {Name: "c", State: chat.FileFailed, Failure: chat.FileDiskFull}, 3: {Name: "../plan.txt", State: chat.FileHere},
+	})
+	for _, want := range []string{"1.5 kB / 177 kB", textFileDiskFull} {
+		if !slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == want }) {
+			t.Errorf("no row says %q", want)
 		}
 	}
-	a := newAlbum()
-	loaded := 0
-	a.load = func(string) { loaded++ }
-	for i := range 3 * picturesInList {
-		a.get(strconv.Itoa(i))
-		a.get(strconv.Itoa(i))
-		a.put(strconv.Itoa(i), p)
+	s.clickFile("m/0")
+	s.said(n, "fetch file", "fetch file m/0")
+	s.clickFile("m/1")
+	s.said(n, "cancel file", "cancel file m/1")
+	s.clickFile("m/2")
+	s.said(n, "fetch file", "fetch file m/0", "fetch file m/2")
+	s.clickFile("m/3")
+	s.until("it is saved", s.sheetOpen)
+	if got, err := os.ReadFile(filepath.Join(home, "plan (1).txt")); string(got) != "at nine" {
+		t.Errorf("saved %q, %v", got, err)
 	}
-	if loaded != 3*picturesInList || len(a.small) > picturesInList {
-		t.Errorf("%d were read, %d are kept", loaded, len(a.small))
+	for _, name := range []string{"plan\u202efdp.exe", "plan.pdf" + strings.Repeat(" ", 150) + ".exe"} {
+		if got := fitFileName(name, 200); !strings.HasSuffix(got, ".exe") || strings.Contains(got, "\u202e") || len(got) > 99 {
+			t.Errorf("%q is shown as %q", name, got)
+		}
 	}
 }

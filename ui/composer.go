@@ -41,6 +41,8 @@ type composer struct {
 	OnShortcut func(fyne.Shortcut) bool
 	// OnCopy is called when nothing of the text is selected.
 	OnCopy func(fyne.Clipboard) bool
+	// OnPaste gets what is pasted, and hands text on to field. It may be nil.
+	OnPaste func(from fyne.Clipboard, field func(fyne.Shortcut))
 
 	modifiers func() fyne.KeyModifier
 	rows      int
@@ -113,6 +115,11 @@ func (c *composer) TypedShortcut(s fyne.Shortcut) {
 	case *desktop.CustomShortcut:
 		if e := emphasisKeys[*s]; e != 0 {
 			c.emphasize(e)
+			return
+		}
+	case *fyne.ShortcutPaste:
+		if c.OnPaste != nil {
+			c.OnPaste(s.Clipboard, c.Entry.TypedShortcut)
 			return
 		}
 	case *fyne.ShortcutCopy:

@@ -25,6 +25,10 @@ type Config struct {
 	Notify       func(Notification)
 	HasTray      func() bool // tells whether the desktop has a tray
 
+	// Paste returns the files or the picture in the clipboard, and CopyPicture puts a PNG there. Both may block.
+	Paste       func() (paths []string, picture []byte, err error)
+	CopyPicture func(png []byte) error
+
 	HasPassphrase func() bool                  // tells whether a passphrase opens the data
 	SetPassphrase func(now, next string) error // "" is none; a wrong one is chat.CodeForbidden
 

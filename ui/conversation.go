@@ -35,6 +35,9 @@ type conversation struct {
 	closed   *closed         // in place of writing where nobody can write
 	back     *button         // in a narrow window, the way to the rooms
 	chat     *fyne.Container // all of these
+
+	sending *sendSheet // nil unless it is open
+	viewer  *viewer    // the same
 }
 
 func newConversation() *conversation {
@@ -150,7 +153,13 @@ func (w *Window) buildChat() {
 	w.list.OnStuck, w.list.OnView = w.stuck, w.viewed
 	w.list.OnMenu, w.list.OnQuote = w.messageMenu, w.goTo
 	w.list.OnReact, w.composer.OnEditLast = w.react, w.editLast
-	w.clip.OnTapped, w.list.pictures.load = w.chooseFile, w.loadPicture
+	w.clip.OnTapped, w.composer.OnPaste = w.chooseFile, w.paste
+	w.list.pictures = newThumbnails(w.loop, w.list.thumbnailRead)
+	w.list.OnFile = func(id string) {
+		if m := w.message(id); m != nil && m.File != nil {
+			w.openFile(m)
+		}
+	}
 	w.win.SetOnDropped(w.dropped)
 	w.list.OnLink, w.list.OnDay = w.openLink, w.askDay
 	w.list.OnPerson = func(id, name string) {
@@ -243,6 +252,7 @@ func (w *Window) messageMenu(id, link string, at fyne.Position) {
 	if link != "" {
 		items = append(items, fyne.NewMenuItem(tr(textCopyLink), func() { w.app.Clipboard().SetContent(link) }))
 	}
+	items = append(items, w.fileItems(m)...)
 	if w.list.isSelected(id) {
 		items = append(items, fyne.NewMenuItem(tr(textCopyPart), func() { w.list.copy(w.app.Clipboard()) }))
 	}

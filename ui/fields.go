@@ -456,8 +456,11 @@ func (b *cardButton) TypedKey(k *fyne.KeyEvent) {
 	}
 }
 
-// face is an avatar: a disc with the first letter of a name.
+// face is an avatar: a profile picture, or a disc with the first letter of a name.
 func face(who, name string, x, y, size float32) []fyne.CanvasObject {
+	if p := portraits.of(who, size); p != nil {
+		return []fyne.CanvasObject{put(p, x, y, size, size)}
+	}
 	letter := write(newText(size*0.39), initials(name), onAvatar)
 	letter.TextStyle.Bold = true
 	m := letter.MinSize()

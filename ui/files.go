@@ -45,13 +45,10 @@ func (f *fileField) chooseFolder(win fyne.Window, next func()) {
 }
 
 func (f *fileField) chooseFile(win fyne.Window, next func()) {
-	dialog.ShowFileOpen(func(chosen fyne.URIReadCloser, err error) {
-		if err == nil && chosen != nil {
-			chosen.Close()
-			f.entry.SetText(chosen.URI().Path())
-			next()
-		}
-	}, win)
+	askFile(win, func(path string) {
+		f.entry.SetText(path)
+		next()
+	})
 }
 
 // path is the file as entered. Without a folder it is in the home directory.

@@ -281,6 +281,11 @@ func (s *sketch) member(m *member, at seat, scale graphScale) {
 	text.TextStyle.Bold = true
 	z := text.MinSize()
 	s.add(text, at.face.X-z.Width/2, at.face.Y-z.Height/2, z.Width, z.Height)
+	if inner := scale.face - 2*face.StrokeWidth; m.present() {
+		if p := portraits.of(m.id, inner); p != nil {
+			s.add(p, at.face.X-inner/2, at.face.Y-inner/2, inner, inner)
+		}
+	}
 
 	mark := max(scale.face*0.28, 9)
 	state := dot(theme.Color(presenceColor(m)), m.present())

@@ -27,6 +27,7 @@ func (w *Window) shortcuts() []shortcut {
 	all := []shortcut{
 		{fyne.KeyF, ctrl, w.openFinder},
 		{fyne.KeyK, ctrl, w.openSearch},
+		{fyne.KeyO, ctrl, w.chooseFile},
 		{fyne.KeyN, ctrl | shift, w.openNetwork},
 		{fyne.KeyComma, ctrl, w.showSettings},
 		{fyne.KeySlash, ctrl, w.showShortcuts},
@@ -62,6 +63,7 @@ func (w *Window) addShortcuts() {
 	}
 	w.win.Canvas().SetOnTypedKey(w.typedKey)
 	w.win.Canvas().SetOnTypedRune(w.typedRune)
+	w.win.Canvas().AddShortcut(&fyne.ShortcutPaste{}, w.typedShortcut)
 }
 
 // shortcut does what a shortcut of the window asks for; false when it is none

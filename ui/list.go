@@ -46,6 +46,8 @@ type messageList struct {
 	OnQuote func(key string)
 	// OnReact is called for a click on a reaction to a message.
 	OnReact func(key, emoji string)
+	// OnFile is called for a click on the file of a message.
+	OnFile func(key string)
 	// OnPerson is called for a click on an author's face.
 	OnPerson func(id, name string)
 	// OnHome and OnEnd ask for the ends of the room where they are not loaded.
@@ -78,8 +80,8 @@ type messageList struct {
 
 	shapes   map[string]shape
 	metrics  metrics
-	look     int // counts changes of theme, and pictures that came
-	pictures *album
+	look     int // counts changes of theme
+	pictures *album[fileRef]
 
 	views   map[string]*rowView // in view, by row key
 	spare   []*rowView
@@ -100,15 +102,14 @@ type messageList struct {
 
 func newMessageList() *messageList {
 	l := &messageList{
-		stuck:    true,
-		shapes:   map[string]shape{},
-		pictures: newAlbum(),
-		views:    map[string]*rowView{},
-		content:  bare(),
-		bar:      canvas.NewRectangle(color.Transparent),
-		tip:      newTip(),
-		cursor:   desktop.DefaultCursor,
-		later:    func(d time.Duration, do func()) { time.AfterFunc(d, func() { fyne.Do(do) }) },
+		stuck:   true,
+		shapes:  map[string]shape{},
+		views:   map[string]*rowView{},
+		content: bare(),
+		bar:     canvas.NewRectangle(color.Transparent),
+		tip:     newTip(),
+		cursor:  desktop.DefaultCursor,
+		later:   func(d time.Duration, do func()) { time.AfterFunc(d, func() { fyne.Do(do) }) },
 	}
 	l.selection.layer = bare()
 	l.bar.CornerRadius = 3
@@ -625,6 +626,7 @@ const (
 	spotLink
 	spotQuote
 	spotFold
+	spotFile
 	spotDay
 	spotFace
 	spotName
@@ -663,6 +665,8 @@ func (l *messageList) spotAt(at fyne.Position) (what spot, link string, i int, y
 	}
 	quote, text := s.quoteTop(l.metrics), s.textTop(l.metrics)
 	switch {
+	case s.onFile(in, l.metrics):
+		what = spotFile
 	case s.onName(in, l.metrics):
 		what = spotName
 	case s.quote > 0 && in.Y >= quote && in.Y < quote+s.quote:
@@ -693,6 +697,8 @@ func (l *messageList) Tapped(e *fyne.PointEvent) {
 		tell(l.OnLink, link)
 	case spotQuote:
 		tell(l.OnQuote, l.rows[i].quote.id)
+	case spotFile:
+		tell(l.OnFile, l.rows[i].key)
 	case spotDay:
 		tell(l.OnDay, l.rows[i].day)
 	case spotFace, spotName:

@@ -40,6 +40,9 @@ type Node interface {
 	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
 	SetUsername(ctx context.Context, name string) error
+	// SetPortrait gives a person a profile picture, or none. Portrait returns one that View lists.
+	SetPortrait(ctx context.Context, username string, jpeg []byte) error
+	Portrait(ctx context.Context, person string) ([]byte, error)
 	CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error)
 	JoinRoom(ctx context.Context, invite string) (chat.Room, error)
 	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
@@ -754,6 +757,20 @@ func (l *loop) act(call func(context.Context) error, done func(error)) {
 	default:
 		done(busy())
 	}
+}
+
+// try is act for a call that the widgets can stop. done is not called after that.
+func (l *loop) try(call func(context.Context) error, done func(error)) (stop func()) {
+	wanted, stop := context.WithCancel(context.Background())
+	l.act(func(ctx context.Context) error {
+		defer context.AfterFunc(ctx, stop)()
+		return call(wanted)
+	}, func(err error) {
+		if wanted.Err() == nil {
+			done(err)
+		}
+	})
+	return stop
 }
 
 // fetch is act for a call that returns something.

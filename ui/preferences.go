@@ -33,6 +33,7 @@ func (w *Window) showSettings() {
 	hide := func() { s.hide() }
 	body := column(6,
 		setting(tr(textYourName), w.nameSetting(hide)),
+		setting(tr(textPortrait), w.portraitSetting(func() *notice { return s.notice })),
 		setting(tr(textLanguage), language), setting(tr(textLook), look), setting(tr(textTextSize), size),
 		setting(tr(textAccent), accent), setting(tr(textNotify), column(-6, alert, small(tr(textAlertAbout)))),
 		setting(tr(textTray), w.traySetting()))

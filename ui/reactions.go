@@ -50,9 +50,6 @@ func reactionsOf(m *chat.Message) string {
 // layChips places the reactions in lines of a width. It returns the width of the longest line, and that of the last.
 func (s *shape) layChips(room float32, m metrics) (widest, last float32) {
 	s.chips = nil
-	if s.row.file != "" {
-		s.chips = append(s.chips, chip{emoji: chipFile, text: fitLine(s.row.file, room-2*chipPad, textSizeSmall, false)})
-	}
 	for line := range strings.SplitSeq(s.row.reactions, "\n") {
 		if parts := strings.SplitN(line, "\t", 4); len(parts) == 4 {
 			s.chips = append(s.chips, chip{emoji: parts[0], text: parts[0] + " " + parts[1], mine: parts[2] != "", names: parts[3]})
@@ -62,9 +59,6 @@ func (s *shape) layChips(room float32, m metrics) (widest, last float32) {
 		return 0, 0
 	}
 	at := fyne.NewPos(0, chipGap)
-	if s.row.picture != "" {
-		at.Y, widest = at.Y+frameHeight+chipGap, frameWidth
-	}
 	for i := range s.chips {
 		c := &s.chips[i]
 		c.width = textWidth(c.text, textSizeSmall, fyne.TextStyle{}) + 2*chipPad
@@ -93,9 +87,6 @@ func (s *shape) chipsTop(m metrics) float32 {
 // chipAt returns the reaction at a place in the row, or nil.
 func (s *shape) chipAt(at fyne.Position, m metrics) *chip {
 	x, y := at.X-s.top.X-padBubbleSide, at.Y-s.chipsTop(m)
-	if s.row.picture != "" && x >= 0 && x < frameWidth && y >= chipGap && y < chipGap+frameHeight {
-		return &s.chips[0] // its file
-	}
 	i := slices.IndexFunc(s.chips, func(c chip) bool {
 		return x >= c.at.X && x < c.at.X+c.width && y >= c.at.Y && y < c.at.Y+s.chipHeight(m)
 	})
@@ -124,10 +115,6 @@ func (w *Window) react(id, emoji string) {
 	if m == nil {
 		return
 	}
-	if emoji == chipFile {
-		w.openFile(m)
-		return
-	}
 	kind := chat.KindReacted
 	if slices.ContainsFunc(m.Reactions, func(r chat.Reaction) bool { return r.Emoji == emoji && r.Mine }) {
 		kind = chat.KindUnreacted
@@ -145,6 +132,9 @@ func (w *Window) change(d chat.Draft) {
 
 // forgetDeleted takes the texts of messages that are deleted now from where they stand beside the list.
 func (w *Window) forgetDeleted() {
+	if w.viewer != nil {
+		w.viewer.follow()
+	}
 	if m := w.message(w.reply.to.id); m != nil && m.Deleted() {
 		w.answer(quote{})
 	}

@@ -53,6 +53,7 @@ type row struct {
 	tag      string // after the name: that a program or, in a class, an admin wrote it, and a piece of the key where another goes by such a name
 	verified bool   // the author's code was compared: there is a mark after the name
 	who      string // what the avatar's colour derives from
+	doubted  bool   // the name is that of another person: the avatar has no picture
 	clock    string
 	at       int64  // when it was written, in seconds of Unix
 	day      string // of a day's row, as dayOf writes it
@@ -64,8 +65,7 @@ type row struct {
 	stand    standing
 	quote    quote
 
-	file      string // that comes with it, as fileText says it
-	picture   string // "" unless that is a picture which is here
+	file      rowFile
 	reactions string // see reactionsOf
 	forwarded string // says whose message it was
 	// Who read an own message.
@@ -222,6 +222,7 @@ func rowOf(m *chat.Message) row {
 		clock:    textOfClock(m.Time.Local()),
 		mine:     own(m),
 		verified: m.Verified,
+		doubted:  !m.Verified && (m.Tag != "" || m.Namesake != ""),
 		at:       m.Time.Unix(),
 		tail:     m.State != chat.Final,
 	}
@@ -233,11 +234,7 @@ func rowOf(m *chat.Message) row {
 	case chat.KindText:
 		r.body, r.reactions = m.Text, reactionsOf(m)
 		if m.File != nil {
-			r.file = fileText(m.File, m.Text == "")
-			r.body = cmp.Or(m.Text, m.File.Name)
-			if isPicture(m.File) && m.File.State == chat.FileHere {
-				r.picture = m.File.ID
-			}
+			r.file, r.body = rowFile{*m.File, m.RoomID, m.Text == ""}, cmp.Or(m.Text, m.File.Name)
 		}
 		switch {
 		case m.Deleted() && m.DeletedBy.ID != m.SenderID:

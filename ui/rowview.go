@@ -38,6 +38,8 @@ type shape struct {
 	top    fyne.Position // of the bubble
 	inline bool          // the clock stands on the last line of text
 	quote  float32       // height of the quote above the text, 0 = none
+	file   fyne.Size     // of the file above the text
+	filed  float32       // its height with the gaps, 0 = none
 	chips  []chip        // the reactions
 	under  float32       // their height
 
@@ -99,7 +101,10 @@ func (s *shape) measureMessage(width float32, m metrics, open bool) {
 	r := &s.row
 	room := min(width-bubbleLeft-padEdge-48, maxBubbleWidth) - 2*padBubbleSide
 	room = max(room, 60)
-	widest := s.layText(room, m, open)
+	if isPicture(&r.file.File) { // a caption is as wide as its picture
+		room = min(room, frameWidth)
+	}
+	widest := max(s.layText(room, m, open), s.layFile(room, m))
 	clock := clockGap + textWidth(r.clock, textSizeTiny, fyne.TextStyle{})
 	if r.stand != standingNone {
 		clock += tickWidth + 4
@@ -114,12 +119,12 @@ func (s *shape) measureMessage(width float32, m metrics, open bool) {
 		end = lastOnes + clock
 	}
 	widest = max(widest, reactions)
-	s.inline = end <= room && (s.chips != nil || s.fold != "" || !last.block && !last.right)
+	s.inline = end <= room && (s.chips != nil || s.fold != "" || !last.block && !last.right && !r.file.alone)
 	if s.inline {
 		widest = max(widest, end)
 	}
 	widest = max(widest, clock)
-	s.bubble.Height = 2*padBubbleTop + s.text + s.under
+	s.bubble.Height = 2*padBubbleTop + s.filed + s.text + s.under
 	if s.fold != "" {
 		s.bubble.Height += m.body
 	}
@@ -174,6 +179,9 @@ func (s *shape) layText(room float32, m metrics, open bool) (widest float32) {
 	case r.note != "":
 		s.whole = r.note
 		passages = []passage{{text: r.note, spans: []span{{text: r.note, emphasis: italic}}}}
+	case r.file.alone:
+		s.lines = []line{{}}
+		return 0
 	case emoji.Few(r.body):
 		s.whole = visible(r.body)
 		s.size *= largeEmoji
@@ -272,7 +280,7 @@ func (s *shape) textTop(m metrics) float32 {
 	if s.quote > 0 {
 		y += s.quote + 4
 	}
-	return y
+	return y + s.filed
 }
 
 // linesBetween are the lines, from the first up to before the second, that
@@ -352,7 +360,7 @@ type rowView struct {
 	picture *canvas.Image
 	used    struct{ texts, patches int }
 
-	pictures *album
+	pictures *album[fileRef]
 
 	row      row
 	open     bool
@@ -373,8 +381,7 @@ func newRowView() *rowView {
 		face:   canvas.NewCircle(color.Transparent),
 		letter: newText(15),
 	}
-	v.picture = canvas.NewImageFromImage(nil)
-	v.picture.FillMode = canvas.ImageFillContain
+	v.picture = newImage(nil, 0)
 	v.name.TextStyle.Bold = true
 	v.letter.TextStyle.Bold = true
 	v.lit, v.rule = canvas.NewRectangle(color.Transparent), canvas.NewRectangle(color.Transparent)
@@ -408,6 +415,7 @@ const spareLines = 20
 func (v *rowView) bind(s shape, width float32, m metrics, view area) {
 	v.row, v.open, v.width = s.row, s.open, width
 	v.used.texts, v.used.patches = 0, 0
+	v.picture.Image = nil
 	v.root.Objects = v.root.Objects[:0]
 	v.root.Resize(fyne.NewSize(width, s.height))
 	if v.isLit {
@@ -514,7 +522,7 @@ func (v *rowView) bindMessage(s shape, m metrics) {
 		t := v.word(s.fold, textSizeSmall, theme.Color(theme.ColorNameHyperlink), fyne.TextStyle{})
 		v.show(t, x, y+s.text+m.body-m.small-1, s.bubble.Width-2*padBubbleSide, m.small)
 	}
-	v.bindPicture(&s, m)
+	v.bindFile(&s, m)
 	v.bindChips(&s, m)
 	v.bindClock(s, m)
 	if r.last && !r.mine {
@@ -681,9 +689,13 @@ func (v *rowView) strokes(i int, from, corner, to fyne.Position, width float32, 
 }
 
 func (v *rowView) bindFace(s shape) {
+	y := s.height - sizeAvatar
+	if p := portraits.of(s.row.who, sizeAvatar); p != nil && !s.row.doubted {
+		v.show(p, padEdge, y, sizeAvatar, sizeAvatar)
+		return
+	}
 	v.face.FillColor = avatarColor(s.row.who)
 	v.face.Refresh()
-	y := s.height - sizeAvatar
 	v.show(v.face, padEdge, y, sizeAvatar, sizeAvatar)
 	v.letter.Text, v.letter.Color = initials(s.row.name), onAvatar
 	v.letter.Refresh()

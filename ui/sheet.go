@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/layout"
@@ -55,6 +57,12 @@ func newSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObjec
 // widen gives the sheet a width of its own.
 func (s *sheet) widen(width float32) {
 	s.width, s.content.Layout = width, fixedWidth(width)
+}
+
+// pin puts something below the body that does not scroll with it.
+func (s *sheet) pin(o fyne.CanvasObject) {
+	parts := s.content.Objects[0].(*fyne.Container)
+	parts.Objects = slices.Insert(parts.Objects, slices.Index(parts.Objects, fyne.CanvasObject(s.scroll))+1, o)
 }
 
 func (s *sheet) show() {

@@ -16,6 +16,7 @@ var allKeyHelp = []keyHelp{
 	{"Enter", textKeySend},
 	{"Shift+Enter", textKeyLine},
 	{"Ctrl+B  Ctrl+I", textKeyEmphasis},
+	{"Ctrl+O", textSendFile},
 	{"↑", textKeyEdit},
 	{"Ctrl+↑  Ctrl+↓", textKeyMessage},
 	{"Ctrl+Shift+↑  Ctrl+Shift+↓", textKeySelect},

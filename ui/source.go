@@ -35,6 +35,7 @@ func (w *Window) connect(s Source) {
 		}
 	}
 	w.loop, w.shown = l, state{link: l.link}
+	portraits.open(l, w.win.Canvas())
 	w.restore(s.State)
 }
 

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
 	"tertulia/chat"
@@ -198,6 +199,29 @@ const (
 	textDeleteForMe  = "This deletes only for you, on this computer. Nothing changes for the others."
 	textDeleteAbout  = "The text is erased on the computers of all members, but not copies that somebody saved or forwarded. A line says that something was deleted."
 	textDeleteFiles  = "Files are erased, too."
+
+	textSendFiles      = "Send {{.Count}} files"
+	textFileAdd        = "Add…"
+	textCaption        = "Caption"
+	textKeepMetadata   = "Keep place and camera data"
+	textFilesTooMany   = "Up to {{.Max}} files can be sent at once."
+	textFileIsFolder   = "A folder cannot be sent. Send the files in it."
+	textPasteFailed    = "The clipboard cannot be read."
+	textFileFetch      = "Download"
+	textFileCancel     = "Cancel the download"
+	textFileAgain      = "Download again"
+	textFileSave       = "Save to Downloads"
+	textFileAwaited    = "waiting for a member"
+	textFileDiskFull   = "Disk full. Free some space."
+	textFileDisk       = "Disk error. Try again."
+	textFileInvalid    = "Damaged. Ask for it again."
+	textBadPicture     = "This picture cannot be shown."
+	textPictureShow    = "Show picture"
+	textPictureCopy    = "Copy picture"
+	textPictureCopied  = "The picture is copied."
+	textPictureLoading = "Loading the picture…"
+	textPortrait       = "Your picture"
+	textPortraitHint   = "Choose a JPEG, PNG or GIF of up to 20 MB."
 
 	textOnline            = "{{.Count}} online"
 	textFetching          = "Loading messages: {{.Have}} of {{.Want}}"
@@ -423,6 +447,7 @@ const (
 	textDay       = "{{.Weekday}}, {{.Day}} {{.Month}}"
 	textDayOfYear = "{{.Weekday}}, {{.Day}} {{.Month}} {{.Year}}"
 	textThousands = ","
+	textDecimal   = "."
 
 	textPassphrase           = "Passphrase"
 	textPassphraseAsk        = "Your messages are locked"
@@ -592,6 +617,10 @@ func count(n uint64) string {
 }
 
 func textOfSize(bytes int) string { return count(uint64((bytes+1023)/1024)) + " KB" }
+
+func textOfFileSize(bytes int64) string {
+	return strings.Replace(chat.SizeText(bytes), ".", tr(textDecimal), 1)
+}
 
 func textOfClock(t time.Time) string { return t.Format("15:04") }
 

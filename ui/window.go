@@ -170,6 +170,7 @@ func (w *Window) buildMain() {
 func (w *Window) show(s *state) {
 	before := w.shown
 	w.shown = *s
+	portraits.set(s.view.Portraits)
 	if s.looks != before.looks {
 		w.dialogs.membersChanged()
 	}

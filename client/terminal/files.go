@@ -175,12 +175,5 @@ func (p *Printer) saved(id string, f *chat.File, path string) {
 
 // fileWords names a file and says how large it is.
 func fileWords(f *chat.File) string {
-	size, unit := float64(f.Size), "bytes"
-	for _, larger := range []string{"kB", "MB", "GB"} {
-		if size < 1000 {
-			break
-		}
-		size, unit = size/1000, larger
-	}
-	return fmt.Sprintf("[%s, %.3g %s]", f.Name, size, unit)
+	return fmt.Sprintf("[%s, %s]", f.Name, chat.SizeText(f.Size))
 }

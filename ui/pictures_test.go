@@ -1,0 +1,153 @@
+package ui
+
+import (
+	"bytes"
+	"context"
+	"image"
+	"image/jpeg"
+	"maps"
+	"os"
+	"runtime"
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"tertulia/chat"
+)
+
+func photo(t *testing.T, width, height int) []byte {
+	t.Helper()
+	var file bytes.Buffer
+	if err := jpeg.Encode(&file, image.NewRGBA(image.Rect(0, 0, width, height)), nil); err != nil {
+		t.Fatal(err)
+	}
+	return file.Bytes()
+}
+
+var aPhoto = chat.File{Name: "a.jpg", Type: "image/jpeg", Size: 9, State: chat.FileHere}
+
+func (n *fakeNode) setFile(i int, f *chat.File) {
+	_ = n.do("file", func() {
+		room := n.view.Rooms[0].ID
+		n.messages[room] = slices.Clone(n.messages[room])
+		n.messages[room][i].File = f
+	})
+}
+
+func TestAPictureThatComesMovesNothing(t *testing.T) {
+	for _, file := range [][]byte{photo(t, 300, 900), []byte("GIF89a\x50\xc3\x50\xc3\x00\x00\x00")} {
+		coming := aPhoto
+		coming.State = chat.FileComing
+		n, s := inGallery(t, 20, file, map[int]chat.File{18: coming})
+		before := edges(s.win.list)
+		n.setFile(18, &aPhoto)
+		s.until("the picture, or that it is none", func() bool {
+			if file[0] == 'G' {
+				return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == textBadPicture })
+			}
+			return s.win.list.views["m/18"].picture.Image != nil
+		})
+		if now := edges(s.win.list); !maps.Equal(now, before) {
+			t.Errorf("the rows were at %v, and are at %v", before, now)
+		}
+	}
+}
+
+func TestAPictureOpensLargeAndLeadsToTheOthers(t *testing.T) {
+	n, s := inGallery(t, 400, photo(t, 1400, 900), map[int]chat.File{7: aPhoto, 399: aPhoto})
+	s.clickFile("m/399")
+	v := s.win.viewer
+	shows := func(id string) { s.until(id, func() bool { return v.shown.ID == id && v.zoom.sizes != nil }) }
+	shows("m/399")
+	p, pointer := v.zoom.image, fyne.NewPos(400, 300)
+	under := func() float32 { return 1400 * (pointer.X - p.Position().X) / p.Size().Width }
+	width, pixel := p.Size().Width, under()
+	v.zoom.Scrolled(&fyne.ScrollEvent{PointEvent: fyne.PointEvent{Position: pointer}, Scrolled: fyne.Delta{DY: 100}})
+	if p.Size().Width < 2*width || max(under()-pixel, pixel-under()) > 1 {
+		t.Errorf("the wheel made it %v wide from %v, and the pointer is on %v from %v", p.Size().Width, width, under(), pixel)
+	}
+	if v.zoom.Dragged(&fyne.DragEvent{Dragged: fyne.Delta{DX: 9999}}); max(p.Position().X, -p.Position().X) > slack {
+		t.Errorf("it was dragged to %v", p.Position())
+	}
+	v.zoom.TypedRune('0')
+	press(v.zoom, fyne.KeyLeft)
+	shows("m/7") // which the list does not hold
+	press(v.zoom, fyne.KeyRight)
+	shows("m/399")
+	n.setFile(399, nil)
+	s.until("a picture that is deleted goes", func() bool { return !s.win.covered() })
+}
+
+// It scrolls through the room by half a screen a frame. docs/performance.md has its figures.
+func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
+	const frameTime, mostHeap = 16 * time.Millisecond, 150 << 20
+	total, every := 10_000, 20
+	if os.Getenv("TERTULIA_MEASURE") == "" {
+		total, every = 600, 10
+	}
+	files := make(map[int]chat.File)
+	for i := 0; i < total; i += every {
+		files[i] = aPhoto
+	}
+	_, s := inGallery(t, total, photo(t, 640, 480), files)
+	heap := func() int64 {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return int64(m.HeapAlloc)
+	}
+	l, before, seen := s.win.list, heap(), make(map[string]bool)
+	var frames []time.Duration
+	timed := func(f func()) {
+		began := time.Now()
+		f()
+		frames[len(frames)-1] += time.Since(began)
+	}
+	for l.older || l.anchor > 0 {
+		frames = append(frames, 0)
+		timed(func() { l.scrollBy(l.Size().Height / 2) })
+		for l.askedOlder || l.pictures.unread() != nil { // pages and pictures that come count for this frame
+			timed(<-s.posts)
+		}
+		for key, v := range l.views {
+			if v.picture.Image != nil {
+				seen[key] = true
+			}
+		}
+	}
+	slices.Sort(frames)
+	median, grown := frames[len(frames)/2], heap()-before
+	t.Logf("%d pictures in %d frames: median %v, 99 in 100 within %v, longest %v; the heap grew by %d MB",
+		len(seen), len(frames), median, frames[len(frames)*99/100], frames[len(frames)-1], grown/1e6)
+	if len(seen) != len(files) || len(l.pictures.slots) > maxThumbnails || grown > mostHeap || total == 10_000 && median > frameTime {
+		t.Fail()
+	}
+}
+
+func (n *fakeNode) SetPortrait(_ context.Context, username string, jpeg []byte) error {
+	return n.do("portrait of "+username, func() {
+		if n.view.Portraits = nil; jpeg != nil {
+			n.view.Portraits = []chat.Portrait{{Person: "id-" + username, Version: 1}}
+		}
+	})
+}
+
+func (n *fakeNode) Portrait(context.Context, string) ([]byte, error) {
+	var file bytes.Buffer
+	err := jpeg.Encode(&file, image.NewGray(image.Rect(0, 0, 9, 9)), nil)
+	return file.Bytes(), err
+}
+
+func TestAProfilePictureComesAndGoes(t *testing.T) {
+	n, s := inGallery(t, 6, nil, nil)
+	has := func(id string) bool {
+		return slices.ContainsFunc(s.win.list.views[id].root.Objects, func(o fyne.CanvasObject) bool { _, is := o.(*canvas.Image); return is })
+	}
+	_ = n.SetPortrait(t.Context(), "Bob", []byte("a picture"))
+	s.until("Bob has it, and Carol has not", func() bool { return has("m/3") && !has("m/5") })
+	_ = n.SetPortrait(t.Context(), "Bob", nil)
+	s.until("it is gone", func() bool { return !has("m/3") })
+}

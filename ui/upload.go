@@ -1,0 +1,143 @@
+package ui
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"errors"
+	"image"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/chat/picture"
+)
+
+const (
+	maxFile       = 1 << 30 // bytes
+	maxUploads    = 50      // files in one sheet
+	progressEvery = 100 * time.Millisecond
+)
+
+var (
+	errNoFile   = errors.New("a folder or a device")
+	errTooLarge = errors.New("too large")
+)
+
+// upload is a file that is about to be sent.
+type upload struct {
+	chat.File
+	filmed bool // a camera may have made it
+	open   func() (io.ReadCloser, error)
+}
+
+// fileUpload looks at a file. Its errors are *os.PathError.
+func fileUpload(path string) (*upload, error) {
+	info, err := os.Stat(path)
+	switch {
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular():
+		return nil, &os.PathError{Op: "send", Path: path, Err: errNoFile}
+	case info.Size() > maxFile:
+		return nil, &os.PathError{Op: "send", Path: path, Err: errTooLarge}
+	}
+	u := &upload{File: chat.File{Name: filepath.Base(path), Size: info.Size()}, open: func() (io.ReadCloser, error) { return os.Open(path) }}
+	head, err := u.read(512) // as much as DetectContentType looks at
+	u.Type = http.DetectContentType(head)
+	u.filmed = strings.HasPrefix(u.Type, "image/") || bytes.Index(head, []byte("ftyp")) == 4
+	return u, err
+}
+
+// pastedUpload makes a file of a picture from the clipboard.
+func pastedUpload(data []byte, now time.Time) *upload {
+	kind := http.DetectContentType(data)
+	name := now.Format("2006-01-02 15.04.05") + ".png"
+	if kind == "image/jpeg" {
+		name = strings.TrimSuffix(name, "png") + "jpg"
+	}
+	return &upload{
+		File: chat.File{Name: name, Type: kind, Size: int64(len(data))}, filmed: true,
+		open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
+	}
+}
+
+// read returns the first bytes.
+func (u *upload) read(most int64) ([]byte, error) {
+	file, err := u.open()
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return io.ReadAll(io.LimitReader(file, most))
+}
+
+func previewOf(_ context.Context, u *upload) (image.Image, error) {
+	file, err := u.read(picture.MaxBytes)
+	if err != nil {
+		return nil, err
+	}
+	p, err := picture.Decode(file, pixelsAPoint*frameWidth)
+	if err != nil {
+		return nil, err
+	}
+	return framed(p, image.Pt(frameWidth, frameHeight).Mul(pixelsAPoint)), nil
+}
+
+// send sends the file with a message, unless ctx ends before the node has all of it. It tells how many bytes that has.
+func (u *upload) send(ctx context.Context, node Node, d chat.Draft, o chat.FileOptions, tell func(bytes int64)) error {
+	file, err := u.open()
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	d.File, err = node.AddFile(ctx, u.Name, &meter{ctx: ctx, from: file, tell: tell}, o)
+	if err = errors.Join(err, ctx.Err()); err != nil {
+		return err
+	}
+	d.ClientID = rand.Text()
+	_, err = node.Send(ctx, d)
+	return err
+}
+
+// meter reads until ctx ends, and tells now and then how far it is.
+type meter struct {
+	ctx   context.Context
+	from  io.Reader
+	tell  func(bytes int64)
+	bytes int64
+	told  time.Time
+}
+
+// Read implements io.Reader.
+func (m *meter) Read(p []byte) (int, error) {
+	if err := m.ctx.Err(); err != nil {
+		return 0, err
+	}
+	n, err := m.from.Read(p)
+	if m.bytes += int64(n); time.Since(m.told) >= progressEvery {
+		m.told = time.Now()
+		m.tell(m.bytes)
+	}
+	return n, err
+}
+
+// failUpload says why a file is not sent, if there is an error.
+func failUpload(n *notice, err error) {
+	file, ofFile := errors.AsType[*os.PathError](err)
+	if _, ofNode := errors.AsType[*chat.Error](err); ofNode || !ofFile {
+		n.fail(err)
+		return
+	}
+	text := textFileUnread
+	if errors.Is(file, errTooLarge) {
+		text = textFileTooLarge
+	} else if errors.Is(file, errNoFile) {
+		text = textFileIsFolder
+	}
+	n.say(tr(text), visibleLine(filepath.Base(file.Path)))
+}
