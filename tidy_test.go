@@ -77,6 +77,9 @@ var closed = []struct {
 }{
 	{"chat", nil, nil},
 	{"chat/emoji", nil, nil},
+	{"chat/emoji/catalog", []string{"chat/search"}, nil},
+	{"chat/weblink", nil, nil},
+	{"chat/search", []string{"chat", "chat/weblink"}, []string{"golang.org/x/text"}},
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
 	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image"}},
 	{"chat/jsonline", []string{"chat"}, nil},

@@ -67,7 +67,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true,
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
 			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9},
-			Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
+			Mentioned: true, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
 	}
 	n.Answers.Status = chat.Status{
 		NodeID: "n1", PeerID: "12D3a", Version: "v", Uptime: 90 * time.Second, Addrs: []string{"/ip4"}, Peers: peers, Refused: map[string]uint64{"fork": 2}, Relay: chat.Relaying{Places: 1, Connections: 2, Bytes: 3}, Disk: "ok",

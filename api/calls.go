@@ -87,7 +87,7 @@ func (s *service) History(ctx context.Context, req *connect.Request[pb.HistoryRe
 }
 
 func (s *service) Search(ctx context.Context, req *connect.Request[pb.SearchRequest]) (*connect.Response[pb.SearchResponse], error) {
-	found, err := s.node.Search(ctx, chat.SearchQuery{Text: req.Msg.GetText(), Room: req.Msg.GetRoom(), Limit: int(req.Msg.GetLimit())})
+	found, err := s.node.Search(ctx, schema.ChatSearch(req.Msg))
 	return connect.NewResponse(&pb.SearchResponse{Messages: schema.Messages(found)}), err
 }
 

@@ -1,6 +1,7 @@
 package chat
 
 import (
+	"iter"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -12,7 +13,6 @@ func Mentions(text, name string) bool {
 	if name == "" {
 		return false
 	}
-	part := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r) || r == '_' }
 	for at := 0; ; {
 		i := strings.Index(text[at:], name)
 		if i < 0 {
@@ -20,9 +20,44 @@ func Mentions(text, name string) bool {
 		}
 		before, _ := utf8.DecodeLastRuneInString(text[:at+i])
 		after, _ := utf8.DecodeRuneInString(text[at+i+len(name):])
-		if !part(before) && !part(after) {
+		if !inName(before) && !inName(after) {
 			return true
 		}
 		at += i + len(name)
 	}
+}
+
+// Addressed yields where text has "@" and one of names, the longest that fits: the first byte, and the one
+// behind the last. It looks at up to limit "@" signs.
+func Addressed(text string, names []string, limit int) iter.Seq2[int, int] {
+	return func(yield func(from, to int) bool) {
+		to := 0
+		for range limit {
+			i := strings.IndexByte(text[to:], '@')
+			if i < 0 {
+				return
+			}
+			from := to + i
+			to = from + 1 + longestName(text[from+1:], names)
+			if before, _ := utf8.DecodeLastRuneInString(text[:from]); to > from+1 && !inName(before) && !yield(from, to) {
+				return
+			}
+		}
+	}
+}
+
+// longestName returns the length of the longest name that text begins with.
+func longestName(text string, names []string) (longest int) {
+	for _, name := range names {
+		if n := len(name); n > longest && n <= len(text) && strings.EqualFold(text[:n], name) {
+			if after, _ := utf8.DecodeRuneInString(text[n:]); !inName(after) {
+				longest = n
+			}
+		}
+	}
+	return longest
+}
+
+func inName(r rune) bool {
+	return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r) || r == '_'
 }

@@ -201,13 +201,6 @@ type Page struct {
 	Total    uint64
 }
 
-// SearchQuery asks for messages that have all words of Text, or words that begin so.
-type SearchQuery struct {
-	Text  string
-	Room  string // "" = all rooms
-	Limit int    // 1 to MaxPage; 0 = 50
-}
-
 // Confirmation says who has read a message, apart from its sender.
 type Confirmation struct {
 	Message Message

@@ -25,6 +25,7 @@ type Room struct {
 	Members     int // devices that may write; the linked ones of a person count once
 	Online      int // of these, connected now, this node included
 	Unread      int
+	Mentioned   bool     // an unread message names the person, or answers them
 	Last        *Message // newest in predicted order, nil if there is none; a KindRenamed only after a run of them
 	Total       uint64   // messages on this node
 	FinalIndex  uint64

@@ -23,7 +23,11 @@ func TestASearchFindsMessagesOfAllRooms(t *testing.T) {
 		{"search tomato soup", "-- lobby, DAY\nTIME Ana: tomato soup …\nTIME Bob: no, tomato soup again …\n-- club, DAY\nTIME Eva: tomato soup recipe …\n", ""},
 		{"search tomato --room club", "-- club, DAY\nTIME Eva: tomato soup recipe …\n", ""},
 		{"search tomato --limit 1", "-- club, DAY\nTIME Eva: tomato soup recipe …\n", "There may be older ones.\nhint: To see more, add: --limit 1000\n"},
-		{"search onion", "", "No message has these words.\n"},
+		{"search --from Ana --on " + apitest.Start.Local().Format("2006-01-02"), "-- lobby, DAY\nTIME Ana: tomato soup …\n", ""},
+		{"search tomato --until 2001-01-01", "", "No message was found.\n"},
+		{"search tomato --since 2201-01-01", "", "No message was found.\n"},
+		{"search tomato has:link", "", "No message was found.\n"},
+		{"search onion", "", "No message was found.\n"},
 	} {
 		code, out, told := asks(t, n, strings.Fields(c.args)...)
 		c.out = strings.NewReplacer("DAY", day, "TIME", clock).Replace(c.out)
@@ -35,7 +39,7 @@ func TestASearchFindsMessagesOfAllRooms(t *testing.T) {
 		t.Errorf("as JSON it prints %s%s", out, told)
 	}
 	for args, want := range map[string]string{
-		"search":                     "WORD is missing.\nhint: Write: tertulia search WORD...\n",
+		"search":                     "There is nothing to search for.\nhint: Add a word, or a filter such as: --has file\n",
 		"search tomato --limit 1001": "--limit is a number from 1 to 1000.\n",
 	} {
 		if code, _, told := runs(t, strings.Fields(args)...); code != exitUsage || told != want {

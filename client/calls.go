@@ -336,9 +336,9 @@ func (c *Client) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 	return schema.ChatNearby(resp.GetRooms()), err
 }
 
-// Search returns the messages that have all words of the query, newest first.
+// Search returns the messages that a query asks for, newest first.
 func (c *Client) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error) {
-	resp, err := call(ctx, c.service.Search, &pb.SearchRequest{Text: q.Text, Room: q.Room, Limit: int64(q.Limit)})
+	resp, err := call(ctx, c.service.Search, schema.Search(&q))
 	found := schema.ChatMessages(resp.GetMessages())
 	for i := range found {
 		c.unsent.judge(&found[i])

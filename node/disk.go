@@ -64,6 +64,9 @@ func (r *room) load(ctx context.Context) error {
 	first := r.core == nil
 	r.core, r.self = c, self
 	if first {
+		if err := r.delivered.load(ctx, r.shared); err != nil {
+			return err
+		}
 		if err := r.presence.load(ctx); err != nil {
 			return err
 		}

@@ -146,7 +146,7 @@ func TestAnArchiveIsReadAndExportedAsTheRoomItCameFrom(t *testing.T) {
 			t.Errorf("message %d reads\n%+v, was\n%+v", i+1, g, w)
 		}
 	}
-	if hits := must(eva.Search(t.Context(), chat.SearchQuery{Text: "tomat"}))(t); len(hits) != 1 {
+	if hits := must(eva.Search(t.Context(), chat.SearchQuery{Text: "tomat", From: "Ana"}))(t); len(hits) != 1 {
 		t.Errorf("a search in the archive finds %d messages", len(hits))
 	}
 	if _, err := eva.Send(t.Context(), chat.Draft{Room: imported.ID, Username: "Eva", Text: "hello"}); chat.CodeOf(err) != chat.CodeForbidden {

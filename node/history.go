@@ -87,51 +87,6 @@ func (h *history) after(ctx context.Context, ref string, after uint64, limit int
 	return h.messagesOf(ctx, r, rows), nil
 }
 
-// Search returns messages that have all words of a text, the newest first.
-func (h *history) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error) {
-	var ids []ordering.RoomID
-	if q.Room != "" {
-		r, err := h.registry.find(ctx, q.Room)
-		if err != nil {
-			return nil, err
-		}
-		ids = []ordering.RoomID{r.id}
-	} else if !mayKnow(ctx) { // or the number of hits would tell of private rooms
-		for _, r := range h.registry.readable(ctx) {
-			ids = append(ids, r.id)
-		}
-	}
-	hits, err := h.store.Search(ctx, ids, q.Text, min(cmp.Or(q.Limit, 50), chat.MaxPage))
-	if err != nil {
-		return nil, err
-	}
-	var list []chat.Message
-	rooms := h.registry.readable(ctx)
-	for _, hit := range hits {
-		i := slices.IndexFunc(rooms, func(r *room) bool { return r.id == hit.Room })
-		if i < 0 {
-			continue
-		}
-		if m, found := h.found(ctx, rooms[i], hit.Row); found {
-			list = append(list, m)
-		}
-	}
-	return list, nil
-}
-
-// found returns the message that a hit of a search stands for, if it still says that.
-func (h *history) found(ctx context.Context, r *room, hit storage.Row) (m chat.Message, says bool) {
-	text := hit.Line.Text
-	if hit.Kind == ordering.LineEdited && hit.Line.ReplyTo != nil {
-		var err error
-		if hit, err = h.store.Find(ctx, r.id, ordering.OriginTag(hit.Line.ReplyTo.Origin), hit.Line.ReplyTo.Seq); err != nil {
-			return m, false
-		}
-	}
-	m = h.messageOf(ctx, r, hit)
-	return m, m.Kind.Said() && m.Text == text
-}
-
 // row finds a message by its id.
 func (h *history) row(ctx context.Context, r *room, id string) (storage.Row, error) {
 	tag, seq, err := ordering.ParseEntryID(id)
@@ -226,6 +181,9 @@ func (h *history) messageOf(ctx context.Context, r *room, row storage.Row) chat.
 			if by.Origin == row.ID.Origin {
 				m.Received += by.By(row.ID.Seq)
 			}
+		}
+		if row.ID.Seq <= r.delivered.upTo[row.ID.Origin] {
+			m.Received = max(m.Received, 2)
 		}
 	}
 	return m

@@ -46,6 +46,7 @@ const (
 	settingLooks    = "looks/"    // + room id: until when this device looks whether it was let in after a refusal, in Unix milliseconds
 	settingGrant    = "grant/"    // + its id: a grant as JSON
 	settingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
+	settingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector
 )
 
 // identity is who a node is: fixed at the first start on a directory.

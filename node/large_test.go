@@ -313,15 +313,15 @@ func (r *rig) benchAppend(b *testing.B) {
 	}
 }
 
-// search is what somebody types.
-type search struct {
+// sought is what somebody types.
+type sought struct {
 	name, room, text string
 	hits             bool
 }
 
-var queries = func() []search {
+var queries = func() []sought {
 	often, less, rare := vocabulary[0], vocabulary[9], vocabulary[20_000]
-	return []search{
+	return []sought{
 		{"all/letter", "", often[:1], true},
 		{"all/often", "", often, true},
 		{"all/beginning", "", rare[:3], true},
@@ -339,7 +339,7 @@ var queries = func() []search {
 	}
 }()
 
-func (r *rig) benchSearch(b *testing.B, q search) {
+func (r *rig) benchSearch(b *testing.B, q sought) {
 	hits := 0
 	for b.Loop() {
 		found := must(r.Search(b.Context(), chat.SearchQuery{Room: q.room, Text: q.text, Limit: foundMost}))(b)

@@ -22,6 +22,7 @@ type lines struct {
 	changedFrom string // the position from which on lines read otherwise than people were told
 	wanted      map[ordering.KeyID]*wanted
 	askAt       time.Time // the earliest that members are asked for keys again
+	restored    bool      // the room is joined again after a backup was restored: its history may be news
 
 	portraitsDue bool // the room may lack a profile picture of somebody who writes here
 }
@@ -45,6 +46,13 @@ func (ls *lines) load(ctx context.Context) error {
 		if _, ok := ls.keys.ring.get(g.id); !ok {
 			ls.wantKey(g.id)
 		}
+	}
+	if ls.meta.State == string(chat.Joining) {
+		asides, err := ls.n.store.Asides(ctx, ls.id)
+		if err != nil {
+			return err
+		}
+		ls.restored = len(asides) > 0
 	}
 	known, err := ls.n.store.Authors(ctx, ls.id)
 	ls.authors = make(authors)
@@ -141,10 +149,10 @@ func lineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	return l
 }
 
-// quiet reports whether nobody here waits to read an entry: it is no message, or
-// this node's person wrote it, or somebody who is blocked.
+// quiet reports whether nobody here waits to read an entry: it is no message, it is of the history before
+// this node joined, or this node's person wrote it, or somebody who is blocked.
 func (ls *lines) quiet(e *ordering.Entry) bool {
-	if e.Kind.Known() && !e.Kind.Said() {
+	if e.Kind.Known() && !e.Kind.Said() || !ls.restored && e.Seq <= ls.meta.Target[e.Origin] {
 		return true
 	}
 	own, ok := ls.resident()

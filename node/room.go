@@ -43,6 +43,8 @@ type room struct {
 	joining    *joining    // until the history is here (join.go)
 	requests   *requests   // newcomers that people decide about (requests.go)
 	served     *served     // what members fetched (serve.go)
+	mentions   mentions    // which messages are meant for the readers here (mentions.go)
+	delivered  delivered   // which own messages others had before the start (delivered.go)
 
 	started atomic.Bool
 	again   chan struct{} // one place: look again at whom the room is shared with
@@ -129,6 +131,7 @@ func (r *room) run(ctx context.Context) error {
 	r.flush()
 	r.leave(timer)
 	r.separation.part()
+	r.delivered.save(r.shared, r.view.Load().held)
 	return nil
 }
 

@@ -141,6 +141,7 @@ func (n *Node) roomOf(ctx context.Context, r *room) (chat.Room, error) {
 		}
 	}
 	c.Last, err = n.lastOf(ctx, r)
+	c.Mentioned = r.mentions.unread(ctx, &n.history, r, &c, n.reader(ctx))
 	return c, err
 }
 

@@ -88,7 +88,7 @@ func (x *emission) keepRecords(records []*record) {
 		}
 		if l := rows[i].Line; l != nil {
 			x.shown++
-			x.unindexed += len(l.Text)
+			x.unindexed += l.indexedBytes()
 		}
 	}
 	if slices.ContainsFunc(records, func(r *record) bool { return len(r.Finals) > 0 }) {

@@ -29,7 +29,7 @@ func (d database) open(mode string, pragmas ...string) (*sql.DB, error) {
 		if _, err := c.Config(sqlite3.DBCONFIG_ENABLE_QPSG, true); err != nil {
 			return err
 		}
-		return fts5.Register(c)
+		return errors.Join(fts5.Register(c), registerIndexFunctions(c))
 	})
 	if err != nil {
 		return nil, fmt.Errorf("storage: open %s: %w", d.path, err)

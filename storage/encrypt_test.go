@@ -57,7 +57,7 @@ func TestAPlainDatabaseIsEncryptedWithWhatItsLogHas(t *testing.T) {
 	}
 	a := newAuthor(1, testRoom(1))
 	commit(t, s, testRoom(1), a.say(1, "first"))
-	if hits, err := s.Search(t.Context(), nil, "fir", 1); err != nil || len(hits) != 1 {
+	if hits, err := s.Search(t.Context(), Filter{Text: "fir"}, 1); err != nil || len(hits) != 1 {
 		t.Errorf("search: %d, %v", len(hits), err)
 	}
 	files, err := filepath.Glob(filepath.Join(dir, DatabaseFile+"*"))

@@ -42,7 +42,7 @@ func (t *writer) keepEntries(room int64, w *Write) {
 		}
 		last = num
 		if x.Line != nil && x.Line.Readable {
-			text += len(x.Line.Text)
+			text += x.Line.indexedBytes()
 		}
 		shown += more
 	}
@@ -194,7 +194,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 		}
 	}
 	t.dropPreviewsOf(room, place, st)
-	t.exec(`INSERT INTO words (rowid, text, room) SELECT num, text, room FROM entries WHERE num = ? AND text <> ''`, num)
+	t.addToIndex(`num = ?`, num)
 }
 
 // about returns which line another one changes, as its columns say it.

@@ -7,8 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"tertulia/ordering"
 )
 
 // What was erased is in no page of the database, not even in a free one, and not in its log.
@@ -30,7 +28,7 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 		x.Line.Text = text
 		commit(t, s, room, x)
 	}
-	if _, err := s.Search(t.Context(), []ordering.RoomID{room}, "xyzzy", 1); err != nil { // has them indexed
+	if _, err := s.Search(t.Context(), Filter{Room: &room, Text: "xyzzy"}, 1); err != nil { // has them indexed
 		t.Fatal(err)
 	}
 	whole := func() []byte {

@@ -15,7 +15,7 @@ func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 		t.index()
 		t.exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // else the index keeps the words until it is merged
 		for _, num := range arrivals {
-			t.exec(`INSERT INTO words (words, rowid, text, room) SELECT 'delete', num, text, room FROM entries WHERE num = ? AND text <> ''`, number(num))
+			t.removeFromIndex(`num = ?`, number(num))
 			t.exec(`UPDATE entries SET text = '', file = NULL, forwarded = '' WHERE num = ?`, number(num))
 		}
 	})

@@ -34,6 +34,7 @@ var migrations = []string{
 	mustRead("migrations/0016.sql"),
 	mustRead("migrations/0017.sql"),
 	mustRead("migrations/0018.sql"),
+	mustRead("migrations/0019.sql"),
 }
 
 func mustRead(name string) string {

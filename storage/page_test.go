@@ -124,7 +124,7 @@ func TestOfRepeatsOnlyTheFirstInTheOrderIsShown(t *testing.T) {
 		if _, ok, err := s.Client(t.Context(), room, first.Entry.Client.Key, "none"); ok || err != nil {
 			t.Errorf("unknown client id: %v, %v", ok, err)
 		}
-		hits, err := s.Search(t.Context(), nil, "words", 10)
+		hits, err := s.Search(t.Context(), Filter{Text: "words"}, 10)
 		if len(hits) != 2 || err != nil {
 			t.Errorf("search: %d, %v", len(hits), err)
 		}
@@ -138,14 +138,13 @@ func TestSearchTakesAnyText(t *testing.T) {
 	commit(t, s, room, a.say(1, "Reunião às três"), a.say(2, `don't "quote" me`), a.say(3, "reunir AND NOT text:x"))
 	commit(t, s, other, b.say(1, "reunião noutra sala"))
 	for _, c := range []struct {
-		rooms []ordering.RoomID
-		text  string
-		want  []string
+		room *ordering.RoomID
+		text string
+		want []string
 	}{
 		{nil, "reuniao", []string{"reunião noutra sala", "Reunião às três"}},
-		{[]ordering.RoomID{room}, "reun", []string{"reunir AND NOT text:x", "Reunião às três"}},
-		{[]ordering.RoomID{other}, "REUN", []string{"reunião noutra sala"}},
-		{[]ordering.RoomID{}, "reun", nil},
+		{&room, "reun", []string{"reunir AND NOT text:x", "Reunião às três"}},
+		{&other, "REUN", []string{"reunião noutra sala"}},
 		{nil, "reuniao tre", []string{"Reunião às três"}},
 		{nil, "reu tr", []string{"Reunião às três"}}, // words are found by their beginnings
 		{nil, "uniao", nil},
@@ -155,13 +154,12 @@ func TestSearchTakesAnyText(t *testing.T) {
 		{nil, `" * ( - ^`, nil},
 		{nil, "NEAR(a b)*", nil},
 		{nil, "1", nil}, // as rooms are numbered within
-		{[]ordering.RoomID{room}, "1", nil},
-		{[]ordering.RoomID{testRoom(3)}, "reun", nil},
-		{[]ordering.RoomID{room, testRoom(3), other}, "reun", []string{"reunião noutra sala", "reunir AND NOT text:x", "Reunião às três"}},
+		{&room, "1", nil},
+		{new(testRoom(3)), "reun", nil},
 		{nil, "a\x00b\xff", nil},
 		{nil, "", nil},
 	} {
-		hits, err := s.Search(t.Context(), c.rooms, c.text, 10)
+		hits, err := s.Search(t.Context(), Filter{Room: c.room, Text: c.text}, 10)
 		var got []string
 		for _, h := range hits {
 			got = append(got, h.Line.Text)
@@ -202,7 +200,7 @@ func TestAnUnreadableLineOpensLater(t *testing.T) {
 	}
 	rows, err := page(t, s, room)
 	wantTexts(t, "page", rows, err, "abracadabra")
-	if hits, err := s.Search(t.Context(), nil, "abra", 10); len(hits) != 1 || err != nil {
+	if hits, err := s.Search(t.Context(), Filter{Text: "abra"}, 10); len(hits) != 1 || err != nil {
 		t.Errorf("search: %d, %v", len(hits), err)
 	}
 	if sealed, err := s.Unreadable(t.Context(), room, key, 10); err != nil || len(sealed) != 0 {

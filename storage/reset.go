@@ -49,7 +49,7 @@ func (t *writer) setAside(id ordering.RoomID) {
 	as := t.freeAside(id)
 	t.index()
 	t.forget() // the id names another row from here on
-	t.exec(`INSERT INTO words (words, rowid, text, room) SELECT 'delete', num, text, room FROM entries WHERE room = ? AND text <> ''`, old)
+	t.removeFromIndex(`room = ?`, old)
 	t.exec(`DELETE FROM previews WHERE room = ?`, old)
 	t.exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
 	t.exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
@@ -139,11 +139,10 @@ func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 	}
 	t.index()
 	t.forget()
-	const some = ` WHERE num IN (SELECT num FROM entries INDEXED BY entries_room WHERE room = ? ORDER BY num LIMIT ?)`
+	const some = `num IN (SELECT num FROM entries INDEXED BY entries_room WHERE room = ? ORDER BY num LIMIT ?)`
 	// Words of a copy that was set aside are gone already; only lines of archives have a record.
-	t.exec(`INSERT INTO words (words, rowid, text, room) SELECT 'delete', num, text, room FROM entries`+some+
-		` AND record IS NOT NULL AND text <> ''`, num, maxDrops)
-	if dropped, _ := t.exec(`DELETE FROM entries`+some, num, maxDrops); dropped > 0 {
+	t.removeFromIndex(some+` AND record IS NOT NULL`, num, maxDrops)
+	if dropped, _ := t.exec(`DELETE FROM entries WHERE `+some, num, maxDrops); dropped > 0 {
 		t.exec(setSearchable) // numbers may be given again
 		return true
 	}

@@ -46,7 +46,7 @@ func TestARoomSetAsideBeginsAnewAndIsStillReadable(t *testing.T) {
 	if total, _, err := s.Counts(t.Context(), room); total != 1 || err != nil {
 		t.Errorf("total %d, %v", total, err)
 	}
-	hits, err := s.Search(t.Context(), nil, "words", 9)
+	hits, err := s.Search(t.Context(), Filter{Text: "words"}, 9)
 	if err != nil || len(hits) != 1 || hits[0].Line.Text != "own words elsewhere" {
 		t.Errorf("search finds %v, %v", hits, err)
 	}
@@ -177,6 +177,7 @@ DROP TABLE words;
 		text, content = 'entries', content_rowid = 'num', columnsize = 0, tokenize = 'unicode61 remove_diacritics 2'
 	);
 	INSERT INTO words (rowid, text) SELECT num, text FROM entries WHERE text <> '';
+	DROP TABLE traits;
 	DROP TABLE searchable;
 	DROP TABLE authors;
 	ALTER TABLE entries DROP COLUMN bot;
@@ -227,20 +228,20 @@ func TestWordsOfVersionFourAreFoundByRoom(t *testing.T) {
 
 	s = open(t, dir)
 	for _, c := range []struct {
-		rooms []ordering.RoomID
-		want  []string
+		room *ordering.RoomID
+		want []string
 	}{
 		{nil, []string{"words there", "words here"}},
-		{[]ordering.RoomID{room}, []string{"words here"}},
-		{[]ordering.RoomID{other}, []string{"words there"}},
+		{&room, []string{"words here"}},
+		{&other, []string{"words there"}},
 	} {
-		hits, err := s.Search(t.Context(), c.rooms, "wor", 9)
+		hits, err := s.Search(t.Context(), Filter{Room: c.room, Text: "wor"}, 9)
 		var got []string
 		for _, h := range hits {
 			got = append(got, h.Line.Text)
 		}
 		if err != nil || !slices.Equal(got, c.want) {
-			t.Errorf("in %v: %q, %v; want %q", c.rooms, got, err, c.want)
+			t.Errorf("in %v: %q, %v; want %q", c.room, got, err, c.want)
 		}
 	}
 }

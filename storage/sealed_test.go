@@ -114,7 +114,7 @@ func TestRepeatsAreSettledWhenALineOpens(t *testing.T) {
 		if total, unread, err := s.Counts(t.Context(), room); total != 1 || unread != 1 || err != nil {
 			t.Errorf("counts: %d, %d, %v", total, unread, err)
 		}
-		if hits, err := s.Search(t.Context(), nil, "words", 10); len(hits) != 1 || err != nil {
+		if hits, err := s.Search(t.Context(), Filter{Text: "words"}, 10); len(hits) != 1 || err != nil {
 			t.Errorf("search: %d, %v", len(hits), err)
 		}
 	}

@@ -1,21 +1,23 @@
 package storage
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"tertulia/chat"
 	"tertulia/ordering"
 )
 
-// Limits of the text searched for, and of the index.
+// Limits of the text searched for.
 const (
 	maxSearchBytes = 1024
 	maxSearchWords = 32
-	maxUnindexed   = 512 << 10 // bytes of text whose words are not indexed yet
 )
 
 // Hit is a row found by Search.
@@ -24,53 +26,104 @@ type Hit struct {
 	Row
 }
 
-// Search returns up to limit (at most chat.MaxPage) lines, the last stored first,
-// in which words begin like all words of text. Case and diacritics do not
-// matter. No rooms means all.
-func (s *Store) Search(ctx context.Context, rooms []ordering.RoomID, text string, limit int) ([]Hit, error) {
-	match := quoteWords(text)
-	if match == "" {
+// PersonID is the beginning of a person's key.
+type PersonID [8]byte
+
+// Filter says which lines Search finds, as chat.SearchQuery does. A zero field asks for nothing.
+type Filter struct {
+	Room         *ordering.RoomID
+	Text         string     // case and diacritics do not matter
+	Persons      []PersonID // one of them
+	Since, Until time.Time
+	Has          chat.Content
+	Before       uint64 // a Row.Arrival
+}
+
+// The searches take the limit, the arrival to stay below, the words or the room, and then Filter.traits.
+const (
+	hitColumns = `SELECT r.id, ` + rowColumns
+	joinHit    = ` AND e.hidden = 0 AND NOT ` + isDismissed + ` CROSS JOIN rooms r ON r.num = e.room WHERE `
+	byWords    = ` CROSS JOIN entries e ON e.num = w.rowid` + joinHit + `words MATCH ?3 AND w.rowid < ?2`
+	hasTraits  = ` AND CASE WHEN t.corrects THEN ?8 AND t.content & ?9 = ?9 ELSE t.written_ms >= ?5 AND t.written_ms < ?6 AND (?7 = 0 OR t.content & ?7) END
+		AND (?4 IS NULL OR instr(?4, t.person))`
+
+	searchWords  = hitColumns + ` FROM words w` + byWords + ` ORDER BY w.rowid DESC LIMIT ?1`
+	searchBoth   = hitColumns + ` FROM words w CROSS JOIN traits t ON t.num = w.rowid` + byWords + hasTraits + ` ORDER BY w.rowid DESC LIMIT ?1`
+	searchTraits = hitColumns + ` FROM traits t CROSS JOIN entries e ON e.num = t.num` + joinHit + `t.num < ?2 AND (?3 = 0 OR t.room = ?3)` +
+		hasTraits + ` ORDER BY t.num DESC LIMIT ?1`
+)
+
+// Search returns up to limit (at most chat.MaxPage) lines, the last stored first. A correction is found by
+// its author, words and links: the caller checks the time and the file of its message.
+func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) {
+	match, traits := quoteWords(f.Text), f.traits()
+	if match == "" && (f.Text != "" || traits == nil) {
 		return nil, nil
 	}
-	now := s.stmts.current(ctx)
-	if s.unindexed.Load() {
-		err := s.do(ctx, "index words", (*writer).index)
-		if err != nil && chat.CodeOf(err) != chat.CodeDisk { // on a full disk, the newest words are not found
+	now, err := s.indexed(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var room int64
+	if f.Room != nil {
+		if room, err = first(ctx, now, "room", `SELECT num FROM rooms WHERE id = ?`, args{f.Room[:]}, itself[int64]); room == 0 {
 			return nil, err
 		}
+		match += fmt.Sprintf(` AND room : "%d"`, room)
 	}
-	if rooms != nil {
-		var in []string
-		for _, r := range rooms {
-			num, err := first(ctx, now, "room", `SELECT num FROM rooms WHERE id = ?`, args{r[:]}, itself[int64])
-			if err != nil {
-				return nil, err
-			}
-			in = append(in, fmt.Sprintf(`"%d"`, num)) // 0, which no line has, for an unknown room
-		}
-		if in == nil {
-			return nil, nil
-		}
-		match += " AND room : (" + strings.Join(in, " OR ") + ")"
+	text, among := searchBoth, any(match)
+	switch {
+	case f.Text == "":
+		text, among = searchTraits, room
+	case traits == nil:
+		text = searchWords
 	}
-	return query(ctx, now, "search", `SELECT r.id, `+rowColumns+` FROM words w
-		CROSS JOIN entries e ON e.num = w.rowid AND e.hidden = 0 AND NOT `+isDismissed+`
-		CROSS JOIN rooms r ON r.num = e.room
-		WHERE words MATCH ?1 ORDER BY w.rowid DESC LIMIT ?2`, args{match, bound(limit)}, func(h *Hit) []any {
+	return query(ctx, now, "search", text, append(args{bound(limit), number(cmp.Or(f.Before, math.MaxInt64)), among}, traits...), func(h *Hit) []any {
 		return append([]any{scanArray(h.Room[:])}, h.columns()...)
 	})
 }
 
-const setSearchable = `UPDATE searchable SET up_to = (SELECT coalesce(max(num), 0) FROM entries)`
-
-// index has the words of all lines found. The commit of a short line would take twice as long with its words.
-func (t *writer) index() {
-	if t.unindexed == 0 {
-		return
+// Senders returns the Person and the last Name of everybody who has a message in a room. It looks at all
+// messages, and is for archives, whose Authors are devices.
+func (s *Store) Senders(ctx context.Context, room ordering.RoomID) ([]Author, error) {
+	now, err := s.indexed(ctx)
+	if err != nil {
+		return nil, err
 	}
-	t.exec(`INSERT INTO words (rowid, text, room) SELECT num, text, room FROM entries WHERE num > (SELECT up_to FROM searchable) AND text <> ''`)
-	t.exec(setSearchable)
-	t.unindexed = 0
+	return query(ctx, now, "senders", `SELECT sender_key, sender FROM entries WHERE num IN (SELECT max(num) FROM traits WHERE room = `+roomNum+` GROUP BY person)
+		LIMIT ?2`, args{room[:], MaxAuthors}, func(a *Author) []any { return []any{scanArray(a.Person[:]), &a.Name} })
+}
+
+// indexed returns statements that find all lines in the index. On a full disk, the newest are missing.
+func (s *Store) indexed(ctx context.Context) (statements, error) {
+	now := s.stmts.current(ctx)
+	if s.unindexed.Load() {
+		if err := s.do(ctx, "index words", (*writer).index); err != nil && chat.CodeOf(err) != chat.CodeDisk {
+			return now, err
+		}
+	}
+	return now, nil
+}
+
+var contentBits = map[chat.Content]int{
+	chat.HasFile: contentPicture | contentDocument, chat.HasPicture: contentPicture, chat.HasDocument: contentDocument, chat.HasLink: contentLink,
+}
+
+// traits returns the values of hasTraits, nil if f asks for none.
+func (f *Filter) traits() args {
+	if f.Persons == nil && f.Since.IsZero() && f.Until.IsZero() && f.Has == "" {
+		return nil
+	}
+	var persons []byte
+	for _, p := range f.Persons {
+		persons = append(persons, p[:]...)
+	}
+	until := int64(math.MaxInt64)
+	if !f.Until.IsZero() {
+		until = f.Until.UnixMilli()
+	}
+	content, corrections := contentBits[f.Has], f.Text != "" || f.Has == chat.HasLink
+	return args{persons, f.Since.UnixMilli(), until, content, corrections, content & contentLink}
 }
 
 // quoteWords quotes a person's words for FTS5: each a phrase whose last word is a prefix. Words

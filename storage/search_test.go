@@ -3,11 +3,14 @@ package storage
 import (
 	"slices"
 	"testing"
+
+	"tertulia/chat"
+	"tertulia/ordering"
 )
 
 func found(t *testing.T, s *Store, text string) (all []string) {
 	t.Helper()
-	hits, err := s.Search(t.Context(), nil, text, 9)
+	hits, err := s.Search(t.Context(), Filter{Text: text}, 9)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,5 +53,28 @@ func TestForgottenWordsAreNotFound(t *testing.T) {
 	}
 	if got := found(t, s, "secret"); got != nil {
 		t.Errorf("found %q", got)
+	}
+}
+
+func TestFilesFromBeforeTheirIndexAreFoundUntilTheyAreForgotten(t *testing.T) {
+	s := open(t, t.TempDir())
+	room := testRoom(1)
+	e := newAuthor(1, room).say(1, "caption")
+	e.Line.File = &ordering.File{Name: "plan.pdf"}
+	keep(t, s, &Write{Room: room, Meta: &Room{ID: room, State: "joined"}, Entries: []Entry{e}})
+	err := s.do(t.Context(), "migrate again", func(w *writer) {
+		w.index()
+		w.fail(w.conn.Exec(`DROP TABLE traits; INSERT INTO words (words) VALUES ('rebuild');` + mustRead("migrations/0019.sql")))
+	})
+	for _, want := range []int{1, 0} {
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, f := range []Filter{{Text: "plan"}, {Text: "caption"}, {Has: chat.HasFile}} {
+			if hits, err := s.Search(t.Context(), f, 9); err != nil || len(hits) != want {
+				t.Errorf("%+v finds %d, %v; want %d", f, len(hits), err, want)
+			}
+		}
+		err = s.Forget(t.Context(), []uint64{1})
 	}
 }

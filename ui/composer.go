@@ -44,8 +44,9 @@ type composer struct {
 	// OnPaste gets what is pasted, and hands text on to field. It may be nil.
 	OnPaste func(from fyne.Clipboard, field func(fyne.Shortcut))
 
-	modifiers func() fyne.KeyModifier
-	rows      int
+	modifiers  func() fyne.KeyModifier
+	rows       int
+	completion *completion
 }
 
 func newComposer() *composer {
@@ -56,6 +57,8 @@ func newComposer() *composer {
 	c.ExtendBaseWidget(c)
 	c.SetMinRowsVisible(1)
 	c.OnChanged = c.changed
+	c.completion = newCompletion(c)
+	c.OnCursorChanged = c.completion.follow
 	return c
 }
 
@@ -68,6 +71,9 @@ func currentModifiers() fyne.KeyModifier {
 
 // TypedKey implements fyne.Focusable.
 func (c *composer) TypedKey(e *fyne.KeyEvent) {
+	if (c.modifiers() == 0 || e.Name == fyne.KeyTab) && c.completion.list.takes(e.Name) {
+		return
+	}
 	switch e.Name {
 	case fyne.KeyReturn, fyne.KeyEnter:
 		if c.modifiers()&fyne.KeyModifierShift == 0 {
@@ -95,12 +101,13 @@ func (c *composer) TypedKey(e *fyne.KeyEvent) {
 }
 
 // AcceptsTab implements fyne.Tabbable: Tab leads on from the composer, as from
-// every other field; else nobody without a mouse would get out of it.
-func (c *composer) AcceptsTab() bool { return false }
+// every other field; else nobody without a mouse would get out of it. Only a suggestion takes it.
+func (c *composer) AcceptsTab() bool { return c.completion.list.Visible() }
 
 // TypedRune implements fyne.Focusable.
 func (c *composer) TypedRune(r rune) {
 	c.Entry.TypedRune(r)
+	c.completion.typed(r)
 	if c.OnTyped != nil {
 		c.OnTyped()
 	}
@@ -149,7 +156,7 @@ func (c *composer) emphasize(e emphasis) {
 		}
 	}
 	nothing := c.SelectedText() == ""
-	c.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &draftClip{strings.Join(lines, "\n")}})
+	c.insert(strings.Join(lines, "\n"))
 	for range markLength(e) {
 		if nothing {
 			c.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
@@ -168,6 +175,11 @@ func emphasized(words string, e emphasis) string {
 	return strings.Repeat("*", n) + words + strings.Repeat("*", n)
 }
 
+// insert writes text at the cursor, in the place of what is selected.
+func (c *composer) insert(text string) {
+	c.Entry.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &draftClip{text}})
+}
+
 // draftClip is a clipboard of our own: pasting is the only way to put text in the
 // place of what is selected.
 type draftClip struct{ text string }
@@ -182,6 +194,7 @@ func (c *draftClip) SetContent(text string) { c.text = text }
 func (c *composer) fill(text string) {
 	c.SetText(text)
 	c.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown})
+	c.completion.list.set(nil)
 }
 
 func (c *composer) send() {
@@ -200,6 +213,7 @@ func (c *composer) changed(text string) {
 		return
 	}
 	c.grow()
+	c.completion.follow()
 	if c.OnLeft == nil {
 		return
 	}

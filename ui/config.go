@@ -164,6 +164,7 @@ type State struct {
 	Height float32              `toml:"height"`
 	Room   string               `toml:"room"`  // id of the open room
 	Rooms  map[string]RoomState `toml:"rooms"` // by id
+	Emoji  []string             `toml:"emoji"` // the last used first
 }
 
 // RoomState is how a room was left.

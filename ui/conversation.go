@@ -23,6 +23,7 @@ type conversation struct {
 	waiting  *strip
 	door     *door
 	finder   *picker
+	filters  *filters // of finder
 	list     *messageList
 	hint     *widget.RichText // in place of messages where there are none
 	newest   *widget.Button   // the way to the end
@@ -32,6 +33,8 @@ type conversation struct {
 	clip     *button // sends a file
 	reply    *replyBar
 	left     *counter
+	smiley   *button         // writes an emoji
+	menuAt   fyne.Position   // where the menu of a message was last
 	closed   *closed         // in place of writing where nobody can write
 	back     *button         // in a narrow window, the way to the rooms
 	chat     *fyne.Container // all of these
@@ -42,9 +45,10 @@ type conversation struct {
 
 func newConversation() *conversation {
 	c := &conversation{
-		header: newHeader(), waiting: newStrip(), door: newDoor(), finder: newFinder(), list: newMessageList(),
+		header: newHeader(), waiting: newStrip(), door: newDoor(), filters: newFilters(), list: newMessageList(),
 		hint: paragraph("", theme.SizeNameText, colorMuted, false), composer: newComposer(), reply: newReplyBar(), left: newCounter(), closed: newClosed(),
 	}
+	c.finder = newFinder(c.filters.root)
 	c.hint.Wrapping = fyne.TextWrapOff
 	c.newest = widget.NewButtonWithIcon(tr(textNewMessages), theme.MoveDownIcon(), nil)
 	c.newest.Hide()
@@ -55,12 +59,13 @@ func newConversation() *conversation {
 	send := newIconButton(tr(textSend), theme.MailSendIcon(), c.composer.send)
 	send.Importance = widget.HighImportance
 	c.clip = newIconButton(tr(textSendFile), theme.MailAttachmentIcon(), nil)
-	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), c.clip), container.NewVBox(layout.NewSpacer(), send), c.composer)
+	c.smiley = newIconButton(tr(textEmoji), smileyIcon, nil)
+	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), c.clip), container.NewVBox(layout.NewSpacer(), container.NewHBox(c.smiley, send)), c.composer)
 	c.writing = column(6, c.reply.root, write, c.left.root)
 
 	clip := container.NewClip(c.list)
 	clip.ExtendBaseWidget(clip) // or it forgets a size it is given before it is asked for one
-	messages := container.NewStack(clip, container.NewCenter(c.hint), c.corner)
+	messages := container.NewStack(clip, container.NewCenter(c.hint), c.corner, c.composer.completion.list.root)
 	c.pins, c.list.several = newPinBar(), newSeveral(c.list)
 	c.titled = container.NewBorder(nil, nil, padded(0, 0, 6, -6, container.NewCenter(c.back)), nil, c.header.root)
 	c.head = container.NewStack(newGround(theme.ColorNameHeaderBackground, 0),
@@ -125,7 +130,7 @@ func (c *conversation) tellNew(n int) {
 // buildChat makes the widgets of the open room, and says what they do.
 func (w *Window) buildChat() {
 	w.conversation = newConversation()
-	w.back.OnTapped, w.newest.OnTapped = w.showRooms, w.toNewest
+	w.back.OnTapped, w.newest.OnTapped = w.showRooms, w.toNew
 	w.header.OnInvite, w.header.OnMenu = w.forOpen(w.dialogs.showInvite), w.openMenu
 	w.header.OnSearch, w.header.OnAbout, w.header.OnNetwork = w.openFinder, w.forOpen(w.dialogs.showRoom), w.openNetwork
 	w.closed.OnInvite, w.closed.OnRemove = func() { w.dialogs.askJoin("") }, w.forOpen(w.dialogs.askLeave)
@@ -139,6 +144,8 @@ func (w *Window) buildChat() {
 
 	w.finder.OnType, w.finder.OnClose, w.finder.OnShortcut = w.searchRoom, w.closeFinder, w.shortcut
 	w.finder.OnPick = func(i int) { w.goTo(w.hits[i].ID) }
+	w.buildFilters()
+	w.buildCompletion()
 
 	w.list.OnOlder = func() { w.loop.ask(want{kind: wantOlder}) }
 	w.list.OnNewer = func() { w.loop.ask(want{kind: wantNewer}) }
@@ -248,6 +255,7 @@ func (w *Window) messageMenu(id, link string, at fyne.Position) {
 	if m == nil {
 		return
 	}
+	w.menuAt = at
 	var items []*fyne.MenuItem
 	if link != "" {
 		items = append(items, fyne.NewMenuItem(tr(textCopyLink), func() { w.app.Clipboard().SetContent(link) }))

@@ -17,6 +17,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/chat/search"
 )
 
 // fakeNode keeps rooms in memory and writes down what it was asked.
@@ -470,13 +471,13 @@ func (n *fakeNode) Search(_ context.Context, q chat.SearchQuery) ([]chat.Message
 	var hits []chat.Message
 	for room, all := range n.messages {
 		for _, m := range slices.Backward(all) {
-			if (q.Room == "" || q.Room == room) && strings.Contains(strings.ToLower(m.Text), strings.ToLower(q.Text)) {
+			if (q.Room == "" || q.Room == room) && (q.From == "" || q.From == m.SenderID) && (q.Before == 0 || m.Arrival < q.Before) && search.Matches(&q, &m) {
 				m.RoomID = room
 				hits = append(hits, m)
 			}
 		}
 	}
-	return hits, nil
+	return hits[:min(len(hits), q.Limit)], nil
 }
 
 var start = time.Date(2026, 11, 20, 9, 0, 0, 0, time.Local)

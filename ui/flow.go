@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat/emoji"
+	"tertulia/chat/search"
 )
 
 // Sizes of a message's text, beside those of letters.
@@ -385,20 +386,21 @@ func arranged(runs []run, at int, levels []level) []run {
 }
 
 // inParts cuts one line of plain text into what is drawn at once, leftmost first. What
-// follows who wrote it has a direction of its own, and hit, a part of that, is bold.
-func inParts(who, line, hit string) []run {
+// follows who wrote it has a direction of its own, and the words that a query finds there are bold.
+func inParts(who, line, query string) []run {
 	text, whole := strings.CutPrefix(line, who)
-	before, after, found := strings.Cut(text, hit)
-	found = found && hit != ""
+	hits := search.Hits(text, query)
 	levels, _ := levelsOf(text)
-	if !whole || levels == nil && !found {
+	if !whole || levels == nil && hits == nil {
 		return []run{{span: span{text: line}}}
 	}
-	parts := []run{{span: span{text: text}}}
-	if found {
-		at := len(before)
-		parts = []run{{span: span{text: before}}, {span: span{text: hit, at: at, emphasis: bold}}, {span: span{text: after, at: at + len(hit)}}}
+	var parts []run
+	at := 0
+	for _, h := range hits {
+		parts = append(parts, run{span: span{text: text[at:h.From], at: at}}, run{span: span{text: text[h.From:h.To], at: h.From, emphasis: bold}})
+		at = h.To
 	}
+	parts = append(parts, run{span: span{text: text[at:], at: at}})
 	if levels != nil {
 		parts = arranged(parts, 0, levels)
 	}

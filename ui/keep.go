@@ -2,6 +2,7 @@ package ui
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	"tertulia/chat"
@@ -23,6 +24,7 @@ func (w *Window) restore(s State) {
 			w.advised[id] = a
 		}
 	}
+	w.lastEmoji = s.Emoji
 	w.loop.begin = want{room: s.Room, at: w.places[s.Room]}
 	w.loop.kept.Store(&s)
 }
@@ -45,7 +47,8 @@ func (w *Window) keep() {
 		return
 	}
 	s := w.stateNow()
-	if was := w.loop.kept.Load(); s.Width == was.Width && s.Height == was.Height && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) {
+	if was := w.loop.kept.Load(); s.Width == was.Width && s.Height == was.Height && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
+		slices.Equal(s.Emoji, was.Emoji) {
 		return
 	}
 	w.loop.kept.Store(&s)
@@ -54,7 +57,7 @@ func (w *Window) keep() {
 
 func (w *Window) stateNow() State {
 	size := w.win.Canvas().Size()
-	s := State{Width: size.Width, Height: size.Height, Room: w.shown.room, Rooms: map[string]RoomState{}}
+	s := State{Width: size.Width, Height: size.Height, Room: w.shown.room, Emoji: w.lastEmoji, Rooms: map[string]RoomState{}}
 	w.notePlace(s.Room)
 	for id, at := range w.places {
 		if at != (place{}) {

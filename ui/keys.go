@@ -28,6 +28,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyF, ctrl, w.openFinder},
 		{fyne.KeyK, ctrl, w.openSearch},
 		{fyne.KeyO, ctrl, w.chooseFile},
+		{fyne.KeyE, ctrl, w.writeEmoji},
 		{fyne.KeyN, ctrl | shift, w.openNetwork},
 		{fyne.KeyComma, ctrl, w.showSettings},
 		{fyne.KeySlash, ctrl, w.showShortcuts},

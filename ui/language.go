@@ -17,6 +17,15 @@ var translations embed.FS
 // the loop makes rows while a person may choose another language.
 var speech sync.RWMutex
 
+// language is that of the texts, never LanguageSystem. speech guards it.
+var language Language
+
+func speaks(l Language) bool {
+	speech.RLock()
+	defer speech.RUnlock()
+	return language == l
+}
+
 // speak sets the language of all texts. A text that a language lacks is English.
 func speak(l Language) error {
 	speech.Lock()
@@ -27,10 +36,11 @@ func speak(l Language) error {
 	system := lang.SystemLocale()
 	if l == LanguageSystem {
 		l = LanguageEnglish
-		if language, _, _ := strings.Cut(system.String(), "-"); language == "pt" {
+		if code, _, _ := strings.Cut(system.String(), "-"); code == "pt" {
 			l = LanguagePortuguese
 		}
 	}
+	language = l
 	data, err := translations.ReadFile("translations/" + string(l) + ".json")
 	if err != nil {
 		return fmt.Errorf("ui: load translations: %w", err)

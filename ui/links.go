@@ -3,128 +3,14 @@ package ui
 import (
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"tertulia/chat"
+	"tertulia/chat/weblink"
 	"tertulia/node/invite"
 )
 
-// maxLinkBytes is the longest address that can be clicked.
-const maxLinkBytes = 2048
-
 // inviteScheme begins a link that asks to join a room.
-const inviteScheme = "tertulia:"
-
-// linkAt finds the address that s, which begins with a word, begins with. It is
-// "" when there is none that can be clicked; then length is how much of s is not
-// to be looked at again.
-func linkAt(s string) (length int, address string) {
-	for _, scheme := range []string{"https://", "http://", inviteScheme} {
-		if len(s) > len(scheme) && strings.EqualFold(s[:len(scheme)], scheme) {
-			return schemeLink(s, scheme)
-		}
-	}
-	return bareLink(s)
-}
-
-// schemeLink finds an address that names its scheme. One that names a user
-// before the host, or whose host has letters beyond ASCII, can pass for another
-// and cannot be clicked.
-func schemeLink(s, scheme string) (length int, address string) {
-	length = max(linkEnd(s), len(scheme))
-	rest := s[len(scheme):length]
-	if length > maxLinkBytes {
-		return length, ""
-	}
-	if scheme == inviteScheme {
-		const leastInvite = 8 // fewer letters are somebody's words
-		if len(rest) < leastInvite {
-			return length, ""
-		}
-		return length, s[:length]
-	}
-	host := rest
-	if end := strings.IndexAny(rest, "/?#"); end >= 0 {
-		host = rest[:end]
-	}
-	if host == "" || strings.IndexFunc(host, notInHost) >= 0 {
-		return length, ""
-	}
-	return length, s[:length]
-}
-
-// Endings of hosts. Those that also end names of files, or are words that may
-// follow a full stop without a space, need more to tell a link: www. in front or
-// a path behind.
-var (
-	surely  = endings("com org net edu gov de uk fr br nl ch dk cz jp cn kr ru ua mx au nz")
-	perhaps = endings("app ai at be ca cc cl cloud co dev es eu fi fm gg gr ie il in info io is it me no page pl pt rs se sh site so to tv us za")
-)
-
-func endings(list string) map[string]bool {
-	out := map[string]bool{}
-	for e := range strings.FieldsSeq(list) {
-		out[e] = true
-	}
-	return out
-}
-
-// bareLink finds an address without its scheme, such as example.org/x.
-func bareLink(s string) (length int, address string) {
-	end := 0
-	for end < len(s) && (isWordByte(s[end]) || s[end] == '.' || s[end] == '-') {
-		end++
-	}
-	host := strings.TrimRight(s[:end], ".-")
-	next, _ := utf8.DecodeRuneInString(s[end:])
-	if len(host) == end && (next == '@' || next == '_' || next == '(' || next >= utf8.RuneSelf && unicode.IsLetter(next)) {
-		return end, ""
-	}
-	name, ending, ok := cutLast(host, ".")
-	path := len(host) == end && (strings.ContainsRune("/?#", next) || next == ':' && end+1 < len(s) && s[end+1] >= '0' && s[end+1] <= '9')
-	if !ok || strings.Contains(host, "..") || strings.Trim(name, "0123456789.-") == "" ||
-		!surely[ending] && !(perhaps[ending] && (path && next == '/' || strings.HasPrefix(host, "www."))) {
-		return end, ""
-	}
-	length = len(host)
-	if path {
-		length = max(linkEnd(s), length)
-	}
-	if length > maxLinkBytes {
-		return length, ""
-	}
-	return length, "https://" + s[:length]
-}
-
-func cutLast(s, sep string) (before, after string, found bool) {
-	if i := strings.LastIndex(s, sep); i > 0 {
-		return s[:i], s[i+len(sep):], true
-	}
-	return s, "", false
-}
-
-// linkEnd is where an address that s begins with ends. Marks that end a sentence
-// are left out, and a bracket that was opened before it.
-func linkEnd(s string) int {
-	if end := strings.IndexFunc(s, notInLink); end >= 0 {
-		s = s[:end]
-	}
-	if len(s) > maxLinkBytes {
-		return len(s)
-	}
-	for s != "" {
-		switch last := s[len(s)-1]; {
-		case strings.IndexByte(".,;:!?'*_~", last) >= 0,
-			last == ')' && strings.Count(s, ")") > strings.Count(s, "("),
-			last == ']' && strings.Count(s, "]") > strings.Count(s, "["):
-			s = s[:len(s)-1]
-		default:
-			return len(s)
-		}
-	}
-	return 0
-}
+const inviteScheme = weblink.InviteScheme
 
 // isInvite says that a link asks to join a room.
 func isInvite(link string) bool {
@@ -169,25 +55,4 @@ func inviteName(link string) string {
 	}
 	name := []rune(visibleLine(l.Name))
 	return tr(textInviteTo, args{"Room": string(name[:min(len(name), chat.MaxNameRunes)])})
-}
-
-// mayPrecedeLink says that an address can begin behind r: r belongs to no other
-// word, and to no address.
-func mayPrecedeLink(r rune) bool {
-	return r == utf8.RuneError || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(`@/\.-_=&%`, r)
-}
-
-func isWordByte(c byte) bool {
-	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'
-}
-
-func notInLink(r rune) bool {
-	if r < utf8.RuneSelf {
-		return r <= ' ' || r == 0x7f || strings.ContainsRune("\"<>\\^`{|}", r)
-	}
-	return !unicode.IsLetter(r) && !unicode.IsDigit(r)
-}
-
-func notInHost(r rune) bool {
-	return r >= utf8.RuneSelf || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(".-:[]_", r)
 }

@@ -110,8 +110,8 @@ func TestSearchFindsAsOneTypesAndGoesToTheMessage(t *testing.T) {
 	s.win.openFinder()
 	test.Type(s.win.finder.entry, "lighth")
 	s.until("two hits", func() bool { return len(s.win.finder.items) == 2 })
-	if item := s.win.finder.items[1]; item.hit != "Lighth" || item.text != n.messages["lobby"][120].Text {
-		t.Errorf("hit %q in %q", item.hit, item.text)
+	if item := s.win.finder.items[1]; inBold(item) != "Lighth" || item.text != n.messages["lobby"][120].Text {
+		t.Errorf("hit %q in %q", inBold(item), item.text)
 	}
 	press(s.win.finder.entry, fyne.KeyDown, fyne.KeyReturn)
 	s.until("the older hit", func() bool { return s.win.list.lit == "m/120" })
@@ -126,15 +126,24 @@ func TestSearchFindsAsOneTypesAndGoesToTheMessage(t *testing.T) {
 	s.until("nothing", func() bool { return len(s.win.finder.items) == 0 && s.win.finder.none.Visible() })
 }
 
+func inBold(item pickItem) (text string) {
+	for _, r := range inParts("", item.text, item.query) {
+		if r.emphasis == bold {
+			text += r.text
+		}
+	}
+	return text
+}
+
 func TestAFoundWordStandsInItsSurroundings(t *testing.T) {
 	m := message(1, "Bob")
 	m.Text = strings.Repeat("before ", 20) + "ÁRVORE\nand after"
-	item := hitItem(&m, "árv", "Bob", start)
-	if item.hit != "ÁRV" || !strings.HasPrefix(item.text, "…") || !strings.Contains(item.text, "before ÁRVORE and after") {
-		t.Errorf("hit %q in %q", item.hit, item.text)
+	item := hitItem(&m, "aft arv ore", "Bob", start)
+	if inBold(item) != "ÁRVaft" || !strings.HasPrefix(item.text, "…") || !strings.Contains(item.text, "before ÁRVORE and after") {
+		t.Errorf("hit %q in %q", inBold(item), item.text)
 	}
-	if item := hitItem(&m, "nowhere", "Bob", start); item.hit != "" || !strings.HasPrefix(item.text, "before") {
-		t.Errorf("no hit is shown as %q in %q", item.hit, item.text)
+	if item := hitItem(&m, "nowhere", "Bob", start); inBold(item) != "" || !strings.HasPrefix(item.text, "before") {
+		t.Errorf("no hit is shown as %q in %q", inBold(item), item.text)
 	}
 }
 

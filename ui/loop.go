@@ -158,6 +158,7 @@ const (
 	wantMessage // go to a message
 	wantAnswer  // the person said something: what is above has been read
 	wantPage    // go to the first message of a page
+	wantUnread  // go to the first unread message
 )
 
 // loop carries snapshots from the node to the widgets and calls the other way.
@@ -592,6 +593,8 @@ func (l *loop) serve(ctx context.Context, w want) error {
 		l.goToEnd()
 	case wantMessage:
 		err = l.serveMessage(ctx, w.room, w.id)
+	case wantUnread:
+		err = l.enter(ctx, l.feed.room, place{})
 	case wantAnswer:
 		l.read.answer(l.feed.messages)
 	case wantPage:
@@ -654,7 +657,7 @@ func (l *loop) hand(ctx context.Context) {
 	}
 	seen := stretch{
 		messages: slices.Concat(messages, l.onTheWay()), quotes: quotes, unread: l.read.firstUnread(f.messages), room: room, now: l.now(),
-		admins: adminsOf(&room, l.feed.members),
+		admins: adminsOf(&room, l.feed.members), names: book, me: l.view.Username,
 	}
 	l.deliver(&state{
 		pins: f.pinned(ctx), revisions: f.revisions,

@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
+
+	"tertulia/chat/weblink"
 )
 
 // manner is how a stretch of a message's text is drawn.
@@ -34,6 +36,7 @@ type span struct {
 	at       int // where it begins in the message, in bytes
 	manner   manner
 	emphasis emphasis
+	mention  mention
 	link     string // the whole address, of a link
 }
 
@@ -165,25 +168,23 @@ func itemMark(line string) int {
 func spansOf(line string, at int) []span {
 	s := scanner{line: line, at: at}
 	for i := 0; i < len(line); {
-		switch c := line[i]; {
-		case c == '`':
+		switch c := line[i]; c {
+		case '`':
 			n := codeAt(line[i:])
 			if n > 0 {
 				s.add(i, span{text: line[i+1 : i+n-1], at: at + i + 1, manner: mannerCode}, i+n)
 			}
 			i += max(n, 1)
-		case c == '*' || c == '~':
+		case '*', '~':
 			n := len(line[i:]) - len(strings.TrimLeft(line[i:], string(c)))
 			s.mark(i, n)
 			i += n
-		case isWordByte(c):
-			n, address := linkAt(line[i:])
-			if before, _ := utf8.DecodeLastRuneInString(line[:i]); address != "" && mayPrecedeLink(before) {
+		default:
+			n, address := weblink.At(line, i)
+			if address != "" {
 				s.add(i, span{text: line[i : i+n], at: at + i, manner: mannerLink, link: address}, i+n)
 			}
 			i += n
-		default:
-			i++
 		}
 	}
 	return s.spans()

@@ -95,6 +95,10 @@ func (w *Window) setFront(front bool) {
 // look tells the loop whether the person has the open room before the eyes.
 func (w *Window) look() {
 	seen := w.front && !w.hidden && !(w.panes.narrow && w.panes.rooms)
+	if seen && !w.looking {
+		w.showMissed()
+	}
+	w.looking, seen = seen, seen && !w.seeking
 	if w.loop.seen.Swap(seen) != seen {
 		w.loop.ask(want{kind: wantLook})
 	}

@@ -2,10 +2,8 @@ package ui
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -14,6 +12,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
+	"tertulia/chat/search"
 )
 
 // pickItem is one thing to choose: a room, or a message that was found.
@@ -22,7 +21,7 @@ type pickItem struct {
 	when  string
 	by    string // who said text, and a colon; may be ""
 	text  string
-	hit   string // the part of text that was searched for, as it stands there
+	query string // the words that were searched for
 	who   string // what the mark's colour derives from
 }
 
@@ -79,10 +78,10 @@ func newPicker(hint string, most int) *picker {
 }
 
 // newFinder makes a picker that lies across a room.
-func newFinder() *picker {
+func newFinder(filters fyne.CanvasObject) *picker {
 	p := newPicker(tr(textSearchHint), 4)
 	p.root = container.NewStack(newGround(theme.ColorNameOverlayBackground, 0),
-		padded(6, 6, padEdge-4, 8, column(4, container.NewBorder(nil, nil, nil, p.shut, p.entry), p.box, p.none)))
+		padded(6, 6, padEdge-4, 8, column(4, container.NewBorder(nil, nil, nil, p.shut, p.entry), filters, p.box, p.none)))
 	p.root.Hide()
 	return p
 }
@@ -218,7 +217,7 @@ func (c *pickCell) draw(size fyne.Size) []fyne.CanvasObject {
 	room := size.Width - left - right
 	clock := s.ending(c.item.when, ink{size: textSizeTiny, color: colorMuted}, size.Width-right, 7)
 	s.word(c.item.title, ink{textSizeSmall, colorText, true}, left, 6, room-clock-8)
-	s.said(c.item.by, c.item.text, c.item.hit, ink{size: textSizeSmall, color: colorMuted}, left, 26, room-12)
+	s.said(c.item.by, c.item.text, c.item.query, ink{size: textSizeSmall, color: colorMuted}, left, 26, room-12)
 	return s.objects
 }
 
@@ -234,37 +233,18 @@ func roomItem(r *chat.Room) pickItem {
 // hitItem shows a message that was found by a text, in the words around the
 // first of it.
 func hitItem(m *chat.Message, text, title string, now time.Time) pickItem {
-	const lead = 24 // characters before what was found
-	item := pickItem{title: title, who: m.SenderID, when: textOfMoment(m.Time.Local(), now)}
-	whole := []rune(visibleLine(m.Text))
-	at, length := firstHit(whole, text)
-	item.hit = string(whole[at : at+length])
-	if from := at - lead; from > 0 {
-		whole = append([]rune{'…'}, whole[from:]...)
+	const lead = 24  // characters before what was found
+	const most = 400 // bytes
+	whole := visibleLine(m.Text)
+	if m.File != nil {
+		whole = "📎 " + visibleLine(m.File.Name) + "  " + whole
 	}
-	item.text = string(whole[:min(len(whole), 200)])
-	return item
-}
-
-// firstHit finds the first place where a word of text begins, regardless of case.
-func firstHit(whole []rune, text string) (at, length int) {
-	lower := slices.Clone(whole)
-	for i := range lower {
-		lower[i] = unicode.ToLower(lower[i])
-	}
-	at = len(whole)
-	for word := range strings.FieldsSeq(text) {
-		w := []rune(strings.ToLower(word))
-		for i := 0; i+len(w) <= len(lower) && i < at; i++ {
-			if slices.Equal(lower[i:i+len(w)], w) {
-				at, length = i, len(w)
-			}
+	if hits := search.Hits(whole, text); len(hits) > 0 {
+		if before := []rune(whole[:hits[0].From]); len(before) > lead {
+			whole = "…" + string(before[len(before)-lead:]) + whole[hits[0].From:]
 		}
 	}
-	if length == 0 {
-		return 0, 0
-	}
-	return at, length
+	return pickItem{title: title, who: m.SenderID, when: textOfMoment(m.Time.Local(), now), text: cut(whole, most), query: text}
 }
 
 // matches says whether every word of text is in name, regardless of case.

@@ -18,9 +18,6 @@ const (
 	chipGap float32 = 4 // from one to the next
 )
 
-// quickReactions are those that the menu of a message offers.
-var quickReactions = []string{"👍", "❤️", "😂", "🎉", "😮", "😢", "🙏", "👎"}
-
 // chip is a reaction as a message shows it.
 type chip struct {
 	emoji, text string
@@ -144,7 +141,7 @@ func (w *Window) forgetDeleted() {
 			deleted++
 		}
 	}
-	if deleted != w.deleted && w.query.Text != "" {
+	if deleted != w.deleted && !w.query.Empty() {
 		w.loop.search(w.query)
 	}
 	w.deleted = deleted
@@ -156,13 +153,7 @@ func (w *Window) changeItems(m *chat.Message) []*fyne.MenuItem {
 	if !canRead(m) || !mayWrite(&room) {
 		return nil
 	}
-	var emoji, items []*fyne.MenuItem
-	for _, e := range quickReactions {
-		emoji = append(emoji, fyne.NewMenuItem(e, func() { w.react(m.ID, e) }))
-	}
-	react := fyne.NewMenuItem(tr(textReact), nil)
-	react.ChildMenu = fyne.NewMenu("", emoji...)
-	items = append(items, react)
+	items := []*fyne.MenuItem{fyne.NewMenuItem(tr(textReact), func() { w.askReaction(m.ID) })}
 	if own(m) && m.Forwarded == "" {
 		items = append(items, fyne.NewMenuItem(tr(textEdit), func() { w.startEdit(m) }))
 	}

@@ -21,12 +21,17 @@ func (w *Window) askDay(day string) {
 	if err != nil {
 		at = w.loop.now()
 	}
+	w.chooseDay(tr(textGoToDay), at, func(t time.Time) { w.goToPage(chat.PageQuery{At: t}) })
+}
+
+// chooseDay opens a calendar at a day.
+func (w *Window) chooseDay(title string, at time.Time, use func(time.Time)) {
 	var s *sheet
 	c := newCalendar(at, w.loop.now(), func(t time.Time) {
 		s.hide()
-		w.goToPage(chat.PageQuery{At: t})
+		use(t)
 	})
-	s = newSheet(w.win, tr(textGoToDay), tr(textClose), "", c.root, nil)
+	s = newSheet(w.win, title, tr(textClose), "", c.root, nil)
 	s.show()
 }
 

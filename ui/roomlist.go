@@ -168,7 +168,10 @@ func (c *roomCell) draw(size fyne.Size) []fyne.CanvasObject {
 
 	room = size.Width - left - right
 	if r.Unread > 0 {
-		room -= s.badge(r.Unread, muted, size.Width-right, lower) + gap
+		room -= s.badge(count(uint64(r.Unread)), muted, size.Width-right, lower) + gap
+	}
+	if r.Mentioned { // in colour also where the room is muted
+		room -= s.badge("@", false, left+room+gap/2, lower) + gap/2
 	}
 	who, text, color := roomPreview(r)
 	x := float32(left)
@@ -181,13 +184,13 @@ func (c *roomCell) draw(size fyne.Size) []fyne.CanvasObject {
 	return s.objects
 }
 
-// badge draws how many messages are new, up to right, and returns how wide it is.
-func (s *sketch) badge(n int, muted bool, right, y float32) float32 {
+// badge draws a number or a sign on a pill, up to right, and returns how wide it is.
+func (s *sketch) badge(text string, muted bool, right, y float32) float32 {
 	back, k := colorBadge, ink{textSizeTiny, theme.ColorNameForegroundOnPrimary, true}
 	if muted {
 		back, k.color = colorDay, colorDayText
 	}
-	words := k.text(count(uint64(n)))
+	words := k.text(text)
 	m := words.MinSize()
 	wide, high := max(m.Width+12, m.Height+4), m.Height+4
 	pill := canvas.NewRectangle(theme.Color(back))

@@ -64,6 +64,7 @@ type row struct {
 	alarm    bool // of a rowNamesake: the other was verified
 	stand    standing
 	quote    quote
+	named    mentioned
 
 	file      rowFile
 	reactions string // see reactionsOf
@@ -85,6 +86,8 @@ type stretch struct {
 	unread   string // ID of the message above which the unread line stands, "" = nowhere
 	room     chat.Room
 	now      time.Time
+	names    nameBook
+	me       string          // the name of the person who reads
 	admins   map[string]bool // keys of those whose messages have a mark for that
 }
 
@@ -115,6 +118,7 @@ func (l stretch) rows() []row {
 			r.first = i == 0 || !l.sameRun(i-1, merges)
 			r.last = i == len(l.messages)-1 || !l.sameRun(i, merges)
 			r.quote = quoteOf(m.ReplyTo, l.quotes[m.ReplyTo])
+			r.named = l.names.mentionedIn(m.Text, l.me)
 			l.receipts(&r, m)
 		}
 		if rows = append(rows, r); m.Namesake != "" {

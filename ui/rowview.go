@@ -200,6 +200,7 @@ func (s *shape) layText(room float32, m metrics, open bool) (widest float32) {
 		}
 		passages = passagesOf(text)
 		s.whole = nameInvites(text, passages)
+		r.named.mark(passages)
 	}
 	s.lines, _ = rule.flow(passages, room)
 	long = long || len(s.lines) > foldLines
@@ -595,6 +596,14 @@ func (v *rowView) bindLine(s *shape, i int, x, y float32, m metrics, ink color.C
 		case mannerLink:
 			c = theme.Color(theme.ColorNameHyperlink)
 		case mannerPlain, mannerBlock:
+		}
+		switch r.mention {
+		case mentionMe:
+			c = theme.Color(theme.ColorNameForegroundOnPrimary)
+			v.show(v.patch(theme.ColorNamePrimary, radiusCorner), x+r.x-1, y+l.y, r.width+2, s.line)
+		case mentionOther:
+			c = theme.Color(theme.ColorNameHyperlink)
+		case mentionNone:
 		}
 		t := v.word(r.shown(), s.size, c, r.style())
 		v.show(t, x+r.x, y+l.y+base-r.base, r.width, r.height) // in a higher one the toolkit moves text down

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/chat/search"
 )
 
 // Two fields search: one across the open room finds what was said there, one above the
@@ -24,29 +25,38 @@ func (w *Window) closeFinder() {
 	if !w.finder.root.Visible() {
 		return
 	}
+	w.filters.clear()
 	w.finder.clear()
+	if w.query.Room != "" {
+		w.query = chat.SearchQuery{}
+	}
 	w.finder.root.Hide()
 	relayout(w.chat)
 	w.home()
 }
 
 func (w *Window) searchRoom(text string) {
-	w.ask(chat.SearchQuery{Text: text, Room: w.shown.room}, func(hits []chat.Message) {
+	q := w.filters.query
+	q.Room = w.shown.room
+	w.ask(q, text, func(hits []chat.Message) {
 		w.hits = hits
 		items := make([]pickItem, len(hits))
 		for i := range hits {
-			items[i] = hitItem(&hits[i], text, visibleLine(hits[i].Author()), w.loop.now())
+			items[i] = hitItem(&hits[i], w.query.Text, visibleLine(hits[i].Author()), w.loop.now())
 		}
 		w.finder.limit = w.whyMore(hits)
-		w.finder.set(items, text != "")
+		w.finder.set(items, text != "" || !q.Empty())
 	})
 }
 
-// ask searches; use gets what is found, unless another search was begun since.
-func (w *Window) ask(q chat.SearchQuery, use func([]chat.Message)) {
+// ask searches for q and what is typed; use gets what is found, unless another search was begun since.
+func (w *Window) ask(q chat.SearchQuery, typed string, use func([]chat.Message)) {
+	if search.Parse(&q, typed, w.loop.now()) != nil { // a filter that is half typed finds nothing
+		q = chat.SearchQuery{}
+	}
 	q.Limit = maxHits
 	w.query, w.onFound = q, use
-	if q.Text == "" {
+	if q.Empty() {
 		use(nil)
 		return
 	}
@@ -56,7 +66,7 @@ func (w *Window) ask(q chat.SearchQuery, use func([]chat.Message)) {
 func (w *Window) found(q chat.SearchQuery, hits []chat.Message, err error) {
 	switch {
 	case q != w.query:
-	case err != nil:
+	case err != nil && chat.CodeOf(err) != chat.CodeNotFound: // as a name that nobody has
 		w.notice.fail(err)
 	default:
 		w.onFound(w.shown.names.of(hits))
@@ -89,7 +99,7 @@ func (w *Window) whyMore(hits []chat.Message) string {
 
 // searchesLoading reports whether the last search is in one of these rooms whose messages are on their way.
 func (w *Window) searchesLoading(rooms []chat.Room) bool {
-	return w.query.Text != "" && slices.ContainsFunc(rooms, func(r chat.Room) bool {
+	return !w.query.Empty() && slices.ContainsFunc(rooms, func(r chat.Room) bool {
 		return isLoading(r) && (w.query.Room == "" || w.query.Room == r.ID)
 	})
 }
@@ -126,7 +136,7 @@ func (w *Window) buildSearch() {
 			if room, ok := roomIn(w.shown.view.Rooms, m.RoomID); ok && room.State == chat.Archived {
 				where = withTag(where, tr(textArchive)) // which often has the name of the room that it came from
 			}
-			items = append(items, hitItem(m, text, visibleLine(m.Author())+", "+where, w.loop.now()))
+			items = append(items, hitItem(m, w.query.Text, visibleLine(m.Author())+", "+where, w.loop.now()))
 			all = append(all, found{m.RoomID, m.ID})
 		}
 		p.limit = w.whyMore(hits)
@@ -134,7 +144,7 @@ func (w *Window) buildSearch() {
 	}
 	p.OnType = func(text string) {
 		fill(text, nil, false)
-		w.ask(chat.SearchQuery{Text: text}, func(hits []chat.Message) { fill(text, hits, true) })
+		w.ask(chat.SearchQuery{}, text, func(hits []chat.Message) { fill(text, hits, true) })
 	}
 	p.OnPick = func(i int) {
 		to := all[i]

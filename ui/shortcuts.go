@@ -17,6 +17,8 @@ var allKeyHelp = []keyHelp{
 	{"Shift+Enter", textKeyLine},
 	{"Ctrl+B  Ctrl+I", textKeyEmphasis},
 	{"Ctrl+O", textSendFile},
+	{"@", textKeyMention},
+	{"Ctrl+E  :smile", textEmoji},
 	{"↑", textKeyEdit},
 	{"Ctrl+↑  Ctrl+↓", textKeyMessage},
 	{"Ctrl+Shift+↑  Ctrl+Shift+↓", textKeySelect},

@@ -56,10 +56,10 @@ func (s *sketch) ending(text string, k ink, right, y float32) float32 {
 	return s.line(t, right-t.MinSize().Width, y)
 }
 
-// said draws one line of what somebody said, after who that was. A part of it that is
-// hit stands out.
-func (s *sketch) said(who, text, hit string, k ink, x, y, width float32) {
-	for _, part := range inParts(who, cutLine(who+text, width, k.size, false), hit) {
+// said draws one line of what somebody said, after who that was. The words that a query
+// finds stand out.
+func (s *sketch) said(who, text, query string, k ink, x, y, width float32) {
+	for _, part := range inParts(who, cutLine(who+text, width, k.size, false), query) {
 		t := k.text(part.shown())
 		if part.emphasis == bold {
 			t.TextStyle.Bold, t.Color = true, theme.Color(theme.ColorNamePrimary)

@@ -23,6 +23,17 @@ func notched(e *fyne.ScrollEvent) *fyne.ScrollEvent {
 	return &far
 }
 
+// notches turns the wheel into whole rows. It keeps the rest, since a touchpad scrolls a few pixels at a time.
+type notches float32
+
+// rows returns how many rows of a height to go down.
+func (n *notches) rows(e *fyne.ScrollEvent, height float32) int {
+	*n -= notches(notched(e).Scrolled.DY / height)
+	whole := int(*n)
+	*n -= notches(whole)
+	return whole
+}
+
 // scroll shows a part of what is higher than it.
 type scroll struct{ container.Scroll }
 

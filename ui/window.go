@@ -29,6 +29,8 @@ type Window struct {
 	settings Settings
 	front    bool // the window has the focus
 	hidden   bool // it is in the tray
+	looking  bool // the person has the open room before the eyes
+	seeking  bool // the list is on its way to the first unread message, so nothing counts as read
 
 	*conversation
 	onboarding *onboarding
@@ -53,6 +55,8 @@ type Window struct {
 	invited string         // an invite from outside that waits for the window to be ready
 	hits    []chat.Message // that the finder shows
 
+	lastEmoji []string // the last used first
+
 	revealed func() // to be called when another page of the window is shown
 }
 
@@ -65,7 +69,7 @@ func New(app fyne.App, config Config) (*Window, error) {
 	if err := speak(config.Settings.Language); err != nil {
 		return nil, err
 	}
-	w := &Window{app: app, next: make(chan *loop, 1), config: config, settings: config.Settings, front: true}
+	w := &Window{app: app, next: make(chan *loop, 1), config: config, settings: config.Settings, front: true, looking: true}
 	setTextSize(w.settings.TextSize)
 	app.Settings().SetTheme(newTheme(w.settings.Look, w.settings.Accent))
 	app.SetIcon(appIcon())
@@ -258,6 +262,8 @@ func (w *Window) showMessages(s *state, all uint64, jump bool) {
 		return
 	}
 	w.list.goTo(s.aim)
+	w.seeking = false
+	w.look()
 	if s.aim.kind == aimMessage {
 		w.fade(s.aim.key)
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/chat/search"
 )
 
 func (n *Node) find(ref string) (*room, error) {
@@ -121,7 +122,7 @@ func (n *Node) Search(_ context.Context, q chat.SearchQuery) ([]chat.Message, er
 	var found []chat.Message
 	for _, r := range n.rooms {
 		for _, l := range r.shown {
-			if strings.Contains(l.Text, q.Text) && (q.Room == "" || q.Room == r.ID || q.Room == r.Name) {
+			if search.Matches(&q, &l.Message) && strings.HasPrefix(l.Sender, q.From) && (q.Room == "" || q.Room == r.ID || q.Room == r.Name) {
 				found = append(found, l.Message)
 			}
 		}

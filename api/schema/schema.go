@@ -127,6 +127,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Members:    int64(r.Members),
 		Online:     int64(r.Online),
 		Unread:     int64(r.Unread),
+		Mentioned:  r.Mentioned,
 		Total:      r.Total,
 		FinalIndex: r.FinalIndex,
 
@@ -165,6 +166,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		Members:    int(r.GetMembers()),
 		Online:     int(r.GetOnline()),
 		Unread:     int(r.GetUnread()),
+		Mentioned:  r.GetMentioned(),
 		Total:      r.GetTotal(),
 		FinalIndex: r.GetFinalIndex(),
 

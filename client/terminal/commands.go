@@ -4,8 +4,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/search"
 )
 
 const (
@@ -28,7 +30,7 @@ var commandHelp = [...]struct{ usage, what string }{
 	{"/get MESSAGE [PATH]", "save the file that comes with a message"},
 	{"/cancel MESSAGE", "stop fetching that file"},
 	{"/history [N]", "the last messages"},
-	{"/search WORDS", "messages with all these words, or their beginnings"},
+	{"/search WORDS", "find messages; /search alone lists the filters"},
 	{"/who", "the members of the room"},
 	{"/rooms", "the rooms of this node"},
 	{"/room NAME", "talk in another room"},
@@ -50,7 +52,8 @@ func (s *session) command(in input, room chat.Room) (show func(), err error) {
 		return s.history(in.argument, room)
 	case "/search":
 		if in.argument == "" {
-			return nil, chat.Errorf(chat.CodeInvalid, "/search needs the words to look for.")
+			return nil, chat.Errorf(chat.CodeInvalid, "/search needs the words to look for.").
+				WithHint("Filters work, too: from:NAME, has:file, has:picture, has:link, on:today, since:2026-03-01, until:yesterday")
 		}
 		return s.search(in.argument, room)
 	case "/who", "/members":
@@ -137,9 +140,13 @@ func (s *session) history(argument string, room chat.Room) (show func(), err err
 	return func() { s.print.replyHistory(room, page, readers) }, err
 }
 
-// search finds the newest messages with all words of a text.
+// search finds the newest messages by the words and filters in a text.
 func (s *session) search(text string, room chat.Room) (show func(), err error) {
-	found, err := s.node.Search(s.ctx, chat.SearchQuery{Text: text, Room: room.ID, Limit: searchLines + 1})
+	q := chat.SearchQuery{Room: room.ID, Limit: searchLines + 1}
+	if err := search.Parse(&q, text, time.Now()); err != nil {
+		return nil, err
+	}
+	found, err := s.node.Search(s.ctx, q)
 	if err != nil {
 		return nil, err
 	}

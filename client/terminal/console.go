@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/emoji/catalog"
 )
 
 const (
@@ -308,6 +309,16 @@ func (s *session) complete(before, word string) []string {
 		}
 	case before == "/room ", strings.HasPrefix(before, "/forward ") && len(strings.Fields(before)) == 2:
 		all = s.rooms
+	case strings.HasPrefix(word, ":"):
+		for _, e := range catalog.Complete(word) {
+			all = append(all, e.Text+" ")
+		}
+		return all
+	case strings.HasPrefix(word, "@"):
+		for _, name := range s.complete("@", word[1:]) {
+			all = append(all, "@"+name)
+		}
+		return all
 	default:
 		all = slices.Clone(s.people)
 		for _, i := range slices.Backward(s.pane.items) {

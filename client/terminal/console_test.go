@@ -502,6 +502,8 @@ func TestTabCompletesCommandsRoomsAndNames(t *testing.T) {
 		{tab, "hi Bob ▮"},
 		{tab + "and an" + tab, "hi Bruno and Ana Maria ▮"},
 		{"x" + tab, "hi Bruno and Ana Maria x▮"},
+		{ctrlU + "@an" + tab, "@Ana Maria ▮"},
+		{":smile" + tab, "@Ana Maria 😄 ▮"},
 	} {
 		p.press(c.keys)
 		p.until("lobby> " + c.want + "\n")

@@ -1351,7 +1351,9 @@ type RoomInfo struct {
 	// The other person of a direct conversation.
 	With *Person `protobuf:"bytes,27,opt,name=with,proto3" json:"with,omitempty"`
 	// Members of a direct conversation or of notes that belong to neither of its persons.
-	Outsiders     []string `protobuf:"bytes,28,rep,name=outsiders,proto3" json:"outsiders,omitempty"`
+	Outsiders []string `protobuf:"bytes,28,rep,name=outsiders,proto3" json:"outsiders,omitempty"`
+	// An unread message names the person, or answers them.
+	Mentioned     bool `protobuf:"varint,29,opt,name=mentioned,proto3" json:"mentioned,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1566,6 +1568,13 @@ func (x *RoomInfo) GetOutsiders() []string {
 		return x.Outsiders
 	}
 	return nil
+}
+
+func (x *RoomInfo) GetMentioned() bool {
+	if x != nil {
+		return x.Mentioned
+	}
+	return false
 }
 
 type Newcomer struct {
@@ -5002,10 +5011,20 @@ func (x *NearbyResponse) GetRooms() []*NearbyRoom {
 
 type SearchRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	Text  string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
+	// Words, or their beginnings, in the text or in the name of the file. Empty: any, if there is another condition.
+	Text string `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
 	// Unlike elsewhere, empty means all rooms.
-	Room          string `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
-	Limit         int64  `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`
+	Room  string `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
+	Limit int64  `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`
+	// A person: an id, a name, or the beginning of a name.
+	Sender string `protobuf:"bytes,4,opt,name=sender,proto3" json:"sender,omitempty"`
+	// Written at since_ms or later, and before until_ms, by the author's clock. Unix time; 0: any.
+	SinceMs int64 `protobuf:"varint,5,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
+	UntilMs int64 `protobuf:"varint,6,opt,name=until_ms,json=untilMs,proto3" json:"until_ms,omitempty"`
+	// file, picture, document (a file that is no picture) or link.
+	Has string `protobuf:"bytes,7,opt,name=has,proto3" json:"has,omitempty"`
+	// For the next page: the arrival of the last message found.
+	Before        uint64 `protobuf:"varint,8,opt,name=before,proto3" json:"before,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5057,6 +5076,41 @@ func (x *SearchRequest) GetRoom() string {
 func (x *SearchRequest) GetLimit() int64 {
 	if x != nil {
 		return x.Limit
+	}
+	return 0
+}
+
+func (x *SearchRequest) GetSender() string {
+	if x != nil {
+		return x.Sender
+	}
+	return ""
+}
+
+func (x *SearchRequest) GetSinceMs() int64 {
+	if x != nil {
+		return x.SinceMs
+	}
+	return 0
+}
+
+func (x *SearchRequest) GetUntilMs() int64 {
+	if x != nil {
+		return x.UntilMs
+	}
+	return 0
+}
+
+func (x *SearchRequest) GetHas() string {
+	if x != nil {
+		return x.Has
+	}
+	return ""
+}
+
+func (x *SearchRequest) GetBefore() uint64 {
+	if x != nil {
+		return x.Before
 	}
 	return 0
 }
@@ -9934,7 +9988,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\x80\a\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\x9e\a\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -9964,7 +10018,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\arefused\x18\x19 \x03(\v2\x15.tertulia.v1.NewcomerR\arefused\x12\x12\n" +
 	"\x04kind\x18\x1a \x01(\tR\x04kind\x12'\n" +
 	"\x04with\x18\x1b \x01(\v2\x13.tertulia.v1.PersonR\x04with\x12\x1c\n" +
-	"\toutsiders\x18\x1c \x03(\tR\toutsidersJ\x04\b\x05\x10\x06J\x04\b\x0e\x10\x0f\"\xc9\x01\n" +
+	"\toutsiders\x18\x1c \x03(\tR\toutsiders\x12\x1c\n" +
+	"\tmentioned\x18\x1d \x01(\bR\tmentionedJ\x04\b\x05\x10\x06J\x04\b\x0e\x10\x0f\"\xc9\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -10228,11 +10283,16 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06invite\x18\x04 \x01(\tR\x06invite\"\x0f\n" +
 	"\rNearbyRequest\"?\n" +
 	"\x0eNearbyResponse\x12-\n" +
-	"\x05rooms\x18\x01 \x03(\v2\x17.tertulia.v1.NearbyRoomR\x05rooms\"M\n" +
+	"\x05rooms\x18\x01 \x03(\v2\x17.tertulia.v1.NearbyRoomR\x05rooms\"\xc5\x01\n" +
 	"\rSearchRequest\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x14\n" +
-	"\x05limit\x18\x03 \x01(\x03R\x05limit\"B\n" +
+	"\x05limit\x18\x03 \x01(\x03R\x05limit\x12\x16\n" +
+	"\x06sender\x18\x04 \x01(\tR\x06sender\x12\x19\n" +
+	"\bsince_ms\x18\x05 \x01(\x03R\asinceMs\x12\x19\n" +
+	"\buntil_ms\x18\x06 \x01(\x03R\auntilMs\x12\x10\n" +
+	"\x03has\x18\a \x01(\tR\x03has\x12\x16\n" +
+	"\x06before\x18\b \x01(\x04R\x06before\"B\n" +
 	"\x0eSearchResponse\x120\n" +
 	"\bmessages\x18\x01 \x03(\v2\x14.tertulia.v1.MessageR\bmessages\"X\n" +
 	"\x0eCompareRequest\x12\x12\n" +

@@ -227,7 +227,7 @@ type ChatServiceClient interface {
 	Confirmations(context.Context, *connect.Request[v1.ConfirmationsRequest]) (*connect.Response[v1.ConfirmationsResponse], error)
 	// Readers tells how far persons have read a room, by name.
 	Readers(context.Context, *connect.Request[v1.ReadersRequest]) (*connect.Response[v1.ReadersResponse], error)
-	// Search finds messages that have all the words asked for.
+	// Search finds messages by words, person, time and content, the newest first.
 	Search(context.Context, *connect.Request[v1.SearchRequest]) (*connect.Response[v1.SearchResponse], error)
 	// Members lists the devices that may write in a room.
 	Members(context.Context, *connect.Request[v1.MembersRequest]) (*connect.Response[v1.MembersResponse], error)
@@ -1166,7 +1166,7 @@ type ChatServiceHandler interface {
 	Confirmations(context.Context, *connect.Request[v1.ConfirmationsRequest]) (*connect.Response[v1.ConfirmationsResponse], error)
 	// Readers tells how far persons have read a room, by name.
 	Readers(context.Context, *connect.Request[v1.ReadersRequest]) (*connect.Response[v1.ReadersResponse], error)
-	// Search finds messages that have all the words asked for.
+	// Search finds messages by words, person, time and content, the newest first.
 	Search(context.Context, *connect.Request[v1.SearchRequest]) (*connect.Response[v1.SearchResponse], error)
 	// Members lists the devices that may write in a room.
 	Members(context.Context, *connect.Request[v1.MembersRequest]) (*connect.Response[v1.MembersResponse], error)

@@ -1,0 +1,42 @@
+package chat
+
+import "time"
+
+// SearchQuery asks for messages that meet all of its conditions.
+type SearchQuery struct {
+	Text  string    // words, or their beginnings, in the text or in the name of the file
+	Room  string    // "" = all rooms
+	From  string    // a person: an id, a name, or the beginning of a name
+	Since time.Time // written then or later, by the author's clock
+	Until time.Time // written before
+	Has   Content
+	// Before asks for the next page: it is the Arrival of the last hit. A message that is only
+	// found since it was corrected has the Arrival of that correction.
+	Before uint64
+	Limit  int // 1 to MaxPage; 0 = 50
+}
+
+// Empty reports whether q has no condition. Such a query finds nothing.
+func (q *SearchQuery) Empty() bool {
+	return q.Text == "" && q.From == "" && q.Since.IsZero() && q.Until.IsZero() && q.Has == ""
+}
+
+// Content is something that a message has besides words.
+type Content string
+
+// The contents that can be searched for.
+const (
+	HasFile     Content = "file" // a picture or a document
+	HasPicture  Content = "picture"
+	HasDocument Content = "document" // a file that is no picture
+	HasLink     Content = "link"
+)
+
+// Check returns an error unless c is a known content, or none.
+func (c Content) Check() error {
+	switch c {
+	case "", HasFile, HasPicture, HasDocument, HasLink:
+		return nil
+	}
+	return Errorf(CodeInvalid, "Messages cannot be found by having %q.", string(c)).WithHint("Write file, picture, document or link.")
+}

@@ -1,0 +1,112 @@
+package ui
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat/emoji/catalog"
+)
+
+const maxLastEmoji = 2 * emojiColumns // kept over restarts
+
+// commonEmoji stand behind the last used ones.
+var commonEmoji = []string{"👍", "❤️", "😂", "🎉", "😮", "😢", "🙏", "👎", "🔥", "👀"}
+
+// emojiPicker is a field to search in, above a grid of emoji. The field keeps the focus and has the keys of both.
+type emojiPicker struct {
+	widget.Entry
+	grid  *emojiGrid
+	popup *widget.PopUp
+}
+
+// showEmojiPicker opens a picker whose lower right corner is at a place, as far as the window allows.
+func showEmojiPicker(c fyne.Canvas, corner fyne.Position, last []string, pick func(emoji string)) {
+	const air = 8
+	p := &emojiPicker{grid: newEmojiGrid(append([][]*catalog.Emoji{favourites(last)}, catalog.Groups()...))}
+	p.ExtendBaseWidget(p)
+	p.SetPlaceHolder(tr(textEmojiHint))
+	p.OnChanged = func(text string) { p.grid.find(strings.TrimSpace(text)) }
+	p.grid.OnPick = func(e *catalog.Emoji) {
+		p.close()
+		pick(e.Text)
+	}
+	p.grid.OnGroup = func() { p.SetText("") }
+	p.grid.OnTapped = func() { c.Focus(p) }
+	p.popup = widget.NewPopUp(padded(air, 2, air, air, column(4, p, p.grid)), c)
+	size := p.popup.MinSize()
+	p.popup.Resize(size)
+	corner = fyne.NewPos(min(corner.X, c.Size().Width-air), min(corner.Y, c.Size().Height-air))
+	p.popup.ShowAtPosition(fyne.NewPos(max(corner.X-size.Width, air), max(corner.Y-size.Height, air)))
+	c.Focus(p)
+}
+
+func favourites(last []string) (all []*catalog.Emoji) {
+	for _, text := range slices.Concat(last, commonEmoji) {
+		if e := catalog.Lookup(text); e != nil && len(all) < maxLastEmoji && !slices.Contains(all, e) {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+func (p *emojiPicker) close() {
+	p.popup.Hide()
+	uncover(p.popup.Canvas)
+}
+
+// AcceptsTab implements fyne.Tabbable: Tab goes to the next group.
+func (p *emojiPicker) AcceptsTab() bool { return true }
+
+// TypedKey implements fyne.Focusable.
+func (p *emojiPicker) TypedKey(e *fyne.KeyEvent) {
+	if e.Name == fyne.KeyEscape {
+		p.close()
+	} else if !p.grid.takes(e.Name) {
+		p.Entry.TypedKey(e)
+	}
+}
+
+func emojiName(e *catalog.Emoji) string {
+	if speaks(LanguagePortuguese) {
+		return e.Portuguese
+	}
+	return e.English
+}
+
+// chooseEmoji has the person choose an emoji, and remembers it.
+func (w *Window) chooseEmoji(corner fyne.Position, use func(emoji string)) {
+	w.home() // a click beside the picker closes it without a word
+	showEmojiPicker(w.win.Canvas(), corner, w.lastEmoji, func(emoji string) {
+		w.usedEmoji(emoji)
+		use(emoji)
+	})
+}
+
+// writeEmoji has an emoji chosen for the composer.
+func (w *Window) writeEmoji() {
+	if w.atRoom() && !w.composer.Disabled() {
+		w.chooseEmoji(w.app.Driver().AbsolutePositionForObject(w.writing).AddXY(w.writing.Size().Width, -padEdge), w.composer.insert)
+	}
+}
+
+// askReaction has an emoji chosen for a message, where its menu was.
+func (w *Window) askReaction(id string) {
+	const grid = emojiColumns * emojiCell
+	w.chooseEmoji(w.menuAt.AddXY(grid, grid*3/4), func(emoji string) { w.react(id, emoji) })
+}
+
+func (w *Window) usedEmoji(emoji string) {
+	others := slices.DeleteFunc(slices.Clone(w.lastEmoji), func(e string) bool { return e == emoji })
+	w.lastEmoji = append([]string{emoji}, others[:min(len(others), maxLastEmoji-1)]...)
+	w.keep()
+}
+
+var smileyIcon = theme.NewThemedResource(fyne.NewStaticResource("smiley.svg", []byte(
+	`<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24" viewBox="0 0 24 24"><path fill="#000000" d="`+
+		`M12 2a10 10 0 1 0 0 20a10 10 0 1 0 0-20z M12 4a8 8 0 1 1 0 16a8 8 0 1 1 0-16z`+
+		`M8.7 8a1.5 1.5 0 1 0 0 3a1.5 1.5 0 1 0 0-3z M15.3 8a1.5 1.5 0 1 0 0 3a1.5 1.5 0 1 0 0-3z M7 13.8a5.3 5.3 0 0 0 10 0z`+
+		`"/></svg>`)))

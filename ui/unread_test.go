@@ -1,0 +1,41 @@
+package ui
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2/test"
+
+	"tertulia/chat"
+)
+
+func TestUnreadMessagesAreNotSkipped(t *testing.T) {
+	for name, c := range map[string]struct {
+		count       int
+		leave, back func(*Window)
+	}{
+		"button":    {60, func(w *Window) { w.list.jump(0) }, func(w *Window) { test.Tap(w.newest) }},
+		"away":      {60, func(w *Window) { w.setFront(false) }, func(w *Window) { w.setFront(true) }},
+		"long away": {3000, func(w *Window) { w.setFront(false) }, func(w *Window) { w.setFront(true) }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			all := messages(40 + c.count)
+			n, s := among(t, all[:40:40]...)
+			c.leave(s.win)
+			n.mu.Lock()
+			n.messages["lobby"] = all
+			n.changeRoom("lobby", func(r *chat.Room) { r.Unread, r.FirstUnread = c.count, "m/40" })
+			n.mu.Unlock()
+			n.signal()
+			s.until("the news", func() bool { return s.room("lobby").Unread > 0 && len(s.win.shown.messages) > 40 })
+			c.back(s.win)
+			s.until("the first of them", func() bool { return slices.Contains(s.win.loop.inView.Load().ids, "m/40") })
+			read := func() bool { return slices.Contains(n.said("read"), "read lobby "+all[len(all)-1].Position) }
+			if read() {
+				t.Error("all count as read")
+			}
+			test.Tap(s.win.newest)
+			s.until("the end", read)
+		})
+	}
+}
