@@ -105,9 +105,6 @@ func (n *Node) showPeopleAnew(ctx context.Context) error {
 		if err := r.do(ctx, r.views.showTitles); err != nil { // the person keeps the plain name
 			return err
 		}
-		if r.view.Load().private() {
-			r.hint(r.outbox.presentSelf) // somebody who is verified needs no yes
-		}
 	}
 	n.notify(changed)
 	return nil

@@ -55,6 +55,9 @@ func (ds *directs) run(ctx context.Context) error {
 		}
 		var due []errand
 		for _, r := range ds.n.all() {
+			if v := r.view.Load(); v.pair.agreed && v.inside() && !v.authors.atHome(v.origin.Device, v.pair.own) {
+				r.hint(r.outbox.presentSelf) // another device has said yes, or the other person is verified by now
+			}
 			if err := ds.merge(ctx, r); err != nil && ctx.Err() == nil {
 				r.log.Warn("could not merge two conversations of the same people", "err", err)
 			}

@@ -128,7 +128,7 @@ func isPersonID(ref string) bool {
 func (ds *directs) between(own, other ordering.PersonKey) (best *room) {
 	for _, r := range slices.Backward(ds.n.all()) {
 		v := r.view.Load()
-		open := v.room.State == chat.Joining || v.room.State == chat.Joined && v.self
+		open := v.room.State == chat.Joining || v.inside()
 		switch {
 		case v.pair.own != own || v.pair.other != other || !open || v.over():
 		case ds.delivered(v):

@@ -191,3 +191,21 @@ func TestGuestsLearnNothingOfDirectRoomsOrNotes(t *testing.T) {
 		}
 	}
 }
+
+func TestADirectRequestIsAnsweredOnAnyLinkedDevice(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	desk.writeTo("", "milk")
+	laptop := desk.linkNew("laptop")
+	bob.untilLinked(laptop)
+	id, _ := bob.writeTo("Ana", "oi")
+	desk.untilDirect("Bob", chat.WaitRequest, "oi")
+	laptop.untilDirect("Bob", chat.WaitRequest, "oi")
+	laptop.succeeds(laptop.AnswerRequest(t.Context(), id, true))
+	desk.untilDirect("Bob", "", "oi")
+	desk.writeTo("Bob", "olá")
+	if room := bob.untilDirect("Ana", "", "oi", "olá"); room.Outsiders != nil {
+		t.Errorf("outsiders: %v", room.Outsiders)
+	}
+	laptop.untilDirect(chat.NotesName, "", "milk")
+}

@@ -137,7 +137,7 @@ func (h *history) messageOf(ctx context.Context, r *room, row storage.Row) chat.
 		m.Namesake = h.acquaintances.warningOf(ctx, authors[i])
 	}
 	m.Tag = v.keepers.tagOf(row.ClientKey, row.Line.Sender)
-	m.Blocked, m.Implied = h.blocks.hides(ctx, row.ClientKey), m.Kind == chat.KindJoined && row.Line.Changes
+	m.Blocked, m.Implied = !v.private() && h.blocks.hides(ctx, row.ClientKey), row.Line.Changes && (m.Kind == chat.KindJoined || m.Kind == chat.KindPromoted)
 	if row.Line.File != nil {
 		m.File = h.files.fileOf(row.Line.File)
 	}

@@ -17,9 +17,10 @@ import (
 type pairing struct {
 	kind       chat.RoomKind
 	own, other ordering.PersonKey
-	began      bool // the person here made the room
-	agreed     bool // the person here has said yes, or is not asked
-	blocked    bool // the person here has blocked the other
+	began      bool                          // the person here made the room
+	agreed     bool                          // the person here has said yes, or is not asked
+	blocked    bool                          // the person here has blocked the other
+	linked     func(ordering.DeviceKey) bool // as devices.has
 }
 
 func (v *roomView) private() bool { return v.pair.kind != chat.Group }
@@ -29,7 +30,7 @@ func (vs *views) pairingOf(v *roomView) pairing {
 	if vs.pair == (ordering.Pair{}) {
 		return pairing{}
 	}
-	p := pairing{kind: chat.Direct, own: vs.pair.From, other: vs.pair.To, began: true}
+	p := pairing{kind: chat.Direct, own: vs.pair.From, other: vs.pair.To, began: true, linked: vs.n.devices.has}
 	if _, asked := vs.n.keyOf(p.other); p.own == p.other {
 		p.kind = chat.Notes
 	} else if asked && vs.core.Graph().Creator().Device != v.origin.Device {
@@ -73,7 +74,7 @@ func (g *registry) homesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
 
 // ours reports whether a device of a private room belongs to the person here.
 func (v *roomView) ours(d ordering.DeviceKey) bool {
-	return d == v.origin.Device || v.authors.atHome(d, v.pair.own)
+	return d == v.origin.Device || v.pair.linked(d) || v.authors.atHome(d, v.pair.own)
 }
 
 // bars reports whether the room is kept from a device, because its person is blocked.
@@ -142,19 +143,21 @@ func (g *registry) outsiders(v *roomView) (titles []string) {
 			as := r.view.Load().authors
 			return as.atHome(m.Device, v.pair.own) || as.atHome(m.Device, v.pair.other)
 		}
-		if m.Device != v.origin.Device && !slices.ContainsFunc(g.all(), signed) {
+		if !v.ours(m.Device) && !slices.ContainsFunc(g.all(), signed) {
 			titles = append(titles, v.titles[m.Device])
 		}
 	}
 	return titles
 }
 
-// inPair returns how a line reads in a private room. No page shows that one of the two has joined, and neither
-// deletes what the other wrote.
+// inPair returns how a line reads in a private room. No page shows that one of the two has joined, or which devices
+// have rights. Neither deletes what the other wrote.
 func inPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
-	switch {
-	case p == ordering.Pair{}:
-	case e.Kind == ordering.LineJoined && (l.SenderKey == p.From || l.SenderKey == p.To):
+	if p == (ordering.Pair{}) {
+		return l
+	}
+	switch d, _ := decisionIn(e); {
+	case e.Kind == ordering.LineJoined && (l.SenderKey == p.From || l.SenderKey == p.To), d.Deed == ordering.Appoint:
 		l.Changes, l.ReplyTo = true, nil
 	case e.Kind == ordering.LineDecision && l.Changes:
 		return &storage.Line{}

@@ -28,7 +28,7 @@ func (d *dialogs) showRoom(room chat.Room) {
 		s := newSheet(d.win, tr(textAbout), tr(textClose), "", column(4, controls, heading, list), nil)
 		var drawn rights
 		fill := func(room chat.Room, members []chat.Member) {
-			card.set(cardWords{who: room.ID, title: visibleLine(room.Name), below: roomState(&room)})
+			card.set(cardWords{who: roomFace(&room), title: visibleLine(room.Name), below: roomState(&room)})
 			if now := (rights{isAdmin(members), mayWrite(&room), room.MayInvite()}); len(controls.Objects) == 0 || now != drawn {
 				drawn, controls.Objects = now, d.roomControls(s, card, room, members)
 				controls.Refresh()
@@ -51,6 +51,9 @@ func (d *dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 	if i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room.ID }); i >= 0 {
 		room = rooms[i]
 	}
+	if room.Private() {
+		return room
+	}
 	room.Admin, room.Members, room.Online = isAdmin(members), len(members), 0
 	for i := range members {
 		if members[i].Self || members[i].State == chat.PeerConnected {
@@ -62,6 +65,9 @@ func (d *dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 
 // roomControls are what can be set for a room in the sheet s, below its card.
 func (d *dialogs) roomControls(s *sheet, card *card, room chat.Room, members []chat.Member) []fyne.CanvasObject {
+	if room.Private() {
+		return []fyne.CanvasObject{padded(0, 4, 8, 0, card), d.settingsForm(&room, s.fail)}
+	}
 	rules := isAdmin(members) && mayWrite(&room)
 	next := func(ask func(chat.Room)) func() {
 		return func() {
@@ -224,7 +230,7 @@ func (d *dialogs) askLeave(room chat.Room) {
 	d.withMembers(room.ID, func(members []chat.Member) {
 		words := tr(textLeaveSure, args{"Room": visibleLine(room.Name)})
 		switch {
-		case len(members) == 1:
+		case len(members) == 1 && room.Kind != chat.Direct:
 			words = tr(textLeaveLast, args{"Room": visibleLine(room.Name)})
 		case isAdmin(members) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && !m.Self }):
 			words += " " + tr(textLeaveRuler)
@@ -305,14 +311,15 @@ func (w *Window) roomMenuItems(room chat.Room, rules bool) []*fyne.MenuItem {
 		}
 	}
 	add(true, textAbout, func() { w.dialogs.showRoom(room) })
-	add(open && !archive, textNetwork, w.openNetwork)
+	add(open && !archive && !room.Private(), textNetwork, w.openNetwork)
 	add(open, textSearch, w.openFinder)
-	add(!archive, textMembers, func() { w.dialogs.showMembers(room) })
+	add(!archive && !room.Private(), textMembers, func() { w.dialogs.showMembers(room) })
 	add(mayInvite(&room), textInvite, func() { w.dialogs.showInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())
 	if !archive {
 		items = append(items, w.dialogs.muteItem(&room))
 	}
+	add(room.Kind == chat.Direct, blockName(&room.With), func() { w.dialogs.toggleBlock(room.With) })
 	add(rules, textRename, func() { w.dialogs.askRename(room) })
 	add(room.Total > 0, textExport, func() { w.dialogs.askExport(room) })
 	return append(items, fyne.NewMenuItem(goName(&room), func() { w.dialogs.askLeave(room) }))

@@ -53,7 +53,7 @@ func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Messag
 	for i := range messages {
 		m := &messages[i]
 		n.arrival = max(n.arrival, m.Arrival)
-		if m.Arrival > known && !quiet && !own(m) && m.Kind.Said() && worth(m) {
+		if m.Arrival > known && !quiet && !own(m) && !m.Blocked && m.Kind.Said() && worth(m) {
 			n.count++
 			n.newest = m
 		}
@@ -108,7 +108,7 @@ func (l *loop) attend(ctx context.Context) {
 	if l.attention.notify == nil {
 		return
 	}
-	now := l.now()
+	now, first := l.now(), len(l.attention.rooms) == 0
 	for i := range l.view.Rooms {
 		r := &l.view.Rooms[i]
 		n, known := l.attention.rooms[r.ID]
@@ -120,11 +120,15 @@ func (l *loop) attend(ctx context.Context) {
 		if n.changed(r) {
 			l.listen(ctx, r, n, !known || !synced || !n.synced)
 		}
-		n.synced = synced
-		if note, ok := n.knock(r, l.watched(r.ID) || alertOf(r.Settings.Notify, *l.alert.Load()) == AlertNone); ok {
+		quiet := l.watched(r.ID) || alertOf(r.Settings.Notify, *l.alert.Load()) == AlertNone
+		if note, ok := n.begun(r, quiet || first); ok {
 			l.attention.notify(note)
 		}
-		if r.Unread == 0 && len(r.Newcomers) == 0 || l.watched(r.ID) {
+		n.synced = synced
+		if note, ok := n.knock(r, quiet); ok {
+			l.attention.notify(note)
+		}
+		if r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest || l.watched(r.ID) {
 			if n.forget() {
 				l.attention.notify(Notification{Room: r.ID})
 			}
@@ -155,8 +159,8 @@ func (l *loop) listen(ctx context.Context, r *chat.Room, n *news, quiet bool) {
 		newest = page.Messages
 	}
 	alert := alertOf(r.Settings.Notify, *l.alert.Load())
-	n.hear(newest, quiet || alert == AlertNone || l.watched(r.ID), func(m *chat.Message) bool {
-		return alert == AlertAll || chat.Mentions(m.Text, l.view.Username) || l.answersMine(ctx, r.ID, m)
+	n.hear(newest, quiet || alert == AlertNone || directClosed(r) || l.watched(r.ID), func(m *chat.Message) bool {
+		return alert == AlertAll || r.Kind == chat.Direct || chat.Mentions(m.Text, l.view.Username) || l.answersMine(ctx, r.ID, m)
 	})
 }
 

@@ -21,6 +21,7 @@ type closed struct {
 	buttons *fyne.Container
 	invite  *button
 	remove  *button
+	direct  *directBar // in place of buttons
 }
 
 func newClosed() *closed {
@@ -29,7 +30,8 @@ func newClosed() *closed {
 	c.invite.Importance = widget.HighImportance
 	c.remove = newButton("", nil, func() { c.OnRemove() })
 	c.buttons = container.New(layout.NewRowWrapLayout(), c.invite, c.remove)
-	c.root = column(2, c.why, padded(0, 0, 8, 0, c.buttons))
+	c.direct = newDirectBar()
+	c.root = column(2, c.why, padded(0, 0, 8, 0, container.NewStack(c.buttons, c.direct.root)))
 	c.root.Hide()
 	return c
 }
@@ -41,10 +43,10 @@ func (c *closed) set(r *chat.Room) bool {
 		return false
 	}
 	setParagraph(c.why, text)
-	show(c.invite, r.State != chat.Archived && !knocks(r) && !r.Waiting.Unlinked)
+	show(c.invite, r.State != chat.Archived && !knocks(r) && !r.Private() && !r.Waiting.Unlinked)
 	c.remove.SetText(goName(r))
 	relayout(c.buttons)
-	show(c.buttons, text != tr(textWaitMoment)) // a moment later one can write
+	show(c.buttons, !c.direct.set(r) && text != tr(textWaitMoment)) // a moment later one can write
 	show(c.root, text != "")
 	return true
 }

@@ -20,6 +20,10 @@ const maxNamed = 3
 // said when they are back.
 func waitingText(r *chat.Room) string {
 	switch {
+	case len(r.Outsiders) > 0:
+		return tr(textOutsiders, args{"Names": textOfNames(r.Outsiders)})
+	case r.With.Namesake != "":
+		return namesakeText(r.With.Namesake, r.With.Name)
 	case !mayWrite(r):
 		return "" // what stands in place of the composer says it
 	case r.Waiting.Reason == chat.WaitDiffers:
@@ -54,7 +58,7 @@ func closedText(r *chat.Room) string {
 }
 
 func mayWrite(r *chat.Room) bool {
-	return r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved
+	return r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved && !directClosed(r)
 }
 
 var closedTexts = map[chat.WaitReason]string{
@@ -67,6 +71,9 @@ var closedTexts = map[chat.WaitReason]string{
 	chat.WaitInvite:    textWaitInvite,
 	chat.WaitOlder:     textWaitOlder,
 	chat.WaitArchive:   textWaitArchive,
+	chat.WaitRequest:   textWaitRequest,
+	chat.WaitOver:      textWaitOver,
+	chat.WaitBlocked:   textWaitBlocked,
 	chat.WaitRemoved:   textWaitRemoved,
 	chat.WaitCreator:   textWaitCreator,
 	chat.WaitApproval:  textWaitApproval,
@@ -204,7 +211,7 @@ func troubleText(v *chat.View) (string, fyne.ThemeColorName) {
 
 // nobodyOnline says that there are others in some rooms, and none of them is online.
 func nobodyOnline(rooms []chat.Room) bool {
-	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return mayWrite(&r) && r.Members > 1 })
+	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return mayWrite(&r) && !r.Private() && r.Members > 1 })
 	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Online > 1 })
 }
 

@@ -89,7 +89,9 @@ func (c *conversation) showHint(r *chat.Room, empty bool) {
 	text := ""
 	switch {
 	case !empty, !mayWrite(r): // what stands in place of the composer says why
-	case r.Members <= 1:
+	case r.Kind == chat.Notes:
+		text = tr(textNotesHint)
+	case r.Members <= 1 && !r.Private():
 		text = tr(textAlone)
 	default:
 		text = tr(textNoMessages)
@@ -134,6 +136,7 @@ func (w *Window) buildChat() {
 	w.header.OnInvite, w.header.OnMenu = w.forOpen(w.dialogs.showInvite), w.openMenu
 	w.header.OnSearch, w.header.OnAbout, w.header.OnNetwork = w.openFinder, w.forOpen(w.dialogs.showRoom), w.openNetwork
 	w.closed.OnInvite, w.closed.OnRemove = func() { w.dialogs.askJoin("") }, w.forOpen(w.dialogs.askLeave)
+	w.closed.direct.connect(w)
 	w.door.OnAnswer = func(who chat.Newcomer, yes bool, done func()) {
 		w.dialogs.answer(w.shown.room, who, yes, done)
 	}

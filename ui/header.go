@@ -39,7 +39,7 @@ func newHeader() *header {
 	search := newIconButton(tr(textSearch), theme.SearchIcon(), func() { h.OnSearch() })
 	network := newIconButton(tr(textNetwork), networkIcon, func() { h.OnNetwork() })
 	useless := func(b *button) bool {
-		return h.room.State == chat.Archived && b != search || b == h.invite && !h.room.MayInvite()
+		return h.room.State == chat.Archived && b != search || b == h.invite && !h.room.MayInvite() || b == network && h.room.Private()
 	}
 	h.bar = container.New(&folding{title: h.title, wanted: h.wanted, first: []*button{network, h.invite, search}, useless: useless},
 		h.title, h.invite, network, search, more)
@@ -144,7 +144,7 @@ func (h *header) muted() bool { return h.room.Settings.Notify == chat.NotifyNone
 
 func (h *header) place(size fyne.Size) []fyne.CanvasObject {
 	const across = sizeAvatar + 2
-	s := &sketch{objects: face(h.room.ID, h.room.Name, 0, (size.Height-across)/2, across)}
+	s := &sketch{objects: face(roomFace(&h.room), h.room.Name, 0, (size.Height-across)/2, across)}
 	about, color := h.about()
 	name, below := ink{textSizeHeading, colorText, true}, ink{size: textSizeSmall, color: color}
 	high := name.height()
@@ -186,6 +186,8 @@ func roomState(r *chat.Room) string {
 		return tr(textJoinFailed)
 	case r.State == chat.Archived:
 		return tr(textArchive)
+	case r.Private() && r.Waiting.Reason != chat.WaitRemoved:
+		return privateState(r)
 	case !mayWrite(r):
 		return tr(textRemoved)
 	case r.Online > 1:

@@ -60,6 +60,10 @@ type Node interface {
 	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)
 	// SetVerified notes that the codes match, or takes that back.
 	SetVerified(ctx context.Context, room, person string, verified bool) error
+	SetBlocked(ctx context.Context, room, person string, blocked bool) error
+	// OpenDirect returns the conversation with a person, by id; without one, the notes.
+	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
+	AnswerRequest(ctx context.Context, room string, accept bool) error
 	LeaveRoom(ctx context.Context, room string) error
 	// RemoveMember ends a membership. Only an administrator can, and only an administrator
 	// can let the member in again.
@@ -379,14 +383,23 @@ func (l *loop) look(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	l.setRooms(slices.Clone(v.Rooms))
+	v.Rooms = l.view.Rooms
 	l.view = v
 	l.looks++
-	l.setRooms(slices.Clone(v.Rooms))
 	l.feed.members = nil
 	return nil
 }
 
 func (l *loop) setRooms(rooms []chat.Room) {
+	for i := range rooms {
+		if rooms[i].Kind == chat.Notes {
+			rooms[i].Name = tr(textNotes)
+		}
+	}
+	if next := successorOf(l.feed.room, l.view.Rooms, rooms); next != "" {
+		l.begin = want{room: next}
+	}
 	l.view.Rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool {
 		_, leaving := l.leaving.Load(r.ID)
 		return leaving

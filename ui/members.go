@@ -124,6 +124,9 @@ func memberWords(m *chat.Member) cardWords {
 	}
 	if p := personOf(m); p != nil && !m.Self {
 		c.verified = p.Verified
+		if p.Blocked {
+			c.below += " · " + tr(textBlocked)
+		}
 	}
 	var notes []string
 	if m.Self {
@@ -220,6 +223,7 @@ func (d *dialogs) showPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	} else {
 		s = d.newFingerprintSheet(m, body)
 	}
+	d.offerContact(s, body, &room, m)
 	if mayDecide(members, m) && !m.Self && mayWrite(&room) {
 		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may be a guest there
 		offer := func(label string, icon fyne.Resource, ask func(chat.Room, *chat.Member)) {

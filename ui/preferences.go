@@ -41,6 +41,12 @@ func (w *Window) showSettings() {
 		hide()
 		w.dialogs.showDevices()
 	}))))
+	if blocked := w.shown.view.Blocked; len(blocked) > 0 {
+		body.Add(setting(tr(textBlockedPeople), container.NewHBox(newButton(tr(textReveal), nil, func() {
+			hide()
+			w.dialogs.showBlocked(blocked)
+		}))))
+	}
 	if w.config.Use != nil {
 		body.Add(setting(tr(textNode), w.sourceSetting(hide)))
 	}

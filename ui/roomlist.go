@@ -17,10 +17,11 @@ import (
 
 // roomList is the left side: the rooms, and the state of the network in words.
 type roomList struct {
-	OnOpen func(room string) // id
-	OnNew  func()
-	OnJoin func()
-	OnMenu func(room chat.Room, at fyne.Position)
+	OnOpen  func(room string) // id
+	OnNew   func()
+	OnJoin  func()
+	OnNotes func()
+	OnMenu  func(room chat.Room, at fyne.Position)
 	// OnSettings is called for the settings of the program.
 	OnSettings func()
 
@@ -47,10 +48,11 @@ func newRoomList() *roomList {
 	l.list.OnChoose = func(i int) { l.OnOpen(l.rooms[i].ID) }
 	l.list.Begin = func() int { return max(l.index(l.open), 0) }
 	create := newIconButton(tr(textNewRoom), theme.ContentAddIcon(), func() { l.OnNew() })
+	notes := newIconButton(tr(textNotes), theme.DocumentIcon(), func() { l.OnNotes() })
 	settings := newIconButton(tr(textSettings), theme.SettingsIcon(), func() { l.OnSettings() })
 	join := newButton(tr(textJoinRoom), theme.LoginIcon(), func() { l.OnJoin() })
 	title := paragraphOff(tr(textRooms), theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
-	top := padded(9, 9, padEdge-8, 8, container.NewHBox(title, layout.NewSpacer(), container.NewCenter(settings), container.NewCenter(create)))
+	top := padded(9, 9, padEdge-8, 8, container.NewHBox(title, layout.NewSpacer(), container.NewCenter(notes), container.NewCenter(settings), container.NewCenter(create)))
 	bottom := column(0, padded(6, 6, padEdge-4, padEdge-4, join), l.network.root)
 	none := paragraph(tr(textNoRoomsYet), theme.SizeNameText, colorMuted, false)
 	l.empty = container.NewVBox(padded(0, 0, padEdge-8, 8, none))
@@ -147,7 +149,7 @@ func (c *roomCell) draw(size fyne.Size) []fyne.CanvasObject {
 		ground = theme.ColorNameSelection
 		s.objects = append(s.objects, chosenGround(size))
 	}
-	s.objects = append(s.objects, face(r.ID, r.Name, 6, (size.Height-sizeAvatarRoom)/2, sizeAvatarRoom)...)
+	s.objects = append(s.objects, face(roomFace(r), r.Name, 6, (size.Height-sizeAvatarRoom)/2, sizeAvatarRoom)...)
 	if r.State == chat.Joined && r.Online > 1 {
 		s.objects = append(s.objects, presence(colorOnline, ground, 6+sizeAvatarRoom, (size.Height+sizeAvatarRoom)/2)...)
 	}
@@ -206,6 +208,10 @@ func roomPreview(r *chat.Room) (who, text string, color fyne.ThemeColorName) {
 	switch {
 	case r.State == chat.Joining, r.State == chat.Archived:
 		return "", roomState(r), colorOffline
+	case r.Waiting.Reason == chat.WaitRequest:
+		return "", roomState(r), theme.ColorNamePrimary
+	case directClosed(r), r.Private() && r.Last == nil:
+		return "", roomState(r), colorMuted
 	case !mayWrite(r):
 		return "", roomState(r), theme.ColorNameError
 	case len(r.Newcomers) > 0:
@@ -215,7 +221,9 @@ func roomPreview(r *chat.Room) (who, text string, color fyne.ThemeColorName) {
 	case r.Last == nil:
 		return "", textOfMembers(r.Members), colorMuted
 	}
-	who, text = preview(r.Last)
+	if who, text = preview(r.Last); r.Kind == chat.Notes || r.Kind == chat.Direct && r.Last.SenderID == r.With.ID {
+		who = ""
+	}
 	return who, text, colorMuted
 }
 

@@ -62,6 +62,7 @@ type row struct {
 	last     bool // last of it
 	tail     bool // its place is not final yet: it is a little lighter
 	alarm    bool // of a rowNamesake: the other was verified
+	blocked  bool // note stands in place of body until it is unfolded
 	stand    standing
 	quote    quote
 	named    mentioned
@@ -164,7 +165,7 @@ func (l stretch) merges() map[string][]chat.Merge {
 // receipts notes how far an own message has come, and who read it.
 func (l stretch) receipts(r *row, m *chat.Message) {
 	const named = 5 // readers; more are counted
-	if !own(m) || l.room.State == chat.Archived {
+	if !own(m) || l.room.State == chat.Archived || l.room.Kind == chat.Notes {
 		return
 	}
 	r.stand = standingHere
@@ -255,6 +256,9 @@ func rowOf(m *chat.Message) row {
 		}
 		if m.Forwarded != "" {
 			r.forwarded = tr(textForwarded, args{"Name": visibleLine(m.Forwarded)})
+		}
+		if m.Blocked && r.note == "" {
+			return foldBlocked(&r)
 		}
 	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait:
 		if r.kind, r.text = rowSystem, changeText(m); m.Change.Overruled {

@@ -176,7 +176,7 @@ func (s *shape) layText(room float32, m metrics, open bool) (widest float32) {
 	var passages []passage
 	long, rule := false, m.rule
 	switch {
-	case r.note != "":
+	case r.note != "" && !(r.blocked && open):
 		s.whole = r.note
 		passages = []passage{{text: r.note, spans: []span{{text: r.note, emphasis: italic}}}}
 	case r.file.alone:
@@ -205,8 +205,10 @@ func (s *shape) layText(room float32, m metrics, open bool) (widest float32) {
 	s.lines, _ = rule.flow(passages, room)
 	long = long || len(s.lines) > foldLines
 	switch {
-	case long && open:
+	case (long || r.blocked) && open:
 		s.open, s.fold = true, tr(textFold)
+	case r.blocked:
+		s.fold = tr(textReveal)
 	case long:
 		s.lines = s.lines[:min(len(s.lines), foldShown)]
 		s.fold = tr(textShowAll, args{"Size": textOfSize(len(r.body))})

@@ -157,6 +157,7 @@ func (w *Window) Show() { w.win.Show() }
 func (w *Window) buildMain() {
 	w.rooms = newRoomList()
 	w.rooms.OnOpen = w.openRoom
+	w.rooms.OnNotes = func() { w.dialogs.openDirect("", w.notice.fail) }
 	w.rooms.OnNew, w.rooms.OnJoin = w.dialogs.askNewRoom, func() { w.dialogs.askJoin("") }
 	w.rooms.OnMenu, w.rooms.OnSettings = w.roomMenu, w.showSettings
 	w.buildSearch()
@@ -221,6 +222,9 @@ func (w *Window) show(s *state) {
 		w.places[before.room] = w.list.position()
 		w.list.several.clear()
 		w.list.clear(s.jumps == before.jumps || s.aim.kind == aimEnd)
+		if s.room == successorOf(before.room, before.view.Rooms, s.view.Rooms) {
+			w.drafts[s.room] = draft{text: w.composer.Text}
+		}
 		w.swapDraft(before.room, s.room)
 		w.closeFinder()
 	}
