@@ -27,7 +27,7 @@ LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 CONCURRENT := ./chat/... ./storage/... ./p2p/... ./node/... ./client/... ./api/...
 
 .PHONY: help run three quick check test sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
-	shot shots generate generated lint vet fuzz model bench compare classroom measure size vuln clean
+	shot shots generate generated lint vet fuzz model bench compare transfer classroom measure size vuln clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 16
@@ -122,6 +122,10 @@ compare: N = 5
 compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side by side, ten minutes; ONLY="leader lamport readers etcd nats"
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	bin/compare -rounds $(N) $(ONLY)
+
+transfer: N = 3
+transfer: bin/tertulia-headless ## N (3) times 1 GiB from node to node, and by scp; needs OpenSSH and 5 GB of disk
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e' -v -count=1 ./e2e -run TestTheSpeedOfALargeFile -transfers $(N)
 
 classroom: N = 60
 classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle node cost, then 100 and 512 simulated; as root, 25 minutes

@@ -83,6 +83,7 @@ var closed = []struct {
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
 	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image"}},
 	{"chat/jsonline", []string{"chat"}, nil},
+	{"chat/folder", []string{"chat"}, nil},
 	{"ordering", nil, nil},
 	{"ordering/control", []string{"ordering/..."}, []string{"go.etcd.io/raft"}},
 	{"ordering/room", []string{"ordering/...", "election"}, nil},

@@ -90,6 +90,10 @@ type Node interface {
 	AddFile(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (file string, err error)
 	FetchFile(ctx context.Context, room, id string) error
 	CancelFile(ctx context.Context, room, id string) error
+	Space(ctx context.Context) (chat.Space, error)
+	ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error)
+	SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error)
+	DeleteRoom(ctx context.Context, room string, force bool) error
 	ReadFile(ctx context.Context, room, id string, w io.Writer) error
 	Events(ctx context.Context) <-chan chat.Event
 }

@@ -96,6 +96,7 @@ func (p program) rootCommand() *cobra.Command {
 		p.roomsCommand(),
 		p.membersCommand(),
 		p.pictureCommand(),
+		p.spaceCommand(),
 		p.backupCommand(),
 		p.restoreCommand(),
 		p.exportCommand(),

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"tertulia/chat"
+	"tertulia/chat/folder"
 	"tertulia/chat/jsonline"
 	"tertulia/client"
 	"tertulia/client/terminal"
@@ -23,18 +24,20 @@ import (
 func (p program) exportCommand() *cobra.Command {
 	var flags clientFlags
 	var format, output string
-	var tentative bool
+	var tentative, noFiles bool
 	cmd := &cobra.Command{
 		Use:   "export [ROOM]",
 		Short: "Write the history of a room to a file",
 		Long: `Writes the final messages of a room, with what shows that nobody changed them. The formats
 json and jsonl (an object a line) are for programs, and for tertulia import and verify. The
-formats txt and html are for people.`,
+formats txt and html are for people. With --output, the files that this node has go into
+a folder beside it.`,
 	}
 	flags.add(cmd)
 	cmd.Flags().StringVar(&format, "format", "", "`FORMAT`: json, jsonl, txt or html; empty = by the ending of --output, else json")
 	pathFlag(cmd, &output, "output", "", "write to this `FILE`, all or nothing; empty = to stdout")
 	cmd.Flags().BoolVar(&tentative, "tentative", false, "append what is not final yet")
+	cmd.Flags().BoolVar(&noFiles, "no-files", false, "leave out the files that came with messages")
 	cmd.RunE = p.action(func(ctx context.Context, args []string) error {
 		if format == "" {
 			format = formatOf(output)
@@ -56,24 +59,53 @@ formats txt and html are for people.`,
 		if err != nil {
 			return err
 		}
-		return p.writeTo(output, func(out io.Writer) error { return write(ctx, c, room, tentative, out) })
+		x := export{node: c, room: room, tentative: tentative}
+		if output != "" && !noFiles {
+			x.folder = folder.Beside(output)
+		}
+		if err := p.writeTo(output, func(out io.Writer) error { return write(ctx, x, out) }); err != nil || x.folder == "" {
+			return err
+		}
+		return p.exportFiles(ctx, x)
 	})
 	return cmd
 }
 
+// export says what is exported.
+type export struct {
+	node      *client.Client
+	room      chat.Room
+	tentative bool
+	folder    string // for the files; "" for none
+}
+
+func (p program) exportFiles(ctx context.Context, x export) error {
+	saved, missing, err := folder.Save(ctx, x.node, x.room.ID, x.tentative, x.folder)
+	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
+		return cannotWrite(x.folder, err)
+	}
+	if saved > 0 {
+		p.tell(fmt.Sprintf("Saved %s in %s.", someFiles(saved), x.folder), "")
+	}
+	if missing > 0 {
+		p.tell(fmt.Sprintf("Left out %s that this node does not have.", someFiles(missing)), "Fetch what you need with /get in `tertulia chat`, and export again.")
+	}
+	return err
+}
+
 // exportFormats has a function for each format. It writes the history of a room.
-var exportFormats = map[string]func(ctx context.Context, c *client.Client, room chat.Room, tentative bool, out io.Writer) error{
-	"json": func(ctx context.Context, c *client.Client, room chat.Room, tentative bool, out io.Writer) error {
-		return exportObjects(ctx, c, room, tentative, out, "[\n", ",\n", "\n]\n")
+var exportFormats = map[string]func(ctx context.Context, x export, out io.Writer) error{
+	"json": func(ctx context.Context, x export, out io.Writer) error {
+		return exportObjects(ctx, x, out, "[\n", ",\n", "\n]\n")
 	},
-	"jsonl": func(ctx context.Context, c *client.Client, room chat.Room, tentative bool, out io.Writer) error {
-		return exportObjects(ctx, c, room, tentative, out, "", "\n", "\n")
+	"jsonl": func(ctx context.Context, x export, out io.Writer) error {
+		return exportObjects(ctx, x, out, "", "\n", "\n")
 	},
-	"txt": func(ctx context.Context, c *client.Client, room chat.Room, tentative bool, out io.Writer) error {
-		return transcribe(ctx, c, room, tentative, out, false)
+	"txt": func(ctx context.Context, x export, out io.Writer) error {
+		return transcribe(ctx, x, out, false)
 	},
-	"html": func(ctx context.Context, c *client.Client, room chat.Room, tentative bool, out io.Writer) error {
-		return transcribe(ctx, c, room, tentative, out, true)
+	"html": func(ctx context.Context, x export, out io.Writer) error {
+		return transcribe(ctx, x, out, true)
 	},
 }
 
@@ -88,9 +120,9 @@ func formatOf(name string) string {
 
 // exportObjects writes objects with begin before the first, between before each other one, and
 // end at the end.
-func exportObjects(ctx context.Context, c *client.Client, room chat.Room, tentative bool, out io.Writer, begin, between, end string) error {
+func exportObjects(ctx context.Context, x export, out io.Writer, begin, between, end string) error {
 	separator := begin
-	err := c.Export(ctx, room.ID, tentative, func(object []byte) error {
+	err := x.node.Export(ctx, x.room.ID, x.tentative, func(object []byte) error {
 		_, err := fmt.Fprintf(out, "%s%s", separator, jsonline.Escape(object))
 		separator = between
 		return err
@@ -104,10 +136,11 @@ func exportObjects(ctx context.Context, c *client.Client, room chat.Room, tentat
 	return err
 }
 
-func transcribe(ctx context.Context, c *client.Client, room chat.Room, tentative bool, out io.Writer, page bool) error {
-	t, err := terminal.NewTranscript(out, room.Name, page)
+func transcribe(ctx context.Context, x export, out io.Writer, page bool) error {
+	t, err := terminal.NewTranscript(out, x.room.Name, page)
 	if err == nil {
-		err = c.History(ctx, client.HistoryQuery{Room: room.ID, Tentative: tentative}, t.Add)
+		_, t.Folder = filepath.Split(x.folder)
+		err = x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, t.Add)
 	}
 	if err == nil {
 		err = t.End()

@@ -55,7 +55,7 @@ func parseKeep(text string) (days int, err error) {
 	if days, ok := daysIn(text); ok && days > 0 {
 		return days, nil
 	}
-	return 0, chat.Errorf(chat.CodeInvalid, "%q is no time to keep texts for.", text).WithHint("Write 90d, 6w, 1y or forever.")
+	return 0, chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text).WithHint("Write 90d, 6w, 1y or forever.")
 }
 
 const maxDays = 100 * 365 // of a time that somebody writes

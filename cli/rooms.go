@@ -33,6 +33,7 @@ func (p program) roomsCommand() *cobra.Command {
 	flags.add(cmd)
 	list := &cobra.Command{Use: "list", Short: "List the rooms", RunE: cmd.RunE}
 	flags.add(list)
+	cmd.AddCommand(p.roomFetchCommand(), p.roomDeleteCommand())
 	cmd.AddCommand(list, p.roomCreateCommand(), p.roomJoinCommand(), p.roomLeaveCommand(), p.roomRenameCommand(), p.roomKeepCommand(), p.roomSwitchCommand(), p.roomAskCommand(), p.roomClassCommand(), p.roomRecoverCommand())
 	cmd.AddCommand(p.directCommands()...)
 	return cmd
@@ -238,14 +239,35 @@ func (p program) tellIfLater(ctx context.Context, c *client.Client, room, what s
 
 func (p program) roomLeaveCommand() *cobra.Command {
 	var flags clientFlags
+	var erase bool
 	cmd := &cobra.Command{Use: "leave NAME", Short: "Leave a room for good"}
+	cmd.Flags().BoolVar(&erase, "delete", false, "also delete its messages and files from this node")
 	flags.add(cmd)
 	cmd.RunE = p.asking(&flags, func(ctx context.Context, c *client.Client, args []string) error {
 		room, err := p.roomToLeave(ctx, c, args[0])
 		if err != nil {
 			return err
 		}
-		return c.LeaveRoom(ctx, room)
+		was, err := c.Room(ctx, room)
+		if err != nil {
+			return err
+		}
+		if err := c.LeaveRoom(ctx, room); err != nil || !erase || was.State == chat.Archived {
+			return err
+		}
+		return c.DeleteRoom(ctx, room, false)
+	})
+	return cmd
+}
+
+func (p program) roomDeleteCommand() *cobra.Command {
+	var flags clientFlags
+	var force bool
+	cmd := &cobra.Command{Use: "delete NAME", Short: "Delete the messages and files of a room that this node has left"}
+	flags.add(cmd)
+	cmd.Flags().BoolVar(&force, "force", false, "also if the members may still need this copy")
+	cmd.RunE = p.asking(&flags, func(ctx context.Context, c *client.Client, args []string) error {
+		return c.DeleteRoom(ctx, args[0], force)
 	})
 	return cmd
 }

@@ -104,14 +104,14 @@ func (n *Node) discard(ctx context.Context, meta storage.Room) error {
 		return err
 	}
 	n.goFor(func(ctx context.Context) {
-		if err := n.store.Drop(ctx, meta.ID); err != nil && ctx.Err() == nil {
-			n.log.Warn("could not delete an archive", "room", meta.ID.String(), "err", err)
+		if err := n.erase(ctx, meta.ID); err != nil && ctx.Err() == nil {
+			n.log.Warn("could not delete a room", "room", meta.ID.String(), "err", err)
 		}
 	})
 	return nil
 }
 
-// discardHidden deletes what the last run has left of archives.
+// discardHidden deletes what the last run has left of archives and deleted rooms.
 func (n *Node) discardHidden(ctx context.Context) error {
 	metas, err := n.store.Rooms(ctx)
 	for _, m := range metas {

@@ -14,8 +14,6 @@ import (
 )
 
 const (
-	filesDir = "files" // in the data directory
-
 	unaskedDaily = 1 << 30 // bytes of the files of one author that are fetched at once
 	lastFiles    = 200     // of a room, that are looked at when the node starts
 )
@@ -25,6 +23,9 @@ type cabinet struct {
 	n      *Node
 	store  *files.Store
 	places chan struct{} // held by what is fetched now
+
+	changed  chan struct{} // one place: files may be over the limits
+	clearing sync.Map      // has the ids of the files that are about to be cleared
 
 	mu       sync.Mutex
 	fetches  map[files.ID]*fileFetch
@@ -36,7 +37,7 @@ type cabinet struct {
 
 func newCabinet(n *Node, s *files.Store) *cabinet {
 	return &cabinet{
-		n: n, store: s, places: make(chan struct{}, fetchesNow),
+		n: n, store: s, places: make(chan struct{}, fetchesNow), changed: make(chan struct{}, 1),
 		fetches: make(map[files.ID]*fileFetch), failed: make(map[files.ID]*fileFetch),
 		placesOf: make(map[ordering.DeviceKey]chan struct{}),
 	}

@@ -30,7 +30,9 @@ func (r *rig) linkNew(name string) *rig {
 
 func (r *rig) untilLinked(d *rig) {
 	r.t.Helper()
-	r.until("it knows whose the device is", func() bool { return must(r.find(r.t.Context(), lobby))(r.t).view.Load().firstOf(d.device()) != d.device() })
+	r.until("it knows whose the device is", func() bool {
+		return must(r.find(r.t.Context(), lobby))(r.t).view.Load().firstOf(d.device()) != d.device()
+	})
 }
 
 func (r *rig) isInside(ref string) bool {

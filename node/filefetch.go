@@ -100,6 +100,7 @@ func (c *cabinet) end(x *fileFetch) {
 	}
 	c.mu.Unlock()
 	close(x.ended)
+	c.lookAtLimits()
 	c.tell(x.room)
 }
 

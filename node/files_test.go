@@ -66,7 +66,7 @@ func TestASmallFileComesByItselfAndALargeOneWhenSomebodyAsks(t *testing.T) {
 	a.does(chat.KindDeleted, id, "")
 	for _, r := range nodes {
 		r.until("the file is gone", func() bool {
-			left := must(os.ReadDir(filepath.Join(r.cfg.Dir, filesDir)))(t)
+			left := must(os.ReadDir(filepath.Join(r.cfg.Dir, files.Dir)))(t)
 			return r.shown(id).File == nil && len(left) == 1
 		}, nodes...)
 	}
@@ -75,11 +75,11 @@ func TestASmallFileComesByItselfAndALargeOneWhenSomebodyAsks(t *testing.T) {
 	}
 }
 
-// Two members have a part each. Together they have the file.
+// Five members have a part each: more than are asked at a time. Together they have the file.
 func TestAFileComesFromSeveralMembersThatHaveAPartOfIt(t *testing.T) {
 	t.Parallel()
-	nodes := party(t, "n1", "n2", "n3", "n4")
-	a, b, c, d := nodes[0], nodes[1], nodes[2], nodes[3]
+	nodes := party(t, "n1", "n2", "n3", "n4", "n5", "n6", "n7")
+	a, d, holders := nodes[0], nodes[1], nodes[2:]
 	data := randomBytes(chat.DefaultFetchBelow + 1)
 	id := a.sends("film.mkv", data, "").ID
 	for _, r := range nodes[1:] {
@@ -87,13 +87,13 @@ func TestAFileComesFromSeveralMembersThatHaveAPartOfIt(t *testing.T) {
 	}
 	file := files.ID(must(a.store.Files(t.Context(), a.inner().id, 1))(t)[0].Line.File.ID)
 	source := must(a.cabinet.store.Read(file))(t)
-	for i, r := range []*rig{b, c} {
+	for i, r := range holders {
 		part := must(r.cabinet.store.Fill(file, int64(len(data))))(t)
 		if err := part.SetHashes(source.Hashes()); err != nil {
 			t.Fatal(err)
 		}
 		for k := range 33 {
-			if k%2 == i {
+			if k%len(holders) == i {
 				if err := part.Put(k, must(source.Piece(k))(t)); err != nil {
 					t.Fatal(err)
 				}
@@ -162,6 +162,8 @@ func TestAPhotoDoesNotTellWhereItWasTaken(t *testing.T) {
 	secret := slices.Concat(b.Bytes()[:2], []byte("\xff\xe1\x00\x0eExif\x00\x00GPS 12"), b.Bytes()[2:])
 	id := a.sends("me.jpg", secret, "").ID
 	a.receives(id, b.Bytes())
+	file := must(a.AddFile(t.Context(), "me.jpg", bytes.NewReader(secret), chat.FileOptions{KeepMetadata: true}))(t)
+	a.receives(must(a.Send(t.Context(), chat.Draft{Room: lobby, File: file}))(t).ID, secret)
 	if f := a.shown(id).File; f.Type != "image/jpeg" {
 		t.Errorf("%+v", f)
 	}
@@ -178,7 +180,7 @@ func TestAFileThatBreaksOffLeavesNothing(t *testing.T) {
 	if _, err := a.AddFile(t.Context(), "x", io.MultiReader(strings.NewReader(strings.Repeat("x", 1<<20)), broken{}), chat.FileOptions{}); err == nil {
 		t.Error("it was taken")
 	}
-	if left, err := os.ReadDir(filepath.Join(a.cfg.Dir, filesDir)); err != nil || len(left) > 0 {
+	if left, err := os.ReadDir(filepath.Join(a.cfg.Dir, files.Dir)); err != nil || len(left) > 0 {
 		t.Errorf("left %v, %v", left, err)
 	}
 	_, err := a.Send(t.Context(), chat.Draft{Room: lobby, File: "AAAA"})

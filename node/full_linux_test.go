@@ -1,7 +1,9 @@
 package node
 
 import (
+	"bytes"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -82,4 +84,25 @@ func TestAFullDiskStopsWritingAndNotReading(t *testing.T) {
 	if refused := must(b.Status(t.Context()))(t).Refused; refused["fork"] > 0 {
 		t.Errorf("what was not kept was spoken: %v", refused)
 	}
+}
+
+func TestAFileThatDoesNotFitFailsAndLeavesSpaceForMessages(t *testing.T) {
+	t.Parallel()
+	disk, free := smallDisk(t, 64, 56)
+	cfg := loopback(t, "n2")
+	cfg.Dir = filepath.Join(disk, "data")
+	nodes := gather(t, loopback(t, "n1"), cfg)
+	a, b := nodes[0], nodes[1]
+	data := randomBytes(9 << 20)
+	id := a.sends("film.mkv", data, "").ID
+	b.untilShown(id)
+	wantCode(t, b.ReadFile(t.Context(), lobby, id, io.Discard), chat.CodeDisk)
+	if f := b.shown(id).File; f.State != chat.FileFailed || f.Failure != chat.FileDiskFull {
+		t.Errorf("it is %+v", f)
+	}
+	a.untilShown(b.say("it does not fit").ID)
+	_, err := b.AddFile(t.Context(), "mine.mkv", bytes.NewReader(data), chat.FileOptions{})
+	wantCode(t, err, chat.CodeDisk)
+	free()
+	b.receives(id, data)
 }

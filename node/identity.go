@@ -44,6 +44,8 @@ const (
 	settingSeams    = "seams/"    // + room id: merges, and who was away
 	settingRemoval  = "removal/"  // + room id: the run by which this device was removed, where its past is not here
 	settingLooks    = "looks/"    // + room id: until when this device looks whether it was let in after a refusal, in Unix milliseconds
+	settingDeleted  = "deleted "  // + room id: this device has deleted a copy of the room; without a slash, so that it outlasts the room
+	settingLimits   = "limits"    // chat.FileLimits as JSON
 	settingGrant    = "grant/"    // + its id: a grant as JSON
 	settingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
 	settingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector

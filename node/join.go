@@ -73,7 +73,10 @@ func (n *Node) foundRoom(ctx context.Context, g ordering.Genesis) (chat.Room, er
 // open makes a new room durable, and adds it to those that run.
 func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 	if len(n.all()) >= maxRooms {
-		return chat.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d rooms already.", maxRooms).WithHint("Leave one first.")
+		return chat.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d rooms already.", maxRooms).WithHint("Leave one and delete it first.")
+	}
+	if err := n.afterDeletion(ctx, w); err != nil {
+		return chat.Room{}, err
 	}
 	if err := n.store.Commit(ctx, w); err != nil {
 		return chat.Room{}, err
@@ -481,7 +484,7 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 }
 
 // LeaveRoom writes that this device leaves. The room is no longer listed; what
-// was said stays on this disk, and the members are told as long as one is
+// was said stays on this disk until DeleteRoom, and the members are told as long as one is
 // reachable. An archive is deleted.
 func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	r, err := n.find(ctx, ref)
@@ -492,7 +495,11 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 		return n.dropArchive(ctx, r)
 	}
 	inside := r.view.Load().inside()
+	reason := ""
 	if inside {
+		if v := r.view.Load(); len(v.connected) == 0 && len(v.member) > 1 {
+			reason = reasonUntold
+		}
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
 			return err
 		}
@@ -504,7 +511,7 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 		}
 	}
 	err = r.do(ctx, func() error {
-		r.meta.State, r.meta.Invite, r.meta.Reason = stateLeft, "", ""
+		r.meta.State, r.meta.Invite, r.meta.Reason = stateLeft, "", reason
 		err := r.saveMeta()
 		r.views.show()
 		return err

@@ -61,6 +61,7 @@ type Config struct {
 	Version       string
 	Log           *slog.Logger // nil: none
 
+	answers func(handler) p2p.Handler // set by tests, for a member that lies
 }
 
 // Node is a node. Use Open, then Run.
@@ -155,7 +156,7 @@ func Open(cfg Config) (*Node, error) {
 		watchers:      watchers{changes: make(map[chan chat.Changes]bool), events: make(map[chan chat.Event]bool)},
 	}
 	n.directs, n.watchers.private = directs{n: n, news: make(chan struct{}, 1)}, n.isPrivate
-	sealed, err := files.Open(filepath.Join(cfg.Dir, filesDir))
+	sealed, err := files.Open(filepath.Join(cfg.Dir, files.Dir))
 	if err != nil {
 		return nil, errors.Join(storage.FileError(cfg.Dir, err), store.Close())
 	}
@@ -229,6 +230,9 @@ func (n *Node) load(ctx context.Context) error {
 		NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
 		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n},
 	}
+	if n.cfg.answers != nil {
+		network.Handler = n.cfg.answers(handler{n})
+	}
 	if err := n.choosePort(ctx, &network); err != nil {
 		return err
 	}
@@ -254,6 +258,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.directs.run(roomsCtx) })
 	rooms.Go(func() error { return n.watchClocks(roomsCtx) })
 	rooms.Go(func() error { return n.forgetTexts(roomsCtx) })
+	rooms.Go(func() error { return n.cabinet.keepLimits(roomsCtx) })
 
 	err := n.greet(roomsCtx)
 	if err == nil {

@@ -190,6 +190,7 @@ func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
 	n.tellPeer(d, n.nameOf(d), chat.PeerConnected)
 	n.notify(chat.Changes{Node: true})
 	n.cabinet.tryAgain()
+	n.cabinet.lookAtLimits()
 }
 
 // tellPeer tells that a node is in another state.

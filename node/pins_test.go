@@ -76,7 +76,9 @@ func TestAForwardedFileReachesAnotherRoomAndOutlivesItsFirstMessage(t *testing.T
 	d := chat.Draft{Room: lobby, Forward: chat.Source{Room: club, ID: first}}
 	id := must(a.Send(t.Context(), d))(t).ID
 	must(a.Send(t.Context(), chat.Draft{Room: club, Username: "Eva", Kind: chat.KindDeleted, ReplyTo: first}))(t)
-	a.until("the first is erased", func() bool { return must(a.row(t.Context(), must(a.find(t.Context(), club))(t), first))(t).Line.File == nil })
+	a.until("the first is erased", func() bool {
+		return must(a.row(t.Context(), must(a.find(t.Context(), club))(t), first))(t).Line.File == nil
+	})
 	_, err := a.Send(t.Context(), d)
 	wantCode(t, err, chat.CodeNotFound)
 	b := start(t, loopback(t, "n2"))

@@ -184,6 +184,9 @@ func (n handler) ServeFile(_ context.Context, d ordering.DeviceKey, req wire.Fil
 		n.count(ordering.NotMember)
 		return nil
 	}
+	if req.Count == 0 && req.First == wire.IfWhole && !n.cabinet.keeps(files.ID(req.File)) {
+		return nil
+	}
 	f, err := n.cabinet.store.Read(files.ID(req.File))
 	if err != nil {
 		return nil // it is not here, or not enough of it

@@ -50,6 +50,7 @@ type room struct {
 	again   chan struct{} // one place: look again at whom the room is shared with
 	turns   []chat.Turn
 	probeAt time.Time // when to try the disk again
+	stop    func()    // ends run; for its own goroutine
 }
 
 // shared is what the parts of a room have in common.
@@ -117,6 +118,8 @@ func newRoom(n *Node, meta storage.Room) *room {
 // run owns the room until ctx ends.
 func (r *room) run(ctx context.Context) error {
 	defer close(r.done)
+	ctx, r.stop = context.WithCancel(ctx)
+	defer r.stop()
 	r.ctx = ctx
 	r.lines.reopen()
 	r.sharing.reconcile()

@@ -54,6 +54,11 @@ func (g *registry) register(r *room) {
 	g.rooms.Store(&list)
 }
 
+func (g *registry) unregister(r *room) {
+	list := slices.DeleteFunc(slices.Clone(g.all()), func(other *room) bool { return other == r })
+	g.rooms.Store(&list)
+}
+
 // room returns the room with an id, or nil.
 func (g *registry) room(id ordering.RoomID) *room {
 	for _, r := range g.all() {
@@ -66,8 +71,12 @@ func (g *registry) room(id ordering.RoomID) *room {
 
 // find returns the room with a name, an id or a unique prefix of one.
 func (g *registry) find(ctx context.Context, ref string) (*room, error) {
+	return findAmong(g.readable(ctx), ref)
+}
+
+func findAmong(rooms []*room, ref string) (*room, error) {
 	var named, prefixed []*room
-	for _, r := range g.readable(ctx) {
+	for _, r := range rooms {
 		if v := r.view.Load(); v.meta.Name == ref && !(v.private() && chat.LooksLikeID(ref)) {
 			named = append(named, r)
 		}

@@ -55,7 +55,8 @@ func (r *room) goOnAnew() {
 	defer r.n.renewing.Unlock()
 	instance := *r.n.instance.Load()
 	put := make(map[string][]byte)
-	drawn := r.self.Instance == instance
+	deleted, unread := r.n.store.Get(r.ctx, settingDeleted+r.id.String()) // then the directory's instance had a chain here
+	drawn := r.self.Instance == instance || deleted != nil || unread != nil
 	if drawn {
 		rand.Read(instance[:])
 		put[settingInstance] = instance[:]

@@ -3,8 +3,10 @@ package storage
 import (
 	"bytes"
 	"context"
+	"iter"
 	"slices"
 
+	"tertulia/chat"
 	"tertulia/ordering"
 )
 
@@ -54,4 +56,24 @@ func (s *Store) FilesNamed(ctx context.Context) (map[ordering.Hash]bool, error) 
 func (s *Store) Files(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
 	return query(ctx, s.stmts, "files", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_files
 		WHERE room = `+roomNum+` AND file IS NOT NULL AND hidden = 0 ORDER BY num DESC LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
+}
+
+// AllFiles yields the lines of a room that have a file, in the order they came.
+func (s *Store) AllFiles(ctx context.Context, room ordering.RoomID) iter.Seq2[Row, error] {
+	return func(yield func(Row, error) bool) {
+		for after, more := uint64(0), true; more; {
+			rows, err := query(ctx, s.stmts, "files", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_files
+				WHERE room = `+roomNum+` AND file IS NOT NULL AND num > ?2 ORDER BY num LIMIT ?3`, args{room[:], number(after), chat.MaxPage}, (*Row).columns)
+			if err != nil {
+				yield(Row{}, err)
+				return
+			}
+			for _, row := range rows {
+				if after = row.Arrival; !yield(row, nil) {
+					return
+				}
+			}
+			more = len(rows) == chat.MaxPage
+		}
+	}
 }

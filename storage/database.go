@@ -39,11 +39,15 @@ func (d database) open(mode string, pragmas ...string) (*sql.DB, error) {
 
 // openWriter opens the database for one connection that writes.
 func (d database) openWriter() (*sql.DB, error) {
-	db, err := d.open("",
+	var first []string
+	if bytes, err := size(d.path); err == nil && bytes == 0 {
+		first = append(first, "auto_vacuum(INCREMENTAL)") // see Shrink
+	}
+	db, err := d.open("", append(first,
 		"journal_mode(WAL)", "synchronous(FULL)", "secure_delete(ON)",
 		fmt.Sprintf("cache_size(-%d)", writerCacheKiB),
 		fmt.Sprintf("journal_size_limit(%d)", walLimitBytes),
-		fmt.Sprintf("wal_autocheckpoint(%d)", checkpointPages))
+		fmt.Sprintf("wal_autocheckpoint(%d)", checkpointPages))...)
 	if err == nil {
 		db.SetMaxOpenConns(1)
 	}

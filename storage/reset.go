@@ -18,7 +18,7 @@ const (
 	maxDrops = 512 // entries deleted in one commit
 )
 
-// StateDropped is the state of an archive that Drop may delete.
+// StateDropped is the state of a room that Drop may delete.
 const StateDropped = "dropped"
 
 // Aside is a copy of a room that was set aside.
@@ -118,8 +118,9 @@ func (s *Store) Asides(ctx context.Context, room ordering.RoomID) ([]Aside, erro
 	return all, nil
 }
 
-// Drop deletes a copy that was set aside or an archive in StateDropped, a part at a time; it
-// goes on where it was interrupted. No other room is ever deleted.
+// Drop deletes a copy that was set aside or a room in StateDropped, a part at a time; it
+// goes on where it was interrupted. No other room is ever deleted. Settings go with it whose key has a
+// slash and then its id.
 func (s *Store) Drop(ctx context.Context, id ordering.RoomID) error {
 	for more := true; more; {
 		err := s.do(ctx, "drop room "+id.String(), func(t *writer) { more = t.dropSome(id) })
@@ -134,19 +135,26 @@ func (s *Store) Drop(ctx context.Context, id ordering.RoomID) error {
 // rest. It reports whether there is more to delete.
 func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 	var num int64
-	if !t.find(`SELECT num FROM rooms WHERE id = ? AND (listed = 0 OR state = ?)`, args{id[:], StateDropped}, &num) {
+	var listed int
+	if !t.find(`SELECT num, listed FROM rooms WHERE id = ? AND (listed = 0 OR state = ?)`, args{id[:], StateDropped}, &num, &listed) {
 		return false
 	}
 	t.index()
 	t.forget()
 	const some = `num IN (SELECT num FROM entries INDEXED BY entries_room WHERE room = ? ORDER BY num LIMIT ?)`
-	// Words of a copy that was set aside are gone already; only lines of archives have a record.
-	t.removeFromIndex(some+` AND record IS NOT NULL`, num, maxDrops)
+	if listed == 1 { // the words of a copy that was set aside are gone already
+		t.exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 0)`) // too slow for so many; Shrink erases them
+		t.removeFromIndex(some, num, maxDrops)
+	}
 	if dropped, _ := t.exec(`DELETE FROM entries WHERE `+some, num, maxDrops); dropped > 0 {
 		t.exec(setSearchable) // numbers may be given again
 		return true
 	}
-	for _, table := range []string{"authors", "dismissed", "portraits", "emitted", "control", "control_snapshots", "control_log", "seen", "outlines"} {
+	t.stamps.forget(id)
+	delete(t.grown, num)
+	t.exec(`DELETE FROM settings WHERE instr(key, ?) > 0`, "/"+id.String())
+	for _, table := range findAll(t, `SELECT m.name FROM sqlite_schema m, pragma_table_info(m.name) c
+		WHERE m.type = 'table' AND m.name <> 'words' AND c.name = 'room'`, nil, itself[string]) {
 		t.exec(`DELETE FROM `+table+` WHERE room = ?`, num)
 	}
 	t.exec(`DELETE FROM rooms WHERE num = ?`, num)

@@ -1,11 +1,14 @@
 package storage
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"tertulia/ordering"
 )
 
 // Space returns how many bytes the files in the data directory dir take, and how many more
@@ -37,4 +40,17 @@ func Space(dir string) (used, free uint64, err error) {
 func Fits(dir string, bytes uint64) bool {
 	free, err := freeSpace(dir)
 	return err != nil || free >= bytes
+}
+
+const (
+	sampledEntries = 1000 // the newest of a room stand for all
+	rowBytes       = 300  // that an entry takes in other columns and in indexes
+)
+
+// Estimate returns about how many bytes a room takes in the database, without reading all of it.
+func (s *Store) Estimate(ctx context.Context, room ordering.RoomID) (int64, error) {
+	const ofRoom = ` FROM entries INDEXED BY entries_room WHERE room = ` + roomNum
+	return first(ctx, s.stmts, "size", `SELECT CAST((SELECT count(*)`+ofRoom+`) * (?3 + coalesce(avg(size), 0)) AS INTEGER)
+		FROM (SELECT length(bytes) + 2 * length(text) + coalesce(length(record), 0) AS size`+ofRoom+` ORDER BY num DESC LIMIT ?2)`,
+		args{room[:], sampledEntries, rowBytes}, itself[int64])
 }

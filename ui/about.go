@@ -123,6 +123,8 @@ func (d *dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObj
 			d.askErase(days, keep).OnHide = draw
 		}
 	})
+	sizes := including(wanted.FetchBelow, chat.FetchNothing, 1e6, 0, 100e6, 1e9)
+	atOnce := selection(sizes, wanted.FetchBelow, fetchName, func(below int64) { change(func() { wanted.FetchBelow = below }) })
 	reading := newToggle(tr(textTellRead), !wanted.HideRead)
 	reading.OnChanged = func(on bool) { change(func() { wanted.HideRead = !on }) }
 	nearby := newToggle(tr(textOffer), wanted.Nearby)
@@ -130,6 +132,7 @@ func (d *dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObj
 	draw = func() {
 		notify.SetSelectedIndex(slices.Index(notifies, wanted.Notify))
 		keep.SetSelectedIndex(slices.Index(times, wanted.KeepDays))
+		atOnce.SetSelectedIndex(slices.Index(sizes, wanted.FetchBelow))
 		reading.Checked, nearby.Checked = !wanted.HideRead, wanted.Nearby
 		reading.Refresh()
 		nearby.Refresh()
@@ -152,7 +155,7 @@ func (d *dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObj
 			save()
 		})
 	}
-	form := column(2, setting(tr(textNotify), notify), setting(tr(textKeep), keep), reading)
+	form := column(2, setting(tr(textNotify), notify), setting(tr(textKeep), keep), setting(tr(textFetchAtOnce), atOnce), reading)
 	if room.MayInvite() {
 		form.Add(nearby)
 		form.Add(padded(-8, 0, 28, 0, small(tr(textOfferAbout))))
@@ -235,7 +238,7 @@ func (d *dialogs) askLeave(room chat.Room) {
 		case isAdmin(members) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && !m.Self }):
 			words += " " + tr(textLeaveRuler)
 		}
-		d.askGo(room.ID, tr(textLeave), words, tr(textLeaveConfirm))
+		d.askGo(room, tr(textLeave), words, tr(textLeaveConfirm))
 	})
 }
 
@@ -249,7 +252,7 @@ func (d *dialogs) askRemoveRoom(room chat.Room) {
 	if room.State == chat.Archived {
 		title, sure, act = textDeleteArchive, textDeleteArchiveSure, textDelete
 	}
-	d.askGo(room.ID, tr(title), tr(sure, args{"Room": visibleLine(room.Name)}), tr(act))
+	d.askGo(room, tr(title), tr(sure, args{"Room": visibleLine(room.Name)}), tr(act))
 }
 
 // goName is what it is called to take a room off the list.
@@ -265,12 +268,19 @@ func goName(r *chat.Room) string {
 	return tr(textRemoveRoom)
 }
 
-// askGo asks before a room leaves the list.
-func (d *dialogs) askGo(room, title, words, act string) {
+// askGo asks before a room leaves the list, and offers to free its space.
+func (d *dialogs) askGo(room chat.Room, title, words, act string) {
+	erase := newToggle(tr(textDeleteRoomToo), false)
+	show(erase, room.State != chat.Archived) // which is always deleted
 	d.askSure(title, words, act, func(s *sheet) {
 		s.hide()
-		d.leave(room)
-	})
+		d.OnLeave()
+		d.loop.leave(room.ID, func(err error) {
+			if d.notice.fail(err); err == nil && erase.Checked {
+				d.deleteRoom(room.ID, false, d.notice.fail)
+			}
+		})
+	}, erase)
 }
 
 func (d *dialogs) leave(room string) {
@@ -279,9 +289,11 @@ func (d *dialogs) leave(room string) {
 }
 
 // askSure asks before something is done that cannot be taken back.
-func (d *dialogs) askSure(title, words, act string, do func(*sheet)) *sheet {
+func (d *dialogs) askSure(title, words, act string, do func(*sheet), more ...fyne.CanvasObject) *sheet {
+	body := column(2, paragraph(words, theme.SizeNameText, colorMuted, false))
+	body.Objects = append(body.Objects, more...)
 	var s *sheet
-	s = newSheet(d.win, title, tr(textCancel), act, paragraph(words, theme.SizeNameText, colorMuted, false), func() { do(s) })
+	s = newSheet(d.win, title, tr(textCancel), act, body, func() { do(s) })
 	s.act.Importance = widget.DangerImportance
 	s.first = s.dismiss
 	s.show()

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/chat/folder"
 	"tertulia/chat/jsonline"
 )
 
@@ -32,13 +33,32 @@ func (d *dialogs) askExport(room chat.Room) {
 		return tr(textFileNotWritten)
 	}
 	d.askFile(tr(textExport), tr(textExportAbout), tr(textSave), name, trouble, func(path string, done func(error)) {
-		d.loop.act(func(ctx context.Context) error { return export(ctx, d.loop.node, room.ID, path) }, func(err error) {
+		var saved, missing int
+		d.loop.act(func(ctx context.Context) error {
+			err := export(ctx, d.loop.node, room.ID, path)
+			if err == nil {
+				saved, missing, err = folder.Save(ctx, d.loop.node, room.ID, false, folder.Beside(path))
+			}
+			return err
+		}, func(err error) {
 			done(err)
 			if err == nil {
-				d.showSaved(tr(textExportMade), path, tr(textExportKeep))
+				d.showSaved(tr(textExportMade), path, exportedWords(path, saved, missing))
 			}
 		})
 	})
+}
+
+// exportedWords says what to know of an export and its files.
+func exportedWords(path string, saved, missing int) string {
+	words := tr(textExportKeep)
+	if saved > 0 {
+		words += " " + tr(textExportFiles, args{"Folder": visibleLine(filepath.Base(folder.Beside(path)))})
+	}
+	if missing > 0 {
+		words += " " + tr(textExportMissing, args{"Count": count(uint64(missing))})
+	}
+	return words
 }
 
 // askImport asks for a file with a history, and shows it as an archive.

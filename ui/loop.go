@@ -104,6 +104,10 @@ type Node interface {
 	ReadFile(ctx context.Context, room, id string, w io.Writer) error
 	// CancelFile ends a fetch. The file then waits until somebody asks for it again.
 	CancelFile(ctx context.Context, room, id string) error
+	Space(ctx context.Context) (chat.Space, error)
+	ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error)
+	SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error)
+	DeleteRoom(ctx context.Context, room string, force bool) error
 	// Nearby returns the rooms that nodes on the same network offer.
 	Nearby(ctx context.Context) ([]chat.Nearby, error)
 }

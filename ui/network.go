@@ -19,6 +19,7 @@ type network struct {
 	peers   []chat.Peer
 	members []member // this node first, then the leader, then whoever can be reached
 	links   []chat.Link
+	wrong   []string // members that sent wrong pieces of a file
 }
 
 // member is a device of the room as the network view shows it.
@@ -45,6 +46,11 @@ func (m *member) present() bool { return m.self || m.state == chat.PeerConnected
 // newNetwork puts together what the node says of a room and of its members.
 func newNetwork(room *chat.Room, status *chat.Status, members []chat.Member) *network {
 	n := &network{room: *room, peers: status.Peers}
+	for _, w := range status.Warnings {
+		if w.Kind == chat.WarnWrongPiece && w.RoomID == room.ID {
+			n.wrong = w.Members
+		}
+	}
 	for i := range status.Rooms {
 		if status.Rooms[i].ID == room.ID {
 			n.status = status.Rooms[i]

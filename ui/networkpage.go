@@ -144,6 +144,12 @@ func drawNetwork(s *sketch, n *network, now time.Time) {
 		})
 		s.y += 12
 	}
+	if len(n.wrong) > 0 {
+		s.card(colorAlarm, x, width, func(x, width float32) {
+			s.prose(tr(textWrongPieces, args{"Names": textOfNames(n.wrong)}), ink{size: textSizeBody, color: colorAlarmText}, x, width)
+		})
+		s.y += 12
+	}
 	const gap = 12
 	graph := func(x, width float32) { s.graph(n, x, width) }
 	facts := func(x, width float32) { s.orderFacts(n, &a, x, width) }

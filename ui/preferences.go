@@ -56,6 +56,10 @@ func (w *Window) showSettings() {
 	if w.config.Backup != nil && !w.elsewhere() {
 		body.Add(setting(tr(textBackup), w.backupSetting()))
 	}
+	body.Add(setting(tr(textSpace), container.NewHBox(newButton(tr(textSpaceManage), nil, func() {
+		hide()
+		w.dialogs.showSpace()
+	}))))
 	body.Add(setting(tr(textArchive), container.NewHBox(newButton(tr(textImport), nil, func() {
 		hide()
 		w.dialogs.askImport()

@@ -1,17 +1,29 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
+
+	"tertulia/chat"
 )
 
-// keepTimes are the choices of how many days the texts of a room are kept; 0 is for ever.
-// What is in force now is among them.
-func keepTimes(now int) []int {
-	times := []int{0, 365, 90, 30, 7, 1}
-	if !slices.Contains(times, now) {
-		times = append(times, now)
+// keepTimes are the choices of how many days something is kept; 0 is for ever.
+func keepTimes(now int) []int { return including(now, 0, 365, 90, 30, 7, 1) }
+
+// including returns the usual choices, and the one that is in force now.
+func including[T comparable](now T, usual ...T) []T {
+	if slices.Contains(usual, now) {
+		return usual
 	}
-	return times
+	return append(usual, now)
+}
+
+// fetchName names a value of chat.RoomSettings.FetchBelow.
+func fetchName(below int64) string {
+	if below < 0 {
+		return tr(textFetchNothing)
+	}
+	return tr(textFetchBelow, args{"Size": textOfFileSize(cmp.Or(below, chat.DefaultFetchBelow))})
 }
 
 func keepName(days int) string {

@@ -41,6 +41,8 @@ type Answers struct {
 	Comparison    chat.Comparison
 	Info          chat.Info
 	Nearby        []chat.Nearby
+	Space         chat.Space
+	Cleared       chat.Cleared
 	Invites       []chat.Invite
 	Grants        []chat.Grant
 	Confirmations []chat.Confirmation

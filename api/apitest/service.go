@@ -300,6 +300,22 @@ func (n *Node) CancelFile(_ context.Context, room, id string) error {
 	return n.note("cancel file %s %s", room, id)
 }
 
+func (n *Node) Space(_ context.Context) (chat.Space, error) {
+	return n.Answers.Space, nil
+}
+
+func (n *Node) ClearFiles(_ context.Context, what chat.Clearing) (chat.Cleared, error) {
+	return n.Answers.Cleared, n.note("clear %v", what)
+}
+
+func (n *Node) SetFileLimits(_ context.Context, l chat.FileLimits) (chat.Cleared, error) {
+	return n.Answers.Cleared, n.note("limits %v", l)
+}
+
+func (n *Node) DeleteRoom(_ context.Context, room string, force bool) error {
+	return n.note("delete room %s %t", room, force)
+}
+
 // ReadFile writes the id of the message.
 func (n *Node) ReadFile(_ context.Context, room, id string, w io.Writer) error {
 	_, err := io.WriteString(w, id)

@@ -6,11 +6,13 @@ import (
 	"hash/fnv"
 	"html/template"
 	"io"
+	"net/url"
 	"regexp"
 	"strings"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/folder"
 	"tertulia/chat/jsonline"
 )
 
@@ -23,6 +25,8 @@ const (
 // Transcript writes the history of a room for people to keep: as plain text, or as a page for a
 // browser that needs no other file.
 type Transcript struct {
+	Folder string // beside the transcript, with the files that the node has; "" for none
+
 	out   io.Writer
 	page  bool
 	day   string // of the last message
@@ -86,6 +90,7 @@ type transcribed struct {
 	Tentative        bool
 	ReplyTo          string // id of the message that it answers
 	Quote            string
+	File, FileLink   string // where its file is, as a path and as an address
 	Text             string
 }
 
@@ -100,6 +105,10 @@ func (t *Transcript) line(m *chat.Message) transcribed {
 		l.Text = jsonline.ChangeWords(m)
 	} else if m.Unreadable {
 		l.Text = "(this message cannot be read here)"
+	}
+	if t.Folder != "" && m.File != nil && m.File.State == chat.FileHere {
+		l.File = t.Folder + "/" + folder.Name(m)
+		l.FileLink = (&url.URL{Path: l.File}).String()
 	}
 	if m.ReplyTo != "" && l.Quote == "" {
 		l.Quote = "an earlier message"
@@ -146,6 +155,9 @@ func (l transcribed) text() string {
 			}
 			b.WriteString(Escape(row))
 		}
+	}
+	if l.File != "" {
+		b.WriteString(indent + Escape(l.File))
 	}
 	if l.Tentative {
 		b.WriteString("  (not final)")

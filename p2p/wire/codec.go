@@ -94,6 +94,8 @@ func Encode(f Frame) ([]byte, error) {
 func sizeHint(f Frame) int {
 	size := 128
 	switch f := f.(type) {
+	case *FilePiece:
+		size += len(f.Data)
 	case *FetchRun:
 		size += f.Run.Size()
 	case *Room:

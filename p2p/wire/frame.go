@@ -324,6 +324,9 @@ type FileRequest struct {
 	First, Count int
 }
 
+// IfWhole is the First of a request for hashes that only a member with the whole file answers.
+const IfWhole = 1
+
 func (f *FileRequest) fields(c *coder) {
 	c.fixed(f.Room[:])
 	c.fixed(f.File[:])

@@ -16,9 +16,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"tertulia/storage"
 	"tertulia/storage/datakey"
+	"tertulia/storage/files"
 )
 
 // lockedKey is the key.json of data that needs a passphrase, as it was. The archive's own
@@ -55,6 +57,9 @@ func Write(ctx context.Context, w io.Writer, dir string, s *storage.Store, witho
 		if err := a.addFile(ctx, storage.DatabaseFile, database); err != nil {
 			return err
 		}
+		if err := a.addSent(ctx, dir); err != nil {
+			return err
+		}
 		return a.Close()
 	})
 }
@@ -83,6 +88,28 @@ func (a archive) addFile(ctx context.Context, as, path string) error {
 		return fmt.Errorf("backup: look at %s: %w", path, err)
 	}
 	return a.add(as, info.Size(), reader{ctx, f})
+}
+
+// addSent adds the files that came with messages. One that is cleared meanwhile is left out.
+func (a archive) addSent(ctx context.Context, dir string) error {
+	all, err := os.ReadDir(filepath.Join(dir, files.Dir))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("backup: list the files: %w", err)
+	}
+	for _, f := range all {
+		if name := files.Dir + "/" + f.Name(); isSent(name) {
+			if err := a.addFile(ctx, name, filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// isSent reports whether a name in an archive is one that addSent gives.
+func isSent(name string) bool {
+	name, ok := strings.CutPrefix(name, files.Dir+"/")
+	return ok && files.Lasting(name)
 }
 
 // reader ends with ctx.

@@ -148,7 +148,7 @@ func TestAWrongSecretIsTold(t *testing.T) {
 func TestWhatWasUnpackedTakesThePlaceOfFreshDataAlsoAfterAnInterruption(t *testing.T) {
 	t.Parallel()
 	sealed, secret := backedUp(t, datakey.Access{})
-	for moved := range len(files) + 1 {
+	for moved := range len(parts[1:]) + 1 {
 		dir := t.TempDir()
 		use(t, dir, datakey.Access{}, func(s *storage.Store) { put(t, s, map[string][]byte{"fresh": {1}}) })
 		if err := os.WriteFile(filepath.Join(dir, "window.toml"), []byte("fresh"), 0o600); err != nil {
@@ -163,7 +163,7 @@ func TestWhatWasUnpackedTakesThePlaceOfFreshDataAlsoAfterAnInterruption(t *testi
 				t.Fatal(err)
 			}
 		}
-		for _, name := range files[:moved] {
+		for _, name := range parts[1:][:moved] {
 			if err := os.Rename(filepath.Join(dir, unpacked, name), filepath.Join(dir, name)); err != nil && !errors.Is(err, os.ErrNotExist) {
 				t.Fatal(err)
 			}

@@ -15,6 +15,7 @@ import (
 	"tertulia/chat"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
+	"tertulia/storage/files"
 )
 
 // A backup is unpacked into a folder in the data directory and checked there. Then the
@@ -25,9 +26,9 @@ const (
 	emptied   = "emptied" // in unpacked: the old files of the data directory are deleted
 )
 
-// files are all that a data directory is made of. The database comes last: without it,
+// parts are all that a data directory is made of. The database comes last: without it,
 // there is no data.
-var files = append(append([]string{datakey.FileName}, beside...), storage.DatabaseFile)
+var parts = append(append([]string{files.Dir, datakey.FileName}, beside...), storage.DatabaseFile)
 
 // MayRestore returns an error if dir has anything in it.
 func MayRestore(dir string) error {
@@ -128,7 +129,7 @@ func extract(to string, plain io.Reader) error {
 		if err != nil {
 			return damaged(err)
 		}
-		if h.Name != lockedKey && !slices.Contains(files, h.Name) || !h.FileInfo().Mode().IsRegular() {
+		if h.Name != lockedKey && !slices.Contains(parts, h.Name) && !isSent(h.Name) || !h.FileInfo().Mode().IsRegular() {
 			return chat.Errorf(chat.CodeInvalid, "This Tertulia does not know the file %q in the backup.", h.Name).
 				WithHint("Take the version that made the backup, or a newer one.")
 		}
@@ -149,6 +150,9 @@ func extract(to string, plain io.Reader) error {
 }
 
 func writeFile(name string, from io.Reader) error {
+	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+		return err
+	}
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
@@ -181,7 +185,7 @@ func place(from, dir string) error {
 			return err
 		}
 	}
-	for _, name := range files {
+	for _, name := range parts {
 		if err := os.Rename(filepath.Join(from, name), filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -191,8 +195,8 @@ func place(from, dir string) error {
 
 // empty deletes the data in dir, and notes in from that this is done.
 func empty(from, dir string) error {
-	for _, name := range append([]string{storage.DatabaseFile + "-wal", storage.DatabaseFile + "-shm"}, files...) {
-		if err := os.Remove(filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	for _, name := range append([]string{storage.DatabaseFile + "-wal", storage.DatabaseFile + "-shm"}, parts...) {
+		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
 			return err
 		}
 	}

@@ -15,11 +15,16 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"golang.org/x/crypto/chacha20poly1305"
 )
+
+// Dir is where a data directory has its store.
+const Dir = "files"
 
 // Limits of a file.
 const (
@@ -90,6 +95,21 @@ func (s *Store) Has(id ID) bool {
 	return err == nil
 }
 
+// Used returns about how many bytes a whole file has, and when it came or was last written out.
+func (s *Store) Used(id ID) (size int64, last time.Time, here bool) {
+	info, err := os.Stat(s.path(id))
+	if err != nil {
+		return 0, last, false
+	}
+	return info.Size(), info.ModTime(), true
+}
+
+// Lasting reports whether a name in a store's directory is that of a whole file, or of a declined one.
+func Lasting(name string) bool {
+	id, err := hex.DecodeString(strings.TrimSuffix(name, declined))
+	return err == nil && len(id) == len(ID{})
+}
+
 // Begun reports whether a part of a file is here.
 func (s *Store) Begun(id ID) bool {
 	_, err := os.Stat(s.path(id) + some)
@@ -126,8 +146,8 @@ func sealedSize(size int64) int64 {
 	return size + int64(pieces(size))*(chacha20poly1305.Overhead+sha256.Size)
 }
 
-// idOf returns the id of the file whose pieces have these hashes.
-func idOf(hashes []byte) ID {
+// IDOf returns the id of the file whose pieces have these hashes.
+func IDOf(hashes []byte) ID {
 	h := sha256.New()
 	h.Write([]byte("tertulia file v1\x00"))
 	h.Write(hashes)
@@ -184,7 +204,7 @@ func (s *Store) Add(r io.Reader) (id ID, key Key, size int64, err error) {
 	if _, err = f.Write(hashes); err != nil {
 		return id, key, 0, err
 	}
-	id = idOf(hashes)
+	id = IDOf(hashes)
 	if err = errors.Join(f.Sync(), f.Close()); err == nil {
 		err = os.Rename(f.Name(), s.path(id))
 	}
@@ -198,6 +218,7 @@ type File struct {
 	f      *os.File
 	size   int64 // of the text
 	hashes []byte
+	last   []byte // the piece that was read last
 
 	mu      sync.Mutex
 	missing map[int]bool // nil: it is whole
@@ -264,7 +285,7 @@ func (f *File) readHashes() error {
 	if _, err := f.f.ReadAt(hashes, sealedSize(f.size)-int64(len(hashes))); err != nil && !errors.Is(err, io.EOF) {
 		return err
 	}
-	if idOf(hashes) != f.id {
+	if IDOf(hashes) != f.id {
 		return ErrNotHere
 	}
 	f.hashes = hashes
@@ -276,7 +297,7 @@ func (f *File) Hashes() []byte { return f.hashes }
 
 // SetHashes puts in the hashes of the pieces. The error is ErrWrong if they are not.
 func (f *File) SetHashes(hashes []byte) error {
-	if idOf(hashes) != f.id {
+	if IDOf(hashes) != f.id {
 		return ErrWrong
 	}
 	if len(hashes) != pieces(f.size)*sha256.Size {
@@ -289,19 +310,22 @@ func (f *File) SetHashes(hashes []byte) error {
 	return nil
 }
 
-// Piece returns a sealed piece, nil if it is not here.
+// Piece returns a sealed piece, nil if it is not here. The next call writes over it.
 func (f *File) Piece(i int) ([]byte, error) {
 	if f.hashes == nil || i < 0 || i >= pieces(f.size) {
 		return nil, nil
 	}
-	sealed := make([]byte, f.lengthOf(i))
-	if _, err := f.f.ReadAt(sealed, int64(i)*SealedPiece); err != nil {
+	sealed, err := f.read(i)
+	if err != nil || !f.isPiece(i, sealed) {
 		return nil, err
 	}
-	if !f.isPiece(i, sealed) {
-		return nil, nil
-	}
 	return sealed, nil
+}
+
+func (f *File) read(i int) ([]byte, error) {
+	f.last = slices.Grow(f.last[:0], f.lengthOf(i))[:f.lengthOf(i)]
+	_, err := f.f.ReadAt(f.last, int64(i)*SealedPiece)
+	return f.last, err
 }
 
 // lengthOf returns how many bytes a sealed piece has.
@@ -372,17 +396,18 @@ func (f *File) Close() error { return f.f.Close() }
 
 // WriteTo writes what the file has, opened with its key.
 func (f *File) WriteTo(w io.Writer, key Key) error {
+	_ = os.Chtimes(f.store.path(f.id), time.Time{}, time.Now()) // at worst it is cleared earlier
 	aead, err := chacha20poly1305.New(key[:])
 	if err != nil {
 		return err
 	}
+	if !f.store.Has(f.id) {
+		return ErrNotHere
+	}
 	for i := range pieces(f.size) {
-		sealed, err := f.Piece(i)
+		sealed, err := f.read(i) // opening it checks it
 		if err != nil {
 			return err
-		}
-		if sealed == nil {
-			return ErrNotHere
 		}
 		plain, err := aead.Open(sealed[:0], nonceOf(i), sealed, nil)
 		if err != nil {

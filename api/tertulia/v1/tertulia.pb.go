@@ -849,6 +849,676 @@ func (*CancelFileResponse) Descriptor() ([]byte, []int) {
 	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{8}
 }
 
+type DeleteRoomRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// Also if the members may still need this copy. Else that is a conflict.
+	Force         bool `protobuf:"varint,2,opt,name=force,proto3" json:"force,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeleteRoomRequest) Reset() {
+	*x = DeleteRoomRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeleteRoomRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeleteRoomRequest) ProtoMessage() {}
+
+func (x *DeleteRoomRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeleteRoomRequest.ProtoReflect.Descriptor instead.
+func (*DeleteRoomRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *DeleteRoomRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *DeleteRoomRequest) GetForce() bool {
+	if x != nil {
+		return x.Force
+	}
+	return false
+}
+
+type DeleteRoomResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeleteRoomResponse) Reset() {
+	*x = DeleteRoomResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeleteRoomResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeleteRoomResponse) ProtoMessage() {}
+
+func (x *DeleteRoomResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeleteRoomResponse.ProtoReflect.Descriptor instead.
+func (*DeleteRoomResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{10}
+}
+
+type SpaceRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SpaceRequest) Reset() {
+	*x = SpaceRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SpaceRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SpaceRequest) ProtoMessage() {}
+
+func (x *SpaceRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SpaceRequest.ProtoReflect.Descriptor instead.
+func (*SpaceRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{11}
+}
+
+// All sizes are in bytes. Lists begin with the largest.
+type SpaceResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Used          int64                  `protobuf:"varint,1,opt,name=used,proto3" json:"used,omitempty"`
+	Free          int64                  `protobuf:"varint,2,opt,name=free,proto3" json:"free,omitempty"`
+	Rooms         []*RoomSpace           `protobuf:"bytes,3,rep,name=rooms,proto3" json:"rooms,omitempty"`
+	Largest       []*KeptFile            `protobuf:"bytes,4,rep,name=largest,proto3" json:"largest,omitempty"`
+	Limits        *FileLimits            `protobuf:"bytes,5,opt,name=limits,proto3" json:"limits,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SpaceResponse) Reset() {
+	*x = SpaceResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SpaceResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SpaceResponse) ProtoMessage() {}
+
+func (x *SpaceResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SpaceResponse.ProtoReflect.Descriptor instead.
+func (*SpaceResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *SpaceResponse) GetUsed() int64 {
+	if x != nil {
+		return x.Used
+	}
+	return 0
+}
+
+func (x *SpaceResponse) GetFree() int64 {
+	if x != nil {
+		return x.Free
+	}
+	return 0
+}
+
+func (x *SpaceResponse) GetRooms() []*RoomSpace {
+	if x != nil {
+		return x.Rooms
+	}
+	return nil
+}
+
+func (x *SpaceResponse) GetLargest() []*KeptFile {
+	if x != nil {
+		return x.Largest
+	}
+	return nil
+}
+
+func (x *SpaceResponse) GetLimits() *FileLimits {
+	if x != nil {
+		return x.Limits
+	}
+	return nil
+}
+
+// RoomSpace is what one room takes.
+type RoomSpace struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Name  string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	// The node has left it, so it can be deleted.
+	Left bool `protobuf:"varint,3,opt,name=left,proto3" json:"left,omitempty"`
+	// An estimate.
+	Messages      int64 `protobuf:"varint,4,opt,name=messages,proto3" json:"messages,omitempty"`
+	Files         int64 `protobuf:"varint,5,opt,name=files,proto3" json:"files,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RoomSpace) Reset() {
+	*x = RoomSpace{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RoomSpace) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RoomSpace) ProtoMessage() {}
+
+func (x *RoomSpace) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RoomSpace.ProtoReflect.Descriptor instead.
+func (*RoomSpace) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *RoomSpace) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *RoomSpace) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *RoomSpace) GetLeft() bool {
+	if x != nil {
+		return x.Left
+	}
+	return false
+}
+
+func (x *RoomSpace) GetMessages() int64 {
+	if x != nil {
+		return x.Messages
+	}
+	return 0
+}
+
+func (x *RoomSpace) GetFiles() int64 {
+	if x != nil {
+		return x.Files
+	}
+	return 0
+}
+
+// KeptFile is a file on the node's disk.
+type KeptFile struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Room   string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	RoomId string                 `protobuf:"bytes,2,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
+	// Of the message.
+	Id            string `protobuf:"bytes,3,opt,name=id,proto3" json:"id,omitempty"`
+	Name          string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	Size          int64  `protobuf:"varint,5,opt,name=size,proto3" json:"size,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KeptFile) Reset() {
+	*x = KeptFile{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KeptFile) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KeptFile) ProtoMessage() {}
+
+func (x *KeptFile) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KeptFile.ProtoReflect.Descriptor instead.
+func (*KeptFile) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *KeptFile) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *KeptFile) GetRoomId() string {
+	if x != nil {
+		return x.RoomId
+	}
+	return ""
+}
+
+func (x *KeptFile) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *KeptFile) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *KeptFile) GetSize() int64 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
+// FileLimits say when the node clears files; 0 = no limit.
+type FileLimits struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Since a file came or was last read.
+	Days int64 `protobuf:"varint,1,opt,name=days,proto3" json:"days,omitempty"`
+	// Of all files together.
+	Bytes         int64 `protobuf:"varint,2,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FileLimits) Reset() {
+	*x = FileLimits{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FileLimits) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FileLimits) ProtoMessage() {}
+
+func (x *FileLimits) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FileLimits.ProtoReflect.Descriptor instead.
+func (*FileLimits) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *FileLimits) GetDays() int64 {
+	if x != nil {
+		return x.Days
+	}
+	return 0
+}
+
+func (x *FileLimits) GetBytes() int64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return 0
+}
+
+// Cleared is what has come of clearing files.
+type Cleared struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Files int64                  `protobuf:"varint,1,opt,name=files,proto3" json:"files,omitempty"`
+	Bytes int64                  `protobuf:"varint,2,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	// Files that stay since no connected member has them.
+	Kept          int64 `protobuf:"varint,3,opt,name=kept,proto3" json:"kept,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Cleared) Reset() {
+	*x = Cleared{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Cleared) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Cleared) ProtoMessage() {}
+
+func (x *Cleared) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Cleared.ProtoReflect.Descriptor instead.
+func (*Cleared) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *Cleared) GetFiles() int64 {
+	if x != nil {
+		return x.Files
+	}
+	return 0
+}
+
+func (x *Cleared) GetBytes() int64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return 0
+}
+
+func (x *Cleared) GetKept() int64 {
+	if x != nil {
+		return x.Kept
+	}
+	return 0
+}
+
+type ClearFilesRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// Of the message; empty = all files of the room.
+	Id string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	// Also files that no connected member has.
+	Force         bool `protobuf:"varint,3,opt,name=force,proto3" json:"force,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ClearFilesRequest) Reset() {
+	*x = ClearFilesRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ClearFilesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ClearFilesRequest) ProtoMessage() {}
+
+func (x *ClearFilesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ClearFilesRequest.ProtoReflect.Descriptor instead.
+func (*ClearFilesRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *ClearFilesRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *ClearFilesRequest) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *ClearFilesRequest) GetForce() bool {
+	if x != nil {
+		return x.Force
+	}
+	return false
+}
+
+type ClearFilesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Cleared       *Cleared               `protobuf:"bytes,1,opt,name=cleared,proto3" json:"cleared,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ClearFilesResponse) Reset() {
+	*x = ClearFilesResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ClearFilesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ClearFilesResponse) ProtoMessage() {}
+
+func (x *ClearFilesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ClearFilesResponse.ProtoReflect.Descriptor instead.
+func (*ClearFilesResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *ClearFilesResponse) GetCleared() *Cleared {
+	if x != nil {
+		return x.Cleared
+	}
+	return nil
+}
+
+type SetFileLimitsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Limits        *FileLimits            `protobuf:"bytes,1,opt,name=limits,proto3" json:"limits,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetFileLimitsRequest) Reset() {
+	*x = SetFileLimitsRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetFileLimitsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetFileLimitsRequest) ProtoMessage() {}
+
+func (x *SetFileLimitsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetFileLimitsRequest.ProtoReflect.Descriptor instead.
+func (*SetFileLimitsRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *SetFileLimitsRequest) GetLimits() *FileLimits {
+	if x != nil {
+		return x.Limits
+	}
+	return nil
+}
+
+type SetFileLimitsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Cleared       *Cleared               `protobuf:"bytes,1,opt,name=cleared,proto3" json:"cleared,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetFileLimitsResponse) Reset() {
+	*x = SetFileLimitsResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetFileLimitsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetFileLimitsResponse) ProtoMessage() {}
+
+func (x *SetFileLimitsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetFileLimitsResponse.ProtoReflect.Descriptor instead.
+func (*SetFileLimitsResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *SetFileLimitsResponse) GetCleared() *Cleared {
+	if x != nil {
+		return x.Cleared
+	}
+	return nil
+}
+
 type ReadFileRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
@@ -860,7 +1530,7 @@ type ReadFileRequest struct {
 
 func (x *ReadFileRequest) Reset() {
 	*x = ReadFileRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[9]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -872,7 +1542,7 @@ func (x *ReadFileRequest) String() string {
 func (*ReadFileRequest) ProtoMessage() {}
 
 func (x *ReadFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[9]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -885,7 +1555,7 @@ func (x *ReadFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFileRequest.ProtoReflect.Descriptor instead.
 func (*ReadFileRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{9}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ReadFileRequest) GetRoom() string {
@@ -911,7 +1581,7 @@ type ReadFileResponse struct {
 
 func (x *ReadFileResponse) Reset() {
 	*x = ReadFileResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[10]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -923,7 +1593,7 @@ func (x *ReadFileResponse) String() string {
 func (*ReadFileResponse) ProtoMessage() {}
 
 func (x *ReadFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[10]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -936,7 +1606,7 @@ func (x *ReadFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadFileResponse.ProtoReflect.Descriptor instead.
 func (*ReadFileResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{10}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ReadFileResponse) GetData() []byte {
@@ -959,7 +1629,7 @@ type Reaction struct {
 
 func (x *Reaction) Reset() {
 	*x = Reaction{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[11]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -971,7 +1641,7 @@ func (x *Reaction) String() string {
 func (*Reaction) ProtoMessage() {}
 
 func (x *Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[11]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -984,7 +1654,7 @@ func (x *Reaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reaction.ProtoReflect.Descriptor instead.
 func (*Reaction) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{11}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Reaction) GetEmoji() string {
@@ -1019,7 +1689,7 @@ type Version struct {
 
 func (x *Version) Reset() {
 	*x = Version{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[12]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1031,7 +1701,7 @@ func (x *Version) String() string {
 func (*Version) ProtoMessage() {}
 
 func (x *Version) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[12]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1044,7 +1714,7 @@ func (x *Version) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Version.ProtoReflect.Descriptor instead.
 func (*Version) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{12}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Version) GetText() string {
@@ -1084,7 +1754,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[13]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1096,7 +1766,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[13]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1109,7 +1779,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{13}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Change) GetWho() string {
@@ -1186,7 +1856,7 @@ type Waiting struct {
 
 func (x *Waiting) Reset() {
 	*x = Waiting{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[14]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1198,7 +1868,7 @@ func (x *Waiting) String() string {
 func (*Waiting) ProtoMessage() {}
 
 func (x *Waiting) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[14]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1211,7 +1881,7 @@ func (x *Waiting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Waiting.ProtoReflect.Descriptor instead.
 func (*Waiting) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{14}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Waiting) GetReason() string {
@@ -1266,7 +1936,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[15]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1278,7 +1948,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[15]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1291,7 +1961,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{15}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Progress) GetHave() uint64 {
@@ -1360,7 +2030,7 @@ type RoomInfo struct {
 
 func (x *RoomInfo) Reset() {
 	*x = RoomInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[16]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1372,7 +2042,7 @@ func (x *RoomInfo) String() string {
 func (*RoomInfo) ProtoMessage() {}
 
 func (x *RoomInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[16]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1385,7 +2055,7 @@ func (x *RoomInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomInfo.ProtoReflect.Descriptor instead.
 func (*RoomInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{16}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *RoomInfo) GetId() string {
@@ -1597,7 +2267,7 @@ type Newcomer struct {
 
 func (x *Newcomer) Reset() {
 	*x = Newcomer{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[17]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1609,7 +2279,7 @@ func (x *Newcomer) String() string {
 func (*Newcomer) ProtoMessage() {}
 
 func (x *Newcomer) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[17]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1622,7 +2292,7 @@ func (x *Newcomer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Newcomer.ProtoReflect.Descriptor instead.
 func (*Newcomer) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{17}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Newcomer) GetName() string {
@@ -1699,7 +2369,7 @@ type Person struct {
 
 func (x *Person) Reset() {
 	*x = Person{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[18]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1711,7 +2381,7 @@ func (x *Person) String() string {
 func (*Person) ProtoMessage() {}
 
 func (x *Person) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[18]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1724,7 +2394,7 @@ func (x *Person) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Person.ProtoReflect.Descriptor instead.
 func (*Person) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{18}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Person) GetName() string {
@@ -1795,7 +2465,7 @@ type Reader struct {
 
 func (x *Reader) Reset() {
 	*x = Reader{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[19]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1807,7 +2477,7 @@ func (x *Reader) String() string {
 func (*Reader) ProtoMessage() {}
 
 func (x *Reader) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[19]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1820,7 +2490,7 @@ func (x *Reader) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reader.ProtoReflect.Descriptor instead.
 func (*Reader) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{19}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Reader) GetPerson() *Person {
@@ -1854,7 +2524,7 @@ type RoomSettings struct {
 
 func (x *RoomSettings) Reset() {
 	*x = RoomSettings{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[20]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1866,7 +2536,7 @@ func (x *RoomSettings) String() string {
 func (*RoomSettings) ProtoMessage() {}
 
 func (x *RoomSettings) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[20]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1879,7 +2549,7 @@ func (x *RoomSettings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomSettings.ProtoReflect.Descriptor instead.
 func (*RoomSettings) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{20}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *RoomSettings) GetNotify() string {
@@ -1931,7 +2601,7 @@ type Merge struct {
 
 func (x *Merge) Reset() {
 	*x = Merge{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[21]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1943,7 +2613,7 @@ func (x *Merge) String() string {
 func (*Merge) ProtoMessage() {}
 
 func (x *Merge) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[21]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1956,7 +2626,7 @@ func (x *Merge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merge.ProtoReflect.Descriptor instead.
 func (*Merge) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{21}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Merge) GetFromUnixMs() int64 {
@@ -2000,7 +2670,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[22]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2012,7 +2682,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[22]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2025,7 +2695,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{22}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Link) GetA() string {
@@ -2074,7 +2744,7 @@ type Turn struct {
 
 func (x *Turn) Reset() {
 	*x = Turn{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[23]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2086,7 +2756,7 @@ func (x *Turn) String() string {
 func (*Turn) ProtoMessage() {}
 
 func (x *Turn) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[23]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2099,7 +2769,7 @@ func (x *Turn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Turn.ProtoReflect.Descriptor instead.
 func (*Turn) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{23}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Turn) GetTimeUnixMs() int64 {
@@ -2184,7 +2854,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[24]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2196,7 +2866,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[24]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2209,7 +2879,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{24}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Member) GetName() string {
@@ -2312,7 +2982,7 @@ type Peer struct {
 
 func (x *Peer) Reset() {
 	*x = Peer{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[25]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2324,7 +2994,7 @@ func (x *Peer) String() string {
 func (*Peer) ProtoMessage() {}
 
 func (x *Peer) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[25]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2337,7 +3007,7 @@ func (x *Peer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Peer.ProtoReflect.Descriptor instead.
 func (*Peer) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{25}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Peer) GetName() string {
@@ -2424,7 +3094,7 @@ type Relaying struct {
 
 func (x *Relaying) Reset() {
 	*x = Relaying{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[26]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2436,7 +3106,7 @@ func (x *Relaying) String() string {
 func (*Relaying) ProtoMessage() {}
 
 func (x *Relaying) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[26]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2449,7 +3119,7 @@ func (x *Relaying) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Relaying.ProtoReflect.Descriptor instead.
 func (*Relaying) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{26}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Relaying) GetPlaces() int64 {
@@ -2486,7 +3156,7 @@ type Replica struct {
 
 func (x *Replica) Reset() {
 	*x = Replica{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[27]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2498,7 +3168,7 @@ func (x *Replica) String() string {
 func (*Replica) ProtoMessage() {}
 
 func (x *Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[27]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2511,7 +3181,7 @@ func (x *Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replica.ProtoReflect.Descriptor instead.
 func (*Replica) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{27}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Replica) GetNodeId() string {
@@ -2583,7 +3253,7 @@ type RoomStatus struct {
 
 func (x *RoomStatus) Reset() {
 	*x = RoomStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[28]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2595,7 +3265,7 @@ func (x *RoomStatus) String() string {
 func (*RoomStatus) ProtoMessage() {}
 
 func (x *RoomStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[28]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2608,7 +3278,7 @@ func (x *RoomStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomStatus.ProtoReflect.Descriptor instead.
 func (*RoomStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{28}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *RoomStatus) GetName() string {
@@ -2782,7 +3452,7 @@ type JoinUserRequest struct {
 
 func (x *JoinUserRequest) Reset() {
 	*x = JoinUserRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[29]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2794,7 +3464,7 @@ func (x *JoinUserRequest) String() string {
 func (*JoinUserRequest) ProtoMessage() {}
 
 func (x *JoinUserRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[29]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2807,7 +3477,7 @@ func (x *JoinUserRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinUserRequest.ProtoReflect.Descriptor instead.
 func (*JoinUserRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{29}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *JoinUserRequest) GetRoom() string {
@@ -2832,7 +3502,7 @@ type JoinUserResponse struct {
 
 func (x *JoinUserResponse) Reset() {
 	*x = JoinUserResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[30]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2844,7 +3514,7 @@ func (x *JoinUserResponse) String() string {
 func (*JoinUserResponse) ProtoMessage() {}
 
 func (x *JoinUserResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[30]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2857,7 +3527,7 @@ func (x *JoinUserResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinUserResponse.ProtoReflect.Descriptor instead.
 func (*JoinUserResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{30}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{42}
 }
 
 type SendMessageRequest struct {
@@ -2886,7 +3556,7 @@ type SendMessageRequest struct {
 
 func (x *SendMessageRequest) Reset() {
 	*x = SendMessageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[31]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2898,7 +3568,7 @@ func (x *SendMessageRequest) String() string {
 func (*SendMessageRequest) ProtoMessage() {}
 
 func (x *SendMessageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[31]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2911,7 +3581,7 @@ func (x *SendMessageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessageRequest.ProtoReflect.Descriptor instead.
 func (*SendMessageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{31}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *SendMessageRequest) GetRoom() string {
@@ -3003,7 +3673,7 @@ type SendMessageResponse struct {
 
 func (x *SendMessageResponse) Reset() {
 	*x = SendMessageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[32]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3015,7 +3685,7 @@ func (x *SendMessageResponse) String() string {
 func (*SendMessageResponse) ProtoMessage() {}
 
 func (x *SendMessageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[32]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3028,7 +3698,7 @@ func (x *SendMessageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessageResponse.ProtoReflect.Descriptor instead.
 func (*SendMessageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{32}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *SendMessageResponse) GetId() string {
@@ -3061,7 +3731,7 @@ type SendMessagesRequest struct {
 
 func (x *SendMessagesRequest) Reset() {
 	*x = SendMessagesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[33]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3073,7 +3743,7 @@ func (x *SendMessagesRequest) String() string {
 func (*SendMessagesRequest) ProtoMessage() {}
 
 func (x *SendMessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[33]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3086,7 +3756,7 @@ func (x *SendMessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessagesRequest.ProtoReflect.Descriptor instead.
 func (*SendMessagesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{33}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *SendMessagesRequest) GetMessages() []*SendMessageRequest {
@@ -3106,7 +3776,7 @@ type SendMessagesResponse struct {
 
 func (x *SendMessagesResponse) Reset() {
 	*x = SendMessagesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[34]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3118,7 +3788,7 @@ func (x *SendMessagesResponse) String() string {
 func (*SendMessagesResponse) ProtoMessage() {}
 
 func (x *SendMessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[34]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3131,7 +3801,7 @@ func (x *SendMessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMessagesResponse.ProtoReflect.Descriptor instead.
 func (*SendMessagesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{34}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *SendMessagesResponse) GetOutcomes() []*Outcome {
@@ -3152,7 +3822,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3164,7 +3834,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[35]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3177,7 +3847,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{35}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Outcome) GetSent() *SendMessageResponse {
@@ -3215,7 +3885,7 @@ type Cursor struct {
 
 func (x *Cursor) Reset() {
 	*x = Cursor{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3227,7 +3897,7 @@ func (x *Cursor) String() string {
 func (*Cursor) ProtoMessage() {}
 
 func (x *Cursor) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[36]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3240,7 +3910,7 @@ func (x *Cursor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cursor.ProtoReflect.Descriptor instead.
 func (*Cursor) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{36}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Cursor) GetArrival() uint64 {
@@ -3306,7 +3976,7 @@ type MessagesRequest struct {
 
 func (x *MessagesRequest) Reset() {
 	*x = MessagesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3318,7 +3988,7 @@ func (x *MessagesRequest) String() string {
 func (*MessagesRequest) ProtoMessage() {}
 
 func (x *MessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[37]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3331,7 +4001,7 @@ func (x *MessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessagesRequest.ProtoReflect.Descriptor instead.
 func (*MessagesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{37}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *MessagesRequest) GetRoom() string {
@@ -3394,7 +4064,7 @@ type Attached struct {
 
 func (x *Attached) Reset() {
 	*x = Attached{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3406,7 +4076,7 @@ func (x *Attached) String() string {
 func (*Attached) ProtoMessage() {}
 
 func (x *Attached) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[38]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3419,7 +4089,7 @@ func (x *Attached) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Attached.ProtoReflect.Descriptor instead.
 func (*Attached) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{38}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Attached) GetNodeId() string {
@@ -3479,7 +4149,7 @@ type CaughtUp struct {
 
 func (x *CaughtUp) Reset() {
 	*x = CaughtUp{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3491,7 +4161,7 @@ func (x *CaughtUp) String() string {
 func (*CaughtUp) ProtoMessage() {}
 
 func (x *CaughtUp) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[39]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3504,7 +4174,7 @@ func (x *CaughtUp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CaughtUp.ProtoReflect.Descriptor instead.
 func (*CaughtUp) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{39}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{51}
 }
 
 type MessagesResponse struct {
@@ -3522,7 +4192,7 @@ type MessagesResponse struct {
 
 func (x *MessagesResponse) Reset() {
 	*x = MessagesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3534,7 +4204,7 @@ func (x *MessagesResponse) String() string {
 func (*MessagesResponse) ProtoMessage() {}
 
 func (x *MessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[40]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3547,7 +4217,7 @@ func (x *MessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessagesResponse.ProtoReflect.Descriptor instead.
 func (*MessagesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{40}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *MessagesResponse) GetEvent() isMessagesResponse_Event {
@@ -3632,7 +4302,7 @@ type ConfirmReadRequest struct {
 
 func (x *ConfirmReadRequest) Reset() {
 	*x = ConfirmReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3644,7 +4314,7 @@ func (x *ConfirmReadRequest) String() string {
 func (*ConfirmReadRequest) ProtoMessage() {}
 
 func (x *ConfirmReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[41]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3657,7 +4327,7 @@ func (x *ConfirmReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReadRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{41}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *ConfirmReadRequest) GetRoom() string {
@@ -3689,7 +4359,7 @@ type ConfirmReadResponse struct {
 
 func (x *ConfirmReadResponse) Reset() {
 	*x = ConfirmReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3701,7 +4371,7 @@ func (x *ConfirmReadResponse) String() string {
 func (*ConfirmReadResponse) ProtoMessage() {}
 
 func (x *ConfirmReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[42]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3714,7 +4384,7 @@ func (x *ConfirmReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmReadResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{42}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{54}
 }
 
 type LeaveUserRequest struct {
@@ -3727,7 +4397,7 @@ type LeaveUserRequest struct {
 
 func (x *LeaveUserRequest) Reset() {
 	*x = LeaveUserRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3739,7 +4409,7 @@ func (x *LeaveUserRequest) String() string {
 func (*LeaveUserRequest) ProtoMessage() {}
 
 func (x *LeaveUserRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[43]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3752,7 +4422,7 @@ func (x *LeaveUserRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveUserRequest.ProtoReflect.Descriptor instead.
 func (*LeaveUserRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{43}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *LeaveUserRequest) GetRoom() string {
@@ -3777,7 +4447,7 @@ type LeaveUserResponse struct {
 
 func (x *LeaveUserResponse) Reset() {
 	*x = LeaveUserResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3789,7 +4459,7 @@ func (x *LeaveUserResponse) String() string {
 func (*LeaveUserResponse) ProtoMessage() {}
 
 func (x *LeaveUserResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[44]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3802,7 +4472,7 @@ func (x *LeaveUserResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveUserResponse.ProtoReflect.Descriptor instead.
 func (*LeaveUserResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{44}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{56}
 }
 
 type HistoryRequest struct {
@@ -3822,7 +4492,7 @@ type HistoryRequest struct {
 
 func (x *HistoryRequest) Reset() {
 	*x = HistoryRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3834,7 +4504,7 @@ func (x *HistoryRequest) String() string {
 func (*HistoryRequest) ProtoMessage() {}
 
 func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[45]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3847,7 +4517,7 @@ func (x *HistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryRequest.ProtoReflect.Descriptor instead.
 func (*HistoryRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{45}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *HistoryRequest) GetRoom() string {
@@ -3897,7 +4567,7 @@ type HistoryResponse struct {
 
 func (x *HistoryResponse) Reset() {
 	*x = HistoryResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3909,7 +4579,7 @@ func (x *HistoryResponse) String() string {
 func (*HistoryResponse) ProtoMessage() {}
 
 func (x *HistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[46]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3922,7 +4592,7 @@ func (x *HistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryResponse.ProtoReflect.Descriptor instead.
 func (*HistoryResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{46}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *HistoryResponse) GetMessages() []*Message {
@@ -3951,7 +4621,7 @@ type ConfirmationsRequest struct {
 
 func (x *ConfirmationsRequest) Reset() {
 	*x = ConfirmationsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3963,7 +4633,7 @@ func (x *ConfirmationsRequest) String() string {
 func (*ConfirmationsRequest) ProtoMessage() {}
 
 func (x *ConfirmationsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[47]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3976,7 +4646,7 @@ func (x *ConfirmationsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmationsRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmationsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{47}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ConfirmationsRequest) GetRoom() string {
@@ -4010,7 +4680,7 @@ type Confirmation struct {
 
 func (x *Confirmation) Reset() {
 	*x = Confirmation{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4022,7 +4692,7 @@ func (x *Confirmation) String() string {
 func (*Confirmation) ProtoMessage() {}
 
 func (x *Confirmation) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[48]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4035,7 +4705,7 @@ func (x *Confirmation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Confirmation.ProtoReflect.Descriptor instead.
 func (*Confirmation) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{48}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Confirmation) GetMessage() *Message {
@@ -4062,7 +4732,7 @@ type ConfirmationsResponse struct {
 
 func (x *ConfirmationsResponse) Reset() {
 	*x = ConfirmationsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4074,7 +4744,7 @@ func (x *ConfirmationsResponse) String() string {
 func (*ConfirmationsResponse) ProtoMessage() {}
 
 func (x *ConfirmationsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[49]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4087,7 +4757,7 @@ func (x *ConfirmationsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmationsResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmationsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{49}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *ConfirmationsResponse) GetConfirmations() []*Confirmation {
@@ -4106,7 +4776,7 @@ type ReadersRequest struct {
 
 func (x *ReadersRequest) Reset() {
 	*x = ReadersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4118,7 +4788,7 @@ func (x *ReadersRequest) String() string {
 func (*ReadersRequest) ProtoMessage() {}
 
 func (x *ReadersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[50]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4131,7 +4801,7 @@ func (x *ReadersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadersRequest.ProtoReflect.Descriptor instead.
 func (*ReadersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{50}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *ReadersRequest) GetRoom() string {
@@ -4150,7 +4820,7 @@ type ReadersResponse struct {
 
 func (x *ReadersResponse) Reset() {
 	*x = ReadersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4162,7 +4832,7 @@ func (x *ReadersResponse) String() string {
 func (*ReadersResponse) ProtoMessage() {}
 
 func (x *ReadersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[51]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4175,7 +4845,7 @@ func (x *ReadersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadersResponse.ProtoReflect.Descriptor instead.
 func (*ReadersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{51}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *ReadersResponse) GetReaders() []*Reader {
@@ -4198,7 +4868,7 @@ type Parent struct {
 
 func (x *Parent) Reset() {
 	*x = Parent{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4210,7 +4880,7 @@ func (x *Parent) String() string {
 func (*Parent) ProtoMessage() {}
 
 func (x *Parent) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[52]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4223,7 +4893,7 @@ func (x *Parent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Parent.ProtoReflect.Descriptor instead.
 func (*Parent) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{52}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Parent) GetId() string {
@@ -4256,7 +4926,7 @@ type PinsRequest struct {
 
 func (x *PinsRequest) Reset() {
 	*x = PinsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4268,7 +4938,7 @@ func (x *PinsRequest) String() string {
 func (*PinsRequest) ProtoMessage() {}
 
 func (x *PinsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[53]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4281,7 +4951,7 @@ func (x *PinsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PinsRequest.ProtoReflect.Descriptor instead.
 func (*PinsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{53}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *PinsRequest) GetRoom() string {
@@ -4300,7 +4970,7 @@ type PinsResponse struct {
 
 func (x *PinsResponse) Reset() {
 	*x = PinsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4312,7 +4982,7 @@ func (x *PinsResponse) String() string {
 func (*PinsResponse) ProtoMessage() {}
 
 func (x *PinsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[54]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4325,7 +4995,7 @@ func (x *PinsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PinsResponse.ProtoReflect.Descriptor instead.
 func (*PinsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{54}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *PinsResponse) GetMessages() []*Message {
@@ -4346,7 +5016,7 @@ type HideRequest struct {
 
 func (x *HideRequest) Reset() {
 	*x = HideRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4358,7 +5028,7 @@ func (x *HideRequest) String() string {
 func (*HideRequest) ProtoMessage() {}
 
 func (x *HideRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[55]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4371,7 +5041,7 @@ func (x *HideRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideRequest.ProtoReflect.Descriptor instead.
 func (*HideRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{55}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *HideRequest) GetRoom() string {
@@ -4396,7 +5066,7 @@ type HideResponse struct {
 
 func (x *HideResponse) Reset() {
 	*x = HideResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4408,7 +5078,7 @@ func (x *HideResponse) String() string {
 func (*HideResponse) ProtoMessage() {}
 
 func (x *HideResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[56]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4421,7 +5091,7 @@ func (x *HideResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideResponse.ProtoReflect.Descriptor instead.
 func (*HideResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{56}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{68}
 }
 
 type InfoRequest struct {
@@ -4434,7 +5104,7 @@ type InfoRequest struct {
 
 func (x *InfoRequest) Reset() {
 	*x = InfoRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4446,7 +5116,7 @@ func (x *InfoRequest) String() string {
 func (*InfoRequest) ProtoMessage() {}
 
 func (x *InfoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[57]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4459,7 +5129,7 @@ func (x *InfoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InfoRequest.ProtoReflect.Descriptor instead.
 func (*InfoRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{57}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *InfoRequest) GetRoom() string {
@@ -4499,7 +5169,7 @@ type InfoResponse struct {
 
 func (x *InfoResponse) Reset() {
 	*x = InfoResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4511,7 +5181,7 @@ func (x *InfoResponse) String() string {
 func (*InfoResponse) ProtoMessage() {}
 
 func (x *InfoResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[58]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4524,7 +5194,7 @@ func (x *InfoResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InfoResponse.ProtoReflect.Descriptor instead.
 func (*InfoResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{58}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *InfoResponse) GetMessage() *Message {
@@ -4614,7 +5284,7 @@ type RenameRoomRequest struct {
 
 func (x *RenameRoomRequest) Reset() {
 	*x = RenameRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4626,7 +5296,7 @@ func (x *RenameRoomRequest) String() string {
 func (*RenameRoomRequest) ProtoMessage() {}
 
 func (x *RenameRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[59]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4639,7 +5309,7 @@ func (x *RenameRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRoomRequest.ProtoReflect.Descriptor instead.
 func (*RenameRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{59}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *RenameRoomRequest) GetRoom() string {
@@ -4664,7 +5334,7 @@ type RenameRoomResponse struct {
 
 func (x *RenameRoomResponse) Reset() {
 	*x = RenameRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4676,7 +5346,7 @@ func (x *RenameRoomResponse) String() string {
 func (*RenameRoomResponse) ProtoMessage() {}
 
 func (x *RenameRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[60]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4689,7 +5359,7 @@ func (x *RenameRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenameRoomResponse.ProtoReflect.Descriptor instead.
 func (*RenameRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{60}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{72}
 }
 
 type SetRoomSettingsRequest struct {
@@ -4702,7 +5372,7 @@ type SetRoomSettingsRequest struct {
 
 func (x *SetRoomSettingsRequest) Reset() {
 	*x = SetRoomSettingsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4714,7 +5384,7 @@ func (x *SetRoomSettingsRequest) String() string {
 func (*SetRoomSettingsRequest) ProtoMessage() {}
 
 func (x *SetRoomSettingsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[61]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4727,7 +5397,7 @@ func (x *SetRoomSettingsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomSettingsRequest.ProtoReflect.Descriptor instead.
 func (*SetRoomSettingsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{61}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *SetRoomSettingsRequest) GetRoom() string {
@@ -4752,7 +5422,7 @@ type SetRoomSettingsResponse struct {
 
 func (x *SetRoomSettingsResponse) Reset() {
 	*x = SetRoomSettingsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4764,7 +5434,7 @@ func (x *SetRoomSettingsResponse) String() string {
 func (*SetRoomSettingsResponse) ProtoMessage() {}
 
 func (x *SetRoomSettingsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[62]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4777,7 +5447,7 @@ func (x *SetRoomSettingsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRoomSettingsResponse.ProtoReflect.Descriptor instead.
 func (*SetRoomSettingsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{62}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{74}
 }
 
 type TypingRequest struct {
@@ -4789,7 +5459,7 @@ type TypingRequest struct {
 
 func (x *TypingRequest) Reset() {
 	*x = TypingRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4801,7 +5471,7 @@ func (x *TypingRequest) String() string {
 func (*TypingRequest) ProtoMessage() {}
 
 func (x *TypingRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[63]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4814,7 +5484,7 @@ func (x *TypingRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypingRequest.ProtoReflect.Descriptor instead.
 func (*TypingRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{63}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *TypingRequest) GetRoom() string {
@@ -4832,7 +5502,7 @@ type TypingResponse struct {
 
 func (x *TypingResponse) Reset() {
 	*x = TypingResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4844,7 +5514,7 @@ func (x *TypingResponse) String() string {
 func (*TypingResponse) ProtoMessage() {}
 
 func (x *TypingResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[64]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4857,7 +5527,7 @@ func (x *TypingResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypingResponse.ProtoReflect.Descriptor instead.
 func (*TypingResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{64}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{76}
 }
 
 type NearbyRoom struct {
@@ -4873,7 +5543,7 @@ type NearbyRoom struct {
 
 func (x *NearbyRoom) Reset() {
 	*x = NearbyRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4885,7 +5555,7 @@ func (x *NearbyRoom) String() string {
 func (*NearbyRoom) ProtoMessage() {}
 
 func (x *NearbyRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[65]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4898,7 +5568,7 @@ func (x *NearbyRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyRoom.ProtoReflect.Descriptor instead.
 func (*NearbyRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{65}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *NearbyRoom) GetRoom() string {
@@ -4937,7 +5607,7 @@ type NearbyRequest struct {
 
 func (x *NearbyRequest) Reset() {
 	*x = NearbyRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4949,7 +5619,7 @@ func (x *NearbyRequest) String() string {
 func (*NearbyRequest) ProtoMessage() {}
 
 func (x *NearbyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[66]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4962,7 +5632,7 @@ func (x *NearbyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyRequest.ProtoReflect.Descriptor instead.
 func (*NearbyRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{66}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{78}
 }
 
 type NearbyResponse struct {
@@ -4974,7 +5644,7 @@ type NearbyResponse struct {
 
 func (x *NearbyResponse) Reset() {
 	*x = NearbyResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4986,7 +5656,7 @@ func (x *NearbyResponse) String() string {
 func (*NearbyResponse) ProtoMessage() {}
 
 func (x *NearbyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[67]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4999,7 +5669,7 @@ func (x *NearbyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NearbyResponse.ProtoReflect.Descriptor instead.
 func (*NearbyResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{67}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *NearbyResponse) GetRooms() []*NearbyRoom {
@@ -5031,7 +5701,7 @@ type SearchRequest struct {
 
 func (x *SearchRequest) Reset() {
 	*x = SearchRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5043,7 +5713,7 @@ func (x *SearchRequest) String() string {
 func (*SearchRequest) ProtoMessage() {}
 
 func (x *SearchRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[68]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5056,7 +5726,7 @@ func (x *SearchRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchRequest.ProtoReflect.Descriptor instead.
 func (*SearchRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{68}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *SearchRequest) GetText() string {
@@ -5124,7 +5794,7 @@ type SearchResponse struct {
 
 func (x *SearchResponse) Reset() {
 	*x = SearchResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5136,7 +5806,7 @@ func (x *SearchResponse) String() string {
 func (*SearchResponse) ProtoMessage() {}
 
 func (x *SearchResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[69]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5149,7 +5819,7 @@ func (x *SearchResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchResponse.ProtoReflect.Descriptor instead.
 func (*SearchResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{69}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *SearchResponse) GetMessages() []*Message {
@@ -5172,7 +5842,7 @@ type CompareRequest struct {
 
 func (x *CompareRequest) Reset() {
 	*x = CompareRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5184,7 +5854,7 @@ func (x *CompareRequest) String() string {
 func (*CompareRequest) ProtoMessage() {}
 
 func (x *CompareRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[70]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5197,7 +5867,7 @@ func (x *CompareRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompareRequest.ProtoReflect.Descriptor instead.
 func (*CompareRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{70}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *CompareRequest) GetRoom() string {
@@ -5232,7 +5902,7 @@ type CompareResponse struct {
 
 func (x *CompareResponse) Reset() {
 	*x = CompareResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5244,7 +5914,7 @@ func (x *CompareResponse) String() string {
 func (*CompareResponse) ProtoMessage() {}
 
 func (x *CompareResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[71]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5257,7 +5927,7 @@ func (x *CompareResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CompareResponse.ProtoReflect.Descriptor instead.
 func (*CompareResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{71}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *CompareResponse) GetPerson() *Person {
@@ -5287,7 +5957,7 @@ type SetBlockedRequest struct {
 
 func (x *SetBlockedRequest) Reset() {
 	*x = SetBlockedRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5299,7 +5969,7 @@ func (x *SetBlockedRequest) String() string {
 func (*SetBlockedRequest) ProtoMessage() {}
 
 func (x *SetBlockedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[72]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5312,7 +5982,7 @@ func (x *SetBlockedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetBlockedRequest.ProtoReflect.Descriptor instead.
 func (*SetBlockedRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{72}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *SetBlockedRequest) GetRoom() string {
@@ -5344,7 +6014,7 @@ type SetBlockedResponse struct {
 
 func (x *SetBlockedResponse) Reset() {
 	*x = SetBlockedResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5356,7 +6026,7 @@ func (x *SetBlockedResponse) String() string {
 func (*SetBlockedResponse) ProtoMessage() {}
 
 func (x *SetBlockedResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[73]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5369,7 +6039,7 @@ func (x *SetBlockedResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetBlockedResponse.ProtoReflect.Descriptor instead.
 func (*SetBlockedResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{73}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{85}
 }
 
 type OpenDirectRequest struct {
@@ -5386,7 +6056,7 @@ type OpenDirectRequest struct {
 
 func (x *OpenDirectRequest) Reset() {
 	*x = OpenDirectRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5398,7 +6068,7 @@ func (x *OpenDirectRequest) String() string {
 func (*OpenDirectRequest) ProtoMessage() {}
 
 func (x *OpenDirectRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[74]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5411,7 +6081,7 @@ func (x *OpenDirectRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenDirectRequest.ProtoReflect.Descriptor instead.
 func (*OpenDirectRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{74}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *OpenDirectRequest) GetRoom() string {
@@ -5444,7 +6114,7 @@ type OpenDirectResponse struct {
 
 func (x *OpenDirectResponse) Reset() {
 	*x = OpenDirectResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5456,7 +6126,7 @@ func (x *OpenDirectResponse) String() string {
 func (*OpenDirectResponse) ProtoMessage() {}
 
 func (x *OpenDirectResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[75]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5469,7 +6139,7 @@ func (x *OpenDirectResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenDirectResponse.ProtoReflect.Descriptor instead.
 func (*OpenDirectResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{75}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *OpenDirectResponse) GetRoom() *RoomInfo {
@@ -5489,7 +6159,7 @@ type AnswerRequestRequest struct {
 
 func (x *AnswerRequestRequest) Reset() {
 	*x = AnswerRequestRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5501,7 +6171,7 @@ func (x *AnswerRequestRequest) String() string {
 func (*AnswerRequestRequest) ProtoMessage() {}
 
 func (x *AnswerRequestRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[76]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5514,7 +6184,7 @@ func (x *AnswerRequestRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnswerRequestRequest.ProtoReflect.Descriptor instead.
 func (*AnswerRequestRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{76}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *AnswerRequestRequest) GetRoom() string {
@@ -5539,7 +6209,7 @@ type AnswerRequestResponse struct {
 
 func (x *AnswerRequestResponse) Reset() {
 	*x = AnswerRequestResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5551,7 +6221,7 @@ func (x *AnswerRequestResponse) String() string {
 func (*AnswerRequestResponse) ProtoMessage() {}
 
 func (x *AnswerRequestResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[77]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5564,7 +6234,7 @@ func (x *AnswerRequestResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AnswerRequestResponse.ProtoReflect.Descriptor instead.
 func (*AnswerRequestResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{77}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{89}
 }
 
 type SetVerifiedRequest struct {
@@ -5579,7 +6249,7 @@ type SetVerifiedRequest struct {
 
 func (x *SetVerifiedRequest) Reset() {
 	*x = SetVerifiedRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5591,7 +6261,7 @@ func (x *SetVerifiedRequest) String() string {
 func (*SetVerifiedRequest) ProtoMessage() {}
 
 func (x *SetVerifiedRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[78]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5604,7 +6274,7 @@ func (x *SetVerifiedRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetVerifiedRequest.ProtoReflect.Descriptor instead.
 func (*SetVerifiedRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{78}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *SetVerifiedRequest) GetRoom() string {
@@ -5636,7 +6306,7 @@ type SetVerifiedResponse struct {
 
 func (x *SetVerifiedResponse) Reset() {
 	*x = SetVerifiedResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5648,7 +6318,7 @@ func (x *SetVerifiedResponse) String() string {
 func (*SetVerifiedResponse) ProtoMessage() {}
 
 func (x *SetVerifiedResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[79]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5661,7 +6331,7 @@ func (x *SetVerifiedResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetVerifiedResponse.ProtoReflect.Descriptor instead.
 func (*SetVerifiedResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{79}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{91}
 }
 
 type MembersRequest struct {
@@ -5673,7 +6343,7 @@ type MembersRequest struct {
 
 func (x *MembersRequest) Reset() {
 	*x = MembersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5685,7 +6355,7 @@ func (x *MembersRequest) String() string {
 func (*MembersRequest) ProtoMessage() {}
 
 func (x *MembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[80]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5698,7 +6368,7 @@ func (x *MembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersRequest.ProtoReflect.Descriptor instead.
 func (*MembersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{80}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *MembersRequest) GetRoom() string {
@@ -5717,7 +6387,7 @@ type MembersResponse struct {
 
 func (x *MembersResponse) Reset() {
 	*x = MembersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5729,7 +6399,7 @@ func (x *MembersResponse) String() string {
 func (*MembersResponse) ProtoMessage() {}
 
 func (x *MembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[81]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5742,7 +6412,7 @@ func (x *MembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MembersResponse.ProtoReflect.Descriptor instead.
 func (*MembersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{81}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *MembersResponse) GetMembers() []*Member {
@@ -5760,7 +6430,7 @@ type RoomsRequest struct {
 
 func (x *RoomsRequest) Reset() {
 	*x = RoomsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5772,7 +6442,7 @@ func (x *RoomsRequest) String() string {
 func (*RoomsRequest) ProtoMessage() {}
 
 func (x *RoomsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[82]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5785,7 +6455,7 @@ func (x *RoomsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomsRequest.ProtoReflect.Descriptor instead.
 func (*RoomsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{82}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{94}
 }
 
 type RoomsResponse struct {
@@ -5797,7 +6467,7 @@ type RoomsResponse struct {
 
 func (x *RoomsResponse) Reset() {
 	*x = RoomsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5809,7 +6479,7 @@ func (x *RoomsResponse) String() string {
 func (*RoomsResponse) ProtoMessage() {}
 
 func (x *RoomsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[83]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5822,7 +6492,7 @@ func (x *RoomsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomsResponse.ProtoReflect.Descriptor instead.
 func (*RoomsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{83}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *RoomsResponse) GetRooms() []*RoomInfo {
@@ -5841,7 +6511,7 @@ type RoomRequest struct {
 
 func (x *RoomRequest) Reset() {
 	*x = RoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5853,7 +6523,7 @@ func (x *RoomRequest) String() string {
 func (*RoomRequest) ProtoMessage() {}
 
 func (x *RoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[84]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5866,7 +6536,7 @@ func (x *RoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomRequest.ProtoReflect.Descriptor instead.
 func (*RoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{84}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *RoomRequest) GetRoom() string {
@@ -5885,7 +6555,7 @@ type RoomResponse struct {
 
 func (x *RoomResponse) Reset() {
 	*x = RoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5897,7 +6567,7 @@ func (x *RoomResponse) String() string {
 func (*RoomResponse) ProtoMessage() {}
 
 func (x *RoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[85]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5910,7 +6580,7 @@ func (x *RoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RoomResponse.ProtoReflect.Descriptor instead.
 func (*RoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{85}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *RoomResponse) GetRoom() *RoomInfo {
@@ -5931,7 +6601,7 @@ type CreateRoomRequest struct {
 
 func (x *CreateRoomRequest) Reset() {
 	*x = CreateRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5943,7 +6613,7 @@ func (x *CreateRoomRequest) String() string {
 func (*CreateRoomRequest) ProtoMessage() {}
 
 func (x *CreateRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[86]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5956,7 +6626,7 @@ func (x *CreateRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateRoomRequest.ProtoReflect.Descriptor instead.
 func (*CreateRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{86}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *CreateRoomRequest) GetName() string {
@@ -5982,7 +6652,7 @@ type CreateRoomResponse struct {
 
 func (x *CreateRoomResponse) Reset() {
 	*x = CreateRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5994,7 +6664,7 @@ func (x *CreateRoomResponse) String() string {
 func (*CreateRoomResponse) ProtoMessage() {}
 
 func (x *CreateRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[87]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6007,7 +6677,7 @@ func (x *CreateRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateRoomResponse.ProtoReflect.Descriptor instead.
 func (*CreateRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{87}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *CreateRoomResponse) GetRoom() *RoomInfo {
@@ -6026,7 +6696,7 @@ type JoinRoomRequest struct {
 
 func (x *JoinRoomRequest) Reset() {
 	*x = JoinRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6038,7 +6708,7 @@ func (x *JoinRoomRequest) String() string {
 func (*JoinRoomRequest) ProtoMessage() {}
 
 func (x *JoinRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[88]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6051,7 +6721,7 @@ func (x *JoinRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRoomRequest.ProtoReflect.Descriptor instead.
 func (*JoinRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{88}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *JoinRoomRequest) GetInvite() string {
@@ -6070,7 +6740,7 @@ type JoinRoomResponse struct {
 
 func (x *JoinRoomResponse) Reset() {
 	*x = JoinRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6082,7 +6752,7 @@ func (x *JoinRoomResponse) String() string {
 func (*JoinRoomResponse) ProtoMessage() {}
 
 func (x *JoinRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[89]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6095,7 +6765,7 @@ func (x *JoinRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JoinRoomResponse.ProtoReflect.Descriptor instead.
 func (*JoinRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{89}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *JoinRoomResponse) GetRoom() *RoomInfo {
@@ -6114,7 +6784,7 @@ type LeaveRoomRequest struct {
 
 func (x *LeaveRoomRequest) Reset() {
 	*x = LeaveRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6126,7 +6796,7 @@ func (x *LeaveRoomRequest) String() string {
 func (*LeaveRoomRequest) ProtoMessage() {}
 
 func (x *LeaveRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[90]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6139,7 +6809,7 @@ func (x *LeaveRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoomRequest.ProtoReflect.Descriptor instead.
 func (*LeaveRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{90}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *LeaveRoomRequest) GetRoom() string {
@@ -6157,7 +6827,7 @@ type LeaveRoomResponse struct {
 
 func (x *LeaveRoomResponse) Reset() {
 	*x = LeaveRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6169,7 +6839,7 @@ func (x *LeaveRoomResponse) String() string {
 func (*LeaveRoomResponse) ProtoMessage() {}
 
 func (x *LeaveRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[91]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6182,7 +6852,7 @@ func (x *LeaveRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaveRoomResponse.ProtoReflect.Descriptor instead.
 func (*LeaveRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{91}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{103}
 }
 
 type RemoveMemberRequest struct {
@@ -6195,7 +6865,7 @@ type RemoveMemberRequest struct {
 
 func (x *RemoveMemberRequest) Reset() {
 	*x = RemoveMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6207,7 +6877,7 @@ func (x *RemoveMemberRequest) String() string {
 func (*RemoveMemberRequest) ProtoMessage() {}
 
 func (x *RemoveMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[92]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6220,7 +6890,7 @@ func (x *RemoveMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMemberRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{92}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *RemoveMemberRequest) GetRoom() string {
@@ -6245,7 +6915,7 @@ type RemoveMemberResponse struct {
 
 func (x *RemoveMemberResponse) Reset() {
 	*x = RemoveMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6257,7 +6927,7 @@ func (x *RemoveMemberResponse) String() string {
 func (*RemoveMemberResponse) ProtoMessage() {}
 
 func (x *RemoveMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[93]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6270,7 +6940,7 @@ func (x *RemoveMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMemberResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{93}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
 }
 
 type PromoteMemberRequest struct {
@@ -6283,7 +6953,7 @@ type PromoteMemberRequest struct {
 
 func (x *PromoteMemberRequest) Reset() {
 	*x = PromoteMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6295,7 +6965,7 @@ func (x *PromoteMemberRequest) String() string {
 func (*PromoteMemberRequest) ProtoMessage() {}
 
 func (x *PromoteMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[94]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6308,7 +6978,7 @@ func (x *PromoteMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteMemberRequest.ProtoReflect.Descriptor instead.
 func (*PromoteMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{94}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *PromoteMemberRequest) GetRoom() string {
@@ -6333,7 +7003,7 @@ type PromoteMemberResponse struct {
 
 func (x *PromoteMemberResponse) Reset() {
 	*x = PromoteMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6345,7 +7015,7 @@ func (x *PromoteMemberResponse) String() string {
 func (*PromoteMemberResponse) ProtoMessage() {}
 
 func (x *PromoteMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[95]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6358,7 +7028,7 @@ func (x *PromoteMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteMemberResponse.ProtoReflect.Descriptor instead.
 func (*PromoteMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{95}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
 }
 
 type DemoteMemberRequest struct {
@@ -6371,7 +7041,7 @@ type DemoteMemberRequest struct {
 
 func (x *DemoteMemberRequest) Reset() {
 	*x = DemoteMemberRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6383,7 +7053,7 @@ func (x *DemoteMemberRequest) String() string {
 func (*DemoteMemberRequest) ProtoMessage() {}
 
 func (x *DemoteMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[96]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6396,7 +7066,7 @@ func (x *DemoteMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteMemberRequest.ProtoReflect.Descriptor instead.
 func (*DemoteMemberRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{96}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *DemoteMemberRequest) GetRoom() string {
@@ -6421,7 +7091,7 @@ type DemoteMemberResponse struct {
 
 func (x *DemoteMemberResponse) Reset() {
 	*x = DemoteMemberResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6433,7 +7103,7 @@ func (x *DemoteMemberResponse) String() string {
 func (*DemoteMemberResponse) ProtoMessage() {}
 
 func (x *DemoteMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[97]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6446,7 +7116,7 @@ func (x *DemoteMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteMemberResponse.ProtoReflect.Descriptor instead.
 func (*DemoteMemberResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{97}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
 }
 
 type AcceptNewcomerRequest struct {
@@ -6459,7 +7129,7 @@ type AcceptNewcomerRequest struct {
 
 func (x *AcceptNewcomerRequest) Reset() {
 	*x = AcceptNewcomerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6471,7 +7141,7 @@ func (x *AcceptNewcomerRequest) String() string {
 func (*AcceptNewcomerRequest) ProtoMessage() {}
 
 func (x *AcceptNewcomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[98]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6484,7 +7154,7 @@ func (x *AcceptNewcomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptNewcomerRequest.ProtoReflect.Descriptor instead.
 func (*AcceptNewcomerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{98}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *AcceptNewcomerRequest) GetRoom() string {
@@ -6509,7 +7179,7 @@ type AcceptNewcomerResponse struct {
 
 func (x *AcceptNewcomerResponse) Reset() {
 	*x = AcceptNewcomerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6521,7 +7191,7 @@ func (x *AcceptNewcomerResponse) String() string {
 func (*AcceptNewcomerResponse) ProtoMessage() {}
 
 func (x *AcceptNewcomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[99]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6534,7 +7204,7 @@ func (x *AcceptNewcomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptNewcomerResponse.ProtoReflect.Descriptor instead.
 func (*AcceptNewcomerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{99}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
 }
 
 type RefuseNewcomerRequest struct {
@@ -6547,7 +7217,7 @@ type RefuseNewcomerRequest struct {
 
 func (x *RefuseNewcomerRequest) Reset() {
 	*x = RefuseNewcomerRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6559,7 +7229,7 @@ func (x *RefuseNewcomerRequest) String() string {
 func (*RefuseNewcomerRequest) ProtoMessage() {}
 
 func (x *RefuseNewcomerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[100]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6572,7 +7242,7 @@ func (x *RefuseNewcomerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseNewcomerRequest.ProtoReflect.Descriptor instead.
 func (*RefuseNewcomerRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{100}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *RefuseNewcomerRequest) GetRoom() string {
@@ -6597,7 +7267,7 @@ type RefuseNewcomerResponse struct {
 
 func (x *RefuseNewcomerResponse) Reset() {
 	*x = RefuseNewcomerResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6609,7 +7279,7 @@ func (x *RefuseNewcomerResponse) String() string {
 func (*RefuseNewcomerResponse) ProtoMessage() {}
 
 func (x *RefuseNewcomerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[101]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6622,7 +7292,7 @@ func (x *RefuseNewcomerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseNewcomerResponse.ProtoReflect.Descriptor instead.
 func (*RefuseNewcomerResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{101}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
 }
 
 type SetRuleRequest struct {
@@ -6636,7 +7306,7 @@ type SetRuleRequest struct {
 
 func (x *SetRuleRequest) Reset() {
 	*x = SetRuleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6648,7 +7318,7 @@ func (x *SetRuleRequest) String() string {
 func (*SetRuleRequest) ProtoMessage() {}
 
 func (x *SetRuleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[102]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6661,7 +7331,7 @@ func (x *SetRuleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRuleRequest.ProtoReflect.Descriptor instead.
 func (*SetRuleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{102}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *SetRuleRequest) GetRoom() string {
@@ -6693,7 +7363,7 @@ type SetRuleResponse struct {
 
 func (x *SetRuleResponse) Reset() {
 	*x = SetRuleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6705,7 +7375,7 @@ func (x *SetRuleResponse) String() string {
 func (*SetRuleResponse) ProtoMessage() {}
 
 func (x *SetRuleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[103]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6718,7 +7388,7 @@ func (x *SetRuleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetRuleResponse.ProtoReflect.Descriptor instead.
 func (*SetRuleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{103}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
 }
 
 type SwitchRoomRequest struct {
@@ -6731,7 +7401,7 @@ type SwitchRoomRequest struct {
 
 func (x *SwitchRoomRequest) Reset() {
 	*x = SwitchRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6743,7 +7413,7 @@ func (x *SwitchRoomRequest) String() string {
 func (*SwitchRoomRequest) ProtoMessage() {}
 
 func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[104]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6756,7 +7426,7 @@ func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomRequest.ProtoReflect.Descriptor instead.
 func (*SwitchRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{104}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *SwitchRoomRequest) GetRoom() string {
@@ -6781,7 +7451,7 @@ type SwitchRoomResponse struct {
 
 func (x *SwitchRoomResponse) Reset() {
 	*x = SwitchRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6793,7 +7463,7 @@ func (x *SwitchRoomResponse) String() string {
 func (*SwitchRoomResponse) ProtoMessage() {}
 
 func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[105]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6806,7 +7476,7 @@ func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomResponse.ProtoReflect.Descriptor instead.
 func (*SwitchRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{105}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
 }
 
 type RecoverRoomRequest struct {
@@ -6818,7 +7488,7 @@ type RecoverRoomRequest struct {
 
 func (x *RecoverRoomRequest) Reset() {
 	*x = RecoverRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6830,7 +7500,7 @@ func (x *RecoverRoomRequest) String() string {
 func (*RecoverRoomRequest) ProtoMessage() {}
 
 func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[106]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6843,7 +7513,7 @@ func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomRequest.ProtoReflect.Descriptor instead.
 func (*RecoverRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{106}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *RecoverRoomRequest) GetRoom() string {
@@ -6861,7 +7531,7 @@ type RecoverRoomResponse struct {
 
 func (x *RecoverRoomResponse) Reset() {
 	*x = RecoverRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6873,7 +7543,7 @@ func (x *RecoverRoomResponse) String() string {
 func (*RecoverRoomResponse) ProtoMessage() {}
 
 func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[107]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6886,7 +7556,7 @@ func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomResponse.ProtoReflect.Descriptor instead.
 func (*RecoverRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{107}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
 }
 
 type InviteRequest struct {
@@ -6902,7 +7572,7 @@ type InviteRequest struct {
 
 func (x *InviteRequest) Reset() {
 	*x = InviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6914,7 +7584,7 @@ func (x *InviteRequest) String() string {
 func (*InviteRequest) ProtoMessage() {}
 
 func (x *InviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[108]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6927,7 +7597,7 @@ func (x *InviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteRequest.ProtoReflect.Descriptor instead.
 func (*InviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{108}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *InviteRequest) GetRoom() string {
@@ -6960,7 +7630,7 @@ type InviteResponse struct {
 
 func (x *InviteResponse) Reset() {
 	*x = InviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6972,7 +7642,7 @@ func (x *InviteResponse) String() string {
 func (*InviteResponse) ProtoMessage() {}
 
 func (x *InviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[109]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6985,7 +7655,7 @@ func (x *InviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteResponse.ProtoReflect.Descriptor instead.
 func (*InviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{109}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *InviteResponse) GetInvite() string {
@@ -7016,7 +7686,7 @@ type OpenInvite struct {
 
 func (x *OpenInvite) Reset() {
 	*x = OpenInvite{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7028,7 +7698,7 @@ func (x *OpenInvite) String() string {
 func (*OpenInvite) ProtoMessage() {}
 
 func (x *OpenInvite) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[110]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7041,7 +7711,7 @@ func (x *OpenInvite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenInvite.ProtoReflect.Descriptor instead.
 func (*OpenInvite) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{110}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *OpenInvite) GetId() string {
@@ -7102,7 +7772,7 @@ type ListInvitesRequest struct {
 
 func (x *ListInvitesRequest) Reset() {
 	*x = ListInvitesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7114,7 +7784,7 @@ func (x *ListInvitesRequest) String() string {
 func (*ListInvitesRequest) ProtoMessage() {}
 
 func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[111]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7127,7 +7797,7 @@ func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesRequest.ProtoReflect.Descriptor instead.
 func (*ListInvitesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{111}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *ListInvitesRequest) GetRoom() string {
@@ -7146,7 +7816,7 @@ type ListInvitesResponse struct {
 
 func (x *ListInvitesResponse) Reset() {
 	*x = ListInvitesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7158,7 +7828,7 @@ func (x *ListInvitesResponse) String() string {
 func (*ListInvitesResponse) ProtoMessage() {}
 
 func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[112]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7171,7 +7841,7 @@ func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesResponse.ProtoReflect.Descriptor instead.
 func (*ListInvitesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{112}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *ListInvitesResponse) GetInvites() []*OpenInvite {
@@ -7191,7 +7861,7 @@ type RevokeInviteRequest struct {
 
 func (x *RevokeInviteRequest) Reset() {
 	*x = RevokeInviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7203,7 +7873,7 @@ func (x *RevokeInviteRequest) String() string {
 func (*RevokeInviteRequest) ProtoMessage() {}
 
 func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[113]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7216,7 +7886,7 @@ func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteRequest.ProtoReflect.Descriptor instead.
 func (*RevokeInviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{113}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *RevokeInviteRequest) GetRoom() string {
@@ -7241,7 +7911,7 @@ type RevokeInviteResponse struct {
 
 func (x *RevokeInviteResponse) Reset() {
 	*x = RevokeInviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7253,7 +7923,7 @@ func (x *RevokeInviteResponse) String() string {
 func (*RevokeInviteResponse) ProtoMessage() {}
 
 func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[114]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7266,7 +7936,7 @@ func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteResponse.ProtoReflect.Descriptor instead.
 func (*RevokeInviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{114}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
 }
 
 type Device struct {
@@ -7284,7 +7954,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7296,7 +7966,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[115]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7309,7 +7979,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{115}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *Device) GetName() string {
@@ -7355,7 +8025,7 @@ type DevicesRequest struct {
 
 func (x *DevicesRequest) Reset() {
 	*x = DevicesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7367,7 +8037,7 @@ func (x *DevicesRequest) String() string {
 func (*DevicesRequest) ProtoMessage() {}
 
 func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[116]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7380,7 +8050,7 @@ func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesRequest.ProtoReflect.Descriptor instead.
 func (*DevicesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
 }
 
 type DevicesResponse struct {
@@ -7392,7 +8062,7 @@ type DevicesResponse struct {
 
 func (x *DevicesResponse) Reset() {
 	*x = DevicesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7404,7 +8074,7 @@ func (x *DevicesResponse) String() string {
 func (*DevicesResponse) ProtoMessage() {}
 
 func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7417,7 +8087,7 @@ func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesResponse.ProtoReflect.Descriptor instead.
 func (*DevicesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *DevicesResponse) GetDevices() []*Device {
@@ -7437,7 +8107,7 @@ type LinkCodeRequest struct {
 
 func (x *LinkCodeRequest) Reset() {
 	*x = LinkCodeRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7449,7 +8119,7 @@ func (x *LinkCodeRequest) String() string {
 func (*LinkCodeRequest) ProtoMessage() {}
 
 func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7462,7 +8132,7 @@ func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeRequest.ProtoReflect.Descriptor instead.
 func (*LinkCodeRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *LinkCodeRequest) GetUsername() string {
@@ -7481,7 +8151,7 @@ type LinkCodeResponse struct {
 
 func (x *LinkCodeResponse) Reset() {
 	*x = LinkCodeResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7493,7 +8163,7 @@ func (x *LinkCodeResponse) String() string {
 func (*LinkCodeResponse) ProtoMessage() {}
 
 func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7506,7 +8176,7 @@ func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeResponse.ProtoReflect.Descriptor instead.
 func (*LinkCodeResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *LinkCodeResponse) GetCode() string {
@@ -7525,7 +8195,7 @@ type LinkDeviceRequest struct {
 
 func (x *LinkDeviceRequest) Reset() {
 	*x = LinkDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7537,7 +8207,7 @@ func (x *LinkDeviceRequest) String() string {
 func (*LinkDeviceRequest) ProtoMessage() {}
 
 func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7550,7 +8220,7 @@ func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceRequest.ProtoReflect.Descriptor instead.
 func (*LinkDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *LinkDeviceRequest) GetCode() string {
@@ -7568,7 +8238,7 @@ type LinkDeviceResponse struct {
 
 func (x *LinkDeviceResponse) Reset() {
 	*x = LinkDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7580,7 +8250,7 @@ func (x *LinkDeviceResponse) String() string {
 func (*LinkDeviceResponse) ProtoMessage() {}
 
 func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7593,7 +8263,7 @@ func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceResponse.ProtoReflect.Descriptor instead.
 func (*LinkDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
 }
 
 type RemoveDeviceRequest struct {
@@ -7606,7 +8276,7 @@ type RemoveDeviceRequest struct {
 
 func (x *RemoveDeviceRequest) Reset() {
 	*x = RemoveDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7618,7 +8288,7 @@ func (x *RemoveDeviceRequest) String() string {
 func (*RemoveDeviceRequest) ProtoMessage() {}
 
 func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7631,7 +8301,7 @@ func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceRequest.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *RemoveDeviceRequest) GetDevice() string {
@@ -7649,7 +8319,7 @@ type RemoveDeviceResponse struct {
 
 func (x *RemoveDeviceResponse) Reset() {
 	*x = RemoveDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7661,7 +8331,7 @@ func (x *RemoveDeviceResponse) String() string {
 func (*RemoveDeviceResponse) ProtoMessage() {}
 
 func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7674,7 +8344,7 @@ func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceResponse.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
 }
 
 type OpenGrant struct {
@@ -7699,7 +8369,7 @@ type OpenGrant struct {
 
 func (x *OpenGrant) Reset() {
 	*x = OpenGrant{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7711,7 +8381,7 @@ func (x *OpenGrant) String() string {
 func (*OpenGrant) ProtoMessage() {}
 
 func (x *OpenGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7724,7 +8394,7 @@ func (x *OpenGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGrant.ProtoReflect.Descriptor instead.
 func (*OpenGrant) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *OpenGrant) GetId() string {
@@ -7791,7 +8461,7 @@ type GrantRequest struct {
 
 func (x *GrantRequest) Reset() {
 	*x = GrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7803,7 +8473,7 @@ func (x *GrantRequest) String() string {
 func (*GrantRequest) ProtoMessage() {}
 
 func (x *GrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7816,7 +8486,7 @@ func (x *GrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantRequest.ProtoReflect.Descriptor instead.
 func (*GrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *GrantRequest) GetKind() string {
@@ -7865,7 +8535,7 @@ type GrantResponse struct {
 
 func (x *GrantResponse) Reset() {
 	*x = GrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7877,7 +8547,7 @@ func (x *GrantResponse) String() string {
 func (*GrantResponse) ProtoMessage() {}
 
 func (x *GrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7890,7 +8560,7 @@ func (x *GrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantResponse.ProtoReflect.Descriptor instead.
 func (*GrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *GrantResponse) GetGrant() *OpenGrant {
@@ -7916,7 +8586,7 @@ type ListGrantsRequest struct {
 
 func (x *ListGrantsRequest) Reset() {
 	*x = ListGrantsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7928,7 +8598,7 @@ func (x *ListGrantsRequest) String() string {
 func (*ListGrantsRequest) ProtoMessage() {}
 
 func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7941,7 +8611,7 @@ func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsRequest.ProtoReflect.Descriptor instead.
 func (*ListGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *ListGrantsRequest) GetKind() string {
@@ -7961,7 +8631,7 @@ type ListGrantsResponse struct {
 
 func (x *ListGrantsResponse) Reset() {
 	*x = ListGrantsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7973,7 +8643,7 @@ func (x *ListGrantsResponse) String() string {
 func (*ListGrantsResponse) ProtoMessage() {}
 
 func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7986,7 +8656,7 @@ func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsResponse.ProtoReflect.Descriptor instead.
 func (*ListGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *ListGrantsResponse) GetGrants() []*OpenGrant {
@@ -8005,7 +8675,7 @@ type RevokeGrantRequest struct {
 
 func (x *RevokeGrantRequest) Reset() {
 	*x = RevokeGrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8017,7 +8687,7 @@ func (x *RevokeGrantRequest) String() string {
 func (*RevokeGrantRequest) ProtoMessage() {}
 
 func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8030,7 +8700,7 @@ func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *RevokeGrantRequest) GetId() string {
@@ -8048,7 +8718,7 @@ type RevokeGrantResponse struct {
 
 func (x *RevokeGrantResponse) Reset() {
 	*x = RevokeGrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8060,7 +8730,7 @@ func (x *RevokeGrantResponse) String() string {
 func (*RevokeGrantResponse) ProtoMessage() {}
 
 func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8073,7 +8743,7 @@ func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
 }
 
 type StatusRequest struct {
@@ -8084,7 +8754,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8096,7 +8766,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8109,7 +8779,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
 }
 
 type StatusResponse struct {
@@ -8138,7 +8808,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8150,7 +8820,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8163,7 +8833,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *StatusResponse) GetNodeId() string {
@@ -8285,7 +8955,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8297,7 +8967,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8310,7 +8980,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *Warning) GetKind() string {
@@ -8384,7 +9054,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8396,7 +9066,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8409,7 +9079,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
 }
 
 type ViewResponse struct {
@@ -8433,7 +9103,7 @@ type ViewResponse struct {
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8445,7 +9115,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8458,7 +9128,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -8532,7 +9202,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8544,7 +9214,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8557,7 +9227,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
 }
 
 type ChangesResponse struct {
@@ -8575,7 +9245,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8587,7 +9257,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8600,7 +9270,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -8641,7 +9311,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8653,7 +9323,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8666,7 +9336,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -8723,7 +9393,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8735,7 +9405,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8748,7 +9418,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -8790,7 +9460,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8802,7 +9472,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8815,7 +9485,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -8848,7 +9518,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8860,7 +9530,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8873,7 +9543,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -8895,7 +9565,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8907,7 +9577,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8920,7 +9590,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -8953,7 +9623,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8965,7 +9635,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8978,7 +9648,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -8997,7 +9667,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9009,7 +9679,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9022,7 +9692,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -9040,7 +9710,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9052,7 +9722,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9065,7 +9735,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
 }
 
 type SetPortraitRequest struct {
@@ -9079,7 +9749,7 @@ type SetPortraitRequest struct {
 
 func (x *SetPortraitRequest) Reset() {
 	*x = SetPortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9091,7 +9761,7 @@ func (x *SetPortraitRequest) String() string {
 func (*SetPortraitRequest) ProtoMessage() {}
 
 func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9104,7 +9774,7 @@ func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
 func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *SetPortraitRequest) GetUsername() string {
@@ -9129,7 +9799,7 @@ type SetPortraitResponse struct {
 
 func (x *SetPortraitResponse) Reset() {
 	*x = SetPortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9141,7 +9811,7 @@ func (x *SetPortraitResponse) String() string {
 func (*SetPortraitResponse) ProtoMessage() {}
 
 func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9154,7 +9824,7 @@ func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
 func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
 }
 
 type PortraitRequest struct {
@@ -9167,7 +9837,7 @@ type PortraitRequest struct {
 
 func (x *PortraitRequest) Reset() {
 	*x = PortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9179,7 +9849,7 @@ func (x *PortraitRequest) String() string {
 func (*PortraitRequest) ProtoMessage() {}
 
 func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9192,7 +9862,7 @@ func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
 func (*PortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *PortraitRequest) GetPerson() string {
@@ -9211,7 +9881,7 @@ type PortraitResponse struct {
 
 func (x *PortraitResponse) Reset() {
 	*x = PortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9223,7 +9893,7 @@ func (x *PortraitResponse) String() string {
 func (*PortraitResponse) ProtoMessage() {}
 
 func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9236,7 +9906,7 @@ func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
 func (*PortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *PortraitResponse) GetJpeg() []byte {
@@ -9261,7 +9931,7 @@ type PortraitInfo struct {
 
 func (x *PortraitInfo) Reset() {
 	*x = PortraitInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9273,7 +9943,7 @@ func (x *PortraitInfo) String() string {
 func (*PortraitInfo) ProtoMessage() {}
 
 func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9286,7 +9956,7 @@ func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
 func (*PortraitInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *PortraitInfo) GetPerson() string {
@@ -9320,7 +9990,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9332,7 +10002,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9345,7 +10015,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{151}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -9370,7 +10040,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9382,7 +10052,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9395,7 +10065,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{152}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
 }
 
 type ExportRequest struct {
@@ -9409,7 +10079,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9421,7 +10091,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9434,7 +10104,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -9461,7 +10131,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9473,7 +10143,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9486,7 +10156,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -9508,7 +10178,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9520,7 +10190,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9533,7 +10203,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -9561,7 +10231,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9573,7 +10243,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9586,7 +10256,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -9611,7 +10281,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9623,7 +10293,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9636,7 +10306,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
 }
 
 type EventsResponse struct {
@@ -9665,7 +10335,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9677,7 +10347,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9690,7 +10360,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -9802,7 +10472,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9814,7 +10484,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9827,7 +10497,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -9846,7 +10516,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9858,7 +10528,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9871,7 +10541,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -9956,7 +10626,48 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x11CancelFileRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"\x14\n" +
-	"\x12CancelFileResponse\"5\n" +
+	"\x12CancelFileResponse\"=\n" +
+	"\x11DeleteRoomRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x14\n" +
+	"\x05force\x18\x02 \x01(\bR\x05force\"\x14\n" +
+	"\x12DeleteRoomResponse\"\x0e\n" +
+	"\fSpaceRequest\"\xc7\x01\n" +
+	"\rSpaceResponse\x12\x12\n" +
+	"\x04used\x18\x01 \x01(\x03R\x04used\x12\x12\n" +
+	"\x04free\x18\x02 \x01(\x03R\x04free\x12,\n" +
+	"\x05rooms\x18\x03 \x03(\v2\x16.tertulia.v1.RoomSpaceR\x05rooms\x12/\n" +
+	"\alargest\x18\x04 \x03(\v2\x15.tertulia.v1.KeptFileR\alargest\x12/\n" +
+	"\x06limits\x18\x05 \x01(\v2\x17.tertulia.v1.FileLimitsR\x06limits\"u\n" +
+	"\tRoomSpace\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
+	"\x04left\x18\x03 \x01(\bR\x04left\x12\x1a\n" +
+	"\bmessages\x18\x04 \x01(\x03R\bmessages\x12\x14\n" +
+	"\x05files\x18\x05 \x01(\x03R\x05files\"o\n" +
+	"\bKeptFile\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x17\n" +
+	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12\x0e\n" +
+	"\x02id\x18\x03 \x01(\tR\x02id\x12\x12\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\x12\x12\n" +
+	"\x04size\x18\x05 \x01(\x03R\x04size\"6\n" +
+	"\n" +
+	"FileLimits\x12\x12\n" +
+	"\x04days\x18\x01 \x01(\x03R\x04days\x12\x14\n" +
+	"\x05bytes\x18\x02 \x01(\x03R\x05bytes\"I\n" +
+	"\aCleared\x12\x14\n" +
+	"\x05files\x18\x01 \x01(\x03R\x05files\x12\x14\n" +
+	"\x05bytes\x18\x02 \x01(\x03R\x05bytes\x12\x12\n" +
+	"\x04kept\x18\x03 \x01(\x03R\x04kept\"M\n" +
+	"\x11ClearFilesRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05force\x18\x03 \x01(\bR\x05force\"D\n" +
+	"\x12ClearFilesResponse\x12.\n" +
+	"\acleared\x18\x01 \x01(\v2\x14.tertulia.v1.ClearedR\acleared\"G\n" +
+	"\x14SetFileLimitsRequest\x12/\n" +
+	"\x06limits\x18\x01 \x01(\v2\x17.tertulia.v1.FileLimitsR\x06limits\"G\n" +
+	"\x15SetFileLimitsResponse\x12.\n" +
+	"\acleared\x18\x01 \x01(\v2\x14.tertulia.v1.ClearedR\acleared\"5\n" +
 	"\x0fReadFileRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"&\n" +
@@ -10572,7 +11283,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data2\xc9%\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data2\xff'\n" +
 	"\vChatService\x12G\n" +
 	"\bJoinUser\x12\x1c.tertulia.v1.JoinUserRequest\x1a\x1d.tertulia.v1.JoinUserResponse\x12P\n" +
 	"\vSendMessage\x12\x1f.tertulia.v1.SendMessageRequest\x1a .tertulia.v1.SendMessageResponse\x12S\n" +
@@ -10602,7 +11313,13 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"CreateRoom\x12\x1e.tertulia.v1.CreateRoomRequest\x1a\x1f.tertulia.v1.CreateRoomResponse\x12G\n" +
 	"\bJoinRoom\x12\x1c.tertulia.v1.JoinRoomRequest\x1a\x1d.tertulia.v1.JoinRoomResponse\x12J\n" +
-	"\tLeaveRoom\x12\x1d.tertulia.v1.LeaveRoomRequest\x1a\x1e.tertulia.v1.LeaveRoomResponse\x12S\n" +
+	"\tLeaveRoom\x12\x1d.tertulia.v1.LeaveRoomRequest\x1a\x1e.tertulia.v1.LeaveRoomResponse\x12M\n" +
+	"\n" +
+	"DeleteRoom\x12\x1e.tertulia.v1.DeleteRoomRequest\x1a\x1f.tertulia.v1.DeleteRoomResponse\x12>\n" +
+	"\x05Space\x12\x19.tertulia.v1.SpaceRequest\x1a\x1a.tertulia.v1.SpaceResponse\x12M\n" +
+	"\n" +
+	"ClearFiles\x12\x1e.tertulia.v1.ClearFilesRequest\x1a\x1f.tertulia.v1.ClearFilesResponse\x12V\n" +
+	"\rSetFileLimits\x12!.tertulia.v1.SetFileLimitsRequest\x1a\".tertulia.v1.SetFileLimitsResponse\x12S\n" +
 	"\fRemoveMember\x12 .tertulia.v1.RemoveMemberRequest\x1a!.tertulia.v1.RemoveMemberResponse\x12V\n" +
 	"\rPromoteMember\x12!.tertulia.v1.PromoteMemberRequest\x1a\".tertulia.v1.PromoteMemberResponse\x12S\n" +
 	"\fDemoteMember\x12 .tertulia.v1.DemoteMemberRequest\x1a!.tertulia.v1.DemoteMemberResponse\x12Y\n" +
@@ -10659,7 +11376,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 165)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 177)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                   // 0: tertulia.v1.Error
 	(*Message)(nil),                 // 1: tertulia.v1.Message
@@ -10670,368 +11387,394 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*FetchFileResponse)(nil),       // 6: tertulia.v1.FetchFileResponse
 	(*CancelFileRequest)(nil),       // 7: tertulia.v1.CancelFileRequest
 	(*CancelFileResponse)(nil),      // 8: tertulia.v1.CancelFileResponse
-	(*ReadFileRequest)(nil),         // 9: tertulia.v1.ReadFileRequest
-	(*ReadFileResponse)(nil),        // 10: tertulia.v1.ReadFileResponse
-	(*Reaction)(nil),                // 11: tertulia.v1.Reaction
-	(*Version)(nil),                 // 12: tertulia.v1.Version
-	(*Change)(nil),                  // 13: tertulia.v1.Change
-	(*Waiting)(nil),                 // 14: tertulia.v1.Waiting
-	(*Progress)(nil),                // 15: tertulia.v1.Progress
-	(*RoomInfo)(nil),                // 16: tertulia.v1.RoomInfo
-	(*Newcomer)(nil),                // 17: tertulia.v1.Newcomer
-	(*Person)(nil),                  // 18: tertulia.v1.Person
-	(*Reader)(nil),                  // 19: tertulia.v1.Reader
-	(*RoomSettings)(nil),            // 20: tertulia.v1.RoomSettings
-	(*Merge)(nil),                   // 21: tertulia.v1.Merge
-	(*Link)(nil),                    // 22: tertulia.v1.Link
-	(*Turn)(nil),                    // 23: tertulia.v1.Turn
-	(*Member)(nil),                  // 24: tertulia.v1.Member
-	(*Peer)(nil),                    // 25: tertulia.v1.Peer
-	(*Relaying)(nil),                // 26: tertulia.v1.Relaying
-	(*Replica)(nil),                 // 27: tertulia.v1.Replica
-	(*RoomStatus)(nil),              // 28: tertulia.v1.RoomStatus
-	(*JoinUserRequest)(nil),         // 29: tertulia.v1.JoinUserRequest
-	(*JoinUserResponse)(nil),        // 30: tertulia.v1.JoinUserResponse
-	(*SendMessageRequest)(nil),      // 31: tertulia.v1.SendMessageRequest
-	(*SendMessageResponse)(nil),     // 32: tertulia.v1.SendMessageResponse
-	(*SendMessagesRequest)(nil),     // 33: tertulia.v1.SendMessagesRequest
-	(*SendMessagesResponse)(nil),    // 34: tertulia.v1.SendMessagesResponse
-	(*Outcome)(nil),                 // 35: tertulia.v1.Outcome
-	(*Cursor)(nil),                  // 36: tertulia.v1.Cursor
-	(*MessagesRequest)(nil),         // 37: tertulia.v1.MessagesRequest
-	(*Attached)(nil),                // 38: tertulia.v1.Attached
-	(*CaughtUp)(nil),                // 39: tertulia.v1.CaughtUp
-	(*MessagesResponse)(nil),        // 40: tertulia.v1.MessagesResponse
-	(*ConfirmReadRequest)(nil),      // 41: tertulia.v1.ConfirmReadRequest
-	(*ConfirmReadResponse)(nil),     // 42: tertulia.v1.ConfirmReadResponse
-	(*LeaveUserRequest)(nil),        // 43: tertulia.v1.LeaveUserRequest
-	(*LeaveUserResponse)(nil),       // 44: tertulia.v1.LeaveUserResponse
-	(*HistoryRequest)(nil),          // 45: tertulia.v1.HistoryRequest
-	(*HistoryResponse)(nil),         // 46: tertulia.v1.HistoryResponse
-	(*ConfirmationsRequest)(nil),    // 47: tertulia.v1.ConfirmationsRequest
-	(*Confirmation)(nil),            // 48: tertulia.v1.Confirmation
-	(*ConfirmationsResponse)(nil),   // 49: tertulia.v1.ConfirmationsResponse
-	(*ReadersRequest)(nil),          // 50: tertulia.v1.ReadersRequest
-	(*ReadersResponse)(nil),         // 51: tertulia.v1.ReadersResponse
-	(*Parent)(nil),                  // 52: tertulia.v1.Parent
-	(*PinsRequest)(nil),             // 53: tertulia.v1.PinsRequest
-	(*PinsResponse)(nil),            // 54: tertulia.v1.PinsResponse
-	(*HideRequest)(nil),             // 55: tertulia.v1.HideRequest
-	(*HideResponse)(nil),            // 56: tertulia.v1.HideResponse
-	(*InfoRequest)(nil),             // 57: tertulia.v1.InfoRequest
-	(*InfoResponse)(nil),            // 58: tertulia.v1.InfoResponse
-	(*RenameRoomRequest)(nil),       // 59: tertulia.v1.RenameRoomRequest
-	(*RenameRoomResponse)(nil),      // 60: tertulia.v1.RenameRoomResponse
-	(*SetRoomSettingsRequest)(nil),  // 61: tertulia.v1.SetRoomSettingsRequest
-	(*SetRoomSettingsResponse)(nil), // 62: tertulia.v1.SetRoomSettingsResponse
-	(*TypingRequest)(nil),           // 63: tertulia.v1.TypingRequest
-	(*TypingResponse)(nil),          // 64: tertulia.v1.TypingResponse
-	(*NearbyRoom)(nil),              // 65: tertulia.v1.NearbyRoom
-	(*NearbyRequest)(nil),           // 66: tertulia.v1.NearbyRequest
-	(*NearbyResponse)(nil),          // 67: tertulia.v1.NearbyResponse
-	(*SearchRequest)(nil),           // 68: tertulia.v1.SearchRequest
-	(*SearchResponse)(nil),          // 69: tertulia.v1.SearchResponse
-	(*CompareRequest)(nil),          // 70: tertulia.v1.CompareRequest
-	(*CompareResponse)(nil),         // 71: tertulia.v1.CompareResponse
-	(*SetBlockedRequest)(nil),       // 72: tertulia.v1.SetBlockedRequest
-	(*SetBlockedResponse)(nil),      // 73: tertulia.v1.SetBlockedResponse
-	(*OpenDirectRequest)(nil),       // 74: tertulia.v1.OpenDirectRequest
-	(*OpenDirectResponse)(nil),      // 75: tertulia.v1.OpenDirectResponse
-	(*AnswerRequestRequest)(nil),    // 76: tertulia.v1.AnswerRequestRequest
-	(*AnswerRequestResponse)(nil),   // 77: tertulia.v1.AnswerRequestResponse
-	(*SetVerifiedRequest)(nil),      // 78: tertulia.v1.SetVerifiedRequest
-	(*SetVerifiedResponse)(nil),     // 79: tertulia.v1.SetVerifiedResponse
-	(*MembersRequest)(nil),          // 80: tertulia.v1.MembersRequest
-	(*MembersResponse)(nil),         // 81: tertulia.v1.MembersResponse
-	(*RoomsRequest)(nil),            // 82: tertulia.v1.RoomsRequest
-	(*RoomsResponse)(nil),           // 83: tertulia.v1.RoomsResponse
-	(*RoomRequest)(nil),             // 84: tertulia.v1.RoomRequest
-	(*RoomResponse)(nil),            // 85: tertulia.v1.RoomResponse
-	(*CreateRoomRequest)(nil),       // 86: tertulia.v1.CreateRoomRequest
-	(*CreateRoomResponse)(nil),      // 87: tertulia.v1.CreateRoomResponse
-	(*JoinRoomRequest)(nil),         // 88: tertulia.v1.JoinRoomRequest
-	(*JoinRoomResponse)(nil),        // 89: tertulia.v1.JoinRoomResponse
-	(*LeaveRoomRequest)(nil),        // 90: tertulia.v1.LeaveRoomRequest
-	(*LeaveRoomResponse)(nil),       // 91: tertulia.v1.LeaveRoomResponse
-	(*RemoveMemberRequest)(nil),     // 92: tertulia.v1.RemoveMemberRequest
-	(*RemoveMemberResponse)(nil),    // 93: tertulia.v1.RemoveMemberResponse
-	(*PromoteMemberRequest)(nil),    // 94: tertulia.v1.PromoteMemberRequest
-	(*PromoteMemberResponse)(nil),   // 95: tertulia.v1.PromoteMemberResponse
-	(*DemoteMemberRequest)(nil),     // 96: tertulia.v1.DemoteMemberRequest
-	(*DemoteMemberResponse)(nil),    // 97: tertulia.v1.DemoteMemberResponse
-	(*AcceptNewcomerRequest)(nil),   // 98: tertulia.v1.AcceptNewcomerRequest
-	(*AcceptNewcomerResponse)(nil),  // 99: tertulia.v1.AcceptNewcomerResponse
-	(*RefuseNewcomerRequest)(nil),   // 100: tertulia.v1.RefuseNewcomerRequest
-	(*RefuseNewcomerResponse)(nil),  // 101: tertulia.v1.RefuseNewcomerResponse
-	(*SetRuleRequest)(nil),          // 102: tertulia.v1.SetRuleRequest
-	(*SetRuleResponse)(nil),         // 103: tertulia.v1.SetRuleResponse
-	(*SwitchRoomRequest)(nil),       // 104: tertulia.v1.SwitchRoomRequest
-	(*SwitchRoomResponse)(nil),      // 105: tertulia.v1.SwitchRoomResponse
-	(*RecoverRoomRequest)(nil),      // 106: tertulia.v1.RecoverRoomRequest
-	(*RecoverRoomResponse)(nil),     // 107: tertulia.v1.RecoverRoomResponse
-	(*InviteRequest)(nil),           // 108: tertulia.v1.InviteRequest
-	(*InviteResponse)(nil),          // 109: tertulia.v1.InviteResponse
-	(*OpenInvite)(nil),              // 110: tertulia.v1.OpenInvite
-	(*ListInvitesRequest)(nil),      // 111: tertulia.v1.ListInvitesRequest
-	(*ListInvitesResponse)(nil),     // 112: tertulia.v1.ListInvitesResponse
-	(*RevokeInviteRequest)(nil),     // 113: tertulia.v1.RevokeInviteRequest
-	(*RevokeInviteResponse)(nil),    // 114: tertulia.v1.RevokeInviteResponse
-	(*Device)(nil),                  // 115: tertulia.v1.Device
-	(*DevicesRequest)(nil),          // 116: tertulia.v1.DevicesRequest
-	(*DevicesResponse)(nil),         // 117: tertulia.v1.DevicesResponse
-	(*LinkCodeRequest)(nil),         // 118: tertulia.v1.LinkCodeRequest
-	(*LinkCodeResponse)(nil),        // 119: tertulia.v1.LinkCodeResponse
-	(*LinkDeviceRequest)(nil),       // 120: tertulia.v1.LinkDeviceRequest
-	(*LinkDeviceResponse)(nil),      // 121: tertulia.v1.LinkDeviceResponse
-	(*RemoveDeviceRequest)(nil),     // 122: tertulia.v1.RemoveDeviceRequest
-	(*RemoveDeviceResponse)(nil),    // 123: tertulia.v1.RemoveDeviceResponse
-	(*OpenGrant)(nil),               // 124: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),            // 125: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),           // 126: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),       // 127: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),      // 128: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),      // 129: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),     // 130: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),           // 131: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),          // 132: tertulia.v1.StatusResponse
-	(*Warning)(nil),                 // 133: tertulia.v1.Warning
-	(*ViewRequest)(nil),             // 134: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),            // 135: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),          // 136: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),         // 137: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),             // 138: tertulia.v1.PageRequest
-	(*PageResponse)(nil),            // 139: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),            // 140: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),           // 141: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),           // 142: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),          // 143: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),      // 144: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),     // 145: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),      // 146: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),     // 147: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),         // 148: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),        // 149: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),            // 150: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),         // 151: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),        // 152: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),           // 153: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),          // 154: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),           // 155: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),          // 156: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),           // 157: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),          // 158: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),           // 159: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),          // 160: tertulia.v1.BackupResponse
-	nil,                             // 161: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                             // 162: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                             // 163: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                             // 164: tertulia.v1.ChangesResponse.RoomsEntry
+	(*DeleteRoomRequest)(nil),       // 9: tertulia.v1.DeleteRoomRequest
+	(*DeleteRoomResponse)(nil),      // 10: tertulia.v1.DeleteRoomResponse
+	(*SpaceRequest)(nil),            // 11: tertulia.v1.SpaceRequest
+	(*SpaceResponse)(nil),           // 12: tertulia.v1.SpaceResponse
+	(*RoomSpace)(nil),               // 13: tertulia.v1.RoomSpace
+	(*KeptFile)(nil),                // 14: tertulia.v1.KeptFile
+	(*FileLimits)(nil),              // 15: tertulia.v1.FileLimits
+	(*Cleared)(nil),                 // 16: tertulia.v1.Cleared
+	(*ClearFilesRequest)(nil),       // 17: tertulia.v1.ClearFilesRequest
+	(*ClearFilesResponse)(nil),      // 18: tertulia.v1.ClearFilesResponse
+	(*SetFileLimitsRequest)(nil),    // 19: tertulia.v1.SetFileLimitsRequest
+	(*SetFileLimitsResponse)(nil),   // 20: tertulia.v1.SetFileLimitsResponse
+	(*ReadFileRequest)(nil),         // 21: tertulia.v1.ReadFileRequest
+	(*ReadFileResponse)(nil),        // 22: tertulia.v1.ReadFileResponse
+	(*Reaction)(nil),                // 23: tertulia.v1.Reaction
+	(*Version)(nil),                 // 24: tertulia.v1.Version
+	(*Change)(nil),                  // 25: tertulia.v1.Change
+	(*Waiting)(nil),                 // 26: tertulia.v1.Waiting
+	(*Progress)(nil),                // 27: tertulia.v1.Progress
+	(*RoomInfo)(nil),                // 28: tertulia.v1.RoomInfo
+	(*Newcomer)(nil),                // 29: tertulia.v1.Newcomer
+	(*Person)(nil),                  // 30: tertulia.v1.Person
+	(*Reader)(nil),                  // 31: tertulia.v1.Reader
+	(*RoomSettings)(nil),            // 32: tertulia.v1.RoomSettings
+	(*Merge)(nil),                   // 33: tertulia.v1.Merge
+	(*Link)(nil),                    // 34: tertulia.v1.Link
+	(*Turn)(nil),                    // 35: tertulia.v1.Turn
+	(*Member)(nil),                  // 36: tertulia.v1.Member
+	(*Peer)(nil),                    // 37: tertulia.v1.Peer
+	(*Relaying)(nil),                // 38: tertulia.v1.Relaying
+	(*Replica)(nil),                 // 39: tertulia.v1.Replica
+	(*RoomStatus)(nil),              // 40: tertulia.v1.RoomStatus
+	(*JoinUserRequest)(nil),         // 41: tertulia.v1.JoinUserRequest
+	(*JoinUserResponse)(nil),        // 42: tertulia.v1.JoinUserResponse
+	(*SendMessageRequest)(nil),      // 43: tertulia.v1.SendMessageRequest
+	(*SendMessageResponse)(nil),     // 44: tertulia.v1.SendMessageResponse
+	(*SendMessagesRequest)(nil),     // 45: tertulia.v1.SendMessagesRequest
+	(*SendMessagesResponse)(nil),    // 46: tertulia.v1.SendMessagesResponse
+	(*Outcome)(nil),                 // 47: tertulia.v1.Outcome
+	(*Cursor)(nil),                  // 48: tertulia.v1.Cursor
+	(*MessagesRequest)(nil),         // 49: tertulia.v1.MessagesRequest
+	(*Attached)(nil),                // 50: tertulia.v1.Attached
+	(*CaughtUp)(nil),                // 51: tertulia.v1.CaughtUp
+	(*MessagesResponse)(nil),        // 52: tertulia.v1.MessagesResponse
+	(*ConfirmReadRequest)(nil),      // 53: tertulia.v1.ConfirmReadRequest
+	(*ConfirmReadResponse)(nil),     // 54: tertulia.v1.ConfirmReadResponse
+	(*LeaveUserRequest)(nil),        // 55: tertulia.v1.LeaveUserRequest
+	(*LeaveUserResponse)(nil),       // 56: tertulia.v1.LeaveUserResponse
+	(*HistoryRequest)(nil),          // 57: tertulia.v1.HistoryRequest
+	(*HistoryResponse)(nil),         // 58: tertulia.v1.HistoryResponse
+	(*ConfirmationsRequest)(nil),    // 59: tertulia.v1.ConfirmationsRequest
+	(*Confirmation)(nil),            // 60: tertulia.v1.Confirmation
+	(*ConfirmationsResponse)(nil),   // 61: tertulia.v1.ConfirmationsResponse
+	(*ReadersRequest)(nil),          // 62: tertulia.v1.ReadersRequest
+	(*ReadersResponse)(nil),         // 63: tertulia.v1.ReadersResponse
+	(*Parent)(nil),                  // 64: tertulia.v1.Parent
+	(*PinsRequest)(nil),             // 65: tertulia.v1.PinsRequest
+	(*PinsResponse)(nil),            // 66: tertulia.v1.PinsResponse
+	(*HideRequest)(nil),             // 67: tertulia.v1.HideRequest
+	(*HideResponse)(nil),            // 68: tertulia.v1.HideResponse
+	(*InfoRequest)(nil),             // 69: tertulia.v1.InfoRequest
+	(*InfoResponse)(nil),            // 70: tertulia.v1.InfoResponse
+	(*RenameRoomRequest)(nil),       // 71: tertulia.v1.RenameRoomRequest
+	(*RenameRoomResponse)(nil),      // 72: tertulia.v1.RenameRoomResponse
+	(*SetRoomSettingsRequest)(nil),  // 73: tertulia.v1.SetRoomSettingsRequest
+	(*SetRoomSettingsResponse)(nil), // 74: tertulia.v1.SetRoomSettingsResponse
+	(*TypingRequest)(nil),           // 75: tertulia.v1.TypingRequest
+	(*TypingResponse)(nil),          // 76: tertulia.v1.TypingResponse
+	(*NearbyRoom)(nil),              // 77: tertulia.v1.NearbyRoom
+	(*NearbyRequest)(nil),           // 78: tertulia.v1.NearbyRequest
+	(*NearbyResponse)(nil),          // 79: tertulia.v1.NearbyResponse
+	(*SearchRequest)(nil),           // 80: tertulia.v1.SearchRequest
+	(*SearchResponse)(nil),          // 81: tertulia.v1.SearchResponse
+	(*CompareRequest)(nil),          // 82: tertulia.v1.CompareRequest
+	(*CompareResponse)(nil),         // 83: tertulia.v1.CompareResponse
+	(*SetBlockedRequest)(nil),       // 84: tertulia.v1.SetBlockedRequest
+	(*SetBlockedResponse)(nil),      // 85: tertulia.v1.SetBlockedResponse
+	(*OpenDirectRequest)(nil),       // 86: tertulia.v1.OpenDirectRequest
+	(*OpenDirectResponse)(nil),      // 87: tertulia.v1.OpenDirectResponse
+	(*AnswerRequestRequest)(nil),    // 88: tertulia.v1.AnswerRequestRequest
+	(*AnswerRequestResponse)(nil),   // 89: tertulia.v1.AnswerRequestResponse
+	(*SetVerifiedRequest)(nil),      // 90: tertulia.v1.SetVerifiedRequest
+	(*SetVerifiedResponse)(nil),     // 91: tertulia.v1.SetVerifiedResponse
+	(*MembersRequest)(nil),          // 92: tertulia.v1.MembersRequest
+	(*MembersResponse)(nil),         // 93: tertulia.v1.MembersResponse
+	(*RoomsRequest)(nil),            // 94: tertulia.v1.RoomsRequest
+	(*RoomsResponse)(nil),           // 95: tertulia.v1.RoomsResponse
+	(*RoomRequest)(nil),             // 96: tertulia.v1.RoomRequest
+	(*RoomResponse)(nil),            // 97: tertulia.v1.RoomResponse
+	(*CreateRoomRequest)(nil),       // 98: tertulia.v1.CreateRoomRequest
+	(*CreateRoomResponse)(nil),      // 99: tertulia.v1.CreateRoomResponse
+	(*JoinRoomRequest)(nil),         // 100: tertulia.v1.JoinRoomRequest
+	(*JoinRoomResponse)(nil),        // 101: tertulia.v1.JoinRoomResponse
+	(*LeaveRoomRequest)(nil),        // 102: tertulia.v1.LeaveRoomRequest
+	(*LeaveRoomResponse)(nil),       // 103: tertulia.v1.LeaveRoomResponse
+	(*RemoveMemberRequest)(nil),     // 104: tertulia.v1.RemoveMemberRequest
+	(*RemoveMemberResponse)(nil),    // 105: tertulia.v1.RemoveMemberResponse
+	(*PromoteMemberRequest)(nil),    // 106: tertulia.v1.PromoteMemberRequest
+	(*PromoteMemberResponse)(nil),   // 107: tertulia.v1.PromoteMemberResponse
+	(*DemoteMemberRequest)(nil),     // 108: tertulia.v1.DemoteMemberRequest
+	(*DemoteMemberResponse)(nil),    // 109: tertulia.v1.DemoteMemberResponse
+	(*AcceptNewcomerRequest)(nil),   // 110: tertulia.v1.AcceptNewcomerRequest
+	(*AcceptNewcomerResponse)(nil),  // 111: tertulia.v1.AcceptNewcomerResponse
+	(*RefuseNewcomerRequest)(nil),   // 112: tertulia.v1.RefuseNewcomerRequest
+	(*RefuseNewcomerResponse)(nil),  // 113: tertulia.v1.RefuseNewcomerResponse
+	(*SetRuleRequest)(nil),          // 114: tertulia.v1.SetRuleRequest
+	(*SetRuleResponse)(nil),         // 115: tertulia.v1.SetRuleResponse
+	(*SwitchRoomRequest)(nil),       // 116: tertulia.v1.SwitchRoomRequest
+	(*SwitchRoomResponse)(nil),      // 117: tertulia.v1.SwitchRoomResponse
+	(*RecoverRoomRequest)(nil),      // 118: tertulia.v1.RecoverRoomRequest
+	(*RecoverRoomResponse)(nil),     // 119: tertulia.v1.RecoverRoomResponse
+	(*InviteRequest)(nil),           // 120: tertulia.v1.InviteRequest
+	(*InviteResponse)(nil),          // 121: tertulia.v1.InviteResponse
+	(*OpenInvite)(nil),              // 122: tertulia.v1.OpenInvite
+	(*ListInvitesRequest)(nil),      // 123: tertulia.v1.ListInvitesRequest
+	(*ListInvitesResponse)(nil),     // 124: tertulia.v1.ListInvitesResponse
+	(*RevokeInviteRequest)(nil),     // 125: tertulia.v1.RevokeInviteRequest
+	(*RevokeInviteResponse)(nil),    // 126: tertulia.v1.RevokeInviteResponse
+	(*Device)(nil),                  // 127: tertulia.v1.Device
+	(*DevicesRequest)(nil),          // 128: tertulia.v1.DevicesRequest
+	(*DevicesResponse)(nil),         // 129: tertulia.v1.DevicesResponse
+	(*LinkCodeRequest)(nil),         // 130: tertulia.v1.LinkCodeRequest
+	(*LinkCodeResponse)(nil),        // 131: tertulia.v1.LinkCodeResponse
+	(*LinkDeviceRequest)(nil),       // 132: tertulia.v1.LinkDeviceRequest
+	(*LinkDeviceResponse)(nil),      // 133: tertulia.v1.LinkDeviceResponse
+	(*RemoveDeviceRequest)(nil),     // 134: tertulia.v1.RemoveDeviceRequest
+	(*RemoveDeviceResponse)(nil),    // 135: tertulia.v1.RemoveDeviceResponse
+	(*OpenGrant)(nil),               // 136: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),            // 137: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),           // 138: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),       // 139: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),      // 140: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),      // 141: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),     // 142: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),           // 143: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),          // 144: tertulia.v1.StatusResponse
+	(*Warning)(nil),                 // 145: tertulia.v1.Warning
+	(*ViewRequest)(nil),             // 146: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),            // 147: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),          // 148: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),         // 149: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),             // 150: tertulia.v1.PageRequest
+	(*PageResponse)(nil),            // 151: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),            // 152: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),           // 153: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),           // 154: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),          // 155: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),      // 156: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),     // 157: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),      // 158: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),     // 159: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),         // 160: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),        // 161: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),            // 162: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),         // 163: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),        // 164: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),           // 165: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),          // 166: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),           // 167: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),          // 168: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),           // 169: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),          // 170: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),           // 171: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),          // 172: tertulia.v1.BackupResponse
+	nil,                             // 173: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                             // 174: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                             // 175: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                             // 176: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
-	13,  // 0: tertulia.v1.Message.change:type_name -> tertulia.v1.Change
-	18,  // 1: tertulia.v1.Message.deleted_by:type_name -> tertulia.v1.Person
-	11,  // 2: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
+	25,  // 0: tertulia.v1.Message.change:type_name -> tertulia.v1.Change
+	30,  // 1: tertulia.v1.Message.deleted_by:type_name -> tertulia.v1.Person
+	23,  // 2: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	2,   // 3: tertulia.v1.Message.file:type_name -> tertulia.v1.File
-	18,  // 4: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
-	15,  // 5: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
-	1,   // 6: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
-	14,  // 7: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
-	19,  // 8: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
-	18,  // 9: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
-	20,  // 10: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
-	21,  // 11: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
-	17,  // 12: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
-	17,  // 13: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
-	18,  // 14: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	18,  // 15: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	18,  // 16: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	161, // 17: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	27,  // 18: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	22,  // 19: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	23,  // 20: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	162, // 21: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	31,  // 22: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	35,  // 23: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	32,  // 24: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 25: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	36,  // 26: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	38,  // 27: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	1,   // 28: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	39,  // 29: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	19,  // 30: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	1,   // 31: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 32: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	18,  // 33: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	48,  // 34: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	19,  // 35: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	1,   // 36: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 37: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	24,  // 38: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	52,  // 39: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	18,  // 40: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	12,  // 41: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	20,  // 42: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	65,  // 43: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	1,   // 44: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	18,  // 45: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	16,  // 46: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
-	24,  // 47: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	16,  // 48: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	16,  // 49: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	16,  // 50: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	16,  // 51: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	110, // 52: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	115, // 53: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	124, // 54: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	124, // 55: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	25,  // 56: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	28,  // 57: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	163, // 58: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	26,  // 59: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	133, // 60: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	16,  // 61: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	25,  // 62: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	150, // 63: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	18,  // 64: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	164, // 65: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	1,   // 66: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 67: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 68: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	16,  // 69: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	14,  // 70: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	29,  // 71: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	31,  // 72: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	33,  // 73: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	3,   // 74: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	5,   // 75: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	7,   // 76: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	9,   // 77: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	37,  // 78: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	41,  // 79: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	43,  // 80: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	45,  // 81: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	47,  // 82: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	50,  // 83: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	68,  // 84: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	80,  // 85: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	70,  // 86: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	78,  // 87: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	72,  // 88: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	74,  // 89: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	76,  // 90: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	82,  // 91: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	84,  // 92: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	86,  // 93: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	88,  // 94: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	90,  // 95: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	92,  // 96: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	94,  // 97: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	96,  // 98: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	98,  // 99: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	100, // 100: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	102, // 101: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	104, // 102: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	106, // 103: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	108, // 104: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	111, // 105: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	113, // 106: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	116, // 107: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	118, // 108: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	120, // 109: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	122, // 110: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	125, // 111: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	127, // 112: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	129, // 113: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	131, // 114: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	134, // 115: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	136, // 116: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	138, // 117: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	140, // 118: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	142, // 119: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	144, // 120: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	146, // 121: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	148, // 122: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	151, // 123: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	57,  // 124: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	53,  // 125: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	55,  // 126: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	59,  // 127: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	61,  // 128: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	63,  // 129: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	66,  // 130: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	159, // 131: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	153, // 132: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	155, // 133: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	157, // 134: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	30,  // 135: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	32,  // 136: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	34,  // 137: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	4,   // 138: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	6,   // 139: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	8,   // 140: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	10,  // 141: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	40,  // 142: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	42,  // 143: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	44,  // 144: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	46,  // 145: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	49,  // 146: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	51,  // 147: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	69,  // 148: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	81,  // 149: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	71,  // 150: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	79,  // 151: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	73,  // 152: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	75,  // 153: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	77,  // 154: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	83,  // 155: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	85,  // 156: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	87,  // 157: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	89,  // 158: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	91,  // 159: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	93,  // 160: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	95,  // 161: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	97,  // 162: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	99,  // 163: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	101, // 164: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	103, // 165: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	105, // 166: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	107, // 167: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	109, // 168: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	112, // 169: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	114, // 170: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	117, // 171: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	119, // 172: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	121, // 173: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	123, // 174: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	126, // 175: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	128, // 176: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	130, // 177: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	132, // 178: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	135, // 179: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	137, // 180: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	139, // 181: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	141, // 182: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	143, // 183: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	145, // 184: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	147, // 185: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	149, // 186: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	152, // 187: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	58,  // 188: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	54,  // 189: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	56,  // 190: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	60,  // 191: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	62,  // 192: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	64,  // 193: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	67,  // 194: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	160, // 195: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	154, // 196: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	156, // 197: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	158, // 198: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	135, // [135:199] is the sub-list for method output_type
-	71,  // [71:135] is the sub-list for method input_type
-	71,  // [71:71] is the sub-list for extension type_name
-	71,  // [71:71] is the sub-list for extension extendee
-	0,   // [0:71] is the sub-list for field type_name
+	13,  // 4: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
+	14,  // 5: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
+	15,  // 6: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
+	16,  // 7: tertulia.v1.ClearFilesResponse.cleared:type_name -> tertulia.v1.Cleared
+	15,  // 8: tertulia.v1.SetFileLimitsRequest.limits:type_name -> tertulia.v1.FileLimits
+	16,  // 9: tertulia.v1.SetFileLimitsResponse.cleared:type_name -> tertulia.v1.Cleared
+	30,  // 10: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
+	27,  // 11: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
+	1,   // 12: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
+	26,  // 13: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
+	31,  // 14: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
+	30,  // 15: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
+	32,  // 16: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
+	33,  // 17: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
+	29,  // 18: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
+	29,  // 19: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
+	30,  // 20: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
+	30,  // 21: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	30,  // 22: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	173, // 23: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	39,  // 24: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	34,  // 25: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	35,  // 26: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	174, // 27: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	43,  // 28: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	47,  // 29: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	44,  // 30: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 31: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	48,  // 32: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	50,  // 33: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	1,   // 34: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	51,  // 35: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	31,  // 36: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	1,   // 37: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 38: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	30,  // 39: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	60,  // 40: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	31,  // 41: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	1,   // 42: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 43: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	36,  // 44: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	64,  // 45: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	30,  // 46: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	24,  // 47: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	32,  // 48: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	77,  // 49: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	1,   // 50: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	30,  // 51: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	28,  // 52: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	36,  // 53: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	28,  // 54: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	28,  // 55: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 56: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 57: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	122, // 58: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	127, // 59: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	136, // 60: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	136, // 61: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	37,  // 62: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	40,  // 63: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	175, // 64: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	38,  // 65: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	145, // 66: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	28,  // 67: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	37,  // 68: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	162, // 69: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	30,  // 70: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	176, // 71: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	1,   // 72: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 73: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 74: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	28,  // 75: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	26,  // 76: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	41,  // 77: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	43,  // 78: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	45,  // 79: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	3,   // 80: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	5,   // 81: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	7,   // 82: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	21,  // 83: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	49,  // 84: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	53,  // 85: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	55,  // 86: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	57,  // 87: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	59,  // 88: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	62,  // 89: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	80,  // 90: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	92,  // 91: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	82,  // 92: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	90,  // 93: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	84,  // 94: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	86,  // 95: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	88,  // 96: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	94,  // 97: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	96,  // 98: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	98,  // 99: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	100, // 100: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	102, // 101: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	9,   // 102: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	11,  // 103: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	17,  // 104: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	19,  // 105: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	104, // 106: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	106, // 107: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	108, // 108: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	110, // 109: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	112, // 110: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	114, // 111: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	116, // 112: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	118, // 113: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	120, // 114: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	123, // 115: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	125, // 116: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	128, // 117: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	130, // 118: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	132, // 119: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	134, // 120: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	137, // 121: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	139, // 122: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	141, // 123: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	143, // 124: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	146, // 125: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	148, // 126: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	150, // 127: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	152, // 128: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	154, // 129: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	156, // 130: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	158, // 131: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	160, // 132: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	163, // 133: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	69,  // 134: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	65,  // 135: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	67,  // 136: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	71,  // 137: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	73,  // 138: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	75,  // 139: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	78,  // 140: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	171, // 141: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	165, // 142: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	167, // 143: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	169, // 144: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	42,  // 145: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	44,  // 146: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	46,  // 147: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	4,   // 148: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	6,   // 149: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	8,   // 150: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	22,  // 151: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	52,  // 152: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	54,  // 153: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	56,  // 154: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	58,  // 155: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	61,  // 156: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	63,  // 157: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	81,  // 158: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	93,  // 159: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	83,  // 160: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	91,  // 161: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	85,  // 162: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	87,  // 163: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	89,  // 164: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	95,  // 165: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	97,  // 166: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	99,  // 167: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	101, // 168: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	103, // 169: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	10,  // 170: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	12,  // 171: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	18,  // 172: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	20,  // 173: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	105, // 174: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	107, // 175: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	109, // 176: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	111, // 177: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	113, // 178: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	115, // 179: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	117, // 180: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	119, // 181: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	121, // 182: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	124, // 183: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	126, // 184: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	129, // 185: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	131, // 186: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	133, // 187: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	135, // 188: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	138, // 189: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	140, // 190: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	142, // 191: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	144, // 192: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	147, // 193: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	149, // 194: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	151, // 195: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	153, // 196: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	155, // 197: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	157, // 198: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	159, // 199: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	161, // 200: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	164, // 201: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	70,  // 202: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	66,  // 203: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	68,  // 204: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	72,  // 205: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	74,  // 206: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	76,  // 207: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	79,  // 208: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	172, // 209: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	166, // 210: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	168, // 211: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	170, // 212: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	145, // [145:213] is the sub-list for method output_type
+	77,  // [77:145] is the sub-list for method input_type
+	77,  // [77:77] is the sub-list for extension type_name
+	77,  // [77:77] is the sub-list for extension extendee
+	0,   // [0:77] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -11039,8 +11782,8 @@ func file_tertulia_v1_tertulia_proto_init() {
 	if File_tertulia_v1_tertulia_proto != nil {
 		return
 	}
-	file_tertulia_v1_tertulia_proto_msgTypes[37].OneofWrappers = []any{}
-	file_tertulia_v1_tertulia_proto_msgTypes[40].OneofWrappers = []any{
+	file_tertulia_v1_tertulia_proto_msgTypes[49].OneofWrappers = []any{}
+	file_tertulia_v1_tertulia_proto_msgTypes[52].OneofWrappers = []any{
 		(*MessagesResponse_Attached)(nil),
 		(*MessagesResponse_Message)(nil),
 		(*MessagesResponse_CaughtUp)(nil),
@@ -11052,7 +11795,7 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   165,
+			NumMessages:   177,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -98,6 +98,15 @@ const (
 	ChatServiceJoinRoomProcedure = "/tertulia.v1.ChatService/JoinRoom"
 	// ChatServiceLeaveRoomProcedure is the fully-qualified name of the ChatService's LeaveRoom RPC.
 	ChatServiceLeaveRoomProcedure = "/tertulia.v1.ChatService/LeaveRoom"
+	// ChatServiceDeleteRoomProcedure is the fully-qualified name of the ChatService's DeleteRoom RPC.
+	ChatServiceDeleteRoomProcedure = "/tertulia.v1.ChatService/DeleteRoom"
+	// ChatServiceSpaceProcedure is the fully-qualified name of the ChatService's Space RPC.
+	ChatServiceSpaceProcedure = "/tertulia.v1.ChatService/Space"
+	// ChatServiceClearFilesProcedure is the fully-qualified name of the ChatService's ClearFiles RPC.
+	ChatServiceClearFilesProcedure = "/tertulia.v1.ChatService/ClearFiles"
+	// ChatServiceSetFileLimitsProcedure is the fully-qualified name of the ChatService's SetFileLimits
+	// RPC.
+	ChatServiceSetFileLimitsProcedure = "/tertulia.v1.ChatService/SetFileLimits"
 	// ChatServiceRemoveMemberProcedure is the fully-qualified name of the ChatService's RemoveMember
 	// RPC.
 	ChatServiceRemoveMemberProcedure = "/tertulia.v1.ChatService/RemoveMember"
@@ -250,6 +259,14 @@ type ChatServiceClient interface {
 	// JoinRoom takes an invite. The room is listed at once, in state "joining".
 	JoinRoom(context.Context, *connect.Request[v1.JoinRoomRequest]) (*connect.Response[v1.JoinRoomResponse], error)
 	LeaveRoom(context.Context, *connect.Request[v1.LeaveRoomRequest]) (*connect.Response[v1.LeaveRoomResponse], error)
+	// DeleteRoom takes a room that the node has left off its disk, with its files.
+	DeleteRoom(context.Context, *connect.Request[v1.DeleteRoomRequest]) (*connect.Response[v1.DeleteRoomResponse], error)
+	// Space tells what takes the node's disk.
+	Space(context.Context, *connect.Request[v1.SpaceRequest]) (*connect.Response[v1.SpaceResponse], error)
+	// ClearFiles takes files off the disk. They can be fetched again.
+	ClearFiles(context.Context, *connect.Request[v1.ClearFilesRequest]) (*connect.Response[v1.ClearFilesResponse], error)
+	// SetFileLimits says when the node clears files by itself, and applies that at once.
+	SetFileLimits(context.Context, *connect.Request[v1.SetFileLimitsRequest]) (*connect.Response[v1.SetFileLimitsResponse], error)
 	// RemoveMember ends a device's membership and gives the others a new room key.
 	RemoveMember(context.Context, *connect.Request[v1.RemoveMemberRequest]) (*connect.Response[v1.RemoveMemberResponse], error)
 	// PromoteMember makes a member an administrator, who may do all that the creator may.
@@ -498,6 +515,30 @@ func NewChatServiceClient(httpClient connect.HTTPClient, baseURL string, opts ..
 			httpClient,
 			baseURL+ChatServiceLeaveRoomProcedure,
 			connect.WithSchema(chatServiceMethods.ByName("LeaveRoom")),
+			connect.WithClientOptions(opts...),
+		),
+		deleteRoom: connect.NewClient[v1.DeleteRoomRequest, v1.DeleteRoomResponse](
+			httpClient,
+			baseURL+ChatServiceDeleteRoomProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("DeleteRoom")),
+			connect.WithClientOptions(opts...),
+		),
+		space: connect.NewClient[v1.SpaceRequest, v1.SpaceResponse](
+			httpClient,
+			baseURL+ChatServiceSpaceProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("Space")),
+			connect.WithClientOptions(opts...),
+		),
+		clearFiles: connect.NewClient[v1.ClearFilesRequest, v1.ClearFilesResponse](
+			httpClient,
+			baseURL+ChatServiceClearFilesProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("ClearFiles")),
+			connect.WithClientOptions(opts...),
+		),
+		setFileLimits: connect.NewClient[v1.SetFileLimitsRequest, v1.SetFileLimitsResponse](
+			httpClient,
+			baseURL+ChatServiceSetFileLimitsProcedure,
+			connect.WithSchema(chatServiceMethods.ByName("SetFileLimits")),
 			connect.WithClientOptions(opts...),
 		),
 		removeMember: connect.NewClient[v1.RemoveMemberRequest, v1.RemoveMemberResponse](
@@ -764,6 +805,10 @@ type chatServiceClient struct {
 	createRoom      *connect.Client[v1.CreateRoomRequest, v1.CreateRoomResponse]
 	joinRoom        *connect.Client[v1.JoinRoomRequest, v1.JoinRoomResponse]
 	leaveRoom       *connect.Client[v1.LeaveRoomRequest, v1.LeaveRoomResponse]
+	deleteRoom      *connect.Client[v1.DeleteRoomRequest, v1.DeleteRoomResponse]
+	space           *connect.Client[v1.SpaceRequest, v1.SpaceResponse]
+	clearFiles      *connect.Client[v1.ClearFilesRequest, v1.ClearFilesResponse]
+	setFileLimits   *connect.Client[v1.SetFileLimitsRequest, v1.SetFileLimitsResponse]
 	removeMember    *connect.Client[v1.RemoveMemberRequest, v1.RemoveMemberResponse]
 	promoteMember   *connect.Client[v1.PromoteMemberRequest, v1.PromoteMemberResponse]
 	demoteMember    *connect.Client[v1.DemoteMemberRequest, v1.DemoteMemberResponse]
@@ -928,6 +973,26 @@ func (c *chatServiceClient) JoinRoom(ctx context.Context, req *connect.Request[v
 // LeaveRoom calls tertulia.v1.ChatService.LeaveRoom.
 func (c *chatServiceClient) LeaveRoom(ctx context.Context, req *connect.Request[v1.LeaveRoomRequest]) (*connect.Response[v1.LeaveRoomResponse], error) {
 	return c.leaveRoom.CallUnary(ctx, req)
+}
+
+// DeleteRoom calls tertulia.v1.ChatService.DeleteRoom.
+func (c *chatServiceClient) DeleteRoom(ctx context.Context, req *connect.Request[v1.DeleteRoomRequest]) (*connect.Response[v1.DeleteRoomResponse], error) {
+	return c.deleteRoom.CallUnary(ctx, req)
+}
+
+// Space calls tertulia.v1.ChatService.Space.
+func (c *chatServiceClient) Space(ctx context.Context, req *connect.Request[v1.SpaceRequest]) (*connect.Response[v1.SpaceResponse], error) {
+	return c.space.CallUnary(ctx, req)
+}
+
+// ClearFiles calls tertulia.v1.ChatService.ClearFiles.
+func (c *chatServiceClient) ClearFiles(ctx context.Context, req *connect.Request[v1.ClearFilesRequest]) (*connect.Response[v1.ClearFilesResponse], error) {
+	return c.clearFiles.CallUnary(ctx, req)
+}
+
+// SetFileLimits calls tertulia.v1.ChatService.SetFileLimits.
+func (c *chatServiceClient) SetFileLimits(ctx context.Context, req *connect.Request[v1.SetFileLimitsRequest]) (*connect.Response[v1.SetFileLimitsResponse], error) {
+	return c.setFileLimits.CallUnary(ctx, req)
 }
 
 // RemoveMember calls tertulia.v1.ChatService.RemoveMember.
@@ -1189,6 +1254,14 @@ type ChatServiceHandler interface {
 	// JoinRoom takes an invite. The room is listed at once, in state "joining".
 	JoinRoom(context.Context, *connect.Request[v1.JoinRoomRequest]) (*connect.Response[v1.JoinRoomResponse], error)
 	LeaveRoom(context.Context, *connect.Request[v1.LeaveRoomRequest]) (*connect.Response[v1.LeaveRoomResponse], error)
+	// DeleteRoom takes a room that the node has left off its disk, with its files.
+	DeleteRoom(context.Context, *connect.Request[v1.DeleteRoomRequest]) (*connect.Response[v1.DeleteRoomResponse], error)
+	// Space tells what takes the node's disk.
+	Space(context.Context, *connect.Request[v1.SpaceRequest]) (*connect.Response[v1.SpaceResponse], error)
+	// ClearFiles takes files off the disk. They can be fetched again.
+	ClearFiles(context.Context, *connect.Request[v1.ClearFilesRequest]) (*connect.Response[v1.ClearFilesResponse], error)
+	// SetFileLimits says when the node clears files by itself, and applies that at once.
+	SetFileLimits(context.Context, *connect.Request[v1.SetFileLimitsRequest]) (*connect.Response[v1.SetFileLimitsResponse], error)
 	// RemoveMember ends a device's membership and gives the others a new room key.
 	RemoveMember(context.Context, *connect.Request[v1.RemoveMemberRequest]) (*connect.Response[v1.RemoveMemberResponse], error)
 	// PromoteMember makes a member an administrator, who may do all that the creator may.
@@ -1433,6 +1506,30 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 		ChatServiceLeaveRoomProcedure,
 		svc.LeaveRoom,
 		connect.WithSchema(chatServiceMethods.ByName("LeaveRoom")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceDeleteRoomHandler := connect.NewUnaryHandler(
+		ChatServiceDeleteRoomProcedure,
+		svc.DeleteRoom,
+		connect.WithSchema(chatServiceMethods.ByName("DeleteRoom")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceSpaceHandler := connect.NewUnaryHandler(
+		ChatServiceSpaceProcedure,
+		svc.Space,
+		connect.WithSchema(chatServiceMethods.ByName("Space")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceClearFilesHandler := connect.NewUnaryHandler(
+		ChatServiceClearFilesProcedure,
+		svc.ClearFiles,
+		connect.WithSchema(chatServiceMethods.ByName("ClearFiles")),
+		connect.WithHandlerOptions(opts...),
+	)
+	chatServiceSetFileLimitsHandler := connect.NewUnaryHandler(
+		ChatServiceSetFileLimitsProcedure,
+		svc.SetFileLimits,
+		connect.WithSchema(chatServiceMethods.ByName("SetFileLimits")),
 		connect.WithHandlerOptions(opts...),
 	)
 	chatServiceRemoveMemberHandler := connect.NewUnaryHandler(
@@ -1721,6 +1818,14 @@ func NewChatServiceHandler(svc ChatServiceHandler, opts ...connect.HandlerOption
 			chatServiceJoinRoomHandler.ServeHTTP(w, r)
 		case ChatServiceLeaveRoomProcedure:
 			chatServiceLeaveRoomHandler.ServeHTTP(w, r)
+		case ChatServiceDeleteRoomProcedure:
+			chatServiceDeleteRoomHandler.ServeHTTP(w, r)
+		case ChatServiceSpaceProcedure:
+			chatServiceSpaceHandler.ServeHTTP(w, r)
+		case ChatServiceClearFilesProcedure:
+			chatServiceClearFilesHandler.ServeHTTP(w, r)
+		case ChatServiceSetFileLimitsProcedure:
+			chatServiceSetFileLimitsHandler.ServeHTTP(w, r)
 		case ChatServiceRemoveMemberProcedure:
 			chatServiceRemoveMemberHandler.ServeHTTP(w, r)
 		case ChatServicePromoteMemberProcedure:
@@ -1906,6 +2011,22 @@ func (UnimplementedChatServiceHandler) JoinRoom(context.Context, *connect.Reques
 
 func (UnimplementedChatServiceHandler) LeaveRoom(context.Context, *connect.Request[v1.LeaveRoomRequest]) (*connect.Response[v1.LeaveRoomResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.LeaveRoom is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) DeleteRoom(context.Context, *connect.Request[v1.DeleteRoomRequest]) (*connect.Response[v1.DeleteRoomResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.DeleteRoom is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) Space(context.Context, *connect.Request[v1.SpaceRequest]) (*connect.Response[v1.SpaceResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.Space is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) ClearFiles(context.Context, *connect.Request[v1.ClearFilesRequest]) (*connect.Response[v1.ClearFilesResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.ClearFiles is not implemented"))
+}
+
+func (UnimplementedChatServiceHandler) SetFileLimits(context.Context, *connect.Request[v1.SetFileLimitsRequest]) (*connect.Response[v1.SetFileLimitsResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.SetFileLimits is not implemented"))
 }
 
 func (UnimplementedChatServiceHandler) RemoveMember(context.Context, *connect.Request[v1.RemoveMemberRequest]) (*connect.Response[v1.RemoveMemberResponse], error) {

@@ -1,0 +1,72 @@
+// Package folder saves the files of a room in a folder beside its export.
+package folder
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// Node has the messages and their files.
+type Node interface {
+	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
+	ReadFile(ctx context.Context, room, id string, w io.Writer) error
+}
+
+// Beside returns the folder that belongs to an export.
+func Beside(export string) string { return strings.TrimSuffix(export, filepath.Ext(export)) + "_files" }
+
+// Name returns what the file of a message is called in the folder: the id of the message, then its own name.
+func Name(m *chat.Message) string {
+	return strings.NewReplacer("/", "-", `\`, "-").Replace(m.ID + "_" + m.File.Name)
+}
+
+// Save writes the files of a room's final messages into dir, with tentative those of all messages. It makes dir when it
+// needs it. It fetches nothing: missing counts the files that the node does not have.
+func Save(ctx context.Context, n Node, room string, tentative bool, dir string) (saved, missing int, err error) {
+	q := chat.PageQuery{Room: room, After: chat.BeforeAll, Limit: chat.MaxPage}
+	for {
+		page, err := n.Page(ctx, q)
+		if err != nil {
+			return saved, missing, err
+		}
+		for i := range page.Messages {
+			m := &page.Messages[i]
+			q.After = m.Position
+			switch {
+			case m.File == nil || m.State != chat.Final && !tentative:
+			case m.File.State != chat.FileHere:
+				missing++
+			default:
+				if err := save(ctx, n, m, dir); err != nil {
+					return saved, missing, err
+				}
+				saved++
+			}
+		}
+		if !page.Newer || len(page.Messages) == 0 {
+			return saved, missing, nil
+		}
+	}
+}
+
+// save writes one file, which gets its name when it is whole.
+func save(ctx context.Context, n Node, m *chat.Message, dir string) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	f, err := os.CreateTemp(dir, ".tertulia-*")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(f.Name()) // if it is still there
+	if err := errors.Join(n.ReadFile(ctx, m.RoomID, m.ID, f), f.Sync(), f.Close()); err != nil {
+		return err
+	}
+	return os.Rename(f.Name(), filepath.Join(dir, Name(m)))
+}

@@ -1,0 +1,178 @@
+package node
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage/files"
+)
+
+// Files are cleared by hand, or by limits. There is no server, so a file only goes after a member has said that it
+// has all of it.
+
+const (
+	copyWait   = 5 * time.Second  // for a member to say whether it has a file
+	clearPause = 10 * time.Minute // for which a file stays after its use, and between two looks at the limits
+)
+
+// ClearFiles takes files off the disk. They can be fetched again, and do not come by themselves.
+func (n *Node) ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error) {
+	r, err := n.find(ctx, what.Room)
+	if err != nil {
+		return chat.Cleared{}, err
+	}
+	kept, err := n.cabinet.kept(ctx, r)
+	if err != nil {
+		return chat.Cleared{}, err
+	}
+	if what.Message != "" {
+		_, row, err := n.fileIn(ctx, what.Room, what.Message)
+		if err != nil {
+			return chat.Cleared{}, err
+		}
+		kept = slices.DeleteFunc(kept, func(f keptFile) bool { return f.id != files.ID(row.Line.File.ID) })
+	}
+	s := sweep{cabinet: n.cabinet, force: what.Force}
+	for _, f := range kept {
+		if err = s.clear(ctx, f); err != nil {
+			break
+		}
+	}
+	return s.Cleared, err
+}
+
+// SetFileLimits says when files are cleared from now on, and clears those that are over the limits.
+func (n *Node) SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error) {
+	if l.Days < 0 || l.Bytes < 0 {
+		return chat.Cleared{}, chat.Errorf(chat.CodeInvalid, "A limit is a number of days or bytes, or 0 for none.")
+	}
+	b, err := json.Marshal(l)
+	if err == nil {
+		err = n.store.Put(ctx, settingLimits, b)
+	}
+	if err != nil {
+		return chat.Cleared{}, err
+	}
+	return n.cabinet.applyLimits(ctx, 0)
+}
+
+func (c *cabinet) limits(ctx context.Context) (l chat.FileLimits, err error) {
+	b, err := c.n.store.Get(ctx, settingLimits)
+	if b != nil {
+		err = json.Unmarshal(b, &l)
+	}
+	return l, err
+}
+
+// keepLimits applies the limits once a day, and a while after a file or a member has come.
+func (c *cabinet) keepLimits(ctx context.Context) error {
+	for {
+		select {
+		case <-c.changed:
+		case <-time.After(day):
+		case <-ctx.Done():
+		}
+		select {
+		case <-time.After(clearPause):
+		case <-ctx.Done():
+			return nil
+		}
+		if _, err := c.applyLimits(ctx, clearPause); err != nil && ctx.Err() == nil {
+			c.n.log.Warn("could not clear files", "err", err)
+		}
+	}
+}
+
+func (c *cabinet) lookAtLimits() {
+	select {
+	case c.changed <- struct{}{}:
+	default: // they are looked at soon
+	}
+}
+
+// applyLimits clears the files that are over the limits, unless they were used within grace. Those that this device
+// has sent stay: else a member that lies could make everybody clear a file.
+func (c *cabinet) applyLimits(ctx context.Context, grace time.Duration) (chat.Cleared, error) {
+	l, err := c.limits(ctx)
+	if err != nil || l == (chat.FileLimits{}) {
+		return chat.Cleared{}, err
+	}
+	var all []keptFile
+	var total int64
+	own := make(map[files.ID]bool)
+	for _, r := range c.n.all() {
+		kept, err := c.kept(ctx, r)
+		if err != nil {
+			return chat.Cleared{}, err
+		}
+		for _, f := range kept {
+			if _, seen := own[f.id]; !seen {
+				all, total = append(all, f), total+f.size
+			}
+			own[f.id] = own[f.id] || f.message.Origin.Device == c.n.id.origin.Device
+		}
+	}
+	slices.SortFunc(all, func(a, b keptFile) int { return a.used.Compare(b.used) })
+	s := sweep{cabinet: c}
+	for _, f := range all {
+		unused := time.Since(f.used)
+		over := l.Days > 0 && int(unused/day) >= l.Days || l.Bytes > 0 && total-s.Bytes > l.Bytes
+		if over && unused >= grace && !own[f.id] && err == nil {
+			err = s.clear(ctx, f)
+		}
+	}
+	return s.Cleared, err
+}
+
+// sweep clears files one after the other.
+type sweep struct {
+	*cabinet
+	chat.Cleared
+	force  bool
+	silent []ordering.DeviceKey // members that did not answer are not asked again
+}
+
+// clear clears a file if a member has it. Meanwhile this node tells nobody that it has the file, so two members that
+// clear at once do not rely on each other.
+func (s *sweep) clear(ctx context.Context, f keptFile) error {
+	if _, busy := s.clearing.LoadOrStore(f.id, true); busy {
+		return nil
+	}
+	defer s.clearing.Delete(f.id)
+	has := func(d ordering.DeviceKey) bool { return s.hasWhole(ctx, d, f) }
+	if !s.force && !slices.ContainsFunc(f.room.view.Load().connected, has) {
+		s.Kept++
+		return ctx.Err()
+	}
+	s.Files++
+	s.Bytes += f.size
+	return s.decline(f.room.shared, f.id)
+}
+
+// hasWhole asks a member whether it has all of a file.
+func (s *sweep) hasWhole(ctx context.Context, d ordering.DeviceKey, f keptFile) (has bool) {
+	if slices.Contains(s.silent, d) {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, copyWait)
+	defer cancel()
+	err := s.n.net.File(ctx, d, wire.FileRequest{Room: f.room.id, File: ordering.Hash(f.id), First: wire.IfWhole}, func(_ int, hashes []byte) error {
+		has = files.IDOf(hashes) == f.id
+		return nil
+	})
+	if err != nil {
+		s.silent = append(s.silent, d)
+	}
+	return has
+}
+
+// keeps reports whether others can rely on this node for a file.
+func (c *cabinet) keeps(id files.ID) bool {
+	_, going := c.clearing.Load(id)
+	return !going && c.store.Has(id)
+}

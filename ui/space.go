@@ -1,0 +1,158 @@
+package ui
+
+import (
+	"cmp"
+	"context"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+)
+
+const sizeSpace = 480 // points that the page is wide
+
+// spacePage shows what takes the disk, and clears it.
+type spacePage struct {
+	*dialogs
+	sheet  *sheet
+	total  *widget.RichText
+	list   *fyne.Container
+	limits chat.FileLimits
+}
+
+func (d *dialogs) showSpace() {
+	fetch(d.loop, d.loop.node.Space, func(s chat.Space, err error) {
+		if err != nil {
+			d.notice.fail(err)
+			return
+		}
+		p := &spacePage{dialogs: d, total: paragraph("", theme.SizeNameText, theme.ColorNameForeground, true), list: column(2), limits: s.Limits}
+		p.sheet = newSheet(d.win, tr(textSpace), tr(textClose), "", column(4, p.total, p.limitsForm(), p.list), nil)
+		p.sheet.widen(sizeSpace)
+		p.fill(s)
+		p.sheet.show()
+	})
+}
+
+func (p *spacePage) limitsForm() fyne.CanvasObject {
+	var days, bytes *dropdown
+	save := func() {
+		days.Disable() // one change at a time, so that the last one stays
+		bytes.Disable()
+		l := p.limits
+		fetch(p.loop, func(ctx context.Context) (chat.Cleared, error) { return p.loop.node.SetFileLimits(ctx, l) }, func(_ chat.Cleared, err error) {
+			days.Enable()
+			bytes.Enable()
+			p.reload(err)
+		})
+	}
+	days = selection(keepTimes(p.limits.Days), p.limits.Days, keepName, func(n int) {
+		p.limits.Days = n
+		save()
+	})
+	bytes = selection(including(p.limits.Bytes, 0, 50e9, 20e9, 5e9, 1e9, 200e6), p.limits.Bytes, limitName, func(n int64) {
+		p.limits.Bytes = n
+		save()
+	})
+	return column(2, setting(tr(textSpaceDays), days), setting(tr(textSpaceBytes), bytes), small(tr(textSpaceAbout)))
+}
+
+func limitName(bytes int64) string {
+	if bytes == 0 {
+		return tr(textSpaceNoLimit)
+	}
+	return textOfFileSize(bytes)
+}
+
+func (p *spacePage) fill(s chat.Space) {
+	setParagraph(p.total, tr(textSpaceUsed, args{"Used": textOfFileSize(s.Used), "Free": textOfFileSize(s.Free)}))
+	p.list.Objects = nil
+	p.addHeading(textRooms, len(s.Rooms))
+	for _, r := range s.Rooms {
+		words := cardWords{who: r.ID, title: visibleLine(r.Name), below: tr(textSpaceRoom, args{"Files": textOfFileSize(r.Files), "Messages": textOfFileSize(r.Messages)})}
+		b := p.clearButton(chat.Clearing{Room: r.ID})
+		enable(b, r.Files > 0)
+		if r.Left {
+			words.note, b = tr(textSpaceLeft), newButton(tr(textDelete), nil, func() { p.askDeleteRoom(r) })
+		}
+		p.addRow(words, b)
+	}
+	p.addHeading(textSpaceLargest, len(s.Largest))
+	for _, f := range s.Largest {
+		p.addRow(cardWords{who: f.RoomID, title: visibleLine(f.Name), below: textOfFileSize(f.Size) + " · " + visibleLine(f.Room)},
+			p.clearButton(chat.Clearing{Room: f.RoomID, Message: f.Message}))
+	}
+	p.list.Refresh()
+	p.sheet.fit()
+}
+
+func (p *spacePage) addHeading(text string, rows int) {
+	if rows > 0 {
+		p.list.Add(paragraph(tr(text), theme.SizeNameCaptionText, theme.ColorNameForeground, true))
+	}
+}
+
+func (p *spacePage) addRow(words cardWords, b *button) {
+	p.list.Add(padded(0, 0, 8, 8, container.NewBorder(nil, nil, nil, container.NewCenter(b), newCard(words))))
+}
+
+// reload shows the disk as it is after a change, which may have failed.
+func (p *spacePage) reload(failed error) {
+	fetch(p.loop, p.loop.node.Space, func(s chat.Space, err error) {
+		if err == nil {
+			p.fill(s)
+		}
+		if err = cmp.Or(failed, err); err != nil {
+			p.sheet.fail(err)
+		}
+	})
+}
+
+func (p *spacePage) clearButton(what chat.Clearing) (b *button) {
+	b = newButton(tr(textSpaceClear), nil, func() {
+		b.Disable()
+		p.sheet.canvas.Focus(p.sheet.dismiss) // the row is about to go
+		p.clear(what)
+	})
+	return b
+}
+
+// clear clears the files that others have, and asks about the rest.
+func (p *spacePage) clear(what chat.Clearing) {
+	fetch(p.loop, func(ctx context.Context) (chat.Cleared, error) { return p.loop.node.ClearFiles(ctx, what) }, func(c chat.Cleared, err error) {
+		p.reload(err)
+		if c.Kept > 0 {
+			what.Force = true
+			p.askOnlyCopy(tr(textSpaceKept, args{"Count": count(uint64(c.Kept))}), func() { p.clear(what) })
+		}
+	})
+}
+
+func (p *spacePage) askDeleteRoom(r chat.RoomSpace) {
+	p.sheet.canvas.Focus(p.sheet.dismiss)
+	p.askSure(tr(textDeleteRoom), tr(textDeleteRoomSure, args{"Room": visibleLine(r.Name)}), tr(textDelete), func(s *sheet) {
+		s.hide()
+		p.deleteRoom(r.ID, false, p.reload)
+	})
+}
+
+// deleteRoom deletes a room that was left. It asks again if some of it may be nowhere else.
+func (d *dialogs) deleteRoom(room string, force bool, done func(error)) {
+	d.loop.act(func(ctx context.Context) error { return d.loop.node.DeleteRoom(ctx, room, force) }, func(err error) {
+		if chat.CodeOf(err) == chat.CodeConflict {
+			d.askOnlyCopy(tr(textSpaceUntold), func() { d.deleteRoom(room, true, done) })
+			return
+		}
+		done(err)
+	})
+}
+
+func (d *dialogs) askOnlyCopy(words string, anyway func()) {
+	d.askSure(tr(textSpaceOnly), words, tr(textSpaceAnyway), func(s *sheet) {
+		s.hide()
+		anyway()
+	})
+}
