@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -34,6 +35,12 @@ func (b *blocks) has(p ordering.PersonKey) bool {
 	b.mu.RLock()
 	defer b.mu.RUnlock()
 	return b.names[p] != ""
+}
+
+func (b *blocks) all() map[ordering.PersonKey]string {
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	return maps.Clone(b.names)
 }
 
 // hides is has for a call: guests read everybody.

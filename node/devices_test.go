@@ -88,10 +88,11 @@ func TestWhatIsChosenOnOneDeviceReachesOneThatWasOff(t *testing.T) {
 	laptop.succeeds(laptop.SetUsername(ctx, "Anna"))
 	laptop.succeeds(laptop.SetVerified(ctx, lobby, "Bob", true))
 	laptop.succeeds(laptop.SetRoomSettings(ctx, lobby, chat.RoomSettings{Notify: chat.NotifyNone}))
+	laptop.succeeds(laptop.SetBlocked(ctx, lobby, "Bob", true))
 	desk = desk.again()
 	desk.until("it is like the laptop", func() bool {
 		return desk.isInside("new") && !desk.isInside("old") && desk.chosen() == "Anna" && len(desk.allVerified()) == 1 &&
-			desk.state(lobby).Settings.Notify == chat.NotifyNone
+			desk.state(lobby).Settings.Notify == chat.NotifyNone && len(desk.blocks.all()) == 1
 	})
 	bob.until("she has her new name", func() bool { return bob.inner().view.Load().titleOf(desk.device()) == "Anna" })
 }
@@ -163,4 +164,21 @@ func TestALinkCodeLinksOneEmptyDeviceThatCanBeRemoved(t *testing.T) {
 	ana.devices.code.expires = time.Now()
 	ana.devices.mu.Unlock()
 	wantCode(t, second.LinkDevice(ctx, code), chat.CodeExpired)
+}
+
+func TestARemovedDeviceGetsNoDirectMessagesThroughAnotherRoom(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	laptop := desk.linkNew("laptop")
+	desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
+	laptop.until("it knows", func() bool { return len(laptop.devices.book()) == 0 })
+	bob.create("trap")
+	laptop.join(bob.invite(chat.InviteOptions{Room: "trap"}))
+	ana, _ := desk.profile()
+	bob.until("he knows of both", func() bool {
+		return bob.inner().view.Load().expelled(laptop.device()) && bob.all()[1].view.Load().authors.atHome(laptop.device(), ana.person)
+	})
+	if homes := bob.homesOf(ana.person); len(homes) != 1 {
+		t.Errorf("a request for Ana goes to %d devices", len(homes))
+	}
 }

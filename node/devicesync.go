@@ -25,6 +25,7 @@ const (
 	choiceRoom     = "room"     // chosen while the person is in it
 	choiceNotify   = "notify"   // a room's chat.Notify
 	choiceVerified = "verified" // chosen while a person is verified
+	choiceBlocked  = "blocked"  // the name of a person who is blocked
 
 	chosen = "yes" // else ""
 )
@@ -73,19 +74,24 @@ func (ds *devices) observe(b devicebook.Book, now time.Time) {
 			b.Observe(choiceOf(choiceNotify, r.id), string(v.room.Settings.Notify), now)
 		}
 	}
-	observePeople(b, choiceVerified, ds.n.allVerified(), now)
+	verified := make(map[ordering.PersonKey]string)
+	for _, p := range ds.n.allVerified() {
+		verified[p] = chosen
+	}
+	observePeople(b, choiceVerified, verified, now)
+	observePeople(b, choiceBlocked, ds.n.blocks.all(), now)
 }
 
 // observePeople notes that a choice holds for some people, and for no others.
-func observePeople(b devicebook.Book, kind string, people []ordering.PersonKey, now time.Time) {
+func observePeople(b devicebook.Book, kind string, people map[ordering.PersonKey]string, now time.Time) {
 	values := make(map[string]string)
 	for key := range b {
 		if strings.HasPrefix(key, kind+"/") {
 			values[key] = ""
 		}
 	}
-	for _, p := range people {
-		values[choiceOf(kind, p)] = chosen
+	for p, value := range people {
+		values[choiceOf(kind, p)] = value
 	}
 	for key, value := range values {
 		b.Observe(key, value, now)
@@ -133,6 +139,8 @@ func (ds *devices) apply(ctx context.Context, key, value string) (done bool, err
 		return true, n.SetUsername(ctx, value)
 	case kind == choiceVerified:
 		return true, n.markVerified(ctx, id, value == chosen)
+	case kind == choiceBlocked:
+		return true, n.block(ctx, id, shownName(value, ""))
 	case kind == choiceNotify && inside:
 		s := r.view.Load().room.Settings
 		s.Notify = chat.Notify(value)

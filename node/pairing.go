@@ -69,6 +69,13 @@ func (g *registry) homesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
 			}
 		}
 	}
+	for _, r := range g.all() {
+		for _, m := range r.view.Load().members {
+			if m.Unlinked { // a thief may have it, and be in other rooms
+				delete(homes, m.Device)
+			}
+		}
+	}
 	return homes
 }
 

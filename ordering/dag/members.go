@@ -14,6 +14,8 @@ type Member struct {
 	Admin   int  // 1 for the eldest administrator, 2 for the next; 0 for other members
 	Former  bool // it has left or was removed
 	Removed bool // only an administrator can readmit it
+	// Unlinked: it was Removed by another device of its person.
+	Unlinked bool
 	// LetIn is the administrator that let it in, by the rule Ask; zero if the room had no such rule.
 	LetIn ordering.DeviceKey
 }

@@ -350,7 +350,8 @@ func (m *membership) known() []Member {
 			list[i].LetIn = f.author
 		}
 		if list[i].Former {
-			_, list[i].Removed = m.removals(m.all, f.device)
+			removals, out := m.removals(m.all, f.device)
+			list[i].Removed, list[i].Unlinked = out, out && m.list[removals[len(removals)-1]].agreed
 		}
 	}
 	for i, d := range m.admins(m.all) {
