@@ -152,11 +152,17 @@ func lineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 // quiet reports whether nobody here waits to read an entry: it is no message, it is of the history before
 // this node joined, or this node's person wrote it, or somebody who is blocked.
 func (ls *lines) quiet(e *ordering.Entry) bool {
-	if e.Kind.Known() && !e.Kind.Said() || !ls.restored && e.Seq <= ls.meta.Target[e.Origin] {
+	if e.Kind.Known() && !e.Kind.Said() || ls.isHistory(e) {
 		return true
 	}
 	own, ok := ls.resident()
 	return e.Client != nil && (ok && e.Client.Key == own.person || ls.n.blocks.has(e.Client.Key))
+}
+
+// isHistory reports whether an entry was there when this node was let into a group. In a direct conversation,
+// it would be meant for the person here.
+func (ls *lines) isHistory(e *ordering.Entry) bool {
+	return e.Seq <= ls.meta.Target[e.Origin] && !ls.restored && ls.pair == ordering.Pair{}
 }
 
 // addKey takes a room key that is on disk and opens what it sealed.

@@ -78,7 +78,7 @@ type corrected struct {
 // messageFor returns the message that is listed in the place of a hit, if any.
 func (s *sieve) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Message, ok bool) {
 	i := slices.IndexFunc(s.rooms, func(r *room) bool { return r.id == hit.Room })
-	if i < 0 {
+	if i < 0 { // as a private room, for a guest
 		return m, false
 	}
 	if hit.Kind != ordering.LineEdited || hit.Line.ReplyTo == nil {
@@ -108,8 +108,10 @@ func (s *sieve) read(ctx context.Context, of messageIn) *corrected {
 	return &corrected{now, isFindable(&now) && search.Matches(s.query, &now) && !search.Matches(s.query, &first)}
 }
 
-// isFindable reports whether a person said m, and something of it can still be read.
-func isFindable(m *chat.Message) bool { return m.Kind.Said() && (m.Text != "" || m.File != nil) }
+// isFindable reports whether a person who is not blocked said m, and something of it can still be read.
+func isFindable(m *chat.Message) bool {
+	return m.Kind.Said() && !m.Blocked && (m.Text != "" || m.File != nil)
+}
 
 // personsCalled returns the person with an id, else those with a name, else those whose names begin so.
 func (h *history) personsCalled(ctx context.Context, rooms []*room, name string) ([]storage.PersonID, error) {

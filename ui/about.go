@@ -325,6 +325,7 @@ func (w *Window) roomMenuItems(room chat.Room, rules bool) []*fyne.MenuItem {
 	add(true, textAbout, func() { w.dialogs.showRoom(room) })
 	add(open && !archive && !room.Private(), textNetwork, w.openNetwork)
 	add(open, textSearch, w.openFinder)
+	add(open, textSharedPage, w.openShared)
 	add(!archive && !room.Private(), textMembers, func() { w.dialogs.showMembers(room) })
 	add(mayInvite(&room), textInvite, func() { w.dialogs.showInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())

@@ -73,7 +73,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 		t.Error("one can write, or is asked for an invite, or the header does not say what it is")
 	}
 	for _, item := range s.win.roomMenuItems(*s.room("a"), false) {
-		if !slices.Contains([]string{textAbout, textSearch, "", textExport, textDeleteArchive}, item.Label) {
+		if !slices.Contains([]string{textAbout, textSearch, textSharedPage, "", textExport, textDeleteArchive}, item.Label) {
 			t.Errorf("its menu offers %q", item.Label)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 const maxLastEmoji = 2 * emojiColumns // kept over restarts
 
-// commonEmoji stand behind the last used ones.
+// commonEmoji fill the row of the last used ones.
 var commonEmoji = []string{"👍", "❤️", "😂", "🎉", "😮", "😢", "🙏", "👎", "🔥", "👀"}
 
 // emojiPicker is a field to search in, above a grid of emoji. The field keeps the focus and has the keys of both.
@@ -46,7 +46,7 @@ func showEmojiPicker(c fyne.Canvas, corner fyne.Position, last []string, pick fu
 
 func favourites(last []string) (all []*catalog.Emoji) {
 	for _, text := range slices.Concat(last, commonEmoji) {
-		if e := catalog.Lookup(text); e != nil && len(all) < maxLastEmoji && !slices.Contains(all, e) {
+		if e := catalog.Lookup(text); e != nil && len(all) < max(len(last), emojiColumns) && !slices.Contains(all, e) {
 			all = append(all, e)
 		}
 	}

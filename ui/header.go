@@ -14,6 +14,7 @@ type header struct {
 	OnInvite func()
 	OnMenu   func(at fyne.Position)
 	OnSearch func()
+	OnShared func()
 	OnAbout  func()
 
 	OnNetwork func()
@@ -37,12 +38,13 @@ func newHeader() *header {
 		h.OnMenu(at.AddXY(0, more.Size().Height))
 	})
 	search := newIconButton(tr(textSearch), theme.SearchIcon(), func() { h.OnSearch() })
+	shared := newIconButton(tr(textSharedPage), theme.FolderIcon(), func() { h.OnShared() })
 	network := newIconButton(tr(textNetwork), networkIcon, func() { h.OnNetwork() })
 	useless := func(b *button) bool {
 		return h.room.State == chat.Archived && b != search || b == h.invite && !h.room.MayInvite() || b == network && h.room.Private()
 	}
-	h.bar = container.New(&folding{title: h.title, wanted: h.wanted, first: []*button{network, h.invite, search}, useless: useless},
-		h.title, h.invite, network, search, more)
+	h.bar = container.New(&folding{title: h.title, wanted: h.wanted, first: []*button{shared, network, h.invite, search}, useless: useless},
+		h.title, h.invite, network, shared, search, more)
 	h.root = container.NewStack(padded(5, 4, padEdge, 8, h.bar))
 	return h
 }

@@ -29,6 +29,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyK, ctrl, w.openSearch},
 		{fyne.KeyO, ctrl, w.chooseFile},
 		{fyne.KeyE, ctrl, w.writeEmoji},
+		{fyne.KeyF, ctrl | shift, w.openShared},
 		{fyne.KeyN, ctrl | shift, w.openNetwork},
 		{fyne.KeyComma, ctrl, w.showSettings},
 		{fyne.KeySlash, ctrl, w.showShortcuts},
@@ -135,6 +136,8 @@ func (w *Window) escape() {
 		return
 	case w.network.Visible():
 		w.closeNetwork()
+	case w.shared.root.Visible():
+		w.closeShared()
 	case w.finder.root.Visible():
 		w.closeFinder()
 	case w.rooms.search.entry.Text != "":

@@ -94,7 +94,7 @@ func (w *Window) setFront(front bool) {
 
 // look tells the loop whether the person has the open room before the eyes.
 func (w *Window) look() {
-	seen := w.front && !w.hidden && !(w.panes.narrow && w.panes.rooms)
+	seen := w.front && !w.hidden && !w.shared.root.Visible() && !(w.panes.narrow && w.panes.rooms)
 	if seen && !w.looking {
 		w.showMissed()
 	}

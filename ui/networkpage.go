@@ -424,6 +424,7 @@ func (w *Window) openNetwork() {
 		w.closeNetwork()
 		return
 	}
+	w.closeShared()
 	w.closeFinder()
 	w.showRoomPane()
 	w.network.set(room.Name, nil)

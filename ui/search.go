@@ -14,6 +14,7 @@ import (
 const maxHits = 100 // messages of one search
 
 func (w *Window) openFinder() {
+	w.closeShared()
 	w.closeNetwork()
 	w.showRoomPane()
 	w.finder.root.Show()

@@ -24,6 +24,7 @@ var allKeyHelp = []keyHelp{
 	{"Ctrl+Shift+↑  Ctrl+Shift+↓", textKeySelect},
 	{"Ctrl+P", textKeyPins},
 	{"Ctrl+F", textSearchHint},
+	{"Ctrl+Shift+F", textSharedPage},
 	{"Ctrl+K", textSwitchHint},
 	{"Ctrl+Tab  Alt+↓", textKeyNext},
 	{"Ctrl+Shift+Tab  Alt+↑", textKeyPrevious},

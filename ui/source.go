@@ -41,6 +41,7 @@ func (w *Window) connect(s Source) {
 
 // use shows the conversations of another source from now on.
 func (w *Window) use(s Source) {
+	w.closeShared()
 	w.closeNetwork()
 	if w.nearby != nil {
 		w.nearby()

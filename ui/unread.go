@@ -13,19 +13,19 @@ func (w *Window) toNew() {
 		return
 	}
 	w.home()
-	w.toUnread()
+	w.toUnread(room.FirstUnread)
 }
 
 // showMissed goes back to the first unread message, if the list has followed the end past it while nobody looked.
 func (w *Window) showMissed() {
 	room, _ := w.shown.openRoom()
 	if room.FirstUnread != "" && w.list.stuck && !slices.Contains(w.loop.inView.Load().ids, room.FirstUnread) {
-		w.toUnread()
+		w.toUnread(room.FirstUnread)
 	}
 }
 
-func (w *Window) toUnread() {
-	if w.list.find(unreadKey) >= 0 {
+func (w *Window) toUnread(first string) {
+	if w.list.find(unreadKey) >= 0 && w.list.find(first) >= 0 {
 		w.list.goTo(aim{kind: aimUnread})
 		return
 	}

@@ -39,6 +39,7 @@ type Window struct {
 	notice     *notice
 	dialogs    *dialogs
 	network    *networkPage
+	shared     *sharedPage
 	main       *fyne.Container
 	panes      *panes
 
@@ -117,6 +118,7 @@ func (w *Window) build() {
 
 // rebuild makes all widgets again and shows what was shown. No sheet is open.
 func (w *Window) rebuild() {
+	w.closeShared()
 	w.closeNetwork()
 	was := w.shown
 	w.leave(was.room)
@@ -164,8 +166,9 @@ func (w *Window) buildMain() {
 	w.network = newNetworkPage()
 	w.network.OnClose, w.network.OnShortcut = w.closeNetwork, w.shortcut
 	w.network.Hide()
+	w.buildShared()
 	was := w.panes
-	room := container.NewStack(w.chat, w.network)
+	room := container.NewStack(w.chat, w.network, w.shared.root)
 	w.panes = &panes{side: w.rooms.root, room: room, back: w.back, OnChange: w.paned}
 	w.panes.rooms = was != nil && was.rooms
 	w.main = container.NewStack(newGround(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.root, room))
@@ -238,6 +241,10 @@ func (w *Window) show(s *state) {
 		return
 	}
 	w.showMessages(s, room.Total, s.jumps != before.jumps)
+	if s.room != before.room || s.jumps != before.jumps && s.aim.kind == aimMessage {
+		w.closeShared()
+	}
+	w.shared.renew()
 	w.tellNew(room.Unread)
 	w.stuck(w.list.stuck)
 	w.showHint(&room, len(s.rows) == 0)
@@ -287,6 +294,7 @@ func (w *Window) listRooms() {
 func (w *Window) openRoom(room string) {
 	w.showRoomPane()
 	if room == w.shown.room {
+		w.closeShared()
 		w.closeNetwork()
 		w.home()
 		return
@@ -305,6 +313,8 @@ func (w *Window) home() {
 		to = w.rooms.list
 	case w.network.Visible():
 		to = w.network
+	case w.shared.root.Visible():
+		to = w.shared.shelf
 	case w.list.several.active():
 		to = w.list
 	}
