@@ -49,7 +49,7 @@ func (p *Printer) live(m chat.Message, about *chat.Message) {
 	if about != nil {
 		f.about = escapeName(about.Author()) + "’s message of " + about.Time.Local().Format("15:04")
 		if about.Text != "" && m.Kind != chat.KindEdited {
-			f.about += " “" + escapeName(quote(about.Text)) + "”"
+			f.about += " “" + Escape(strings.ReplaceAll(quote(about.Text), "”", `"`)) + "”" // a text cannot end its quote
 		}
 		f.to = ", to " + f.about
 	}

@@ -1,0 +1,26 @@
+package client
+
+import (
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/client/journal"
+)
+
+func TestTheJournalLetsGoOfAMessageThatReadsOtherwiseWhenItIsFinal(t *testing.T) {
+	j, err := journal.Open(t.TempDir(), "ana")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer j.Close()
+	u := unsent{journal: j, person: "ana"}
+	for _, m := range []chat.Message{{DeletedBy: chat.Person{Name: "Ana"}}, {Edited: true, Text: "other"}, {Hidden: true}, {Forwarded: "Bob", Text: "other"}} {
+		if err := j.Add(chat.Draft{Room: "r", ClientID: "c", Text: "secret"}); err != nil {
+			t.Fatal(err)
+		}
+		m.RoomID, m.ClientID, m.SenderID, m.Kind, m.State = "r", "c", "ana", chat.KindText, chat.Final
+		if u.came(m); len(j.Drafts()) > 0 {
+			t.Errorf("it is kept after %+v", m)
+		}
+	}
+}
