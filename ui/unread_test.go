@@ -28,8 +28,6 @@ func TestUnreadMessagesAreNotSkipped(t *testing.T) {
 			n.mu.Unlock()
 			n.signal()
 			s.until("the news", func() bool { return s.room("lobby").Unread > 0 && len(s.win.shown.messages) > 40 })
-			defer func() {
-				t.Log(s.win.list.stuck, s.win.seeking, s.win.shown.aim, s.win.list.find(unreadKey), s.win.loop.inView.Load(), n.said("read"))
 			c.back(s.win)
 			s.until("the first of them", func() bool { return slices.Contains(s.win.loop.inView.Load().ids, "m/40") })
 			read := func() bool { return slices.Contains(n.said("read"), "read lobby "+all[len(all)-1].Position) }
