@@ -49,6 +49,9 @@ func TestPicturesAndFilesGoThroughTheClipboard(t *testing.T) {
 	w.shows("lobby")
 	w.clickOn(label(t, "textWrite"))
 
+	other.command("picture", "set", path, "--username", "Bob")
+	other.attach("Bob", "--room", "lobby", "--follow", "--from", "1").expect("his picture", 1, func(l line) bool { return l.Kind == "picture" })
+
 	// Text that looks like a file, while the window itself owns the clipboard.
 	w.write("/etc")
 	w.composes("/etc")

@@ -105,6 +105,9 @@ func (n *Node) shownPortraits(ctx context.Context) ([]storage.Portrait, error) {
 	namesake := make(map[ordering.PersonKey]bool) // has all known authors
 	for _, r := range n.all() {
 		v := r.view.Load()
+		if !v.shownTo(ctx) {
+			continue
+		}
 		for _, authors := range v.authors {
 			for _, a := range authors {
 				namesake[a.Person] = namesake[a.Person] || a.Namesake.SeenMS > 0 || v.keepers.tagOf(a.Person, a.Name) != ""

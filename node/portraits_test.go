@@ -85,3 +85,18 @@ func TestANamesakeHasNoProfilePictureUntilVerified(t *testing.T) {
 		t.Error("a verified person has no picture")
 	}
 }
+
+func TestTheNewestProfilePictureOfAnyDeviceCounts(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	ana := desk.poses("Ana", square(t, 40))
+	laptop := desk.linkNew("laptop")
+	bob.untilShown(laptop.say("from the laptop").ID)
+	for _, r := range []*rig{bob, laptop} {
+		r.until("it has the picture of the desk", func() bool { return r.sideOf(ana) == 40 })
+	}
+	laptop.poses("Ana", square(t, 50))
+	for _, r := range []*rig{bob, desk} {
+		r.until("it has that of the laptop", func() bool { return r.sideOf(ana) == 50 })
+	}
+}

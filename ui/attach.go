@@ -18,14 +18,24 @@ import (
 // askFile lets a person choose a file.
 func askFile(win fyne.Window, chosen func(path string)) {
 	d := dialog.NewFileOpen(func(file fyne.URIReadCloser, err error) {
-		uncover(win.Canvas())
 		if err == nil && file != nil {
 			file.Close()
 			chosen(file.URI().Path())
 		}
 	}, win)
+	c := win.Canvas()
+	below := c.OnTypedKey() // a sheet there must not get Enter
+	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
+		if e.Name == fyne.KeyEscape {
+			d.Hide()
+		}
+	})
+	d.SetOnClosed(func() {
+		c.SetOnTypedKey(below)
+		uncover(c)
+	})
 	d.Show()
-	d.Resize(fyne.NewSize(min(win.Canvas().Size().Width-32, 820), min(win.Canvas().Size().Height-32, 560)))
+	d.Resize(c.Size().SubtractWidthHeight(2*padEdge, 2*padEdge).Min(fyne.NewSize(820, 560)))
 }
 
 func (w *Window) chooseFile() {

@@ -80,6 +80,10 @@ func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
 	pasted := s.untilAttached(3).files[2]
 	s.until("its preview", func() bool { p, _ := sheet.previews.get(pasted); return p != nil })
 	test.Tap(onTop[*button](s)[0]) // removes the first
+	s.press(textFileAdd)
+	for _, key := range []fyne.KeyName{fyne.KeyReturn, fyne.KeyEscape} { // these are for the chooser alone
+		s.win.win.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: key})
+	}
 	test.Tap(sheet.metadata)
 	test.Type(sheet.caption, "!")
 	press(sheet.caption, fyne.KeyReturn)

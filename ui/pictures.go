@@ -17,8 +17,9 @@ const (
 	frameWidth  = 280 // points
 	frameHeight = 190
 
-	pixelsAPoint  = 2  // of a thumbnail, for fine screens
-	maxThumbnails = 48 // kept, of 850 kB each; others are read again
+	pixelsAPoint  = 2    // of a thumbnail, for fine screens
+	nearlyFills   = 1.25 // how much larger a picture may become to fill its frame, as 4:3 and 16:9 do
+	maxThumbnails = 48   // kept, of 850 kB each; others are read again
 )
 
 // isPicture reports whether a file is shown in the list.
@@ -60,14 +61,18 @@ func (b *pictureBytes) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// framed returns all of a picture in the middle of a frame. A blur of it fills the rest.
+// framed returns a picture in the middle of a frame. One that nearly fills it is cut; around any other is a blur of it.
 func framed(p image.Image, size image.Point) *image.RGBA {
 	frame := image.NewRGBA(image.Rectangle{Max: size})
 	draw.Draw(frame, frame.Rect, image.White, image.Point{}, draw.Src)
 	blur := picture.Shrink(picture.Shrink(p, image.Pt(16, 16)), image.Pt(4, 4))
 	draw.Draw(frame, frame.Rect, picture.Scale(blur, size), image.Point{}, draw.Over)
 	own := p.Bounds().Size()
-	scale := min(float64(size.X)/float64(own.X), float64(size.Y)/float64(own.Y), pixelsAPoint)
+	across, down := float64(size.X)/float64(own.X), float64(size.Y)/float64(own.Y)
+	scale := min(across, down, pixelsAPoint)
+	if fills := max(across, down); fills <= nearlyFills*scale {
+		scale = fills
+	}
 	fit := picture.Scale(p, image.Pt(int(float64(own.X)*scale+0.5), int(float64(own.Y)*scale+0.5)))
 	draw.Draw(frame, fit.Rect.Add(size.Sub(fit.Rect.Max).Div(2)), fit, image.Point{}, draw.Over)
 	return frame

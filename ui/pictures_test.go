@@ -122,8 +122,8 @@ func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 	median, grown := frames[len(frames)/2], heap()-before
 	t.Logf("%d pictures in %d frames: median %v, 99 in 100 within %v, longest %v; the heap grew by %d MB",
 		len(seen), len(frames), median, frames[len(frames)*99/100], frames[len(frames)-1], grown/1e6)
-	if len(seen) != len(files) || len(l.pictures.slots) > maxThumbnails || grown > mostHeap || total == 10_000 && median > frameTime {
-		t.Fail()
+	if len(seen) != len(files) || len(l.pictures.slots) > maxThumbnails || grown > mostHeap || total == 10_000 && frames[len(frames)*99/100] > frameTime {
+		t.Errorf("want %d pictures, frames of %v, %d MB and %d thumbnails; %d are kept", len(files), frameTime, mostHeap>>20, maxThumbnails, len(l.pictures.slots))
 	}
 }
 

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"image"
 	"os"
@@ -10,6 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
@@ -114,7 +116,8 @@ func (w *Window) portraitSetting(notice func() *notice) fyne.CanvasObject {
 	remove = newButton(tr(textRemove), nil, func() { set("") })
 	enable(remove, portraits.own() != "")
 	shown := &paint{min: fyne.NewSquareSize(sizeAvatar), place: func(size fyne.Size) []fyne.CanvasObject {
-		return face(portraits.own(), name, 0, (size.Height-sizeAvatar)/2, sizeAvatar)
+		p := cmp.Or(portraits.of(portraits.own(), sizeAvatar), canvas.NewImageFromResource(theme.NewDisabledResource(theme.AccountIcon())))
+		return []fyne.CanvasObject{put(p, 0, (size.Height-sizeAvatar)/2, sizeAvatar, sizeAvatar)}
 	}}
 	shown.ExtendBaseWidget(shown)
 	return container.NewHBox(shown, newButton(tr(textFileChoose), nil, func() { askFile(w.win, set) }), remove)

@@ -82,8 +82,12 @@ func (v *viewer) show(m *chat.Message) {
 	v.stop()
 	v.shown = *m
 	about := []string{oneLine(m.Text), visibleLine(m.File.Name), textOfFileSize(m.File.Size)}
+	who := m.SenderID
+	if rowOf(m).doubted {
+		who = ""
+	}
 	v.title.set(cardWords{
-		who: m.SenderID, title: visibleLine(m.Author()), note: textOfMoment(m.Time.Local(), v.w.loop.now()),
+		who: who, title: visibleLine(m.Author()), note: textOfMoment(m.Time.Local(), v.w.loop.now()),
 		below: strings.TrimPrefix(strings.Join(about, " · "), " · "),
 	})
 	v.previous.Enable()
