@@ -75,6 +75,9 @@ func (c *cabinet) fetchSmall(r *shared, author ordering.DeviceKey, f *ordering.F
 	if f == nil {
 		return
 	}
+	if owner, _ := r.view.Load().authors.owner(author); c.n.blocks.has(owner.Person) {
+		return
+	}
 	below := cmp.Or(r.view.Load().room.Settings.FetchBelow, chat.DefaultFetchBelow)
 	if id := files.ID(f.ID); below < 0 || f.Size >= uint64(below) || c.store.Has(id) || c.store.Declined(id) {
 		return

@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/ordering"
@@ -57,6 +58,17 @@ func (ds *directs) successor(ref string) string {
 		}
 	}
 	return ref
+}
+
+// mergedError says where a conversation goes on, if ref begins the id of a room that was given up.
+func (g *registry) mergedError(ctx context.Context, ref string) error {
+	for _, r := range g.all() {
+		if v := r.view.Load(); v.merged() && mayKnow(ctx) && len(ref) >= shortestPrefix && strings.HasPrefix(v.room.ID, ref) {
+			return chat.Errorf(chat.CodeNotFound, "This conversation was begun twice. It goes on under another id, with all its messages.").
+				WithHint("Open it by its name: %q", v.room.Name)
+		}
+	}
+	return nil
 }
 
 // sayAllIn says the messages of r in another room, with what changes them.

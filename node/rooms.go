@@ -92,6 +92,9 @@ func findAmong(rooms []*room, ref string) (*room, error) {
 	case 1:
 		return found[0], nil
 	case 0:
+		if err := g.mergedError(ctx, ref); err != nil {
+			return nil, err
+		}
 		return nil, chat.Errorf(chat.CodeNotFound, "There is no room %q on this node.", ref).
 			WithHint("`tertulia rooms` lists the rooms; an invite lets this node join another.")
 	}

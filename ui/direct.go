@@ -69,6 +69,7 @@ func newDirectBar() *directBar {
 	b.accept, b.refuse, b.block = add(textAccept), add(textRefuse), add(textBlock)
 	b.unblock, b.again, b.remove = add(textUnblock), add(textWriteAgain), add(textRemoveRoom)
 	b.accept.Importance = widget.HighImportance
+	b.accept.Refresh()
 	return b
 }
 
