@@ -57,17 +57,18 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	n := apitest.New()
 	peers := []chat.Peer{{Name: "n2", PeerID: "12D3b", State: chat.PeerSuspected, RTT: 1234567, Addr: "/ip4/127.0.0.1", Relayed: true, Title: "Bob", Near: true, Via: "Eve", HeardBy: []string{"Ana"}}}
 	last := chat.Message{ID: "n2/1", Room: "x", RoomID: "ab", Origin: "n2", Sender: "Bob", Text: "hi", Lamport: 8, ClientID: "c", Mine: true, Kind: chat.KindRenamed, State: chat.Final, Index: 3, Hash: "aa", Epoch: 4, Leader: "n3", Late: true, Bot: true, Verified: true, Namesake: chat.NamesakeKnown, Tag: "00ff", Unreadable: true, SenderID: "00ff", ReplyTo: "n1/1", Time: apitest.Start, Position: "\x00\xff", Arrival: 9, Received: 2, Change: chat.Change{Who: "Bob", Old: "Rob", New: "Bob", By: "Eve", Overruled: true, At: "Eve"}}
-	ana, at := chat.Person{Name: "Ana", ID: "00ff", Bot: true, Owner: true, Verified: true, Namesake: chat.NamesakeVerified, Tag: "00ff"}, apitest.Start
+	ana, at := chat.Person{Name: "Ana", ID: "00ff", Bot: true, Owner: true, Blocked: true, Verified: true, Namesake: chat.NamesakeVerified, Tag: "00ff"}, apitest.Start
 	last.Edited, last.DeletedBy, last.Reactions = true, ana, []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}, Mine: true}}
 	last.Pinned, last.Forwarded, last.Hidden = true, "Eve", true
+	last.Blocked, last.Implied, last.Change.OwnDevice = true, true, true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull}
 	n.Answers.View = chat.View{
 		Portraits: []chat.Portrait{{Person: "ab12", Version: 7, Mine: true}},
-		Username:  "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Peers: peers,
-		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true,
+		Username:  "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Blocked: []chat.Person{ana}, Peers: peers,
+		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true, Unlinked: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true,
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
 			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9},
-			Mentioned: true, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
+			Mentioned: true, Kind: chat.Direct, With: ana, Outsiders: []string{"Eve"}, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
 	}
 	n.Answers.Status = chat.Status{
 		NodeID: "n1", PeerID: "12D3a", Version: "v", Uptime: 90 * time.Second, Addrs: []string{"/ip4"}, Peers: peers, Refused: map[string]uint64{"fork": 2}, Relay: chat.Relaying{Places: 1, Connections: 2, Bytes: 3}, Disk: "ok",
@@ -76,11 +77,11 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Rooms: []chat.RoomStatus{{Name: "x", ID: "ab", Order: chat.Leader, State: chat.Joined, Epoch: 1, View: []string{"n1"}, Leader: "n1", Leads: true, Term: 2, Voters: []string{"n1"}, FinalIndex: 3, OrderHash: "h", Tentative: 4, WaitingFor: []string{"n2"}, Clocks: map[string]uint64{"n1": 5}, Replicas: []chat.Replica{{NodeID: "n2", FinalIndex: 1, OrderHash: "g", Diverged: true}}, TailHash: "t", Parked: 6, Diverged: 7, Forked: []string{"n4"}, Titles: map[string]string{"n1": "Ana"},
 			Links: []chat.Link{{A: "n1", B: "n2", RTT: 5, Relayed: true}}, Turns: []chat.Turn{{Time: at, Type: chat.EventEpoch, Term: 1, Leader: "n1", Epoch: 2, Order: chat.Leader, View: []string{"n1"}, Reason: "left"}}}},
 	}
-	n.Answers.Members = []chat.Member{{Name: "n1", PeerID: "p", Fingerprint: "f", Creator: true, Admin: 1, Self: true, State: chat.PeerJoined, Title: "Ana", People: []chat.Person{ana}, LetInBy: "Eve"}}
+	n.Answers.Members = []chat.Member{{Name: "n1", PeerID: "p", Fingerprint: "f", Creator: true, Admin: 1, Self: true, State: chat.PeerJoined, Title: "Ana", People: []chat.Person{ana}, LetInBy: "Eve", LinkedTo: "q"}}
 	n.Answers.Comparison = chat.Comparison{Person: ana, Code: "12345 67890"}
 	n.Answers.Events = []chat.Event{
 		{Type: chat.EventRoom, Room: "x", RoomID: "ab", State: "failed", Waiting: chat.Waiting{Reason: chat.WaitExpired}},
-		{Type: chat.EventEpoch, Room: "x", RoomID: "ab", Epoch: 7, Order: chat.Lamport, View: []string{"n1"}, Term: 4, Leader: "n3", NodeID: "n2", Title: "Ben", RemovedBy: "Ana"},
+		{Type: chat.EventEpoch, Room: "x", RoomID: "ab", Epoch: 7, Order: chat.Lamport, View: []string{"n1"}, Term: 4, Leader: "n3", NodeID: "n2", Title: "Ben", PersonID: "00ff", RemovedBy: "Ana"},
 	}
 	n.Answers.Info = chat.Info{
 		Message: last, Author: n.Answers.Members[0], Parents: []chat.Parent{{ID: "n1/1", Name: "n1", Text: "hi"}}, Arrived: at,

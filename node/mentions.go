@@ -83,7 +83,7 @@ type addressee struct {
 // isMeantBy reports whether another person's line, which says text now, names or answers a.
 func (a addressee) isMeantBy(ctx context.Context, row *storage.Row, text string) bool {
 	switch {
-	case a.wrote(row):
+	case a.wrote(row), a.history.blocks.hides(ctx, row.ClientKey):
 		return false
 	case chat.Mentions(text, a.name):
 		return true

@@ -71,7 +71,11 @@ func (g *registry) room(id ordering.RoomID) *room {
 
 // find returns the room with a name, an id or a unique prefix of one.
 func (g *registry) find(ctx context.Context, ref string) (*room, error) {
-	return findAmong(g.readable(ctx), ref)
+	r, err := findAmong(g.readable(ctx), ref)
+	if err != nil {
+		return nil, cmp.Or(g.mergedError(ctx, ref), err)
+	}
+	return r, nil
 }
 
 func findAmong(rooms []*room, ref string) (*room, error) {
@@ -92,9 +96,6 @@ func findAmong(rooms []*room, ref string) (*room, error) {
 	case 1:
 		return found[0], nil
 	case 0:
-		if err := g.mergedError(ctx, ref); err != nil {
-			return nil, err
-		}
 		return nil, chat.Errorf(chat.CodeNotFound, "There is no room %q on this node.", ref).
 			WithHint("`tertulia rooms` lists the rooms; an invite lets this node join another.")
 	}
