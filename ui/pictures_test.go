@@ -146,8 +146,19 @@ func TestAProfilePictureComesAndGoes(t *testing.T) {
 	has := func(id string) bool {
 		return slices.ContainsFunc(s.win.list.views[id].root.Objects, func(o fyne.CanvasObject) bool { _, is := o.(*canvas.Image); return is })
 	}
+	_ = n.do("direct", func() {
+		n.changeRoom(n.view.Rooms[0].ID, func(r *chat.Room) { r.Kind, r.With.ID = chat.Direct, "id-Bob" })
+	})
+	listed := func() (has bool) {
+		each(s.win.rooms.list, func(o fyne.CanvasObject) {
+			if p, is := o.(*canvas.Image); is && p.CornerRadius > 0 {
+				has = true
+			}
+		})
+		return has
+	}
 	_ = n.SetPortrait(t.Context(), "Bob", []byte("a picture"))
-	s.until("Bob has it, and Carol has not", func() bool { return has("m/3") && !has("m/5") })
+	s.until("Bob has it, and Carol has not", func() bool { return has("m/3") && listed() && !has("m/5") })
 	_ = n.SetPortrait(t.Context(), "Bob", nil)
-	s.until("it is gone", func() bool { return !has("m/3") })
+	s.until("it is gone", func() bool { return !has("m/3") && !listed() })
 }

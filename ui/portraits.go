@@ -27,10 +27,11 @@ const (
 var portraits portraitBook
 
 type portraitBook struct {
-	album  *album[chat.Portrait]
-	known  []chat.Portrait
-	canvas fyne.Canvas
-	stale  bool // the window is about to be drawn anew
+	album   *album[chat.Portrait]
+	known   []chat.Portrait
+	canvas  fyne.Canvas
+	stale   bool // the window is about to be drawn anew
+	redraws int  // how often it was
 }
 
 // open begins anew, with the pictures of a node.
@@ -64,6 +65,7 @@ func (b *portraitBook) redrawSoon() {
 	time.AfterFunc(redrawWait, func() {
 		l.post(func() {
 			b.stale = false
+			b.redraws++
 			b.canvas.Content().Refresh()
 			for _, o := range b.canvas.Overlays().List() {
 				o.Refresh()
@@ -113,7 +115,7 @@ func (w *Window) portraitSetting(notice func() *notice) fyne.CanvasObject {
 			}
 		})
 	}
-	remove = newButton(tr(textRemove), nil, func() { set("") })
+	remove = newIconButton("", theme.DeleteIcon(), func() { set("") })
 	enable(remove, portraits.own() != "")
 	shown := &paint{min: fyne.NewSquareSize(sizeAvatar), place: func(size fyne.Size) []fyne.CanvasObject {
 		p := cmp.Or(portraits.of(portraits.own(), sizeAvatar), canvas.NewImageFromResource(theme.NewDisabledResource(theme.AccountIcon())))

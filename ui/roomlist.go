@@ -114,6 +114,7 @@ type roomCell struct {
 	open  bool
 	draft string // what is being written there while another is open
 	when  string // of the last message: it changes with the day
+	faces int    // portraits.redraws when it was drawn
 }
 
 func newRoomCell(list *roomList) *roomCell {
@@ -129,10 +130,10 @@ func (c *roomCell) set(r chat.Room, open bool, draft string) {
 	if r.Last != nil {
 		when = textOfMoment(r.Last.Time.Local(), time.Now())
 	}
-	if c.open == open && c.draft == draft && c.when == when && c.room.Equal(&r) {
+	if c.open == open && c.draft == draft && c.when == when && c.faces == portraits.redraws && c.room.Equal(&r) {
 		return
 	}
-	c.room, c.open, c.draft, c.when = r, open, draft, when
+	c.room, c.open, c.draft, c.when, c.faces = r, open, draft, when, portraits.redraws
 	c.Refresh()
 }
 
