@@ -78,7 +78,7 @@ func (d *day) begins() {
 func (d *day) invitesTwo() {
 	t, w := d.t, d.w
 	w.opens("the invite", func() {
-		w.back(5)
+		w.back(6)
 		w.keys("Return")
 	})
 	eventually(t, "a code for cameras", func() bool { return black(w.grab()) > codePixels })

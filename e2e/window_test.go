@@ -254,7 +254,7 @@ func (w *window) introduce(name string) {
 }
 
 // back presses Shift+Tab so many times. From the composer that leads over the list
-// of messages to the buttons of the header: more, search, network, invite.
+// of messages to the buttons of the header: more, search, files, network, invite.
 func (w *window) back(times int) {
 	w.screen.t.Helper()
 	w.keys(slices.Repeat([]string{"shift+Tab"}, times)...)

@@ -70,13 +70,13 @@ func TestButtonsOfTheHeaderFoldWhereTheNameNeedsTheRoom(t *testing.T) {
 		}
 		return visible
 	}
-	if got := bar(); got != 5 {
-		t.Errorf("in a wide window the header has %d parts, want 5", got)
+	if got := bar(); got != 6 {
+		t.Errorf("in a wide window the header has %d parts, want 6", got)
 	}
 	room := *s.room("a")
 	room.Name = strings.Repeat("a long name ", 5)
 	s.win.header.set(room)
-	if got := bar(); got >= 5 {
+	if got := bar(); got >= 6 {
 		t.Error("a long name is cut before a button folds")
 	}
 	room.Name = strings.Repeat("a long name ", 50)

@@ -32,7 +32,7 @@ var Groups = sync.OnceValue(func() (groups [][]*Emoji) {
 		for line := range strings.SplitSeq(lines, "\n") {
 			f := strings.Split(line, "\t")
 			named := search.Words(strings.Join(f[1:4], " "))
-			words := append(named, search.Words(strings.Join(f[4:], " "))...) //nolint:gocritic // named is the beginning of words
+			words := append(named, search.Words(strings.Join(f[4:], " "))...)
 			group = append(group, &Emoji{f[0], strings.Fields(f[1]), f[2], f[3], words[:len(named)], words})
 		}
 		groups = append(groups, group)
