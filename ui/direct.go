@@ -43,7 +43,7 @@ func (d *dialogs) offerContact(s *sheet, body *fyne.Container, room *chat.Room, 
 		s.hide()
 		d.toggleBlock(*p)
 	}))
-	body.Objects = slices.Insert(body.Objects, 1, fyne.CanvasObject(padded(0, 4, 8, 0, buttons)))
+	body.Objects = slices.Insert(body.Objects, 1, padded(0, 4, 8, 0, buttons))
 }
 
 // hideMembers closes all sheets that show members.
