@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"tertulia/chat"
@@ -53,7 +54,8 @@ func (h *history) asChange(ctx context.Context, r *room, m *chat.Message, c *sto
 	switch {
 	case changes(c, &of):
 		m.Change.Overruled = r.view.Load().overrulesPin(c)
-	case of.Kind.Said() && of.Line.Empty() && c.Line.Empty() && c.Kind != ordering.LineDeleted: // erased with the message
+	case c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil, // it came without its body
+		of.Kind.Said() && of.Line.Empty() && c.Line.Empty() && c.Kind != ordering.LineDeleted: // erased with the message
 		m.Hide()
 	default: // as one that corrects what another person wrote
 		m.Kind, m.Text, m.ReplyTo = chat.KindUnknown, "", ""
@@ -122,8 +124,8 @@ func (n *Node) eraseDeleted(ctx context.Context, r *room) error {
 		if err != nil {
 			return err
 		}
-		texts, waits := n.deletedBy(ctx, r, page)
-		if err := n.forget(ctx, texts); err != nil {
+		waits, err := n.eraseBy(ctx, r, page)
+		if err != nil {
 			return err
 		}
 		allFinal = allFinal && !waits
@@ -137,8 +139,11 @@ func (n *Node) eraseDeleted(ctx context.Context, r *room) error {
 	return nil
 }
 
-// deletedBy returns the lines whose texts are to be erased, and whether others wait until their deletion is final.
-func (n *Node) deletedBy(ctx context.Context, r *room, deletions []storage.Row) (texts []storage.Row, waits bool) {
+// eraseBy erases what some deletions delete, and reports whether others of them are not final yet. The texts go last,
+// since they show that there is work left.
+func (n *Node) eraseBy(ctx context.Context, r *room, deletions []storage.Row) (waits bool, err error) {
+	var texts []storage.Row
+	released := make(ordering.Released)
 	for _, d := range deletions {
 		of, err := n.store.Find(ctx, r.id, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
 		switch {
@@ -146,11 +151,17 @@ func (n *Node) deletedBy(ctx context.Context, r *room, deletions []storage.Row) 
 		case d.Index == 0:
 			waits = true
 		default:
-			all, _ := n.store.Changes(ctx, r.id, of.ID, of.ClientKey) // also those without effect; after an error, at the next look
+			all, err := n.store.Changes(ctx, r.id, of.ID, of.ClientKey) // also those without effect
+			if err := errors.Join(err, r.collectReleased(ctx, &d, &of, released)); err != nil {
+				return false, err
+			}
 			texts = append(append(texts, of), all...)
 		}
 	}
-	return texts, waits
+	if err := r.eraseBodies(ctx, released); err != nil {
+		return false, err
+	}
+	return waits, n.forget(ctx, texts)
 }
 
 // mayChange returns the kind of the entry by which a person changes a message, which may be nil. An administrator

@@ -147,9 +147,17 @@ func (n *Node) messageFrom(ctx context.Context, r *room, d chat.Draft) (message,
 			return message{}, err
 		}
 	}
+	if kind == ordering.LineDecision {
+		p.Releases, err = n.releases(ctx, r, about, n.id.key, ordering.MaxDecidedReleases)
+	} else if kind == ordering.LineDeleted {
+		p.Releases, err = n.releases(ctx, r, about, key, ordering.MaxReleases)
+	}
+	if err != nil {
+		return message{}, err
+	}
 	m := message{name: name, key: key}
 	if id := cmp.Or(d.ClientID, uuid.NewString()); kind == ordering.LineDecision {
-		m.saying = n.decision(r, key, id, ordering.Decision{Deed: ordering.Delete, By: name, Message: about.ID})
+		m.saying = n.decision(r, key, id, ordering.Decision{Deed: ordering.Delete, By: name, Message: about.ID, Releases: p.Releases})
 	} else {
 		m.saying = r.person(key, kind, id, p)
 	}

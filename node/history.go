@@ -136,7 +136,10 @@ func (h *history) messageOf(ctx context.Context, r *room, row storage.Row) chat.
 	if i := v.authors.find(row.ID.Origin.Device, row.ClientKey); i >= 0 && authors[i].Namesake.Line == row.ClientID {
 		m.Namesake = h.acquaintances.warningOf(ctx, authors[i])
 	}
-	m.Tag = v.keepers.tagOf(row.ClientKey, row.Line.Sender)
+	if m.Sender == "" && row.Line.Readable && row.Kind.Encrypted() { // it came without its body
+		m.Sender, _ = v.authors.nameOf(row.ID.Origin.Device, row.ClientKey)
+	}
+	m.Tag = v.keepers.tagOf(row.ClientKey, m.Sender)
 	m.Blocked, m.Implied = !v.private() && h.blocks.hides(ctx, row.ClientKey), row.Line.Changes && (m.Kind == chat.KindJoined || m.Kind == chat.KindPromoted)
 	if row.Line.File != nil {
 		m.File = h.files.fileOf(row.Line.File)

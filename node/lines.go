@@ -135,7 +135,7 @@ func lineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if e.Client == nil {
 		return l // no person signed it
 	}
-	l.SenderKey = e.Client.Key
+	l.SenderKey, l.Readable = e.Client.Key, e.HasRelease() // then it says nothing, not even a name
 	if p != nil {
 		l.Sender, l.Text, l.ReplyTo, l.Readable = shownName(p.Name, e.Origin.Tag()), p.Text, p.ReplyTo, true
 		l.Bot, l.File = p.Bot, p.File

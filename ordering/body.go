@@ -119,14 +119,15 @@ type KeyGrant struct {
 // Payload is the plaintext of an encrypted body. The client signs its hash. Without the
 // salt, a computer that has no room key could guess short texts by that hash.
 type Payload struct {
-	Salt    [SaltSize]byte
-	Name    string   // the person's
-	ReplyTo *EntryID // nil if it is not an answer
-	Text    string
-	Bot     bool   // a program wrote it
-	File    *File  // that comes with it, or nil
-	From    string // of a forwarded message: the name of its first author
-	Later   []byte // fields of later versions, which the client signed too
+	Salt     [SaltSize]byte
+	Name     string   // the person's
+	ReplyTo  *EntryID // nil if it is not an answer
+	Text     string
+	Bot      bool      // a program wrote it
+	File     *File     // that comes with it, or nil
+	From     string    // of a forwarded message: the name of its first author
+	Releases []Release // of a deletion
+	Later    []byte    // fields of later versions, which the client signed too
 }
 
 // File names a file that members give each other, and opens it.
@@ -352,7 +353,8 @@ func (p Payload) Encode() []byte {
 		e.U64(p.ReplyTo.Seq)
 	}
 	e.Str(p.Text)
-	more := p.From != "" || len(p.Later) > 0
+	releases := len(p.Releases) > 0 || len(p.Later) > 0
+	more := p.From != "" || releases
 	if p.Bot || p.File != nil || more { // else nothing, as before there was a Bot: a repeat has the same bytes
 		e.Flag(p.Bot)
 	}
@@ -364,6 +366,9 @@ func (p Payload) Encode() []byte {
 	}
 	if more {
 		e.Str(p.From)
+	}
+	if releases {
+		e.releases(p.Releases)
 	}
 	e.Raw(p.Later)
 	return e.B
@@ -388,6 +393,9 @@ func DecodePayload(b []byte) (p Payload, err error) {
 	if len(d.B) > 0 {
 		p.From = d.Str(MaxName)
 		d.Check(utf8.ValidString(p.From))
+	}
+	if len(d.B) > 0 {
+		p.Releases = d.releases()
 	}
 	if len(d.B) > 0 {
 		p.Later = d.B

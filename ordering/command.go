@@ -145,7 +145,7 @@ func decodeBatch(d *Decoder) *Batch {
 	entries, size := 0, 0
 	for range d.Count(1, MaxBatchEntries) {
 		r := d.Run()
-		d.Check(!slices.ContainsFunc(r.Entries, func(e *Entry) bool { return e.Erased }))
+		d.Check(!slices.ContainsFunc(r.Entries, (*Entry).Stripped))
 		m.Runs = append(m.Runs, r)
 		entries, size = entries+len(r.Entries), size+r.Size()
 	}

@@ -41,8 +41,9 @@ type Decision struct {
 	Rule   Rule      // of Restrict
 	On     bool      // of Restrict
 
-	Message EntryID // of Delete
-	Consent Consent // of Expel: with that of Device, the author need not be an administrator
+	Message  EntryID   // of Delete
+	Releases []Release // of Delete, by the device
+	Consent  Consent   // of Expel: with that of Device, the author need not be an administrator
 }
 
 // maxDecision is the most bytes of a Decision, with what later versions add. A longer one has no
@@ -71,7 +72,9 @@ func (d Decision) Encode() []byte {
 		e.U8(uint8(d.Rule))
 		e.Flag(d.On)
 	case Delete:
-		e.ID(d.Message)
+		if e.ID(d.Message); len(d.Releases) > 0 {
+			e.releases(d.Releases)
+		}
 	}
 	return e.B
 }
@@ -104,6 +107,10 @@ func DecodeDecision(b []byte) (d Decision, err error) {
 		}
 	case Delete:
 		d.Message = r.ID()
+		rest := Decoder{B: r.B} // whatever it is, the decision counts, as in earlier versions
+		if list := rest.releases(); rest.Err == nil {
+			d.Releases = list
+		}
 	default:
 		return d, fmt.Errorf("%w: deed %d", ErrUnknown, d.Deed)
 	}

@@ -250,8 +250,8 @@ func (e *Entry) readBody(r *Decoder) {
 	}
 	e.Body = r.Raw(len(r.B))
 	if sha256.Sum256(e.Body) != want {
-		e.Erased = len(e.Body) == 0
-		r.Check(e.Erased)
+		e.Body, e.Erased = nil, len(e.Body) == 0 || len(e.Body) == len(Release{})
+		r.Check(len(e.raw) == e.head || e.HasRelease())
 	}
 }
 

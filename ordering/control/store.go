@@ -5,6 +5,8 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+
+	"tertulia/ordering"
 )
 
 // store has the records for raft, as a raft.Storage. It has those that a Ready has
@@ -79,6 +81,20 @@ func (s *store) compact(i uint64) {
 	}
 	s.entries = append([]*raftpb.Entry(nil), s.entries[n:]...)
 	s.index, s.term = i, term
+}
+
+// Erase takes the bodies of final entries out of the records that other replicas may still be sent. It is called
+// between two Readys. The caller does the same on the disk.
+func (l *Log) Erase(released ordering.Released) {
+	s := l.store
+	for i, e := range s.entries {
+		r := recordOf(e)
+		if data, changed := released.In(r.Data); changed && r.Kind == KindNormal {
+			s.bytes += len(data) - len(r.Data)
+			r.Data = data
+			s.entries[i] = entryOf(r)
+		}
+	}
 }
 
 // InitialState implements raft.Storage.

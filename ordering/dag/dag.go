@@ -146,7 +146,7 @@ func (g *Graph) hasPlaceFor(o ordering.Origin) bool {
 func (g *Graph) checkShape(run ordering.Run) *ordering.Refusal {
 	for _, e := range run.Entries {
 		switch {
-		case e.Erased: // a member that passes it on could remove the texts
+		case e.Stripped(): // a member that passes it on could remove the texts
 			return ordering.Refuse(ordering.NoBody, e.ID())
 		case e.Kind == ordering.KindGenesis:
 			if ordering.RoomID(e.Hash()) != g.room || e.Room != (ordering.RoomID{}) || e.Seq != 1 || e.TS != 1 || len(e.Deps) > 0 || len(run.Entries) > 1 {
@@ -200,6 +200,9 @@ func (g *Graph) checkPast(run ordering.Run, skip int) *ordering.Refusal {
 		ts++
 		if e.TS != ts {
 			return ordering.Refuse(ordering.WrongTime, e.ID())
+		}
+		if e.Erased && !g.members.mayLackBody(past, run, e) {
+			return ordering.Refuse(ordering.NoBody, e.ID())
 		}
 		if reason := g.members.check(past, e); reason != "" {
 			return ordering.Refuse(reason, e.ID())

@@ -883,3 +883,27 @@ func TestARestoredGraphIsEqual(t *testing.T) {
 		t.Error("it differs")
 	}
 }
+
+func TestOnlyAnAdministratorOfItsTimeReleasesTheMessageOfAnother(t *testing.T) {
+	_, ana, bob, eva := trio(t)
+	meet(ana, bob, eva)
+	said := bob.next()
+	said.Kind, said.Client = ordering.LineMessage, ordering.SignClient(bob.key, said.Room, 0, bob.origin.Device, "id", nil)
+	run := bob.sign(said).Run()
+	ana.decide(ordering.Appoint, eva)
+	e := run.Last()
+	for _, by := range []*author{eva, ana} {
+		run.Entries = []*ordering.Entry{e.Release(ordering.SignRelease(by.key, e.Room, e.Client.Key, e.Client.Hash))}
+		sent, err := ordering.DecodeRun(run.Bytes())
+		if err != nil {
+			t.Fatal(err)
+		}
+		v, err := ordering.VerifyRun(sent)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := ana.take(eva.origin.Device, v); ana.holds(v) != (by == ana) {
+			t.Errorf("released by the creator: %t; %v", by == ana, err)
+		}
+	}
+}

@@ -17,6 +17,8 @@ const (
 	IgnoreDecisions Mutant = "ignore-decisions"
 	// AnyConsent takes the consent that a device gave to one member for a consent to all. H6.
 	AnyConsent Mutant = "any-consent"
+	// AnyRelease accepts an entry without its body, whoever has signed the release. L2.
+	AnyRelease Mutant = "any-release"
 	// SelfRank lets a member of a class vote that gives itself a priority. H5.
 	SelfRank Mutant = "self-rank"
 	// HiddenAdmit has a first entry link only to the highest entries. L1: its author can write nothing if

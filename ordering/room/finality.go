@@ -296,6 +296,8 @@ func (f *finality) takeBatch(b *ordering.Batch) (_ ordering.Command, ok bool) {
 		switch refusalOf(err) {
 		case ordering.WrongRoom, ordering.BadKind, ordering.Malformed:
 			return true // every replica judges so; other obstacles may exist here alone
+		case ordering.NoBody:
+			waits = true // for a member that has it
 		}
 		lacking := f.graph.Awaits(v)
 		if len(lacking) > 0 && !slices.ContainsFunc(lacking, func(r ordering.Ref) bool { return !f.settledBy(b, r) }) {

@@ -103,6 +103,13 @@ func (l *ledger) missingVoters() []ordering.Origin {
 // HasSeat reports whether a device has a seat of the control log. It need not be a member any more.
 func (c *Core) HasSeat(d ordering.DeviceKey) bool { return c.peers.hasSeat(d) }
 
+// Erase is control.Log.Erase.
+func (c *Core) Erase(released ordering.Released) {
+	if c.finality != nil {
+		c.finality.log.Erase(released)
+	}
+}
+
 // MayLeave reports whether this replica can go without leaving the others without a leader.
 func (c *Core) MayLeave() bool {
 	conf := c.status.Conf

@@ -56,7 +56,7 @@ func (n *node) serve(f room.Fetch) {
 		return func() {
 			w.note(n.i, "fetched %d runs from n%d", len(page), peer.i)
 			for _, v := range page {
-				n.checkRefusal(n.core.Pulled(n.clock(), f.From, v))
+				n.checkRefusal(n.core.Pulled(n.clock(), f.From, n.erased(peer, v)))
 			}
 			n.core.Fetched(n.clock(), f.From, nil)
 		}
