@@ -155,6 +155,9 @@ func (ds *directs) take(ctx context.Context, genesis ordering.Run, g ordering.Ge
 		}
 		return v.meta.State != stateLeft
 	}
+	if n.hasDeleted(ctx, l.Room) {
+		return false
+	}
 	if !ds.hasPlace(genesis.Origin().Device, ds.trusts(g.Pair.To, g.Pair.From)) {
 		n.count(ordering.TooMany)
 		return false

@@ -82,12 +82,17 @@ func (n *Node) erase(ctx context.Context, id ordering.RoomID) error {
 	return cmp.Or(n.store.Drop(ctx, id), n.cabinet.drop(ctx, sent), n.store.Shrink(ctx))
 }
 
+// hasDeleted reports whether this device has ever deleted a room. If the disk does not tell, yes is the safe answer.
+func (n *Node) hasDeleted(ctx context.Context, room ordering.RoomID) bool {
+	deleted, err := n.store.Get(ctx, settingDeleted+room.String())
+	return deleted != nil || err != nil
+}
+
 // afterDeletion adds to the first write of a room what it needs if it was deleted here before. The chain that this
 // device had there is gone, and must not begin again. So the room gets an instance of its own.
 func (n *Node) afterDeletion(ctx context.Context, w *storage.Write) error {
-	deleted, err := n.store.Get(ctx, settingDeleted+w.Room.String())
-	if deleted == nil {
-		return err
+	if !n.hasDeleted(ctx, w.Room) {
+		return nil
 	}
 	var instance ordering.Instance
 	rand.Read(instance[:])

@@ -55,8 +55,7 @@ func (r *room) goOnAnew() {
 	defer r.n.renewing.Unlock()
 	instance := *r.n.instance.Load()
 	put := make(map[string][]byte)
-	deleted, unread := r.n.store.Get(r.ctx, settingDeleted+r.id.String()) // then the directory's instance had a chain here
-	drawn := r.self.Instance == instance || deleted != nil || unread != nil
+	drawn := r.self.Instance == instance || r.n.hasDeleted(r.ctx, r.id) // the directory's instance has had a chain here
 	if drawn {
 		rand.Read(instance[:])
 		put[settingInstance] = instance[:]
