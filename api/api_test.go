@@ -62,6 +62,11 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	last.Pinned, last.Forwarded, last.Hidden = true, "Eve", true
 	last.Blocked, last.Implied, last.Change.OwnDevice = true, true, true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull}
+	n.Answers.Space = chat.Space{
+		Used: 1, Free: 2, Rooms: []chat.RoomSpace{{ID: "ab", Name: "lobby", Left: true, Messages: 3, Files: 4}},
+		Largest: []chat.KeptFile{{Room: "lobby", RoomID: "ab", Message: "n1/1", Name: "plan.pdf", Size: 5}}, Limits: chat.FileLimits{Days: 6, Bytes: 7},
+	}
+	n.Answers.Cleared = chat.Cleared{Files: 1, Bytes: 2, Kept: 3}
 	n.Answers.View = chat.View{
 		Portraits: []chat.Portrait{{Person: "ab12", Version: 7, Mine: true}},
 		Username:  "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Blocked: []chat.Person{ana}, Peers: peers,
@@ -159,8 +164,10 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	imported, added, err := c.Import(ctx, "old", strings.NewReader(file))
 	same("imported", []any{imported.Name, imported.State, added, err}, []any{"old", chat.Archived, uint64(len(file)), nil})
 	same("confirmations", must(c.Confirmations(ctx, "lobby", "Ana", "n2/1"))(t), n.Answers.Confirmations)
+	same("space", must(c.Space(ctx))(t), n.Answers.Space)
+	same("cleared", must(c.SetFileLimits(ctx, n.Answers.Space.Limits))(t), n.Answers.Cleared)
 	same("calls", n.Calls(), []string{"join user Ana", "leave user Ana", "username Eva", "read lobby \xff", "leave room two", "switch lobby to leader",
-		"confirm lobby Ana n1/1", "rename lobby to foyer", "settings lobby {Notify: HideRead:true Nearby:false KeepDays:0 FetchBelow:0}", "typing lobby", "revoke ab12 of lobby", "info lobby n2/1", "compare Bob with Ana in lobby", "Ana of lobby is verified: true", "import old", "confirmations lobby Ana n2/1"})
+		"confirm lobby Ana n1/1", "rename lobby to foyer", "settings lobby {Notify: HideRead:true Nearby:false KeepDays:0 FetchBelow:0}", "typing lobby", "revoke ab12 of lobby", "info lobby n2/1", "compare Bob with Ana in lobby", "Ana of lobby is verified: true", "import old", "confirmations lobby Ana n2/1", "limits {6 7}"})
 }
 
 // noneMissing fails the test if a field in v or below is zero: if it got lost on

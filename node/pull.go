@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math/rand/v2"
@@ -18,6 +19,7 @@ import (
 const (
 	fileSources = 4  // members from which a file comes at a time
 	piecesAsked = 64 // in one request, at most
+	piecesHeld  = 8  // of one member, that are being checked and written
 )
 
 // pull is a file that comes from several members at once.
@@ -88,7 +90,7 @@ func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
 		if count == 0 {
 			break
 		}
-		err := p.n.net.File(ctx, d, wire.FileRequest{Room: p.x.room.id, File: p.x.ID, First: first, Count: count}, p.put)
+		err := p.pieces(ctx, d, first, count)
 		p.mu.Lock()
 		for i := first; i < first+count; i++ {
 			p.asked[i]-- // what it does not have, others may
@@ -145,9 +147,18 @@ func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
 	return 0, 0
 }
 
-func (p *pull) put(i int, data []byte) error {
-	defer p.count()
-	return p.check(p.f.Put(i, data))
+// pieces asks a member for some pieces. While one is checked and written, the next ones come.
+func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count int) error {
+	puts, ctx := errgroup.WithContext(ctx)
+	puts.SetLimit(piecesHeld)
+	err := p.n.net.File(ctx, d, wire.FileRequest{Room: p.x.room.id, File: p.x.ID, First: first, Count: count}, func(i int, data []byte) error {
+		puts.Go(func() error {
+			defer p.count()
+			return p.check(p.f.Put(i, data))
+		})
+		return nil
+	})
+	return cmp.Or(puts.Wait(), err)
 }
 
 // check ends the pull after an error that is not the sender's fault.

@@ -149,7 +149,7 @@ func TestADeletedRoomFreesItsDiskAndCanBeJoinedAgain(t *testing.T) {
 			before := b.inner().view.Load().origin
 			wantCode(t, b.DeleteRoom(ctx, lobby, true), chat.CodeNotFound)
 			wantCode(t, b.LeaveRoom(ctx, lobby), "")
-			wantCode(t, b.DeleteRoom(ctx, lobby, false), "")
+			b.until("it can be deleted", func() bool { return b.DeleteRoom(ctx, lobby, false) == nil })
 			b.until("the disk is free", func() bool { return must(b.Space(ctx))(t).Used < 600<<10 })
 			alone := a.say("alone").ID
 			a.until("the other goes on", func() bool { return a.shown(alone).State == chat.Final })

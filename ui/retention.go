@@ -23,7 +23,7 @@ func fetchName(below int64) string {
 	if below < 0 {
 		return tr(textFetchNothing)
 	}
-	return tr(textFetchBelow, args{"Size": textOfFileSize(cmp.Or(below, chat.DefaultFetchBelow))})
+	return tr(textFetchBelow, args{"Size": textOfFileSize(cmp.Or(below, chat.DefaultFetchBelow>>20*1e6))}) // as a round number
 }
 
 func keepName(days int) string {

@@ -34,7 +34,8 @@ const (
 	// SealedPiece is how many bytes a piece has at most.
 	SealedPiece = pieceSize + chacha20poly1305.Overhead
 
-	pieceSize = 256 << 10
+	pieceSize    = 256 << 10
+	piecesSynced = 32 // at once while a file comes, so that neither its end nor a message waits for all of it
 )
 
 // Errors of this package.
@@ -347,6 +348,11 @@ func (f *File) Put(i int, sealed []byte) error {
 	}
 	if _, err := f.f.WriteAt(sealed, int64(i)*SealedPiece); err != nil {
 		return err
+	}
+	if (i+1)%piecesSynced == 0 {
+		if err := f.f.Sync(); err != nil {
+			return err
+		}
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
