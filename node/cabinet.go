@@ -72,13 +72,14 @@ func (c *cabinet) came(r *shared, w *storage.Write) {
 
 // fetchSmall fetches a small file. An author cannot fill the disk by them.
 func (c *cabinet) fetchSmall(r *shared, author ordering.DeviceKey, f *ordering.File) {
-	if f == nil {
+	v := r.view.Load()
+	if f == nil || v.pair.kind == chat.Direct && !v.pair.agreed { // a stranger puts nothing on this disk
 		return
 	}
-	if owner, _ := r.view.Load().authors.owner(author); c.n.blocks.has(owner.Person) {
+	if owner, _ := v.authors.owner(author); c.n.blocks.has(owner.Person) {
 		return
 	}
-	below := cmp.Or(r.view.Load().room.Settings.FetchBelow, chat.DefaultFetchBelow)
+	below := cmp.Or(v.room.Settings.FetchBelow, chat.DefaultFetchBelow)
 	if id := files.ID(f.ID); below < 0 || f.Size >= uint64(below) || c.store.Has(id) || c.store.Declined(id) {
 		return
 	}
