@@ -36,7 +36,7 @@ func TestARemovedMemberIsToldSoInPlaceOfTheComposer(t *testing.T) {
 	}
 	s.closeSheets()
 	s.win.dialogs.askLeave(*s.room("a"))
-	if !strings.Contains(s.words(), "messages stay on this computer") {
+	if !strings.Contains(s.words(), "messages are there again if you come back") {
 		t.Errorf("it does not say what becomes of the messages, but %q", s.words())
 	}
 	s.press(textRemove)
