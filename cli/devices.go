@@ -72,7 +72,7 @@ func (p program) deviceJoinCommand() *cobra.Command {
 
 func (p program) deviceRemoveCommand() *cobra.Command {
 	var flags clientFlags
-	cmd := &cobra.Command{Use: "remove DEVICE", Short: "Remove another one of your devices from your rooms"}
+	cmd := &cobra.Command{Use: "remove DEVICE", Short: "Remove another one of your devices from your rooms; first get the large files that only it has"}
 	flags.add(cmd)
 	cmd.RunE = p.asking(&flags, func(ctx context.Context, c *client.Client, args []string) error {
 		err := c.RemoveDevice(ctx, args[0])

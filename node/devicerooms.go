@@ -13,6 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/invite"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -85,6 +86,33 @@ func (ds *devices) expelRemoved(ctx context.Context) (errs error) {
 		}
 	}
 	return errs
+}
+
+// unlinked reports whether it was the person who removed this device. One that was away has only been shown
+// the removal, and its graph does not know.
+func (v *roomView) unlinked() bool {
+	own, _ := v.authors.owner(v.origin.Device)
+	return v.authors.atHome(v.remover, own.Person) ||
+		slices.ContainsFunc(v.members, func(m dag.Member) bool { return m.Unlinked && m.Device == v.origin.Device })
+}
+
+// stranded reports whether nothing becomes final in notes any more, because their voters were removed while they were away.
+func (v *roomView) stranded() bool {
+	if v.pair.kind != chat.Notes {
+		return false
+	}
+	away, enough := v.votersAway()
+	return len(slices.DeleteFunc(away, func(o ordering.Origin) bool { return v.expelled(o.Device) })) < enough
+}
+
+// renewNotes begins new notes in the place of stranded ones. merge then says their messages there.
+func (ds *devices) renewNotes(ctx context.Context) error {
+	if !slices.ContainsFunc(ds.n.all(), func(r *room) bool { v := r.view.Load(); return v.inside() && v.stranded() }) {
+		return nil
+	}
+	defer ds.n.directs.wake()
+	_, err := ds.n.OpenDirect(ctx, "", "", "")
+	return err
 }
 
 // firstDevices returns, for each member that is a further device of a person, the first one of that person.

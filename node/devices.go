@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -8,6 +9,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -60,6 +62,24 @@ func (ds *devices) has(d ordering.DeviceKey) bool {
 	return d != ds.n.id.origin.Device && ds.book().NameOf(d) != ""
 }
 
+var errUnlinked = chat.Errorf(chat.CodeForbidden, "You removed this device on another one of yours.").
+	WithHint("To use this computer again, link it with an empty data directory.")
+
+// removed reports whether the person has removed this device, and it has joined nothing since.
+func (ds *devices) removed() bool {
+	return len(ds.book()) == 0 && ds.unlinkedFrom() > 0 && !slices.ContainsFunc(ds.n.all(), func(r *room) bool { return r.view.Load().inside() })
+}
+
+// unlinkedFrom counts the rooms from which the person has removed this device.
+func (ds *devices) unlinkedFrom() (rooms int) {
+	for _, r := range ds.n.all() {
+		if r.view.Load().room.Waiting.Unlinked {
+			rooms++
+		}
+	}
+	return rooms
+}
+
 // edit changes the book, and keeps it. A device that was removed forgets it.
 func (ds *devices) edit(ctx context.Context, change func(b devicebook.Book, now time.Time)) error {
 	ds.mu.Lock()
@@ -96,6 +116,9 @@ func (ds *devices) edit(ctx context.Context, change func(b devicebook.Book, now 
 
 // Devices lists the devices of this node's person, the first one first.
 func (n *Node) Devices(context.Context) ([]chat.Device, error) {
+	if n.devices.removed() {
+		return nil, errUnlinked
+	}
 	linked := n.devices.book().Linked()
 	if len(linked) == 0 {
 		linked = []devicebook.Device{{Key: n.id.origin.Device, Name: n.id.nodeID}}
@@ -111,13 +134,17 @@ func (n *Node) Devices(context.Context) ([]chat.Device, error) {
 // LinkCode returns a code by which one new device becomes the person's, for chat.LinkCodeLife. It ends the code
 // before. Where no name was chosen for the node, that is username from now on, or the only one that writes here.
 func (n *Node) LinkCode(ctx context.Context, username string) (string, error) {
+	if n.devices.removed() {
+		return "", errUnlinked
+	}
 	if len(n.devices.book().Linked()) >= chat.MaxDevices {
 		return "", chat.Errorf(chat.CodeBusy, "You have %d devices already.", chat.MaxDevices).WithHint("Remove one first.")
 	}
-	if n.chosen() == "" && username == "" && n.only() == "" {
-		return "", chat.Errorf(chat.CodeInvalid, "This node does not know whose device it is.").WithHint("Say so with --username NAME.")
-	}
 	name, err := n.person(ctx, username)
+	if names := n.names(); err == nil && n.chosen() == "" && !slices.Contains(names, name) && (len(names) > 0 || username == "") {
+		return "", chat.Errorf(chat.CodeInvalid, "This node does not know whose device it is.").
+			WithHint("Say so with --username %s.", cmp.Or(strings.Join(names, " or "), "NAME"))
+	}
 	if err == nil && n.chosen() == "" {
 		err = n.SetUsername(ctx, name)
 	}

@@ -182,3 +182,46 @@ func TestARemovedDeviceGetsNoDirectMessagesThroughAnotherRoom(t *testing.T) {
 		t.Errorf("a request for Ana goes to %d devices", len(homes))
 	}
 }
+
+func TestNotesBecomeFinalAfterTheDeviceThatOrderedThemWasRemoved(t *testing.T) {
+	t.Parallel()
+	for _, state := range []string{"lost", "running"} {
+		t.Run(state, func(t *testing.T) {
+			t.Parallel()
+			ctx := t.Context()
+			desk := start(t, loopback(t, "desk"))
+			desk.succeeds(desk.SetUsername(ctx, "Ana"))
+			notes := must(desk.OpenDirect(ctx, "", "", ""))(t).ID
+			must(desk.Send(ctx, chat.Draft{Room: notes, Text: "before"}))(t)
+			laptop := start(t, loopback(t, "laptop"))
+			laptop.succeeds(laptop.LinkDevice(ctx, must(desk.LinkCode(ctx, ""))(t)))
+			laptop.untilInside(notes)
+			if state == "lost" {
+				laptop.stop() // or it would get the vote
+				desk.stop()
+				laptop = laptop.again()
+			}
+			laptop.succeeds(laptop.RemoveDevice(ctx, "desk"))
+			laptop.until("a note is taken", func() bool {
+				_, err := laptop.Send(ctx, chat.Draft{Room: notes, Text: "after", ClientID: "after"})
+				return err == nil
+			})
+			laptop.until("both notes are final", func() bool {
+				finals, _ := laptop.Finals(ctx, chat.NotesName, 0, 0)
+				return len(slices.DeleteFunc(finals, func(m chat.Message) bool { return !m.Kind.Said() })) == 2
+			})
+			if state == "running" {
+				desk.until("it knows", desk.devices.removed)
+			}
+		})
+	}
+}
+
+func TestAMistypedNameDoesNotBecomeTheOwnerOfADevice(t *testing.T) {
+	t.Parallel()
+	a := start(t, loopback(t, "n1"))
+	a.create(lobby)
+	a.say("hello")
+	_, err := a.LinkCode(t.Context(), "Typo")
+	wantCode(t, err, chat.CodeInvalid)
+}

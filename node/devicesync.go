@@ -49,7 +49,7 @@ func (ds *devices) run(ctx context.Context) {
 	}
 	changes, talks := ds.n.Changes(ctx), make(map[ordering.DeviceKey]talk)
 	for ctx.Err() == nil {
-		if err := errors.Join(ds.edit(ctx, ds.observe), ds.follow(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
+		if err := errors.Join(ds.edit(ctx, ds.observe), ds.follow(ctx), ds.expelRemoved(ctx), ds.renewNotes(ctx)); err != nil && ctx.Err() == nil {
 			ds.n.log.Warn("could not follow the person's other devices", "err", err)
 		}
 		again := ds.talkAll(ctx, talks)
@@ -168,6 +168,7 @@ func wantedRooms(b devicebook.Book) (rooms []ordering.RoomID) {
 type talk struct {
 	session uint64
 	told    devicebook.Book
+	out     int           // rooms that had removed this device: the other one confirms that
 	pause   time.Duration // until again; 0: nothing is open
 	again   time.Time
 }
@@ -180,10 +181,10 @@ func (ds *devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]tal
 		if !ds.has(d) {
 			continue
 		}
-		t, b := talks[d], ds.book()
-		news := t.session != p.session || !maps.Equal(t.told, b)
+		t, b, out := talks[d], ds.book(), ds.unlinkedFrom()
+		news := t.session != p.session || !maps.Equal(t.told, b) || t.out != out
 		if news {
-			t = talk{session: p.session, told: b}
+			t = talk{session: p.session, told: b, out: out}
 		}
 		if news || t.pause > 0 && !time.Now().Before(t.again) {
 			t.pause = min(max(2*t.pause, syncAgain), syncRarely)

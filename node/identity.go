@@ -10,8 +10,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 
@@ -372,6 +374,13 @@ func (p *persons) only() (name string) {
 		}
 	}
 	return name
+}
+
+// names returns those under which people have written here.
+func (p *persons) names() []string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return slices.Sorted(maps.Keys(p.clients))
 }
 
 // keyOf returns the key of a person of this profile.

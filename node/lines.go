@@ -117,6 +117,9 @@ func (ls *lines) line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		}
 	}
 	l := inPair(ls.pair, e, lineOf(e, p))
+	if d, _ := decisionIn(e); d.Deed == ordering.Appoint && isAboutOwnDevice(e.Client.ID) {
+		l.Changes = true // on no page: the device says that it was linked
+	}
 	if e.Kind == ordering.LinePortrait && l.Readable {
 		l.Portrait = portraitIn(e, p)
 	}

@@ -477,3 +477,14 @@ func TestARemovedVoterHearsNothingOfPeople(t *testing.T) {
 		}
 	}
 }
+
+func TestARoomGoesOnWhenItsOnlyVoterLeavesJustAfterAnotherHasJoined(t *testing.T) {
+	t.Parallel()
+	a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
+	a.create(lobby)
+	a.say("hello")
+	b.join(a.invite(chat.InviteOptions{}))
+	a.succeeds(a.LeaveRoom(t.Context(), lobby))
+	id := b.say("alone").ID
+	b.until("it is final", func() bool { return b.shown(id).State == chat.Final })
+}

@@ -159,7 +159,7 @@ func (n *Node) roomOf(ctx context.Context, r *room) (chat.Room, error) {
 }
 
 // lastOf returns the message that a list shows of a room: the newest, but that somebody has
-// another name now is only told where nothing was said of late.
+// another name or device now is only told where nothing was said of late.
 func (n *Node) lastOf(ctx context.Context, r *room) (last *chat.Message, err error) {
 	for _, limit := range []int{1, lookedForLast} {
 		rows, _, _, err := n.store.Page(ctx, r.id, storage.Query{Limit: limit})
@@ -168,7 +168,7 @@ func (n *Node) lastOf(ctx context.Context, r *room) (last *chat.Message, err err
 		}
 		for _, row := range slices.Backward(rows) {
 			m := n.messageOf(ctx, r, row)
-			if m.Kind != chat.KindRenamed {
+			if m.Kind != chat.KindRenamed && !m.Change.OwnDevice {
 				return &m, nil
 			}
 			last = cmp.Or(last, &m)

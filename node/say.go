@@ -117,7 +117,7 @@ func (o *outbox) whyClosed(ctx context.Context) error {
 func (o *outbox) closed() error {
 	switch g := o.core.Graph(); {
 	case o.view.Load().room.Waiting.Unlinked:
-		return chat.Errorf(chat.CodeForbidden, "You removed this device on another one of yours.").WithHint("Link it again, with an empty data directory.")
+		return errUnlinked
 	case o.isRemoved() && o.meta.State != string(chat.Joining):
 		v := o.view.Load()
 		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.titleOf(o.removedBy()), o.meta.Name).

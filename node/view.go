@@ -220,7 +220,7 @@ func (vs *views) showRoom(v *roomView) {
 	if v.self {
 		v.room.Online++
 		v.room.Admin = v.isAdmin(v.origin.Device)
-		v.room.LoneAdmin = v.room.Members >= chat.SeveralMembers && v.room.Admin && len(v.admins()) == 1
+		v.room.LoneAdmin = v.room.Members >= chat.SeveralMembers && v.room.Admin && !slices.ContainsFunc(v.members, func(m dag.Member) bool { return m.Admin > 1 })
 	}
 	vs.requests.show(v)
 	if v.private() {
@@ -342,9 +342,7 @@ func (v *roomView) because(reason chat.WaitReason) chat.Waiting {
 	case reason == v.approval.Reason:
 		return v.approval
 	case reason == chat.WaitRemoved && v.removed:
-		own, _ := v.authors.owner(v.origin.Device)
-		by, known := v.authors.owner(v.remover)
-		w.Members, w.Unlinked = []string{v.titleOf(v.remover)}, known && by.Person == own.Person
+		w.Members, w.Unlinked = []string{v.titleOf(v.remover)}, v.unlinked()
 	case reason == chat.WaitRemoved || reason == chat.WaitCreator:
 		w.Members = v.admins()
 	}

@@ -14,14 +14,15 @@ import (
 	"tertulia/node/invite"
 )
 
-// followDevices hands over the person's devices now and whenever they change, until the sheet s is closed.
+// followDevices hands over the person's devices now and whenever they change, until the sheet s is closed. There are
+// none on a device that was removed.
 func (d *dialogs) followDevices(s *sheet, use func([]chat.Device)) {
 	var last []chat.Device
 	look := func() {
 		fetch(d.loop, d.loop.node.Devices, func(devices []chat.Device, err error) {
-			if err != nil {
+			if err != nil && chat.CodeOf(err) != chat.CodeForbidden {
 				s.fail(err)
-			} else if s.popup.Visible() && !slices.Equal(devices, last) {
+			} else if s.popup.Visible() && (last == nil || !slices.Equal(devices, last)) {
 				last = devices
 				use(devices)
 			}
@@ -33,10 +34,13 @@ func (d *dialogs) followDevices(s *sheet, use func([]chat.Device)) {
 
 // showDevices lists the person's devices, and offers to link and remove one.
 func (d *dialogs) showDevices() {
-	list := column(4)
-	s := newSheet(d.win, tr(textDevices), tr(textClose), tr(textDeviceLink), column(6, small(tr(textDevicesAbout)), list), d.showLinkCode)
+	list, about := column(4), small(tr(textDevicesAbout))
+	s := newSheet(d.win, tr(textDevices), tr(textClose), tr(textDeviceLink), column(6, about, list), d.showLinkCode)
 	s.show()
 	d.followDevices(s, func(devices []chat.Device) {
+		if s.offer(len(devices) > 0); len(devices) == 0 {
+			setParagraph(about, tr(textDeviceGone))
+		}
 		list.RemoveAll()
 		for _, device := range devices {
 			list.Add(d.deviceRow(device))
@@ -133,4 +137,4 @@ func (d *dialogs) askLinkCode() {
 }
 
 // ownDeviceTexts are the lines that tell what a person did with another device of theirs.
-var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: textDeviceLinked, chat.KindPromoted: textDeviceAdmin, chat.KindRemoved: textDeviceRemoved}
+var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: textDeviceLinked, chat.KindRemoved: textDeviceRemoved}

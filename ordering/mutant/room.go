@@ -3,6 +3,8 @@ package mutant
 // Mistakes in what a replica believes of a member that lies. Each names the rule, then the
 // invariant that it breaks.
 const (
+	// HeirOutside has the only voter stop without taking its heir into the view. B9: nothing becomes final any more.
+	HeirOutside Mutant = "heir-outside"
 	// BelieveClaim (docs/protocol.md#set-back): a replica takes a member's word that it has
 	// written or promised more than its disk has, without a signature of its own. U12.
 	BelieveClaim Mutant = "believe-claim"

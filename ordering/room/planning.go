@@ -168,7 +168,7 @@ func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 // planView begins the next epoch if another view or mode is wanted, and reports whether it did.
 func (l *leader) planView() bool {
 	is := l.list.Epoch()
-	view, enough := l.withVoters(l.wantedView(is.View))
+	view, enough := l.withVoters(l.withHeir(l.wantedView(is.View)))
 	mode := cmp.Or(l.list.WantedMode(), is.Mode)
 	mustEnd := l.isLamport() && (l.holdback.Sealed(l.voters()) || l.ends)
 	if !enough || slices.Equal(view, is.View) && mode == is.Mode && !mustEnd {
@@ -314,6 +314,20 @@ func (l *leader) countFlap(v ordering.Origin) {
 	}
 	f.last = l.now
 	l.flaps[v] = f
+}
+
+// withHeir returns the view that the only voter needs before it stops, if its heir is not in the present one. It can
+// promote the heir only while both are in it (B9).
+func (l *leader) withHeir(view []ordering.Origin) []ordering.Origin {
+	conf := l.status.Conf
+	if !l.isLamport() || !l.peers.own.Draining || len(conf.Voters) != 1 || len(conf.Learners) != 1 || l.cfg.Mutant == mutant.HeirOutside {
+		return view
+	}
+	heir := conf.Learners[0]
+	if slices.Contains(l.list.Epoch().View, heir) || !l.peers.available(heir) {
+		return view
+	}
+	return []ordering.Origin{l.cfg.Self, heir}
 }
 
 // withVoters adds voters that are available to a view, however often they fell out of it, until it
