@@ -35,7 +35,7 @@ func differ(t *testing.T, v reflect.Value, name string, differs func() bool) {
 		v.SetString("x")
 	case reflect.Bool:
 		v.SetBool(true)
-	case reflect.Int:
+	case reflect.Int, reflect.Int64:
 		v.SetInt(1)
 	case reflect.Uint64:
 		v.SetUint(1)
