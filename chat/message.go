@@ -76,6 +76,7 @@ type Message struct {
 	DeletedBy  Person   // who deleted it for everybody; nobody while it is there
 	Reactions  []Reaction
 	Pinned     bool
+	PinnedBy   Person // who pinned it last; nobody unless it is Pinned
 	Forwarded  string // the name of its first author, as the sender claims; "" unless it was forwarded
 	Hidden     bool   // it only keeps its place: it was deleted on this node alone, or changes a message that is gone
 	State      State

@@ -23,8 +23,10 @@ func (m *Message) Take(c *Message) {
 	case c.Kind == KindDeleted:
 		m.empty()
 		m.DeletedBy = by
-	case c.Kind.Pins():
-		m.Pinned = c.Kind == KindPinned
+	case c.Kind == KindPinned:
+		m.Pinned, m.PinnedBy = true, by
+	case c.Kind == KindUnpinned:
+		m.Pinned, m.PinnedBy = false, Person{}
 	case c.Kind == KindReacted:
 		m.react(c.Text, by, c.Mine)
 	case c.Kind == KindUnreacted:
@@ -39,7 +41,8 @@ func (m *Message) Hide() {
 }
 
 func (m *Message) empty() {
-	m.Text, m.File, m.Forwarded, m.Edited, m.Pinned, m.Reactions = "", nil, "", false, false, nil
+	m.Text, m.File, m.Forwarded, m.Edited, m.Reactions = "", nil, "", false, nil
+	m.Pinned, m.PinnedBy = false, Person{}
 }
 
 func (m *Message) react(emoji string, by Person, mine bool) {

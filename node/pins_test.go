@@ -42,6 +42,9 @@ func TestInAClassOnlyThePinsOfAdministratorsCount(t *testing.T) {
 	pupil.untilPinned(homework)
 	pupil.does(chat.KindPinned, joke, "")
 	teacher.untilPinned(homework, joke)
+	if by := teacher.shown(joke).PinnedBy; by.Name != "n2" {
+		t.Errorf("it is pinned by %+v", by)
+	}
 	pupil.does(chat.KindUnpinned, homework, "")
 	teacher.untilPinned(joke)
 	must(0, teacher.SetRule(t.Context(), lobby, chat.RuleClass, true))(t)
@@ -117,6 +120,17 @@ func TestAHiddenMessageIsGoneHereAndStillReachesOthers(t *testing.T) {
 	b.join(a.invite(chat.InviteOptions{}))
 	b.until("it reads the message", func() bool { return b.untilShown(id).Text == "very rude" })
 	b.receives(id, data)
+}
+
+func TestADeletedMessageIsNotUnread(t *testing.T) {
+	t.Parallel()
+	nodes := party(t, "n1", "n2")
+	a, b := nodes[0], nodes[1]
+	gone, kept := a.say("gone").ID, a.say("kept").ID
+	b.untilFinal(kept)
+	before := b.state(lobby).Unread
+	a.does(chat.KindDeleted, gone, "")
+	b.until("one less is unread", func() bool { return b.state(lobby).Unread == before-1 })
 }
 
 func TestADeletedMessageLeavesNoKeyInExportsAndNoUnknownLine(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 // Forget erases the texts of lines and the keys of their files, named by Row.Arrival, and the words by which they are
 // found. Their entries stay as they were signed, sealed with the room's key, since other
-// members may still fetch them from here.
+// members may still fetch them from here. With nothing left to read, they count as read.
 func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 	err := s.do(ctx, fmt.Sprintf("forget %d texts", len(arrivals)), func(t *writer) {
 		t.exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
@@ -16,7 +16,7 @@ func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 		t.exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // else the index keeps the words until it is merged
 		for _, num := range arrivals {
 			t.removeFromIndex(`num = ?`, number(num))
-			t.exec(`UPDATE entries SET text = '', file = NULL, forwarded = '' WHERE num = ?`, number(num))
+			t.exec(`UPDATE entries SET text = '', file = NULL, forwarded = '', was_read = 1 WHERE num = ?`, number(num))
 		}
 	})
 	if err != nil {

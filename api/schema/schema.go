@@ -58,6 +58,9 @@ func Message(m chat.Message) *pb.Message {
 	if m.Deleted() {
 		sent.DeletedBy = person(m.DeletedBy)
 	}
+	if m.Pinned {
+		sent.PinnedBy = person(m.PinnedBy)
+	}
 	return sent
 }
 
@@ -101,6 +104,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Tag:        m.GetTag(),
 		Edited:     m.GetEdited(),
 		Pinned:     m.GetPinned(),
+		PinnedBy:   chatPerson(m.GetPinnedBy()),
 		Forwarded:  m.GetForwardedFrom(),
 		Hidden:     m.GetHidden(),
 		DeletedBy:  chatPerson(m.GetDeletedBy()),

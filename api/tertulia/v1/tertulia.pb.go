@@ -171,7 +171,9 @@ type Message struct {
 	// As Person.blocked, of the sender.
 	Blocked bool `protobuf:"varint,36,opt,name=blocked,proto3" json:"blocked,omitempty"`
 	// A system line that people are not shown: one of two has joined their own conversation.
-	Implied       bool `protobuf:"varint,37,opt,name=implied,proto3" json:"implied,omitempty"`
+	Implied bool `protobuf:"varint,37,opt,name=implied,proto3" json:"implied,omitempty"`
+	// Who pinned it last; absent unless it is pinned.
+	PinnedBy      *Person `protobuf:"bytes,38,opt,name=pinned_by,json=pinnedBy,proto3" json:"pinned_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -463,6 +465,13 @@ func (x *Message) GetImplied() bool {
 		return x.Implied
 	}
 	return false
+}
+
+func (x *Message) GetPinnedBy() *Person {
+	if x != nil {
+		return x.PinnedBy
+	}
+	return nil
 }
 
 // File is a file that comes with a message.
@@ -10559,7 +10568,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05Error\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\tR\x04code\x12\x18\n" +
 	"\amessage\x18\x02 \x01(\tR\amessage\x12\x12\n" +
-	"\x04hint\x18\x03 \x01(\tR\x04hint\"\x88\b\n" +
+	"\x04hint\x18\x03 \x01(\tR\x04hint\"\xba\b\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -10604,7 +10613,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x0eforwarded_from\x18\" \x01(\tR\rforwardedFrom\x12\x16\n" +
 	"\x06hidden\x18# \x01(\bR\x06hidden\x12\x18\n" +
 	"\ablocked\x18$ \x01(\bR\ablocked\x12\x18\n" +
-	"\aimplied\x18% \x01(\bR\aimplied\"\x96\x01\n" +
+	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
+	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\"\x96\x01\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -11561,220 +11571,221 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 1: tertulia.v1.Message.deleted_by:type_name -> tertulia.v1.Person
 	23,  // 2: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	2,   // 3: tertulia.v1.Message.file:type_name -> tertulia.v1.File
-	13,  // 4: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
-	14,  // 5: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
-	15,  // 6: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
-	16,  // 7: tertulia.v1.ClearFilesResponse.cleared:type_name -> tertulia.v1.Cleared
-	15,  // 8: tertulia.v1.SetFileLimitsRequest.limits:type_name -> tertulia.v1.FileLimits
-	16,  // 9: tertulia.v1.SetFileLimitsResponse.cleared:type_name -> tertulia.v1.Cleared
-	30,  // 10: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
-	27,  // 11: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
-	1,   // 12: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
-	26,  // 13: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
-	31,  // 14: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
-	30,  // 15: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
-	32,  // 16: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
-	33,  // 17: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
-	29,  // 18: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
-	29,  // 19: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
-	30,  // 20: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	30,  // 21: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	30,  // 22: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	173, // 23: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	39,  // 24: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	34,  // 25: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	35,  // 26: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	174, // 27: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	43,  // 28: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	47,  // 29: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	44,  // 30: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 31: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	48,  // 32: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	50,  // 33: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	1,   // 34: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	51,  // 35: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	31,  // 36: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	1,   // 37: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 38: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	30,  // 39: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	60,  // 40: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	31,  // 41: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	1,   // 42: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 43: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	36,  // 44: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	64,  // 45: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	30,  // 46: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	24,  // 47: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	32,  // 48: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	77,  // 49: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	1,   // 50: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	30,  // 51: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	28,  // 52: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
-	36,  // 53: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	28,  // 54: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	28,  // 55: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	28,  // 56: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	28,  // 57: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	122, // 58: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	127, // 59: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	136, // 60: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	136, // 61: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	37,  // 62: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	40,  // 63: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	175, // 64: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	38,  // 65: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	145, // 66: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	28,  // 67: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	37,  // 68: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	162, // 69: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	30,  // 70: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	176, // 71: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	1,   // 72: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 73: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 74: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	28,  // 75: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	26,  // 76: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	41,  // 77: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	43,  // 78: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	45,  // 79: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	3,   // 80: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	5,   // 81: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	7,   // 82: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	21,  // 83: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	49,  // 84: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	53,  // 85: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	55,  // 86: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	57,  // 87: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	59,  // 88: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	62,  // 89: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	80,  // 90: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	92,  // 91: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	82,  // 92: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	90,  // 93: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	84,  // 94: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	86,  // 95: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	88,  // 96: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	94,  // 97: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	96,  // 98: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	98,  // 99: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	100, // 100: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	102, // 101: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	9,   // 102: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	11,  // 103: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	17,  // 104: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	19,  // 105: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	104, // 106: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	106, // 107: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	108, // 108: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	110, // 109: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	112, // 110: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	114, // 111: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	116, // 112: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	118, // 113: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	120, // 114: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	123, // 115: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	125, // 116: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	128, // 117: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	130, // 118: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	132, // 119: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	134, // 120: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	137, // 121: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	139, // 122: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	141, // 123: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	143, // 124: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	146, // 125: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	148, // 126: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	150, // 127: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	152, // 128: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	154, // 129: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	156, // 130: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	158, // 131: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	160, // 132: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	163, // 133: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	69,  // 134: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	65,  // 135: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	67,  // 136: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	71,  // 137: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	73,  // 138: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	75,  // 139: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	78,  // 140: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	171, // 141: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	165, // 142: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	167, // 143: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	169, // 144: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	42,  // 145: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	44,  // 146: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	46,  // 147: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	4,   // 148: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	6,   // 149: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	8,   // 150: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	22,  // 151: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	52,  // 152: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	54,  // 153: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	56,  // 154: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	58,  // 155: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	61,  // 156: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	63,  // 157: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	81,  // 158: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	93,  // 159: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	83,  // 160: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	91,  // 161: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	85,  // 162: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	87,  // 163: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	89,  // 164: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	95,  // 165: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	97,  // 166: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	99,  // 167: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	101, // 168: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	103, // 169: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	10,  // 170: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	12,  // 171: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	18,  // 172: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	20,  // 173: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	105, // 174: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	107, // 175: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	109, // 176: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	111, // 177: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	113, // 178: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	115, // 179: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	117, // 180: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	119, // 181: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	121, // 182: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	124, // 183: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	126, // 184: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	129, // 185: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	131, // 186: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	133, // 187: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	135, // 188: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	138, // 189: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	140, // 190: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	142, // 191: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	144, // 192: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	147, // 193: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	149, // 194: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	151, // 195: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	153, // 196: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	155, // 197: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	157, // 198: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	159, // 199: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	161, // 200: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	164, // 201: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	70,  // 202: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	66,  // 203: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	68,  // 204: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	72,  // 205: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	74,  // 206: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	76,  // 207: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	79,  // 208: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	172, // 209: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	166, // 210: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	168, // 211: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	170, // 212: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	145, // [145:213] is the sub-list for method output_type
-	77,  // [77:145] is the sub-list for method input_type
-	77,  // [77:77] is the sub-list for extension type_name
-	77,  // [77:77] is the sub-list for extension extendee
-	0,   // [0:77] is the sub-list for field type_name
+	30,  // 4: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
+	13,  // 5: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
+	14,  // 6: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
+	15,  // 7: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
+	16,  // 8: tertulia.v1.ClearFilesResponse.cleared:type_name -> tertulia.v1.Cleared
+	15,  // 9: tertulia.v1.SetFileLimitsRequest.limits:type_name -> tertulia.v1.FileLimits
+	16,  // 10: tertulia.v1.SetFileLimitsResponse.cleared:type_name -> tertulia.v1.Cleared
+	30,  // 11: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
+	27,  // 12: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
+	1,   // 13: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
+	26,  // 14: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
+	31,  // 15: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
+	30,  // 16: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
+	32,  // 17: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
+	33,  // 18: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
+	29,  // 19: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
+	29,  // 20: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
+	30,  // 21: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
+	30,  // 22: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	30,  // 23: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	173, // 24: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	39,  // 25: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	34,  // 26: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	35,  // 27: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	174, // 28: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	43,  // 29: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	47,  // 30: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	44,  // 31: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 32: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	48,  // 33: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	50,  // 34: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	1,   // 35: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	51,  // 36: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	31,  // 37: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	1,   // 38: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 39: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	30,  // 40: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	60,  // 41: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	31,  // 42: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	1,   // 43: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 44: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	36,  // 45: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	64,  // 46: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	30,  // 47: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	24,  // 48: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	32,  // 49: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	77,  // 50: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	1,   // 51: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	30,  // 52: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	28,  // 53: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	36,  // 54: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	28,  // 55: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	28,  // 56: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 57: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	28,  // 58: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	122, // 59: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	127, // 60: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	136, // 61: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	136, // 62: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	37,  // 63: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	40,  // 64: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	175, // 65: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	38,  // 66: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	145, // 67: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	28,  // 68: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	37,  // 69: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	162, // 70: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	30,  // 71: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	176, // 72: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	1,   // 73: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 74: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 75: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	28,  // 76: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	26,  // 77: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	41,  // 78: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	43,  // 79: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	45,  // 80: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	3,   // 81: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	5,   // 82: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	7,   // 83: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	21,  // 84: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	49,  // 85: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	53,  // 86: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	55,  // 87: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	57,  // 88: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	59,  // 89: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	62,  // 90: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	80,  // 91: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	92,  // 92: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	82,  // 93: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	90,  // 94: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	84,  // 95: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	86,  // 96: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	88,  // 97: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	94,  // 98: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	96,  // 99: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	98,  // 100: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	100, // 101: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	102, // 102: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	9,   // 103: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	11,  // 104: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	17,  // 105: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	19,  // 106: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	104, // 107: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	106, // 108: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	108, // 109: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	110, // 110: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	112, // 111: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	114, // 112: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	116, // 113: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	118, // 114: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	120, // 115: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	123, // 116: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	125, // 117: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	128, // 118: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	130, // 119: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	132, // 120: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	134, // 121: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	137, // 122: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	139, // 123: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	141, // 124: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	143, // 125: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	146, // 126: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	148, // 127: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	150, // 128: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	152, // 129: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	154, // 130: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	156, // 131: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	158, // 132: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	160, // 133: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	163, // 134: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	69,  // 135: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	65,  // 136: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	67,  // 137: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	71,  // 138: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	73,  // 139: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	75,  // 140: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	78,  // 141: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	171, // 142: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	165, // 143: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	167, // 144: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	169, // 145: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	42,  // 146: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	44,  // 147: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	46,  // 148: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	4,   // 149: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	6,   // 150: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	8,   // 151: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	22,  // 152: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	52,  // 153: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	54,  // 154: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	56,  // 155: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	58,  // 156: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	61,  // 157: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	63,  // 158: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	81,  // 159: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	93,  // 160: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	83,  // 161: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	91,  // 162: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	85,  // 163: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	87,  // 164: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	89,  // 165: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	95,  // 166: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	97,  // 167: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	99,  // 168: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	101, // 169: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	103, // 170: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	10,  // 171: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	12,  // 172: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	18,  // 173: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	20,  // 174: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	105, // 175: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	107, // 176: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	109, // 177: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	111, // 178: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	113, // 179: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	115, // 180: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	117, // 181: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	119, // 182: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	121, // 183: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	124, // 184: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	126, // 185: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	129, // 186: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	131, // 187: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	133, // 188: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	135, // 189: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	138, // 190: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	140, // 191: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	142, // 192: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	144, // 193: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	147, // 194: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	149, // 195: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	151, // 196: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	153, // 197: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	155, // 198: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	157, // 199: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	159, // 200: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	161, // 201: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	164, // 202: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	70,  // 203: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	66,  // 204: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	68,  // 205: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	72,  // 206: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	74,  // 207: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	76,  // 208: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	79,  // 209: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	172, // 210: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	166, // 211: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	168, // 212: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	170, // 213: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	146, // [146:214] is the sub-list for method output_type
+	78,  // [78:146] is the sub-list for method input_type
+	78,  // [78:78] is the sub-list for extension type_name
+	78,  // [78:78] is the sub-list for extension extendee
+	0,   // [0:78] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
