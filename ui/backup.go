@@ -3,16 +3,8 @@ package ui
 import (
 	"context"
 
-	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
-
 	"tertulia/chat"
 )
-
-// backupSetting offers to make a backup.
-func (w *Window) backupSetting() fyne.CanvasObject {
-	return container.NewHBox(newButton(tr(textBackupMake), nil, w.askBackup))
-}
 
 // askBackup asks for a file and a passphrase, and makes a backup.
 func (w *Window) askBackup() {

@@ -22,10 +22,10 @@ func (w *Window) elsewhere() bool { return w.loop.source.Hold != nil }
 // sourceSetting tells which node has the conversations, and offers to use another one.
 func (w *Window) sourceSetting(hide func()) fyne.CanvasObject {
 	if !w.elsewhere() {
-		return container.NewHBox(newButton(tr(textElsewhere), nil, func() {
+		return newButton(tr(textElsewhere), nil, func() {
 			hide()
 			w.askElsewhere()
-		}))
+		})
 	}
 	change := newButton(tr(textSwitch), nil, func() {
 		hide()

@@ -324,7 +324,8 @@ func (f *fold) turn() {
 
 // cardWords are what a card says.
 type cardWords struct {
-	who      string // what the face's colour derives from
+	icon     fyne.ThemeIconName // in place of the face, "" = none
+	who      string             // what the face's colour derives from
 	title    string
 	verified bool   // there is a mark after the title
 	note     string // muted, after that
@@ -362,7 +363,12 @@ func (c *card) draw(size fyne.Size) []fyne.CanvasObject {
 	title, muted := ink{textSizeBody, colorText, true}, ink{size: textSizeSmall, color: colorMuted}
 	high := title.height()
 	top := (size.Height - high - muted.height()) / 2
-	s := &sketch{objects: face(c.who, c.title, 0, (size.Height-sizeAvatar)/2, sizeAvatar)}
+	s := &sketch{}
+	if y := (size.Height - sizeAvatar) / 2; c.icon == "" {
+		s.objects = face(c.who, c.title, 0, y, sizeAvatar)
+	} else {
+		s.add(canvas.NewImageFromResource(theme.Icon(c.icon)), 4, y+4, sizeAvatar-8, sizeAvatar-8)
+	}
 	if c.dot != "" {
 		s.objects = append(s.objects, presence(c.dot, theme.ColorNameOverlayBackground, sizeAvatar, (size.Height+sizeAvatar)/2)...)
 	}

@@ -3,6 +3,7 @@ package ui
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -13,22 +14,52 @@ import (
 // hasContent reports whether a message has something to copy or to forward.
 func hasContent(m chat.Message) bool { return canRead(&m) && !m.Forgotten() }
 
-// askForward asks to which conversation messages go, sends them, and opens it.
+// askForward asks to which conversations messages go, and sends them after the comment. If it is one, it is opened.
 func (d *dialogs) askForward(from, username string, messages []chat.Message, done func()) {
 	messages = slices.DeleteFunc(slices.Clone(messages), func(m chat.Message) bool { return !hasContent(m) })
 	if len(messages) == 0 || !d.haveFiles(from, messages) {
 		return
 	}
-	d.pickRoom(tr(textForwardTo), func(to string) {
-		for i := range messages {
-			if !d.loop.say(chat.Draft{Room: to, Username: username, Forward: chat.Source{Room: from, ID: messages[i].ID}}) {
+	var s *sheet
+	to, comment := newRecipients(d.Rooms), newCaptionEntry("")
+	comment.PlaceHolder = tr(textComment)
+	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) { field(&fyne.ShortcutPaste{Clipboard: from}) }
+	s = newSheet(d.win, tr(textForwardTo), tr(textCancel), tr(textSend), to.root, func() {
+		var drafts []chat.Draft
+		for _, room := range to.ticked {
+			if text := strings.TrimSpace(comment.Text); text != "" {
+				drafts = append(drafts, chat.Draft{Room: room.ID, Username: username, Text: text})
+			}
+			for i := range messages {
+				drafts = append(drafts, chat.Draft{Room: room.ID, Username: username, Forward: chat.Source{Room: from, ID: messages[i].ID}})
+			}
+		}
+		if len(drafts) > maxDrafts {
+			s.notice.say(tr(textForwardFull, args{"Count": maxDrafts}), "")
+			return
+		}
+		s.hide()
+		for _, draft := range drafts {
+			if !d.loop.say(draft) {
 				d.notice.fail(busy())
 				break
 			}
 		}
-		done()
-		d.OnEnter(to)
+		if done(); len(to.ticked) == 1 {
+			d.OnEnter(to.ticked[0].ID)
+		}
 	})
+	names := small(to.names())
+	s.pin(column(0, names, comment))
+	s.act.Disable()
+	to.OnClose, to.OnSize, s.first = s.hide, s.fit, to.entry
+	to.OnTick = func() {
+		setParagraph(names, to.names())
+		enable(s.act, len(to.ticked) > 0)
+		s.fit()
+		s.canvas.Focus(comment)
+	}
+	s.show()
 }
 
 // haveFiles reports whether the files of messages are here. Otherwise it has one fetched, and says so.
@@ -39,30 +70,6 @@ func (d *dialogs) haveFiles(room string, messages []chat.Message) bool {
 		d.loop.act(func(ctx context.Context) error { return d.loop.node.FetchFile(ctx, room, messages[i].ID) }, d.notice.fail)
 	}
 	return i < 0
-}
-
-// pickRoom asks for one of the conversations in which the person may write.
-func (d *dialogs) pickRoom(title string, picked func(room string)) {
-	const inSight = 5 // conversations
-	p := newPicker(tr(textSearch), inSight)
-	p.root = column(4, p.entry, p.box, p.none)
-	s := newSheet(d.win, title, tr(textCancel), "", p.root, nil)
-	p.OnClose, p.OnSize, s.first = s.hide, s.fit, p.entry
-	var rooms []chat.Room
-	p.OnType = func(text string) {
-		rooms = slices.DeleteFunc(slices.Clone(d.Rooms()), func(r chat.Room) bool { return !mayWrite(&r) || !matches(r.Name, text) })
-		items := make([]pickItem, len(rooms))
-		for i := range rooms {
-			items[i] = roomItem(&rooms[i])
-		}
-		p.set(items, true)
-	}
-	p.OnPick = func(i int) {
-		s.hide()
-		picked(rooms[i].ID)
-	}
-	p.OnType("")
-	s.show()
 }
 
 // layForwarded makes room for the line that says whose message is forwarded, and returns its width.

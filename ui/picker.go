@@ -23,6 +23,8 @@ type pickItem struct {
 	text  string
 	query string // the words that were searched for
 	who   string // what the mark's colour derives from
+
+	recipient, ticked bool // a recipient has a face, and a circle for a tick
 }
 
 // picker is a field and, below it, what matches what is typed there. Up, Down
@@ -208,12 +210,19 @@ func (c *pickCell) set(item pickItem, chosen bool) {
 }
 
 func (c *pickCell) draw(size fyne.Size) []fyne.CanvasObject {
-	const face, left, right = 8, 26, 8
+	const mark = 8
+	var left, right float32 = 26, 8
 	s := &sketch{}
 	if c.chosen {
 		s.objects = append(s.objects, chosenGround(size))
 	}
-	s.add(canvas.NewCircle(avatarColor(c.item.who)), 9, (size.Height-face)/2, face, face)
+	if c.item.recipient {
+		left, right = sizeAvatar+16, sizeCheck+24
+		s.objects = append(s.objects, face(c.item.who, c.item.title, 6, (size.Height-sizeAvatar)/2, sizeAvatar)...)
+		s.check(fyne.NewPos(size.Width-right+8, (size.Height-sizeCheck)/2), c.item.ticked)
+	} else {
+		s.add(canvas.NewCircle(avatarColor(c.item.who)), 9, (size.Height-mark)/2, mark, mark)
+	}
 	room := size.Width - left - right
 	clock := s.ending(c.item.when, ink{size: textSizeTiny, color: colorMuted}, size.Width-right, 7)
 	s.word(c.item.title, ink{textSizeSmall, colorText, true}, left, 6, room-clock-8)

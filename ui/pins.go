@@ -21,15 +21,21 @@ type pinBar struct {
 	root  *fyne.Container
 	line  *tappable
 	unpin *button
-	pins  []quote // oldest first
-	at    int     // the one that is shown
+	pins  []pin // oldest first
+	at    int   // the one that is shown
+}
+
+// pin is a pinned message, and who pinned it.
+type pin struct {
+	quote
+	pinner string
 }
 
 func newPinBar() *pinBar {
 	b := &pinBar{}
 	b.line = &tappable{paint: paint{min: fyne.NewSize(120, 2*textHeight(textSizeSmall)+10), place: b.place}, OnTap: b.next}
 	b.line.ExtendBaseWidget(b.line)
-	b.unpin = newIconButton(tr(textUnpin), theme.CancelIcon(), func() { b.OnUnpin(b.pins[b.at]) })
+	b.unpin = newIconButton(tr(textUnpin), theme.CancelIcon(), func() { b.OnUnpin(b.pins[b.at].quote) })
 	b.root = container.NewStack(newGround(theme.ColorNameHeaderBackground, 0),
 		column(0, padded(0, 0, padEdge, 8, container.NewBorder(nil, nil, nil, container.NewCenter(b.unpin), b.line)), widget.NewSeparator()))
 	b.root.Hide()
@@ -38,9 +44,9 @@ func newPinBar() *pinBar {
 
 // set reports whether the bar has changed.
 func (b *pinBar) set(messages []chat.Message, mayUnpin bool) bool {
-	pins := make([]quote, len(messages))
+	pins := make([]pin, len(messages))
 	for i := range messages {
-		pins[i] = quoteOf(messages[i].ID, &messages[i])
+		pins[i] = pin{quoteOf(messages[i].ID, &messages[i]), visibleLine(messages[i].PinnedBy.Called())}
 	}
 	if slices.Equal(pins, b.pins) && mayUnpin == b.unpin.Visible() {
 		return false
@@ -71,7 +77,8 @@ func (b *pinBar) place(size fyne.Size) []fyne.CanvasObject {
 	s, high := &sketch{}, textHeight(textSizeSmall)
 	top := size.Height/2 - high
 	s.add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), 0, top, quoteBar, 2*high)
-	s.word(title, ink{textSizeSmall, theme.ColorNameHyperlink, true}, quoteInset, top, size.Width-quoteInset)
+	end := quoteInset + s.word(title, ink{textSizeSmall, theme.ColorNameHyperlink, true}, quoteInset, top, size.Width-quoteInset) + 8
+	s.word(tr(textPinnedBy, args{"Name": b.pins[b.at].pinner}), ink{size: textSizeSmall, color: colorMuted}, end, top, max(size.Width-end, 0))
 	s.word(b.pins[b.at].text, ink{size: textSizeSmall, color: colorText}, quoteInset, top+high, size.Width-quoteInset)
 	return s.objects
 }

@@ -31,22 +31,25 @@ func (w *Window) showSettings() {
 	accent := newSwatches(now.Accent, func(a Accent) { w.choose(func(s *Settings) { s.Accent = a }) })
 	alert := selection(allAlerts, now.Alert, nameOf, func(a Alert) { w.choose(func(s *Settings) { s.Alert = a }) })
 	hide := func() { s.hide() }
-	body := column(6,
+	opens := func(label, name string, open func()) fyne.CanvasObject {
+		return setting(tr(label), newButton(tr(name), nil, func() {
+			hide()
+			open()
+		}))
+	}
+	// Three groups: the person, the window, the data.
+	person := column(4,
 		setting(tr(textYourName), w.nameSetting(hide)),
 		setting(tr(textPortrait), w.portraitSetting(func() *notice { return s.notice })),
+		opens(textDevices, textDevicesShow, w.dialogs.showDevices))
+	if blocked := w.shown.view.Blocked; len(blocked) > 0 {
+		person.Add(opens(textBlockedPeople, textReveal, func() { w.dialogs.showBlocked(blocked) }))
+	}
+	body := column(4, person, padded(2, 2, 0, 0, widget.NewSeparator()),
 		setting(tr(textLanguage), language), setting(tr(textLook), look), setting(tr(textTextSize), size),
 		setting(tr(textAccent), accent), setting(tr(textNotify), column(-6, alert, small(tr(textAlertAbout)))),
-		setting(tr(textTray), w.traySetting()))
-	body.Add(setting(tr(textDevices), container.NewHBox(newButton(tr(textDevicesShow), nil, func() {
-		hide()
-		w.dialogs.showDevices()
-	}))))
-	if blocked := w.shown.view.Blocked; len(blocked) > 0 {
-		body.Add(setting(tr(textBlockedPeople), container.NewHBox(newButton(tr(textReveal), nil, func() {
-			hide()
-			w.dialogs.showBlocked(blocked)
-		}))))
-	}
+		setting(tr(textTray), w.traySetting()), padded(2, 2, 0, 0, widget.NewSeparator()),
+		opens(textSpace, textSpaceManage, w.dialogs.showSpace))
 	if w.config.Use != nil {
 		body.Add(setting(tr(textNode), w.sourceSetting(hide)))
 	}
@@ -54,16 +57,9 @@ func (w *Window) showSettings() {
 		body.Add(setting(tr(textPassphrase), w.passphraseSetting()))
 	}
 	if w.config.Backup != nil && !w.elsewhere() {
-		body.Add(setting(tr(textBackup), w.backupSetting()))
+		body.Add(setting(tr(textBackup), newButton(tr(textBackupMake), nil, w.askBackup)))
 	}
-	body.Add(setting(tr(textSpace), container.NewHBox(newButton(tr(textSpaceManage), nil, func() {
-		hide()
-		w.dialogs.showSpace()
-	}))))
-	body.Add(setting(tr(textArchive), container.NewHBox(newButton(tr(textImport), nil, func() {
-		hide()
-		w.dialogs.askImport()
-	}))))
+	body.Add(opens(textArchive, textImport, w.dialogs.askImport))
 	s = newSheet(w.win, tr(textSettings), tr(textClose), tr(textAboutProgram), body, func() {
 		s.hide()
 		w.showAbout()

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/lang"
 	"fyne.io/fyne/v2/layout"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
@@ -65,13 +66,14 @@ func (c *calendar) turn(month time.Time) {
 	c.month = month
 	setParagraph(c.title, tr(month.Month().String())+" "+strconv.Itoa(month.Year()))
 	c.days.Objects = nil
+	first := int(firstWeekday(lang.SystemLocale()))
 	for d := range week {
-		name := []rune(tr(time.Weekday(d).String()))
+		name := []rune(tr(time.Weekday((first + d) % week).String()))
 		label := paragraph(string(name[:3]), theme.SizeNameCaptionText, colorMuted, false)
 		label.Wrapping = fyne.TextWrapOff
 		c.days.Add(container.NewCenter(label))
 	}
-	for range int(month.Weekday()) {
+	for range (int(month.Weekday()) + week - first) % week {
 		c.days.Add(layout.NewSpacer())
 	}
 	for d := month; d.Month() == month.Month(); d = d.AddDate(0, 0, 1) {

@@ -196,30 +196,38 @@ func (s *several) marks() []fyne.CanvasObject {
 	if !s.active() {
 		return nil
 	}
-	const across = 20
 	l, k := s.list, &sketch{}
 	for i, y := l.anchor, l.offset; i < min(l.last, len(l.rows)); i++ {
 		r := &l.rows[i]
 		if y += l.height(i); r.kind != rowMessage {
 			continue
 		}
-		at := fyne.NewPos(l.Size().Width-barWidth-across-4, y-across-6)
-		if r.mine {
-			at.X = padEdge + (sizeAvatar-across)/2
+		at := fyne.NewPos(padEdge, y-sizeAvatar)
+		if !r.mine { // the circle takes the place of the face
+			k.add(canvas.NewCircle(theme.Color(theme.ColorNameBackground)), at.X-1, at.Y-1, sizeAvatar+2, sizeAvatar+2)
 		}
-		if !s.has(r.key) {
-			k.add(dot(theme.Color(colorMuted), false), at.X, at.Y, across, across)
-			continue
+		if s.has(r.key) {
+			tint := color.NRGBAModel.Convert(selectionInk()).(color.NRGBA)
+			tint.A /= 3
+			k.add(canvas.NewRectangle(tint), 0, y-l.height(i)+padRow/2, l.Size().Width, l.height(i))
 		}
-		tint := color.NRGBAModel.Convert(selectionInk()).(color.NRGBA)
-		tint.A /= 3
-		k.add(canvas.NewRectangle(tint), 0, y-l.height(i)+padRow/2, l.Size().Width, l.height(i))
-		k.add(dot(theme.Color(theme.ColorNamePrimary), true), at.X, at.Y, across, across)
-		for _, end := range []fyne.Position{at.AddXY(5, 10), at.AddXY(15, 6)} {
-			k.objects = append(k.objects, &canvas.Line{Position1: at.AddXY(8.5, 14), Position2: end, StrokeWidth: 2, StrokeColor: theme.Color(theme.ColorNameForegroundOnPrimary)})
-		}
+		k.check(at.AddXY((sizeAvatar-sizeCheck)/2, sizeAvatar-sizeCheck-6), s.has(r.key))
 	}
 	return k.objects
+}
+
+const sizeCheck = 20 // points across
+
+// check draws a circle, with a tick if it is on.
+func (s *sketch) check(at fyne.Position, on bool) {
+	if !on {
+		s.add(dot(theme.Color(colorMuted), false), at.X, at.Y, sizeCheck, sizeCheck)
+		return
+	}
+	s.add(dot(theme.Color(theme.ColorNamePrimary), true), at.X, at.Y, sizeCheck, sizeCheck)
+	for _, end := range []fyne.Position{at.AddXY(5, 10), at.AddXY(15, 6)} {
+		s.objects = append(s.objects, &canvas.Line{Position1: at.AddXY(8.5, 14), Position2: end, StrokeWidth: 2, StrokeColor: theme.Color(theme.ColorNameForegroundOnPrimary)})
+	}
 }
 
 // buildSeveral says what is done with the selected messages.

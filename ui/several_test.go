@@ -54,11 +54,32 @@ func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
 	field := s.win.win.Canvas().Focused()
 	test.Type(field, s.room("b").Name)
 	press(field, fyne.KeyReturn)
+	press(s.win.win.Canvas().Focused(), fyne.KeyReturn)
 	s.until("both are there", func() bool {
 		return s.win.shown.room == "b" && len(l.rows) > 1 && l.rows[len(l.rows)-1].body == "third"
 	})
 	if r := l.rows[len(l.rows)-2]; r.body != "first" || r.forwarded != "Forwarded from Ana" || l.several.active() {
 		t.Errorf("the row is %+v; still selected: %t", r, l.several.active())
+	}
+}
+
+func TestAForwardGoesWithItsCommentToAllThatAreTicked(t *testing.T) {
+	n, s := inRooms(t)
+	s.win.list.several.OnForward([]chat.Message{*s.win.message(s.writes("plan")[0])})
+	field := s.win.win.Canvas().Focused().(*pickEntry)
+	for _, room := range []string{"a", "b", "a", "a"} {
+		field.SetText(s.room(room).Name)
+		press(field, fyne.KeyReturn)
+	}
+	test.Type(s.win.win.Canvas().Focused(), "look")
+	s.press(textSend)
+	for _, room := range []string{"a", "b"} {
+		s.until("it is in "+room, func() bool {
+			n.mu.Lock()
+			defer n.mu.Unlock()
+			m := n.messages[room]
+			return len(m) > 1 && m[len(m)-2].Text == "look" && m[len(m)-1].Text == "plan"
+		})
 	}
 }
 

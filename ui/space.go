@@ -3,6 +3,9 @@ package ui
 import (
 	"cmp"
 	"context"
+	"mime"
+	"path"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -82,11 +85,18 @@ func (p *spacePage) fill(s chat.Space) {
 	}
 	p.addHeading(textSpaceLargest, len(s.Largest))
 	for _, f := range s.Largest {
-		p.addRow(cardWords{who: f.RoomID, title: visibleLine(f.Name), below: textOfFileSize(f.Size) + " · " + visibleLine(f.Room)},
+		p.addRow(cardWords{icon: fileIcon(f.Name), title: visibleLine(f.Name), below: textOfFileSize(f.Size) + " · " + visibleLine(f.Room)},
 			p.clearButton(chat.Clearing{Room: f.RoomID, Message: f.Message}))
 	}
 	p.list.Refresh()
 	p.sheet.fit()
+}
+
+func fileIcon(name string) fyne.ThemeIconName {
+	if strings.HasPrefix(mime.TypeByExtension(path.Ext(name)), "image/") {
+		return theme.IconNameMediaPhoto
+	}
+	return theme.IconNameFile
 }
 
 func (p *spacePage) addHeading(text string, rows int) {
