@@ -161,6 +161,9 @@ func (n *Node) eraseBy(ctx context.Context, r *room, deletions []storage.Row) (w
 	if err := r.eraseBodies(ctx, released); err != nil {
 		return false, err
 	}
+	if len(texts) > 0 { // fewer may be unread then
+		defer n.notify(chat.Changes{Rooms: map[string]string{r.id.String(): ""}})
+	}
 	return waits, n.forget(ctx, texts)
 }
 

@@ -204,7 +204,7 @@ func (w *Window) viewed(keys []string) {
 // stuck is told whether the list follows the end.
 func (w *Window) stuck(stuck bool) {
 	room := ""
-	if stuck {
+	if stuck && !w.seeking { // else an older snapshot would call the loop back to the end
 		room = w.listed
 	}
 	if w.loop.follow(room) != room && stuck {

@@ -29,6 +29,9 @@ func TestUnreadMessagesAreNotSkipped(t *testing.T) {
 			n.signal()
 			s.until("the news", func() bool { return s.room("lobby").Unread > 0 && len(s.win.shown.messages) > 40 })
 			c.back(s.win)
+			if s.win.stuck(s.win.list.stuck); *s.win.loop.followed.Load() != "" { // as a snapshot does that was on its way
+				t.Error("the next change would lead to the end again")
+			}
 			s.until("the first of them", func() bool { return slices.Contains(s.win.loop.inView.Load().ids, "m/40") })
 			read := func() bool { return slices.Contains(n.said("read"), "read lobby "+all[len(all)-1].Position) }
 			if read() {
