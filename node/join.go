@@ -371,6 +371,9 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 	if err != nil {
 		return chat.WaitNewer, err
 	}
+	if g.Pair != (ordering.Pair{}) && !j.mayBePrivate() {
+		return chat.WaitWrong, errors.New("node: the invite is to a room that poses as a private one")
+	}
 	err = j.do(ctx, func() error {
 		if !j.asking() && !j.declined() {
 			return nil
@@ -381,7 +384,7 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 		if err := j.n.store.Commit(ctx, &storage.Write{Room: j.id, Meta: &m, Keys: reply.Keys}); err != nil {
 			return err
 		}
-		j.meta = m
+		j.meta, j.pair = m, g.Pair
 		for _, k := range reply.Keys {
 			j.lines.addKey(k)
 		}

@@ -30,7 +30,7 @@ func (ds *directs) merge(ctx context.Context, r *room) error {
 		return nil
 	}
 	to := ds.between(v.pair.own, v.pair.other)
-	if to == nil || to == r || to.view.Load().room.State != chat.Joined {
+	if to == nil || to == r || to.view.Load().room.State != chat.Joined || ds.n.outsiders(to.view.Load()) != nil {
 		return nil
 	}
 	for _, reason := range []string{reasonMerging, reasonMerged} { // the second round is for what was written during the first

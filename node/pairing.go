@@ -25,6 +25,12 @@ type pairing struct {
 
 func (v *roomView) private() bool { return v.pair.kind != chat.Group }
 
+// mayBePrivate reports whether the pair of a genesis is to be believed, since anybody can name any two persons there.
+// Either the genesis is here already, made here or checked by ServeDirect, or a linked device has the room.
+func (r *shared) mayBePrivate() bool {
+	return r.view.Load().private() || r.n.devices.book()[choiceOf(choiceRoom, r.id)].Value == chosen
+}
+
 // pairingOf returns the pairing of a view that has its members.
 func (vs *views) pairingOf(v *roomView) pairing {
 	if vs.pair == (ordering.Pair{}) {
