@@ -70,3 +70,6 @@ func Temporary(err error) bool {
 	code := CodeOf(err)
 	return code == CodeUnreachable || code == CodeBusy
 }
+
+// ErrDeleted is the error of asking for the text or the file of a deleted message.
+var ErrDeleted error = Errorf(CodeNotFound, "The message was deleted.")

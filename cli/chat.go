@@ -28,7 +28,7 @@ func (p program) chatCommand() *cobra.Command {
 	}
 	flags.add(cmd)
 	roomArgument(cmd, &cfg.Room)
-	cmd.Flags().StringVar(&cfg.Username, "username", "", "the `NAME` to talk under; empty = the one chosen in the window, else the system's")
+	cmd.Flags().StringVar(&cfg.Username, "username", "", "the `NAME` to talk under; empty = that of the node's person, else the system's")
 	cmd.Flags().BoolVar(&cfg.Bot, "bot", false, "a program writes: others see a mark beside its name")
 	cmd.Flags().BoolVar(&cfg.Quiet, "quiet", false, "print only what goes wrong, as for cron")
 	cmd.Flags().DurationVar(&cfg.Wait, "wait", defaultWait, "`TIME` to wait at the end for what is unsent or not final; programs also wait that long for a room that is being joined")
@@ -54,7 +54,7 @@ func (p program) chatCommand() *cobra.Command {
 		if cfg.Room, err = p.roomID(ctx, c, cfg.Room); err != nil {
 			return err
 		}
-		if cfg.Username, err = speakerIn(ctx, c, cfg.Room, cfg.Username); err != nil {
+		if cfg.Username, err = speakerIn(ctx, c, cfg.Room, cfg.Username, cfg.Bot); err != nil {
 			return err
 		}
 		if flags.remote != nil {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -61,13 +60,39 @@ func (p program) memberVerifyCommand() *cobra.Command {
 	return cmd
 }
 
-// speaker returns the name under which a person writes who gives username: "" for the usual one.
+// speaker returns the name under which a person writes who gives username: "" for the one chosen in the window,
+// else that of the only human on the node, else the system's.
 func speaker(ctx context.Context, c *client.Client, username string) (string, error) {
 	if username != "" {
 		return username, nil
 	}
 	view, err := c.View(ctx)
-	return cmp.Or(view.Username, systemUsername()), err
+	if err != nil || view.Username != "" {
+		return view.Username, err
+	}
+	rooms, err := c.Rooms(ctx)
+	var names []string
+	for _, r := range rooms {
+		here, _ := humansHere(ctx, c, r.ID) // a room that is not joined has none
+		names = append(names, here...)
+	}
+	if names = slices.Compact(names); len(names) == 1 {
+		return names[0], nil
+	}
+	return systemUsername(), err
+}
+
+// humansHere returns the names of those who write in a room on this node, without bots.
+func humansHere(ctx context.Context, c *client.Client, room string) (names []string, err error) {
+	members, err := c.Members(ctx, room)
+	for _, m := range members {
+		for _, p := range m.People {
+			if m.Self && !p.Bot {
+				names = append(names, p.Name)
+			}
+		}
+	}
+	return names, err
 }
 
 // writer returns the name under which a person who gives username writes in a room. Without a username it is
@@ -77,15 +102,7 @@ func writer(ctx context.Context, c *client.Client, room, username string) (strin
 	if err != nil || username != "" {
 		return usual, err
 	}
-	members, err := c.Members(ctx, room)
-	var names []string
-	for _, m := range members {
-		for _, p := range m.People {
-			if m.Self && !p.Bot {
-				names = append(names, p.Name)
-			}
-		}
-	}
+	names, err := humansHere(ctx, c, room)
 	switch {
 	case err != nil || len(names) == 0 || slices.Contains(names, usual):
 		return usual, err

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -21,8 +22,8 @@ func (p program) directCommands() []*cobra.Command {
 	return []*cobra.Command{
 		direct,
 		p.openCommand("notes", "Open your notes, a room for you alone", &room),
-		p.requestCommand("accept ID", "Accept a direct conversation that somebody asks for", true),
-		p.requestCommand("refuse ID", "Refuse one; that person cannot ask again for a week", false),
+		p.requestCommand("accept ID", "Accept a direct conversation that somebody asks for", "Accepted. You can write there now.", true),
+		p.requestCommand("refuse ID", "Refuse one; that person cannot ask again for a week", "Refused. That person cannot ask again for a week.", false),
 	}
 }
 
@@ -51,7 +52,7 @@ func (p program) openCommand(use, short string, where *string) *cobra.Command {
 	return cmd
 }
 
-func (p program) requestCommand(use, short string, accept bool) *cobra.Command {
+func (p program) requestCommand(use, short, done string, accept bool) *cobra.Command {
 	var flags clientFlags
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags.add(cmd)
@@ -59,7 +60,11 @@ func (p program) requestCommand(use, short string, accept bool) *cobra.Command {
 		if _, err := terminal.AwaitRoom(ctx, c, room, defaultWait, func(chat.Room) {}); err != nil && accept {
 			return err
 		}
-		return c.AnswerRequest(ctx, room, accept)
+		if err := c.AnswerRequest(ctx, room, accept); err != nil || flags.json {
+			return err
+		}
+		fmt.Fprintln(p.out, done)
+		return nil
 	})
 	return cmd
 }
@@ -99,10 +104,14 @@ func (p program) blockCommand(use, short, done string, blocked bool) *cobra.Comm
 	return cmd
 }
 
-// speakerIn is speaker, but a private room has one person on this node.
-func speakerIn(ctx context.Context, c *client.Client, room, username string) (string, error) {
+// speakerIn is speaker, but a private room has one person on this node, and a bot does not take the name of the only person.
+func speakerIn(ctx context.Context, c *client.Client, room, username string, bot bool) (string, error) {
 	if r, err := c.Room(ctx, room); err == nil && r.Private() {
 		return writer(ctx, c, room, "")
+	}
+	if bot && username == "" {
+		view, err := c.View(ctx)
+		return cmp.Or(view.Username, systemUsername()), err
 	}
 	return speaker(ctx, c, username)
 }

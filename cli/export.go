@@ -63,8 +63,14 @@ a folder beside it.`,
 		if output != "" && !noFiles {
 			x.folder = folder.Beside(output)
 		}
-		if err := p.writeTo(output, func(out io.Writer) error { return write(ctx, x, out) }); err != nil || x.folder == "" {
+		if err := p.writeTo(output, func(out io.Writer) error { return write(ctx, x, out) }); err != nil {
 			return err
+		}
+		if !tentative {
+			p.tellTentative(ctx, c, id)
+		}
+		if x.folder == "" {
+			return nil
 		}
 		return p.exportFiles(ctx, x)
 	})

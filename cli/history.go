@@ -3,6 +3,7 @@ package cli
 import (
 	"bufio"
 	"context"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -53,7 +54,33 @@ func (p program) historyCommand() *cobra.Command {
 		if flushErr := out.Flush(); err == nil {
 			err = flushErr
 		}
+		if err == nil && !q.Tentative && q.Limit == 0 {
+			p.tellTentative(ctx, c, q.Room)
+		}
 		return err
 	})
 	return cmd
+}
+
+// tellTentative says how many messages of a room were left out, if any.
+func (p program) tellTentative(ctx context.Context, c *client.Client, room string) {
+	if r, err := c.Room(ctx, room); err != nil || r.Last != nil && !r.HasTentative() {
+		return
+	}
+	n := 0
+	for q := (chat.PageQuery{Room: room, Limit: chat.MaxPage}); ; {
+		page, _ := c.Page(ctx, q) // the command has done its work, also without this
+		for _, m := range page.Messages {
+			if m.State == chat.Tentative && m.Kind.Said() {
+				n++
+			}
+		}
+		if !page.Older || len(page.Messages) == 0 || page.Messages[0].State == chat.Final {
+			break
+		}
+		q.Before = page.Messages[0].Position
+	}
+	if n > 0 {
+		p.tell(fmt.Sprintf("Messages left out since they are not final yet: %d. --tentative includes them.", n), "")
+	}
 }

@@ -40,6 +40,8 @@ Nobody else sees the archive. To delete it: tertulia rooms leave ID`,
 		}
 		if added == 0 {
 			p.tell(fmt.Sprintf("The archive %s has all of this already.", room.Name), "")
+		} else if added > room.Total && !flags.json {
+			p.tell(fmt.Sprintf("Read %d messages. The archive counts %d: edits, reactions and the like have no line of their own.", added, room.Total), "")
 		}
 		return printAll(p, flags.json, []chat.Room{room}, p.roomWords, terminal.RoomLines)
 	})

@@ -33,7 +33,7 @@ func (p program) portraitCommand(use, short, done string) *cobra.Command {
 	var flags clientFlags
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags.add(cmd)
-	username := cmd.Flags().String("username", "", "the `NAME` that you talk under; empty = the one chosen in the window, else the system's")
+	username := cmd.Flags().String("username", "", "the `NAME` that you talk under; empty = that of the node's person, else the system's")
 	cmd.RunE = p.asking(&flags, func(ctx context.Context, c *client.Client, args []string) error {
 		var jpeg []byte
 		name, err := speaker(ctx, c, *username)

@@ -267,7 +267,11 @@ func (p program) roomDeleteCommand() *cobra.Command {
 	flags.add(cmd)
 	cmd.Flags().BoolVar(&force, "force", false, "also if the members may still need this copy")
 	cmd.RunE = p.asking(&flags, func(ctx context.Context, c *client.Client, args []string) error {
-		return c.DeleteRoom(ctx, args[0], force)
+		if err := c.DeleteRoom(ctx, args[0], force); err != nil || flags.json {
+			return err
+		}
+		fmt.Fprintf(p.out, "%s is deleted from this node.\n", terminal.Escape(args[0]))
+		return nil
 	})
 	return cmd
 }

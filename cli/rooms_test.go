@@ -9,6 +9,7 @@ import (
 
 	"tertulia/api/apitest"
 	"tertulia/chat"
+	"tertulia/client"
 )
 
 // twins is a node with two rooms of one name.
@@ -81,6 +82,18 @@ func TestJoiningTellsItsOutcome(t *testing.T) {
 		code, _, told := asks(t, n, "rooms", "join", "club", "--wait", c.wait)
 		if code != c.code || !strings.Contains(told, c.told) || c.told == "" && told != "" {
 			t.Errorf("%s: exits %d, tells %q", c.becomes, code, told)
+		}
+	}
+}
+
+func TestTheOnlyHumanIsTheUsualSpeaker(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Members = []chat.Member{{Self: true, People: []chat.Person{{Name: "cron", Bot: true}, {Name: "Bob"}}}}
+	c := client.New(apitest.Serve(t, n).Dial)
+	defer c.Close()
+	for bot, want := range map[bool]string{false: "Bob", true: systemUsername()} {
+		if got, err := speakerIn(t.Context(), c, "lobby", "", bot); got != want {
+			t.Errorf("bot: %t: writes as %q, %v", bot, got, err)
 		}
 	}
 }

@@ -70,7 +70,9 @@ func (n *Node) fileIn(ctx context.Context, ref, id string) (*room, storage.Row, 
 	if err != nil {
 		return r, row, err
 	}
-	if m := n.messageOf(ctx, r, row); m.File == nil {
+	if m := n.messageOf(ctx, r, row); m.Deleted() {
+		err = chat.ErrDeleted
+	} else if m.File == nil {
 		err = chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
 	}
 	return r, row, err

@@ -21,6 +21,8 @@ func (n *Node) forward(ctx context.Context, from chat.Source, p *ordering.Payloa
 	m := n.messageOf(ctx, r, row)
 	p.Text, p.File, p.From = m.Text, row.Line.File, cmp.Or(m.Forwarded, m.Sender)
 	switch {
+	case m.Deleted():
+		return chat.ErrDeleted
 	case !m.Kind.Said() || m.Text == "" && m.File == nil:
 		return chat.Errorf(chat.CodeNotFound, "The message has nothing to forward.")
 	case len(p.Text)+len(p.From) > chat.MaxTextBytes:

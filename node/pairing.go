@@ -222,7 +222,8 @@ func (v *roomView) mayTalk() error {
 	case v.pair.blocked:
 		return chat.Errorf(chat.CodeForbidden, "You have blocked %s.", with.Called()).WithHint("To end that: tertulia members unblock %s", with.ID)
 	case v.over():
-		return chat.Errorf(chat.CodeForbidden, "%s has left this conversation.", with.Called()).WithHint("To begin another: tertulia rooms direct %s", with.ID)
+		return chat.Errorf(chat.CodeForbidden, "%s has refused or left this conversation.", with.Called()).
+			WithHint("After a refusal, requests are ignored for a week. To begin another: tertulia rooms direct %s", with.ID)
 	}
 	return nil
 }

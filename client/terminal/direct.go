@@ -18,7 +18,7 @@ func directWords(room string, w chat.Waiting) string {
 	case chat.WaitBlocked:
 		return "You have blocked " + other + ". To end that: tertulia members unblock PERSON"
 	}
-	return other + " has left this conversation. To begin another: tertulia rooms direct MEMBER"
+	return other + " has refused or left this conversation. After a refusal, requests are ignored for a week. To begin another: tertulia rooms direct MEMBER"
 }
 
 // RequestWords says that somebody asks for the direct conversation with the id room, and how to answer.

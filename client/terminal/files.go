@@ -9,8 +9,10 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"time"
 
 	"tertulia/chat"
+	"tertulia/client"
 )
 
 // fileLine says where the file of a message is now.
@@ -21,7 +23,7 @@ type fileLine struct {
 	Done   int64  `json:"done"`
 	Size   int64  `json:"size"`
 	Path   string `json:"path,omitempty"`   // with here
-	Reason string `json:"reason,omitempty"` // with failed: a chat.FileFailure
+	Reason string `json:"reason,omitempty"` // with failed: a chat.FileFailure; with loading: no-source
 }
 
 // sendFile sends a file of this computer.
@@ -66,6 +68,10 @@ func (s *session) get(in input, room chat.Room) {
 	}
 	s.spawn(func() {
 		show, err := s.saveFile(in, room)
+		for pause := minPause; chat.Temporary(err) && !errors.Is(err, client.ErrOver) && s.ctx.Err() == nil; pause = min(2*pause, maxPause) {
+			wait(s.ctx, pause)
+			show, err = s.saveFile(in, room)
+		}
 		s.post(s.ctx, func() {
 			if s.getting--; err != nil {
 				s.refuse(in, err)
@@ -87,6 +93,9 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 		return nil, err
 	}
 	f := info.Message.File
+	if info.Message.Deleted() {
+		return nil, chat.ErrDeleted
+	}
 	if f == nil {
 		return nil, chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
 	}
@@ -119,33 +128,49 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 	return func() { s.print.saved(id, f, path) }, nil
 }
 
-// followFile tells a program how far a file is, until stop is called. Saving it tells that it is here.
+// fileSilence is how long nothing of a file arrives before that is told.
+const fileSilence = 3 * time.Second
+
+// followFile tells a program how far a file is, and everybody when it stands still, until stop is called. Saving it
+// tells that it is here.
 func (s *session) followFile(room, id string) (stop func()) {
-	if !s.print.JSON {
-		return func() {}
-	}
 	var told fileLine
-	look := func() {
+	silence := time.NewTimer(fileSilence)
+	look := func(silent bool) {
 		info, err := s.node.Info(s.ctx, room, id)
 		f := info.Message.File
 		if err != nil || f == nil || f.State == chat.FileHere {
 			return
 		}
-		if line := (fileLine{"file", id, string(f.State), f.Here, f.Size, "", string(f.Failure)}); line != told {
+		line := fileLine{"file", id, string(f.State), f.Here, f.Size, "", string(f.Failure)}
+		switch {
+		case line != told:
 			told = line
-			s.post(s.ctx, func() { s.print.json(line) })
+			silence.Reset(fileSilence)
+			if s.cfg.JSON {
+				s.post(s.ctx, func() { s.print.json(line) })
+			}
+		case silent:
+			s.post(s.ctx, func() { s.print.stalled(line, f) })
 		}
 	}
 	_ = s.node.FetchFile(s.ctx, room, id) // so that an earlier failure is not told; reading the file has the same errors
 	ctx, cancel := context.WithCancel(s.ctx)
 	var following sync.WaitGroup
 	following.Go(func() {
-		for changed := range s.node.Changes(ctx) {
-			if changed.All || changed.Rooms[room] == chat.BeforeAll {
-				look()
+		for changes := s.node.Changes(ctx); ; {
+			select {
+			case <-silence.C:
+				look(true)
+			case changed, open := <-changes:
+				if !open || changed.All || changed.Rooms[room] == chat.BeforeAll {
+					look(false)
+				}
+				if !open {
+					return
+				}
 			}
 		}
-		look()
 	})
 	return func() {
 		cancel()
@@ -163,6 +188,15 @@ func (s *session) cancelFile(id string, room chat.Room) (show func(), err error)
 			s.print.status("the file is not being fetched any more")
 		}
 	}, s.node.CancelFile(s.ctx, room.ID, id)
+}
+
+func (p *Printer) stalled(line fileLine, f *chat.File) {
+	if p.JSON {
+		line.Reason = "no-source"
+		p.json(line)
+		return
+	}
+	p.status("nothing of " + f.Name + " arrives: waiting for a member that has it")
 }
 
 func (p *Printer) saved(id string, f *chat.File, path string) {

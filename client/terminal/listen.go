@@ -13,19 +13,23 @@ const maxReaders = 10_000 // entries of attachment.readers
 
 // attachment is the room in which a session listens, and what it remembers of others.
 type attachment struct {
-	room     chat.Room
-	leave    func()                    // stops listening
-	came     uint64                    // counts messages
-	attached bool                      // the node answers
-	caughtUp bool                      // everything from before is printed
-	cursors  map[string]*client.Cursor // by room id
-	readers  map[readerKey]uint64      // the index up to which each person has read, as far as it was printed
+	room      chat.Room
+	successor *chat.Room                // has taken its place, and is not entered yet
+	leave     func()                    // stops listening
+	came      uint64                    // counts messages
+	attached  bool                      // the node answers
+	caughtUp  bool                      // everything from before is printed
+	cursors   map[string]*client.Cursor // by room id
+	readers   map[readerKey]uint64      // the index up to which each person has read, as far as it was printed
 }
 
 type readerKey struct{ roomID, person string }
 
 // enter leaves the present room and listens in another.
-func (s *session) enter(room chat.Room) {
+func (s *session) enter(room chat.Room) { s.enterFrom(room, s.cfg.Replay, s.cfg.From) }
+
+// enterFrom is enter. With replay, the final messages from an index on come first.
+func (s *session) enterFrom(room chat.Room, replay bool, from uint64) {
 	if s.leave != nil {
 		if room.ID == s.room.ID {
 			return
@@ -33,10 +37,10 @@ func (s *session) enter(room chat.Room) {
 		s.leave()
 	}
 	s.room, s.attached, s.caughtUp, s.awaited = room, false, false, ""
-	s.stall = stall{checking: s.checking}
+	s.stall, s.successor = stall{checking: s.checking}, nil
 	if s.pane != nil {
 		s.pane.clear()
-		s.readTo = 0
+		s.pane.room, s.readTo = room.ID, 0
 		s.pane.screen.prompt = prompt(room)
 	}
 	cursor := s.cursors[room.ID]
@@ -47,6 +51,9 @@ func (s *session) enter(room chat.Room) {
 		}
 	}
 	ctx, cancel := context.WithCancel(s.ctx)
+	if room.Waiting.Reason == chat.WaitConsent {
+		s.spawn(func() { s.awaitSuccessor(ctx, room) })
+	}
 	left := make(chan struct{})
 	s.leave = func() {
 		cancel()
@@ -54,7 +61,7 @@ func (s *session) enter(room chat.Room) {
 	}
 	s.spawn(func() {
 		defer close(left)
-		s.listen(ctx, room, cursor)
+		s.listen(ctx, room, client.Attach{Room: room.ID, Replay: replay, From: from, Readers: s.cfg.JSON, Resume: cursor})
 	})
 }
 
@@ -68,10 +75,10 @@ func (s *session) returnToUnfinal() {
 }
 
 // listen keeps a stream of the room open until ctx ends.
-func (s *session) listen(ctx context.Context, room chat.Room, cursor *client.Cursor) {
+func (s *session) listen(ctx context.Context, room chat.Room, a client.Attach) {
 	everAttached := false
 	for pause := minPause; ; pause = min(2*pause, maxPause) {
-		attached, err := s.listenOnce(ctx, room, cursor, !everAttached)
+		attached, err := s.listenOnce(ctx, room, a, !everAttached)
 		if attached {
 			everAttached, pause = true, minPause
 		}
@@ -91,19 +98,19 @@ func (s *session) listen(ctx context.Context, room chat.Room, cursor *client.Cur
 
 // listenOnce opens a stream and posts its events until it breaks. With join, the person
 // first joins the room.
-func (s *session) listenOnce(ctx context.Context, room chat.Room, cursor *client.Cursor, join bool) (attached bool, err error) {
+func (s *session) listenOnce(ctx context.Context, room chat.Room, a client.Attach, join bool) (attached bool, err error) {
 	if join {
 		// With a full disk nobody can join, but everybody can read.
 		if err := s.node.JoinUser(ctx, room.ID, s.cfg.Username); err != nil && chat.CodeOf(err) != chat.CodeDisk {
 			return false, err
 		}
 	}
-	stream, err := s.node.Attach(ctx, client.Attach{Room: room.ID, Replay: s.cfg.Replay, From: s.cfg.From, Readers: s.cfg.JSON, Resume: cursor})
+	stream, err := s.node.Attach(ctx, a)
 	if err != nil {
 		return false, err
 	}
 	defer stream.Close()
-	index := cursor.Index()
+	index := a.Resume.Index()
 	if !s.post(ctx, func() { s.nowAttached(stream.Attached, index) }) {
 		return true, ctx.Err()
 	}

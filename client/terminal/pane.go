@@ -32,11 +32,12 @@ var ticks = map[progress]string{ownStored: " …", ownReceived: " ✓", ownRead:
 type pane struct {
 	screen *screen
 	print  *Printer
-	name   string                 // of the person
-	items  []*item                // in the order of the screen, at most lastNumber
-	number int                    // the last one given
-	ids    [lastNumber + 1]string // by number, also of messages in rooms that were left
-	day    string                 // of the newest message
+	name   string                      // of the person
+	items  []*item                     // in the order of the screen, at most lastNumber
+	number int                         // the last one given
+	ids    [lastNumber + 1]chat.Source // by number, also of messages in rooms that were left
+	room   string                      // its id: those of messages are unique only within a room
+	day    string                      // of the newest message
 
 	welcomed bool // the screen says which room this is
 }
@@ -76,9 +77,9 @@ func (p *pane) add(m chat.Message) {
 func (p *pane) lower(i *item) {
 	p.newDay(i.Time)
 	p.items = append(slices.DeleteFunc(p.items, func(o *item) bool { return o == i }), i)
-	p.ids[i.number] = ""
+	p.assign(i.number, "")
 	i.number = p.numberOf("")
-	p.ids[i.number] = i.ID
+	p.assign(i.number, i.ID)
 	p.screen.lower(i.block)
 }
 
@@ -95,14 +96,16 @@ func (p *pane) toMe(m chat.Message) bool {
 // numberOf returns the number that a message has, else a new one.
 func (p *pane) numberOf(id string) int {
 	if id != "" {
-		if number := slices.Index(p.ids[:], id); number > 0 {
+		if number := slices.Index(p.ids[:], chat.Source{Room: p.room, ID: id}); number > 0 {
 			return number
 		}
 	}
 	p.number = p.number%lastNumber + 1
-	p.ids[p.number] = id
+	p.assign(p.number, id)
 	return p.number
 }
+
+func (p *pane) assign(number int, id string) { p.ids[number] = chat.Source{Room: p.room, ID: id} }
 
 const dayLayout = "Monday, 2 January 2006"
 
@@ -144,7 +147,7 @@ func (p *pane) update(m chat.Message, known bool) {
 		defer p.screen.update(i.block)
 	}
 	i.Message = m
-	p.ids[i.number] = m.ID
+	p.assign(i.number, m.ID)
 }
 
 // change shows what has become of a message. If that is out of sight, a line says it.
@@ -207,7 +210,7 @@ func (p *pane) sent(clientID string, o chat.Outcome) {
 		p.setProgress(i, ownRefused)
 	default:
 		i.ID = o.ID
-		p.ids[i.number] = o.ID
+		p.assign(i.number, o.ID)
 	}
 }
 

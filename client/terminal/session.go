@@ -84,6 +84,7 @@ func (s *session) run() error {
 		case s.print.Err != nil:
 			return &chat.Error{Code: chat.CodeInternal, Message: "The output is closed.", Err: s.print.Err}
 		case !s.over:
+			s.moveOn()
 			s.sendNext()
 			s.finish()
 		}

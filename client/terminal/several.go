@@ -60,6 +60,9 @@ func (s *session) forward(in input, room chat.Room) (show func(), err error) {
 		return nil, chat.Errorf(chat.CodeInvalid, "/forward needs messages and a room.").WithHint("As in: /forward 12,14 club")
 	}
 	to, err := s.node.Room(s.ctx, name)
+	if chat.CodeOf(err) == chat.CodeNotFound && strings.EqualFold(name, chat.NotesName) {
+		to, err = s.node.OpenDirect(s.ctx, "", s.cfg.Username, "")
+	}
 	if err != nil {
 		return nil, err
 	}

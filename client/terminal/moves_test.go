@@ -1,0 +1,83 @@
+package terminal_test
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync/atomic"
+	"testing"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+	"tertulia/client/terminal"
+)
+
+func TestTheSameIDInAnotherRoomHasAnotherNumber(t *testing.T) {
+	n := apitest.New()
+	n.AddRoom("two", chat.Joined)
+	n.Put("lobby", bob("n2/1", "here"))
+	n.Put("two", bob("n2/1", "there"))
+	p := sit(t, apitest.Serve(t, n), 60, 30)
+	p.until("  1 Bob: here")
+	p.press("/room two" + enter)
+	p.until("  2 Bob: there")
+}
+
+// halting is a node whose file stops halfway, until it is whole.
+type halting struct {
+	*apitest.Node
+	whole atomic.Bool
+}
+
+func (n *halting) ReadFile(ctx context.Context, _, _ string, w io.Writer) error {
+	io.WriteString(w, "a")
+	if !n.whole.Load() {
+		<-ctx.Done()
+		return ctx.Err()
+	}
+	_, err := io.WriteString(w, "b")
+	return err
+}
+
+func TestAGetSaysWhatItWaitsForAndOutlivesItsNode(t *testing.T) {
+	t.Parallel()
+	n := &halting{Node: apitest.New()}
+	n.Answers.Info.Message.File = &chat.File{Name: "f", Size: 2, State: chat.FileComing}
+	s, path := apitest.Serve(t, n), filepath.Join(t.TempDir(), "f")
+	v := talk(t, s, terminal.Config{JSON: true})
+	v.say(event{"get": "n2/1", "to": path}.String())
+	for e := v.next(); e["reason"] != "no-source"; {
+		e = v.next()
+	}
+	s.Stop()
+	n.whole.Store(true)
+	s.Start()
+	v.stdin.Close()
+	err := <-v.done
+	if got, _ := os.ReadFile(path); err != nil || string(got) != "ab" {
+		t.Errorf("saved %q, %v", got, err)
+	}
+}
+
+// merging is a node whose lobby is a request, and is given up for the next room.
+type merging struct{ *apitest.Node }
+
+func (n merging) Rooms(ctx context.Context) ([]chat.Room, error) {
+	rooms, err := n.Node.Rooms(ctx)
+	for i := range rooms {
+		rooms[i].Kind = chat.Direct
+	}
+	return slices.DeleteFunc(rooms, func(r chat.Room) bool { return r.Name == "lobby" && len(rooms) > 1 }), err
+}
+
+func TestAChatGoesOnInTheSuccessorOfItsRoom(t *testing.T) {
+	n := apitest.New()
+	n.SetWaiting("lobby", chat.WaitConsent)
+	p := sit(t, apitest.Serve(t, merging{n}), 60, 30)
+	p.until("has not accepted")
+	n.AddRoom("Bob", chat.Joined)
+	n.Put("Bob", bob("n2/1", "crossed"))
+	p.until("Bob: crossed")
+}

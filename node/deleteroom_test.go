@@ -1,0 +1,62 @@
+package node
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage/files"
+)
+
+func TestDeletingARoomIsFinishedAtTheNextStart(t *testing.T) {
+	t.Parallel()
+	a, ctx := party(t, "n1")[0], t.Context()
+	a.sends("plan.pdf", randomBytes(1000), "")
+	id := a.inner().id
+	a.succeeds(a.LeaveRoom(ctx, lobby))
+	must(a.retire(ctx, lobby, true))(t)
+	a.stop()
+	a = a.again()
+	a.until("nothing is left", func() bool {
+		rows, _ := a.store.Since(ctx, id, 0, 1)
+		return len(rows)+len(a.all())+len(must(os.ReadDir(filepath.Join(a.cfg.Dir, files.Dir)))(t)) == 0
+	})
+}
+
+func TestADeletedConversationDoesNotComeBackByItsRequest(t *testing.T) {
+	t.Parallel()
+	nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()
+	ana, bob := nodes[0], nodes[1]
+	id, _ := ana.writeTo("Bob", "oi")
+	bob.untilDirect(id, chat.WaitRequest, "oi")
+	r := ana.all()[1]
+	request := wire.DirectRequest{Genesis: must(ask(ctx, r.shared, func() ordering.Run { run, _ := r.genesis(); return run }))(t)}
+	bob.succeeds(bob.LeaveRoom(ctx, id))
+	bob.succeeds(bob.DeleteRoom(ctx, id, true))
+	handler{bob.Node}.ServeDirect(ctx, ana.device(), request)
+	if len(bob.all()) != 1 {
+		t.Error("it is back")
+	}
+	if !bob.takes(ana, ana, 1) {
+		t.Error("a new request is not taken")
+	}
+}
+
+func TestAnUnansweredRequestFetchesNoFiles(t *testing.T) {
+	t.Parallel()
+	nodes, ctx := acquainted(t, "Ana", "Bob"), t.Context()
+	ana, bob := nodes[0], nodes[1]
+	id, _ := ana.writeTo("Bob", "oi")
+	file := must(ana.AddFile(ctx, "f", strings.NewReader("x"), chat.FileOptions{}))(t)
+	sent := must(ana.Send(ctx, chat.Draft{Room: id, Text: "file", File: file}))(t)
+	bob.untilDirect(id, chat.WaitRequest, "oi", "file")
+	ana.writeTo("Bob", "later")
+	bob.untilDirect(id, chat.WaitRequest, "oi", "file", "later")
+	if f := must(bob.Info(ctx, id, sent.ID))(t).Message.File; f.State != chat.FileElsewhere {
+		t.Errorf("the file is %s", f.State)
+	}
+}
