@@ -108,6 +108,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 	}
 	if !native {
 		config.Paste, config.CopyPicture = clipboard.Paste, clipboard.CopyPicture
+		config.ChooseFiles = desktop.ChooseFiles
 	}
 	win, err := ui.New(a, config)
 	if err != nil {

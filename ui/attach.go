@@ -39,9 +39,27 @@ func askFile(win fyne.Window, chosen func(path string)) {
 }
 
 func (w *Window) chooseFile() {
-	if w.takesFiles() {
-		askFile(w.win, func(path string) { w.attachPaths([]string{path}) })
+	if !w.takesFiles() {
+		return
 	}
+	if w.config.ChooseFiles == nil {
+		showChooser(w.win, w.loop, w.attachPaths)
+		return
+	}
+	var paths []string
+	title := tr(textChooseFiles)
+	wait := newSheet(w.win, title, tr(textCancel), "", small(tr(textChooseThere)), nil) // so the conversation stays the same
+	wait.show()
+	wait.OnHide = w.loop.try(func(ctx context.Context) (err error) {
+		paths, err = w.config.ChooseFiles(ctx, title)
+		return err
+	}, func(err error) {
+		if wait.hide(); err != nil {
+			showChooser(w.win, w.loop, w.attachPaths)
+			return
+		}
+		w.attachPaths(paths)
+	})
 }
 
 func (w *Window) dropped(_ fyne.Position, files []fyne.URI) {

@@ -143,7 +143,7 @@ func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
 	s.clickFile("m/2")
 	s.said(n, "fetch file", "fetch file m/0", "fetch file m/2")
 	s.clickFile("m/3")
-	s.until("it is saved", s.sheetOpen)
+	s.until("it is saved", s.win.notice.root.Visible)
 	if got, err := os.ReadFile(filepath.Join(home, "plan (1).txt")); string(got) != "at nine" {
 		t.Errorf("saved %q, %v", got, err)
 	}

@@ -29,6 +29,9 @@ type Config struct {
 	Paste       func() (paths []string, picture []byte, err error)
 	CopyPicture func(png []byte) error
 
+	// ChooseFiles waits for the desktop's own chooser. If it is nil or fails, the window shows one.
+	ChooseFiles func(ctx context.Context, title string) ([]string, error)
+
 	HasPassphrase func() bool                  // tells whether a passphrase opens the data
 	SetPassphrase func(now, next string) error // "" is none; a wrong one is chat.CodeForbidden
 

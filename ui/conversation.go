@@ -40,7 +40,8 @@ type conversation struct {
 	chat     *fyne.Container // all of these
 
 	sending *sendSheet // nil unless it is open
-	viewer  *viewer    // the same
+	saved   savedFiles
+	viewer  *viewer // the same
 }
 
 func newConversation() *conversation {

@@ -24,7 +24,7 @@ const (
 
 // isPicture reports whether a file is shown in the list.
 func isPicture(f *chat.File) bool {
-	return f != nil && f.Size <= picture.MaxBytes && slices.Contains([]string{"image/jpeg", "image/png", "image/gif"}, f.Type)
+	return f != nil && f.Size <= picture.MaxBytes && slices.Contains([]string{"image/jpeg", "image/png", "image/gif", "image/webp"}, f.Type)
 }
 
 // fileRef names the file of a message. Rooms have messages of equal IDs.

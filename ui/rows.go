@@ -345,6 +345,9 @@ func sameRun(a, b *chat.Message) bool {
 // preview is the message as one line of the room list, after who wrote it.
 func preview(m *chat.Message) (who, text string) {
 	r := rowOf(m)
+	if m.Text == "" && isPicture(m.File) {
+		r.body = tr(textPhoto)
+	}
 	switch {
 	case r.note != "":
 		return "", r.note

@@ -80,6 +80,9 @@ func (s *sendSheet) update() {
 		remove := newIconButton("", theme.DeleteIcon(), func() { s.remove(u) })
 		enable(remove, idle)
 		s.list.Add(container.NewBorder(nil, nil, nil, padded(0, 0, 0, 10, container.NewCenter(remove)), s.line(u)))
+		if u.telling {
+			s.list.Add(paragraph(tr(textKeepsPlace), theme.SizeNameCaptionText, theme.ColorNameError, false))
+		}
 	}
 	show(s.metadata, slices.ContainsFunc(s.files, func(u *upload) bool { return u.filmed }))
 	for _, control := range []fyne.Disableable{s.act, s.more, s.metadata, s.caption} {

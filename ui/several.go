@@ -18,13 +18,13 @@ const maxSeveral = 50
 
 // several has the whole messages that are selected, and the bar that takes the place of the header meanwhile.
 type several struct {
-	OnForward, OnDelete func([]chat.Message)
-	OnTurn              func() // the first was selected, or the last let go
-	OnFull              func()
+	OnForward, OnDelete, OnSave func([]chat.Message)
+	OnTurn                      func() // the first was selected, or the last let go
+	OnFull                      func()
 
-	root                    *fyne.Container
-	count                   *paint
-	copier, forward, remove *button
+	root                           *fyne.Container
+	count                          *paint
+	saver, copier, forward, remove *button
 
 	list     *messageList
 	held     []chat.Message // by the list
@@ -45,11 +45,15 @@ func newSeveral(list *messageList) *several {
 		list.copy(fyne.CurrentApp().Clipboard())
 		s.clear()
 	})
+	s.saver = newIconButton(tr(textFileSave), theme.DownloadIcon(), func() {
+		s.OnSave(s.messages)
+		s.clear()
+	})
 	s.forward = newButton(tr(textForward), nil, func() { s.OnForward(s.messages) })
 	s.remove = newButton(tr(textDelete), nil, func() { s.OnDelete(s.messages) })
 	s.root = container.NewStack(padded(0, 0, 8, padEdge, container.NewBorder(nil, nil,
 		container.NewCenter(newIconButton(tr(textCancel), theme.CancelIcon(), s.clear)),
-		container.NewCenter(container.NewHBox(s.copier, s.forward, s.remove)), s.count)))
+		container.NewCenter(container.NewHBox(s.saver, s.copier, s.forward, s.remove)), s.count)))
 	s.root.Hide()
 	return s
 }
@@ -69,6 +73,7 @@ func (s *several) set(messages []chat.Message) {
 	slices.SortStableFunc(messages, func(a, b chat.Message) int { return strings.Compare(a.Position, b.Position) })
 	s.messages = messages
 	enable(s.copier, slices.ContainsFunc(messages, hasContent))
+	enable(s.saver, slices.ContainsFunc(messages, hasFileHere))
 	enable(s.forward, !s.copier.Disabled())
 	s.count.Refresh()
 	s.list.unselect() // text; this also draws the marks
@@ -233,6 +238,7 @@ func (s *sketch) check(at fyne.Position, on bool) {
 // buildSeveral says what is done with the selected messages.
 func (w *Window) buildSeveral() {
 	s := w.list.several
+	s.OnSave = func(messages []chat.Message) { w.saveFiles(w.shown.room, messages) }
 	s.OnFull = func() { w.notice.say(tr(textSelectFull, args{"Count": maxSeveral}), "") }
 	s.OnForward = func(messages []chat.Message) {
 		w.dialogs.askForward(w.shown.room, w.shown.view.Username, messages, s.clear)

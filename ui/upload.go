@@ -31,8 +31,9 @@ var (
 // upload is a file that is about to be sent.
 type upload struct {
 	chat.File
-	filmed bool // a camera may have made it
-	open   func() (io.ReadCloser, error)
+	filmed  bool // a camera may have made it
+	telling bool // its place and camera cannot be taken out
+	open    func() (io.ReadCloser, error)
 }
 
 // fileUpload looks at a file. Its errors are *os.PathError.
@@ -50,6 +51,7 @@ func fileUpload(path string) (*upload, error) {
 	head, err := u.read(512) // as much as DetectContentType looks at
 	u.Type = http.DetectContentType(head)
 	u.filmed = strings.HasPrefix(u.Type, "image/") || bytes.Index(head, []byte("ftyp")) == 4
+	u.telling = picture.KeepsPlace(head)
 	return u, err
 }
 

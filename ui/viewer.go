@@ -161,7 +161,9 @@ func (v *viewer) follow() {
 	}
 }
 
-func (v *viewer) save() { v.w.saveFile(fileRef{v.room, v.shown.ID}, v.shown.File.Name, v.notice) }
+func (v *viewer) save() {
+	v.w.saveFile(fileRef{v.room, v.shown.ID}, v.shown.File.Name, v.notice, func() {})
+}
 
 func (v *viewer) copy() {
 	v.w.copyPicture(fileRef{v.room, v.shown.ID}, func(err error) {

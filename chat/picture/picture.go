@@ -25,7 +25,7 @@ const (
 // Why a file is not shown.
 var (
 	ErrTooLarge = errors.New("picture: too large")
-	ErrBroken   = errors.New("picture: no JPEG, PNG or GIF")
+	ErrBroken   = errors.New("picture: no JPEG, PNG, GIF or lossy WebP")
 )
 
 // decoding is held while a picture is decoded, since a large one takes hundreds of MB for a moment.
@@ -33,6 +33,7 @@ var decoding sync.Mutex
 
 // Decode returns the picture in a file with the right side up, and with at most so many pixels on its longer side.
 func Decode(file []byte, most int) (*image.RGBA, error) {
+	file = plainWebP(file)
 	if err := check(file); err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/picture"
 	"tertulia/client"
 )
 
@@ -34,7 +36,13 @@ func (s *session) sendFile(in input, room chat.Room) (show func(), err error) {
 		return nil, unreadable(path, err)
 	}
 	defer file.Close()
-	name, err := s.node.AddFile(s.ctx, filepath.Base(path), file, chat.FileOptions{KeepMetadata: in.command == "/original"})
+	content := bufio.NewReader(file)
+	head, _ := content.Peek(16) // an error comes again when it is read
+	if picture.KeepsPlace(head) && in.command != "/original" && !s.print.JSON {
+		return nil, chat.Errorf(chat.CodeInvalid, "%s was not sent: place and camera data cannot be removed from this kind of file.", filepath.Base(path)).
+			WithHint("/original PATH sends it as it is.")
+	}
+	name, err := s.node.AddFile(s.ctx, filepath.Base(path), content, chat.FileOptions{KeepMetadata: in.command == "/original"})
 	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
 		return nil, unreadable(path, err)
 	}

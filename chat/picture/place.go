@@ -1,0 +1,27 @@
+package picture
+
+import (
+	"bytes"
+	"slices"
+)
+
+// telling has the marks of formats that can hold a place, and that package photo does not clean.
+var telling = map[int][]string{ // by where they stand
+	0: {
+		"II*\x00", "MM\x00*", "II+\x00", "MM\x00+", // TIFF, and most raw photos
+		"IIRO", "IIRS", "MMOR", "IIU\x00", "II\x1a\x00", "FUJIFILM", "FOVb", "\x00MRM", // other raw photos
+		"8BPS", "\x1a\x45\xdf\xa3", "\x30\x26\xb2\x75", // Photoshop, Matroska and WebM, WMV
+	},
+	4: {"JXL ", "jP  ", "ftypcrx ", "moov", "mdat", "wide\x00"}, // JPEG XL and 2000, Canon's raw, early MOV
+	8: {"AVI "},
+}
+
+// KeepsPlace reports whether a file that begins so is a picture or film whose place and camera cannot be taken out.
+func KeepsPlace(head []byte) bool {
+	for at, marks := range telling {
+		if slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(head[min(at, len(head)):], []byte(mark)) }) {
+			return true
+		}
+	}
+	return false
+}

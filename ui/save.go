@@ -1,0 +1,133 @@
+package ui
+
+import (
+	"context"
+	"errors"
+	"net/url"
+	"os"
+	"path/filepath"
+	"time"
+
+	"tertulia/chat"
+)
+
+const savedNoticeTime = 6 * time.Second
+
+// savedFiles has where files were saved since the window opened; "" while one is being saved.
+type savedFiles map[fileRef]string
+
+func (s savedFiles) has(f fileRef) bool {
+	_, err := os.Stat(s[f])
+	return err == nil
+}
+
+// saveFile saves a file among the downloads, unless it is saved already. The notice tells how that went; then follows a success.
+func (w *Window) saveFile(f fileRef, name string, n *notice, then func()) {
+	if w.saved.has(f) {
+		w.tellSaved(f, n)
+		then()
+		return
+	}
+	if path, begun := w.saved[f]; begun && path == "" {
+		return
+	}
+	create := func() (*os.File, error) { return newDownload(filepath.Base(name)) } // a node elsewhere could give any name
+	w.writeFile(f, create, n, func(err error) {
+		if words := saveTrouble(err); words != "" {
+			n.say(words, "")
+		} else if n.fail(err); err == nil {
+			then()
+		}
+	})
+}
+
+func hasFileHere(m chat.Message) bool { return m.File != nil && m.File.State == chat.FileHere }
+
+// saveFiles saves those files of some messages that have come, one after the other.
+func (w *Window) saveFiles(room string, messages []chat.Message) {
+	for i, m := range messages {
+		if hasFileHere(m) {
+			w.saveFile(fileRef{room, m.ID}, m.File.Name, w.notice, func() { w.saveFiles(room, messages[i+1:]) })
+			return
+		}
+	}
+}
+
+func (w *Window) saveFileAs(f fileRef, name string) {
+	w.dialogs.askFile(tr(textFileSaveAs), tr(textFileCareful), tr(textSave), filepath.Join("~", filepath.Base(name)), saveTrouble, func(path string, done func(error)) {
+		w.writeFile(f, func() (*os.File, error) { return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) }, w.notice, done)
+	})
+}
+
+func (w *Window) writeFile(f fileRef, create func() (*os.File, error), n *notice, done func(error)) {
+	if w.saved == nil {
+		w.saved = savedFiles{}
+	}
+	w.saved[f] = ""
+	node := w.loop.node
+	fetch(w.loop, func(ctx context.Context) (string, error) {
+		to, err := create()
+		if err != nil {
+			return "", err
+		}
+		if err = errors.Join(node.ReadFile(ctx, f.room, f.id, to), to.Close()); err != nil {
+			os.Remove(to.Name())
+		}
+		return to.Name(), err
+	}, func(path string, err error) {
+		if delete(w.saved, f); err == nil {
+			w.saved[f] = path
+			w.tellSaved(f, n)
+		}
+		done(err)
+	})
+}
+
+func saveTrouble(err error) string {
+	if errors.Is(err, os.ErrExist) {
+		return tr(textFileThere)
+	}
+	if _, ofFile := errors.AsType[*os.PathError](err); ofFile {
+		return tr(textFileNotWritten)
+	}
+	return ""
+}
+
+func (w *Window) tellSaved(f fileRef, n *notice) {
+	n.say(tr(textFileSaved)+": "+visibleLine(toHome(w.saved[f]))+".", tr(textFileCareful))
+	said := n.text.Segments[0]
+	post := w.loop.post
+	time.AfterFunc(savedNoticeTime, func() {
+		post(func() {
+			if n.text.Segments[0] == said {
+				n.hide()
+			}
+		})
+	})
+}
+
+func (w *Window) showInFolder(f fileRef) {
+	w.tellSaved(f, w.notice)
+	w.notice.fail(w.app.OpenURL(&url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Dir(w.saved[f]))}))
+}
+
+// newDownload makes a file among the downloads of the person, under a name that no other has.
+func newDownload(name string) (*os.File, error) {
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return nil, err
+	}
+	folder := filepath.Join(home, "Downloads")
+	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
+		folder = home
+	}
+	end := filepath.Ext(name)
+	stem := name[:len(name)-len(end)]
+	for n := 1; ; n++ {
+		f, err := os.OpenFile(filepath.Join(folder, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if !errors.Is(err, os.ErrExist) {
+			return f, err
+		}
+		name = stem + " (" + count(uint64(n)) + ")" + end
+	}
+}
