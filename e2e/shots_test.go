@@ -494,7 +494,7 @@ func (s *studio) elsewhere(t *testing.T, d dress, forms ...form) {
 	s.laptop = newMember(s.t, "laptop")
 	w := s.window(t, s.laptop, d, forms[0], "")
 	w.shape(forms[0])
-	w.strike("Tab", "Tab", "Tab", "Return")
+	w.strike("Tab", "Tab", "Tab", "Tab", "Return")
 	s.shots(w, d, "elsewhere", forms...)
 	w.do("type", "--delay", "2", s.members[0].attachLink("--owner"))
 	w.strike("Return")

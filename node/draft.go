@@ -149,7 +149,8 @@ func (n *Node) messageFrom(ctx context.Context, r *room, d chat.Draft) (message,
 	}
 	if kind == ordering.LineDecision {
 		p.Releases, err = n.releases(ctx, r, about, n.id.key, ordering.MaxDecidedReleases)
-	} else if kind == ordering.LineDeleted {
+	}
+	if kind == ordering.LineDeleted {
 		p.Releases, err = n.releases(ctx, r, about, key, ordering.MaxReleases)
 	}
 	if err != nil {
