@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	_ "golang.org/x/image/webp"
+	_ "golang.org/x/image/webp" // for image.Decode
 )
 
 // plainWebP returns a WebP with nothing but its lossy frame, nil if it has none, and other files as they are.
