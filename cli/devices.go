@@ -77,7 +77,7 @@ func (p program) deviceRemoveCommand() *cobra.Command {
 	cmd.RunE = p.asking(&flags, func(ctx context.Context, c *client.Client, args []string) error {
 		err := c.RemoveDevice(ctx, args[0])
 		if err == nil {
-			p.tell(terminal.Escape(args[0])+" is removed from your rooms. It keeps what it has already. The open invites of these rooms have ended.", "")
+			p.tell(terminal.Escape(args[0])+" is removed from your rooms. It keeps what it has already. Invites that it may know have ended.", "")
 		}
 		return err
 	})

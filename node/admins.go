@@ -80,16 +80,19 @@ func (n *Node) made(r *room) bool {
 }
 
 // memberCalled returns the one member that a name stands for (chat.MembersCalled), if this device
-// may decide about it. About says what, as in "remove".
-func (n *Node) memberCalled(ctx context.Context, r *room, name, about string) (m chat.Member, d ordering.DeviceKey, err error) {
+// may decide about it. About says what, as in "remove". It also returns the devices that are meant: all of that
+// person, unless the name is a node id or that of a further device.
+func (n *Node) memberCalled(ctx context.Context, r *room, name, about string) (m chat.Member, d []ordering.DeviceKey, err error) {
 	v := r.view.Load()
 	members, err := n.Members(ctx, r.id.String())
 	if err != nil {
 		return m, d, err
 	}
 	found := chat.ByPerson(chat.MembersCalled(members, name))
-	if members = chat.ByPerson(members); len(found) == 1 { // any device stands for its person
-		found = chat.MembersCalled(members, cmp.Or(found[0].LinkedTo, found[0].PeerID))
+	all := len(found) == 1 && found[0].LinkedTo == "" && (name != found[0].Name || name == found[0].Title)
+	if all {
+		members = chat.ByPerson(members)
+		found = chat.MembersCalled(members, found[0].PeerID)
 	}
 	switch {
 	case len(found) > 1:
@@ -114,7 +117,11 @@ func (n *Node) memberCalled(ctx context.Context, r *room, name, about string) (m
 		}
 		return m, d, err.WithHint("Nobody can take it from the person that made the room.")
 	}
-	return m, v.members[slices.IndexFunc(v.members, func(x dag.Member) bool { return p2p.PeerIDOf(x.Device) == m.PeerID })].Device, nil
+	device := v.members[slices.IndexFunc(v.members, func(x dag.Member) bool { return p2p.PeerIDOf(x.Device) == m.PeerID })].Device
+	if all {
+		return m, v.devicesWith(device), nil
+	}
+	return m, []ordering.DeviceKey{device}, nil
 }
 
 // PromoteMember makes a member an administrator, who may do all that the creator of the room may.
@@ -132,7 +139,7 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.De
 	if err != nil {
 		return err
 	}
-	m, d, err := n.memberCalled(ctx, r, member, "decide who else is one")
+	m, devices, err := n.memberCalled(ctx, r, member, "decide who else is one")
 	switch {
 	case err != nil:
 		return err
@@ -142,7 +149,7 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.De
 		return chat.Errorf(chat.CodeForbidden, "The person that made a room stays its administrator.")
 	}
 	v := r.view.Load()
-	for _, d := range v.devicesWith(d) {
+	for _, d := range devices {
 		if v.isAdmin(d) == (deed == ordering.Appoint) {
 			continue
 		}

@@ -241,6 +241,8 @@ func (ds *devices) present(ctx context.Context, code invite.Device) (wire.Device
 	case err != nil || reply.Refused == wire.RefusedBusy:
 		n.log.Debug("could not link", "err", err)
 		return reply, chat.Errorf(chat.CodeNotFound, "Your other device does not answer.").WithHint("Leave Tertulia running there, and put both on the same network.")
+	case reply.Refused == wire.RefusedRemoved:
+		return reply, errUnlinked
 	case reply.Refused != "":
 		return reply, chat.Errorf(chat.CodeExpired, "This link code was used already, or is too old.").WithHint("Make a new one on your other device.")
 	}
@@ -262,6 +264,10 @@ func (n *Node) RemoveDevice(ctx context.Context, device string) error {
 	}
 	if err := n.devices.edit(ctx, func(b devicebook.Book, now time.Time) { b.Remove(found[0].Key, now) }); err != nil {
 		return err
+	}
+	if _, given := n.devices.book().Consent(found[0].Key, n.id.origin.Device); !given {
+		return chat.Errorf(chat.CodeForbidden, "%s is unlinked, but still in your rooms: it has never met this device.", shownName(found[0].Name, "?")).
+			WithHint("Start the device that linked it, or have an administrator remove it.")
 	}
 	return n.devices.expelRemoved(ctx)
 }

@@ -127,6 +127,9 @@ func TestAnAdministratorRemovesAPersonWithAllDevices(t *testing.T) {
 	t.Parallel()
 	ana, bob := anaWithBob(t)
 	ana.untilLinked(bob.linkNew("laptop"))
+	ana.untilLinked(bob.linkNew("tablet"))
+	ana.succeeds(ana.RemoveMember(t.Context(), lobby, "tablet"))
+	ana.until("only that one is out", func() bool { return len(ana.inner().view.Load().member) == 3 })
 	ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
 	ana.until("she is alone", func() bool { return len(ana.inner().view.Load().member) == 1 })
 }

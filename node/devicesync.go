@@ -243,10 +243,10 @@ func (ds *devices) merge(ctx context.Context, from ordering.DeviceKey, facts []w
 func (n handler) ServeDevices(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) (reply wire.DevicesReply) {
 	ds := n.devices
 	switch {
-	case req.Secret != "":
-		return ds.welcome(ctx, d, req)
 	case ds.book().WasRemoved(d):
 		return wire.DevicesReply{Refused: wire.RefusedRemoved}
+	case req.Secret != "":
+		return ds.welcome(ctx, d, req)
 	case !ds.has(d):
 		return wire.DevicesReply{Refused: wire.RefusedLink}
 	case ds.merge(ctx, d, req.Facts) != nil:

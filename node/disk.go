@@ -158,6 +158,9 @@ func (r *room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 		w.Put = map[string][]byte{settingSeal + r.id.String(): ready.Seal}
 	}
 	r.fill(w, ready.Persist)
+	if err := r.eraseOverlaps(w, ready.Persist); err != nil {
+		return nil, err
+	}
 	meta := r.meta
 	if meta.Name = cmp.Or(r.wishes.named(ready), meta.Name); meta.Name != r.meta.Name {
 		w.Meta, w.Follows = &meta, false

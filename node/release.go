@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -54,9 +55,12 @@ func (r *room) collectReleased(ctx context.Context, deletion, of *storage.Row, i
 			continue
 		}
 		for _, e := range copies {
-			keys, _ := ask(ctx, r.shared, func() [][32]byte { return r.core.Graph().Releasers(e) }) // none while the room stops
 			erased := e.Release(releases[0])
-			if slices.Contains(keys, by) && erased.ReleasedBy(by) && len(erased.Bytes()) < len(e.Bytes()) { // no run may grow
+			may, err := ask(ctx, r.shared, func() bool { return !e.Erased && r.core.Graph().MayLackBody(erased) })
+			if err != nil {
+				return err
+			}
+			if may {
 				into[e.Hash()] = erased
 			}
 		}
@@ -74,4 +78,24 @@ func (r *room) eraseBodies(ctx context.Context, released ordering.Released) erro
 		r.core.Erase(released)
 		return r.n.store.EraseBodies(ctx, r.id, released)
 	})
+}
+
+// eraseOverlaps takes the releases of entries that were here already when a longer run brought them again. Runs
+// are read back from their entries, and with the bodies that one could be too large for anybody to fetch.
+func (r *room) eraseOverlaps(w *storage.Write, accepted []dag.Accepted) error {
+	released := make(ordering.Released)
+	for _, a := range accepted {
+		for _, e := range a.Run.Run().Entries[:a.Skip] {
+			if e.Erased {
+				released[e.Hash()] = e
+			}
+		}
+	}
+	if len(released) == 0 {
+		return nil
+	}
+	for i := range w.Entries {
+		w.Entries[i].Entry = released.Of(w.Entries[i].Entry)
+	}
+	return r.n.store.EraseBodies(context.WithoutCancel(r.ctx), r.id, released)
 }

@@ -3,7 +3,9 @@ package node
 import (
 	"bytes"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/ordering"
@@ -67,4 +69,32 @@ func TestNobodyCanDecryptADeletedMessageAndNewcomersHaveTheSameOrder(t *testing.
 			}
 		})
 	}
+}
+
+// A member signs large messages once more, in one run that is small because they are released.
+func TestAnOverlappingRunOfReleasedMessagesKeepsNoNewcomerOut(t *testing.T) {
+	t.Parallel()
+	nodes := party(t, "n1", "n2")
+	a, b := nodes[0], nodes[1]
+	for range 5 {
+		a.untilShown(b.say(strings.Repeat("x", 60_000)).ID)
+	}
+	sameLists(5, a, b)
+	key, self := must(b.clientKey(t.Context(), "n2"))(t), b.origin()
+	b.stop()
+	var run []*ordering.Entry
+	for stored, err := range a.store.Restore(t.Context(), a.inner().id, 0) {
+		if e := must(stored, err)(t).Entry; e.Origin == self && e.Kind.Said() {
+			run = append(run, e.Release(ordering.SignRelease(key, e.Room, e.Client.Key, e.Client.Hash)))
+		} else if e.Origin == self {
+			run = append(run, e)
+		}
+	}
+	last := run[len(run)-1]
+	next := ordering.Seal(ordering.Entry{Room: last.Room, Origin: self, Seq: last.Seq + 1, Prev: last.Hash(), TS: last.TS + 1, Kind: ordering.KindNull})
+	a.succeeds(inRoom(a, func(r *room) error {
+		return r.core.Receive(time.Now(), self.Device, ordering.SignRun(b.id.key, append(run, next)...))
+	}))
+	a.say("this depends on it")
+	start(t, loopback(t, "n3")).join(a.invite(chat.InviteOptions{}))
 }

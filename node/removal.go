@@ -19,7 +19,7 @@ func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 	if err != nil {
 		return err
 	}
-	m, device, err := n.memberCalled(ctx, r, member, "remove others")
+	m, devices, err := n.memberCalled(ctx, r, member, "remove others")
 	if err != nil {
 		return err
 	}
@@ -27,7 +27,7 @@ func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 		return chat.Errorf(chat.CodeInvalid, "This is your own device.").WithHint("To go, use `tertulia rooms leave`.")
 	}
 	v := r.view.Load()
-	for _, d := range slices.Backward(v.devicesWith(device)) {
+	for _, d := range slices.Backward(devices) {
 		if err := n.expel(ctx, r, d, v.titleOf(d)); err != nil {
 			return err
 		}

@@ -250,8 +250,8 @@ func TestARestoredCopyThatIsKilledGoesOn(t *testing.T) {
 	allConnected(a, b)
 	b.sayMany("lost with the disk", 50)
 	agree(50, a, b)
+	b.stop() // first, or it would get the vote, and lose it with its disk
 	a.stop()
-	b.stop()
 	b.restore(backup)
 	was := b.id.origin
 

@@ -31,7 +31,9 @@ func TestStatusWarnsOfOtherVersionsAndOfAMissingMajority(t *testing.T) {
 	if of, ok := nodes[1].warned(chat.WarnMajority); ok {
 		t.Errorf("it waits for %s, which is here", of)
 	}
+	nodes[1].stop() // or it would get the vote
 	nodes[0].stop() // the only voter of a room of two
+	nodes[1] = nodes[1].again()
 	nodes[1].say("is anybody here?")
 	nodes[1].until("it warns that nothing becomes final", func() bool {
 		of, _ := nodes[1].warned(chat.WarnMajority)

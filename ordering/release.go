@@ -47,13 +47,21 @@ func (e *Entry) Stripped() bool { return e.Erased && !e.HasRelease() }
 // Released has entries with a release in place of their bodies, by their hashes.
 type Released map[Hash]*Entry
 
+// Of returns the released form of e if that is shorter, else e. So no run grows beyond its limit.
+func (r Released) Of(e *Entry) *Entry {
+	if erased := r[e.hash]; erased != nil && len(erased.raw) < len(e.raw) {
+		return erased
+	}
+	return e
+}
+
 // In returns the encoding of a command with these entries in the place of the whole ones; false if it has none of them.
 func (r Released) In(data []byte) (_ []byte, changed bool) {
 	command, _ := DecodeCommand(data)
 	if batch, ok := command.(*Batch); ok {
 		for _, run := range batch.Runs {
 			for i, e := range run.Entries {
-				if erased := r[e.hash]; erased != nil {
+				if erased := r.Of(e); erased != e {
 					run.Entries[i], changed = erased, true
 				}
 			}

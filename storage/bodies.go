@@ -22,7 +22,7 @@ func (s *Store) EraseBodies(ctx context.Context, room ordering.RoomID, released 
 	return s.do(ctx, "erase bodies", func(t *writer) {
 		t.exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
 		for _, e := range released {
-			t.exec(`UPDATE entries SET bytes = ?5 `+ofOrigin+`AND seq = ?3 AND substr(bytes, 1, length(?4)) = ?4`,
+			t.exec(`UPDATE entries SET bytes = ?5 `+ofOrigin+`AND seq = ?3 AND substr(bytes, 1, length(?4)) = ?4 AND length(bytes) > length(?5)`,
 				room[:], e.Origin.Bytes(), number(e.Seq), e.Head(), e.Bytes())
 		}
 		records := findAll(t, `SELECT idx, data FROM control_log WHERE room = `+roomNum+` AND kind = ?2`,

@@ -72,11 +72,14 @@ func (b Book) Facts() (list []wire.Fact) {
 	return list
 }
 
-// Merge takes the facts that are later than those here. No device can take back a consent.
+// Merge takes the facts that are later than those here. No device can take back a consent, or its removal.
 func (b Book) Merge(facts []wire.Fact, now time.Time) {
 	for _, f := range facts {
 		old := b[f.Key]
 		later := cmp.Or(cmp.Compare(f.At, old.At), cmp.Compare(old.Value, f.Value)) > 0
+		if strings.HasPrefix(f.Key, keyDevice) && old.At > 0 && (old.Value == "") != (f.Value == "") {
+			later = f.Value == "" && f.At > 0
+		}
 		if later && f.At <= now.Add(maxAhead).UnixMilli() && b.hasPlace(f.Key) && isSound(f) {
 			b[f.Key] = Entry{Value: f.Value, At: f.At, Pending: isChoice(f.Key)}
 		}

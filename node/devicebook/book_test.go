@@ -42,7 +42,9 @@ func TestADeviceCannotPreventItsRemoval(t *testing.T) {
 	}
 	b.Merge(lies, now)
 	third := b.Clone()
+	third.Link(thief, "back", now.Add(time.Hour))
 	b.Remove(thief, now)
+	b.Merge(third.Facts(), now)
 	third.Merge(b.Facts(), now)
 	if c, _ := b.Consent(thief, self); !c.Verify(thief, self) || !third.WasRemoved(thief) || len(b) > wire.MaxFacts {
 		t.Errorf("consent %t, removed %t, %d facts", c.Verify(thief, self), third.WasRemoved(thief), len(b))

@@ -240,3 +240,17 @@ func TestTwoDevicesOfAPersonThatRemoveEachOtherAreBothOut(t *testing.T) {
 		t.Errorf("%d and %d members", eva.g.MemberCount(), joe.g.MemberCount())
 	}
 }
+
+func TestAMemberThatRemovesItsOwnDeviceEndsOnlyTheInvitesThatThisKnows(t *testing.T) {
+	s, ana, desk, laptop := trio(t)
+	fresh := ordering.InviteKey{9}
+	ana.act(ordering.KindInvite, ordering.Invite{Key: fresh}.Encode())
+	meet(ana, desk, laptop)
+	consent := ordering.SignConsent(laptop.key, desk.origin.Device)
+	ana.hear(desk.deciding(ordering.Decision{Deed: ordering.Expel, Device: laptop.origin.Device, Name: "x", Consent: consent}))
+	for key, want := range map[ordering.InviteKey]InviteProblem{s.open: Revoked, fresh: ""} {
+		if got := ana.g.CheckInvite(key, ana.origin.Device, s.author(5).origin.Device, 0); got != want {
+			t.Errorf("invite %d: %q, want %q", key[0], got, want)
+		}
+	}
+}

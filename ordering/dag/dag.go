@@ -184,6 +184,11 @@ func (g *Graph) missingPast(run ordering.Run, skip int) []ordering.Ref {
 
 // checkPast checks the ts of each entry, and the rights of its author, in its causal past.
 func (g *Graph) checkPast(run ordering.Run, skip int) *ordering.Refusal {
+	for _, e := range run.Entries[:skip] { // the disk takes their releases
+		if e.Erased && !g.MayLackBody(e) {
+			return ordering.Refuse(ordering.NoBody, e.ID())
+		}
+	}
 	var ts uint64
 	var past *facts
 	first := run.Entries[skip]
@@ -201,7 +206,7 @@ func (g *Graph) checkPast(run ordering.Run, skip int) *ordering.Refusal {
 		if e.TS != ts {
 			return ordering.Refuse(ordering.WrongTime, e.ID())
 		}
-		if e.Erased && !g.members.mayLackBody(past, run, e) {
+		if e.Erased && !g.members.mayLackBody(past, e) {
 			return ordering.Refuse(ordering.NoBody, e.ID())
 		}
 		if reason := g.members.check(past, e); reason != "" {

@@ -136,12 +136,25 @@ func (m *membership) ended(set *facts, made int) bool {
 	}
 	for i, f := range m.where(set, func(f *fact) bool { return f.ends }) {
 		ends := f.past.has(made) && !(f.deed == ordering.Restrict && m.isAdmin(f.past, invite.author))
+		if f.agreed && !m.isAdmin(f.past, f.author) { // else any member could end all invites
+			ends = ends && (m.cameBy(f.past, f.device, invite) || m.cameBy(f.past, f.author, invite))
+		}
 		byRemovedDevice := f.device == invite.author && !invite.past.has(i)
 		if (ends || byRemovedDevice) && m.counts(set, i) && m.mutant != mutant.InviteOutlives {
 			return true
 		}
 	}
 	return m.revoked(set, invite.invite.Key)
+}
+
+// cameBy reports whether a device was admitted by an invite.
+func (m *membership) cameBy(set *facts, d ordering.DeviceKey, invite *fact) bool {
+	for _, f := range m.of(set, d) {
+		if f.kind == ordering.KindAdmit && f.invite.Key == invite.invite.Key {
+			return true
+		}
+	}
+	return false
 }
 
 // revoked reports whether an invite was ended by itself.

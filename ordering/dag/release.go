@@ -7,27 +7,25 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Releasers returns the keys with whose release every replica accepts an entry of the graph without its body.
-func (g *Graph) Releasers(e *ordering.Entry) [][32]byte {
+// MayLackBody reports whether every replica accepts an entry of the graph with the release that e has.
+func (g *Graph) MayLackBody(e *ordering.Entry) bool {
 	v, held := g.find(e.Ref())
-	if !held || e.Client == nil {
-		return nil
-	}
-	return g.members.releasers(v.past, e)
+	return held && g.members.mayLackBody(v.past, e)
 }
 
-// releasers returns the key of an entry's person, and those of the administrators in its causal past.
-func (m *membership) releasers(past *facts, e *ordering.Entry) [][32]byte {
-	keys := [][32]byte{e.Client.Key}
-	for _, d := range m.admins(past) {
-		keys = append(keys, d)
+// mayLackBody reports whether the person has released an entry, or an administrator in its causal past. The
+// author's own decisions are left out, since past lacks those of the same run: else the answer would depend on
+// how the author has cut its runs.
+func (m *membership) mayLackBody(past *facts, e *ordering.Entry) bool {
+	if past == nil || !e.HasRelease() {
+		return false
 	}
-	return keys
-}
-
-// mayLackBody reports whether the release of an entry holds. past lacks the decisions of the entry's own run. No
-// honest author puts one there, and a run that has one needs no valid release: else it could be erased, and then refused.
-func (m *membership) mayLackBody(past *facts, run ordering.Run, e *ordering.Entry) bool {
-	return slices.ContainsFunc(m.releasers(past, e), e.ReleasedBy) || m.mutant == mutant.AnyRelease ||
-		slices.ContainsFunc(run.Entries, func(e *ordering.Entry) bool { return e.Kind == ordering.LineDecision })
+	if e.ReleasedBy(e.Client.Key) || m.mutant == mutant.AnyRelease {
+		return true
+	}
+	others := &facts{bits: slices.Clone(past.bits)}
+	for i := range m.where(past, func(f *fact) bool { return f.deed != 0 && f.author == e.Origin.Device }) {
+		others.bits[i/64] &^= 1 << (i % 64)
+	}
+	return slices.ContainsFunc(m.admins(others), func(d ordering.DeviceKey) bool { return e.ReleasedBy(d) })
 }

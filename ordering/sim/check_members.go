@@ -94,6 +94,9 @@ func (c *canon) checkMembers(n *node) {
 	if d.admitted == nil || w.creator().instance > 0 { // a restored backup of the creator may have readmitted a device
 		return
 	}
+	if w.forger(w.creator().self) && d.emitted[w.creator().self].Seq < d.have[w.creator().self] { // the end does not wait for that chain
+		return
+	}
 	for _, m := range n.core.Graph().Known() {
 		if m.Former && !m.Removed || c.othersDecided(m.Device) { // of a device that left, earlier entries stay valid
 			continue
