@@ -458,15 +458,17 @@ func (s *studio) others(w *window, d dress) {
 	}
 	sheet("menu", func() { w.click(wide, 1, -26, 30) })
 	menu("about-room", 1)
+	for range len(s.members) + 1 { // back past the members
+		w.strike("shift+Tab")
+	}
 	w.strike("shift+Tab", "Return", "Tab", "Return")
 	other("switch")
 	w.strike("Escape")
-	menu("members", 4)
+	menu("members", 5)
 	w.strike("Escape")
-	menu("invite", 5)
+	menu("invite", 6)
 	w.strike("Escape")
-	sheet("about", func() { w.strike("ctrl+comma", "Return") })
-	sheet("join", func() { w.click(wide, 1, 150, -26) })
+	sheet("about", func() { w.strike("ctrl+comma", "Tab", "Return") })
 	sheet("new", func() { w.click(wide, 1, 272, 28) })
 	sheet("switcher", func() {
 		w.strike("ctrl+k")
@@ -476,9 +478,10 @@ func (s *studio) others(w *window, d dress) {
 		w.strike("ctrl+f")
 		w.do("type", "--delay", "20", "harbour")
 	})
+	sheet("join", func() { w.click(wide, 1, 150, -26) })
 	w.click(wide, 3, -260, -430)
 	other("message-menu")
-	w.strike("Down", "Down", "Down", "Return")
+	w.strike("Up", "Return")
 	other("info")
 	w.strike("Escape", "Prior")
 	other("merge")
