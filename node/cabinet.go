@@ -52,7 +52,7 @@ func (c *cabinet) fileOf(f *ordering.File) *chat.File {
 		file.State, file.Here = chat.FileComing, x.here.Load()
 	} else if c.store.Has(files.ID(f.ID)) {
 		file.State, file.Here = chat.FileHere, file.Size
-	} else if x := c.failed[files.ID(f.ID)]; x != nil && x.Size == f.Size {
+	} else if x := c.failed[files.ID(f.ID)]; x != nil && x.failedAt(f.Size) {
 		file.State, file.Failure = chat.FileFailed, x.failure
 	}
 	return file

@@ -135,17 +135,23 @@ type sweep struct {
 	chat.Cleared
 	force  bool
 	silent []ordering.DeviceKey // members that did not answer are not asked again
+	sent   map[files.ID][]*room // where the person here has sent or forwarded each file
 }
 
-// clear clears a file if a member has it. Meanwhile this node tells nobody that it has the file, so two members that
-// clear at once do not rely on each other.
+// clear clears a file if a member has it, in its room and in each to which it was sent from here.
+// Meanwhile this node tells nobody that it has the file, so two members that clear at once do not rely on each other.
 func (s *sweep) clear(ctx context.Context, f keptFile) error {
 	if _, busy := s.clearing.LoadOrStore(f.id, true); busy {
 		return nil
 	}
 	defer s.clearing.Delete(f.id)
-	has := func(d ordering.DeviceKey) bool { return s.hasWhole(ctx, d, f) }
-	if !s.force && !slices.ContainsFunc(f.room.view.Load().connected, has) {
+	if err := s.findSent(ctx); err != nil {
+		return err
+	}
+	lacks := func(r *room) bool {
+		return !slices.ContainsFunc(r.view.Load().connected, func(d ordering.DeviceKey) bool { return s.hasWhole(ctx, r, d, f.id) })
+	}
+	if !s.force && (lacks(f.room) || slices.ContainsFunc(s.sent[f.id], func(r *room) bool { return r != f.room && lacks(r) })) {
 		s.Kept++
 		return ctx.Err()
 	}
@@ -154,15 +160,37 @@ func (s *sweep) clear(ctx context.Context, f keptFile) error {
 	return s.decline(f.room.shared, f.id)
 }
 
+// findSent fills in sent, once.
+func (s *sweep) findSent(ctx context.Context) error {
+	if s.sent != nil {
+		return nil
+	}
+	s.sent = make(map[files.ID][]*room)
+	for _, r := range s.n.all() {
+		if !r.view.Load().inside() {
+			continue
+		}
+		for row, err := range s.n.store.AllFiles(ctx, r.id) {
+			if err != nil {
+				return err
+			}
+			if id, by := files.ID(row.Line.File.ID), row.ID.Origin.Device; by == s.n.id.origin.Device || s.n.devices.has(by) {
+				s.sent[id] = append(s.sent[id], r)
+			}
+		}
+	}
+	return nil
+}
+
 // hasWhole asks a member whether it has all of a file.
-func (s *sweep) hasWhole(ctx context.Context, d ordering.DeviceKey, f keptFile) (has bool) {
+func (s *sweep) hasWhole(ctx context.Context, r *room, d ordering.DeviceKey, id files.ID) (has bool) {
 	if slices.Contains(s.silent, d) {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(ctx, copyWait)
 	defer cancel()
-	err := s.n.net.File(ctx, d, wire.FileRequest{Room: f.room.id, File: ordering.Hash(f.id), First: wire.IfWhole}, func(_ int, hashes []byte) error {
-		has = files.IDOf(hashes) == f.id
+	err := s.n.net.File(ctx, d, wire.FileRequest{Room: r.id, File: ordering.Hash(id), First: wire.IfWhole}, func(_ int, hashes []byte) error {
+		has = files.IDOf(hashes) == id
 		return nil
 	})
 	if err != nil {

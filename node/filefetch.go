@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -28,14 +29,14 @@ var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.
 
 // fileFetch is a file on its way.
 type fileFetch struct {
-	room *shared
-	ordering.File
-	author ordering.DeviceKey
-	part   *files.File   // what has come of it; nil before the first turn
-	here   atomic.Int64  // bytes
-	ended  chan struct{} // closed when it is here, or err is set
-	cancel func()        // it is not wanted any more
-	again  chan struct{} // one place: a member is there that was not
+	id      files.ID
+	claims  []claim       // under cabinet.mu
+	several chan struct{} // closed when there is more than one claim
+	part    *files.File   // what has come of it; nil before the first turn
+	here    atomic.Int64  // bytes
+	ended   chan struct{} // closed when it is here, or err is set
+	cancel  func()        // it is not wanted any more
+	again   chan struct{} // one place: a member is there that was not
 
 	err     error
 	failure chat.FileFailure
@@ -49,18 +50,23 @@ func (c *cabinet) fetch(r *shared, author ordering.DeviceKey, f *ordering.File) 
 	x := c.fetches[id]
 	waiting := 0
 	for _, other := range c.fetches {
-		if other.author == author {
+		if slices.ContainsFunc(other.claims, func(cl claim) bool { return cl.author == author }) {
 			waiting++
 		}
 	}
-	if x != nil || c.store.Has(id) || waiting >= maxFetches {
+	if c.store.Has(id) || waiting >= maxFetches {
 		return x
 	}
 	if c.placesOf[author] == nil {
 		c.placesOf[author] = make(chan struct{}, fetchesOfOne)
 	}
+	cl := claim{room: r, author: author, size: f.Size}
+	if x != nil {
+		x.add(cl)
+		return x
+	}
 	wanted, cancel := context.WithCancel(context.Background())
-	x = &fileFetch{room: r, File: *f, author: author, ended: make(chan struct{}), cancel: cancel, again: make(chan struct{}, 1)}
+	x = &fileFetch{id: id, claims: []claim{cl}, several: make(chan struct{}), ended: make(chan struct{}), cancel: cancel, again: make(chan struct{}, 1)}
 	c.fetches[id] = x
 	delete(c.failed, id)
 	c.n.goFor(func(ctx context.Context) {
@@ -85,12 +91,12 @@ func (c *cabinet) fetch(r *shared, author ordering.DeviceKey, f *ordering.File) 
 
 // end ends a fetch. A part of a file is only kept for the next start: after a failure, messages need its space.
 func (c *cabinet) end(x *fileFetch) {
-	id := files.ID(x.ID)
+	id := x.id
 	x.cancel()
 	x.part = nil
 	if x.err != nil && !errors.Is(x.err, errStopping) {
 		if err := c.store.Remove(id); err != nil {
-			x.room.log.Warn("could not delete a part of a file", "file", id.String(), "err", err)
+			c.n.log.Warn("could not delete a part of a file", "file", id.String(), "err", err)
 		}
 	}
 	c.mu.Lock()
@@ -101,7 +107,7 @@ func (c *cabinet) end(x *fileFetch) {
 	c.mu.Unlock()
 	close(x.ended)
 	c.lookAtLimits()
-	c.tell(x.room)
+	c.tellAll(x)
 }
 
 // failureOf returns why a fetch has failed, as a fact and in words.
@@ -120,8 +126,13 @@ func (c *cabinet) failureOf(err error) (chat.FileFailure, error) {
 func (c *cabinet) bring(ctx context.Context, x *fileFetch) error {
 	for pause := leastPause; ; pause = min(2*pause, longestPause) {
 		before := x.here.Load()
-		if whole, err := c.pull(ctx, x); whole || err != nil {
-			return err
+		for _, cl := range c.claimsOf(x) {
+			if cl.failed {
+				continue
+			}
+			if whole, err := c.pull(ctx, x, cl); whole || err != nil && c.fail(x, cl) {
+				return err
+			}
 		}
 		if x.here.Load() > before {
 			pause = leastPause
@@ -141,29 +152,52 @@ func (c *cabinet) tryAgain() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, x := range c.fetches {
+		x.wake()
+	}
+}
+
+func (x *fileFetch) wake() {
+	select {
+	case x.again <- struct{}{}:
+	default: // it is about to
+	}
+}
+
+// enter waits for one of an author's places, but not for long if other claims wait: the author may keep them all busy.
+func (x *fileFetch) enter(ctx context.Context, places chan<- struct{}) bool {
+	var late <-chan time.Time
+	for several := x.several; ; {
 		select {
-		case x.again <- struct{}{}:
-		default: // it is about to
+		case places <- struct{}{}:
+			return true
+		case <-several:
+			several, late = nil, time.After(leastPause)
+		case <-late:
+			return false
+		case <-ctx.Done():
+			return false
 		}
 	}
 }
 
-// pull waits for a turn and asks the members that can be reached once. After an error the file cannot come.
-func (c *cabinet) pull(ctx context.Context, x *fileFetch) (whole bool, err error) {
+// pull waits for a turn and asks the members that can be reached once. After an error the file cannot come by this claim.
+func (c *cabinet) pull(ctx context.Context, x *fileFetch, cl claim) (whole bool, err error) {
 	c.mu.Lock()
-	own := c.placesOf[x.author]
+	own := c.placesOf[cl.author]
 	c.mu.Unlock()
-	for _, places := range []chan struct{}{own, c.places} {
-		select {
-		case places <- struct{}{}:
-			defer func() { <-places }()
-		case <-ctx.Done():
-			return false, ctx.Err()
-		}
+	if !x.enter(ctx, own) {
+		return false, ctx.Err()
 	}
-	first := x.part == nil
-	if first {
-		x.part, err = c.store.Fill(files.ID(x.ID), int64(min(x.Size, files.MaxSize+1))) //nolint:gosec // within the limit
+	defer func() { <-own }()
+	select {
+	case c.places <- struct{}{}:
+		defer func() { <-c.places }()
+	case <-ctx.Done():
+		return false, ctx.Err()
+	}
+	first, size := x.part == nil, int64(min(cl.size, files.MaxSize+1)) //nolint:gosec // within the limit
+	if first || x.part.Hashes() == nil {
+		x.part, err = c.store.Fill(x.id, size)
 	} else {
 		err = x.part.Reopen()
 	}
@@ -172,15 +206,18 @@ func (c *cabinet) pull(ctx context.Context, x *fileFetch) (whole bool, err error
 	}
 	f := x.part
 	defer f.Close()
+	if err := f.Resize(size); err != nil {
+		return false, err
+	}
 	ctx, cancel := context.WithTimeout(ctx, fetchTurn)
 	defer cancel()
 	stopTelling := c.tellProgress(ctx, x)
 	defer stopTelling()
-	p := &pull{cabinet: c, x: x, f: f, done: cancel, asked: make(map[int]int)}
+	p := &pull{cabinet: c, x: x, room: cl.room, f: f, done: cancel, asked: make(map[int]int)}
 	if !storage.Fits(c.n.cfg.Dir, uint64(p.count())*files.SealedPiece+spareDisk) {
 		return false, errNoSpace
 	}
-	p.fromAll(ctx, x.room.view.Load().sources(x.author, !first))
+	p.fromAll(ctx, cl.room.view.Load().sources(cl.author, !first))
 	if p.failed != nil {
 		return false, p.failed
 	}
@@ -201,7 +238,7 @@ func (c *cabinet) tellProgress(ctx context.Context, x *fileFetch) (stop func()) 
 			}
 			if here := x.here.Load(); here != told {
 				told = here
-				c.tell(x.room)
+				c.tellAll(x)
 			}
 		}
 	}()

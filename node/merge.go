@@ -33,6 +33,9 @@ func (ds *directs) merge(ctx context.Context, r *room) error {
 	if to == nil || to == r || to.view.Load().room.State != chat.Joined || ds.n.outsiders(to.view.Load()) != nil {
 		return nil
 	}
+	if err := r.handSettings(ctx, to); err != nil {
+		return err
+	}
 	for _, reason := range []string{reasonMerging, reasonMerged} { // the second round is for what was written during the first
 		if err := r.sayAllIn(ctx, to); err != nil {
 			return err
@@ -73,14 +76,14 @@ func (g *registry) mergedError(ctx context.Context, ref string) error {
 
 // sayAllIn says the messages of r in another room, with what changes them.
 func (r *room) sayAllIn(ctx context.Context, to *room) error {
-	copies := make(map[ordering.EntryID]*ordering.EntryID)
+	copies := make(map[ordering.EntryID]*storage.Row)
 	for after := uint64(0); ; {
 		rows, err := r.n.store.Since(ctx, r.id, after, chat.MaxPage)
 		if err != nil || len(rows) == 0 {
 			return err
 		}
 		for i := range rows {
-			if err := r.sayIn(ctx, to, &rows[i], copies); err != nil {
+			if err := r.copyTo(ctx, to, &rows[i], copies); err != nil {
 				return err
 			}
 			after = rows[i].Arrival
@@ -88,30 +91,57 @@ func (r *room) sayAllIn(ctx context.Context, to *room) error {
 	}
 }
 
-// sayIn says one line in another room, and notes its id there in copies.
-func (r *room) sayIn(ctx context.Context, to *room, row *storage.Row, copies map[ordering.EntryID]*ordering.EntryID) error {
+// sayIn says one line in another room, unless it is there or was erased.
+func (r *room) sayIn(ctx context.Context, to *room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
 	e, _, err := r.n.store.Entry(ctx, r.id, row.ID)
 	if err != nil {
 		return err
 	}
 	key, own := r.n.keyOf(row.ClientKey)
 	p, _ := r.keys.ring.read(e) // nil if it was erased
-	if !own || p == nil {
+	if !own || p == nil || row.Line.Empty() && (p.Text != "" || p.File != nil) {
 		return nil
 	}
+	var about *storage.Row
 	if p.ReplyTo != nil {
-		p.ReplyTo = copies[*p.ReplyTo]
+		about, p.ReplyTo = copies[*p.ReplyTo], nil
 	}
-	if !e.Kind.Said() && p.ReplyTo == nil {
+	if about != nil {
+		p.ReplyTo = &about.ID
+	} else if !e.Kind.Said() {
 		return nil
+	}
+	if e.Kind == ordering.LineDeleted { // a release holds in one room
+		if p.Releases, err = r.n.releases(ctx, to, about, key, ordering.MaxReleases); err != nil {
+			return err
+		}
 	}
 	s := to.person(key, e.Kind, row.ClientID, *p)
 	s.WallMS = e.WallMS
-	failed := to.outbox.sayAndWait(ctx, s)
+	return to.outbox.sayAndWait(ctx, s)
+}
+
+// copyTo brings one line to another room, and notes it in copies. What is hidden here is hidden there.
+func (r *room) copyTo(ctx context.Context, to *room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
+	failed := r.sayIn(ctx, to, row, copies)
+	if !row.Kind.Said() && failed == nil {
+		return nil
+	}
 	said, found, err := r.n.store.Client(ctx, to.id, row.ClientKey, row.ClientID)
 	if !found {
 		return cmp.Or(failed, err)
 	}
-	copies[row.ID] = &said.ID
+	copies[row.ID] = &said
+	if row.Dismissed && row.Kind.Said() {
+		return r.n.Hide(ctx, to.id.String(), []string{said.ID.String()})
+	}
 	return nil
+}
+
+// handSettings gives another room those settings of r that were not chosen there.
+func (r *room) handSettings(ctx context.Context, to *room) error {
+	old, s := r.view.Load().room.Settings, to.view.Load().room.Settings
+	s.Notify, s.HideRead = cmp.Or(s.Notify, old.Notify), s.HideRead || old.HideRead
+	s.KeepDays, s.FetchBelow = cmp.Or(s.KeepDays, old.KeepDays), cmp.Or(s.FetchBelow, old.FetchBelow)
+	return r.n.SetRoomSettings(ctx, to.id.String(), s)
 }

@@ -1,11 +1,15 @@
 package node
 
 import (
+	"bytes"
 	"crypto/rand"
+	"strings"
 	"testing"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/devicebook"
+	"tertulia/node/invite"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
@@ -60,5 +64,70 @@ func TestNothingIsMergedIntoAPrivateRoomWithOutsiders(t *testing.T) {
 	ana.succeeds(ana.directs.merge(t.Context(), old))
 	if must(ask(t.Context(), old.shared, func() bool { return old.meta.State == stateLeft }))(t) {
 		t.Error("the notes were merged")
+	}
+}
+
+func TestMergedNotesKeepTheirSettingsAndBringNothingBack(t *testing.T) {
+	t.Parallel()
+	ana, ctx := acquainted(t, "Ana")[0], t.Context()
+	old, settings := ana.foundsNotes(1), chat.RoomSettings{KeepDays: 7}
+	ref, hidden := ana.writeTo("", "hidden")
+	_, erased := ana.writeTo("", "erased")
+	ana.writeTo("", "kept")
+	ana.succeeds(ana.Hide(ctx, ref, []string{hidden}))
+	ana.succeeds(ana.forget(ctx, []storage.Row{must(ana.row(ctx, old, erased))(t)}))
+	ana.succeeds(ana.SetRoomSettings(ctx, ref, settings))
+	next := ana.foundsNotes(0).id.String()
+	ana.directs.wake()
+	ana.until("they are merged", func() bool { return old.view.Load().meta.Reason == reasonMerged })
+	if got := ana.untilDirect(next, "", "kept").Settings; got != settings {
+		t.Errorf("the settings are %+v", got)
+	}
+}
+
+func TestADeletionWhileNotesAreMergedErasesTheCopy(t *testing.T) {
+	t.Parallel()
+	ana, ctx := acquainted(t, "Ana")[0], t.Context()
+	old, to := ana.foundsNotes(1), ana.inner()
+	ref, id := ana.writeTo("", strings.Repeat("secret", 50))
+	row := must(ana.row(ctx, old, id))(t)
+	ana.succeeds(old.sayAllIn(ctx, to))
+	copied, _, err := ana.store.Client(ctx, to.id, row.ClientKey, row.ClientID)
+	ana.succeeds(err)
+	must(ana.Send(ctx, chat.Draft{Room: ref, Kind: chat.KindDeleted, ReplyTo: id}))(t)
+	ana.succeeds(old.sayAllIn(ctx, to))
+	ana.until("the copy is erased", func() bool {
+		e, _, err := ana.store.Entry(ctx, to.id, copied.ID)
+		return err == nil && e.Erased
+	})
+}
+
+func TestGuestsSeeNoRoomThatMayBePrivate(t *testing.T) {
+	t.Parallel()
+	ana, ctx := acquainted(t, "Ana")[0], t.Context()
+	notes, _ := ana.writeTo("", "secret")
+	ana.until("it is final", func() bool { return ana.state(notes).Last.State == chat.Final })
+	imported, _, err := ana.Import(ctx, "", bytes.NewReader(bytes.Join(ana.exported(notes), []byte("\n"))))
+	ana.succeeds(err)
+	coming := invite.Link{Room: ordering.RoomID{1}, Name: "Bob", Peers: []invite.Peer{{Device: ana.linkNew("laptop").device()}}}
+	ana.succeeds(ana.devices.edit(ctx, func(b devicebook.Book, now time.Time) { b.Observe(choiceOf(choiceRoom, coming.Room), chosen, now) }))
+	for _, room := range []chat.Room{imported, must(ana.JoinRoom(ctx, coming.String()))(t)} {
+		if _, err := ana.Room(chat.WithGuest(ctx, &chat.Guest{}), room.ID); err == nil || !ana.isPrivate(room.ID) {
+			t.Errorf("a guest sees %s", room.Name)
+		}
+	}
+}
+
+func TestClearingSparesAFileThatWasForwardedToNotes(t *testing.T) {
+	t.Parallel()
+	nodes, ctx, data := acquainted(t, "Ana", "Bob"), t.Context(), randomBytes(1000)
+	ana, id := nodes[0], nodes[1].sends("plan", data, "").ID
+	ana.untilShown(id)
+	ana.receives(id, data)
+	ana.until("it is here", func() bool { return ana.shown(id).File.State == chat.FileHere })
+	notes, _ := ana.writeTo("", "keep")
+	must(ana.Send(ctx, chat.Draft{Room: notes, Forward: chat.Source{Room: lobby, ID: id}}))(t)
+	if c := must(ana.ClearFiles(ctx, chat.Clearing{Room: lobby}))(t); c.Files != 0 || c.Kept != 1 {
+		t.Errorf("%+v", c)
 	}
 }

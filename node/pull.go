@@ -26,6 +26,7 @@ const (
 type pull struct {
 	*cabinet
 	x    *fileFetch
+	room *shared
 	f    *files.File
 	done func() // nobody needs to be asked any more
 
@@ -44,9 +45,9 @@ func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
 		}
 		all.Go(func() error {
 			if err := p.from(ctx, d, i); errors.Is(err, files.ErrWrong) {
-				p.x.room.wrongPieces.note(d)
-				p.x.room.log.Warn("a member sends another file than it was asked for", "member", p.x.room.view.Load().titleOf(d))
-				p.tell(p.x.room)
+				p.room.wrongPieces.note(d)
+				p.room.log.Warn("a member sends another file than it was asked for", "member", p.room.view.Load().titleOf(d))
+				p.tell(p.room)
 			}
 			return nil
 		})
@@ -108,7 +109,7 @@ func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
 
 // hashes asks a member for the hashes of the pieces. It reports whether the member has anything of the file.
 func (p *pull) hashes(ctx context.Context, d ordering.DeviceKey) (has bool, err error) {
-	err = p.n.net.File(ctx, d, wire.FileRequest{Room: p.x.room.id, File: p.x.ID}, func(_ int, data []byte) error {
+	err = p.n.net.File(ctx, d, wire.FileRequest{Room: p.room.id, File: ordering.Hash(p.x.id)}, func(_ int, data []byte) error {
 		has = true
 		return p.check(p.setHashes(data))
 	})
@@ -151,7 +152,7 @@ func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
 func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count int) error {
 	puts, ctx := errgroup.WithContext(ctx)
 	puts.SetLimit(piecesHeld)
-	err := p.n.net.File(ctx, d, wire.FileRequest{Room: p.x.room.id, File: p.x.ID, First: first, Count: count}, func(i int, data []byte) error {
+	err := p.n.net.File(ctx, d, wire.FileRequest{Room: p.room.id, File: ordering.Hash(p.x.id), First: first, Count: count}, func(i int, data []byte) error {
 		puts.Go(func() error {
 			defer p.count()
 			return p.check(p.f.Put(i, data))

@@ -29,16 +29,21 @@ type registry struct {
 // archives. Guests get no private ones.
 func (g *registry) readable(ctx context.Context) []*room {
 	hidden := func(r *room) bool { return !r.view.Load().shownTo(ctx) }
-	return append(slices.DeleteFunc(slices.Clone(g.all()), hidden), g.archives()...)
+	return slices.DeleteFunc(slices.Concat(g.all(), g.archives()), hidden)
 }
 
 func (v *roomView) shownTo(ctx context.Context) bool {
-	return v.meta.State != stateLeft && (!v.private() || mayKnow(ctx))
+	return v.meta.State != stateLeft && (!v.keptFromGuests() || mayKnow(ctx))
+}
+
+// keptFromGuests reports whether a room is private, or may be. An archive does not say what it was.
+func (v *roomView) keptFromGuests() bool {
+	return v.private() || v.unknown || v.meta.State == string(chat.Archived)
 }
 
 // isPrivate reports whether the room with an id is kept from guests.
 func (g *registry) isPrivate(id string) bool {
-	return slices.ContainsFunc(g.all(), func(r *room) bool { return r.view.Load().private() && r.id.String() == id })
+	return slices.ContainsFunc(slices.Concat(g.all(), g.archives()), func(r *room) bool { return r.view.Load().keptFromGuests() && r.id.String() == id })
 }
 
 func (g *registry) all() []*room {

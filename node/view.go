@@ -29,6 +29,7 @@ type roomView struct {
 	authors   authors
 	keepers   keepers
 	pair      pairing
+	unknown   bool // it comes from a linked device, and no genesis says yet whether it is private
 	member    map[ordering.DeviceKey]bool
 	firsts    map[ordering.DeviceKey]ordering.DeviceKey // of members that are further devices of a person
 	overruled []ordering.EntryID                        // decisions without effect
@@ -97,6 +98,9 @@ func (vs *views) show() {
 		meta: vs.meta, approval: vs.approval, entries: g.Have().Count(), parked: g.Parked(), refused: maps.Clone(g.Refused()),
 		self: vs.isMember(), origin: vs.self, order: vs.core.Order(), readers: vs.presence.durable,
 	}
+	if v.entries == 0 {
+		_, v.unknown = vs.n.devices.book()[choiceOf(choiceRoom, vs.id)]
+	}
 	v.remover = vs.removedBy()
 	v.removed = !v.self && v.remover != ordering.DeviceKey{}
 	v.guests = vs.guests(&v.order)
@@ -148,7 +152,7 @@ func (vs *views) tellChanges(old, v *roomView, members bool) {
 		from = chat.FirstOf(from, vs.receivedFrom(old.held, v.held))
 	}
 	switch {
-	case old == nil && v.private(): // it is not registered yet, so guests would be told
+	case old == nil && v.keptFromGuests(): // it is not registered yet, so guests would be told
 	case members || from != "" || !v.room.Equal(&old.room):
 		vs.n.notify(chat.Changes{Node: members, Rooms: map[string]string{v.room.ID: from}})
 	case !v.sameStatus(old):

@@ -394,6 +394,22 @@ func (f *File) Reopen() (err error) {
 	return err
 }
 
+// Resize gives a file whose hashes are here another size, and keeps its pieces. The error is ErrSize if what is here
+// rules that size out.
+func (f *File) Resize(size int64) error {
+	if size == f.size {
+		return nil
+	}
+	if pieces(size) != f.Pieces() || !f.Lacks(f.Pieces()-1) {
+		return ErrSize
+	}
+	if err := f.f.Truncate(sealedSize(size)); err != nil {
+		return err
+	}
+	f.size = size
+	return f.SetHashes(f.hashes)
+}
+
 // Size returns how many bytes the file has when it is opened.
 func (f *File) Size() int64 { return f.size }
 
