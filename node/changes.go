@@ -52,6 +52,8 @@ func (h *history) asChange(ctx context.Context, r *room, m *chat.Message, c *sto
 		of, _ = h.store.Find(ctx, r.id, ordering.OriginTag(id.Origin), id.Seq)
 	}
 	switch {
+	case c.Kind == ordering.LineEdited && of.Line.Empty() && of.Line.Sender == "": // the message came without its body
+		m.Hide()
 	case changes(c, &of):
 		m.Change.Overruled = r.view.Load().overrulesPin(c)
 	case c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil, // it came without its body

@@ -130,7 +130,8 @@ func (n handler) ServeDirect(ctx context.Context, d ordering.DeviceKey, req wire
 	}
 	homes := n.homesOf(g.Pair.From)
 	self, maker := n.id.origin.Device, first.Origin.Device
-	if homes[d] == "" || homes[maker] == "" || homes[self] != "" || n.homesOf(g.Pair.To)[self] == "" || n.blocks.has(g.Pair.From) {
+	wasHome := func(r *room) bool { return r.view.Load().authors.atHome(maker, g.Pair.From) } // it may have been removed since
+	if homes[d] == "" || !slices.ContainsFunc(n.all(), wasHome) || homes[self] != "" || n.homesOf(g.Pair.To)[self] == "" || n.blocks.has(g.Pair.From) {
 		return wire.DirectReply{}
 	}
 	l := invite.Link{Room: roomOf(first), Name: homes[d], Peers: []invite.Peer{{Device: d}}}

@@ -92,27 +92,29 @@ func (ds *devices) expelRemoved(ctx context.Context) (errs error) {
 // the removal, and its graph does not know.
 func (v *roomView) unlinked() bool {
 	own, _ := v.authors.owner(v.origin.Device)
-	return v.authors.atHome(v.remover, own.Person) ||
-		slices.ContainsFunc(v.members, func(m dag.Member) bool { return m.Unlinked && m.Device == v.origin.Device })
+	return v.authors.atHome(v.remover, own.Person) || v.wasUnlinked(v.origin.Device)
 }
 
-// stranded reports whether nothing becomes final in notes any more, because their voters were removed while they were away.
+// stranded reports whether nothing becomes final any more, because people have removed devices of theirs that vote
+// and are away.
 func (v *roomView) stranded() bool {
-	if v.pair.kind != chat.Notes {
-		return false
-	}
 	away, enough := v.votersAway()
-	return len(slices.DeleteFunc(away, func(o ordering.Origin) bool { return v.expelled(o.Device) })) < enough
+	return len(slices.DeleteFunc(away, func(o ordering.Origin) bool { return v.wasUnlinked(o.Device) })) < enough
 }
 
-// renewNotes begins new notes in the place of stranded ones. merge then says their messages there.
-func (ds *devices) renewNotes(ctx context.Context) error {
-	if !slices.ContainsFunc(ds.n.all(), func(r *room) bool { v := r.view.Load(); return v.inside() && v.stranded() }) {
-		return nil
+func (v *roomView) wasUnlinked(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(v.members, func(m dag.Member) bool { return m.Unlinked && m.Device == d })
+}
+
+// recoverStranded goes on without such voters (P11) once all members are connected: then none has a final
+// message that would be missed.
+func (ds *devices) recoverStranded() {
+	for _, r := range ds.n.all() {
+		v := r.view.Load()
+		if v.inside() && v.founder == v.origin.Device && v.stranded() && v.present()-len(v.heard) == len(v.member)-1 {
+			r.hint(func() { _ = r.core.Recover(time.Now()) }) // it is refused if they are back
+		}
 	}
-	defer ds.n.directs.wake()
-	_, err := ds.n.OpenDirect(ctx, "", "", "")
-	return err
 }
 
 // firstDevices returns, for each member that is a further device of a person, the first one of that person.

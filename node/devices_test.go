@@ -228,3 +228,46 @@ func TestAMistypedNameDoesNotBecomeTheOwnerOfADevice(t *testing.T) {
 	_, err := a.LinkCode(t.Context(), "Typo")
 	wantCode(t, err, chat.CodeInvalid)
 }
+
+func TestADirectConversationGoesOnAfterTheDeviceThatOrderedItIsLost(t *testing.T) {
+	t.Parallel()
+	ctx := t.Context()
+	desk, bob := anaWithBob(t)
+	id := must(desk.OpenDirect(ctx, lobby, "", "Bob"))(t).ID
+	bob.untilInside(id)
+	final := func(by, at *rig) {
+		sent := must(by.Send(ctx, chat.Draft{Room: id, Text: "hello"}))(t)
+		at.until("both have it at one place", func() bool {
+			here, _ := by.Info(ctx, id, sent.ID)
+			there, _ := at.Info(ctx, id, sent.ID)
+			return here.Message.Hash != "" && here.Message.Hash == there.Message.Hash
+		})
+	}
+	final(bob, desk)
+	bob.stop() // so the three are never together, and the desk votes alone
+	laptop := desk.linkNew("laptop")
+	laptop.untilInside(id)
+	laptop.stop()
+	desk.stop()
+	laptop, bob = laptop.again(), bob.again()
+	laptop.net.Meet(bob.Addrs())
+	laptop.succeeds(laptop.RemoveDevice(ctx, "desk"))
+	final(laptop, bob)
+}
+
+func TestARequestArrivesAfterTheDeviceThatMadeItWasRemoved(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	bob.stop()
+	id := must(desk.OpenDirect(t.Context(), lobby, "", "Bob"))(t).ID
+	laptop := desk.linkNew("laptop")
+	laptop.untilInside(id)
+	desk.stop()
+	laptop.succeeds(laptop.RemoveDevice(t.Context(), "desk"))
+	bob = bob.again()
+	laptop.net.Meet(bob.Addrs())
+	bob.untilInside(id)
+	if r := bob.state(id); r.Waiting.Reason != chat.WaitRequest || len(r.Outsiders) > 0 {
+		t.Errorf("Bob sees %+v", r)
+	}
+}

@@ -49,9 +49,10 @@ func (ds *devices) run(ctx context.Context) {
 	}
 	changes, talks := ds.n.Changes(ctx), make(map[ordering.DeviceKey]talk)
 	for ctx.Err() == nil {
-		if err := errors.Join(ds.edit(ctx, ds.observe), ds.follow(ctx), ds.expelRemoved(ctx), ds.renewNotes(ctx)); err != nil && ctx.Err() == nil {
+		if err := errors.Join(ds.edit(ctx, ds.observe), ds.follow(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
 			ds.n.log.Warn("could not follow the person's other devices", "err", err)
 		}
+		ds.recoverStranded()
 		again := ds.talkAll(ctx, talks)
 		select {
 		case <-time.After(syncPause):

@@ -130,7 +130,7 @@ func (ds *directs) between(own, other ordering.PersonKey) (best *room) {
 		v := r.view.Load()
 		open := v.room.State == chat.Joining || v.inside()
 		switch {
-		case v.pair.own != own || v.pair.other != other || !open || v.over() || v.stranded():
+		case v.pair.own != own || v.pair.other != other || !open || v.over():
 		case ds.delivered(v):
 			return r
 		case best == nil || bytes.Compare(r.id[:], best.id[:]) < 0:

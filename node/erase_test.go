@@ -27,3 +27,19 @@ func TestADeletionThatComesWhileTextsAreErasedIsNotMissed(t *testing.T) {
 		a.until("the text is erased", func() bool { return must(a.row(t.Context(), a.inner(), id))(t).Line.Text == "" })
 	}
 }
+
+func TestStatusCountsWhatIsTentativeAlsoAfterCorrections(t *testing.T) {
+	t.Parallel()
+	nodes := party(t, "n1", "n2")
+	a, b := nodes[0], nodes[1]
+	b.does(chat.KindEdited, b.say("one").ID, "two")
+	last := b.say("three").ID
+	b.until("it is final", func() bool { return b.shown(last).State == chat.Final })
+	b.stop()
+	a.stop() // the only voter
+	b = b.again()
+	b.say("four")
+	if n := must(b.Status(t.Context()))(t).Rooms[0].Tentative; n != 1 {
+		t.Errorf("%d are tentative", n)
+	}
+}

@@ -66,6 +66,7 @@ func (n *Node) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome 
 	outcomes := make([]chat.Outcome, 0, len(drafts))
 	for len(drafts) > 0 {
 		batch := drafts[:min(len(drafts), paceBatch)]
+		batch = batch[:beforeDeletion(batch)]
 		drafts = drafts[len(batch):]
 		said := n.sendBatch(ctx, batch)
 		outcomes = append(outcomes, said...)

@@ -54,9 +54,9 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	return chat.Errorf(chat.CodeBusy, "%s still fetches what other members have.", v.meta.Name).WithHint("Try again in a minute.")
 }
 
-// creatorAlone returns an error unless this device made the room.
+// creatorAlone returns an error unless this device made the room, or has taken the place of that one.
 func (n *Node) creatorAlone(v *roomView, act string) error {
-	made := slices.IndexFunc(v.members, func(m dag.Member) bool { return m.Creator })
+	made := slices.IndexFunc(v.members, func(m dag.Member) bool { return m.Device == v.founder })
 	switch {
 	case made < 0:
 		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.meta.Name).WithHint("Wait until its history is here.")

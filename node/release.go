@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"slices"
 
+	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/storage"
@@ -98,4 +99,16 @@ func (r *room) eraseOverlaps(w *storage.Write, accepted []dag.Accepted) error {
 		w.Entries[i].Entry = released.Of(w.Entries[i].Entry)
 	}
 	return r.n.store.EraseBodies(context.WithoutCancel(r.ctx), r.id, released)
+}
+
+// beforeDeletion returns how many drafts may be said together. A deletion has to find the corrections before it on the disk.
+func beforeDeletion(drafts []chat.Draft) int {
+	edited := false
+	for i := range drafts {
+		if edited && drafts[i].Kind == chat.KindDeleted {
+			return i
+		}
+		edited = edited || drafts[i].Kind == chat.KindEdited
+	}
+	return len(drafts)
 }

@@ -45,7 +45,7 @@ func TestNobodyCanDecryptADeletedMessageAndNewcomersHaveTheSameOrder(t *testing.
 			b.does(chat.KindEdited, own.ID, "secret 3")
 			b.does(chat.KindEdited, others.ID, "secret 4")
 			a.untilShown(b.say("kept").ID)
-			b.does(chat.KindDeleted, own.ID, "")
+			b.SendAll(t.Context(), []chat.Draft{{Room: lobby, Kind: chat.KindEdited, ReplyTo: own.ID, Text: "secret 5"}, {Room: lobby, Kind: chat.KindDeleted, ReplyTo: own.ID}})
 			a.does(chat.KindDeleted, others.ID, "")
 			erased := func(r *rig) {
 				r.until("only the rest can be decrypted", func() bool { return !r.decrypts("secret") && r.decrypts("kept") })

@@ -62,7 +62,7 @@ func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 
 func (n *Node) roomStatus(ctx context.Context, r *room) (chat.RoomStatus, error) {
 	v := r.view.Load()
-	total, _, err := n.store.Counts(ctx, r.id)
+	tentative, err := n.store.Tentative(ctx, r.id, v.order.FinalIndex)
 	if err != nil {
 		return chat.RoomStatus{}, err
 	}
@@ -70,7 +70,7 @@ func (n *Node) roomStatus(ctx context.Context, r *room) (chat.RoomStatus, error)
 		Name: v.meta.Name, ID: r.id.String(), Order: orderOf(v.mode()), State: chat.RoomState(v.meta.State),
 		Epoch: v.order.Epoch, Term: v.order.Term, FinalIndex: v.order.FinalIndex,
 		OrderHash: r.id.String(), // of the empty final list
-		Tentative: total - min(total, v.order.FinalIndex), Clocks: make(map[string]uint64), Parked: v.parked, Diverged: v.order.Diverged,
+		Tentative: tentative, Clocks: make(map[string]uint64), Parked: v.parked, Diverged: v.order.Diverged,
 		View: v.namesOf(v.order.View), Voters: v.namesOf(v.order.Voters), WaitingFor: v.namesOf(v.order.WaitingFor),
 		Forked: v.namesOf(v.order.Forks), Titles: make(map[string]string),
 	}
@@ -175,7 +175,7 @@ func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
 		}
 		c := chat.Member{
 			Name: v.names[m.Device], Title: v.titles[m.Device], PeerID: p2p.PeerIDOf(m.Device), Fingerprint: m.Device.Fingerprint(),
-			Creator: m.Creator, Admin: m.Admin, Self: m.Device == n.id.origin.Device,
+			Creator: m.Creator || m.Device == v.founder, Admin: m.Admin, Self: m.Device == n.id.origin.Device,
 		}
 		if first, linked := v.firsts[m.Device]; linked {
 			c.LinkedTo = p2p.PeerIDOf(first)

@@ -37,6 +37,7 @@ type roomView struct {
 	quick     []ordering.DeviceKey                      // those whose failure it has to notice at once
 	heard     map[ordering.DeviceKey]bool               // in a large room: members that others are connected with
 	strays    []ordering.DeviceKey                      // members that came in by an invite that had ended
+	founder   ordering.DeviceKey                        // the one that may recover the room
 	rules     []chat.Rule
 	connected []ordering.DeviceKey // and answering
 	entries   uint64
@@ -107,7 +108,7 @@ func (vs *views) show() {
 	sameMembers := old != nil && vs.census == g.MembersVersion() && maps.Equal(v.guests, old.guests)
 	if sameMembers {
 		v.members, v.names, v.member, v.titles, v.authors, v.keepers, v.strays, v.overruled, v.rules = old.members, old.names, old.member, old.titles, old.authors, old.keepers, old.strays, old.overruled, old.rules
-		v.firsts = old.firsts
+		v.firsts, v.founder = old.firsts, old.founder
 		v.pair = old.pair
 	} else {
 		vs.showMembers(v)
@@ -187,7 +188,7 @@ func (vs *views) showMembers(v *roomView) {
 			v.member[m.Device] = true
 		}
 	}
-	v.firsts = v.firstDevices()
+	v.firsts, v.founder = v.firstDevices(), g.Founder()
 	v.strays, v.overruled, v.rules = g.Strays(), g.Overruled(), rulesOf(g)
 	vs.presence.plan(time.Now()) // new members are told what is known
 }

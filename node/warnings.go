@@ -84,7 +84,7 @@ func (n *Node) roomWarnings(ctx context.Context, r *room) (all []chat.Warning, _
 	}
 	if v.self && v.order.Diverged == 0 {
 		away := slices.DeleteFunc(slices.Clone(v.order.WaitingFor), func(o ordering.Origin) bool { return slices.Contains(v.connected, o.Device) })
-		if len(away) > 0 && !v.private() && !n.net.HasTwin() { // they may talk with the twin
+		if len(away) > 0 && (!v.private() || v.stranded()) && !n.net.HasTwin() { // they may talk with the twin
 			enough := 0
 			if voters, some := v.votersAway(); some > 0 {
 				away, enough = voters, some

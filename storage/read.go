@@ -163,6 +163,11 @@ func (s *Store) Counts(ctx context.Context, room ordering.RoomID) (total, unread
 	return n[0], n[1], err
 }
 
+// Tentative returns how many lines of a room stand behind a final index, those that change others included.
+func (s *Store) Tentative(ctx context.Context, room ordering.RoomID, final uint64) (uint64, error) {
+	return first(ctx, s.stmts, "tentative lines", `SELECT count(*)`+fromShown+` AND place > ?2`, args{room[:], FinalPlace(final)}, itself[uint64])
+}
+
 // FirstUnread returns the first of the lines that Counts counts as unread. The
 // error is ErrNotFound when there is none.
 func (s *Store) FirstUnread(ctx context.Context, room ordering.RoomID) (ordering.EntryID, error) {

@@ -63,7 +63,7 @@ const (
 	textDeviceSilent     = "Your other device does not answer. Leave Tertulia running there, and put both on the same network."
 	textDeviceJoin       = "Link this device"
 	textDeviceRemove     = "Remove the device “{{.Name}}”?"
-	textDeviceRemoveSure = "It can no longer write in your conversations or read new messages. It keeps what it has already. Files that only it has can no longer be downloaded. Invites that it may know end."
+	textDeviceRemoveSure = "It can no longer write in your conversations or read new messages. It keeps what it has already. First download the files that only it has. Invites that it may know end."
 	textDeviceGone       = "You removed this device on another one of yours. It gets no new messages."
 	textDeviceLinked     = "{{.Name}} linked another device"
 	textDeviceRemoved    = "{{.Name}} removed one of their devices"

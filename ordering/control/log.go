@@ -24,8 +24,10 @@ type Config struct {
 	Room    ordering.RoomID
 	Self    ordering.Origin
 	Creator ordering.Origin
-	Key     ed25519.PrivateKey // of Self.Device
-	Mutant  mutant.Mutant
+	// IsFounder reports whether another device than that of Creator may recover the log (P11); nil: none may.
+	IsFounder func(ordering.DeviceKey) bool
+	Key       ed25519.PrivateKey // of Self.Device
+	Mutant    mutant.Mutant
 
 	// State returns the state of the final list for a snapshot, and the index of the last
 	// record that the list has applied. Methods of Log call it.

@@ -14,14 +14,14 @@ import (
 // use the terms below: no two leaders may have the same.
 const recoverTerms = 1 << 16
 
-// Recover makes this replica the only voter, without asking the others (P11). Only the creator's device
+// Recover makes this replica the only voter, without asking the others (P11). Only a founder
 // may do so. Heard is the highest term that others have, and next an Epoch to open at once, or nil.
 //
 // The next Ready has the records of this. Recover returns false if it is not possible now: a Ready is
 // under way, or committed records are not applied yet. The first call may only find out that there are some.
 func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 	st := l.node.BasicStatus()
-	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() || l.cfg.Self.Device != l.cfg.Creator.Device {
+	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() || !l.mayRecover(l.cfg.Self.Device) {
 		return false
 	}
 	if end := l.settled(); end > st.GetCommit() && l.cfg.Mutant != mutant.ForgetTail {
@@ -43,6 +43,10 @@ func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 	l.append(records, &l.pending)
 	l.begin(Hard{Term: term, Vote: l.self, Commit: l.store.last()})
 	return true
+}
+
+func (l *Log) mayRecover(d ordering.DeviceKey) bool {
+	return d == l.cfg.Creator.Device || l.cfg.IsFounder != nil && l.cfg.IsFounder(d)
 }
 
 // settled returns the last record that may have been committed here. That a batch of runs was committed may be
@@ -99,11 +103,11 @@ func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
 	return records, change(alone) && (!conf.Joint() || change(Change{}))
 }
 
-// beganAnew returns the newest warrant by which the creator's device gave itself a seat: the log began
+// beganAnew returns the newest warrant by which a founder gave itself a seat: the log began
 // anew there (P11). Its index is zero if it never did.
 func (l *Log) beganAnew(warrants []Warrant) (newest Warrant) {
 	for _, w := range warrants {
-		if w.selfGiven() && w.Seat.Device == l.cfg.Creator.Device && w.Index > newest.Index {
+		if w.selfGiven() && l.mayRecover(w.Seat.Device) && w.Index > newest.Index {
 			newest = w
 		}
 	}

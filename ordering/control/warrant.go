@@ -146,7 +146,7 @@ func (l *Log) Learn(o ordering.Origin, proof string) {
 		}
 		seat, before = w.By, w.Index
 	}
-	if root := links[len(links)-1]; seat != l.cfg.Creator && !l.conf.Seats(seat) && !(root.selfGiven() && seat.Device == l.cfg.Creator.Device) {
+	if root := links[len(links)-1]; seat != l.cfg.Creator && !l.conf.Seats(seat) && !(root.selfGiven() && l.mayRecover(seat.Device)) {
 		return
 	}
 	for _, w := range slices.Backward(links) { // from the root, so that a forged proof costs one check

@@ -19,6 +19,8 @@ const (
 	AnyConsent Mutant = "any-consent"
 	// AnyRelease accepts an entry without its body, whoever has signed the release. L2.
 	AnyRelease Mutant = "any-release"
+	// NoHeir lets nobody recover a room whose creator was removed by a linked device. P11.
+	NoHeir Mutant = "no-heir"
 	// SelfRank lets a member of a class vote that gives itself a priority. H5.
 	SelfRank Mutant = "self-rank"
 	// HiddenAdmit has a first entry link only to the highest entries. L1: its author can write nothing if

@@ -86,7 +86,7 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 	}
 	saved.LinApplied = max(list.Applied(), saved.Snapshot.Index)
 	log, err := control.Open(control.Config{
-		Room: s.cfg.Room, Self: s.cfg.Self, Creator: s.graph.Creator(), Key: s.cfg.Key, Mutant: s.cfg.Mutant,
+		Room: s.cfg.Room, Self: s.cfg.Self, Creator: s.graph.Creator(), IsFounder: s.graph.IsFounder, Key: s.cfg.Key, Mutant: s.cfg.Mutant,
 		State: func() (uint64, []byte) { return list.Applied(), list.State() },
 	}, saved)
 	if err != nil {

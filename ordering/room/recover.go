@@ -29,7 +29,7 @@ func (c *Core) Recover(now time.Time) error {
 	switch f := c.finality; {
 	case c.silent:
 		return ErrSetBack
-	case f == nil || c.cfg.Self.Device != c.graph.Creator().Device:
+	case f == nil || c.cfg.Self.Device != c.graph.Founder():
 		return ErrNotCreator
 	case len(f.missingVoters()) == 0:
 		return ErrNotLost
@@ -52,7 +52,7 @@ func (f *finality) recover() {
 	if since < recoverLeast {
 		return
 	}
-	if len(f.missingVoters()) == 0 || since > recoverEnd { // they are back, or something is never here
+	if len(f.missingVoters()) == 0 || since > recoverEnd || f.graph.Founder() != f.cfg.Self.Device { // they are back, something is never here, or another does it
 		f.recovering = time.Time{}
 		return
 	}

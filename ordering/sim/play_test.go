@@ -214,6 +214,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"backdated":     scripted("33_backdated", "L-1"),
 	"large":         scripted("l12_large_room", "U8"),
 	"heir":          scripted("b09_new_heir", "B9"),
+	"lost-device":   scripted("p11_lost_device", "P11"),
 	"pupil":         scripted("34_pupil", "H5"),
 	"twice-voted":   scripted("40_votes_twice", "P-1"),
 	"power-cut":     scripted("p11_power_cut", "P-3"),
