@@ -108,11 +108,10 @@ func TestARoomThatCannotBeJoinedSaysWhyAndCanGo(t *testing.T) {
 	if !slices.Contains(labels, textRemoveRoom) || slices.Contains(labels, textInvite) {
 		t.Errorf("the menu offers %q", labels)
 	}
-	for _, b := range buttonsIn(s.win.closed.root) {
-		if b.Text == textRemoveRoom {
-			test.Tap(b)
-		}
+	if c := s.win.closed; c.remove.Text != textRemoveRoom || !c.buttons.Visible() || c.direct.root.Visible() {
+		t.Errorf("the button says %q, is hidden, or is there twice", c.remove.Text)
 	}
+	test.Tap(s.win.closed.remove)
 	s.said(n, "leave", "leave d")
 	s.until("another room", func() bool { return s.win.shown.room == "a" && s.win.writing.Visible() })
 }
