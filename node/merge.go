@@ -67,7 +67,7 @@ func (ds *directs) successor(ref string) string {
 func (g *registry) mergedError(ctx context.Context, ref string) error {
 	for _, r := range g.all() {
 		if v := r.view.Load(); v.merged() && mayKnow(ctx) && len(ref) >= shortestPrefix && strings.HasPrefix(v.room.ID, ref) {
-			return chat.Errorf(chat.CodeNotFound, "This conversation was begun twice. It goes on under another id, with all its messages.").
+			return chat.Errorf(chat.CodeNotFound, "This conversation goes on under another id.").
 				WithHint("Open it by its name: %q", v.room.Name)
 		}
 	}

@@ -399,8 +399,12 @@ func (n *Node) SetBlocked(_ context.Context, room, person string, blocked bool) 
 	return n.note("%s of %s is blocked: %t", person, room, blocked)
 }
 
-func (n *Node) OpenDirect(_ context.Context, room, username, person string) (chat.Room, error) {
-	return chat.Room{Name: person, Kind: chat.Direct}, n.note("%s writes to %s of %s", username, person, room)
+func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error) {
+	found, err := n.Room(ctx, cmp.Or(person, chat.NotesName))
+	if err != nil {
+		found = chat.Room{Name: person, Kind: chat.Direct}
+	}
+	return found, n.note("%s writes to %s of %s", username, person, room)
 }
 
 func (n *Node) AnswerRequest(_ context.Context, room string, accept bool) error {

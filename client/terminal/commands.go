@@ -34,10 +34,14 @@ var commandHelp = [...]struct{ usage, what string }{
 	{"/who", "the members of the room"},
 	{"/rooms", "the rooms of this node"},
 	{"/room NAME", "talk in another room"},
+	{"/direct NAME", "talk with one person"},
+	{"/notes", "write for yourself alone"},
+	{"/block NAME", "hear no more from a person"},
+	{"/unblock NAME", "hear from them again"},
 	{"/read [MESSAGE]", "tell the others that you have read up to a message"},
 	{"/confirmations [MESSAGE]", "who has read a message, or your last ones"},
-	{"/accept NAME", "let somebody in who asks to join"},
-	{"/refuse NAME", "refuse somebody who asks to join"},
+	{"/accept [NAME]", "say yes to who asks to join, or to write with you"},
+	{"/refuse [NAME]", "say no"},
 	{"/help", "this list"},
 	{"/quit", "leave when everything is sent"},
 }
@@ -62,8 +66,13 @@ func (s *session) command(in input, room chat.Room) (show func(), err error) {
 	case "/rooms":
 		rooms, err := s.node.Rooms(s.ctx)
 		return func() { s.print.replyRooms(rooms) }, err
-	case "/room":
-		return s.changeRoom(in.argument)
+	case "/room", "/direct", "/notes":
+		return s.changeRoom(in, room)
+	case "/msg", "/dm", "/query":
+		return nil, chat.Errorf(chat.CodeInvalid, "There is no command %s; the line was not sent.", in.command).
+			WithHint("/direct NAME goes to the conversation with one person; then write there.")
+	case "/block", "/unblock":
+		return s.block(in, room)
 	case "/read":
 		return s.read(in.argument, room)
 	case "/pins":
@@ -89,15 +98,15 @@ func (s *session) command(in input, room chat.Room) (show func(), err error) {
 		WithHint("/help lists the commands; // begins a message with a slash.")
 }
 
-// answer tells somebody who asks to join the room whether that is so.
-func (s *session) answer(in input, room chat.Room) (show func(), err error) {
+// answerNewcomer tells somebody who asks to join the room whether that is so.
+func (s *session) answerNewcomer(in input, room chat.Room) (show func(), err error) {
 	if in.argument == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the name of somebody who asks to join.", in.command)
+		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the name of somebody who asks.", in.command)
 	}
 	if in.command == "/accept" {
-		return func() { s.print.replyNewcomer("accept", room, in.argument+" may come in") }, s.node.AcceptNewcomer(s.ctx, room.ID, in.argument)
+		return func() { s.print.replyDone("accept", room, in.argument+" may come in") }, s.node.AcceptNewcomer(s.ctx, room.ID, in.argument)
 	}
-	return func() { s.print.replyNewcomer("refuse", room, in.argument+" was refused") }, s.node.RefuseNewcomer(s.ctx, room.ID, in.argument)
+	return func() { s.print.replyDone("refuse", room, in.argument+" was refused") }, s.node.RefuseNewcomer(s.ctx, room.ID, in.argument)
 }
 
 // read tells the room that the person has read up to a message, named by its id or its index.
@@ -157,18 +166,4 @@ func (s *session) search(text string, room chat.Room) (show func(), err error) {
 	slices.Reverse(found) // the newest last, as everywhere
 	readers, err := s.node.Readers(s.ctx, room.ID)
 	return func() { s.print.replySearch(room, text, found, more, readers) }, err
-}
-
-func (s *session) changeRoom(name string) (show func(), err error) {
-	if name == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/room needs the name of a room.").WithHint("/rooms lists them.")
-	}
-	next, err := s.node.Room(s.ctx, name)
-	if err == nil && next.State != chat.Joined && next.State != chat.Archived {
-		err = chat.Errorf(chat.CodeUnreachable, "The room %s is not joined yet.", next.Name).WithHint("Try again when /rooms shows it joined.")
-	}
-	return func() {
-		s.print.replyRoom(next)
-		s.enter(next)
-	}, err
 }

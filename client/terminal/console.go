@@ -234,7 +234,7 @@ func (s *session) eventCame(e chat.Event) {
 		s.tellNewcomer(e.Room, e.RoomID, e.Title, e.RemovedBy)
 	}
 	if e.Type == chat.EventRequest {
-		s.print.status(RequestWords(e.RoomID, e.Title))
+		s.print.status(fmt.Sprintf("%s would like to write with you. /accept %.12s or /refuse %.12[2]s", quoted(e.Title), e.RoomID))
 	}
 	if e.Type == chat.EventTwin {
 		message, hint := WarningWords(chat.Warning{Kind: chat.WarnTwin})

@@ -593,7 +593,7 @@ func TestAnAdministratorAnswersNewcomersInTheChat(t *testing.T) {
 	p.press("/refuse Eva" + enter)
 	p.until("-- Eva was refused")
 	p.press("/refuse" + enter)
-	p.until("-- /refuse needs the name of somebody who asks to join.")
+	p.until("-- /refuse needs the name of somebody who asks.")
 	p.press(ctrlD)
 	if err := p.ends(); err != nil {
 		t.Error(err)

@@ -115,7 +115,7 @@ func (p *Printer) replyRoom(room chat.Room) {
 	}
 }
 
-func (p *Printer) replyNewcomer(to string, room chat.Room, words string) {
+func (p *Printer) replyDone(to string, room chat.Room, words string) {
 	if p.JSON {
 		p.reply(to, room, reply{})
 		return

@@ -66,8 +66,7 @@ func (s *session) take(in input) {
 // hold keeps a message on the disk, if the client does that. Behind a /room it is not known
 // yet for which room the message is; then it is kept when it is sent.
 func (s *session) hold(in input) error {
-	moves := func(in input) bool { return in.command == "/room" }
-	if in.command != "" || slices.ContainsFunc(s.queue, moves) || slices.ContainsFunc(s.sending, moves) {
+	if in.command != "" || slices.ContainsFunc(s.queue, input.moves) || slices.ContainsFunc(s.sending, input.moves) {
 		return nil
 	}
 	return s.node.Hold(s.draft(in, s.room))
@@ -155,7 +154,7 @@ func (s *session) refuse(in input, why error) {
 // sendNext gives the next lines to the node once it is done with the ones before. It
 // leaves a room only when the last message that was sent there has come back.
 func (s *session) sendNext() {
-	if !s.attached || len(s.sending) > 0 || len(s.queue) == 0 || s.queue[0].command == "/room" && s.awaited != "" {
+	if !s.attached || len(s.sending) > 0 || len(s.queue) == 0 || s.queue[0].moves() && s.awaited != "" {
 		return
 	}
 	lines, room := batch(s.queue), s.room

@@ -1,0 +1,64 @@
+package terminal
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// moves reports whether the line leads to another room.
+func (in input) moves() bool {
+	return in.command == "/room" || in.command == "/direct" || in.command == "/notes"
+}
+
+// changeRoom goes where a line leads. An error says who will read the next line.
+func (s *session) changeRoom(in input, from chat.Room) (show func(), err error) {
+	next, err := s.destination(in, from)
+	if err == nil && next.State != chat.Joined && next.State != chat.Archived {
+		err = chat.Errorf(chat.CodeUnreachable, "The room %s is not joined yet.", next.Name).WithHint("Try again when /rooms shows it joined.")
+	}
+	if e := new(chat.Error); errors.As(err, &e) {
+		return nil, chat.Errorf(e.Code, "%s You still write in %s.", e.Message, quoted(from.Name)).WithHint("%s", e.Hint)
+	}
+	return func() {
+		s.print.replyRoom(next)
+		s.enter(next)
+	}, err
+}
+
+func (s *session) destination(in input, from chat.Room) (next chat.Room, err error) {
+	switch {
+	case in.command == "/direct":
+		err = withPerson(in, from, func(where string) (err error) {
+			next, err = s.node.OpenDirect(s.ctx, where, s.cfg.Username, in.argument)
+			return err
+		})
+		return next, err
+	case in.command == "/notes" && in.argument != "":
+		return next, chat.Errorf(chat.CodeInvalid, "/notes takes no text.").WithHint("It goes to your notes; then write there.")
+	case in.command == "/notes":
+		return s.node.OpenDirect(s.ctx, "", s.cfg.Username, "")
+	case in.argument == "":
+		return next, chat.Errorf(chat.CodeInvalid, "/room needs the name of a room.").WithHint("/rooms lists them.")
+	}
+	return s.roomCalled(in.argument)
+}
+
+// roomCalled finds a room by its name or id. Case counts only where names differ by nothing else.
+func (s *session) roomCalled(ref string) (chat.Room, error) {
+	room, err := s.node.Room(s.ctx, ref)
+	if chat.CodeOf(err) != chat.CodeNotFound {
+		return room, err
+	}
+	rooms, _ := s.node.Rooms(s.ctx) // without them the first error stands
+	rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool { return !strings.EqualFold(r.Name, ref) })
+	switch {
+	case len(rooms) == 0:
+		return room, err
+	case slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Name != rooms[0].Name }):
+		return room, chat.Errorf(chat.CodeAmbiguous, "%s stands for %d rooms.", quoted(ref), len(rooms)).WithHint("Write the name as /rooms does.")
+	}
+	return s.node.Room(s.ctx, rooms[0].Name)
+}

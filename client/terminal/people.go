@@ -1,0 +1,84 @@
+package terminal
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// The commands for direct conversations, notes and blocking.
+
+// withPerson calls f with the id of the room, and with "", for any room, if the person is not found there.
+func withPerson(in input, room chat.Room, f func(where string) error) error {
+	if in.argument == "" {
+		return chat.Errorf(chat.CodeInvalid, "%s needs the name of a person.", in.command).WithHint("/who lists the members.")
+	}
+	if room.State == chat.Joined {
+		if err := f(room.ID); chat.CodeOf(err) != chat.CodeNotFound {
+			return err
+		}
+	}
+	return f("")
+}
+
+func (s *session) block(in input, room chat.Room) (show func(), err error) {
+	blocked, words := in.command == "/block", " is not blocked any more"
+	if blocked {
+		words = " is blocked; /unblock ends that"
+	}
+	err = withPerson(in, room, func(where string) error { return s.node.SetBlocked(s.ctx, where, in.argument, blocked) })
+	return func() { s.print.replyDone(in.command[1:], room, in.argument+words) }, err
+}
+
+// answer says yes or no to somebody who asks for a direct conversation, or to join the room.
+func (s *session) answer(in input, room chat.Room) (show func(), err error) {
+	rooms, err := s.node.Rooms(s.ctx)
+	if err != nil {
+		return nil, err
+	}
+	var requests []chat.Room
+	knocks := false
+	for _, r := range rooms {
+		meant := strings.EqualFold(r.Name, in.argument)
+		if chat.LooksLikeID(in.argument) {
+			meant = strings.HasPrefix(r.ID, in.argument)
+		}
+		if r.ID == room.ID {
+			meant = meant || in.argument == ""
+			knocks = slices.ContainsFunc(r.Newcomers, func(n chat.Newcomer) bool { return strings.EqualFold(n.Name, in.argument) })
+		}
+		if meant && r.Waiting.Reason == chat.WaitRequest {
+			requests = append(requests, r)
+		}
+	}
+	switch {
+	case len(requests) == 0:
+		return s.answerNewcomer(in, room)
+	case len(requests) > 1 || knocks:
+		return nil, chat.Errorf(chat.CodeAmbiguous, "Several who ask are called %s.", quoted(in.argument)).
+			WithHint("Name a direct conversation by its id in /rooms. Answer a newcomer with `tertulia members %s`.", in.command[1:])
+	}
+	return s.answerRequest(requests[0], in.command == "/accept", requests[0].ID == room.ID)
+}
+
+// answerRequest answers for a direct conversation. If that is the open one and is refused, the chat goes on
+// in the notes, where nobody else reads the next line.
+func (s *session) answerRequest(request chat.Room, accept, open bool) (show func(), err error) {
+	if err := s.node.AnswerRequest(s.ctx, request.ID, accept); err != nil {
+		return nil, err
+	}
+	to, words, move := "refuse", " was refused", func() {}
+	switch {
+	case accept && open:
+		to, words = "accept", " is accepted"
+	case accept:
+		to, words = "accept", " is accepted; to write there: /room "+request.ID[:min(12, len(request.ID))]
+	case open:
+		move, err = s.changeRoom(input{command: "/notes"}, request)
+	}
+	return func() {
+		s.print.replyDone(to, request, request.Name+words)
+		move()
+	}, err
+}

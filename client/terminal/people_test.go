@@ -1,0 +1,43 @@
+package terminal_test
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+)
+
+func TestPeopleAreWrittenToAnsweredAndBlockedInTheChat(t *testing.T) {
+	n := apitest.New()
+	for _, name := range []string{"Bob", "Eva", "Notes", "Two", "TWO"} {
+		n.AddRoom(name, chat.Joined)
+	}
+	n.SetWaiting("Bob", chat.WaitRequest)
+	n.SetWaiting("Eva", chat.WaitRequest)
+	p := sit(t, apitest.Serve(t, n), 160, 40)
+	for _, step := range [][2]string{
+		{"/msg Bob psst", "/direct NAME"},
+		{"/room two", `stands for 2 rooms. You still write in "lobby".`},
+		{"/direct", "/direct needs the name of a person."},
+		{"/blo" + tab + "Zed", "Zed is blocked"},
+		{"/unblock Zed", "Zed is not blocked"},
+		{"/accept bob", "Bob is accepted"},
+		{"/direct Bob" + enter + "psst", "\nBob> ▮"},
+		{"/notes", "\nNotes> ▮"},
+		{"/room eva", "\nEva> ▮"},
+		{"/refuse", "\nNotes> ▮"},
+	} {
+		p.press(step[0] + enter)
+		p.until(step[1])
+	}
+	calls := strings.Join(n.Calls(), ", ")
+	for _, want := range []string{"blocked: true", "blocked: false", "accepted: true", "accepted: false", "Ana writes to Bob of " + lobbyID} {
+		if !strings.Contains(calls, want) {
+			t.Errorf("no %q among the calls: %s", want, calls)
+		}
+	}
+	if got := said(t, n); strings.Contains(got, "psst") {
+		t.Errorf("the lobby has %q", got)
+	}
+}
