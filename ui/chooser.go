@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
 )
 
 // chooser lets a person tick files where the desktop has no chooser. Its field has a folder, and after it
@@ -32,13 +33,7 @@ func showChooser(win fyne.Window, l *loop, chosen func(paths []string)) *chooser
 		chosen(c.ticked)
 	})
 	p.OnType, p.OnPick, p.OnClose = c.list, c.pick, c.hide
-	p.OnShortcut = func(s fyne.Shortcut) bool {
-		key, ok := s.(fyne.KeyboardShortcut)
-		if ok = ok && key.Key() == fyne.KeyReturn; ok {
-			c.typed(&fyne.KeyEvent{Name: fyne.KeyReturn})
-		}
-		return ok
-	}
+	p.OnShortcut = c.ctrlEnter
 	c.first = p.entry
 	c.act.Disable()
 	c.show()
@@ -64,25 +59,19 @@ func (c *chooser) list(typed string) {
 		var items []pickItem
 		if c.paths = nil; words == "" && filepath.Dir(folder) != folder {
 			up := strings.TrimSuffix(filepath.Dir(folder), separator) + separator
-			c.paths, items = []string{up}, []pickItem{{title: "📁 ..", text: visibleLine(up)}}
+			c.paths, items = []string{up}, []pickItem{{icon: theme.IconNameFolder, title: "..", text: visibleLine(up)}}
 		}
 		for _, f := range files {
 			path := filepath.Join(folder, f.Name())
-			item := pickItem{title: c.label(path), text: textOfFileSize(f.Size()), when: textOfMoment(f.ModTime(), c.loop.now())}
+			item := pickItem{icon: fileIcon(path), title: visibleLine(f.Name()), text: textOfFileSize(f.Size()), when: textOfMoment(f.ModTime(), c.loop.now())}
+			item.tickable, item.ticked = !f.IsDir(), slices.Contains(c.ticked, path)
 			if f.IsDir() {
-				path, item.title, item.text = path+separator, "📁 "+item.title, ""
+				path, item.icon, item.text = path+separator, theme.IconNameFolder, ""
 			}
 			c.paths, items = append(c.paths, path), append(items, item)
 		}
 		c.picker.set(items, true)
 	})
-}
-
-func (c *chooser) label(path string) string {
-	if slices.Contains(c.ticked, path) {
-		return "✅ " + visibleLine(filepath.Base(path))
-	}
-	return visibleLine(filepath.Base(path))
 }
 
 func (c *chooser) pick(i int) {
@@ -97,7 +86,7 @@ func (c *chooser) pick(i int) {
 	} else {
 		c.ticked = append(c.ticked, path)
 	}
-	c.picker.items[i].title = c.label(path)
+	c.picker.items[i].ticked = slices.Contains(c.ticked, path)
 	c.picker.list.RefreshItem(i)
 	setParagraph(c.title, tr(textSelected, args{"Count": len(c.ticked)}))
 	enable(c.act, len(c.ticked) > 0)

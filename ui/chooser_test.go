@@ -45,3 +45,17 @@ func TestAFileIsSavedOnce(t *testing.T) {
 		t.Errorf("saved: %v; the menu offers %q", files, s.win.fileItems(m)[0].Label)
 	}
 }
+
+func TestSelectedFilesAreFetchedSavedAndCounted(t *testing.T) {
+	_, s := inGallery(t, 3, []byte("zip"), map[int]chat.File{
+		0: {Name: "away.zip", State: chat.FileElsewhere}, 1: {Name: "no\x00name", State: chat.FileHere}, 2: {Name: "here.zip", State: chat.FileHere},
+	})
+	home := t.TempDir()
+	t.Setenv("HOME", home)
+	t.Setenv("USERPROFILE", home)
+	s.win.saveFiles(s.win.shown.room, s.win.shown.messages)
+	s.until("the count", func() bool { return strings.Contains(s.win.notice.text.String(), "2 of 3") })
+	if files, _ := os.ReadDir(home); len(files) != 2 || !strings.Contains(s.win.notice.text.String(), textFileNotWritten) {
+		t.Errorf("saved: %v; the notice says %q", files, s.win.notice.text.String())
+	}
+}

@@ -279,7 +279,9 @@ func (w *Window) messageMenu(id, link string, at fyne.Position) {
 	if items = append(items, w.list.several.items(m, &room)...); len(items) > 0 {
 		items = append(items, fyne.NewMenuItemSeparator())
 	}
-	popMenu(w.win.Canvas(), at, append(items, fyne.NewMenuItem(tr(textInfo), func() { w.dialogs.showInfo(w.shown.room, m) }))...)
+	items = append(items, fyne.NewMenuItem(tr(textInfo), func() { w.dialogs.showInfo(w.shown.room, m) }))
+	w.endStepWith(id, items)
+	popMenu(w.win.Canvas(), at, items...)
 }
 
 func canRead(m *chat.Message) bool { return m.Kind.Said() && !m.Unreadable && !m.Deleted() }

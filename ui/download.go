@@ -29,7 +29,7 @@ func (w *Window) advanceFile(m *chat.Message) {
 		if f := (fileRef{room, m.ID}); w.saved.has(f) {
 			w.showInFolder(f)
 		} else {
-			w.saveFile(f, m.File.Name, w.notice, func() {})
+			w.saveFile(f, m.File.Name, w.notice, func(error) {})
 		}
 		return
 	case chat.FileComing:

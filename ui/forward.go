@@ -24,9 +24,13 @@ func (d *dialogs) askForward(from, username string, messages []chat.Message, don
 	to, comment := newRecipients(d.Rooms), newCaptionEntry("")
 	comment.PlaceHolder = tr(textComment)
 	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) { field(&fyne.ShortcutPaste{Clipboard: from}) }
-	s = newSheet(d.win, tr(textForwardTo), tr(textCancel), tr(textSend), to.root, func() {
+	send := func(rooms []chat.Room, err error) {
+		enable(s.act, len(to.ticked) > 0)
+		if s.fail(err); err != nil || !s.popup.Visible() {
+			return
+		}
 		var drafts []chat.Draft
-		for _, room := range to.ticked {
+		for _, room := range rooms {
 			if text := strings.TrimSpace(comment.Text); text != "" {
 				drafts = append(drafts, chat.Draft{Room: room.ID, Username: username, Text: text})
 			}
@@ -45,10 +49,16 @@ func (d *dialogs) askForward(from, username string, messages []chat.Message, don
 				break
 			}
 		}
-		if done(); len(to.ticked) == 1 {
-			d.OnEnter(to.ticked[0].ID)
+		if done(); len(rooms) == 1 {
+			d.OnEnter(rooms[0].ID)
+		}
+	}
+	s = newSheet(d.win, tr(textForwardTo), tr(textCancel), tr(textSend), to.root, func() {
+		if s.begin() {
+			to.prepare(d.loop, send)
 		}
 	})
+	to.OnShortcut = s.ctrlEnter
 	names := small(to.names())
 	s.pin(column(0, names, comment))
 	s.act.Disable()
@@ -57,7 +67,7 @@ func (d *dialogs) askForward(from, username string, messages []chat.Message, don
 		setParagraph(names, to.names())
 		enable(s.act, len(to.ticked) > 0)
 		s.fit()
-		s.canvas.Focus(comment)
+		s.canvas.Focus(to.entry)
 	}
 	s.show()
 }

@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"cmp"
 	"image/color"
 	"time"
 
@@ -798,7 +797,7 @@ func (l *messageList) FocusLost() {}
 // TypedRune implements fyne.Focusable.
 func (l *messageList) TypedRune(r rune) {
 	if r == ' ' && l.several.active() {
-		l.several.toggle(cmp.Or(l.lit, l.several.last))
+		l.several.toggleLit()
 	} else if l.OnTyped != nil {
 		l.OnTyped(r)
 	}

@@ -24,7 +24,8 @@ type pickItem struct {
 	query string // the words that were searched for
 	who   string // what the mark's colour derives from
 
-	recipient, ticked bool // a recipient has a face, and a circle for a tick
+	icon             fyne.ThemeIconName // in place of the mark, "" = none
+	tickable, ticked bool               // what can be ticked has an icon or a face, and a circle for the tick
 }
 
 // picker is a field and, below it, what matches what is typed there. Up, Down
@@ -216,11 +217,18 @@ func (c *pickCell) draw(size fyne.Size) []fyne.CanvasObject {
 	if c.chosen {
 		s.objects = append(s.objects, chosenGround(size))
 	}
-	if c.item.recipient {
-		left, right = sizeAvatar+16, sizeCheck+24
-		s.objects = append(s.objects, face(c.item.who, c.item.title, 6, (size.Height-sizeAvatar)/2, sizeAvatar)...)
+	if c.item.tickable {
+		right = sizeCheck + 24
 		s.check(fyne.NewPos(size.Width-right+8, (size.Height-sizeCheck)/2), c.item.ticked)
-	} else {
+	}
+	switch y := (size.Height - sizeAvatar) / 2; {
+	case c.item.icon != "":
+		left = sizeAvatar + 16
+		s.add(canvas.NewImageFromResource(theme.Icon(c.item.icon)), 10, y+4, sizeAvatar-8, sizeAvatar-8)
+	case c.item.tickable:
+		left = sizeAvatar + 16
+		s.objects = append(s.objects, face(c.item.who, c.item.title, 6, y, sizeAvatar)...)
+	default:
 		s.add(canvas.NewCircle(avatarColor(c.item.who)), 9, (size.Height-mark)/2, mark, mark)
 	}
 	room := size.Width - left - right

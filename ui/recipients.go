@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -18,19 +19,41 @@ type recipients struct {
 func newRecipients(rooms func() []chat.Room) *recipients {
 	const inSight = 5 // conversations
 	p := &recipients{picker: newPicker(tr(textSearch), inSight)}
-	p.root = column(4, p.entry, p.box, p.none)
+	p.root = column(4, p.entry, p.box, p.none, small(tr(textForwardHow)))
 	p.OnType = func(text string) {
-		p.listed = slices.DeleteFunc(slices.Clone(rooms()), func(r chat.Room) bool { return !mayWrite(&r) || !matches(r.Name, text) })
+		p.listed = slices.DeleteFunc(withNotes(rooms()), func(r chat.Room) bool { return !mayWrite(&r) || !matches(r.Name, text) })
 		items := make([]pickItem, len(p.listed))
 		for i, r := range p.listed {
 			items[i] = roomItem(&r)
-			items[i].who, items[i].recipient, items[i].ticked = roomFace(&r), true, hasRoom(p.ticked, r.ID)
+			items[i].who, items[i].tickable, items[i].ticked = roomFace(&r), true, hasRoom(p.ticked, r.ID)
 		}
 		p.set(items, true)
 	}
 	p.OnPick = p.toggle
 	p.OnType("")
 	return p
+}
+
+// withNotes returns a copy of rooms that has the notes. Until those are made, they have no id.
+func withNotes(rooms []chat.Room) []chat.Room {
+	if rooms = slices.Clone(rooms); slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Kind == chat.Notes }) {
+		return rooms
+	}
+	return append(rooms, chat.Room{Name: tr(textNotes), Kind: chat.Notes, State: chat.Joined})
+}
+
+// prepare makes the notes if they are ticked and do not exist yet.
+func (p *recipients) prepare(l *loop, done func([]chat.Room, error)) {
+	rooms := slices.Clone(p.ticked)
+	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == "" })
+	if i < 0 {
+		done(rooms, nil)
+		return
+	}
+	fetch(l, func(ctx context.Context) (chat.Room, error) { return l.node.OpenDirect(ctx, "", "", "") }, func(notes chat.Room, err error) {
+		rooms[i] = notes
+		done(rooms, err)
+	})
 }
 
 func (p *recipients) toggle(i int) {
@@ -40,6 +63,9 @@ func (p *recipients) toggle(i int) {
 		p.ticked = slices.DeleteFunc(p.ticked, func(r chat.Room) bool { return r.ID == p.listed[i].ID })
 	}
 	p.list.RefreshItem(i)
+	if p.entry.Text != "" {
+		p.entry.SetText("")
+	}
 	p.OnTick()
 }
 

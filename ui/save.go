@@ -1,11 +1,13 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -21,35 +23,65 @@ func (s savedFiles) has(f fileRef) bool {
 	return err == nil
 }
 
-// saveFile saves a file among the downloads, unless it is saved already. The notice tells how that went; then follows a success.
-func (w *Window) saveFile(f fileRef, name string, n *notice, then func()) {
+// saveFile saves a file among the downloads, unless it is saved already. The notice tells how that went.
+func (w *Window) saveFile(f fileRef, name string, n *notice, done func(error)) {
 	if w.saved.has(f) {
 		w.tellSaved(f, n)
-		then()
+		done(nil)
 		return
 	}
 	if path, begun := w.saved[f]; begun && path == "" {
+		done(busy())
 		return
 	}
 	create := func() (*os.File, error) { return newDownload(filepath.Base(name)) } // a node elsewhere could give any name
 	w.writeFile(f, create, n, func(err error) {
 		if words := saveTrouble(err); words != "" {
 			n.say(words, "")
-		} else if n.fail(err); err == nil {
-			then()
+		} else {
+			n.fail(err)
 		}
+		done(err)
 	})
 }
 
-func hasFileHere(m chat.Message) bool { return m.File != nil && m.File.State == chat.FileHere }
+func hasFile(m chat.Message) bool { return m.File != nil }
 
-// saveFiles saves those files of some messages that have come, one after the other.
+func hasFileHere(m chat.Message) bool { return hasFile(m) && m.File.State == chat.FileHere }
+
+// saveFiles saves the files of some messages one after the other, and says how many. Those that the node
+// has to fetch come last, since that can take long.
 func (w *Window) saveFiles(room string, messages []chat.Message) {
-	for i, m := range messages {
+	var here, away []chat.Message
+	for _, m := range messages {
 		if hasFileHere(m) {
-			w.saveFile(fileRef{room, m.ID}, m.File.Name, w.notice, func() { w.saveFiles(room, messages[i+1:]) })
-			return
+			here = append(here, m)
+		} else if hasFile(m) {
+			away = append(away, m)
 		}
+	}
+	all, saved, trouble := slices.Concat(here, away), 0, ""
+	tell := func(hint string) { w.notice.say(tr(textFilesSaved, args{"Some": saved, "All": len(all)}), hint) }
+	var save func(i int)
+	save = func(i int) {
+		f, name := fileRef{room, all[i].ID}, all[i].File.Name
+		tell(tr(textFilesWait, args{"Name": visibleLine(name)}))
+		w.saveFile(f, name, w.notice, func(err error) {
+			if err == nil {
+				saved++
+			} else {
+				words, _ := wordsOf(err)
+				trouble = visibleLine(name) + ": " + cmp.Or(saveTrouble(err), words)
+			}
+			if i+1 < len(all) {
+				save(i + 1)
+			} else if len(all) > 1 {
+				tell(cmp.Or(trouble, tr(textFilesWhere, args{"Folder": visibleLine(toHome(filepath.Dir(w.saved[f])))})))
+			}
+		})
+	}
+	if len(all) > 0 {
+		save(0)
 	}
 }
 

@@ -180,6 +180,10 @@ func (e *captionEntry) TypedKey(k *fyne.KeyEvent) {
 
 // TypedShortcut implements fyne.Shortcutable.
 func (e *captionEntry) TypedShortcut(s fyne.Shortcut) {
+	if isCtrlEnter(s) {
+		passOn(e, &fyne.KeyEvent{Name: fyne.KeyReturn})
+		return
+	}
 	if paste, ok := s.(*fyne.ShortcutPaste); ok {
 		e.OnPaste(paste.Clipboard, e.Entry.TypedShortcut)
 		return

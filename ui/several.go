@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"image/color"
 	"slices"
 	"strings"
@@ -19,18 +20,20 @@ const maxSeveral = 50
 // several has the whole messages that are selected, and the bar that takes the place of the header meanwhile.
 type several struct {
 	OnForward, OnDelete, OnSave func([]chat.Message)
-	OnTurn                      func() // the first was selected, or the last let go
+	OnTurn                      func() // selecting began or ended
 	OnFull                      func()
 
 	root                           *fyne.Container
 	count                          *paint
 	saver, copier, forward, remove *button
 
-	list     *messageList
-	held     []chat.Message // by the list
-	messages []chat.Message // the selected ones, oldest first; they stay when the list lets go of them
-	last     string         // id of the one that was clicked last
-	took     bool           // the last click
+	list          *messageList
+	on, mayDelete bool
+	held          []chat.Message // by the list
+	messages      []chat.Message // the selected ones, oldest first; they stay when the list lets go of them
+	last          string         // id of the one that was clicked last
+	byKeys        bool           // selecting lasts even while nothing is selected, so that no key reaches the composer
+	took          bool           // the last click
 }
 
 func newSeveral(list *messageList) *several {
@@ -58,12 +61,15 @@ func newSeveral(list *messageList) *several {
 	return s
 }
 
-// active reports whether a message is selected. A list by itself has a nil s.
-func (s *several) active() bool { return s != nil && len(s.messages) > 0 }
+// active reports whether messages are being selected. A list by itself has a nil s.
+func (s *several) active() bool { return s != nil && s.on }
 
 func (s *several) has(id string) bool { return indexIn(s.messages, id) >= 0 }
 
-func (s *several) clear() { s.set(nil) }
+func (s *several) clear() {
+	s.byKeys = false
+	s.set(nil)
+}
 
 func (s *several) set(messages []chat.Message) {
 	was := s.active()
@@ -71,9 +77,9 @@ func (s *several) set(messages []chat.Message) {
 		return
 	}
 	slices.SortStableFunc(messages, func(a, b chat.Message) int { return strings.Compare(a.Position, b.Position) })
-	s.messages = messages
+	s.messages, s.on = messages, len(messages) > 0 || s.byKeys
 	enable(s.copier, slices.ContainsFunc(messages, hasContent))
-	enable(s.saver, slices.ContainsFunc(messages, hasFileHere))
+	enable(s.saver, slices.ContainsFunc(messages, hasFile))
 	enable(s.forward, !s.copier.Disabled())
 	s.count.Refresh()
 	s.list.unselect() // text; this also draws the marks
@@ -81,6 +87,7 @@ func (s *several) set(messages []chat.Message) {
 		s.list.unlight()
 		s.OnTurn()
 	}
+	enable(s.remove, s.mayDelete && len(messages) > 0)
 }
 
 // hold takes the messages that the list has now. The selected ones may read otherwise.
@@ -102,6 +109,12 @@ func (s *several) toggle(id string) {
 	} else {
 		s.add(id, id)
 	}
+}
+
+// toggleLit is toggle for the space bar.
+func (s *several) toggleLit() {
+	s.byKeys = true
+	s.toggle(cmp.Or(s.list.lit, s.last))
 }
 
 // add selects two messages and all between them.
@@ -253,7 +266,7 @@ func (w *Window) buildSeveral() {
 	}
 	s.OnTurn = func() {
 		room, _ := w.shown.openRoom()
-		enable(s.remove, room.State == chat.Joined)
+		s.mayDelete = room.State == chat.Joined
 		s.count.min.Height = w.titled.MinSize().Height // nothing moves
 		show(s.root, s.active())
 		show(w.titled, !s.active())

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
+	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 )
@@ -54,7 +55,7 @@ func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
 	field := s.win.win.Canvas().Focused()
 	test.Type(field, s.room("b").Name)
 	press(field, fyne.KeyReturn)
-	press(s.win.win.Canvas().Focused(), fyne.KeyReturn)
+	field.(*pickEntry).TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyReturn, Modifier: ctrl})
 	s.until("both are there", func() bool {
 		return s.win.shown.room == "b" && len(l.rows) > 1 && l.rows[len(l.rows)-1].body == "third"
 	})
@@ -66,14 +67,14 @@ func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
 func TestAForwardGoesWithItsCommentToAllThatAreTicked(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.list.several.OnForward([]chat.Message{*s.win.message(s.writes("plan")[0])})
-	field := s.win.win.Canvas().Focused().(*pickEntry)
-	for _, room := range []string{"a", "b", "a", "a"} {
-		field.SetText(s.room(room).Name)
-		press(field, fyne.KeyReturn)
+	c, a := s.win.win.Canvas(), s.room("a").Name
+	for _, name := range []string{a, s.room("b").Name, a, textNotes, a} {
+		test.Type(c.Focused(), name)
+		press(c.Focused(), fyne.KeyReturn)
 	}
-	test.Type(s.win.win.Canvas().Focused(), "look")
+	test.Type(onTop[*captionEntry](s)[0], "look")
 	s.press(textSend)
-	for _, room := range []string{"a", "b"} {
+	for _, room := range []string{"a", "b", "with-"} {
 		s.until("it is in "+room, func() bool {
 			n.mu.Lock()
 			defer n.mu.Unlock()
@@ -114,4 +115,32 @@ func TestAnOpenInfoLosesWhatWasDeleted(t *testing.T) {
 	s.change(n, func(*chat.Room) { n.info.Earlier = nil })
 	s.win.change(chat.Draft{Kind: chat.KindDeleted, ReplyTo: id})
 	s.until("the text is gone", func() bool { return s.sheetOpen() && !says() })
+}
+
+func TestSelectingByKeysLastsUntilEscape(t *testing.T) {
+	_, s := inRooms(t)
+	ids, c, selected := s.writes("one", "two"), s.win.win.Canvas(), s.win.list.several
+	s.key(fyne.KeyUp, ctrl|shift)
+	c.Focused().TypedRune(' ')
+	press(c.Focused(), fyne.KeyDelete, fyne.KeyReturn, fyne.KeyUp)
+	c.Focused().TypedRune(' ')
+	if !selected.has(ids[0]) || selected.has(ids[1]) || s.sheetOpen() {
+		t.Errorf("selected: %+v; a sheet: %t", selected.messages, s.sheetOpen())
+	}
+	if press(c.Focused(), fyne.KeyEscape); selected.active() {
+		t.Error("Escape does not end it")
+	}
+}
+
+func TestTheMenuEndsTheAnswerThatSteppingBegan(t *testing.T) {
+	_, s := inRooms(t)
+	s.writes("one")
+	s.key(fyne.KeyUp, ctrl)
+	press(s.win.composer, desktop.KeyMenu)
+	for _, item := range s.win.win.Canvas().Focused().(*widget.PopUpMenu).Items {
+		if strings.TrimSpace(wordsIn(item)) == textPin {
+			test.Tap(item.(fyne.Tappable))
+		}
+	}
+	s.until("a pin and no answer", func() bool { return len(s.win.pins.pins) == 1 && s.win.reply.to.id == "" })
 }

@@ -105,6 +105,20 @@ func (s *sheet) typed(e *fyne.KeyEvent) {
 	}
 }
 
+func isCtrlEnter(s fyne.Shortcut) bool {
+	key, ok := s.(fyne.KeyboardShortcut)
+	return ok && (key.Key() == fyne.KeyReturn || key.Key() == fyne.KeyEnter)
+}
+
+// ctrlEnter does what act does from a field that has its own use for Enter. It reports whether that was the shortcut.
+func (s *sheet) ctrlEnter(shortcut fyne.Shortcut) bool {
+	ok := isCtrlEnter(shortcut)
+	if ok {
+		s.typed(&fyne.KeyEvent{Name: fyne.KeyReturn})
+	}
+	return ok
+}
+
 func (s *sheet) hide() {
 	if !s.popup.Visible() {
 		return

@@ -74,9 +74,12 @@ func (p *spacePage) fill(s chat.Space) {
 	setParagraph(p.total, tr(textSpaceUsed, args{"Used": textOfFileSize(s.Used), "Free": textOfFileSize(s.Free)}))
 	p.list.Objects = nil
 	p.addHeading(textRooms, len(s.Rooms))
+	if len(s.Rooms) > 1 {
+		p.list.Add(small(tr(textSpaceShared)))
+	}
 	for _, r := range s.Rooms {
 		words := cardWords{who: r.ID, title: visibleLine(r.Name), below: tr(textSpaceRoom, args{"Files": textOfFileSize(r.Files), "Messages": textOfFileSize(r.Messages)})}
-		b := p.clearButton(chat.Clearing{Room: r.ID})
+		b := p.clearButton(chat.Clearing{Room: r.ID}, tr(textSpaceAll, args{"Room": words.title}))
 		enable(b, r.Files > 0)
 		if r.Left {
 			words.note, b = tr(textSpaceLeft), newButton(tr(textDelete), nil, func() { p.askDeleteRoom(r) })
@@ -86,7 +89,7 @@ func (p *spacePage) fill(s chat.Space) {
 	p.addHeading(textSpaceLargest, len(s.Largest))
 	for _, f := range s.Largest {
 		p.addRow(cardWords{icon: fileIcon(f.Name), title: visibleLine(f.Name), below: textOfFileSize(f.Size) + " · " + visibleLine(f.Room)},
-			p.clearButton(chat.Clearing{Room: f.RoomID, Message: f.Message}))
+			p.clearButton(chat.Clearing{Room: f.RoomID, Message: f.Message}, visibleLine(f.Name)))
 	}
 	p.list.Refresh()
 	p.sheet.fit()
@@ -121,11 +124,14 @@ func (p *spacePage) reload(failed error) {
 	})
 }
 
-func (p *spacePage) clearButton(what chat.Clearing) (b *button) {
+func (p *spacePage) clearButton(what chat.Clearing, name string) (b *button) {
 	b = newButton(tr(textSpaceClear), nil, func() {
-		b.Disable()
-		p.sheet.canvas.Focus(p.sheet.dismiss) // the row is about to go
-		p.clear(what)
+		p.askSure(tr(textSpaceSure), name, tr(textSpaceClear), func(s *sheet) {
+			s.hide()
+			b.Disable()
+			p.sheet.canvas.Focus(p.sheet.dismiss) // the row is about to go
+			p.clear(what)
+		}, small(tr(textSpaceAgain)))
 	})
 	return b
 }
@@ -136,7 +142,13 @@ func (p *spacePage) clear(what chat.Clearing) {
 		p.reload(err)
 		if c.Kept > 0 {
 			what.Force = true
-			p.askOnlyCopy(tr(textSpaceKept, args{"Count": count(uint64(c.Kept))}), func() { p.clear(what) })
+			words := tr(textSpaceKept, args{"Count": count(uint64(c.Kept))})
+			if c.Files > 0 {
+				words += " " + tr(textSpaceRest)
+			}
+			s := p.askOnlyCopy(words, func() { p.clear(what) })
+			s.dismiss.SetText(tr(textSpaceKeep))
+			relayout(s.buttons)
 		}
 	})
 }
@@ -160,8 +172,8 @@ func (d *dialogs) deleteRoom(room string, force bool, done func(error)) {
 	})
 }
 
-func (d *dialogs) askOnlyCopy(words string, anyway func()) {
-	d.askSure(tr(textSpaceOnly), words, tr(textSpaceAnyway), func(s *sheet) {
+func (d *dialogs) askOnlyCopy(words string, anyway func()) *sheet {
+	return d.askSure(tr(textSpaceOnly), words, tr(textSpaceAnyway), func(s *sheet) {
 		s.hide()
 		anyway()
 	})

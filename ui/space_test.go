@@ -15,7 +15,7 @@ func (n *fakeNode) Space(_ context.Context) (chat.Space, error) {
 func (n *fakeNode) ClearFiles(_ context.Context, what chat.Clearing) (chat.Cleared, error) {
 	var c chat.Cleared
 	if !what.Force {
-		c.Kept = 2
+		c.Files, c.Kept = 1, 2
 	}
 	return c, n.do(fmt.Sprint("clear ", what), func() {})
 }
@@ -37,7 +37,10 @@ func TestTheStoragePageAsksBeforeTheOnlyCopyGoes(t *testing.T) {
 	s.win.dialogs.showSpace()
 	s.until("the page", s.sheetOpen)
 	s.press(textSpaceClear)
-	s.until("a question", asks)
+	s.press(textCancel) // clears nothing
+	s.press(textSpaceClear)
+	s.press(textSpaceClear)
+	s.until("a question", func() bool { return asks() && s.reads(textSpaceRest) && s.button(textSpaceKeep) != nil })
 	s.said(n, "clear", "clear {a  false}")
 	s.press(textSpaceAnyway)
 	s.said(n, "clear", "clear {a  false}", "clear {a  true}")

@@ -97,6 +97,22 @@ func (w *Window) chosenMenu() {
 	}
 }
 
+// endStepWith has the items of a message's menu end an answer that was only begun by stepping to it.
+func (w *Window) endStepWith(id string, items []*fyne.MenuItem) {
+	if w.list.lit != id || w.reply.to.id != id || w.reply.to.edits || w.composer.Text != "" {
+		return
+	}
+	for _, item := range items {
+		if do := item.Action; do != nil {
+			item.Action = func() {
+				w.list.unlight()
+				w.answer(quote{})
+				do()
+			}
+		}
+	}
+}
+
 // paging gets the keys that concern the messages while one writes.
 func (w *Window) paging(e *fyne.KeyEvent) {
 	switch {

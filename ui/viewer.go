@@ -162,7 +162,7 @@ func (v *viewer) follow() {
 }
 
 func (v *viewer) save() {
-	v.w.saveFile(fileRef{v.room, v.shown.ID}, v.shown.File.Name, v.notice, func() {})
+	v.w.saveFile(fileRef{v.room, v.shown.ID}, v.shown.File.Name, v.notice, func(error) {})
 }
 
 func (v *viewer) copy() {
