@@ -6,8 +6,7 @@ SHELL := /bin/bash
 .NOTPARALLEL:
 MAKEFLAGS += --no-print-directory
 
-VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
-COMMIT ?= $(shell git rev-parse --short=12 HEAD 2>/dev/null || true)
+COMMIT ?= $(shell .ci/commit)
 FUZZTIME ?= 30s
 SHOT ?= docs/window.png
 N ?= 30000
@@ -19,7 +18,7 @@ SEED ?= $(shell echo $$(( 0x$$(git rev-parse --short=7 HEAD^{tree} 2>/dev/null |
 # Three builds share one set of flags, so that each package is compiled once for
 # each: the window (cgo, x11), everything else (no cgo), and the race tests.
 export GOFLAGS := -trimpath -buildvcs=false
-LDFLAGS := -X main.version=$(VERSION) -X main.commit=$(COMMIT)
+LDFLAGS := -X main.commit=$(COMMIT)
 PLAIN := CGO_ENABLED=0
 LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 
@@ -27,7 +26,7 @@ LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 CONCURRENT := ./chat/... ./storage/... ./p2p/... ./node/... ./client/... ./api/...
 
 .PHONY: help run three quick check test sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
-	shot shots generate generated lint vet fuzz model bench compare transfer classroom measure size vuln clean
+	shot shots generate generated lint vet fuzz model bench compare transfer classroom measure size vuln dist clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 16
@@ -142,6 +141,10 @@ size: ## lines, large types, long functions and files, tests aside; of the tree 
 
 vuln: ## known vulnerabilities of what this uses (asks vuln.go.dev)
 	$(PLAIN) go run golang.org/x/vuln/cmd/govulncheck@latest -tags nogui ./...
+
+dist: ## packages and archives for all systems, in dist; ONLY="linux linux-arm windows macos"
+	@.ci/need-go
+	@packaging/dist $(ONLY)
 
 clean: ## remove what was built
 	rm -rf bin build .cache dist

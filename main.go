@@ -3,18 +3,32 @@
 package main
 
 import (
+	_ "embed"
+
+	"github.com/BurntSushi/toml"
+
 	"tertulia/cli"
 	"tertulia/desktop"
 )
 
-// Set by the linker: -ldflags "-X main.version=… -X main.commit=…".
-var (
-	version = "dev"
-	commit  = ""
-)
+// appFile is the one place that has the number of the version.
+//
+//go:embed FyneApp.toml
+var appFile string
+
+// commit is set by the linker: -ldflags "-X main.commit=…".
+var commit string
 
 func main() {
-	build := cli.Build{Version: version, Commit: commit, Keyring: desktop.HasKeyring()}
+	build := cli.Build{Version: version(), Commit: commit, Keyring: desktop.HasKeyring()}
 	addWindow(&build)
 	cli.Main(build)
+}
+
+func version() string {
+	var app struct{ Details struct{ Version string } }
+	if _, err := toml.Decode(appFile, &app); err != nil {
+		panic(err) // the file is ours
+	}
+	return app.Details.Version
 }

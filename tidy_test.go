@@ -27,7 +27,7 @@ const module = "tertulia"
 var topLevel = strings.Fields(`
 	README.md ARCHITECTURE.md CHANGELOG.md LICENSE Makefile FyneApp.toml go.mod go.sum
 	main.go gui.go nogui.go glshim_linux.go protocol_test.go tidy_test.go
-	api assets bench chat cli client desktop docs e2e election node ordering p2p storage ui`)
+	api assets bench chat cli client desktop docs e2e election node ordering p2p packaging storage ui`)
 
 // reserved names what only some places may import. A place is a folder, a
 // folder and everything below it ("p2p/..."), or a single file.

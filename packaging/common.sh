@@ -1,0 +1,49 @@
+# What the scripts of all systems share. They run at the top of the checkout.
+#
+# Two builds of one commit give the same bytes. So nothing here may depend on the folder,
+# the clock, the user or the order in which a directory lists its files.
+# shellcheck shell=bash
+set -euo pipefail
+shopt -s inherit_errexit
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+umask 022
+export LC_ALL=C.UTF-8 TZ=UTC GOFLAGS='-trimpath -buildvcs=false' GOAMD64=v1 GOARM=7 GOARM64=v8.0
+unset GOOS GOARCH GOEXPERIMENT CC CGO_CFLAGS CGO_CPPFLAGS CGO_LDFLAGS GZIP ZIPOPT
+
+VERSION=$(sed -n 's/^ *Version = "\(.*\)"/\1/p' FyneApp.toml)
+COMMIT=$(.ci/commit)
+SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
+export VERSION SOURCE_DATE_EPOCH
+
+DIST=$PWD/dist       # what people download
+WORK=$PWD/build/dist # all on the way there
+mkdir -p "$DIST" "$WORK"
+
+# fail SENTENCE ends the script.
+fail() {
+	echo "$*" >&2
+	exit 1
+}
+
+# build_headless OS ARCH FILE builds the program without a window. It needs no library.
+build_headless() {
+	echo "Building the headless program for $1 on $2"
+	CGO_ENABLED=0 GOOS=$1 GOARCH=$2 go build -tags nogui -ldflags "-s -w -X main.commit=$COMMIT" -o "$3" .
+}
+
+# add_documents DIR PROGRAM... puts the texts that go with these programs into DIR.
+add_documents() {
+	mkdir -p "$1"
+	cp -r --no-preserve=mode README.md CHANGELOG.md LICENSE docs "$1"
+}
+
+# fix_times DIR gives all files in DIR the time of the commit.
+fix_times() {
+	find "$1" -exec touch --no-dereference --date "@$SOURCE_DATE_EPOCH" {} +
+}
+
+# pack_tar DIR makes the archive dist/DIR.tar.gz.
+pack_tar() {
+	tar --directory "$(dirname "$1")" --sort=name --format=gnu --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX \
+		--mtime "@$SOURCE_DATE_EPOCH" --create "$(basename "$1")" | gzip --no-name >"$DIST/$(basename "$1").tar.gz"
+}
