@@ -56,15 +56,16 @@ func (d database) openWriter() (*sql.DB, error) {
 
 // uri names the database to SQLite.
 func (d database) uri(query url.Values) string {
-	path := filepath.ToSlash(d.path)
-	if !strings.HasPrefix(path, "/") {
-		path = "/" + path // C:/ on Windows
+	u := url.URL{Scheme: "file", Path: filepath.ToSlash(d.path)}
+	if !strings.HasPrefix(u.Path, "/") {
+		u.Opaque = u.EscapedPath() // file:C:/…; this SQLite would look for a folder /C: with a slash before it
 	}
 	if d.key != "" {
 		query.Set("vfs", encryptedVFS)
 		query.Set("hexkey", d.key)
 	}
-	return (&url.URL{Scheme: "file", Path: path, RawQuery: query.Encode()}).String()
+	u.RawQuery = query.Encode()
+	return u.String()
 }
 
 // cause returns why a read failed: where SQLite only says that it was

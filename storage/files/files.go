@@ -90,6 +90,16 @@ func Open(dir string) (*Store, error) {
 
 func (s *Store) path(id ID) string { return filepath.Join(s.dir, id.String()) }
 
+// open opens a file so that it can be renamed and removed meanwhile. On Windows, os.OpenFile forbids that, and os.Root does not.
+func (s *Store) open(id ID, ending string, flag int) (*os.File, error) {
+	root, err := os.OpenRoot(s.dir)
+	if err != nil {
+		return nil, err
+	}
+	defer root.Close()
+	return root.OpenFile(id.String()+ending, flag, 0o600)
+}
+
 // Has reports whether all of a file is here.
 func (s *Store) Has(id ID) bool {
 	_, err := os.Stat(s.path(id))
@@ -227,9 +237,9 @@ type File struct {
 
 // Read opens what is here of a file.
 func (s *Store) Read(id ID) (*File, error) {
-	f, err := os.Open(s.path(id))
+	f, err := s.open(id, "", os.O_RDONLY)
 	if errors.Is(err, os.ErrNotExist) {
-		f, err = os.Open(s.path(id) + some)
+		f, err = s.open(id, some, os.O_RDONLY)
 	}
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, ErrNotHere
@@ -263,7 +273,7 @@ func (s *Store) Fill(id ID, size int64) (*File, error) {
 	if err := os.Remove(s.path(id) + declined); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
-	f, err := os.OpenFile(s.path(id)+some, os.O_RDWR|os.O_CREATE, 0o600)
+	f, err := s.open(id, some, os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return nil, err
 	}
@@ -390,7 +400,7 @@ func (f *File) Finish() error {
 
 // Reopen opens a file again that Fill has opened and that was closed, without looking at its pieces.
 func (f *File) Reopen() (err error) {
-	f.f, err = os.OpenFile(f.store.path(f.id)+some, os.O_RDWR, 0)
+	f.f, err = f.store.open(f.id, some, os.O_RDWR)
 	return err
 }
 
