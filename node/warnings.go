@@ -154,9 +154,10 @@ func (n *Node) peerWarnings() (all []chat.Warning) {
 	return all
 }
 
-// compareVersions compares releases, as v1.2.3. A build of a later commit, as
+// compareVersions compares releases, as 1.2.3 or v1.2.3. A build of a later commit, as
 // v1.2.3-4-gabcdef, counts as the release before it. Other versions are equal to all.
 func compareVersions(a, b string) int {
+	a, b = "v"+strings.TrimPrefix(a, "v"), "v"+strings.TrimPrefix(b, "v")
 	if !semver.IsValid(a) || !semver.IsValid(b) {
 		return 0
 	}

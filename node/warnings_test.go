@@ -20,7 +20,7 @@ func (r *rig) warned(kind chat.WarningKind) (of string, ok bool) {
 func TestStatusWarnsOfOtherVersionsAndOfAMissingMajority(t *testing.T) {
 	t.Parallel()
 	old, recent := loopback(t, "old"), loopback(t, "recent")
-	old.Version, recent.Version = "v1.2.3-4-gabcdef", "v1.10.0"
+	old.Version, recent.Version = "v1.2.3-4-gabcdef", "1.10.0"
 	nodes := gather(t, old, recent)
 	if of, _ := nodes[0].warned(chat.WarnNewer); of != "recent" {
 		t.Errorf("the old one warns of %q", of)
