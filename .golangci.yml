@@ -3,7 +3,7 @@
 version: "2"
 
 run:
-  build-tags: [ci, e2e]
+  build-tags: [ci, e2e, dist]
   timeout: 15m
 
 issues:

@@ -26,10 +26,10 @@ LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 CONCURRENT := ./chat/... ./storage/... ./p2p/... ./node/... ./client/... ./api/...
 
 .PHONY: help run three quick check test sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
-	shot shots generate generated lint vet fuzz model bench compare transfer classroom measure size vuln dist clean
+	shot shots generate generated lint vet fuzz model bench compare transfer classroom measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
-	@sed -n 's/^\([a-z]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 16
+	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
 
 run: ## install what building lacks, build, open the window (without a display: start a node)
 	@.ci/need-go
@@ -102,7 +102,7 @@ generated: # fails when the generated files are not current
 	.ci/generate --check
 
 vet:
-	$(PLAIN) go vet -tags 'ci e2e' ./...
+	$(PLAIN) go vet -tags 'ci e2e dist' ./...
 
 lint: vet ## go vet, and what .golangci.yml asks
 	$(LINT) run --allow-parallel-runners ./...
@@ -144,7 +144,15 @@ vuln: ## known vulnerabilities of what this uses (asks vuln.go.dev)
 
 dist: ## packages and archives for all systems, in dist; ONLY="linux linux-arm windows macos"
 	@.ci/need-go
+	@.ci/packages dist
 	@packaging/dist $(ONLY)
+
+dist-test: bin/tertulia-headless ## install what is in dist on bare Debian 12 and 13 and under wine, use it, remove it; as root
+	@.ci/packages dist-test
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e dist' -v -count=1 -timeout 60m -artifacts -outputdir $(CURDIR)/bin ./e2e -run '^TestDist$(ONLY)'
+
+dist-again: ## build dist once more, in another folder and with an empty cache, and compare the bytes
+	@packaging/again $(ONLY)
 
 clean: ## remove what was built
 	rm -rf bin build .cache dist

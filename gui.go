@@ -1,4 +1,4 @@
-//go:build !nogui && (ci || (cgo && (x11 || !linux)))
+//go:build !nogui && (ci || (cgo && (x11 || migrated_fynedo || !linux)))
 
 package main
 
@@ -29,7 +29,8 @@ import (
 
 // The window is built where it can be: always with a C compiler, and on Linux only
 // with -tags x11, because without it the toolkit wants Wayland's libraries too. The
-// tag ci has the toolkit draw in memory, which needs neither.
+// tag ci has the toolkit draw in memory, which needs neither. `fyne package` always
+// means the window: it sets the tag migrated_fynedo, because FyneApp.toml has fyneDo.
 
 // native says that the toolkit itself has notifications and a tray on this system.
 // Elsewhere they are on the session bus.
@@ -73,7 +74,8 @@ func openWindow(ctx context.Context, w cli.Window) error {
 				fyne.Do(func() { a.SendNotification(fyne.NewNotification(n.Title, n.Text)) })
 			}
 		},
-		HasTray: func() bool { return native || bus != nil && bus.HasTray() },
+		Autostarts:   func() bool { return desktop.Autostarts(w.Autostart) },
+		SetAutostart: func(on bool) error { return desktop.SetAutostart(w.Autostart, on) },
 		HasPassphrase: func() bool {
 			place, err := datakey.Where(w.Dir)
 			return err == nil && place == datakey.Passphrase
@@ -105,6 +107,9 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		Version: w.Version,
 		Commit:  w.Commit,
 		Dir:     w.Dir,
+	}
+	if native || bus != nil {
+		config.HasTray = func() bool { return native || bus.HasTray() }
 	}
 	if !native {
 		config.Paste, config.CopyPicture = clipboard.Paste, clipboard.CopyPicture
@@ -195,7 +200,11 @@ func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, bus *des
 	})
 	ended := make(chan struct{})
 	win.OnClosed(func() { time.AfterFunc(endWait, func() { endAnyway(ended) }) })
-	win.Show()
+	if w.InTray {
+		win.ShowInTray()
+	} else {
+		win.Show()
+	}
 	a.Run()
 	close(ended)
 	quit.Do(func() {})

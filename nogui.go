@@ -1,4 +1,4 @@
-//go:build nogui || (!ci && !cgo) || (!ci && linux && !x11)
+//go:build nogui || (!ci && !cgo) || (!ci && linux && !x11 && !migrated_fynedo)
 
 package main
 

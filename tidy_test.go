@@ -45,7 +45,7 @@ var reserved = []struct {
 	{"protobuf", []string{"google.golang.org/protobuf", "github.com/golang/protobuf"}, []string{"api/...", "client"}},
 	{"Connect", []string{"connectrpc.com/"}, []string{"api/...", "client"}},
 	{"Raft", []string{"go.etcd.io/raft"}, []string{"ordering/control"}},
-	{"the command line", []string{"github.com/spf13/"}, []string{"cli"}},
+	{"the command line", []string{"github.com/spf13/"}, []string{"cli", "packaging/generate"}},
 	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop"}},
 	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop/clipboard"}},
 }

@@ -58,8 +58,13 @@ func TestAllThatDescribesTheProgramAgrees(t *testing.T) {
 	if len(metainfo.Releases) == 0 || metainfo.Releases[0].Version != app.Details.Version {
 		t.Errorf("the newest release is not %s: %v", app.Details.Version, metainfo.Releases)
 	}
+	// `fyne package` writes ExecParams right behind the program's name, and has no other place for a kind of link.
+	execEnd, links, _ := strings.Cut(app.Linux.ExecParams, "\n")
+	if links != "MimeType=x-scheme-handler/tertulia;" {
+		t.Errorf("`fyne package` would not register links: %q", links)
+	}
 	lines := read(t, entry)
-	for _, want := range []string{"Name=" + app.Details.Name, "Icon=" + id, "Exec=tertulia " + app.Linux.ExecParams, "MimeType=x-scheme-handler/tertulia;"} {
+	for _, want := range []string{"Name=" + app.Details.Name, "Icon=" + id, "Exec=tertulia" + execEnd, links} {
 		if !strings.Contains(lines, "\n"+want+"\n") {
 			t.Errorf("%s lacks %s", entry, want)
 		}

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"slices"
 	"syscall"
 )
 
@@ -19,8 +20,9 @@ func startAnew() error {
 	if err != nil {
 		return err
 	}
+	args := slices.DeleteFunc(slices.Clone(os.Args), func(arg string) bool { return arg == "--tray" }) // the person waits for the window
 	if runtime.GOOS == "windows" {
-		return exec.Command(own, os.Args[1:]...).Start()
+		return exec.Command(own, args[1:]...).Start()
 	}
-	return syscall.Exec(own, os.Args, os.Environ())
+	return syscall.Exec(own, args, os.Environ())
 }

@@ -66,7 +66,7 @@ func awaitLocal(ctx context.Context, dir string) (*client.Client, error) {
 	for limit := time.Now().Add(startWait); ; {
 		c, err := client.Local(dir)
 		if chat.CodeOf(err) != chat.CodeUnreachable || !storage.InUse(dir) {
-			return c, err
+			return c, withService(err, dir)
 		}
 		if time.Now().After(limit) {
 			return nil, chat.Errorf(chat.CodeUnreachable, "A program uses %s, but does not answer yet.", dir).

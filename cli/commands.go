@@ -35,6 +35,9 @@ func (p program) run(ctx context.Context, args []string) int {
 	root.SetOut(p.out)
 	root.SetErr(p.err)
 	err := root.ExecuteContext(ctx)
+	if err := systemd.HandBack(systemd.StateDirectory); err != nil {
+		p.tell(fmt.Sprintf("The service may not be able to read all of its data: %v.", err), "Run: sudo chown -R --reference="+systemd.StateDirectory+" "+systemd.StateDirectory+"/")
+	}
 	if err == nil {
 		return exitDone
 	}

@@ -9,6 +9,8 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+
+	"github.com/spf13/cobra"
 )
 
 // Build describes how the program was built.
@@ -37,9 +39,17 @@ func Main(b Build) {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), ends...)
 	context.AfterFunc(ctx, stop)
+	// On Windows, cobra ends a program that was started by a click, with these words.
+	cobra.MousetrapHelpText = ""
+	if b.OpenWindow == nil {
+		cobra.MousetrapHelpText = "This program is for the terminal. For the window, start tertulia.exe.\n"
+	}
 	b.Commit = cmp.Or(b.Commit, builtFrom())
 	os.Exit(program{os.Stdin, os.Stdout, os.Stderr, os.LookupEnv, b, os.Args[0], ""}.run(ctx, os.Args[1:]))
 }
+
+// Commands returns all commands, for their manual.
+func Commands() *cobra.Command { return program{}.rootCommand() }
 
 // program is what a command can see of the process and its environment.
 type program struct {

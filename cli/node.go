@@ -22,6 +22,7 @@ import (
 // environment, which beats the file.
 type nodeFlags struct {
 	headless  bool
+	tray      bool
 	json      bool
 	config    string
 	data      string
@@ -57,6 +58,7 @@ func (p program) nodeCommand() *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.BoolVar(&f.headless, "headless", false, "run a node without a window")
+	flags.BoolVar(&f.tray, "tray", false, "start with the window closed into the tray; without a tray it opens")
 	flags.BoolVar(&f.json, "json", false, "with --headless: events as JSON lines on stdout")
 	flags.StringVar(&f.config, "config", "", "read settings from this TOML `FILE`")
 	pathFlag(cmd, &f.data, "data", defaultData(), "keep everything in this `DIR`")
@@ -112,6 +114,10 @@ func (p program) runNode(ctx context.Context, f nodeFlags, link string) error {
 	if err != nil {
 		return err
 	}
+	if f.tray && link == "" && storage.InUse(cfg.Dir) {
+		slog.Info("it runs already", "dir", cfg.Dir)
+		return nil
+	}
 	if !f.headless {
 		if raised, err := raiseWindow(ctx, cfg.Dir, link); raised || err != nil {
 			return err
@@ -138,23 +144,26 @@ func (p program) runNode(ctx context.Context, f nodeFlags, link string) error {
 		}
 		n, err = node.Open(cfg) // by now a window that was closing has ended
 	}
-	if err != nil && !f.headless && !isTerminal(p.err) { // nobody sees what is written there
+	s := &server{program: p, flags: f, dir: cfg.Dir, link: link, guard: access, node: n, log: cfg.Log}
+	if err == nil {
+		err = s.run(ctx)
+	}
+	if errors.Is(err, ErrStartAnew) {
+		return startAnew()
+	}
+	if err != nil && !f.headless && !s.opened && !isTerminal(p.err) { // nobody sees what is written there
 		message, hint := terminal.Words(err)
 		err = errors.Join(err, p.build.ShowFailure(cfg.Dir, message, hint))
 	}
-	if err != nil {
-		return err
-	}
-	s := &server{program: p, flags: f, dir: cfg.Dir, link: link, guard: access, node: n, log: cfg.Log}
-	if err := s.run(ctx); !errors.Is(err, ErrStartAnew) {
-		return err
-	}
-	return startAnew()
+	return err
 }
 
 func (p program) nodeConfig(f nodeFlags) (node.Config, error) {
 	if f.json && !f.headless {
 		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--json needs --headless.")
+	}
+	if f.tray && f.headless {
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--tray and --headless exclude each other.")
 	}
 	if f.port < 0 || f.port > 65535 {
 		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--port is 0 to 65535, not %d.", f.port)

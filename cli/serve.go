@@ -28,6 +28,8 @@ type server struct {
 	guard guard
 	node  *node.Node
 	log   *slog.Logger
+
+	opened bool // the window, which a process can do once
 }
 
 // run runs everything until ctx ends, the window is closed or the node fails. The API

@@ -18,6 +18,7 @@ import (
 	"tertulia/cli/systemd"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/storage"
 )
 
 // serviceFlags say which unit is meant, and what it starts.
@@ -100,6 +101,28 @@ func (p program) newService(f *serviceFlags) (service, error) {
 	return s, nil
 }
 
+// packaged reports whether systemd uses the unit of the package for servers.
+func (s service) packaged() bool {
+	_, ofPackage := os.Stat(systemd.PackagedFile)
+	_, own := os.Stat(s.file)
+	return s.system && ofPackage == nil && own != nil
+}
+
+// withService improves the hint of an error that no node runs on dir, if the computer has a service.
+func withService(err error, dir string) error {
+	e, ok := errors.AsType[*chat.Error](err)
+	if _, none := os.Stat(systemd.StateDirectory); !ok || e.Code != chat.CodeUnreachable || errors.Is(none, os.ErrNotExist) {
+		return err
+	}
+	switch {
+	case dir == systemd.StateDirectory:
+		return e.WithHint("Start the service: sudo systemctl enable --now tertulia")
+	case dir == defaultData() && !storage.Exists(dir):
+		return e.WithHint("To ask the service of this computer, run the command with sudo.")
+	}
+	return err
+}
+
 func (s service) install(ctx context.Context) error {
 	unit, err := s.unit()
 	if err != nil {
@@ -109,6 +132,10 @@ func (s service) install(ctx context.Context) error {
 	if s.print {
 		_, err := fmt.Fprint(s.out, text)
 		return err
+	}
+	if s.packaged() {
+		return chat.Errorf(chat.CodeConflict, "The package has installed the service already.").
+			WithHint("Its settings are in /etc/tertulia.toml. Start it with: sudo systemctl enable --now tertulia")
 	}
 	old, err := os.ReadFile(s.file)
 	switch {
@@ -181,8 +208,9 @@ func (s service) unit() (systemd.Unit, error) {
 		} else if u.User, err = systemd.Owner(s.data); err != nil || u.User == "root" {
 			return u, chat.Errorf(chat.CodeInvalid, "%s does not belong to a user that the service could run as.", s.data).
 				WithHint("Give it to one (chown -R USER %s), or move it to %s and leave out --data.", s.data, systemd.StateDirectory)
+		} else {
+			u.Data = s.data
 		}
-		u.Data = s.data
 		if u.Passphrase = s.phrase; s.phrase != "" {
 			phrase = systemd.PassphraseCopy
 		}
@@ -218,6 +246,9 @@ func forAll(path string) bool {
 }
 
 func (s service) uninstall(ctx context.Context) error {
+	if s.packaged() {
+		return chat.Errorf(chat.CodeConflict, "The service belongs to the package.").WithHint("Stop it for good with: sudo systemctl disable --now tertulia")
+	}
 	if _, err := os.Stat(s.file); err != nil {
 		return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf("There is no %s.", s.file), Err: err}
 	}

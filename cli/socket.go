@@ -6,6 +6,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 
 	"github.com/natefinch/atomic"
@@ -128,7 +129,7 @@ func (s *socket) listenPrivate(dir, name string) error {
 		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("Nothing can listen on %s.", path), Err: err}
 	}
 	s.listener, s.address = l, "unix:"+path
-	if err := os.Chmod(path, 0o600); err != nil {
+	if err := os.Chmod(path, 0o600); err != nil && runtime.GOOS != "windows" { // there, the folder protects it
 		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be made private.", path), Err: err}
 	}
 	return nil

@@ -42,27 +42,52 @@ type Window struct {
 	Node    *node.Node
 	Dir     string // the data directory on which the node runs
 	Link    string // an invite that the window offers to accept, or ""
+	InTray  bool   // the window is closed at first
 	Version string
 	Commit  string
+	// Autostart is the command that starts this window with the computer.
+	Autostart []string
 
-	starts net.Listener
+	starts net.Listener // nil if there is none
 }
 
 // openWindow shows the window of the node until it is closed or ctx ends.
 func (s *server) openWindow(ctx context.Context) error {
 	starts, err := listenWindow(s.dir)
+	if err != nil { // where there are no unix sockets, all else works
+		s.log.Warn("window cannot be raised from outside", "err", err)
+		starts = &socket{}
+	}
+	defer starts.remove()
+	autostart, err := s.autostart()
 	if err != nil {
 		return err
 	}
-	defer starts.remove()
+	s.opened = true
 	return s.build.OpenWindow(ctx, Window{
-		Node:    s.node,
-		Dir:     s.dir,
-		Link:    s.link,
-		Version: s.build.Version,
-		Commit:  s.build.Commit,
-		starts:  starts.listener,
+		InTray:    s.flags.tray && s.link == "",
+		Autostart: autostart,
+		Node:      s.node,
+		Dir:       s.dir,
+		Link:      s.link,
+		Version:   s.build.Version,
+		Commit:    s.build.Commit,
+		starts:    starts.listener,
 	})
+}
+
+// autostart returns the command that opens the same data with the same settings, in the tray.
+func (s *server) autostart() ([]string, error) {
+	own, err := os.Executable()
+	if err != nil {
+		return nil, fmt.Errorf("find this program: %w", err)
+	}
+	command := []string{own, "--tray", "--data", s.dir}
+	if s.flags.config == "" {
+		return command, nil
+	}
+	config, err := filepath.Abs(s.flags.config)
+	return append(command, "--config", config), err
 }
 
 // mayOpenWindow returns an error when no window can open here. The toolkit would
@@ -70,7 +95,7 @@ func (s *server) openWindow(ctx context.Context) error {
 func (b Build) mayOpenWindow() error {
 	if b.OpenWindow == nil {
 		return chat.Errorf(chat.CodeLater, "This build has no window.").
-			WithHint("Build the program with a window (make build, then bin/tertulia), or start with --headless.")
+			WithHint("To run a node without one, add --headless. The window is in the package for desktops; from the source, `make run` opens it.")
 	}
 	if runtime.GOOS == "windows" || runtime.GOOS == "darwin" || os.Getenv("DISPLAY") != "" {
 		return nil
@@ -96,6 +121,10 @@ func listenWindow(dir string) (*socket, error) {
 // directory, with the link it was started with or "". words returns the texts in the
 // window. ServeStarts returns nil when ctx ends.
 func (w Window) ServeStarts(ctx context.Context, raise func(link string), words func() any) error {
+	if w.starts == nil {
+		<-ctx.Done()
+		return nil
+	}
 	defer context.AfterFunc(ctx, func() { w.starts.Close() })()
 	for {
 		conn, err := w.starts.Accept()

@@ -98,8 +98,8 @@ type menuItem struct {
 	Children []dbus.Variant
 }
 
-// choose clicks on an item of the menu in the tray.
-func (b *sessionBus) choose(t *testing.T, label string) {
+// item waits until a program is in the tray, and returns its name on the bus.
+func (b *sessionBus) item(t *testing.T) string {
 	t.Helper()
 	if b.last == "" {
 		select {
@@ -108,7 +108,21 @@ func (b *sessionBus) choose(t *testing.T, label string) {
 			t.Fatal("nothing comes into the tray")
 		}
 	}
-	menu := b.conn.Object(b.last, trayMenuAt)
+	return b.last
+}
+
+// icon returns the picture in the tray, in a form to compare.
+func (b *sessionBus) icon(t *testing.T) string {
+	t.Helper()
+	picture, err := b.conn.Object(b.item(t), "/StatusNotifierItem").GetProperty("org.kde.StatusNotifierItem.IconPixmap")
+	must(t, err)
+	return picture.String()
+}
+
+// choose clicks on an item of the menu in the tray.
+func (b *sessionBus) choose(t *testing.T, label string) {
+	t.Helper()
+	menu := b.conn.Object(b.item(t), trayMenuAt)
 	var id int32
 	eventually(t, label+" in the tray", func() bool {
 		var revision uint32

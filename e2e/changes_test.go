@@ -12,10 +12,10 @@ import (
 )
 
 // reads returns how the messages of the lobby read at a member, as far as people can change them.
-func (m *member) reads() string {
+func (m *member) reads(args ...string) string {
 	m.t.Helper()
 	var b strings.Builder
-	for _, text := range strings.Split(m.command("history", "--json"), "\n") {
+	for _, text := range strings.Split(m.command(append([]string{"history", "--json"}, args...)...), "\n") {
 		var l struct {
 			Event, ID, Text string
 			Edited, Pinned  bool

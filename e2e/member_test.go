@@ -135,9 +135,9 @@ func (m *member) history() (list []string, texts map[string]int) {
 }
 
 // finals returns the final history of a member, as lines to compare.
-func (m *member) finals() (list []string) {
+func (m *member) finals(args ...string) (list []string) {
 	m.t.Helper()
-	for _, l := range m.listed() {
+	for _, l := range m.listed(args...) {
 		list = append(list, fmt.Sprintf("%d %s %s %s", l.Index, l.ID, l.Hash, l.Text))
 	}
 	return list

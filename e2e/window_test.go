@@ -86,6 +86,12 @@ func (w *window) start(args ...string) *exec.Cmd {
 // open starts the program and waits for its window.
 func (w *window) open(args ...string) {
 	w.screen.t.Helper()
+	w.launch(args...)
+	w.appears()
+}
+
+func (w *window) launch(args ...string) {
+	w.screen.t.Helper()
 	t := w.screen.t
 	w.log.Reset()
 	cmd, done := w.start(args...), make(chan struct{})
@@ -98,6 +104,12 @@ func (w *window) open(args ...string) {
 		defer close(done)
 		cmd.Wait()
 	}()
+}
+
+// appears waits for the window, and gives it the keys.
+func (w *window) appears() {
+	w.screen.t.Helper()
+	t := w.screen.t
 	eventually(t, "a window", func() bool {
 		w.id = w.visible()
 		return w.id != ""

@@ -4,19 +4,22 @@
 # the clock, the user or the order in which a directory lists its files.
 # shellcheck shell=bash
 set -euo pipefail
-shopt -s inherit_errexit
+shopt -s inherit_errexit 2>/dev/null || true # the bash of macOS lacks it
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 umask 022
 export LC_ALL=C.UTF-8 TZ=UTC GOFLAGS='-trimpath -buildvcs=false' GOAMD64=v1 GOARM=7 GOARM64=v8.0
-unset GOOS GOARCH GOEXPERIMENT CC CGO_CFLAGS CGO_CPPFLAGS CGO_LDFLAGS GZIP ZIPOPT
+unset LDFLAGS GOOS GOARCH GOEXPERIMENT CC CGO_CFLAGS CGO_CPPFLAGS CGO_LDFLAGS GZIP ZIPOPT
 
 VERSION=$(sed -n 's/^ *Version = "\(.*\)"/\1/p' FyneApp.toml)
 COMMIT=$(.ci/commit)
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}
 export VERSION SOURCE_DATE_EPOCH
+LDFLAGS="-s -w -X main.commit=$COMMIT"
 
-DIST=$PWD/dist       # what people download
-WORK=$PWD/build/dist # all on the way there
+TOP=$PWD
+DIST=$TOP/dist       # what people download
+WORK=$TOP/build/dist # all on the way there
+SBOM=$WORK/tertulia-$VERSION-sbom
 mkdir -p "$DIST" "$WORK"
 
 # fail SENTENCE ends the script.
@@ -25,16 +28,31 @@ fail() {
 	exit 1
 }
 
+# tool NAME ARGUMENT... runs a program that tools.mod pins.
+tool() {
+	local program
+	program=$(cd "$TOP" && CGO_ENABLED=0 go tool -modfile=packaging/tools.mod -n "$1")
+	"$program" "${@:2}"
+}
+
 # build_headless OS ARCH FILE builds the program without a window. It needs no library.
 build_headless() {
 	echo "Building the headless program for $1 on $2"
-	CGO_ENABLED=0 GOOS=$1 GOARCH=$2 go build -tags nogui -ldflags "-s -w -X main.commit=$COMMIT" -o "$3" .
+	CGO_ENABLED=0 GOOS=$1 GOARCH=${2%v7} go build -tags nogui -ldflags "$LDFLAGS" -o "$3" .
+	list_parts "$3" "tertulia-headless-$VERSION-${1/darwin/macos}-$2"
+}
+
+# list_parts PROGRAM NAME writes the bill of materials of a program. It ends up in the archive of all of them.
+list_parts() {
+	mkdir -p "$SBOM"
+	tool cyclonedx-gomod bin -json -std -noserial -notimestamp -version "v$VERSION" -output "$SBOM/$2.cdx.json" "$1"
 }
 
 # add_documents DIR PROGRAM... puts the texts that go with these programs into DIR.
 add_documents() {
 	mkdir -p "$1"
-	cp -r --no-preserve=mode README.md CHANGELOG.md LICENSE docs "$1"
+	cp -r --no-preserve=mode README.md ARCHITECTURE.md CHANGELOG.md LICENSE docs "$1"
+	packaging/licences "${@:2}" >"$1/THIRD-PARTY.txt"
 }
 
 # fix_times DIR gives all files in DIR the time of the commit.

@@ -23,7 +23,10 @@ type Config struct {
 
 	KeepSettings func(Settings)
 	Notify       func(Notification)
-	HasTray      func() bool // tells whether the desktop has a tray
+	HasTray      func() bool // tells whether the desktop has a tray now; nil if it cannot have one
+
+	Autostarts   func() bool         // tells whether the program starts with the computer
+	SetAutostart func(on bool) error // may block
 
 	// Paste returns the files or the picture in the clipboard, and CopyPicture puts a PNG there. Both may block.
 	Paste       func() (paths []string, picture []byte, err error)

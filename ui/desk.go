@@ -1,13 +1,28 @@
 package ui
 
 import (
+	"bytes"
+	"time"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 )
 
+// trayWait is how long a window that starts in the tray waits for one. At log-in, the tray may come later than the program.
+const trayWait = 10 * time.Second
+
+// ShowInTray takes the place of Show. The window stays closed, unless the desktop turns out to have no tray.
+func (w *Window) ShowInTray() {
+	w.hidden, w.unopened = true, true
+	w.look()
+	if !w.hasTray() {
+		time.AfterFunc(trayWait, func() { fyne.Do(w.TrayChanged) })
+	}
+}
+
 // Raise brings the window to the front, from the tray too.
 func (w *Window) Raise() {
-	w.hidden = false
+	w.hidden, w.unopened = false, false
 	w.look()
 	w.win.Show()
 	w.win.RequestFocus()
@@ -32,26 +47,46 @@ func (w *Window) OpenLink(link string) {
 
 // TrayChanged is to be called when the desktop's tray comes or goes.
 func (w *Window) TrayChanged() {
-	if w.hasTray() {
-		w.buildTray()
-		return
-	}
-	if w.hidden {
+	if w.hidden && !w.hasTray() {
 		w.Raise()
 	}
 }
 
 func (w *Window) hasTray() bool { return w.config.HasTray != nil && w.config.HasTray() }
 
-// buildTray puts the program into the desktop's tray.
+// buildTray puts the program into the desktop's tray, also into one that comes later. The toolkit
+// can only begin that before it runs.
 func (w *Window) buildTray() {
 	app, ok := w.app.(desktop.App)
-	if !ok || !w.hasTray() {
+	if !ok || w.config.HasTray == nil {
 		return
 	}
-	quit := fyne.NewMenuItem(tr(textQuit), w.win.Close)
+	quit := fyne.NewMenuItem(tr(textQuit), w.quit)
 	quit.IsQuit = true
 	app.SetSystemTrayMenu(fyne.NewMenu(tr(textAppName), fyne.NewMenuItem(tr(textOpen), w.Raise), quit))
+}
+
+func (w *Window) quit() {
+	if w.unopened { // the toolkit does not close a window that was never open
+		w.app.Quit()
+		return
+	}
+	w.win.Close()
+}
+
+// markTray puts a dot on the icon in the tray while there are unread messages.
+func (w *Window) markTray(unread bool) {
+	app, ok := w.app.(desktop.App)
+	if !ok || w.config.HasTray == nil || unread == w.marked {
+		return
+	}
+	w.marked = unread
+	icon := appIcon()
+	if unread {
+		const dot = `<circle cx="392" cy="120" r="108" fill="#dc2626" stroke="#ffffff" stroke-width="24"/></svg>`
+		icon = fyne.NewStaticResource("unread.svg", bytes.Replace(icon.Content(), []byte("</svg>"), []byte(dot), 1))
+	}
+	app.SetSystemTrayIcon(icon)
 }
 
 // close is what the window's close button does.

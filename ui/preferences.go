@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
@@ -48,8 +49,12 @@ func (w *Window) showSettings() {
 	body := column(4, person, padded(2, 2, 0, 0, widget.NewSeparator()),
 		setting(tr(textLanguage), language), setting(tr(textLook), look), setting(tr(textTextSize), size),
 		setting(tr(textAccent), accent), setting(tr(textNotify), column(-6, alert, small(tr(textAlertAbout)))),
-		setting(tr(textTray), w.traySetting()), padded(2, 2, 0, 0, widget.NewSeparator()),
-		opens(textSpace, textSpaceManage, w.dialogs.showSpace))
+		setting(tr(textTray), w.traySetting()))
+	if w.config.SetAutostart != nil {
+		body.Add(setting(tr(textAutostart), w.autostartSetting(func() *notice { return s.notice })))
+	}
+	body.Add(padded(2, 2, 0, 0, widget.NewSeparator()))
+	body.Add(opens(textSpace, textSpaceManage, w.dialogs.showSpace))
 	if w.config.Use != nil {
 		body.Add(setting(tr(textNode), w.sourceSetting(hide)))
 	}
@@ -95,6 +100,25 @@ func (w *Window) traySetting() fyne.CanvasObject {
 	return selection([]bool{true, false}, w.settings.CloseToTray, name, func(keep bool) {
 		w.choose(func(s *Settings) { s.CloseToTray = keep })
 	})
+}
+
+// autostartSetting asks whether the program starts with the computer. The desktop keeps the answer.
+func (w *Window) autostartSetting(bar func() *notice) fyne.CanvasObject {
+	label := textAutostartOpen
+	if w.hasTray() {
+		label = textAutostartTray
+	}
+	box := newToggle(tr(label), w.config.Autostarts())
+	box.OnChanged = func(on bool) {
+		w.loop.act(func(context.Context) error { return w.config.SetAutostart(on) }, func(err error) {
+			box.Checked = w.config.Autostarts()
+			box.Refresh()
+			if err != nil {
+				bar().say(tr(textAutostartFailed), visibleLine(err.Error()))
+			}
+		})
+	}
+	return container.NewHBox(box)
 }
 
 func small(text string) *widget.RichText {

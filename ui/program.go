@@ -35,7 +35,7 @@ func (w *Window) showAbout() {
 	facts.sketch(sizeForm)
 	body := column(6,
 		container.NewBorder(nil, nil, padded(0, 0, 8, 6, container.NewCenter(icon)), nil, words),
-		padded(0, 0, 8, 0, facts), said)
+		padded(0, 0, 8, 0, facts), small(tr(textUpdates)), said)
 	var s *sheet
 	s = newSheet(w.win, tr(textAboutProgram), tr(textClose), tr(textCopyDiagnostics), body, func() {
 		s.act.Disable()

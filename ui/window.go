@@ -29,6 +29,8 @@ type Window struct {
 	settings Settings
 	front    bool // the window has the focus
 	hidden   bool // it is in the tray
+	unopened bool // it has been there since the start
+	marked   bool // the icon in the tray has its dot
 	looking  bool // the person has the open room before the eyes
 	seeking  bool // the list is on its way to the first unread message, so nothing counts as read
 
@@ -135,8 +137,8 @@ func (w *Window) rebuild() {
 	w.loop.ask(want{kind: wantLook}) // for rows in the language that is set now
 }
 
-// retitle has the window's title count what is unread, as a task bar shows it. Muted rooms
-// do not count.
+// retitle has the window's title count what is unread, as a task bar shows it, and marks the
+// icon in the tray. Muted rooms do not count.
 func (w *Window) retitle() {
 	unread := 0
 	for i := range w.shown.view.Rooms {
@@ -144,6 +146,7 @@ func (w *Window) retitle() {
 			unread += r.Unread
 		}
 	}
+	w.markTray(unread > 0)
 	title := tr(textAppName)
 	if unread > 0 {
 		title += " (" + count(uint64(unread)) + ")"

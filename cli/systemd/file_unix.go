@@ -3,7 +3,9 @@
 package systemd
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/user"
 	"strconv"
@@ -19,6 +21,47 @@ func IsJournal(f *os.File) bool {
 	}
 	s, ok := info.Sys().(*syscall.Stat_t)
 	return ok && os.Getenv("JOURNAL_STREAM") == fmt.Sprintf("%d:%d", s.Dev, s.Ino)
+}
+
+// HandBack gives the files that root has made in dir to the user that dir belongs to. Otherwise a service could not
+// start after `sudo tertulia restore`. It does nothing for other users, or if there is no dir.
+func HandBack(dir string) error {
+	info, err := os.Stat(dir)
+	if err != nil || os.Geteuid() != 0 || info.Sys().(*syscall.Stat_t).Uid == 0 {
+		return nil // most computers have no service
+	}
+	owner := info.Sys().(*syscall.Stat_t)
+	root, err := os.OpenRoot(dir) // the user may have put links there
+	if err != nil {
+		return err
+	}
+	defer root.Close()
+	return fs.WalkDir(root.FS(), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && (entry.IsDir() || entry.Type().IsRegular()) {
+			err = handBack(root, name, owner)
+		}
+		if errors.Is(err, fs.ErrNotExist) { // the service has removed it meanwhile
+			return nil
+		}
+		return err
+	})
+}
+
+func handBack(root *os.Root, name string, to *syscall.Stat_t) error {
+	f, err := root.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	// A file with a second name may be one of the system.
+	if s := info.Sys().(*syscall.Stat_t); s.Uid != 0 || !info.IsDir() && s.Nlink > 1 {
+		return nil
+	}
+	return f.Chown(int(to.Uid), int(to.Gid))
 }
 
 // Owner returns the name of the user that a file belongs to.

@@ -28,6 +28,14 @@ var units = map[string]Unit{
 	"owned":  {System: true, Command: []string{"/bin/true"}, User: "daemon", Data: "/srv/a b"},
 }
 
+func init() {
+	for name, system := range map[string]bool{"packaged": true, "packaged for a user": false} {
+		u := Packaged(system)
+		u.Command[0] = "/bin/true"
+		units[name] = u
+	}
+}
+
 func TestWordsOfACommandStayWhole(t *testing.T) {
 	if text := units["user"].String(); !strings.Contains(text, `ExecStart=/bin/true --data "/home/ana/my $$HOME 100%%"`+"\n") {
 		t.Error(text)
@@ -48,7 +56,7 @@ func TestSystemdFindsNoFaultInTheUnits(t *testing.T) {
 		if !u.System {
 			kind = "--user"
 		}
-		verify := exec.Command(analyze, kind, "verify", file)
+		verify := exec.Command(analyze, kind, "--man=no", "verify", file)
 		verify.Env = append(os.Environ(), "XDG_RUNTIME_DIR="+t.TempDir())
 		if out, err := verify.CombinedOutput(); err != nil || len(out) > 0 {
 			t.Errorf("%s: %v: %s\n%s", name, err, out, u)

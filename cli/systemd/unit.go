@@ -11,10 +11,11 @@ const Name = "tertulia.service"
 
 // Unit says how systemd starts a node.
 type Unit struct {
-	System  bool     // for the machine; else for one user
-	Command []string // the program and its arguments
+	System   bool     // for the machine; else for one user
+	Command  []string // the program and its arguments
+	Packaged bool     // it comes with the package for servers
 	// Of a unit for the machine: the data directory and the user that has it. Without a
-	// user systemd makes both, and Data is StateDirectory.
+	// user, systemd makes one. Without Data, it makes StateDirectory.
 	User, Data string
 	Passphrase string // a file that only root can read, or "". Its copy is PassphraseCopy.
 }
@@ -22,9 +23,20 @@ type Unit struct {
 const (
 	// StateDirectory is where systemd keeps data of a unit for the machine.
 	StateDirectory = "/var/lib/tertulia"
+	// PackagedFile is the unit for the machine that the package for servers has.
+	PackagedFile = "/usr/lib/systemd/system/" + Name
 	// PassphraseCopy is what Command calls the passphrase's file.
 	PassphraseCopy = "${CREDENTIALS_DIRECTORY}/passphrase"
 )
+
+// Packaged returns a unit of the package for servers: the one for the machine, or the one for any user.
+func Packaged(system bool) Unit {
+	u := Unit{System: system, Packaged: true, Command: []string{"/usr/bin/tertulia", "--headless"}}
+	if system {
+		u.User, u.Command = "tertulia", append(u.Command, "--data", StateDirectory, "--config", "/etc/tertulia.toml")
+	}
+	return u
+}
 
 //go:embed tertulia.service
 var unitText string

@@ -1,0 +1,103 @@
+//go:build unix
+
+package desktop
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"html"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+
+	"github.com/natefinch/atomic"
+)
+
+// Autostarts reports whether the desktop runs command when the person logs in.
+func Autostarts(command []string) bool {
+	e, err := autostartEntry(runtime.GOOS, command)
+	if err != nil {
+		return false
+	}
+	text, err := os.ReadFile(e.file)
+	// A desktop's own settings switch an entry off with one of these lines.
+	off := bytes.Contains(text, []byte("\nHidden=true")) || bytes.Contains(text, []byte("\nX-GNOME-Autostart-enabled=false"))
+	return err == nil && !off && bytes.Contains(text, []byte(e.command))
+}
+
+// SetAutostart has the desktop run command when the person logs in, or ends that. A person has one such command.
+func SetAutostart(command []string, on bool) error {
+	e, err := autostartEntry(runtime.GOOS, command)
+	if err != nil {
+		return err
+	}
+	if !on {
+		if err := os.Remove(e.file); !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		return nil
+	}
+	if err := os.MkdirAll(filepath.Dir(e.file), 0o700); err != nil {
+		return err
+	}
+	return atomic.WriteFile(e.file, strings.NewReader(e.text))
+}
+
+// entry is a file that makes the desktop run a command.
+type entry struct {
+	file, text string
+	command    string // the part of text that names it
+}
+
+func autostartEntry(system string, command []string) (entry, error) {
+	if system == "darwin" {
+		home, err := os.UserHomeDir()
+		return launchAgent(home, command), err
+	}
+	config, err := os.UserConfigDir()
+	return desktopEntry(config, command), err
+}
+
+// desktopEntry follows the Desktop Application Autostart Specification. TryExec makes the desktop
+// pass over the entry once the program is removed.
+func desktopEntry(config string, command []string) entry {
+	value := strings.NewReplacer(`\`, `\\`, "\n", `\n`)
+	word := strings.NewReplacer(`\`, `\\`, `"`, `\"`, "`", "\\`", `$`, `\$`, `%`, `%%`)
+	words := make([]string, len(command))
+	for i, w := range command {
+		words[i] = word.Replace(w)
+		if strings.ContainsAny(w, " \t\n\"'\\><~|&;$*?#()`") {
+			words[i] = `"` + words[i] + `"`
+		}
+	}
+	exec := "\nExec=" + value.Replace(strings.Join(words, " ")) + "\n"
+	return entry{
+		file:    filepath.Join(config, "autostart", AppID+".desktop"),
+		text:    "[Desktop Entry]\nType=Application\nName=Tertulia\nIcon=" + AppID + "\nTryExec=" + value.Replace(command[0]) + exec,
+		command: exec,
+	}
+}
+
+// launchAgent follows launchd.plist(5).
+func launchAgent(home string, command []string) entry {
+	var arguments strings.Builder
+	for _, word := range command {
+		fmt.Fprintf(&arguments, "<string>%s</string>", html.EscapeString(word))
+	}
+	array := "<array>" + arguments.String() + "</array>"
+	return entry{
+		file: filepath.Join(home, "Library/LaunchAgents", AppID+".plist"),
+		text: `<?xml version="1.0" encoding="UTF-8"?>
+<plist version="1.0"><dict>
+<key>Label</key><string>` + AppID + `</string>
+<key>ProgramArguments</key>` + array + `
+<key>ProcessType</key><string>Interactive</string>
+<key>RunAtLoad</key><true/>
+</dict></plist>
+`,
+		command: array,
+	}
+}

@@ -1,0 +1,62 @@
+package desktop
+
+import (
+	"errors"
+
+	"golang.org/x/sys/windows"
+	"golang.org/x/sys/windows/registry"
+)
+
+// The uninstaller removes these values, too.
+const (
+	runValue = "Tertulia"
+	runKey   = `Software\Microsoft\Windows\CurrentVersion\Run`
+	// The system's own settings switch a command off here: the first byte of its value is odd then.
+	approvedKey = `Software\Microsoft\Windows\CurrentVersion\Explorer\StartupApproved\Run`
+)
+
+// Autostarts reports whether the desktop runs command when the person logs in.
+func Autostarts(command []string) bool {
+	run, err := registry.OpenKey(registry.CURRENT_USER, runKey, registry.QUERY_VALUE)
+	if err != nil {
+		return false
+	}
+	defer run.Close()
+	line, _, err := run.GetStringValue(runValue)
+	return err == nil && line == windows.ComposeCommandLine(command) && !switchedOff()
+}
+
+func switchedOff() bool {
+	approved, err := registry.OpenKey(registry.CURRENT_USER, approvedKey, registry.QUERY_VALUE)
+	if err != nil {
+		return false
+	}
+	defer approved.Close()
+	state, _, err := approved.GetBinaryValue(runValue)
+	return err == nil && len(state) > 0 && state[0]&1 == 1
+}
+
+// SetAutostart has the desktop run command when the person logs in, or ends that. A person has one such command.
+func SetAutostart(command []string, on bool) error {
+	if err := errors.Join(deleteValue(runKey), deleteValue(approvedKey)); err != nil || !on {
+		return err
+	}
+	run, _, err := registry.CreateKey(registry.CURRENT_USER, runKey, registry.SET_VALUE)
+	if err != nil {
+		return err
+	}
+	defer run.Close()
+	return run.SetStringValue(runValue, windows.ComposeCommandLine(command))
+}
+
+func deleteValue(path string) error {
+	key, err := registry.OpenKey(registry.CURRENT_USER, path, registry.SET_VALUE)
+	if err == nil {
+		defer key.Close()
+		err = key.DeleteValue(runValue)
+	}
+	if errors.Is(err, registry.ErrNotExist) {
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,91 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// The pages are written here and not by cobra/doc. That reads help texts as Markdown, leaves out the names of
+// values, and names the home directory of the computer that it runs on.
+
+// ending is the end of the first page.
+const ending = `.SH FILES
+.TP
+.I ~/.local/share/tertulia
+The data of a user.
+.TP
+.I /var/lib/tertulia
+The data of the service. Commands that root runs mean this node.
+.TP
+.I /etc/tertulia.toml
+The settings of the service.
+.TP
+.IR /usr/share/doc/tertulia ", " /usr/share/doc/tertulia\-server
+All documents.
+.SH EXIT STATUS
+0 when the command did its work, 1 when it could not, 2 when it was called wrongly, and 130 when it was interrupted.
+`
+
+// writePages writes a page for cmd, and one for each command below it.
+func writePages(cmd *cobra.Command, version, date, dir string) error {
+	name := pageName(cmd)
+	var b strings.Builder
+	fmt.Fprintf(&b, ".TH %s 1 %s \"Tertulia %s\" \"Tertulia Manual\"\n.nh\n.ad l\n", strings.ToUpper(name), date, version)
+	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", roff(name), roff(cmd.Short))
+	fmt.Fprintf(&b, ".SH SYNOPSIS\n.B %s\n", roff(cmd.UseLine()))
+	fmt.Fprintf(&b, ".SH DESCRIPTION\n%s\n", roff(cmp.Or(cmd.Long, cmd.Short+".")))
+	if cmd.HasAvailableFlags() {
+		b.WriteString(".SH OPTIONS\n")
+		cmd.Flags().VisitAll(func(f *pflag.Flag) { b.WriteString(option(f)) })
+	}
+	if cmd.HasExample() {
+		fmt.Fprintf(&b, ".SH EXAMPLES\n%s\n", roff(cmd.Example))
+	}
+	if cmd.HasAvailableSubCommands() {
+		b.WriteString(".SH COMMANDS\n")
+	}
+	for _, sub := range cmd.Commands() {
+		if !sub.IsAvailableCommand() {
+			continue
+		}
+		fmt.Fprintf(&b, ".TP\n.BR %s (1)\n%s\n", roff(pageName(sub)), roff(sub.Short))
+		if err := writePages(sub, version, date, dir); err != nil {
+			return err
+		}
+	}
+	if cmd.HasParent() {
+		fmt.Fprintf(&b, ".SH SEE ALSO\n.BR %s (1)\n", roff(pageName(cmd.Parent())))
+	} else {
+		b.WriteString(ending)
+	}
+	return os.WriteFile(filepath.Join(dir, name+".1"), []byte(b.String()), 0o644)
+}
+
+func pageName(cmd *cobra.Command) string { return strings.ReplaceAll(cmd.CommandPath(), " ", "-") }
+
+func option(f *pflag.Flag) string {
+	if f.Hidden {
+		return ""
+	}
+	value, usage := pflag.UnquoteUsage(f)
+	switch {
+	case slices.Contains([]string{"", "false", "0", "0s", "[]"}, f.DefValue):
+	case f.Name == "data":
+		usage += " (default ~/.local/share/tertulia)"
+	default:
+		usage += " (default " + f.DefValue + ")"
+	}
+	return fmt.Sprintf(".TP\n\\fB%s\\fR \\fI%s\\fR\n%s\n", roff("--"+f.Name), value, roff(usage))
+}
+
+var escapes = strings.NewReplacer(`\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "~", `\(ti`, "\n.", "\n\\&.", "\n\n", "\n.PP\n")
+
+// roff returns text so that a page shows it as it is. Lines that begin with a space stay lines.
+func roff(text string) string { return escapes.Replace(text) }

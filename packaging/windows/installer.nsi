@@ -1,0 +1,124 @@
+; The installer for Windows. It installs for one person, so it needs no administrator.
+; packaging/windows/build defines VERSION, FILES, KILOBYTES, REMOVALS, ICON and OUTPUT.
+;
+;   tertulia-…-setup.exe /S [/D=FOLDER]    installs without a question
+;   uninstall.exe /S [/DELETEDATA]         removes the program, and the data only if asked to
+
+Target amd64-unicode
+ManifestDPIAware true
+RequestExecutionLevel user
+SetCompressor /SOLID lzma
+
+!include FileFunc.nsh
+!include LogicLib.nsh
+!include MUI2.nsh
+!include WinVer.nsh
+
+!define WINDOWS_KEY "Software\Microsoft\Windows\CurrentVersion"
+!define UNINSTALL_KEY "${WINDOWS_KEY}\Uninstall\Tertulia"
+!define LINK_KEY "Software\Classes\tertulia"
+!define DATA "$LOCALAPPDATA\tertulia"
+
+Name Tertulia
+OutFile "${OUTPUT}"
+BrandingText "Tertulia ${VERSION}"
+InstallDir "$LOCALAPPDATA\Programs\Tertulia"
+InstallDirRegKey HKCU "${UNINSTALL_KEY}" InstallLocation
+
+VIProductVersion "${VERSION}.0"
+VIAddVersionKey /LANG=0 ProductName Tertulia
+VIAddVersionKey /LANG=0 ProductVersion "${VERSION}"
+VIAddVersionKey /LANG=0 FileVersion "${VERSION}"
+VIAddVersionKey /LANG=0 FileDescription "Tertulia installer"
+VIAddVersionKey /LANG=0 LegalCopyright "The Tertulia authors, MIT licence"
+
+!define MUI_ICON "${ICON}"
+!define MUI_UNICON "${ICON}"
+!define MUI_FINISHPAGE_RUN "$INSTDIR\tertulia.exe"
+!insertmacro MUI_PAGE_DIRECTORY
+!insertmacro MUI_PAGE_INSTFILES
+!insertmacro MUI_PAGE_FINISH
+!insertmacro MUI_UNPAGE_CONFIRM
+!insertmacro MUI_UNPAGE_INSTFILES
+!insertmacro MUI_LANGUAGE English
+!insertmacro MUI_LANGUAGE PortugueseBR
+
+LangString TooOld ${LANG_ENGLISH} "Tertulia needs Windows 10 or later."
+LangString TooOld ${LANG_PORTUGUESEBR} "O Tertulia precisa do Windows 10 ou mais recente."
+LangString Running ${LANG_ENGLISH} "Tertulia is running. Right-click its icon beside the clock and choose Quit, then try again."
+LangString Running ${LANG_PORTUGUESEBR} "O Tertulia está aberto. Clique com o botão direito no ícone ao lado do relógio, escolha Sair e tente de novo."
+LangString AskData ${LANG_ENGLISH} "Also delete your conversations and your key from this computer?$\n$\nThis cannot be undone. If you keep them, they are there again when you install Tertulia.$\n$\n${DATA}"
+LangString AskData ${LANG_PORTUGUESEBR} "Apagar também suas conversas e sua chave deste computador?$\n$\nIsso não pode ser desfeito. Se você as mantiver, elas voltam quando instalar o Tertulia.$\n$\n${DATA}"
+
+; Windows lets nobody write to a program that runs. A silent run ends here with status 2 and has changed nothing.
+!macro AwaitEnd PROGRAM
+	${DoWhile} ${FileExists} "$INSTDIR\${PROGRAM}"
+		ClearErrors
+		FileOpen $0 "$INSTDIR\${PROGRAM}" a
+		${IfNot} ${Errors}
+			FileClose $0
+			${Break}
+		${EndIf}
+		${IfNot} ${Cmd} `MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "$(Running)" /SD IDCANCEL IDRETRY`
+			SetErrorLevel 2
+			Quit
+		${EndIf}
+	${Loop}
+!macroend
+
+Function .onInit
+	${IfNot} ${AtLeastWin10}
+		MessageBox MB_ICONSTOP "$(TooOld)" /SD IDOK
+		Abort
+	${EndIf}
+FunctionEnd
+
+Section
+	!insertmacro AwaitEnd tertulia.exe
+	!insertmacro AwaitEnd tertulia-headless.exe
+	SetOutPath "$INSTDIR"
+	File /r "${FILES}/*"
+	WriteUninstaller "$INSTDIR\uninstall.exe"
+	CreateShortcut "$SMPROGRAMS\Tertulia.lnk" "$INSTDIR\tertulia.exe"
+
+	; A link comes from a web page. Behind "--", no part of it can be a flag.
+	WriteRegStr HKCU "${LINK_KEY}" "" "URL:Tertulia invite"
+	WriteRegStr HKCU "${LINK_KEY}" "URL Protocol" ""
+	WriteRegStr HKCU "${LINK_KEY}\DefaultIcon" "" "$INSTDIR\tertulia.exe,0"
+	WriteRegStr HKCU "${LINK_KEY}\shell\open\command" "" '"$INSTDIR\tertulia.exe" -- "%1"'
+
+	WriteRegStr HKCU "${UNINSTALL_KEY}" DisplayName Tertulia
+	WriteRegStr HKCU "${UNINSTALL_KEY}" DisplayVersion "${VERSION}"
+	WriteRegStr HKCU "${UNINSTALL_KEY}" DisplayIcon "$INSTDIR\tertulia.exe,0"
+	WriteRegStr HKCU "${UNINSTALL_KEY}" Publisher "The Tertulia authors"
+	WriteRegStr HKCU "${UNINSTALL_KEY}" InstallLocation "$INSTDIR"
+	WriteRegStr HKCU "${UNINSTALL_KEY}" UninstallString '"$INSTDIR\uninstall.exe"'
+	WriteRegStr HKCU "${UNINSTALL_KEY}" QuietUninstallString '"$INSTDIR\uninstall.exe" /S'
+	WriteRegDWORD HKCU "${UNINSTALL_KEY}" EstimatedSize ${KILOBYTES}
+	WriteRegDWORD HKCU "${UNINSTALL_KEY}" NoModify 1
+	WriteRegDWORD HKCU "${UNINSTALL_KEY}" NoRepair 1
+SectionEnd
+
+Section Uninstall
+	!insertmacro AwaitEnd tertulia.exe
+	!insertmacro AwaitEnd tertulia-headless.exe
+	; People may have chosen a folder that has other files, so only ours go.
+	!include "${REMOVALS}"
+	Delete "$INSTDIR\uninstall.exe"
+	RMDir "$INSTDIR"
+	Delete "$SMPROGRAMS\Tertulia.lnk"
+	DeleteRegKey HKCU "${LINK_KEY}"
+	DeleteRegKey HKCU "${UNINSTALL_KEY}"
+	DeleteRegValue HKCU "${WINDOWS_KEY}\Run" Tertulia
+	DeleteRegValue HKCU "${WINDOWS_KEY}\Explorer\StartupApproved\Run" Tertulia
+
+	${If} ${FileExists} "${DATA}\*.*"
+		ClearErrors
+		${GetParameters} $0
+		${GetOptions} $0 /DELETEDATA $1
+		${IfNot} ${Errors}
+		${OrIf} ${Cmd} `MessageBox MB_YESNO|MB_ICONQUESTION|MB_DEFBUTTON2 "$(AskData)" /SD IDNO IDYES`
+			RMDir /r "${DATA}"
+		${EndIf}
+	${EndIf}
+SectionEnd
