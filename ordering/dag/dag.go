@@ -38,6 +38,11 @@ func (g *Graph) accept(p *parked) ([]Accepted, error) {
 		g.refused[err.Reason]++
 		return nil, err
 	}
+	return g.acceptReleased(accepted), nil
+}
+
+// acceptReleased appends the parked runs that were released, and those that have waited for the accepted ones.
+func (g *Graph) acceptReleased(accepted []Accepted) []Accepted {
 	for i := 0; ; {
 		for ; i < len(accepted); i++ {
 			g.releaseWaiting(accepted[i])
@@ -47,7 +52,7 @@ func (g *Graph) accept(p *parked) ([]Accepted, error) {
 			}
 		}
 		if len(g.released) == 0 {
-			return accepted, nil
+			return accepted
 		}
 		p := g.released[0]
 		g.released = g.released[1:]
@@ -64,6 +69,13 @@ func (g *Graph) accept(p *parked) ([]Accepted, error) {
 func (g *Graph) AcceptFinal(from ordering.DeviceKey, v ordering.Verified) ([]Accepted, error) {
 	g.unpark(v.Run().Last().Hash())
 	return g.accept(&parked{run: v, from: from, needed: true})
+}
+
+// AcceptNamed accepts the parked runs that lead to entries that the final order names, even if their
+// authors were removed (H6).
+func (g *Graph) AcceptNamed(refs []ordering.Ref) []Accepted {
+	g.markNeeded(refs)
+	return g.acceptReleased(nil)
 }
 
 // acceptOne accepts, parks or refuses one run.

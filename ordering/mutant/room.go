@@ -20,6 +20,9 @@ const (
 	VoteTwice Mutant = "vote-twice"
 )
 
+// ParkCut (H6): a replica keeps the entries of a removed member parked, though the cut of an epoch names them. U8.
+const ParkCut Mutant = "park-cut"
+
 // Mistakes in large rooms.
 const (
 	// NoSpreading (docs/protocol.md#large-rooms): the leader passes nothing on, though the others count

@@ -29,6 +29,11 @@ func (f *finality) closeEpoch(e *ordering.Epoch) bool {
 	if !f.isLamport() || e.Base != f.list.Epoch().N {
 		return true
 	}
+	if f.cfg.Mutant != mutant.ParkCut { // H6: the entries of a removed member may be parked
+		named := f.graph.AcceptNamed(e.Cut)
+		f.exchange.accepted(named, false)
+		f.add(named)
+	}
 	for _, r := range e.Cut {
 		if r.Seq > 0 && !f.graph.HoldsRef(r) {
 			f.exchange.seekTip(r.Origin, ordering.TipOf(r.Seq, r.Hash))

@@ -218,6 +218,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"pupil":         scripted("34_pupil", "H5"),
 	"twice-voted":   scripted("40_votes_twice", "P-1"),
 	"power-cut":     scripted("p11_power_cut", "P-3"),
+	"newcomer-cut":  scripted("h06_newcomer_in_the_cut", "U8"),
 	"crowd":         scripted("l01_crowd", "U10"),
 	"tail": func(l *Lab, m mutant.Mutant) *Failure {
 		w := l.quiet(m, 3)

@@ -149,7 +149,7 @@ var commands = map[string]func(s *script, args []string) error{
 	"sleep": each((*node).sleep), "wake": (*script).wake, "drain": each(func(n *node) { n.drain(func() {}) }), "nervous": (*script).nervous,
 	"full": each(func(n *node) { n.setDisk(true, true) }), "low": each(func(n *node) { n.setDisk(false, true) }), "free": each(func(n *node) { n.setDisk(false, false) }),
 	"image": (*script).image, "restore": (*script).restore, "wipe": (*script).wipe, "wall": (*script).wall,
-	"join": (*script).join, "switch": (*script).switchMode, "remove": (*script).remove, "readmit": (*script).readmit, "recover": (*script).recover, "poison": (*script).poison, "fork": (*script).fork, "twin": (*script).twin, "lie": (*script).lie, "backdate": (*script).backdate, "crowd": (*script).crowd,
+	"join": (*script).join, "invite": (*script).invite, "switch": (*script).switchMode, "remove": (*script).remove, "readmit": (*script).readmit, "recover": (*script).recover, "poison": (*script).poison, "fork": (*script).fork, "twin": (*script).twin, "lie": (*script).lie, "backdate": (*script).backdate, "crowd": (*script).crowd,
 	"appoint": decides(ordering.Appoint), "withdraw": decides(ordering.Withdraw), "expel": decides(ordering.Expel), "unlink": (*script).unlink,
 	"ask": restricts(ordering.Ask, "ask"), "class": restricts(ordering.Class, "class"), "claim": (*script).claim, "admit": (*script).admit,
 	"finals": (*script).finals, "status": (*script).status, "disk": (*script).disk, "frames": (*script).setFrames,

@@ -224,6 +224,19 @@ func (s *script) join(args []string) error {
 	return err
 }
 
+// invite has a member that is not the creator admit a node that was absent, and starts that: invite n2 n4.
+func (s *script) invite(args []string) error {
+	if len(args) != 2 {
+		return fmt.Errorf("want a member and a newcomer, not %q", args)
+	}
+	both, err := s.list(strings.Join(args, ","))
+	if err == nil {
+		both[0].admits(both[1])
+		both[1].start()
+	}
+	return err
+}
+
 // remove has the creator remove a member, which goes on running.
 func (s *script) remove(args []string) error {
 	n, err := s.one(args, 0)
