@@ -135,9 +135,10 @@ func TestDistServer(t *testing.T) {
 			remove(`apt-get purge -y tertulia-server`)
 
 			// rpm does not know what dpkg has installed, but it runs the package's scripts.
-			server.run(`rpm --force-debian --nodeps -i /srv/new.rpm; systemctl enable --now tertulia; rpm --force-debian --nodeps -U --replacepkgs /srv/new.rpm`)
+			manager := map[string]string{"bookworm": "rpm --force-debian", "trixie": "rpm"}[suite]
+			server.run(`$1 --nodeps -i /srv/new.rpm; systemctl enable --now tertulia; $1 --nodeps -U --replacepkgs /srv/new.rpm`, manager)
 			healthy()
-			remove(`rpm --force-debian -e tertulia-server`)
+			remove(manager + ` -e tertulia-server`)
 		})
 	}
 }

@@ -38,6 +38,7 @@ func TestDistWindows(t *testing.T) {
 	took := stopwatch(t)
 	windows(`"$1" /S`, setup)
 	took("installer, installed")
+	windows(`reg copy 'HKCU\Software\Classes\tertulia' 'HKCR\tertulia' /s /f`) // Windows shows it there by itself
 	w := newWindow(desktop, m, "")
 	run("start", invite) // a click on a link
 	w.appears()
