@@ -16,6 +16,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/app"
+	"fyne.io/systray"
 
 	"tertulia/chat"
 	"tertulia/cli"
@@ -36,7 +37,10 @@ import (
 // Elsewhere they are on the session bus.
 const native = runtime.GOOS == "windows" || runtime.GOOS == "darwin"
 
-const settingsFile = "settings.toml"
+const (
+	appName      = "Tertulia"
+	settingsFile = "settings.toml"
+)
 
 // addWindow gives the program its windows.
 func addWindow(b *cli.Build) {
@@ -175,7 +179,13 @@ func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, bus *des
 		runErr error
 		quit   sync.Once // a second Quit of the toolkit panics
 	)
+	if runtime.GOOS != "darwin" { // there, a click opens the menu
+		systray.SetOnTapped(func() { fyne.Do(win.Raise) })
+	}
 	a.Lifecycle().SetOnStarted(func() {
+		if native {
+			systray.SetTooltip(appName)
+		}
 		group.Go(func() {
 			runErr = win.Run(ctx)
 			quit.Do(func() { fyne.Do(a.Quit) })
@@ -244,5 +254,9 @@ func newApp() fyne.App {
 	if cache, err := os.UserCacheDir(); err == nil {
 		os.MkdirAll(cache, 0o700) //nolint:errcheck // the toolkit complains in its log and goes on
 	}
-	return app.NewWithID(desktop.AppID)
+	app.SetMetadata(fyne.AppMetadata{ID: desktop.AppID, Name: appName}) // the tray shows the name
+	a := app.NewWithID(desktop.AppID)
+	// At its end the toolkit saves preferences, which we do not use, through a queue that it closes at the same time. That can panic.
+	a.Lifecycle().(interface{ SetOnStoppedHookExecuted(func()) }).SetOnStoppedHookExecuted(nil)
+	return a
 }

@@ -113,7 +113,7 @@ func (p program) copyOf(ctx context.Context, dir string) (func(io.Writer) error,
 	if encrypted, err := storage.Encrypted(dir); err != nil {
 		return nil, err
 	} else if !encrypted {
-		return nil, chat.Errorf(chat.CodeNotFound, "There is no data in %s.", dir).WithHint("Name its directory with --data DIR.")
+		return nil, withService(ctx, chat.Errorf(chat.CodeNotFound, "There is no data in %s.", dir).WithHint("Name its directory with --data DIR."), dir)
 	}
 	access := datakey.Access{Keyring: p.build.Keyring}
 	place, err := datakey.Where(dir)

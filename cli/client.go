@@ -65,8 +65,11 @@ func (f *clientFlags) open(ctx context.Context) (*client.Client, error) {
 func awaitLocal(ctx context.Context, dir string) (*client.Client, error) {
 	for limit := time.Now().Add(startWait); ; {
 		c, err := client.Local(dir)
-		if chat.CodeOf(err) != chat.CodeUnreachable || !storage.InUse(dir) {
-			return c, withService(err, dir)
+		if chat.CodeOf(err) != chat.CodeUnreachable {
+			return c, err
+		}
+		if !storage.InUse(dir) {
+			return nil, withService(ctx, err, dir)
 		}
 		if time.Now().After(limit) {
 			return nil, chat.Errorf(chat.CodeUnreachable, "A program uses %s, but does not answer yet.", dir).

@@ -223,6 +223,10 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	defer cancel()
 	c, err := client.Local(dir)
 	if chat.CodeOf(err) == chat.CodeUnreachable {
+		if failure := serviceFailure(ctx, dir); failure != nil {
+			x.failed("node", failure)
+			return
+		}
 		x.well("node", "none runs here now, so ports, members and clock were not looked at")
 		return
 	}
@@ -276,7 +280,7 @@ func (x *examination) examinePeers(s *chat.Status) {
 	case len(s.Peers) == 0:
 		x.well("members", "nobody else is in a room of this node yet")
 	case len(reached) == 0:
-		x.wrong("members", fmt.Sprintf("None of %d other nodes can be reached.", away), "Look whether they run, and whether this computer is online.")
+		x.wrong("members", fmt.Sprintf("No other node can be reached. Away: %d.", away), "Look whether they run, and whether this computer is online.")
 	default:
 		x.well("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
 		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {

@@ -108,11 +108,14 @@ func (s service) packaged() bool {
 	return s.system && ofPackage == nil && own != nil
 }
 
-// withService improves the hint of an error that no node runs on dir, if the computer has a service.
-func withService(err error, dir string) error {
+// withService improves an error that dir has no node or no data, if the computer has a service.
+func withService(ctx context.Context, err error, dir string) error {
 	e, ok := errors.AsType[*chat.Error](err)
-	if _, none := os.Stat(systemd.StateDirectory); !ok || e.Code != chat.CodeUnreachable || errors.Is(none, os.ErrNotExist) {
+	if _, none := os.Stat(systemd.StateDirectory); !ok || errors.Is(none, os.ErrNotExist) {
 		return err
+	}
+	if failure := serviceFailure(ctx, dir); failure != nil {
+		return failure
 	}
 	switch {
 	case dir == systemd.StateDirectory:
@@ -121,6 +124,14 @@ func withService(err error, dir string) error {
 		return e.WithHint("To ask the service of this computer, run the command with sudo.")
 	}
 	return err
+}
+
+// serviceFailure returns an error if dir is that of the computer's service, and the last start of that has failed.
+func serviceFailure(ctx context.Context, dir string) error {
+	if dir != systemd.StateDirectory || !systemd.HasFailed(ctx) {
+		return nil
+	}
+	return chat.Errorf(chat.CodeUnreachable, "The service has failed.").WithHint("Its log says why: sudo journalctl -u tertulia -n 20")
 }
 
 func (s service) install(ctx context.Context) error {
@@ -165,10 +176,14 @@ func (s service) install(ctx context.Context) error {
 	if s.data != defaultData() {
 		where = " --data " + client.ShellWord(s.data)
 	}
-	fmt.Fprintf(s.out, "See how it is:     %s status%s\n", s.name, where)
-	fmt.Fprintf(s.out, "Invite others:     %s invite%s\n", s.name, where)
+	name := s.name
 	if s.system {
-		fmt.Fprintln(s.out, "Read its log:      journalctl -u tertulia")
+		name = "sudo " + name
+	}
+	fmt.Fprintf(s.out, "See how it is:     %s status%s\n", name, where)
+	fmt.Fprintf(s.out, "Invite others:     %s invite%s\n", name, where)
+	if s.system {
+		fmt.Fprintln(s.out, "Read its log:      sudo journalctl -u tertulia")
 		return nil
 	}
 	fmt.Fprintln(s.out, "Read its log:      journalctl --user -u tertulia")

@@ -46,8 +46,11 @@ func settleNode(flags *pflag.FlagSet, getenv func(string) (string, bool)) error 
 	}
 	for _, key := range slices.Sorted(maps.Keys(file)) {
 		if key == "config" || key == "help" || key == "version" || flags.Lookup(key) == nil {
-			return chat.Errorf(chat.CodeInvalid, "The file %s has a setting that does not exist.", name).
-				WithHint("Remove %q; the settings are the flags in: tertulia --help", key)
+			err := chat.Errorf(chat.CodeInvalid, "The file %s has a setting that does not exist.", name)
+			if near := similarFlags(flags, key); key != "" && flags.Lookup(key) == nil && len(near) > 0 {
+				return err.WithHint("Did you mean %q instead of %q?", nearest(key, near), key)
+			}
+			return err.WithHint("Remove %q; the settings are the flags in: tertulia --help", key)
 		}
 	}
 	return settle(flags, getenv, file)

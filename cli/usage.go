@@ -113,15 +113,20 @@ func noFlag(cmd *cobra.Command, unknown *pflag.NotExistError) error {
 		name = name[1:]
 	}
 	err := chat.Errorf(chat.CodeInvalid, "`%s` has no flag %s.", cmd.CommandPath(), name)
-	// Cobra suggests commands only, so each flag becomes a command here.
-	names := &cobra.Command{SuggestionsMinimumDistance: nearEnough}
-	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		names.AddCommand(&cobra.Command{Use: f.Name, Hidden: f.Hidden, Run: func(*cobra.Command, []string) {}})
-	})
-	if near := names.SuggestionsFor(unknown.GetSpecifiedName()); len(near) > 0 && unknown.GetSpecifiedShortnames() == "" {
+	if near := similarFlags(cmd.Flags(), unknown.GetSpecifiedName()); len(near) > 0 && unknown.GetSpecifiedShortnames() == "" {
 		return err.WithHint("Did you mean: --%s", nearest(unknown.GetSpecifiedName(), near))
 	}
 	return err.WithHint("See: %s --help", cmd.CommandPath())
+}
+
+// similarFlags returns the flags that name may stand for.
+func similarFlags(flags *pflag.FlagSet, name string) []string {
+	// Cobra suggests commands only, so each flag becomes a command here.
+	names := &cobra.Command{}
+	flags.VisitAll(func(f *pflag.Flag) {
+		names.AddCommand(&cobra.Command{Use: f.Name, Hidden: f.Hidden, Run: func(*cobra.Command, []string) {}})
+	})
+	return similar(names, name)
 }
 
 // valuesOf describes the values of a flag.

@@ -90,7 +90,7 @@ func (p program) roomToLeave(ctx context.Context, c *client.Client, ref string) 
 		return askRoom(ctx, p.in, p.err, meant)
 	}
 	return "", chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(meant), idsOf(meant)).
-		WithHint("Name the room by the beginning of its id.")
+		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
 }
 
 // roomsCalled returns the rooms that match ref. Archives, and rooms that could not be joined,

@@ -95,7 +95,7 @@ func (s *server) autostart() ([]string, error) {
 func (b Build) mayOpenWindow() error {
 	if b.OpenWindow == nil {
 		return chat.Errorf(chat.CodeLater, "This build has no window.").
-			WithHint("To run a node without one, add --headless. The window is in the package for desktops; from the source, `make run` opens it.")
+			WithHint("Talk through a node that runs with `tertulia chat`, or start one with --headless. The window is in the package for desktops.")
 	}
 	if runtime.GOOS == "windows" || runtime.GOOS == "darwin" || os.Getenv("DISPLAY") != "" {
 		return nil

@@ -38,17 +38,17 @@ func TestTheWindowStartsWithTheComputerInTheTray(t *testing.T) {
 	w.launch("--tray")
 	eventually(t, "the program runs", func() bool { return w.words() != nil })
 	bus.conn.RequestName(trayName, 0)
-	w.read("good night 0")
-	marked := bus.icon(t)
+	bus.told(t, "lobby", "Bruno: good night 0")
 	friend.say("Bruno", "good morning", 1)
 	bus.told(t, "lobby", "Bruno: good morning 0")
+	marked := bus.icon(t)
 	if out, err := w.start("--tray").CombinedOutput(); err != nil {
 		t.Errorf("a second start in the tray: %v: %s", err, out)
 	}
 	if w.visible() != "" {
 		t.Error("the window has opened")
 	}
-	bus.choose(t, label(t, "textOpen"))
+	must(t, bus.conn.Object(bus.item(t), "/StatusNotifierItem").Call("org.kde.StatusNotifierItem.Activate", 0, int32(0), int32(0)).Err) // a left click
 	w.appears()
 	w.read("good morning 0")
 	eventually(t, "the icon loses its dot", func() bool { return bus.icon(t) != marked })

@@ -107,7 +107,9 @@ func TestDistServer(t *testing.T) {
 
 			// It comes back after a stop, a kill, a restore by root, and a restart of the computer.
 			server.says("Start the service", `systemctl stop tertulia; [ "$(systemctl show -P Result tertulia)" = success ]; ! tertulia status`)
-			server.run(`systemctl start tertulia; systemctl kill --signal KILL --kill-whom main tertulia; sleep 1`)
+			server.says("The service has failed", `echo 'prot = 1' >>/etc/tertulia.toml; ! systemctl start tertulia; ! tertulia doctor`)
+			server.says(`Did you mean "port"`, `journalctl -u tertulia -n 20; sed -i '$d' /etc/tertulia.toml`)
+			server.run(`systemctl restart tertulia; systemctl kill --signal KILL --kill-whom main tertulia; sleep 1`)
 			healthy()
 			server.run(`echo secret >/srv/phrase; tertulia backup --passphrase-file /srv/phrase /srv/backup; systemctl stop tertulia
 				rm -r /var/lib/tertulia/*; tertulia restore --passphrase-file /srv/phrase /srv/backup; systemctl start tertulia`)

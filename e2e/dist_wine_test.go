@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"tertulia/chat"
 )
 
 // Wine has no unix sockets, and no UDP for programs in Go. So the node gets a port for its API, and listens on TCP only.
@@ -26,7 +28,9 @@ func TestDistWindows(t *testing.T) {
 	}
 	run := func(args ...string) *process {
 		words := slices.Concat(wine.words, []string{"wine64"}, args)
-		return start(t, nil, words[0], words[1:]...)
+		p := start(t, nil, words[0], words[1:]...)
+		t.Cleanup(func() { wine.try(`wineserver -k`) }) // first: what it has started holds its output open
+		return p
 	}
 	windows(`wineboot --init`)
 	user := filepath.Join(prefix, "drive_c/users/root/AppData")
@@ -43,8 +47,8 @@ func TestDistWindows(t *testing.T) {
 	run("start", invite) // a click on a link
 	w.appears()
 	w.introduce("Ana")
-	w.keys("Return")
-	eventually(t, "Ana is in", func() bool { return friend.connected() == 1 })
+	w.opens("the conversation", func() { w.keys("Return") })
+	eventually(t, "Ana is in", func() bool { r, _ := w.room("lobby"); return r.State == chat.Joined })
 	w.still()
 	w.tells(friend, "from the window")
 	took("installer, first message")
@@ -54,23 +58,24 @@ func TestDistWindows(t *testing.T) {
 	}
 	wine.run(`wineserver -k; wineserver -w`)
 
-	// The menu starts the program as a child of a process with this name.
+	// The menu starts the program as a child of Explorer.
 	windows(`"$1" /S`, setup)
-	shell{t: t}.run(`test -s "$1/Roaming/Microsoft/Windows/Start Menu/Programs/Tertulia.lnk"; cp "$2/drive_c/windows/system32/cmd.exe" "$2/drive_c/explorer.exe"`, user, prefix)
-	run(`C:\explorer.exe`, "/c", `C:\users\root\AppData\Local\Programs\Tertulia\tertulia.exe`)
+	shell{t: t}.run(`test -s "$1/Roaming/Microsoft/Windows/Start Menu/Programs/Tertulia.lnk"`, user)
+	run("explorer", "/desktop=root", `C:\users\root\AppData\Local\Programs\Tertulia\tertulia.exe`)
 	w.appears()
+	w.still()
 	w.tells(friend, "after an upgrade")
 	wine.run(`wineserver -k; wineserver -w`)
 
 	node := run(program+"/tertulia-headless.exe", "--headless", "--json")
 	node.expect("ready", 1, event("ready"))
-	chat := run(program+"/tertulia-headless.exe", "chat", "--json", "--username", "Ana")
-	chat.expect("attached", 1, event("attached"))
-	fmt.Fprintln(chat.stdin, "olá from the terminal")
+	terminal := run(program+"/tertulia-headless.exe", "chat", "--json", "--username", "Ana")
+	terminal.expect("attached", 1, event("attached"))
+	fmt.Fprintln(terminal.stdin, "olá from the terminal")
 	friend.settles("lobby", "olá from the terminal")
 	file := randomFile(t, 3<<20)
-	id := friend.attach("Bruno").sendFile(file, "a film", chat)
-	fmt.Fprintf(chat.stdin, `{"get":%q,"to":"C:\\film"}`+"\n", id)
+	id := friend.attach("Bruno").sendFile(file, "a film", terminal)
+	fmt.Fprintf(terminal.stdin, `{"get":%q,"to":"C:\\film"}`+"\n", id)
 	eventually(t, "the file", func() bool { _, err := os.Stat(prefix + "/drive_c/film"); return err == nil })
 	sameBytes(t, file, prefix+"/drive_c/film")
 	wine.run(`wineserver -k; wineserver -w`)

@@ -61,7 +61,7 @@ func cannotListen(refused *p2p.ListenError, cfg *p2p.Config) error {
 	switch {
 	case refused.Own && errors.Is(refused, syscall.EADDRINUSE):
 		e.Message = "Port " + strconv.Itoa(cfg.Port) + " is taken by another program."
-		e.Hint = "Name another with --port, or none: the node finds a free one."
+		e.Hint = "Name another with --port or in the settings, or none: the node finds a free one."
 	case len(cfg.Listen) == 0:
 		e.Message = "The node cannot listen on port " + strconv.Itoa(cfg.Port) + "."
 		e.Hint = "Another program may have it. Name another with --port, or none: the node finds a free one."

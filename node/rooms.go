@@ -109,7 +109,7 @@ func findAmong(rooms []*room, ref string) (*room, error) {
 		ids[i] = r.id.String()[:12]
 	}
 	return nil, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(found), strings.Join(ids, ", ")).
-		WithHint("Name the room by the beginning of its id.")
+		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
 }
 
 // Room returns a room by name, id or unique prefix of 6 or more characters.

@@ -121,6 +121,10 @@ func (l *loop) attend(ctx context.Context) {
 			l.listen(ctx, r, n, !known || !synced || !n.synced)
 		}
 		quiet := l.watched(r.ID) || alertOf(r.Settings.Notify, *l.alert.Load()) == AlertNone
+		if first && !l.seen.Load() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !own(r.Last) && !r.Last.Blocked &&
+			alertOf(r.Settings.Notify, *l.alert.Load()) == AlertAll {
+			n.count, n.newest = r.Unread, r.Last // the program has started in the tray, so nobody sees the list
+		}
 		if note, ok := n.begun(r, quiet || first); ok {
 			l.attention.notify(note)
 		}

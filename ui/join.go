@@ -24,21 +24,40 @@ const nearbyEvery = 3 * time.Second
 // never joins by itself.
 func (w *Window) OpenInvite(link string) {
 	if w.main.Visible() {
-		w.dialogs.askJoin(link)
+		w.offerInvite(link)
 		return
 	}
 	w.invited = link
 	w.onboarding.invite.setText(link)
+	if w.onboarding.starting.Visible() {
+		w.onboarding.focus()
+	}
+}
+
+// offerInvite asks whether to join, in place of an earlier such question. An invite to a room that the person is in opens that.
+func (w *Window) offerInvite(link string) {
+	if w.offered != nil {
+		w.offered.hide()
+	}
+	if to, err := invite.Parse(link, w.loop.now()); err == nil {
+		id := to.Room.String()
+		if slices.ContainsFunc(w.shown.view.Rooms, func(r chat.Room) bool { return r.ID == id && r.State == chat.Joined }) {
+			w.openRoom(id)
+			return
+		}
+	}
+	w.offered = w.dialogs.askJoin(link)
 }
 
 // askJoin asks for an invite, which may be filled in already, and offers the
 // rooms nearby.
-func (d *dialogs) askJoin(link string) {
+func (d *dialogs) askJoin(link string) *sheet {
 	var s *sheet
 	field := newInviteField(d.loop.now)
 	field.setText(link)
 	near := newNearbyList(3)
 	about := paragraph(tr(textNoneNearby), theme.SizeNameCaptionText, colorMuted, false)
+	about.Hidden = link != ""
 	join := func(link string) {
 		if s.act.Disabled() && link == field.link {
 			return
@@ -59,7 +78,7 @@ func (d *dialogs) askJoin(link string) {
 	field.remark.OnSize = s.fit
 	stop := d.watchNearby(func(rooms []chat.Nearby) {
 		if near.set(rooms) {
-			about.Hidden = len(rooms) > 0
+			about.Hidden = len(rooms) > 0 || link != ""
 			s.fit()
 		}
 	})
@@ -69,6 +88,7 @@ func (d *dialogs) askJoin(link string) {
 		s.first = s.act
 	}
 	s.show()
+	return s
 }
 
 // watchNearby tells show of the rooms on the same network that this node is not

@@ -156,7 +156,16 @@ func (o *onboarding) work(busy bool) {
 	o.allow()
 }
 
-func (o *onboarding) allow() { enable(o.join, !o.busy && o.invite.link != "") }
+// allow lets an invite that is filled in be used, and gives its button the colour.
+func (o *onboarding) allow() {
+	o.create.Importance, o.join.Importance = widget.HighImportance, widget.MediumImportance
+	if o.invite.link != "" {
+		o.create.Importance, o.join.Importance = o.join.Importance, o.create.Importance
+	}
+	enable(o.join, !o.busy && o.invite.link != "")
+	o.create.Refresh()
+	o.join.Refresh()
+}
 
 func (o *onboarding) submitInvite() {
 	if !o.busy {
@@ -229,7 +238,7 @@ func (w *Window) welcome(choosing bool) {
 	}
 	if link := w.invited; link != "" && w.main.Visible() {
 		w.invited = ""
-		w.dialogs.askJoin(link)
+		w.offerInvite(link)
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 	"rsc.io/qr"
 
 	"tertulia/chat"
+	"tertulia/node/invite"
 )
 
 // inRooms is a window that shows the rooms of furnish.
@@ -720,5 +721,24 @@ func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 	rename("Morning circle")
 	if s.win.notice.root.Visible() {
 		t.Error("it is asked again")
+	}
+}
+
+func TestALinkAsksOnceAndOpensARoomThatOneIsIn(t *testing.T) {
+	n := newFakeNode()
+	twoRooms(n)
+	link := someInvite(time.Time{})
+	s := newStage(t, n)
+	s.until("the room", func() bool { return s.win.shown.room == "a" })
+	s.win.OpenInvite(link)
+	s.win.OpenInvite(link)
+	if sheets := len(s.win.win.Canvas().Overlays().List()); sheets != 1 {
+		t.Fatalf("%d sheets ask", sheets)
+	}
+	to, _ := invite.Parse(link, time.Now())
+	s.win.shown.view.Rooms = append(slices.Clone(s.win.shown.view.Rooms), chat.Room{ID: to.Room.String(), State: chat.Joined})
+	s.win.OpenInvite(link)
+	if s.sheetOpen() {
+		t.Error("a member is asked to join")
 	}
 }

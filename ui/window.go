@@ -56,6 +56,7 @@ type Window struct {
 	onFound func([]chat.Message)
 	nearby  func()         // stops the look for rooms nearby while the first one is chosen; nil when there is none
 	invited string         // an invite from outside that waits for the window to be ready
+	offered *sheet         // that asks about the last such invite
 	hits    []chat.Message // that the finder shows
 
 	lastEmoji []string // the last used first
@@ -80,7 +81,7 @@ func New(app fyne.App, config Config) (*Window, error) {
 	w.win.SetPadded(false)
 	w.win.SetMaster()
 	w.win.SetCloseIntercept(w.close)
-	size := fyne.NewSize(1100, 760)
+	size := fyne.NewSize(1100, 680) // fits a laptop with 768 lines
 	if config.State.Width > 0 {
 		size = fyne.NewSize(config.State.Width, config.State.Height)
 	}

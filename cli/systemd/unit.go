@@ -1,7 +1,9 @@
 package systemd
 
 import (
+	"context"
 	_ "embed"
+	"os/exec"
 	"strings"
 	"text/template"
 )
@@ -28,6 +30,12 @@ const (
 	// PassphraseCopy is what Command calls the passphrase's file.
 	PassphraseCopy = "${CREDENTIALS_DIRECTORY}/passphrase"
 )
+
+// HasFailed reports whether the last run of the unit for the machine has ended with an error.
+func HasFailed(ctx context.Context) bool {
+	result, err := exec.CommandContext(ctx, "systemctl", "show", "--property=Result", "--value", Name).Output()
+	return err == nil && strings.TrimSpace(string(result)) != "success"
+}
 
 // Packaged returns a unit of the package for servers: the one for the machine, or the one for any user.
 func Packaged(system bool) Unit {
