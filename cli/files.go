@@ -52,7 +52,7 @@ func whyUnread(err error) string {
 	case errors.Is(err, fs.ErrNotExist):
 		return "There is no such file."
 	case errors.Is(err, fs.ErrPermission):
-		return "The user " + systemUsername() + " may not read it. Change its owner, group or permissions."
+		return fmt.Sprintf("The user %q may not read it. Change its owner, group or permissions.", systemUsername())
 	}
 	return "Look at the disk: " + err.Error()
 }

@@ -105,7 +105,8 @@ func (p program) setPassphrase(ctx context.Context, dir string, remove bool) err
 	}
 	fmt.Fprintln(p.out, "The data opens with the new passphrase now. If you forget it, the data is lost.\n"+
 		"An older copy of key.json still opens the data with what it needed then.\n"+
-		"A node that starts without a window or a terminal now needs --passphrase-file FILE.")
+		"A node that starts without a window or a terminal now needs --passphrase-file FILE.\n"+
+		"If it has such a file already, write the new passphrase into it: with the old one it will not start again.")
 	return nil
 }
 

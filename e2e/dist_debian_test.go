@@ -107,12 +107,13 @@ func TestDistServer(t *testing.T) {
 
 			// It comes back after a stop, a kill, a restore by root, and a restart of the computer.
 			server.says("Start the service", `systemctl stop tertulia; [ "$(systemctl show -P Result tertulia)" = success ]; ! tertulia status`)
-			server.says("The service has failed", `echo 'prot = 1' >>/etc/tertulia.toml; ! systemctl start tertulia; ! tertulia doctor`)
+			server.says("The service has failed", `echo 'prot = 1' >>/etc/tertulia.toml; systemctl start tertulia || true; ! tertulia doctor`)
 			server.says(`Did you mean "port"`, `journalctl -u tertulia -n 20; sed -i '$d' /etc/tertulia.toml`)
 			server.run(`systemctl restart tertulia; systemctl kill --signal KILL --kill-whom main tertulia; sleep 1`)
 			healthy()
 			server.run(`echo secret >/srv/phrase; tertulia backup --passphrase-file /srv/phrase /srv/backup; systemctl stop tertulia
 				rm -r /var/lib/tertulia/*; tertulia restore --passphrase-file /srv/phrase /srv/backup; systemctl start tertulia`)
+			server.run(`apt-get remove -y tertulia-server; if systemctl is-active tertulia; then exit 1; fi; apt-get install -y /srv/new.deb; systemctl is-active tertulia`)
 			halt()
 			server, network, _ := boot(t, dir)
 			healthy()
@@ -131,7 +132,7 @@ func TestDistServer(t *testing.T) {
 				t.Helper()
 				const byHand = "rm -r /var/lib/tertulia && sudo userdel tertulia"
 				server.says(byHand, script)
-				server.run(`! systemctl is-active tertulia; test -s /var/lib/tertulia/tertulia.db; ` + strings.ReplaceAll(byHand, "sudo ", ""))
+				server.run(`if systemctl is-active tertulia; then exit 1; fi; test -s /var/lib/tertulia/tertulia.db; ` + strings.ReplaceAll(byHand, "sudo ", ""))
 				server.hasNothingLeft()
 			}
 			remove(`apt-get purge -y tertulia-server`)

@@ -20,7 +20,7 @@ import (
 
 const (
 	installPatience = 10 * time.Minute
-	keptForDist     = "../.cache/dist-test" // what is slow to make, from run to run
+	keptForDist     = "../.cache/dist-test" // bare roots, kept from run to run
 )
 
 var debians = []string{"bookworm", "trixie"} // 12 and 13

@@ -127,7 +127,7 @@ func TestRecordThisVersion(t *testing.T) {
 	ana, bob := newKeptMember(t, "ana"), newKeptMember(t, "bob")
 	both := []*member{bob, ana}
 	folder := filepath.Join(versions, ana.version())
-	must(t, os.Mkdir(folder, 0o755)) // what was released is never recorded again
+	must(t, os.Mkdir(folder, 0o755)) // a released version is never recorded again
 	meet(both, []string{"--ordering", "leader"})
 	bob.command("rooms", "create", "Café", "--ordering", "lamport")
 	ana.command("rooms", "join", strings.TrimSpace(bob.command("invite", "--room", "Café")))

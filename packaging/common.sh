@@ -39,13 +39,13 @@ tool() {
 build_headless() {
 	echo "Building the headless program for $1 on $2"
 	CGO_ENABLED=0 GOOS=$1 GOARCH=${2%v7} go build -tags nogui -ldflags "$LDFLAGS" -o "$3" .
-	list_parts "$3" "tertulia-headless-$VERSION-${1/darwin/macos}-$2"
 }
 
 # list_parts PROGRAM NAME writes the bill of materials of a program. It ends up in the archive of all of them.
 list_parts() {
 	mkdir -p "$SBOM"
-	tool cyclonedx-gomod bin -json -std -noserial -notimestamp -version "v$VERSION" -output "$SBOM/$2.cdx.json" "$1"
+	tool cyclonedx-gomod bin -json -std -licenses -noserial -notimestamp -version "v$VERSION" -output "$SBOM/$2.cdx.json" "$1" 2>"$WORK/sbom.log" ||
+		fail "$(cat "$WORK/sbom.log")"
 }
 
 # add_documents DIR PROGRAM... puts the texts that go with these programs into DIR.

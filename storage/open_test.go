@@ -379,3 +379,9 @@ func TestAddressesOfEarlierTimesStayBehindTheNewest(t *testing.T) {
 		t.Errorf("kept %v", got)
 	}
 }
+
+func TestAPathWithADriveGetsNoSlashBeforeIt(t *testing.T) {
+	if uri := (database{path: "C:/Users/Ana #1/tertulia.db"}).uri(nil); uri != "file:C:/Users/Ana%20%231/tertulia.db" {
+		t.Error(uri)
+	}
+}

@@ -135,6 +135,7 @@ type Settings struct {
 	Accent      Accent   `toml:"accent"`
 	Alert       Alert    `toml:"notify"`
 	CloseToTray bool     `toml:"close_to_tray"`
+	ToldOfTray  bool     `toml:"told_of_tray,omitempty"` // the person knows that closing does not end the program
 }
 
 // DefaultSettings are those of who chose nothing.

@@ -98,4 +98,8 @@ func (w *Window) close() {
 	w.hidden = true
 	w.look() // first: hiding takes a while
 	w.win.Hide()
+	if !w.settings.ToldOfTray && w.config.Notify != nil {
+		w.config.Notify(Notification{Title: tr(textTrayRuns), Text: tr(textTrayRunsAbout), Open: tr(textOpen)})
+		w.choose(func(s *Settings) { s.ToldOfTray = true })
+	}
 }

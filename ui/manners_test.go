@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -401,7 +402,7 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 	if s.win.composer.PlaceHolder != "Write a message…" {
 		t.Errorf("back in English the composer says %q", s.win.composer.PlaceHolder)
 	}
-	want := Settings{LanguageEnglish, LookDark, TextLargest, AccentTeal, AlertMentions, true}
+	want := Settings{LanguageEnglish, LookDark, TextLargest, AccentTeal, AlertMentions, true, false}
 	if d.settings != want {
 		t.Errorf("kept %+v, want %+v", d.settings, want)
 	}
@@ -497,9 +498,20 @@ func TestClosingGoesToTheTrayOnlyWhereThereIsOne(t *testing.T) {
 	config := d.config()
 	tray := true
 	config.HasTray = func() bool { return tray }
+	var told atomic.Int32
+	config.Notify = func(note Notification) {
+		if note.Title == textTrayRuns {
+			told.Add(1)
+		}
+	}
 	s := newStageWith(t, n, config)
 	s.until("the room", func() bool { return s.win.shown.room == "a" })
 	s.win.close()
+	s.win.Raise()
+	s.win.close()
+	if told.Load() != 1 {
+		t.Errorf("the person was told %d times that it keeps running", told.Load())
+	}
 	if !s.win.hidden || s.win.loop.seen.Load() {
 		t.Errorf("hidden %t, looked at %t", s.win.hidden, s.win.loop.seen.Load())
 	}
@@ -560,10 +572,10 @@ func TestSheetsOfTheProgram(t *testing.T) {
 		size fyne.Size
 		tray bool
 	}{
-		{"en-light", Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true}, fyne.NewSize(1100, 760), true},
-		{"pt-dark", Settings{LanguagePortuguese, LookDark, TextNormal, AccentViolet, AlertMentions, true}, fyne.NewSize(1100, 760), false},
-		{"pt-light-large", Settings{LanguagePortuguese, LookLight, TextLargest, AccentRose, AlertMentions, true}, fyne.NewSize(1100, 760), true},
-		{"en-dark-narrow", Settings{LanguageEnglish, LookDark, TextNormal, AccentAmber, AlertAll, false}, fyne.NewSize(460, 600), true},
+		{"en-light", Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false}, fyne.NewSize(1100, 760), true},
+		{"pt-dark", Settings{LanguagePortuguese, LookDark, TextNormal, AccentViolet, AlertMentions, true, false}, fyne.NewSize(1100, 760), false},
+		{"pt-light-large", Settings{LanguagePortuguese, LookLight, TextLargest, AccentRose, AlertMentions, true, false}, fyne.NewSize(1100, 760), true},
+		{"en-dark-narrow", Settings{LanguageEnglish, LookDark, TextNormal, AccentAmber, AlertAll, false, false}, fyne.NewSize(460, 600), true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := newFakeNode()

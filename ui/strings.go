@@ -456,6 +456,8 @@ const (
 	textTrayKeep         = "Keep running"
 	textTrayQuit         = "Quit"
 	textTrayMissing      = "Tertulia quits."
+	textTrayRuns         = "Tertulia keeps running"
+	textTrayRunsAbout    = "Messages still arrive. To quit, right-click its icon in the tray."
 	textAutostart        = "When I log in"
 	textAutostartTray    = "Start in the tray"
 	textAutostartOpen    = "Start Tertulia"

@@ -45,8 +45,8 @@ VIAddVersionKey /LANG=0 LegalCopyright "The Tertulia authors, MIT licence"
 
 LangString TooOld ${LANG_ENGLISH} "Tertulia needs Windows 10 or later."
 LangString TooOld ${LANG_PORTUGUESEBR} "O Tertulia precisa do Windows 10 ou mais recente."
-LangString Running ${LANG_ENGLISH} "Tertulia is running. Right-click its icon beside the clock and choose Quit, then try again."
-LangString Running ${LANG_PORTUGUESEBR} "O Tertulia está aberto. Clique com o botão direito no ícone ao lado do relógio, escolha Sair e tente de novo."
+LangString Running ${LANG_ENGLISH} "Tertulia is running. Open its window and press Ctrl+Q to quit it, then try again."
+LangString Running ${LANG_PORTUGUESEBR} "O Tertulia está aberto. Abra a janela dele, saia com Ctrl+Q e tente de novo."
 LangString AskData ${LANG_ENGLISH} "Also delete your conversations and your key from this computer?$\n$\nThis cannot be undone. If you keep them, they are there again when you install Tertulia.$\n$\n${DATA}"
 LangString AskData ${LANG_PORTUGUESEBR} "Apagar também suas conversas e sua chave deste computador?$\n$\nIsso não pode ser desfeito. Se você as mantiver, elas voltam quando instalar o Tertulia.$\n$\n${DATA}"
 
@@ -107,6 +107,8 @@ Section Uninstall
 	Delete "$INSTDIR\uninstall.exe"
 	RMDir "$INSTDIR"
 	Delete "$SMPROGRAMS\Tertulia.lnk"
+	RMDir /r "$APPDATA\fyne\io.tertulia.Tertulia" ; the toolkit makes these two
+	RMDir /r "$LOCALAPPDATA\fyne\io.tertulia.Tertulia"
 	DeleteRegKey HKCU "${LINK_KEY}"
 	DeleteRegKey HKCU "${UNINSTALL_KEY}"
 	DeleteRegValue HKCU "${WINDOWS_KEY}\Run" Tertulia
