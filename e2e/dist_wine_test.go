@@ -95,5 +95,5 @@ func TestDistWindows(t *testing.T) {
 	}
 
 	shell{t: t}.run(`unzip -q "$1" -d "$2/drive_c"`, archive, prefix)
-	wine.says(friend.version(), `wine64 "$1"/tertulia-headless.exe version | cat`, prefix+"/drive_c/"+strings.TrimSuffix(filepath.Base(archive), ".zip"))
+	wine.says(friend.version(), `wine64 "$1"/tertulia-headless.exe version | cat; wineserver -w`, prefix+"/drive_c/"+strings.TrimSuffix(filepath.Base(archive), ".zip"))
 }
