@@ -14,6 +14,9 @@ type View struct {
 
 	Portraits []Portrait // without those of namesakes
 	Blocked   []Person   // by name
+
+	// Warnings are those of Status that say why messages do not arrive or do not become final.
+	Warnings []Warning
 }
 
 // Status is what `tertulia status` shows.

@@ -14,6 +14,8 @@ type Warning struct {
 	Bytes   uint64   // WarnDiskLow: that are free
 	Index   uint64   // WarnOrder: the first position at which the orders differ
 	Time    time.Duration
+	Port    int // WarnFirewall: of the first of Members
+	OwnPort int // WarnFirewall: of this node
 }
 
 // WarningKind says what a Warning is about. docs/reference.md tells what to do.

@@ -257,6 +257,7 @@ func View(v chat.View) *pb.ViewResponse {
 		Online:    int64(v.Online),
 		Healthy:   v.Healthy,
 		Blocked:   each(v.Blocked, person),
+		Warnings:  each(v.Warnings, warning),
 	}
 }
 
@@ -272,6 +273,7 @@ func ChatView(v *pb.ViewResponse) chat.View {
 		Online:    int(v.GetOnline()),
 		Healthy:   v.GetHealthy(),
 		Blocked:   each(v.GetBlocked(), chatPerson),
+		Warnings:  each(v.GetWarnings(), chatWarning),
 	}
 }
 
@@ -330,7 +332,7 @@ func ChatStatus(s *pb.StatusResponse) chat.Status {
 func warning(w chat.Warning) *pb.Warning {
 	return &pb.Warning{
 		Kind: string(w.Kind), Room: w.Room, RoomId: w.RoomID, Members: w.Members, Bytes: w.Bytes, Index: w.Index, TimeMs: w.Time.Milliseconds(),
-		Enough: int64(w.Enough), Creator: w.Creator,
+		Enough: int64(w.Enough), Creator: w.Creator, Port: int64(w.Port), OwnPort: int64(w.OwnPort),
 	}
 }
 
@@ -338,7 +340,7 @@ func chatWarning(w *pb.Warning) chat.Warning {
 	return chat.Warning{
 		Kind: chat.WarningKind(w.GetKind()), Room: w.GetRoom(), RoomID: w.GetRoomId(), Members: w.GetMembers(), Bytes: w.GetBytes(),
 		Index: w.GetIndex(), Time: time.Duration(w.GetTimeMs()) * time.Millisecond,
-		Enough: int(w.GetEnough()), Creator: w.GetCreator(),
+		Enough: int(w.GetEnough()), Creator: w.GetCreator(), Port: int(w.GetPort()), OwnPort: int(w.GetOwnPort()),
 	}
 }
 

@@ -8946,7 +8946,7 @@ func (x *StatusResponse) GetWarnings() []*Warning {
 // Warning is something that an administrator should know.
 type Warning struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// order, disk, disk-low, majority, fork, behind, clock, unreachable, older, newer.
+	// One of the kinds that docs/reference.md lists, such as disk, majority or no-network.
 	Kind    string   `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	Room    string   `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
 	RoomId  string   `protobuf:"bytes,3,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
@@ -8957,7 +8957,10 @@ type Warning struct {
 	// With majority: how many of the members have to return; 0 means all.
 	Enough int64 `protobuf:"varint,8,opt,name=enough,proto3" json:"enough,omitempty"`
 	// With majority: this node made the room, and can go on without them.
-	Creator       bool `protobuf:"varint,9,opt,name=creator,proto3" json:"creator,omitempty"`
+	Creator bool `protobuf:"varint,9,opt,name=creator,proto3" json:"creator,omitempty"`
+	// With firewall: the port of the first of the members, and the port of this node. 0 means unknown.
+	Port          int64 `protobuf:"varint,10,opt,name=port,proto3" json:"port,omitempty"`
+	OwnPort       int64 `protobuf:"varint,11,opt,name=own_port,json=ownPort,proto3" json:"own_port,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9055,6 +9058,20 @@ func (x *Warning) GetCreator() bool {
 	return false
 }
 
+func (x *Warning) GetPort() int64 {
+	if x != nil {
+		return x.Port
+	}
+	return 0
+}
+
+func (x *Warning) GetOwnPort() int64 {
+	if x != nil {
+		return x.OwnPort
+	}
+	return 0
+}
+
 type ViewRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -9104,8 +9121,10 @@ type ViewResponse struct {
 	// The disk takes writes.
 	Healthy bool `protobuf:"varint,7,opt,name=healthy,proto3" json:"healthy,omitempty"`
 	// Without those of namesakes.
-	Portraits     []*PortraitInfo `protobuf:"bytes,8,rep,name=portraits,proto3" json:"portraits,omitempty"`
-	Blocked       []*Person       `protobuf:"bytes,9,rep,name=blocked,proto3" json:"blocked,omitempty"`
+	Portraits []*PortraitInfo `protobuf:"bytes,8,rep,name=portraits,proto3" json:"portraits,omitempty"`
+	Blocked   []*Person       `protobuf:"bytes,9,rep,name=blocked,proto3" json:"blocked,omitempty"`
+	// The warnings that say why messages do not arrive or do not become final.
+	Warnings      []*Warning `protobuf:"bytes,10,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9199,6 +9218,13 @@ func (x *ViewResponse) GetPortraits() []*PortraitInfo {
 func (x *ViewResponse) GetBlocked() []*Person {
 	if x != nil {
 		return x.Blocked
+	}
+	return nil
+}
+
+func (x *ViewResponse) GetWarnings() []*Warning {
+	if x != nil {
+		return x.Warnings
 	}
 	return nil
 }
@@ -11186,7 +11212,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bwarnings\x18\r \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xdb\x01\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x8a\x02\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -11196,8 +11222,11 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05index\x18\x06 \x01(\x04R\x05index\x12\x17\n" +
 	"\atime_ms\x18\a \x01(\x03R\x06timeMs\x12\x16\n" +
 	"\x06enough\x18\b \x01(\x03R\x06enough\x12\x18\n" +
-	"\acreator\x18\t \x01(\bR\acreator\"\r\n" +
-	"\vViewRequest\"\xcc\x02\n" +
+	"\acreator\x18\t \x01(\bR\acreator\x12\x12\n" +
+	"\x04port\x18\n" +
+	" \x01(\x03R\x04port\x12\x19\n" +
+	"\bown_port\x18\v \x01(\x03R\aownPort\"\r\n" +
+	"\vViewRequest\"\xfe\x02\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x1a\n" +
@@ -11207,7 +11236,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06online\x18\x06 \x01(\x03R\x06online\x12\x18\n" +
 	"\ahealthy\x18\a \x01(\bR\ahealthy\x127\n" +
 	"\tportraits\x18\b \x03(\v2\x19.tertulia.v1.PortraitInfoR\tportraits\x12-\n" +
-	"\ablocked\x18\t \x03(\v2\x13.tertulia.v1.PersonR\ablocked\"\x10\n" +
+	"\ablocked\x18\t \x03(\v2\x13.tertulia.v1.PersonR\ablocked\x120\n" +
+	"\bwarnings\x18\n" +
+	" \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\"\x10\n" +
 	"\x0eChangesRequest\"\xb0\x01\n" +
 	"\x0fChangesResponse\x12\x10\n" +
 	"\x03all\x18\x01 \x01(\bR\x03all\x12\x12\n" +
@@ -11639,153 +11670,154 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	37,  // 69: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
 	162, // 70: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
 	30,  // 71: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	176, // 72: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	1,   // 73: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 74: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	1,   // 75: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	28,  // 76: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	26,  // 77: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	41,  // 78: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	43,  // 79: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	45,  // 80: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	3,   // 81: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	5,   // 82: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	7,   // 83: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	21,  // 84: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	49,  // 85: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	53,  // 86: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	55,  // 87: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	57,  // 88: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	59,  // 89: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	62,  // 90: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	80,  // 91: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	92,  // 92: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	82,  // 93: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	90,  // 94: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	84,  // 95: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	86,  // 96: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	88,  // 97: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	94,  // 98: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	96,  // 99: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	98,  // 100: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	100, // 101: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	102, // 102: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	9,   // 103: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	11,  // 104: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	17,  // 105: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	19,  // 106: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	104, // 107: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	106, // 108: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	108, // 109: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	110, // 110: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	112, // 111: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	114, // 112: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	116, // 113: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	118, // 114: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	120, // 115: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	123, // 116: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	125, // 117: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	128, // 118: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	130, // 119: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	132, // 120: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	134, // 121: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	137, // 122: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	139, // 123: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	141, // 124: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	143, // 125: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	146, // 126: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	148, // 127: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	150, // 128: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	152, // 129: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	154, // 130: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	156, // 131: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	158, // 132: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	160, // 133: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	163, // 134: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	69,  // 135: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	65,  // 136: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	67,  // 137: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	71,  // 138: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	73,  // 139: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	75,  // 140: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	78,  // 141: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	171, // 142: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	165, // 143: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	167, // 144: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	169, // 145: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	42,  // 146: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	44,  // 147: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	46,  // 148: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	4,   // 149: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	6,   // 150: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	8,   // 151: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	22,  // 152: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	52,  // 153: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	54,  // 154: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	56,  // 155: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	58,  // 156: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	61,  // 157: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	63,  // 158: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	81,  // 159: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	93,  // 160: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	83,  // 161: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	91,  // 162: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	85,  // 163: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	87,  // 164: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	89,  // 165: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	95,  // 166: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	97,  // 167: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	99,  // 168: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	101, // 169: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	103, // 170: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	10,  // 171: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	12,  // 172: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	18,  // 173: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	20,  // 174: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	105, // 175: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	107, // 176: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	109, // 177: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	111, // 178: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	113, // 179: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	115, // 180: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	117, // 181: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	119, // 182: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	121, // 183: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	124, // 184: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	126, // 185: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	129, // 186: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	131, // 187: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	133, // 188: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	135, // 189: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	138, // 190: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	140, // 191: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	142, // 192: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	144, // 193: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	147, // 194: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	149, // 195: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	151, // 196: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	153, // 197: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	155, // 198: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	157, // 199: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	159, // 200: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	161, // 201: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	164, // 202: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	70,  // 203: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	66,  // 204: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	68,  // 205: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	72,  // 206: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	74,  // 207: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	76,  // 208: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	79,  // 209: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	172, // 210: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	166, // 211: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	168, // 212: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	170, // 213: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	146, // [146:214] is the sub-list for method output_type
-	78,  // [78:146] is the sub-list for method input_type
-	78,  // [78:78] is the sub-list for extension type_name
-	78,  // [78:78] is the sub-list for extension extendee
-	0,   // [0:78] is the sub-list for field type_name
+	145, // 72: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	176, // 73: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	1,   // 74: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 75: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	1,   // 76: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	28,  // 77: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	26,  // 78: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	41,  // 79: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	43,  // 80: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	45,  // 81: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	3,   // 82: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	5,   // 83: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	7,   // 84: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	21,  // 85: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	49,  // 86: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	53,  // 87: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	55,  // 88: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	57,  // 89: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	59,  // 90: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	62,  // 91: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	80,  // 92: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	92,  // 93: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	82,  // 94: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	90,  // 95: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	84,  // 96: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	86,  // 97: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	88,  // 98: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	94,  // 99: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	96,  // 100: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	98,  // 101: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	100, // 102: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	102, // 103: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	9,   // 104: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	11,  // 105: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	17,  // 106: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	19,  // 107: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	104, // 108: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	106, // 109: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	108, // 110: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	110, // 111: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	112, // 112: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	114, // 113: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	116, // 114: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	118, // 115: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	120, // 116: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	123, // 117: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	125, // 118: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	128, // 119: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	130, // 120: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	132, // 121: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	134, // 122: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	137, // 123: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	139, // 124: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	141, // 125: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	143, // 126: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	146, // 127: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	148, // 128: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	150, // 129: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	152, // 130: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	154, // 131: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	156, // 132: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	158, // 133: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	160, // 134: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	163, // 135: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	69,  // 136: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	65,  // 137: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	67,  // 138: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	71,  // 139: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	73,  // 140: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	75,  // 141: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	78,  // 142: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	171, // 143: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	165, // 144: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	167, // 145: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	169, // 146: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	42,  // 147: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	44,  // 148: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	46,  // 149: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	4,   // 150: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	6,   // 151: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	8,   // 152: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	22,  // 153: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	52,  // 154: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	54,  // 155: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	56,  // 156: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	58,  // 157: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	61,  // 158: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	63,  // 159: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	81,  // 160: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	93,  // 161: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	83,  // 162: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	91,  // 163: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	85,  // 164: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	87,  // 165: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	89,  // 166: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	95,  // 167: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	97,  // 168: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	99,  // 169: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	101, // 170: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	103, // 171: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	10,  // 172: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	12,  // 173: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	18,  // 174: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	20,  // 175: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	105, // 176: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	107, // 177: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	109, // 178: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	111, // 179: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	113, // 180: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	115, // 181: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	117, // 182: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	119, // 183: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	121, // 184: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	124, // 185: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	126, // 186: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	129, // 187: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	131, // 188: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	133, // 189: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	135, // 190: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	138, // 191: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	140, // 192: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	142, // 193: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	144, // 194: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	147, // 195: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	149, // 196: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	151, // 197: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	153, // 198: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	155, // 199: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	157, // 200: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	159, // 201: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	161, // 202: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	164, // 203: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	70,  // 204: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	66,  // 205: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	68,  // 206: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	72,  // 207: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	74,  // 208: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	76,  // 209: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	79,  // 210: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	172, // 211: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	166, // 212: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	168, // 213: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	170, // 214: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	147, // [147:215] is the sub-list for method output_type
+	79,  // [79:147] is the sub-list for method input_type
+	79,  // [79:79] is the sub-list for extension type_name
+	79,  // [79:79] is the sub-list for extension extendee
+	0,   // [0:79] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
