@@ -16,13 +16,13 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/app"
-	"fyne.io/systray"
 
 	"tertulia/chat"
 	"tertulia/cli"
 	"tertulia/client"
 	"tertulia/desktop"
 	"tertulia/desktop/clipboard"
+	"tertulia/internal/shell"
 	"tertulia/storage/backup"
 	"tertulia/storage/datakey"
 	"tertulia/ui"
@@ -32,10 +32,6 @@ import (
 // with -tags x11, because without it the toolkit wants Wayland's libraries too. The
 // tag ci has the toolkit draw in memory, which needs neither. `fyne package` always
 // means the window: it sets the tag migrated_fynedo, because FyneApp.toml has fyneDo.
-
-// native says that the toolkit itself has notifications and a tray on this system.
-// Elsewhere they are on the session bus.
-const native = runtime.GOOS == "windows" || runtime.GOOS == "darwin"
 
 const (
 	appName      = "Tertulia"
@@ -56,28 +52,21 @@ func openWindow(ctx context.Context, w cli.Window) error {
 	first, trouble := sourceOf(w, elsewhere)
 	last := first // the source that is in the window
 	defer func() { last.Close() }()
-	var bus *desktop.Bus // nil where there is none
-	if !native {
-		var err error
-		if bus, err = desktop.Connect(); err != nil {
-			slog.Warn("no notifications and no tray", "err", err)
-		}
-	}
 	a := newApp()
+	var win *ui.Window
+	desk := shell.Join(a, shell.Events{
+		OnRaise: func() { fyne.Do(func() { win.Raise() }) },
+		OnOpen:  func(room string) { fyne.Do(func() { win.OpenRoom(room) }) },
+		OnTray:  func() { fyne.Do(func() { win.TrayChanged() }) },
+	})
 	var restored atomic.Bool
 	config := ui.Config{
 		Source:       first,
 		Settings:     settings.Value,
 		Trouble:      cmp.Or(settings.Trouble, trouble, lost),
 		KeepSettings: settings.Keep,
-		Notify: func(n ui.Notification) {
-			switch {
-			case bus != nil:
-				bus.Notify(desktop.Note(n))
-			case native && n.Text != "":
-				fyne.Do(func() { a.SendNotification(fyne.NewNotification(n.Title, n.Text)) })
-			}
-		},
+		Notify:       func(n ui.Notification) { desk.Notify(desktop.Note(n)) },
+		HasTray:      desk.HasTray,
 		Autostarts:   func() bool { return desktop.Autostarts(w.Autostart) },
 		SetAutostart: func(on bool) error { return desktop.SetAutostart(w.Autostart, on) },
 		HasPassphrase: func() bool {
@@ -112,10 +101,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		Commit:  w.Commit,
 		Dir:     w.Dir,
 	}
-	if native || bus != nil {
-		config.HasTray = func() bool { return native || bus.HasTray() }
-	}
-	if !native {
+	if runtime.GOOS != "windows" && runtime.GOOS != "darwin" { // these need X11 and the session bus
 		config.Paste, config.CopyPicture = clipboard.Paste, clipboard.CopyPicture
 		config.ChooseFiles = desktop.ChooseFiles
 	}
@@ -126,7 +112,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 	if w.Link != "" {
 		win.OpenLink(w.Link)
 	}
-	err = run(ctx, a, win, w, bus)
+	err = run(ctx, a, win, w, desk)
 	if err == nil && restored.Load() {
 		return cli.ErrStartAnew
 	}
@@ -171,7 +157,7 @@ func settingsIn(dir string) ui.Settings {
 }
 
 // run runs the toolkit, and beside it all that reaches the window from outside.
-func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, bus *desktop.Bus) error {
+func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, desk shell.Shell) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var (
@@ -179,13 +165,7 @@ func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, bus *des
 		runErr error
 		quit   sync.Once // a second Quit of the toolkit panics
 	)
-	if runtime.GOOS != "darwin" { // there, a click opens the menu
-		systray.SetOnTapped(func() { fyne.Do(win.Raise) })
-	}
 	a.Lifecycle().SetOnStarted(func() {
-		if native {
-			systray.SetTooltip(appName)
-		}
 		group.Go(func() {
 			runErr = win.Run(ctx)
 			quit.Do(func() { fyne.Do(a.Quit) })
@@ -202,11 +182,7 @@ func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, bus *des
 				slog.Warn("window cannot be raised from outside", "err", err)
 			}
 		})
-		if bus != nil {
-			bus.OnOpen = func(room string) { fyne.Do(func() { win.OpenRoom(room) }) }
-			bus.OnTray = func(bool) { fyne.Do(win.TrayChanged) }
-			group.Go(func() { bus.Run(ctx) }) //nolint:errcheck // it never fails
-		}
+		group.Go(func() { desk.Run(ctx) })
 	})
 	ended := make(chan struct{})
 	win.OnClosed(func() { time.AfterFunc(endWait, func() { endAnyway(ended) }) })

@@ -27,7 +27,7 @@ const module = "tertulia"
 var topLevel = strings.Fields(`
 	README.md ARCHITECTURE.md CHANGELOG.md LICENSE Makefile FyneApp.toml go.mod go.sum
 	main.go gui.go nogui.go glshim_linux.go protocol_test.go tidy_test.go
-	api assets bench chat cli client desktop docs e2e election node ordering p2p packaging storage ui`)
+	api assets bench chat cli client desktop docs e2e election internal node ordering p2p packaging storage ui`)
 
 // reserved names what only some places may import. A place is a folder, a
 // folder and everything below it ("p2p/..."), or a single file.
@@ -37,7 +37,7 @@ var reserved = []struct {
 	places  []string
 }{
 	{"a Fyne application", []string{"fyne.io/fyne/v2/app"}, []string{"gui.go"}},
-	{"Fyne", []string{"fyne.io/", "github.com/dweymouth/fyne-tooltip"}, []string{"ui/...", "gui.go"}},
+	{"Fyne", []string{"fyne.io/", "github.com/dweymouth/fyne-tooltip"}, []string{"ui/...", "gui.go", "internal/shell"}},
 	{"libp2p", []string{"github.com/libp2p/", "github.com/multiformats/", "github.com/ipfs/"}, []string{"p2p/..."}},
 	{"SQLite", []string{"github.com/ncruces/go-sqlite3"}, []string{"storage"}},
 	{"age", []string{"filippo.io/age"}, []string{"storage/backup"}},
@@ -47,8 +47,13 @@ var reserved = []struct {
 	{"Raft", []string{"go.etcd.io/raft"}, []string{"ordering/control"}},
 	{"the command line", []string{"github.com/spf13/"}, []string{"cli", "packaging/generate"}},
 	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop"}},
+	{"Objective-C", []string{"github.com/ebitengine/purego"}, []string{"internal/shell"}},
 	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop/clipboard"}},
 }
+
+// scripted lists the toolkit's methods that run their text as a PowerShell script on Windows. Only
+// files for macOS may name them.
+var scripted = []string{"SendNotification", "ScheduleNotification", "CancelScheduledNotification"}
 
 // generated code of schemas may be imported by those who may import protobuf.
 var generatedFor = []string{"api/...", "client"}
@@ -83,7 +88,7 @@ var closed = []struct {
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
 	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image"}},
 	{"chat/jsonline", []string{"chat"}, nil},
-	{"chat/folder", []string{"chat"}, nil},
+	{"chat/folder", []string{"chat", "internal/received"}, nil},
 	{"ordering", nil, nil},
 	{"ordering/control", []string{"ordering/..."}, []string{"go.etcd.io/raft"}},
 	{"ordering/room", []string{"ordering/...", "election"}, nil},
@@ -146,6 +151,7 @@ var sound = map[string]string{
 	"cli/node.go":             `package cli; import (_ "github.com/spf13/cobra"; _ "tertulia/node"; _ "tertulia/client")`,
 	"ui/window.go":            `package ui; import (_ "fyne.io/fyne/v2"; _ "tertulia/chat")`,
 	"ui/window_test.go":       `package ui; import _ "tertulia/node"`,
+	"ui/notify_darwin.go":     `package ui; func f() { app.SendNotification(nil) }`,
 	"chat/chat.go":            `package chat; import _ "time"`,
 	"storage/storage.go":      `package storage; import (_ "github.com/ncruces/go-sqlite3"; _ "tertulia/chat")`,
 	"p2p/host.go":             `package p2p; import (_ "github.com/libp2p/go-libp2p"; _ "tertulia/p2p/wire")`,
@@ -193,6 +199,9 @@ var breaches = []struct {
 	{"Raft outside control", "ordering/sequencer/x.go", `package sequencer; import _ "go.etcd.io/raft/v3"`, "Raft belongs to ordering/control"},
 	{"flags in node", "node/x.go", `package node; import _ "github.com/spf13/cobra"`, "the command line belongs to cli"},
 	{"session bus in ui", "ui/x.go", `package ui; import _ "github.com/godbus/dbus/v5"`, "the session bus belongs to desktop"},
+
+	{"the toolkit's notification", "ui/x.go", `package ui; func f() { app.SendNotification(nil) }`, "ui/x.go names SendNotification"},
+	{"the toolkit's notification as a value", "ui/x_windows.go", `package ui; var f = app.ScheduleNotification`, "names ScheduleNotification"},
 
 	{"cli reaches ui", "cli/x.go", `package cli; import _ "tertulia/ui"`, "cli reaches ui: cli → ui"},
 	{"ui reaches storage", "ui/x.go", `package ui; import _ "tertulia/storage"`, "ui reaches storage: ui → storage"},
@@ -363,6 +372,7 @@ func (src *codebase) findings() []string {
 			for _, spec := range file.Imports {
 				found = append(found, src.importFindings(dir, name, importPath(spec))...)
 			}
+			found = append(found, scriptFindings(name, file)...)
 		}
 		found = append(found, src.reachFindings(dir)...)
 		if within(dir, pure...) && !within(dir, impure...) {
@@ -395,6 +405,16 @@ func (src *codebase) importFindings(dir, file, imp string) []string {
 				found = append(found, fmt.Sprintf("%s imports %s: beyond the standard library it takes only %q", dir, imp, slices.Concat(c.own, c.other)))
 			}
 			break // the first that fits is the narrowest
+		}
+	}
+	return found
+}
+
+// scriptFindings holds a file against scripted.
+func scriptFindings(name string, file *ast.File) (found []string) {
+	for n := range ast.Preorder(file) {
+		if id, ok := n.(*ast.Ident); ok && slices.Contains(scripted, id.Name) && !strings.HasSuffix(name, "_darwin.go") {
+			found = append(found, fmt.Sprintf("%s names %s: on Windows, that runs its text as a script", name, id.Name))
 		}
 	}
 	return found

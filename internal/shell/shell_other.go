@@ -1,0 +1,31 @@
+//go:build !windows && !darwin
+
+package shell
+
+import (
+	"context"
+	"log/slog"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/systray"
+
+	"tertulia/desktop"
+)
+
+// Join uses the session bus. Without one, there are no notifications and no tray.
+func Join(_ fyne.App, on Events) Shell {
+	bus, err := desktop.Connect()
+	if err != nil {
+		slog.Warn("no notifications and no tray", "err", err)
+	}
+	if bus == nil {
+		return Shell{Notify: func(desktop.Note) {}, Run: func(context.Context) {}}
+	}
+	systray.SetOnTapped(on.OnRaise)
+	bus.OnOpen, bus.OnTray = on.OnOpen, func(bool) { on.OnTray() }
+	return Shell{
+		Notify:  bus.Notify,
+		HasTray: bus.HasTray,
+		Run:     func(ctx context.Context) { bus.Run(ctx) }, //nolint:errcheck // it never fails
+	}
+}

@@ -1,0 +1,43 @@
+package shell
+
+import (
+	"context"
+	"log/slog"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/systray"
+
+	"tertulia/desktop"
+)
+
+const maxNotes = 32 // notifications that wait to be shown
+
+// Join shows notifications at the icon in the tray. It does not use those of the toolkit, which
+// runs their text as a PowerShell script.
+func Join(a fyne.App, on Events) Shell {
+	systray.SetOnTapped(on.OnRaise)
+	notes := make(chan desktop.Note, maxNotes)
+	return Shell{
+		Notify: func(n desktop.Note) {
+			select {
+			case notes <- n:
+			default:
+			}
+		},
+		HasTray: func() bool { return true },
+		Run: func(ctx context.Context) {
+			systray.SetTooltip(a.Metadata().Name)
+			b := &balloon{onClick: on.OnOpen}
+			for {
+				select {
+				case <-ctx.Done():
+					return
+				case n := <-notes:
+					if err := b.show(n); err != nil {
+						slog.Warn("notification not shown", "err", err)
+					}
+				}
+			}
+		},
+	}
+}
