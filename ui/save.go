@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/received"
 )
 
 const savedNoticeTime = 6 * time.Second
@@ -34,7 +36,7 @@ func (w *Window) saveFile(f fileRef, name string, n *notice, done func(error)) {
 		done(busy())
 		return
 	}
-	create := func() (*os.File, error) { return newDownload(filepath.Base(name)) } // a node elsewhere could give any name
+	create := func() (*os.File, error) { return newDownload(received.Name(name)) } // a node elsewhere could give any name
 	w.writeFile(f, create, n, func(err error) {
 		if words := saveTrouble(err); words != "" {
 			n.say(words, "")
@@ -86,7 +88,7 @@ func (w *Window) saveFiles(room string, messages []chat.Message) {
 }
 
 func (w *Window) saveFileAs(f fileRef, name string) {
-	w.dialogs.askFile(tr(textFileSaveAs), tr(textFileCareful), tr(textSave), filepath.Join("~", filepath.Base(name)), saveTrouble, func(path string, done func(error)) {
+	w.dialogs.askFile(tr(textFileSaveAs), tr(textFileCareful), tr(textSave), filepath.Join("~", received.Name(name)), saveTrouble, func(path string, done func(error)) {
 		w.writeFile(f, func() (*os.File, error) { return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) }, w.notice, done)
 	})
 }
@@ -102,10 +104,7 @@ func (w *Window) writeFile(f fileRef, create func() (*os.File, error), n *notice
 		if err != nil {
 			return "", err
 		}
-		if err = errors.Join(node.ReadFile(ctx, f.room, f.id, to), to.Close()); err != nil {
-			os.Remove(to.Name())
-		}
-		return to.Name(), err
+		return to.Name(), received.Write(to, func(w io.Writer) error { return node.ReadFile(ctx, f.room, f.id, w) })
 	}, func(path string, err error) {
 		if delete(w.saved, f); err == nil {
 			w.saved[f] = path

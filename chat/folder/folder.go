@@ -3,13 +3,13 @@ package folder
 
 import (
 	"context"
-	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/received"
 )
 
 // Node has the messages and their files.
@@ -23,7 +23,7 @@ func Beside(export string) string { return strings.TrimSuffix(export, filepath.E
 
 // Name returns what the file of a message is called in the folder: the id of the message, then its own name.
 func Name(m *chat.Message) string {
-	return strings.NewReplacer("/", "-", `\`, "-").Replace(m.ID + "_" + m.File.Name)
+	return received.Name(strings.NewReplacer("/", "-", `\`, "-").Replace(m.ID + "_" + m.File.Name))
 }
 
 // Save writes the files of a room's final messages into dir, with tentative those of all messages. It makes dir when it
@@ -65,7 +65,7 @@ func save(ctx context.Context, n Node, m *chat.Message, dir string) error {
 		return err
 	}
 	defer os.Remove(f.Name()) // if it is still there
-	if err := errors.Join(n.ReadFile(ctx, m.RoomID, m.ID, f), f.Sync(), f.Close()); err != nil {
+	if err := received.Write(f, func(w io.Writer) error { return n.ReadFile(ctx, m.RoomID, m.ID, w) }); err != nil {
 		return err
 	}
 	return os.Rename(f.Name(), filepath.Join(dir, Name(m)))
