@@ -2,7 +2,6 @@ package ui
 
 import (
 	"fmt"
-	"net/url"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -12,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
+	"tertulia/chat/weblink"
 )
 
 // conversation has the widgets of the open room.
@@ -245,7 +245,7 @@ func (w *Window) openLink(link string) {
 		w.dialogs.askJoin(link)
 		return
 	}
-	to, err := url.Parse(link)
+	to, err := weblink.ForBrowser(link)
 	if err == nil {
 		err = w.app.OpenURL(to)
 	}

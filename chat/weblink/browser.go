@@ -1,0 +1,35 @@
+package weblink
+
+import (
+	"fmt"
+	"net/url"
+	"strings"
+	"unicode/utf8"
+)
+
+// ForBrowser returns a web address in the form in which another program may get it. It refuses all
+// schemes but http and https. The result is ASCII without spaces and double quotes: Windows replaces
+// some letters in a command with the marks that they look like, such as U+02BA with a double quote.
+func ForBrowser(link string) (*url.URL, error) {
+	var b strings.Builder
+	for i, c := range []byte(link) {
+		if c >= utf8.RuneSelf || notInLink(rune(c)) || c == '%' && !beginsWithEscape(link[i:]) {
+			fmt.Fprintf(&b, "%%%02X", c)
+		} else {
+			b.WriteByte(c)
+		}
+	}
+	u, err := url.Parse(b.String())
+	if err != nil {
+		return nil, err
+	}
+	if u.Scheme != "http" && u.Scheme != "https" || u.User != nil || u.Host == "" || strings.ContainsFunc(u.Host, notInHost) {
+		return nil, fmt.Errorf("weblink: %q is no address of a web page", link)
+	}
+	return u, nil
+}
+
+func beginsWithEscape(s string) bool {
+	_, err := url.PathUnescape(s[:min(len(s), len("%20"))])
+	return err == nil
+}

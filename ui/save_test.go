@@ -1,0 +1,47 @@
+package ui
+
+import (
+	"net/url"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat"
+	"tertulia/internal/received/receivedtest"
+)
+
+func TestASavedFileIsMarkedAndHasASafeNameWhateverTheNodeCallsIt(t *testing.T) {
+	home := t.TempDir()
+	t.Setenv("HOME", home)
+	t.Setenv("USERPROFILE", home)
+	_, s := inGallery(t, 1, []byte("at nine"), map[int]chat.File{0: {Name: `..\COM7.a:b`, State: chat.FileHere}})
+	s.clickFile("m/0")
+	s.until("it is saved", s.win.notice.root.Visible)
+	receivedtest.WantMark(t, filepath.Join(home, "_COM7.a_b"))
+}
+
+// browser is an application that notes the addresses that it is asked to open.
+type browser struct {
+	fyne.App
+	opened []string
+}
+
+func (b *browser) OpenURL(u *url.URL) error {
+	b.opened = append(b.opened, u.String())
+	return nil
+}
+
+func TestOnlyWebAddressesInASCIILeaveTheWindow(t *testing.T) {
+	n := newFakeNode()
+	lobby(n, 1)
+	s := newStage(t, n)
+	b := &browser{App: s.win.app}
+	s.win.app = b
+	s.win.openLink("file:///C:/a.exe")
+	s.win.openLink("https://example.org/?\u02ba")
+	if want := []string{"https://example.org/?%CA%BA"}; !slices.Equal(b.opened, want) {
+		t.Errorf("opened %q, want %q", b.opened, want)
+	}
+}
