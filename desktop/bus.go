@@ -3,12 +3,12 @@ package desktop
 import (
 	"context"
 	"fmt"
-	"html"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -51,10 +51,7 @@ type Bus struct {
 	notes chan Note
 	tray  atomic.Bool
 
-	// Run's goroutine owns these.
-	ids    map[string]uint32 // of the notifications that are shown, by room
-	markup bool              // their texts are HTML
-	asked  bool              // markup is known
+	ids map[string]uint32 // of the notifications that are shown, by room; Run's goroutine owns it
 }
 
 // Connect joins the session bus. It returns nil and no error if there is none. The
@@ -167,7 +164,7 @@ func (b *Bus) show(ctx context.Context, n Note) error {
 	}
 	text := n.Text
 	if b.takesMarkup(ctx) {
-		text = html.EscapeString(text)
+		text = markup.Replace(text)
 	}
 	hints := map[string]dbus.Variant{
 		"desktop-entry": dbus.MakeVariant(AppID),
@@ -183,15 +180,15 @@ func (b *Bus) show(ctx context.Context, n Note) error {
 	return nil
 }
 
-// takesMarkup reports whether the notification server reads texts as HTML. It asks once.
+// markup escapes a text. It leaves quotation marks, because GNOME would show "&#39;" as it is.
+var markup = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
+
+// takesMarkup reports whether the notification server may read texts as markup. It asks each time,
+// because another server can take over. Titles are never markup.
 func (b *Bus) takesMarkup(ctx context.Context) bool {
-	if !b.asked {
-		var can []string
-		err := b.conn.Object(notifyName, notifyPath).CallWithContext(ctx, notifyName+".GetCapabilities", 0).Store(&can)
-		b.asked = err == nil
-		b.markup = slices.Contains(can, "body-markup")
-	}
-	return b.markup
+	var can []string
+	err := b.conn.Object(notifyName, notifyPath).CallWithContext(ctx, notifyName+".GetCapabilities", 0).Store(&can)
+	return err != nil || slices.Contains(can, "body-markup")
 }
 
 // handle takes a signal. Some are about notifications of other programs.

@@ -27,10 +27,19 @@ type fakeServer struct {
 	shown  chan shown
 	closed chan uint32
 	next   uint32
+	can    chan []string // the next answers about its capabilities; nil is an error
 }
 
 func (f *fakeServer) GetCapabilities() ([]string, *dbus.Error) {
-	return []string{"actions", "body", "body-markup"}, nil
+	select {
+	case can := <-f.can:
+		if can == nil {
+			return nil, &dbus.ErrMsgUnknownMethod
+		}
+		return can, nil
+	default:
+		return []string{"actions", "body", "body-markup"}, nil
+	}
 }
 
 func (f *fakeServer) Notify(_ string, replaces uint32, _, title, text string, actions []string, _ map[string]dbus.Variant, _ int32) (uint32, *dbus.Error) {
@@ -119,6 +128,30 @@ func TestANotificationIsShownReplacedClickedAndTakenAway(t *testing.T) {
 	b.Notify(Note{Room: "r1"})
 	if id := next(t, "the end", server.closed); id != 1 {
 		t.Errorf("closed %d, want 1", id)
+	}
+}
+
+func TestATextIsEscapedUnlessTheServerSaysThatItHasNoMarkup(t *testing.T) {
+	t.Setenv("DBUS_SESSION_BUS_ADDRESS", desktoptest.StartBus(t))
+	server := &fakeServer{conn: join(t, notifyName), shown: make(chan shown, 1), can: make(chan []string, 1)}
+	if err := server.conn.Export(server, notifyPath, notifyName); err != nil {
+		t.Fatal(err)
+	}
+	b, err := Connect()
+	if err != nil || b == nil {
+		t.Fatalf("Connect = %v, %v", b, err)
+	}
+	run(t, b)
+	const text, escaped = `it's <a href="x">`, `it's &lt;a href="x"&gt;`
+	for _, c := range []struct {
+		can  []string
+		want string
+	}{{nil, escaped}, {[]string{"body"}, text}, {[]string{"body-markup"}, escaped}} {
+		server.can <- c.can
+		b.Notify(Note{Room: "r1", Text: text})
+		if got := next(t, "the notification", server.shown).text; got != c.want {
+			t.Errorf("a server that can %q gets %q, want %q", c.can, got, c.want)
+		}
 	}
 }
 
