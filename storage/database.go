@@ -64,6 +64,9 @@ func (d database) uri(query url.Values) string {
 		query.Set("vfs", encryptedVFS)
 		query.Set("hexkey", d.key)
 	}
+	// On macOS, only F_FULLFSYNC empties the drive's own cache. This has SQLite use it for commits and
+	// checkpoints, also in a copy. Other systems ignore it.
+	query["_pragma"] = append([]string{"fullfsync(ON)"}, query["_pragma"]...)
 	u.RawQuery = query.Encode()
 	return u.String()
 }

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -381,7 +382,7 @@ func TestAddressesOfEarlierTimesStayBehindTheNewest(t *testing.T) {
 }
 
 func TestAPathWithADriveGetsNoSlashBeforeIt(t *testing.T) {
-	if uri := (database{path: "C:/Users/Ana #1/tertulia.db"}).uri(nil); uri != "file:C:/Users/Ana%20%231/tertulia.db" {
+	if uri := (database{path: "C:/Users/Ana #1/tertulia.db"}).uri(url.Values{}); !strings.HasPrefix(uri, "file:C:/Users/Ana%20%231/tertulia.db?") {
 		t.Error(uri)
 	}
 }

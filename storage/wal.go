@@ -128,7 +128,7 @@ func (w *wal) syncEarlier() error {
 	if w.synced {
 		return nil
 	}
-	return w.Sync(vfs.SYNC_NORMAL)
+	return w.Sync(vfs.SYNC_FULL) // as SQLite does, see database.uri
 }
 
 func (w *wal) Truncate(size int64) error {
