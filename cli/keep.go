@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/client/terminal"
 )
 
 func (p program) roomKeepCommand() *cobra.Command {
@@ -38,9 +39,9 @@ their texts.`,
 			return err
 		}
 		if days == 0 {
-			fmt.Fprintf(p.out, "This node keeps all texts of %s from now on.\n", room.Name)
+			fmt.Fprintf(p.out, "This node keeps all texts of %s from now on.\n", terminal.Escape(room.Name))
 		} else {
-			fmt.Fprintf(p.out, "This node erases the texts of %s after %d days. Other members may keep theirs.\n", room.Name, days)
+			fmt.Fprintf(p.out, "This node erases the texts of %s after %d days. Other members may keep theirs.\n", terminal.Escape(room.Name), days)
 		}
 		return nil
 	})

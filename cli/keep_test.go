@@ -1,10 +1,23 @@
 package cli
 
 import (
+	"strings"
 	"testing"
 
+	"tertulia/api/apitest"
 	"tertulia/chat"
 )
+
+func TestTheNameOfARoomDoesNotActOnTheTerminal(t *testing.T) {
+	const name = "a\x1b]0;title\a"
+	n := apitest.New()
+	n.AddRoom(name, chat.Joined)
+	for _, time := range []string{"forever", "1y"} {
+		if code, out, told := asks(t, n, "rooms", "keep", name, time); code != exitDone || !strings.Contains(out, "title") || strings.Contains(out, "\x1b") {
+			t.Errorf("it prints %q and %q, status %d", out, told, code)
+		}
+	}
+}
 
 func TestTheTimeToKeepTextsIsRead(t *testing.T) {
 	for text, want := range map[string]int{"forever": 0, "1d": 1, "6w": 42, "1y": 365, "0d": -1, "-1d": -1, "1h": -1, "y": -1, "": -1, "99999999y": -1} {
