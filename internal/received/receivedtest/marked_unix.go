@@ -4,6 +4,7 @@
 package receivedtest
 
 import (
+	"errors"
 	"runtime"
 	"strings"
 	"testing"
@@ -20,7 +21,7 @@ func WantMark(t *testing.T, path string) {
 	}
 	value := make([]byte, 256)
 	n, err := unix.Getxattr(path, name, value)
-	if err == unix.ENOTSUP { //nolint:errorlint // a bare number
+	if errors.Is(err, unix.ENOTSUP) {
 		t.Logf("the disk of %s keeps no marks", path)
 	} else if err != nil || !strings.HasPrefix(string(value[:n]), want) {
 		t.Errorf("%s is not marked as a file from elsewhere: %v", path, err)
