@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -36,7 +37,7 @@ func (s *session) sendFile(in input, room chat.Room) (show func(), err error) {
 		return nil, unreadable(path, err)
 	}
 	defer file.Close()
-	content := bufio.NewReader(file)
+	content := bufio.NewReader(io.TeeReader(file, s.meter(in)))
 	head, _ := content.Peek(16) // an error comes again when it is read
 	if picture.KeepsPlace(head) && in.command != "/original" && !s.print.JSON {
 		return nil, chat.Errorf(chat.CodeInvalid, "%s was not sent: place and camera data cannot be removed from this kind of file.", filepath.Base(path)).
@@ -52,7 +53,10 @@ func (s *session) sendFile(in input, room chat.Room) (show func(), err error) {
 	d := s.draft(in, room)
 	d.File = name
 	sent, err := s.node.Send(s.ctx, d)
-	return func() { s.print.sent(sent) }, err
+	return func() {
+		s.print.sent(sent)
+		s.commandSent(in, d, sent)
+	}, err
 }
 
 // fromHome returns a path that may begin with ~, as people know it from the shell.
@@ -70,23 +74,19 @@ func unreadable(path string, err error) error {
 
 // get has a file saved, beside all else.
 func (s *session) get(in input, room chat.Room) {
-	s.getting++
 	if s.pane != nil {
 		s.print.status("the file is saved as soon as it is here")
 	}
-	s.spawn(func() {
-		show, err := s.saveFile(in, room)
+	s.goBeside(in, func() (show func(), err error) {
+		if now, _ := s.node.Room(s.ctx, room.ID); now.Online > 1 { // the first piece may be on its way
+			in.transfer.expect(s.meter(in).silence)
+		}
+		show, err = s.saveFile(in, room)
 		for pause := minPause; chat.Temporary(err) && !errors.Is(err, client.ErrOver) && s.ctx.Err() == nil; pause = min(2*pause, maxPause) {
 			wait(s.ctx, pause)
 			show, err = s.saveFile(in, room)
 		}
-		s.post(s.ctx, func() {
-			if s.getting--; err != nil {
-				s.refuse(in, err)
-			} else {
-				show()
-			}
-		})
+		return show, err
 	})
 }
 
@@ -113,18 +113,18 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 	if there, err := os.Stat(path); err == nil && there.IsDir() {
 		path = filepath.Join(path, f.Name)
 	}
-	if _, err := os.Lstat(path); err == nil {
-		return nil, chat.Errorf(chat.CodeConflict, "There is a file %s already.", path).WithHint("Name another one behind the message.")
+	if err := vacant(path); err != nil {
+		return nil, err
 	}
 	to, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*.part")
 	if err != nil {
 		return nil, &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The file %s cannot be written.", path), Err: err}
 	}
-	stop := s.followFile(room.ID, id)
-	err = errors.Join(s.node.ReadFile(s.ctx, room.ID, id, to), to.Close())
+	stop := s.followFile(room.ID, id, f.Here, s.meter(in))
+	err = errors.Join(s.node.ReadFile(s.ctx, room.ID, id, io.MultiWriter(to, s.meter(in))), to.Sync(), to.Close())
 	stop()
 	if err == nil {
-		err = os.Rename(to.Name(), path)
+		err = place(to.Name(), path)
 	}
 	if err != nil {
 		os.Remove(to.Name())
@@ -136,12 +136,33 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 	return func() { s.print.saved(id, f, path) }, nil
 }
 
+// vacant returns an error if there is a file at path.
+func vacant(path string) error {
+	if _, err := os.Lstat(path); err == nil {
+		return chat.Errorf(chat.CodeConflict, "There is a file %s already.", path).WithHint("Name another one behind the message.")
+	}
+	return nil
+}
+
+// placing is held while a file gets its name: two files that are saved at once may have the same one.
+var placing sync.Mutex
+
+// place renames a file, unless another one has got the name meanwhile.
+func place(from, to string) error {
+	placing.Lock()
+	defer placing.Unlock()
+	if err := vacant(to); err != nil {
+		return err
+	}
+	return os.Rename(from, to)
+}
+
 // fileSilence is how long nothing of a file arrives before that is told.
 const fileSilence = 3 * time.Second
 
 // followFile tells a program how far a file is, and everybody when it stands still, until stop is called. Saving it
-// tells that it is here.
-func (s *session) followFile(room, id string) (stop func()) {
+// tells that it is here. Each growth beyond here bytes keeps the transfer alive.
+func (s *session) followFile(room, id string, here int64, m *meter) (stop func()) {
 	var told fileLine
 	silence := time.NewTimer(fileSilence)
 	look := func(silent bool) {
@@ -151,6 +172,10 @@ func (s *session) followFile(room, id string) (stop func()) {
 			return
 		}
 		line := fileLine{"file", id, string(f.State), f.Here, f.Size, "", string(f.Failure)}
+		if f.Here > here {
+			here = f.Here
+			m.expect(m.silence)
+		}
 		switch {
 		case line != told:
 			told = line

@@ -2,10 +2,12 @@ package terminal
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -29,6 +31,7 @@ type input struct {
 	command  string // with its slash
 	argument string
 	problem  *chat.Error
+	transfer *transfer // of a command that moves a file
 }
 
 // quits reports whether the line ends the conversation.
@@ -61,7 +64,11 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not JSON and was not sent.").
 				WithHint(`Write {"text":"…","client_id":"…"}, or begin the message with another character.`)}, true
 		}
+		actions := []string{said.Hide, said.Forward, said.File, said.Cancel, said.Get, said.Edit, said.Delete, said.React, said.Pin}
 		switch {
+		case len(slices.DeleteFunc(actions, func(id string) bool { return id == "" })) > 1:
+			return input{text: quote(line), clientID: said.ClientID, problem: chat.Errorf(chat.CodeInvalid, "A JSON line asks for several things, and none was done.").
+				WithHint("Write a line for each.")}, true
 		case said.Hide != "":
 			return input{command: "/hide", argument: said.Hide, clientID: said.ClientID}, true
 		case said.Forward != "":
@@ -103,6 +110,9 @@ func readLines(ctx context.Context, r io.Reader, jsonMode bool, lines chan<- inp
 			}
 		} else {
 			in, ok = parse(strings.TrimSuffix(string(line), "\n"), jsonMode)
+		}
+		if err != nil && !errors.Is(err, io.EOF) { // the line may be cut short
+			in, ok = input{text: cmp.Or(in.text, "…"), problem: chat.Errorf(chat.CodeDisk, "The rest of the input cannot be read: %v.", err)}, true
 		}
 		if ok {
 			select {

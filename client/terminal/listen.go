@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/client"
@@ -193,6 +194,9 @@ func (s *session) messageCame(m chat.Message, about *chat.Message, known bool, t
 		s.print.Message(m)
 	case !known && !silent(&m): // people read a message once; programs want to know that it is final
 		s.print.live(m, about)
+	}
+	if !s.caughtUp {
+		s.waitFrom = time.Now()
 	}
 	if s.own.came(m) {
 		s.cameBack(m.ClientID)

@@ -33,7 +33,7 @@ type outbox struct {
 }
 
 func (s *session) full() bool {
-	return len(s.queue)+len(s.sending) >= maxQueue || s.cfg.UntilFinal && len(s.own.lines) >= maxUnfinal
+	return len(s.queue)+len(s.sending)+len(s.beside) >= maxQueue || s.cfg.UntilFinal && len(s.own.lines) >= maxUnfinal
 }
 
 // take puts a line into the queue.
@@ -49,7 +49,10 @@ func (s *session) take(in input) {
 		in.clientID = uuid.NewString()
 	}
 	in.written = time.Now()
-	if in.command == "/get" { // what is typed next does not wait for it
+	if in.command == "/get" || in.command == "/file" || in.command == "/original" {
+		in.transfer = new(transfer)
+	}
+	if in.command == "/get" && !s.moving() {
 		s.get(in, s.room)
 		return
 	}
@@ -66,10 +69,15 @@ func (s *session) take(in input) {
 // hold keeps a message on the disk, if the client does that. Behind a /room it is not known
 // yet for which room the message is; then it is kept when it is sent.
 func (s *session) hold(in input) error {
-	if in.command != "" || slices.ContainsFunc(s.queue, input.moves) || slices.ContainsFunc(s.sending, input.moves) {
+	if in.command != "" || s.moving() {
 		return nil
 	}
 	return s.node.Hold(s.draft(in, s.room))
+}
+
+// moving reports whether a line that is not done yet leads to another room.
+func (s *session) moving() bool {
+	return slices.ContainsFunc(s.queue, input.moves) || slices.ContainsFunc(s.sending, input.moves)
 }
 
 func (s *session) draft(in input, room chat.Room) chat.Draft {
@@ -154,6 +162,10 @@ func (s *session) refuse(in input, why error) {
 // sendNext gives the next lines to the node once it is done with the ones before. It
 // leaves a room only when the last message that was sent there has come back.
 func (s *session) sendNext() {
+	for len(s.sending) == 0 && len(s.queue) > 0 && s.queue[0].command == "/get" { // it has waited for its room
+		s.get(s.queue[0], s.room)
+		s.queue = s.queue[1:]
+	}
 	if !s.attached || len(s.sending) > 0 || len(s.queue) == 0 || s.queue[0].moves() && s.awaited != "" {
 		return
 	}
@@ -164,11 +176,7 @@ func (s *session) sendNext() {
 			show, err := s.command(lines[0], room)
 			s.post(s.ctx, func() {
 				s.sending = nil
-				if err != nil {
-					s.refuse(lines[0], err)
-				} else {
-					show()
-				}
+				s.done(lines[0], show, err)
 			})
 		})
 		return

@@ -27,11 +27,14 @@ type session struct {
 	lines   chan input // from In; a person's lines come from the console
 	restore func()     // gives the terminal back; nil if it was not taken
 
-	getting  int   // files that are being saved
+	beside   []*input  // commands that are not done yet, and that later lines do not wait for
+	waitFrom time.Time // Config.Wait counts from then on
+
 	ended    bool  // there will be no more lines
 	follow   bool  // go on nevertheless
 	lastWait bool  // then only the last message is awaited
 	over     bool  // the conversation has ended
+	expired  bool  // because its time was over
 	fatal    error // why it must end
 
 	attachment
@@ -80,9 +83,9 @@ func (s *session) run() error {
 		}
 		switch {
 		case s.fatal != nil:
-			return s.fatal
+			return s.cutShort(s.fatal)
 		case s.print.Err != nil:
-			return &chat.Error{Code: chat.CodeInternal, Message: "The output is closed.", Err: s.print.Err}
+			return s.cutShort(&chat.Error{Code: chat.CodeInternal, Message: "The output is closed.", Err: s.print.Err})
 		case !s.over:
 			s.moveOn()
 			s.sendNext()
@@ -165,7 +168,8 @@ func (s *session) end(quit bool) {
 	s.ended = true
 	s.follow = s.follow && !quit
 	if !s.follow {
-		s.after(s.cfg.Wait, func() { s.over = true })
+		s.waitFrom = time.Now()
+		s.after(s.cfg.Wait, s.expire)
 	}
 	if s.pane != nil {
 		s.after(slowWait, func() { s.print.status("leaving as soon as everything is sent; Ctrl-C leaves now") })
@@ -174,7 +178,7 @@ func (s *session) end(quit bool) {
 
 // finish ends the conversation if nothing is left to wait for.
 func (s *session) finish() {
-	if !s.ended || s.follow || len(s.sending)+len(s.queue) > 0 || !s.caughtUp || s.getting > 0 && s.pane == nil {
+	if !s.ended || s.follow || len(s.sending)+len(s.queue)+len(s.beside) > 0 || !s.caughtUp {
 		return
 	}
 	switch {

@@ -78,13 +78,14 @@ func (s *session) forward(in input, room chat.Room) (show func(), err error) {
 	outcomes := s.node.SendAll(s.ctx, drafts)
 	return func() {
 		var sent uint64
-		for _, o := range outcomes {
+		for i, o := range outcomes {
 			if o.Err != nil {
 				s.refuse(in, o.Err)
 				continue
 			}
 			sent++
 			s.print.sent(o.Sent)
+			s.commandSent(in, drafts[i], o.Sent)
 		}
 		if sent > 0 && !s.cfg.JSON {
 			s.print.status(count(sent, "message") + " forwarded to " + to.Name)

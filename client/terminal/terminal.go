@@ -33,18 +33,20 @@ type Config struct {
 	Room       string
 	Username   string
 	Bot        bool          // a program writes the lines
-	Wait       time.Duration // how long to wait after the end of In and, without Console, for a room that is being joined
+	Wait       time.Duration // how long to wait after the end of In or of the last file and, without Console, for a room that is being joined
 	Follow     bool          // go on printing after the end of In
 	Replay     bool          // first print the final messages from index From on
 	From       uint64
 	UntilFinal bool                // at the end of In, wait until every line is final, not only sent
 	Advice     func(string) string // as Printer.Advice
+
+	silence time.Duration // tests put it in the place of transferSilence
 }
 
 // ErrRefused says that the node refused some lines. Out has the reasons.
 var ErrRefused = errors.New("terminal: lines were refused")
 
-// Run talks until In has ended and all its lines are sent, or ctx ends. It returns nil
+// Run talks until In has ended and all its lines are done, or ctx ends. It returns nil
 // when no line is left, else ErrRefused or a *chat.Error that names the lines.
 func Run(ctx context.Context, c *client.Client, cfg Config) error {
 	print := Printer{Out: cfg.Out, JSON: cfg.JSON, Colour: cfg.Colour, Width: cfg.Width, Advice: cfg.Advice}

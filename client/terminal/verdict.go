@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,11 +13,56 @@ import (
 const (
 	maxNamed       = 10 // lines that an error names
 	maxQuotedRunes = 40 // of each
+
+	maxArgumentRunes = 300 // of a command that an error names
 )
 
-// verdict returns nil if everything was sent (with UntilFinal: is final), else an
-// error that names what was not. A person at a terminal has seen what was refused.
+// verdict is the last word of a conversation, and what Run returns.
 func (s *session) verdict() error {
+	err := s.undone()
+	if err == nil && s.cfg.UntilFinal && s.own.count > 0 && !s.cfg.JSON && !s.cfg.Quiet {
+		s.print.status("all your messages are final")
+	}
+	return err
+}
+
+// undone returns nil if everything was done (with UntilFinal: is final), else an
+// error that names what was not.
+func (s *session) undone() error {
+	var commands []input
+	for _, in := range s.beside {
+		commands = append(commands, *in)
+	}
+	commands = slices.DeleteFunc(slices.Concat(commands, s.sending, s.queue), func(in input) bool { return in.command == "" })
+	var undone []string
+	if len(commands) > 0 {
+		undone = append(undone, "Not known to be done: "+s.names(commands)+".")
+	}
+	if s.expired && s.cfg.Replay && !s.caughtUp && s.pane == nil {
+		undone = append(undone, "Not all earlier messages were printed.")
+	}
+	if len(undone) == 0 {
+		return s.undoneMessages()
+	}
+	hint := "See whether the node and other members can be reached: tertulia status. --wait gives them more time."
+	if told, ok := errors.AsType[*chat.Error](s.undoneMessages()); ok {
+		undone, hint = append(undone, told.Message), cmp.Or(told.Hint, hint)
+	}
+	return chat.Errorf(chat.CodeUnreachable, "%s", strings.Join(undone, " ")).WithHint("%s", hint)
+}
+
+// cutShort adds the lines that are not done to the reason why the conversation must end.
+func (s *session) cutShort(why error) error {
+	undone, ok := errors.AsType[*chat.Error](s.undone())
+	if !ok {
+		return why
+	}
+	message, hint := Words(why)
+	return &chat.Error{Code: chat.CodeOf(why), Message: message + " " + undone.Message, Hint: hint, Err: why}
+}
+
+// undoneMessages is undone for messages, and for lines that were refused. A person at a terminal has seen those.
+func (s *session) undoneMessages() error {
 	open := slices.Concat(s.sending, s.queue)
 	if s.cfg.UntilFinal {
 		open = nil
@@ -34,9 +80,6 @@ func (s *session) verdict() error {
 	case len(open) > 0:
 		return s.unsent(open, refused)
 	case s.refusals == 0 || s.pane != nil:
-		if s.cfg.UntilFinal && s.own.count > 0 && !s.cfg.JSON && !s.cfg.Quiet {
-			s.print.status("all your messages are final")
-		}
 		return nil
 	case s.cfg.JSON:
 		return chat.Errorf(chat.CodeForbidden, "%s", refused)
@@ -45,10 +88,6 @@ func (s *session) verdict() error {
 }
 
 func (s *session) unsent(lines []input, refused string) error {
-	var names []string
-	for _, in := range lines[:min(len(lines), maxNamed)] {
-		names = append(names, s.named(in))
-	}
 	count, goal := "1 message is", "sent"
 	if len(lines) > 1 {
 		count = fmt.Sprintf("%d messages are", len(lines))
@@ -69,8 +108,17 @@ func (s *session) unsent(lines []input, refused string) error {
 	if !s.ended && s.full() && s.pane == nil {
 		refused += fmt.Sprintf(" The input after %s was not read.", s.named(lines[len(lines)-1]))
 	}
-	text := fmt.Sprintf("%s not known to be %s: %s. %s", count, goal, list(names, len(lines)), strings.TrimSpace(refused))
+	text := fmt.Sprintf("%s not known to be %s: %s. %s", count, goal, s.names(lines), strings.TrimSpace(refused))
 	return chat.Errorf(chat.CodeUnreachable, "%s", strings.TrimSpace(text)).WithHint("%s", hint)
+}
+
+// names names the first lines, and counts the others.
+func (s *session) names(lines []input) string {
+	var names []string
+	for _, in := range lines[:min(len(lines), maxNamed)] {
+		names = append(names, s.named(in))
+	}
+	return list(names, len(lines))
 }
 
 // list joins the names of count lines, of which names has the first.
@@ -83,7 +131,11 @@ func list(names []string, count int) string {
 
 // named returns the beginning of a line, as an error names it.
 func (s *session) named(in input) string {
-	name := fmt.Sprintf("“%s”", Escape(quote(cmp.Or(in.text, strings.TrimSpace(in.command+" "+in.argument)))))
+	text := quote(in.text)
+	if in.command != "" { // a path is named whole: its end tells files apart
+		text = strings.TrimSpace(fmt.Sprintf("%s %.*s", in.command, maxArgumentRunes, in.argument))
+	}
+	name := fmt.Sprintf("“%s”", Escape(text))
 	if s.pane == nil && in.clientID != "" {
 		name += fmt.Sprintf(" (%s)", Escape(in.clientID))
 	}

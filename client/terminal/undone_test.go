@@ -1,0 +1,206 @@
+package terminal_test
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/iotest"
+	"time"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+// shortWait is a Config.Wait that a test outlasts. It only begins once the conversation is attached.
+const shortWait = 500 * time.Millisecond
+
+// fileNode is a node whose transfers a test holds up. Every message has a file.
+type fileNode struct {
+	*apitest.Node
+	hold func(ctx context.Context) // called in the middle of a transfer
+	here atomic.Int64              // bytes of a file that have arrived
+}
+
+func newFileNode(hold func(ctx context.Context)) *fileNode {
+	return &fileNode{Node: apitest.New(), hold: hold}
+}
+
+func (n *fileNode) AddFile(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (string, error) {
+	n.hold(ctx)
+	return n.Node.AddFile(ctx, name, r, o)
+}
+
+func (n *fileNode) Info(context.Context, string, string) (chat.Info, error) {
+	return chat.Info{Message: chat.Message{File: &chat.File{Name: "plan.pdf", Size: 1 << 20, State: chat.FileComing, Here: n.here.Load()}}}, nil
+}
+
+func (n *fileNode) ReadFile(ctx context.Context, room, id string, w io.Writer) error {
+	n.hold(ctx)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	return n.Node.ReadFile(ctx, room, id, w)
+}
+
+func (n *fileNode) Hide(ctx context.Context, _ string, _ []string) error {
+	n.hold(ctx)
+	return nil
+}
+
+func forever(ctx context.Context) { <-ctx.Done() }
+
+// inFolder moves the test to a folder with the file a.txt.
+func inFolder(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("a.txt", []byte("12345"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// pipe gives lines to a conversation that is attached, and returns how it ends.
+func pipe(t *testing.T, s *apitest.Server, cfg terminal.Config, lines ...string) error {
+	t.Helper()
+	v := talk(t, s, cfg)
+	v.line()
+	v.say(lines...)
+	v.stdin.Close()
+	for range v.stdout {
+	}
+	return <-v.done
+}
+
+func TestAnUploadOutlastsTheWait(t *testing.T) {
+	inFolder(t)
+	for line, json := range map[string]bool{"/file a.txt": false, `{"file":"a.txt"}`: true} {
+		n := newFileNode(func(context.Context) { time.Sleep(2 * shortWait) })
+		if err := pipe(t, apitest.Serve(t, n), terminal.Config{JSON: json, Wait: shortWait}, line, "after it"); err != nil {
+			t.Errorf("%s: %v", line, err)
+		}
+		page, _ := n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 9})
+		if len(page.Messages) != 2 || page.Messages[0].File == nil {
+			t.Errorf("%s: the room has %+v", line, page.Messages)
+		}
+	}
+}
+
+func TestAGetOutlastsTheWaitWhilePiecesArrive(t *testing.T) {
+	inFolder(t)
+	for line, json := range map[string]bool{"/get n2/1": false, `{"get":"n2/1"}`: true} {
+		n := newFileNode(nil)
+		n.hold = func(context.Context) {
+			n.here.Add(1)
+			n.SetUnread("lobby", 0) // tells of a change
+			time.Sleep(2 * shortWait)
+		}
+		err := pipe(t, apitest.Serve(t, n), terminal.Config{JSON: json, Wait: shortWait}, line)
+		if got, _ := os.ReadFile("plan.pdf"); err != nil || string(got) != "n2/1" {
+			t.Errorf("%s: saved %q, %v", line, got, err)
+		}
+		os.Remove("plan.pdf")
+	}
+}
+
+func TestEveryCommandThatIsNotDoneIsNamed(t *testing.T) {
+	inFolder(t)
+	s := apitest.Serve(t, newFileNode(forever))
+	for _, c := range []struct {
+		json         bool
+		lines, named []string
+	}{
+		{false, []string{"/file a.txt", "/forward n1/1 club", "text"}, []string{"“/file a.txt”", "“/forward n1/1 club”", "“text”"}},
+		{true, []string{`{"file":"a.txt","text":"look","client_id":"c1"}`}, []string{"“/file a.txt” (c1)"}},
+		{false, []string{"/get n2/1"}, []string{"“/get n2/1”"}},
+		{true, []string{`{"get":"n2/1","to":"b"}`}, []string{"“/get n2/1 b”"}},
+		{false, []string{"/hide n2/1", "/read n2/1"}, []string{"“/hide n2/1”", "“/read n2/1”"}},
+	} {
+		err := pipe(t, s, terminal.WithSilence(terminal.Config{JSON: c.json, Wait: time.Millisecond}, time.Millisecond), c.lines...)
+		for _, name := range c.named {
+			if chat.CodeOf(err) != chat.CodeUnreachable || !strings.Contains(err.Error(), name) {
+				t.Errorf("%q ended with %v, want %s", c.lines, err, name)
+			}
+		}
+	}
+	if left, _ := filepath.Glob("*"); len(left) != 1 {
+		t.Errorf("the folder has %q", left)
+	}
+}
+
+func TestUntilFinalAlsoHoldsForFilesAndForwards(t *testing.T) {
+	inFolder(t)
+	for line, room := range map[string]string{"/file a.txt": "lobby", "/forward n2/1 club": "club"} {
+		n := apitest.New()
+		n.AddRoom("club", chat.Joined)
+		s := apitest.Serve(t, n)
+		if err := pipe(t, s, terminal.Config{UntilFinal: true, Wait: shortWait}, line); err == nil || !strings.Contains(err.Error(), line) {
+			t.Errorf("%s never became final, and ended with %v", line, err)
+		}
+		v := talk(t, s, terminal.Config{JSON: true, UntilFinal: true})
+		v.say(line)
+		v.stdin.Close()
+		n.Finalise(room, v.until("sent")["id"].(string))
+		if _, err := v.rest(); err != nil {
+			t.Errorf("%s became final, and ended with %v", line, err)
+		}
+	}
+}
+
+func TestTwoFilesOfOneNameDoNotReplaceEachOther(t *testing.T) {
+	inFolder(t)
+	var both sync.WaitGroup
+	both.Add(2)
+	n := newFileNode(func(context.Context) { both.Done(); both.Wait() })
+	if err := pipe(t, apitest.Serve(t, n), terminal.Config{}, "/get n2/1", "/get n2/2"); !errors.Is(err, terminal.ErrRefused) {
+		t.Errorf("it ended with %v", err)
+	}
+}
+
+func TestAGetBehindAChangeOfRoomLooksInTheNewRoom(t *testing.T) {
+	inFolder(t)
+	n := newFileNode(func(context.Context) {})
+	n.AddRoom("club", chat.Joined)
+	club, _ := n.Room(t.Context(), "club")
+	err := pipe(t, apitest.Serve(t, n), terminal.Config{}, "/room club\n/get n2/1")
+	if calls := strings.Join(n.Calls(), "\n"); err != nil || !strings.Contains(calls, "read file "+club.ID) {
+		t.Errorf("%v, after\n%s", err, calls)
+	}
+}
+
+func TestALineThatAsksForTwoThingsIsRefused(t *testing.T) {
+	if err := pipe(t, apitest.Serve(t, apitest.New()), terminal.Config{JSON: true}, `{"hide":"n2/1","file":"a.txt"}`); chat.CodeOf(err) != chat.CodeForbidden {
+		t.Errorf("it ended with %v", err)
+	}
+}
+
+func TestAnInputThatBreaksOffIsAFailure(t *testing.T) {
+	n := apitest.New()
+	c := client.New(apitest.Serve(t, n).Dial)
+	defer c.Close()
+	in := io.MultiReader(strings.NewReader("whole\nha"), iotest.ErrReader(errors.New("bad sector")))
+	var out strings.Builder
+	err := terminal.Run(t.Context(), c, terminal.Config{In: in, Out: &out, Room: "lobby", Username: "Ana", Wait: time.Minute})
+	page, _ := n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 9})
+	if !errors.Is(err, terminal.ErrRefused) || !strings.Contains(out.String(), "bad sector") || len(page.Messages) != 1 {
+		t.Errorf("%v, with %d messages and the output %q", err, len(page.Messages), out.String())
+	}
+}
+
+func TestAHistoryThatIsCutShortIsAFailure(t *testing.T) {
+	n := apitest.New()
+	n.Put("lobby", chat.Message{State: chat.Final, Index: 1, Text: "a"})
+	stuck := make(chan struct{})
+	defer close(stuck)
+	n.OnFinals = func() { <-stuck }
+	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true, Replay: true, Wait: time.Millisecond})
+	v.stdin.Close()
+	if _, err := v.rest(); err == nil || !strings.Contains(err.Error(), "earlier messages") {
+		t.Errorf("it ended with %v", err)
+	}
+}
