@@ -36,7 +36,21 @@ const (
 // FileOptions say how a file is sent.
 type FileOptions struct {
 	KeepMetadata bool // a photo or film keeps its place, time and camera
+
+	// Uncleaned, unless it is nil, is set when the file has been added. It stays "" with KeepMetadata.
+	Uncleaned *Uncleaned
 }
+
+// Uncleaned says why a photo or film may still tell its place, time or camera. It is "" for one that does not, and
+// for other files.
+type Uncleaned string
+
+// The reasons. A later version may have more.
+const (
+	UncleanedFormat  Uncleaned = "format"  // files of its kind cannot be cleaned
+	UncleanedDamaged Uncleaned = "damaged" // it is cut short, or its structure is wrong
+	UncleanedPart    Uncleaned = "part"    // it needs a part that cannot be checked, such as subtitles
+)
 
 // Values of RoomSettings.FetchBelow.
 const (

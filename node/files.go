@@ -1,49 +1,19 @@
 package node
 
 import (
-	"bufio"
 	"context"
 	"encoding/base64"
-	"errors"
 	"io"
-	"net/http"
-	"strings"
 
 	"tertulia/chat"
-	"tertulia/node/photo"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/files"
 )
 
 // Files that come with messages. The message has the key and the id; the file itself comes from any member that has
-// it. Small ones are fetched at once, others when somebody asks for them. This file has the calls, cabinet.go
-// decides which files are kept, filefetch.go gives each its turns, and pull.go moves the pieces.
-
-// AddFile keeps a file, and returns what a chat.Draft names it by. Photos lose what they tell of their author,
-// unless o says otherwise.
-func (n *Node) AddFile(_ context.Context, name string, r io.Reader, o chat.FileOptions) (string, error) {
-	in := bufio.NewReaderSize(r, 4<<10)
-	head, err := in.Peek(512) // as much as DetectContentType looks at
-	if err != nil && !errors.Is(err, io.EOF) {
-		return "", err
-	}
-	mediaType, _, _ := strings.Cut(http.DetectContentType(head), ";")
-	clean := io.NopCloser(in)
-	if !o.KeepMetadata {
-		clean = photo.Clean(in, mediaType)
-	}
-	defer clean.Close()
-	id, key, size, err := n.cabinet.store.Add(clean)
-	switch {
-	case errors.Is(err, files.ErrTooLarge):
-		return "", chat.Errorf(chat.CodeInvalid, "%s is too large: a file may have 1 GiB.", safeName(name)).WithHint("Send it in parts.")
-	case err != nil:
-		return "", storage.FileError(n.cfg.Dir, err)
-	}
-	f := ordering.File{Name: safeName(name), Type: mediaType, Size: uint64(size), ID: ordering.Hash(id), Key: key} //nolint:gosec // not negative
-	return base64.RawURLEncoding.EncodeToString(f.Encode()), nil
-}
+// it. Small ones are fetched at once, others when somebody asks for them. This file and addfile.go have the calls,
+// cabinet.go decides which files are kept, filefetch.go gives each its turns, and pull.go moves the pieces.
 
 // fileFrom returns the file of a draft, nil if it has none.
 func (n *Node) fileFrom(d *chat.Draft) (*ordering.File, error) {

@@ -8,8 +8,14 @@ import (
 
 const markerExif, markerScan = 0xe1, 0xda // of a JPEG
 
-// orientationOf returns the Orientation of a JPEG, and 0 for other files.
+// orientationOf returns the Orientation of a JPEG, a PNG or a WebP, and 0 for other files.
 func orientationOf(file []byte) uint16 {
+	if chunks, isPNG := bytes.CutPrefix(file, []byte("\x89PNG\r\n\x1a\n")); isPNG {
+		return Orientation(pngChunk(chunks, "eXIf"))
+	}
+	if chunk := webpChunk(file, "EXIF"); chunk != nil {
+		return Orientation(bytes.TrimPrefix(chunk[chunkHead:], []byte("Exif\x00\x00")))
+	}
 	rest, isJPEG := bytes.CutPrefix(file, []byte{0xff, 0xd8})
 	for isJPEG && len(rest) >= 4 && rest[0] == 0xff && rest[1] != markerScan {
 		end := min(max(2+int(binary.BigEndian.Uint16(rest[2:])), 4), len(rest))
@@ -19,6 +25,22 @@ func orientationOf(file []byte) uint16 {
 		rest = rest[end:]
 	}
 	return 0
+}
+
+// pngChunk returns the data of the first chunk of a name, nil if there is none.
+func pngChunk(chunks []byte, name string) []byte {
+	const sum = 4 // bytes after the data
+	for len(chunks) >= chunkHead {
+		end := chunkHead + int64(binary.BigEndian.Uint32(chunks))
+		if end+sum > int64(len(chunks)) {
+			break
+		}
+		if string(chunks[4:chunkHead]) == name {
+			return chunks[chunkHead:end]
+		}
+		chunks = chunks[end+sum:]
+	}
+	return nil
 }
 
 // Orientation returns which side of a photo is up by its Exif data, from 1 to 8. It is 0 if they do not say.

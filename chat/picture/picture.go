@@ -33,6 +33,7 @@ var decoding sync.Mutex
 
 // Decode returns the picture in a file with the right side up, and with at most so many pixels on its longer side.
 func Decode(file []byte, most int) (*image.RGBA, error) {
+	orientation := orientationOf(file)
 	file = plainWebP(file)
 	if err := check(file); err != nil {
 		return nil, err
@@ -43,7 +44,7 @@ func Decode(file []byte, most int) (*image.RGBA, error) {
 	if err != nil || whole.Bounds().Empty() {
 		return nil, errors.Join(ErrBroken, err)
 	}
-	return upright(Shrink(whole, image.Pt(most, most)), orientationOf(file)), nil
+	return upright(Shrink(whole, image.Pt(most, most)), orientation), nil
 }
 
 // check refuses a picture before it takes memory.

@@ -11,6 +11,7 @@ var telling = map[int][]string{ // by where they stand
 		"II*\x00", "MM\x00*", "II+\x00", "MM\x00+", // TIFF, and most raw photos
 		"IIRO", "IIRS", "MMOR", "IIU\x00", "II\x1a\x00", "FUJIFILM", "FOVb", "\x00MRM", // other raw photos
 		"8BPS", "\x1a\x45\xdf\xa3", "\x30\x26\xb2\x75", // Photoshop, Matroska and WebM, WMV
+		"II\xbc", "\x76\x2f\x31\x01", "FLV\x01", "\x00\x00\x01\xba", "\x06\x0e\x2b\x34", // JPEG XR, OpenEXR, Flash video, MPEG, MXF
 	},
 	4: {"JXL ", "jP  ", "ftypcrx ", "moov", "mdat", "wide\x00"}, // JPEG XL and 2000, Canon's raw, early MOV
 	8: {"AVI "},
@@ -23,5 +24,12 @@ func KeepsPlace(head []byte) bool {
 			return true
 		}
 	}
-	return false
+	return inPackets(head, 0, 188) || inPackets(head, 4, 192)
+}
+
+// inPackets reports whether a file begins with three packets of an MPEG transport stream, as camcorders write it.
+// A text may have the same letters there, but no zero.
+func inPackets(head []byte, at, size int) bool {
+	const sync = 0x47
+	return len(head) > at+2*size && head[at] == sync && head[at+size] == sync && head[at+2*size] == sync && bytes.IndexByte(head, 0) >= 0
 }

@@ -1,213 +1,188 @@
 // Package photo takes out of pictures and films what they tell of their author: the place, the time and the camera.
+//
+// It keeps the parts that are known to be needed, and drops all others. Needed are the coded picture and sound, the
+// orientation, the colour space and the animation. Coded data is copied, never decoded.
+//
+// Cleaning takes two passes, since a film may say at its end which of its bytes are needed. Examine reads the
+// structure of a file and makes a Plan. The plan then streams the clean file.
 package photo
 
 import (
-	"bufio"
 	"bytes"
-	"encoding/binary"
+	"cmp"
 	"errors"
 	"io"
 	"slices"
 
+	"tertulia/chat"
 	"tertulia/chat/picture"
 )
 
-// Clean returns a file of a type without what it tells of its author. It leaves types that it does not know as they
-// are, and the rest of a file that is broken. The caller closes it.
-func Clean(r io.Reader, mediaType string) io.ReadCloser {
-	in := bufio.NewReaderSize(r, 64<<10)
-	head, _ := in.Peek(8) // shorter files are none of these
-	var clean func(*bufio.Reader, *bufio.Writer) error
-	switch {
-	case mediaType == "image/jpeg" && bytes.HasPrefix(head, []byte{0xff, 0xd8}):
-		clean = cleanJPEG
-	case mediaType == "image/png" && bytes.HasPrefix(head, []byte("\x89PNG")):
-		clean = cleanPNG
-	case mediaType == "image/webp" && bytes.HasPrefix(head, []byte("RIFF")):
-		clean = cleanWebP
-	case bytes.HasSuffix(head, []byte("ftyp")):
-		clean = cleanFilm
-	default:
-		return io.NopCloser(in)
-	}
-	out, to := io.Pipe()
-	go func() {
-		w := bufio.NewWriterSize(to, 64<<10)
-		err := clean(in, w)
-		if errors.Is(err, errBroken) { // what is left of it may be shown all the same
-			_, err = io.Copy(w, in)
-		}
-		to.CloseWithError(errors.Join(err, w.Flush()))
-	}()
-	return out
-}
+const maxEdits = 1 << 19 // of one file
 
-var errBroken = errors.New("photo: broken")
-
-// Markers of a JPEG.
-const (
-	markerAPP0, markerAPP1, markerAPP2, markerAPP14, markerAPP15 = 0xe0, 0xe1, 0xe2, 0xee, 0xef
-
-	markerScan, markerEnd, markerComment = 0xda, 0xd9, 0xfe
+// Why the examination of a file ends early.
+var (
+	errDamaged = errors.New("photo: the file is damaged")
+	errUnknown = errors.New("photo: the file has a needed part that is not understood")
 )
 
-// cleanJPEG keeps the picture, its colours and which side is up. What follows the end of the picture is dropped:
-// telephones put others there, with all that they know.
-func cleanJPEG(in *bufio.Reader, out *bufio.Writer) error {
-	if _, err := io.CopyN(out, in, 2); err != nil {
-		return err
-	}
-	for {
-		marker, err := nextMarker(in)
-		if err != nil {
-			return err
-		}
-		if marker == markerEnd {
-			_, err := out.Write([]byte{0xff, markerEnd})
-			_, dropped := io.Copy(io.Discard, in)
-			return errors.Join(err, dropped)
-		}
-		var length [2]byte
-		if _, err := io.ReadFull(in, length[:]); err != nil {
-			return errBroken
-		}
-		data := make([]byte, max(int(binary.BigEndian.Uint16(length[:]))-2, 0))
-		if _, err := io.ReadFull(in, data); err != nil {
-			return errBroken
-		}
-		if data = kept(marker, data); data == nil {
-			continue
-		}
-		head := binary.BigEndian.AppendUint16([]byte{0xff, marker}, uint16(len(data)+2))
-		if _, err := out.Write(append(head, data...)); err != nil || marker != markerScan {
-			if err != nil {
-				return err
-			}
-			continue
-		}
-		if err := copyScan(in, out); err != nil {
-			return err
-		}
-	}
+// examiners has the function that plans the cleaning of each media type.
+var examiners = map[string]func(*Plan) error{
+	"image/jpeg": examineJPEG, "image/png": examinePNG, "image/webp": examineWebP, "image/gif": examineGIF,
 }
 
-func nextMarker(in *bufio.Reader) (byte, error) {
-	b, err := in.ReadByte()
-	for before := byte(0); err == nil && (before != 0xff || b == 0xff || b == 0); { // programs skip what else is there
-		before = b
-		b, err = in.ReadByte()
+func examinerOf(head []byte) func(*Plan) error {
+	if picture.HasBoxes(head) {
+		return examineBoxes
+	}
+	return examiners[picture.MediaType(head)]
+}
+
+// Plan says how a file is cleaned.
+type Plan struct {
+	// Uncleaned says why the file may still tell of its author. It is "" for a clean file, and for one that is no
+	// picture or film. An uncleaned file loses only parts that were understood.
+	Uncleaned chat.Uncleaned
+
+	file    source
+	edits   []edit
+	settled int // so many edits are right even if the rest of the file is not understood
+}
+
+// span is a part of a file, without the byte at to.
+type span struct{ from, to int64 }
+
+// edit puts other bytes in the place of a span.
+type edit struct {
+	span
+	with []byte
+	fill bool // zeros follow them, so that no byte of the file moves
+}
+
+// Examine plans the cleaning of a file. Its errors are those of reading the file.
+func Examine(file io.ReaderAt, size int64) (*Plan, error) {
+	p := &Plan{file: source{file: file, size: size}}
+	head := p.file.bytes(0, min(size, picture.HeadBytes))
+	examine := examinerOf(head)
+	if picture.KeepsPlace(head) {
+		p.Uncleaned = chat.UncleanedFormat
+	} else if examine != nil {
+		p.conclude(examine(p))
+	}
+	return p, p.file.err
+}
+
+// conclude puts the edits in order, after an examination that ended with err.
+func (p *Plan) conclude(err error) {
+	if len(p.edits) == maxEdits {
+		err, p.settled = errUnknown, 0
 	}
 	if err != nil {
-		return 0, errBroken
+		p.edits, p.Uncleaned = p.edits[:p.settled], chat.UncleanedDamaged
 	}
-	return b, nil
+	if errors.Is(err, errUnknown) {
+		p.Uncleaned = chat.UncleanedPart
+	}
+	slices.SortFunc(p.edits, func(a, b edit) int { return cmp.Compare(a.from, b.from) })
+	for i := 1; i < len(p.edits); i++ {
+		if p.edits[i].from < p.edits[i-1].to { // two parts of the file claim the same bytes
+			p.edits, p.Uncleaned = nil, chat.UncleanedDamaged
+		}
+	}
 }
 
-// kept returns what stays of a segment, nil if nothing does.
-func kept(marker byte, data []byte) []byte {
+func (p *Plan) add(e edit) {
+	if e.to = min(e.to, p.file.size); e.from < e.to && len(p.edits) < maxEdits {
+		p.edits = append(p.edits, e)
+	}
+}
+
+// replace puts other bytes in the place of a span. With none, it drops the span.
+func (p *Plan) replace(s span, with []byte) {
+	if int64(len(with)) != s.to-s.from || !bytes.Equal(with, p.file.bytes(s.from, s.to-s.from)) {
+		p.add(edit{span: s, with: with})
+	}
+}
+
+// overwrite puts other bytes, and zeros after them, in the place of a span that is at least as long. Like replace,
+// it avoids edits that change nothing, so that a clean file is not copied.
+func (p *Plan) overwrite(s span, with []byte) {
+	if n := s.to - s.from; n > windowBytes || n > 0 && !bytes.Equal(bytes.TrimRight(p.file.bytes(s.from, n), "\x00"), bytes.TrimRight(with, "\x00")) {
+		p.add(edit{s, with, true})
+	}
+}
+
+// settle notes that a needed part stands where it should. So the file was read right up to there.
+func (p *Plan) settle() { p.settled = len(p.edits) }
+
+// doubt notes that the file stays uncleaned, though its examination goes on.
+func (p *Plan) doubt(why chat.Uncleaned) { p.Uncleaned = cmp.Or(p.Uncleaned, why) }
+
+// Changes reports whether the plan has anything to do.
+func (p *Plan) Changes() bool { return len(p.edits) > 0 }
+
+// Reader returns the file as the plan makes it.
+func (p *Plan) Reader() io.Reader {
+	return &edited{file: p.file.file, size: p.file.size, edits: p.edits}
+}
+
+// edited reads a file with edits.
+type edited struct {
+	file  io.ReaderAt
+	size  int64
+	at    int64  // in file
+	edits []edit // that are still to come
+	with  []byte // the rest of the present edit
+	zeros int64  // that follow it
+}
+
+// Read implements io.Reader.
+func (r *edited) Read(b []byte) (int, error) {
+	for len(r.with) == 0 && r.zeros == 0 && len(r.edits) > 0 && r.edits[0].from == r.at {
+		e := r.edits[0]
+		r.edits, r.at, r.with = r.edits[1:], e.to, e.with
+		if e.fill {
+			r.with = e.with[:min(int64(len(e.with)), e.to-e.from)]
+			r.zeros = e.to - e.from - int64(len(r.with))
+		}
+	}
+	next := r.size
+	if len(r.edits) > 0 {
+		next = r.edits[0].from
+	}
 	switch {
-	case marker == markerAPP1 && bytes.HasPrefix(data, exifHead):
-		return sideUp(data[len(exifHead):])
-	case marker == markerAPP2 && bytes.HasPrefix(data, []byte("ICC_PROFILE\x00")), marker == markerAPP0, marker == markerAPP14:
-		return data
-	case marker >= markerAPP0 && marker <= markerAPP15, marker == markerComment:
-		return nil
+	case len(r.with) > 0:
+		n := copy(b, r.with)
+		r.with = r.with[n:]
+		return n, nil
+	case r.zeros > 0:
+		b = b[:min(int64(len(b)), r.zeros)]
+		clear(b)
+		r.zeros -= int64(len(b))
+		return len(b), nil
+	case r.at == next:
+		return 0, io.EOF
 	}
-	return data
+	n, err := r.file.ReadAt(b[:min(int64(len(b)), next-r.at)], r.at)
+	if r.at += int64(n); r.at == next {
+		err = nil // the file may end there, and an edit follow
+	}
+	return n, err
 }
 
-var exifHead = []byte("Exif\x00\x00")
-
-// sideUp returns metadata that only say which side of the picture is up, as other metadata do; nil if they do not.
-func sideUp(tiff []byte) []byte {
-	orientation := picture.Orientation(tiff)
-	if orientation == 0 {
-		return nil
+// Clean returns a file without what it tells of its author. The type is taken from its first bytes.
+//
+// Deprecated: Clean holds the file in memory, and does not say whether it could be cleaned. Use Examine.
+func Clean(r io.Reader, _ string) io.ReadCloser {
+	file, err := io.ReadAll(r)
+	if err != nil {
+		return io.NopCloser(failing{err})
 	}
-	only := slices.Concat(exifHead, []byte("MM\x00\x2a\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01"))
-	return append(binary.BigEndian.AppendUint16(only, orientation), 0, 0, 0, 0, 0, 0)
+	p, _ := Examine(bytes.NewReader(file), int64(len(file))) // memory can always be read
+	return io.NopCloser(p.Reader())
 }
 
-// copyScan copies the points of a picture, up to the next marker.
-func copyScan(in *bufio.Reader, out *bufio.Writer) error {
-	for {
-		next, err := in.Peek(2)
-		if err != nil {
-			return errBroken
-		}
-		if next[0] == 0xff && next[1] != 0 && next[1] != 0xff && (next[1] < 0xd0 || next[1] > 0xd7) {
-			return nil
-		}
-		b, err := in.ReadByte()
-		if err == nil {
-			err = out.WriteByte(b)
-		}
-		if err != nil {
-			return err
-		}
-	}
-}
+// failing is a reader that has only an error.
+type failing struct{ err error }
 
-// cleanWebP puts zeros in the place of metadata, so that no length changes.
-func cleanWebP(in *bufio.Reader, out *bufio.Writer) error {
-	if _, err := io.CopyN(out, in, 12); err != nil {
-		return errBroken
-	}
-	for {
-		head := make([]byte, 8)
-		if _, err := io.ReadFull(in, head); errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return errBroken
-		}
-		size := int64(binary.LittleEndian.Uint32(head[4:]))
-		size += size % 2
-		from := io.Reader(in)
-		if name := string(head[:4]); name == "EXIF" || name == "XMP " {
-			copy(head, "JUNK")
-			if _, err := io.CopyN(io.Discard, in, size); err != nil {
-				return errBroken
-			}
-			from = zeros{}
-		}
-		if _, err := out.Write(head); err != nil {
-			return err
-		}
-		if _, err := io.CopyN(out, from, size); err != nil {
-			return errBroken
-		}
-	}
-}
-
-type zeros struct{}
-
-func (zeros) Read(b []byte) (int, error) {
-	clear(b)
-	return len(b), nil
-}
-
-// cleanPNG drops texts, times and metadata.
-func cleanPNG(in *bufio.Reader, out *bufio.Writer) error {
-	if _, err := io.CopyN(out, in, 8); err != nil {
-		return err
-	}
-	for {
-		head, err := in.Peek(8)
-		if err != nil {
-			return errBroken
-		}
-		to := io.Writer(out)
-		name := string(head[4:])
-		switch name {
-		case "eXIf", "tEXt", "zTXt", "iTXt", "tIME":
-			to = io.Discard
-		}
-		if _, err := io.CopyN(to, in, int64(binary.BigEndian.Uint32(head))+12); err != nil {
-			return errBroken
-		}
-		if name == "IEND" {
-			_, err := io.Copy(io.Discard, in)
-			return err
-		}
-	}
-}
+func (f failing) Read([]byte) (int, error) { return 0, f.err }

@@ -1,0 +1,162 @@
+package photo
+
+import (
+	"bytes"
+	"encoding/binary"
+)
+
+// Exif data is a TIFF file without a picture: directories of fields, some of which point to further directories.
+
+const (
+	exifHead     = "Exif\x00\x00" // stands before the data in a JPEG, and sometimes elsewhere
+	maxExifBytes = 1 << 20        // that are looked at
+	fieldBytes   = 12             // tag, type, count, and the value or where it is
+)
+
+// exifField is a field that says how a picture is shown.
+type exifField struct {
+	tag, kind uint16
+	count     uint32
+	directory []exifField // that it points to
+}
+
+// Types of fields.
+const exifText, exifShort, exifLong, exifRatio, exifRaw = 2, 3, 4, 5, 7
+
+var exifBytes = map[uint16]uint32{exifText: 1, exifShort: 2, exifLong: 4, exifRatio: 8, exifRaw: 1}
+
+// shown lists these fields, by their tags.
+var shown = []exifField{
+	{0x0112, exifShort, 1, nil}, // Orientation
+	{0x011a, exifRatio, 1, nil}, // XResolution
+	{0x011b, exifRatio, 1, nil}, // YResolution
+	{0x0128, exifShort, 1, nil}, // ResolutionUnit
+	{0x013e, exifRatio, 2, nil}, // WhitePoint
+	{0x013f, exifRatio, 6, nil}, // PrimaryChromaticities
+	{0x0211, exifRatio, 3, nil}, // YCbCrCoefficients
+	{0x0213, exifShort, 1, nil}, // YCbCrPositioning
+	{0x0214, exifRatio, 6, nil}, // ReferenceBlackWhite
+	{0x8769, exifLong, 1, []exifField{
+		{0x9000, exifRaw, 4, nil},   // ExifVersion; the standard asks for this and the next five
+		{0x9101, exifRaw, 4, nil},   // ComponentsConfiguration
+		{0xa000, exifRaw, 4, nil},   // FlashpixVersion
+		{0xa001, exifShort, 1, nil}, // ColorSpace
+		{0xa002, exifShort, 1, nil}, // PixelXDimension
+		{0xa003, exifShort, 1, nil}, // PixelYDimension
+		{0xa005, exifLong, 1, []exifField{
+			{0x0001, exifText, 4, nil}, // InteropIndex: R98 is sRGB, R03 is Adobe RGB
+			{0x0002, exifRaw, 4, nil},  // InteropVersion
+		}},
+		{0xa500, exifRatio, 1, nil}, // Gamma
+	}},
+}
+
+// byteOrder reads and writes numbers.
+type byteOrder interface {
+	binary.ByteOrder
+	binary.AppendByteOrder
+}
+
+// exif returns new Exif data with only those fields of a span that say how the picture is shown, nil if it has none.
+func (s *source) exif(part span) []byte {
+	c := exifCopy{from: bytes.TrimPrefix(s.bytes(part.from, min(part.to-part.from, maxExifBytes)), []byte(exifHead))}
+	switch {
+	case len(c.from) < 8:
+		return nil
+	case string(c.from[:4]) == "II*\x00":
+		c.order = binary.LittleEndian
+	case string(c.from[:4]) == "MM\x00*":
+		c.order = binary.BigEndian
+	default:
+		return nil
+	}
+	values := c.read(c.order.Uint32(c.from[4:]), shown)
+	if len(values) == 0 {
+		return nil
+	}
+	return c.write(c.order.AppendUint32(bytes.Clone(c.from[:4]), 8), values)
+}
+
+// exifCopy copies fields out of Exif data.
+type exifCopy struct {
+	from  []byte
+	order byteOrder
+}
+
+// exifValue is what a field has: bytes, or a directory.
+type exifValue struct {
+	exifField
+	bytes  []byte
+	values []exifValue
+}
+
+// at returns n bytes, nil if the data does not have them.
+func (c *exifCopy) at(offset, n uint32) []byte {
+	if uint64(offset)+uint64(n) > uint64(len(c.from)) {
+		return nil
+	}
+	return c.from[offset:][:n]
+}
+
+// field returns the field of a directory that has a tag, nil if there is none.
+func (c *exifCopy) field(directory uint32, tag uint16) []byte {
+	count := c.at(directory, 2)
+	if count == nil {
+		return nil
+	}
+	for i := range uint32(c.order.Uint16(count)) {
+		if f := c.at(directory+2+i*fieldBytes, fieldBytes); f == nil || c.order.Uint16(f) == tag {
+			return f
+		}
+	}
+	return nil
+}
+
+// read returns the values of the wanted fields of a directory.
+func (c *exifCopy) read(directory uint32, wanted []exifField) (values []exifValue) {
+	for _, w := range wanted {
+		f := c.field(directory, w.tag)
+		if f == nil || c.order.Uint32(f[4:]) != w.count {
+			continue
+		}
+		v, kind := exifValue{exifField: w}, c.order.Uint16(f[2:])
+		if w.kind == exifShort && kind == exifLong { // some programs write it so, and viewers take it
+			v.kind = kind
+		}
+		switch size := exifBytes[v.kind] * v.count; {
+		case w.directory != nil:
+			v.values = c.read(c.order.Uint32(f[8:]), w.directory)
+		case kind != v.kind:
+		case size > 4:
+			v.bytes = c.at(c.order.Uint32(f[8:]), size)
+		default:
+			v.bytes = f[8:][:size]
+		}
+		if v.bytes != nil || v.values != nil {
+			values = append(values, v)
+		}
+	}
+	return values
+}
+
+// write appends a directory to Exif data, and after it what its fields point to.
+func (c *exifCopy) write(to []byte, values []exifValue) []byte {
+	to = c.order.AppendUint16(to, uint16(len(values)))
+	first := len(to)
+	to = append(to, make([]byte, len(values)*fieldBytes+4)...) // no directory follows: that would be a thumbnail's
+	for i, v := range values {
+		f := to[first+i*fieldBytes:]
+		c.order.PutUint16(f, v.tag)
+		c.order.PutUint16(f[2:], v.kind)
+		c.order.PutUint32(f[4:], v.count)
+		if v.values == nil && len(v.bytes) <= 4 {
+			copy(f[8:], v.bytes)
+			continue
+		}
+		c.order.PutUint32(f[8:], uint32(len(to)))
+		if to = append(to, v.bytes...); v.values != nil {
+			to = c.write(to, v.values)
+		}
+	}
+	return to
+}

@@ -1,0 +1,144 @@
+package photo
+
+import (
+	"slices"
+
+	"tertulia/chat"
+)
+
+// The box moov describes the tracks of a film. Those of pictures and sound stay. The others hold time codes, chapters,
+// and what the sensors of the camera measured, positions among it.
+
+// The boxes that stay in each box of a film.
+var (
+	movieBoxes  = names("mvhd trak mvex")
+	extendBoxes = names("mehd trex")
+	trackBoxes  = names("tkhd edts tapt mdia")
+	mediaBoxes  = names("mdhd hdlr elng minf")
+	infoBoxes   = names("vmhd smhd nmhd sthd gmhd hdlr dinf stbl")
+	tableBoxes  = names("stsd stts ctts cslg stsc stsz stz2 stco co64 stss stps stsh stdp sdtp padb sbgp sgpd csgp subs")
+	codingBoxes = names(
+		"avcC hvcC lhvC vvcC av1C vpcC esds d263 glbl dvcC dvvC dvwC hvcE btrt", // for the decoder
+		"colr gama chrm mdcv clli cclv amve SmDm CoLL logs",                     // colours
+		"pasp clap fiel ccst auxi almo st3d sv3d vexu hfov",                     // shape, transparency, two eyes
+	)
+)
+
+var (
+	// pictureCodings lists the ways to code pictures whose frames carry no Exif data, as those of Motion JPEG may.
+	pictureCodings = names("avc1 avc3 hvc1 hev1 vvc1 vvi1 dvh1 dvhe dva1 dvav av01 vp08 vp09 mp4v s263 h263 apch apcn apcs apco ap4h ap4x")
+	// neededReferences lists what a track may be for another one: its transparency, its depth, a layer, a fallback.
+	neededReferences = names("auxl prem vdep vplx sbas scal fall folw forc")
+	// sphereID begins the box that says how a film is wrapped around its viewer, and also what made it.
+	sphereID = "\xff\xcc\x82\x63\xf8\x55\x4a\x93\x88\x14\x58\x7a\x02\x52\x1f\xdd"
+)
+
+// track is what the fragments of a film need to know of a track that stays.
+type track struct {
+	sampleBytes int64 // of a sample for which a fragment gives no size
+}
+
+// movie examines the box moov, and reports whether fragments may follow it.
+func (c *container) movie(moov box) (fragmented bool) {
+	list := c.boxes(moov.span)
+	if find(list, "cmov").name != "" { // it is compressed
+		c.fail(errUnknown)
+	}
+	c.keep(list, movieBoxes)
+	c.forgetTimes(find(list, "mvhd"))
+	chapters := make(map[int64]bool)
+	list = slices.DeleteFunc(list, func(b box) bool { return b.name != "trak" && b.name != "mvex" })
+	for _, b := range list {
+		for f := c.file.fields(find(c.boxes(find(c.boxes(b.span), "tref").span), "chap").span); !f.bad && len(chapters) < maxBoxes; {
+			chapters[f.next(4)] = true
+		}
+	}
+	for _, b := range list {
+		if b.name == "trak" {
+			c.track(b, chapters)
+		}
+	}
+	mvex := find(list, "mvex")
+	c.keep(c.boxes(mvex.span), extendBoxes)
+	for _, trex := range c.boxes(mvex.span) {
+		if trex.name != "trex" {
+			continue
+		}
+		f := c.file.fields(trex.after(version))
+		if t := c.tracks[f.next(4)]; t == nil {
+			c.free(trex)
+		} else {
+			f.skip(8)
+			t.sampleBytes = f.next(4)
+		}
+	}
+	return mvex.name != ""
+}
+
+// times returns where a header has the times at which something was made and changed.
+func (c *container) times(header box) span {
+	return header.after(version).first(8 << min(c.file.byte(header.from), 1))
+}
+
+func (c *container) forgetTimes(header box) { c.overwrite(c.times(header), nil) }
+
+func (c *container) track(trak box, chapters map[int64]bool) {
+	list := c.boxes(trak.span)
+	tkhd, media := find(list, "tkhd"), c.boxes(find(list, "mdia").span)
+	info := c.boxes(find(media, "minf").span)
+	table := c.boxes(find(info, "stbl").span)
+	id, kind := c.file.fields(span{c.times(tkhd).to, tkhd.to}).next(4), c.handler(find(media, "hdlr"))
+	switch {
+	case kind == "" || id == 0:
+		c.fail(errDamaged)
+	case kind == "vide" && !chapters[id], kind == "pict", kind == "auxv", kind == "soun":
+	case !chapters[id] && (kind == "sbtl" || kind == "subt" || kind == "text" || kind == "clcp"):
+		c.doubt(chat.UncleanedPart) // people need subtitles, but drones and dashboard cameras write positions into them
+	default:
+		c.free(trak)
+		c.dropChunks(table)
+		return
+	}
+	c.tracks[id] = new(track)
+	for _, b := range list {
+		switch {
+		case b.name == "uuid" && c.file.begins(b.span, sphereID):
+			c.doubt(chat.UncleanedPart)
+		case b.name == "tref" && slices.ContainsFunc(c.boxes(b.span), func(r box) bool { return neededReferences[r.name] }):
+		case !trackBoxes[b.name]:
+			c.free(b)
+		}
+	}
+	c.keep(media, mediaBoxes)
+	c.keep(info, infoBoxes)
+	c.forgetTimes(tkhd)
+	c.forgetTimes(find(media, "mdhd"))
+	c.forgetMaker(find(media, "hdlr"))
+	c.forgetMaker(find(info, "hdlr"))
+	codings := c.boxes(find(table, "stsd").after(version + 4))
+	encrypted := slices.ContainsFunc(codings, func(b box) bool { return b.name == "encv" || b.name == "enca" })
+	if encrypted || find(table, "saio").name != "" || !c.selfContained(find(info, "dinf")) {
+		c.opaque = true
+		return
+	}
+	c.keep(table, tableBoxes)
+	for _, b := range codings {
+		c.coding(b, kind)
+	}
+	c.samples(table, kind == "soun")
+}
+
+// coding examines the box that says how the samples of a track are coded.
+func (c *container) coding(b box, kind string) {
+	const vendorAt, compressorAt, compressorBytes, boxesAt = 12, 42, 32, 78
+	switch {
+	case kind == "soun":
+		c.overwrite(b.after(vendorAt).first(4), nil)
+	case pictureCodings[b.name]:
+		c.overwrite(b.after(vendorAt).first(4), nil)
+		c.overwrite(b.after(compressorAt).first(compressorBytes), nil)
+		c.keep(c.boxes(b.after(boxesAt)), codingBoxes)
+	default:
+		c.doubt(chat.UncleanedPart)
+	}
+}

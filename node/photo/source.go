@@ -1,0 +1,87 @@
+package photo
+
+import (
+	"cmp"
+	"io"
+)
+
+const windowBytes = 64 << 10 // that are read from a file at once
+
+// source reads the file that is examined. It reads zeros outside the file and after an error, and no format takes
+// zeros for a sound structure.
+type source struct {
+	file io.ReaderAt
+	size int64
+	err  error // of the first read that failed
+
+	window []byte // what was read last
+	from   int64  // where that begins
+}
+
+// bytes returns n bytes. The caller has limited n, and does not change them.
+func (s *source) bytes(at, n int64) []byte {
+	if at < s.from || at+n > s.from+int64(len(s.window)) {
+		s.window, s.from = make([]byte, max(n, windowBytes)), at
+		if there := min(int64(len(s.window)), s.size-at); there > 0 && s.err == nil {
+			if got, err := s.file.ReadAt(s.window[:there], at); int64(got) < there {
+				s.err = cmp.Or(err, io.ErrNoProgress)
+			}
+		}
+	}
+	return s.window[at-s.from:][:n:n]
+}
+
+func (s *source) byte(at int64) byte { return s.bytes(at, 1)[0] }
+
+// begins reports whether a span begins with a text.
+func (s *source) begins(part span, text string) bool {
+	n := int64(len(text))
+	return part.to-part.from >= n && string(s.bytes(part.from, n)) == text
+}
+
+// fields reads the numbers of a span one after another. Their most significant byte comes first.
+type fields struct {
+	file *source
+	span      // that is left
+	bad  bool // there was less than was read, or a number was larger than any file
+}
+
+func (s *source) fields(part span) *fields { return &fields{file: s, span: part} }
+
+const maxNumber = 1 << 48 // so that sums of numbers do not overflow
+
+// next reads a number of up to 8 bytes. After a bad one, all are 0.
+func (f *fields) next(size int64) int64 {
+	if f.skip(size); f.bad || size > 8 {
+		f.bad = true
+		return 0
+	}
+	var n uint64
+	for _, b := range f.file.bytes(f.from-size, size) {
+		n = n<<8 | uint64(b)
+	}
+	if f.bad = n > maxNumber; f.bad {
+		return 0
+	}
+	return int64(n)
+}
+
+// name reads four letters.
+func (f *fields) name() string {
+	if f.skip(4); f.bad {
+		return ""
+	}
+	return string(f.file.bytes(f.from-4, 4))
+}
+
+func (f *fields) skip(size int64) {
+	if f.bad = f.bad || size > f.to-f.from; !f.bad {
+		f.from += size
+	}
+}
+
+// another returns a second source of the same file.
+func (s *source) another() *source { return &source{file: s.file, size: s.size, err: s.err} }
+
+// adopt takes over the error of another source.
+func (s *source) adopt(other *source) { s.err = cmp.Or(s.err, other.err) }

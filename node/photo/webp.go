@@ -1,0 +1,88 @@
+package photo
+
+import (
+	"encoding/binary"
+	"slices"
+)
+
+// A WebP is a chunk of chunks, each with a name, a length and data that is filled up to an even length. The frames of
+// an animation have chunks, too.
+
+const (
+	chunkHead = 8  // bytes
+	riffHead  = 12 // bytes before the first chunk
+	frameHead = 16 // bytes before the first chunk of a frame
+
+	flagExif, flagXMP = 0x08, 0x04 // in the chunk VP8X: the file has these
+)
+
+// webp is the examination of a WebP.
+type webp struct {
+	*Plan
+	flags    int64 // where VP8X has them; 0 = nowhere
+	pictured bool  // a coded picture was seen
+	turned   bool  // Exif data stays
+}
+
+// examineWebP changes nothing of a damaged file, since the lengths of its chunks would not fit any more.
+func examineWebP(p *Plan) error {
+	w := webp{Plan: p}
+	end := chunkHead + int64(binary.LittleEndian.Uint32(p.file.bytes(4, 4)))
+	if end > p.file.size {
+		return errDamaged
+	}
+	if _, err := w.chunks(0, span{riffHead, end}); err != nil || !w.pictured {
+		return errDamaged
+	}
+	p.replace(span{end, p.file.size}, nil)
+	if w.flags > 0 {
+		flags := p.file.byte(w.flags) &^ flagXMP
+		if !w.turned {
+			flags &^= flagExif
+		}
+		p.replace(span{w.flags, w.flags + 1}, []byte{flags})
+	}
+	return nil
+}
+
+// chunks examines the chunks within the chunk that begins at parent, and returns by how many bytes that shrinks.
+func (w *webp) chunks(parent int64, within span) (shrunk int64, err error) {
+	for at := within.from; at < within.to; {
+		name, size := string(w.file.bytes(at, 4)), int64(binary.LittleEndian.Uint32(w.file.bytes(at+4, 4)))
+		data := span{at + chunkHead, at + chunkHead + size}
+		whole := span{at, min(data.to+size%2, within.to)}
+		switch {
+		case data.to > within.to || name[0] < ' ', name == "ANMF" && size%2 != 0:
+			return 0, errDamaged
+		case name == "VP8 ", name == "VP8L":
+			w.pictured = true
+		case name == "ALPH", name == "ICCP", name == "ANIM":
+		case name == "VP8X" && at == riffHead && size > 0:
+			w.flags = data.from
+		case name == "ANMF" && parent == 0 && size >= frameHead:
+			less, err := w.chunks(at, span{data.from + frameHead, data.to})
+			if shrunk += less; err != nil {
+				return 0, err
+			}
+		default:
+			var with []byte
+			if name == "EXIF" && parent == 0 && !w.turned {
+				with = webpChunk(name, w.file.exif(data))
+				w.turned = with != nil
+			}
+			w.replace(whole, with)
+			shrunk += whole.to - whole.from - int64(len(with))
+		}
+		at = whole.to
+	}
+	w.replace(span{parent + 4, parent + chunkHead}, binary.LittleEndian.AppendUint32(nil, uint32(within.to-parent-chunkHead-shrunk)))
+	return shrunk, nil
+}
+
+// webpChunk returns a chunk, nil if there is no data.
+func webpChunk(name string, data []byte) []byte {
+	if data == nil {
+		return nil
+	}
+	return slices.Concat(binary.LittleEndian.AppendUint32([]byte(name), uint32(len(data))), data, make([]byte, len(data)%2))
+}
