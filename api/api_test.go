@@ -94,7 +94,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Holders: []string{"n1"}, Missing: []string{"n2"}, Readers: []chat.Person{ana}, Signed: true, Seq: 4, Term: 5,
 		Earlier: []chat.Version{{Text: "ho", Time: at}},
 	}
-	n.Answers.Nearby = []chat.Nearby{{Room: "x", RoomID: "ab", By: "Bob", Invite: "tertulia:x"}}
+	n.Answers.Nearby = []chat.Nearby{{Room: "x", RoomID: "ab", By: "Bob", Invite: "tertulia:x", Node: "n2"}}
 	n.Answers.Invites = []chat.Invite{{ID: "ab12", By: "n2", Expires: at, Uses: 5, Used: 2, Link: "tertulia:x", Revocable: true}}
 	n.Answers.Confirmations = []chat.Confirmation{{Message: last, Readers: []chat.Person{ana}}}
 	n.SetReaders(chat.Reader{Person: ana, UpTo: 3})

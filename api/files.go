@@ -45,8 +45,9 @@ func (s *service) Import(ctx context.Context, stream *connect.ClientStream[pb.Im
 
 func (s *service) AddFile(ctx context.Context, stream *connect.ClientStream[pb.AddFileRequest]) (*connect.Response[pb.AddFileResponse], error) {
 	return receiveFile(s, stream, (*pb.AddFileRequest).GetData, func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
-		file, err := s.node.AddFile(ctx, first.GetName(), r, chat.FileOptions{KeepMetadata: first.GetKeepMetadata()})
-		return &pb.AddFileResponse{File: file}, err
+		o := chat.FileOptions{KeepMetadata: first.GetKeepMetadata(), Uncleaned: new(chat.Uncleaned)}
+		file, err := s.node.AddFile(ctx, first.GetName(), r, o)
+		return &pb.AddFileResponse{File: file, Uncleaned: string(*o.Uncleaned)}, err
 	})
 }
 

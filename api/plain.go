@@ -107,10 +107,11 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 	default:
 		d.Forward.Room = room
 	}
-	return s.sendDraft(w, r, d)
+	return s.sendDraft(w, r, d, "")
 }
 
-func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft) error {
+// sendDraft sends d and answers. uncleaned is about its file.
+func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft, uncleaned chat.Uncleaned) error {
 	sent, err := s.node.Send(r.Context(), d)
 	if err != nil {
 		return err
@@ -119,7 +120,9 @@ func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft
 	if d.UntilFinal && sent.Index == 0 {
 		w.WriteHeader(http.StatusAccepted)
 	}
-	return jsonline.Write(w, jsonline.SentOf(sent))
+	line := jsonline.SentOf(sent)
+	line.Uncleaned = uncleaned
+	return jsonline.Write(w, line)
 }
 
 // plainDraft reads the message that a request has: its body is the text, or JSON. What

@@ -33,10 +33,11 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	d.Room = room.ID
-	if d.File, err = s.node.AddFile(r.Context(), q.Get("name"), r.Body, chat.FileOptions{KeepMetadata: q.Get("keep_metadata") == "true"}); err != nil {
+	o := chat.FileOptions{KeepMetadata: q.Get("keep_metadata") == "true", Uncleaned: new(chat.Uncleaned)}
+	if d.File, err = s.node.AddFile(r.Context(), q.Get("name"), r.Body, o); err != nil {
 		return err
 	}
-	return s.sendDraft(w, r, d)
+	return s.sendDraft(w, r, d, *o.Uncleaned)
 }
 
 // readPlain writes the file of a message, once it is here.

@@ -100,4 +100,5 @@ type Nearby struct {
 	RoomID string
 	By     string // name of the person who offers it, or ""
 	Invite string
+	Node   string // id of the node that offers it
 }

@@ -37,6 +37,9 @@ func (c *Client) AddFile(ctx context.Context, name string, file io.Reader, o cha
 	resp, err := upload(ctx, c.service.AddFile, file, func(part []byte) *pb.AddFileRequest {
 		return &pb.AddFileRequest{Name: name, Data: part, KeepMetadata: o.KeepMetadata}
 	})
+	if o.Uncleaned != nil {
+		*o.Uncleaned = chat.Uncleaned(resp.GetUncleaned())
+	}
 	return resp.GetFile(), err
 }
 

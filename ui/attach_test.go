@@ -28,9 +28,12 @@ func (g *gallery) ReadFile(_ context.Context, _, _ string, w io.Writer) error {
 	return err
 }
 
-// AddFile takes a file called "slow" until it is stopped.
+// AddFile takes a file called "slow" until it is stopped, and cannot clean one called "cut".
 func (g *gallery) AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error) {
 	id, err := g.fakeNode.AddFile(ctx, fmt.Sprint(name, " ", o.KeepMetadata), file, o)
+	if name == "cut" {
+		*o.Uncleaned = chat.UncleanedDamaged
+	}
 	if name == "slow" {
 		<-ctx.Done()
 		err = g.do("stopped", func() {})
@@ -114,6 +117,17 @@ func TestAFileThatFailsStaysInTheSheetAndCancelSendsNothing(t *testing.T) {
 	if slices.ContainsFunc(s.win.shown.messages, func(m chat.Message) bool { return m.File != nil }) {
 		t.Error("the file was sent")
 	}
+}
+
+func TestAFileThatTheNodeCannotCleanIsSentOnlyAfterAWarning(t *testing.T) {
+	n, s := inGallery(t, 3, nil, nil)
+	s.win.attachPaths([]string{tempFile(t, "cut")})
+	s.untilAttached(1)
+	s.press(textSend)
+	s.until("the warning", func() bool { return strings.Contains(s.words(), textKeepsPlace) })
+	s.press(textSend)
+	s.until("the sheet is gone", func() bool { return !s.win.covered() })
+	s.said(n, "send", "send ")
 }
 
 // clickFile clicks on the file of a message in view.

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -136,9 +137,12 @@ func (s *sendSheet) sendFirst() {
 		})
 	}, func(err error) {
 		if err != nil {
+			telling := errors.Is(err, errTelling) // the sheet warns of it, and the person decides
+			u.telling = u.telling || telling
 			s.progress.Hide()
-			s.update()
-			failUpload(s.notice, err)
+			if s.update(); !telling {
+				failUpload(s.notice, err)
+			}
 			return
 		}
 		s.draft.ReplyTo = ""

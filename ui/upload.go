@@ -7,7 +7,6 @@ import (
 	"errors"
 	"image"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -26,6 +25,7 @@ const (
 var (
 	errNoFile   = errors.New("a folder or a device")
 	errTooLarge = errors.New("too large")
+	errTelling  = errors.New("not cleaned, and the person was not warned")
 )
 
 // upload is a file that is about to be sent.
@@ -48,16 +48,16 @@ func fileUpload(path string) (*upload, error) {
 		return nil, &os.PathError{Op: "send", Path: path, Err: errTooLarge}
 	}
 	u := &upload{File: chat.File{Name: filepath.Base(path), Size: info.Size()}, open: func() (io.ReadCloser, error) { return os.Open(path) }}
-	head, err := u.read(512) // as much as DetectContentType looks at
-	u.Type = http.DetectContentType(head)
-	u.filmed = strings.HasPrefix(u.Type, "image/") || bytes.Index(head, []byte("ftyp")) == 4
+	head, err := u.read(picture.HeadBytes)
+	u.Type = picture.MediaType(head)
+	u.filmed = strings.HasPrefix(u.Type, "image/") || picture.HasBoxes(head)
 	u.telling = picture.KeepsPlace(head)
 	return u, err
 }
 
 // pastedUpload makes a file of a picture from the clipboard.
 func pastedUpload(data []byte, now time.Time) *upload {
-	kind := http.DetectContentType(data)
+	kind := picture.MediaType(data)
 	name := now.Format("2006-01-02 15.04.05") + ".png"
 	if kind == "image/jpeg" {
 		name = strings.TrimSuffix(name, "png") + "jpg"
@@ -91,15 +91,20 @@ func previewOf(_ context.Context, u *upload) (image.Image, error) {
 }
 
 // send sends the file with a message, unless ctx ends before the node has all of it. It tells how many bytes that has.
+// The error is errTelling if only the node finds that the file cannot be cleaned.
 func (u *upload) send(ctx context.Context, node Node, d chat.Draft, o chat.FileOptions, tell func(bytes int64)) error {
 	file, err := u.open()
 	if err != nil {
 		return err
 	}
 	defer file.Close()
+	o.Uncleaned = new(chat.Uncleaned)
 	d.File, err = node.AddFile(ctx, u.Name, &meter{ctx: ctx, from: file, tell: tell}, o)
 	if err = errors.Join(err, ctx.Err()); err != nil {
 		return err
+	}
+	if *o.Uncleaned != "" && !u.telling {
+		return errTelling
 	}
 	d.ClientID = rand.Text()
 	_, err = node.Send(ctx, d)

@@ -47,6 +47,7 @@ type Answers struct {
 	Grants        []chat.Grant
 	Confirmations []chat.Confirmation
 	Events        []chat.Event
+	Uncleaned     chat.Uncleaned // of AddFile
 }
 
 // New returns a node with the room `lobby`.

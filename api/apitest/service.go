@@ -284,7 +284,10 @@ func (n *Node) Import(_ context.Context, name string, file io.Reader) (chat.Room
 }
 
 // AddFile notes the length of the file.
-func (n *Node) AddFile(_ context.Context, name string, file io.Reader, _ chat.FileOptions) (string, error) {
+func (n *Node) AddFile(_ context.Context, name string, file io.Reader, o chat.FileOptions) (string, error) {
+	if o.Uncleaned != nil && !o.KeepMetadata {
+		*o.Uncleaned = n.Answers.Uncleaned
+	}
 	size, err := io.Copy(io.Discard, file)
 	if err != nil {
 		return "", err

@@ -146,14 +146,14 @@ func ChatInfo(i *pb.InfoResponse) chat.Info {
 // Nearby returns rooms as the service sends them.
 func Nearby(rs []chat.Nearby) []*pb.NearbyRoom {
 	return each(rs, func(r chat.Nearby) *pb.NearbyRoom {
-		return &pb.NearbyRoom{Room: r.Room, RoomId: r.RoomID, By: r.By, Invite: r.Invite}
+		return &pb.NearbyRoom{Room: r.Room, RoomId: r.RoomID, By: r.By, Invite: r.Invite, Node: r.Node}
 	})
 }
 
 // ChatNearby is the inverse of Nearby.
 func ChatNearby(rs []*pb.NearbyRoom) []chat.Nearby {
 	return each(rs, func(r *pb.NearbyRoom) chat.Nearby {
-		return chat.Nearby{Room: r.GetRoom(), RoomID: r.GetRoomId(), By: r.GetBy(), Invite: r.GetInvite()}
+		return chat.Nearby{Room: r.GetRoom(), RoomID: r.GetRoomId(), By: r.GetBy(), Invite: r.GetInvite(), Node: r.GetNode()}
 	})
 }
 

@@ -5,10 +5,12 @@
 package schema
 
 import (
+	"slices"
 	"time"
 
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
+	"tertulia/internal/words"
 )
 
 // Message returns m as the service sends it.
@@ -150,6 +152,12 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Kind:        string(r.Kind),
 		Outsiders:   r.Outsiders,
 	}
+	if r.State == chat.Joining || r.State == chat.Failed {
+		info.Reason = words.Waiting(r.ID, r.Waiting)
+	}
+	if slices.Contains(waitsForMembers, r.Waiting.Reason) {
+		info.WaitsFor = r.Waiting.Members
+	}
 	if r.With.ID != "" {
 		info.With = person(r.With)
 	}
@@ -158,6 +166,9 @@ func Room(r chat.Room) *pb.RoomInfo {
 	}
 	return info
 }
+
+// waitsForMembers lists the reasons with which chat.Waiting.Members are those that a room waits for.
+var waitsForMembers = []chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer, chat.WaitConsent, chat.WaitCreator, chat.WaitApproval}
 
 // ChatRoom is the inverse of Room.
 func ChatRoom(r *pb.RoomInfo) chat.Room {
@@ -258,6 +269,7 @@ func View(v chat.View) *pb.ViewResponse {
 		Healthy:   v.Healthy,
 		Blocked:   each(v.Blocked, person),
 		Warnings:  each(v.Warnings, warning),
+		Network:   words.Network(v),
 	}
 }
 
@@ -354,6 +366,7 @@ func Event(e chat.Event) *pb.EventsResponse {
 		Room:     e.Room,
 		RoomId:   e.RoomID,
 		Waiting:  waiting(e.Waiting),
+		Reason:   words.Waiting(e.RoomID, e.Waiting),
 		Term:     e.Term,
 		Leader:   e.Leader,
 		Epoch:    e.Epoch,

@@ -319,10 +319,14 @@ type Sent struct {
 	ID        string `json:"id"`
 	Duplicate bool   `json:"duplicate,omitempty"`
 	Index     uint64 `json:"index,omitempty"`
+
+	Uncleaned chat.Uncleaned `json:"uncleaned,omitempty"` // of its file
 }
 
 // SentOf returns the line of s.
-func SentOf(s chat.Sent) Sent { return Sent{"sent", s.ClientID, s.ID, s.Duplicate, s.Index} }
+func SentOf(s chat.Sent) Sent {
+	return Sent{Event: "sent", ClientID: s.ClientID, ID: s.ID, Duplicate: s.Duplicate, Index: s.Index}
+}
 
 // Error says what could not be done, and what to do.
 type Error struct {

@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/jsonline"
 	"tertulia/chat/picture"
 	"tertulia/client"
 )
@@ -38,25 +40,47 @@ func (s *session) sendFile(in input, room chat.Room) (show func(), err error) {
 	}
 	defer file.Close()
 	content := bufio.NewReader(io.TeeReader(file, s.meter(in)))
-	head, _ := content.Peek(16) // an error comes again when it is read
-	if picture.KeepsPlace(head) && in.command != "/original" && !s.print.JSON {
-		return nil, chat.Errorf(chat.CodeInvalid, "%s was not sent: place and camera data cannot be removed from this kind of file.", filepath.Base(path)).
-			WithHint("/original PATH sends it as it is.")
+	var uncleaned chat.Uncleaned
+	o := chat.FileOptions{KeepMetadata: in.command == "/original", Uncleaned: new(chat.Uncleaned)}
+	head, _ := content.Peek(picture.HeadBytes)       // an error comes again when it is read
+	if picture.KeepsPlace(head) && !o.KeepMetadata { // a person need not wait for the upload, and an older node does not say it
+		uncleaned = chat.UncleanedFormat
 	}
-	name, err := s.node.AddFile(s.ctx, filepath.Base(path), content, chat.FileOptions{KeepMetadata: in.command == "/original"})
+	if uncleaned != "" && !s.cfg.JSON {
+		return nil, notCleaned(path, uncleaned)
+	}
+	name, err := s.node.AddFile(s.ctx, filepath.Base(path), content, o)
 	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
 		return nil, unreadable(path, err)
 	}
 	if err != nil {
 		return nil, err
 	}
+	if uncleaned = cmp.Or(*o.Uncleaned, uncleaned); uncleaned != "" && !s.cfg.JSON {
+		return nil, notCleaned(path, uncleaned)
+	}
 	d := s.draft(in, room)
 	d.File = name
 	sent, err := s.node.Send(s.ctx, d)
 	return func() {
-		s.print.sent(sent)
+		s.print.sentFile(sent, uncleaned)
 		s.commandSent(in, d, sent)
 	}, err
+}
+
+// notCleaned tells a person why a photo or film is not sent.
+func notCleaned(path string, why chat.Uncleaned) error {
+	what := "it"
+	switch why {
+	case chat.UncleanedFormat:
+		what = "this kind of file"
+	case chat.UncleanedDamaged:
+		what = "a file that is damaged"
+	case chat.UncleanedPart:
+		what = "all of its parts, such as subtitles"
+	}
+	return chat.Errorf(chat.CodeInvalid, "%s was not sent: place and camera data cannot be removed from %s.", filepath.Base(path), what).
+		WithHint("/original PATH sends it as it is.")
 }
 
 // fromHome returns a path that may begin with ~, as people know it from the shell.
@@ -221,6 +245,13 @@ func (s *session) cancelFile(id string, room chat.Room) (show func(), err error)
 			s.print.status("the file is not being fetched any more")
 		}
 	}, s.node.CancelFile(s.ctx, room.ID, id)
+}
+
+func (p *Printer) sentFile(s chat.Sent, uncleaned chat.Uncleaned) {
+	if line := jsonline.SentOf(s); p.JSON {
+		line.Uncleaned = uncleaned
+		p.json(line)
+	}
 }
 
 func (p *Printer) stalled(line fileLine, f *chat.File) {

@@ -195,10 +195,11 @@ func RoomLines(rs []chat.Room) []RoomLine {
 	for i, r := range rs {
 		lines[i] = RoomLine{Room: r.Name, RoomID: r.ID, Ordering: string(r.Order), State: string(r.State), Members: r.Members, Online: r.Online, Unread: r.Unread, Total: r.Total, FinalIndex: r.FinalIndex, Rules: r.Rules}
 		lines[i].Kind, lines[i].WithID, lines[i].Request, lines[i].Outsiders = r.Kind, r.With.ID, r.Waiting.Reason == chat.WaitRequest, r.Outsiders
-		if words := WaitingWords(r.ID, r.Waiting); r.State == chat.Joined {
-			lines[i].Waiting = words
-		} else {
-			lines[i].Reason = words
+		if r.State != chat.Archived {
+			lines[i].Waiting = WaitingWords(r.ID, r.Waiting)
+		}
+		if r.State != chat.Joined {
+			lines[i].Reason = WaitingWords(r.ID, r.Waiting)
 		}
 	}
 	return lines

@@ -13,3 +13,10 @@ func TestANewcomerIsDescribedWithItsPast(t *testing.T) {
 		t.Errorf("it says %s", got)
 	}
 }
+
+func TestARoomThatIsBeingJoinedSaysWhatItWaitsFor(t *testing.T) {
+	line := RoomLines([]chat.Room{{State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitHistory}}})[0]
+	if line.Waiting != "Fetching the history." || line.Reason != line.Waiting {
+		t.Errorf("%+v", line)
+	}
+}

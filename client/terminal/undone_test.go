@@ -204,3 +204,27 @@ func TestAHistoryThatIsCutShortIsAFailure(t *testing.T) {
 		t.Errorf("it ended with %v", err)
 	}
 }
+
+func TestAFileThatIsNotCleanedIsToldToAProgramAndHeldBackForAPerson(t *testing.T) {
+	inFolder(t)
+	if err := os.WriteFile("scan", []byte("II*\x00"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		path       string
+		node, want chat.Uncleaned
+	}{{"a.txt", chat.UncleanedDamaged, chat.UncleanedDamaged}, {"scan", "", chat.UncleanedFormat}} {
+		n := apitest.New()
+		n.Answers.Uncleaned = c.node
+		s := apitest.Serve(t, n)
+		err := pipe(t, s, terminal.Config{}, "/file "+c.path)
+		if page, _ := n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 9}); !errors.Is(err, terminal.ErrRefused) || len(page.Messages) > 0 {
+			t.Errorf("/file %s: %v, and the room has %+v", c.path, err, page.Messages)
+		}
+		v := talk(t, s, terminal.Config{JSON: true})
+		v.say(`{"file":"`+c.path+`"}`, `{"file":"`+c.path+`","keep_metadata":true}`)
+		if first, second := v.until("sent"), v.until("sent"); first["uncleaned"] != string(c.want) || second["uncleaned"] != nil {
+			t.Errorf("%s: %v, and with its metadata %v", c.path, first, second)
+		}
+	}
+}

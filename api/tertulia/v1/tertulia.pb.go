@@ -638,7 +638,10 @@ func (x *AddFileRequest) GetKeepMetadata() bool {
 type AddFileResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Names it in SendMessageRequest.file.
-	File          string `protobuf:"bytes,1,opt,name=file,proto3" json:"file,omitempty"`
+	File string `protobuf:"bytes,1,opt,name=file,proto3" json:"file,omitempty"`
+	// Why a photo or film may still tell its place, time or camera: format, damaged or part.
+	// Empty if it was cleaned, if it is no photo or film, and with keep_metadata.
+	Uncleaned     string `protobuf:"bytes,2,opt,name=uncleaned,proto3" json:"uncleaned,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -676,6 +679,13 @@ func (*AddFileResponse) Descriptor() ([]byte, []int) {
 func (x *AddFileResponse) GetFile() string {
 	if x != nil {
 		return x.File
+	}
+	return ""
+}
+
+func (x *AddFileResponse) GetUncleaned() string {
+	if x != nil {
+		return x.Uncleaned
 	}
 	return ""
 }
@@ -1994,7 +2004,9 @@ type RoomInfo struct {
 	// lamport or leader.
 	Ordering string `protobuf:"bytes,3,opt,name=ordering,proto3" json:"ordering,omitempty"`
 	// joining, joined, failed, archive.
-	State    string    `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
+	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
+	// While it is joining, or has failed: `waiting` as an English sentence.
+	Reason   string    `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"`
 	Progress *Progress `protobuf:"bytes,6,opt,name=progress,proto3" json:"progress,omitempty"`
 	Members  int64     `protobuf:"varint,7,opt,name=members,proto3" json:"members,omitempty"`
 	Online   int64     `protobuf:"varint,8,opt,name=online,proto3" json:"online,omitempty"`
@@ -2005,6 +2017,8 @@ type RoomInfo struct {
 	Total      uint64   `protobuf:"varint,11,opt,name=total,proto3" json:"total,omitempty"`
 	FinalIndex uint64   `protobuf:"varint,12,opt,name=final_index,json=finalIndex,proto3" json:"final_index,omitempty"`
 	Waiting    *Waiting `protobuf:"bytes,13,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	// The members that the room waits for, as in `waiting`; empty if it waits for something else.
+	WaitsFor []string `protobuf:"bytes,14,rep,name=waits_for,json=waitsFor,proto3" json:"waits_for,omitempty"`
 	// The id of the first message that counts in unread.
 	FirstUnread string    `protobuf:"bytes,15,opt,name=first_unread,json=firstUnread,proto3" json:"first_unread,omitempty"`
 	Readers     []*Reader `protobuf:"bytes,16,rep,name=readers,proto3" json:"readers,omitempty"`
@@ -2095,6 +2109,13 @@ func (x *RoomInfo) GetState() string {
 	return ""
 }
 
+func (x *RoomInfo) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 func (x *RoomInfo) GetProgress() *Progress {
 	if x != nil {
 		return x.Progress
@@ -2147,6 +2168,13 @@ func (x *RoomInfo) GetFinalIndex() uint64 {
 func (x *RoomInfo) GetWaiting() *Waiting {
 	if x != nil {
 		return x.Waiting
+	}
+	return nil
+}
+
+func (x *RoomInfo) GetWaitsFor() []string {
+	if x != nil {
+		return x.WaitsFor
 	}
 	return nil
 }
@@ -5544,8 +5572,10 @@ type NearbyRoom struct {
 	Room   string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
 	RoomId string                 `protobuf:"bytes,2,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
 	// The name of the person who offers it; may be empty.
-	By            string `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`
-	Invite        string `protobuf:"bytes,4,opt,name=invite,proto3" json:"invite,omitempty"`
+	By     string `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`
+	Invite string `protobuf:"bytes,4,opt,name=invite,proto3" json:"invite,omitempty"`
+	// The id of the node that offers it.
+	Node          string `protobuf:"bytes,5,opt,name=node,proto3" json:"node,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5604,6 +5634,13 @@ func (x *NearbyRoom) GetBy() string {
 func (x *NearbyRoom) GetInvite() string {
 	if x != nil {
 		return x.Invite
+	}
+	return ""
+}
+
+func (x *NearbyRoom) GetNode() string {
+	if x != nil {
+		return x.Node
 	}
 	return ""
 }
@@ -9124,7 +9161,9 @@ type ViewResponse struct {
 	Portraits []*PortraitInfo `protobuf:"bytes,8,rep,name=portraits,proto3" json:"portraits,omitempty"`
 	Blocked   []*Person       `protobuf:"bytes,9,rep,name=blocked,proto3" json:"blocked,omitempty"`
 	// The warnings that say why messages do not arrive or do not become final.
-	Warnings      []*Warning `protobuf:"bytes,10,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	Warnings []*Warning `protobuf:"bytes,10,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	// The state of the connection as an English sentence.
+	Network       string `protobuf:"bytes,11,opt,name=network,proto3" json:"network,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9227,6 +9266,13 @@ func (x *ViewResponse) GetWarnings() []*Warning {
 		return x.Warnings
 	}
 	return nil
+}
+
+func (x *ViewResponse) GetNetwork() string {
+	if x != nil {
+		return x.Network
+	}
+	return ""
 }
 
 type ChangesRequest struct {
@@ -10363,7 +10409,9 @@ type EventsResponse struct {
 	// Of newcomer: as Newcomer.removed_by.
 	RemovedBy string `protobuf:"bytes,13,opt,name=removed_by,json=removedBy,proto3" json:"removed_by,omitempty"`
 	// Of request: the id of the Person who asks.
-	PersonId      string `protobuf:"bytes,14,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
+	PersonId string `protobuf:"bytes,14,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
+	// Of room: `waiting` as an English sentence.
+	Reason        string `protobuf:"bytes,15,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10492,6 +10540,13 @@ func (x *EventsResponse) GetRemovedBy() string {
 func (x *EventsResponse) GetPersonId() string {
 	if x != nil {
 		return x.PersonId
+	}
+	return ""
+}
+
+func (x *EventsResponse) GetReason() string {
+	if x != nil {
+		return x.Reason
 	}
 	return ""
 }
@@ -10652,9 +10707,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x0eAddFileRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12#\n" +
-	"\rkeep_metadata\x18\x03 \x01(\bR\fkeepMetadata\"%\n" +
+	"\rkeep_metadata\x18\x03 \x01(\bR\fkeepMetadata\"C\n" +
 	"\x0fAddFileResponse\x12\x12\n" +
-	"\x04file\x18\x01 \x01(\tR\x04file\"6\n" +
+	"\x04file\x18\x01 \x01(\tR\x04file\x12\x1c\n" +
+	"\tuncleaned\x18\x02 \x01(\tR\tuncleaned\"6\n" +
 	"\x10FetchFileRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\"\x13\n" +
@@ -10735,12 +10791,13 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\x9e\a\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xc7\a\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
 	"\bordering\x18\x03 \x01(\tR\bordering\x12\x14\n" +
-	"\x05state\x18\x04 \x01(\tR\x05state\x121\n" +
+	"\x05state\x18\x04 \x01(\tR\x05state\x12\x16\n" +
+	"\x06reason\x18\x05 \x01(\tR\x06reason\x121\n" +
 	"\bprogress\x18\x06 \x01(\v2\x15.tertulia.v1.ProgressR\bprogress\x12\x18\n" +
 	"\amembers\x18\a \x01(\x03R\amembers\x12\x16\n" +
 	"\x06online\x18\b \x01(\x03R\x06online\x12\x16\n" +
@@ -10750,7 +10807,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05total\x18\v \x01(\x04R\x05total\x12\x1f\n" +
 	"\vfinal_index\x18\f \x01(\x04R\n" +
 	"finalIndex\x12.\n" +
-	"\awaiting\x18\r \x01(\v2\x14.tertulia.v1.WaitingR\awaiting\x12!\n" +
+	"\awaiting\x18\r \x01(\v2\x14.tertulia.v1.WaitingR\awaiting\x12\x1b\n" +
+	"\twaits_for\x18\x0e \x03(\tR\bwaitsFor\x12!\n" +
 	"\ffirst_unread\x18\x0f \x01(\tR\vfirstUnread\x12-\n" +
 	"\areaders\x18\x10 \x03(\v2\x13.tertulia.v1.ReaderR\areaders\x12+\n" +
 	"\x06typing\x18\x11 \x03(\v2\x13.tertulia.v1.PersonR\x06typing\x125\n" +
@@ -10766,7 +10824,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04kind\x18\x1a \x01(\tR\x04kind\x12'\n" +
 	"\x04with\x18\x1b \x01(\v2\x13.tertulia.v1.PersonR\x04with\x12\x1c\n" +
 	"\toutsiders\x18\x1c \x03(\tR\toutsiders\x12\x1c\n" +
-	"\tmentioned\x18\x1d \x01(\bR\tmentionedJ\x04\b\x05\x10\x06J\x04\b\x0e\x10\x0f\"\xc9\x01\n" +
+	"\tmentioned\x18\x1d \x01(\bR\tmentioned\"\xc9\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -11021,13 +11079,14 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x17SetRoomSettingsResponse\"#\n" +
 	"\rTypingRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\"\x10\n" +
-	"\x0eTypingResponse\"a\n" +
+	"\x0eTypingResponse\"u\n" +
 	"\n" +
 	"NearbyRoom\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12\x0e\n" +
 	"\x02by\x18\x03 \x01(\tR\x02by\x12\x16\n" +
-	"\x06invite\x18\x04 \x01(\tR\x06invite\"\x0f\n" +
+	"\x06invite\x18\x04 \x01(\tR\x06invite\x12\x12\n" +
+	"\x04node\x18\x05 \x01(\tR\x04node\"\x0f\n" +
 	"\rNearbyRequest\"?\n" +
 	"\x0eNearbyResponse\x12-\n" +
 	"\x05rooms\x18\x01 \x03(\v2\x17.tertulia.v1.NearbyRoomR\x05rooms\"\xc5\x01\n" +
@@ -11226,7 +11285,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04port\x18\n" +
 	" \x01(\x03R\x04port\x12\x19\n" +
 	"\bown_port\x18\v \x01(\x03R\aownPort\"\r\n" +
-	"\vViewRequest\"\xfe\x02\n" +
+	"\vViewRequest\"\x98\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x1a\n" +
@@ -11238,7 +11297,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tportraits\x18\b \x03(\v2\x19.tertulia.v1.PortraitInfoR\tportraits\x12-\n" +
 	"\ablocked\x18\t \x03(\v2\x13.tertulia.v1.PersonR\ablocked\x120\n" +
 	"\bwarnings\x18\n" +
-	" \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\"\x10\n" +
+	" \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\x12\x18\n" +
+	"\anetwork\x18\v \x01(\tR\anetwork\"\x10\n" +
 	"\x0eChangesRequest\"\xb0\x01\n" +
 	"\x0fChangesResponse\x12\x10\n" +
 	"\x03all\x18\x01 \x01(\bR\x03all\x12\x12\n" +
@@ -11303,7 +11363,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x0eImportResponse\x12)\n" +
 	"\x04room\x18\x01 \x01(\v2\x15.tertulia.v1.RoomInfoR\x04room\x12\x14\n" +
 	"\x05added\x18\x02 \x01(\x04R\x05added\"\x0f\n" +
-	"\rEventsRequest\"\xf4\x02\n" +
+	"\rEventsRequest\"\x8c\x03\n" +
 	"\x0eEventsResponse\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x14\n" +
@@ -11320,7 +11380,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05title\x18\f \x01(\tR\x05title\x12\x1d\n" +
 	"\n" +
 	"removed_by\x18\r \x01(\tR\tremovedBy\x12\x1b\n" +
-	"\tperson_id\x18\x0e \x01(\tR\bpersonId\"*\n" +
+	"\tperson_id\x18\x0e \x01(\tR\bpersonId\x12\x16\n" +
+	"\x06reason\x18\x0f \x01(\tR\x06reason\"*\n" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +

@@ -1,0 +1,23 @@
+package words
+
+import (
+	"fmt"
+	"slices"
+
+	"tertulia/chat"
+)
+
+// Network says with how many members a node is connected.
+func Network(v chat.View) string {
+	switch {
+	case !v.Healthy:
+		return "The disk takes no writes, so nothing new can be said or kept."
+	case v.Online == 1:
+		return "Connected with one other member."
+	case v.Online > 1:
+		return fmt.Sprintf("Connected with %d other members.", v.Online)
+	case slices.ContainsFunc(v.Rooms, func(r chat.Room) bool { return r.Members > 1 || r.State == chat.Joining }):
+		return "Nobody can be reached. Your messages are saved, and sent when somebody can. To see why: tertulia status"
+	}
+	return "Not connected with anybody yet. Invite somebody, or join a room."
+}

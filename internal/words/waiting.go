@@ -1,0 +1,147 @@
+// Package words has the English sentences that both the terminal and the API make of facts. The window has its own,
+// in each language.
+package words
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// Waiting says what the room with the id room waits for and what to do about it, ""
+// if it waits for nothing.
+func Waiting(room string, w chat.Waiting) string {
+	const (
+		newInvite = " Ask an administrator for a new invite." // in a class, nobody else can make one
+		continues = " Joining continues when "
+	)
+	switch w.Reason {
+	case "":
+		return ""
+	case chat.WaitAlone:
+		return fmt.Sprintf("Nobody else is here yet. Invite somebody: tertulia invite --room %.12s", room)
+	case chat.WaitNobody:
+		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
+	case chat.WaitReturn:
+		return "Messages become final when " + Returned(w.Members, w.Enough) + "."
+	case chat.WaitAnswer:
+		return "Messages become final after an answer from " + List(w.Members) + "."
+	case chat.WaitDiffers:
+		return fmt.Sprintf("From message %d on, the order here differs from that of another member. Nothing more becomes final here. To see the difference, export the room on both computers and compare: tertulia verify FILE OTHER", w.Index)
+	case chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked:
+		return direct(room, w)
+	case chat.WaitArchive:
+		return "This is an archive. Nobody can write in it."
+	case chat.WaitRemoved:
+		if w.Unlinked {
+			return "You removed this device on another one of yours. It gets no new messages."
+		}
+		if len(w.Members) == 0 {
+			return "You were removed from this room. To come back, ask an administrator for a new invite."
+		}
+		return List(w.Members) + " removed you from this room. To come back, ask " + List(w.Members) + " for a new invite."
+	case chat.WaitAdmission:
+		return "Asking a member to let this computer in."
+	case chat.WaitInviters:
+		return "None of the members in the invite can be reached." + continues + "one can."
+	case chat.WaitMember:
+		return "The computers that answer are not in the room any more." + continues + "a member can be reached."
+	case chat.WaitInvite:
+		return "The members that answer do not know this invite yet." + continues + "they do."
+	case chat.WaitOlder:
+		return "The members that answer have an older Tertulia." + continues + "one of them updates it."
+	case chat.WaitCreator:
+		return "Only an administrator can let you in again: " + List(w.Members) + "." + continues + "one can be reached."
+	case chat.WaitApproval:
+		return approval(w) + continues + "one lets you in."
+	case chat.WaitHistory:
+		return "Fetching the history."
+	case chat.WaitRestored:
+		return "This data directory is an older copy. The node is fetching what is missing."
+	case chat.WaitExpired:
+		return "The invite has expired." + newInvite
+	case chat.WaitRevoked:
+		return "The invite was revoked." + newInvite
+	case chat.WaitUsedUp:
+		return "The invite has no uses left." + newInvite
+	case chat.WaitUnknown:
+		return "The members do not know this invite." + newInvite
+	case chat.WaitTooOften:
+		return "This device left the room too often to come back."
+	case chat.WaitFull:
+		return "The room is full."
+	case chat.WaitWrong:
+		return "The computer that answered does not have this room." + newInvite
+	case chat.WaitNewer:
+		return "This room needs a newer Tertulia. Update this one, then join again."
+	case chat.WaitDeclined:
+		return "An administrator did not let you in. If they change their mind, you join automatically. To ask again, you need a new invite."
+	case chat.WaitDisk:
+		return "The room could not be saved on the disk. Free some space, then join again."
+	}
+	return "The room could not be joined (" + string(w.Reason) + ")." + newInvite // by a newer member
+}
+
+// direct is Waiting for the reasons of a direct conversation.
+func direct(room string, w chat.Waiting) string {
+	other := List(w.Members)
+	//exhaustive:ignore
+	switch w.Reason {
+	case chat.WaitRequest:
+		return Request(room, other)
+	case chat.WaitConsent:
+		return other + " has not accepted yet. Your messages are saved, and sent when you are both online."
+	case chat.WaitBlocked:
+		return "You have blocked " + other + ". To end that: tertulia members unblock PERSON"
+	}
+	return other + " has refused or left this conversation. After a refusal, requests are ignored for a week. To begin another: tertulia rooms direct MEMBER"
+}
+
+// Request says that somebody asks for the direct conversation with the id room, and how to answer.
+func Request(room, name string) string {
+	return fmt.Sprintf("%s would like to write with you. Answer with `tertulia rooms accept %.12s` or `tertulia rooms refuse %.12[2]s`.", strconv.Quote(name), room)
+}
+
+// approval says who must let the person in, and whether they are there.
+func approval(w chat.Waiting) string {
+	switch {
+	case len(w.Members) == 0:
+		return "An administrator must let you in."
+	case !w.Away:
+		return "An administrator must let you in: " + List(w.Members) + "."
+	case len(w.Members) == 1:
+		return "An administrator must let you in: " + w.Members[0] + ", who is away now."
+	}
+	return "An administrator must let you in, and none is online now: " + List(w.Members) + "."
+}
+
+// List joins names for a sentence. It names the first three and counts the others.
+func List(names []string) string {
+	const most = 3
+	switch {
+	case len(names) == 0:
+		return "others"
+	case len(names) == 1:
+		return names[0]
+	case len(names) > most:
+		return strings.Join(names[:most], ", ") + fmt.Sprintf(" and %d more", len(names)-most)
+	}
+	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
+}
+
+// Returned says that enough of some members are back; 0 means all.
+func Returned(names []string, enough int) string {
+	const most = 3 // named, where any of them will do
+	switch {
+	case len(names) == 1:
+		return names[0] + " is back"
+	case enough == 1 && len(names) > 1:
+		names = names[:min(len(names), most)]
+		return strings.Join(names[:len(names)-1], ", ") + " or " + names[len(names)-1] + " is back"
+	case enough > 1 && enough < len(names):
+		return fmt.Sprintf("%d of %s are back", enough, List(names))
+	}
+	return List(names) + " are back"
+}
