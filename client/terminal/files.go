@@ -18,6 +18,7 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/chat/picture"
 	"tertulia/client"
+	"tertulia/internal/received"
 )
 
 // fileLine says where the file of a message is now.
@@ -132,10 +133,10 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 		return nil, chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
 	}
 	if path = fromHome(strings.TrimSpace(path)); path == "" {
-		path = f.Name
+		path = received.Name(f.Name)
 	}
 	if there, err := os.Stat(path); err == nil && there.IsDir() {
-		path = filepath.Join(path, f.Name)
+		path = filepath.Join(path, received.Name(f.Name))
 	}
 	if err := vacant(path); err != nil {
 		return nil, err
@@ -145,7 +146,9 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 		return nil, &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The file %s cannot be written.", path), Err: err}
 	}
 	stop := s.followFile(room.ID, id, f.Here, s.meter(in))
-	err = errors.Join(s.node.ReadFile(s.ctx, room.ID, id, io.MultiWriter(to, s.meter(in))), to.Sync(), to.Close())
+	err = received.Write(to, func(w io.Writer) error {
+		return s.node.ReadFile(s.ctx, room.ID, id, io.MultiWriter(w, s.meter(in)))
+	})
 	stop()
 	if err == nil {
 		err = place(to.Name(), path)

@@ -17,12 +17,13 @@ import (
 	"tertulia/chat"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/received/receivedtest"
 )
 
 // shortWait is a Config.Wait that a test outlasts. It only begins once the conversation is attached.
 const shortWait = 500 * time.Millisecond
 
-// fileNode is a node whose transfers a test holds up. Every message has a file.
+// fileNode is a node whose transfers a test holds up. Every message has a file, whose name leads out of the folder.
 type fileNode struct {
 	*apitest.Node
 	hold func(ctx context.Context) // called in the middle of a transfer
@@ -39,7 +40,7 @@ func (n *fileNode) AddFile(ctx context.Context, name string, r io.Reader, o chat
 }
 
 func (n *fileNode) Info(context.Context, string, string) (chat.Info, error) {
-	return chat.Info{Message: chat.Message{File: &chat.File{Name: "plan.pdf", Size: 1 << 20, State: chat.FileComing, Here: n.here.Load()}}}, nil
+	return chat.Info{Message: chat.Message{File: &chat.File{Name: "../plan.pdf", Size: 1 << 20, State: chat.FileComing, Here: n.here.Load()}}}, nil
 }
 
 func (n *fileNode) ReadFile(ctx context.Context, room, id string, w io.Writer) error {
@@ -104,6 +105,7 @@ func TestAGetOutlastsTheWaitWhilePiecesArrive(t *testing.T) {
 		if got, _ := os.ReadFile("plan.pdf"); err != nil || string(got) != "n2/1" {
 			t.Errorf("%s: saved %q, %v", line, got, err)
 		}
+		receivedtest.WantMark(t, "plan.pdf")
 		os.Remove("plan.pdf")
 	}
 }
