@@ -10,18 +10,14 @@ import (
 // mark says in the stream Zone.Identifier that f comes from the internet. SmartScreen then checks
 // it, and Office opens it without macros. A disk that has no streams, such as one with FAT, is no error.
 func mark(f *os.File) error {
-	path, err := filepath.Abs(f.Name()) // "a:Zone.Identifier" would be a file on the drive A
-	if err == nil {
-		err = os.WriteFile(path+":Zone.Identifier", []byte("[ZoneTransfer]\r\nZoneId=3\r\n"), 0o600)
-	}
-	if err != nil && !hasStreams(f) {
-		return nil
-	}
-	return err
-}
-
-func hasStreams(f *os.File) bool {
 	var flags uint32
 	err := windows.GetVolumeInformationByHandle(windows.Handle(f.Fd()), nil, 0, nil, nil, &flags, nil, 0)
-	return err == nil && flags&windows.FILE_NAMED_STREAMS != 0
+	if err == nil && flags&windows.FILE_NAMED_STREAMS == 0 {
+		return nil
+	}
+	path, err := filepath.Abs(f.Name()) // "a:Zone.Identifier" would be a file on the drive A
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(path+":Zone.Identifier", []byte("[ZoneTransfer]\r\nZoneId=3\r\n"), 0o600)
 }
