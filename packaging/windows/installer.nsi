@@ -1,8 +1,9 @@
 ; The installer for Windows. It installs for one person, so it needs no administrator.
+; Only its rules for the firewall need one. For them, it starts itself again with /RULES.
 ; packaging/windows/build defines VERSION, FILES, KILOBYTES, REMOVALS, ICON and OUTPUT.
 ;
-;   tertulia-…-setup.exe /S [/D=FOLDER]    installs without a question
-;   uninstall.exe /S [/DELETEDATA]         removes the program, and the data only if asked to
+;   tertulia-…-setup.exe /S [/FIREWALL] [/D=FOLDER]    installs without a question
+;   uninstall.exe /S [/FIREWALL] [/DELETEDATA]         removes the program; the rules and the data only if asked to
 
 Target amd64-unicode
 ManifestDPIAware true
@@ -17,6 +18,8 @@ SetCompressor /SOLID lzma
 !define WINDOWS_KEY "Software\Microsoft\Windows\CurrentVersion"
 !define UNINSTALL_KEY "${WINDOWS_KEY}\Uninstall\Tertulia"
 !define LINK_KEY "Software\Classes\tertulia"
+!define FIREWALL '"$SYSDIR\netsh.exe" advfirewall firewall'
+!define RULE 'name="Tertulia on all networks"'
 !define DATA "$LOCALAPPDATA\tertulia"
 
 Name Tertulia
@@ -49,6 +52,31 @@ LangString Running ${LANG_ENGLISH} "Tertulia is running. Open its window and pre
 LangString Running ${LANG_PORTUGUESEBR} "O Tertulia está aberto. Abra a janela dele, saia com Ctrl+Q e tente de novo."
 LangString AskData ${LANG_ENGLISH} "Also delete your conversations and your key from this computer?$\n$\nThis cannot be undone. If you keep them, they are there again when you install Tertulia.$\n$\n${DATA}"
 LangString AskData ${LANG_PORTUGUESEBR} "Apagar também suas conversas e sua chave deste computador?$\n$\nIsso não pode ser desfeito. Se você as mantiver, elas voltam quando instalar o Tertulia.$\n$\n${DATA}"
+LangString AskFirewall ${LANG_ENGLISH} "Let Tertulia through the firewall on all networks?$\n$\nWindows takes a new Wi-Fi for public. Without this, people on the same Wi-Fi may not reach you. It needs the permission of an administrator."
+LangString AskFirewall ${LANG_PORTUGUESEBR} "Liberar o Tertulia no firewall em todas as redes?$\n$\nO Windows trata um Wi-Fi novo como público. Sem isso, quem está no mesmo Wi-Fi pode não alcançar você. É preciso a permissão de um administrador."
+LangString NoRules ${LANG_ENGLISH} "The firewall was not changed. When Windows asks about Tertulia, allow it on private and public networks."
+LangString NoRules ${LANG_PORTUGUESEBR} "O firewall não foi alterado. Quando o Windows perguntar sobre o Tertulia, permita-o em redes privadas e públicas."
+LangString RulesStay ${LANG_ENGLISH} "The firewall still has its rules for Tertulia. An administrator can delete them in Windows Security."
+LangString RulesStay ${LANG_PORTUGUESEBR} "O firewall ainda tem as regras do Tertulia. Um administrador pode apagá-las na Segurança do Windows."
+
+; Sets the error flag unless the command line has the option.
+!macro Option NAME
+	${GetParameters} $0
+	ClearErrors
+	${GetOptions} $0 ${NAME} $1
+!macroend
+
+; Runs a command of the firewall, without a shell. $0 is 0 if it succeeds.
+!macro Firewall COMMAND
+	nsExec::Exec `${FIREWALL} ${COMMAND}`
+	Pop $0
+!macroend
+
+; A rule that blocks wins over one that allows, and Windows makes such rules when its question is declined. So all go.
+!macro DeleteRules
+	!insertmacro Firewall 'delete rule name=all dir=in program="$INSTDIR\tertulia.exe"'
+	!insertmacro Firewall 'delete rule name=all dir=in program="$INSTDIR\tertulia-headless.exe"'
+!macroend
 
 ; Windows lets nobody write to a program that runs. A silent run ends here with status 2 and has changed nothing.
 !macro AwaitEnd PROGRAM
@@ -70,6 +98,21 @@ Function .onInit
 	${IfNot} ${AtLeastWin10}
 		MessageBox MB_ICONSTOP "$(TooOld)" /SD IDOK
 		Abort
+	${EndIf}
+	!insertmacro Option /RULES
+	${IfNot} ${Errors}
+		!insertmacro DeleteRules
+		!insertmacro Firewall 'add rule ${RULE} dir=in action=allow profile=any program="$INSTDIR\tertulia.exe"'
+		!insertmacro Firewall 'add rule ${RULE} dir=in action=allow profile=any program="$INSTDIR\tertulia-headless.exe"'
+		Quit
+	${EndIf}
+FunctionEnd
+
+Function un.onInit
+	!insertmacro Option /RULES
+	${IfNot} ${Errors}
+		!insertmacro DeleteRules
+		Quit
 	${EndIf}
 FunctionEnd
 
@@ -99,9 +142,48 @@ Section
 	WriteRegDWORD HKCU "${UNINSTALL_KEY}" NoRepair 1
 SectionEnd
 
+; An upgrade does not ask again for rules that are there. If they cannot be made, the status is 3.
+Section
+	!insertmacro Option /FIREWALL
+	${If} ${Errors}
+		ReadRegStr $0 HKCU "${UNINSTALL_KEY}" FirewallFolder
+		${If} $0 == $INSTDIR
+		${OrIf} ${Cmd} `MessageBox MB_YESNO|MB_ICONQUESTION "$(AskFirewall)" /SD IDNO IDNO`
+			Return
+		${EndIf}
+	${EndIf}
+	ClearErrors
+	ExecShellWait runas "$EXEPATH" "/S /RULES /D=$INSTDIR"
+	${IfNot} ${Errors}
+		!insertmacro Firewall 'show rule ${RULE}'
+		${If} $0 == 0
+			WriteRegStr HKCU "${UNINSTALL_KEY}" FirewallFolder $INSTDIR
+			Return
+		${EndIf}
+	${EndIf}
+	MessageBox MB_ICONEXCLAMATION "$(NoRules)" /SD IDOK
+	SetErrorLevel 3
+SectionEnd
+
+Function un.AskToDeleteRules
+	ClearErrors
+	ExecShellWait runas "$EXEPATH" "/S /RULES _?=$INSTDIR"
+	${If} ${Errors}
+		MessageBox MB_ICONEXCLAMATION "$(RulesStay)" /SD IDOK
+	${EndIf}
+FunctionEnd
+
 Section Uninstall
 	!insertmacro AwaitEnd tertulia.exe
 	!insertmacro AwaitEnd tertulia-headless.exe
+	ReadRegStr $2 HKCU "${UNINSTALL_KEY}" FirewallFolder
+	!insertmacro Option /FIREWALL
+	${IfNot} ${Errors}
+		Call un.AskToDeleteRules
+	${ElseIfNot} ${Silent}
+	${AndIf} $2 != ""
+		Call un.AskToDeleteRules
+	${EndIf}
 	; People may have chosen a folder that has other files, so only ours go.
 	!include "${REMOVALS}"
 	Delete "$INSTDIR\uninstall.exe"
@@ -115,9 +197,7 @@ Section Uninstall
 	DeleteRegValue HKCU "${WINDOWS_KEY}\Explorer\StartupApproved\Run" Tertulia
 
 	${If} ${FileExists} "${DATA}\*.*"
-		ClearErrors
-		${GetParameters} $0
-		${GetOptions} $0 /DELETEDATA $1
+		!insertmacro Option /DELETEDATA
 		${IfNot} ${Errors}
 		${OrIf} ${Cmd} `MessageBox MB_YESNO|MB_ICONQUESTION|MB_DEFBUTTON2 "$(AskData)" /SD IDNO IDYES`
 			RMDir /r "${DATA}"
