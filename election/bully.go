@@ -46,6 +46,7 @@ type Bully struct {
 	suspects       bool
 	announcedTerm  uint64          // B7: of the last COORDINATOR
 	transferredAt  time.Time       // B9: the last Transfer of a leader that is about to leave
+	formerLeads    time.Time       // B13: since when a former member leads, or since the last Depose; zero: a member leads
 	believedLeader ordering.Origin // mutant.CoordinatorBelieved only
 	electionState
 }
@@ -85,6 +86,7 @@ func (b *Bully) Update(s Scene) {
 	b.trackPeers(&s, justWoke)
 	b.suspects = !b.hearsLeader(&s)
 	b.trackVote(&s, first)
+	b.trackFormer(&s)
 
 	self := s.voter(b.cfg.Self)
 	switch {
@@ -102,6 +104,7 @@ func (b *Bully) Update(s Scene) {
 		if l := s.voter(s.Leader); l == nil || !l.Heard {
 			b.wakeAt(s.LeaderHeard.Add(suspectAfter + 1))
 		}
+		b.depose(&s, self)
 	default:
 		b.elect(&s)
 	}
@@ -216,7 +219,14 @@ func (b *Bully) rtt(s *Scene) time.Duration {
 	return min(d, maxRTT)
 }
 
+// compare orders two voters by rank. A former member ranks below every member (B13).
 func (b *Bully) compare(v, w *Voter) int {
+	if v.Former != w.Former {
+		if v.Former {
+			return -1
+		}
+		return 1
+	}
 	if b.cfg.Mutant == mutant.NamesAsStrings && v.Rank.Priority == w.Rank.Priority && v.Rank.Name != w.Rank.Name {
 		if v.Rank.Name < w.Rank.Name {
 			return -1

@@ -47,6 +47,8 @@ func (s *script) did(when, want string) {
 			did = append(did, "forget")
 		case Campaign:
 			did = append(did, "campaign")
+		case Depose:
+			did = append(did, "depose")
 		case Transfer:
 			did = append(did, fmt.Sprintf("transfer:%d", index(a.To)))
 		}

@@ -222,15 +222,20 @@ func (b *Bully) awaitLeader(s *Scene) {
 
 // pause lets voters of higher rank go first after a lost campaign (B6).
 func (b *Bully) pause(s *Scene) {
-	self, above := s.voter(b.cfg.Self), 0
+	jitter := time.Duration(b.random() % uint64(rankPause))
+	b.enter(pausing, s.Now.Add(time.Duration(b.above(s))*rankPause+jitter+1))
+	b.restoreTargets()
+}
+
+// above returns how many voters rank above this one.
+func (b *Bully) above(s *Scene) (n int) {
+	self := s.voter(b.cfg.Self)
 	for i := range s.Voters {
 		if b.compare(&s.Voters[i], self) > 0 {
-			above++
+			n++
 		}
 	}
-	jitter := time.Duration(b.random() % uint64(rankPause))
-	b.enter(pausing, s.Now.Add(time.Duration(above)*rankPause+jitter+1))
-	b.restoreTargets()
+	return n
 }
 
 // restoreTargets lets the next round choose among all voters again.

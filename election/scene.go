@@ -26,6 +26,8 @@ type Voter struct {
 	Heard bool
 	// Eligible is B2, as far as known.
 	Eligible bool
+	// Former: it has left the room or was removed, and still has its seat (B13).
+	Former bool
 	// LastTerm and LastIndex are the end of its log as last reported; zero if
 	// unknown. Not used for this replica itself.
 	LastTerm, LastIndex uint64
@@ -47,7 +49,7 @@ type Scene struct {
 	Leading                   bool            // this replica leads, and a record of its term is applied (P6)
 
 	Busy     bool // an Epoch, a change of seats, a seal or a transfer is on its way
-	Draining bool // this replica is about to stop, or its disk takes no writes (B9)
+	Draining bool // this replica is about to stop, is a former member, or its disk takes no writes (B9)
 }
 
 func (s *Scene) voter(o ordering.Origin) *Voter {
@@ -61,7 +63,7 @@ func (s *Scene) voter(o ordering.Origin) *Voter {
 
 func (s *Scene) majority() int { return len(s.Voters)/2 + 1 }
 
-// Action is something that the caller has to do: a Send, Forget, Campaign or
+// Action is something that the caller has to do: a Send, Forget, Campaign, Depose or
 // Transfer. All but Send are calls of the control log. It may refuse them, and Bully
 // then tries again.
 type Action interface{ action() }
@@ -78,10 +80,14 @@ type Forget struct{}
 // Campaign asks the voters for their votes.
 type Campaign struct{}
 
+// Depose asks the voters for their votes although they follow a leader (B13).
+type Depose struct{}
+
 // Transfer hands the leadership over.
 type Transfer struct{ To ordering.Origin }
 
 func (Send) action()     {}
 func (Forget) action()   {}
 func (Campaign) action() {}
+func (Depose) action()   {}
 func (Transfer) action() {}

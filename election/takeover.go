@@ -136,7 +136,7 @@ func (b *Bully) bestHeir(s *Scene, self *Voter) *Voter {
 	var best *Voter
 	for i := range s.Voters {
 		v := &s.Voters[i]
-		if v == self || !v.Heard || !v.Eligible || b.peer(v.Origin).offered {
+		if v == self || !v.Heard || !v.Eligible || v.Former || b.peer(v.Origin).offered {
 			continue
 		}
 		if best == nil || v.CaughtUp && !best.CaughtUp || v.CaughtUp == best.CaughtUp && b.compare(v, best) > 0 {

@@ -61,6 +61,7 @@ func (r *room) load(ctx context.Context) error {
 		return fmt.Errorf("node: resume the order of room %s: %w", r.id, err)
 	}
 	c.Health(now, r.n.diskOK(), r.n.draining.Load())
+	c.ShowRemoval(now, r.removal)
 	first := r.core == nil
 	r.core, r.self = c, self
 	if first {

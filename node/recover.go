@@ -40,7 +40,7 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	for time.Now().Before(until) {
 		done, err := ask(ctx, r.shared, func() bool {
 			o := r.core.Order()
-			return o.Leading || o.Leader != n.id.origin && slices.Contains(o.Voters, o.Leader) // or they are back
+			return o.Leading || o.Leader != n.id.origin && slices.Contains(o.Voters, o.Leader) && r.core.Graph().IsMember(o.Leader.Device) // or they are back
 		})
 		if err != nil || done {
 			return err

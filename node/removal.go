@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/invite"
@@ -118,6 +119,7 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 		return false
 	}
 	s.removal = v.Run().First().Ref()
+	s.core.ShowRemoval(time.Now(), s.removal)
 	return true
 }
 

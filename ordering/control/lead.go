@@ -9,7 +9,7 @@ import (
 )
 
 // Tick says that 100 ms have passed. It has an effect only on a leader, so elections start only
-// by Campaign.
+// by Campaign and Depose.
 func (l *Log) Tick() {
 	if l.ended || !l.leads() {
 		return
@@ -51,6 +51,14 @@ func (l *Log) Campaign() {
 	if !l.ended && !l.Outdated() {
 		_ = l.node.Campaign()
 		l.noteLead()
+	}
+}
+
+// Depose starts an election as if the leader had handed over: there is no pre-vote, and voters
+// answer although they follow that leader (B13).
+func (l *Log) Depose() {
+	if st := l.node.BasicStatus(); !l.ended && !l.Outdated() && st.RaftState == raft.StateFollower {
+		l.raftStep(&raftpb.Message{Type: raftpb.MsgTimeoutNow.Enum(), From: &st.Lead, To: &l.self, Term: new(st.GetTerm())})
 	}
 }
 

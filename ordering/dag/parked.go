@@ -51,6 +51,22 @@ func (g *Graph) Awaits(v ordering.Verified) []ordering.Ref {
 	return slices.DeleteFunc(slices.Clone(p.missing), g.HoldsRef)
 }
 
+// ResolveParked returns the entry of an origin that a tip names, if it is parked because its author
+// is no member.
+func (g *Graph) ResolveParked(o ordering.Origin, t ordering.Tip) (ordering.Ref, bool) {
+	if t.Seq == 0 || g.load.runs == 0 {
+		return ordering.Ref{}, false
+	}
+	for _, p := range g.heldBack()[o] {
+		for _, e := range p.run.Run().Entries {
+			if ordering.TipOf(e.Seq, e.Hash()) == t {
+				return e.Ref(), true
+			}
+		}
+	}
+	return ordering.Ref{}, false
+}
+
 // Reach returns up to where this replica need not ask for entries of each origin. This is
 // Sync, except for removed authors, whose runs may be parked for good, and for origins with
 // more entries on other branches than are kept. The caller must not change it.

@@ -33,6 +33,10 @@ const (
 	// follows.
 	StandsForever Mutant = "election: a candidate waits for good"
 
+	// FollowsFormer waits until a leader that was removed hands over (B13). U8: that
+	// leader may not know of its removal, and it gets no entries any more.
+	FollowsFormer Mutant = "election: a removed leader is not deposed"
+
 	// WakesBlind may start an election right after a sleep (B10). P-6: if all voters
 	// sleep and wake together, and the leader wakes last, it is replaced although it is
 	// alive (scene 19).

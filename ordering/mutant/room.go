@@ -23,6 +23,17 @@ const (
 // ParkCut (H6): a replica keeps the entries of a removed member parked, though the cut of an epoch names them. U8.
 const ParkCut Mutant = "park-cut"
 
+// Mistakes about a voter that was removed.
+const (
+	// IgnoreRemoval (B13): a leader goes on as a member while its graph lacks its removal. U8, if it is the only voter.
+	IgnoreRemoval Mutant = "ignore-removal"
+	// ParkSealed (L9): the voters keep the entries of a removed member parked, though a seal names them. U8.
+	ParkSealed Mutant = "park-sealed"
+	// FormerSeals (L9): the seal of a removed voter counts, though the members have a majority. H6: what it
+	// writes after its removal gets into the cut.
+	FormerSeals Mutant = "former-seals"
+)
+
 // Mistakes in large rooms.
 const (
 	// NoSpreading (docs/protocol.md#large-rooms): the leader passes nothing on, though the others count

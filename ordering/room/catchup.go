@@ -56,7 +56,7 @@ func (f *finality) feeds(v ordering.Origin, k *known) bool {
 	if s == nil || s.Commit == 0 || s.Commit >= f.status.Commit || v == f.cfg.Self || !f.graph.IsMember(v.Device) {
 		return false
 	}
-	if f.graph.IsFounder(v.Device) && f.peers.hears(v) && len(f.missingVoters()) > 0 {
+	if f.graph.IsFounder(v.Device) && f.peers.hears(v) && len(f.lostVoters()) > 0 {
 		return true // it may have to go on alone, and must know all (P11)
 	}
 	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && f.cfg.Self != f.graph.Creator() {

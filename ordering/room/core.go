@@ -357,6 +357,17 @@ func (c *Core) Health(now time.Time, diskOK, draining bool) {
 	c.wake()
 }
 
+// ShowRemoval says that an entry removes this device, though the graph cannot take it: its past is
+// missing, and members serve a removed device nothing. The caller has checked the author's right to it.
+// Until the graph holds the entry, this replica gives up the lead like any former member (B13).
+func (c *Core) ShowRemoval(now time.Time, removal ordering.Ref) {
+	c.now = now
+	if c.cfg.Mutant != mutant.IgnoreRemoval {
+		c.peers.removal = removal
+		c.wake()
+	}
+}
+
 // wake says that something changed on which elections, seats or the view may depend.
 func (c *Core) wake() {
 	if c.finality != nil {

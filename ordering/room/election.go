@@ -35,6 +35,8 @@ func (f *finality) act() bool {
 			f.log.ForgetLeader()
 		case election.Campaign:
 			f.log.Campaign()
+		case election.Depose:
+			f.log.Depose()
 		case election.Transfer:
 			f.log.Transfer(a.To)
 		}
@@ -80,7 +82,7 @@ func (f *finality) scene() election.Scene {
 		Now: f.now, Role: role(st.Role), Term: st.Term, LastTerm: st.LastTerm, LastIndex: st.LastIndex, Voted: st.Voted,
 		Leader: st.Leader, LeaderHeard: f.peers.heard[st.Leader], Leading: st.Leading,
 		Busy:     st.ConfPending || st.Conf.Joint() || f.leader.epochAt > 0 || st.Transferring != ordering.Origin{},
-		Draining: !f.peers.own.healthy() || f.frozen(),
+		Draining: !f.peers.own.DiskOK || f.peers.departs() || f.frozen(),
 	}
 	voters := f.voters()
 	for _, v := range voters {
@@ -104,7 +106,7 @@ func role(r control.Role) election.Role {
 
 // voter returns what is known of a voter.
 func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.Voter {
-	x := election.Voter{Origin: v, Rank: f.peers.rank(v)}
+	x := election.Voter{Origin: v, Rank: f.peers.rank(v), Former: f.peers.former(v.Device)}
 	if v == f.cfg.Self {
 		x.Heard, x.CaughtUp, x.LastTerm, x.LastIndex = true, true, f.status.LastTerm, f.status.LastIndex
 		x.Eligible = f.peers.own.healthy() && majority(voters, func(w ordering.Origin) bool { return w == v || f.peers.hears(w) })

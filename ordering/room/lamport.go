@@ -30,9 +30,7 @@ func (f *finality) closeEpoch(e *ordering.Epoch) bool {
 		return true
 	}
 	if f.cfg.Mutant != mutant.ParkCut { // H6: the entries of a removed member may be parked
-		named := f.graph.AcceptNamed(e.Cut)
-		f.exchange.accepted(named, false)
-		f.add(named)
+		f.acceptNamed(e.Cut)
 	}
 	for _, r := range e.Cut {
 		if r.Seq > 0 && !f.graph.HoldsRef(r) {
@@ -43,6 +41,30 @@ func (f *finality) closeEpoch(e *ordering.Epoch) bool {
 	}
 	f.emitted(f.list.Finalize(f.holdback.Cut(e.Cut)))
 	return true
+}
+
+// acceptNamed takes the parked runs that lead to these entries into the graph (H6).
+func (f *finality) acceptNamed(refs []ordering.Ref) {
+	named := f.graph.AcceptNamed(refs)
+	f.exchange.accepted(named, false)
+	f.add(named)
+}
+
+// acceptSealed takes the parked runs up to a cut that is not proposed yet. A voter may have accepted
+// entries of a removed member before it knew of the removal, and a majority must hold the cut (L9).
+func (f *finality) acceptSealed(cut []ordering.Tip) {
+	for i, t := range cut {
+		if r, parked := f.graph.ResolveParked(f.list.Epoch().View[i], t); parked && f.cfg.Mutant != mutant.ParkSealed {
+			f.acceptNamed([]ordering.Ref{r})
+		}
+	}
+}
+
+// needsSeal reports whether the seal of a voter counts. That of a former member could name entries that
+// nobody gets, so it counts only if the members that are heard have no majority (L9).
+func (l *ledger) needsSeal(d ordering.DeviceKey) bool {
+	present := func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.available(v) }
+	return !l.peers.former(d) || !majority(l.status.Conf.Voters, present) || l.cfg.Mutant == mutant.FormerSeals
 }
 
 // acknowledge tells the others which entries are on disk here (L3). A replica outside the view asks
@@ -121,7 +143,7 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 			f.peers.signal(d, &ordering.SealOK{Instance: f.cfg.Self.Instance, Epoch: e.N, Term: s.Term, Have: have, Pledge: f.fullPledge()})
 		}
 	case *ordering.SealOK:
-		if ch != nil && s.Epoch == ch.Epoch && s.Term == ch.Term {
+		if ch != nil && s.Epoch == ch.Epoch && s.Term == ch.Term && f.needsSeal(d) {
 			from := ordering.Origin{Device: d, Instance: s.Instance}
 			f.remember(from, s.Pledge)
 			f.exchange.handleTips(d, e.View, s.Have)
@@ -130,6 +152,7 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 	case *ordering.CutWant:
 		if s.Epoch == e.N && len(s.Cut) == len(e.View) && f.mayLead(d, s.Term) {
 			f.exchange.handleTips(d, e.View, s.Cut)
+			f.acceptSealed(s.Cut)
 			f.peers.signal(d, &ordering.CutHave{Instance: f.cfg.Self.Instance, Epoch: e.N, Term: s.Term, Have: f.holding(s.Cut), Pledge: f.fullPledge()})
 		}
 	case *ordering.CutHave:

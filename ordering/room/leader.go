@@ -60,6 +60,10 @@ func (f *finality) lead() {
 	if l.plan() {
 		f.refresh()
 	}
+	if ch := l.change; ch != nil && !ch.Proposed {
+		cut, _ := ch.Union(f.now)
+		f.acceptSealed(cut)
+	}
 	if l.changeView() {
 		f.refresh()
 	}

@@ -89,9 +89,23 @@ func (l *ledger) missingVoters() []ordering.Origin {
 	if st.Role != control.Leader && st.Leader != (ordering.Origin{}) && l.now.Sub(l.peers.heard[st.Leader]) < 2*time.Second {
 		return nil
 	}
+	return l.votersOtherThan(l.peers.hears)
+}
+
+// lostVoters is missingVoters for a recovery (P11). There, a former member is lost even if it is heard,
+// unless a member leads.
+func (l *ledger) lostVoters() []ordering.Origin {
+	if !l.peers.former(l.status.Leader.Device) && l.status.Leader != (ordering.Origin{}) {
+		return l.missingVoters()
+	}
+	return l.votersOtherThan(func(v ordering.Origin) bool { return l.peers.hears(v) && !l.peers.former(v.Device) })
+}
+
+// votersOtherThan names the voters that are not present, if this replica and the present ones are no majority.
+func (l *ledger) votersOtherThan(present func(ordering.Origin) bool) []ordering.Origin {
 	var missing []ordering.Origin
-	for _, half := range [][]ordering.Origin{st.Conf.Voters, st.Conf.Outgoing} {
-		absent := slices.DeleteFunc(slices.Clone(half), func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.hears(v) })
+	for _, half := range [][]ordering.Origin{l.status.Conf.Voters, l.status.Conf.Outgoing} {
+		absent := slices.DeleteFunc(slices.Clone(half), func(v ordering.Origin) bool { return v == l.cfg.Self || present(v) })
 		if 2*len(absent) >= len(half) {
 			missing = append(missing, absent...)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"tertulia/election"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/ordering/mutant"
 )
 
@@ -26,7 +27,8 @@ func (v Vital) healthy() bool { return v.DiskOK && !v.Draining }
 // replicas they can count on, and send signals through it (relay.go).
 type peers struct {
 	*shared
-	own       Vital // of this replica: DiskOK and Draining
+	own       Vital        // of this replica: DiskOK and Draining
+	removal   ordering.Ref // of this device, as it was shown; it counts until the graph holds it
 	connected map[ordering.DeviceKey]*peer
 	sorted    []*peer                                // connected, by device; nil: to be sorted anew
 	known     map[ordering.Origin]*known             // connected or not
@@ -171,6 +173,18 @@ func (ps *peers) hears(v ordering.Origin) bool {
 	p := ps.connected[v.Device]
 	return p != nil && p.met && !p.vital.Suspected && ps.live[v.Device] == v
 }
+
+// former reports whether a device is known to have left or to be removed. A device whose Admit is not
+// here yet is neither a member nor a former one.
+func (ps *peers) former(d ordering.DeviceKey) bool {
+	if d == ps.cfg.Self.Device && ps.removal != (ordering.Ref{}) && !ps.graph.HoldsRef(ps.removal) {
+		return true
+	}
+	return slices.ContainsFunc(ps.graph.Known(), func(m dag.Member) bool { return m.Former && m.Device == d })
+}
+
+// departs reports whether this replica is about to stop, or is a former member (B9).
+func (ps *peers) departs() bool { return ps.own.Draining || ps.former(ps.cfg.Self.Device) }
 
 // trusted reports whether a replica may have a seat and be in the view.
 func (ps *peers) trusted(v ordering.Origin) bool {

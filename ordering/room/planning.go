@@ -103,14 +103,14 @@ func (l *leader) candidates() []seats.Candidate {
 }
 
 func (l *leader) candidate(v ordering.Origin) seats.Candidate {
-	x := seats.Candidate{Origin: v, Rank: l.peers.rank(v), Barred: !l.peers.trusted(v) || !l.peers.entitled(v.Device)}
+	x := seats.Candidate{Origin: v, Rank: l.peers.rank(v), Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !l.peers.entitled(v.Device)}
 	if g, s := l.progress(v), l.peers.standing(v); g.Match > 0 && s != nil {
 		x.CaughtUp = min(g.Match, s.Applied)+nearly >= l.status.Commit
 	}
 	waits := l.cfg.Waits
 	switch p := l.peers.connected[v.Device]; {
 	case v == l.cfg.Self:
-		x.Up, x.StableFor, x.CaughtUp, x.Draining = true, waits.Stable, true, l.peers.own.Draining
+		x.Up, x.StableFor, x.CaughtUp, x.Draining = true, waits.Stable, true, l.peers.departs()
 	case l.peers.hears(v):
 		x.Up, x.StableFor, x.Draining = true, l.now.Sub(p.since), !p.vital.healthy()
 		l.planBy(p.since.Add(waits.Stable))
@@ -123,7 +123,7 @@ func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 	learner := slices.Contains(l.status.Conf.Learners, v)
 	if !x.CaughtUp && x.Up && learner {
 		pause := planAgain
-		if l.peers.own.Draining {
+		if l.peers.departs() {
 			pause = planSoon
 		}
 		l.planBy(l.now.Add(pause))
@@ -245,7 +245,7 @@ func (l *leader) heardLate(from ordering.Origin, members uint16) {
 // stays reports whether a member stays in the view.
 func (l *leader) stays(v ordering.Origin) bool {
 	if v == l.cfg.Self {
-		return !l.peers.own.Draining
+		return !l.peers.departs()
 	}
 	if !l.peers.suits(v) {
 		return false
@@ -271,7 +271,7 @@ func (l *leader) stays(v ordering.Origin) bool {
 // joins reports whether a replica outside the view is to be in it.
 func (l *leader) joins(v ordering.Origin) bool {
 	if v == l.cfg.Self {
-		return !l.peers.own.Draining
+		return !l.peers.departs()
 	}
 	if !l.peers.available(v) || !l.peers.suits(v) {
 		return false
@@ -316,11 +316,11 @@ func (l *leader) countFlap(v ordering.Origin) {
 	l.flaps[v] = f
 }
 
-// withHeir returns the view that the only voter needs before it stops, if its heir is not in the present one. It can
+// withHeir returns the view that the only voter needs before it departs, if its heir is not in the present one. It can
 // promote the heir only while both are in it (B9).
 func (l *leader) withHeir(view []ordering.Origin) []ordering.Origin {
 	conf := l.status.Conf
-	if !l.isLamport() || !l.peers.own.Draining || len(conf.Voters) != 1 || len(conf.Learners) != 1 || l.cfg.Mutant == mutant.HeirOutside {
+	if !l.isLamport() || !l.peers.departs() || len(conf.Voters) != 1 || len(conf.Learners) != 1 || l.cfg.Mutant == mutant.HeirOutside {
 		return view
 	}
 	heir := conf.Learners[0]

@@ -31,7 +31,7 @@ func (c *Core) Recover(now time.Time) error {
 		return ErrSetBack
 	case f == nil || c.cfg.Self.Device != c.graph.Founder():
 		return ErrNotCreator
-	case len(f.missingVoters()) == 0:
+	case len(f.lostVoters()) == 0:
 		return ErrNotLost
 	case f.recovering.IsZero():
 		f.recovering = now
@@ -52,7 +52,7 @@ func (f *finality) recover() {
 	if since < recoverLeast {
 		return
 	}
-	if len(f.missingVoters()) == 0 || since > recoverEnd || f.graph.Founder() != f.cfg.Self.Device { // they are back, something is never here, or another does it
+	if len(f.lostVoters()) == 0 || since > recoverEnd || f.graph.Founder() != f.cfg.Self.Device { // they are back, something is never here, or another does it
 		f.recovering = time.Time{}
 		return
 	}

@@ -103,9 +103,10 @@ func (w *World) draft(n *node, number int) room.Draft {
 // healSome is the third act.
 func (w *World) healSome() {
 	w.act++
+	w.atHandOver = nil
 	for _, n := range w.nodes {
 		n.forge, n.mute = false, 0
-		if n.leaving {
+		if n.leaving && !n.lingers {
 			n.vanish()
 		}
 	}
@@ -115,9 +116,13 @@ func (w *World) healSome() {
 		w.stats.Stuck = true
 		return
 	}
-	w.isolate(r, healed)
+	writers, lingering := healed, w.lingering()
+	if len(lingering) > 0 { // a message of each would bring all entries of removed members to everybody (H6)
+		writers = healed[:1]
+	}
+	w.isolate(r, slices.Concat(healed, lingering))
 	w.run(time.Second, nil) // the healed nodes start
-	for _, n := range healed {
+	for _, n := range writers {
 		w.messages++
 		n.say("after", w.draft(n, w.messages))
 	}
@@ -128,6 +133,9 @@ func (w *World) healSome() {
 // healAll is the last act.
 func (w *World) healAll() {
 	w.act++
+	for _, n := range w.lingering() {
+		n.vanish()
+	}
 	all := w.staying()
 	w.heal(all)
 	w.run(500*time.Millisecond, nil)

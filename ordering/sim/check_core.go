@@ -57,6 +57,7 @@ func (c *canon) look(n *node) {
 		n.transferee = o.Transferring
 		if to := w.owner(n.transferee); to != nil {
 			c.checkTransfer(n, to)
+			w.handsOver(to)
 		}
 	}
 	n.wasUnfit, n.lookedAt = n.unfit, w.now

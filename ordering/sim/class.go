@@ -37,7 +37,7 @@ func (w *World) entitled() (k int, known bool) {
 		}
 		mine := 0
 		for _, m := range w.staying() {
-			if n.entitles(m) && m.priority != room.NoSeat {
+			if n.entitles(m) && !m.lingers && m.priority != room.NoSeat {
 				mine++
 			}
 		}

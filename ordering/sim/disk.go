@@ -26,7 +26,8 @@ type disk struct {
 	index   uint64 // entries in the final list
 	emitted map[ordering.Origin]ordering.Ref
 	seen    map[ordering.Origin]ordering.Seen
-	synced  *disk // what a power cut leaves of it; nil: all
+	removal ordering.Ref // of its own device, if that was set aside
+	synced  *disk        // what a power cut leaves of it; nil: all
 
 	// For the checks.
 	term, vote uint64

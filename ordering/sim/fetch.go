@@ -53,6 +53,9 @@ func (n *node) serve(f room.Fetch) {
 	w.note(n.i, "  fetch from n%d", peer.i)
 	n.ask(peer, func() func() {
 		page := peer.disk.page(f.Wants, 1+w.net.IntN(pageRuns))
+		if peer.shuns(n) {
+			page = nil
+		}
 		return func() {
 			w.note(n.i, "fetched %d runs from n%d", len(page), peer.i)
 			for _, v := range page {
@@ -69,6 +72,9 @@ func (n *node) serveFinals(f room.FetchFinals) {
 	w.note(n.i, "  fetch finals after %d from n%d", f.After, peer.i)
 	n.ask(peer, func() func() {
 		part := peer.disk.listed(w.canon, f.After, 1+w.net.IntN(pageFinals))
+		if peer.shuns(n) {
+			part = nil
+		}
 		return func() {
 			if len(part) > 0 {
 				n.core.FinalsPulled(n.clock(), f.From, f.After+1, part)

@@ -192,21 +192,16 @@ func (s *strike) changeMembers(x Fault) {
 			n.drain(n.vanish)
 		}
 	case Remove:
-		if c := s.creator(); !n.creator && n.runs() && c.runs() && s.expendable(n) {
-			c.removes(n)
-			s.goes(n)
+		switch l := s.leader(); {
+		case s.k%4 == 0:
+			s.atHandOver = s.remove
+		case s.k%4 == 1 && l != nil:
+			s.remove(l)
+		default:
+			s.remove(n)
 		}
 	case Fork:
 		n.forge = true
-	}
-}
-
-// goes ends a member that was removed, and perhaps lets it come back.
-func (s *strike) goes(n *node) {
-	n.leaving = true
-	s.after(s.brief/2, n.vanish)
-	if s.faults.Has(Return) {
-		s.during(s.brief/2+within(s.r, time.Millisecond, 2*time.Second), func() { s.comeBack(n) })
 	}
 }
 

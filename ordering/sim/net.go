@@ -156,7 +156,9 @@ func (n *node) receive(from ordering.DeviceKey, r ordering.Run) {
 		n.w.failf(n.i, "U3", "%s was written by nobody", n.w.id(r.Last().ID()))
 		return
 	}
-	n.checkRefusal(n.core.Receive(n.clock(), from, v))
+	if !n.setsAside(r) {
+		n.checkRefusal(n.core.Receive(n.clock(), from, v))
+	}
 }
 
 // checkRefusal fails the world if the core has refused a run that it should accept.
@@ -214,7 +216,7 @@ func (w *World) change(l *link, faults *int, by int) {
 func (n *node) publish(r ordering.Run) {
 	w := n.w
 	for _, to := range w.nodes {
-		if to == n || to.core == nil || !w.reaches(n.i, to.i) || w.net.IntN(3) == 0 {
+		if to == n || to.core == nil || n.shuns(to) || !w.reaches(n.i, to.i) || w.net.IntN(3) == 0 {
 			continue
 		}
 		w.after(w.flight(w.links[n.i][to.i]), func() {

@@ -67,8 +67,9 @@ type node struct {
 	// Connections.
 	sides          []side
 	dialing        []bool
-	beatDue        bool // the next heartbeat has news
-	membersVersion int  // of the members that it has looked at
+	beatDue        bool   // the next heartbeat has news
+	membersVersion int    // of the members that it has looked at
+	seatedGuests   uint32 // see guests; when it looked last
 
 	// For the checks.
 	said       []saying // not on disk yet
@@ -82,6 +83,8 @@ type node struct {
 	lookedAt   time.Duration
 	decided    time.Duration      // when the core made the newest Ready
 	leaving    bool               // it will not be a member for long
+	lingers    bool               // it was removed, and its process goes on until the last act
+	stubborn   bool               // it takes no notice of its removal
 	forge      bool               // it forks with its next run
 	lies       bool               // see liar.go
 	older      bool               // its program does not know the decisions of administrators
@@ -92,9 +95,9 @@ type node struct {
 	recovers   bool               // it is to go on without the other voters (P11)
 }
 
-// handedOver reports whether the node has handed over the leadership, or is about to.
+// handedOver reports whether the node has handed over the leadership, is about to, or has no right to it (B13).
 func (n *node) handedOver(now time.Duration) bool {
-	return n.draining || !n.diskOK() || n.gaveUp >= 0 && now-n.gaveUp < maxHandOver
+	return n.draining || n.leaving || !n.diskOK() || n.gaveUp >= 0 && now-n.gaveUp < maxHandOver
 }
 
 func (w *World) newNode(i, number int, creator bool) *node {
@@ -140,10 +143,14 @@ func (n *node) wallClock() time.Time {
 
 // updatePeers connects to new members, and ends the sessions with former ones.
 func (n *node) updatePeers() {
-	if n.core == nil || n.core.Graph().MembersVersion() == n.membersVersion {
+	if n.core == nil {
 		return
 	}
-	n.membersVersion = n.core.Graph().MembersVersion()
+	guests := n.guests()
+	if n.core.Graph().MembersVersion() == n.membersVersion && guests == n.seatedGuests {
+		return
+	}
+	n.membersVersion, n.seatedGuests = n.core.Graph().MembersVersion(), guests
 	for j, peer := range n.w.nodes {
 		if j == n.i {
 			continue
@@ -152,12 +159,15 @@ func (n *node) updatePeers() {
 			n.hangUp(peer)
 		} else if n.sides[j].session == 0 {
 			n.w.consider(n.i, j)
+		} else {
+			n.showRemoval(peer)
 		}
 	}
 }
 
-// knows reports whether n connects to a peer: it is a member, or n does not know the
-// members yet. A new instance of the creator knows only itself at first.
+// knows reports whether n connects to a peer: it is a member, or a former one with a seat, or n
+// does not know the members yet. A new instance of the creator knows only itself at first.
 func (n *node) knows(peer *node) bool {
-	return n.core == nil || n.creator && n.instance > 0 && n.core.Graph().MemberCount() == 1 || n.core.Graph().MemberCount() == 0 || n.core.Graph().IsMember(peer.self.Device)
+	return n.core == nil || n.creator && n.instance > 0 && n.core.Graph().MemberCount() == 1 || n.core.Graph().MemberCount() == 0 || n.core.Graph().IsMember(peer.self.Device) ||
+		n.guests()&(1<<peer.i) != 0
 }

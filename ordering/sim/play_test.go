@@ -219,6 +219,10 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"twice-voted":   scripted("40_votes_twice", "P-1"),
 	"power-cut":     scripted("p11_power_cut", "P-3"),
 	"newcomer-cut":  scripted("h06_newcomer_in_the_cut", "U8"),
+	"removed-voter": scripted("42_removed_only_voter", "U8"),
+	"sealed-parked": scripted("h06_parked_in_a_seal", "U8"),
+	"removed-seal":  scripted("h06_seal_of_the_removed", "H6"),
+	"campaign":      scripted("b06_second_campaign", "U8"),
 	"crowd":         scripted("l01_crowd", "U10"),
 	"tail": func(l *Lab, m mutant.Mutant) *Failure {
 		w := l.quiet(m, 3)

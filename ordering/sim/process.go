@@ -69,6 +69,7 @@ func (n *node) reload() {
 		return
 	}
 	w.canon.resumed(n)
+	n.core.ShowRemoval(n.clock(), n.disk.removal)
 	if n.creator && n.instance == 0 && len(n.disk.runs) == 0 {
 		if err := n.core.Receive(n.clock(), n.self.Device, w.genes); err != nil {
 			w.failf(n.i, "U10", "founding: %v", err)

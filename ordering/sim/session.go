@@ -187,6 +187,7 @@ func (n *node) meet(peer *node, session int) {
 		}
 	})
 	n.observe(peer)
+	n.showRemoval(peer)
 	n.changed()
 	peer.changed()
 	if !w.links[peer.i][n.i].passes {

@@ -8,7 +8,8 @@
 //  1. The creator founds the room, and the others join.
 //  2. People write while the faults that the seed chose strike (see Faults).
 //  3. Some replicas with a majority of the voters are healed; the others stay as they
-//     are. The healed ones must make everything final that they hold (U8).
+//     are, and removed members may still run. The healed ones must make everything
+//     final that they hold (U8).
 //  4. All replicas are healed. They must agree, and the highest voter must lead (P-7).
 //
 // After every commit of a replica, the invariants of docs/protocol.md are checked
@@ -89,15 +90,16 @@ type World struct {
 	forged  map[ordering.Hash]ordering.Verified // the other branch of a fork, by the hash of the first
 	forgers map[ordering.Origin]bool
 
-	sessions int
-	messages int  // that people wrote
-	troubled bool // in the third act, nodes were kept apart, or an ambush struck
-	moved    bool // the links or the leader have changed
-	fail     *Failure
-	stats    Stats
-	epochs   epochs
-	school   bool  // the room is a class from the beginning to the end
-	story    Story // nil unless the world is played by Apart
+	sessions   int
+	messages   int  // that people wrote
+	troubled   bool // in the third act, nodes were kept apart, or an ambush struck
+	moved      bool // the links or the leader have changed
+	fail       *Failure
+	stats      Stats
+	epochs     epochs
+	atHandOver func(to *node) // strikes once, when a leader next begins to hand over
+	school     bool           // the room is a class from the beginning to the end
+	story      Story          // nil unless the world is played by Apart
 }
 
 // plan has what the seed chooses besides the faults.

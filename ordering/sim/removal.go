@@ -1,0 +1,98 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+)
+
+// This file treats removed members as the program does. While such a member has a seat, it stays
+// connected. It is served no entries, so it may never get the past of its own removal.
+
+// remove has the creator remove a member, if the room can do without it.
+func (s *strike) remove(n *node) {
+	if c := s.creator(); !n.creator && n.runs() && c.runs() && s.expendable(n) {
+		c.removes(n)
+		s.goes(n)
+	}
+}
+
+// handsOver is called when a leader begins to hand over. It lets the fault strike that waits for that.
+func (w *World) handsOver(to *node) {
+	if strike := w.atHandOver; strike != nil {
+		w.atHandOver = nil
+		w.during(0, func() { strike(to) })
+	}
+}
+
+// goes decides what becomes of a member that was removed: it lingers, ends soon, or ends and comes back.
+func (s *strike) goes(n *node) {
+	n.leaving = true
+	if !s.faults.Has(Return) && s.k/256%4 > 0 {
+		n.lingers, n.stubborn = true, s.k/256%4 > 1
+		return
+	}
+	s.after(s.brief/2, n.vanish)
+	if s.faults.Has(Return) {
+		s.during(s.brief/2+within(s.r, time.Millisecond, 2*time.Second), func() { s.comeBack(n) })
+	}
+}
+
+// lingering returns the removed members that have not ended.
+func (w *World) lingering() []*node {
+	return slices.DeleteFunc(w.staying(), func(n *node) bool { return !n.lingers })
+}
+
+// shuns reports whether n knows that a peer has left or was removed.
+func (n *node) shuns(peer *node) bool {
+	return n.core != nil && slices.ContainsFunc(n.core.Graph().Known(), func(m dag.Member) bool { return m.Former && m.Device == peer.self.Device })
+}
+
+// guests returns the former members that still have a seat at n, as a set of bits.
+func (n *node) guests() (set uint32) {
+	for _, m := range n.core.Graph().Known() {
+		if m.Former && n.core.HasSeat(m.Device) {
+			set |= 1 << n.w.find(m.Device).i
+		}
+	}
+	return set
+}
+
+// showRemoval soon sends a peer the entry that removed it, if n has one.
+func (n *node) showRemoval(peer *node) {
+	if !n.shuns(peer) {
+		return
+	}
+	at, removed := n.core.Graph().Removal(peer.self.Device)
+	w, session := n.w, n.sides[peer.i].session
+	if run, written := w.runs[at.Hash]; removed && written {
+		w.after(beatEvery, func() {
+			if n.runs() && n.sides[peer.i].session == session && n.disk.have[at.Origin] >= at.Seq {
+				w.carry(w.links[n.i][peer.i], func() { peer.hear(n, session, &ordering.Push{Run: run.Run()}) })
+			}
+		})
+	}
+}
+
+// setsAside keeps the removal of this node from the graph if its past is missing, and reports whether it did.
+func (n *node) setsAside(r ordering.Run) bool {
+	e, g := r.First(), n.core.Graph()
+	if gone, removes := e.Removes(); !removes || gone != n.self.Device || !g.IsAdmin(e.Origin.Device) && !e.Consented() {
+		return false
+	}
+	if n.stubborn {
+		return true
+	}
+	if g.Have()[e.Origin] >= e.Seq-1 && !slices.ContainsFunc(e.Deps, func(d ordering.Ref) bool { return !g.HoldsRef(d) }) {
+		return false
+	}
+	n.w.note(n.i, "is shown its removal")
+	n.disk.removal = e.Ref()
+	if n.disk.synced != nil {
+		n.disk.synced.removal = e.Ref()
+	}
+	n.core.ShowRemoval(n.clock(), e.Ref())
+	return true
+}
