@@ -9,12 +9,14 @@ import (
 	"slices"
 
 	"github.com/libp2p/go-libp2p/core/crypto"
+	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
+	"tertulia/p2p/internal/linklocal"
 )
 
 // PeerIDOf returns a device key as libp2p writes it.
@@ -133,15 +135,27 @@ func (b *base) infos(addrs []string) []peer.AddrInfo {
 }
 
 // Addrs returns the full multiaddrs under which this node may be reached, those of the
-// loopback interface last.
+// default route first and those of the loopback interface last.
 func (b *base) Addrs() []string {
-	return discovery.Full(peer.AddrInfo{ID: b.host.ID(), Addrs: b.host.Addrs()})
+	return discovery.Full(peer.AddrInfo{ID: b.host.ID(), Addrs: b.own.sort(b.host.Addrs())})
 }
 
 // AddrsOf returns the addresses that a device signed last or, if there are none, all that
-// are known of it.
+// are known of it. Those on which it is connected come first.
 func (b *base) AddrsOf(d ordering.DeviceKey) []string {
-	return discovery.Full(discovery.Latest(b.host, idOf(d)))
+	info := discovery.Latest(b.host, idOf(d))
+	var used, others []ma.Multiaddr
+	conns := b.host.Network().ConnsToPeer(info.ID)
+	for _, a := range info.Addrs {
+		switch {
+		case linklocal.Is(a):
+		case slices.ContainsFunc(conns, func(c network.Conn) bool { return ipOf(c.RemoteMultiaddr()) == ipOf(a) }):
+			used = append(used, a)
+		default:
+			others = append(others, a)
+		}
+	}
+	return discovery.Full(peer.AddrInfo{ID: info.ID, Addrs: append(used, others...)})
 }
 
 var errNoDHT = errors.New("p2p: the DHT is switched off")

@@ -104,7 +104,7 @@ func NewDialer(addrs []string, log *slog.Logger) (*Dialer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("p2p: start the host of a client: %w", err)
 	}
-	return &Dialer{base{log: log, host: h}}, nil
+	return &Dialer{base{log: log, host: h, mdns: discovery.NewMDNS(h.ID(), nil)}}, nil
 }
 
 // Close ends the connections.

@@ -131,7 +131,7 @@ func TestStrangersInACrowdAreNotDialled(t *testing.T) {
 	}
 	l := a.link(b.Self())
 	a.peers.mu.Unlock()
-	if a.greetNearby(l); a.isDirect(b.host.ID()) {
+	if a.greetNearby(l, false); a.isDirect(b.host.ID()) {
 		t.Error("they are connected")
 	}
 }

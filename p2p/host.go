@@ -22,6 +22,8 @@ import (
 	"github.com/libp2p/go-libp2p/x/rate"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
+
+	"tertulia/p2p/internal/linklocal"
 )
 
 // The protocols, all our own, so that no public network mixes with ours. Programs
@@ -52,11 +54,13 @@ const (
 	newConnsPerSecond = 20 // per IPv4 address or IPv6 /56
 	newConnsAtOnce    = 256
 	quicHandicap      = 200 * time.Millisecond // on private networks
+	linkHandicap      = 100 * time.Millisecond // of link-local addresses
 	relayHandicap     = 250 * time.Millisecond // after direct addresses
 	punchWait         = 3 * time.Second        // for both routers to let a direct connection in
 )
 
-func newHost(cfg Config) (host.Host, error) {
+// newHost returns a host with the options of a node, and more.
+func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	gologshim.SetDefaultHandler(quietHandler{cfg.Log.Handler()})
 	key, err := crypto.UnmarshalEd25519PrivateKey(cfg.Key)
 	if err != nil {
@@ -77,10 +81,10 @@ func newHost(cfg Config) (host.Host, error) {
 		libp2p.ResourceManager(resources),
 		libp2p.ConnectionManager(conns),
 		libp2p.EnableAutoNATv2(),
+		// Dials to members that are off would make libp2p take UDP and IPv6 for broken, and dial nobody by them.
+		libp2p.UDPBlackHoleSuccessCounter(nil),
+		libp2p.IPv6BlackHoleSuccessCounter(nil),
 	)
-	if !onlyLoopback(cfg.Listen) {
-		opts = append(opts, libp2p.NATPortMap())
-	}
 	if cfg.Bootstrap {
 		opts = append(opts,
 			// The person who starts a bootstrap node makes sure that it can be reached.
@@ -88,9 +92,14 @@ func newHost(cfg Config) (host.Host, error) {
 			libp2p.EnableNATService(),
 		)
 	}
-	h, err := libp2p.New(opts...)
+	h, err := libp2p.New(append(opts, more...)...)
 	if err != nil {
 		return nil, fmt.Errorf("p2p: start the host: %w", err)
+	}
+	if s, ok := h.Network().(*swarm.Swarm); ok {
+		if err := s.AddTransport(linklocal.Transport{TCP: s.TransportForDialing(ma.StringCast("/ip6/::1/tcp/1"))}); err != nil {
+			return nil, fmt.Errorf("p2p: start the host: %w", errors.Join(err, h.Close()))
+		}
 	}
 	return h, nil
 }
@@ -209,6 +218,8 @@ func rankDials(addrs []ma.Multiaddr) []network.AddrDelay {
 				after *= 2
 			}
 			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: after})
+		case linklocal.Is(a): // an address that a router gave outlasts more
+			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: linkHandicap})
 		case !isNear(a):
 			public = append(public, a)
 		case udpErr == nil:

@@ -33,6 +33,8 @@ const (
 	lookupWait     = 10 * time.Second // for one DHT lookup
 	helloWait      = 5 * time.Second  // for a peer's hello; strangers have strangerWait
 
+	crossing = 2 * time.Second // two streams that begin within this time were opened at once
+
 	partAfter = 10 * time.Second // from when a member is distant until its session ends
 
 	lostStreamRedial = 50 * time.Millisecond // or 2 round trips: the one redial of B1
@@ -250,7 +252,7 @@ func (k *keeper) keep(l *link) {
 			fails++
 		}
 		if k.rest(l, fails, since) {
-			fails = 0
+			fails, since = 0, time.Now()
 		}
 	}
 }
@@ -327,11 +329,13 @@ func (k *keeper) rest(l *link, fails int, since time.Time) (news bool) {
 func (k *keeper) open(ctx context.Context, d ordering.DeviceKey, wait time.Duration) error {
 	dial, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	select {
-	case k.dials <- struct{}{}:
-		defer func() { <-k.dials }()
-	case <-dial.Done():
-		return dial.Err()
+	if heard, _ := k.mdns.Heard(idOf(d)); time.Since(heard) > attemptLong { // a neighbour does not wait behind members that are off
+		select {
+		case k.dials <- struct{}{}:
+			defer func() { <-k.dials }()
+		case <-dial.Done():
+			return dial.Err()
+		}
 	}
 	stream, err := k.dial(dial, d, protocolPeer)
 	if err != nil {
@@ -393,8 +397,9 @@ func (k *keeper) run(s *session, hello *wire.Hello) {
 
 // claim makes s the one session with its peer and reports whether it may be. If both sides
 // open a stream at once, both keep the one that the smaller key opened. A peer that
-// restarted has another boot id, and its new stream replaces the old one. If the program
-// that was replaced comes back, two run as one device; then the one that came later stays.
+// restarted has another boot id, and its new stream replaces the old one. So does the stream of a
+// peer that has lost the old one, as in another network. If the program that was replaced comes back,
+// two run as one device; then the one that came later stays.
 func (k *keeper) claim(s *session, hello *wire.Hello) bool {
 	k.peers.mu.Lock()
 	defer k.peers.mu.Unlock()
@@ -412,18 +417,21 @@ func (k *keeper) claim(s *session, hello *wire.Hello) bool {
 				l.twins.note()
 			}
 		}
-		if s.opened || !restarted && old.opened && k.self.Compare(l.device) < 0 || returned {
+		moved := first != nil && !restarted && time.Since(l.began) > crossing
+		if s.opened || !restarted && !moved && old.opened && k.self.Compare(l.device) < 0 || returned {
 			return false
 		}
 		old.cancel()
 		if restarted {
 			l.replaced, l.returns = first.BootID, 0
+		}
+		if restarted || moved {
 			k.closeOthers(s)
 		}
 	} else if !s.opened && !l.member && !l.wanted() && !k.hasRoom() {
 		return false
 	}
-	l.cur = s
+	l.cur, l.began = s, time.Now()
 	if !s.opened {
 		l.retry.wake()
 		if l.abort != nil {
@@ -433,7 +441,7 @@ func (k *keeper) claim(s *session, hello *wire.Hello) bool {
 	return true
 }
 
-// closeOthers closes the connections that a peer had before its restart.
+// closeOthers closes the connections that a peer had before it restarted or moved.
 func (k *keeper) closeOthers(s *session) {
 	for _, c := range k.host.Network().ConnsToPeer(s.link.id) {
 		if c != s.Conn() {

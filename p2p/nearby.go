@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/libp2p/go-libp2p/core/peer"
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/ordering"
@@ -21,17 +20,34 @@ const (
 	maxFound     = 64                     // remembered
 	maxNearby    = 16                     // strangers that are dialled
 	greetAfter   = 200 * time.Millisecond // by then it is known how many there are
+	greetLate    = time.Second            // by then the other side has dialled, if it can
 	maxAskNearby = 16                     // asked at a time
 )
 
-// foundNearby is called for each node that mDNS finds. A wanted peer is dialled again. Of two
-// strangers, the one with the smaller key dials, once, unless the network is crowded.
-func (k *keeper) foundNearby(info peer.AddrInfo) {
-	d, err := deviceOf(info.ID)
+// heardNearby is called for each node that mDNS hears.
+func (n *Network) heardNearby(found discovery.Neighbour) {
+	n.foundNearby(found)
+	if !found.Arrived {
+		return
+	}
+	for _, c := range n.host.Network().ConnsToPeer(found.ID) {
+		if time.Since(c.Stat().Opened) > crossing {
+			n.probe(c)
+		}
+	}
+	n.dialling.interrupt(found.ID)
+	n.news.tell()
+}
+
+// foundNearby has a wanted neighbour dialled again, and one that calls. Two strangers connect once, unless the
+// network is crowded.
+func (k *keeper) foundNearby(found discovery.Neighbour) {
+	d, err := deviceOf(found.ID)
 	if err != nil || d == k.self {
 		return
 	}
-	discovery.Remember(k.host, info)
+	// Anybody can announce any address, and a laptop leaves one behind in each network.
+	k.host.Peerstore().AddAddrs(found.ID, found.Addrs, foundLasts)
 	p := k.peers
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -40,36 +56,55 @@ func (k *keeper) foundNearby(info peer.AddrInfo) {
 	if _, known := p.found[d]; known || len(p.found) < maxFound {
 		p.found[d] = now
 	}
+	most := maxNearby
+	if found.Calls {
+		most = maxStrangers
+	}
 	switch l := p.links[d]; {
 	case l != nil && l.wanted():
-		l.retry.wake()
-	case l != nil && (l.member || l.cur != nil || l.nearby):
-	case k.self.Compare(d) < 0 && p.count(func(l *link) bool { return l.nearby && !l.wanted() }) < maxNearby:
+		if !found.Calls || found.Arrived { // or two that cannot reach each other would call without a pause
+			l.retry.wake()
+		}
+	case l != nil && (l.member && !found.Calls || l.cur != nil || l.greeting):
+	case p.count(func(l *link) bool { return l.greeting || l.nearby && l.cur != nil && !l.wanted() }) < most:
 		l = p.link(d)
-		l.nearby = true
-		k.spawn(func() { k.greetNearby(l) })
+		l.nearby, l.greeting = true, true
+		k.spawn(func() { k.greetNearby(l, found.Calls) })
 	}
 }
 
-func (k *keeper) greetNearby(l *link) {
+// greetNearby dials a neighbour once. The node with the larger key waits longer, and so dials only if the other
+// one cannot.
+func (k *keeper) greetNearby(l *link, called bool) {
+	wait := greetAfter
+	if called {
+		wait = 0
+	} else if k.self.Compare(l.device) > 0 {
+		wait = greetLate
+	}
 	select {
-	case <-time.After(greetAfter):
+	case <-time.After(wait):
 	case <-k.ctx.Done():
 	}
 	k.peers.mu.Lock()
-	crowded := len(k.peers.found) > maxNearby
+	due := l.cur == nil && k.peers.links[l.device] == l && (called || len(k.peers.found) <= maxNearby)
 	k.peers.mu.Unlock()
-	if !crowded {
-		err := k.open(k.ctx, l.device, attemptLong)
-		if err == nil {
-			return
+	if due {
+		if err := k.open(context.WithValue(k.ctx, noCall{}, true), l.device, attemptLong); err != nil {
+			k.log.Debug("neighbour not reached", "peer", l.id, "err", err)
 		}
-		k.log.Debug("neighbour not reached", "peer", l.id, "err", err)
 	}
 	k.peers.mu.Lock()
 	defer k.peers.mu.Unlock()
-	l.nearby = false
+	l.greeting = false
 	k.peers.forget(l)
+}
+
+// forgetNeighbours is for another network.
+func (p *peers) forgetNeighbours() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	clear(p.found)
 }
 
 // neighbours lists the nodes on the local network: those that mDNS found, and those that are

@@ -10,8 +10,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/libp2p/go-libp2p"
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
@@ -35,6 +37,7 @@ type Network struct {
 	*gossip  // reaches those that are not connected
 	*places  // where this node can be found
 	*relay   // serves them
+	*roamer  // follows the computer to other networks
 }
 
 // New makes a host that listens already; CheckListen says whether it can. Run must be
@@ -46,7 +49,7 @@ func New(cfg Config) (*Network, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	b := &base{cfg: cfg, log: cfg.Log, started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
+	b := &base{cfg: cfg, log: cfg.Log, own: newOwnAddrs(), started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
 	copy(b.self[:], cfg.Key.Public().(ed25519.PublicKey))
 	b.ctx, b.cancel = context.WithCancel(context.Background())
 	bootstraps := b.infos(cfg.BootstrapAddrs)
@@ -62,9 +65,15 @@ func New(cfg Config) (*Network, error) {
 
 // listen makes the host and everything that listens on it.
 func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
-	if b.host, err = newHost(b.cfg); err != nil {
+	b.mdns = discovery.NewMDNS(idOf(b.self), func(found discovery.Neighbour) { n.heardNearby(found) })
+	roaming := []libp2p.Option{libp2p.AddrsFactory(b.own.renew), libp2p.SwarmOpts(swarm.WithDialRanker(b.rank))}
+	if !onlyLoopback(b.cfg.Listen) {
+		roaming = append(roaming, libp2p.NATManager(b.mapPorts))
+	}
+	if b.host, err = newHost(b.cfg, roaming...); err != nil {
 		return nil, err
 	}
+	b.own.listensOn(b.host.Network().ListenAddresses())
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, b.host.Close())
@@ -102,11 +111,13 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	s.handle(protocolMove, anybody, k.takeOver)
 	s.handleRequests()
 	k.watchDirect()
+	b.watchConnections()
 	relay, err := newRelay(b, p)
 	if err != nil {
 		return nil, err
 	}
-	return &Network{b, p, k, r, &client{base: b, peers: p, slowest: fetchWindow}, s, g, held, relay}, nil
+	roam := &roamer{base: b, peers: p, places: held, announce: newWaker()}
+	return &Network{b, p, k, r, &client{base: b, peers: p, slowest: fetchWindow}, s, g, held, relay, roam}, nil
 }
 
 // Run keeps the connections until ctx ends. Then it says goodbye, closes the host and
@@ -116,11 +127,10 @@ func (n *Network) Run(ctx context.Context) error {
 	close(n.started)
 	n.watchIdentified()
 	if !n.cfg.NoMDNS {
-		stop, err := discovery.StartMDNS(n.host, n.foundNearby)
-		if err != nil { // a network without multicast is no failure
-			n.log.Warn("mdns does not start", "err", err)
-		}
-		defer stop()
+		n.spawn(n.keepAnnouncing)
+	}
+	if !onlyLoopback(n.cfg.Listen) {
+		n.spawn(func() { n.own.Run(n.ctx, n.follow) })
 	}
 	if !n.cfg.NoDHT {
 		if err := n.dht.Bootstrap(n.ctx); err != nil {
@@ -174,7 +184,14 @@ type base struct {
 	host host.Host
 	dht  discovery.Rendezvous // unless NoDHT
 
+	own   *ownAddrs
+	mdns  *discovery.MDNS // it hears nobody with NoMDNS
+	ports *portMap        // nil on loopback
 	punch *puncher
+
+	dialling  dialling
+	obstacles obstacles
+	news      news
 
 	ctx     context.Context // ends when Run is asked to stop
 	cancel  context.CancelFunc
@@ -199,6 +216,13 @@ func (b *base) spawn(f func()) bool {
 		f()
 	})
 	return true
+}
+
+// tellCauses says that Offline or Obstacles may read otherwise.
+func (b *base) tellCauses() {
+	if b.cfg.CausesChanged != nil {
+		b.cfg.CausesChanged()
+	}
 }
 
 func (b *base) stopTasks() {

@@ -36,6 +36,8 @@ type Config struct {
 	BootstrapAddrs []string
 	Log            *slog.Logger
 	Handler        Handler // required
+	// CausesChanged, if set, is called when Offline or Obstacles may read otherwise. It must not wait.
+	CausesChanged func()
 }
 
 // DownReason says why a peer is gone.

@@ -1115,8 +1115,8 @@ func TestNeighboursMeetByMDNS(t *testing.T) {
 	a, b := start(t, 1, nearby), start(t, 2, nearby)
 	// What mDNS would report, whether or not there is multicast here: both
 	// find each other, and only one dials.
-	a.foundNearby(peer.AddrInfo{ID: b.host.ID(), Addrs: b.host.Addrs()})
-	b.foundNearby(peer.AddrInfo{ID: a.host.ID(), Addrs: a.host.Addrs()})
+	a.heardNearby(b.asNeighbour())
+	b.heardNearby(a.asNeighbour())
 	a.await(t, "up", b.Self())
 	b.await(t, "up", a.Self())
 }
@@ -1125,7 +1125,7 @@ func TestNeighboursTellWhatTheyOffer(t *testing.T) {
 	nearby := func(c *Config) { c.NoMDNS = false }
 	a, b, off := start(t, 1, nearby), start(t, 2, nearby), start(t, 3)
 	for _, x := range []*node{b, off} {
-		a.foundNearby(peer.AddrInfo{ID: x.host.ID(), Addrs: x.host.Addrs()})
+		a.heardNearby(x.asNeighbour())
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()

@@ -22,8 +22,10 @@ type link struct {
 	quick     atomic.Bool // its failure has to be noticed at once
 	bootstrap bool
 	nearby    bool       // a stranger on the local network that this node dialled
+	greeting  bool       // keeper.greetNearby runs for it
 	kept      bool       // keeper.keep runs for it
 	cur       *session   // the one stream; the peer may not have said hello yet
+	began     time.Time  // when cur became the one
 	last      wire.Hello // the latest
 	replaced  uint64     // boot id of the program whose stream a later one took over
 	returns   int        // how often that program came back
@@ -152,6 +154,15 @@ func (p *peers) retry(d ordering.DeviceKey) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if l := p.links[d]; l != nil {
+		l.retry.wake()
+	}
+}
+
+// retryAll is retry for every peer.
+func (p *peers) retryAll() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, l := range p.links {
 		l.retry.wake()
 	}
 }

@@ -57,6 +57,13 @@ func (p *puncher) see(own ma.Multiaddr) {
 	p.observed = p.observed[max(0, len(p.observed)-maxObserved):]
 }
 
+// forget drops the addresses that this node had behind another router.
+func (p *puncher) forget() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.observed = nil
+}
+
 // public returns the addresses at which a router may let another node in.
 func (p *puncher) public(all []ma.Multiaddr) []ma.Multiaddr {
 	p.mu.Lock()

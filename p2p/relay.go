@@ -4,16 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/libp2p/go-libp2p/core/event"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/core/peerstore"
-	"github.com/libp2p/go-libp2p/p2p/host/eventbus"
-	circuit "github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/client"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/pb"
 	relayv2 "github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/relay"
 	ma "github.com/multiformats/go-multiaddr"
@@ -33,7 +29,7 @@ const (
 	relayCircuitLength = 7 * 24 * time.Hour // likewise
 	relayBuffer        = 16 << 10           // bytes of a connection, each way
 	placeLasts         = time.Hour          // unless it is renewed
-	placeRenewed       = placeLasts / 2     // before its end
+	placeRenewed       = placeLasts / 2     // after it was taken
 	placeWait          = 5 * time.Second    // for the answer of a relay
 	maxBetween         = 3                  // members asked to relay to one peer
 )
@@ -104,94 +100,6 @@ func (r relayed) AllowConnect(from peer.ID, addr ma.Multiaddr, _ peer.ID) bool {
 	return r.AllowReserve(from, addr)
 }
 
-// places are those that relays keep for this node.
-type places struct {
-	*base
-	tell event.Emitter // of the addresses that they give
-
-	mu   sync.Mutex
-	kept map[peer.ID]*circuit.Reservation
-}
-
-func newPlaces(b *base) (*places, error) {
-	// With this event the host adds the addresses to its own, unless it is reachable without.
-	tell, err := b.host.EventBus().Emitter(new(event.EvtAutoRelayAddrsUpdated), eventbus.Stateful)
-	if err != nil {
-		return nil, fmt.Errorf("p2p: tell of relays: %w", err)
-	}
-	p := &places{base: b, tell: tell, kept: map[peer.ID]*circuit.Reservation{}}
-	b.host.Network().Notify(&network.NotifyBundle{DisconnectedF: func(n network.Network, c network.Conn) {
-		if id := c.RemotePeer(); n.Connectedness(id) != network.Connected {
-			p.change(id, nil)
-		}
-	}})
-	return p, nil
-}
-
-// reserve makes sure that a connected peer keeps a place for this node.
-func (p *places) reserve(ctx context.Context, at peer.ID) error {
-	p.mu.Lock()
-	r := p.kept[at]
-	p.mu.Unlock()
-	if r != nil && time.Until(r.Expiration) > placeRenewed {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(network.WithNoDial(ctx, "relay"), placeWait)
-	defer cancel()
-	r, err := circuit.Reserve(ctx, p.host, peer.AddrInfo{ID: at})
-	if err != nil {
-		return fmt.Errorf("p2p: reserve a place at %s: %w", at, err)
-	}
-	p.change(at, r)
-	return nil
-}
-
-// AwaitRelay waits until this node can be found at a relay, and reports whether that came
-// before ctx ended.
-func (p *places) AwaitRelay(ctx context.Context) bool {
-	changes, err := p.host.EventBus().Subscribe(new(event.EvtLocalAddressesUpdated), eventbus.Name("tertulia"))
-	if err != nil {
-		return false
-	}
-	defer changes.Close()
-	for !slices.ContainsFunc(p.host.Addrs(), isRelayed) {
-		select {
-		case <-changes.Out():
-		case <-ctx.Done():
-			return false
-		}
-	}
-	return true
-}
-
-// change notes a place, or with nil that it is lost.
-func (p *places) change(at peer.ID, r *circuit.Reservation) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if old := p.kept[at]; old == nil && r == nil {
-		return
-	}
-	if r == nil {
-		delete(p.kept, at)
-		p.host.ConnManager().Unprotect(at, relayTag)
-	} else {
-		p.kept[at] = r
-		p.host.ConnManager().Protect(at, relayTag)
-	}
-	var addrs []ma.Multiaddr
-	for _, r := range p.kept {
-		for _, a := range r.Addrs {
-			addrs = append(addrs, a.Encapsulate(viaRelay))
-		}
-	}
-	slices.SortFunc(addrs, ma.Multiaddr.Compare)
-	if err := p.tell.Emit(event.EvtAutoRelayAddrsUpdated{RelayAddrs: addrs}); err != nil {
-		p.log.Warn("the addresses at relays are not told", "err", err)
-	}
-}
-
-var viaRelay = ma.StringCast("/p2p-circuit")
-
 // approach prepares to reach a peer through members that hear both, and reports whether
 // there are any. Both sides take a place at them, and the one with the smaller key dials.
 func (k *keeper) approach(ctx context.Context, l *link) bool {
@@ -223,7 +131,7 @@ func (p *peers) between(d ordering.DeviceKey) (ids []peer.ID) {
 // place for this node, so that others find it there. To a peer behind a relay, a direct way
 // is sought.
 func (k *keeper) attend(l *link, s *session) {
-	for pause := directFirst; ; {
+	for pause, again := directFirst, placeWait; ; {
 		k.peers.mu.Lock()
 		addr := s.Conn().RemoteMultiaddr()
 		serves := l.bootstrap && l.session() == s && !isNear(addr) && !isRelayed(addr)
@@ -232,8 +140,10 @@ func (k *keeper) attend(l *link, s *session) {
 		if serves {
 			if err := k.places.reserve(k.ctx, l.id); err != nil {
 				k.log.Debug("a bootstrap node does not relay", "peer", l.id, "err", err)
+				renew, again = time.After(again), min(2*again, placeRenewed)
+			} else {
+				renew = time.After(placeRenewed / 2)
 			}
-			renew = time.After(placeRenewed)
 		}
 		if isRelayed(addr) && s.Conn().Stat().Direction == network.DirInbound { // libp2p answers the called side alone
 			direct = time.After(pause)

@@ -4,9 +4,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"maps"
-	"net"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -15,9 +12,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/zeroconf/v2"
 	"github.com/miekg/dns"
-	manet "github.com/multiformats/go-multiaddr/net"
-	"golang.org/x/net/ipv4"
-	"golang.org/x/net/ipv6"
+	ma "github.com/multiformats/go-multiaddr"
 )
 
 // The records are those of libp2p's own mDNS. But there, each node asks every minute, and all answer to
@@ -30,133 +25,122 @@ const (
 	mdnsName    = mdnsService + ".local."
 	mdnsPort    = 5353
 	addrPrefix  = "dnsaddr=" // of a text with a full multiaddr
+	callPrefix  = "call="    // of a text with the id of the node that is to dial the sender
 	unicastBit  = 1 << 15    // in the class of a question
 )
 
 // Limits and waits of mDNS.
 const (
-	crowd      = 8               // nodes from which a network is crowded
-	maxHeard   = 256             // nodes that are remembered
-	maxPacket  = 9000            // bytes
-	askFirst   = 2 * time.Second // until the second question; the pause doubles
-	askMost    = time.Minute
-	askCrowded = 8 * time.Minute
-	tellAgain  = time.Minute // before a node is reported again
+	crowd        = 8           // nodes from which a network is crowded
+	maxHeard     = 256         // nodes that are remembered
+	maxPacket    = 9000        // bytes
+	maxAnnounced = 10          // addresses; so many fit into one Ethernet frame
+	askFirst     = time.Second // until the second question; the pause doubles
+	askMost      = time.Minute
+	askCrowded   = 8 * time.Minute
+	tellAgain    = time.Minute // before a node is reported again
 )
 
-// StartMDNS announces the host on the local network. It calls found for each node there,
-// strangers included, and again at least every 10 minutes. After an error nothing is announced, and
+// MDNS announces a host on the local network, and finds the nodes there.
+type MDNS struct {
+	*browser
+
+	running sync.Mutex // guards what follows
+	stop    func()     // nil while it does not run
+	record  *dns.TXT   // of this host
+	sockets []socket
+}
+
+// NewMDNS returns an MDNS that does not run yet. It will call found for each node that it hears,
+// strangers included, and again at least every 10 minutes.
+func NewMDNS(self peer.ID, found func(Neighbour)) *MDNS {
+	return &MDNS{browser: newBrowser(self, found)}
+}
+
+// StartMDNS runs an MDNS with the addresses that the host has now. After an error nothing is announced, and
 // stop can be called all the same.
 func StartMDNS(h host.Host, found func(peer.AddrInfo)) (stop func(), err error) {
-	server, err := announce(h)
-	if err != nil {
-		return func() {}, fmt.Errorf("discovery: start mdns: %w", err)
+	m := NewMDNS(h.ID(), func(n Neighbour) { found(n.AddrInfo) })
+	addrs, err := h.Network().InterfaceListenAddresses()
+	if err == nil {
+		err = m.Start(addrs)
 	}
-	b := &browser{self: h.ID(), found: found, heard: map[string]time.Time{}}
+	return m.Stop, err
+}
+
+// Start announces the first addresses of a list on the interfaces that the computer has now, and asks for
+// nodes. It ends an earlier start and forgets the nodes that were heard.
+func (m *MDNS) Start(addrs []ma.Multiaddr) error {
+	m.Stop()
+	if len(addrs) == 0 || len(multicastInterfaces()) == 0 {
+		return errors.New("discovery: start mdns: the host has no address, or no interface with multicast")
+	}
+	var texts []string
+	for _, a := range addrs[:min(len(addrs), maxAnnounced)] {
+		texts = append(texts, addrPrefix+a.String()+"/p2p/"+m.self.String())
+	}
+	name := strings.ToLower(rand.Text())                                                                             // a new name tells the others that this node is new here
+	server, err := zeroconf.RegisterProxy(name, mdnsService, "local", 4001, name, []string{"127.0.0.1"}, texts, nil) // nodes read only the texts
+	if err != nil {
+		return fmt.Errorf("discovery: start mdns: %w", err)
+	}
 	sockets, done := openSockets(), make(chan struct{})
 	var tasks sync.WaitGroup
 	for _, s := range sockets {
-		tasks.Go(func() { b.read(s) })
+		tasks.Go(func() { m.read(s) })
 	}
-	tasks.Go(func() { b.ask(sockets, done) })
-	return func() {
+	tasks.Go(func() { m.ask(sockets, done) })
+	m.running.Lock()
+	defer m.running.Unlock()
+	m.sockets = sockets
+	m.record = &dns.TXT{Hdr: dns.RR_Header{Name: name + "." + mdnsName, Rrtype: dns.TypeTXT, Class: dns.ClassINET, Ttl: 1}, Txt: texts}
+	m.stop = func() {
 		server.Shutdown()
 		close(done)
 		for _, s := range sockets {
 			_ = s.Close() // nothing is buffered
 		}
 		tasks.Wait()
-	}, nil
+	}
+	return nil
 }
 
-// announce tells the host's addresses now, and whenever a node asks.
-func announce(h host.Host) (*zeroconf.Server, error) {
-	addrs, err := h.Network().InterfaceListenAddresses()
-	if err != nil {
-		return nil, err
+// Stop ends what Start began, if anything.
+func (m *MDNS) Stop() {
+	m.running.Lock()
+	stop := m.stop
+	m.stop, m.sockets = nil, nil
+	m.running.Unlock()
+	if stop != nil {
+		stop()
 	}
-	var texts, ips []string
-	for _, a := range addrs {
-		if ip, err := manet.ToIP(a); err == nil {
-			texts, ips = append(texts, addrPrefix+a.String()+"/p2p/"+h.ID().String()), append(ips, ip.String())
-		}
-	}
-	if len(ips) == 0 {
-		return nil, errors.New("the host has no address")
-	}
-	name := strings.ToLower(rand.Text())
-	return zeroconf.RegisterProxy(name, mdnsService, "local", 4001, name, ips[:1], texts, nil) // nodes read only the texts
+	m.forget()
 }
 
-// socket sends questions to the group of one IP version, and receives answers.
-type socket struct {
-	*net.UDPConn
-	multicaster
-	group   *net.UDPAddr
-	unicast bool // it has a port of its own, and asks for answers to that
-}
-
-// multicaster is an ipv4.PacketConn or an ipv6.PacketConn.
-type multicaster interface {
-	JoinGroup(on *net.Interface, group net.Addr) error
-	SetMulticastInterface(on *net.Interface) error
-}
-
-// openSockets returns both kinds of sockets for each IP version that the machine has.
-func openSockets() (sockets []socket) {
-	for version, ip := range map[string]string{"udp4": "224.0.0.251", "udp6": "ff02::fb"} {
-		group := &net.UDPAddr{IP: net.ParseIP(ip), Port: mdnsPort}
-		for _, at := range []*net.UDPAddr{group, nil} {
-			c, err := net.ListenUDP(version, at)
-			if err != nil {
-				continue
-			}
-			s := socket{c, ipv4.NewPacketConn(c), group, at == nil}
-			if version == "udp6" {
-				s.multicaster = ipv6.NewPacketConn(c)
-			}
-			sockets = append(sockets, s)
-		}
+// Call asks a node that was heard to dial this one, and to say that it is still there. A firewall that
+// lets no connection in usually lets mDNS in.
+func (m *MDNS) Call(id peer.ID) {
+	name, due := m.noteCall(time.Now(), id)
+	m.running.Lock()
+	defer m.running.Unlock()
+	if !due || m.stop == nil {
+		return
 	}
-	return sockets
-}
-
-// ask sends a question on every interface, if the socket is of the wanted kind. Interfaces come and go, so
-// errors mean nothing, and the group is joined each time.
-func (s socket) ask(unicast bool) {
-	q := dns.Question{Name: mdnsName, Qtype: dns.TypePTR, Qclass: dns.ClassINET}
-	if unicast {
-		q.Qclass |= unicastBit
+	call := &dns.Msg{
+		Question: []dns.Question{{Name: name, Qtype: dns.TypeTXT, Qclass: dns.ClassINET}},
+		Extra:    []dns.RR{&dns.TXT{Hdr: m.record.Hdr, Txt: append([]string{callPrefix + id.String()}, m.record.Txt...)}},
 	}
-	packet, _ := (&dns.Msg{Question: []dns.Question{q}}).Pack() // the name is valid
-	all, _ := net.Interfaces()
-	for _, on := range all {
-		if on.Flags&net.FlagUp == 0 || on.Flags&net.FlagMulticast == 0 {
-			continue
-		}
+	for _, s := range m.sockets {
 		if !s.unicast {
-			_ = s.JoinGroup(&on, s.group)
-		}
-		if s.unicast == unicast && s.SetMulticastInterface(&on) == nil {
-			_, _ = s.WriteToUDP(packet, s.group)
+			s.send(call)
 		}
 	}
-}
-
-// browser finds the nodes of the local network.
-type browser struct {
-	self  peer.ID
-	found func(peer.AddrInfo)
-
-	mu    sync.Mutex
-	heard map[string]time.Time // when each node was last reported, by the name that it drew at its start
-	asked time.Time
 }
 
 // ask asks for nodes until done is closed.
-func (b *browser) ask(sockets []socket, done <-chan struct{}) {
+func (m *MDNS) ask(sockets []socket, done <-chan struct{}) {
 	for pause := askFirst; ; pause = min(2*pause, askMost) {
-		if due, unicast := b.question(time.Now()); due {
+		if due, unicast := m.question(time.Now()); due {
 			for _, s := range sockets {
 				s.ask(unicast)
 			}
@@ -167,65 +151,4 @@ func (b *browser) ask(sockets []socket, done <-chan struct{}) {
 		case <-time.After(pause):
 		}
 	}
-}
-
-// question reports whether to ask now, and whether for answers to this node alone.
-func (b *browser) question(now time.Time) (due, unicast bool) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	maps.DeleteFunc(b.heard, func(_ string, at time.Time) bool { return now.Sub(at) > askCrowded+askMost+tellAgain })
-	unicast = b.asked.IsZero() || len(b.heard) >= crowd
-	if due = !unicast || now.Sub(b.asked) >= askCrowded; due {
-		b.asked = now
-	}
-	return due, unicast
-}
-
-// read handles packets until the socket is closed.
-func (b *browser) read(s socket) {
-	packet := make([]byte, maxPacket)
-	for {
-		n, err := s.Read(packet)
-		if errors.Is(err, net.ErrClosed) {
-			return
-		}
-		b.handle(time.Now(), packet[:n])
-	}
-}
-
-// handle reports the nodes that a packet names.
-func (b *browser) handle(now time.Time, packet []byte) {
-	var m dns.Msg
-	if m.Unpack(packet) != nil {
-		return
-	}
-	for _, record := range slices.Concat(m.Answer, m.Ns, m.Extra) {
-		texts, ok := record.(*dns.TXT)
-		if !ok || texts.Hdr.Ttl == 0 || !strings.HasSuffix(texts.Hdr.Name, "."+mdnsName) { // a node that stops sends TTL 0
-			continue
-		}
-		for i, text := range texts.Txt {
-			texts.Txt[i] = strings.TrimPrefix(text, addrPrefix)
-		}
-		if !b.isNews(now, texts.Hdr.Name) {
-			continue
-		}
-		if infos, _, _ := Infos(texts.Txt); len(infos) == 1 && infos[0].ID != b.self {
-			b.found(infos[0])
-		}
-	}
-}
-
-// isNews notes that a node was heard, and reports whether it is to be reported.
-func (b *browser) isNews(now time.Time, name string) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	at, known := b.heard[name]
-	if known && now.Sub(at) < tellAgain {
-		return false
-	}
-	if known || len(b.heard) < maxHeard {
-		b.heard[name] = now
-	}
-	return true
 }

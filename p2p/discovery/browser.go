@@ -1,0 +1,194 @@
+package discovery
+
+import (
+	"errors"
+	"maps"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/miekg/dns"
+	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
+
+	"tertulia/p2p/internal/linklocal"
+)
+
+// Limits of calls.
+const (
+	callAgain     = 2 * time.Second // between two calls to one node
+	maxUnanswered = 3               // calls; then the node is taken for gone
+)
+
+// Neighbour is a node that was heard on the local network.
+type Neighbour struct {
+	peer.AddrInfo
+	Arrived bool // it has started or changed its network, or this node has
+	Calls   bool // it cannot dial this node, and asks to be dialled
+}
+
+// browser keeps track of the nodes of the local network.
+type browser struct {
+	self  peer.ID
+	found func(Neighbour)
+
+	mu    sync.Mutex
+	heard map[peer.ID]*sighting
+	asked time.Time
+}
+
+// sighting is what was heard of a node since it drew its name.
+type sighting struct {
+	name       string
+	addrs      []ma.Multiaddr
+	port       int       // where it listens for TCP at an address that it was heard from; 0: nowhere
+	at         time.Time // when it was heard last
+	reported   time.Time
+	called     time.Time
+	unanswered int // calls since it was heard last
+}
+
+func newBrowser(self peer.ID, found func(Neighbour)) *browser {
+	return &browser{self: self, found: found, heard: map[peer.ID]*sighting{}}
+}
+
+func (b *browser) forget() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	clear(b.heard)
+	b.asked = time.Time{}
+}
+
+// Heard returns when a node was heard last, and the TCP port at which it should be reached. Both are zero
+// if the node is taken for gone.
+func (b *browser) Heard(id peer.ID) (at time.Time, port int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if s := b.heard[id]; s != nil && s.unanswered < maxUnanswered {
+		return s.at, s.port
+	}
+	return at, 0
+}
+
+// Announced reports whether a node on this network has named an address as its own.
+func (b *browser) Announced(a ma.Multiaddr) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, s := range b.heard {
+		if ma.Contains(s.addrs, a) {
+			return true
+		}
+	}
+	return false
+}
+
+// noteCall returns the name of a node, if a call to it is due.
+func (b *browser) noteCall(now time.Time, id peer.ID) (name string, due bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	s := b.heard[id]
+	if s == nil || s.unanswered >= maxUnanswered || now.Sub(s.called) < callAgain {
+		return "", false
+	}
+	s.called = now
+	s.unanswered++
+	return s.name, true
+}
+
+// question reports whether to ask now, and whether for answers to this node alone.
+func (b *browser) question(now time.Time) (due, unicast bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	maps.DeleteFunc(b.heard, func(_ peer.ID, s *sighting) bool { return now.Sub(s.at) > askCrowded+askMost+tellAgain })
+	unicast = b.asked.IsZero() || len(b.heard) >= crowd
+	if due = !unicast || now.Sub(b.asked) >= askCrowded; due {
+		b.asked = now
+	}
+	return due, unicast
+}
+
+// read handles packets until the socket is closed.
+func (b *browser) read(s socket) {
+	packet := make([]byte, maxPacket)
+	for {
+		n, from, err := s.ReadFromUDPAddrPort(packet)
+		if errors.Is(err, net.ErrClosed) {
+			return
+		}
+		b.handle(time.Now(), from.Addr().Unmap(), packet[:n])
+	}
+}
+
+// handle reports the nodes that a packet names.
+func (b *browser) handle(now time.Time, from netip.Addr, packet []byte) {
+	var m dns.Msg
+	if m.Unpack(packet) != nil {
+		return
+	}
+	for _, record := range slices.Concat(m.Answer, m.Ns, m.Extra) {
+		texts, ok := record.(*dns.TXT)
+		if !ok || texts.Hdr.Ttl == 0 || !strings.HasSuffix(texts.Hdr.Name, "."+mdnsName) { // a node that stops sends TTL 0
+			continue
+		}
+		for i, text := range texts.Txt {
+			texts.Txt[i] = strings.TrimPrefix(text, addrPrefix)
+		}
+		infos, _, _ := Infos(texts.Txt)
+		if len(infos) != 1 || infos[0].ID == b.self {
+			continue
+		}
+		n := Neighbour{AddrInfo: infos[0], Calls: slices.Contains(texts.Txt, callPrefix+b.self.String())}
+		if b.note(now, from, texts.Hdr.Name, &n) {
+			b.found(n)
+		}
+	}
+}
+
+// note completes what was heard of a node, and reports whether that is news.
+func (b *browser) note(now time.Time, from netip.Addr, name string, n *Neighbour) (news bool) {
+	port := portAt(from, n.Addrs)
+	if a, ok := linklocal.Addr(from, port); ok {
+		n.Addrs = append(n.Addrs, a)
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	s := b.heard[n.ID]
+	if s == nil && len(b.heard) >= maxHeard {
+		return true
+	}
+	if n.Arrived = s == nil || s.name != name; n.Arrived {
+		s = &sighting{name: name}
+		b.heard[n.ID] = s
+	}
+	news = n.Calls || now.Sub(s.reported) >= tellAgain
+	for _, a := range n.Addrs {
+		if len(s.addrs) < maxPeerAddrs && !ma.Contains(s.addrs, a) {
+			s.addrs, news = append(s.addrs, a), true
+		}
+	}
+	if s.at, s.unanswered = now, 0; port != 0 {
+		s.port = port
+	}
+	if news {
+		s.reported = now
+	}
+	return news
+}
+
+// portAt returns the TCP port that a node with these addresses has at the address that it was heard from, or 0.
+// Nodes do not name their link-local addresses: for one of these, it is the port of any IPv6 address.
+func portAt(from netip.Addr, addrs []ma.Multiaddr) int {
+	for _, a := range addrs {
+		at, _ := manet.ToNetAddr(a) // nil for QUIC
+		if tcp, ok := at.(*net.TCPAddr); ok {
+			if ip := tcp.AddrPort().Addr().Unmap(); ip == from || ip.Is6() && from.Is6() && from.IsLinkLocalUnicast() {
+				return tcp.Port
+			}
+		}
+	}
+	return 0
+}

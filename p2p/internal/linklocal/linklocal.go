@@ -1,0 +1,67 @@
+// Package linklocal lets libp2p dial IPv6 link-local addresses, the only ones on a cable with no router.
+//
+// libp2p drops every such address before it dials. So the address book has them in a form of their own: the zone,
+// and the address without its prefix fe80. That form means nothing on another computer, and is never passed on.
+package linklocal
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/transport"
+	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
+)
+
+var prefix = [2]byte{0xfe, 0x80}
+
+// Addr returns the form of a TCP port at a link-local address with its zone. For other addresses, ok is false.
+func Addr(ip netip.Addr, port int) (a ma.Multiaddr, ok bool) {
+	b := ip.As16()
+	if !ip.Is6() || [2]byte(b[:2]) != prefix || ip.Zone() == "" || port == 0 {
+		return nil, false
+	}
+	b[0], b[1] = 0, 0
+	a, err := manet.FromNetAddr(&net.TCPAddr{IP: b[:], Zone: ip.Zone(), Port: port})
+	return a, err == nil && Is(a)
+}
+
+// Is reports whether an address has the form that Addr returns.
+func Is(a ma.Multiaddr) bool {
+	return len(a) == 3 && a[0].Code() == ma.P_IP6ZONE && a[1].Code() == ma.P_IP6 && a[2].Code() == ma.P_TCP &&
+		[2]byte(a[1].RawValue()) == [2]byte{}
+}
+
+// Transport dials the addresses that Addr returns. It implements transport.Transport.
+type Transport struct {
+	TCP transport.Transport // also listens for them
+}
+
+// Dial connects with the link-local address that a stands for.
+func (t Transport) Dial(ctx context.Context, a ma.Multiaddr, id peer.ID) (transport.CapableConn, error) {
+	ip := [16]byte(a[1].RawValue())
+	copy(ip[:], prefix[:])
+	whole, err := ma.NewComponent("ip6", netip.AddrFrom16(ip).String())
+	if err != nil {
+		return nil, fmt.Errorf("linklocal: dial %s: %w", a, err)
+	}
+	return t.TCP.Dial(ctx, ma.Multiaddr{a[0], *whole, a[2]}, id)
+}
+
+// CanDial is Is.
+func (Transport) CanDial(a ma.Multiaddr) bool { return Is(a) }
+
+// Listen fails: the TCP transport listens.
+func (Transport) Listen(ma.Multiaddr) (transport.Listener, error) {
+	return nil, errors.New("linklocal: this transport only dials")
+}
+
+// Protocols returns the one that the TCP transport lacks.
+func (Transport) Protocols() []int { return []int{ma.P_IP6ZONE} }
+
+// Proxy is false: the connections are direct.
+func (Transport) Proxy() bool { return false }

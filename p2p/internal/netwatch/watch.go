@@ -1,0 +1,74 @@
+package netwatch
+
+import (
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	settle    = 200 * time.Millisecond // a change comes in several steps: link, address, route
+	pollEvery = 2 * time.Second        // where the system reports no changes
+)
+
+// Watcher follows the state. It sleeps until the system reports a change.
+type Watcher struct {
+	state atomic.Pointer[State]
+	woke  atomic.Bool
+	look  chan struct{}
+}
+
+// New returns a watcher that has read the state.
+func New() *Watcher {
+	w, s := &Watcher{look: make(chan struct{}, 1)}, Read()
+	w.state.Store(&s)
+	return w
+}
+
+// State returns the state that was read last. The caller must not change it.
+func (w *Watcher) State() State { return *w.state.Load() }
+
+// Woke says that the computer slept. It may be in another network with the same addresses.
+func (w *Watcher) Woke() {
+	w.woke.Store(true)
+	w.wake()
+}
+
+func (w *Watcher) wake() {
+	select {
+	case w.look <- struct{}{}:
+	default:
+	}
+}
+
+// Run calls changed after each change until ctx ends. After a sleep, old is nil.
+func (w *Watcher) Run(ctx context.Context, changed func(old, now State)) {
+	var poll <-chan time.Time
+	if stop, err := subscribe(w.wake); err != nil {
+		poll = time.Tick(pollEvery)
+	} else {
+		defer stop()
+	}
+	w.wake() // for the changes since New
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-poll:
+		case <-w.look:
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(settle):
+		}
+		old, now := w.State(), Read()
+		w.state.Store(&now)
+		if w.woke.Swap(false) {
+			changed(nil, now)
+		} else if !slices.Equal(old, now) {
+			changed(old, now)
+		}
+	}
+}

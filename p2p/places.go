@@ -1,0 +1,156 @@
+package p2p
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/event"
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/p2p/host/eventbus"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/pb"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/util"
+	ma "github.com/multiformats/go-multiaddr"
+)
+
+const maxPlaceReply = 4 << 10 // bytes
+
+// places are those that relays keep for this node.
+type places struct {
+	*base
+	tell event.Emitter // of the addresses that they give
+
+	mu   sync.Mutex
+	kept map[peer.ID]*place
+}
+
+func newPlaces(b *base) (*places, error) {
+	// With this event the host adds the addresses to its own, unless it is reachable without.
+	tell, err := b.host.EventBus().Emitter(new(event.EvtAutoRelayAddrsUpdated), eventbus.Stateful)
+	if err != nil {
+		return nil, fmt.Errorf("p2p: tell of relays: %w", err)
+	}
+	p := &places{base: b, tell: tell, kept: map[peer.ID]*place{}}
+	b.host.Network().Notify(&network.NotifyBundle{DisconnectedF: func(n network.Network, c network.Conn) {
+		if id := c.RemotePeer(); n.Connectedness(id) != network.Connected {
+			p.change(id, nil)
+		}
+	}})
+	return p, nil
+}
+
+// place is what a relay has granted.
+type place struct {
+	addrs []ma.Multiaddr // of the relay
+	taken time.Time
+}
+
+// reserve makes sure that a connected peer keeps a place for this node.
+func (p *places) reserve(ctx context.Context, at peer.ID) error {
+	p.mu.Lock()
+	kept := p.kept[at]
+	p.mu.Unlock()
+	if kept != nil && time.Since(kept.taken) < placeRenewed {
+		return nil
+	}
+	addrs, err := p.request(ctx, at)
+	if err != nil {
+		return fmt.Errorf("p2p: reserve a place at %s: %w", at, err)
+	}
+	p.change(at, &place{addrs, time.Now()})
+	return nil
+}
+
+// request asks a relay for a place, and returns the relay's addresses. libp2p's own request holds the relay's
+// time against this computer's, and fails if one of them is an hour wrong.
+func (p *places) request(ctx context.Context, at peer.ID) (addrs []ma.Multiaddr, err error) {
+	ctx, cancel := context.WithTimeout(network.WithNoDial(ctx, "relay"), placeWait)
+	defer cancel()
+	s, err := p.host.NewStream(ctx, at, proto.ProtoIDv2Hop)
+	if err != nil {
+		return nil, err
+	}
+	defer s.Close()
+	defer context.AfterFunc(ctx, func() { _ = s.Reset() })()
+	if err := util.NewDelimitedWriter(s).WriteMsg(&pb.HopMessage{Type: pb.HopMessage_RESERVE.Enum()}); err != nil {
+		return nil, err
+	}
+	var reply pb.HopMessage
+	replies := util.NewDelimitedReader(s, maxPlaceReply)
+	defer replies.Close()
+	if err := replies.ReadMsg(&reply); err != nil {
+		return nil, err
+	}
+	if reply.GetStatus() != pb.Status_OK {
+		return nil, errors.New(reply.GetStatus().String())
+	}
+	for _, b := range reply.GetReservation().GetAddrs() {
+		if a, err := ma.NewMultiaddrBytes(b); err == nil {
+			addrs = append(addrs, a)
+		}
+	}
+	return addrs, nil
+}
+
+// AwaitRelay waits until this node can be found at a relay, and reports whether that came
+// before ctx ended.
+func (p *places) AwaitRelay(ctx context.Context) bool {
+	changes, err := p.host.EventBus().Subscribe(new(event.EvtLocalAddressesUpdated), eventbus.Name("tertulia"))
+	if err != nil {
+		return false
+	}
+	defer changes.Close()
+	for !slices.ContainsFunc(p.host.Addrs(), isRelayed) {
+		select {
+		case <-changes.Out():
+		case <-ctx.Done():
+			return false
+		}
+	}
+	return true
+}
+
+// change notes a place, or with nil that it is lost.
+func (p *places) change(at peer.ID, r *place) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if old := p.kept[at]; old == nil && r == nil {
+		return
+	}
+	if r == nil {
+		delete(p.kept, at)
+		p.host.ConnManager().Unprotect(at, relayTag)
+	} else {
+		p.kept[at] = r
+		p.host.ConnManager().Protect(at, relayTag)
+	}
+	p.emit()
+}
+
+// tellAddrs has the host look at its addresses now, and tell its peers if they changed.
+func (p *places) tellAddrs() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.emit()
+}
+
+// emit tells the host the addresses at relays. mu is held.
+func (p *places) emit() {
+	var addrs []ma.Multiaddr
+	for _, r := range p.kept {
+		for _, a := range r.addrs {
+			addrs = append(addrs, a.Encapsulate(viaRelay))
+		}
+	}
+	slices.SortFunc(addrs, ma.Multiaddr.Compare)
+	if err := p.tell.Emit(event.EvtAutoRelayAddrsUpdated{RelayAddrs: addrs}); err != nil {
+		p.log.Warn("the addresses at relays are not told", "err", err)
+	}
+}
+
+var viaRelay = ma.StringCast("/p2p-circuit")
