@@ -14,7 +14,7 @@ type Warning struct {
 	Bytes   uint64   // WarnDiskLow: that are free
 	Index   uint64   // WarnOrder: the first position at which the orders differ
 	Time    time.Duration
-	Port    int // WarnFirewall: of the first of Members
+	Port    int // WarnFirewall: of the first that is not reached
 	OwnPort int // WarnFirewall: of this node
 }
 
@@ -41,9 +41,15 @@ const (
 	WarnNewer       WarningKind = "newer"       // Members have a newer one
 	WarnLoneAdmin   WarningKind = "lone-admin"  // nobody but this node is an administrator of a room: see Room.LoneAdmin
 	WarnNewcomer    WarningKind = "newcomer"    // Members ask to join a room: see Room.Newcomers
+	WarnNoNetwork   WarningKind = "no-network"  // this computer is in no network
+	WarnFirewall    WarningKind = "firewall"    // Members, or with a Room the inviters, are heard on the local network but not reached
+	WarnTooOld      WarningKind = "too-old"     // the program of Members is too old to talk with this one
+	WarnTooNew      WarningKind = "too-new"     // this one is too old to talk with theirs
+	WarnStalled     WarningKind = "stalled"     // a majority is present, and nothing has become final for Time; Members has the leader, if it is another node
 )
 
 // WarningKinds lists all kinds.
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
+	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled,
 }

@@ -56,7 +56,10 @@ func reachWords(say func(format string, args ...any), s chat.Status) {
 		alone = alone && p.State != chat.PeerConnected
 		apart = apart || len(p.HeardBy) > 0
 	}
-	if alone {
+	explained := slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool {
+		return slices.Contains([]chat.WarningKind{chat.WarnNoNetwork, chat.WarnFirewall, chat.WarnTooOld, chat.WarnTooNew}, w.Kind)
+	})
+	if alone && !explained {
 		say("  Nobody answers. Either the others are off, or this computer has no connection to the network.")
 	}
 	if apart {

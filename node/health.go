@@ -62,7 +62,8 @@ const (
 	sleepJump = 2 * time.Second
 )
 
-// watchClocks tells the rooms when the machine slept, and when the disk is steady.
+// watchClocks tells the rooms and the network when the machine slept, and the rooms when the disk is steady. It
+// also looks for rooms that stand still.
 func (n *Node) watchClocks(ctx context.Context) error {
 	ticker := time.NewTicker(sleepLook)
 	defer ticker.Stop()
@@ -82,6 +83,13 @@ func (n *Node) watchClocks(ctx context.Context) error {
 			for _, r := range n.all() {
 				r.hint(func() { r.core.Woke(time.Now()) })
 			}
+		}
+		if now.Round(0).Sub(last.Round(0)) > sleepLook+sleepJump { // also if only the program was stopped
+			n.net.Woke()
+			n.stalls.forget()
+		}
+		if n.stalls.look(now, n.all()) {
+			n.notify(chat.Changes{Node: true})
 		}
 		last = now
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"slices"
+	"strings"
 	"time"
 
 	"tertulia/chat"
@@ -218,11 +219,19 @@ func (n *Node) inviters(v *roomView) []invite.Peer {
 
 // worthTelling returns addresses as an invite has them: without the peer's id, at most
 // maxInviterAddrs, of each reach one before there is a second of any, and those of the
-// loopback interface only where there are no others.
+// loopback interface only where there are no others. The first of addrs is always among them.
 func worthTelling(addrs []string) []string {
-	var by [p2p.ReachMachine + 1][]string
+	var first, again []string // a second way to one host is worth less than a way to another
 	for _, a := range addrs {
 		a = withoutPeer(a)
+		if slices.ContainsFunc(first, func(b string) bool { return hostOf(a) == hostOf(b) && p2p.ReachOf(a) == p2p.ReachOf(b) }) {
+			again = append(again, a)
+		} else {
+			first = append(first, a)
+		}
+	}
+	var by [p2p.ReachMachine + 1][]string
+	for _, a := range append(first, again...) {
 		reach := p2p.ReachOf(a)
 		by[reach] = append(by[reach], a)
 	}
@@ -240,6 +249,12 @@ func worthTelling(addrs []string) []string {
 		told = near
 	}
 	return told[:min(len(told), maxInviterAddrs)]
+}
+
+// hostOf cuts the port and all after it off a multiaddr.
+func hostOf(addr string) string {
+	host, _, _ := strings.Cut(strings.Replace(addr, "/udp/", "/tcp/", 1), "/tcp/")
+	return host
 }
 
 // addrsOf returns the full multiaddrs that an invite names; none if it cannot be

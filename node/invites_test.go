@@ -171,6 +171,10 @@ func TestAnInviteNamesFewAddressesAndOneOfEachReach(t *testing.T) {
 	if want := []string{"/ip4/8.8.8.8/tcp/1", "/ip4/192.168.0.2/tcp/1", "/ip4/172.17.0.1/tcp/1", relayed}; !slices.Equal(got, want) {
 		t.Errorf("told %q, want %q", got, want)
 	}
+	got = tell("/ip4/10.8.0.6/tcp/1", "/ip4/10.8.0.6/udp/1/quic-v1", "/ip4/10.9.0.6/tcp/1", "/ip4/10.9.0.6/udp/1/quic-v1", "/ip4/192.168.0.2/tcp/1")
+	if !slices.Contains(got, "/ip4/192.168.0.2/tcp/1") {
+		t.Errorf("beside two VPNs: told %q", got)
+	}
 	if got := tell("/ip4/127.0.0.1/tcp/1"); len(got) != 1 {
 		t.Errorf("on one machine alone: told %q", got)
 	}

@@ -208,7 +208,11 @@ func (j *joining) askToJoin(ctx context.Context) {
 			return
 		}
 		l, expired := invite.Parse(m.Invite, time.Now()) // it is used once more: this device may be admitted already
+		news := j.n.net.News()
 		reply, via, err := j.askOnce(ctx, l, false)
+		if err == nil || errors.Is(err, p2p.ErrNewer) || errors.Is(err, p2p.ErrOlder) {
+			news = nil // members that answer are asked at their pace
+		}
 		switch {
 		case ctx.Err() != nil:
 			return
@@ -254,6 +258,7 @@ func (j *joining) askToJoin(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-time.After(pause):
+		case <-news:
 		}
 		pause = min(2*pause, joinSlowest)
 	}

@@ -58,7 +58,7 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 	ctx, cancel := context.WithTimeout(ctx, nearbyAnswer)
 	defer cancel()
 	var list []chat.Nearby
-	for _, reply := range n.net.Nearby(ctx) {
+	for d, reply := range n.net.Nearby(ctx) {
 		for _, o := range reply.Offers {
 			if r := n.room(o.Room); r != nil && r.view.Load().meta.State == string(chat.Joined) {
 				continue
@@ -67,7 +67,7 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 			if err != nil || l.Room != o.Room || len(list) == chat.MaxNearby {
 				continue
 			}
-			list = append(list, chat.Nearby{Room: roomName(o.Name, o.Room), RoomID: o.Room.String(), By: shownName(reply.By, ""), Invite: l.String()})
+			list = append(list, chat.Nearby{Room: roomName(o.Name, o.Room), RoomID: o.Room.String(), By: shownName(reply.By, ""), Invite: l.String(), Node: n.nameOf(d)})
 		}
 	}
 	slices.SortFunc(list, func(a, b chat.Nearby) int {

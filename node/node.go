@@ -82,6 +82,7 @@ type Node struct {
 	offers        offers
 	directs       directs
 	blocks        blocks
+	stalls        stalls
 	signatures    signature.Verifier
 	metrics       metrics // how long messages take (metrics.go)
 
@@ -228,7 +229,7 @@ func (n *Node) load(ctx context.Context) error {
 		Key: n.id.key, Instance: n.id.origin.Instance, Name: n.id.nodeID, Version: n.cfg.Version,
 		Listen: n.cfg.Listen, Bootstrap: n.cfg.Bootstrap || n.cfg.Relay,
 		NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
-		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n},
+		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, CausesChanged: func() { n.notify(chat.Changes{Node: true}) },
 	}
 	if n.cfg.answers != nil {
 		network.Handler = n.cfg.answers(handler{n})

@@ -192,6 +192,7 @@ func (n *Node) View(ctx context.Context) (chat.View, error) {
 	return chat.View{
 		NodeID: n.id.nodeID, PeerID: n.PeerID(), Username: n.chosen(), Rooms: rooms,
 		Peers: n.peerList(), Online: n.online(), Healthy: n.diskState.Load() == nil, Portraits: portraits, Blocked: n.blocks.list(ctx),
+		Warnings: n.causes(ctx),
 	}, err
 }
 

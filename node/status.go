@@ -32,7 +32,7 @@ func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 	} else if known {
 		s.Outside = chat.OutsideNo
 	}
-	s.Warnings = n.warnings(&s)
+	s.Warnings = append(n.causes(ctx), n.warnings(&s)...)
 	for i, reason := range reasons {
 		if c := n.refusals[i].Load(); c > 0 {
 			s.Refused[string(reason)] = c

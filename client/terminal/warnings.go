@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -70,8 +71,31 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return newcomerWarning(w.Room, inList(names))
 	case chat.WarnNewer:
 		return fmt.Sprintf("A newer Tertulia runs at %s.", people), "Update this one."
+	case chat.WarnNoNetwork:
+		return "This computer has no network.", "Connect it, by cable or by Wi-Fi. What is written meanwhile is delivered then."
+	case chat.WarnFirewall:
+		return firewallWarning(w)
+	case chat.WarnTooOld:
+		return fmt.Sprintf("The Tertulia at %s is too old to talk with this one.", people), "Update it there."
+	case chat.WarnTooNew:
+		return fmt.Sprintf("This Tertulia is too old to talk with the one at %s.", people), "Update this one."
+	case chat.WarnStalled:
+		return fmt.Sprintf("Nothing has become final for %s, though enough members are online.", inTime(w.Time)),
+			fmt.Sprintf("No message is lost. Restart Tertulia at %s. If that does not help, report it with: tertulia doctor --bundle FILE", cmp.Or(people, "this computer"))
 	}
 	return "This node warns of something that this program does not know (" + string(w.Kind) + ").", "Update this program."
+}
+
+func firewallWarning(w chat.Warning) (message, hint string) {
+	who, there := "the inviter", "there"
+	if len(w.Members) > 0 {
+		who = inList(w.Members)
+	}
+	if len(w.Members) > 1 {
+		there = "at " + w.Members[0]
+	}
+	return fmt.Sprintf("This computer hears %s on the local network, but a firewall blocks the connection.", who),
+		fmt.Sprintf("One side has to let Tertulia in: TCP port %d here, or %d %s. On Windows, allow it on public networks, too.", w.OwnPort, w.Port, there)
 }
 
 // NewcomerWarning says that somebody wants to join a room, and how an administrator answers.
