@@ -25,7 +25,7 @@ LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 # Packages with goroutines of their own; the tests run under the race detector.
 CONCURRENT := ./chat/... ./storage/... ./p2p/... ./node/... ./client/... ./api/...
 
-.PHONY: help run three quick check test sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
+.PHONY: help run three quick check compat cross test sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
 	shot shots generate generated lint vet fuzz model bench compare transfer classroom measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
@@ -57,13 +57,20 @@ bin/empty-window:
 quick: bin/tertulia-headless lint ## for every commit: build, vet, lint, unit tests, fuzz corpora
 	$(PLAIN) go test -tags ci -short ./...
 
-check: ## what CI runs: lint, generated files, builds, all tests
+check: ## what CI runs: lint, generated files, builds, the promises, all tests
 	@.ci/need-go
 	@.ci/packages test
 	$(MAKE) lint
 	$(MAKE) generated
 	$(MAKE) build
+	$(MAKE) compat
 	$(MAKE) test
+
+compat: bin/tertulia-headless ## build each release from the git history, and check the two promises of docs/compatibility.md
+	@.ci/compat
+
+cross: ## compile and vet the code for Windows and macOS
+	@.ci/cross
 
 test: ## install what tests lack and run them all, the window under Xvfb included
 	@.ci/need-go

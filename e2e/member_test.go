@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -26,7 +28,16 @@ type member struct {
 	addr string // "": the node chooses, and listens on all interfaces
 	// within is a command that runs programs elsewhere: in another network.
 	within []string
+	mdns   bool // it looks for neighbours; only for a network of the test's own
+	// release is the program of a release that runs the node and its clients; "": the one under test.
+	release string
 	*process
+}
+
+// program returns the path of the member's program.
+func (m *member) program() string {
+	m.t.Helper()
+	return cmp.Or(m.release, built(m.t, "E2E_HEADLESS"))
 }
 
 func newMember(t *testing.T, name string) *member {
@@ -38,14 +49,16 @@ func newMember(t *testing.T, name string) *member {
 // takes the port of one that is down or not up yet.
 const firstPort, lastPort = 20_000, 29_999
 
-var ports = rand.Uint32() // given so far, counted from anywhere
+var (
+	ports     atomic.Uint32 // given so far
+	portsFrom = rand.Uint32()
+)
 
 // freePort returns a port that no other call does.
 func freePort(t *testing.T) int {
 	t.Helper()
 	for range lastPort - firstPort {
-		ports++
-		port := firstPort + int(ports%(lastPort-firstPort+1))
+		port := firstPort + int((portsFrom+ports.Add(1))%(lastPort-firstPort+1))
 		if l, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port)); err == nil {
 			l.Close()
 			return port
@@ -56,7 +69,10 @@ func freePort(t *testing.T) int {
 }
 
 func (m *member) args(more ...string) []string {
-	args := []string{"--headless", "--json", "--data", m.dir, "--node-id", m.name, "--no-mdns", "--log", "warn"}
+	args := []string{"--headless", "--json", "--data", m.dir, "--node-id", m.name, "--log", "warn"}
+	if !m.mdns {
+		args = append(args, "--no-mdns")
+	}
 	if m.addr != "" {
 		args = append(args, "--listen", m.addr, "--no-dht")
 	}
@@ -72,7 +88,7 @@ func (m *member) inside(name string, args ...string) *exec.Cmd {
 // up starts the node and returns its ready line.
 func (m *member) up(more ...string) line {
 	m.t.Helper()
-	cmd := m.inside(built(m.t, "E2E_HEADLESS"), m.args(more...)...)
+	cmd := m.inside(m.program(), m.args(more...)...)
 	m.process = start(m.t, nil, cmd.Path, cmd.Args[1:]...)
 	return m.expect("ready", 1, event("ready"))
 }
@@ -81,7 +97,7 @@ func (m *member) up(more ...string) line {
 func (m *member) chat(username string, more ...string) *process {
 	m.t.Helper()
 	args := append([]string{"chat", "--json", "--data", m.dir, "--username", username}, more...)
-	return start(m.t, nil, built(m.t, "E2E_HEADLESS"), args...)
+	return start(m.t, nil, m.program(), args...)
 }
 
 // attach starts a client that is in its room when attach returns.
@@ -95,7 +111,7 @@ func (m *member) attach(username string, more ...string) *process {
 // command runs one command against the node and returns its stdout.
 func (m *member) command(args ...string) string {
 	m.t.Helper()
-	cmd := exec.Command(built(m.t, "E2E_HEADLESS"), append(args, "--data", m.dir)...)
+	cmd := exec.Command(m.program(), append(args, "--data", m.dir)...)
 	cmd.Env = cleanEnv()
 	out, err := cmd.Output()
 	if err != nil {

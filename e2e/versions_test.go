@@ -48,7 +48,7 @@ func (h history) beginsWith(earlier history) bool {
 
 func (m *member) version() string {
 	m.t.Helper()
-	out, err := exec.Command(built(m.t, "E2E_HEADLESS"), "version").Output()
+	out, err := exec.Command(m.program(), "version").Output()
 	must(m.t, err)
 	return strings.Trim(strings.Fields(string(out))[1], "v,")
 }
@@ -104,11 +104,7 @@ func meetVersion(t *testing.T, folder string) {
 	for _, room := range keptRooms {
 		eventually(t, "all that Bob wrote in "+room, func() bool { return ana.historyOf(room).beginsWith(k.After[room]) })
 	}
-	var status struct{ Refused map[string]int }
-	must(t, json.Unmarshal([]byte(ana.command("status", "--json")), &status))
-	if len(status.Refused) > 0 {
-		t.Errorf("Ana's node has refused %v", status.Refused)
-	}
+	ana.refusedNothing()
 
 	c := ana.attach("Ana")
 	path := c.getFile(k.File)
@@ -118,6 +114,24 @@ func meetVersion(t *testing.T, folder string) {
 	})
 	fmt.Fprintln(c.stdin, "and on we go")
 	ana.has("lobby", "and on we go")
+}
+
+// The program of commit ababdbb made testdata/format1: a room of each order, and the final lines that it showed.
+func TestTheDataOfFormatOneOpensWhole(t *testing.T) {
+	var finals map[string][]string // by room
+	text, err := os.ReadFile("testdata/format1/finals.json")
+	must(t, err)
+	must(t, json.Unmarshal(text, &finals))
+	ana := newMember(t, "ana")
+	ana.restore("testdata/format1/ana")
+	must(t, os.Chmod(ana.dir, 0o700))
+	ana.up(quick...)
+	for room, was := range finals {
+		if h := ana.historyOf(room); !h.beginsWith(history{Finals: was}) {
+			t.Errorf("%s was\n%q\nand is\n%q", room, was, h.Finals)
+		}
+		ana.types("Ana", room, "and on we go")
+	}
 }
 
 func TestRecordThisVersion(t *testing.T) {
