@@ -63,6 +63,7 @@ check: ## what CI runs: lint, generated files, builds, the promises, all tests
 	$(MAKE) lint
 	$(MAKE) generated
 	$(MAKE) build
+	$(MAKE) cross
 	$(MAKE) compat
 	$(MAKE) test
 
