@@ -18,7 +18,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
-	"tertulia/cli/systemd"
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/storage"
@@ -38,19 +37,38 @@ type finding struct {
 	OK      bool   `json:"ok"`
 	Message string `json:"message"`
 	Hint    string `json:"hint,omitempty"`
+	Skipped bool   `json:"skipped,omitempty"` // it could not be looked at; OK is set
+}
+
+func (f finding) mark() string {
+	switch {
+	case f.Skipped:
+		return "?"
+	case f.OK:
+		return "ok"
+	}
+	return "WRONG"
 }
 
 func (p program) doctorCommand() *cobra.Command {
 	var flags clientFlags
-	var bundle string
+	var bundle, phrase string
 	cmd := &cobra.Command{Use: "doctor", Short: "Check data, disk, network and clock, and say what to do"}
 	flags.addLocal(cmd)
 	pathFlag(cmd, &bundle, "bundle", "", "write a report to this `FILE`, without names, texts, addresses or secrets")
+	pathFlag(cmd, &phrase, "passphrase-file", "", "look into the data with the passphrase in this `FILE`")
 	cmd.RunE = p.action(func(ctx context.Context, _ []string) error {
 		if err := checkData(flags.data); err != nil {
 			return err
 		}
-		x := p.examine(ctx, flags.data)
+		access, err := p.doctorAccess(ctx, flags, phrase)
+		if err != nil {
+			return err
+		}
+		x := p.examine(ctx, flags.data, access)
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
 		for _, f := range x.findings {
 			if flags.json {
 				if err := jsonline.Write(p.out, f); err != nil {
@@ -58,11 +76,7 @@ func (p program) doctorCommand() *cobra.Command {
 				}
 				continue
 			}
-			mark := "ok   "
-			if !f.OK {
-				mark = "WRONG"
-			}
-			fmt.Fprintf(p.out, "%s  %-9s %s\n", mark, f.Check, terminal.Escape(f.Message))
+			fmt.Fprintf(p.out, "%-5s  %-9s %s\n", f.mark(), f.Check, terminal.Escape(f.Message))
 			if f.Hint != "" {
 				fmt.Fprintf(p.out, "%17s%s\n", "", terminal.Escape(p.named(f.Hint)))
 			}
@@ -104,7 +118,7 @@ func (x *examination) failed(check string, err error) {
 	x.wrong(check, message, hint)
 }
 
-func (p program) examine(ctx context.Context, dir string) *examination {
+func (p program) examine(ctx context.Context, dir string, access datakey.Access) *examination {
 	x := &examination{}
 	x.well("program", "%s, %s/%s", p.build, runtime.GOOS, runtime.GOARCH)
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
@@ -114,49 +128,11 @@ func (p program) examine(ctx context.Context, dir string) *examination {
 	}
 	x.examineNetwork()
 	if x.examineOwner(dir) {
-		x.examineKey(dir)
+		x.examineData(ctx, dir, access)
 		x.examineDisk(dir)
 		x.examineNode(ctx, dir)
 	}
 	return x
-}
-
-// examineOwner looks at who may read the data. It returns false if this user may not.
-func (x *examination) examineOwner(dir string) bool {
-	info, err := os.Stat(dir)
-	if err != nil {
-		x.failed("data", err)
-		return false
-	}
-	owner, err := systemd.Owner(dir)
-	switch {
-	case info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows":
-		x.wrong("data", fmt.Sprintf("Others on this computer can look into %s.", dir), "Close it: chmod 700 "+client.ShellWord(dir))
-	case err == nil && os.Geteuid() != 0 && owner != systemUsername():
-		x.wrong("data", fmt.Sprintf("%s belongs to %s, not to you.", dir, owner), fmt.Sprintf("Run this as %s: sudo -u %s tertulia doctor --data %s", owner, owner, client.ShellWord(dir)))
-		return false
-	default:
-		x.well("data", "%s, closed to others", dir)
-	}
-	return true
-}
-
-// examineKey looks at what opens the data.
-func (x *examination) examineKey(dir string) {
-	var err error
-	x.key, err = datakey.Where(dir)
-	switch {
-	case err != nil:
-		x.failed("key", err)
-	case x.key == datakey.Passphrase:
-		x.well("key", "a passphrase opens the data")
-	case x.key == datakey.InKeyring:
-		x.well("key", "the system's keyring opens the data")
-	case x.key == datakey.InFile:
-		x.well("key", "it lies beside the data: whoever takes the disk can read everything. A passphrase prevents that")
-	default:
-		x.well("key", "there is none yet")
-	}
 }
 
 // examineDisk measures the disk by writing to it.

@@ -104,6 +104,19 @@ func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (id
 	return id, nil
 }
 
+// Examine returns the error with which Open would refuse the data in dir as damaged, as storage.Examine
+// does, and looks at the device key, too. It changes nothing, and a node may run meanwhile.
+func Examine(ctx context.Context, dir string, access datakey.Access) error {
+	x, err := storage.Examine(ctx, dir, access, settingInstance, settingDevice)
+	if err != nil || x.Settings[settingInstance] == nil { // the first start is still to come
+		return err
+	}
+	if _, _, err := readSeed(filepath.Join(dir, storage.DeviceKeyFile), x.Key, x.Settings[settingDevice], false); err != nil {
+		return fmt.Errorf("%w: %w", storage.ErrKey, storage.StartError(dir, err))
+	}
+	return nil
+}
+
 // loadNodeID returns the node id fixed for the directory, or fixes it.
 func loadNodeID(ctx context.Context, want string, s *storage.Store) (string, error) {
 	kept, err := s.Get(ctx, settingNodeID)
@@ -128,37 +141,46 @@ func loadNodeID(ctx context.Context, want string, s *storage.Store) (string, err
 	return want, s.Put(ctx, settingNodeID, []byte(want))
 }
 
-// loadKey reads the device key, whose seed is sealed with the data's key. At the first
-// start it makes one. The public half that the data knows, if any, must be that of the key.
+// loadKey reads the device key. At the first start it makes one.
 func loadKey(path string, data datakey.Key, known []byte, first bool) (ed25519.PrivateKey, error) {
-	b, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) && !first {
-		return nil, chat.Errorf(chat.CodeDisk, "The device key %s is missing.", path).WithHint(restoreKey)
-	}
-	if errors.Is(err, fs.ErrNotExist) {
-		seed := make([]byte, ed25519.SeedSize)
-		rand.Read(seed)
-		return saveKey(path, data, seed)
-	}
+	seed, sealed, err := readSeed(path, data, known, first)
 	if err != nil {
-		return nil, fmt.Errorf("node: read the device key: %w", err)
+		return nil, err
 	}
-	seed, err := hex.DecodeString(strings.TrimSpace(string(b)))
-	plain := err == nil // of a version before encryption
-	if !plain {
+	if sealed {
+		return ed25519.NewKeyFromSeed(seed), nil
+	}
+	if seed == nil {
+		seed = make([]byte, ed25519.SeedSize)
+		rand.Read(seed)
+	}
+	return saveKey(path, data, seed)
+}
+
+// readSeed reads the seed of the device key; nil if the first start has not made one yet. It is sealed
+// with the data's key, unless a version before encryption wrote it. The public half that the data knows,
+// if any, must be that of the key.
+func readSeed(path string, data datakey.Key, known []byte, first bool) (seed []byte, sealed bool, _ error) {
+	b, err := os.ReadFile(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist) && first:
+		return nil, false, nil
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is missing.", path).WithHint(restoreKey)
+	case err != nil:
+		return nil, false, fmt.Errorf("node: read the device key: %w", err)
+	}
+	seed, err = hex.DecodeString(strings.TrimSpace(string(b)))
+	if sealed = err != nil; sealed {
 		seed, err = data.Open(b)
 	}
 	if err != nil || len(seed) != ed25519.SeedSize {
-		return nil, chat.Errorf(chat.CodeDisk, "The device key %s is damaged, or of another directory.", path).WithHint(restoreKey)
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is damaged, or of another directory.", path).WithHint(restoreKey)
 	}
-	key := ed25519.NewKeyFromSeed(seed)
-	if known != nil && !bytes.Equal(known, key.Public().(ed25519.PublicKey)) {
-		return nil, chat.Errorf(chat.CodeDisk, "The device key %s is of another directory.", path).WithHint(restoreKey)
+	if known != nil && !bytes.Equal(known, ed25519.NewKeyFromSeed(seed).Public().(ed25519.PublicKey)) {
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is of another directory.", path).WithHint(restoreKey)
 	}
-	if plain {
-		return saveKey(path, data, seed)
-	}
-	return key, nil
+	return seed, sealed, nil
 }
 
 const restoreKey = "Restore the file from a backup. Without it this device cannot go on as the same member; with another --data directory it can join anew."
