@@ -109,19 +109,15 @@ func (x *exporter) withTail(ctx context.Context, finals iter.Seq2[exportedLine, 
 			}
 			last = line.row.Place()
 		}
-		for more := true; more; {
-			var rows []storage.Row
-			var err error
-			if rows, _, more, err = x.store.Page(ctx, x.room.ID, storage.Query{After: last, Limit: chat.MaxPage}); err != nil {
-				yield(exportedLine{}, err)
+		rows, err := x.store.LinesAfter(ctx, x.room.ID, last)
+		if err != nil {
+			yield(exportedLine{}, err)
+			return
+		}
+		for _, row := range rows {
+			line, err := x.line(ctx, row)
+			if !yield(line, err) || err != nil {
 				return
-			}
-			for _, row := range rows {
-				line, err := x.line(ctx, row)
-				if !yield(line, err) || err != nil {
-					return
-				}
-				last = row.Place()
 			}
 		}
 	}
@@ -167,7 +163,7 @@ func (x *exporter) line(ctx context.Context, row storage.Row) (exportedLine, err
 	e := c.take(row.Hash)
 	line := exportedLine{row: row, Record: archive.Record{
 		Type: typeOf(e), Timestamp: archive.Seconds(e.WallMS), ID: e.ID().String(), Lamport: e.TS, Node: x.name(e.Origin),
-		Room: x.room.Name, Index: row.Index, Epoch: row.Epoch, Late: row.Late, Runs: runs,
+		Room: x.room.Name, Tentative: row.Index == 0, Index: row.Index, Epoch: row.Epoch, Late: row.Late, Runs: runs,
 	}}
 	if row.Index > 0 {
 		line.OrderHash = row.OrderHash.String()

@@ -40,6 +40,12 @@ func (s *Store) Finals(ctx context.Context, room ordering.RoomID, after uint64, 
 	return query(ctx, s.stmts, "finals", `SELECT `+rowColumns+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, (*Row).columns)
 }
 
+// LinesAfter returns all lines behind a place as of one moment, so that none of them is missed by becoming final.
+// Unlike a page, it has those that change another line. It is meant for the end of a room.
+func (s *Store) LinesAfter(ctx context.Context, room ordering.RoomID, place []byte) ([]Row, error) {
+	return query(ctx, s.stmts, "last lines", `SELECT `+rowColumns+fromShown+` AND place > ?2 ORDER BY place`, args{room[:], place}, (*Row).columns)
+}
+
 // Records returns the objects that up to limit (at most chat.MaxPage) lines of an archive
 // came from, after an index.
 func (s *Store) Records(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([][]byte, error) {

@@ -32,6 +32,7 @@ type Record struct {
 	ReplyTo    string `json:"reply_to,omitempty"`   // msg_id of the message that this one answers
 	Bot        bool   `json:"bot,omitempty"`        // a program wrote it
 	Unreadable bool   `json:"unreadable,omitempty"` // the exporting node has no key to the text, or has erased it
+	Tentative  bool   `json:"tentative,omitempty"`  // it is not final, and has no Index
 	Index      uint64 `json:"index,omitempty"`
 	OrderHash  string `json:"order_hash,omitempty"` // at Index
 	Epoch      uint64 `json:"epoch,omitempty"`
