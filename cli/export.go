@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/natefinch/atomic"
@@ -16,9 +18,9 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/folder"
-	"tertulia/chat/jsonline"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/transcript"
 )
 
 func (p program) exportCommand() *cobra.Command {
@@ -39,11 +41,8 @@ a folder beside it.`,
 	cmd.Flags().BoolVar(&tentative, "tentative", false, "append what is not final yet")
 	cmd.Flags().BoolVar(&noFiles, "no-files", false, "leave out the files that came with messages")
 	cmd.RunE = p.action(func(ctx context.Context, args []string) error {
-		if format == "" {
-			format = formatOf(output)
-		}
-		write, ok := exportFormats[format]
-		if !ok {
+		f := transcript.Format(cmp.Or(format, formatOf(output)))
+		if !slices.Contains(transcript.Formats(), f) {
 			return chat.Errorf(chat.CodeInvalid, "--format is `json`, `jsonl`, `txt` or `html`, not `%s`.", format)
 		}
 		c, err := flags.open(ctx)
@@ -63,7 +62,7 @@ a folder beside it.`,
 		if output != "" && !noFiles {
 			x.folder = folder.Beside(output)
 		}
-		if err := p.writeTo(output, func(out io.Writer) error { return write(ctx, x, out) }); err != nil {
+		if err := p.writeTo(output, func(out io.Writer) error { return x.write(ctx, f, out) }); err != nil {
 			return err
 		}
 		if !tentative {
@@ -99,47 +98,20 @@ func (p program) exportFiles(ctx context.Context, x export) error {
 	return err
 }
 
-// exportFormats has a function for each format. It writes the history of a room.
-var exportFormats = map[string]func(ctx context.Context, x export, out io.Writer) error{
-	"json": func(ctx context.Context, x export, out io.Writer) error {
-		return exportObjects(ctx, x, out, "[\n", ",\n", "\n]\n")
-	},
-	"jsonl": func(ctx context.Context, x export, out io.Writer) error {
-		return exportObjects(ctx, x, out, "", "\n", "\n")
-	},
-	"txt": func(ctx context.Context, x export, out io.Writer) error {
-		return transcribe(ctx, x, out, false)
-	},
-	"html": func(ctx context.Context, x export, out io.Writer) error {
-		return transcribe(ctx, x, out, true)
-	},
-}
-
 // formatOf returns the format that the ending of a file's name stands for.
 func formatOf(name string) string {
-	ending := strings.ToLower(strings.TrimPrefix(filepath.Ext(name), "."))
-	if exportFormats[ending] == nil {
-		return "json"
+	if f, known := transcript.FormatOf(name); known {
+		return string(f)
 	}
-	return ending
+	return string(transcript.JSON)
 }
 
-// exportObjects writes objects with begin before the first, between before each other one, and
-// end at the end.
-func exportObjects(ctx context.Context, x export, out io.Writer, begin, between, end string) error {
-	separator := begin
-	err := x.node.Export(ctx, x.room.ID, x.tentative, func(object []byte) error {
-		_, err := fmt.Fprintf(out, "%s%s", separator, jsonline.Escape(object))
-		separator = between
-		return err
-	})
-	if err == nil && separator == begin { // there was none
-		end = begin + end
+// write writes the history in a format.
+func (x export) write(ctx context.Context, f transcript.Format, out io.Writer) error {
+	if f.ForPeople() {
+		return transcribe(ctx, x, out, f == transcript.Page)
 	}
-	if err == nil {
-		_, err = io.WriteString(out, end)
-	}
-	return err
+	return transcript.WriteObjects(out, f, func(each func([]byte) error) error { return x.node.Export(ctx, x.room.ID, x.tentative, each) })
 }
 
 func transcribe(ctx context.Context, x export, out io.Writer, page bool) error {

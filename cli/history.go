@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/transcript"
 )
 
 func (p program) historyCommand() *cobra.Command {
@@ -62,25 +63,12 @@ func (p program) historyCommand() *cobra.Command {
 	return cmd
 }
 
-// tellTentative says how many messages of a room were left out, if any.
+// tellTentative says how many of the lines that a person sees in a room were left out, if any.
 func (p program) tellTentative(ctx context.Context, c *client.Client, room string) {
-	if r, err := c.Room(ctx, room); err != nil || r.Last != nil && !r.HasTentative() {
-		return
-	}
-	n := 0
-	for q := (chat.PageQuery{Room: room, Limit: chat.MaxPage}); ; {
-		page, _ := c.Page(ctx, q) // the command has done its work, also without this
-		for _, m := range page.Messages {
-			if m.State == chat.Tentative && m.Kind.Said() {
-				n++
-			}
-		}
-		if !page.Older || len(page.Messages) == 0 || page.Messages[0].State == chat.Final {
-			break
-		}
-		q.Before = page.Messages[0].Position
-	}
-	if n > 0 {
-		p.tell(fmt.Sprintf("Messages left out since they are not final yet: %d. --tentative includes them.", n), "")
+	switch tail, err := transcript.Tentative(ctx, c, room); {
+	case err != nil: // the command has done its work, also without the number
+		p.tell("Messages that are not final yet were left out, if there are any. --tentative includes them.", "")
+	case len(tail) > 0:
+		p.tell(fmt.Sprintf("Messages left out since they are not final yet: %d. --tentative includes them.", len(tail)), "")
 	}
 }

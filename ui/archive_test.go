@@ -14,7 +14,7 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	onTop[*entry](s)[0].SetText(path)
 	s.press(textSave)
 	s.until("it says where", func() bool { return s.reads(textExportMade) && s.reads("~/book.jsonl") })
-	if text, err := os.ReadFile(path); err != nil || string(text) != "{\"index\":1}\n{\"index\":2}\n" {
+	if text, err := os.ReadFile(path); err != nil || string(text) != "{\"index\":1}\n{\"tentative\":true}\n" {
 		t.Fatalf("the file has %q, %v", text, err)
 	}
 	s.closeSheets()
@@ -35,5 +35,5 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	onTop[*entry](s)[0].SetText("book.jsonl")
 	s.press(textImportDo)
 	s.until("the archive", func() bool { return s.win.shown.room == "archive" && !s.sheetOpen() })
-	s.said(n, "import", "import {\"index\":1}\n{\"index\":2}\n")
+	s.said(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
 }

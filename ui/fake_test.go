@@ -185,8 +185,12 @@ func (n *fakeNode) SetRoomSettings(_ context.Context, room string, s chat.RoomSe
 	return n.do(fmt.Sprintf("settings %s %+v", room, s), func() { n.changeRoom(room, func(r *chat.Room) { r.Settings = s }) })
 }
 
-func (n *fakeNode) Export(_ context.Context, room string, _ bool, each func([]byte) error) error {
-	return errors.Join(n.do("export "+room, func() {}), each([]byte(`{"index":1}`)), each([]byte(`{"index":2}`)))
+func (n *fakeNode) Export(_ context.Context, room string, tentative bool, each func([]byte) error) error {
+	err := errors.Join(n.do("export "+room, func() {}), each([]byte(`{"index":1}`)))
+	if tentative {
+		err = errors.Join(err, each([]byte(`{"tentative":true}`)))
+	}
+	return err
 }
 
 func (n *fakeNode) Import(_ context.Context, name string, file io.Reader) (chat.Room, uint64, error) {

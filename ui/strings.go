@@ -567,6 +567,17 @@ const (
 	textImportAbout   = "Choose a file with an exported conversation. You can read and search it here, and nobody else sees it."
 	textFileNoHistory = "This file is not here, has no history, or is damaged."
 
+	textExportPage     = "Your browser opens the page, and can print it or save it as a PDF."
+	textExportText     = "Every text editor opens the file."
+	textExportNotFinal = "Messages whose order may still change are marked as not final: {{.Count}}."
+	textFormat         = "Format"
+	textFormatPage     = "Page to read and print"
+	textFormatText     = "Plain text"
+	textFormatJSON     = "Archive to import again"
+	textFormatLines    = "Lines for programs"
+	textNotFinal       = "not final"
+	textNotFinalBelow  = "The messages from here on are not final: their order may still change."
+
 	textNode           = "Node"
 	textElsewhere      = "Use a node elsewhere"
 	textElsewhereUse   = "Use it"

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-func transcript(t *testing.T, page bool) string {
+func written(t *testing.T, page bool) string {
 	t.Helper()
 	at := time.Date(2026, 5, 4, 9, 30, 0, 0, time.Local)
 	var b strings.Builder
@@ -45,13 +45,13 @@ Tuesday, 5 May 2026
 09:30  "onclick="x: > Ana (4b41 61c9): more
        yes \u202e  (not final)
 `
-	if got := transcript(t, false); got != want {
+	if got := written(t, false); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
 
 func TestAPageShowsWhatWasSaidAndRunsNothing(t *testing.T) {
-	page := transcript(t, true)
+	page := written(t, true)
 	for _, want := range []string{
 		"<title>a &lt;b&gt;</title>", "&lt;script&gt;alert(1)&lt;/script&gt;\nsee ",
 		`<a href="https://example.org/?a=1&amp;b=2" rel="noreferrer">https://example.org/?a=1&amp;b=2</a>.</p>`,

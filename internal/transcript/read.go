@@ -1,0 +1,66 @@
+package transcript
+
+import (
+	"context"
+
+	"tertulia/chat"
+)
+
+// Node has the messages.
+type Node interface {
+	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
+}
+
+// Read calls each for every message that a person sees in a room, the final ones first, until it returns
+// an error. A message that becomes final meanwhile comes once.
+func Read(ctx context.Context, n Node, room string, each func(chat.Message) error) error {
+	tail, err := Tentative(ctx, n, room) // first, since messages only move from there to the final list
+	if err != nil {
+		return err
+	}
+	waiting := make(map[string]bool, len(tail))
+	for _, m := range tail {
+		waiting[m.ID] = true
+	}
+	err = pages(ctx, n, room, chat.BeforeAll, func(m chat.Message) (bool, error) {
+		if m.State != chat.Final {
+			return false, nil
+		}
+		delete(waiting, m.ID)
+		return true, each(m)
+	})
+	for _, m := range tail {
+		if err == nil && waiting[m.ID] {
+			err = each(m)
+		}
+	}
+	return err
+}
+
+// Tentative returns the messages of a room that are not final, in the order that they would get now.
+func Tentative(ctx context.Context, n Node, room string) (tail []chat.Message, _ error) {
+	err := pages(ctx, n, room, chat.BeforeTentative, func(m chat.Message) (bool, error) {
+		tail = append(tail, m)
+		return true, nil
+	})
+	return tail, err
+}
+
+// pages calls each for the messages after a position, as long as it wants more.
+func pages(ctx context.Context, n Node, room, after string, each func(chat.Message) (more bool, _ error)) error {
+	for {
+		page, err := n.Page(ctx, chat.PageQuery{Room: room, After: after, Limit: chat.MaxPage})
+		if err != nil {
+			return err
+		}
+		for _, m := range page.Messages {
+			if more, err := each(m); err != nil || !more {
+				return err
+			}
+			after = m.Position
+		}
+		if !page.Newer || len(page.Messages) == 0 {
+			return nil
+		}
+	}
+}

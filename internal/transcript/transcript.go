@@ -1,0 +1,217 @@
+// Package transcript writes the history of a room to a file. It lays the messages out; the terminal and
+// the window bring the words, each in its language.
+package transcript
+
+import (
+	_ "embed"
+	"hash/fnv"
+	"html/template"
+	"io"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/chat/folder"
+)
+
+const (
+	quotable   = 10_000          // newest messages that a Writer can quote in answers to them
+	quoteRunes = 80              // of a quoted text
+	sameBreath = 5 * time.Minute // between two messages that stand under one name
+)
+
+// pictureTypes are those that every browser shows, and in which nothing runs.
+var pictureTypes = []string{"image/jpeg", "image/png", "image/gif", "image/webp"}
+
+// Words are the sentences of a transcript.
+type Words struct {
+	Language string // as in pt-BR
+	Bot      string // after the name of a program
+	Earlier  string // in place of a quoted message that is not known
+	NotFinal string // at each message that is not final
+	Legend   string // on a page, above the first of those
+
+	Day    func(time.Time) string
+	Tell   func(*chat.Message) Told
+	Escape func(string) string // makes one harmless line of plain text
+}
+
+// Told is a message in words.
+type Told struct {
+	Name   string // of its author
+	Text   string
+	Remark string // about the message, below it; may be ""
+}
+
+// Writer writes the history of a room for people to keep: as plain text, or as a page for a browser.
+type Writer struct {
+	Folder    string // beside the transcript, with the files that the node has; "" for none
+	Tentative int    // how many of the messages so far are not final
+
+	out   io.Writer
+	page  bool
+	words Words
+	day   string // of the last message
+	last  chat.Message
+	said  map[string]string // quotes by message id
+	order []string          // its keys, the oldest first
+}
+
+//go:embed page.html
+var pageText string
+
+var pageParts = template.Must(template.New("page").Parse(pageText))
+
+// NewWriter writes the beginning of a transcript in the format Page or Text.
+func NewWriter(out io.Writer, f Format, title string, words Words) (*Writer, error) {
+	w := &Writer{out: out, page: f == Page, words: words, said: make(map[string]string)}
+	return w, w.write("begin", struct{ Title, Language string }{title, words.Language}, words.Escape(title)+"\n")
+}
+
+// Add writes the next message.
+func (w *Writer) Add(m chat.Message) error {
+	if m.Kind.Changes() || m.Implied || m.Hidden || m.Kind == chat.KindPortrait { // no line to read
+		return nil
+	}
+	if day := w.words.Day(m.Time.Local()); day != w.day {
+		w.day, w.last = day, chat.Message{}
+		if err := w.write("day", day, "\n"+day+"\n"); err != nil {
+			return err
+		}
+	}
+	if m.State != chat.Final {
+		if w.Tentative++; w.Tentative == 1 {
+			w.last = chat.Message{}
+			if err := w.write("legend", w.words.Legend, ""); err != nil {
+				return err
+			}
+		}
+	}
+	l := w.line(&m)
+	w.last = m
+	w.remember(&l)
+	return w.write("message", l, l.text(w.words.Escape))
+}
+
+// End writes the end of the transcript.
+func (w *Writer) End() error { return w.write("end", nil, "") }
+
+// write writes a part of the page, or its text.
+func (w *Writer) write(part string, data any, text string) error {
+	if w.page {
+		return pageParts.ExecuteTemplate(w.out, part, data)
+	}
+	_, err := io.WriteString(w.out, text)
+	return err
+}
+
+// line is a message as a transcript shows it.
+type line struct {
+	Told
+	ID, Time       string
+	Bot, NotFinal  string // the marks; "" where they do not apply
+	Hue            uint32 // 0 to 359, of the sender's name
+	System         bool
+	Follows        bool   // it stands under the name of the message before
+	ReplyTo        string // id of the message that it answers
+	Quote          string
+	File, FileLink string // where its file is, as a path and as an address
+	Picture        bool   // a page shows the file
+}
+
+func (w *Writer) line(m *chat.Message) line {
+	hash := fnv.New32a()
+	hash.Write([]byte(m.SenderID))
+	l := line{
+		Told: w.words.Tell(m), ID: m.ID, Time: m.Time.Local().Format("15:04"), Hue: hash.Sum32() % 360, System: !m.Kind.Said(),
+		ReplyTo: m.ReplyTo, Quote: w.said[m.ReplyTo],
+	}
+	if m.Bot {
+		l.Bot = w.words.Bot
+	}
+	if m.State != chat.Final {
+		l.NotFinal = w.words.NotFinal
+	}
+	if w.Folder != "" && m.File != nil && m.File.State == chat.FileHere {
+		l.File = w.Folder + "/" + folder.Name(m)
+		l.FileLink = (&url.URL{Path: l.File}).String()
+		l.Picture = !m.Blocked && slices.Contains(pictureTypes, m.File.Type)
+	}
+	if m.ReplyTo != "" && l.Quote == "" {
+		l.Quote = w.words.Earlier
+	}
+	l.Follows = !l.System && w.last.Kind.Said() && w.last.SenderID == m.SenderID && w.last.Sender == m.Sender && w.last.Bot == m.Bot &&
+		m.ReplyTo == "" && m.Time.Sub(w.last.Time).Abs() < sameBreath
+	return l
+}
+
+func (w *Writer) remember(l *line) {
+	if l.System {
+		return
+	}
+	text := []rune(l.Text)
+	if len(text) > quoteRunes {
+		text = append(text[:quoteRunes], '…')
+	}
+	w.said[l.ID] = l.Name + ": " + string(text)
+	if w.order = append(w.order, l.ID); len(w.order) > quotable {
+		delete(w.said, w.order[0])
+		w.order = w.order[1:]
+	}
+}
+
+// text returns the message as lines of plain text. Only the first begins at the left margin.
+func (l line) text(escape func(string) string) string {
+	const indent = "\n       "
+	var b strings.Builder
+	b.WriteString(l.Time + "  ")
+	if l.System {
+		b.WriteString("* " + escape(l.Text))
+	} else {
+		b.WriteString(strings.ReplaceAll(escape(l.Name), ":", `\x3a`)) // a colon ends the name
+		if l.Bot != "" {
+			b.WriteString(" [" + l.Bot + "]")
+		}
+		b.WriteString(": ")
+		if l.Quote != "" {
+			b.WriteString("> " + escape(l.Quote) + indent)
+		}
+		for i, row := range strings.Split(l.Text, "\n") {
+			if i > 0 {
+				b.WriteString(indent)
+			}
+			b.WriteString(escape(row))
+		}
+	}
+	if l.Remark != "" {
+		b.WriteString(indent + "(" + escape(l.Remark) + ")")
+	}
+	if l.File != "" {
+		b.WriteString(indent + escape(l.File))
+	}
+	if l.NotFinal != "" {
+		b.WriteString("  (" + l.NotFinal + ")")
+	}
+	return b.String() + "\n"
+}
+
+var links = regexp.MustCompile(`https?://[^\s<>"]*[^\s<>".,;:!?')\]]`)
+
+// part is a piece of a text.
+type part struct {
+	Text string
+	Link bool
+}
+
+// Parts returns the text in parts, each of which is a link or none.
+func (l line) Parts() (parts []part) {
+	done := 0
+	for _, at := range links.FindAllStringIndex(l.Text, -1) {
+		parts = append(parts, part{l.Text[done:at[0]], false}, part{l.Text[at[0]:at[1]], true})
+		done = at[1]
+	}
+	return append(parts, part{l.Text[done:], false})
+}
