@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -20,6 +19,7 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/p2p"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 )
@@ -179,18 +179,22 @@ func durableWrite(dir string) (time.Duration, error) {
 
 // examineNetwork looks for a way out of this computer.
 func (x *examination) examineNetwork() {
+	all := p2p.NetworkAddrs()
 	var addrs []string
-	own, err := net.InterfaceAddrs()
-	for _, a := range own {
-		if n, ok := a.(*net.IPNet); ok && n.IP.IsGlobalUnicast() {
-			addrs = append(addrs, n.IP.String())
+	for _, ip := range all {
+		if ip.IsGlobalUnicast() {
+			addrs = append(addrs, ip.String())
 		}
 	}
-	if err != nil || len(addrs) == 0 {
-		x.wrong("network", "This computer has no address in any network.", "Connect it, by cable or by radio.")
-		return
+	switch {
+	case len(all) == 0:
+		message, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnNoNetwork})
+		x.wrong("network", message, hint)
+	case len(addrs) == 0:
+		x.well("network", "no router has given this computer an address, so it reaches only the members on the same cable or Wi-Fi")
+	default:
+		x.well("network", "this computer has %s", strings.Join(addrs, ", "))
 	}
-	x.well("network", "this computer has %s", strings.Join(addrs, ", "))
 }
 
 // examineNode asks the node, if one runs, for what only it knows.
@@ -230,6 +234,9 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	}
 	x.examinePeers(&s)
 	for _, w := range s.Warnings {
+		if w.Kind == chat.WarnNoNetwork {
+			continue // examineNetwork has said it
+		}
 		message, hint := terminal.WarningWords(w)
 		x.wrong("warning", strings.TrimSpace(message+" "+inRoom(w)), hint)
 	}

@@ -37,8 +37,7 @@ func newClosed() *closed {
 }
 
 // set tells whether it came, went or says something else.
-func (c *closed) set(r *chat.Room) bool {
-	text := closedText(r)
+func (c *closed) set(r *chat.Room, text string) bool {
 	if c.why.String() == text && c.root.Visible() == (text != "") {
 		return false
 	}

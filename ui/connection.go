@@ -198,11 +198,13 @@ func networkText(v *chat.View, l *link) (string, fyne.ThemeColorName) {
 
 // troubleText says what is the matter with a node that answers.
 func troubleText(v *chat.View) (string, fyne.ThemeColorName) {
-	switch {
+	switch cause := causeText(v.Warnings, ""); {
 	case v.NodeID == "":
 		return tr(textConnecting), colorOffline
 	case !v.Healthy:
 		return tr(textDiskTrouble), theme.ColorNameError
+	case cause != "":
+		return cause, colorOffline
 	case nobodyOnline(v.Rooms):
 		return tr(textNobody), colorOffline
 	}

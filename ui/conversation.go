@@ -102,9 +102,9 @@ func (c *conversation) showHint(r *chat.Room, empty bool) {
 
 // allowWriting has the composer there where one may write. It reports whether one may
 // again.
-func (c *conversation) allowWriting(r *chat.Room) (again bool) {
+func (c *conversation) allowWriting(r *chat.Room, whyNot string) (again bool) {
 	may := mayWrite(r)
-	if c.closed.set(r) {
+	if c.closed.set(r, whyNot) {
 		show(c.writing, may)
 		relayout(c.chat)
 	}

@@ -793,3 +793,16 @@ func dayOf(t time.Time) string { return t.Local().Format("2006-01-02") }
 func textOfDays(n int) string {
 	return plural(pluralDays, pluralDaysFallback, n, args{"Count": count(uint64(n))})
 }
+
+// Why messages do not arrive, or do not get their place.
+const (
+	textNoNetwork       = "This computer has no network."
+	textNoNetworkWait   = "Your messages will be delivered when this computer is back in a network."
+	textNoNetworkJoin   = "This computer has no network. You join as soon as it has one."
+	textFirewall        = "A firewall blocks the connection with {{.Names}}. Allow Tertulia on one side: TCP port {{.Own}} here, or {{.Port}} there. On Windows, allow it on public networks, too."
+	textFirewallInviter = "A firewall blocks the connection with the computer that invited you. Allow Tertulia on one side: TCP port {{.Own}} here, or {{.Port}} there. On Windows, allow it on public networks, too."
+	textTooOld          = "Ask {{.Names}} to update Tertulia. That version is too old to talk with yours."
+	textTooNew          = "Update Tertulia. Your version is too old to talk with {{.Names}}."
+	textStalled         = "New messages are not getting their final place, though enough people are online. Nothing is lost. Ask {{.Names}} to restart Tertulia."
+	textStalledHere     = "New messages are not getting their final place, though enough people are online. Nothing is lost. Restart Tertulia."
+)

@@ -214,7 +214,7 @@ func (w *Window) show(s *state) {
 		return
 	}
 	w.header.set(room)
-	trouble := waitingText(&room)
+	trouble, whyClosed := roomTexts(&s.view, &room)
 	if s.link.differs == room.ID {
 		trouble = tr(textWaitDiffers)
 	}
@@ -252,7 +252,7 @@ func (w *Window) show(s *state) {
 	w.tellNew(room.Unread)
 	w.stuck(w.list.stuck)
 	w.showHint(&room, len(s.rows) == 0)
-	if _, searches := w.win.Canvas().Focused().(*pickEntry); w.allowWriting(&room) && !searches {
+	if _, searches := w.win.Canvas().Focused().(*pickEntry); w.allowWriting(&room, whyClosed) && !searches {
 		w.win.Canvas().Focus(w.composer)
 	}
 	if entered {

@@ -8,7 +8,6 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -517,7 +516,7 @@ func TestAnotherSizeShowsTheSame(t *testing.T) {
 	p.press("unfinished")
 	p.until("lobby> unfinished▮\n")
 	p.resize(40, 10)
-	p.resized <- syscall.SIGWINCH
+	p.resized <- os.Interrupt // any signal will do
 	p.until("lobby> unfinished▮\n")
 	n.Put("lobby", bob("n2/2", "more"))
 	p.until("Bob: more\nlobby> unfinished▮\n")

@@ -12,6 +12,8 @@ func Network(v chat.View) string {
 	switch {
 	case !v.Healthy:
 		return "The disk takes no writes, so nothing new can be said or kept."
+	case slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork }):
+		return "This computer has no network."
 	case v.Online == 1:
 		return "Connected with one other member."
 	case v.Online > 1:
