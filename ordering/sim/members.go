@@ -59,10 +59,17 @@ func (w *World) comeBack(n *node) {
 	again(look)
 }
 
-// known reports whether all staying nodes know a node as a member.
+// known reports whether all staying nodes know a node as a member, with all its removals in mind.
 func (w *World) known(n *node) bool {
+	var removals []ordering.Ref
+	for _, e := range w.canon.entries {
+		if gone, removes := e.Removes(); removes && gone == n.self.Device {
+			removals = append(removals, e.Ref())
+		}
+	}
 	return !slices.ContainsFunc(w.staying(), func(m *node) bool {
-		return !m.leaving && (m.core == nil || !m.saidNothing() || !m.core.Graph().IsMember(n.self.Device))
+		return !m.leaving && (m.core == nil || !m.saidNothing() || !m.core.Graph().IsMember(n.self.Device) ||
+			slices.ContainsFunc(removals, func(r ordering.Ref) bool { return !m.core.Graph().HoldsRef(r) }))
 	})
 }
 
