@@ -91,9 +91,9 @@ sim: ## N (30000) worlds of the simulator from SEED, or a hunt for MUTANT=name; 
 		$(if $(MUTANT),-mutant=$(MUTANT)) $(if $(MODE),-mode=$(MODE))
 
 storm: N = 50
-storm: bin/tertulia-headless ## N (50) schedules of faults for five real nodes, from SEED; FAULTS=kill,cut for only these
+storm: bin/tertulia-headless ## N (50) schedules of faults for five real nodes, from SEED; FAULTS=kill,cut for only these; JOBS (1) side by side
 	@.ci/packages test
-	@.ci/storm $(N) $(SEED) $(FAULTS)
+	@.ci/storm $(N) $(SEED) '$(FAULTS)' $(JOBS)
 
 shot: build ## a picture of the real window, in SHOT (docs/window.png)
 	@.ci/packages test

@@ -56,6 +56,7 @@ type line struct {
 	ReplyTo  string `json:"reply_to"`
 	Bot      bool   `json:"bot"`
 	To       string `json:"to"` // which command a reply is to
+	File     any    `json:"file"`
 
 	at time.Time // when it was read
 }

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -17,6 +18,7 @@ const (
 	stormFaults = 12
 	shortFault  = 500 * time.Millisecond
 	longFault   = 4 * time.Second
+	longOutage  = 12 * time.Second
 )
 
 // schedule is what goes wrong in a storm. It follows from a seed.
@@ -29,6 +31,7 @@ type schedule struct {
 type fault struct {
 	says         string
 	begins, ends time.Duration // since the storm began
+	lasts        time.Duration // if 0, the schedule chooses; else the fault may outlast stormLength
 	drops        string        // what the switch drops meanwhile, as rules of nftables
 	nodes        []int         // for which begin and end are called; a node has one such fault at a time
 	last         bool          // they have no other after it
@@ -63,8 +66,40 @@ var kinds = map[string]func(*rand.Rand) fault{
 		return fault{
 			says:  fmt.Sprintf("sends at most %d kbit/s", kbit),
 			nodes: one(dice),
-			begin: func(v *villager) { v.slowDown(kbit) },
-			end:   (*villager).speedUp,
+			begin: func(v *villager) { v.laptop.slowDown(kbit) },
+			end:   on((*laptop).speedUp),
+		}
+	},
+	"narrow": func(dice *rand.Rand) fault {
+		return fault{
+			says:  "sends and gets at most 256 kbit/s",
+			lasts: between(dice, longFault, longOutage),
+			nodes: one(dice),
+			begin: func(v *villager) { v.laptop.slowDown(256); v.laptop.slowDownSwitch(256) },
+			end:   func(v *villager) { v.laptop.speedUp(); v.laptop.speedUpSwitch() },
+		}
+	},
+	"pause": func(dice *rand.Rand) fault {
+		return silence(dice, "pauses", between(dice, 700*time.Millisecond, 1500*time.Millisecond))
+	},
+	"outage": func(dice *rand.Rand) fault {
+		return silence(dice, "is silent", between(dice, longFault, longOutage))
+	},
+	"address": func(dice *rand.Rand) fault {
+		return fault{says: "loses its network and gets another address", nodes: one(dice), begin: on((*laptop).disconnect), end: on((*laptop).connect)}
+	},
+	"move": func(dice *rand.Rand) fault {
+		return fault{says: "lose their network and get other addresses", nodes: dice.Perm(stormNodes), begin: on((*laptop).disconnect), end: on((*laptop).connect)}
+	},
+	"adapter": func(dice *rand.Rand) fault {
+		return fault{says: "loses its adapter and gets another one", nodes: one(dice), begin: on((*laptop).removeAdapter), end: on((*laptop).addAdapter)}
+	},
+	"vpn": func(dice *rand.Rand) fault {
+		return fault{
+			says:  "has one more interface, which leads to no member",
+			nodes: one(dice),
+			begin: func(v *villager) { v.laptop.addInterface("vpn0", "10.8.0.2/24") },
+			end:   func(v *villager) { v.laptop.ip("link", "del", "vpn0") },
 		}
 	},
 	"kill": func(dice *rand.Rand) fault {
@@ -103,9 +138,27 @@ var orderings = []string{"lamport", "leader"}
 
 func one(dice *rand.Rand) []int { return []int{dice.IntN(stormNodes)} }
 
-// drops is a rule for what some nodes send to others.
+func between(dice *rand.Rand, least, most time.Duration) time.Duration {
+	return least + time.Duration(dice.Int64N(int64(most-least)))
+}
+
+// on returns a change of a villager's laptop.
+func on(change func(*laptop)) func(*villager) { return func(v *villager) { change(v.laptop) } }
+
+// silence is a link that passes nothing on for a while. No system is told of that.
+func silence(dice *rand.Rand, says string, lasts time.Duration) fault {
+	all := dice.Perm(stormNodes)
+	return fault{
+		says:  fmt.Sprintf("the link of %s %s", names(all[:1]), says),
+		lasts: lasts,
+		drops: drops(all[:1], all[1:], "") + drops(all[1:], all[:1], ""),
+	}
+}
+
+// drops is a rule for what some nodes send to others, whatever addresses they have. ARP
+// passes, so that a fault of one direction leaves the other alone.
 func drops(from, to []int, when string) string {
-	return fmt.Sprintf("ip saddr { %s } ip daddr { %s } %s drop\n", each(from, address), each(to, address), when)
+	return fmt.Sprintf("iifname { %s } oifname { %s } ether type != arp %s drop\n", each(from, switchPort), each(to, switchPort), when)
 }
 
 func names(nodes []int) string { return each(nodes, nodeName) }
@@ -135,8 +188,8 @@ func draw(seed uint64, only []string) schedule {
 		for _, node := range f.nodes {
 			f.begins = max(f.begins, free[node])
 		}
-		f.ends = f.begins + shortFault + time.Duration(dice.Int64N(int64(longFault-shortFault)))
-		if f.ends > stormLength {
+		f.ends = f.begins + cmp.Or(f.lasts, between(dice, shortFault, longFault))
+		if f.begins >= stormLength || f.lasts == 0 && f.ends > stormLength {
 			continue
 		}
 		for _, node := range f.nodes {

@@ -37,17 +37,24 @@ func TestInAStormNothingIsLostOrMoved(t *testing.T) {
 			t.Fatalf("there is no fault %q, but %s", kind, strings.Join(slices.Sorted(maps.Keys(kinds)), ", "))
 		}
 	}
+	var mu sync.Mutex
 	var took []time.Duration
 	for seed := *firstStorm; seed < *firstStorm+*storms; seed++ {
 		t.Run(fmt.Sprintf("seed %d", seed), func(t *testing.T) {
-			took = append(took, storm(t, seed, draw(seed, only)))
+			t.Parallel()
+			d := storm(t, seed, draw(seed, only))
+			mu.Lock()
+			defer mu.Unlock()
+			took = append(took, d)
 		})
 	}
-	if len(took) > 0 {
-		slices.Sort(took)
-		t.Logf("%d storms; all was final %.1f s after the last fault, at most %.1f s",
-			len(took), took[len(took)/2].Seconds(), took[len(took)-1].Seconds())
-	}
+	t.Cleanup(func() { // after the last storm
+		if len(took) > 0 {
+			slices.Sort(took)
+			t.Logf("%d storms; all was final %.1f s after the last fault, at most %.1f s",
+				len(took), took[len(took)/2].Seconds(), took[len(took)-1].Seconds())
+		}
+	})
 }
 
 // storm takes five people through a schedule. It returns how long it took after the last
@@ -68,7 +75,7 @@ func storm(t *testing.T, seed uint64, s schedule) time.Duration {
 	invite := meet(members, append(slices.Clone(quick), "--ordering", s.ordering))
 	until(t, "all vote", patience, members, func(s standing) bool { return len(s.Voters) == stormNodes })
 
-	ctx, silence := context.WithCancel(t.Context())
+	ctx, hush := context.WithCancel(t.Context())
 	var talks sync.WaitGroup
 	for i, v := range people {
 		v.invite = invite
@@ -77,7 +84,7 @@ func storm(t *testing.T, seed uint64, s schedule) time.Duration {
 	}
 	s.pass(village, people)
 	calm := time.Now()
-	silence()
+	hush()
 	talks.Wait()
 	took := make([]time.Duration, len(people)) // until what each said was final
 	for i, v := range people {
@@ -96,6 +103,10 @@ func storm(t *testing.T, seed uint64, s schedule) time.Duration {
 	until(t, "everything is final everywhere", patience, members, func(s standing) bool {
 		return s.Tentative == 0 && s.FinalIndex == members[0].standing().FinalIndex
 	})
+	for _, v := range people {
+		talks.Go(v.saveFiles)
+	}
+	talks.Wait()
 	return slices.Max(took)
 }
 
@@ -108,6 +119,9 @@ func judge(t *testing.T, seed uint64, people []*villager) {
 	t.Logf("%s", verdict)
 	if err != nil {
 		t.Errorf("play it again with -seed %d", seed)
+	}
+	if !t.Failed() { // the files are large, and tell nothing then
+		os.RemoveAll(filepath.Join(people[0].record, "files"))
 	}
 }
 

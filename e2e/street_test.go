@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"sync/atomic"
 	"testing"
 )
 
@@ -46,11 +47,13 @@ func newStreet(t *testing.T) *street {
 	return &street{t: t}
 }
 
+var namespaces atomic.Int32 // made so far, on all streets
+
 // namespace makes a new one, with a loopback interface.
 func (s *street) namespace() string {
 	s.t.Helper()
 	s.houses++
-	name := fmt.Sprintf("tertulia-%d-%d", os.Getpid(), s.houses)
+	name := fmt.Sprintf("tertulia-%d-%d", os.Getpid(), namespaces.Add(1))
 	if out, err := exec.Command("ip", "netns", "add", name).CombinedOutput(); err != nil {
 		s.t.Skipf("this machine gives no network of its own: %s", out)
 	}

@@ -37,6 +37,8 @@ const (
 	talkPatience = 3 * time.Minute        // until what a person said is final everywhere
 	mostWords    = 150                    // messages of a person: a storm is longer where the machine is slow
 	longText     = 2000                   // bytes
+	fileEvery    = 25                     // messages
+	largestFile  = 1 << 20                // bytes
 )
 
 // attach starts a client, and returns when it hears the room. It does not know what
@@ -73,8 +75,9 @@ func (k *talker) killClient() {
 	k.client.Wait()
 }
 
-// talk says something now and then until ctx ends.
+// talk says something now and then, sometimes with a file, until ctx ends.
 func (k *talker) talk(ctx context.Context, dice *rand.Rand) {
+	fileAt := dice.IntN(fileEvery)
 	for n := 1; n <= mostWords; n++ {
 		select {
 		case <-ctx.Done():
@@ -86,18 +89,69 @@ func (k *talker) talk(ctx context.Context, dice *rand.Rand) {
 			text += strings.Repeat(" and so on", dice.IntN(longText/10))
 		}
 		clientID := fmt.Sprintf("%s-%d", k.name, n)
-		k.say(text, clientID)
+		d := draft{Text: text, ClientID: clientID}
+		if n%fileEvery == fileAt {
+			d.File = k.makeFile(clientID, dice)
+		}
+		k.say(d)
 		switch dice.IntN(40) {
 		case 0, 1: // a program that got no answer
-			k.say(text, clientID)
+			k.say(d)
 		case 2: // a mistake
-			k.say(text+"?", clientID)
+			k.say(draft{Text: text + "?", ClientID: clientID})
 		}
 	}
 }
 
-func (k *talker) say(text, clientID string) {
-	line, err := json.Marshal(map[string]string{"text": text, "client_id": clientID})
+// draft is a line for `chat --json`.
+type draft struct {
+	Text     string `json:"text"`
+	ClientID string `json:"client_id"`
+	File     string `json:"file,omitempty"`
+}
+
+// filePath returns the place in the record for the file of a message. The owner is "sent" or a node.
+func (k *talker) filePath(owner, clientID string) string {
+	dir := filepath.Join(k.record, "files", owner)
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		k.t.Error(err)
+	}
+	return filepath.Join(dir, clientID)
+}
+
+// makeFile writes a file of random bytes for a message, and returns its path.
+func (k *talker) makeFile(clientID string, dice *rand.Rand) string {
+	content := make([]byte, 1+dice.IntN(largestFile))
+	for i := range content {
+		content[i] = byte(dice.Uint32())
+	}
+	content[0] = 'T' // no picture or film begins so; those are changed when they are cleaned
+	path := k.filePath("sent", clientID)
+	if err := os.WriteFile(path, content, 0o644); err != nil {
+		k.t.Error(err)
+	}
+	return path
+}
+
+// saveFiles has a client save the file of each final message into the record.
+func (k *talker) saveFiles() {
+	var gets strings.Builder
+	for _, l := range k.listed() {
+		if l.File != nil {
+			fmt.Fprintf(&gets, `{"get":%q,"to":%q}`+"\n", l.ID, k.filePath(k.name, l.ClientID))
+		}
+	}
+	ctx, cancel := context.WithTimeout(k.t.Context(), 2*patience)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, k.program(), "chat", "--json", "--data", k.dir, "--username", k.person, "--wait", patience.String())
+	cmd.Env, cmd.Stdin = cleanEnv(), strings.NewReader(gets.String())
+	if out, err := cmd.CombinedOutput(); err != nil {
+		k.t.Errorf("%s does not get all files: %v: %s", k.name, err, lastLines(string(out), 5))
+	}
+}
+
+func (k *talker) say(d draft) {
+	line, err := json.Marshal(d)
 	if err != nil {
 		k.t.Error(err)
 	}

@@ -3,17 +3,17 @@
 package e2e
 
 import (
-	"fmt"
 	"os/exec"
 	"strings"
 	"testing"
 )
 
-// village is a street whose houses all have a cable to the switch in the centre. The switch
+// village is a street whose laptops all have a cable to the switch in the centre. The switch
 // drops the packets that are to be lost.
 type village struct {
 	*street
 	centre string
+	leases int // addresses given so far
 }
 
 func newVillage(t *testing.T) *village {
@@ -22,18 +22,7 @@ func newVillage(t *testing.T) *village {
 		t.Skip("a village needs nft, which .ci/packages test installs")
 	}
 	s := newStreet(t)
-	return &village{s, s.newCentre()}
-}
-
-// address is that of a house, which are counted from 0.
-func address(house int) string { return fmt.Sprintf("10.78.0.%d", house+1) }
-
-// house builds one and returns its namespace.
-func (v *village) house(i int) (namespace string) {
-	v.t.Helper()
-	namespace = v.namespace()
-	v.join(v.centre, namespace, "cable", address(i)+"/24")
-	return namespace
+	return &village{street: s, centre: s.newCentre()}
 }
 
 // drop makes the switch follow these rules of nftables, and no others.

@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,11 +12,11 @@ import (
 	"syscall"
 )
 
-// villager is a node with a house and a small disk of its own, and a person who talks
+// villager is a node with a laptop and a small disk of its own, and a person who talks
 // there. Its methods are what befalls it in a storm.
 type villager struct {
 	*talker
-	house   string         // its network namespace
+	laptop  *laptop
 	invite  string         // to the room
 	errands sync.WaitGroup // commands that the storm does not wait for
 }
@@ -27,9 +26,8 @@ const villagerDisk = "320m" // with less than 256 MiB free, a node uses no journ
 func newVillager(village *village, i int, person, record string) *villager {
 	t := village.t
 	t.Helper()
-	v := &villager{talker: &talker{member: newMember(t, nodeName(i)), person: person, record: record}, house: village.house(i)}
-	v.addr = fmt.Sprintf("/ip4/%s/tcp/4001", address(i))
-	v.within = []string{"ip", "netns", "exec", v.house}
+	l := village.laptop(i)
+	v := &villager{talker: &talker{member: l.member, person: person, record: record}, laptop: l}
 	run(t, "", "mount", "-t", "tmpfs", "-o", "size="+villagerDisk, "tertulia", v.disk())
 	t.Cleanup(func() { syscall.Unmount(v.disk(), syscall.MNT_DETACH) })
 	t.Cleanup(v.keepLog)
@@ -48,17 +46,6 @@ func (v *villager) fillDisk() {
 }
 
 func (v *villager) freeDisk() { os.Remove(v.ballast()) }
-
-func (v *villager) slowDown(kbit int) {
-	v.t.Helper()
-	run(v.t, "", "tc", "-n", v.house, "qdisc", "add", "dev", "cable", "root",
-		"tbf", "rate", fmt.Sprintf("%dkbit", kbit), "burst", "10kb", "latency", "500ms")
-}
-
-func (v *villager) speedUp() {
-	v.t.Helper()
-	run(v.t, "", "tc", "-n", v.house, "qdisc", "del", "dev", "cable", "root")
-}
 
 func (v *villager) standStill() { v.cmd.Process.Signal(syscall.SIGSTOP) }
 

@@ -10,6 +10,8 @@
 //	n1.ana.2.out   what that process printed
 //	n1.3.history   the third history that was asked of n1
 //	n1.end         its history at the end, when the faults were over and all was final
+//	files/sent/ID  the file that was handed in with the client id ID
+//	files/n1/ID    that file as n1 saved it at the end
 //
 // The exit status is 0 if all rules were kept. Else it is 1, and stdout names the
 // first rule that was broken, with the lines that break it.

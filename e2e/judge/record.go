@@ -14,23 +14,36 @@ const maxLine = 1 << 20 // bytes
 
 // line is one that was handed to a client, or one that a program printed.
 type line struct {
-	Event      string `json:"event"`
-	ID         string `json:"id"`
-	Origin     string `json:"origin"`
-	Sender     string `json:"sender"`
-	Text       string `json:"text"`
-	State      string `json:"state"`
-	ClientID   string `json:"client_id"`
-	Index      uint64 `json:"index"`
-	FinalIndex uint64 `json:"final_index"`
-	OrderHash  string `json:"order_hash"`
-	Lamport    uint64 `json:"lamport_ts"`
-	Epoch      uint64 `json:"epoch"`
-	LeaderID   string `json:"leader_id"`
-	Late       bool   `json:"late"`
-	Unreadable bool   `json:"unreadable"` // the room's key has not arrived
+	Event      string  `json:"event"`
+	ID         string  `json:"id"`
+	Origin     string  `json:"origin"`
+	Sender     string  `json:"sender"`
+	Text       string  `json:"text"`
+	State      string  `json:"state"`
+	ClientID   string  `json:"client_id"`
+	Index      uint64  `json:"index"`
+	FinalIndex uint64  `json:"final_index"`
+	OrderHash  string  `json:"order_hash"`
+	Lamport    uint64  `json:"lamport_ts"`
+	Epoch      uint64  `json:"epoch"`
+	LeaderID   string  `json:"leader_id"`
+	Late       bool    `json:"late"`
+	Unreadable bool    `json:"unreadable"` // the room's key has not arrived
+	File       present `json:"file"`
 
 	place string // file:number
+}
+
+// present is true if a line has the field, whatever its value: a client is handed the
+// path of a file, and prints an object.
+type present bool
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (p *present) UnmarshalJSON(value []byte) error {
+	var v any
+	err := json.Unmarshal(value, &v)
+	*p = v != nil
+	return err
 }
 
 // isFinal reports whether a line gives a message or a change its place in the list.
@@ -63,10 +76,11 @@ type record struct {
 	clients []client          // of one name, in the order in which they ran
 	seen    map[string][]line // by member: all that its clients and histories printed
 	end     map[string][]line // by member: its history at the end
+	files   fs.FS
 }
 
 func read(dir fs.FS) (*record, error) {
-	r := &record{seen: make(map[string][]line), end: make(map[string][]line)}
+	r := &record{seen: make(map[string][]line), end: make(map[string][]line), files: dir}
 	names, err := fs.Glob(dir, "*.*")
 	if err != nil {
 		return nil, err
@@ -134,6 +148,7 @@ func (r *record) size() string {
 		handed += len(c.in)
 		sent += len(slices.DeleteFunc(slices.Clone(c.out), func(l line) bool { return l.Event != "sent" }))
 	}
-	return fmt.Sprintf("%d members, %d processes of clients, %d lines handed in, %d sent, %d final",
-		len(r.members), len(r.clients), handed, sent, len(r.end[r.members[0]]))
+	saved, _ := fs.ReadDir(r.files, "files/"+r.members[0]) // a record may have no files
+	return fmt.Sprintf("%d members, %d processes of clients, %d lines handed in, %d sent, %d final, %d files",
+		len(r.members), len(r.clients), handed, sent, len(r.end[r.members[0]]), len(saved))
 }

@@ -1,6 +1,10 @@
 package main
 
-import "fmt"
+import (
+	"bytes"
+	"fmt"
+	"io/fs"
+)
 
 // rule is one promise. breach returns the lines that break it, or "".
 type rule struct {
@@ -22,6 +26,7 @@ var rules = []rule{
 	{"What was refused does not appear.", refused},
 	{"A message that was reported as sent is final at every member in the end.", lost},
 	{"The messages of one author stand in the order in which they were written.", shuffled},
+	{"The file of a message arrives at every member, byte for byte.", damaged},
 }
 
 // sameAs reports whether two lines give a place in the list to the same message. One
@@ -310,6 +315,34 @@ func shuffled(r *record) string {
 			}
 			if ok {
 				last = l
+			}
+		}
+	}
+	return ""
+}
+
+func damaged(r *record) string {
+	withFile := make(map[string]bool) // by text and client id
+	for _, c := range r.clients {
+		for _, l := range c.in {
+			withFile[l.Text+"\n"+l.ClientID] = bool(l.File)
+		}
+	}
+	for _, member := range r.members {
+		for _, l := range r.end[member] {
+			if !withFile[l.Text+"\n"+l.ClientID] {
+				continue
+			}
+			sent, err := fs.ReadFile(r.files, "files/sent/"+l.ClientID)
+			if err != nil {
+				return err.Error()
+			}
+			saved, err := fs.ReadFile(r.files, "files/"+member+"/"+l.ClientID)
+			if err != nil {
+				return fmt.Sprintf("%s lacks the file of %s", member, l)
+			}
+			if !bytes.Equal(saved, sent) {
+				return fmt.Sprintf("%s has other bytes (%d, not %d) as the file of %s", member, len(saved), len(sent), l)
 			}
 		}
 	}

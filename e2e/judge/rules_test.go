@@ -52,11 +52,14 @@ func sound() map[string]string {
 		"n1.ana.01.out": attached(1) + sent("a1", "n1/2") + tentative("n1/2", "ana", "a1") + first + answer + sent("a2", "n1/3") + `{"event":"mess`,
 		"n1.ana.02.in":  said("a2", "a3"),
 		"n1.ana.02.out": attached(3) + sent("a2", "n1/3") + second + sent("a3", "n1/4") + third,
-		"n2.bob.01.in":  said("b1"),
+		"n2.bob.01.in":  `{"text":"b1","client_id":"b1","file":"a path"}` + "\n",
 		"n2.bob.01.out": attached(0) + made + sent("b1", "n2/1") + tentative("n1/2", "ana", "a1") + first + answer + second + third,
 		"n2.01.history": made + first + answer,
 		"n1.end":        list,
 		"n2.end":        list,
+		"files/sent/b1": "some bytes",
+		"files/n1/b1":   "some bytes",
+		"files/n2/b1":   "some bytes",
 		"schedule":      "for people\n",
 	}
 }
@@ -113,6 +116,7 @@ func TestEachMistakeIsNamed(t *testing.T) {
 		{"n1.ana.02.out", sent("a3", "n1/4"), `{"event":"error","client_id":"a3"}` + "\n", "What was refused", `"a3"`},
 		{"n1.ana.02.out", sent("a3", "n1/4"), sent("a3", "n1/5"), "A message that was reported", "n1/5"},
 		{"n1.ana.01.in", said("a1", "a2"), said("a2", "a1"), "The messages of one author", `"a1"`},
+		{"files/n2/b1", "some", "Some", "The file of a message", "n2 has other bytes"},
 	} {
 		files := sound()
 		for name, text := range files {
@@ -130,6 +134,14 @@ func TestEachMistakeIsNamed(t *testing.T) {
 		if !caught[rule.says] {
 			t.Errorf("no mistake breaks this rule: %s", rule.says)
 		}
+	}
+}
+
+func TestAFileThatDoesNotArriveIsNamed(t *testing.T) {
+	files := sound()
+	delete(files, "files/n1/b1")
+	if says, breach := judged(t, files); !strings.HasPrefix(breach, "n1 lacks the file of n2/1") {
+		t.Errorf("%s\n%s", says, breach)
 	}
 }
 
