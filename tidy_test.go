@@ -88,6 +88,7 @@ var closed = []struct {
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
 	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image"}},
 	{"chat/jsonline", []string{"chat"}, nil},
+	{"internal/transcript", []string{"chat", "chat/folder", "chat/jsonline"}, nil},
 	{"chat/folder", []string{"chat", "internal/received"}, nil},
 	{"ordering", nil, nil},
 	{"ordering/control", []string{"ordering/..."}, []string{"go.etcd.io/raft"}},
