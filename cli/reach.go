@@ -1,11 +1,13 @@
 package cli
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/p2p"
 )
@@ -67,6 +69,16 @@ func reachWords(say func(format string, args ...any), s chat.Status) {
 	}
 	if r := s.Relay; r.Connections > 0 || r.Bytes > 0 {
 		say("relays for others: %d connections now, %.1f MB since the start", r.Connections, float64(r.Bytes)/1e6)
+	}
+}
+
+// tellCauses says what is known to keep a room from being joined. That is a help, so a failure to ask is none.
+func (p program) tellCauses(ctx context.Context, c *client.Client, room string) {
+	view, _ := c.View(ctx)
+	for _, w := range view.Warnings {
+		if w.Kind == chat.WarnNoNetwork || w.RoomID == room {
+			p.tell(terminal.WarningWords(w))
+		}
 	}
 }
 

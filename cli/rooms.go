@@ -124,6 +124,7 @@ func (p program) roomJoinCommand() *cobra.Command {
 		}
 		if room.State == chat.Joining {
 			p.tell("The room is still being joined. This goes on as long as the node runs; see: tertulia rooms", "")
+			p.tellCauses(ctx, c, room.ID)
 		}
 		return printAll(p, flags.json, []chat.Room{room}, p.roomWords, terminal.RoomLines)
 	})
