@@ -31,6 +31,7 @@ const (
 	settingDevice   = "device" // public half of the device key
 	settingInstance = "instance"
 	settingKept     = "instance/" // + room id: the instance under which this room alone goes on
+	settingCopied   = "copied/"   // + room id: the term of the room when this directory was found to be a copy, in decimal
 	settingMachine  = "machine"
 	settingPort     = "port"    // the node's own, in decimal
 	settingRelays   = "relays"  // through which the node is found, with spaces between

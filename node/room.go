@@ -121,6 +121,7 @@ func (r *room) run(ctx context.Context) error {
 	ctx, r.stop = context.WithCancel(ctx)
 	defer r.stop()
 	r.ctx = ctx
+	r.awaitMember()
 	r.lines.reopen()
 	r.sharing.reconcile()
 	r.leftovers.salvage()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -102,6 +103,11 @@ func (n *Node) leaveOriginal(ctx context.Context) error {
 		put[settingKept+r.id.String()] = nil
 	}
 	n.keepAlone(put)
+	for _, r := range n.all() {
+		if put[settingKept+r.id.String()] != nil {
+			put[settingCopied+r.id.String()] = fmt.Append(nil, r.core.Order().Term)
+		}
+	}
 	if err := n.store.Commit(ctx, &storage.Write{Put: put}); err != nil {
 		return err
 	}
@@ -124,6 +130,17 @@ func (n *Node) keepAlone(put map[string][]byte) {
 		if len(v.order.Voters) == 1 && v.order.Voters[0] == v.origin && len(v.order.Outgoing) == 0 {
 			put[settingKept+r.id.String()] = v.origin.Instance[:]
 		}
+	}
+}
+
+// awaitMember has a room that a copy has kept under the old instance wait for a member, over any number of
+// starts. Its first election ends the wait for good, since that changes the term.
+func (r *room) awaitMember() {
+	term, err := r.n.store.Get(r.ctx, settingCopied+r.id.String())
+	if err != nil && r.ctx.Err() == nil {
+		r.breakDown(err)
+	} else if string(term) == fmt.Sprint(r.core.Order().Term) {
+		r.core.AwaitMember()
 	}
 }
 

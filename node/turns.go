@@ -11,6 +11,7 @@ import (
 
 // tell tells people what happened to the order.
 func (r *room) tell(events []core.Event) {
+	self, setBack := r.self, false
 	for _, e := range events {
 		v := r.view.Load()
 		at := chat.Event{Room: r.meta.Name, RoomID: r.id.String(), Term: e.Term, Epoch: e.Epoch}
@@ -29,10 +30,14 @@ func (r *room) tell(events []core.Event) {
 			r.log.Error("replicas differ in the final order", "index", e.Index)
 			continue
 		case core.Forked:
+			if setBack && e.Origin == self {
+				continue // the entry that proves the set-back; no member has the other branch from here
+			}
 			r.log.Warn("a member signed two entries for one place of its chain, or two votes in one term; it takes no part in the order", "member", v.nameOf(e.Origin), "origin", e.Origin.Tag())
 			r.n.emit(chat.Event{Type: chat.EventPeer, Room: r.id.String(), NodeID: v.nameOf(e.Origin), Title: v.titleOf(e.Origin.Device), State: string(chat.PeerForked)})
 			continue
 		case core.SetBack:
+			setBack = true
 			r.goOnAnew()
 			continue
 		}

@@ -35,6 +35,7 @@ type finality struct {
 	ackedAll ordering.Ack // the last Ack that went to all members
 
 	recovering time.Time // since when this replica tries to go on alone (P11); zero: it does not
+	unchecked  bool      // its disk is a copy, and no member has told yet what it remembers (restored.go)
 }
 
 // ledger is the control log, the final list that follows from it, and the entries that wait for
@@ -159,7 +160,9 @@ func (f *finality) add(accepted []dag.Accepted) {
 // makeReady does all that can be done now, and adds the results to the Ready.
 func (f *finality) makeReady() {
 	f.recover()
-	f.elect()
+	if !f.awaitsMember() {
+		f.elect()
+	}
 	f.lead()
 	f.stepLog()
 	f.applyCommitted()

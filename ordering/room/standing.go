@@ -67,12 +67,13 @@ func (st *standings) send(p *peer, ask bool) {
 	s := st.of(to)
 	s.Ask = ask || !p.met
 	p.told = told{standing: s, at: st.now}
-	st.shared.send(p.device, st.pledged(s))
+	st.shared.send(p.device, st.pledged(s, p.met))
 }
 
-// pledged returns a standing with all that this replica has promised.
-func (st *standings) pledged(s ordering.Standing) *ordering.Standing {
-	if st.finality != nil {
+// pledged returns a standing with all that this replica has promised, if it has met a member. Before that, its
+// disk may be set back: then the pledge could contradict one that the member keeps, and pass for a lie.
+func (st *standings) pledged(s ordering.Standing, met bool) *ordering.Standing {
+	if st.finality != nil && met {
 		s.Pledge = st.finality.fullPledge()
 	}
 	return &s
@@ -104,7 +105,7 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 	if s.Seen.Origin == st.cfg.Self {
 		st.exchange.holders.upTo(d, st.cfg.Self, s.Seen.Seq)
 		switch {
-		case st.cfg.Mutant == mutant.BelieveClaim && !st.wrote(s.Seen), st.brokePromise(s):
+		case st.cfg.Mutant == mutant.BelieveClaim && !st.wrote(s.Seen), st.brokePromise(s), st.finality != nil && st.finality.lostRecords(s):
 			st.fallSilent()
 			return nil
 		case !direct:
@@ -244,7 +245,7 @@ func (st *standings) tellDistant() time.Time {
 	if !st.now.Before(st.distant) {
 		st.distant = st.now.Add(distantInterval)
 		for _, v := range voters {
-			st.peers.signal(v.Device, st.pledged(st.of(v)))
+			st.peers.signal(v.Device, st.pledged(st.of(v), st.peers.metAny()))
 		}
 	}
 	return st.distant
