@@ -1,13 +1,16 @@
 package room
 
-import "tertulia/ordering"
+import (
+	"tertulia/ordering"
+	"tertulia/ordering/mutant"
+)
 
 // AwaitMember tells the only voter that its disk is a copy, which may be older than what it has promised since. It
 // then stands for no election until a member has told what it remembers, or it has no other member. Otherwise it
 // would begin new terms and epochs, which hide that it was set back (docs/protocol.md#set-back).
 // It is called after Resume, before the first Ready.
 func (c *Core) AwaitMember() {
-	if c.finality != nil {
+	if c.finality != nil && c.cfg.Mutant != mutant.CopyLeads {
 		c.finality.unchecked = true
 	}
 }

@@ -73,7 +73,7 @@ func (st *standings) send(p *peer, ask bool) {
 // pledged returns a standing with all that this replica has promised, if it has met a member. Before that, its
 // disk may be set back: then the pledge could contradict one that the member keeps, and pass for a lie.
 func (st *standings) pledged(s ordering.Standing, met bool) *ordering.Standing {
-	if st.finality != nil && met {
+	if st.finality != nil && (met || st.cfg.Mutant == mutant.EarlyPledge) {
 		s.Pledge = st.finality.fullPledge()
 	}
 	return &s

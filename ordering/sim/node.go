@@ -84,6 +84,7 @@ type node struct {
 	decided    time.Duration      // when the core made the newest Ready
 	leaving    bool               // it will not be a member for long
 	lingers    bool               // it was removed, and its process goes on until the last act
+	copied     bool               // it knows at its next start that its disk is a copy
 	stubborn   bool               // it takes no notice of its removal
 	forge      bool               // it forks with its next run
 	lies       bool               // see liar.go

@@ -204,6 +204,20 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"unasked":       nobodyIsAsked,
 	"viewless":      changeWithoutAMember,
 	"history":       scripted("l11_join_with_history", "U8"),
+	"moved": func(l *Lab, m mutant.Mutant) *Failure {
+		w := l.quiet(m, 3)
+		n, other := w.nodes[0], w.nodes[1].self.Device
+		n.core.Disconnect(n.clock(), other)
+		n.core.Connect(n.clock(), other)
+		r := n.core.Ready()
+		for _, e := range r.Send {
+			if s, ok := e.Msg.(*ordering.Standing); ok && e.To == other && s.Pledge != nil {
+				return &Failure{Invariant: "U12", Detail: "a pledge is shown before the member has told what it remembers", Node: n.i}
+			}
+		}
+		return nil
+	},
+	"copy":          scripted("43_restored_voter", "P-1"),
 	"claim":         scripted("28_bare_claim", "U12"),
 	"forged":        scripted("29_forged_record", "P-3"),
 	"seatless":      scripted("30_only_seats", "U8"),

@@ -69,6 +69,10 @@ func (n *node) reload() {
 		return
 	}
 	w.canon.resumed(n)
+	if n.copied {
+		n.copied = false
+		n.core.AwaitMember()
+	}
 	n.core.ShowRemoval(n.clock(), n.disk.removal)
 	if n.creator && n.instance == 0 && len(n.disk.runs) == 0 {
 		if err := n.core.Receive(n.clock(), n.self.Device, w.genes); err != nil {
