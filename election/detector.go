@@ -69,6 +69,15 @@ func (d *Detector) Beat(now time.Time) {
 	d.beat, d.alive = now, now
 }
 
+// BeatAfter is Beat for a heartbeat that its sender made so long after the one before. One that was made
+// early, to ask or to answer, is no jitter.
+func (d *Detector) BeatAfter(now time.Time, pause time.Duration) {
+	if pause < d.Interval()*9/10 && now.Sub(d.beat) < d.Interval() {
+		d.beat = time.Time{}
+	}
+	d.Beat(now)
+}
+
 // Heard records a frame from the peer that is not a heartbeat.
 func (d *Detector) Heard(now time.Time) {
 	d.Said(now)

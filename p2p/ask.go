@@ -9,21 +9,23 @@ import (
 
 	"github.com/libp2p/go-libp2p/core/protocol"
 
+	"tertulia/election"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
 
 // Limits of requests. Each has a stream of its own.
 const (
-	requestWait = 10 * time.Second // for a frame, in either direction
-	pieceWait   = time.Minute      // the same for a piece of a file, which is much larger
+	requestWait = 10 * time.Second // for the next bytes, in either direction
+	pieceWait   = time.Minute      // the same for a file: older programs send its pieces in large parts
 
 	fetchWindow     = 20 * time.Second // of waiting; in it come fetchLeastBytes or fetchLeastRuns
 	fetchLeastBytes = 16 << 10
 	fetchLeastRuns  = 64
 
-	maxFinalsAnswer = 1 << 24                 // places in all pages of an answer; a longer order takes another request
-	finalBytes      = ordering.OriginSize + 8 // that a place takes in a page, at least
+	freshAfter = time.Millisecond // a read that waited less may have got bytes that came long ago
+
+	maxFinalsAnswer = 1 << 24 // places in all pages of an answer; a longer order takes another request
 )
 
 // client asks other nodes.
@@ -47,7 +49,7 @@ func (c *client) ask(ctx context.Context, d ordering.DeviceKey, id protocol.ID, 
 	return stream, nil
 }
 
-// frameWait says how long a frame of a protocol may take.
+// frameWait says how long a stream of a protocol may stand still.
 func frameWait(id protocol.ID) time.Duration {
 	if id == protocolFile {
 		return pieceWait
@@ -55,7 +57,7 @@ func frameWait(id protocol.ID) time.Duration {
 	return requestWait
 }
 
-// exchange asks for one thing and returns the one frame that answers within wait.
+// exchange asks for one thing and returns the one frame that answers. Its first bytes come within wait.
 func exchange[T any, F interface {
 	*T
 	wire.Frame
@@ -64,6 +66,7 @@ func exchange[T any, F interface {
 	if err != nil {
 		return reply, err
 	}
+	c.extendDeadline(d, s, &pace{window: wait}, wait)
 	f, err := expect[F](s, wait)
 	s.end(err)
 	if err != nil {
@@ -71,6 +74,22 @@ func exchange[T any, F interface {
 		return reply, fmt.Errorf("p2p: ask %s by %s: %w", PeerIDOf(d), id, err)
 	}
 	return *f, nil
+}
+
+// extendDeadline has the deadline of an answer move on while its bytes come: to wait after the last ones, unless
+// the pace is too slow before that. They are a sign of life for the session on the same connection.
+func (c *client) extendDeadline(d ordering.DeviceKey, s *conn, rate *pace, wait time.Duration) {
+	s.came = func(bytes int, waited time.Duration) {
+		rate.wait(waited)
+		rate.moved(bytes)
+		_ = s.SetReadDeadline(time.Now().Add(min(wait, rate.left()))) // if the stream is broken, the next read fails
+		if bytes == 0 || waited < freshAfter {
+			return
+		}
+		if session := c.peers.session(d); session != nil && session.Conn() == s.Conn() {
+			session.note((*election.Detector).Alive)
+		}
+	}
 }
 
 // Keys asks a member for room keys.
@@ -89,9 +108,9 @@ func (c *client) Direct(ctx context.Context, to ordering.DeviceKey, req wire.Dir
 }
 
 // stream asks for many frames and hands each to take, until that says that it was the last.
-// size is what the frame counts for the pace. stream fails when take does, when ctx ends,
-// when a frame takes too long, and when fetchWindow of waiting brings too little.
-func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.ID, req wire.Frame, take func(wire.Frame) (size int, last bool, err error)) (err error) {
+// It fails when take does, when ctx ends, when the stream stands still, and when fetchWindow
+// of waiting brings too little.
+func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.ID, req wire.Frame, take func(wire.Frame) (last bool, err error)) (err error) {
 	s, err := c.ask(ctx, d, id, req)
 	if err != nil {
 		return err
@@ -101,10 +120,9 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 	if id == protocolFile {
 		rate.window = pieceWait
 	}
+	c.extendDeadline(d, s, &rate, s.wait)
 	for {
-		began := time.Now()
 		f, err := expect[wire.Frame](s, min(s.wait, rate.left()))
-		rate.wait(time.Since(began))
 		if err != nil {
 			c.refuse(d, err)
 			if rate.left() == 0 {
@@ -112,11 +130,11 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 			}
 			return fmt.Errorf("p2p: ask %s by %s: %w", PeerIDOf(d), id, cmp.Or(ctx.Err(), err))
 		}
-		size, last, err := take(f)
+		last, err := take(f)
 		if err != nil || last {
 			return err
 		}
-		if rate.came(size); rate.left() == 0 {
+		if rate.came(0); rate.left() == 0 {
 			return fmt.Errorf("p2p: ask %s by %s: %w", PeerIDOf(d), id, errSlow)
 		}
 	}
@@ -136,8 +154,13 @@ func (p *pace) left() time.Duration { return max(0, p.window-p.waited) }
 
 func (p *pace) wait(d time.Duration) { p.waited += d }
 
+// came counts a frame, and those of its bytes that moved has not counted.
 func (p *pace) came(bytes int) {
 	p.runs++
+	p.moved(bytes)
+}
+
+func (p *pace) moved(bytes int) {
 	p.bytes += bytes
 	if p.left() > 0 && (p.runs >= fetchLeastRuns || p.bytes >= fetchLeastBytes) {
 		*p = pace{window: p.window}
@@ -147,35 +170,35 @@ func (p *pace) came(bytes int) {
 // Fetch asks a peer for runs and hands each over in the order they come. They are decoded,
 // not verified. more says that the peer has more than was asked for.
 func (c *client) Fetch(ctx context.Context, from ordering.DeviceKey, req wire.FetchRequest, each func(ordering.Run) error) (more bool, err error) {
-	err = c.stream(ctx, from, protocolFetch, &req, func(f wire.Frame) (size int, last bool, err error) {
+	err = c.stream(ctx, from, protocolFetch, &req, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
 		case *wire.FetchRun:
-			return f.Run.Size(), false, each(f.Run)
+			return false, each(f.Run)
 		case *wire.FetchEnd:
 			more = f.More
-			return 0, true, nil
+			return true, nil
 		}
 		err = misplaced(f)
 		c.refuse(from, err)
-		return 0, false, err
+		return false, err
 	})
 	return more, err
 }
 
 // File asks a member for pieces of a file, and hands over those that it has; or, if req.Count is 0, their hashes.
 func (c *client) File(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, each func(piece int, data []byte) error) error {
-	return c.stream(ctx, from, protocolFile, &req, func(f wire.Frame) (size int, last bool, err error) {
+	return c.stream(ctx, from, protocolFile, &req, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
 		case *wire.FileHashes:
-			return len(f.Hashes), false, each(0, f.Hashes)
+			return false, each(0, f.Hashes)
 		case *wire.FilePiece:
-			return len(f.Data), false, each(f.Index, f.Data)
+			return false, each(f.Index, f.Data)
 		case *wire.FetchEnd:
-			return 0, true, nil
+			return true, nil
 		}
 		err = misplaced(f)
 		c.refuse(from, err)
-		return 0, false, err
+		return false, err
 	})
 }
 
@@ -184,20 +207,20 @@ func (c *client) File(ctx context.Context, from ordering.DeviceKey, req wire.Fil
 // than maxFinalsAnswer, is an error; the parts before it are good.
 func (c *client) Finals(ctx context.Context, from ordering.DeviceKey, req wire.FinalsRequest, each func(first uint64, part []ordering.Listed) error) error {
 	next := req.After + 1
-	return c.stream(ctx, from, protocolFinals, &req, func(f wire.Frame) (size int, last bool, err error) {
+	return c.stream(ctx, from, protocolFinals, &req, func(f wire.Frame) (last bool, err error) {
 		page, ok := f.(*wire.FinalsPage)
 		if !ok || page.First != next {
 			err = misplaced(f)
 			c.refuse(from, err)
-			return 0, false, err
+			return false, err
 		}
 		next += uint64(len(page.List))
 		if next-req.After-1 > maxFinalsAnswer {
-			return 0, false, fmt.Errorf("p2p: %s sends more than %d places", PeerIDOf(from), maxFinalsAnswer)
+			return false, fmt.Errorf("p2p: %s sends more than %d places", PeerIDOf(from), maxFinalsAnswer)
 		}
 		if len(page.List) > 0 {
 			err = each(page.First, page.List)
 		}
-		return len(page.List) * finalBytes, !page.More, err
+		return !page.More, err
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
@@ -18,19 +19,39 @@ type conn struct {
 	*track
 	r    *wire.Reader
 	w    *wire.Writer
-	wait time.Duration // for the peer to take what is written
+	wait time.Duration // for the peer to take some of what is written
 	stop func() bool   // forgets the context
+
+	came func(bytes int, waited time.Duration) // is told of every read, unless it is nil
 }
 
 func newConn(ctx context.Context, s network.Stream, wait time.Duration) *conn {
 	c := &conn{track: &track{in: s, out: s}, wait: wait}
-	c.r, c.w = wire.NewReader(c.track), wire.NewWriter(c)
+	c.r, c.w = wire.NewReader(c), wire.NewWriter(c)
 	c.stop = context.AfterFunc(ctx, func() { _ = c.Reset() })
 	return c
 }
 
-// Write fails if the peer does not take b in time.
-func (c *conn) Write(b []byte) (int, error) { return c.write(b, time.Now().Add(c.wait)) }
+// Read implements io.Reader.
+func (c *conn) Read(b []byte) (int, error) {
+	began := time.Now()
+	n, err := c.track.Read(b)
+	if c.came != nil {
+		c.came(n, time.Since(began))
+	}
+	return n, err
+}
+
+// Write fails if the peer takes nothing of b for too long.
+func (c *conn) Write(b []byte) (written int, err error) {
+	for {
+		n, err := c.write(b[written:], time.Now().Add(c.wait))
+		written += n
+		if late, ok := errors.AsType[net.Error](err); n == 0 || !ok || !late.Timeout() {
+			return written, err
+		}
+	}
+}
 
 // end closes the stream, or breaks it off after an error.
 func (c *conn) end(err error) {

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	silenceExtra = 700 * time.Millisecond // after the time-out of B1, until the connection is closed
+	silenceExtra = 700 * time.Millisecond // after the time-out of B1, until the connection may be closed
 	newsPause    = 2 * time.Second        // between two heartbeats of a slow link that tell of other members
 	rttWeight    = 8                      // a new round trip has a weight of 1/8 in the average
 )
@@ -28,7 +28,7 @@ type beat struct {
 // beatDue returns when the next heartbeat is due: at once if one side asks, or after a change of this
 // node's health or of its wish for a calm link; soon if it hears other members; else in its time.
 func (s *session) beatDue() time.Time {
-	if s.asks || s.asked.Load() || s.k.health.Load() != s.beat.health || s.link.calm() != s.beat.calm {
+	if s.asks.Load() || s.asked.Load() || s.k.health.Load() != s.beat.health || s.link.calm() != s.beat.calm {
 		return time.Time{}
 	}
 	s.mu.Lock()
@@ -56,14 +56,30 @@ func (s *session) sent(f *wire.Room) {
 	if traffic(f) {
 		s.note((*election.Detector).Said)
 	}
+	if bytes := bulkBytes(f); bytes > 0 {
+		s.sentBulk(bytes)
+	}
 	if push, ok := f.Msg.(*ordering.Push); !ok || push.Run.Origin().Device != s.k.self || !push.Run.Last().Kind.IsLine() {
 		return
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.detector.Ask(time.Now()) {
-		s.asks = true
+		s.asks.Store(true)
 		s.look.wake()
+	}
+}
+
+// sentBulk counts bytes in the window. If that is about to fill, the peer is asked for a heartbeat, whose echo
+// says how much has arrived.
+func (s *session) sentBulk(bytes int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := time.Now()
+	s.window.Sent(now, bytes)
+	s.unasked = true
+	if step := s.window.Step(now); s.window.Room(now) <= 2*step && s.window.Unprobed() >= step {
+		s.asks.Store(true)
 	}
 }
 
@@ -73,9 +89,8 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	s.beat = beat{now, last.counter + 1, s.k.peers.hears.Load(), last.told, s.k.health.Load(), s.link.calm()}
 	h := &wire.Heartbeat{
 		Counter: s.beat.counter, SentNS: uint64(now.Sub(s.k.epoch)),
-		DiskOK: s.beat.health.DiskOK, Draining: s.beat.health.Draining, Clock: now.UnixMilli(), Twin: s.link.twins.recent(), Calm: s.beat.calm, Ask: s.asks,
+		DiskOK: s.beat.health.DiskOK, Draining: s.beat.health.Draining, Clock: now.UnixMilli(), Twin: s.link.twins.recent(), Calm: s.beat.calm, Ask: s.asks.Swap(false),
 	}
-	s.asks = false
 	s.asked.Store(false)
 	if s.beat.hears != last.hears {
 		s.beat.told = s.k.peers.heardWith(s.device)
@@ -84,6 +99,8 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.calm(now, s.beat.calm)
+	s.window.Probed(now, h.SentNS)
+	s.unasked = s.unasked && !h.Ask
 	if h.EchoNS = s.echo; s.echo > 0 {
 		h.HeldNS = uint64(now.Sub(s.echoAt))
 	}
@@ -97,12 +114,14 @@ func (s *session) beaten(f *wire.Heartbeat) {
 	s.mu.Lock()
 	s.peerCalm = f.Calm
 	s.calm(now, s.link.calm())
-	s.detector.Beat(now)
+	s.detector.BeatAfter(now, time.Duration(f.SentNS-s.echo))
+	confirmed := s.window.Answered(now, f.EchoNS)
 	s.echo, s.echoAt = f.SentNS, now
 	changed := health != s.state.health
 	s.state.health = health
 	if age := uint64(now.Sub(s.k.epoch)); f.EchoNS > 0 && age > f.EchoNS && age-f.EchoNS >= f.HeldNS {
 		rtt := time.Duration(age - f.EchoNS - f.HeldNS)
+		s.window.RoundTrip(rtt)
 		if s.state.rtt == 0 {
 			s.state.rtt = rtt
 		}
@@ -118,6 +137,8 @@ func (s *session) beaten(f *wire.Heartbeat) {
 	s.judge(now)
 	if f.Ask {
 		s.asked.Store(true)
+	}
+	if f.Ask || confirmed {
 		s.out.ready.wake()
 	}
 	if f.Twin {
@@ -163,17 +184,19 @@ func (s *session) note(event func(*election.Detector, time.Time)) {
 	}
 }
 
-// watch judges the silence until the stream ends. If it lasts, the connection is closed, so
-// that a peer that restarted is not answered on the old one.
+// watch judges the silence until the stream ends. If it lasts, or if the peer seems to be elsewhere, the
+// connection is closed: libp2p dials nobody with whom it has one.
 func (s *session) watch() {
+	place := whereabouts{s: s, known: s.k.host.Peerstore().Addrs(s.link.id)}
 	for {
-		next, dead := s.judge(time.Now())
-		if dead {
-			if err := s.k.host.Network().ClosePeer(s.link.id); err != nil {
-				s.k.log.Debug("connection does not close", "peer", s.link.id, "err", err)
-			}
-			s.cancel()
+		now := time.Now()
+		next, dead := s.judge(now)
+		if dead || place.hasLeft(now) {
+			s.closeSilent()
 			return
+		}
+		if !place.doubted.IsZero() {
+			next = min(next, election.Interval)
 		}
 		select {
 		case <-s.ctx.Done():

@@ -232,11 +232,19 @@ func (k *keeper) dialDirect(id peer.ID) {
 	}
 }
 
-// watchDirect moves the session with a peer as soon as there is a direct connection.
+// watchDirect moves the session with a peer as soon as there is a direct connection. Any new connection
+// may also mean that the peer has left the old one (whereabouts).
 func (k *keeper) watchDirect() {
 	k.host.Network().Notify(&network.NotifyBundle{ConnectedF: func(_ network.Network, c network.Conn) {
-		if d, err := deviceOf(c.RemotePeer()); err == nil && !isRelayed(c.RemoteMultiaddr()) {
-			k.straighten(k.peers.session(d))
+		d, err := deviceOf(c.RemotePeer())
+		if err != nil {
+			return
+		}
+		if s := k.peers.session(d); s != nil {
+			s.look.wake()
+			if !isRelayed(c.RemoteMultiaddr()) {
+				k.straighten(s)
+			}
 		}
 	}})
 }

@@ -1,6 +1,8 @@
 package p2p
 
 import (
+	"bytes"
+	"cmp"
 	"container/list"
 	"slices"
 	"sync"
@@ -20,10 +22,14 @@ const (
 	maxQueuedEphemera    = 256     // Ephemerals, of all rooms
 )
 
+// fewBytes is the size up to which a Raft message, or all pushes of a room, go before longer ones.
+const fewBytes = 2 << 10
+
 // outbox is the queue of frames to one peer. Rooms come first, then signals and relays in
 // their order, then signed addresses, then the other messages in their order, and Ephemerals
 // last. Of a room's Digests and of its Haves, only the last is kept. If there are too many
 // messages of a kind, the oldest is dropped; of signals, the oldest that is repeated anyway.
+// A line of text in a quiet room overtakes the bulk of other rooms, and long Raft messages.
 type outbox struct {
 	ready waker // there is something to take
 
@@ -31,16 +37,18 @@ type outbox struct {
 	rooms    *wire.Rooms
 	shared   *wire.Rooms // the last that were queued
 	records  []*wire.PeerRecords
-	signals  list.List // of *wire.Room
-	carried  int       // bytes that the signals carry
-	queue    list.List // of *wire.Room
-	hints    list.List // of the queue's elements that are pushes
-	bytes    int       // of the runs in hints
+	signals  list.List               // of *wire.Room
+	carried  int                     // bytes that the signals carry
+	sending  *wire.Room              // the long Raft message that was taken last, until the link has room again
+	queue    list.List               // of *wire.Room
+	hints    list.List               // of the queue's elements that are pushes
+	bytes    int                     // of the runs in hints
+	bytesOf  map[ordering.RoomID]int // the same for each room that has some
 	control  map[controlKey]*list.Element
 	ephemera list.List // of *wire.Room; they go last, and beyond the limit the oldest is dropped
 }
 
-// dropped counts the messages that were dropped for newer ones.
+// dropped counts the messages that were dropped for others.
 type dropped struct{ hints, signals int }
 
 type controlKey struct {
@@ -49,7 +57,7 @@ type controlKey struct {
 }
 
 func newOutbox() *outbox {
-	return &outbox{ready: newWaker(), control: map[controlKey]*list.Element{}}
+	return &outbox{ready: newWaker(), bytesOf: map[ordering.RoomID]int{}, control: map[controlKey]*list.Element{}}
 }
 
 // put appends a message.
@@ -60,8 +68,9 @@ func (o *outbox) put(f *wire.Room) (gone dropped) {
 	case *ordering.Push:
 		o.hints.PushBack(o.queue.PushBack(f))
 		o.bytes += m.Run.Size()
+		o.bytesOf[f.Room] += m.Run.Size()
 		for o.hints.Len() > maxQueuedHints || o.bytes > maxQueuedBytes && o.hints.Len() > 1 {
-			o.drop(o.hints.Front().Value.(*list.Element))
+			o.drop(o.hints.Front())
 			gone.hints++
 		}
 	case *ordering.Digest:
@@ -79,6 +88,9 @@ func (o *outbox) put(f *wire.Room) (gone dropped) {
 			gone.hints++
 		}
 	default:
+		if o.isOnItsWay(f) {
+			return dropped{signals: 1}
+		}
 		o.signals.PushBack(f)
 		o.carried += carries(f)
 		for o.signals.Len() > maxQueuedSignals || o.carried > maxQueuedSignalBytes {
@@ -88,6 +100,25 @@ func (o *outbox) put(f *wire.Room) (gone dropped) {
 	}
 	o.ready.wake()
 	return gone
+}
+
+// isOnItsWay reports whether a long Raft message is the same as one that waits or is being sent. Its sender
+// repeats it sooner than a slow link carries it.
+func (o *outbox) isOnItsWay(f *wire.Room) bool {
+	raft, ok := f.Msg.(*ordering.Raft)
+	if !ok || bulkBytes(f) == 0 {
+		return false
+	}
+	same := func(other *wire.Room) bool {
+		m, ok := other.Msg.(*ordering.Raft)
+		return ok && other.Room == f.Room && bytes.Equal(m.Data, raft.Data)
+	}
+	for e := o.signals.Front(); e != nil; e = e.Next() {
+		if same(e.Value.(*wire.Room)) {
+			return true
+		}
+	}
+	return o.sending != nil && same(o.sending)
 }
 
 // carries returns the bytes that a signal or relay carries. Other signals are small, and
@@ -114,9 +145,10 @@ func (o *outbox) leastMissed() *list.Element {
 	return o.signals.Front()
 }
 
-func (o *outbox) dropSignal(e *list.Element) {
-	o.signals.Remove(e)
-	o.carried -= carries(e.Value.(*wire.Room))
+func (o *outbox) dropSignal(e *list.Element) *wire.Room {
+	f := o.signals.Remove(e).(*wire.Room)
+	o.carried -= carries(f)
+	return f
 }
 
 func (o *outbox) replace(key controlKey, f *wire.Room) {
@@ -128,11 +160,15 @@ func (o *outbox) replace(key controlKey, f *wire.Room) {
 	o.control[key] = o.queue.PushBack(f)
 }
 
-// drop removes a push, which is the oldest.
-func (o *outbox) drop(e *list.Element) {
-	o.hints.Remove(o.hints.Front())
-	o.queue.Remove(e)
-	o.bytes -= e.Value.(*wire.Room).Msg.(*ordering.Push).Run.Size()
+// drop removes one of the hints, and returns its push.
+func (o *outbox) drop(hint *list.Element) *wire.Room {
+	f := o.queue.Remove(o.hints.Remove(hint).(*list.Element)).(*wire.Room)
+	size := bulkBytes(f)
+	o.bytes -= size
+	if o.bytesOf[f.Room] -= size; o.bytesOf[f.Room] == 0 {
+		delete(o.bytesOf, f.Room)
+	}
+	return f
 }
 
 // share replaces the Rooms that wait, unless the peer was told the same.
@@ -156,40 +192,96 @@ func (o *outbox) tell(r *wire.PeerRecords) {
 	}
 }
 
+// bulkBytes returns the bytes of a message that count as bulk: those of a push, or of a long Raft message.
+func bulkBytes(f *wire.Room) int {
+	switch m := f.Msg.(type) {
+	case *ordering.Push:
+		return m.Run.Size()
+	case *ordering.Raft:
+		if len(m.Data) > fewBytes {
+			return len(m.Data)
+		}
+	}
+	return 0
+}
+
 // take removes the next frame, or returns nil.
-func (o *outbox) take() wire.Frame {
+func (o *outbox) take() wire.Frame { return o.next(true) }
+
+// takeUrgent is take for a full link. It leaves the bulk, and the messages that must not overtake it.
+func (o *outbox) takeUrgent() wire.Frame { return o.next(false) }
+
+func (o *outbox) next(withBulk bool) wire.Frame {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	if withBulk {
+		o.sending = nil
+	}
 	if r := o.rooms; r != nil {
 		o.rooms = nil
 		return r
 	}
-	if e := o.signals.Front(); e != nil {
-		o.dropSignal(e)
-		return e.Value.(*wire.Room)
+	if e := o.urgentSignal(); e != nil && (!withBulk || e == o.signals.Front()) {
+		return o.dropSignal(e)
+	}
+	if withBulk && o.signals.Len() > 0 {
+		if e := o.lightPush(); e != nil {
+			return o.drop(e)
+		}
+		o.sending = o.dropSignal(o.signals.Front())
+		return o.sending
 	}
 	if len(o.records) > 0 {
 		r := o.records[0]
 		o.records = slices.Delete(o.records, 0, 1)
 		return r
 	}
-	e := o.queue.Front()
-	if e == nil {
-		if e = o.ephemera.Front(); e == nil {
-			return nil
+	if e := o.queue.Front(); e != nil {
+		f := e.Value.(*wire.Room)
+		if bulkBytes(f) == 0 {
+			_, digest := f.Msg.(*ordering.Digest)
+			delete(o.control, controlKey{f.Room, digest})
+			return o.queue.Remove(e).(*wire.Room)
 		}
+		if withBulk {
+			return o.drop(cmp.Or(o.lightPush(), o.hints.Front()))
+		}
+	}
+	if e := o.ephemera.Front(); e != nil {
 		return o.ephemera.Remove(e).(*wire.Room)
 	}
-	f := e.Value.(*wire.Room)
-	switch f.Msg.(type) {
-	case *ordering.Push:
-		o.drop(e)
-	case *ordering.Digest:
-		o.queue.Remove(e)
-		delete(o.control, controlKey{f.Room, true})
-	case *ordering.Have:
-		o.queue.Remove(e)
-		delete(o.control, controlKey{f.Room, false})
-	}
-	return f
+	return nil
 }
+
+// urgentSignal returns the first signal that is no bulk, or nil. The Raft messages of a room keep their order.
+func (o *outbox) urgentSignal() *list.Element {
+	var held []ordering.RoomID
+	for e := o.signals.Front(); e != nil; e = e.Next() {
+		f := e.Value.(*wire.Room)
+		_, raft := f.Msg.(*ordering.Raft)
+		switch {
+		case raft && slices.Contains(held, f.Room):
+		case bulkBytes(f) > 0:
+			held = append(held, f.Room)
+		default:
+			return e
+		}
+	}
+	return nil
+}
+
+// lightPush returns the first of the hints of a room in which only a little waits, or nil.
+func (o *outbox) lightPush() *list.Element {
+	for _, size := range o.bytesOf {
+		if size <= fewBytes {
+			e := o.hints.Front()
+			for o.bytesOf[pushOf(e).Room] > fewBytes {
+				e = e.Next()
+			}
+			return e
+		}
+	}
+	return nil
+}
+
+func pushOf(hint *list.Element) *wire.Room { return hint.Value.(*list.Element).Value.(*wire.Room) }

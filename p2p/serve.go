@@ -97,10 +97,11 @@ type server struct {
 	peers *peers
 	gates map[protocol.ID]*gate
 	idle  time.Duration // strangerWait, except in tests
+	lanes lanes
 }
 
 func newServer(b *base, p *peers) *server {
-	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate{}}
+	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate{}, lanes: lanes{of: map[network.Conn]*lane{}}}
 	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolNearby, protocolAttach} {
 		s.gates[id] = newGate()
 	}
@@ -159,11 +160,24 @@ func answer[T wire.Frame](v *server, id protocol.ID, may rule, f func(d ordering
 		req, err := expect[T](c, wait)
 		if err != nil {
 			v.refuse(d, err)
-		} else {
-			err = f(d, req, c.w)
+			c.end(err)
+			return
 		}
-		c.end(err)
+		if isBulk(id) {
+			lane, leave := v.enterLane(s.Conn())
+			defer leave()
+			if session := v.peers.session(d); session != nil {
+				lane.RoundTrip(session.shortestRTT())
+			}
+			c.w = wire.NewWriter(paced{c, lane})
+		}
+		c.end(f(d, req, c.w))
 	})
+}
+
+// isBulk reports whether the answers of a protocol may be long, and have to yield to sessions.
+func isBulk(id protocol.ID) bool {
+	return id == protocolFile || id == protocolFetch || id == protocolFinals
 }
 
 // handleRequests says how requests are answered.

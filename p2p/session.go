@@ -13,13 +13,15 @@ import (
 
 	"tertulia/election"
 	"tertulia/ordering"
+	"tertulia/p2p/internal/bulk"
 	"tertulia/p2p/wire"
 )
 
 // Limits of a session.
 const (
-	writeWait   = 5 * time.Second // for the peer to take what is written
-	maxRefusals = 16              // malformed frames, then the stream is closed
+	writeWait   = 10 * time.Second // for the peer to take some of what is written
+	freeBytes   = 8 << 10          // of bulk, that may always be on their way
+	maxRefusals = 16               // malformed frames, then the stream is closed
 )
 
 // session is one long-lived stream. Its reader tells the Handler what comes. Its writer
@@ -36,23 +38,25 @@ type session struct {
 	cancel  context.CancelFunc
 	up      chan struct{} // closed when both have said hello
 	ended   chan struct{} // closed when all is over
-	look    waker         // the watch is to judge by a new rate of heartbeats
+	look    waker         // the watch is to judge at once
 	parting waker         // the writer is to say goodbye
 	busy    atomic.Bool   // the reader waits for the Handler
 	asked   atomic.Bool   // the peer waits for a heartbeat
+	asks    atomic.Bool   // the next heartbeat asks for one
 
-	beat   beat        // the writer's
-	asks   bool        // the writer's: the next heartbeat asks for one
-	shared *wire.Rooms // the reader's: the last that the Handler was told; nil: none
+	beat    beat        // the writer's
+	unasked bool        // the writer's: bulk was sent since a heartbeat asked for one
+	shared  *wire.Rooms // the reader's: the last that the Handler was told; nil: none
 
 	toldSuspected bool // as the Handler knows it; link.deliver guards it
 
 	mu       sync.Mutex
 	state    status
 	detector *election.Detector
-	peerCalm bool      // it said so in its last heartbeat
-	echo     uint64    // SentNS of the peer's last heartbeat
-	echoAt   time.Time // when it came
+	window   bulk.Window // of the bulk among the messages; heartbeats are its probes
+	peerCalm bool        // it said so in its last heartbeat
+	echo     uint64      // SentNS of the peer's last heartbeat
+	echoAt   time.Time   // when it came
 	told     map[ordering.DeviceKey]telling
 	toldAt   time.Time // when signed addresses were queued last
 }
@@ -75,7 +79,13 @@ func (k *keeper) newSession(d ordering.DeviceKey, stream network.Stream, opened 
 		conn: newConn(ctx, stream, writeWait), k: k, device: d, opened: opened, out: newOutbox(), ctx: ctx, cancel: cancel,
 		up: make(chan struct{}), ended: make(chan struct{}), look: newWaker(), parting: newWaker(),
 		state: status{health: Health{DiskOK: true}, down: Lost}, detector: election.NewDetector(time.Now()),
-		told: map[ordering.DeviceKey]telling{},
+		told: map[ordering.DeviceKey]telling{}, window: bulk.Window{Least: freeBytes},
+	}
+	s.w = wire.NewWriter(s)
+	s.came = func(bytes int, _ time.Duration) {
+		if bytes > 0 { // a long frame may take seconds
+			s.note((*election.Detector).Alive)
+		}
 	}
 	s.moved = func() { s.tell(func(h Handler) { h.PeerMoved(d) }) }
 	return s
@@ -85,6 +95,13 @@ func (s *session) status() status {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.state
+}
+
+// shortestRTT returns the round trip of the empty link, or 0 if it is not known yet.
+func (s *session) shortestRTT() time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.window.Base()
 }
 
 func (s *session) over() bool {
@@ -252,6 +269,21 @@ func (s *session) pass(f func(Handler)) {
 	s.busy.Store(false)
 }
 
+// Write writes in steps that the link carries soon. A peer on TCP gets a write only when it is whole, and would
+// hear nothing meanwhile.
+func (s *session) Write(b []byte) (written int, err error) {
+	s.mu.Lock()
+	step := s.window.Step(time.Now())
+	s.mu.Unlock()
+	for part := range slices.Chunk(b, step) {
+		n, err := s.conn.Write(part)
+		if written += n; err != nil {
+			return written, err
+		}
+	}
+	return written, nil
+}
+
 // write sends until the stream ends or Run does.
 func (s *session) write() error {
 	if err := s.w.Send(s.k.helloTo(s.device)); err != nil {
@@ -303,10 +335,20 @@ func (s *session) drain() error {
 	}
 }
 
-// next takes a frame that waits, once the peer has said hello.
+// next takes a frame that waits, once the peer has said hello. Bulk stays in the outbox while the link is
+// full: there, other frames can overtake it.
 func (s *session) next() wire.Frame {
-	if s.status().hello == nil {
+	s.mu.Lock()
+	greeted, full := s.state.hello != nil, s.window.Room(time.Now()) <= 0
+	s.mu.Unlock()
+	switch {
+	case !greeted:
 		return nil
+	case full:
+		if s.unasked { // the window may have shrunk since, and the next heartbeat may be far
+			s.asks.Store(true)
+		}
+		return s.out.takeUrgent()
 	}
 	return s.out.take()
 }
@@ -314,7 +356,8 @@ func (s *session) next() wire.Frame {
 // sayGoodbye sends what waits and Leaving, and lets the peer close the stream.
 func (s *session) sayGoodbye() error {
 	s.wait = stopGrace
-	for f := s.next(); f != nil; f = s.next() {
+	defer time.AfterFunc(2*stopGrace, s.cancel).Stop() // on a slow link, bytes might move for minutes
+	for f := s.out.take(); f != nil && s.status().hello != nil; f = s.out.take() {
 		if err := s.w.Write(f); err != nil {
 			return err
 		}

@@ -14,9 +14,9 @@ import (
 )
 
 // streamWindow is the number of bytes that a TCP stream may have sent and the peer
-// has not read. Heartbeats and signals wait behind them: 42 ms at 100 Mbit/s, where
-// libp2p's own 16 MiB would take more than a second. A history is still fetched at
-// 5 MB/s over a round trip of 100 ms.
+// has not read. If the sender does not pace them, heartbeats and signals wait behind them:
+// 42 ms at 100 Mbit/s, where libp2p's own 16 MiB would take more than a second. A history
+// is still fetched at 5 MB/s over a round trip of 100 ms.
 const streamWindow = 512 << 10
 
 // connections are the options for how hosts connect, those of nodes and of clients.
@@ -36,6 +36,7 @@ func connections() []libp2p.Option {
 func newYamux() network.Multiplexer {
 	t := *yamux.DefaultTransport
 	t.MaxStreamWindowSize = streamWindow
-	t.MeasureRTTInterval = 10 * time.Minute // its pings would be two fifths of all packets of a calm link
+	t.MeasureRTTInterval = 10 * time.Minute  // its pings would be two fifths of all packets of a calm link
+	t.ConnectionWriteTimeout = 2 * writeWait // it may fire after half of that
 	return &t
 }
