@@ -18,7 +18,7 @@ const (
 	maxFetches   = 256             // files of one author that wait or are fetched
 	fetchesOfOne = 2               // of them, at a time
 	fetchesNow   = 4               // of all authors, at a time
-	fetchTurn    = 3 * time.Minute // before others have their turn
+	fetchTurn    = 3 * time.Minute // then others have their turn, as soon as a piece is whole
 	leastPause   = time.Second     // before the members are asked again; doubles
 	longestPause = time.Minute
 	progressTold = 500 * time.Millisecond
@@ -209,11 +209,11 @@ func (c *cabinet) pull(ctx context.Context, x *fileFetch, cl claim) (whole bool,
 	if err := f.Resize(size); err != nil {
 		return false, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, fetchTurn)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	stopTelling := c.tellProgress(ctx, x)
 	defer stopTelling()
-	p := &pull{cabinet: c, x: x, room: cl.room, f: f, done: cancel, asked: make(map[int]int)}
+	p := &pull{cabinet: c, x: x, room: cl.room, f: f, done: cancel, until: time.Now().Add(fetchTurn), asked: make(map[int]int)}
 	if !storage.Fits(c.n.cfg.Dir, uint64(p.count())*files.SealedPiece+spareDisk) {
 		return false, errNoSpace
 	}

@@ -25,10 +25,11 @@ const (
 // pull is a file that comes from several members at once.
 type pull struct {
 	*cabinet
-	x    *fileFetch
-	room *shared
-	f    *files.File
-	done func() // nobody needs to be asked any more
+	x     *fileFetch
+	room  *shared
+	f     *files.File
+	done  func()    // nobody needs to be asked any more
+	until time.Time // the end of its turn
 
 	mu     sync.Mutex
 	asked  map[int]int // how many members are asked for a piece now
@@ -157,6 +158,9 @@ func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count in
 			defer p.count()
 			return p.check(p.f.Put(i, data))
 		})
+		if time.Now().After(p.until) {
+			p.done()
+		}
 		return nil
 	})
 	return cmp.Or(puts.Wait(), err)
