@@ -69,7 +69,13 @@ func (p program) chatCommand() *cobra.Command {
 		}
 		cfg.Colour = cfg.Width > 0 && os.Getenv("NO_COLOR") == ""
 		cfg.Replay = cmd.Flags().Changed("from")
-		return terminal.Run(ctx, c, cfg)
+		if !flags.json && !cfg.Quiet {
+			p.tellCauses(ctx, c, cfg.Room)
+		}
+		if err = terminal.Run(ctx, c, cfg); err != nil && cfg.Quiet {
+			p.tellCauses(ctx, c, cfg.Room)
+		}
+		return err
 	})
 	return cmd
 }

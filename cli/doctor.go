@@ -262,6 +262,7 @@ func (x *examination) examinePeers(s *chat.Status) {
 	switch {
 	case len(s.Peers) == 0:
 		x.well("members", "nobody else is in a room of this node yet")
+	case len(reached) == 0 && namesCause(s.Warnings): // another line says why
 	case len(reached) == 0:
 		x.wrong("members", fmt.Sprintf("No other node can be reached. Away: %d.", away), "Look whether they run, and whether this computer is online.")
 	default:

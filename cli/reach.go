@@ -58,10 +58,7 @@ func reachWords(say func(format string, args ...any), s chat.Status) {
 		alone = alone && p.State != chat.PeerConnected
 		apart = apart || len(p.HeardBy) > 0
 	}
-	explained := slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool {
-		return slices.Contains([]chat.WarningKind{chat.WarnNoNetwork, chat.WarnFirewall, chat.WarnTooOld, chat.WarnTooNew}, w.Kind)
-	})
-	if alone && !explained {
+	if alone && !namesCause(s.Warnings) {
 		say("  Nobody answers. Either the others are off, or this computer has no connection to the network.")
 	}
 	if apart {
@@ -72,11 +69,18 @@ func reachWords(say func(format string, args ...any), s chat.Status) {
 	}
 }
 
-// tellCauses says what is known to keep a room from being joined. That is a help, so a failure to ask is none.
+// namesCause reports whether a warning says why members are not reached.
+func namesCause(warnings []chat.Warning) bool {
+	return slices.ContainsFunc(warnings, func(w chat.Warning) bool {
+		return slices.Contains([]chat.WarningKind{chat.WarnNoNetwork, chat.WarnFirewall, chat.WarnTooOld, chat.WarnTooNew}, w.Kind)
+	})
+}
+
+// tellCauses says why messages do not arrive in a room, as far as that is known. It says nothing if the node does not answer.
 func (p program) tellCauses(ctx context.Context, c *client.Client, room string) {
 	view, _ := c.View(ctx)
 	for _, w := range view.Warnings {
-		if w.Kind == chat.WarnNoNetwork || w.RoomID == room {
+		if w.RoomID == "" || w.RoomID == room {
 			p.tell(terminal.WarningWords(w))
 		}
 	}

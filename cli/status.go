@@ -271,7 +271,9 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 		say("    %s: %d final, order %.12s%s", o.NodeID, o.FinalIndex, o.OrderHash, differs)
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Clocks)) {
-		say("    clock of %s: %d", name, r.Clocks[name])
+		if name != "" { // a node that is joining has no name in the room yet
+			say("    clock of %s: %d", name, r.Clocks[name])
+		}
 	}
 }
 

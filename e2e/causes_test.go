@@ -42,6 +42,10 @@ func TestTwoFirewallsAreNamedWithTheirPortsUntilOneOpens(t *testing.T) {
 	if said, _ := again.CombinedOutput(); !strings.Contains(string(said), "a firewall blocks") {
 		t.Errorf("rooms join says: %s", said)
 	}
+	chat := exec.Command(newcomer.program(), "chat", "--username", "Bob", "--wait", "1s", "--data", newcomer.dir)
+	if said, _ := chat.CombinedOutput(); !strings.Contains(string(said), "a firewall blocks") {
+		t.Errorf("chat says: %s", said)
+	}
 	run(t, "", "ip", "netns", "exec", newcomer.namespace, "nft", "delete", "table", "inet", "laptop")
 	newcomer.expect("the room is joined", 1, func(l line) bool { return l.Event == "room" && l.State == "joined" })
 	newcomer.warns("firewall", false)

@@ -81,9 +81,6 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 		libp2p.ResourceManager(resources),
 		libp2p.ConnectionManager(conns),
 		libp2p.EnableAutoNATv2(),
-		// Dials to members that are off would make libp2p take UDP and IPv6 for broken, and dial nobody by them.
-		libp2p.UDPBlackHoleSuccessCounter(nil),
-		libp2p.IPv6BlackHoleSuccessCounter(nil),
 	)
 	if cfg.Bootstrap {
 		opts = append(opts,

@@ -1,6 +1,9 @@
 package p2p
 
 import (
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"math/big"
 	"time"
 
 	"github.com/libp2p/go-libp2p"
@@ -10,7 +13,6 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/security/noise"
 	libp2ptls "github.com/libp2p/go-libp2p/p2p/security/tls"
 	quic "github.com/libp2p/go-libp2p/p2p/transport/quic"
-	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
 )
 
 // streamWindow is the number of bytes that a TCP stream may have sent and the peer
@@ -22,13 +24,25 @@ const streamWindow = 512 << 10
 // connections are the options for how hosts connect, those of nodes and of clients.
 func connections() []libp2p.Option {
 	return []libp2p.Option{
-		libp2p.Transport(tcp.NewTCPTransport),
-		libp2p.Transport(quic.NewTransport),
+		libp2p.Transport(newTCP),
+		libp2p.Transport(quic.NewTransport, quic.WithTLSIdentityOption(libp2ptls.WithCertTemplate(timeless()))),
+		libp2p.Security(noise.ID, noise.New), // first, because it asks no clock
 		libp2p.Security(libp2ptls.ID, libp2ptls.New),
-		libp2p.Security(noise.ID, noise.New),
+		// Dials to members that are off would make libp2p take UDP and IPv6 for broken, and dial nobody by them.
+		libp2p.UDPBlackHoleSuccessCounter(nil),
+		libp2p.IPv6BlackHoleSuccessCounter(nil),
 		libp2p.Muxer(yamux.ID, newYamux()),
 		libp2p.SwarmOpts(swarm.WithDialRanker(rankDials)),
 		libp2p.DisableMetrics(),
+	}
+}
+
+// timeless returns the form of a certificate that holds by every clock. libp2p's own holds from an hour ago, so
+// two computers whose clocks differ by more refuse each other.
+func timeless() *x509.Certificate {
+	return &x509.Certificate{
+		SerialNumber: big.NewInt(1), Subject: pkix.Name{SerialNumber: "1"},
+		NotBefore: time.Unix(0, 0), NotAfter: time.Date(4096, 1, 1, 0, 0, 0, 0, time.UTC),
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 // network is what is known of a room's connections and replicas; nobody changes
 // it once it is made.
 type network struct {
+	cause   string // why messages do not arrive, if that is known
 	room    chat.Room
 	status  chat.RoomStatus
 	peers   []chat.Peer
@@ -46,6 +47,7 @@ func (m *member) present() bool { return m.self || m.state == chat.PeerConnected
 // newNetwork puts together what the node says of a room and of its members.
 func newNetwork(room *chat.Room, status *chat.Status, members []chat.Member) *network {
 	n := &network{room: *room, peers: status.Peers}
+	n.cause = cmp.Or(causeText(status.Warnings, room.ID), causeText(status.Warnings, ""))
 	for _, w := range status.Warnings {
 		if w.Kind == chat.WarnWrongPiece && w.RoomID == room.ID {
 			n.wrong = w.Members
@@ -241,6 +243,8 @@ func (n *network) words() (how, means string, tone fyne.ThemeColorName) {
 	switch a := n.agreement(); {
 	case a.at > 0:
 		means, tone = tr(textWaitDiffers), theme.ColorNameError
+	case n.cause != "":
+		means, tone = n.cause, colorOffline
 	case n.leaderless():
 		means, tone = means+" "+tr(textElecting), colorOffline
 	case r.HasTentative() && len(r.Waiting.Members) > 0 && (r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitAnswer):

@@ -93,4 +93,3 @@ func TestANodeIsCalledUntilItFailsToAnswer(t *testing.T) {
 		t.Errorf("%d calls without an answer; it counts as heard at %v", calls, at)
 	}
 }
-

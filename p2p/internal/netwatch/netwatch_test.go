@@ -17,8 +17,8 @@ func TestContainersAndVPNsAloneAreNoNetwork(t *testing.T) {
 			t.Errorf("with %s: online = %t", name, got)
 		}
 	}
-	if (State{{Kind: Default}}).Online() {
-		t.Error("online without a cable")
+	if (State{{Kind: Default}, {Kind: Default, Tunnelled: true, Running: true}}).Online() {
+		t.Error("online without a cable, by the default route of a VPN")
 	}
 }
 

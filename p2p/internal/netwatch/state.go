@@ -29,6 +29,7 @@ type Addr struct {
 	netip.Prefix
 	Interface int // its index
 	Kind      Kind
+	Tunnelled bool       // its interface is a VPN's, whatever Kind says
 	Running   bool       // the cable is in, or the radio is connected
 	Gateway   netip.Addr // with Default
 }
@@ -38,7 +39,7 @@ type State []Addr
 
 // Online reports whether the computer is in a network. A VPN or a bridge for containers alone is none.
 func (s State) Online() bool {
-	return slices.ContainsFunc(s, func(a Addr) bool { return a.Running && a.Kind <= Physical })
+	return slices.ContainsFunc(s, func(a Addr) bool { return a.Running && a.Kind <= Physical && !a.Tunnelled })
 }
 
 // Index returns the place of an address in s, or -1.
@@ -67,7 +68,7 @@ func Read() (s State) {
 			if err != nil || kind > Physical && p.Addr().Is6() && p.Addr().IsLinkLocalUnicast() { // each container brings one
 				continue
 			}
-			a := Addr{Prefix: p, Interface: i.Index, Kind: kind, Running: i.Flags&net.FlagRunning != 0}
+			a := Addr{Prefix: p, Interface: i.Index, Kind: kind, Tunnelled: kind == Tunnel, Running: i.Flags&net.FlagRunning != 0}
 			if gateway, is := gateways[p.Addr()]; is && kind != Loopback {
 				a.Kind, a.Gateway = Default, gateway
 			}
@@ -111,7 +112,7 @@ var (
 		"docker", "br-", "veth", "virbr", "vnet", "lxcbr", "lxdbr", "incusbr", "podman", "cni", "flannel", "cali", "vboxnet", "vmnet",
 		"bridge1", "awdl", "llw", "anpi", "virtualbox", "vmware",
 	}
-	tunnelNames = []string{"tun", "tap", "utun", "wg", "vpn", "ipsec", "tailscale", "zt", "zerotier", "wireguard", "openvpn"}
+	tunnelNames = []string{"tun", "utun", "wg", "vpn", "ipsec", "tailscale", "zt", "zerotier", "wireguard", "openvpn"}
 )
 
 func kindOf(i net.Interface) Kind {
