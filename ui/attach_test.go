@@ -24,6 +24,9 @@ type gallery struct {
 }
 
 func (g *gallery) ReadFile(_ context.Context, _, _ string, w io.Writer) error {
+	if f, ok := w.(*os.File); ok && filepath.Base(f.Name()) == "unwritable" {
+		f.Close()
+	}
 	_, err := w.Write(g.file)
 	return err
 }

@@ -48,7 +48,7 @@ func TestAFileIsSavedOnce(t *testing.T) {
 
 func TestSelectedFilesAreFetchedSavedAndCounted(t *testing.T) {
 	_, s := inGallery(t, 3, []byte("zip"), map[int]chat.File{
-		0: {Name: "away.zip", State: chat.FileElsewhere}, 1: {Name: "no\x00name", State: chat.FileHere}, 2: {Name: "here.zip", State: chat.FileHere},
+		0: {Name: "away.zip", State: chat.FileElsewhere}, 1: {Name: "unwritable", State: chat.FileHere}, 2: {Name: "here.zip", State: chat.FileHere},
 	})
 	home := t.TempDir()
 	t.Setenv("HOME", home)
