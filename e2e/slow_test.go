@@ -115,11 +115,20 @@ func (u *uplink) sendFile(size int) (took time.Duration, delays []time.Duration)
 	return took, delays
 }
 
-func TestTextOvertakesAFileOnASlowLink(t *testing.T) {
+func TestTextOvertakesAFileOnASlowLinkAndAPauseCostsNoConnection(t *testing.T) {
 	u := newUplink(t, 256, overTCP, 1)
 	u.throttle("100ms")
 	if _, delays := u.sendFile(u.bytesIn(12 * time.Second)); len(delays) < 5 {
 		t.Errorf("only %d lines came before the file, after %v", len(delays), delays)
+	}
+	suspected := u.peerEvents("suspected")
+	u.ip("-n", u.centre, "link", "set", "switch", "down")
+	time.Sleep(2 * time.Second) // the pause
+	u.ip("-n", u.centre, "link", "set", "switch", "up")
+	fmt.Fprintln(u.from.stdin, "again")
+	u.to.expect("a line after the pause", 1, isText("again"))
+	if u.peerEvents("suspected") == suspected {
+		t.Error("nobody has noticed the pause")
 	}
 	if n := u.peerEvents("left"); n > 0 {
 		t.Errorf("a connection was dropped %d times", n)

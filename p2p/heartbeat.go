@@ -11,8 +11,13 @@ import (
 
 const (
 	silenceExtra = 700 * time.Millisecond // after the time-out of B1, until the connection may be closed
-	newsPause    = 2 * time.Second        // between two heartbeats of a slow link that tell of other members
-	rttWeight    = 8                      // a new round trip has a weight of 1/8 in the average
+
+	// longestPause is the silence that a connection outlasts. TCP sends again after 0.2, 0.6, 1.4, 3 and 6.2 s,
+	// so a link that is gone for 4 s is silent for 6.2 s, and for a second more if it is idle.
+	longestPause = 7500 * time.Millisecond
+
+	newsPause = 2 * time.Second // between two heartbeats of a slow link that tell of other members
+	rttWeight = 8               // a new round trip has a weight of 1/8 in the average
 )
 
 // beat is what the last heartbeat to the peer said.
@@ -218,7 +223,7 @@ func (s *session) judge(now time.Time) (next time.Duration, dead bool) {
 		suspects := s.detector.Suspects(now)
 		changed = suspects != s.state.suspected
 		s.state.suspected = suspects
-		dead = suspects && s.detector.Silence(now) > s.detector.Timeout()+silenceExtra
+		dead = suspects && s.detector.Silence(now) > max(s.detector.Timeout()+silenceExtra, longestPause)
 	}
 	next = s.detector.Interval()
 	next -= now.Sub(s.k.epoch) % next // when the node wakes for its heartbeats

@@ -116,7 +116,7 @@ func TestKilledProcessIsDownAndUpAgainAfterItsRestart(t *testing.T) {
 			a.await(t, "up", d)
 			up := time.Since(began)
 			t.Logf("down after %v, up %v after the start of the new process", down, up)
-			if down > 3*time.Second || up > 3*time.Second {
+			if down > longestPause+2*time.Second || up > 3*time.Second {
 				t.Error("too late")
 			}
 		})

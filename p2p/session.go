@@ -19,7 +19,7 @@ import (
 
 // Limits of a session.
 const (
-	writeWait   = 10 * time.Second // for the peer to take some of what is written
+	writeWait   = 10 * time.Second // for the peer to take some of what is written; longer than longestPause
 	freeBytes   = 8 << 10          // of bulk, that may always be on their way
 	maxRefusals = 16               // malformed frames, then the stream is closed
 )

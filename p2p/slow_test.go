@@ -125,15 +125,18 @@ func TestAPartOfAFrameIsASignOfLife(t *testing.T) {
 	}
 }
 
-func TestASilentPeerWithANewAddressHasLeft(t *testing.T) {
+func TestAPauseIsOutlastedUnlessThePeerIsElsewhere(t *testing.T) {
 	a := start(t, 1)
 	fake, d, _ := mute(t, a)
 	defer fake.Close()
 	a.await(t, "suspected", d)
 	s := a.session(d)
 	place := whereabouts{s: s, known: a.host.Peerstore().Addrs(fake.ID())}
-	if place.hasLeft(time.Now()) {
-		t.Error("a silent peer is taken to be elsewhere")
+	s.mu.Lock()
+	s.detector.Alive(time.Now().Add(-4 * time.Second))
+	s.mu.Unlock()
+	if _, dead := s.judge(time.Now()); dead || place.hasLeft(time.Now()) {
+		t.Error("a silence of 4 s ends the session")
 	}
 	a.host.Peerstore().AddAddr(fake.ID(), ma.StringCast("/ip4/127.0.0.1/tcp/1"), peerstore.TempAddrTTL)
 	if !place.hasLeft(time.Now()) {
