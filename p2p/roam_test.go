@@ -199,8 +199,14 @@ func TestAMemberWithAnotherVersionIsAnObstacle(t *testing.T) {
 	for version, want := range map[int]error{1: ErrOlder, 3: ErrNewer} {
 		told := newWaker()
 		a := start(t, 1, func(c *Config) { c.CausesChanged = told.wake })
-		other, d := stranger(t, 2, a)
+		other, err := newHost(Config{Key: testKey(2), Listen: onTCP, Log: a.log})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer other.Close()
 		other.SetStreamHandler(protocol.ID(fmt.Sprint("/tertulia/peer/", version)), func(s network.Stream) { s.Reset() })
+		d := ordering.DeviceKey(testKey(2)[32:])
+		discovery.Remember(a.host, peer.AddrInfo{ID: other.ID(), Addrs: other.Addrs()})
 		a.keeps([]ordering.DeviceKey{d})
 		select {
 		case <-told:
