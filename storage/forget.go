@@ -36,20 +36,19 @@ func (s *Store) FinishForgetting(ctx context.Context) error {
 	}
 	// A page of the index may still begin with an erased word. Writing the index anew drops it, a little at a time, so
 	// that messages need not wait.
-	pages := -pagesMerged // negative: all parts of the index
-	for more := true; more && err == nil; pages = pagesMerged {
-		err = s.do(ctx, "write the index anew", func(t *writer) {
+	for pages, more := -pagesMerged, true; more; pages = pagesMerged { // negative: all parts of the index
+		err := s.do(ctx, "write the index anew", func(t *writer) {
 			changed, _ := t.exec(`INSERT INTO words (words, rank) VALUES ('merge', ?)`, pages)
 			more = changed >= 2 // SQLite counts its own bookkeeping
 		})
+		if err != nil {
+			return err // the job may still run, and use the variables
+		}
 	}
-	if err == nil {
-		err = s.do(ctx, "empty the log", func(t *writer) {
-			t.exec(`DELETE FROM settings WHERE key = ?`, settingForgetting)
-			t.scrub = true
-		})
-	}
-	return err
+	return s.do(ctx, "empty the log", func(t *writer) {
+		t.exec(`DELETE FROM settings WHERE key = ?`, settingForgetting)
+		t.scrub = true
+	})
 }
 
 const pagesMerged = 256 // of the index of words, at once; some 10 ms

@@ -14,9 +14,11 @@ const (
 // Shrink erases what the index and the log still have of dropped rooms, and gives free pages back to the disk. It
 // does a little at a time, so that messages need not wait.
 func (s *Store) Shrink(ctx context.Context) error {
-	err := s.Forget(ctx, nil)
-	for more := true; more && err == nil; {
-		err = s.do(ctx, "give pages back", func(t *writer) {
+	if err := s.Forget(ctx, nil); err != nil {
+		return err
+	}
+	for more := true; more; {
+		err := s.do(ctx, "give pages back", func(t *writer) {
 			var before, after int
 			t.find(`PRAGMA freelist_count`, nil, &before)
 			t.fail(t.conn.Exec(fmt.Sprintf(`PRAGMA incremental_vacuum(%d)`, pagesFreed)))
@@ -24,8 +26,11 @@ func (s *Store) Shrink(ctx context.Context) error {
 			more = 0 < after && after < before
 			t.scrub = t.scrub || !more // the file gets shorter when the log is emptied
 		})
+		if err != nil {
+			return err // the job may still run, and use more
+		}
 	}
-	return err
+	return nil
 }
 
 // shrinkOld writes a database of an earlier version anew if a tenth of it is free. Only then can it shrink while it

@@ -72,7 +72,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnNewer:
 		return fmt.Sprintf("A newer Tertulia runs at %s.", people), "Update this one."
 	case chat.WarnNoNetwork:
-		return "This computer has no network.", "Connect it, by cable or by Wi-Fi. What is written meanwhile is delivered then."
+		return "This computer has no network.", "Connect it, by cable or by Wi-Fi. Messages that you write meanwhile are delivered then."
 	case chat.WarnFirewall:
 		return firewallWarning(w)
 	case chat.WarnTooOld:
