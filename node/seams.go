@@ -16,6 +16,7 @@ import (
 // Waits by which a separation is known.
 const (
 	apartLeast  = 5 * time.Second // what comes later than that below what was shown came from apart
+	apartSilent = time.Second     // a member that is silent for so long was away, though its connection held
 	mergeQuiet  = time.Second     // without more of it, after which a merge is told of
 	apartRecent = time.Minute     // connected again for so long, a member is no longer taken to have been away
 	seamSamples = 32              // of what was shown, within apartLeast
@@ -69,9 +70,17 @@ func (s *seams) forget() { s.top, s.old, s.recent, s.open = 0, 0, nil, nil }
 // heard notes whether a connected member is heard.
 func (s *seams) heard(now time.Time, d ordering.DeviceKey, yes bool) {
 	if _, silent := s.silent[d]; yes {
+		s.resumed(now, d)
 		delete(s.silent, d)
 	} else if _, connected := s.back[d]; connected && !silent {
 		s.silent[d] = now
+	}
+}
+
+// resumed notes that something came from a member. Its entries may come before the end of its silence is told.
+func (s *seams) resumed(now time.Time, d ordering.DeviceKey) {
+	if since, silent := s.silent[d]; silent && now.Sub(since) >= apartSilent {
+		s.away[d], s.back[d] = since, now
 	}
 }
 
@@ -102,6 +111,7 @@ func (s *seams) learn(now time.Time, self ordering.DeviceKey, entries []*orderin
 		if e.Origin.Device == self {
 			continue
 		}
+		s.resumed(now, e.Origin.Device)
 		late := e.TS <= s.old && !s.steady(now, e.Origin.Device)
 		if s.open == nil && late {
 			s.open = &seam{to: now, by: make(map[ordering.DeviceKey]bool)}
@@ -149,7 +159,7 @@ func (s *seams) partedFrom(now time.Time, e *ordering.Entry) time.Time {
 func (s *seam) add(now time.Time, e *ordering.Entry, from time.Time) {
 	s.last = now
 	s.by[e.Origin.Device] = true
-	if s.from.IsZero() || from.Before(s.from) {
+	if !from.IsZero() && (s.from.IsZero() || from.Before(s.from)) { // an entry that is no line may have no time
 		s.from = from
 	}
 	if !e.Kind.Said() {

@@ -182,3 +182,23 @@ func TestWhoWasOnlyAwayIsToldOfNoMerge(t *testing.T) {
 		}
 	}
 }
+
+func TestALongSilenceIsASeparationThoughTheConnectionHeld(t *testing.T) {
+	self, other := ordering.DeviceKey{1}, ordering.DeviceKey{2}
+	line := func(d ordering.DeviceKey, ts uint64) []*ordering.Entry {
+		return []*ordering.Entry{{Origin: ordering.Origin{Device: d}, TS: ts, Kind: ordering.LineMessage}}
+	}
+	for _, toldFirst := range []bool{true, false} {
+		s, parted := newSeams(), time.Now()
+		s.came(parted.Add(-time.Hour), other)
+		s.heard(parted, other, false)
+		s.learn(parted, self, line(self, 9), false)
+		met := parted.Add(apartLeast + time.Second)
+		if toldFirst {
+			s.heard(met, other, true)
+		}
+		if s.learn(met, self, line(other, 8), false); s.open == nil || !s.open.from.Equal(parted) {
+			t.Errorf("the end of the silence is told first: %t; the merge is %+v", toldFirst, s.open)
+		}
+	}
+}
