@@ -150,7 +150,7 @@ func (s *seams) partedFrom(now time.Time, e *ordering.Entry) time.Time {
 	if !known || s.steady(now, e.Origin.Device) {
 		t = writtenAt(e.WallMS)
 	}
-	if t.After(now) { // by another clock
+	if t.After(now) || t.UnixMilli() <= 0 { // by another clock, or the entry has no time
 		return now
 	}
 	return t
@@ -159,7 +159,7 @@ func (s *seams) partedFrom(now time.Time, e *ordering.Entry) time.Time {
 func (s *seam) add(now time.Time, e *ordering.Entry, from time.Time) {
 	s.last = now
 	s.by[e.Origin.Device] = true
-	if !from.IsZero() && (s.from.IsZero() || from.Before(s.from)) { // an entry that is no line may have no time
+	if s.from.IsZero() || from.Before(s.from) {
 		s.from = from
 	}
 	if !e.Kind.Said() {
