@@ -2,6 +2,10 @@ package chat
 
 import "time"
 
+// BriefSilence is how long a suspected node still counts as online for people. On a bad Wi-Fi, most answer again
+// within a second. The states in events and in Status.Peers do not wait for it.
+const BriefSilence = 5 * time.Second
+
 // View is what a window shows of a node.
 type View struct {
 	NodeID   string

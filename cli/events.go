@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"sync"
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
@@ -46,7 +47,17 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 			s.say("Talk here: " + s.name + " chat --data " + client.ShellWord(s.dir))
 		}
 	}
-	return s.tellEvents(events)
+	if s.flags.json {
+		return s.writeEvents(events)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	causes := make(chan string)
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	defer cancel()
+	wg.Go(func() { watchCauses(ctx, s.node.Changes(ctx), s.node.View, causes) })
+	s.tellEvents(events, causes)
+	return nil
 }
 
 // say writes lines for people to stdout.
@@ -57,17 +68,33 @@ func (s *server) say(lines ...string) {
 	}
 }
 
-func (s *server) tellEvents(events <-chan chat.Event) error {
+func (s *server) writeEvents(events <-chan chat.Event) error {
 	for event := range events {
-		if s.flags.json {
-			if err := jsonline.Write(s.out, eventLine(event)); err != nil {
-				return err
-			}
-		} else if words := eventWords(event); words != "" {
-			s.say(words)
+		if err := jsonline.Write(s.out, eventLine(event)); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// tellEvents says events and causes to people, until events is closed.
+func (s *server) tellEvents(events <-chan chat.Event, causes <-chan string) {
+	var held silences
+	for {
+		select {
+		case e, open := <-events:
+			if !open {
+				return
+			}
+			if words := eventWords(e); words != "" && !held.swallow(e) {
+				s.say(words)
+			}
+		case <-held.due():
+			s.say(eventWords(held.pop()))
+		case words := <-causes:
+			s.say(words)
+		}
+	}
 }
 
 type readyLine struct {

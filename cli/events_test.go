@@ -26,11 +26,13 @@ func TestANodeSaysWhatPeopleNeed(t *testing.T) {
 	leads := chat.Event{Type: chat.EventLeader, Room: "lobby", Term: 3, Leader: "n1"}
 	byLeader, byAll := leads, leads
 	byLeader.Order, byAll.Order = chat.Leader, chat.Lamport
-	events := make(chan chat.Event, 6)
+	events := make(chan chat.Event, 9)
 	for _, e := range []chat.Event{
 		{Type: chat.EventPeer, Title: "ben", State: string(chat.PeerJoined)},
 		{Type: chat.EventPeer, Title: "ben", State: string(chat.PeerConnected)},
 		{Type: chat.EventPeer, NodeID: "stranger", State: string(chat.PeerConnected)},
+		{Type: chat.EventPeer, Title: "ben", State: string(chat.PeerSuspected)}, // a brief silence
+		{Type: chat.EventPeer, Title: "ben", State: string(chat.PeerConnected)},
 		byAll, byLeader,
 		{Type: chat.EventPeer, Title: "ben", State: string(chat.PeerLeft)},
 	} {
@@ -38,9 +40,7 @@ func TestANodeSaysWhatPeopleNeed(t *testing.T) {
 	}
 	close(events)
 	var out bytes.Buffer
-	if err := (&server{program: program{out: &out}}).tellEvents(events); err != nil {
-		t.Fatal(err)
-	}
+	(&server{program: program{out: &out}}).tellEvents(events, nil)
 	if want := "ben has joined.|ben is connected.|Room lobby: n1 leads, term 3.|ben is not connected any more."; strings.Join(withoutTime(out.String()), "|") != want {
 		t.Errorf("got %s", out.String())
 	}

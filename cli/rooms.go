@@ -27,6 +27,9 @@ func (p program) roomsCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if !flags.json {
+				defer p.tellJoinCauses(ctx, c, rooms) // below the list
+			}
 			return printAll(p, flags.json, rooms, p.roomWords, terminal.RoomLines)
 		}),
 	}

@@ -240,6 +240,9 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 		return
 	}
 	say("  %s (%.12s), %s, %s: %d final, %d not yet", r.Name, r.ID, r.Order, r.State, r.FinalIndex, r.Tentative)
+	if r.State == chat.Joining && waiting.Reason != "" {
+		say("    %s", terminal.WaitingWords(r.ID, waiting))
+	}
 	if r.Parked > 0 {
 		say("    %d held back until what they answer is here", r.Parked)
 	}

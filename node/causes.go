@@ -133,6 +133,6 @@ func (v *roomView) shouldProgress() bool {
 	if v.order.Tentative == 0 || !v.self || v.room.State != chat.Joined || v.order.Diverged > 0 {
 		return false
 	}
-	away, _ := v.votersAway()
+	away, _ := v.votersAway(v.connected)
 	return len(away) == 0
 }

@@ -98,7 +98,7 @@ func (v *roomView) unlinked() bool {
 // stranded reports whether nothing becomes final any more, because people have removed devices of theirs that vote
 // and are away.
 func (v *roomView) stranded() bool {
-	away, enough := v.votersAway()
+	away, enough := v.votersAway(v.connected)
 	return len(slices.DeleteFunc(away, func(o ordering.Origin) bool { return v.wasUnlinked(o.Device) })) < enough
 }
 
@@ -111,7 +111,7 @@ func (v *roomView) wasUnlinked(d ordering.DeviceKey) bool {
 func (ds *devices) recoverStranded() {
 	for _, r := range ds.n.all() {
 		v := r.view.Load()
-		if v.inside() && v.founder == v.origin.Device && v.stranded() && v.present()-len(v.heard) == len(v.member)-1 {
+		if v.inside() && v.founder == v.origin.Device && v.stranded() && v.membersAmong(v.connected) == len(v.member)-1 {
 			r.hint(func() { _ = r.core.Recover(time.Now()) }) // it is refused if they are back
 		}
 	}
@@ -158,7 +158,7 @@ func (v *roomView) devicesWith(d ordering.DeviceKey) (list []ordering.DeviceKey)
 // onlineTwice counts the devices that are online beside another one of the same person.
 func (v *roomView) onlineTwice() (count int) {
 	online := func(d ordering.DeviceKey) bool {
-		return d == v.origin.Device || v.heard[d] || slices.Contains(v.connected, d)
+		return d == v.origin.Device || v.heard[d] || slices.Contains(v.online, d)
 	}
 	counted := make(map[ordering.DeviceKey]bool)
 	for d, first := range v.firsts {

@@ -105,7 +105,7 @@ func (v *roomView) over() bool {
 func (v *roomView) showPair() {
 	c := &v.room
 	c.Kind, c.Admin, c.LoneAdmin, c.Merges, c.Rules = v.pair.kind, false, false, nil, nil
-	if c.Online = 1; slices.ContainsFunc(v.connected, func(d ordering.DeviceKey) bool { return !v.ours(d) }) {
+	if c.Online = 1; slices.ContainsFunc(v.online, func(d ordering.DeviceKey) bool { return !v.ours(d) }) {
 		c.Online++
 	}
 	if c.Kind == chat.Direct {

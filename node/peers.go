@@ -23,6 +23,8 @@ type peer struct {
 	rooms   map[ordering.RoomID]bool // those it says to share with us
 	vital   core.Vital
 	shown   int // Admit entries by which it would be listened to
+
+	grace *time.Timer // runs for the first chat.BriefSilence of a suspicion; else nil
 }
 
 // connections are the connected nodes.
@@ -69,12 +71,46 @@ func (c *connections) where(match func(peer) bool) map[ordering.DeviceKey]peer {
 	return found
 }
 
+// seemsOnline reports whether people see a node online: it answers, or its silence is still brief.
+func (c *connections) seemsOnline(d ordering.DeviceKey) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	p, ok := c.peers[d]
+	return ok && (!p.vital.Suspected || p.grace != nil)
+}
+
 // silent reports whether a node does not answer: it has stopped to, or is not connected.
 func (c *connections) silent(d ordering.DeviceKey) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	p, ok := c.peers[d]
 	return !ok || p.vital.Suspected
+}
+
+// endGrace stops the timer of a peer's silence.
+func (p *peer) endGrace() {
+	if p.grace != nil {
+		p.grace.Stop()
+		p.grace = nil
+	}
+}
+
+// startGrace keeps a suspected peer online for people during chat.BriefSilence.
+func (n *Node) startGrace(d ordering.DeviceKey) {
+	n.change(d, func(p *peer) {
+		p.endGrace()
+		var timer *time.Timer // guarded by connections.mu
+		timer = time.AfterFunc(chat.BriefSilence, func() {
+			n.change(d, func(p *peer) {
+				if p.grace == timer {
+					p.grace = nil
+				}
+			})
+			n.reconcileAll()
+			n.notify(chat.Changes{Node: true})
+		})
+		p.grace = timer
+	})
 }
 
 // membersChanged tells the network whom to stay connected with, and each peer
@@ -218,6 +254,8 @@ func (n handler) PeerAddrs(d ordering.DeviceKey) {
 func (n handler) PeerDown(d ordering.DeviceKey, reason p2p.DownReason) {
 	name := n.nameOf(d)
 	n.connections.mu.Lock()
+	p := n.peers[d]
+	p.endGrace()
 	delete(n.peers, d)
 	n.connections.version.Add(1)
 	n.connections.mu.Unlock()
@@ -232,8 +270,12 @@ func (n handler) PeerSuspected(d ordering.DeviceKey, suspected bool) {
 	state := chat.PeerConnected
 	if suspected {
 		state = chat.PeerSuspected
+		n.startGrace(d)
 	}
 	n.observe(d, func(v *core.Vital) { v.Suspected = suspected })
+	if !suspected { // only now, so that the peer is never silent without its grace
+		n.change(d, (*peer).endGrace)
+	}
 	n.tellPeer(d, n.nameOf(d), state)
 	n.notify(chat.Changes{Node: true})
 }

@@ -200,7 +200,7 @@ func (n *Node) View(ctx context.Context) (chat.View, error) {
 // connected is no company.
 func (n *Node) online() (count int) {
 	for _, p := range n.net.Peers() {
-		if p.Member && p.State == p2p.Connected {
+		if p.Member && (p.State == p2p.Connected || p.State == p2p.Suspected && n.seemsOnline(p.Device)) {
 			count++
 		}
 	}

@@ -196,7 +196,7 @@ func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
 			c.People = append(c.People, p)
 		}
 		c.State = cmp.Or(states[c.PeerID], chat.PeerJoined)
-		if v.heard[m.Device] {
+		if v.heard[m.Device] || c.State == chat.PeerSuspected && n.seemsOnline(m.Device) {
 			c.State = chat.PeerConnected
 		}
 		if c.Self {

@@ -40,6 +40,7 @@ type roomView struct {
 	founder   ordering.DeviceKey                        // the one that may recover the room
 	rules     []chat.Rule
 	connected []ordering.DeviceKey // and answering
+	online    []ordering.DeviceKey // as people see it: connected, and those not in heard whose silence is brief
 	entries   uint64
 	parked    int
 	refused   map[ordering.Reason]uint64 // by the graph, since the room was loaded
@@ -135,12 +136,13 @@ func (vs *views) show() {
 func (vs *views) showConnections(v, old *roomView, sameMembers bool) {
 	version, peers := vs.n.connections.version.Load(), vs.core.Connected()
 	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
-		v.connected, v.heard = old.connected, old.heard
+		v.connected, v.online, v.heard = old.connected, old.online, old.heard
 		return
 	}
 	vs.shownLinks, vs.shownPeers = version, peers
 	v.connected = slices.DeleteFunc(slices.Clone(peers), vs.n.silent)
 	v.heard = vs.n.heardIn(v)
+	v.online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return v.heard[d] || !vs.n.seemsOnline(d) })
 }
 
 // tellChanges tells what reads otherwise in v than in old.
@@ -300,7 +302,7 @@ func (v *roomView) waiting() chat.Waiting {
 		switch {
 		case len(v.rules) > 0 && v.former(v.origin.Device): // a member with an older program let it in
 			return chat.Waiting{Reason: chat.WaitApproval}
-		case len(v.connected) > 0 && !v.removed:
+		case len(v.online) > 0 && !v.removed:
 			return chat.Waiting{Reason: chat.WaitHistory}
 		}
 		return v.because(cmp.Or(reason, chat.WaitAdmission))
@@ -320,18 +322,18 @@ func (v *roomView) waiting() chat.Waiting {
 	case len(v.order.WaitingFor) == 0:
 		return chat.Waiting{}
 	}
-	if away, enough := v.votersAway(); len(away) > 0 {
+	if away, enough := v.votersAway(v.online); len(away) > 0 {
 		return chat.Waiting{Reason: chat.WaitReturn, Members: v.titlesOf(away), Enough: enough}
 	}
 	return chat.Waiting{Reason: chat.WaitAnswer, Members: v.titlesOf(v.order.WaitingFor)}
 }
 
-// votersAway returns the voters that cannot be reached, if the others are no majority, and how many of them
+// votersAway returns the voters that are not among reached, if the others are no majority, and how many of them
 // would make it one. Any other member that is away is soon left out.
-func (v *roomView) votersAway() (away []ordering.Origin, enough int) {
+func (v *roomView) votersAway(reached []ordering.DeviceKey) (away []ordering.Origin, enough int) {
 	for _, half := range [][]ordering.Origin{v.order.Voters, v.order.Outgoing} { // while seats change, both have to agree
 		away := slices.DeleteFunc(slices.Clone(half), func(o ordering.Origin) bool {
-			return o.Device == v.origin.Device || slices.Contains(v.connected, o.Device) || v.heard[o.Device]
+			return o.Device == v.origin.Device || slices.Contains(reached, o.Device) || v.heard[o.Device]
 		})
 		if len(away) > 0 && 2*len(away) >= len(half) {
 			return away, len(away) - (len(half)-1)/2
@@ -354,14 +356,16 @@ func (v *roomView) because(reason chat.WaitReason) chat.Waiting {
 	return w
 }
 
-// present counts the members that are connected, this device apart.
-func (v *roomView) present() (count int) {
-	for _, d := range v.connected {
+// present counts the members that are online, this device apart.
+func (v *roomView) present() int { return v.membersAmong(v.online) + len(v.heard) }
+
+func (v *roomView) membersAmong(devices []ordering.DeviceKey) (count int) {
+	for _, d := range devices {
 		if v.member[d] {
 			count++
 		}
 	}
-	return count + len(v.heard)
+	return count
 }
 
 // nameOf returns a member's name as it is shown in the room.

@@ -83,10 +83,10 @@ func (n *Node) roomWarnings(ctx context.Context, r *room) (all []chat.Warning, _
 		all = append(all, w)
 	}
 	if v.self && v.order.Diverged == 0 {
-		away := slices.DeleteFunc(slices.Clone(v.order.WaitingFor), func(o ordering.Origin) bool { return slices.Contains(v.connected, o.Device) })
+		away := slices.DeleteFunc(slices.Clone(v.order.WaitingFor), func(o ordering.Origin) bool { return slices.Contains(v.online, o.Device) })
 		if len(away) > 0 && (!v.private() || v.stranded()) && !n.net.HasTwin() { // they may talk with the twin
 			enough := 0
-			if voters, some := v.votersAway(); some > 0 {
+			if voters, some := v.votersAway(v.online); some > 0 {
 				away, enough = voters, some
 			}
 			all = append(all, chat.Warning{Kind: chat.WarnMajority, Members: v.titlesOf(away), Enough: enough, Creator: n.creatorAlone(v, "") == nil})

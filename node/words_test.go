@@ -30,9 +30,21 @@ func TestARoomTellsWhatItWaitsFor(t *testing.T) {
 	called(map[*rig]string{c: "Carla"})
 	a.untilTotal(1) // the line that Carla joined
 	c.stop()
-	says(a, "", 1)                               // that one is away is nothing to tell
-	for _, silent := range []bool{true, false} { // it hangs for a moment
+	says(a, "", 1) // that one is away is nothing to tell
+	handler{a.Node}.PeerSuspected(b.device(), true)
+	a.until("the room knows of the silence", func() bool { return len(a.inner().view.Load().connected) == 0 })
+	if r := a.state(lobby); r.Online != 2 || r.Waiting.Reason == chat.WaitNobody {
+		t.Errorf("after a brief silence %d are online, and it waits for %q", r.Online, r.Waiting.Reason)
+	}
+	for _, silent := range []bool{true, false} { // it hangs for longer
 		handler{a.Node}.PeerSuspected(b.device(), silent)
+		a.change(b.device(), func(p *peer) {
+			if (p.grace != nil) != silent {
+				t.Errorf("silent: %t, but the timer is %v", silent, p.grace)
+			} else if silent {
+				p.grace.Reset(0)
+			}
+		})
 		a.until("it counts as away while it is silent", func() bool {
 			r := a.state(lobby)
 			return (r.Online == 1) == silent && (r.Waiting.Reason == chat.WaitNobody) == silent

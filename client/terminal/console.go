@@ -34,6 +34,7 @@ type Console struct {
 type interactive struct {
 	pane     *pane
 	keyboard keyboard
+	stuck    stuck
 	readTo   uint64   // index up to which the others know that the person has read
 	people   []string // names of people and rooms, for Tab
 	rooms    []string
@@ -68,6 +69,7 @@ func (s *session) openConsole(c *Console) error {
 		if _, here := c.Rooms[s.room.ID]; here || c.All {
 			s.refreshTicks()
 		}
+		s.explainLater()
 		if len(c.Rooms) > 0 || c.All {
 			s.scheduleNews()
 		}
@@ -261,6 +263,7 @@ func (s *session) refreshTicks() {
 		s.post(s.ctx, func() {
 			s.refreshing = false
 			s.pane.refresh(page.Messages, readers)
+			s.explainLater()
 			if s.stale {
 				s.refreshTicks()
 			}

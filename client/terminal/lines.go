@@ -211,6 +211,9 @@ func RoomWords(r chat.Room) string {
 		return fmt.Sprintf("%-20s %s  archive, %s", Escape(r.Name), r.ID[:min(len(r.ID), 12)], count(r.Total, "message"))
 	}
 	about := fmt.Sprintf("%-7s  %d of %d online", r.Order, r.Online, r.Members)
+	if r.State != chat.Joined { // its members are not known yet
+		about = string(r.Order)
+	}
 	if r.Private() {
 		about = privateWords(&r) + doubtWords(r.With.Name, r.With.Namesake)
 	}

@@ -41,6 +41,7 @@ func (s *session) enterFrom(room chat.Room, replay bool, from uint64) {
 	s.stall, s.successor = stall{checking: s.checking}, nil
 	if s.pane != nil {
 		s.pane.clear()
+		s.stuck.newest, s.stuck.told = nil, ""
 		s.pane.room, s.readTo = room.ID, 0
 		s.pane.screen.prompt = prompt(room)
 	}

@@ -263,6 +263,8 @@ func (s *session) sent(in input, room chat.Room, o chat.Outcome, finalID string)
 	if s.pane != nil {
 		s.pane.sent(in.clientID, o)
 		s.refreshTicks()
+		s.stuck.newest = s.pane.typed(in.clientID)
+		s.explainLater()
 	}
 	if o.Err != nil || o.Duplicate { // it does not come back
 		s.cameBack(in.clientID)

@@ -1,0 +1,27 @@
+package terminal_test
+
+import (
+	"testing"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+)
+
+func TestAPersonIsToldWhyAMessageWaits(t *testing.T) {
+	for want, warnings := range map[string][]chat.Warning{
+		"14002 here, or 14001 there":   {{Kind: chat.WarnFirewall, Members: []string{"Bob"}, Port: 14001, OwnPort: 14002}},
+		"This computer has no network": {{Kind: chat.WarnNoNetwork}},
+		"Nobody else can be reached":   {{Kind: chat.WarnStalled, RoomID: "another"}},
+	} {
+		t.Run(want, func(t *testing.T) {
+			t.Parallel()
+			n := apitest.New()
+			n.Answers.View.Warnings = warnings
+			p := sit(t, apitest.Serve(t, n), 250, 10)
+			p.until("/help lists the commands")
+			n.SetWaiting("lobby", chat.WaitNobody)
+			p.press("hello" + enter)
+			p.until(want)
+		})
+	}
+}
