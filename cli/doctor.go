@@ -29,6 +29,7 @@ const (
 	durableSize = 4 << 10                // bytes of a write that is timed
 	durableRuns = 9                      // writes that are timed; the median counts
 	slowDisk    = 100 * time.Millisecond // a durable write that holds up a conversation
+	lostAfter   = time.Hour              // that a node has run before members that it does not reach may be lost
 )
 
 // finding is what the doctor says of one thing.
@@ -38,6 +39,8 @@ type finding struct {
 	Message string `json:"message"`
 	Hint    string `json:"hint,omitempty"`
 	Skipped bool   `json:"skipped,omitempty"` // it could not be looked at; OK is set
+
+	advice bool // everything works, though OK is not set
 }
 
 func (f finding) mark() string {
@@ -46,6 +49,8 @@ func (f finding) mark() string {
 		return "?"
 	case f.OK:
 		return "ok"
+	case f.advice:
+		return "note"
 	}
 	return "WRONG"
 }
@@ -232,13 +237,25 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	default:
 		x.well("ports", "%s; no node in another network has tried yet whether it can reach this one", ports)
 	}
-	x.examinePeers(&s)
+	x.examinePeers(&s, membersAmong(ctx, c, &s), ports)
+	x.examineWarnings(&s)
+}
+
+// adviceKinds are the warnings that tell of no fault.
+var adviceKinds = []chat.WarningKind{chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer}
+
+func (x *examination) examineWarnings(s *chat.Status) {
 	for _, w := range s.Warnings {
 		if w.Kind == chat.WarnNoNetwork {
 			continue // examineNetwork has said it
 		}
 		message, hint := terminal.WarningWords(w)
-		x.wrong("warning", strings.TrimSpace(message+" "+inRoom(w)), hint)
+		if w.Kind == chat.WarnMajority && (s.Uptime < lostAfter || namesCause(s.Warnings)) { // nothing says that they are lost
+			hint = "People can go on writing. Their messages become final then."
+		}
+		x.findings = append(x.findings, finding{
+			Check: "warning", Message: strings.TrimSpace(message + " " + inRoom(w)), Hint: hint, advice: slices.Contains(adviceKinds, w.Kind),
+		})
 	}
 }
 
@@ -249,10 +266,31 @@ func inRoom(w chat.Warning) string {
 	return "(" + w.Room + ")"
 }
 
-// examinePeers tells which members are reached, and how.
-func (x *examination) examinePeers(s *chat.Status) {
-	reached, away := []string{}, 0
+// membersAmong returns the peers without the strangers, which a node meets on the local network.
+func membersAmong(ctx context.Context, c *client.Client, s *chat.Status) (peers []chat.Peer) {
+	states := make(map[string]chat.PeerState) // by peer id
+	for _, r := range s.Rooms {
+		members, _ := c.Members(ctx, r.ID) // a room that is gone meanwhile has none
+		for _, m := range members {
+			states[m.PeerID] = m.State
+		}
+	}
 	for _, p := range s.Peers {
+		state, member := states[p.PeerID]
+		if member && p.State == chat.PeerSuspected {
+			p.State = state // connected, if the silence is brief
+		}
+		if member || p.State != chat.PeerConnected && p.State != chat.PeerSuspected { // a node misses only members
+			peers = append(peers, p)
+		}
+	}
+	return peers
+}
+
+// examinePeers tells which members are reached, and how. ports are those of this node.
+func (x *examination) examinePeers(s *chat.Status, members []chat.Peer, ports string) {
+	reached, away := []string{}, 0
+	for _, p := range members {
 		if p.State == chat.PeerConnected {
 			reached = append(reached, cmp.Or(p.Title, p.Name)+" "+wayWords(p))
 		} else {
@@ -260,11 +298,12 @@ func (x *examination) examinePeers(s *chat.Status) {
 		}
 	}
 	switch {
-	case len(s.Peers) == 0:
+	case len(members) == 0:
 		x.well("members", "nobody else is in a room of this node yet")
 	case len(reached) == 0 && namesCause(s.Warnings): // another line says why
 	case len(reached) == 0:
-		x.wrong("members", fmt.Sprintf("No other node can be reached. Away: %d.", away), "Look whether they run, and whether this computer is online.")
+		x.wrong("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
+			"Look whether they run, and whether this computer is online. A firewall may also block them. In the one here, let in: "+ports+", and 5353/udp (mDNS).")
 	default:
 		x.well("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
 		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {

@@ -6,8 +6,10 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/api/apitest"
+	"tertulia/chat"
 )
 
 func TestTheBundleTellsNothingThatPeopleWroteOrChose(t *testing.T) {
@@ -76,5 +78,24 @@ func TestPortsAreNamedAsFirewallsDo(t *testing.T) {
 	got := portsOf([]string{"/ip4/10.0.0.1/udp/4001/quic-v1/p2p/x", "/ip4/10.0.0.1/tcp/4001/p2p/x", "/ip6/::1/tcp/4001/p2p/x", ""})
 	if strings.Join(got, " ") != "4001/tcp 4001/udp" {
 		t.Error(got)
+	}
+}
+
+func TestTheDoctorTellsMembersFromStrangersAndAdviceFromFaults(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Members = []chat.Member{{PeerID: "eva"}}
+	n.Answers.Status = chat.Status{
+		Addrs: []string{"/ip4/10.0.0.1/tcp/14002"}, Uptime: 20 * time.Second, Rooms: []chat.RoomStatus{{ID: chat.DefaultRoom}},
+		Peers:    []chat.Peer{{Title: "Eva", PeerID: "eva", State: chat.PeerConnected}, {Title: "~stranger", PeerID: "x", State: chat.PeerConnected}},
+		Warnings: []chat.Warning{{Kind: chat.WarnLoneAdmin}, {Kind: chat.WarnMajority, Members: []string{"Ben"}, Creator: true}},
+	}
+	status, out, _ := asks(t, n, "doctor")
+	if status != exitFailed || !strings.Contains(out, "reached: Eva") || !strings.Contains(out, "note   warning   Only this node") ||
+		strings.Contains(out, "~stranger") || strings.Contains(out, "rooms recover") {
+		t.Errorf("%d: %s", status, out)
+	}
+	n.Answers.Status.Peers[0].State, n.Answers.Status.Uptime = chat.PeerLeft, lostAfter
+	if _, out, _ = asks(t, n, "doctor"); !strings.Contains(out, "let in: 14002/tcp") || !strings.Contains(out, "rooms recover") {
+		t.Error(out)
 	}
 }
