@@ -10,11 +10,10 @@ import (
 // causeText says why messages do not arrive or do not get their place, and what to do. It tells of the room with
 // an id or, for "", of the node. It is "" if no cause is known.
 func causeText(warnings []chat.Warning, room string) string {
-	i := slices.IndexFunc(warnings, func(w chat.Warning) bool { return w.RoomID == room && causeTexts[w.Kind] != "" })
-	if i < 0 {
+	w := causeOf(warnings, room)
+	if w.Kind == "" {
 		return ""
 	}
-	w := warnings[i]
 	text := causeTexts[w.Kind]
 	switch {
 	case len(w.Members) == 0 && text == textFirewall:
@@ -23,6 +22,22 @@ func causeText(warnings []chat.Warning, room string) string {
 		text = textStalledHere
 	}
 	return tr(text, args{"Names": textOfNames(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort)})
+}
+
+// causeOf returns the warning that causeText tells of, or the zero one.
+func causeOf(warnings []chat.Warning, room string) chat.Warning {
+	i := slices.IndexFunc(warnings, func(w chat.Warning) bool { return w.RoomID == room && causeTexts[w.Kind] != "" })
+	if i < 0 {
+		return chat.Warning{}
+	}
+	return warnings[i]
+}
+
+// causeHeadlines stand above causeTexts when nobody is reached.
+var causeHeadlines = map[chat.WarningKind]string{
+	chat.WarnFirewall: textFirewallHead,
+	chat.WarnTooOld:   textVersionHead,
+	chat.WarnTooNew:   textVersionHead,
 }
 
 var causeTexts = map[chat.WarningKind]string{

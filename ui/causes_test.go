@@ -37,3 +37,27 @@ func TestAKnownCauseIsNamedInPlaceOfThoseWhoAreAway(t *testing.T) {
 		}
 	}
 }
+
+func TestTheNetworkPageSaysFirstWhatIsTheMatter(t *testing.T) {
+	if err := speak(LanguageEnglish); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		member     chat.PeerState
+		peer       chat.Peer
+		warning    chat.WarningKind
+		how, means string
+	}{
+		{chat.PeerLeft, chat.Peer{State: chat.PeerLeft}, chat.WarnFirewall, textFirewallHead, "TCP port"},
+		{chat.PeerLeft, chat.Peer{State: chat.PeerLeft}, chat.WarnNoNetwork, textNoNetwork, textNoNetworkWait},
+		{chat.PeerConnected, chat.Peer{State: chat.PeerSuspected}, "", textBothConnected, textReachAll},
+		{chat.PeerConnected, chat.Peer{State: chat.PeerConnected, RTT: 3 * slowRTT}, "", textBothConnected, textReachSlow},
+	} {
+		c.peer.Name = "n2"
+		status := chat.Status{Peers: []chat.Peer{c.peer}, Warnings: []chat.Warning{{Kind: c.warning}}}
+		n := newNetwork(&chat.Room{ID: "a", State: chat.Joined}, &status, []chat.Member{{Name: "n1", Self: true}, {Name: "n2", State: c.member}})
+		if how, means, _ := n.words(); how != c.how || !strings.Contains(means, c.means) {
+			t.Errorf("%q, %q; want %q, %q", how, means, c.how, c.means)
+		}
+	}
+}

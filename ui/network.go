@@ -11,10 +11,14 @@ import (
 	"tertulia/chat"
 )
 
+// slowRTT is the round trip from which on messages do not seem to arrive at once.
+const slowRTT = 500 * time.Millisecond
+
 // network is what is known of a room's connections and replicas; nobody changes
 // it once it is made.
 type network struct {
-	cause   string // why messages do not arrive, if that is known
+	cause   string           // why messages do not arrive, if that is known
+	kind    chat.WarningKind // of that cause
 	room    chat.Room
 	status  chat.RoomStatus
 	peers   []chat.Peer
@@ -48,6 +52,7 @@ func (m *member) present() bool { return m.self || m.state == chat.PeerConnected
 func newNetwork(room *chat.Room, status *chat.Status, members []chat.Member) *network {
 	n := &network{room: *room, peers: status.Peers}
 	n.cause = cmp.Or(causeText(status.Warnings, room.ID), causeText(status.Warnings, ""))
+	n.kind = cmp.Or(causeOf(status.Warnings, room.ID).Kind, causeOf(status.Warnings, "").Kind)
 	for _, w := range status.Warnings {
 		if w.Kind == chat.WarnWrongPiece && w.RoomID == room.ID {
 			n.wrong = w.Members
@@ -89,6 +94,9 @@ func (n *network) member(c *chat.Member) member {
 	for i := range n.peers {
 		if p := &n.peers[i]; p.Name == c.Name && !c.Self {
 			m.state, m.rtt, m.relayed, m.near, m.via, m.apart = p.State, p.RTT, p.Relayed, p.Near, p.Via, len(p.HeardBy) > 0
+			if p.State == chat.PeerSuspected && c.State == chat.PeerConnected { // its silence is brief
+				m.state = c.State
+			}
 		}
 	}
 	for i := range s.Replicas {
@@ -240,9 +248,16 @@ func (n *network) words() (how, means string, tone fyne.ThemeColorName) {
 	default:
 		how, means = tr(textSomeConnected, numbers), tr(textReachSome)
 	}
+	if online > 1 && slices.ContainsFunc(n.members, func(m member) bool { return m.present() && m.rtt >= slowRTT }) {
+		means = tr(textReachSlow)
+	}
 	switch a := n.agreement(); {
 	case a.at > 0:
 		means, tone = tr(textWaitDiffers), theme.ColorNameError
+	case online <= 1 && all > 1 && n.kind == chat.WarnNoNetwork:
+		how, means = n.cause, tr(textNoNetworkWait)
+	case online <= 1 && all > 1 && causeHeadlines[n.kind] != "":
+		how, means = tr(causeHeadlines[n.kind]), n.cause
 	case n.cause != "":
 		means, tone = n.cause, colorOffline
 	case n.leaderless():
