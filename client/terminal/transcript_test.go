@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -35,17 +36,17 @@ func written(t *testing.T, page bool) string {
 func TestATranscriptReadsAsTheConversationDid(t *testing.T) {
 	const want = `a <b>
 
-Monday, 4 May 2026
+Monday, 4 May 2026 (ZONE)
 09:30  * Ana joined
 09:30  Ana (4b41 61c9): <script>alert(1)</script>
        see https://example.org/?a=1&b=2.
 09:31  Ana (4b41 61c9): more
 
-Tuesday, 5 May 2026
+Tuesday, 5 May 2026 (ZONE)
 09:30  "onclick="x: > Ana (4b41 61c9): more
        yes \u202e  (not final)
 `
-	if got := written(t, false); got != want {
+	if got := regexp.MustCompile(`\(.*UTC.*\)`).ReplaceAllString(written(t, false), "(ZONE)"); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }

@@ -76,7 +76,7 @@ func (w *Writer) Add(m chat.Message) error {
 	if m.Kind.Changes() || m.Implied || m.Hidden || m.Kind == chat.KindPortrait { // no line to read
 		return nil
 	}
-	if day := w.words.Day(m.Time.Local()); day != w.day {
+	if day := w.words.Day(m.Time.Local()) + " (" + zoneOf(m.Time.Local()) + ")"; day != w.day {
 		w.day, w.last = day, chat.Message{}
 		if err := w.write("day", day, "\n"+day+"\n"); err != nil {
 			return err
@@ -94,6 +94,18 @@ func (w *Writer) Add(m chat.Message) error {
 	w.last = m
 	w.remember(&l)
 	return w.write("message", l, l.text(w.words.Escape))
+}
+
+// zoneOf names the time zone of t, as "JST, UTC+09:00". Each day's heading has it, since summer time changes it.
+func zoneOf(t time.Time) string {
+	name, offset := t.Zone()
+	switch {
+	case name == "UTC" && offset == 0:
+		return name
+	case name == "" || strings.ContainsAny(name, "+-"): // many zones have only a number
+		return "UTC" + t.Format("-07:00")
+	}
+	return name + ", UTC" + t.Format("-07:00")
 }
 
 // End writes the end of the transcript.
