@@ -59,7 +59,7 @@ func reachWords(say func(format string, args ...any), s chat.Status) {
 		apart = apart || len(p.HeardBy) > 0
 	}
 	if alone && !namesCause(s.Warnings) {
-		say("  Nobody answers. Either the others are off, or this computer has no connection to the network, or a firewall keeps them out.")
+		say("  Nobody answers. Either the others are off, or this computer has no connection to the network.")
 	}
 	if apart {
 		say("  Routers keep this computer from some members. Open its port in your router, or use a relay (--use-relay).")
