@@ -10,6 +10,9 @@ type File struct {
 	Here  int64 // bytes that this node has
 
 	Failure FileFailure // with FileFailed
+
+	// Arriving goes with FileComing: a member is sending the file, or the file waits behind others that are being sent.
+	Arriving bool
 }
 
 // FileState says where a file is.

@@ -23,6 +23,7 @@ type cabinet struct {
 	n      *Node
 	store  *files.Store
 	places chan struct{} // held by what is fetched now
+	flow   flow          // of all files
 
 	changed  chan struct{} // one place: files may be over the limits
 	clearing sync.Map      // has the ids of the files that are about to be cleared
@@ -50,6 +51,7 @@ func (c *cabinet) fileOf(f *ordering.File) *chat.File {
 	defer c.mu.Unlock()
 	if x := c.fetches[files.ID(f.ID)]; x != nil {
 		file.State, file.Here = chat.FileComing, x.here.Load()
+		file.Arriving = c.arriving(x)
 	} else if c.store.Has(files.ID(f.ID)) {
 		file.State, file.Here = chat.FileHere, file.Size
 	} else if x := c.failed[files.ID(f.ID)]; x != nil && x.failedAt(f.Size) {

@@ -33,7 +33,9 @@ type fileFetch struct {
 	claims  []claim       // under cabinet.mu
 	several chan struct{} // closed when there is more than one claim
 	part    *files.File   // what has come of it; nil before the first turn
-	here    atomic.Int64  // bytes
+	here    atomic.Int64  // bytes, also of pieces that are not whole yet
+	flow    flow
+	queued  atomic.Bool   // it waits for a place
 	ended   chan struct{} // closed when it is here, or err is set
 	cancel  func()        // it is not wanted any more
 	again   chan struct{} // one place: a member is there that was not
@@ -185,6 +187,8 @@ func (c *cabinet) pull(ctx context.Context, x *fileFetch, cl claim) (whole bool,
 	c.mu.Lock()
 	own := c.placesOf[cl.author]
 	c.mu.Unlock()
+	x.queued.Store(true)
+	defer x.queued.Store(false)
 	if !x.enter(ctx, own) {
 		return false, ctx.Err()
 	}
@@ -195,6 +199,7 @@ func (c *cabinet) pull(ctx context.Context, x *fileFetch, cl claim) (whole bool,
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
+	x.queued.Store(false)
 	first, size := x.part == nil, int64(min(cl.size, files.MaxSize+1)) //nolint:gosec // within the limit
 	if first || x.part.Hashes() == nil {
 		x.part, err = c.store.Fill(x.id, size)
@@ -211,12 +216,12 @@ func (c *cabinet) pull(ctx context.Context, x *fileFetch, cl claim) (whole bool,
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	stopTelling := c.tellProgress(ctx, x)
-	defer stopTelling()
-	p := &pull{cabinet: c, x: x, room: cl.room, f: f, done: cancel, until: time.Now().Add(fetchTurn), asked: make(map[int]int)}
+	p := &pull{cabinet: c, x: x, room: cl.room, f: f, done: cancel, until: time.Now().Add(fetchTurn), asked: make(map[int]int), partial: make(map[int]int64)}
 	if !storage.Fits(c.n.cfg.Dir, uint64(p.count())*files.SealedPiece+spareDisk) {
 		return false, errNoSpace
 	}
+	stopTelling := p.tellProgress(ctx)
+	defer stopTelling()
 	p.fromAll(ctx, cl.room.view.Load().sources(cl.author, !first))
 	if p.failed != nil {
 		return false, p.failed
@@ -225,22 +230,4 @@ func (c *cabinet) pull(ctx context.Context, x *fileFetch, cl claim) (whole bool,
 		return false, nil
 	}
 	return true, f.Finish()
-}
-
-func (c *cabinet) tellProgress(ctx context.Context, x *fileFetch) (stop func()) {
-	ctx, cancel := context.WithCancel(ctx)
-	go func() {
-		for told := x.here.Load(); ; {
-			select {
-			case <-time.After(progressTold):
-			case <-ctx.Done():
-				return
-			}
-			if here := x.here.Load(); here != told {
-				told = here
-				c.tellAll(x)
-			}
-		}
-	}()
-	return cancel
 }

@@ -31,9 +31,10 @@ type pull struct {
 	done  func()    // nobody needs to be asked any more
 	until time.Time // the end of its turn
 
-	mu     sync.Mutex
-	asked  map[int]int // how many members are asked for a piece now
-	failed error
+	mu      sync.Mutex
+	asked   map[int]int   // how many members are asked for a piece now
+	partial map[int]int64 // bytes that have arrived of pieces that are not written yet
+	failed  error
 }
 
 // fromAll asks all sources, some at a time, until the file is here.
@@ -71,13 +72,6 @@ func (v *roomView) sources(author ordering.DeviceKey, far bool) []ordering.Devic
 		return list
 	}
 	return slices.Insert(list, 0, author)
-}
-
-// count notes how much is here, and returns how many pieces are not.
-func (p *pull) count() int {
-	missing := p.f.Missing()
-	p.x.here.Store(max(0, p.f.Size()-int64(missing)*files.SealedPiece))
-	return missing
 }
 
 // from asks one member for every missing piece, each once: for few at first, since it may be slow.
@@ -153,9 +147,29 @@ func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
 func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count int) error {
 	puts, ctx := errgroup.WithContext(ctx)
 	puts.SetLimit(piecesHeld)
-	err := p.n.net.File(ctx, d, wire.FileRequest{Room: p.room.id, File: ordering.Hash(p.x.id), First: first, Count: count}, func(i int, data []byte) error {
+	defer p.x.flow.open()()
+	defer p.flow.open()()
+	next, arrived := first, int64(0) // the piece that is on its way, and its bytes
+	defer func() {
+		if arrived > 0 {
+			p.settle(next)
+		}
+	}()
+	came := func(bytes int) {
+		if next < first+count {
+			arrived += int64(bytes)
+			p.note(next, arrived)
+		}
+	}
+	req := wire.FileRequest{Room: p.room.id, File: ordering.Hash(p.x.id), First: first, Count: count}
+	err := p.n.net.FileWithProgress(ctx, d, req, came, func(i int, data []byte) error {
+		if i != next { // the member lacks that one
+			p.note(i, arrived)
+			p.settle(next)
+		}
+		next, arrived = i+1, 0
 		puts.Go(func() error {
-			defer p.count()
+			defer p.settle(i)
 			return p.check(p.f.Put(i, data))
 		})
 		if time.Now().After(p.until) {

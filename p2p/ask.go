@@ -109,8 +109,8 @@ func (c *client) Direct(ctx context.Context, to ordering.DeviceKey, req wire.Dir
 
 // stream asks for many frames and hands each to take, until that says that it was the last.
 // It fails when take does, when ctx ends, when the stream stands still, and when fetchWindow
-// of waiting brings too little.
-func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.ID, req wire.Frame, take func(wire.Frame) (last bool, err error)) (err error) {
+// of waiting brings too little. came, unless it is nil, is told of the bytes of every read.
+func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.ID, req wire.Frame, came func(bytes int), take func(wire.Frame) (last bool, err error)) (err error) {
 	s, err := c.ask(ctx, d, id, req)
 	if err != nil {
 		return err
@@ -121,6 +121,12 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 		rate.window = pieceWait
 	}
 	c.extendDeadline(d, s, &rate, s.wait)
+	if extend := s.came; came != nil {
+		s.came = func(bytes int, waited time.Duration) {
+			extend(bytes, waited)
+			came(bytes)
+		}
+	}
 	for {
 		f, err := expect[wire.Frame](s, min(s.wait, rate.left()))
 		if err != nil {
@@ -170,7 +176,7 @@ func (p *pace) moved(bytes int) {
 // Fetch asks a peer for runs and hands each over in the order they come. They are decoded,
 // not verified. more says that the peer has more than was asked for.
 func (c *client) Fetch(ctx context.Context, from ordering.DeviceKey, req wire.FetchRequest, each func(ordering.Run) error) (more bool, err error) {
-	err = c.stream(ctx, from, protocolFetch, &req, func(f wire.Frame) (last bool, err error) {
+	err = c.stream(ctx, from, protocolFetch, &req, nil, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
 		case *wire.FetchRun:
 			return false, each(f.Run)
@@ -187,7 +193,12 @@ func (c *client) Fetch(ctx context.Context, from ordering.DeviceKey, req wire.Fe
 
 // File asks a member for pieces of a file, and hands over those that it has; or, if req.Count is 0, their hashes.
 func (c *client) File(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, each func(piece int, data []byte) error) error {
-	return c.stream(ctx, from, protocolFile, &req, func(f wire.Frame) (last bool, err error) {
+	return c.FileWithProgress(ctx, from, req, nil, each)
+}
+
+// FileWithProgress is File. It also tells came of the bytes of the answer as they arrive, on the same goroutine.
+func (c *client) FileWithProgress(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, came func(bytes int), each func(piece int, data []byte) error) error {
+	return c.stream(ctx, from, protocolFile, &req, came, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
 		case *wire.FileHashes:
 			return false, each(0, f.Hashes)
@@ -207,7 +218,7 @@ func (c *client) File(ctx context.Context, from ordering.DeviceKey, req wire.Fil
 // than maxFinalsAnswer, is an error; the parts before it are good.
 func (c *client) Finals(ctx context.Context, from ordering.DeviceKey, req wire.FinalsRequest, each func(first uint64, part []ordering.Listed) error) error {
 	next := req.After + 1
-	return c.stream(ctx, from, protocolFinals, &req, func(f wire.Frame) (last bool, err error) {
+	return c.stream(ctx, from, protocolFinals, &req, nil, func(f wire.Frame) (last bool, err error) {
 		page, ok := f.(*wire.FinalsPage)
 		if !ok || page.First != next {
 			err = misplaced(f)

@@ -111,7 +111,7 @@ var fileDeeds = map[chat.FileState]struct {
 func fileStatus(f *chat.File) string {
 	size := textOfFileSize(f.Size)
 	switch {
-	case f.State == chat.FileComing && f.Here == 0:
+	case f.State == chat.FileComing && f.Here == 0 && !f.Arriving:
 		return size + " · " + tr(textFileAwaited)
 	case f.State == chat.FileComing:
 		return textOfFileSize(f.Here) + " / " + size

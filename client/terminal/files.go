@@ -187,8 +187,8 @@ func place(from, to string) error {
 // fileSilence is how long nothing of a file arrives before that is told.
 const fileSilence = 3 * time.Second
 
-// followFile tells a program how far a file is, and everybody when it stands still, until stop is called. Saving it
-// tells that it is here. Each growth beyond here bytes keeps the transfer alive.
+// followFile tells a program how far a file is, and everybody when no member sends it, until stop is called. Saving it
+// tells that it is here. A member that sends it keeps the transfer alive, as does each growth beyond here bytes.
 func (s *session) followFile(room, id string, here int64, m *meter) (stop func()) {
 	var told fileLine
 	silence := time.NewTimer(fileSilence)
@@ -199,8 +199,8 @@ func (s *session) followFile(room, id string, here int64, m *meter) (stop func()
 			return
 		}
 		line := fileLine{"file", id, string(f.State), f.Here, f.Size, "", string(f.Failure)}
-		if f.Here > here {
-			here = f.Here
+		if f.Here > here || f.Arriving {
+			here = max(here, f.Here)
 			m.expect(m.silence)
 		}
 		switch {
@@ -210,6 +210,8 @@ func (s *session) followFile(room, id string, here int64, m *meter) (stop func()
 			if s.cfg.JSON {
 				s.post(s.ctx, func() { s.print.json(line) })
 			}
+		case silent && f.Arriving:
+			silence.Reset(fileSilence)
 		case silent:
 			s.post(s.ctx, func() { s.print.stalled(line, f) })
 		}

@@ -489,7 +489,9 @@ type File struct {
 	// Bytes that the node has.
 	Here int64 `protobuf:"varint,6,opt,name=here,proto3" json:"here,omitempty"`
 	// With failed: disk-full, disk, invalid.
-	Failure       string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
+	Failure string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
+	// With loading: a member is sending the file, or the file waits behind others that are being sent.
+	Arriving      bool `protobuf:"varint,8,opt,name=arriving,proto3" json:"arriving,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -571,6 +573,13 @@ func (x *File) GetFailure() string {
 		return x.Failure
 	}
 	return ""
+}
+
+func (x *File) GetArriving() bool {
+	if x != nil {
+		return x.Arriving
+	}
+	return false
 }
 
 type AddFileRequest struct {
@@ -10695,7 +10704,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06hidden\x18# \x01(\bR\x06hidden\x12\x18\n" +
 	"\ablocked\x18$ \x01(\bR\ablocked\x12\x18\n" +
 	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
-	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\"\x96\x01\n" +
+	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\"\xb2\x01\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -10703,7 +10712,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x02id\x18\x04 \x01(\tR\x02id\x12\x14\n" +
 	"\x05state\x18\x05 \x01(\tR\x05state\x12\x12\n" +
 	"\x04here\x18\x06 \x01(\x03R\x04here\x12\x18\n" +
-	"\afailure\x18\a \x01(\tR\afailure\"]\n" +
+	"\afailure\x18\a \x01(\tR\afailure\x12\x1a\n" +
+	"\barriving\x18\b \x01(\bR\barriving\"]\n" +
 	"\x0eAddFileRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12#\n" +

@@ -1,0 +1,35 @@
+package terminal_test
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+	"tertulia/client/terminal"
+)
+
+// sendingNode has a member that sends every file, though no byte has come yet.
+type sendingNode struct{ *fileNode }
+
+func (n sendingNode) Info(ctx context.Context, room, id string) (chat.Info, error) {
+	info, err := n.fileNode.Info(ctx, room, id)
+	info.Message.File.Arriving = true
+	return info, err
+}
+
+func TestAGetDoesNotWaitForAMemberWhileOneSends(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for 4 s")
+	}
+	inFolder(t)
+	n := sendingNode{newFileNode(func(context.Context) { time.Sleep(4 * time.Second) })} // longer than fileSilence
+	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true})
+	v.say(`{"get":"n2/1"}`)
+	for e := v.next(); e["state"] != "here"; e = v.next() {
+		if e["reason"] != nil {
+			t.Fatalf("it says %v", e)
+		}
+	}
+}

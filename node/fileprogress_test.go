@@ -1,0 +1,70 @@
+package node
+
+import (
+	"context"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/p2p"
+	"tertulia/p2p/wire"
+	"tertulia/storage/files"
+)
+
+// halting sends no piece before goOn is closed.
+type halting struct {
+	handler
+	goOn chan struct{}
+}
+
+func (h halting) ServeFile(ctx context.Context, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error {
+	return h.handler.ServeFile(ctx, d, req, func(f wire.Frame) error {
+		if _, ok := f.(*wire.FilePiece); ok {
+			select {
+			case <-h.goOn:
+			case <-ctx.Done():
+			}
+		}
+		return send(f)
+	})
+}
+
+// haltingPair returns two members. The first sends no piece before goOn is closed.
+func haltingPair(t *testing.T) (a, b *rig, goOn chan struct{}) {
+	t.Helper()
+	cfg, goOn := loopback(t, "n1"), make(chan struct{})
+	cfg.answers = func(h handler) p2p.Handler { return halting{h, goOn} }
+	nodes := gather(t, cfg, loopback(t, "n2"))
+	return nodes[0], nodes[1], goOn
+}
+
+func TestAFileIsArrivingOnlyWhileAMemberSendsIt(t *testing.T) {
+	t.Parallel()
+	a, b, _ := haltingPair(t)
+	id := a.sends("plan.pdf", randomBytes(300<<10), "").ID
+	b.untilShown(id)
+	b.until("it arrives", func() bool { return b.shown(id).File.Arriving })
+	a.stop()
+	b.until("it waits", func() bool { f := b.shown(id).File; return f.State == chat.FileComing && !f.Arriving })
+}
+
+func TestProgressCountsTheBytesOfPiecesThatAreNotWhole(t *testing.T) {
+	t.Parallel()
+	p := &pull{cabinet: &cabinet{}, x: &fileFetch{}, partial: make(map[int]int64)}
+	p.f = must(must(files.Open(t.TempDir()))(t).Fill(files.ID{1}, 3*pieceBytes+500))(t)
+	defer p.f.Close()
+	want := func(what string, bytes int64) {
+		t.Helper()
+		if p.count(); p.x.here.Load() != bytes {
+			t.Errorf("%s: %d bytes are here, want %d", what, p.x.here.Load(), bytes)
+		}
+	}
+	want("at first", 0)
+	p.note(0, 1000)
+	p.note(0, 300)
+	want("two members send one piece", 1000)
+	p.note(3, 540)
+	want("the last piece with its frame", 1500)
+	p.settle(0)
+	want("a piece broke off", 500)
+}
