@@ -99,24 +99,29 @@ func unreadable(path string, err error) error {
 
 // get has a file saved, beside all else.
 func (s *session) get(in input, room chat.Room) {
-	if s.pane != nil {
-		s.print.status("the file is saved as soon as it is here")
-	}
+	begun := sync.OnceFunc(func() {
+		s.post(s.ctx, func() {
+			if s.pane != nil {
+				s.print.status("the file is saved as soon as it is here")
+			}
+		})
+	})
 	s.goBeside(in, func() (show func(), err error) {
 		if now, _ := s.node.Room(s.ctx, room.ID); now.Online > 1 { // the first piece may be on its way
 			in.transfer.expect(s.meter(in).silence)
 		}
-		show, err = s.saveFile(in, room)
+		show, err = s.saveFile(in, room, begun)
 		for pause := minPause; chat.Temporary(err) && !errors.Is(err, client.ErrOver) && s.ctx.Err() == nil; pause = min(2*pause, maxPause) {
 			wait(s.ctx, pause)
-			show, err = s.saveFile(in, room)
+			show, err = s.saveFile(in, room, begun)
 		}
 		return show, err
 	})
 }
 
-// saveFile waits for the file of a message, and writes it under a new name.
-func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
+// saveFile waits for the file of a message, and writes it under a new name. It calls begun once nothing
+// speaks against that.
+func (s *session) saveFile(in input, room chat.Room, begun func()) (show func(), err error) {
 	id, path, _ := strings.Cut(in.argument, " ")
 	if id == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "/get needs the message that the file comes with.")
@@ -138,20 +143,22 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 	if there, err := os.Stat(path); err == nil && there.IsDir() {
 		path = filepath.Join(path, received.Name(f.Name))
 	}
-	if err := vacant(path); err != nil {
+	message := cmp.Or(in.number, id)
+	if err := vacant(path, message); err != nil {
 		return nil, err
 	}
 	to, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*.part")
 	if err != nil {
 		return nil, &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The file %s cannot be written.", path), Err: err}
 	}
+	begun()
 	stop := s.followFile(room.ID, id, f.Here, s.meter(in))
 	err = received.Write(to, func(w io.Writer) error {
 		return s.node.ReadFile(s.ctx, room.ID, id, io.MultiWriter(w, s.meter(in)))
 	})
 	stop()
 	if err == nil {
-		err = place(to.Name(), path)
+		err = place(to.Name(), path, message)
 	}
 	if err != nil {
 		os.Remove(to.Name())
@@ -163,10 +170,10 @@ func (s *session) saveFile(in input, room chat.Room) (show func(), err error) {
 	return func() { s.print.saved(id, f, path) }, nil
 }
 
-// vacant returns an error if there is a file at path.
-func vacant(path string) error {
+// vacant returns an error if there is a file at path. message is how the /get has named its message.
+func vacant(path, message string) error {
 	if _, err := os.Lstat(path); err == nil {
-		return chat.Errorf(chat.CodeConflict, "There is a file %s already.", path).WithHint("Name another one behind the message.")
+		return chat.Errorf(chat.CodeConflict, "There is a file %s already.", path).WithHint("Save it under another name: /get %s NAME", message)
 	}
 	return nil
 }
@@ -175,10 +182,10 @@ func vacant(path string) error {
 var placing sync.Mutex
 
 // place renames a file, unless another one has got the name meanwhile.
-func place(from, to string) error {
+func place(from, to, message string) error {
 	placing.Lock()
 	defer placing.Unlock()
-	if err := vacant(to); err != nil {
+	if err := vacant(to, message); err != nil {
 		return err
 	}
 	return os.Rename(from, to)

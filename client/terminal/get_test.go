@@ -2,6 +2,7 @@ package terminal_test
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -32,4 +33,19 @@ func TestAGetDoesNotWaitForAMemberWhileOneSends(t *testing.T) {
 			t.Fatalf("it says %v", e)
 		}
 	}
+}
+
+func TestAGetToANameThatIsTakenIsRefusedFirst(t *testing.T) {
+	inFolder(t)
+	n := newFileNode(forever)
+	n.Put("lobby", bob("n2/1", "the plan"))
+	p := sit(t, apitest.Serve(t, n), 100, 20)
+	p.until("  1 Bob: the plan")
+	p.press("/get 1 a.txt" + enter)
+	p.until("/get 1 NAME")
+	if got := p.sight(); strings.Contains(got, "as soon as") {
+		t.Errorf("it promises the file:\n%s", got)
+	}
+	p.press("/get 1 b.txt" + enter)
+	p.until("the file is saved as soon as it is here")
 }

@@ -32,6 +32,7 @@ type input struct {
 	argument string
 	problem  *chat.Error
 	transfer *transfer // of a command that moves a file
+	number   string    // by which a person has named the message of a /get
 }
 
 // quits reports whether the line ends the conversation.

@@ -101,6 +101,7 @@ func (s *session) resolve(in *input) (problem *chat.Error) {
 	case "/get", "/cancel":
 		if s.pane != nil {
 			name, path, _ := strings.Cut(in.argument, " ")
+			in.number = name
 			name, problem = s.pane.idOf(name)
 			in.argument = name + " " + path
 		}
