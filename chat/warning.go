@@ -14,8 +14,9 @@ type Warning struct {
 	Bytes   uint64   // WarnDiskLow: that are free
 	Index   uint64   // WarnOrder: the first position at which the orders differ
 	Time    time.Duration
-	Port    int // WarnFirewall: of the first that is not reached
-	OwnPort int // WarnFirewall: of this node
+	Port    int    // WarnFirewall: of the first that is not reached
+	OwnPort int    // WarnFirewall: of this node
+	File    string // WarnUpload: its name
 }
 
 // WarningKind says what a Warning is about. docs/reference.md tells what to do.
@@ -46,10 +47,11 @@ const (
 	WarnTooOld      WarningKind = "too-old"     // the program of Members is too old to talk with this one
 	WarnTooNew      WarningKind = "too-new"     // this one is too old to talk with theirs
 	WarnStalled     WarningKind = "stalled"     // a majority is present, and nothing has become final for Time; Members has the leader, if it is another node
+	WarnUpload      WarningKind = "upload"      // members are fetching File, which was sent from here, and none has all of it yet
 )
 
 // WarningKinds lists all kinds.
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
-	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled,
+	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload,
 }

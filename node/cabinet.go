@@ -25,6 +25,8 @@ type cabinet struct {
 	places chan struct{} // held by what is fetched now
 	flow   flow          // of all files
 
+	uploads uploads
+
 	changed  chan struct{} // one place: files may be over the limits
 	clearing sync.Map      // has the ids of the files that are about to be cleared
 

@@ -28,7 +28,7 @@ func (n *Node) causes(ctx context.Context) (all []chat.Warning) {
 	if n.net.Offline() && n.online() == 0 { // members on this computer need no network
 		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
 	}
-	return slices.Concat(all, obstacleWarnings(n.net.Obstacles(), views), n.stalls.warnings(views))
+	return slices.Concat(all, obstacleWarnings(n.net.Obstacles(), views), n.stalls.warnings(views), n.cabinet.uploads.warnings(views))
 }
 
 // obstacleWarnings names the members that an obstacle keeps away, once for all rooms. A room that is being joined

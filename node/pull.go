@@ -225,6 +225,7 @@ func (n handler) ServeFile(_ context.Context, d ordering.DeviceKey, req wire.Fil
 	if req.Count == 0 {
 		return send(&wire.FileHashes{Hashes: f.Hashes()})
 	}
+	defer n.cabinet.serving(r, d, files.ID(req.File))()
 	for i := req.First; i < req.First+min(req.Count, piecesAsked); i++ {
 		piece, err := f.Piece(i)
 		if err == nil && piece != nil {

@@ -21,7 +21,7 @@ func causeText(warnings []chat.Warning, room string) string {
 	case len(w.Members) == 0 && text == textStalled:
 		text = textStalledHere
 	}
-	return tr(text, args{"Names": textOfNames(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort)})
+	return tr(text, args{"Names": textOfNames(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": visibleLine(w.File)})
 }
 
 // causeOf returns the warning that causeText tells of, or the zero one.
@@ -46,6 +46,7 @@ var causeTexts = map[chat.WarningKind]string{
 	chat.WarnTooOld:    textTooOld,
 	chat.WarnTooNew:    textTooNew,
 	chat.WarnStalled:   textStalled,
+	chat.WarnUpload:    textUpload,
 }
 
 // roomTexts returns the text of the banner above a room, and the one that stands in place of the composer. A known

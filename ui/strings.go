@@ -247,6 +247,7 @@ const (
 	textFileCancel     = "Cancel the download"
 	textFileAgain      = "Download again"
 	textFileSave       = "Save to Downloads"
+	textUpload         = "No member has all of {{.File}} yet. Stay online until it has been sent."
 	textFileAwaited    = "waiting for a member"
 	textFileDiskFull   = "Disk full. Free some space."
 	textFileDisk       = "Disk error. Try again."

@@ -65,6 +65,7 @@ func (s *session) sendFile(in input, room chat.Room) (show func(), err error) {
 	sent, err := s.node.Send(s.ctx, d)
 	return func() {
 		s.print.sentFile(sent, uncleaned)
+		s.watchUploads()
 		s.commandSent(in, d, sent)
 	}, err
 }

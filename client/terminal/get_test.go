@@ -49,3 +49,13 @@ func TestAGetToANameThatIsTakenIsRefusedFirst(t *testing.T) {
 	p.press("/get 1 b.txt" + enter)
 	p.until("the file is saved as soon as it is here")
 }
+
+func TestAPersonIsToldToStayOnlineForAFile(t *testing.T) {
+	inFolder(t)
+	n := apitest.New()
+	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnUpload, File: "a.txt"}}
+	p := sit(t, apitest.Serve(t, n), 100, 20)
+	p.until("lobby> ▮")
+	p.press("/file a.txt" + enter)
+	p.until("No member has all of a.txt yet. Stay online")
+}

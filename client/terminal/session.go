@@ -29,6 +29,7 @@ type session struct {
 
 	beside   []*input  // commands that are not done yet, and that later lines do not wait for
 	waitFrom time.Time // Config.Wait counts from then on
+	watching bool      // watchUploads is at work
 
 	ended    bool  // there will be no more lines
 	follow   bool  // go on nevertheless

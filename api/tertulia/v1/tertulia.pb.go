@@ -9005,8 +9005,10 @@ type Warning struct {
 	// With majority: this node made the room, and can go on without them.
 	Creator bool `protobuf:"varint,9,opt,name=creator,proto3" json:"creator,omitempty"`
 	// With firewall: the port of the first of the members, and the port of this node. 0 means unknown.
-	Port          int64 `protobuf:"varint,10,opt,name=port,proto3" json:"port,omitempty"`
-	OwnPort       int64 `protobuf:"varint,11,opt,name=own_port,json=ownPort,proto3" json:"own_port,omitempty"`
+	Port    int64 `protobuf:"varint,10,opt,name=port,proto3" json:"port,omitempty"`
+	OwnPort int64 `protobuf:"varint,11,opt,name=own_port,json=ownPort,proto3" json:"own_port,omitempty"`
+	// With upload: the name of the file.
+	File          string `protobuf:"bytes,12,opt,name=file,proto3" json:"file,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9116,6 +9118,13 @@ func (x *Warning) GetOwnPort() int64 {
 		return x.OwnPort
 	}
 	return 0
+}
+
+func (x *Warning) GetFile() string {
+	if x != nil {
+		return x.File
+	}
+	return ""
 }
 
 type ViewRequest struct {
@@ -11281,7 +11290,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bwarnings\x18\r \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x8a\x02\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x9e\x02\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -11294,7 +11303,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\acreator\x18\t \x01(\bR\acreator\x12\x12\n" +
 	"\x04port\x18\n" +
 	" \x01(\x03R\x04port\x12\x19\n" +
-	"\bown_port\x18\v \x01(\x03R\aownPort\"\r\n" +
+	"\bown_port\x18\v \x01(\x03R\aownPort\x12\x12\n" +
+	"\x04file\x18\f \x01(\tR\x04file\"\r\n" +
 	"\vViewRequest\"\x98\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
