@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"tertulia/chat"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 )
@@ -26,8 +27,10 @@ func (v *roomView) circle() (near, quick []ordering.DeviceKey) {
 	slices.SortFunc(all, ordering.DeviceKey.Compare)
 	hubs := v.hubs()
 	switch {
-	case len(all) < smallRoom:
-		return all, all
+	case len(all) < smallRoom: // nobody waits for a newcomer, nor does it wait, and its link is needed for the history
+		return all, slices.DeleteFunc(slices.Clone(all), func(d ordering.DeviceKey) bool {
+			return !hubs[self] && v.meta.State == string(chat.Joining) || !hubs[d] && slices.Contains(v.catchingUp(), d)
+		})
 	case hubs[self]:
 		return all, slices.DeleteFunc(slices.Clone(all), func(d ordering.DeviceKey) bool { return !hubs[d] })
 	}
@@ -54,10 +57,22 @@ func (v *roomView) hubs() map[ordering.DeviceKey]bool {
 	return hubs
 }
 
-func (v *roomView) sameHubs(old *roomView) bool {
+// catchingUp returns the connected members that still fetch the history.
+func (v *roomView) catchingUp() (devices []ordering.DeviceKey) {
+	for _, r := range v.order.Replicas {
+		if r.CatchingUp {
+			devices = append(devices, r.Origin.Device)
+		}
+	}
+	return devices
+}
+
+// sameCircle reports whether circle is the same for two views with the same members.
+func (v *roomView) sameCircle(old *roomView) bool {
 	a, b := &v.order, &old.order
 	return v.mode() == old.mode() && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
-		slices.Equal(a.Learners, b.Learners) && slices.Equal(a.View, b.View)
+		slices.Equal(a.Learners, b.Learners) && slices.Equal(a.View, b.View) &&
+		v.meta.State == old.meta.State && slices.Equal(v.catchingUp(), old.catchingUp())
 }
 
 // sameTies reports whether the network has to know the same of both views.

@@ -130,7 +130,7 @@ func (n *Node) membersChanged() {
 		}
 		present := slices.Collect(maps.Keys(v.member))
 		if via := v.meta.Via; via != (ordering.DeviceKey{}) && v.meta.State == string(chat.Joining) {
-			present, ties[via] = append(present, via), p2p.Quick
+			present, ties[via] = append(present, via), max(ties[via], p2p.Calm)
 		}
 		if !v.private() { // all contacts see who has which topic
 			topics[r.id] = present

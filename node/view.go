@@ -114,7 +114,7 @@ func (vs *views) show() {
 	} else {
 		vs.showMembers(v)
 	}
-	if sameMembers && v.sameHubs(old) {
+	if sameMembers && v.sameCircle(old) {
 		v.near, v.quick = old.near, old.quick
 	} else {
 		v.near, v.quick = v.circle()

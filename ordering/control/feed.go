@@ -7,12 +7,28 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// maxFeed is the number of bytes of records in one Feed; a larger record goes alone.
-const maxFeed = 64 << 10
+const (
+	maxFeed    = 64 << 10  // bytes of records in one Feed; a larger record goes alone
+	maxBacklog = 256 << 10 // bytes of records that are worth feeding: the observer gets their entries anyway
+)
+
+// FeedsSnapshot reports whether Feed answers with a snapshot: the records after peerCommit are compacted, or
+// they are several and long.
+func (l *Log) FeedsSnapshot(peerCommit uint64) bool {
+	if _, ok := l.store.termOf(peerCommit); !ok {
+		return true
+	}
+	applied := min(l.lin, l.store.last())
+	if peerCommit >= applied {
+		return false
+	}
+	fit, err := l.store.Entries(peerCommit+1, applied+1, maxBacklog)
+	return err == nil && peerCommit+uint64(len(fit)) < applied
+}
 
 // Feed returns a message with the committed records after peerCommit, for an observer that has
-// the log up to there (P5), and the index of the last one. If these records are compacted, the
-// message has a snapshot. Without news, it is nil.
+// the log up to there (P5), and the index of the last one. The message may have a snapshot
+// instead. Without news, it is nil.
 func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 	st := l.node.BasicStatus()
 	commit := min(l.commitIndex(), l.tail.from-1) // raft is about to replace the records behind these
@@ -23,8 +39,7 @@ func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 		return nil, 0
 	}
 	m := &raftpb.Message{Type: raftpb.MsgApp.Enum(), Term: new(st.GetTerm())}
-	term, ok := l.store.termOf(peerCommit)
-	if !ok {
+	if l.FeedsSnapshot(peerCommit) {
 		s, ok := l.snapshot()
 		if !ok || s.Index <= peerCommit {
 			return nil, 0
@@ -36,6 +51,7 @@ func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 	if err != nil {
 		return nil, 0
 	}
+	term, _ := l.store.termOf(peerCommit)
 	m.Index, m.LogTerm, m.Entries = &peerCommit, &term, entries
 	m.Commit = new(peerCommit + uint64(len(entries)))
 	return encodeMessage(l.cfg.Self, m, true), m.GetCommit()

@@ -43,6 +43,9 @@ const (
 	NoAdoption Mutant = "no-adoption"
 	// JoinWithoutHistory (L11): a joiner enters the view before it has the history. U8.
 	JoinWithoutHistory Mutant = "join-without-history"
+	// SeatWithoutHistory (L11): a replica gets a seat, a place in the view or the lead while a short history
+	// still comes to it over a slow link. U8.
+	SeatWithoutHistory Mutant = "seat-without-history"
 	// WaitForever (L10): a member stays in the view although entries wait for it. U8.
 	WaitForever Mutant = "wait-forever"
 	// Backdate (L4): a member stays in the view although it writes what its Acks ruled out. L-1.

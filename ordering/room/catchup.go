@@ -34,15 +34,16 @@ func (f *finality) feed() {
 			continue
 		}
 		has := k.standing.Commit
-		if k.fed < has || !f.now.Before(k.fedAt.Add(feedRetry)) {
-			k.fed = has
+		if k.fed <= has || !f.now.Before(k.fedAt.Add(feedRetry)) {
+			k.fed, k.installs = has, false
 		}
-		for k.fed < f.status.Commit && k.fed < has+feedAhead {
+		for k.fed < f.status.Commit && k.fed < has+feedAhead && !k.installs {
+			snapshot := f.log.FeedsSnapshot(k.fed)
 			data, upTo := f.log.Feed(k.fed)
 			if data == nil || upTo <= k.fed {
 				break
 			}
-			k.fed, k.fedAt = upTo, f.now
+			k.fed, k.fedAt, k.installs = upTo, f.now, snapshot
 			f.peers.signal(v.Device, &ordering.Raft{Data: data})
 		}
 	}
@@ -99,7 +100,11 @@ func (in *install) proceed() {
 	}
 	if in.Index != held.Index || in.Term != held.Term || in.base != in.list.Index() {
 		state, err := linear.ParseState(held.State)
-		in.snapshot = snapshot{Snapshot: *held, state: state, base: in.list.Index()}
+		var order []ordering.Listed
+		if err == nil && in.base == in.list.Index() && state.Index >= in.state.Index {
+			order = in.order // a newer snapshot has the same beginning
+		}
+		in.snapshot = snapshot{Snapshot: *held, state: state, base: in.list.Index(), order: order}
 		// No leader makes a snapshot that cannot be read. If the list here went further, in the
 		// open epoch, a newer snapshot will do.
 		in.done = err != nil || state.Index < in.base
@@ -114,6 +119,20 @@ func (in *install) proceed() {
 	case !in.busy:
 		in.fetch()
 	}
+}
+
+// wake ends a wait for entries, or for a peer that has the list.
+func (in *install) wake() {
+	if in.failed == (ordering.DeviceKey{}) {
+		in.again = time.Time{}
+	}
+}
+
+// covers reports whether a run has its place in the snapshot that waits.
+func (in *install) covers(run ordering.Run) bool {
+	return in.log.Held() != nil && slices.ContainsFunc(in.state.Emitted, func(e ordering.Ref) bool {
+		return e.Origin == run.Origin() && e.Seq >= run.Last().Seq
+	})
 }
 
 // holdsChains reports whether the graph holds all entries that the snapshot covers.

@@ -431,6 +431,9 @@ func (c *Core) handleSignal(d ordering.DeviceKey, s ordering.Signal, direct bool
 func (c *Core) Fetched(now time.Time, from ordering.DeviceKey, err error) {
 	c.now = now
 	c.exchange.fetched(from, err)
+	if c.finality != nil {
+		c.finality.install.wake()
+	}
 }
 
 // FetchesFrom reports whether a fetch from a peer is under way. The owner ends one that gave way to another.
@@ -438,7 +441,7 @@ func (c *Core) FetchesFrom(d ordering.DeviceKey) bool { return c.exchange.fetch.
 
 // Fetching reports whether entries that others have are being brought here. A slow fetch does not count.
 func (c *Core) Fetching() bool {
-	return c.exchange.fetch.wants || c.now.Before(c.exchange.fetch.freeAt())
+	return c.exchange.fetch.wants || c.now.Before(c.exchange.fetch.slowAt())
 }
 
 // Loaded takes runs from the own disk, in acceptance order, as the answer to Ready.Load.

@@ -124,6 +124,7 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 	x.RTT = p.vital.RTT
 	if g := f.progress(v); g.Origin == v {
 		x.CaughtUp = g.Active && !g.SnapshotPending && g.Match+sequencer.InFlight >= f.status.Commit // raft waits for the rest before it hands over
+		x.CaughtUp = x.CaughtUp && !f.peers.catchingUp(v.Device)
 		x.LastTerm, x.LastIndex = f.status.LastTerm, max(x.LastIndex, g.Match)
 	}
 	return x

@@ -20,6 +20,8 @@ const (
 	FetchRetry     = 2 * time.Second       // after a fetch that failed or brought nothing
 	maxFetch       = 10_000                // entries that count in the choice of a peer to fetch from
 	slowFetch      = 2 * time.Second       // a fetch that lasts longer keeps no other one waiting
+	racePause      = time.Minute           // after two fetches brought the same, one that moves stays alone for so long
+	fetchStands    = 5 * time.Second       // without anything new, after which it does not move
 	maxFetches     = 2                     // under way; the oldest gives way to another one
 )
 
@@ -42,14 +44,16 @@ type fetch struct {
 	due   time.Time // no fetch before it
 	turn  int       // which peer is asked for branches next
 	again time.Time // no fetch for branches before it
+	alone time.Time // until then, no fetch begins beside one that moves
 }
 
 // ask is a fetch under way.
 type ask struct {
 	from     ordering.DeviceKey
 	began    time.Time
-	got      bool // it brought something
-	branches bool // it is for entries of other branches alone
+	moved    time.Time // when it last brought something new
+	got      bool      // it brought something
+	branches bool      // it is for entries of other branches alone
 }
 
 // of returns the fetch from a peer that is under way, or nil.
@@ -64,12 +68,24 @@ func (f *fetch) end(a *ask) {
 	f.asked = slices.DeleteFunc(f.asked, func(b *ask) bool { return a == b })
 }
 
-// freeAt returns when the fetches under way let another one begin. The zero time means now.
-func (f *fetch) freeAt() time.Time {
+// slowAt returns from when the newest fetch under way is slow; zero if there is none.
+func (f *fetch) slowAt() time.Time {
 	if len(f.asked) == 0 {
 		return time.Time{}
 	}
 	return f.asked[len(f.asked)-1].began.Add(slowFetch)
+}
+
+// freeAt returns when the fetches under way let another one begin. The zero time means now.
+func (f *fetch) freeAt() time.Time {
+	free := f.slowAt()
+	if len(f.asked) == 0 || !f.alone.After(free) {
+		return free
+	}
+	if until := earliest(f.alone, f.asked[0].moved.Add(fetchStands)); until.After(free) {
+		return until
+	}
+	return free
 }
 
 func newExchange(ps *peers) *exchange {
@@ -127,11 +143,11 @@ func (x *exchange) accept(from ordering.DeviceKey, run ordering.Verified, pushed
 			x.holders.upTo(from, dep.Origin, dep.Seq)
 		}
 	}
+	if a := x.fetch.of(from); !pushed && a != nil {
+		x.pulled(a, err)
+	}
 	if err != nil {
 		return nil, err
-	}
-	if a := x.fetch.of(from); !pushed && a != nil {
-		a.got = true
 	}
 	x.accepted(accepted, pushed)
 	if len(accepted) == 0 {
@@ -143,6 +159,24 @@ func (x *exchange) accept(from ordering.DeviceKey, run ordering.Verified, pushed
 		x.scheduleFetch()
 	}
 	return accepted, nil
+}
+
+// pulled notes what became of a run that a fetch brought. A slow fetch that brings what is here ends if another one
+// is under way, since both may share one slow link, or if its peer has nothing else.
+func (x *exchange) pulled(a *ask, err error) {
+	f, p := &x.fetch, x.peers.connected[a.from]
+	switch {
+	case err == nil:
+		a.got, a.moved = true, x.now
+	case refusalOf(err) != ordering.Duplicate || a.branches || p == nil || x.now.Sub(a.began) < slowFetch:
+	case len(f.asked) > 1:
+		f.alone = x.now.Add(racePause)
+		x.fetched(a.from, nil)
+	default:
+		if _, n := x.lacking(x.graph.Reach(), p.holds); n == 0 {
+			x.fetched(a.from, nil)
+		}
+	}
 }
 
 // forgot reports whether this replica has signed a run that its disk does not have

@@ -467,7 +467,7 @@ func (f *finality) offerOverdue() {
 	}
 	p := f.peers.connected[leader.Device]
 	for _, run := range f.queue.Overdue(f.now) {
-		if p != nil && p.met {
+		if p != nil && p.met && !f.install.covers(run) {
 			f.send(p.device, &ordering.Push{Run: run})
 		}
 	}

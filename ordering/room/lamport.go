@@ -79,7 +79,9 @@ func (f *finality) acknowledge() {
 	}
 	if !f.holdback.Member() {
 		for _, v := range f.holdback.WaitsFor() {
-			f.peers.signal(v.Device, &a)
+			if !f.peers.apart(v.Device) {
+				f.peers.signal(v.Device, &a)
+			}
 		}
 		return
 	}
@@ -91,12 +93,14 @@ func (f *finality) acknowledge() {
 	if all {
 		f.ackedAll = a
 	}
+	view := f.list.Epoch().View
 	for _, p := range f.peers.all() {
-		if all || f.peers.hasSeat(p.device) {
+		needs := p.lacks == 0 || slices.ContainsFunc(view, func(v ordering.Origin) bool { return v.Device == p.device })
+		if all && needs || f.peers.hasSeat(p.device) {
 			f.peers.signal(p.device, &a)
 		}
 	}
-	for _, v := range f.list.Epoch().View {
+	for _, v := range view {
 		if f.peers.connected[v.Device] == nil {
 			f.peers.signal(v.Device, &a)
 		}

@@ -40,6 +40,7 @@ type Replica struct {
 	OrderHash  ordering.Hash
 	Clock      uint64
 	Diverged   bool
+	CatchingUp bool // it still fetches what was here when it came
 }
 
 // Order returns where the order stands.
@@ -48,7 +49,7 @@ func (c *Core) Order() Order {
 	v.Replicas = slices.Grow(v.Replicas, len(c.peers.connected))
 	for _, o := range c.peers.instances() {
 		if s := c.peers.standing(o); s != nil {
-			v.Replicas = append(v.Replicas, Replica{Origin: o, FinalIndex: s.FinalIndex, OrderHash: s.OrderHash, Clock: s.Clock, Diverged: s.Diverged})
+			v.Replicas = append(v.Replicas, Replica{Origin: o, FinalIndex: s.FinalIndex, OrderHash: s.OrderHash, Clock: s.Clock, Diverged: s.Diverged, CatchingUp: c.peers.catchingUp(o.Device)})
 		}
 	}
 	if c.finality == nil {

@@ -46,6 +46,8 @@ type peer struct {
 	since  time.Time                   // up and unsuspected without a break
 	down   time.Time                   // suspected since then; zero: it is not
 	calm   bool                        // it need not know soon how far this replica is (large.go)
+	lacks  uint64                      // our clock when it connected, until its own has reached that; then 0
+	ahead  uint64                      // its clock when it first told it
 
 	// For standings.
 	met      bool // it told what it remembers of us; until then it hears nothing but our standing
@@ -80,6 +82,7 @@ type known struct {
 	dirty    bool               // seen is newer than the disk
 	fed      uint64             // up to where it was sent the control log (P5)
 	fedAt    time.Time
+	installs bool   // it was sent a snapshot last, and can take no records before it has installed that
 	shown    uint64 // the term in which it was last shown who voted for this replica
 }
 
@@ -94,7 +97,7 @@ func newPeers(s *shared) *peers {
 func (ps *peers) connect(d ordering.DeviceKey) *peer {
 	p := &peer{
 		device: d, vital: Vital{DiskOK: true}, since: ps.now, hears: make(map[ordering.DeviceKey]bool),
-		holds: make(ordering.Vector), digest: ps.now,
+		holds: make(ordering.Vector), digest: ps.now, lacks: ps.graph.Clock(),
 	}
 	ps.connected[d], ps.sorted = p, nil
 	return p
@@ -172,6 +175,19 @@ func (ps *peers) standing(v ordering.Origin) *ordering.Standing {
 func (ps *peers) hears(v ordering.Origin) bool {
 	p := ps.connected[v.Device]
 	return p != nil && p.met && !p.vital.Suspected && ps.live[v.Device] == v
+}
+
+// catchingUp reports whether a connected replica still fetches what was here when it came (L11).
+func (ps *peers) catchingUp(d ordering.DeviceKey) bool {
+	p := ps.connected[d]
+	return p != nil && p.lacks > 0 && ps.cfg.Mutant != mutant.SeatWithoutHistory
+}
+
+// apart reports whether this replica or a connected one still catches up with the other. Their link is
+// needed for that, and neither can use the news of the other yet.
+func (ps *peers) apart(d ordering.DeviceKey) bool {
+	p := ps.connected[d]
+	return p != nil && (p.lacks > 0 || ps.graph.Clock() < p.ahead)
 }
 
 // former reports whether a device is known to have left or to be removed. A device whose Admit is not

@@ -114,6 +114,9 @@ func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 	case l.peers.hears(v):
 		x.Up, x.StableFor, x.Draining = true, l.now.Sub(p.since), !p.vital.healthy()
 		l.planBy(p.since.Add(waits.Stable))
+		if l.peers.catchingUp(v.Device) {
+			x.StableFor = 0
+		}
 	default:
 		up := l.peers.lastUp(v)
 		x.DownFor = l.now.Sub(up)
@@ -276,7 +279,7 @@ func (l *leader) joins(v ordering.Origin) bool {
 	if !l.peers.available(v) || !l.peers.suits(v) {
 		return false
 	}
-	if l.cfg.Mutant != mutant.JoinWithoutHistory && l.peers.standing(v).Clock+maxBehind < l.graph.Clock() {
+	if l.cfg.Mutant != mutant.JoinWithoutHistory && (l.peers.catchingUp(v.Device) || l.peers.standing(v).Clock+maxBehind < l.graph.Clock()) {
 		l.planBy(l.now.Add(planAgain))
 		return false // until it has the history, nothing would become final (L11)
 	}

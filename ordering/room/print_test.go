@@ -61,6 +61,7 @@ var blind = map[string]bool{
 	"peer.holds":    true, // but see beyond
 	"peer.fetched":  true, // matters once a fetch is slow, and none is
 	"ask.began":     true,
+	"ask.moved":     true,
 	"peer.told":     true,
 	"standings.due": true,
 }

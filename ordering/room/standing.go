@@ -102,6 +102,13 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 	}
 	p := st.peers.connected[d]
 	met := p != nil && p.met
+	caughtUp := p != nil && p.lacks > 0 && s.Clock >= p.lacks
+	if caughtUp {
+		p.lacks = 0
+	}
+	if p != nil && p.ahead == 0 {
+		p.ahead = s.Clock
+	}
 	if s.Seen.Origin == st.cfg.Self {
 		st.exchange.holders.upTo(d, st.cfg.Self, s.Seen.Seq)
 		switch {
@@ -125,7 +132,7 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 	}
 	if st.finality != nil {
 		st.finality.remember(s.Origin, s.Pledge)
-		st.finality.handleStanding(s, first || !direct)
+		st.finality.handleStanding(s, first || !direct || caughtUp)
 	}
 	return nil
 }
@@ -211,8 +218,8 @@ func (st *standings) tick() {
 }
 
 // dueAt returns when a peer is to be told our standing: it changed, or that of the peer did not
-// come, or the peer has committed records that nobody feeds us. A calm peer is told of mere progress
-// together with a digest.
+// come, or the peer has committed records that nobody feeds us. A peer that is calm or apart
+// is told of mere progress together with a digest.
 func (st *standings) dueAt(p *peer) time.Time {
 	last := p.told.standing
 	last.Ask = false
@@ -220,7 +227,7 @@ func (st *standings) dueAt(p *peer) time.Time {
 		return p.told.at.Add(StandingInterval)
 	}
 	now := st.of(last.Seen.Origin)
-	if p.calm && !p.digest.Equal(st.now) {
+	if (p.calm || st.peers.apart(p.device)) && !p.digest.Equal(st.now) {
 		now, last = withoutProgress(now), withoutProgress(last)
 	}
 	if now != last {
@@ -275,6 +282,9 @@ func (f *finality) handleStanding(s *ordering.Standing, news bool) {
 		if own, kept := f.list.HashAt(at.Index); seated && at.Index > 0 && kept && own != at.Hash {
 			f.diverged(at.Index) // an alarm alone: either may be wrong
 		}
+	}
+	if s.FinalIndex >= f.install.state.Index && !s.Diverged {
+		f.install.wake()
 	}
 	f.feedDue = true
 	if news || f.bully.Suspects() {

@@ -203,6 +203,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"orphan":        nobodyAdopts,
 	"unasked":       nobodyIsAsked,
 	"viewless":      changeWithoutAMember,
+	"slow-history":  scripted("l11_slow_history", "U8"),
 	"history":       scripted("l11_join_with_history", "U8"),
 	"moved": func(l *Lab, m mutant.Mutant) *Failure {
 		w := l.quiet(m, 3)
