@@ -135,14 +135,39 @@ func TestTextOvertakesAFileOnASlowLinkAndAPauseCostsNoConnection(t *testing.T) {
 	}
 }
 
-// fetchHistory has a newcomer join over a slow link, after texts that take about so many bytes. Either of the
-// other two can serve it, and the first talks meanwhile.
-func (u *uplink) fetchHistory(size int, slowSender bool) (took time.Duration, delays []time.Duration) {
+// writeHistory writes texts for which about so many bytes travel.
+func (u *uplink) writeHistory(size int) {
 	const each, entry = 1000, 1430 // bytes of a text, and of what travels for it
 	for i := range size / entry {
 		fmt.Fprintln(u.from.stdin, i, strings.Repeat("x", each))
 	}
 	u.to.expect("the history", 1, isMessage(fmt.Sprint(size/entry-1, " x"), "final"))
+}
+
+func isJoined(l line) bool { return l.Event == "room" && l.State == "joined" }
+
+func TestANewcomerOnASlowLinkReadsWhatIsSaidMeanwhileAndHoldsNobodyUp(t *testing.T) {
+	u := newUplink(t, 256, overTCP, 1)
+	u.writeHistory(u.bytesIn(25 * time.Second))
+	newcomer := u.add()
+	u.throttleAt(u.centre, fmt.Sprint("port", u.houses), "100ms")
+	newcomer.up("--join", u.invite)
+	shows := func(text string) bool {
+		return slices.ContainsFunc(newcomer.listed("--tentative"), func(l line) bool { return strings.Contains(l.Text, text) })
+	}
+	eventually(t, "the preview", func() bool { return shows("xxx") })
+	fmt.Fprintln(u.from.stdin, "welcome")
+	u.to.expect("the greeting", 1, isMessage("welcome", "final"))
+	eventually(t, "the newcomer shows the greeting", func() bool { return shows("welcome") })
+	if newcomer.count(isJoined) > 0 {
+		t.Error("the greeting has waited for the history")
+	}
+}
+
+// fetchHistory has a newcomer join over a slow link, after texts that take about so many bytes. Either of the
+// other two can serve it, and the first talks meanwhile.
+func (u *uplink) fetchHistory(size int, slowSender bool) (took time.Duration, delays []time.Duration) {
+	u.writeHistory(size)
 	newcomer := u.add()
 	if slowSender { // the second member is then reached only by way of the first
 		u.ip("-n", newcomer.within[3], "neighbour", "add", "10.75.0.2", "lladdr", "02:00:00:00:00:01", "dev", "cable")
@@ -151,9 +176,8 @@ func (u *uplink) fetchHistory(size int, slowSender bool) (took time.Duration, de
 		u.throttleAt(u.centre, fmt.Sprint("port", u.houses), "100ms")
 	}
 	began := newcomer.up("--join", u.invite).at
-	joined := func(l line) bool { return l.Event == "room" && l.State == "joined" }
-	delays = u.talk(func() bool { return newcomer.count(joined) > 0 })
-	return newcomer.expect("the room", 1, joined).at.Sub(began), delays
+	delays = u.talk(func() bool { return newcomer.count(isJoined) > 0 })
+	return newcomer.expect("the room", 1, isJoined).at.Sub(began), delays
 }
 
 func TestTheSpeedOnSlowLinks(t *testing.T) {

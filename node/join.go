@@ -460,20 +460,17 @@ func (j *joining) arrive() {
 	j.n.goFor(func(ctx context.Context) { j.post(ctx, j.present) }) //nolint:errcheck // stopping
 }
 
-// preview fetches the newest page, to be read while the rest comes. It is not
-// taken into the graph.
+// preview fetches the newest page, to be read while the rest comes. The graph parks its runs until
+// their past is here, so they need not come twice.
 func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
-	var entries []storage.Entry
+	var runs []ordering.Verified
+	entries := 0
 	_, err := j.n.net.Fetch(ctx, via, wire.FetchRequest{Room: j.id, Newest: previewSize}, func(run ordering.Run) error {
 		v, err := j.transfers.verify(run)
-		if err != nil || len(entries) > previewSize+ordering.MaxRunEntries {
+		if err != nil || entries > previewSize+ordering.MaxRunEntries {
 			return fmt.Errorf("node: preview: %w", err)
 		}
-		for i, e := range run.Entries {
-			if e.Kind.IsLine() && !e.Erased && e.Room == j.id {
-				entries = append(entries, storage.Entry{Entry: e, Line: lineOf(e, v.Plain[i])})
-			}
-		}
+		runs, entries = append(runs, v), entries+len(run.Entries)
 		return nil
 	})
 	if err != nil {
@@ -481,14 +478,36 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 		return
 	}
 	j.post(ctx, func() { //nolint:errcheck // stopping
-		if j.meta.State != string(chat.Joining) {
+		if j.broken {
 			return
 		}
-		if err := j.n.store.Preview(ctx, j.id, entries); err != nil {
-			j.log.Warn("could not keep the preview", "err", err)
+		j.showEarly(runs...)
+		for _, v := range runs {
+			j.refused(j.core.Pulled(time.Now(), via, v))
 		}
-		j.lines.changedFrom = chat.BeforeAll
 	})
+}
+
+// showEarly shows the lines of runs whose past is not here yet, while this device joins.
+func (j *joining) showEarly(runs ...ordering.Verified) {
+	if j.meta.State != string(chat.Joining) {
+		return
+	}
+	var entries []storage.Entry
+	for _, v := range runs {
+		for i, e := range v.Run().Entries {
+			if e.Kind.IsLine() && !e.Erased && e.Room == j.id {
+				entries = append(entries, storage.Entry{Entry: e, Line: lineOf(e, v.Plain[i])})
+			}
+		}
+	}
+	if len(entries) == 0 {
+		return
+	}
+	if err := j.n.store.Preview(j.ctx, j.id, entries); err != nil {
+		j.log.Warn("could not keep the preview", "err", err)
+	}
+	j.lines.changedFrom = chat.BeforeAll
 }
 
 // LeaveRoom writes that this device leaves. The room is no longer listed; what

@@ -98,7 +98,7 @@ func TestARestoredServerRaisesNoAlarm(t *testing.T) {
 		name     string
 		size     int
 		handOver bool // the server stops while the others are there
-		writer   int  // who writes after the backup: 1 is the server, 0 nobody
+		writer   int  // the node that writes after the backup: 1 is the server, 0 nobody
 		lost     bool // the only vote is lost with what came after the backup
 	}{
 		{"it has handed over its vote", 2, true, 0, false},

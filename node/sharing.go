@@ -108,7 +108,10 @@ func (r *room) received(from ordering.DeviceKey, v ordering.Verified) {
 			}
 			return
 		}
-		r.refused(r.core.Receive(time.Now(), from, v))
+		err := r.core.Receive(time.Now(), from, v)
+		if r.refused(err); err == nil && !r.core.Graph().HoldsRef(v.Run().Last().Ref()) {
+			r.joining.showEarly(v)
+		}
 	})
 }
 

@@ -130,7 +130,7 @@ func (c *container) selfContained(dinf box) bool {
 }
 
 // topBoxes returns the boxes at the top of the file. The last one may be cut short. Some cameras append
-// what is no box.
+// bytes that are no box.
 func (c *container) topBoxes() (list []box) {
 	for at := int64(0); at < c.file.size; at = list[len(list)-1].to {
 		b, ok := c.boxAt(span{at, c.file.size})

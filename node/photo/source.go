@@ -14,7 +14,7 @@ type source struct {
 	size int64
 	err  error // of the first read that failed
 
-	window []byte // what was read last
+	window []byte // the bytes that were read last
 	from   int64  // where that begins
 }
 
