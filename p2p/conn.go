@@ -19,7 +19,7 @@ type conn struct {
 	*track
 	r    *wire.Reader
 	w    *wire.Writer
-	wait time.Duration // for the peer to take some of what is written
+	wait time.Duration // for the peer to take any written bytes
 	stop func() bool   // forgets the context
 
 	came func(bytes int, waited time.Duration) // is told of every read, unless it is nil

@@ -1,6 +1,7 @@
 package p2p
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -131,6 +132,10 @@ func (s *session) beaten(f *wire.Heartbeat) {
 			s.state.rtt = rtt
 		}
 		s.state.rtt += (rtt - s.state.rtt) / rttWeight
+		if s.k.bulkAnswers.Load() == 0 {
+			s.idle = cmp.Or(s.idle, rtt)
+			s.idle += (rtt - s.idle) / rttWeight
+		}
 	}
 	if f.Clock > 0 {
 		s.state.ahead = time.UnixMilli(f.Clock).Sub(now) + s.state.rtt/2

@@ -41,7 +41,9 @@ func (v *server) enterLane(c network.Conn) (_ *bulk.Lane, leave func()) {
 		v.spawn(func() { v.keepLane(c, l) })
 	}
 	l.answers++
+	v.bulkAnswers.Add(1)
 	return l.Lane, func() {
+		v.bulkAnswers.Add(-1)
 		v.lanes.mu.Lock()
 		defer v.lanes.mu.Unlock()
 		l.answers, l.ended = l.answers-1, time.Now()

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/libp2p/go-libp2p"
@@ -188,6 +189,8 @@ type base struct {
 	mdns  *discovery.MDNS // it hears nobody with NoMDNS
 	ports *portMap        // nil on loopback
 	punch *puncher
+
+	bulkAnswers atomic.Int32 // under way, to all peers
 
 	dialling  dialling
 	obstacles obstacles

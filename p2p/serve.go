@@ -167,7 +167,7 @@ func answer[T wire.Frame](v *server, id protocol.ID, may rule, f func(d ordering
 			lane, leave := v.enterLane(s.Conn())
 			defer leave()
 			if session := v.peers.session(d); session != nil {
-				lane.RoundTrip(session.shortestRTT())
+				lane.RoundTrip(session.idleRTT())
 			}
 			c.w = wire.NewWriter(paced{c, lane})
 		}

@@ -1,6 +1,7 @@
 package p2p
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,7 +20,7 @@ import (
 
 // Limits of a session.
 const (
-	writeWait   = 10 * time.Second // for the peer to take some of what is written; longer than longestPause
+	writeWait   = 10 * time.Second // for the peer to take any written bytes; longer than longestPause
 	freeBytes   = 8 << 10          // of bulk, that may always be on their way
 	maxRefusals = 16               // malformed frames, then the stream is closed
 )
@@ -53,10 +54,11 @@ type session struct {
 	mu       sync.Mutex
 	state    status
 	detector *election.Detector
-	window   bulk.Window // of the bulk among the messages; heartbeats are its probes
-	peerCalm bool        // it said so in its last heartbeat
-	echo     uint64      // SentNS of the peer's last heartbeat
-	echoAt   time.Time   // when it came
+	window   bulk.Window   // of the bulk among the messages; heartbeats are its probes
+	idle     time.Duration // the average round trip while this node answered nobody with bulk
+	peerCalm bool          // it said so in its last heartbeat
+	echo     uint64        // SentNS of the peer's last heartbeat
+	echoAt   time.Time     // when it came
 	told     map[ordering.DeviceKey]telling
 	toldAt   time.Time // when signed addresses were queued last
 }
@@ -97,11 +99,12 @@ func (s *session) status() status {
 	return s.state
 }
 
-// shortestRTT returns the round trip of the empty link, or 0 if it is not known yet.
-func (s *session) shortestRTT() time.Duration {
+// idleRTT returns the round trip of the empty link, or 0 if it is not known yet. A link gets longer when people walk
+// away from the router, so the shortest one that was ever measured counts only if there is no other.
+func (s *session) idleRTT() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.window.Base()
+	return cmp.Or(s.idle, s.window.Base())
 }
 
 func (s *session) over() bool {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -15,6 +16,7 @@ type link struct {
 	speed int           // bytes a second
 	trip  time.Duration // there and back, when it is empty
 	lasts int           // probes that one stream answers; 0: all
+	loss  *rand.Rand    // unless nil, every fourth probe waits for a packet to be sent again, and those behind it too
 
 	mu      sync.Mutex
 	free    time.Time     // when the queue is empty
@@ -40,13 +42,20 @@ type testEcho struct {
 	back   *io.PipeWriter
 	link   *link
 	probes int
+	due    time.Time // of the last answer
 }
 
 func (e *testEcho) Write(b []byte) (int, error) {
 	answer := [ProbeSize]byte(b)
 	e.probes++
 	ended := e.link.lasts > 0 && e.probes > e.link.lasts
-	time.AfterFunc(e.link.enqueue(len(b))+e.link.trip, func() {
+	wait := e.link.enqueue(len(b)) + e.link.trip
+	if e.link.loss != nil && e.link.loss.IntN(4) == 0 {
+		wait += 500 * time.Millisecond
+	}
+	wait = max(wait, time.Until(e.due))
+	e.due = time.Now().Add(wait)
+	time.AfterFunc(wait, func() {
 		if ended {
 			e.back.Close()
 			return
@@ -104,6 +113,15 @@ func TestALinkIsFilledAndItsQueueStaysShort(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestLossIsNotTakenForAQueue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := &link{speed: 500_000, trip: 80 * time.Millisecond, loss: rand.New(rand.NewPCG(1, 2))}
+		if used := l.fill(t, time.Minute, l.lane(t)); used < 0.5 || l.longest > time.Second {
+			t.Errorf("%.2f of the link is used, and bytes wait for %v", used, l.longest)
+		}
+	})
 }
 
 func TestStreamsOfOneLaneShareItsWindow(t *testing.T) {

@@ -5,6 +5,9 @@
 // a round trip of the empty link and a short wait. On a link that has room, that amount grows with every
 // round trip. On a full link, it settles where the queue is as long as that wait, whatever the speed is.
 // The idea is that of FAST TCP and LEDBAT (RFC 6817).
+//
+// On a radio link, loss and jitter delay most probes, though there is no queue. A queue delays all of them. So the
+// amount is never less than what the quickest recent probe has shown to fit within the horizon.
 package bulk
 
 import (
@@ -16,6 +19,7 @@ import (
 const (
 	queueWait   = 200 * time.Millisecond // that bulk adds to a round trip, with half of the shortest one
 	longestBase = 600 * time.Millisecond // a round trip that takes longer has waited in a queue
+	proofLasts  = 2 * time.Second        // for so long, a quick probe counts
 
 	// leastStep is the fewest bytes between two probes. With fewer, headers and probes take more than a tenth of the link.
 	leastStep = 4 << 10
@@ -34,13 +38,17 @@ type Window struct {
 	creditAt        time.Time
 	sentAt          time.Time
 	waits           time.Time // since when the oldest bytes on their way have been the oldest
+	proven          float64   // bytes that fit within the horizon, by the best recent probe
+	provenAt        time.Time
 }
 
 // probe travels behind so many bytes.
 type probe struct {
-	id   uint64
-	sent int64
-	late time.Duration // after the last of them
+	id    uint64
+	sent  int64
+	late  time.Duration // after the last of them
+	at    time.Time
+	ahead int64 // of these, the bytes that were on their way
 }
 
 // Room returns how many more bytes may be sent now. It may be negative.
@@ -68,7 +76,7 @@ func (w *Window) Unprobed() int {
 // Probed notes a probe behind all that was sent. Its id is greater than those before.
 func (w *Window) Probed(now time.Time, id uint64) {
 	if w.Unprobed() > 0 {
-		w.probes = append(w.probes, probe{id, w.sent, now.Sub(w.sentAt)})
+		w.probes = append(w.probes, probe{id, w.sent, now.Sub(w.sentAt), now, w.sent - w.confirmed})
 	}
 }
 
@@ -79,6 +87,10 @@ func (w *Window) Answered(now time.Time, id uint64) bool {
 		p := w.probes[0]
 		arrived += w.fade(p.late) * float64(p.sent-w.confirmed)
 		w.confirmed = p.sent
+		took := max(now.Sub(p.at)+p.late, w.horizon()/2)
+		if fits := float64(p.ahead) * w.horizon().Seconds() / took.Seconds(); fits >= w.proof(now) {
+			w.proven, w.provenAt = fits, now
+		}
 	}
 	if w.confirmed == before {
 		return false
@@ -100,7 +112,14 @@ func (w *Window) RoundTrip(d time.Duration) {
 func (w *Window) Base() time.Duration { return w.base }
 
 func (w *Window) size(now time.Time) int {
-	return max(w.Least, leastStep, int(min(w.faded(now), math.MaxInt32)))
+	return max(w.Least, leastStep, int(min(max(w.faded(now), w.proof(now)), math.MaxInt32)))
+}
+
+func (w *Window) proof(now time.Time) float64 {
+	if now.Sub(w.provenAt) > proofLasts {
+		return 0
+	}
+	return w.proven
 }
 
 func (w *Window) horizon() time.Duration { return min(w.base, longestBase)*3/2 + queueWait }
