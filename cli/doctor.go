@@ -242,7 +242,7 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 }
 
 // adviceKinds are the warnings that tell of no fault.
-var adviceKinds = []chat.WarningKind{chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer}
+var adviceKinds = []chat.WarningKind{chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer, chat.WarnUpload}
 
 func (x *examination) examineWarnings(s *chat.Status) {
 	for _, w := range s.Warnings {
