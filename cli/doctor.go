@@ -237,7 +237,8 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	default:
 		x.well("ports", "%s; no node in another network has tried yet whether it can reach this one", ports)
 	}
-	x.examinePeers(&s, membersAmong(ctx, c, &s), ports)
+	rooms, _ := c.Rooms(ctx) // without them, a join that is stuck goes unnamed
+	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
 	x.examineWarnings(&s)
 }
 
@@ -288,7 +289,7 @@ func membersAmong(ctx context.Context, c *client.Client, s *chat.Status) (peers 
 }
 
 // examinePeers tells which members are reached, and how. ports are those of this node.
-func (x *examination) examinePeers(s *chat.Status, members []chat.Peer, ports string) {
+func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []chat.Peer, ports string) {
 	reached, away := []string{}, 0
 	for _, p := range members {
 		if p.State == chat.PeerConnected {
@@ -297,13 +298,20 @@ func (x *examination) examinePeers(s *chat.Status, members []chat.Peer, ports st
 			away++
 		}
 	}
+	firewall := "A firewall may also block them. In the one here, let in: " + ports + ", and 5353/udp (mDNS)."
+	asking := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitInviters })
+	if asking >= 0 && !namesCause(s.Warnings) {
+		x.wrong("joining", fmt.Sprintf("None of the members in the invite to %s can be reached.", rooms[asking].Name),
+			"Look whether they run, and whether the invite is from this network. "+firewall)
+	}
 	switch {
+	case len(members) == 0 && asking >= 0:
 	case len(members) == 0:
 		x.well("members", "nobody else is in a room of this node yet")
 	case len(reached) == 0 && namesCause(s.Warnings): // another line says why
 	case len(reached) == 0:
 		x.wrong("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
-			"Look whether they run, and whether this computer is online. A firewall may also block them. In the one here, let in: "+ports+", and 5353/udp (mDNS).")
+			"Look whether they run, and whether this computer is online. "+firewall)
 	default:
 		x.well("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
 		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {

@@ -99,3 +99,14 @@ func TestTheDoctorTellsMembersFromStrangersAndAdviceFromFaults(t *testing.T) {
 		t.Error(out)
 	}
 }
+
+func TestTheDoctorNamesAJoinThatReachesNobody(t *testing.T) {
+	n := apitest.New()
+	n.AddRoom("trip", chat.Joining)
+	n.SetWaiting("trip", chat.WaitInviters)
+	n.Answers.Status = chat.Status{Addrs: []string{"/ip4/10.0.0.1/tcp/14002"}}
+	status, out, _ := asks(t, n, "doctor")
+	if status != exitFailed || !strings.Contains(out, "invite to trip") || !strings.Contains(out, "let in: 14002/tcp") || strings.Contains(out, "nobody else is") {
+		t.Errorf("%d: %s", status, out)
+	}
+}

@@ -32,7 +32,7 @@ type stuck struct {
 func (s *session) explainLater() {
 	k := &s.stuck
 	if k.newest == nil || k.newest.progress != ownStored {
-		k.told = ""
+		s.unstuck()
 		return
 	}
 	if k.again = k.asking; k.asking {
@@ -47,7 +47,7 @@ func (s *session) explainLater() {
 			k.asking = false
 			switch {
 			case waits.progress != ownStored || id != s.room.ID:
-				k.told = ""
+				s.unstuck()
 			case cause != "" && cause != k.told:
 				k.told = cause
 				s.print.status(cause)
@@ -57,6 +57,15 @@ func (s *session) explainLater() {
 			}
 		})
 	})
+}
+
+// unstuck takes back the cause that was said.
+func (s *session) unstuck() {
+	k := &s.stuck
+	if k.told != "" && k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead) {
+		s.print.status("Your messages arrive again.")
+	}
+	k.told = ""
 }
 
 // askCause returns why nobody gets the messages of a room, "" if the node does not know or does not answer.

@@ -25,3 +25,18 @@ func TestAPersonIsToldWhyAMessageWaits(t *testing.T) {
 		})
 	}
 }
+
+func TestAPersonIsToldWhenMessagesArriveAgain(t *testing.T) {
+	n := apitest.New()
+	p := sit(t, apitest.Serve(t, n), 250, 10)
+	p.until("/help lists the commands")
+	n.SetWaiting("lobby", chat.WaitNobody)
+	p.press("hello" + enter)
+	p.until("Nobody else can be reached")
+	page, err := n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.SetReceived("lobby", page.Messages[0].ID, 2)
+	p.until("Your messages arrive again.")
+}

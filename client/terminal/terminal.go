@@ -59,7 +59,7 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 		if cfg.Console == nil {
 			return
 		}
-		print.status(WaitingWords(room.ID, room.Waiting))
+		print.status(joiningWords(room))
 		if room.Waiting.Reason == chat.WaitApproval && !told {
 			told = true
 			print.status("The chat begins then. Ctrl-C leaves it; joining goes on.")
@@ -102,7 +102,7 @@ func AwaitRoom(ctx context.Context, c *client.Client, ref string, wait time.Dura
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	changes := c.Changes(ctx)
-	told := ""
+	told, counted := "", time.Now()
 	for {
 		room, err := c.Room(ctx, ref)
 		if err != nil {
@@ -115,8 +115,8 @@ func AwaitRoom(ctx context.Context, c *client.Client, ref string, wait time.Dura
 			return chat.Room{}, chat.Errorf(chat.CodeForbidden, "The room %s could not be joined. %s", room.Name, WaitingWords(room.ID, room.Waiting))
 		case chat.Joining:
 		}
-		if words := WaitingWords(room.ID, room.Waiting); words != told {
-			told = words
+		if words := WaitingWords(room.ID, room.Waiting); words != told || room.Progress.Want > 0 && time.Since(counted) > countAgain {
+			told, counted = words, time.Now()
 			tell(room)
 		}
 		select {

@@ -50,7 +50,7 @@ func (p *Printer) uploads(before, now []string) {
 	}
 	for _, file := range before {
 		if !slices.Contains(now, file) {
-			p.status("a member has " + file + " now, or none asks for it any more")
+			p.status("No member is fetching " + file + " from this computer any more.")
 		}
 	}
 }

@@ -3,6 +3,7 @@ package terminal
 import (
 	"fmt"
 	"strconv"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/words"
@@ -27,4 +28,16 @@ func count(n uint64, thing string) string {
 		return "1 " + thing
 	}
 	return fmt.Sprintf("%d %ss", n, thing)
+}
+
+// countAgain is the time between two lines that say how much of a history is here.
+const countAgain = 5 * time.Second
+
+// joiningWords says what a room that is being joined waits for, and how much of its history is here.
+func joiningWords(room chat.Room) string {
+	text := WaitingWords(room.ID, room.Waiting)
+	if p := room.Progress; room.Waiting.Reason == chat.WaitHistory && p.Want > 0 {
+		text += fmt.Sprintf(" %d of %d entries are here.", p.Have, p.Want)
+	}
+	return text
 }
