@@ -440,6 +440,7 @@ func (j *joining) pursue(now time.Time) {
 		return
 	}
 	j.meta.Via = ordering.DeviceKey{}
+	j.views.show() // askToJoin reads it
 	j.n.membersChanged()
 	j.n.goFor(j.askToJoin)
 }

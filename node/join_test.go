@@ -354,3 +354,23 @@ func TestTheRoomSeesAMemberLeaveAndComeBack(t *testing.T) {
 		}
 	}
 }
+
+func TestAJoinThatStallsAsksAgainHoweverBusyItsRoomIs(t *testing.T) {
+	t.Parallel()
+	a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
+	a.create(lobby)
+	link := must(invite.Parse(a.invite(chat.InviteOptions{}), time.Now()))(t)
+	meta := unjoined(link, ordering.Lamport)
+	meta.Via = ordering.DeviceKey{7} // it has admitted this device, and is gone
+	must(b.open(t.Context(), &storage.Write{Room: link.Room, Meta: &meta}))(t)
+	r := b.room(link.Room)
+	err := r.do(t.Context(), func() error {
+		r.joining.stallAt = time.Now()
+		r.joining.pursue(time.Now())
+		a.until("the newcomer has asked", func() bool { return a.state(lobby).Members == 2 })
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
