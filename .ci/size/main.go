@@ -33,11 +33,13 @@ type thing struct {
 
 // tree is what was found, generated code aside where it is not named.
 type tree struct {
-	written, generated int            // lines
-	methods            map[string]int // by type
-	functions          []thing        // that are long
-	files              []thing        // that are long
-	messages           []string       // types that hold the words of a message, generated ones too
+	written, generated int // lines
+	set                *token.FileSet
+	packages           map[string]*pkg // by folder
+	methods, private   map[string]int  // by type
+	functions          []thing         // that are long
+	files              []thing         // that are long
+	messages           []string        // types that hold the words of a message, generated ones too
 }
 
 func main() {
@@ -45,7 +47,7 @@ func main() {
 	if len(os.Args) > 1 {
 		dir = os.Args[1]
 	}
-	t := tree{methods: make(map[string]int)}
+	t := tree{set: token.NewFileSet(), packages: map[string]*pkg{}, methods: map[string]int{}, private: map[string]int{}}
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -73,17 +75,18 @@ func (t *tree) read(path, name string) error {
 	if err != nil {
 		return err
 	}
-	set := token.NewFileSet()
-	file, err := parser.ParseFile(set, path, source, parser.ParseComments|parser.SkipObjectResolution)
+	file, err := parser.ParseFile(t.set, path, source, parser.ParseComments|parser.SkipObjectResolution)
 	if err != nil {
 		return err
 	}
-	pkg := filepath.Dir(name)
+	dir := filepath.Dir(name)
 	lines, generated := bytes.Count(source, []byte("\n")), ast.IsGenerated(file)
 	if generated {
 		t.generated += lines
 	} else {
 		t.written += lines
+		p := cmp.Or(t.packages[dir], &pkg{})
+		p.lines, p.files, t.packages[dir] = p.lines+lines, append(p.files, file), p
 		if lines > longFile {
 			t.files = append(t.files, thing{name, lines})
 		}
@@ -93,7 +96,7 @@ func (t *tree) read(path, name string) error {
 		case *ast.GenDecl:
 			for _, spec := range d.Specs {
 				if s, ok := spec.(*ast.TypeSpec); ok && holdsWords(s.Type) {
-					t.messages = append(t.messages, pkg+"."+s.Name.Name)
+					t.messages = append(t.messages, dir+"."+s.Name.Name)
 				}
 			}
 		case *ast.FuncDecl:
@@ -103,11 +106,14 @@ func (t *tree) read(path, name string) error {
 			name := d.Name.Name
 			if d.Recv != nil {
 				owner := receiver(d.Recv.List[0].Type)
-				t.methods[pkg+"."+owner]++
+				t.methods[dir+"."+owner]++
+				if !d.Name.IsExported() {
+					t.private[dir+"."+owner]++
+				}
 				name = owner + "." + name
 			}
-			if n := set.Position(d.End()).Line - set.Position(d.Pos()).Line + 1; n > longFunction {
-				t.functions = append(t.functions, thing{pkg + "." + name, n})
+			if n := t.set.Position(d.End()).Line - t.set.Position(d.Pos()).Line + 1; n > longFunction {
+				t.functions = append(t.functions, thing{dir + "." + name, n})
 			}
 		}
 	}
@@ -140,15 +146,31 @@ func holdsWords(e ast.Expr) bool {
 
 func (t *tree) print() {
 	fmt.Printf("%d lines written, %d generated\n", t.written, t.generated)
-	var types []thing
-	for name, n := range t.methods {
-		types = append(types, thing{name, n})
+	lines := make(map[string]int)
+	for dir, p := range t.packages {
+		lines[dir] = p.lines
 	}
-	slices.SortFunc(types, bySize)
-	show("types with most methods", types[:min(5, len(types))])
+	packages := largest(lines, 20)
+	for i, x := range packages {
+		p := t.packages[x.name]
+		packages[i].name = fmt.Sprintf("%-28s %3d of %d files in one cycle", x.name, p.cycle(t.set), len(p.files))
+	}
+	show("packages with most lines", packages)
+	show("types with most methods", largest(t.methods, 5))
+	show("types with most private methods", largest(t.private, 10))
 	show(fmt.Sprintf("functions over %d lines", longFunction), t.functions)
 	show(fmt.Sprintf("files over %d lines", longFile), t.files)
 	fmt.Printf("\n%d types that hold the words of a message\n  %s\n", len(t.messages), strings.Join(t.messages, "\n  "))
+}
+
+// largest returns the n things of the greatest size.
+func largest(sizes map[string]int, n int) []thing {
+	var things []thing
+	for name, size := range sizes {
+		things = append(things, thing{name, size})
+	}
+	slices.SortFunc(things, bySize)
+	return things[:min(n, len(things))]
 }
 
 func show(title string, things []thing) {
