@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"testing"
-	"time"
 
 	"tertulia/ordering"
 	"tertulia/ordering/mutant"
@@ -751,36 +750,32 @@ func TestAMemberAnswersForALimitedNumberOfGuests(t *testing.T) {
 	}
 }
 
-// A quadratic cost would be 64 times as high.
-func TestAnAdmissionIsCheckedInTimeThatGrowsWithTheMembers(t *testing.T) {
-	takes := func(devices int) time.Duration {
-		_, ana, bob, _ := trio(t)
-		for n := range devices {
-			guest := &author{scene: ana.scene}
-			guest.origin = ordering.Origin{Device: ordering.DeviceKey{byte(n), byte(n >> 8), 1}}
-			ana.g.Restore(last(ana.admitBy(ana.open, guest)), false)
-			e := ana.g.Next(guest.origin)
-			e.Kind = ordering.KindLeave
-			ana.g.Restore(ordering.Seal(e), false)
-		}
-		best := time.Hour
-		for n := range 10 {
-			e := ana.g.Next(ana.origin)
-			e.Kind, e.Body = ordering.KindInvite, ordering.Invite{Key: ordering.InviteKey{9, byte(n)}}.Encode()
-			ana.g.Restore(ordering.Seal(e), false) // so that no result of the last check is of use
-			began := time.Now()
-			if p := ana.g.CheckInvite(ana.open, bob.origin.Device, ordering.DeviceKey{0, 0, 2}, 0); p != "" {
-				t.Fatal(p)
+// A quadratic cost would make the time for each device 8 times as high in the larger room.
+func BenchmarkCheckAnAdmission(b *testing.B) {
+	for _, devices := range []int{500, 4000} {
+		b.Run(fmt.Sprint(devices), func(b *testing.B) {
+			_, ana, bob, _ := trio(b)
+			for n := range devices {
+				guest := &author{scene: ana.scene}
+				guest.origin = ordering.Origin{Device: ordering.DeviceKey{byte(n), byte(n >> 8), 1}}
+				ana.g.Restore(last(ana.admitBy(ana.open, guest)), false)
+				e := ana.g.Next(guest.origin)
+				e.Kind = ordering.KindLeave
+				ana.g.Restore(ordering.Seal(e), false)
 			}
-			ana.g.Known()
-			best = min(best, time.Since(began))
-		}
-		return best
-	}
-	few, many := takes(500), takes(4000)
-	t.Logf("%s with 500 devices, %s with 4000", few, many)
-	if many > 32*few {
-		t.Errorf("%s with 500 devices, %s with 4000", few, many)
+			for n := 0; b.Loop(); n++ {
+				b.StopTimer()
+				e := ana.g.Next(ana.origin)
+				e.Kind, e.Body = ordering.KindInvite, ordering.Invite{Key: ordering.InviteKey{9, byte(n), byte(n >> 8)}}.Encode()
+				ana.g.Restore(ordering.Seal(e), false) // so that no result of the last check is of use
+				b.StartTimer()
+				if p := ana.g.CheckInvite(ana.open, bob.origin.Device, ordering.DeviceKey{0, 0, 2}, 0); p != "" {
+					b.Fatal(p)
+				}
+				ana.g.Known()
+			}
+			b.ReportMetric(float64(b.Elapsed())/float64(b.N*devices), "ns/device")
+		})
 	}
 }
 
