@@ -22,14 +22,25 @@ LDFLAGS := -X main.commit=$(COMMIT)
 PLAIN := CGO_ENABLED=0
 LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 
-# Packages with goroutines of their own; the tests run under the race detector.
-CONCURRENT := ./chat/... ./storage/... ./p2p/... ./node/... ./client/... ./api/...
+# The tests of each package run in a network of their own.
+OFFLINE := -exec "'$(CURDIR)/.ci/offline'"
+UNIT := $(PLAIN) go test $(OFFLINE) -tags ci -timeout 20m
+RACE := CGO_ENABLED=1 go test $(OFFLINE) -race -tags ci -timeout 20m
+E2E := $(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
+	.ci/twice $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin
+BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 
-.PHONY: help run three quick check compat cross test sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
+# The end-to-end tests of `make test`, by the beginnings of their names.
+MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages NothingSentIsLost WhenTheLeaderDies \
+	LamportAllWriteAtOnce WhatWasChangedApart AFileArrivesByteForByte ACircleThatWasKilled AnAdministratorLetsNewcomersIn \
+	TwoBehindRouters WhatAKilledClientHadTaken TheDataAndThePeersOfEveryVersion APassphraseOpens InstallPutsAll | tr ' ' '|')
+
+.PHONY: help run three quick check compat cross test race e2e sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
+	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build \
 	shot shots generate generated lint vet fuzz model bench compare transfer classroom measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
-	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
+	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
 
 run: ## install what building lacks, build, open the window (without a display: start a node)
 	@.ci/need-go
@@ -54,37 +65,62 @@ bin/tertulia-headless:
 bin/empty-window:
 	CGO_ENABLED=1 go build -tags 'x11 no_animations' -o $@ ./.ci/empty-window
 
-quick: bin/tertulia-headless lint ## for every commit: build, vet, lint, unit tests, fuzz corpora
-	$(PLAIN) go test -tags ci -short ./...
+install: build ## put both programs, the desktop entry, icons, manual pages and completions under PREFIX (/usr/local)
+	@packaging/install add
 
-check: ## what CI runs: lint, generated files, builds, the promises, all tests
+uninstall: ## remove them from PREFIX
+	@packaging/install remove
+
+quick: bin/tertulia-headless lint ## for every commit: build, vet, lint, unit tests, fuzz corpora
+	$(UNIT) -short ./...
+
+test: ## install what tests lack; test every package, 300 worlds of the simulator, and the main ways end to end
 	@.ci/need-go
 	@.ci/packages test
-	$(MAKE) lint
-	$(MAKE) generated
-	$(MAKE) build
-	$(MAKE) cross
-	$(MAKE) compat
-	$(MAKE) test
+	@$(MAKE) build
+	@.ci/beside 'short-tests main-e2e' pure-tests
+
+check: test ## test, then what is long: lint, other systems, the promises, all end-to-end tests, races, 5,000 worlds
+	@.ci/beside 'compat other-e2e race' 'lint generated race-build cross long-tests'
+
+# Storage comes first: what its tests do to the disk looks like a fault to a node.
+short-tests:
+	$(UNIT) -short ./storage/... ./p2p/...
+	$(UNIT) -short $$(.ci/list others)
+
+pure-tests:
+	$(UNIT) -short $$(.ci/list pure)
+	@echo 'simulator: pinned worlds and mutants, then 300 fresh worlds from seed $(SEED)'
+	$(UNIT) -v -count=1 ./ordering/sim -worlds 300 -from $(SEED) | $(BRIEF)
+
+# The time-out is long because this work yields the processor to all else.
+long-tests:
+	$(UNIT) -timeout 1h $$(.ci/list long)
+	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -run 'TestSim$$' -worlds 4700 -from $$(($(SEED) + 300)) | $(BRIEF)
+
+race-build:
+	$(RACE) -run '^$$' $$(.ci/list race) | { grep -v 'no test' || true; }
+
+# One package after the other, again because of the disk. The last line is for the end-to-end tests of p2p.
+race: ## the packages with goroutines of their own, under the race detector
+	$(RACE) -p 1 $$(.ci/list race)
+	CGO_ENABLED=1 .ci/twice $(OFFLINE) -race -tags 'ci e2e' -run Process ./p2p
+
+main-e2e:
+	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
+
+other-e2e: bin/empty-window
+	$(E2E) -skip '^Test($(MAIN_E2E))' ./e2e
+
+e2e: build bin/empty-window ## the end-to-end tests, the window under Xvfb included; RUN=regexp for some
+	@.ci/packages test
+	$(E2E) -run '$(RUN)' ./e2e
 
 compat: bin/tertulia-headless ## build each release from the git history, and check the two promises of docs/compatibility.md
 	@.ci/compat
 
 cross: ## compile and vet the code for Windows and macOS
 	@.ci/cross
-
-test: ## install what tests lack and run them all, the window under Xvfb included
-	@.ci/need-go
-	@.ci/packages test
-	@$(MAKE) build bin/empty-window
-	CGO_ENABLED=1 go test -race -tags ci -run '^$$' $(CONCURRENT)
-	@# built; now one package after the other: what one does to the disk looks like a fault to the next
-	CGO_ENABLED=1 .ci/twice -race -tags ci -p 1 -timeout 20m $(CONCURRENT)
-	$(PLAIN) .ci/twice -tags ci $$($(PLAIN) go list -tags ci ./... | grep -vxFf <(go list $(CONCURRENT)) | grep -v /sim$$)
-	@echo 'simulator: pinned worlds and mutants, then 5,000 fresh worlds from seed $(SEED)'
-	$(PLAIN) go test -tags ci -v -count=1 -timeout 20m ./ordering/sim -worlds 5000 -from $(SEED) | grep -v '^ *\(=== \|--- PASS\)'
-	$(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless \
-		E2E_EMPTY=$(CURDIR)/bin/empty-window .ci/twice -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin ./e2e
 
 sim: ## N (30000) worlds of the simulator from SEED, or a hunt for MUTANT=name; MODE=leader|lamport|mixed
 	$(PLAIN) go test -tags ci -v -count=1 -timeout 24h ./ordering/sim -run 'TestSim$$' -worlds=$(N) -from=$(SEED) \
@@ -144,7 +180,7 @@ measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 an
 	@.ci/packages test
 	@.ci/measure
 
-size: ## lines, large types, long functions and files, tests aside; of the tree in DIR
+size: ## lines, large packages and types, cycles of files, long functions and files, tests aside; of the tree in DIR
 	@$(PLAIN) go run ./.ci/size $(DIR)
 
 vuln: ## known vulnerabilities of what this uses (asks vuln.go.dev)

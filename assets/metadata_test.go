@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/BurntSushi/toml"
+
+	"tertulia/internal/testenv"
 )
 
 const (
@@ -25,7 +27,7 @@ func TestTheDesktopAcceptsWhatDescribesTheProgram(t *testing.T) {
 	} {
 		t.Run(command[0], func(t *testing.T) {
 			if _, err := exec.LookPath(command[0]); err != nil {
-				t.Skipf("%s is missing: .ci/packages test installs it", command[0])
+				testenv.Lacks(t, "%s is missing: .ci/packages test installs it", command[0])
 			}
 			if out, err := exec.Command(command[0], command[1:]...).CombinedOutput(); err != nil || strings.Contains(string(out), "error") {
 				t.Errorf("%v: %s", err, out)

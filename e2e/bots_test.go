@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"tertulia/internal/testenv"
 )
 
 // The programs of docs/bots.md run as they stand there.
@@ -23,7 +25,7 @@ func TestTheBotsOfThePageAnswerEachQuestionOnce(t *testing.T) {
 			t.Parallel()
 			program, file, _ := strings.Cut(command, " ")
 			if _, err := exec.LookPath(program); err != nil {
-				t.Skipf("%s is missing: .ci/packages test installs it", program)
+				testenv.Lacks(t, "%s is missing: .ci/packages test installs it", program)
 			}
 			source := regexp.MustCompile("(?s)```" + language + "\n(.*?)```").FindSubmatch(page)
 			if source == nil || !strings.Contains(string(page), "`"+command+"`") {

@@ -14,6 +14,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/internal/testenv"
 )
 
 // The measurements of docs/performance.md that need many nodes. `make classroom` runs them.
@@ -47,7 +48,7 @@ func newClassroom(t *testing.T, size int) *classroom {
 		setUp.Stdin = strings.NewReader(fmt.Sprintf("link set air down addrgenmode none address 02:00:00:00:00:%02[1]x\nlink set air up\n"+
 			"address add fe80::%[1]d/64 dev air nodad\nroute add default dev air\n%s", i, &neighbours))
 		if out, err := setUp.CombinedOutput(); err != nil {
-			t.Skipf("this machine makes no network with IPv4 and IPv6: %s", out)
+			testenv.Lacks(t, "this machine makes no network with IPv4 and IPv6: %s", out)
 		}
 		c.members = append(c.members, house{s, name, ""}.member(fmt.Sprint("n", i)))
 	}

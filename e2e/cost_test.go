@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"tertulia/internal/testenv"
 )
 
 // spent is the processor time of a process, in all its threads.
@@ -23,7 +25,7 @@ func spent(t *testing.T, pid int) (sum time.Duration) {
 		sum += time.Duration(ns)
 	}
 	if sum == 0 {
-		t.Skip("this system does not tell the processor time of a thread")
+		testenv.Lacks(t, "this system does not tell the processor time of a thread")
 	}
 	return sum
 }

@@ -17,6 +17,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/internal/testenv"
 )
 
 // listener is a client that reads a room.
@@ -111,7 +112,7 @@ func memoryOf(t *testing.T, pid int, kind string) int {
 	t.Helper()
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
-		t.Skip("this system does not tell the memory of a process: ", err)
+		testenv.Lacks(t, "this system does not tell the memory of a process: %v", err)
 	}
 	_, rest, _ := strings.Cut(string(status), kind)
 	var kb int

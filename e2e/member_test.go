@@ -17,6 +17,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"tertulia/internal/testenv"
 )
 
 // member is a node on a directory of its own, that can be killed and started
@@ -69,6 +71,9 @@ func freePort(t *testing.T) int {
 }
 
 func (m *member) args(more ...string) []string {
+	if m.within == nil && (m.mdns || m.addr == "") {
+		testenv.NeedsOwnNetwork(m.t)
+	}
 	args := []string{"--headless", "--json", "--data", m.dir, "--node-id", m.name, "--log", "warn"}
 	if !m.mdns {
 		args = append(args, "--no-mdns")

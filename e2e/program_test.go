@@ -1,7 +1,7 @@
 //go:build e2e
 
 // Package e2e tests the built programs as people use them: on real disks, over
-// real sockets, in a real window. `make test` builds the programs and names them
+// real sockets, in a real window. `make e2e` builds the programs and names them
 // in E2E_DESKTOP, E2E_HEADLESS and E2E_EMPTY.
 package e2e
 
@@ -17,6 +17,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"tertulia/internal/testenv"
 )
 
 const patience = 60 * time.Second // for anything that should happen soon
@@ -26,7 +28,7 @@ func built(t *testing.T, variable string) string {
 	t.Helper()
 	path := os.Getenv(variable)
 	if path == "" {
-		t.Skipf("%s is not set: run make test", variable)
+		testenv.Lacks(t, "%s is not set: run make e2e", variable)
 	}
 	return path
 }

@@ -20,7 +20,10 @@ func forEachRelease(t *testing.T, test func(t *testing.T, release string)) {
 		t.Skip("E2E_RELEASES is not set: run make compat")
 	}
 	for _, release := range filepath.SplitList(programs) {
-		t.Run((&member{t: t, release: release}).version(), func(t *testing.T) { test(t, release) })
+		t.Run(filepath.Base(release), func(t *testing.T) {
+			t.Parallel()
+			test(t, release)
+		})
 	}
 }
 

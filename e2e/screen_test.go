@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"tertulia/internal/testenv"
 )
 
 const toolPatience = 20 * time.Second // for what a person's hand or eye would do at once
@@ -26,7 +28,7 @@ func newScreen(t *testing.T, width, height int) *screen {
 	t.Helper()
 	for _, tool := range []string{"Xvfb", "openbox", "xdotool", "xprop", "import"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			t.Skipf("%s is missing: .ci/packages test installs it", tool)
+			testenv.Lacks(t, "%s is missing: .ci/packages test installs it", tool)
 		}
 	}
 	number, told, err := os.Pipe()

@@ -12,12 +12,13 @@ import (
 	"time"
 
 	"tertulia/client"
+	"tertulia/internal/testenv"
 )
 
 func TestASecondNodeOnADirectoryIsRefused(t *testing.T) {
 	m := newMember(t, "n1")
 	m.up("--bootstrap")
-	out, err := exec.Command(built(t, "E2E_HEADLESS"), "--headless", "--data", m.dir, "--no-mdns", "--no-dht").CombinedOutput()
+	out, err := exec.Command(built(t, "E2E_HEADLESS"), "--headless", "--data", m.dir, "--listen", "/ip4/127.0.0.1/tcp/0", "--no-mdns", "--no-dht").CombinedOutput()
 	var exit *exec.ExitError
 	if !errors.As(err, &exit) || exit.ExitCode() != 1 || !strings.Contains(string(out), "hint: ") {
 		t.Fatalf("got %v: %s", err, out)
@@ -31,7 +32,7 @@ func TestASecondNodeOnADirectoryIsRefused(t *testing.T) {
 // of the system is the C library.
 func TestBothProgramsStartInABareRoot(t *testing.T) {
 	if os.Getuid() != 0 {
-		t.Skip("chroot needs root")
+		testenv.Lacks(t, "chroot needs root")
 	}
 	for _, variable := range []string{"E2E_DESKTOP", "E2E_HEADLESS"} {
 		t.Run(variable, func(t *testing.T) {

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+
+	"tertulia/internal/testenv"
 )
 
 // street is a network of houses, each a network namespace of its own. Some have a cable
@@ -42,7 +44,7 @@ const (
 func newStreet(t *testing.T) *street {
 	t.Helper()
 	if _, err := exec.LookPath("ip"); err != nil || os.Getuid() != 0 {
-		t.Skip("a network of its own needs root and ip, which .ci/packages test installs")
+		testenv.Lacks(t, "a network of its own needs root and ip, which .ci/packages test installs")
 	}
 	return &street{t: t}
 }
@@ -55,7 +57,7 @@ func (s *street) namespace() string {
 	s.houses++
 	name := fmt.Sprintf("tertulia-%d-%d", os.Getpid(), namespaces.Add(1))
 	if out, err := exec.Command("ip", "netns", "add", name).CombinedOutput(); err != nil {
-		s.t.Skipf("this machine gives no network of its own: %s", out)
+		testenv.Lacks(s.t, "this machine gives no network of its own: %s", out)
 	}
 	s.t.Cleanup(func() { exec.Command("ip", "netns", "del", name).Run() })
 	s.ip("-n", name, "link", "set", "lo", "up")
@@ -113,7 +115,7 @@ func (s *street) behind(r router) house {
 	chain pass { type filter hook forward priority filter; iifname "town" ct state new drop; }
 }`)
 	if out, err := rules.CombinedOutput(); err != nil {
-		s.t.Skipf("this machine makes no router; .ci/packages test installs nft: %s", out)
+		testenv.Lacks(s.t, "this machine makes no router; .ci/packages test installs nft: %s", out)
 	}
 	return house{s, home, ""}
 }

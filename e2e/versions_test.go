@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"tertulia/internal/testenv"
 )
 
 // Each released version has a folder in testdata/versions, which its own program has made. In it, Ana's node has
@@ -65,7 +67,7 @@ func must(t *testing.T, err error) {
 func newKeptMember(t *testing.T, name string) *member {
 	t.Helper()
 	if os.Getuid() != 0 {
-		t.Skip("a mount namespace needs root")
+		testenv.Lacks(t, "a mount namespace needs root")
 	}
 	m := newMember(t, name)
 	id := filepath.Join(t.TempDir(), "machine-id")

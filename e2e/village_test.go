@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"tertulia/internal/testenv"
 )
 
 // village is a street whose laptops all have a cable to the switch in the centre. The switch
@@ -19,7 +21,7 @@ type village struct {
 func newVillage(t *testing.T) *village {
 	t.Helper()
 	if _, err := exec.LookPath("nft"); err != nil {
-		t.Skip("a village needs nft, which .ci/packages test installs")
+		testenv.Lacks(t, "a village needs nft, which .ci/packages test installs")
 	}
 	s := newStreet(t)
 	return &village{street: s, centre: s.newCentre()}

@@ -1,3 +1,8 @@
+//go:build e2e
+
+// The tests of this file and of stop_test.go kill real processes or measure real time, so they are
+// end-to-end tests. `make race` finds them by the word Process in their names.
+
 package p2p
 
 import (
@@ -144,5 +149,31 @@ func TestProcessRestartedAtOnceIsUpBeforeItsSilenceIsJudged(t *testing.T) {
 				t.Error("too late")
 			}
 		})
+	}
+}
+
+func TestAProcessStopsSoon(t *testing.T) {
+	_, b := pair(t)
+	began := time.Now()
+	if err := b.stop(); err != nil {
+		t.Fatal(err)
+	}
+	if took := time.Since(began); took > 2*time.Second {
+		t.Errorf("stopping took %v", took)
+	}
+}
+
+func TestAProcessJudgesSilenceAlsoWhileItsWriterWaits(t *testing.T) {
+	a := start(t, 1)
+	fake, d, _ := mute(t, a)
+	defer fake.Close()
+	for i := range uint64(maxQueuedHints) {
+		a.Send(d, testRoom, &ordering.Push{Run: testRun(1, i+1, 10_000)})
+	}
+	began := time.Now()
+	a.await(t, "suspected", d)
+	a.await(t, "down", d)
+	if took := time.Since(began); took > writeWait-time.Second {
+		t.Errorf("down after %v, when the writer gave up", took)
 	}
 }

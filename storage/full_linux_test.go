@@ -7,13 +7,14 @@ import (
 	"syscall"
 	"testing"
 
+	"tertulia/internal/testenv"
 	"tertulia/storage/datakey"
 )
 
 func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=4m"); err != nil {
-		t.Skipf("a small file system cannot be mounted: %v", err)
+		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
 	}
 	defer func() {
 		if err := syscall.Unmount(dir, 0); err != nil {
@@ -55,7 +56,7 @@ func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
 func TestAStartOnAFullDiskSaysSo(t *testing.T) {
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=4m"); err != nil {
-		t.Skipf("a small file system cannot be mounted: %v", err)
+		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
 	}
 	defer syscall.Unmount(dir, 0)
 	data := filepath.Join(dir, "data")

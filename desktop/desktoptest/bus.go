@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"tertulia/internal/testenv"
 )
 
 const config = `<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-Bus Bus Configuration 1.0//EN" "http://www.freedesktop.org/standards/dbus/1.0/busconfig.dtd">
@@ -25,7 +27,7 @@ func StartBus(t testing.TB) string {
 	t.Helper()
 	daemon, err := exec.LookPath("dbus-daemon")
 	if err != nil {
-		t.Skip("dbus-daemon is missing: .ci/packages test installs it")
+		testenv.Lacks(t, "dbus-daemon is missing: .ci/packages test installs it")
 	}
 	dir := t.TempDir()
 	name := filepath.Join(dir, "bus.conf")
