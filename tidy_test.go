@@ -45,7 +45,7 @@ var reserved = []struct {
 	{"protobuf", []string{"google.golang.org/protobuf", "github.com/golang/protobuf"}, []string{"api/...", "client"}},
 	{"Connect", []string{"connectrpc.com/"}, []string{"api/...", "client"}},
 	{"Raft", []string{"go.etcd.io/raft"}, []string{"ordering/control"}},
-	{"the command line", []string{"github.com/spf13/"}, []string{"cli", "packaging/generate"}},
+	{"the command line", []string{"github.com/spf13/"}, []string{"cli/...", "packaging/generate"}},
 	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop"}},
 	{"Objective-C", []string{"github.com/ebitengine/purego"}, []string{"internal/shell"}},
 	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop/clipboard"}},
@@ -63,7 +63,11 @@ var apart = []struct {
 	from string
 	to   []string
 }{
-	{"cli", []string{"ui/...", "desktop"}},
+	{"cli/...", []string{"ui/...", "desktop"}},
+	{"cli/internal/serve", []string{"cli/internal/use", "cli/internal/upkeep"}},
+	{"cli/internal/use", []string{"cli/internal/serve", "cli/internal/upkeep", "node"}},
+	{"cli/internal/upkeep", []string{"cli/internal/serve", "cli/internal/use"}},
+	{"cli/internal/command", []string{"cli/internal/attach", "node", "p2p"}},
 	{"ui", []string{"p2p/...", "storage", "node", "client", "desktop"}},
 	{"desktop", []string{"ui/...", "p2p/...", "storage", "node", "client", "api/..."}},
 	{"p2p/...", []string{"ui/...", "storage", "node", "client", "api/..."}},

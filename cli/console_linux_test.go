@@ -17,6 +17,7 @@ import (
 
 	"tertulia/api/apitest"
 	"tertulia/chat"
+	"tertulia/internal/testenv"
 )
 
 const soon = 30 * time.Second // for what should happen at once
@@ -27,7 +28,7 @@ func pseudoTerminal(t *testing.T) (person, program *os.File) {
 	t.Helper()
 	person, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
 	if err != nil {
-		t.Skip("there are no pseudo-terminals here: ", err)
+		testenv.Lacks(t, "there are no pseudo-terminals here: %v", err)
 	}
 	t.Cleanup(func() { person.Close() })
 	raw, err := person.SyscallConn() // Fd would make reads that nothing can end

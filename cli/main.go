@@ -5,12 +5,17 @@ package cli
 import (
 	"cmp"
 	"context"
-	"io"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"syscall"
 
 	"github.com/spf13/cobra"
+
+	"tertulia/cli/internal/command"
+	"tertulia/cli/internal/serve"
+	"tertulia/cli/internal/upkeep"
+	"tertulia/cli/internal/use"
 )
 
 // Build describes how the program was built.
@@ -30,6 +35,16 @@ type Build struct {
 	ShowFailure   func(dir, message, hint string) error
 }
 
+// String returns the build as `tertulia version` prints it.
+func (b Build) String() string { return b.env().Build.String() }
+
+// Window has what OpenWindow needs.
+type Window = serve.Window
+
+// ErrStartAnew says that the program is to start once more, with the backup that was
+// restored.
+var ErrStartAnew = serve.ErrStartAnew
+
 // Main runs the command that the arguments of the process name, and exits.
 func Main(b Build) {
 	// The first signal asks everything to stop; after it, signals kill at once.
@@ -45,19 +60,44 @@ func Main(b Build) {
 		cobra.MousetrapHelpText = "This program is for the terminal. For the window, start tertulia.exe.\n"
 	}
 	b.Commit = cmp.Or(b.Commit, builtFrom())
-	os.Exit(program{os.Stdin, os.Stdout, os.Stderr, os.LookupEnv, b, os.Args[0], ""}.run(ctx, os.Args[1:]))
+	env := b.env()
+	env.In, env.Out, env.Err, env.Getenv, env.Name, env.Args = os.Stdin, os.Stdout, os.Stderr, os.LookupEnv, os.Args[0], os.Args[1:]
+	os.Exit(env.Run(ctx))
 }
 
 // Commands returns all commands, for their manual.
-func Commands() *cobra.Command { return program{}.rootCommand() }
+func Commands() *cobra.Command { return command.Tree(Build{}.env()) }
 
-// program is what a command can see of the process and its environment.
-type program struct {
-	in     io.Reader
-	out    io.Writer
-	err    io.Writer
-	getenv func(string) (string, bool)
-	build  Build
-	name   string // by which it was started
-	node   string // the flag that says which node this command asks, "" if there is none
+// env returns the environment of this build's commands, without streams and arguments.
+func (b Build) env() command.Env {
+	build := command.Build{Version: b.Version, Commit: b.Commit, Kind: "desktop", Keyring: b.Keyring}
+	if b.OpenWindow == nil {
+		build.Kind = "headless"
+	}
+	return command.Env{Build: build, Commands: func(env command.Env) *cobra.Command {
+		root := serve.Command(env, serve.Desktop{OpenWindow: b.OpenWindow, AskPassphrase: b.AskPassphrase, ShowFailure: b.ShowFailure})
+		root.AddCommand(use.Commands(env)...)
+		root.AddCommand(upkeep.Commands(env)...)
+		return root
+	}}
+}
+
+// builtFrom returns the commit that the Go toolchain noted in the program.
+func builtFrom() string {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return "unknown"
+	}
+	revision, dirty := "unknown", ""
+	for _, s := range info.Settings {
+		switch s.Key {
+		case "vcs.revision":
+			revision = s.Value
+		case "vcs.modified":
+			if s.Value == "true" {
+				dirty = "+changes"
+			}
+		}
+	}
+	return revision + dirty
 }

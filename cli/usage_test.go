@@ -1,13 +1,13 @@
 package cli
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
 )
 
 func TestMistakesAreAnsweredWithASentenceThatHelps(t *testing.T) {
@@ -52,19 +52,19 @@ func TestMistakesAreAnsweredWithASentenceThatHelps(t *testing.T) {
 		{"--headless --join @nowhere", "The link cannot be read from nowhere.", "There is no such file."},
 		{"--json", "--json needs --headless.", ""},
 	} {
-		code, out, told := runs(t, strings.Fields(c.args)...)
+		code, out, told := commands.Run(t, strings.Fields(c.args)...)
 		want := c.told + "\n"
 		if c.hint != "" {
 			want += "hint: " + c.hint + "\n"
 		}
-		if code != exitUsage || out+told != want {
-			t.Errorf("tertulia %s\nexits %d, tells %s\nwant  %d       %s", c.args, code, out+told, exitUsage, want)
+		if code != command.ExitUsage || out+told != want {
+			t.Errorf("tertulia %s\nexits %d, tells %s\nwant  %d       %s", c.args, code, out+told, command.ExitUsage, want)
 		}
 	}
 }
 
 func TestNobodyLeavesARoomByLeavingItOut(t *testing.T) {
-	if code, _, told := runs(t, "rooms", "leave", ""); code != exitUsage || !strings.HasPrefix(told, "NAME is empty.") {
+	if code, _, told := commands.Run(t, "rooms", "leave", ""); code != command.ExitUsage || !strings.HasPrefix(told, "NAME is empty.") {
 		t.Errorf("exits %d, tells %s", code, told)
 	}
 }
@@ -73,57 +73,33 @@ func TestWithoutAHomeADirectoryHasToBeNamed(t *testing.T) {
 	t.Setenv("HOME", "")
 	t.Setenv("XDG_DATA_HOME", "")
 	for _, args := range [][]string{{"--headless"}, {"status"}} {
-		if code, _, told := runs(t, args...); code != exitUsage || !strings.Contains(told, "--data DIR") {
+		if code, _, told := commands.Run(t, args...); code != command.ExitUsage || !strings.Contains(told, "--data DIR") {
 			t.Errorf("%q exits %d, tells %s", args, code, told)
 		}
 	}
 }
 
-func TestTheRoomThatIsMeant(t *testing.T) {
-	lobby, second := chat.Room{ID: "aaaaaa1", Name: "lobby"}, chat.Room{ID: "aaaaaa2", Name: "lobby"}
-	failed := chat.Room{ID: "ffffff1", Name: "lobby", State: chat.Failed}
-	club := chat.Room{ID: "cccccc1", Name: "club"}
-	for _, c := range []struct {
-		rooms []chat.Room
-		ref   string
-		want  string // ids
-	}{
-		{[]chat.Room{club}, "", "cccccc1"},
-		{[]chat.Room{club, lobby}, "", "aaaaaa1"},
-		{[]chat.Room{club, lobby, second}, "", "aaaaaa1 aaaaaa2"},
-		{[]chat.Room{club, {ID: "dddddd1", Name: "x"}}, "", "cccccc1 dddddd1"},
-		{[]chat.Room{failed, club}, "", "cccccc1"},
-		{[]chat.Room{failed, lobby}, "lobby", "aaaaaa1"},
-		{[]chat.Room{failed}, "lobby", "ffffff1"},
-		{[]chat.Room{club, lobby, second}, "lobby", "aaaaaa1 aaaaaa2"},
-		{[]chat.Room{club, lobby, second}, "AAAAAA2", "aaaaaa2"},
-		{[]chat.Room{club, lobby, second}, "cccc", ""},
-		{nil, "", ""},
+func TestCommandsToCopyAskTheSameNode(t *testing.T) {
+	for _, c := range []struct{ args, text, want string }{
+		{"status", "See: tertulia status", "See: tertulia status"},
+		{"status --data /x", "See: tertulia status", "See: tertulia status --data /x"},
+		{"status --data=/x", "(tertulia members verify), or `tertulia rooms leave ID`.", "(tertulia members verify --data /x), or `tertulia rooms leave --data /x ID`."},
+		{"status --data /x", "warning: a\nhint: tertulia invite. Or: tertulia attach-link list", "warning: a\nhint: tertulia invite --data /x. Or: tertulia attach-link list --data /x"},
+		{"status --data /x", "Start one with: tertulia --headless --data /y", "Start one with: tertulia --headless --data /y"},
+		{"status --data /x", "Use it with: tertulia chat --connect LINK", "Use it with: tertulia chat --connect LINK"},
+		{"status --data /x", "On the other computer, make one with: tertulia attach-link", "On the other computer, make one with: tertulia attach-link"},
+		{"chat --data /x", "If it was not you at another computer, see who it was: tertulia members 0f", "If it was not you at another computer, see who it was: tertulia members --data /x 0f"},
+		{"status --data /x", "Compare: tertulia verify FILE OTHER", "Compare: tertulia verify FILE OTHER"},
+		{"status --data /x", "See: tertulia --help", "See: tertulia --help"},
+		{"status --connect @link", "See: tertulia status", "See: tertulia status --connect @link"},
+		{"status --connect tertulia-attach:secret", "See: tertulia status", "See: tertulia status --connect @FILE"},
 	} {
-		var ids []string
-		for _, r := range roomsCalled(c.rooms, c.ref) {
-			ids = append(ids, r.ID)
-		}
-		if got := strings.Join(ids, " "); got != c.want {
-			t.Errorf("%q of %v is %s, want %s", c.ref, c.rooms, got, c.want)
+		if got := (command.Env{Name: "tertulia", Args: strings.Fields(c.args), Commands: commands}).Adapt(c.text); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.args, got, c.want)
 		}
 	}
-}
-
-func TestAPersonChoosesAmongRoomsOfOneName(t *testing.T) {
-	rooms := []chat.Room{{ID: "aaaaaaaaaaaa1", Name: "lobby", Members: 1}, {ID: "bbbbbbbbbbbb1", Name: "lobby", Members: 3}}
-	for answers, want := range map[string]string{"\n": "bbbbbbbbbbbb1", "2\n": "aaaaaaaaaaaa1", "9\nx\n1\n": "bbbbbbbbbbbb1", "": ""} {
-		in := strings.NewReader(answers + "hello\n")
-		if want == "" {
-			in = strings.NewReader("")
-		}
-		var out bytes.Buffer
-		id, err := askRoom(t.Context(), in, &out, rooms)
-		if id != want || (want == "") != (err != nil) {
-			t.Errorf("%q chose %q, %v", answers, id, err)
-		}
-		if want != "" && in.Len() != len("hello\n") {
-			t.Errorf("%q: %d bytes are left for the conversation", answers, in.Len())
-		}
+	env := command.Env{Name: "tertulia", Args: []string{"chat", "--data", "my data", "--", "--data", "x"}, Commands: commands}
+	if got, want := env.Adapt("tertulia status"), "tertulia status --data "+client.ShellWord("my data"); got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

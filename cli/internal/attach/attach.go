@@ -1,0 +1,141 @@
+// Package attach connects a client with nodes on other machines, by their attach links. It keeps
+// the links, the person's key and unsent messages. It knows no command and no window.
+package attach
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"net"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/client"
+	"tertulia/client/journal"
+	"tertulia/node/invite"
+	"tertulia/p2p"
+	"tertulia/p2p/wire"
+)
+
+// Remote is a client that uses nodes on other machines, by their attach links.
+type Remote struct {
+	*client.Client
+	person
+	dialer *p2p.Dialer
+	nodes  []client.Remote
+	unsent *journal.Journal // nil until KeepUnsent was called
+}
+
+// Open returns the client of the nodes that links name. It keeps its person's key and
+// the messages that are not final in the directory data.
+func Open(links, data string) (*Remote, error) {
+	all, err := invite.ParseAttachLinks(links, time.Time{}) // the node knows whether they have expired
+	if err != nil {
+		return nil, err
+	}
+	r := &Remote{person: person{dir: attachedDir(data)}}
+	var addrs []string
+	for _, link := range all {
+		addrs = append(addrs, link.Node.Addrs...)
+		r.nodes = append(r.nodes, func(ctx context.Context) (net.Conn, error) { return r.dial(ctx, link) })
+		r.places = append(r.places, placeOf(link))
+	}
+	if err := r.load(); err != nil {
+		return nil, err
+	}
+	if r.dialer, err = p2p.NewDialer(addrs, slog.New(slog.DiscardHandler)); err != nil {
+		return nil, err
+	}
+	r.Client = client.NewRemote(r.nodes, func() {
+		r.dialer.Close()
+		if r.unsent != nil {
+			r.unsent.Close()
+		}
+	})
+	return r, nil
+}
+
+// dial connects with the node of a link.
+func (r *Remote) dial(ctx context.Context, link invite.Attach) (net.Conn, error) {
+	for {
+		conn, reply, err := r.dialer.Dial(ctx, link.Node.Device, link.Node.Addrs, wire.AttachRequest{Secret: link.Secret, Person: r.seed()})
+		switch {
+		case errors.Is(err, p2p.ErrOlder):
+			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has an older Tertulia, which serves no clients.").WithHint("Update it.")
+		case errors.Is(err, p2p.ErrNewer):
+			return nil, chat.Errorf(chat.CodeUnreachable, "The other computer has a newer Tertulia.").WithHint("Update this one.")
+		case err != nil:
+			return nil, &chat.Error{Code: chat.CodeUnreachable, Message: "The node of the attach link does not answer.", Hint: "See whether it runs and has a connection.", Err: err}
+		case reply.Refused == wire.RefusedLink:
+			return nil, chat.Errorf(chat.CodeForbidden, "The node does not accept this attach link any more: it was revoked or has expired.").
+				WithHint("Make a new one on the other computer with: tertulia attach-link")
+		case reply.Refused != "":
+			return nil, chat.Errorf(chat.CodeBusy, "The node has no place for another client just now.").WithHint("Try again in a moment.")
+		}
+		same, err := r.keep(placeOf(link), reply.Person)
+		if same {
+			return conn, nil
+		}
+		conn.Close()
+		if err != nil {
+			return nil, err
+		}
+	}
+}
+
+// KeepUnsent makes the client keep its messages until they are final. It needs the key of
+// its person, which the first node gave.
+func (r *Remote) KeepUnsent() (err error) {
+	id := r.id()
+	if r.unsent, err = journal.Open(r.dir, id); err == nil {
+		r.Keep(r.unsent, id)
+	}
+	return err
+}
+
+// kept returns the client once it keeps what is unsent.
+func (r *Remote) kept(ctx context.Context) (*client.Client, error) {
+	var err error
+	if r.seed() == (personSeed{}) { // somebody else wrote the file with the links
+		_, err = r.Rooms(ctx)
+	}
+	if err == nil {
+		err = r.KeepUnsent()
+	}
+	if err != nil {
+		r.Close()
+		return nil, err
+	}
+	return r.Client, nil
+}
+
+// check asks all nodes for what only their owner may see.
+func (r *Remote) check(ctx context.Context) error {
+	errs := make([]error, len(r.nodes))
+	var group sync.WaitGroup
+	for i, node := range r.nodes {
+		group.Go(func() {
+			c := client.NewRemote([]client.Remote{node}, func() {})
+			defer c.Close()
+			_, errs[i] = c.Grants(ctx, chat.GrantClient)
+		})
+	}
+	group.Wait()
+	answers := false
+	for _, err := range errs {
+		switch {
+		case err == nil:
+			answers = true
+		case errors.Is(err, client.ErrOver):
+			return &chat.Error{Code: chat.CodeExpired, Message: "An attach link was revoked or has expired.", Hint: "Make a new one on the other computer.", Err: err}
+		case chat.CodeOf(err) != chat.CodeUnreachable:
+			return err
+		}
+	}
+	if answers {
+		return nil
+	}
+	return cmp.Or(errs...)
+}

@@ -1,0 +1,89 @@
+package attach
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/natefinch/atomic"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+)
+
+// attachedDir returns where the clients of a data directory keep what they need for nodes
+// elsewhere.
+func attachedDir(data string) string { return filepath.Join(data, "attached") }
+
+// linksFile returns the file with the attach links of the nodes that the window uses instead
+// of its own. Commands use them too, unless they are told which node to use.
+func linksFile(data string) string { return filepath.Join(attachedDir(data), "links") }
+
+// formerLinksFile returns the file with the links that the window used before it went back to
+// its own node.
+func formerLinksFile(data string) string { return linksFile(data) + ".before" }
+
+// KeptLinks returns what the file with the links has, "" if there is none.
+func KeptLinks(data string) (string, error) { return readLinks(linksFile(data)) }
+
+func readLinks(file string) (string, error) {
+	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
+		return "", nil
+	}
+	return command.ReadLinkFile(file)
+}
+
+// LastLinks returns the links that the window on data used last, "" if there are none.
+func LastLinks(data string) string {
+	links, err := KeptLinks(data)
+	if links == "" && err == nil {
+		links, _ = readLinks(formerLinksFile(data)) // a person can paste them again
+	}
+	return links
+}
+
+// Resume returns a client of the kept links, nil if there are none. Their nodes need not answer.
+func Resume(ctx context.Context, data string) (*client.Client, error) {
+	links, err := KeptLinks(data)
+	if links == "" || err != nil {
+		return nil, err
+	}
+	r, err := Open(links, data)
+	if err != nil {
+		return nil, err
+	}
+	return r.kept(ctx)
+}
+
+// Use checks links at their nodes, keeps them and returns their client. Without links it puts
+// the kept ones aside, and the client is nil.
+func Use(ctx context.Context, data, links string) (*client.Client, error) {
+	if links == "" {
+		return nil, putAside(data)
+	}
+	r, err := Open(links, data)
+	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(r.check(ctx), ctx.Err()); err != nil {
+		r.Close()
+		return nil, err
+	}
+	if err := atomic.WriteFile(linksFile(data), strings.NewReader(links)); err != nil {
+		r.Close()
+		return nil, &chat.Error{Code: chat.CodeDisk, Message: "The links cannot be kept in " + attachedDir(data) + ".", Err: err}
+	}
+	return r.kept(ctx)
+}
+
+func putAside(data string) error {
+	if err := os.Rename(linksFile(data), formerLinksFile(data)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return &chat.Error{Code: chat.CodeDisk, Message: linksFile(data) + " cannot be moved.", Err: err}
+	}
+	return nil
+}

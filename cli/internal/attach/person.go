@@ -1,0 +1,109 @@
+package attach
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"github.com/natefinch/atomic"
+
+	"tertulia/chat"
+	"tertulia/node/invite"
+	"tertulia/p2p"
+)
+
+// person is who uses the client. It signs with the same key at all nodes, so that they
+// recognise what it hands in twice.
+type person struct {
+	dir    string
+	places []string // where it uses a name, as placeOf says
+
+	mu  sync.Mutex
+	key personSeed
+}
+
+// personSeed is the seed of a person's key. The first node gives it; until then it is zero.
+type personSeed [ed25519.SeedSize]byte
+
+const personsFile = "persons.json" // the seeds in hex, by place
+
+// placeOf returns the node of a link, and the name under which the client acts there.
+func placeOf(link invite.Attach) string {
+	return p2p.PeerIDOf(link.Node.Device) + " " + link.Username
+}
+
+func (p *person) read() (map[string]string, error) {
+	known := make(map[string]string)
+	text, err := os.ReadFile(filepath.Join(p.dir, personsFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return known, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(text, &known)
+	}
+	if err != nil {
+		return nil, &chat.Error{Code: chat.CodeDisk, Message: "The keys in " + filepath.Join(p.dir, personsFile) + " cannot be read.", Hint: "Remove the file to go on as a new person.", Err: err}
+	}
+	return known, nil
+}
+
+// load finds the key that was used at one of the places before.
+func (p *person) load() error {
+	known, err := p.read()
+	for _, place := range p.places {
+		if seed, _ := hex.DecodeString(known[place]); len(seed) == len(p.key) {
+			p.key = personSeed(seed)
+			break
+		}
+	}
+	return err
+}
+
+func (p *person) seed() personSeed {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.key
+}
+
+// keep notes the key that a node uses for the person. It reports whether that is the key of
+// this client: another node may have been faster to give one.
+func (p *person) keep(place string, key personSeed) (same bool, err error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.key != (personSeed{}) && p.key != key {
+		return false, nil
+	}
+	known, err := p.read()
+	text := hex.EncodeToString(key[:])
+	if err != nil || known[place] == text {
+		p.key = key
+		return err == nil, err
+	}
+	known[place] = text
+	if err := p.write(known); err != nil {
+		return false, &chat.Error{Code: chat.CodeDisk, Message: "The key of the attach link cannot be kept in " + p.dir + ".", Err: err}
+	}
+	p.key = key
+	return true, nil
+}
+
+func (p *person) write(known map[string]string) error {
+	text, err := json.Marshal(known)
+	if err != nil {
+		return err
+	}
+	name := filepath.Join(p.dir, personsFile)
+	return errors.Join(os.MkdirAll(p.dir, 0o700), atomic.WriteFile(name, bytes.NewReader(text)))
+}
+
+// id returns the SenderID of the person.
+func (p *person) id() string {
+	seed := p.seed()
+	return hex.EncodeToString(ed25519.NewKeyFromSeed(seed[:]).Public().(ed25519.PublicKey)[:8])
+}

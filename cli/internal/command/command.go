@@ -1,0 +1,149 @@
+// Package command is what all commands share: streams, settings, flags, the files that a person
+// names, errors and exit statuses. It knows no particular command, and opens no node.
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/systemd"
+	"tertulia/client/terminal"
+)
+
+// Env is what a command can see of its process.
+type Env struct {
+	In       io.Reader
+	Out, Err io.Writer
+	Getenv   func(string) (string, bool)
+	Build    Build
+	Name     string   // by which the program was started
+	Args     []string // without the name
+	// Commands returns a new root command with all commands below it.
+	Commands func(Env) *cobra.Command
+}
+
+// Build describes how the program was built.
+type Build struct {
+	Version, Commit string
+	Kind            string // desktop or headless
+	Keyring         bool   // this system may have one
+}
+
+// String returns the build as `tertulia version` prints it.
+func (b Build) String() string {
+	return fmt.Sprintf("tertulia %s, commit %s, %s build", b.Version, b.Commit, b.Kind)
+}
+
+// Tree returns the commands of env with help, --version and explanations of wrong usage.
+func Tree(env Env) *cobra.Command {
+	root := env.Commands(env)
+	root.SilenceErrors, root.SilenceUsage = true, true
+	root.Version = env.Build.String()
+	root.SetVersionTemplate("{{.Version}}\n")
+	root.CompletionOptions.HiddenDefaultCmd = true
+	root.SetHelpCommand(helpCommand())
+	explainUsage(root)
+	return root
+}
+
+// Exit statuses.
+const (
+	ExitDone        = 0
+	ExitFailed      = 1   // it could not be done
+	ExitUsage       = 2   // wrong usage
+	ExitInterrupted = 130 // as shells have it for Ctrl+C
+)
+
+// Run runs the command that the arguments name and returns the exit status.
+func (env Env) Run(ctx context.Context) int {
+	root := Tree(env)
+	root.SetArgs(env.Args)
+	root.SetIn(env.In)
+	root.SetOut(env.Out)
+	root.SetErr(env.Err)
+	err := root.ExecuteContext(ctx)
+	if err := systemd.HandBack(systemd.StateDirectory); err != nil {
+		env.Tell(fmt.Sprintf("The service may not be able to read all of its data: %v.", err), "Run: sudo chown -R --reference="+systemd.StateDirectory+" "+systemd.StateDirectory+"/")
+	}
+	if err == nil {
+		return ExitDone
+	}
+	if errors.Is(err, terminal.ErrRefused) {
+		return ExitFailed
+	}
+	if ctx.Err() != nil && errors.Is(err, context.Canceled) {
+		return ExitInterrupted // a person who did that knows why
+	}
+	message, hint := terminal.Words(err)
+	env.Tell(message, hint)
+	if _, ok := errors.AsType[inFile](err); ok {
+		return ExitFailed
+	}
+	switch chat.CodeOf(err) {
+	case chat.CodeInvalid, chat.CodeLater:
+		return ExitUsage
+	case chat.CodeNotFound, chat.CodeAmbiguous, chat.CodeConflict, chat.CodeExpired, chat.CodeForbidden,
+		chat.CodeUnreachable, chat.CodeDisk, chat.CodeBusy, chat.CodeInternal:
+	}
+	return ExitFailed
+}
+
+// InFile marks an error as one about the content of a file: the usage was right.
+func InFile(err error) error { return inFile{err} }
+
+type inFile struct{ error }
+
+func (e inFile) Unwrap() error { return e.error }
+
+// Tell writes a message for people to stderr.
+func (env Env) Tell(message, hint string) {
+	fmt.Fprintln(env.Err, terminal.Escape(env.Adapt(message)))
+	if hint != "" {
+		fmt.Fprintln(env.Err, "hint: "+terminal.Escape(env.Adapt(hint)))
+	}
+}
+
+// Action returns do as a command runs it: flags that were not given take their values
+// from the environment first.
+func (env Env) Action(do func(ctx context.Context, args []string) error) func(*cobra.Command, []string) error {
+	return func(cmd *cobra.Command, args []string) error {
+		if err := applySettings(cmd.Flags(), env.Getenv, nil); err != nil {
+			return err
+		}
+		return do(cmd.Context(), args)
+	}
+}
+
+// WaitFor waits for a tick, at most for d. It returns false when ctx has ended.
+func WaitFor(ctx context.Context, tick <-chan chat.Changes, d time.Duration) bool {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-tick:
+	case <-timer.C:
+	case <-ctx.Done():
+	}
+	return ctx.Err() == nil
+}
+
+// OrEmpty returns names so that JSON has [] for none, not null.
+func OrEmpty(names []string) []string {
+	if names == nil {
+		return []string{}
+	}
+	return names
+}
+
+// Count returns a number of things as people write it.
+func Count(n int, thing string) string {
+	if n == 1 {
+		return "1 " + thing
+	}
+	return fmt.Sprintf("%d %ss", n, thing)
+}

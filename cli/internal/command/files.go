@@ -1,0 +1,158 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/user"
+	"path/filepath"
+	"strings"
+	"syscall"
+
+	"github.com/adrg/xdg"
+
+	"tertulia/chat"
+	"tertulia/cli/systemd"
+	"tertulia/storage"
+)
+
+const (
+	maxSecretBytes = 4 << 10  // of a file with a token or a passphrase
+	maxLinkBytes   = 64 << 10 // of a file with an invite or attach links
+)
+
+// DefaultData returns the directory where this system keeps data of programs, or ""
+// when the user has no home directory. For root it is that of the computer's service, if
+// there is one.
+func DefaultData() string {
+	if _, err := os.Stat(systemd.StateDirectory); err == nil && os.Geteuid() == 0 {
+		return systemd.StateDirectory
+	}
+	if _, err := os.UserHomeDir(); err != nil && os.Getenv("XDG_DATA_HOME") == "" {
+		return ""
+	}
+	return filepath.Join(xdg.DataHome, "tertulia")
+}
+
+// CheckData returns an error when dir cannot be a data directory.
+func CheckData(dir string) error {
+	if dir == "" && DefaultData() != "" {
+		return chat.Errorf(chat.CodeInvalid, "--data is empty.").WithHint("Name a directory with --data DIR, or leave it out.")
+	}
+	if dir == "" {
+		return chat.Errorf(chat.CodeInvalid, "There is no home directory to keep data in.").WithHint("Name a directory with --data DIR, or set HOME.")
+	}
+	info, err := os.Stat(dir)
+	if err == nil && !info.IsDir() || errors.Is(err, syscall.ENOTDIR) {
+		return chat.Errorf(chat.CodeInvalid, "%s is not a directory.", dir).WithHint("Name another with --data DIR.")
+	}
+	return nil
+}
+
+// AbsData returns the absolute path of dir, if that can be a data directory.
+func AbsData(dir string) (string, error) {
+	if err := CheckData(dir); err != nil {
+		return "", err
+	}
+	return filepath.Abs(dir)
+}
+
+// WithServiceHint improves an error that dir has no node or no data, if the computer has a service.
+func WithServiceHint(ctx context.Context, err error, dir string) error {
+	e, ok := errors.AsType[*chat.Error](err)
+	if _, none := os.Stat(systemd.StateDirectory); !ok || errors.Is(none, os.ErrNotExist) {
+		return err
+	}
+	if failure := ServiceFailure(ctx, dir); failure != nil {
+		return failure
+	}
+	switch {
+	case dir == systemd.StateDirectory:
+		return e.WithHint("Start the service: sudo systemctl enable --now tertulia")
+	case dir == DefaultData() && !storage.Exists(dir):
+		return e.WithHint("To ask the service of this computer, run the command with sudo.")
+	}
+	return err
+}
+
+// ServiceFailure returns an error if dir is that of the computer's service, and the last start of that has failed.
+func ServiceFailure(ctx context.Context, dir string) error {
+	if dir != systemd.StateDirectory || !systemd.HasFailed(ctx) {
+		return nil
+	}
+	return chat.Errorf(chat.CodeUnreachable, "The service has failed.").WithHint("Its log says why: sudo journalctl -u tertulia -n 20")
+}
+
+// SystemUsername is the name of the operating system's user.
+func SystemUsername() string {
+	name := os.Getenv("USER")
+	if u, err := user.Current(); err == nil {
+		name = u.Username
+	}
+	name = name[strings.LastIndexByte(name, '\\')+1:] // DOMAIN\user
+	if name == "" {
+		return "somebody"
+	}
+	return name
+}
+
+// OpenFile opens a file that a person named.
+func OpenFile(name string) (*os.File, error) {
+	f, err := os.Open(name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, chat.Errorf(chat.CodeNotFound, "There is no file %s.", name)
+	}
+	if err != nil {
+		return nil, &chat.Error{Code: chat.CodeForbidden, Message: fmt.Sprintf("%s cannot be read.", name), Hint: ReadHint(err), Err: err}
+	}
+	if info, err := f.Stat(); err == nil && info.IsDir() {
+		f.Close()
+		return nil, chat.Errorf(chat.CodeInvalid, "%s is a directory.", name).WithHint("Name a file in it.")
+	}
+	return f, nil
+}
+
+// ReadSecret returns the token or passphrase that a file has.
+func ReadSecret(what, name string) (string, error) { return readSmall(what, name, maxSecretBytes) }
+
+// ReadLink returns arg, or what is in the file that @FILE names.
+func ReadLink(arg string) (string, error) {
+	name, ok := strings.CutPrefix(arg, "@")
+	if !ok {
+		return arg, nil
+	}
+	return ReadLinkFile(name)
+}
+
+// ReadLinkFile returns the invite or the attach links that a file has.
+func ReadLinkFile(name string) (string, error) { return readSmall("link", name, maxLinkBytes) }
+
+// readSmall returns what a file of at most so many bytes has, without space around it.
+func readSmall(what, name string, most int64) (string, error) {
+	wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The %s cannot be read from %s.", what, name)}
+	info, err := os.Stat(name)
+	if err == nil && info.Size() > most {
+		return "", wrong.WithHint("The file has more than %d bytes, so it is another one.", most)
+	}
+	var text []byte
+	if err == nil {
+		text, err = os.ReadFile(name)
+	}
+	if wrong.Err = err; err != nil {
+		return "", wrong.WithHint("%s", ReadHint(err))
+	}
+	return strings.TrimSpace(string(text)), nil
+}
+
+// ReadHint says why a file could not be read.
+func ReadHint(err error) string {
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return "There is no such file."
+	case errors.Is(err, fs.ErrPermission):
+		return fmt.Sprintf("The user %q may not read it. Change its owner, group or permissions.", SystemUsername())
+	}
+	return "Look at the disk: " + err.Error()
+}

@@ -1,0 +1,119 @@
+package command
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"golang.org/x/term"
+
+	"tertulia/chat"
+	"tertulia/storage/datakey"
+)
+
+// IsTerminal reports whether a stream is a terminal.
+func IsTerminal(stream any) bool {
+	file, ok := stream.(*os.File)
+	return ok && term.IsTerminal(int(file.Fd()))
+}
+
+// Access returns what can open the data: the keyring, where there is one, and the
+// passphrase in a file, unless its name is "".
+func (env Env) Access(file string) (datakey.Access, error) {
+	a := datakey.Access{Keyring: env.Build.Keyring}
+	if file == "" {
+		return a, nil
+	}
+	var err error
+	a.Passphrase, err = ReadPassphraseFile(file)
+	return a, err
+}
+
+// Unlock has a person at a terminal enter the passphrase of the data in dir, if access lacks it.
+// It returns false when the person gave up.
+func (env Env) Unlock(ctx context.Context, dir string, access *datakey.Access) (bool, error) {
+	place, err := datakey.Where(dir)
+	if err != nil || place != datakey.Passphrase || access.Passphrase != "" {
+		return err == nil, err
+	}
+	if IsTerminal(env.In) {
+		access.Passphrase, err = env.ReadPassphrase(ctx, "Passphrase: ")
+	}
+	if ctx.Err() != nil {
+		err = nil
+	}
+	return err == nil && ctx.Err() == nil, err
+}
+
+// ReadPassphraseFile returns the passphrase that a file has. An empty one is an error.
+func ReadPassphraseFile(name string) (string, error) {
+	passphrase, err := ReadSecret("passphrase", name)
+	if err == nil && passphrase == "" {
+		err = chat.Errorf(chat.CodeInvalid, "There is no passphrase in %s.", name)
+	}
+	return passphrase, err
+}
+
+// ReadPassphrase reads a line, which a terminal does not show.
+func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, err error) {
+	if IsTerminal(env.In) {
+		fd := int(env.In.(*os.File).Fd())
+		shown, _ := term.GetState(fd)
+		fmt.Fprint(env.Err, prompt)
+		text, err = readUntilDone(ctx, func() (string, error) {
+			b, err := term.ReadPassword(fd)
+			return string(b), err
+		})
+		term.Restore(fd, shown) //nolint:errcheck // there is nothing left to try
+		fmt.Fprintln(env.Err)
+	} else {
+		text, err = ReadLine(ctx, env.In)
+	}
+	if errors.Is(err, bufio.ErrTooLong) || len(text) >= maxSecretBytes { // with the end of its line, a file could not have it
+		return "", chat.Errorf(chat.CodeInvalid, "A passphrase is shorter than %d bytes.", maxSecretBytes).WithHint("Nothing was changed.")
+	}
+	if errors.Is(err, io.EOF) || err == nil && strings.TrimSpace(text) == "" {
+		err = chat.Errorf(chat.CodeInvalid, "No passphrase was entered.").WithHint("Nothing was changed.")
+	}
+	return text, err
+}
+
+// ReadLine reads one line and no byte more: the conversation reads the rest.
+func ReadLine(ctx context.Context, in io.Reader) (string, error) {
+	return readUntilDone(ctx, func() (string, error) {
+		lines := bufio.NewScanner(oneByteReader{in})
+		if !lines.Scan() {
+			return "", cmp.Or(lines.Err(), io.EOF)
+		}
+		return strings.TrimSpace(lines.Text()), nil
+	})
+}
+
+// readUntilDone returns what read does, or the error of ctx if that ends first. A read
+// cannot be interrupted, so it may last until the program ends.
+func readUntilDone(ctx context.Context, read func() (string, error)) (string, error) {
+	type answer struct {
+		text string
+		err  error
+	}
+	answers := make(chan answer, 1)
+	go func() {
+		text, err := read()
+		answers <- answer{text, err}
+	}()
+	select {
+	case <-ctx.Done():
+		return "", ctx.Err()
+	case a := <-answers:
+		return a.text, a.err
+	}
+}
+
+type oneByteReader struct{ io.Reader }
+
+func (r oneByteReader) Read(b []byte) (int, error) { return r.Reader.Read(b[:min(1, len(b))]) }

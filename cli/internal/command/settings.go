@@ -1,0 +1,163 @@
+package command
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/BurntSushi/toml"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"tertulia/chat"
+)
+
+// maxConfigBytes limits the file of --config.
+const maxConfigBytes = 1 << 20
+
+// ApplyConfig sets the flags that were not given: from the environment, else from the
+// file that --config or TERTULIA_CONFIG names.
+func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error {
+	name := flags.Lookup("config").Value.String()
+	if name == "" {
+		name, _ = getenv(variable("config"))
+	}
+	if name == "" {
+		return applySettings(flags, getenv, nil)
+	}
+	info, err := os.Stat(name)
+	if err != nil {
+		return &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The file %s cannot be read.", name), Hint: ReadHint(err), Err: err}
+	}
+	if info.Size() > maxConfigBytes {
+		return chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", name, maxConfigBytes)
+	}
+	var file map[string]any
+	if _, err := toml.DecodeFile(name, &file); err != nil {
+		wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The file %s is not TOML.", name), Err: err}
+		if at, ok := errors.AsType[toml.ParseError](err); ok {
+			return wrong.WithHint("Line %d: %s.", at.Position.Line, at.Message)
+		}
+		return wrong
+	}
+	for _, key := range slices.Sorted(maps.Keys(file)) {
+		if key == "config" || key == "help" || key == "version" || flags.Lookup(key) == nil {
+			err := chat.Errorf(chat.CodeInvalid, "The file %s has a setting that does not exist.", name)
+			if near := similarFlags(flags, key); key != "" && flags.Lookup(key) == nil && len(near) > 0 {
+				return err.WithHint("Did you mean %q instead of %q?", nearest(key, near), key)
+			}
+			return err.WithHint("Remove %q; the settings are the flags in: tertulia --help", key)
+		}
+	}
+	return applySettings(flags, getenv, file)
+}
+
+// applySettings sets every flag that was not given to the value of its variable in the
+// environment, else of its key in file.
+func applySettings(flags *pflag.FlagSet, getenv func(string) (string, bool), file map[string]any) error {
+	var first error
+	flags.VisitAll(func(flag *pflag.Flag) {
+		if flag.Changed || flag.Name == "help" || flag.Name == "version" || first != nil {
+			return
+		}
+		if value, ok := getenv(variable(flag.Name)); ok && value != "" {
+			values := []string{value}
+			if flag.Value.Type() == "stringArray" {
+				values = strings.FieldsFunc(value, func(r rune) bool { return r == ',' || r == '\n' })
+			}
+			first = set(flags, flag.Name, "variable "+variable(flag.Name), values)
+			return
+		}
+		if value, ok := file[flag.Name]; ok {
+			values, err := fileValues(flag, value)
+			if err == nil {
+				err = set(flags, flag.Name, "setting "+flag.Name, values)
+			}
+			first = err
+		}
+	})
+	return first
+}
+
+// fileValues returns a TOML value as the texts that the flag is set to.
+func fileValues(flag *pflag.Flag, value any) ([]string, error) {
+	list, ok := value.([]any)
+	if ok && flag.Value.Type() == "stringArray" {
+		var words []string
+		for _, v := range list {
+			words = append(words, fmt.Sprint(v))
+		}
+		return words, nil
+	}
+	switch value := value.(type) {
+	case string, bool, int64:
+		return []string{fmt.Sprint(value)}, nil
+	}
+	return nil, chat.Errorf(chat.CodeInvalid, "The setting %s cannot have such a value.", flag.Name).
+		WithHint("It takes %s.", valuesOf(flag))
+}
+
+func set(flags *pflag.FlagSet, name, source string, values []string) error {
+	for _, value := range values {
+		if err := flags.Set(name, value); err != nil {
+			return &chat.Error{
+				Code:    chat.CodeInvalid,
+				Message: fmt.Sprintf("The %s cannot be %q.", source, value),
+				Hint:    fmt.Sprintf("It takes %s.", valuesOf(flags.Lookup(name))),
+				Err:     err,
+			}
+		}
+	}
+	return nil
+}
+
+// variable returns the name of a flag in the environment.
+func variable(flag string) string {
+	return "TERTULIA_" + strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))
+}
+
+// pathValue is the value of a flag that names a file or a directory. A shell leaves the
+// ~ in --data=~/office to the program, and so does a file of settings.
+type pathValue string
+
+// PathFlag adds a flag that names a file or a directory.
+func PathFlag(cmd *cobra.Command, p *string, name, value, usage string) {
+	*p = value
+	cmd.Flags().Var((*pathValue)(p), name, usage)
+}
+
+func (v *pathValue) String() string { return string(*v) }
+func (v *pathValue) Type() string   { return "string" }
+
+func (v *pathValue) Set(path string) error {
+	if rest, ok := strings.CutPrefix(path, "~"); ok && (rest == "" || os.IsPathSeparator(rest[0])) {
+		home, err := os.UserHomeDir()
+		if err != nil {
+			return err
+		}
+		path = filepath.Join(home, rest)
+	}
+	*v = pathValue(path)
+	return nil
+}
+
+// NodeFlags adds --data and --json to a command that is about a node of this computer.
+func NodeFlags(cmd *cobra.Command, data *string, json *bool) {
+	PathFlag(cmd, data, "data", DefaultData(), "the node that runs on this `DIR`")
+	cmd.Flags().BoolVar(json, "json", false, "one JSON object a line")
+}
+
+// ParseOrder reads the value of --ordering.
+func ParseOrder(name string) (chat.Order, error) {
+	switch order := chat.Order(name); order {
+	case chat.Lamport, chat.Leader:
+		return order, nil
+	case "":
+		return "", chat.Errorf(chat.CodeInvalid, "--ordering is missing.").WithHint("Write: --ordering lamport, or: --ordering leader")
+	}
+	return "", chat.Errorf(chat.CodeInvalid, "--ordering is `lamport` or `leader`, not `%s`.", name)
+}

@@ -1,0 +1,169 @@
+package command
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"tertulia/chat"
+)
+
+// Wrong usage is answered with a sentence that names the mistake, and a hint that says
+// what to write instead.
+
+// nearEnough is how many letters of a command or flag may be wrong for a suggestion.
+const nearEnough = 2
+
+// explainUsage makes cmd and all commands below it check their arguments against their
+// Use line and explain mistakes.
+func explainUsage(cmd *cobra.Command) {
+	cmd.SetFlagErrorFunc(flagMistake)
+	if cmd.HasParent() && !cmd.DisableFlagParsing {
+		cmd.Args = takesArguments
+	}
+	for _, sub := range cmd.Commands() {
+		explainUsage(sub)
+	}
+}
+
+// takesArguments checks args against the words in capitals in cmd.Use. Words in
+// brackets are optional. If the last word ends with three dots, there may be more of its kind.
+func takesArguments(cmd *cobra.Command, args []string) error {
+	_, usage, _ := strings.Cut(cmd.Use, " ")
+	usage, _, _ = strings.Cut(usage, "--")
+	wanted := strings.Fields(usage)
+	if len(args) > len(wanted) && !strings.HasSuffix(usage, "...") {
+		if cmd.HasSubCommands() && (len(wanted) == 0 || len(similar(cmd, args[0])) > 0) {
+			return Unknown(cmd, args[0])
+		}
+		err := chat.Errorf(chat.CodeInvalid, "%q is one word too many.", args[len(wanted)])
+		if len(wanted) == 0 {
+			return err.WithHint("Write: %s", cmd.CommandPath())
+		}
+		return err.WithHint("Write: %s, with quotes around a name of several words.", usageOf(cmd))
+	}
+	for i, name := range wanted {
+		if i < len(args) && args[i] == "" {
+			return chat.Errorf(chat.CodeInvalid, "%s is empty.", strings.Trim(name, "[].")).WithHint("Write: %s", usageOf(cmd))
+		}
+		if i >= len(args) && !strings.HasPrefix(name, "[") {
+			return chat.Errorf(chat.CodeInvalid, "%s is missing.", strings.TrimSuffix(name, "...")).WithHint("Write: %s", usageOf(cmd))
+		}
+	}
+	return nil
+}
+
+func usageOf(cmd *cobra.Command) string { return cmd.Parent().CommandPath() + " " + cmd.Use }
+
+// Unknown returns the error for a command that cmd does not have, with a suggestion.
+func Unknown(cmd *cobra.Command, name string) error {
+	err := chat.Errorf(chat.CodeInvalid, "There is no command %q.", strings.TrimPrefix(cmd.CommandPath()+" "+name, cmd.Root().Name()+" "))
+	if near := similar(cmd, name); len(near) > 0 {
+		return err.WithHint("Did you mean: %s %s", cmd.CommandPath(), nearest(name, near))
+	}
+	if cmd.Flags().Lookup(name) != nil {
+		return err.WithHint("Did you mean: %s --%s", cmd.CommandPath(), name)
+	}
+	return err.WithHint("See: %s --help", cmd.CommandPath())
+}
+
+// similar returns the commands below cmd that name may stand for.
+func similar(cmd *cobra.Command, name string) []string {
+	cmd.SuggestionsMinimumDistance = nearEnough
+	return cmd.SuggestionsFor(name)
+}
+
+// nearest returns the most likely of the words near to name. People seldom mistype the
+// first letter.
+func nearest(name string, near []string) string {
+	for _, word := range near {
+		if word[:1] == name[:1] {
+			return word
+		}
+	}
+	return near[0]
+}
+
+// flagMistake turns an error of pflag into one that people understand.
+func flagMistake(cmd *cobra.Command, err error) error {
+	if args := cmd.Flags().Args(); !cmd.HasParent() && len(args) > 0 {
+		return Unknown(cmd, args[0]) // its flags are unknown because it is
+	}
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
+		return noFlag(cmd, unknown)
+	}
+	if bare, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
+		name, _ := pflag.UnquoteUsage(bare.GetFlag())
+		return chat.Errorf(chat.CodeInvalid, "--%s needs a value.", bare.GetFlag().Name).
+			WithHint("Write: --%s %s", bare.GetFlag().Name, name)
+	}
+	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		return chat.Errorf(chat.CodeInvalid, "--%s cannot be %q.", bad.GetFlag().Name, bad.GetValue()).
+			WithHint("It takes %s.", valuesOf(bad.GetFlag()))
+	}
+	return chat.Errorf(chat.CodeInvalid, "The flags cannot be read: %s.", err).WithHint("See: %s --help", cmd.CommandPath())
+}
+
+// noFlag returns the error for a flag that cmd does not have, with a suggestion.
+func noFlag(cmd *cobra.Command, unknown *pflag.NotExistError) error {
+	name := "--" + unknown.GetSpecifiedName()
+	if unknown.GetSpecifiedShortnames() != "" {
+		name = name[1:]
+	}
+	err := chat.Errorf(chat.CodeInvalid, "`%s` has no flag %s.", cmd.CommandPath(), name)
+	if near := similarFlags(cmd.Flags(), unknown.GetSpecifiedName()); len(near) > 0 && unknown.GetSpecifiedShortnames() == "" {
+		return err.WithHint("Did you mean: --%s", nearest(unknown.GetSpecifiedName(), near))
+	}
+	return err.WithHint("See: %s --help", cmd.CommandPath())
+}
+
+// similarFlags returns the flags that name may stand for.
+func similarFlags(flags *pflag.FlagSet, name string) []string {
+	// Cobra suggests commands only, so each flag becomes a command here.
+	names := &cobra.Command{}
+	flags.VisitAll(func(f *pflag.Flag) {
+		names.AddCommand(&cobra.Command{Use: f.Name, Hidden: f.Hidden, Run: func(*cobra.Command, []string) {}})
+	})
+	return similar(names, name)
+}
+
+// valuesOf describes the values of a flag.
+func valuesOf(flag *pflag.Flag) string {
+	switch flag.Value.Type() {
+	case "bool":
+		return "true or false"
+	case "int":
+		return "a whole number"
+	case "uint64":
+		return "a whole number from 0 on"
+	case "duration":
+		return "a time, as 90s, 30m or 24h"
+	case "life":
+		return "a time, as 90m, 24h, 30d or 1y; 0 = for ever"
+	case "intSlice":
+		return "one whole number or several, as 1,5,10"
+	case "durationSlice":
+		return "one time or several, as 0,10ms"
+	case "stringArray":
+		return "one text or several"
+	}
+	return "a text"
+}
+
+// helpCommand returns `tertulia help`, which also explains when a command does not exist.
+func helpCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:    "help [COMMAND] [COMMAND]",
+		Short:  "Explain a command",
+		Hidden: true,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			about, rest, err := cmd.Root().Find(args)
+			if err != nil || len(rest) > 0 {
+				return Unknown(about, rest[0])
+			}
+			return about.Help()
+		},
+	}
+}

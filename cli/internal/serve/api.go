@@ -1,0 +1,230 @@
+package serve
+
+import (
+	"crypto/sha256"
+	"crypto/subtle"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+
+	"github.com/natefinch/atomic"
+
+	"tertulia/api"
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+)
+
+const (
+	maxSocketPathBytes = 100 // of a unix socket; some systems take 103
+	minTokenBytes      = 16  // of an API token
+)
+
+// socket is a listener, of the API or of the window, with the files that belong to it.
+type socket struct {
+	listener net.Listener
+	address  string   // as in DIR/api and DIR/window: unix:PATH, or host and port
+	files    []string // removed with the socket, in this order
+}
+
+// listenAPI listens on address, or on a unix socket in dir when address is "", and
+// writes the socket's address to dir/api. The caller holds the lock of dir, so a socket
+// that is there already belongs to a node that has ended.
+func listenAPI(dir, address, tokenFile string) (*socket, error) {
+	s := &socket{}
+	var err error
+	if address == "" {
+		err = s.listenUnix(dir)
+	} else {
+		err = s.listenTCP(address)
+	}
+	if err != nil {
+		s.remove()
+		return nil, err
+	}
+	text := s.address + "\n"
+	if tokenFile != "" && address != "" {
+		absolute, err := filepath.Abs(tokenFile)
+		if err != nil {
+			s.remove()
+			return nil, fmt.Errorf("find %s: %w", tokenFile, err)
+		}
+		text += absolute + "\n"
+	}
+	if err := s.announce(filepath.Join(dir, "api"), text); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// announce writes text, which says how to reach the socket, to the file name.
+func (s *socket) announce(name, text string) error {
+	s.files = append([]string{name}, s.files...)
+	if err := atomic.WriteFile(name, strings.NewReader(text)); err != nil {
+		s.remove()
+		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Err: err}
+	}
+	return nil
+}
+
+func (s *socket) listenTCP(address string) (err error) {
+	if s.listener, err = listen("--api", address); err == nil {
+		s.address = s.listener.Addr().String()
+	}
+	return err
+}
+
+// listen listens on the host and port that a flag has.
+func listen(flag, address string) (net.Listener, error) {
+	l, err := net.Listen("tcp", address)
+	if err != nil {
+		return nil, &chat.Error{
+			Code: chat.CodeUnreachable, Message: fmt.Sprintf("The node cannot listen on %s.", address), Err: err,
+			Hint: fmt.Sprintf("Another program may have the port. Name another address with %s.", flag),
+		}
+	}
+	return l, nil
+}
+
+// checkPorts returns an error if the node could not listen on the ports of --api and --metrics.
+func checkPorts(f nodeFlags) error {
+	for flag, address := range map[string]string{"--api": f.api, "--metrics": f.metrics} {
+		if address == "" {
+			continue
+		}
+		l, err := listen(flag, address)
+		if err != nil {
+			return err
+		}
+		l.Close()
+	}
+	return nil
+}
+
+func (s *socket) listenUnix(dir string) error {
+	err := s.listenPrivate(dir, "api.sock")
+	if e, ok := errors.AsType[*chat.Error](err); ok && e.Hint == "" {
+		return e.WithHint("Name an address with --api, as 127.0.0.1:0.")
+	}
+	return err
+}
+
+// listenPrivate listens on a unix socket that only its owner can use. The socket is in
+// dir, or in a temporary directory when its path would be too long.
+func (s *socket) listenPrivate(dir, name string) error {
+	path := filepath.Join(dir, name)
+	if len(path) > maxSocketPathBytes {
+		private, err := os.MkdirTemp("", "tertulia-") // mode 0700
+		if err != nil {
+			return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("There is no place for the socket %s.", name), Err: err}
+		}
+		path = filepath.Join(private, name)
+		s.files = []string{path, private}
+	}
+	if err := os.Remove(path); err != nil && !os.IsNotExist(err) {
+		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s is in the way of a socket.", path), Err: err}
+	}
+	l, err := net.Listen("unix", path)
+	if err != nil {
+		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("Nothing can listen on %s.", path), Err: err}
+	}
+	s.listener, s.address = l, "unix:"+path
+	if err := os.Chmod(path, 0o600); err != nil && runtime.GOOS != "windows" { // there, the folder protects it
+		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be made private.", path), Err: err}
+	}
+	return nil
+}
+
+// remove closes the listener, which removes its socket, and the other files.
+func (s *socket) remove() {
+	if s.listener != nil {
+		s.listener.Close()
+	}
+	for _, name := range s.files {
+		os.Remove(name)
+	}
+}
+
+// guard decides who may call the API over TCP. A unix socket needs no guard: the mode
+// of its file protects it.
+type guard struct {
+	tcp   bool
+	token string
+}
+
+// newGuard returns an error for an address that other machines can reach when there is
+// no token.
+func newGuard(address, tokenFile string) (guard, error) {
+	if address == "" {
+		return guard{}, nil
+	}
+	host, _, err := net.SplitHostPort(address)
+	if err != nil {
+		return guard{}, &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("--api has no address %q.", address), Hint: "An address is host and port, as 127.0.0.1:8080.", Err: err}
+	}
+	if tokenFile == "" {
+		if !loopback(host) {
+			return guard{}, chat.Errorf(chat.CodeInvalid, "The API is not served on %s without a token: others could reach it.", address).
+				WithHint("Use 127.0.0.1, or name a file with a token: --api-token-file FILE")
+		}
+		return guard{tcp: true}, nil
+	}
+	token, err := command.ReadSecret("token", tokenFile)
+	if err != nil {
+		return guard{}, err
+	}
+	if len(token) < minTokenBytes {
+		return guard{}, chat.Errorf(chat.CodeInvalid, "The token in %s is shorter than %d bytes.", tokenFile, minTokenBytes).
+			WithHint("Make one with: head -c 32 /dev/urandom | base64")
+	}
+	return guard{tcp: true, token: token}, nil
+}
+
+// wrap passes on to next the requests that the guard allows. On a loopback address
+// without a token it refuses web pages of other origins, also by DNS rebinding. They may not even read: each could open streams.
+func (g guard) wrap(next http.Handler) http.Handler {
+	if !g.tcp {
+		return next
+	}
+	pages := http.NewCrossOriginProtection()
+	want := sha256.Sum256([]byte("Bearer " + g.token))
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		got := sha256.Sum256([]byte(r.Header.Get("Authorization")))
+		asPost := r.WithContext(r.Context())
+		asPost.Method = http.MethodPost // Check lets every GET pass
+		switch {
+		case g.token != "" && subtle.ConstantTimeCompare(got[:], want[:]) != 1:
+			w.Header().Set("WWW-Authenticate", "Bearer")
+			api.WriteError(w, http.StatusUnauthorized, chat.Errorf(chat.CodeForbidden, "The API wants a token.").WithHint("Send the header: Authorization: Bearer TOKEN"))
+		case g.token == "" && !toLocalhost(r):
+			api.WriteError(w, http.StatusForbidden, chat.Errorf(chat.CodeForbidden, "Without a token, the API answers to localhost only.").WithHint("Start the node with --api-token-file FILE."))
+		case pages.Check(asPost) != nil:
+			api.WriteError(w, http.StatusForbidden, chat.Errorf(chat.CodeForbidden, "The API does not answer to pages of other origins."))
+		default:
+			next.ServeHTTP(w, r)
+		}
+	})
+}
+
+// toLocalhost reports whether a request names this computer as its host. A web page whose own host
+// name leads here (DNS rebinding) names that.
+func toLocalhost(r *http.Request) bool {
+	host, _, err := net.SplitHostPort(r.Host)
+	if err != nil {
+		host = r.Host
+	}
+	return loopback(strings.Trim(host, "[]"))
+}
+
+func loopback(host string) bool {
+	if host == "localhost" {
+		return true
+	}
+	ip, err := netip.ParseAddr(host)
+	return err == nil && ip.IsLoopback()
+}

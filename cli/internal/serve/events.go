@@ -1,0 +1,312 @@
+package serve
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"os"
+	"slices"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/cli/internal/reach"
+	"tertulia/cli/systemd"
+	"tertulia/client"
+	"tertulia/client/terminal"
+	"tertulia/p2p"
+)
+
+// announce writes to stdout that the node is ready, and then every event.
+func (s *server) announce(ctx context.Context, address string, events <-chan chat.Event) error {
+	ready := readyLine{
+		Event:  "ready",
+		NodeID: s.node.NodeID(),
+		PeerID: s.node.PeerID(),
+		Addrs:  command.OrEmpty(s.node.Addrs()),
+		API:    address,
+	}
+	out, ok := s.env.Out.(*os.File)
+	logged := ok && systemd.IsJournal(out) // whoever reads the log should not get in
+	if lobby := s.node.Lobby(); lobby != "" && !logged {
+		invite, err := s.node.Invite(ctx, chat.InviteOptions{Room: lobby})
+		if err != nil {
+			s.log.Warn("no invite to the lobby", "err", err)
+		}
+		ready.Invite = invite
+	}
+	if s.flags.json {
+		if err := jsonline.Write(s.env.Out, ready); err != nil {
+			return err
+		}
+	} else {
+		s.say("Node " + ready.NodeID + " is up.")
+		if ready.Invite != "" {
+			s.say("Invite others: " + ready.Invite)
+		}
+		if s.flags.relay {
+			s.say(relayWords(ready.Addrs)...)
+		} else {
+			s.say("Talk here: " + s.env.Name + " chat --data " + client.ShellWord(s.dir))
+		}
+	}
+	if s.flags.json {
+		return s.writeEvents(events)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	causes := make(chan string)
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	defer cancel()
+	wg.Go(func() { watchCauses(ctx, s.node.Changes(ctx), s.node.View, causes) })
+	s.tellEvents(events, causes)
+	return nil
+}
+
+// say writes lines for people to stdout.
+func (s *server) say(lines ...string) {
+	log := slog.New(newLines(s.env.Out))
+	for _, line := range lines {
+		log.Info(terminal.Escape(s.env.Adapt(line)))
+	}
+}
+
+func (s *server) writeEvents(events <-chan chat.Event) error {
+	for event := range events {
+		if err := jsonline.Write(s.env.Out, eventLine(event)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// tellEvents says events and causes to people, until events is closed.
+func (s *server) tellEvents(events <-chan chat.Event, causes <-chan string) {
+	var held silences
+	for {
+		select {
+		case e, open := <-events:
+			if !open {
+				return
+			}
+			if words := eventWords(e); words != "" && !held.holdBack(e) {
+				s.say(words)
+			}
+		case <-held.due():
+			s.say(eventWords(held.pop()))
+		case words := <-causes:
+			s.say(words)
+		}
+	}
+}
+
+type readyLine struct {
+	Event  string   `json:"event"`
+	NodeID string   `json:"node_id"`
+	PeerID string   `json:"peer_id"`
+	Addrs  []string `json:"addrs"`
+	Invite string   `json:"invite,omitempty"`
+	API    string   `json:"api"`
+}
+
+// eventLine returns the value that is written for e as JSON. Each type of event has its
+// own fields.
+func eventLine(e chat.Event) any {
+	switch e.Type {
+	case chat.EventPeer:
+		return struct {
+			Event  string `json:"event"`
+			NodeID string `json:"node_id"`
+			State  string `json:"state"`
+		}{"peer", e.NodeID, e.State}
+	case chat.EventRoom:
+		return struct {
+			Event  string `json:"event"`
+			Room   string `json:"room"`
+			RoomID string `json:"room_id"`
+			State  string `json:"state"`
+			Reason string `json:"reason"`
+		}{"room", e.Room, e.RoomID, e.State, terminal.WaitingWords(e.RoomID, e.Waiting)}
+	case chat.EventLeader:
+		return struct {
+			Event  string `json:"event"`
+			Room   string `json:"room"`
+			RoomID string `json:"room_id"`
+			Term   uint64 `json:"term"`
+			Leader string `json:"leader"`
+		}{"leader", e.Room, e.RoomID, e.Term, e.Leader}
+	case chat.EventEpoch:
+		return struct {
+			Event    string   `json:"event"`
+			Room     string   `json:"room"`
+			RoomID   string   `json:"room_id"`
+			Epoch    uint64   `json:"epoch"`
+			Ordering string   `json:"ordering"`
+			View     []string `json:"view"`
+		}{"epoch", e.Room, e.RoomID, e.Epoch, string(e.Order), command.OrEmpty(e.View)}
+	case chat.EventNewcomer:
+		return struct {
+			Event  string `json:"event"`
+			Room   string `json:"room"`
+			RoomID string `json:"room_id"`
+			NodeID string `json:"node_id"`
+			Name   string `json:"name"`
+			By     string `json:"removed_by,omitempty"`
+		}{"newcomer", e.Room, e.RoomID, e.NodeID, e.Title, e.RemovedBy}
+	case chat.EventRequest:
+		return struct {
+			Event    string `json:"event"`
+			Room     string `json:"room"`
+			RoomID   string `json:"room_id"`
+			Sender   string `json:"sender"`
+			SenderID string `json:"sender_id"`
+		}{"request", e.Room, e.RoomID, e.Title, e.PersonID}
+	case chat.EventTwin:
+	}
+	return struct {
+		Event string `json:"event"`
+	}{string(e.Type)}
+}
+
+// peerWords says what became of a node. One that has ended, crashed or lost its network is still a member.
+func peerWords(s chat.PeerState) string {
+	switch s {
+	case chat.PeerJoined:
+		return "has joined"
+	case chat.PeerConnected:
+		return "is connected"
+	case chat.PeerSuspected:
+		return "does not answer"
+	case chat.PeerLeft:
+		return "is not connected any more"
+	case chat.PeerForked:
+	}
+	return "is " + string(s)
+}
+
+// eventWords tells an event to people, "" if it does not concern them.
+func eventWords(e chat.Event) string {
+	switch e.Type {
+	case chat.EventPeer:
+		if e.Title == "" { // in no room of this node
+			return ""
+		}
+		return e.Title + " " + peerWords(chat.PeerState(e.State)) + "."
+	case chat.EventRoom:
+		words := terminal.WaitingWords(e.RoomID, e.Waiting)
+		if e.State == chat.StateRemoved {
+			return fmt.Sprintf("Room %s: %s", e.Room, words)
+		}
+		if words != "" {
+			return fmt.Sprintf("Room %s: %s. %s", e.Room, e.State, words)
+		}
+		return fmt.Sprintf("Room %s: %s.", e.Room, e.State)
+	case chat.EventLeader:
+		if e.Order != chat.Leader { // nobody needs to know who moves the epochs
+			return ""
+		}
+		if e.Leader == "" {
+			return fmt.Sprintf("Room %s: nobody leads, term %d.", e.Room, e.Term)
+		}
+		return fmt.Sprintf("Room %s: %s leads, term %d.", e.Room, e.Leader, e.Term)
+	case chat.EventEpoch:
+		return fmt.Sprintf("Room %s: epoch %d begins, with %s (%s).", e.Room, e.Epoch, command.Count(len(e.View), "member"), e.Order)
+	case chat.EventNewcomer:
+		message, hint := terminal.NewcomerWarning(e)
+		return message + " " + hint
+	case chat.EventRequest:
+		return terminal.RequestWords(e.RoomID, e.Title)
+	case chat.EventTwin:
+		message, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnTwin})
+		return message + " " + hint
+	}
+	return string(e.Type)
+}
+
+// relayWords tells the person that started a relay how others use it.
+func relayWords(addrs []string) []string {
+	best := slices.MinFunc(addrs, func(a, b string) int { return int(p2p.ReachOf(a)) - int(p2p.ReachOf(b)) })
+	words := []string{"It relays for everybody that knows its address. Members use it with: --use-relay " + best}
+	if p2p.ReachOf(best) != p2p.ReachWorld {
+		words = append(words, "That is an address of the local network. For members elsewhere, put this computer's public one in its place.")
+	}
+	return words
+}
+
+const causePause = time.Second // at least, between two looks of watchCauses
+
+// watchCauses sends each line of JoinCauses when it begins to hold, until ctx ends.
+func watchCauses(ctx context.Context, changes <-chan chat.Changes, view func(context.Context) (chat.View, error), lines chan<- string) {
+	var told []string
+	for {
+		if v, err := view(ctx); err == nil { // else the next change asks again
+			now := reach.JoinCauses(v.Rooms, v.Warnings)
+			for _, line := range now {
+				if slices.Contains(told, line) {
+					continue
+				}
+				select {
+				case lines <- line:
+				case <-ctx.Done():
+				}
+			}
+			told = now
+		}
+		if !command.WaitFor(ctx, nil, causePause) || !nodeChanges(changes) {
+			return
+		}
+	}
+}
+
+// nodeChanges waits for a change of the node itself. It returns false when changes is closed.
+func nodeChanges(changes <-chan chat.Changes) bool {
+	for c := range changes {
+		if c.Node || c.All {
+			return true
+		}
+	}
+	return false
+}
+
+// silences holds back the news that a node does not answer, until that has lasted for chat.BriefSilence.
+type silences []silence // the oldest first
+
+type silence struct {
+	event chat.Event
+	until time.Time
+}
+
+// holdBack takes each event, and reports whether people are not told of it now.
+func (s *silences) holdBack(e chat.Event) bool {
+	if e.Type != chat.EventPeer {
+		return false
+	}
+	before := len(*s)
+	switch state := chat.PeerState(e.State); state {
+	case chat.PeerSuspected:
+		*s = append(*s, silence{e, time.Now().Add(chat.BriefSilence)})
+		return true
+	case chat.PeerConnected, chat.PeerLeft:
+		*s = slices.DeleteFunc(*s, func(x silence) bool { return x.event.NodeID == e.NodeID })
+		return state == chat.PeerConnected && len(*s) < before
+	case chat.PeerJoined, chat.PeerForked:
+	}
+	return false
+}
+
+// due delivers when the oldest silence is not brief any more. It is nil while there is none.
+func (s *silences) due() <-chan time.Time {
+	if len(*s) == 0 {
+		return nil
+	}
+	return time.After(time.Until((*s)[0].until))
+}
+
+// pop removes the oldest silence, and returns its event.
+func (s *silences) pop() chat.Event {
+	e := (*s)[0].event
+	*s = (*s)[1:]
+	return e
+}

@@ -1,0 +1,130 @@
+package serve
+
+import (
+	"context"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/collectors"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"tertulia/api"
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+)
+
+// metricsSource is what the metrics need of a node.
+type metricsSource interface {
+	Status(ctx context.Context) (chat.Status, error)
+	Collectors() []prometheus.Collector
+	Check(ctx context.Context) error
+}
+
+// metricsHandler serves the metrics of the process and of n at /metrics, and its health. On a
+// loopback address, the metrics are for requests to localhost alone: rooms have names.
+func metricsHandler(n metricsSource, b command.Build, address string) http.Handler {
+	own := prometheus.NewRegistry() // libraries put theirs into the default one
+	own.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}), nodeCollector{n, b})
+	own.MustRegister(n.Collectors()...)
+	mux := http.NewServeMux()
+	metrics := promhttp.HandlerFor(own, promhttp.HandlerOpts{})
+	host, _, err := net.SplitHostPort(address)
+	local := err == nil && loopback(host)
+	mux.HandleFunc("/metrics", func(w http.ResponseWriter, r *http.Request) {
+		if local && !toLocalhost(r) {
+			api.WriteError(w, http.StatusForbidden, chat.Errorf(chat.CodeForbidden, "The metrics are for this computer only.").WithHint("Ask 127.0.0.1, or start the node with another address after --metrics."))
+			return
+		}
+		metrics.ServeHTTP(w, r)
+	})
+	api.HandleHealth(mux, n.Check)
+	return mux
+}
+
+// collectWait is how long a scrape waits for the node.
+const collectWait = 2 * time.Second
+
+// nodeCollector reads the metrics from the node's status.
+type nodeCollector struct {
+	node  metricsSource
+	build command.Build
+}
+
+// Metrics of a room have its name and the beginning of its id.
+var (
+	buildDesc    = prometheus.NewDesc("tertulia_build_info", "Always 1; the labels say what runs.", []string{"version", "commit"}, nil)
+	diskFreeDesc = prometheus.NewDesc("tertulia_disk_free_bytes", "What the disk of the data directory still has.", nil, nil)
+	diskUsedDesc = prometheus.NewDesc("tertulia_disk_used_bytes", "What the data directory takes.", nil, nil)
+	refusedDesc  = prometheus.NewDesc("tertulia_refused_total", "Entries refused, by reason.", []string{"reason"}, nil)
+	warningsDesc = prometheus.NewDesc("tertulia_warnings", "What `tertulia status` warns of, by kind.", []string{"kind"}, nil)
+	messagesDesc = prometheus.NewDesc("tertulia_messages_total", "Messages held in all rooms.", nil, nil)
+	peersDesc    = prometheus.NewDesc("tertulia_peers", "Peers known, by state.", []string{"state"}, nil)
+	finalDesc    = roomDesc("final_index", "Index of the last final message.")
+	backlogDesc  = roomDesc("backlog_messages", "Messages that are not final yet.")
+	termDesc     = roomDesc("term", "Term of the leader's election.")
+	leaderDesc   = roomDesc("leader", "1 if this node leads, else 0.")
+	votersDesc   = roomDesc("voters", "Members that vote.")
+)
+
+func roomDesc(name, help string) *prometheus.Desc {
+	return prometheus.NewDesc("tertulia_room_"+name, help, []string{"room", "room_id"}, nil)
+}
+
+// Describe sends nothing: what there is to collect depends on the rooms.
+func (nodeCollector) Describe(chan<- *prometheus.Desc) {}
+
+func (c nodeCollector) Collect(metrics chan<- prometheus.Metric) {
+	ctx, cancel := context.WithTimeout(context.Background(), collectWait)
+	defer cancel()
+	status, err := c.node.Status(ctx)
+	if err != nil {
+		metrics <- prometheus.NewInvalidMetric(messagesDesc, err)
+		return
+	}
+	tell := func(desc *prometheus.Desc, kind prometheus.ValueType, value float64, labels ...string) {
+		for i := range labels {
+			labels[i] = strings.ToValidUTF8(labels[i], "\uFFFD") // others are refused
+		}
+		metrics <- prometheus.MustNewConstMetric(desc, kind, value, labels...)
+	}
+	tell(buildDesc, prometheus.GaugeValue, 1, c.build.Version, c.build.Commit)
+	tell(diskFreeDesc, prometheus.GaugeValue, float64(status.Free))
+	tell(diskUsedDesc, prometheus.GaugeValue, float64(status.Used))
+	warnings := make(map[chat.WarningKind]float64)
+	for _, w := range status.Warnings {
+		warnings[w.Kind]++
+	}
+	for _, kind := range chat.WarningKinds { // also those that are 0, for alerts
+		tell(warningsDesc, prometheus.GaugeValue, warnings[kind], string(kind))
+	}
+	for reason, count := range status.Refused {
+		tell(refusedDesc, prometheus.CounterValue, float64(count), reason)
+	}
+	peers := map[chat.PeerState]int{chat.PeerJoined: 0, chat.PeerConnected: 0, chat.PeerSuspected: 0, chat.PeerLeft: 0}
+	for _, p := range status.Peers {
+		peers[p.State]++
+	}
+	for state, count := range peers {
+		tell(peersDesc, prometheus.GaugeValue, float64(count), string(state))
+	}
+	var messages uint64
+	for _, r := range status.Rooms {
+		messages += r.FinalIndex + r.Tentative
+		gauge := func(desc *prometheus.Desc, value float64) {
+			tell(desc, prometheus.GaugeValue, value, r.Name, r.ID[:min(12, len(r.ID))])
+		}
+		gauge(finalDesc, float64(r.FinalIndex))
+		gauge(backlogDesc, float64(r.Tentative))
+		gauge(termDesc, float64(r.Term))
+		gauge(votersDesc, float64(len(r.Voters)))
+		leads := 0.0
+		if r.Leads {
+			leads = 1
+		}
+		gauge(leaderDesc, leads)
+	}
+	tell(messagesDesc, prometheus.CounterValue, float64(messages))
+}

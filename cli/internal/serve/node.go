@@ -1,0 +1,290 @@
+// Package serve runs a node: its settings, API, metrics and log, and its events or its window.
+// It knows no toolkit, and none of the commands that use a node or look after one.
+package serve
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client/terminal"
+	"tertulia/node"
+	"tertulia/storage"
+	"tertulia/storage/backup"
+	"tertulia/storage/datakey"
+)
+
+// nodeFlags are the settings of a node. Each is also a variable TERTULIA_… of
+// the environment and a key of the file that --config names; a flag beats the
+// environment, which beats the file.
+type nodeFlags struct {
+	headless  bool
+	tray      bool
+	json      bool
+	config    string
+	data      string
+	nodeID    string
+	priority  int
+	port      int
+	listen    []string
+	bootstrap bool
+	relay     bool
+	useRelay  []string
+	ordering  string
+	stability time.Duration
+	hold      time.Duration
+	join      []string
+	noMDNS    bool
+	noDHT     bool
+	phrase    string
+	api       string
+	tokenFile string
+	metrics   string
+	log       string
+}
+
+// Command returns `tertulia` itself, which runs a node.
+func Command(env command.Env, desktop Desktop) *cobra.Command {
+	var f nodeFlags
+	cmd := &cobra.Command{
+		Use:   "tertulia",
+		Short: "Group chat without a server",
+		Long: "Tertulia is a group chat without a server. Without a command it opens the window; the node runs inside it.\n" +
+			"Every flag is also a variable in the environment (--node-id is TERTULIA_NODE_ID) and a key in the file of\n" +
+			"--config (node-id). A flag beats the environment, which beats the file.",
+		Args: linkOrNothing,
+	}
+	flags := cmd.Flags()
+	flags.BoolVar(&f.headless, "headless", false, "run a node without a window")
+	flags.BoolVar(&f.tray, "tray", false, "start with the window closed into the tray; without a tray it opens")
+	flags.BoolVar(&f.json, "json", false, "with --headless: events as JSON lines on stdout")
+	flags.StringVar(&f.config, "config", "", "read settings from this TOML `FILE`")
+	command.PathFlag(cmd, &f.data, "data", command.DefaultData(), "keep everything in this `DIR`")
+	flags.StringVar(&f.nodeID, "node-id", "", "the node's `NAME`, fixed at the first start; empty = the host's name")
+	flags.IntVar(&f.priority, "priority", 0, "rank in elections; the highest leads, and among equals the highest node id")
+	flags.IntVar(&f.port, "port", 0, "TCP and QUIC port; 0 = the one of the first start")
+	flags.StringArrayVar(&f.listen, "listen", nil, "listen on this `MULTIADDR` instead of all interfaces; may be repeated")
+	flags.BoolVar(&f.bootstrap, "bootstrap", false, "serve as bootstrap and relay; create the room lobby when there is none")
+	flags.BoolVar(&f.relay, "relay", false, "with --headless: only connect others that their routers keep apart; be in no room")
+	flags.StringArrayVar(&f.useRelay, "use-relay", nil, "be found through the relay with this `ADDR`, which it prints; kept for later starts, until you give an empty one; may be repeated")
+	flags.StringVar(&f.ordering, "ordering", string(chat.Lamport), "order of the lobby when it is created: lamport or leader")
+	flags.DurationVar(&f.stability, "leader-stability", 10*time.Second, "how long a member is up without a break before it may vote in rooms ordered by a leader")
+	flags.DurationVar(&f.hold, "leader-hold", 10*time.Second, "how long a member of higher rank is up before it takes over from the leader; doubles when it flaps")
+	flags.StringArrayVar(&f.join, "join", nil, "join by this `INVITE`, or by the one in @FILE; may be repeated")
+	flags.BoolVar(&f.noMDNS, "no-mdns", false, "do not look for peers on the local network")
+	flags.BoolVar(&f.noDHT, "no-dht", false, "do not look for peers in the distributed hash table")
+	command.PathFlag(cmd, &f.phrase, "passphrase-file", "", "open the data with the passphrase in this `FILE`; data without a passphrase gets this one")
+	flags.StringVar(&f.api, "api", "", "serve the HTTP API on this `ADDR`; empty = a unix socket in the data directory")
+	command.PathFlag(cmd, &f.tokenFile, "api-token-file", "", "the API wants the token in this `FILE`; needed for an address others can reach")
+	flags.StringVar(&f.metrics, "metrics", "", "serve Prometheus metrics on this `ADDR`")
+	flags.StringVar(&f.log, "log", "info", "`LEVEL` of the log (debug, info, warn, error), or by package: p2p=debug,room=info")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := command.ApplyConfig(cmd.Flags(), env.Getenv); err != nil {
+			return err
+		}
+		return runNode(cmd.Context(), env, desktop, f, strings.Join(args, ""))
+	}
+	cmd.AddCommand(unlockCommand(env, desktop))
+	return cmd
+}
+
+// linkOrNothing accepts an invite as the only argument. A desktop starts the program
+// so when somebody clicks on a link.
+func linkOrNothing(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 || len(args) == 1 && strings.HasPrefix(args[0], "tertulia:") {
+		return nil
+	}
+	return command.Unknown(cmd, args[0])
+}
+
+// runNode opens the node and runs it until ctx ends or its window is closed. The
+// window offers to accept the invite link, unless that is "". If the directory has a
+// window already, runNode raises that one instead.
+func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags, link string) error {
+	if f.headless && link != "" {
+		return chat.Errorf(chat.CodeInvalid, "A link is for the window.").WithHint("Without one, name it with --join.")
+	}
+	cfg, err := nodeConfig(env, f)
+	if err != nil {
+		return err
+	}
+	slog.SetDefault(cfg.Log) // also for what libraries print
+	access, err := newGuard(f.api, f.tokenFile)
+	if err != nil {
+		return err
+	}
+	if f.tray && link == "" && storage.InUse(cfg.Dir) {
+		slog.Info("it runs already", "dir", cfg.Dir)
+		return nil
+	}
+	if !f.headless {
+		if raised, err := raiseWindow(ctx, cfg.Dir, link); raised || err != nil {
+			return err
+		}
+		if err := desktop.mayOpenWindow(); err != nil {
+			return err
+		}
+	}
+	if err := backup.Place(cfg.Dir); err != nil { // that a window has unpacked
+		return err
+	}
+	if opened, err := unlock(ctx, env, &cfg, f.headless); !opened || err != nil {
+		return err
+	}
+	if !storage.Exists(cfg.Dir) { // a first start that is refused leaves nothing behind
+		if err := checkPorts(f); err != nil {
+			return err
+		}
+	}
+	n, err := node.Open(cfg)
+	if chat.CodeOf(err) == chat.CodeBusy && !f.headless {
+		if awaitWindow(ctx, cfg.Dir, link) {
+			return nil
+		}
+		n, err = node.Open(cfg) // by now a window that was closing has ended
+	}
+	s := &server{env: env, desktop: desktop, flags: f, dir: cfg.Dir, link: link, guard: access, node: n, log: cfg.Log}
+	if err == nil {
+		err = s.run(ctx)
+	}
+	if errors.Is(err, ErrStartAnew) {
+		return startAnew()
+	}
+	if err != nil && !f.headless && !s.opened && !command.IsTerminal(env.Err) { // nobody sees what is written there
+		message, hint := terminal.Words(err)
+		err = errors.Join(err, desktop.ShowFailure(cfg.Dir, message, hint))
+	}
+	return err
+}
+
+func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
+	if f.json && !f.headless {
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--json needs --headless.")
+	}
+	if f.tray && f.headless {
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--tray and --headless exclude each other.")
+	}
+	if f.port < 0 || f.port > 65535 {
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--port is 0 to 65535, not %d.", f.port)
+	}
+	if f.stability < time.Millisecond || f.hold < time.Millisecond {
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--leader-stability and --leader-hold are at least 1ms.")
+	}
+	if err := checkRelay(f); err != nil {
+		return node.Config{}, err
+	}
+	order, err := command.ParseOrder(f.ordering)
+	if err != nil {
+		return node.Config{}, err
+	}
+	log, err := newLogger(env.Err, f.log)
+	if err != nil {
+		return node.Config{}, err
+	}
+	if err := command.CheckData(f.data); err != nil {
+		return node.Config{}, err
+	}
+	dir, err := filepath.Abs(f.data)
+	if err != nil {
+		return node.Config{}, &chat.Error{Code: chat.CodeInvalid, Message: "--data names no directory.", Err: err}
+	}
+	access, err := env.Access(f.phrase)
+	if err != nil {
+		return node.Config{}, err
+	}
+	var invites []string
+	for _, arg := range f.join {
+		invite, err := command.ReadLink(arg)
+		if err != nil {
+			return node.Config{}, err
+		}
+		invites = append(invites, invite)
+	}
+	return node.Config{
+		Dir:       dir,
+		Access:    access,
+		NodeID:    f.nodeID,
+		Priority:  f.priority,
+		Port:      f.port,
+		Listen:    f.listen,
+		Bootstrap: f.bootstrap,
+		Relay:     f.relay,
+		UseRelay:  f.useRelay,
+		Ordering:  order,
+		Stability: f.stability,
+		Hold:      f.hold,
+		Join:      invites,
+		NoMDNS:    f.noMDNS,
+		NoDHT:     f.noDHT,
+		Version:   env.Build.Version,
+		Log:       log,
+	}, nil
+}
+
+// checkRelay returns an error unless the flags of relays go together.
+func checkRelay(f nodeFlags) error {
+	switch {
+	case f.relay && !f.headless:
+		return chat.Errorf(chat.CodeInvalid, "--relay needs --headless.").WithHint("A relay has no conversations to show.")
+	case f.relay && (f.bootstrap || len(f.join) > 0):
+		return chat.Errorf(chat.CodeInvalid, "A relay is in no room.").WithHint("Leave out --relay, or else --bootstrap and --join.")
+	}
+	return nil
+}
+
+// unlock has a person enter the passphrase to the data where it is needed. It returns
+// false when the person gave up. A headless node asks at its terminal, if it has one.
+// Otherwise a window asks, in a process of its own: the toolkit runs once in each.
+func unlock(ctx context.Context, env command.Env, cfg *node.Config, headless bool) (bool, error) {
+	if headless {
+		return env.Unlock(ctx, cfg.Dir, &cfg.Access)
+	}
+	place, err := datakey.Where(cfg.Dir)
+	if err != nil || place != datakey.Passphrase || cfg.Access.Passphrase != "" {
+		return err == nil, err
+	}
+	own, err := os.Executable()
+	if err != nil {
+		return false, err
+	}
+	ask := exec.CommandContext(ctx, own, "unlock", "--data", cfg.Dir)
+	ask.Stderr = env.Err
+	answer, err := ask.Output()
+	if err != nil && ctx.Err() == nil {
+		return false, fmt.Errorf("ask for the passphrase: %w", err)
+	}
+	cfg.Access.Passphrase = strings.TrimSuffix(string(answer), "\n")
+	return cfg.Access.Passphrase != "", nil
+}
+
+// unlockCommand is what unlock starts. It prints the passphrase.
+func unlockCommand(env command.Env, desktop Desktop) *cobra.Command {
+	var data string
+	cmd := &cobra.Command{Use: "unlock", Hidden: true}
+	cmd.Flags().StringVar(&data, "data", "", "")
+	cmd.RunE = env.Action(func(context.Context, []string) error {
+		if err := desktop.mayOpenWindow(); err != nil {
+			return err
+		}
+		passphrase, err := desktop.AskPassphrase(data, func(entered string) error {
+			_, err := datakey.Access{Passphrase: entered}.Open(data, false)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		_, err = fmt.Fprintln(env.Out, passphrase)
+		return err
+	})
+	return cmd
+}

@@ -1,0 +1,159 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"tertulia/api"
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/cli/systemd"
+	"tertulia/client/terminal"
+	"tertulia/node"
+)
+
+// stopWait is how long the node may take to say goodbye and close its storage. The API
+// ends before, within a second, so that a node stops within 5 s.
+const stopWait = 4 * time.Second
+
+// server runs a node with its API, its metrics, and either its window or its events on
+// stdout.
+type server struct {
+	env     command.Env
+	desktop Desktop
+	flags   nodeFlags
+	dir     string
+	link    string // an invite that the window offers to accept, or ""
+	guard   guard
+	node    *node.Node
+	log     *slog.Logger
+
+	opened bool // the window, which a process can do once
+}
+
+// Run runs everything until ctx ends, the window is closed or the node fails. The API
+// ends first, while the node still holds the lock of its directory. Otherwise it could
+// remove the socket of the next node.
+func (s *server) run(ctx context.Context) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	nodeCtx, stopNode := context.WithCancel(context.WithoutCancel(ctx))
+	defer stopNode()
+	events := s.node.Events(ctx) // before the node runs, to miss none
+	nodeDone := make(chan error, 1)
+	go func() {
+		nodeDone <- s.node.Run(nodeCtx)
+		stop()
+	}()
+	var err error
+	select {
+	case <-s.node.Ready(): // the API serves a node only once it is set up
+		err = s.serve(ctx, stop, events)
+	case <-ctx.Done():
+	}
+	stopNode()
+	limit := time.NewTimer(stopWait)
+	defer limit.Stop()
+	select {
+	case nodeErr := <-nodeDone:
+		if nodeErr != nil {
+			return nodeErr
+		}
+	case <-limit.C:
+		return chat.Errorf(chat.CodeInternal, "The node did not stop within %s.", stopWait)
+	}
+	return err
+}
+
+// serve runs everything but the node.
+func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-chan chat.Event) error {
+	socket, err := listenAPI(s.dir, s.flags.api, s.flags.tokenFile)
+	if err != nil {
+		return err
+	}
+	defer socket.remove()
+	g, ctx := errgroup.WithContext(ctx)
+	log := s.log.With("pkg", "api")
+	service := api.NewHandler(s.node, log)
+	handler := http.NewServeMux()
+	handler.Handle("/", s.guard.wrap(service))
+	handler.Handle(api.HookPath, api.NewHookHandler(s.node, log)) // not guarded: each has a token of its own
+	api.HandleHealth(handler, s.node.Check)
+	g.Go(func() error { return api.Serve(ctx, socket.listener, handler) })
+	g.Go(func() error { return api.Serve(ctx, s.node.Guests(), service) })
+	if s.flags.metrics != "" {
+		l, err := listen("--metrics", s.flags.metrics)
+		if err != nil {
+			stop()
+			return errors.Join(err, g.Wait())
+		}
+		g.Go(func() error { return api.Serve(ctx, l, metricsHandler(s.node, s.env.Build, s.flags.metrics)) })
+	}
+	g.Go(func() error { return s.tellSystemd(ctx) })
+	if s.flags.headless {
+		g.Go(func() error { return s.announce(ctx, socket.address, events) })
+		<-ctx.Done()
+	} else {
+		err = s.openWindow(ctx)
+	}
+	stop()
+	if groupErr := g.Wait(); groupErr != nil {
+		return groupErr
+	}
+	return err
+}
+
+// tellSystemd tells systemd that the node is ready, then that it lives, and at last that it
+// stops. systemd restarts a node that falls silent.
+func (s *server) tellSystemd(ctx context.Context) error {
+	notify := func(state string) {
+		if err := systemd.Notify(state); err != nil {
+			s.log.Warn("systemd does not listen", "err", err)
+		}
+	}
+	notify("READY=1\nSTATUS=" + s.statusLine(ctx))
+	if every := systemd.Watchdog() / 2; every > 0 {
+		heartbeat(ctx, every, s.node.Check, func() { notify("WATCHDOG=1\nSTATUS=" + s.statusLine(ctx)) })
+	}
+	<-ctx.Done()
+	notify("STOPPING=1")
+	return nil
+}
+
+// heartbeat calls alive once in every, as long as the node answers. A disk that refuses a write
+// is an answer: a new start would not mend it, and people can still read.
+func heartbeat(ctx context.Context, every time.Duration, check func(context.Context) error, alive func()) {
+	ticker := time.NewTicker(every)
+	defer ticker.Stop()
+	for {
+		tryCtx, cancel := context.WithTimeout(ctx, every)
+		err := check(tryCtx)
+		cancel()
+		if !errors.Is(err, context.DeadlineExceeded) {
+			alive()
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+		}
+	}
+}
+
+// statusLine is a line about the node.
+func (s *server) statusLine(ctx context.Context) string {
+	view, err := s.node.View(ctx)
+	if err != nil {
+		return "The node does not answer."
+	}
+	if !view.Healthy {
+		return "The disk takes no writes."
+	}
+	return terminal.Escape(fmt.Sprintf("Node %s: rooms %d, members connected %d", view.NodeID, len(view.Rooms), view.Online))
+}

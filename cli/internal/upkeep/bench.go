@@ -1,0 +1,163 @@
+package upkeep
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"runtime"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client/bench"
+)
+
+// benchFlags are the flags of `tertulia bench`.
+type benchFlags struct {
+	bench.Config
+	ordering string
+	csv, svg string
+	json     bool
+}
+
+func benchCommand(env command.Env) *cobra.Command {
+	var f benchFlags
+	cmd := &cobra.Command{
+		Use:   "bench",
+		Short: "Measure a room under load",
+		Long: "Measure a room under load. This starts some nodes on this computer that only talk to each other, has clients\n" +
+			"write to them, and notes when each message is on the disk of its node, at all other nodes, and final at all\n" +
+			"nodes. Then it kills the leader while the clients write. Nothing of your own conversations is touched.",
+	}
+	flags := cmd.Flags()
+	flags.IntVar(&f.Nodes, "nodes", 3, "how many nodes the room has")
+	flags.IntSliceVar(&f.Clients, "clients", []int{1, 5, 10}, "how many clients write at once; one measurement for each `NUMBER`")
+	flags.IntVar(&f.Messages, "messages", 100, "how many messages each client writes")
+	flags.DurationSliceVar(&f.Intervals, "interval", []time.Duration{0, 10 * time.Millisecond}, "`TIME` from one message of a client to the next; 0 = no pause")
+	flags.StringVar(&f.ordering, "ordering", "both", "the order of the room: lamport, leader or both")
+	flags.BoolVar(&f.KillLeader, "kill-leader", true, "then kill the leader while clients write; needs 3 nodes")
+	command.PathFlag(cmd, &f.csv, "csv", "", "write the results to this `FILE`, for a spreadsheet")
+	command.PathFlag(cmd, &f.svg, "svg", "", "draw the results to this `FILE`")
+	flags.BoolVar(&f.json, "json", false, "one JSON object a line")
+	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
+		if err := f.check(cmd.Flags().Changed("kill-leader")); err != nil {
+			return err
+		}
+		return runBench(ctx, env, f)
+	})
+	return cmd
+}
+
+// check completes the flags, or says what is wrong with them. killAsked says whether
+// --kill-leader was given.
+func (f *benchFlags) check(killAsked bool) error {
+	f.Orders = []chat.Order{chat.Lamport, chat.Leader}
+	if f.ordering != "both" {
+		order := chat.Order(f.ordering)
+		if !slices.Contains(f.Orders, order) {
+			return chat.Errorf(chat.CodeInvalid, "--ordering is `lamport`, `leader` or `both`, not `%s`.", f.ordering)
+		}
+		f.Orders = []chat.Order{order}
+	}
+	most := 0
+	for _, n := range f.Clients {
+		if n < 1 || n > bench.MaxClients {
+			return chat.Errorf(chat.CodeInvalid, "--clients are 1 to %d, not %d.", bench.MaxClients, n)
+		}
+		most = max(most, n)
+	}
+	for _, d := range f.Intervals {
+		if d < 0 || d > bench.MaxInterval {
+			return chat.Errorf(chat.CodeInvalid, "--interval is 0 to %s, not %s.", bench.MaxInterval, d)
+		}
+	}
+	switch {
+	case f.Nodes < 1 || f.Nodes > bench.MaxNodes:
+		return chat.Errorf(chat.CodeInvalid, "--nodes is 1 to %d, not %d.", bench.MaxNodes, f.Nodes)
+	case f.Messages < 1 || f.Messages > bench.MaxMessages/most:
+		return chat.Errorf(chat.CodeInvalid, "--messages is 1 to %d with %d clients, not %d.", bench.MaxMessages/most, most, f.Messages)
+	case f.Nodes < bench.MinNodesToKill && f.KillLeader && killAsked:
+		return chat.Errorf(chat.CodeInvalid, "--kill-leader needs %d nodes: fewer do not go on without one.", bench.MinNodesToKill)
+	}
+	f.KillLeader = f.KillLeader && f.Nodes >= bench.MinNodesToKill
+	return nil
+}
+
+// runBench measures and prints. It returns an error if a message was lost, repeated or out
+// of order.
+func runBench(ctx context.Context, env command.Env, f benchFlags) error {
+	var err error
+	if f.Program, err = os.Executable(); err != nil {
+		return fmt.Errorf("find this program: %w", err)
+	}
+	about := fmt.Sprintf("%s in one room on this computer (%s/%s, %s). Each client writes %s.", command.Count(f.Nodes, "node"),
+		runtime.GOOS, runtime.GOARCH, command.Count(runtime.NumCPU(), "processor"), command.Count(f.Messages, "message"))
+	if !f.json {
+		fmt.Fprintf(env.Out, "%s\nTimes are in milliseconds, from the moment when a client begins to send.\n\n%s\n", about, bench.Head)
+	}
+	var results []bench.Result
+	err = bench.Run(ctx, f.Config, func(r bench.Result) error {
+		results = append(results, r)
+		if f.json {
+			err := jsonline.Write(env.Out, struct {
+				Event string `json:"event"`
+				bench.Row
+			}{"result", r.Row()})
+			if err != nil {
+				return err
+			}
+		} else {
+			fmt.Fprintln(env.Out, r)
+		}
+		return f.save(results, about)
+	})
+	if err != nil {
+		return err
+	}
+	return conclude(env, results, f)
+}
+
+// save writes what there is so far, so that a measurement can be ended early.
+func (f benchFlags) save(results []bench.Result, about string) error {
+	var table bytes.Buffer
+	if err := bench.WriteCSV(&table, results); err != nil {
+		return err
+	}
+	for name, content := range map[string][]byte{f.csv: table.Bytes(), f.svg: []byte(bench.Chart(results, about))} {
+		if name == "" {
+			continue
+		}
+		if err := os.WriteFile(name, content, 0o644); err != nil {
+			return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The results cannot be written to %s.", name), Hint: "Name another file.", Err: err}
+		}
+	}
+	return nil
+}
+
+// conclude says whether all runs were sound.
+func conclude(env command.Env, results []bench.Result, f benchFlags) error {
+	var sum bench.Result
+	differ := 0
+	for _, r := range results {
+		sum.Messages += r.Messages
+		sum.Lost += r.Lost
+		sum.Repeated += r.Repeated
+		sum.Misplaced += r.Misplaced
+		if r.OrderHash == "" {
+			differ++
+		}
+	}
+	if sum.Lost+sum.Repeated+sum.Misplaced+differ > 0 {
+		return chat.Errorf(chat.CodeInternal, "Of %s, %d were lost, %d repeated and %d in another place than elsewhere. In %d of %d measurements, the nodes did not end with the same order.",
+			command.Count(sum.Messages, "message"), sum.Lost, sum.Repeated, sum.Misplaced, differ, len(results)).WithHint("This must not happen: please report it.")
+	}
+	if !f.json {
+		fmt.Fprintf(env.Out, "\nAll %s became final at every node, once each and in the same order.\n", command.Count(sum.Messages, "message"))
+	}
+	return nil
+}

@@ -1,0 +1,361 @@
+package upkeep
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/cli/internal/reach"
+	"tertulia/client"
+	"tertulia/client/terminal"
+	"tertulia/storage"
+	"tertulia/storage/datakey"
+)
+
+const (
+	doctorWait  = 10 * time.Second       // for the node to answer
+	durableSize = 4 << 10                // bytes of a write that is timed
+	durableRuns = 9                      // writes that are timed; the median counts
+	slowDisk    = 100 * time.Millisecond // a durable write that holds up a conversation
+	lostAfter   = time.Hour              // that a node has run before members that it does not reach may be lost
+)
+
+// finding is what the doctor says of one thing.
+type finding struct {
+	Check   string `json:"check"`
+	OK      bool   `json:"ok"`
+	Message string `json:"message"`
+	Hint    string `json:"hint,omitempty"`
+	Skipped bool   `json:"skipped,omitempty"` // it could not be looked at; OK is set
+
+	advice bool // everything works, though OK is not set
+}
+
+func (f finding) mark() string {
+	switch {
+	case f.Skipped:
+		return "?"
+	case f.OK:
+		return "ok"
+	case f.advice:
+		return "note"
+	}
+	return "WRONG"
+}
+
+func doctorCommand(env command.Env, m machine) *cobra.Command {
+	var json bool
+	var data, bundle, phrase string
+	cmd := &cobra.Command{Use: "doctor", Short: "Check data, disk, network and clock, and say what to do"}
+	command.NodeFlags(cmd, &data, &json)
+	command.PathFlag(cmd, &bundle, "bundle", "", "write a report to this `FILE`, without names, texts, addresses or secrets")
+	command.PathFlag(cmd, &phrase, "passphrase-file", "", "look into the data with the passphrase in this `FILE`")
+	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
+		if err := command.CheckData(data); err != nil {
+			return err
+		}
+		access, err := doctorAccess(ctx, env, data, phrase, json)
+		if err != nil {
+			return err
+		}
+		x := examine(ctx, env, m, data, access)
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		for _, f := range x.findings {
+			if json {
+				if err := jsonline.Write(env.Out, f); err != nil {
+					return err
+				}
+				continue
+			}
+			fmt.Fprintf(env.Out, "%-5s  %-9s %s\n", f.mark(), f.Check, terminal.Escape(f.Message))
+			if f.Hint != "" {
+				fmt.Fprintf(env.Out, "%17s%s\n", "", terminal.Escape(env.Adapt(f.Hint)))
+			}
+		}
+		if bundle != "" {
+			if err := writeBundle(env, bundle, x); err != nil {
+				return err
+			}
+		}
+		if slices.ContainsFunc(x.findings, func(f finding) bool { return !f.OK }) {
+			return terminal.ErrRefused // it was said already
+		}
+		return nil
+	})
+	return cmd
+}
+
+// examination is all that the doctor looked at.
+type examination struct {
+	machine  machine
+	findings []finding
+	key      datakey.Place
+	used     uint64        // bytes
+	free     uint64        // bytes
+	write    time.Duration // a durable one; 0: the disk took none
+	status   *chat.Status  // nil: no node answers
+}
+
+func (x *examination) well(check, format string, args ...any) {
+	x.findings = append(x.findings, finding{Check: check, OK: true, Message: fmt.Sprintf(format, args...)})
+}
+
+func (x *examination) wrong(check, message, hint string) {
+	x.findings = append(x.findings, finding{Check: check, Message: message, Hint: hint})
+}
+
+// failed is wrong with the words of an error.
+func (x *examination) failed(check string, err error) {
+	message, hint := terminal.Words(err)
+	x.wrong(check, message, hint)
+}
+
+func examine(ctx context.Context, env command.Env, m machine, dir string, access datakey.Access) *examination {
+	x := &examination{machine: m}
+	x.well("program", "%s, %s/%s", env.Build, runtime.GOOS, runtime.GOARCH)
+	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
+		x.wrong("data", fmt.Sprintf("There is no data in %s yet.", dir), "Start a node: tertulia --headless --data "+client.ShellWord(dir))
+		x.examineNetwork()
+		return x
+	}
+	x.examineNetwork()
+	if x.examineOwner(dir) {
+		x.examineData(ctx, dir, access)
+		x.examineDisk(dir)
+		x.examineNode(ctx, dir)
+	}
+	return x
+}
+
+// examineDisk measures the disk by writing to it.
+func (x *examination) examineDisk(dir string) {
+	var err error
+	if x.used, x.free, err = storage.Space(dir); err != nil {
+		x.failed("disk", err)
+		return
+	}
+	if x.write, err = x.machine.durableWrite(dir); err != nil {
+		x.wrong("disk", fmt.Sprintf("The disk takes no writes: %v.", cmp.Or(errors.Unwrap(err), err)), "Free some space, or look at the permissions of "+dir)
+		return
+	}
+	rounded := x.write.Round(10 * time.Microsecond)
+	if x.write > slowDisk {
+		x.wrong("disk", fmt.Sprintf("A durable write takes %s, and each message waits for one.", rounded), "Put the data on a faster disk: memory cards are slow.")
+		return
+	}
+	x.well("disk", "%d MB free, a durable write takes %s", x.free/1e6, rounded)
+}
+
+// durableWrite returns how long a small write takes until it would survive a power cut.
+func durableWrite(dir string) (time.Duration, error) {
+	f, err := os.CreateTemp(dir, "doctor-")
+	if err != nil {
+		return 0, err
+	}
+	defer os.Remove(f.Name())
+	defer f.Close()
+	var took []time.Duration
+	for range durableRuns {
+		began := time.Now()
+		if _, err := f.Write(make([]byte, durableSize)); err != nil {
+			return 0, err
+		}
+		if err := f.Sync(); err != nil {
+			return 0, err
+		}
+		took = append(took, time.Since(began))
+	}
+	slices.Sort(took)
+	return took[len(took)/2], nil
+}
+
+// examineNetwork looks for a way out of this computer.
+func (x *examination) examineNetwork() {
+	all := x.machine.addrs()
+	var addrs []string
+	for _, ip := range all {
+		if ip.IsGlobalUnicast() {
+			addrs = append(addrs, ip.String())
+		}
+	}
+	switch {
+	case len(all) == 0:
+		message, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnNoNetwork})
+		x.wrong("network", message, hint)
+	case len(addrs) == 0:
+		x.well("network", "no router has given this computer an address, so it reaches only the members on the same cable or Wi-Fi")
+	default:
+		x.well("network", "this computer has %s", strings.Join(addrs, ", "))
+	}
+}
+
+// examineNode asks the node, if one runs, for what only it knows.
+func (x *examination) examineNode(ctx context.Context, dir string) {
+	ctx, cancel := context.WithTimeout(ctx, doctorWait)
+	defer cancel()
+	c, err := client.Local(dir)
+	if chat.CodeOf(err) == chat.CodeUnreachable {
+		if failure := command.ServiceFailure(ctx, dir); failure != nil {
+			x.failed("node", failure)
+			return
+		}
+		x.well("node", "none runs here now, so ports, members and clock were not looked at")
+		return
+	}
+	if err != nil {
+		x.failed("node", err)
+		return
+	}
+	defer c.Close()
+	s, err := c.Status(ctx)
+	if err != nil {
+		x.failed("node", err)
+		return
+	}
+	x.status = &s
+	x.well("node", "%s has run for %s", s.NodeID, s.Uptime.Round(time.Second))
+	ports := strings.Join(portsOf(s.Addrs), ", ")
+	switch s.Outside {
+	case chat.OutsideYes:
+		x.well("ports", "%s; other networks can reach this node", ports)
+	case chat.OutsideNo:
+		x.wrong("ports", "Other networks cannot reach this node: a router (NAT) or a firewall is in between.",
+			"Members there reach it by a detour, or not at all. In the router and the firewall, let in: "+ports)
+	default:
+		x.well("ports", "%s; no node in another network has tried yet whether it can reach this one", ports)
+	}
+	rooms, _ := c.Rooms(ctx) // without them, a join that is stuck goes unnamed
+	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
+	x.examineWarnings(&s)
+}
+
+// adviceKinds are the warnings that tell of no fault.
+var adviceKinds = []chat.WarningKind{chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer, chat.WarnUpload}
+
+func (x *examination) examineWarnings(s *chat.Status) {
+	for _, w := range s.Warnings {
+		if w.Kind == chat.WarnNoNetwork {
+			continue // examineNetwork has said it
+		}
+		message, hint := terminal.WarningWords(w)
+		if w.Kind == chat.WarnMajority && (s.Uptime < lostAfter || reach.NamesCause(s.Warnings)) { // nothing says that they are lost
+			hint = "People can go on writing. Their messages become final then."
+		}
+		x.findings = append(x.findings, finding{
+			Check: "warning", Message: strings.TrimSpace(message + " " + inRoom(w)), Hint: hint, advice: slices.Contains(adviceKinds, w.Kind),
+		})
+	}
+}
+
+func inRoom(w chat.Warning) string {
+	if w.Room == "" {
+		return ""
+	}
+	return "(" + w.Room + ")"
+}
+
+// membersAmong returns the peers without the strangers, which a node meets on the local network.
+func membersAmong(ctx context.Context, c *client.Client, s *chat.Status) (peers []chat.Peer) {
+	states := make(map[string]chat.PeerState) // by peer id
+	for _, r := range s.Rooms {
+		members, _ := c.Members(ctx, r.ID) // a room that is gone meanwhile has none
+		for _, m := range members {
+			states[m.PeerID] = m.State
+		}
+	}
+	for _, p := range s.Peers {
+		state, member := states[p.PeerID]
+		if member && p.State == chat.PeerSuspected {
+			p.State = state // connected, if the silence is brief
+		}
+		if member || p.State != chat.PeerConnected && p.State != chat.PeerSuspected { // a node misses only members
+			peers = append(peers, p)
+		}
+	}
+	return peers
+}
+
+// examinePeers tells which members are reached, and how. ports are those of this node.
+func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []chat.Peer, ports string) {
+	reached, away := []string{}, 0
+	for _, p := range members {
+		if p.State == chat.PeerConnected {
+			reached = append(reached, cmp.Or(p.Title, p.Name)+" "+reach.Route(p))
+		} else {
+			away++
+		}
+	}
+	firewall := "A firewall may also block them. In the one here, let in: " + ports + ", and 5353/udp (mDNS)."
+	asking := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitInviters })
+	if asking >= 0 && !reach.NamesCause(s.Warnings) {
+		x.wrong("joining", fmt.Sprintf("None of the members in the invite to %s can be reached.", rooms[asking].Name),
+			"Look whether they run, and whether the invite is from this network. "+firewall)
+	}
+	switch {
+	case len(members) == 0 && asking >= 0:
+	case len(members) == 0:
+		x.well("members", "nobody else is in a room of this node yet")
+	case len(reached) == 0 && reach.NamesCause(s.Warnings): // another line says why
+	case len(reached) == 0:
+		x.wrong("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
+			"Look whether they run, and whether this computer is online. "+firewall)
+	default:
+		x.well("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
+		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {
+			x.well("clock", "it agrees with those of the members")
+		}
+	}
+}
+
+// portsOf lists the ports in multiaddrs as a firewall names them: 4001/tcp.
+func portsOf(addrs []string) (ports []string) {
+	for _, a := range addrs {
+		parts := strings.Split(a, "/")
+		for i, name := range parts[:len(parts)-1] {
+			if name != "tcp" && name != "udp" {
+				continue
+			}
+			if port := parts[i+1] + "/" + name; !slices.Contains(ports, port) {
+				ports = append(ports, port)
+			}
+			break
+		}
+	}
+	slices.Sort(ports)
+	return ports
+}
+
+// writeBundle writes a report that may be shown to strangers, for the owner to read first.
+func writeBundle(env command.Env, name string, x *examination) error {
+	name, err := filepath.Abs(name)
+	if err != nil {
+		return err
+	}
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if errors.Is(err, fs.ErrExist) {
+		return chat.Errorf(chat.CodeInvalid, "%s is there already.", name).WithHint("Name another file with --bundle.")
+	}
+	if err == nil {
+		err = errors.Join(jsonline.Write(f, bundleOf(env, x)), f.Close())
+	}
+	if err != nil {
+		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Err: err}
+	}
+	fmt.Fprintf(env.Err, "Wrote %s. It has no names, texts, addresses or secrets: you can attach it to a question.\n", name)
+	return nil
+}

@@ -1,0 +1,128 @@
+package upkeep
+
+import (
+	"net/netip"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/cli/internal/command/commandtest"
+)
+
+// commands run on a machine with a network and a fast disk, whatever this one has.
+var commands = commandtest.Of(func(env command.Env) []*cobra.Command {
+	return commandsOn(env, machine{
+		addrs: func() []netip.Addr { return []netip.Addr{netip.MustParseAddr("192.0.2.1")} },
+		durableWrite: func(dir string) (time.Duration, error) {
+			_, err := durableWrite(dir)
+			return time.Millisecond, err
+		},
+	})
+})
+
+func TestTheBundleTellsNothingThatPeopleWroteOrChose(t *testing.T) {
+	const secret = "Ana-of-10.1.2.3"
+	n := apitest.New()
+	spread(reflect.ValueOf(&n.Answers.Status).Elem(), secret)
+	n.Answers.Status.Rooms[0].FinalIndex = 4711
+	file := filepath.Join(t.TempDir(), "report.json")
+	status, out, errs := commands.Ask(t, n, "doctor", "--bundle", file)
+	if status != command.ExitFailed || !strings.Contains(out, "WRONG  warning") || !strings.Contains(out, secret) {
+		t.Errorf("%d: %s%s", status, out, errs)
+	}
+	b, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(string(b), `"final_index":4711`) || strings.Contains(string(b), "Ana") || strings.Contains(string(b), "10.1.2.3") || strings.Contains(string(b), filepath.Dir(file)) {
+		t.Errorf("%s", b)
+	}
+	if _, _, errs := commands.Ask(t, n, "doctor", "--bundle", file); !strings.Contains(errs, "is there already") {
+		t.Errorf("a file was replaced: %s", errs)
+	}
+}
+
+// spread puts text wherever v has room for what people chose: in each string that has no
+// type of its own. Lists and maps get one item.
+func spread(v reflect.Value, text string) {
+	switch v.Kind() {
+	case reflect.String:
+		if v.Type() == reflect.TypeFor[string]() {
+			v.SetString(text)
+		}
+	case reflect.Struct:
+		for i := range v.NumField() {
+			if v.Field(i).CanSet() {
+				spread(v.Field(i), text)
+			}
+		}
+	case reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		spread(v.Index(0), text)
+	case reflect.Map:
+		v.Set(reflect.MakeMap(v.Type()))
+		v.SetMapIndex(reflect.ValueOf(text), reflect.New(v.Type().Elem()).Elem())
+	}
+}
+
+func TestTheDoctorFindsWhatIsWrongWithoutANode(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.Chmod(dir, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	status, out, _ := commands.Run(t, "doctor", "--data", dir)
+	if status != command.ExitFailed || !strings.Contains(out, "chmod 700 "+dir) || !strings.Contains(out, "a durable write takes") {
+		t.Errorf("%d: %s", status, out)
+	}
+	if err := os.Chmod(dir, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if status, out, _ = commands.Run(t, "doctor", "--data", dir); status != command.ExitDone || strings.Contains(out, "WRONG") {
+		t.Errorf("%d: %s", status, out)
+	}
+}
+
+func TestPortsAreNamedAsFirewallsDo(t *testing.T) {
+	got := portsOf([]string{"/ip4/10.0.0.1/udp/4001/quic-v1/p2p/x", "/ip4/10.0.0.1/tcp/4001/p2p/x", "/ip6/::1/tcp/4001/p2p/x", ""})
+	if strings.Join(got, " ") != "4001/tcp 4001/udp" {
+		t.Error(got)
+	}
+}
+
+func TestTheDoctorTellsMembersFromStrangersAndAdviceFromFaults(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Members = []chat.Member{{PeerID: "eva"}}
+	n.Answers.Status = chat.Status{
+		Addrs: []string{"/ip4/10.0.0.1/tcp/14002"}, Uptime: 20 * time.Second, Rooms: []chat.RoomStatus{{ID: chat.DefaultRoom}},
+		Peers:    []chat.Peer{{Title: "Eva", PeerID: "eva", State: chat.PeerConnected}, {Title: "~stranger", PeerID: "x", State: chat.PeerConnected}},
+		Warnings: []chat.Warning{{Kind: chat.WarnLoneAdmin}, {Kind: chat.WarnMajority, Members: []string{"Ben"}, Creator: true}},
+	}
+	status, out, _ := commands.Ask(t, n, "doctor")
+	if status != command.ExitFailed || !strings.Contains(out, "reached: Eva") || !strings.Contains(out, "note   warning   Only this node") ||
+		strings.Contains(out, "~stranger") || strings.Contains(out, "rooms recover") {
+		t.Errorf("%d: %s", status, out)
+	}
+	n.Answers.Status.Peers[0].State, n.Answers.Status.Uptime = chat.PeerLeft, lostAfter
+	if _, out, _ = commands.Ask(t, n, "doctor"); !strings.Contains(out, "let in: 14002/tcp") || !strings.Contains(out, "rooms recover") {
+		t.Error(out)
+	}
+}
+
+func TestTheDoctorNamesAJoinThatReachesNobody(t *testing.T) {
+	n := apitest.New()
+	n.AddRoom("trip", chat.Joining)
+	n.SetWaiting("trip", chat.WaitInviters)
+	n.Answers.Status = chat.Status{Addrs: []string{"/ip4/10.0.0.1/tcp/14002"}}
+	status, out, _ := commands.Ask(t, n, "doctor")
+	if status != command.ExitFailed || !strings.Contains(out, "invite to trip") || !strings.Contains(out, "let in: 14002/tcp") || strings.Contains(out, "nobody else is") {
+		t.Errorf("%d: %s", status, out)
+	}
+}

@@ -1,0 +1,83 @@
+package upkeep
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"runtime"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/cli/systemd"
+	"tertulia/client"
+	"tertulia/node"
+	"tertulia/storage"
+	"tertulia/storage/datakey"
+)
+
+// doctorAccess returns what the doctor opens the data with. At a terminal it asks for a passphrase that is needed.
+func doctorAccess(ctx context.Context, env command.Env, data, file string, json bool) (datakey.Access, error) {
+	access, err := env.Access(file)
+	if place, _ := datakey.Where(data); place == datakey.Passphrase && file == "" && !json && command.IsTerminal(env.In) {
+		access.Passphrase, _ = env.ReadPassphrase(ctx, "Passphrase of the data (Enter skips its check): ") // the findings say that none was given
+	}
+	return access, err
+}
+
+// examineOwner looks at who may read the data. It returns false if this user may not.
+func (x *examination) examineOwner(dir string) bool {
+	info, err := os.Stat(dir)
+	if err != nil {
+		x.failed("data", err)
+		return false
+	}
+	owner, err := systemd.Owner(dir)
+	switch {
+	case info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows":
+		x.wrong("data", fmt.Sprintf("Others on this computer can look into %s.", dir), "Close it: chmod 700 "+client.ShellWord(dir))
+	case err == nil && os.Geteuid() != 0 && owner != command.SystemUsername():
+		x.wrong("data", fmt.Sprintf("%s belongs to %s, not to you.", dir, owner), fmt.Sprintf("Run this as %s: sudo -u %s tertulia doctor --data %s", owner, owner, client.ShellWord(dir)))
+		return false
+	}
+	return true
+}
+
+// examineData judges key, database and journal as a node does.
+func (x *examination) examineData(ctx context.Context, dir string, access datakey.Access) {
+	x.key, _ = datakey.Where(dir) // Examine has the error
+	err := node.Examine(ctx, dir, access)
+	switch ofKey := errors.Is(err, storage.ErrKey); {
+	case ofKey && x.key == datakey.Passphrase && access.Passphrase == "":
+		x.skipped("It was not checked for damage: that needs its passphrase.", "Name the file that has it with --passphrase-file FILE.")
+	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir): // the node has opened the keyring
+		x.skipped("It was not checked for damage: its keyring does not open here.", "Run this with the program for desktops, on the desktop where the node runs.")
+	case ofKey:
+		x.wrong("data", "A node cannot start with it, because of a key.", "")
+		x.failed("key", err)
+		return
+	case err != nil:
+		x.failed("data", err)
+	case slices.ContainsFunc(x.findings, func(f finding) bool { return f.Check == "data" }): // it is open to others
+	case x.key == "" && !storage.Exists(dir):
+		x.well("data", "%s, closed to others; there is no database yet", dir)
+	default:
+		x.well("data", "%s, closed to others and not damaged", dir)
+	}
+	switch x.key {
+	case datakey.Passphrase:
+		x.well("key", "a passphrase opens the data")
+	case datakey.InKeyring:
+		x.well("key", "the system's keyring opens the data")
+	case datakey.InFile:
+		x.well("key", "it lies beside the data: whoever takes the disk can read everything. A passphrase prevents that")
+	default:
+		x.well("key", "there is none yet")
+	}
+}
+
+// skipped says that the data could not be looked into.
+func (x *examination) skipped(message, hint string) {
+	x.findings = append(x.findings, finding{Check: "data", OK: true, Skipped: true, Message: message, Hint: hint})
+}

@@ -1,0 +1,83 @@
+package upkeep
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"tertulia/cli/internal/command"
+)
+
+const (
+	progressEvery = 200 * time.Millisecond
+	tidyWait      = 5 * time.Second // for an interrupted command to remove what it has begun
+)
+
+// progress tells a person at a terminal how far a long command is.
+type progress struct {
+	out  io.Writer // nil: nobody looks
+	last time.Time
+	size int64 // bytes that went through copying
+}
+
+// newProgress says at once what is done now.
+func newProgress(env command.Env, what string) *progress {
+	now := &progress{}
+	if command.IsTerminal(env.Err) {
+		now.out = env.Err
+	}
+	now.tell("%s", what)
+	return now
+}
+
+func (p *progress) tell(format string, args ...any) {
+	if p.out != nil && time.Since(p.last) >= progressEvery {
+		p.last = time.Now()
+		fmt.Fprintf(p.out, "\r"+format+"\x1b[K", args...)
+	}
+}
+
+func (p *progress) checked(messages uint64) {
+	if messages%100 == 0 {
+		p.tell("%d messages checked", messages)
+	}
+}
+
+// Write counts the bytes of a copy, and tells how many there were.
+func (p *progress) Write(b []byte) (int, error) {
+	p.size += int64(len(b))
+	p.tell("%.1f MB copied", float64(p.size)/1e6)
+	return len(b), nil
+}
+
+// end removes what tell has written.
+func (p *progress) end() {
+	if p.out != nil {
+		fmt.Fprint(p.out, "\r\x1b[K")
+	}
+}
+
+// withCleanup runs a command that removes what it has begun when ctx ends. Until that is done,
+// another signal does not kill it.
+func withCleanup(ctx context.Context, do func() error) error {
+	more := make(chan os.Signal, 1)
+	signal.Notify(more, os.Interrupt, syscall.SIGTERM)
+	defer signal.Stop(more)
+	done := make(chan error, 1)
+	go func() { done <- do() }()
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+	}
+	select {
+	case err := <-done:
+		return err
+	case <-time.After(tidyWait): // it may read from a pipe, which nothing interrupts
+		return ctx.Err()
+	}
+}

@@ -1,0 +1,46 @@
+package upkeep
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"tertulia/cli/internal/command"
+	"tertulia/storage/backup"
+)
+
+func TestAnInterruptedRestoreSaysSoAndLeavesNothing(t *testing.T) {
+	secret := filepath.Join(t.TempDir(), "secret")
+	if err := os.WriteFile(secret, []byte("x"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	var sealed bytes.Buffer
+	err := backup.Lock{Passphrase: "x"}.Encrypt(&sealed, func(w io.Writer) error {
+		_, err := w.Write(make([]byte, 1<<20))
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	in, comes := io.Pipe()
+	go func() { // as over a slow connection
+		_, _ = comes.Write(sealed.Bytes()[:sealed.Len()/2])
+		interrupt()
+		_, _ = comes.Write(sealed.Bytes()[sealed.Len()/2:])
+		comes.Close()
+	}()
+	dir := filepath.Join(t.TempDir(), "data")
+	var out bytes.Buffer
+	status := commands.RunIn(ctx, command.Env{In: in, Out: &out, Err: &out, Args: []string{"restore", "-", "--data", dir, "--passphrase-file", secret}})
+	if status != command.ExitInterrupted || !strings.Contains(out.String(), "Nothing was restored") {
+		t.Errorf("exits %d, tells %s", status, out.String())
+	}
+	if _, err := os.Stat(dir); !os.IsNotExist(err) {
+		t.Errorf("a directory is left, %v", err)
+	}
+}

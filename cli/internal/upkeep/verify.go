@@ -1,0 +1,175 @@
+package upkeep
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/cli/internal/command"
+	"tertulia/client/terminal"
+	"tertulia/node"
+	"tertulia/node/archive"
+	"tertulia/storage/datakey"
+)
+
+func verifyCommand(env command.Env) *cobra.Command {
+	var phrase string
+	cmd := &cobra.Command{
+		Use:   "verify DIR|FILE [OTHER]",
+		Short: "Check data or an export, and compare it with another",
+		Long: `Checks that nothing was changed or lost in a data directory that no node uses, or in a file of
+tertulia export. With OTHER it compares the two, and names the first message that differs. The exit
+status is 0 if all is sound and nothing differs, otherwise 1. After a crash it first completes the
+database from the files beside it, as a start of the node does.`,
+	}
+	command.PathFlag(cmd, &phrase, "passphrase-file", "", "open a data directory with the passphrase in this `FILE`")
+	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		saved := make([][]*node.SavedRoom, len(args))
+		for i, path := range args {
+			rooms, done, err := openSaved(ctx, env, path, phrase)
+			if err != nil {
+				return err
+			}
+			defer done() //nolint:errcheck // nothing was written
+			saved[i] = rooms
+		}
+		if len(args) == 1 {
+			return verify(ctx, env, args[0], saved[0])
+		}
+		return compare(ctx, env, args, saved)
+	})
+	return cmd
+}
+
+func openSaved(ctx context.Context, env command.Env, path, phrase string) ([]*node.SavedRoom, func() error, error) {
+	var access datakey.Access
+	info, err := os.Stat(path)
+	isDir := err == nil && info.IsDir()
+	if isDir {
+		if access, err = env.Access(phrase); err != nil {
+			return nil, nil, err
+		}
+		if opened, err := env.Unlock(ctx, path, &access); !opened || err != nil {
+			return nil, nil, errors.Join(err, ctx.Err())
+		}
+	}
+	rooms, done, err := node.OpenSaved(ctx, path, access)
+	if err != nil && !isDir {
+		err = command.InFile(err)
+	}
+	return rooms, done, err
+}
+
+func verify(ctx context.Context, env command.Env, path string, rooms []*node.SavedRoom) error {
+	if len(rooms) == 0 {
+		fmt.Fprintln(env.Out, "There are no rooms here.")
+	}
+	sound := true
+	for _, r := range rooms {
+		progress := newProgress(env, "checking")
+		found := r.Check(ctx, progress.checked)
+		progress.end()
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		sound = report(env, nameOf(r, path), found, r.Name == "") && sound
+		if r.Differs > 0 {
+			sound = false
+			fmt.Fprintf(env.Out, "  From message %d on, another member has another order. To see the difference, get an export of that\n"+
+				"  member, then: %s\n", r.Differs, env.Adapt("tertulia verify "+path+" OTHER"))
+		}
+	}
+	if !sound {
+		return terminal.ErrRefused // it was said already
+	}
+	return nil
+}
+
+// nameOf returns the name of a room, or of the file that it is in.
+func nameOf(r *node.SavedRoom, path string) string { return terminal.Escape(cmp.Or(r.Name, path)) }
+
+// report prints what a check has found, and reports whether the room is sound. A file without
+// signatures is not: anybody could have written it. An archive of such a file is as it was imported.
+func report(env command.Env, name string, found node.Checked, isFile bool) bool {
+	switch {
+	case found.Err != nil:
+		message, hint := terminal.Words(found.Err)
+		fmt.Fprintf(env.Out, "%s: not sound after message %d. %s %s\n", name, found.Messages, terminal.Escape(message), terminal.Escape(hint))
+		return false
+	case found.Messages > 0 && found.OrderHash == "":
+		fmt.Fprintf(env.Out, "%s: %d messages. None is signed, so nothing shows whether they were changed.\n", name, found.Messages)
+		return !isFile
+	}
+	fmt.Fprintf(env.Out, "%s: %d messages, all sound. Order hash: %s\n", name, found.Messages, found.OrderHash)
+	return true
+}
+
+// compare compares the rooms that are in both places.
+func compare(ctx context.Context, env command.Env, paths []string, saved [][]*node.SavedRoom) error {
+	compared, equal := 0, true
+	for _, a := range saved[0] {
+		for _, b := range saved[1] {
+			if a.ID != b.ID {
+				continue
+			}
+			compared++
+			progress := newProgress(env, "checking")
+			foundA, foundB, d := node.Compare(ctx, a, b, progress.checked)
+			progress.end()
+			if ctx.Err() != nil {
+				return ctx.Err()
+			}
+			equal = reportBoth(env, paths, [2]string{nameOf(a, paths[0]), nameOf(b, paths[1])}, [2]node.Checked{foundA, foundB}, d) && equal
+		}
+	}
+	if compared == 0 {
+		fmt.Fprintf(env.Out, "%s and %s have no room in common.\n", paths[0], paths[1])
+	}
+	if compared == 0 || !equal {
+		return terminal.ErrRefused // it was said already
+	}
+	return nil
+}
+
+// reportBoth prints how two histories of a room compare, and reports whether they agree.
+func reportBoth(env command.Env, paths []string, names [2]string, found [2]node.Checked, d *node.Difference) bool {
+	sound := true
+	for i, f := range found {
+		if f.Err != nil {
+			sound = report(env, names[i], f, true) && sound
+		}
+	}
+	both := min(found[0].Messages, found[1].Messages)
+	switch {
+	case d == nil && !sound:
+	case d != nil:
+		fmt.Fprintf(env.Out, "%s: the same up to message %d. Message %d differs:\n", names[0], d.Index-1, d.Index)
+		for i, r := range []*archive.Record{d.A, d.B} {
+			fmt.Fprintf(env.Out, "  %s: %s\n", paths[i], recordWords(r))
+		}
+		return false
+	case found[0].Messages != found[1].Messages:
+		longer := 0
+		if found[1].Messages > both {
+			longer = 1
+		}
+		fmt.Fprintf(env.Out, "%s: the same up to message %d. %s has %d more.\n", names[0], both, paths[longer], found[longer].Messages-both)
+	default:
+		fmt.Fprintf(env.Out, "%s: the same %d messages in both.\n", names[0], both)
+	}
+	return sound
+}
+
+// recordWords names a message to a person: who wrote it, when, and its text.
+func recordWords(r *archive.Record) string {
+	at := time.UnixMilli(int64(r.Timestamp * 1000)).Format("2 January 2006 15:04:05")
+	if r.Type != archive.Chat && r.OrderHash != "" {
+		return terminal.Escape(fmt.Sprintf("%s, %s: %s", r.Type, at, cmp.Or(r.Sender, r.Message)))
+	}
+	return terminal.Escape(fmt.Sprintf("%s, %s: %s", r.Sender, at, r.Message))
+}

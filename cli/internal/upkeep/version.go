@@ -1,0 +1,140 @@
+package upkeep
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/cli/release"
+	"tertulia/client/terminal"
+)
+
+func versionCommand(env command.Env) *cobra.Command {
+	var json bool
+	var check, key string
+	cmd := &cobra.Command{
+		Use:   "version",
+		Short: "Print version, commit and build kind, or check a download",
+		Long: "Prints version, commit and build kind. Tertulia never updates itself, and asks nobody for new versions.\n" +
+			"With --check it tells whether a file is a part of a signed release. SHA256SUMS and SHA256SUMS.minisig\n" +
+			"must lie in the same folder as the file.",
+	}
+	cmd.Flags().BoolVar(&json, "json", false, "one JSON object")
+	command.PathFlag(cmd, &check, "check", "", "check this downloaded `FILE` against the signed sums beside it")
+	command.PathFlag(cmd, &key, "key", "", "with --check: trust this public `KEY`, or the one in this file, instead of the built-in one")
+	cmd.RunE = env.Action(func(context.Context, []string) error {
+		switch {
+		case check != "":
+			return checkDownload(env, check, key, json)
+		case cmd.Flags().Changed("check") || cmd.Flags().Changed("key"): // a script must not take the version for a yes
+			return chat.Errorf(chat.CodeInvalid, "The file to check is missing.").WithHint("Write: tertulia version --check FILE")
+		}
+		if json {
+			return jsonline.Write(env.Out, struct {
+				Version string `json:"version"`
+				Commit  string `json:"commit"`
+				Build   string `json:"build"`
+			}{env.Build.Version, env.Build.Commit, env.Build.Kind})
+		}
+		_, err := fmt.Fprintln(env.Out, env.Build)
+		return err
+	})
+	return cmd
+}
+
+// maxSumsBytes limits the sums of a release, and their signature.
+const maxSumsBytes = 1 << 20
+
+// checkDownload is `tertulia version --check`. key is a public key, a file that has one, or "" for that of this program.
+func checkDownload(env command.Env, file, key string, json bool) error {
+	download, err := command.OpenFile(file)
+	if err != nil {
+		return err
+	}
+	defer download.Close()
+	sums, err := openSums(filepath.Dir(file), key)
+	if err != nil {
+		return err
+	}
+	name, err := sums.Find(download)
+	if errors.Is(err, release.ErrUnlisted) {
+		return chat.Errorf(chat.CodeForbidden, "%s is not a file of %s: it is incomplete, changed, or of another version.", file, sums.Title).
+			WithHint("Do not use it. Download it again, with the %s and %s of its version.", release.SumsFile, release.SignatureFile)
+	}
+	if err != nil {
+		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be read.", file), Hint: command.ReadHint(err), Err: err}
+	}
+	if json {
+		return jsonline.Write(env.Out, struct {
+			File    string `json:"file"`
+			Name    string `json:"name"`
+			Release string `json:"release"`
+			Key     string `json:"key"`
+		}{file, name, sums.Title, sums.KeyID})
+	}
+	_, err = fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf("The file is good. It is %s of %s, signed by the key %s.", name, sums.Title, sums.KeyID)))
+	return err
+}
+
+// openSums returns the sums in dir, if key has signed them.
+func openSums(dir, key string) (release.Sums, error) {
+	public, err := releaseKey(key)
+	if err != nil {
+		return release.Sums{}, err
+	}
+	text, err := readBeside(dir, release.SumsFile)
+	if err != nil {
+		return release.Sums{}, err
+	}
+	signature, err := readBeside(dir, release.SignatureFile)
+	if err != nil {
+		return release.Sums{}, err
+	}
+	const distrust = "Do not use these files. Download them again; if that does not help, tell the people that you got them from."
+	sums, err := release.Open(public, text, signature)
+	switch name := filepath.Join(dir, release.SumsFile); {
+	case errors.Is(err, release.ErrKey):
+		return sums, chat.Errorf(chat.CodeInvalid, "--key is neither a public key nor a file that has one.").WithHint("A key has 56 characters and begins with RW.")
+	case errors.Is(err, release.ErrOtherKey):
+		return sums, chat.Errorf(chat.CodeForbidden, "%s was signed by another key.", name).WithHint(distrust)
+	case errors.Is(err, release.ErrSignature):
+		return sums, chat.Errorf(chat.CodeForbidden, "%s and its signature do not match.", name).WithHint(distrust)
+	}
+	return sums, err
+}
+
+func releaseKey(given string) (string, error) {
+	if given == "" && release.Key == "" {
+		return "", chat.Errorf(chat.CodeNotFound, "This program was built without a key for releases.").
+			WithHint("Ask the people who made the release for their public key, and name it with --key.")
+	}
+	if given == "" {
+		return release.Key, nil
+	}
+	if _, err := os.Stat(given); err == nil {
+		return command.ReadSecret("key", given)
+	}
+	return given, nil
+}
+
+// readBeside reads a file that belongs beside a download. Of one that is too long it reads the beginning, which
+// no signature matches.
+func readBeside(dir, name string) ([]byte, error) {
+	f, err := command.OpenFile(filepath.Join(dir, name))
+	if e, ok := errors.AsType[*chat.Error](err); ok && e.Code == chat.CodeNotFound {
+		return nil, e.WithHint("Download %s and %s into the same folder as the file.", release.SumsFile, release.SignatureFile)
+	}
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	return io.ReadAll(io.LimitReader(f, maxSumsBytes))
+}

@@ -1,0 +1,101 @@
+package use
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+const whereUsage = "`NAME` of a room in which the person writes; empty = any"
+
+// directCommands are those of `rooms` for direct conversations and notes.
+func directCommands(env command.Env) []*cobra.Command {
+	var room string
+	direct := openCommand(env, "direct MEMBER", "Open the conversation with one person; you can write there at once", &room)
+	direct.Flags().StringVar(&room, "room", "", whereUsage)
+	return []*cobra.Command{
+		direct,
+		openCommand(env, "notes", "Open your notes, a room for you alone", &room),
+		requestCommand(env, "accept ID", "Accept a direct conversation that somebody asks for", "Accepted. You can write there now.", true),
+		requestCommand(env, "refuse ID", "Refuse one; that person cannot ask again for a week", "Refused. That person cannot ask again for a week.", false),
+	}
+}
+
+func openCommand(env command.Env, use, short string, where *string) *cobra.Command {
+	var username string
+	cmd := &cobra.Command{Use: use, Short: short}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		person := ""
+		if len(args) > 0 {
+			if person = args[0]; person == "" {
+				return chat.Errorf(chat.CodeInvalid, "The name of the member is empty.")
+			}
+		}
+		room, err := c.OpenDirect(ctx, *where, username, person)
+		if err != nil {
+			return err
+		}
+		if !flags.json {
+			defer env.Tell(fmt.Sprintf("Write there: tertulia chat %.12s", room.ID), "")
+		}
+		return printRooms(env, flags.json, room)
+	})
+	return cmd
+}
+
+func requestCommand(env command.Env, use, short, done string, accept bool) *cobra.Command {
+	cmd := &cobra.Command{Use: use, Short: short}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
+		if _, err := terminal.AwaitRoom(ctx, c, room, defaultWait, func(chat.Room) {}); err != nil && accept {
+			return err
+		}
+		if err := c.AnswerRequest(ctx, room, accept); err != nil || flags.json {
+			return err
+		}
+		fmt.Fprintln(env.Out, done)
+		return nil
+	})
+	return cmd
+}
+
+// blockCommands are those of `members` for blocking.
+func blockCommands(env command.Env) []*cobra.Command {
+	list := &cobra.Command{Use: "blocked", Short: "List the people whom you have blocked"}
+	flags := addClientFlags(list)
+	list.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		view, err := c.View(ctx)
+		if err != nil {
+			return err
+		}
+		return printAll(env, flags.json, view.Blocked, terminal.PersonWords, terminal.PersonLines)
+	})
+	return []*cobra.Command{
+		list,
+		blockCommand(env, "block PERSON", "Get no direct messages from a person, and hide what they write in groups", "%s is blocked.\n", true),
+		blockCommand(env, "unblock PERSON", "Hear from a blocked person again", "%s is not blocked any more.\n", false),
+	}
+}
+
+func blockCommand(env command.Env, use, short, done string, blocked bool) *cobra.Command {
+	var room string
+	cmd := &cobra.Command{Use: use, Short: short}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&room, "room", "", whereUsage)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		if err := c.SetBlocked(ctx, room, args[0], blocked); err != nil || flags.json {
+			return err
+		}
+		fmt.Fprintf(env.Out, done, terminal.Escape(args[0]))
+		return nil
+	})
+	return cmd
+}

@@ -1,0 +1,193 @@
+package use
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/natefinch/atomic"
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/folder"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+	"tertulia/internal/transcript"
+)
+
+func exportCommand(env command.Env) *cobra.Command {
+	var format, output string
+	var tentative, noFiles bool
+	cmd := &cobra.Command{
+		Use:   "export [ROOM]",
+		Short: "Write the history of a room to a file",
+		Long: `Writes the final messages of a room, with what shows that nobody changed them. The formats
+json and jsonl (an object a line) are for programs, and for tertulia import and verify. The
+formats txt and html are for people. With --output, the files that this node has go into
+a folder beside it.`,
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&format, "format", "", "`FORMAT`: json, jsonl, txt or html; empty = by the ending of --output, else json")
+	command.PathFlag(cmd, &output, "output", "", "write to this `FILE`, all or nothing; empty = to stdout")
+	cmd.Flags().BoolVar(&tentative, "tentative", false, "append what is not final yet")
+	cmd.Flags().BoolVar(&noFiles, "no-files", false, "leave out the files that came with messages")
+	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		f := transcript.Format(cmp.Or(format, formatOf(output)))
+		if !slices.Contains(transcript.Formats(), f) {
+			return chat.Errorf(chat.CodeInvalid, "--format is `json`, `jsonl`, `txt` or `html`, not `%s`.", format)
+		}
+		c, err := flags.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		id, err := roomID(ctx, env, c, strings.Join(args, ""))
+		if err != nil {
+			return err
+		}
+		room, err := c.Room(ctx, id)
+		if err != nil {
+			return err
+		}
+		x := export{node: c, room: room, tentative: tentative}
+		if output != "" && !noFiles {
+			x.folder = folder.Beside(output)
+		}
+		if err := writeTo(env, output, func(out io.Writer) error { return x.write(ctx, f, out) }); err != nil {
+			return err
+		}
+		if !tentative {
+			tellTentative(ctx, env, c, id)
+		}
+		if x.folder == "" {
+			return nil
+		}
+		return exportFiles(ctx, env, x)
+	})
+	return cmd
+}
+
+// export says what is exported.
+type export struct {
+	node      *client.Client
+	room      chat.Room
+	tentative bool
+	folder    string // for the files; "" for none
+}
+
+func exportFiles(ctx context.Context, env command.Env, x export) error {
+	saved, missing, err := folder.Save(ctx, x.node, x.room.ID, x.tentative, x.folder)
+	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
+		return cannotWrite(x.folder, err)
+	}
+	if saved > 0 {
+		env.Tell(fmt.Sprintf("Saved %s in %s.", command.Count(saved, "file"), x.folder), "")
+	}
+	if missing > 0 {
+		env.Tell(fmt.Sprintf("Left out %s that this node does not have.", command.Count(missing, "file")), "Fetch what you need with /get in `tertulia chat`, and export again.")
+	}
+	return err
+}
+
+// formatOf returns the format that the ending of a file's name stands for.
+func formatOf(name string) string {
+	if f, known := transcript.FormatOf(name); known {
+		return string(f)
+	}
+	return string(transcript.JSON)
+}
+
+// write writes the history in a format.
+func (x export) write(ctx context.Context, f transcript.Format, out io.Writer) error {
+	if f.ForPeople() {
+		return transcribe(ctx, x, out, f == transcript.Page)
+	}
+	return transcript.WriteObjects(out, f, func(each func([]byte) error) error { return x.node.Export(ctx, x.room.ID, x.tentative, each) })
+}
+
+func transcribe(ctx context.Context, x export, out io.Writer, page bool) error {
+	t, err := terminal.NewTranscript(out, x.room.Name, page)
+	if err == nil {
+		_, t.Folder = filepath.Split(x.folder)
+		err = x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, t.Add)
+	}
+	if err == nil {
+		err = t.End()
+	}
+	return err
+}
+
+// writeTo has write write to the file called name, or to stdout if name is "". The file gets its
+// name only when it is complete and on the disk.
+func writeTo(env command.Env, name string, write func(io.Writer) error) error {
+	if name == "" {
+		out := bufio.NewWriter(env.Out)
+		return errors.Join(write(out), out.Flush())
+	}
+	f, err := os.CreateTemp(filepath.Dir(name), ".tertulia-*")
+	if err != nil {
+		return cannotWrite(name, err)
+	}
+	defer os.Remove(f.Name()) // if it is still there
+	out := bufio.NewWriter(f)
+	err = write(out)
+	if err == nil {
+		err = errors.Join(out.Flush(), f.Sync())
+	}
+	err = errors.Join(err, f.Close())
+	if err == nil {
+		err = atomic.ReplaceFile(f.Name(), name)
+	}
+	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
+		return cannotWrite(name, err)
+	}
+	return err
+}
+
+func cannotWrite(name string, err error) error {
+	return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Hint: "Look at the directory, its permissions and the space on the disk.", Err: err}
+}
+
+func importCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "import FILE",
+		Short: "Show the history in a file as an archive",
+		Long: `Makes a room of the history in a file, which you can read and search but not write in. The file
+is one that tertulia export has written as json or jsonl, or the JSON history of an earlier program.
+Nobody else sees the archive. To delete it: tertulia rooms leave ID`,
+	}
+	flags := addClientFlags(cmd)
+	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		file, err := command.OpenFile(args[0])
+		if err != nil {
+			return err
+		}
+		defer file.Close()
+		c, err := flags.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		base := filepath.Base(args[0])
+		room, added, err := c.Import(ctx, strings.TrimSuffix(base, filepath.Ext(base)), file)
+		if err != nil {
+			return command.InFile(err)
+		}
+		if added == 0 {
+			env.Tell(fmt.Sprintf("The archive %s has all of this already.", room.Name), "")
+		} else if added > room.Total && !flags.json {
+			env.Tell(fmt.Sprintf("Read %d messages. The archive counts %d: edits, reactions and the like have no line of their own.", added, room.Total), "")
+		}
+		return printRooms(env, flags.json, room)
+	})
+	return cmd
+}

@@ -1,0 +1,168 @@
+package use
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/api"
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+const attachLinkLife = 30 * 24 * time.Hour // by default
+
+func attachLinkCommand(env command.Env) *cobra.Command {
+	o := chat.GrantOptions{Kind: chat.GrantClient, Expires: attachLinkLife}
+	cmd := &cobra.Command{
+		Use:   "attach-link",
+		Short: "Print a link with which a client on another machine uses this node; list and revoke them",
+		Long: "Print a link with which a client on another machine uses this node, as with:\n" +
+			"tertulia chat --connect LINK\n" +
+			"Whoever has the link reads all rooms of the node, and writes under one name.",
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&o.Username, "username", "", "the `NAME` of the person it is for; empty = the one chosen in the window, else the system's")
+	cmd.Flags().Var((*lifetime)(&o.Expires), "expires", "`TIME` the link is good for, as 24h or 30d; 0 = for ever")
+	cmd.Flags().BoolVar(&o.Owner, "owner", false, "for your own device: it may do all that this computer may; without --expires the link is good until it is revoked")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		if o.Username == "" {
+			view, err := c.View(ctx)
+			if err != nil {
+				return err
+			}
+			o.Username = cmp.Or(view.Username, command.SystemUsername())
+		}
+		if o.Owner && !flags.given("expires") {
+			o.Expires = 0
+		}
+		o.Expires = max(0, o.Expires) // 0 = for ever
+		granted, link, err := c.Grant(ctx, o)
+		if err != nil {
+			return err
+		}
+		if flags.json {
+			line := terminal.GrantLines([]chat.Grant{granted})[0]
+			line.Link = link
+			return jsonline.Write(env.Out, line)
+		}
+		_, err = fmt.Fprintln(env.Out, link)
+		return err
+	})
+	cmd.AddCommand(
+		grantListCommand(env, chat.GrantClient, "List the attach links that are valid now"),
+		grantRevokeCommand(env, "End an attach link, and the conversations that it opened"),
+	)
+	return cmd
+}
+
+func webhookCommand(env command.Env) *cobra.Command {
+	o := chat.GrantOptions{Kind: chat.GrantHook}
+	expires := lifetime(chat.NeverExpires)
+	cmd := &cobra.Command{
+		Use:   "webhook",
+		Short: "Print an address by which another program posts into a room; list and revoke them",
+		Long: "Print an address by which another program posts into a room: text, JSON with \"text\", or what it would send\n" +
+			"to Slack. Whoever has the address can post there, under one name, and do nothing else.",
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().Lookup("connect").Hidden = true // it is refused below, with the reason
+	roomArgument(cmd, &o.Room)
+	cmd.Flags().StringVar(&o.Username, "username", "webhook", "the `NAME` under which the program posts")
+	cmd.Flags().Var(&expires, "expires", "`TIME` the address is good for, as 24h or 30d; 0 = for ever")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		if flags.remote != nil {
+			return chat.Errorf(chat.CodeInvalid, "Only the node's own computer knows where programs reach it.").WithHint("Run this there, without --connect.")
+		}
+		served, err := client.LocalAddress(flags.data)
+		if err != nil {
+			return err
+		}
+		if o.Room, err = roomID(ctx, env, c, o.Room); err != nil {
+			return err
+		}
+		o.Expires = max(0, time.Duration(expires))
+		granted, token, err := c.Grant(ctx, o)
+		if err != nil {
+			return err
+		}
+		url, socket := hookURL(served, token)
+		if flags.json {
+			return jsonline.Write(env.Out, struct {
+				ID     string `json:"id"`
+				URL    string `json:"url"`
+				Socket string `json:"socket,omitempty"` // where url is served, if that is no port
+			}{granted.ID, url, socket})
+		}
+		fmt.Fprintln(env.Out, url)
+		if socket == "" {
+			env.Tell("The address is shown only now. Try it: curl -d 'It works.' "+url, "")
+		} else {
+			env.Tell("The address is shown only now. It works when the node has a port: start it with --api "+hookPort+".",
+				"Until then, curl can post through the socket: curl --unix-socket '"+socket+"' -d 'It works.' "+url)
+		}
+		return nil
+	})
+	cmd.AddCommand(
+		grantListCommand(env, chat.GrantHook, "List the addresses by which programs can post now"),
+		grantRevokeCommand(env, "End an address: nothing can post by it any more"),
+	)
+	return cmd
+}
+
+// hookPort is where a node serves webhooks that has no port yet, but gets one as we say.
+const hookPort = "127.0.0.1:8080"
+
+// hookURL returns the address of a webhook at a node whose API is served there. If that is
+// a unix socket, the address is the one at hookPort, and the socket answers to it, too.
+func hookURL(served, token string) (url, socket string) {
+	if path, ok := strings.CutPrefix(served, "unix:"); ok {
+		return "http://" + hookPort + api.HookPath + token, path
+	}
+	if at, err := netip.ParseAddrPort(served); err == nil && at.Addr().IsUnspecified() {
+		served = net.JoinHostPort("127.0.0.1", fmt.Sprint(at.Port()))
+	}
+	return "http://" + served + api.HookPath + token, ""
+}
+
+// grantListCommand lists the grants of a kind that are valid now.
+func grantListCommand(env command.Env, kind chat.GrantKind, short string) *cobra.Command {
+	cmd := &cobra.Command{Use: "list", Short: short}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		grants, err := c.Grants(ctx, kind)
+		if err != nil {
+			return err
+		}
+		rooms, err := c.Rooms(ctx)
+		if err != nil {
+			return err
+		}
+		for i := range grants {
+			if at := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == grants[i].Room }); at >= 0 {
+				grants[i].Room = rooms[at].Name
+			}
+		}
+		return printAll(env, flags.json, grants, terminal.GrantWords, terminal.GrantLines)
+	})
+	return cmd
+}
+
+func grantRevokeCommand(env command.Env, short string) *cobra.Command {
+	cmd := &cobra.Command{Use: "revoke ID", Short: short}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		return c.RevokeGrant(ctx, args[0])
+	})
+	return cmd
+}

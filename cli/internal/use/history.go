@@ -1,0 +1,150 @@
+package use
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/search"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+	"tertulia/internal/transcript"
+)
+
+func historyCommand(env command.Env) *cobra.Command {
+	var q client.HistoryQuery
+	var last uint64
+	cmd := &cobra.Command{
+		Use:   "history",
+		Short: "Print the final messages of a room",
+	}
+	flags := addClientFlags(cmd)
+	roomArgument(cmd, &q.Room)
+	cmd.Flags().Uint64Var(&q.From, "from", 1, "the first `INDEX` wanted")
+	cmd.Flags().Uint64Var(&q.Limit, "limit", 0, "this many indexes; 0 = all")
+	cmd.Flags().Uint64Var(&last, "last", 0, "only the last so many")
+	cmd.Flags().BoolVar(&q.Tentative, "tentative", false, "append what is not final yet, in the order it would take now")
+	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
+		if last > 0 && (cmd.Flags().Changed("from") || cmd.Flags().Changed("limit")) {
+			return chat.Errorf(chat.CodeInvalid, "--last goes without --from and --limit.")
+		}
+		c, err := flags.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		if q.Room, err = roomID(ctx, env, c, q.Room); err != nil {
+			return err
+		}
+		out := bufio.NewWriter(env.Out)
+		width := terminalWidth(env.Out)
+		print := terminal.Printer{Out: out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt}
+		tell := func(m chat.Message) error {
+			print.Message(m)
+			return print.Err
+		}
+		if last > 0 {
+			err = c.Last(ctx, q.Room, last, q.Tentative, tell)
+		} else {
+			err = c.History(ctx, q, tell)
+		}
+		// What came before a failure is printed too.
+		if flushErr := out.Flush(); err == nil {
+			err = flushErr
+		}
+		if err == nil && !q.Tentative && q.Limit == 0 {
+			tellTentative(ctx, env, c, q.Room)
+		}
+		return err
+	})
+	return cmd
+}
+
+// tellTentative says how many of the lines that a person sees in a room were left out, if any.
+func tellTentative(ctx context.Context, env command.Env, c *client.Client, room string) {
+	switch tail, err := transcript.Tentative(ctx, c, room); {
+	case err != nil: // the command has done its work, also without the number
+		env.Tell("Messages that are not final yet were left out, if there are any. --tentative includes them.", "")
+	case len(tail) > 0:
+		env.Tell(fmt.Sprintf("Messages left out since they are not final yet: %d. --tentative includes them.", len(tail)), "")
+	}
+}
+
+const defaultFound = 50 // messages that `search` prints
+
+var searchFilters = []struct{ name, usage string }{
+	{"from", "only messages of the person with this `NAME`"},
+	{"has", "only messages with this `CONTENT`: file, picture, document or link"},
+	{"on", "only messages of this `DAY`: 2026-03-01, today or yesterday"},
+	{"since", "only messages of this `DAY` or later"},
+	{"until", "only messages of this `DAY` or earlier"},
+}
+
+func searchCommand(env command.Env) *cobra.Command {
+	q := chat.SearchQuery{}
+	cmd := &cobra.Command{
+		Use:   "search [WORD]...",
+		Short: "Find messages by words, person, day or content",
+		Long: "Print the newest messages that have all these words, or words that begin so, the newest last. Case\n" +
+			"and accents do not matter, and names of files count. With a filter, no word is needed.",
+		Example: "  tertulia search soup --from Ana\n  tertulia search --has picture --since 2026-03-01",
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&q.Room, "room", "", "`NAME` of a room, its id or a unique beginning of that; empty = all rooms")
+	cmd.Flags().IntVar(&q.Limit, "limit", defaultFound, fmt.Sprintf("print at most `N` messages, up to %d", chat.MaxPage))
+	for _, f := range searchFilters {
+		cmd.Flags().String(f.name, "", f.usage)
+	}
+	cmd.PreRunE = func(_ *cobra.Command, args []string) error {
+		if q.Limit < 1 || q.Limit > chat.MaxPage {
+			return chat.Errorf(chat.CodeInvalid, "--limit is a number from 1 to %d.", chat.MaxPage)
+		}
+		return readQuery(&q, cmd, args)
+	}
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		var err error
+		if q.Room != "" {
+			if q.Room, err = roomID(ctx, env, c, q.Room); err != nil {
+				return err
+			}
+		}
+		found, err := c.Search(ctx, q)
+		if err != nil {
+			return err
+		}
+		slices.Reverse(found)
+		width := terminalWidth(env.Out)
+		print := terminal.Printer{Out: env.Out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt}
+		print.Found(found)
+		switch {
+		case print.Err != nil || flags.json:
+		case len(found) == 0:
+			env.Tell("No message was found.", "")
+		case len(found) == q.Limit && q.Limit < chat.MaxPage:
+			env.Tell("There may be older ones.", fmt.Sprintf("To see more, add: --limit %d", chat.MaxPage))
+		}
+		return print.Err
+	})
+	return cmd
+}
+
+// readQuery adds the words and the filters of a command line to q.
+func readQuery(q *chat.SearchQuery, cmd *cobra.Command, words []string) error {
+	err := search.Parse(q, strings.Join(words, " "), time.Now())
+	for _, f := range searchFilters {
+		if flag := cmd.Flag(f.name); flag.Changed && err == nil {
+			err = search.Filter(q, f.name, flag.Value.String(), time.Now())
+		}
+	}
+	if err == nil && q.Empty() {
+		return chat.Errorf(chat.CodeInvalid, "There is nothing to search for.").WithHint("Add a word, or a filter such as: --has file")
+	}
+	return err
+}

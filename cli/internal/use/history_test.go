@@ -1,0 +1,79 @@
+package use
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+)
+
+func TestALineOfTheRoomThatIsNotFinalIsCountedToo(t *testing.T) {
+	n := apitest.New()
+	n.Put("lobby", chat.Message{ID: "n2/1", Kind: chat.KindJoined, Change: chat.Change{Who: "Bob"}})
+	if _, _, told := commands.Ask(t, n, "history"); !strings.Contains(told, ": 1. --tentative") {
+		t.Errorf("it tells %q", told)
+	}
+}
+
+func TestWhatIsNotFinalIsNotLeftOutSilently(t *testing.T) {
+	n := apitest.New()
+	n.Put("lobby", chat.Message{ID: "n2/1", Kind: chat.KindText, Sender: "Bob", Text: "oi"})
+	for _, command := range []string{"history", "export"} {
+		if _, _, told := commands.Ask(t, n, command); !strings.Contains(told, ": 1. --tentative") {
+			t.Errorf("%s tells %q", command, told)
+		}
+		if _, _, told := commands.Ask(t, n, command, "--tentative"); told != "" {
+			t.Errorf("%s --tentative tells %q", command, told)
+		}
+	}
+}
+
+func TestASearchFindsMessagesOfAllRooms(t *testing.T) {
+	n := apitest.New()
+	n.AddRoom("club", chat.Joined)
+	n.Put("lobby", chat.Message{Sender: "Ana", Text: "tomato soup"})
+	n.Put("lobby", chat.Message{Sender: "Bob", Text: "no, tomato soup again"})
+	n.Put("club", chat.Message{Sender: "Eva", Text: "tomato soup recipe"})
+	n.Put("club", chat.Message{Sender: "Eva", Text: "something else"})
+	day, clock := apitest.Start.Local().Format("Monday, 2 January 2006"), apitest.Start.Local().Format("15:04")
+	for _, c := range []struct {
+		args      string
+		out, told string
+	}{
+		{"search tomato soup", "-- lobby, DAY\nTIME Ana: tomato soup …\nTIME Bob: no, tomato soup again …\n-- club, DAY\nTIME Eva: tomato soup recipe …\n", ""},
+		{"search tomato --room club", "-- club, DAY\nTIME Eva: tomato soup recipe …\n", ""},
+		{"search tomato --limit 1", "-- club, DAY\nTIME Eva: tomato soup recipe …\n", "There may be older ones.\nhint: To see more, add: --limit 1000\n"},
+		{"search --from Ana --on " + apitest.Start.Local().Format("2006-01-02"), "-- lobby, DAY\nTIME Ana: tomato soup …\n", ""},
+		{"search tomato --until 2001-01-01", "", "No message was found.\n"},
+		{"search tomato --since 2201-01-01", "", "No message was found.\n"},
+		{"search tomato has:link", "", "No message was found.\n"},
+		{"search onion", "", "No message was found.\n"},
+	} {
+		code, out, told := commands.Ask(t, n, strings.Fields(c.args)...)
+		c.out = strings.NewReplacer("DAY", day, "TIME", clock).Replace(c.out)
+		if code != command.ExitDone || out != c.out || told != c.told {
+			t.Errorf("%s: exits %d, prints\n%s%s\nwant\n%s%s", c.args, code, out, told, c.out, c.told)
+		}
+	}
+	if _, out, told := commands.Ask(t, n, "search", "tomato", "--json"); strings.Count(out, "\n") != 3 || strings.Count(out, `{"event":"message",`) != 3 || told != "" {
+		t.Errorf("as JSON it prints %s%s", out, told)
+	}
+	for args, want := range map[string]string{
+		"search":                     "There is nothing to search for.\nhint: Add a word, or a filter such as: --has file\n",
+		"search tomato --limit 1001": "--limit is a number from 1 to 1000.\n",
+	} {
+		if code, _, told := commands.Run(t, strings.Fields(args)...); code != command.ExitUsage || told != want {
+			t.Errorf("%s: exits %d, tells %s", args, code, told)
+		}
+	}
+}
+
+func TestAnExportHasTheFormatThatItsEndingSays(t *testing.T) {
+	for name, want := range map[string]string{"": "json", "a.json": "json", "a.JSONL": "jsonl", "a.b.html": "html", "a.txt": "txt", "a.old": "json"} {
+		if got := formatOf(name); got != want {
+			t.Errorf("%q: %s", name, got)
+		}
+	}
+}

@@ -1,0 +1,113 @@
+package use
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+func inviteCommand(env command.Env) *cobra.Command {
+	var uses uint64
+	o := chat.InviteOptions{Expires: chat.InviteLife}
+	cmd := &cobra.Command{Use: "invite", Short: "Print an invite to a room; list and revoke those that are open"}
+	flags := addClientFlags(cmd)
+	roomArgument(cmd, &o.Room)
+	cmd.Flags().Var((*lifetime)(&o.Expires), "expires", "`TIME` the invite is good for, as 24h or 30d; 0 = for ever")
+	cmd.Flags().Uint64Var(&uses, "uses", 0, "how many devices may use it; 0 = any `NUMBER`")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		var err error
+		o.Uses = int(uses)
+		if o.Room, err = roomID(ctx, env, c, o.Room); err != nil {
+			return err
+		}
+		invite, err := c.Invite(ctx, o)
+		if err != nil {
+			return err
+		}
+		if flags.json {
+			return jsonline.Write(env.Out, map[string]string{"invite": invite})
+		}
+		_, err = fmt.Fprintln(env.Out, invite)
+		return err
+	})
+	cmd.AddCommand(inviteListCommand(env), inviteRevokeCommand(env))
+	return cmd
+}
+
+func inviteListCommand(env command.Env) *cobra.Command {
+	var room string
+	cmd := &cobra.Command{Use: "list", Short: "List the invites by which somebody can come into a room now"}
+	flags := addClientFlags(cmd)
+	roomArgument(cmd, &room)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		id, err := roomID(ctx, env, c, room)
+		if err != nil {
+			return err
+		}
+		invites, err := c.Invites(ctx, id)
+		if err != nil {
+			return err
+		}
+		return printAll(env, flags.json, invites, terminal.InviteWords, terminal.InviteLines)
+	})
+	return cmd
+}
+
+func inviteRevokeCommand(env command.Env) *cobra.Command {
+	var room string
+	cmd := &cobra.Command{Use: "revoke ID", Short: "End an invite: nobody comes in by it any more"}
+	flags := addClientFlags(cmd)
+	roomFlag(cmd, &room)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		id, err := roomID(ctx, env, c, room)
+		if err != nil {
+			return err
+		}
+		return c.RevokeInvite(ctx, id, args[0])
+	})
+	return cmd
+}
+
+// lifetime is the value of --expires: a duration, which may be in days, weeks or years.
+type lifetime time.Duration
+
+// Set parses s. 0 means that the invite never expires.
+func (l *lifetime) Set(s string) error {
+	d, err := time.ParseDuration(s)
+	if days, ok := daysIn(s); ok {
+		d, err = time.Duration(days)*24*time.Hour, nil
+	}
+	switch {
+	case err != nil:
+		return err
+	case d < 0 || d > 0 && d < time.Millisecond:
+		return fmt.Errorf("%s is too short", d)
+	case d == 0:
+		d = chat.NeverExpires
+	}
+	*l = lifetime(d)
+	return nil
+}
+
+// String returns the value as --help shows it.
+func (l *lifetime) String() string {
+	switch d := time.Duration(*l); {
+	case d < 0:
+		return "0"
+	case d%(24*time.Hour) == 0:
+		return fmt.Sprintf("%dd", d/(24*time.Hour))
+	default:
+		return d.String()
+	}
+}
+
+// Type returns the kind of value, for pflag.
+func (*lifetime) Type() string { return "life" }

@@ -1,0 +1,41 @@
+package use
+
+import (
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/client/terminal"
+)
+
+func TestAnInvitesLifeIsReadInDaysToo(t *testing.T) {
+	for text, want := range map[string]time.Duration{"90s": 90 * time.Second, "36h": 36 * time.Hour, "7d": chat.InviteLife, "1w": chat.InviteLife, "0": chat.NeverExpires, "0d": chat.NeverExpires} {
+		var l lifetime
+		if err := l.Set(text); err != nil || time.Duration(l) != want {
+			t.Errorf("%s: %s, %v", text, time.Duration(l), err)
+		}
+		again := l
+		if err := again.Set(l.String()); err != nil || again != l {
+			t.Errorf("%s is shown as %s, which is read as %s, %v", text, &l, time.Duration(again), err)
+		}
+	}
+	for _, text := range []string{"", "d", "-1h", "-1d", "1ns", "week", "99999999d", "9999y"} {
+		if err := new(lifetime).Set(text); err == nil {
+			t.Errorf("%q is a time", text)
+		}
+	}
+}
+
+func TestAnInviteIsToldInWords(t *testing.T) {
+	ends := time.Date(2026, 5, 1, 12, 0, 0, 0, time.Local)
+	for want, i := range map[string]chat.Invite{
+		"ab12  by n\\x1b, not used yet, never ends":                   {ID: "ab12", By: "n\x1b"},
+		"ab12  by n1, used once, ends on 1 May 2026 at 12:00":         {ID: "ab12", By: "n1", Used: 1, Expires: ends},
+		"ab12  by n1, used 1 of 5 times, ends on 1 May 2026 at 12:00": {ID: "ab12", By: "n1", Used: 1, Uses: 5, Expires: ends},
+		"ab12  by n1, used 12 times, never ends":                      {ID: "ab12", By: "n1", Used: 12},
+	} {
+		if got := terminal.InviteWords(i); got != want {
+			t.Errorf("told %q, want %q", got, want)
+		}
+	}
+}

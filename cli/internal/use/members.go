@@ -1,0 +1,172 @@
+package use
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+func membersCommand(env command.Env) *cobra.Command {
+	var flags clientFlags
+	var room string
+	cmd := &cobra.Command{Use: "members", Short: "List who may write in a room, with fingerprints"}
+	flags.add(cmd)
+	roomArgument(cmd, &room)
+	list := &cobra.Command{Use: "list", Short: cmd.Short}
+	cmd.RunE = withClient(env, &flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		id, err := roomID(ctx, env, c, room)
+		if err != nil {
+			return err
+		}
+		members, err := c.Members(ctx, id)
+		if err != nil {
+			return err
+		}
+		return printAll(env, flags.json, members, terminal.MemberWords, terminal.MemberLines)
+	})
+	flags.add(list)
+	roomArgument(list, &room)
+	list.RunE = cmd.RunE
+	cmd.AddCommand(
+		list,
+		memberCommand(env, "remove ROOM NODE", "Remove a member; all open invites end with it", "Removed %s (node id %s). Open invites ended with it; to make a new one: tertulia invite\n", (*client.Client).RemoveMember),
+		memberCommand(env, "promote ROOM NODE", "Make a member an administrator, who may do all that you may", "%s (node id %s) is an administrator now.\n", (*client.Client).PromoteMember),
+		memberCommand(env, "demote ROOM NODE", "Withdraw the rights of an administrator", "%s (node id %s) is no administrator any more.\n", (*client.Client).DemoteMember),
+		memberVerifyCommand(env), requestsCommand(env),
+		answerCommand(env, "accept ROOM NAME", "Let somebody in who asks to join", "%s may come in.\n", (*client.Client).AcceptNewcomer),
+		answerCommand(env, "refuse ROOM NAME", "Refuse somebody who asks to join", "%s was refused.\n", (*client.Client).RefuseNewcomer),
+	)
+	cmd.AddCommand(blockCommands(env)...)
+	return cmd
+}
+
+// memberCommand returns a command by which an administrator decides about a member. Done says that it
+// did, with the member's name and node id.
+func memberCommand(env command.Env, use, short, done string, decide func(c *client.Client, ctx context.Context, room, member string) error) *cobra.Command {
+	cmd := &cobra.Command{Use: use, Short: short}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+		members, err := c.Members(ctx, room)
+		if err != nil {
+			return err
+		}
+		called := chat.MembersCalled(members, args[0])
+		if len(called) != 1 {
+			return decide(c, ctx, room, args[0]) // the node says what is wrong with the name
+		}
+		if err := decide(c, ctx, room, called[0].PeerID); err != nil || flags.json {
+			return err
+		}
+		fmt.Fprint(env.Out, env.Adapt(fmt.Sprintf(done, terminal.Escape(called[0].Title), terminal.Escape(called[0].Name))))
+		return nil
+	})
+	return cmd
+}
+
+func requestsCommand(env command.Env) *cobra.Command {
+	var room string
+	cmd := &cobra.Command{Use: "requests", Short: "List who asks to join a room, then who was refused; only administrators know"}
+	flags := addClientFlags(cmd)
+	roomArgument(cmd, &room)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		id, err := roomID(ctx, env, c, room)
+		if err != nil {
+			return err
+		}
+		room, err := c.Room(ctx, id)
+		if err != nil {
+			return err
+		}
+		if !room.Admin {
+			return chat.Errorf(chat.CodeForbidden, "Only administrators of %s see who asks to join.", room.Name).
+				WithHint("Who they are: tertulia members %.12s", room.ID)
+		}
+		return printAll(env, flags.json, append(room.Newcomers, room.Refused...), terminal.NewcomerWords, terminal.NewcomerLines)
+	})
+	return cmd
+}
+
+// answerCommand returns a command by which an administrator answers a newcomer. Done says that it did.
+func answerCommand(env command.Env, use, short, done string, answer func(c *client.Client, ctx context.Context, room, newcomer string) error) *cobra.Command {
+	cmd := &cobra.Command{Use: use, Short: short}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+		if err := answer(c, ctx, room, args[0]); err != nil || flags.json {
+			return err
+		}
+		fmt.Fprintf(env.Out, done, terminal.Escape(args[0]))
+		return nil
+	})
+	return cmd
+}
+
+func memberVerifyCommand(env command.Env) *cobra.Command {
+	var username string
+	var match, undo bool
+	cmd := &cobra.Command{
+		Use:   "verify ROOM PERSON",
+		Short: "Show a code to compare with a person, to be sure who that is",
+		Long: "Show a code to compare with a person of a room, by phone or side by side. If both of you see the same\n" +
+			"digits, mark the person as verified with --match. The mark stays on this node.",
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().BoolVar(&match, "match", false, "both see the same code: mark the person as verified")
+	cmd.Flags().BoolVar(&undo, "undo", false, "take the mark back")
+	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+		if match && undo {
+			return chat.Errorf(chat.CodeInvalid, "--match and --undo are opposites.").WithHint("Leave out one of them.")
+		}
+		if match || undo {
+			if err := c.SetVerified(ctx, room, args[0], match); err != nil || flags.json {
+				return err
+			}
+			words := "%s is verified.\n"
+			if undo {
+				words = "%s is not marked as verified any more.\n"
+			}
+			fmt.Fprintf(env.Out, words, terminal.Escape(args[0]))
+			return nil
+		}
+		name, err := writer(ctx, c, room, username)
+		if err != nil {
+			return err
+		}
+		found, err := c.Compare(ctx, room, name, args[0])
+		if err != nil {
+			return err
+		}
+		if flags.json {
+			return jsonline.Write(env.Out, comparisonLine{found.Person.Name, found.Person.ID, found.Code, found.Person.Verified})
+		}
+		fmt.Fprint(env.Out, comparisonWords(found))
+		return nil
+	})
+	return cmd
+}
+
+// comparisonLine is a chat.Comparison as JSON.
+type comparisonLine struct {
+	Name     string `json:"name"`
+	ID       string `json:"sender_id"`
+	Code     string `json:"code"`
+	Verified bool   `json:"verified"`
+}
+
+// comparisonWords shows a code, and says what to do with it.
+func comparisonWords(c chat.Comparison) string {
+	name := terminal.Escape(c.Person.Called())
+	if c.Person.Verified {
+		return fmt.Sprintf("%s\n%s is verified.\n", c.Code, name)
+	}
+	return fmt.Sprintf("%s\nCompare this code with %s, by phone or side by side, not by messages: anybody could answer.\n"+
+		"A click on your name shows it there.\n"+
+		"If it is the same, repeat the command with --match.\n", c.Code, name)
+}

@@ -1,0 +1,143 @@
+package use
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client/terminal"
+)
+
+func TestWhoWasRemovedIsNamed(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Members = []chat.Member{
+		{Name: "n2", Title: "carla, Carla M", PeerID: "P2", People: []chat.Person{{Name: "carla", Owner: true}, {Name: "Carla M", Owner: true}, {Name: "Cron", Bot: true}}},
+		{Name: "n3", Title: "Carla M", PeerID: "P3", People: []chat.Person{{Name: "Carla M", ID: "4b4161c900000000", Owner: true}}},
+	}
+	room, err := n.Room(t.Context(), chat.DefaultRoom)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ who, told, asked string }{
+		{"carla", "Removed carla, Carla M (node id n2). Open invites ended with it; to make a new one: tertulia invite --data ", "P2"},
+		{"n3", "Removed Carla M (node id n3). Open invites ended with it; to make a new one: tertulia invite --data ", "P3"},
+		{"Carla M (4b41 61c9)", "Removed Carla M (node id n3). ", "P3"},
+		{"4b4161c9", "Removed Carla M (node id n3). ", "P3"},
+		{"Carla M", "", "Carla M"}, // the node refuses what stands for several
+		{"Cron", "", "Cron"},       // and a program that only posts there
+	} {
+		code, out, errs := commands.Ask(t, n, "members", "remove", "lobby", c.who)
+		if code != command.ExitDone || !strings.HasPrefix(out, c.told) || c.told == "" && out != "" {
+			t.Errorf("%s: status %d, told %q %q, want %q", c.who, code, out, errs, c.told)
+		}
+		calls := n.Calls()
+		if want := "remove " + c.asked + " from " + room.ID; len(calls) == 0 || calls[len(calls)-1] != want {
+			t.Errorf("%s: the node was asked %q, want %q", c.who, calls, want)
+		}
+	}
+}
+
+func TestAPersonIsVerifiedInTheTerminal(t *testing.T) {
+	n := apitest.New()
+	n.Answers.View.Username = "Bob"
+	n.Answers.Comparison = chat.Comparison{Person: chat.Person{Name: "Ana", ID: "00ff"}, Code: "12345 67890"}
+	room, err := n.Room(t.Context(), chat.DefaultRoom)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		flags       []string
+		told, asked string
+	}{
+		{nil, "12345 67890\nCompare this code with Ana, by phone or side by side, not by messages: anybody could answer.\nA click on your name shows it there.\n" +
+			"If it is the same, repeat the command with --match.\n", "compare Bob with Ana in " + room.ID},
+		{[]string{"--json", "--username", "Eva"}, `{"name":"Ana","sender_id":"00ff","code":"12345 67890","verified":false}` + "\n", "compare Eva with Ana in " + room.ID},
+		{[]string{"--match"}, "Ana is verified.\n", "Ana of " + room.ID + " is verified: true"},
+		{[]string{"--undo"}, "Ana is not marked as verified any more.\n", "Ana of " + room.ID + " is verified: false"},
+	} {
+		code, out, errs := commands.Ask(t, n, append([]string{"members", "verify", "lobby", "Ana"}, c.flags...)...)
+		if code != command.ExitDone || out != c.told {
+			t.Errorf("%v: status %d, told %q %q, want %q", c.flags, code, out, errs, c.told)
+		}
+		if calls := n.Calls(); len(calls) == 0 || calls[len(calls)-1] != c.asked {
+			t.Errorf("%v: the node was asked %q, want %q", c.flags, calls, c.asked)
+		}
+	}
+	if code, _, _ := commands.Ask(t, n, "members", "verify", "lobby", "Ana", "--match", "--undo"); code != command.ExitUsage {
+		t.Errorf("both at once: status %d", code)
+	}
+}
+
+func TestVerifyingTakesTheNameUnderWhichSomebodyWrote(t *testing.T) {
+	n := apitest.New()
+	n.Answers.Comparison = chat.Comparison{Person: chat.Person{Name: "Bob", ID: "00ff"}, Code: "12345 67890"}
+	room, err := n.Room(t.Context(), chat.DefaultRoom)
+	if err != nil {
+		t.Fatal(err)
+	}
+	here := func(names ...string) []chat.Person {
+		people := []chat.Person{{Name: "Cron", Bot: true}}
+		for _, name := range names {
+			people = append(people, chat.Person{Name: name})
+		}
+		return people
+	}
+	for _, c := range []struct {
+		people []chat.Person
+		want   string
+	}{
+		{here("Ana"), "Ana"}, // as by: chat --username Ana
+		{here("Ana", command.SystemUsername()), command.SystemUsername()},
+	} {
+		n.Answers.Members = []chat.Member{{Name: "n2", People: []chat.Person{{Name: "Bob"}}}, {Name: "n1", Self: true, People: c.people}}
+		commands.Ask(t, n, "members", "verify", "lobby", "Bob")
+		calls := n.Calls()
+		if want := "compare " + c.want + " with Bob in " + room.ID; calls[len(calls)-1] != want {
+			t.Errorf("%+v: the node was asked %q, want %q", c.people, calls, want)
+		}
+	}
+	n.Answers.Members[1].People = here("Ana", "Eva")
+	if code, _, told := commands.Ask(t, n, "members", "verify", "lobby", "Bob"); code != command.ExitFailed || !strings.HasPrefix(told, "Several people write on this node: Ana, Eva.\n") {
+		t.Errorf("exits %d, tells %s", code, told)
+	}
+}
+
+// ruled is a node whose rooms have a newcomer if admin is set.
+type ruled struct {
+	*apitest.Node
+	admin bool
+}
+
+func (n ruled) Room(ctx context.Context, ref string) (chat.Room, error) {
+	r, err := n.Node.Room(ctx, ref)
+	if r.Admin = n.admin; r.Admin {
+		r.Newcomers = []chat.Newcomer{{Name: "Clara", NodeID: "n3"}}
+	}
+	return r, err
+}
+
+func TestOnlyAdministratorsSeeRequestsAndOthersAreTold(t *testing.T) {
+	if code, out, told := commands.Ask(t, ruled{apitest.New(), true}, "members", "requests", "lobby"); code != command.ExitDone || !strings.Contains(out, "Clara") {
+		t.Errorf("an administrator reads %q and %q, status %d", out, told, code)
+	}
+	if code, out, told := commands.Ask(t, ruled{apitest.New(), false}, "members", "requests", "lobby"); code != command.ExitFailed || out != "" || !strings.Contains(told, "Only administrators of lobby see") {
+		t.Errorf("another member reads %q and %q, status %d", out, told, code)
+	}
+}
+
+func TestANewcomerReadsWhetherAnAdministratorIsThere(t *testing.T) {
+	for want, w := range map[string]chat.Waiting{
+		"must let you in. Joining":          {},
+		"in: Maria. Joining":                {Members: []string{"Maria"}},
+		"in: Maria, who is away now.":       {Members: []string{"Maria"}, Away: true},
+		"none is online now: Maria and Ben": {Members: []string{"Maria", "Ben"}, Away: true},
+	} {
+		w.Reason = chat.WaitApproval
+		if got := terminal.WaitingWords("ab", w); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

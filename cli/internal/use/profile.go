@@ -1,0 +1,164 @@
+package use
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/chat/picture"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+func devicesCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "devices", Short: "List your devices; link and remove one"}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		devices, err := c.Devices(ctx)
+		if err != nil {
+			return err
+		}
+		return printAll(env, flags.json, devices, deviceWords, deviceLines)
+	})
+	cmd.AddCommand(deviceLinkCommand(env), deviceJoinCommand(env), deviceRemoveCommand(env))
+	return cmd
+}
+
+func deviceLinkCommand(env command.Env) *cobra.Command {
+	var username string
+	cmd := &cobra.Command{Use: "link", Short: "Print a code by which a new device gets your rooms and writes as you"}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&username, "username", "", "your `NAME`, if several people write on this node")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		code, err := c.LinkCode(ctx, username)
+		if err != nil {
+			return err
+		}
+		if flags.json {
+			return jsonline.Write(env.Out, map[string]string{"code": code})
+		}
+		_, err = fmt.Fprintln(env.Out, code)
+		env.Tell("Anybody with this code can read and write as you. It is good once, for ten minutes.", "Start a node on the new device, and use the command `devices join CODE` there.")
+		return err
+	})
+	return cmd
+}
+
+func deviceJoinCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "join CODE", Short: "Make this node one of your devices, with a code from another one, or @FILE"}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		code, err := command.ReadLink(args[0])
+		if err != nil {
+			return err
+		}
+		if err := c.LinkDevice(ctx, code); err != nil {
+			return err
+		}
+		view, err := c.View(ctx)
+		if err == nil {
+			env.Tell("This is a device of "+terminal.Escape(view.Username)+" now. Leave both running until the rooms are here.", "")
+		}
+		return err
+	})
+	return cmd
+}
+
+func deviceRemoveCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "remove DEVICE", Short: "Remove another one of your devices from your rooms; first get the large files that only it has"}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		err := c.RemoveDevice(ctx, args[0])
+		if err == nil {
+			env.Tell(terminal.Escape(args[0])+" is removed from your rooms. It keeps what it has already. Invites that it may know have ended.", "")
+		}
+		return err
+	})
+	return cmd
+}
+
+func deviceWords(d chat.Device) string {
+	state := "away"
+	if d.Self {
+		state = "this device"
+	} else if d.Online {
+		state = "online"
+	}
+	if !d.Linked.IsZero() {
+		state += ", linked on " + d.Linked.Local().Format(time.DateOnly)
+	}
+	return fmt.Sprintf("%-18s %s", terminal.Escape(d.Name), state)
+}
+
+type deviceLine struct {
+	NodeID string `json:"node_id"`
+	PeerID string `json:"peer_id"`
+	Self   bool   `json:"self"`
+	Online bool   `json:"online"`
+}
+
+func deviceLines(devices []chat.Device) (lines []deviceLine) {
+	for _, d := range devices {
+		lines = append(lines, deviceLine{d.Name, d.PeerID, d.Self, d.Online})
+	}
+	return lines
+}
+
+func pictureCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "picture",
+		Short: "Set or remove your profile picture",
+		Long: `The members of all your rooms see your profile picture in their windows. It is the middle of a
+JPEG, PNG or GIF, made small, and says nothing of the place or the camera.`,
+		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	cmd.AddCommand(
+		portraitCommand(env, "set FILE", "Make a picture your profile picture", "%s has a new profile picture.\n"),
+		portraitCommand(env, "remove", "Remove your profile picture", "%s has no profile picture now.\n"),
+	)
+	return cmd
+}
+
+// portraitCommand sets the picture that its argument names, or removes it if it takes none.
+func portraitCommand(env command.Env, use, short, done string) *cobra.Command {
+	cmd := &cobra.Command{Use: use, Short: short}
+	flags := addClientFlags(cmd)
+	username := cmd.Flags().String("username", "", "the `NAME` that you talk under; empty = that of the node's person, else the system's")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		var jpeg []byte
+		name, err := speaker(ctx, c, *username)
+		if err == nil && len(args) > 0 {
+			jpeg, err = readPortrait(args[0])
+		}
+		if err == nil {
+			err = c.SetPortrait(ctx, name, jpeg)
+		}
+		if err != nil {
+			return err
+		}
+		if flags.json {
+			return jsonline.Write(env.Out, map[string]any{"username": name, "picture": jpeg != nil})
+		}
+		_, err = fmt.Fprintf(env.Out, done, terminal.Escape(name))
+		return err
+	})
+	return cmd
+}
+
+func readPortrait(name string) ([]byte, error) {
+	file, err := command.OpenFile(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	jpeg, err := picture.Portrait(file)
+	if err != nil {
+		return nil, command.InFile(&chat.Error{Code: chat.CodeInvalid, Message: name + " cannot be read as a picture.", Hint: "Take a JPEG, PNG or GIF of up to 20 MB.", Err: err})
+	}
+	return jpeg, nil
+}

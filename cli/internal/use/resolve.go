@@ -1,0 +1,228 @@
+package use
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+// roomFlag adds --room to a command that concerns one room.
+func roomFlag(cmd *cobra.Command, ref *string) {
+	cmd.Flags().StringVar(ref, "room", "", "`NAME` of the room, its id or a unique beginning of that; empty = the only room, else the lobby")
+}
+
+// roomArgument has a command take the room as its argument, too: most people write it so.
+func roomArgument(cmd *cobra.Command, ref *string) {
+	roomFlag(cmd, ref)
+	cmd.Use += " [ROOM]"
+	cmd.PreRunE = func(_ *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return nil
+		}
+		if cmd.Flags().Changed("room") {
+			return chat.Errorf(chat.CodeInvalid, "The room is named twice: %s and %s.", args[0], *ref).WithHint("Leave out --room.")
+		}
+		return cmd.Flags().Set("room", args[0])
+	}
+}
+
+// withRoom returns an action that concerns the room that the first argument names. do
+// gets the other arguments.
+func withRoom(env command.Env, f *clientFlags, do func(ctx context.Context, c *client.Client, room string, args []string) error) func(*cobra.Command, []string) error {
+	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
+		room, err := roomID(ctx, env, c, args[0])
+		if err != nil {
+			return err
+		}
+		return do(ctx, c, room, args[1:])
+	})
+}
+
+// roomID returns the id of the room that ref names. If ref is "", that is the only room,
+// else the lobby. When several rooms match, roomID asks a person at a terminal, and
+// returns an error that lists them to a script.
+func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) (string, error) {
+	rooms, err := c.Rooms(ctx)
+	if err != nil {
+		return "", err
+	}
+	meant := roomsCalled(rooms, ref)
+	switch {
+	case len(rooms) == 0:
+		return "", chat.Errorf(chat.CodeNotFound, "This node is in no room yet.").
+			WithHint("Join one with `tertulia rooms join INVITE`, or make one with `tertulia rooms create NAME`.")
+	case len(meant) == 1:
+		return meant[0].ID, nil
+	case len(meant) > 1 && command.IsTerminal(env.In) && command.IsTerminal(env.Err):
+		return askRoom(ctx, env.In, env.Err, meant)
+	case len(meant) > 1 && ref == "":
+		return "", chat.Errorf(chat.CodeAmbiguous, "This node is in %d rooms: %s.", len(meant), idsOf(meant)).
+			WithHint("Name one with --room.")
+	}
+	room, err := c.Room(ctx, ref) // the node says what is wrong with ref
+	return room.ID, err
+}
+
+// roomToLeave is roomID for a room that will be left for good. Its archive may have the same
+// name, so that counts, too.
+func roomToLeave(ctx context.Context, env command.Env, c *client.Client, ref string) (string, error) {
+	rooms, err := c.Rooms(ctx)
+	if err != nil {
+		return "", err
+	}
+	meant := matching(rooms, ref)
+	switch {
+	case len(meant) < 2:
+		return roomID(ctx, env, c, ref)
+	case command.IsTerminal(env.In) && command.IsTerminal(env.Err):
+		return askRoom(ctx, env.In, env.Err, meant)
+	}
+	return "", chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(meant), idsOf(meant)).
+		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
+}
+
+// roomsCalled returns the rooms that match ref. Archives, and rooms that could not be joined,
+// count only when no other room matches.
+func roomsCalled(rooms []chat.Room, ref string) []chat.Room {
+	sound := slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool { return r.State == chat.Failed || r.State == chat.Archived })
+	if meant := matching(sound, ref); len(meant) > 0 {
+		return chat.MeantByName(meant, func(r chat.Room) *chat.Room { return &r })
+	}
+	return matching(rooms, ref)
+}
+
+// matching returns the rooms with the name ref, else those whose id begins with ref. If
+// ref is "", it returns the only group, else every lobby, else all groups.
+func matching(rooms []chat.Room, ref string) []chat.Room {
+	rooms = slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool {
+		return r.Private() && (ref == "" || chat.LooksLikeID(ref) && strings.EqualFold(r.Name, ref))
+	})
+	if ref == "" && len(rooms) == 1 {
+		return rooms
+	}
+	named := slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool { return r.Name != cmp.Or(ref, chat.DefaultRoom) })
+	if len(named) == 0 {
+		named = slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool { return !strings.EqualFold(r.Name, ref) })
+	}
+	if len(named) > 0 {
+		return named
+	}
+	if ref == "" {
+		return rooms
+	}
+	const shortest = 6 // characters of an id that may stand for it
+	return slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool {
+		return len(ref) < shortest || !strings.HasPrefix(r.ID, strings.ToLower(ref))
+	})
+}
+
+func idsOf(rooms []chat.Room) string {
+	ids := make([]string, len(rooms))
+	for i, r := range rooms {
+		ids[i] = fmt.Sprintf("%s (%.12s)", r.Name, r.ID)
+	}
+	return strings.Join(ids, ", ")
+}
+
+// askRoom asks a person to choose one of several rooms. The room with the most members
+// comes first and is the default.
+func askRoom(ctx context.Context, in io.Reader, out io.Writer, rooms []chat.Room) (string, error) {
+	slices.SortStableFunc(rooms, func(a, b chat.Room) int { return b.Members - a.Members })
+	for i, r := range rooms {
+		members := fmt.Sprintf("members: %d", r.Members)
+		if r.State == chat.Archived {
+			members = "an archive"
+		}
+		fmt.Fprintf(out, "%3d  %s (%.12s), %s, messages: %d\n", i+1, terminal.Escape(r.Name), r.ID, members, r.Total)
+	}
+	for {
+		fmt.Fprint(out, "Which room is it? [1] ")
+		answer, err := command.ReadLine(ctx, in)
+		if errors.Is(err, io.EOF) {
+			err = chat.Errorf(chat.CodeAmbiguous, "No room was chosen.").WithHint("Name one with --room.")
+		}
+		if err != nil {
+			return "", err
+		}
+		if n, err := strconv.Atoi(cmp.Or(answer, "1")); err == nil && n >= 1 && n <= len(rooms) {
+			return rooms[n-1].ID, nil
+		}
+	}
+}
+
+// speaker returns the name under which a person writes who gives username: "" for the one chosen in the window,
+// else that of the only human on the node, else the system's.
+func speaker(ctx context.Context, c *client.Client, username string) (string, error) {
+	if username != "" {
+		return username, nil
+	}
+	view, err := c.View(ctx)
+	if err != nil || view.Username != "" {
+		return view.Username, err
+	}
+	rooms, err := c.Rooms(ctx)
+	var names []string
+	for _, r := range rooms {
+		here, _ := humansHere(ctx, c, r.ID) // a room that is not joined has none
+		names = append(names, here...)
+	}
+	if names = slices.Compact(names); len(names) == 1 {
+		return names[0], nil
+	}
+	return command.SystemUsername(), err
+}
+
+// humansHere returns the names of those who write in a room on this node, without bots.
+func humansHere(ctx context.Context, c *client.Client, room string) (names []string, err error) {
+	members, err := c.Members(ctx, room)
+	for _, m := range members {
+		for _, p := range m.People {
+			if m.Self && !p.Bot {
+				names = append(names, p.Name)
+			}
+		}
+	}
+	return names, err
+}
+
+// writer returns the name under which a person who gives username writes in a room. Without a username it is
+// the usual one or, if nobody wrote under that, the only one on the node.
+func writer(ctx context.Context, c *client.Client, room, username string) (string, error) {
+	usual, err := speaker(ctx, c, username)
+	if err != nil || username != "" {
+		return usual, err
+	}
+	names, err := humansHere(ctx, c, room)
+	switch {
+	case err != nil || len(names) == 0 || slices.Contains(names, usual):
+		return usual, err
+	case len(names) == 1:
+		return names[0], nil
+	}
+	return "", chat.Errorf(chat.CodeAmbiguous, "Several people write on this node: %s.", strings.Join(names, ", ")).
+		WithHint("Say who you are, with --username.")
+}
+
+// speakerIn is speaker, but a private room has one person on this node, and a bot does not take the name of the only person.
+func speakerIn(ctx context.Context, c *client.Client, room, username string, bot bool) (string, error) {
+	if r, err := c.Room(ctx, room); err == nil && r.Private() {
+		return writer(ctx, c, room, "")
+	}
+	if bot && username == "" {
+		view, err := c.View(ctx)
+		return cmp.Or(view.Username, command.SystemUsername()), err
+	}
+	return speaker(ctx, c, username)
+}

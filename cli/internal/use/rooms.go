@@ -1,0 +1,334 @@
+package use
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/cli/internal/reach"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+func roomsCommand(env command.Env) *cobra.Command {
+	var flags clientFlags
+	cmd := &cobra.Command{
+		Use:   "rooms",
+		Short: "List, create, join, rename, switch and leave rooms",
+		RunE: withClient(env, &flags, func(ctx context.Context, c *client.Client, _ []string) error {
+			rooms, err := c.Rooms(ctx)
+			if err != nil {
+				return err
+			}
+			if !flags.json {
+				defer tellJoinCauses(ctx, env, c, rooms) // below the list
+			}
+			return printRooms(env, flags.json, rooms...)
+		}),
+	}
+	flags.add(cmd)
+	list := &cobra.Command{Use: "list", Short: "List the rooms", RunE: cmd.RunE}
+	flags.add(list)
+	cmd.AddCommand(roomFetchCommand(env), roomDeleteCommand(env))
+	cmd.AddCommand(list, roomCreateCommand(env), roomJoinCommand(env), roomLeaveCommand(env), roomRenameCommand(env), roomKeepCommand(env), roomSwitchCommand(env), roomAskCommand(env), roomClassCommand(env), roomRecoverCommand(env))
+	cmd.AddCommand(directCommands(env)...)
+	return cmd
+}
+
+func roomCreateCommand(env command.Env) *cobra.Command {
+	var ordering string
+	var class bool
+	cmd := &cobra.Command{Use: "create NAME", Short: "Create a room"}
+	flags := addClientFlags(cmd)
+	cmd.Flags().BoolVar(&class, "class", false, "only administrators invite people; see tertulia rooms class --help")
+	cmd.Flags().StringVar(&ordering, "ordering", string(chat.Lamport), "how the room agrees on its order: lamport or leader")
+	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		order, err := command.ParseOrder(ordering)
+		if err != nil {
+			return err
+		}
+		c, err := flags.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		room, err := c.CreateRoom(ctx, args[0], order)
+		if err == nil && class {
+			if err = c.SetRule(ctx, room.ID, chat.RuleClass, true); err == nil {
+				room, err = c.Room(ctx, room.ID)
+			}
+		}
+		if err != nil {
+			return err
+		}
+		if rooms, err := c.Rooms(ctx); err == nil {
+			if same := roomsCalled(rooms, room.Name); len(same) > 1 {
+				env.Tell(fmt.Sprintf("There are %d rooms called %s now. Their ids tell them apart: %s.", len(same), room.Name, idsOf(same)),
+					fmt.Sprintf("Name the new one by the beginning of its id: --room %.12s", room.ID))
+			}
+		}
+		return printRooms(env, flags.json, room)
+	})
+	return cmd
+}
+
+func roomJoinCommand(env command.Env) *cobra.Command {
+	var wait time.Duration
+	var username string
+	cmd := &cobra.Command{Use: "join INVITE", Short: "Join a room by an invite, or by @FILE that has one"}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&username, "username", "", "the `NAME` of the person who joins, for those who let you in; empty = the one whom the node knows")
+	cmd.Flags().DurationVar(&wait, "wait", defaultWait, "`TIME` to wait for the outcome; joining goes on after it")
+	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		invite, err := command.ReadLink(args[0])
+		if err != nil {
+			return err
+		}
+		c, err := flags.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		room, err := c.JoinRoom(ctx, invite)
+		if err == nil && username != "" {
+			err = c.JoinUser(ctx, room.ID, username)
+		}
+		if err == nil && wait > 0 {
+			room, err = terminal.AwaitRoom(ctx, c, room.ID, wait, func(room chat.Room) {
+				if room.Waiting.Reason == chat.WaitApproval {
+					env.Tell(terminal.WaitingWords(room.ID, room.Waiting), "")
+				}
+			})
+		}
+		if err != nil {
+			return err
+		}
+		if room.State == chat.Joining {
+			env.Tell("The room is still being joined. This goes on as long as the node runs; see: tertulia rooms", "")
+			tellCauses(ctx, env, c, room.ID)
+		}
+		return printRooms(env, flags.json, room)
+	})
+	return cmd
+}
+
+func roomSwitchCommand(env command.Env) *cobra.Command {
+	var ordering string
+	cmd := &cobra.Command{
+		Use:   "switch NAME --ordering ORDER",
+		Short: "Give a room another order; only an administrator can",
+		Long: `Gives a room another order: lamport, where all members who are there agree, or
+leader, where one of them decides and a majority stores it. Nothing that is final
+moves, and nobody has to wait. The room has the new order once the line that says
+so is final and enough members can be reached.`,
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&ordering, "ordering", "", "the new `ORDER`: lamport or leader")
+	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		order, err := command.ParseOrder(ordering)
+		if err != nil {
+			return err
+		}
+		c, err := flags.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		room, err := roomID(ctx, env, c, args[0])
+		if err != nil {
+			return err
+		}
+		if err := c.SwitchOrder(ctx, room, order); err != nil {
+			return err
+		}
+		tellIfLater(ctx, env, c, room, "The room gets the other order")
+		return nil
+	})
+	return cmd
+}
+
+func roomRecoverCommand(env command.Env) *cobra.Command {
+	var sure bool
+	cmd := &cobra.Command{
+		Use:   "recover NAME",
+		Short: "Go on without computers that are lost for good; only the room's creator can",
+		Long: `Messages only become final while most of the computers that vote can be reached.
+If too many of them are lost for good, this lets the room go on without them.
+
+If one of them was not lost after all, it takes over the order that the room has
+then. What became final there in the meantime may get another place. No message
+is lost.`,
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().BoolVar(&sure, "yes", false, "do it; without this, the command only tells whom the room waits for")
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
+		status, err := c.Status(ctx)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnMajority && w.RoomID == room })
+		switch {
+		case i < 0:
+			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")
+		case !sure:
+			message, hint := terminal.WarningWords(status.Warnings[i])
+			if status.Warnings[i].Creator {
+				hint = fmt.Sprintf("If too many of these computers are lost for good, go on without them: tertulia rooms recover %.12s --yes", room)
+			}
+			return chat.Errorf(chat.CodeInvalid, "%s", message).WithHint("%s", hint)
+		}
+		if err := c.RecoverRoom(ctx, room); err != nil {
+			return err
+		}
+		env.Tell(fmt.Sprintf("The room goes on without %s. Messages become final again.", strings.Join(status.Warnings[i].Members, ", ")), "")
+		return nil
+	})
+	return cmd
+}
+
+func roomRenameCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "rename NAME NEW", Short: "Give a room another name; only an administrator can"}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+		if err := c.RenameRoom(ctx, room, args[0]); err != nil {
+			return err
+		}
+		tellIfLater(ctx, env, c, room, "The room gets the new name")
+		return nil
+	})
+	return cmd
+}
+
+// tellIfLater says that a change of a room takes effect later, if messages do not become final now.
+func tellIfLater(ctx context.Context, env command.Env, c *client.Client, room, what string) {
+	rooms, err := c.Rooms(ctx)
+	if i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room }); err == nil && i >= 0 && len(rooms[i].Waiting.Members) > 0 {
+		env.Tell(what+" when enough members can be reached, such as "+strings.Join(rooms[i].Waiting.Members, ", ")+".", "")
+	}
+}
+
+func roomLeaveCommand(env command.Env) *cobra.Command {
+	var erase bool
+	cmd := &cobra.Command{Use: "leave NAME", Short: "Leave a room for good"}
+	cmd.Flags().BoolVar(&erase, "delete", false, "also delete its messages and files from this node")
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		room, err := roomToLeave(ctx, env, c, args[0])
+		if err != nil {
+			return err
+		}
+		was, err := c.Room(ctx, room)
+		if err != nil {
+			return err
+		}
+		if err := c.LeaveRoom(ctx, room); err != nil || !erase || was.State == chat.Archived {
+			return err
+		}
+		return c.DeleteRoom(ctx, room, false)
+	})
+	return cmd
+}
+
+func roomDeleteCommand(env command.Env) *cobra.Command {
+	var force bool
+	cmd := &cobra.Command{Use: "delete NAME", Short: "Delete the messages and files of a room that this node has left"}
+	flags := addClientFlags(cmd)
+	cmd.Flags().BoolVar(&force, "force", false, "also if the members may still need this copy")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		if err := c.DeleteRoom(ctx, args[0], force); err != nil || flags.json {
+			return err
+		}
+		fmt.Fprintf(env.Out, "%s is deleted from this node.\n", terminal.Escape(args[0]))
+		return nil
+	})
+	return cmd
+}
+
+// printRooms prints a line for each room, with commands that work here.
+func printRooms(env command.Env, json bool, rooms ...chat.Room) error {
+	return printAll(env, json, rooms, func(r chat.Room) string { return env.Adapt(terminal.RoomWords(r)) }, terminal.RoomLines)
+}
+
+// tellJoinCauses says why rooms that are being joined do not get on, as far as that is known.
+func tellJoinCauses(ctx context.Context, env command.Env, c *client.Client, rooms []chat.Room) {
+	if !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State == chat.Joining }) {
+		return
+	}
+	view, _ := c.View(ctx) // without an answer, no cause is known
+	for _, words := range reach.JoinCauses(rooms, view.Warnings) {
+		env.Tell(words, "")
+	}
+}
+
+// ruleWords is how a command tells of a rule. On and off say what holds in the room %s.
+type ruleWords struct{ short, long, on, off string }
+
+func roomAskCommand(env command.Env) *cobra.Command {
+	return ruleCommand(env, chat.RuleAsk, ruleWords{
+		short: "Have an administrator let newcomers in, or say whether that is so",
+		long: `With "on", whoever has an invite must also be let in by an administrator. With "off",
+the invite is enough. Only an administrator can change this.`,
+		on: "An administrator must let newcomers into %s.", off: "Whoever has an invite can join %s.",
+	})
+}
+
+func roomClassCommand(env command.Env) *cobra.Command {
+	return ruleCommand(env, chat.RuleClass, ruleWords{
+		short: "Let only administrators invite people, or say whether that is so",
+		long: `With "on", only administrators invite people, and only their computers settle the
+order of messages. Nobody else can disturb it. Open invites of other members end.
+Messages become final while a computer of an administrator is on. With "off", all
+members invite, and the order does not depend on a single computer. Only an
+administrator can change this.`,
+		on: "Only administrators invite people to %s.", off: "Every member of %s may invite people.",
+	})
+}
+
+// ruleCommand returns a command that turns a rule of a room on or off, or says which.
+func ruleCommand(env command.Env, rule chat.Rule, words ruleWords) *cobra.Command {
+	cmd := &cobra.Command{Use: string(rule) + " NAME [on|off]", Short: words.short, Long: words.long}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {
+		var waiting []chat.Newcomer
+		if len(args) > 0 {
+			if args[0] != "on" && args[0] != "off" {
+				return chat.Errorf(chat.CodeInvalid, "%q is neither on nor off.", args[0])
+			}
+			before, err := c.Room(ctx, id)
+			if err != nil {
+				return err
+			}
+			waiting = before.Newcomers
+			if err := c.SetRule(ctx, id, rule, args[0] == "on"); err != nil {
+				return err
+			}
+		}
+		room, err := c.Room(ctx, id)
+		if err != nil {
+			return err
+		}
+		has := slices.Contains(room.Rules, rule)
+		if flags.json {
+			return jsonline.Write(env.Out, map[string]any{"room": room.Name, "room_id": room.ID, string(rule): has})
+		}
+		text := words.off
+		if has {
+			text = words.on
+		}
+		fmt.Fprintf(env.Out, text+"\n", terminal.Escape(room.Name))
+		if rule == chat.RuleAsk && !has {
+			for _, n := range waiting {
+				fmt.Fprintf(env.Out, "%q was waiting, and comes in now.\n", n.Name)
+			}
+		}
+		return nil
+	})
+	return cmd
+}

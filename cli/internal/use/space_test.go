@@ -1,0 +1,30 @@
+package use
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+)
+
+func TestTheNameOfARoomDoesNotActOnTheTerminal(t *testing.T) {
+	const name = "a\x1b]0;title\a"
+	n := apitest.New()
+	n.AddRoom(name, chat.Joined)
+	for _, time := range []string{"forever", "1y"} {
+		if code, out, told := commands.Ask(t, n, "rooms", "keep", name, time); code != command.ExitDone || !strings.Contains(out, "title") || strings.Contains(out, "\x1b") {
+			t.Errorf("it prints %q and %q, status %d", out, told, code)
+		}
+	}
+}
+
+func TestTheTimeToKeepTextsIsRead(t *testing.T) {
+	for text, want := range map[string]int{"forever": 0, "1d": 1, "6w": 42, "1y": 365, "0d": -1, "-1d": -1, "1h": -1, "y": -1, "": -1, "99999999y": -1} {
+		days, err := parseKeep(text)
+		if (want >= 0) != (err == nil) || err == nil && days != want || err != nil && chat.CodeOf(err) != chat.CodeInvalid {
+			t.Errorf("%q is %d days, %v", text, days, err)
+		}
+	}
+}

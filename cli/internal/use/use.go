@@ -1,0 +1,123 @@
+// Package use has the commands that talk to a running node, here or on another machine. They
+// know the node only through a client.
+package use
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/attach"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/storage"
+)
+
+// Commands returns the commands that use a node.
+func Commands(env command.Env) []*cobra.Command {
+	return []*cobra.Command{
+		chatCommand(env), statusCommand(env), historyCommand(env), searchCommand(env), exportCommand(env), importCommand(env),
+		roomsCommand(env), membersCommand(env), inviteCommand(env), devicesCommand(env), pictureCommand(env),
+		attachLinkCommand(env), webhookCommand(env), spaceCommand(env),
+	}
+}
+
+const (
+	startWait = 10 * time.Second       // for a node that is starting
+	startPoll = 100 * time.Millisecond // between two tries to reach it
+)
+
+// clientFlags are the flags of every command that talks to a running node.
+type clientFlags struct {
+	data    string
+	connect string
+	json    bool
+	remote  *attach.Remote // once open was called, if there is --connect
+	given   func(flag string) bool
+}
+
+func addClientFlags(cmd *cobra.Command) *clientFlags {
+	f := new(clientFlags)
+	f.add(cmd)
+	return f
+}
+
+func (f *clientFlags) add(cmd *cobra.Command) {
+	command.NodeFlags(cmd, &f.data, &f.json)
+	cmd.Flags().StringVar(&f.connect, "connect", "", "nodes on other machines instead, by their attach `LINKS`, separated by commas; or @FILE")
+	other := f.given // of another command with these flags
+	f.given = func(flag string) bool { return cmd.Flags().Changed(flag) || other != nil && other(flag) }
+}
+
+// open returns the client of the node that the flags name.
+func (f *clientFlags) open(ctx context.Context) (*client.Client, error) {
+	if err := command.CheckData(f.data); err != nil {
+		return nil, err
+	}
+	links, err := command.ReadLink(f.connect)
+	if !f.given("connect") && !f.given("data") {
+		links, err = attach.KeptLinks(f.data)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if links == "" && !f.given("connect") {
+		return awaitLocal(ctx, f.data)
+	}
+	if f.remote, err = attach.Open(links, f.data); err != nil {
+		return nil, err
+	}
+	return f.remote.Client, nil
+}
+
+// awaitLocal returns the client of the node that runs on dir. It waits for one that is starting.
+func awaitLocal(ctx context.Context, dir string) (*client.Client, error) {
+	for limit := time.Now().Add(startWait); ; {
+		c, err := client.Local(dir)
+		if chat.CodeOf(err) != chat.CodeUnreachable {
+			return c, err
+		}
+		if !storage.InUse(dir) {
+			return nil, command.WithServiceHint(ctx, err, dir)
+		}
+		if time.Now().After(limit) {
+			return nil, chat.Errorf(chat.CodeUnreachable, "A program uses %s, but does not answer yet.", dir).
+				WithHint("If it is a node that starts, try again in a moment.")
+		}
+		if !command.WaitFor(ctx, nil, startPoll) {
+			return nil, ctx.Err()
+		}
+	}
+}
+
+// withClient returns an action that talks to the node that f names.
+func withClient(env command.Env, f *clientFlags, do func(context.Context, *client.Client, []string) error) func(*cobra.Command, []string) error {
+	return env.Action(func(ctx context.Context, args []string) error {
+		c, err := f.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		return do(ctx, c, args)
+	})
+}
+
+// printAll prints a line for each item of a list: words, or JSON.
+func printAll[T, L any](env command.Env, json bool, all []T, words func(T) string, lines func([]T) []L) error {
+	if !json {
+		for _, x := range all {
+			fmt.Fprintln(env.Out, words(x))
+		}
+		return nil
+	}
+	for _, line := range lines(all) {
+		if err := jsonline.Write(env.Out, line); err != nil {
+			return err
+		}
+	}
+	return nil
+}
