@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -558,7 +559,7 @@ func TestCtrlCLeavesAtOnceAndNamesWhatIsUnsent(t *testing.T) {
 	}
 }
 
-// panicking is the environment variable of the process that panics.
+// panicking is the environment variable that names the data directory for the process that panics.
 const panicking = "TERTULIA_TEST_PANIC"
 
 type brokenKeys struct{}
@@ -566,16 +567,23 @@ type brokenKeys struct{}
 func (brokenKeys) Read([]byte) (int, error) { panic("a key stuck") }
 
 func TestAPanicGivesTheTerminalBack(t *testing.T) {
-	if os.Getenv(panicking) != "" {
-		c := client.New(apitest.Serve(t, apitest.New()).Dial)
+	if dir := os.Getenv(panicking); dir != "" { // this process cannot clean up, so the node is its parent's
+		c, err := client.Local(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
 		terminal.Run(t.Context(), c, terminal.Config{In: brokenKeys{}, Out: io.Discard, Room: chat.DefaultRoom, Wait: patience, Console: &terminal.Console{
 			Raw:  func() (func(), error) { return func() { fmt.Println("given back") }, nil },
 			Size: func() (int, int) { return 80, 24 },
 		}})
 		return
 	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "api"), []byte(apitest.Serve(t, apitest.New()).Address()), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	cmd := exec.Command(os.Args[0], "-test.run=^TestAPanicGivesTheTerminalBack$")
-	cmd.Env = append(os.Environ(), panicking+"=1")
+	cmd.Env = append(os.Environ(), panicking+"="+dir)
 	out, err := cmd.CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "given back\npanic: a key stuck") {
 		t.Errorf("ended with %v and\n%s", err, out)
