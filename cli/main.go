@@ -59,7 +59,7 @@ func Main(b Build) {
 	if b.OpenWindow == nil {
 		cobra.MousetrapHelpText = "This program is for the terminal. For the window, start tertulia.exe.\n"
 	}
-	b.Commit = cmp.Or(b.Commit, builtFrom())
+	b.Commit = cmp.Or(b.Commit, builtFrom(debug.ReadBuildInfo()))
 	env := b.env()
 	env.In, env.Out, env.Err, env.Getenv, env.Name, env.Args = os.Stdin, os.Stdout, os.Stderr, os.LookupEnv, os.Args[0], os.Args[1:]
 	os.Exit(env.Run(ctx))
@@ -82,9 +82,9 @@ func (b Build) env() command.Env {
 	}}
 }
 
-// builtFrom returns the commit that the Go toolchain noted in the program.
-func builtFrom() string {
-	info, ok := debug.ReadBuildInfo()
+// builtFrom returns the commit that the Go toolchain noted in the program. It notes none
+// outside a checkout, or with -buildvcs=false.
+func builtFrom(info *debug.BuildInfo, ok bool) string {
 	if !ok {
 		return "unknown"
 	}

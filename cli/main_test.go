@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"os/exec"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"testing"
@@ -32,4 +33,16 @@ func TestCommands(t *testing.T) {
 			},
 		},
 	})
+}
+
+func TestAProgramKnowsTheCommitThatTheToolchainNoted(t *testing.T) {
+	for want, settings := range map[string][]debug.BuildSetting{
+		"unknown":      {{Key: "GOOS", Value: "linux"}},
+		"12ab":         {{Key: "vcs.revision", Value: "12ab"}, {Key: "vcs.modified", Value: "false"}},
+		"12ab+changes": {{Key: "vcs.revision", Value: "12ab"}, {Key: "vcs.modified", Value: "true"}},
+	} {
+		if got := builtFrom(&debug.BuildInfo{Settings: settings}, true); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
 }

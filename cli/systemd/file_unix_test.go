@@ -7,11 +7,13 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"tertulia/internal/testenv"
 )
 
 func TestTheServiceGetsWhatRootMadeInItsDirectoryAndNothingElse(t *testing.T) {
 	if os.Geteuid() != 0 {
-		t.Skip("chown needs root")
+		testenv.Lacks(t, "chown needs root")
 	}
 	const service = 4711
 	dir, outside := t.TempDir(), t.TempDir()

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"tertulia/internal/testenv"
 )
 
 func TestLinesOfTheLogHaveTheirPriority(t *testing.T) {
@@ -45,7 +47,7 @@ func TestWordsOfACommandStayWhole(t *testing.T) {
 func TestSystemdFindsNoFaultInTheUnits(t *testing.T) {
 	analyze, err := exec.LookPath("systemd-analyze")
 	if err != nil {
-		t.Skip("systemd-analyze is not here: .ci/packages test installs it")
+		testenv.Lacks(t, "systemd-analyze is not here: .ci/packages test installs it")
 	}
 	for name, u := range units {
 		file := filepath.Join(t.TempDir(), Name)

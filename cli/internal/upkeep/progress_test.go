@@ -9,17 +9,23 @@ import (
 	"strings"
 	"testing"
 
+	"filippo.io/age"
+
 	"tertulia/cli/internal/command"
 	"tertulia/storage/backup"
 )
 
 func TestAnInterruptedRestoreSaysSoAndLeavesNothing(t *testing.T) {
+	key, err := age.GenerateX25519Identity() // a passphrase would take seconds
+	if err != nil {
+		t.Fatal(err)
+	}
 	secret := filepath.Join(t.TempDir(), "secret")
-	if err := os.WriteFile(secret, []byte("x"), 0o600); err != nil {
+	if err := os.WriteFile(secret, []byte(key.String()), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	var sealed bytes.Buffer
-	err := backup.Lock{Passphrase: "x"}.Encrypt(&sealed, func(w io.Writer) error {
+	err = backup.Lock{Recipients: []string{key.Recipient().String()}}.Encrypt(&sealed, func(w io.Writer) error {
 		_, err := w.Write(make([]byte, 1<<20))
 		return err
 	})
@@ -28,6 +34,7 @@ func TestAnInterruptedRestoreSaysSoAndLeavesNothing(t *testing.T) {
 	}
 	ctx, interrupt := context.WithCancel(t.Context())
 	in, comes := io.Pipe()
+	defer in.Close()
 	go func() { // as over a slow connection
 		_, _ = comes.Write(sealed.Bytes()[:sealed.Len()/2])
 		interrupt()
@@ -36,7 +43,7 @@ func TestAnInterruptedRestoreSaysSoAndLeavesNothing(t *testing.T) {
 	}()
 	dir := filepath.Join(t.TempDir(), "data")
 	var out bytes.Buffer
-	status := commands.RunIn(ctx, command.Env{In: in, Out: &out, Err: &out, Args: []string{"restore", "-", "--data", dir, "--passphrase-file", secret}})
+	status := commands.RunIn(ctx, command.Env{In: in, Out: &out, Err: &out, Args: []string{"restore", "-", "--data", dir, "--identity", secret}})
 	if status != command.ExitInterrupted || !strings.Contains(out.String(), "Nothing was restored") {
 		t.Errorf("exits %d, tells %s", status, out.String())
 	}

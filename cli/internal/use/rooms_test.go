@@ -58,7 +58,7 @@ func TestTheHintToInviteNamesItsRoom(t *testing.T) {
 func TestWhoJoinsCanSayTheirName(t *testing.T) {
 	n := apitest.New()
 	n.AddRoom("club", chat.Joined)
-	if code, _, told := commands.Ask(t, n, "rooms", "join", "club", "--username", "Clara"); code != command.ExitDone || !slices.Contains(n.Calls(), "join user Clara") {
+	if code, _, told := commands.Ask(t, n, "rooms", "join", "club", "--username", "Clara", "--wait", "0"); code != command.ExitDone || !slices.Contains(n.Calls(), "join user Clara") {
 		t.Errorf("exits %d, tells %q, calls %q", code, told, n.Calls())
 	}
 }
