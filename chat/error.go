@@ -29,6 +29,27 @@ type Error struct {
 	Message string // one sentence
 	Hint    string // what to do, or ""
 	Err     error  // the cause, for the log; may be nil
+
+	// What Message and Hint were made from, so that they can be translated. A text without
+	// arguments has no phrase: it is its own key.
+	MessagePhrase, HintPhrase *Phrase
+}
+
+// Phrase is a text before its arguments are filled in.
+type Phrase struct {
+	Key  string   // the English format, as for [fmt.Sprintf]
+	Args []string // each as [fmt.Sprint] writes it
+}
+
+func newPhrase(format string, args []any) *Phrase {
+	if len(args) == 0 {
+		return nil
+	}
+	p := &Phrase{Key: format}
+	for _, arg := range args {
+		p.Args = append(p.Args, fmt.Sprint(arg))
+	}
+	return p
 }
 
 func (e *Error) Error() string {
@@ -40,15 +61,22 @@ func (e *Error) Error() string {
 
 func (e *Error) Unwrap() error { return e.Err }
 
-// Errorf makes an Error without a hint.
+// Errorf makes an Error without a hint. The format is also the key of its translations.
 func Errorf(code Code, format string, args ...any) *Error {
-	return &Error{Code: code, Message: fmt.Sprintf(format, args...)}
+	return &Error{Code: code, Message: fmt.Sprintf(format, args...), MessagePhrase: newPhrase(format, args)}
 }
 
 // WithHint returns a copy of e with a hint.
 func (e *Error) WithHint(format string, args ...any) *Error {
 	c := *e
-	c.Hint = fmt.Sprintf(format, args...)
+	c.Hint, c.HintPhrase = fmt.Sprintf(format, args...), newPhrase(format, args)
+	return &c
+}
+
+// WithCause returns a copy of e with a cause.
+func (e *Error) WithCause(err error) *Error {
+	c := *e
+	c.Err = err
 	return &c
 }
 

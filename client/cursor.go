@@ -3,7 +3,6 @@ package client
 import (
 	"crypto/sha256"
 	"encoding/binary"
-	"fmt"
 	"slices"
 
 	pb "tertulia/api/tertulia/v1"
@@ -81,12 +80,8 @@ func (c *Cursor) isNew(m chat.Message) (bool, error) {
 		return !known, nil
 	}
 	if m.Index == c.index && c.hash != "" && m.Hash != c.hash {
-		return false, &chat.Error{
-			Code:    chat.CodeInternal,
-			Message: fmt.Sprintf("This node has another order than the node before: they differ at message %d or earlier.", m.Index),
-			Hint:    "Nothing more is shown, so that nothing wrong is. Keep the data directories of both, compare them with `tertulia verify`, and report this.",
-			Err:     ErrOver,
-		}
+		return false, chat.Errorf(chat.CodeInternal, "This node has another order than the node before: they differ at message %d or earlier.", m.Index).WithCause(ErrOver).
+			WithHint("Nothing more is shown, so that nothing wrong is. Keep the data directories of both, compare them with `tertulia verify`, and report this.")
 	}
 	if m.Index > c.index+1 {
 		return false, chat.Errorf(chat.CodeInternal, "The node left out the final messages between %d and %d.", c.index, m.Index)

@@ -53,7 +53,7 @@ func Local(dir string) (*Client, error) {
 	}
 	token, err := os.ReadFile(tokenFile)
 	if err != nil {
-		return nil, &chat.Error{Code: chat.CodeForbidden, Message: "The node's token cannot be read.", Hint: "Its file is " + tokenFile + ".", Err: err}
+		return nil, chat.Errorf(chat.CodeForbidden, "The node's token cannot be read.").WithCause(err).WithHint("Its file is %s.", tokenFile)
 	}
 	return newClient(dial, strings.TrimSpace(string(token)), localPatience), nil
 }
@@ -102,19 +102,11 @@ func ShellWord(s string) string {
 // noNode explains why the node of dir does not answer.
 func noNode(dir string, cause error) error {
 	if errors.Is(cause, fs.ErrPermission) {
-		return &chat.Error{
-			Code:    chat.CodeForbidden,
-			Message: fmt.Sprintf("The node on %s belongs to another user.", dir),
-			Hint:    "Run this as the user who started it, as with: sudo -u USER tertulia …",
-			Err:     cause,
-		}
+		return chat.Errorf(chat.CodeForbidden, "The node on %s belongs to another user.", dir).WithCause(cause).
+			WithHint("Run this as the user who started it, as with: sudo -u USER tertulia …")
 	}
-	return &chat.Error{
-		Code:    chat.CodeUnreachable,
-		Message: fmt.Sprintf("No node runs on %s.", dir),
-		Hint:    "Start one with: tertulia --headless --data " + ShellWord(dir),
-		Err:     cause,
-	}
+	return chat.Errorf(chat.CodeUnreachable, "No node runs on %s.", dir).WithCause(cause).
+		WithHint("Start one with: tertulia --headless --data %s", ShellWord(dir))
 }
 
 // bearer sends a token with every request.

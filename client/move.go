@@ -166,7 +166,7 @@ func worst(failures []error) error {
 		}
 	}
 	told, _ := errors.AsType[*chat.Error](failures[0])
-	return &chat.Error{Code: told.Code, Message: told.Message, Hint: told.Hint, Err: ErrOver}
+	return told.WithCause(ErrOver)
 }
 
 // enter notes a connection to a node. Those to another node are closed.

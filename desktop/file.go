@@ -66,7 +66,7 @@ func Load[T any](name string, key *datakey.Key, start T, mend func(*T) bool) (T,
 }
 
 func unreadable(name string, err error) error {
-	return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be read.", name), Hint: "The window starts as if it were new.", Err: err}
+	return chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).WithCause(err).WithHint("The window starts as if it were new.")
 }
 
 func setAside(name string, why error) error {
@@ -74,10 +74,8 @@ func setAside(name string, why error) error {
 	if err := os.Rename(name, aside); err != nil {
 		return unreadable(name, errors.Join(why, err))
 	}
-	return &chat.Error{
-		Code: chat.CodeInvalid, Message: fmt.Sprintf("%s was not understood.", name),
-		Hint: fmt.Sprintf("The file is now called %s. What could not be read is as in a new window.", aside), Err: why,
-	}
+	return chat.Errorf(chat.CodeInvalid, "%s was not understood.", name).WithCause(why).
+		WithHint("The file is now called %s. What could not be read is as in a new window.", aside)
 }
 
 // save writes v as TOML to the file name, which only its owner can read, and encrypts

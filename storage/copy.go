@@ -49,8 +49,8 @@ func (s *Store) WithCopy(ctx context.Context, without []string, use func(name st
 		return ctx.Err()
 	}
 	if IsFull(err) {
-		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The disk of %s is full.", s.dir), Err: err,
-			Hint: "For a moment, a backup needs as much free space there as the database has."}
+		return chat.Errorf(chat.CodeDisk, "The disk of %s is full.", s.dir).WithCause(err).
+			WithHint("For a moment, a backup needs as much free space there as the database has.")
 	}
 	if err != nil {
 		return diskError(s.dir, err)

@@ -3,6 +3,7 @@ package schema
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"connectrpc.com/connect"
 
@@ -40,12 +41,36 @@ func Detail(err error) *pb.Error {
 	if !ok {
 		told = chat.Errorf(chat.CodeInternal, "The node could not do it.").WithHint("The node's log says why.")
 	}
-	return &pb.Error{Code: string(told.Code), Message: told.Message, Hint: told.Hint}
+	return &pb.Error{
+		Code: string(told.Code), Message: told.Message, Hint: told.Hint,
+		MessagePhrase: phrase(told.MessagePhrase), HintPhrase: phrase(told.HintPhrase),
+	}
+}
+
+func phrase(p *chat.Phrase) *pb.Phrase {
+	if p == nil {
+		return nil
+	}
+	told := &pb.Phrase{Key: p.Key}
+	for _, arg := range p.Args {
+		told.Arguments = append(told.Arguments, strings.ToValidUTF8(arg, "\uFFFD")) // protobuf takes nothing else
+	}
+	return told
+}
+
+func chatPhrase(told *pb.Phrase) *chat.Phrase {
+	if told == nil {
+		return nil
+	}
+	return &chat.Phrase{Key: told.GetKey(), Args: told.GetArguments()}
 }
 
 // ChatDetail is the inverse of Detail.
 func ChatDetail(told *pb.Error) error {
-	return &chat.Error{Code: chat.Code(told.GetCode()), Message: told.GetMessage(), Hint: told.GetHint()}
+	return &chat.Error{
+		Code: chat.Code(told.GetCode()), Message: told.GetMessage(), Hint: told.GetHint(),
+		MessagePhrase: chatPhrase(told.GetMessagePhrase()), HintPhrase: chatPhrase(told.GetHintPhrase()),
+	}
 }
 
 // ChatError is the inverse of Error: the chat.Error in err's detail, else the

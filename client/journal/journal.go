@@ -217,7 +217,7 @@ func (j *Journal) Add(drafts ...chat.Draft) error {
 		err = j.write(fresh)
 	}
 	if err != nil {
-		return &chat.Error{Code: chat.CodeDisk, Message: "The message cannot be kept on this computer's disk.", Hint: "Free some space in " + j.dir + ".", Err: err}
+		return chat.Errorf(chat.CodeDisk, "The message cannot be kept on this computer's disk.").WithCause(err).WithHint("Free some space in %s.", j.dir)
 	}
 	for _, r := range fresh {
 		j.drafts = append(j.drafts, r.Draft)

@@ -127,7 +127,7 @@ func (r *reader) next() (Line, error) {
 	line, err := Decode(compact.Bytes())
 	if err != nil {
 		if bad, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && bad.Field != "" {
-			return Line{}, r.wrong(fmt.Sprintf("has a %s as its %q", bad.Value, bad.Field), "")
+			return Line{}, chat.Errorf(chat.CodeInvalid, "Message %d (line %d) has a %s as its %q.", r.read, r.line(), bad.Value, bad.Field)
 		}
 		return Line{}, r.wrong("is not a message", "A message is a JSON object with type, sender, message, timestamp and msg_id.")
 	}

@@ -83,7 +83,7 @@ func Unpack(ctx context.Context, dir string, r io.Reader, secret string, access 
 func UnpackFile(ctx context.Context, dir, name, secret string, access datakey.Access) error {
 	f, err := os.Open(name)
 	if err != nil {
-		return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf("The backup %s cannot be read.", name), Err: err}
+		return chat.Errorf(chat.CodeNotFound, "The backup %s cannot be read.", name).WithCause(err)
 	}
 	defer f.Close()
 	return Unpack(ctx, dir, f, secret, access)
@@ -211,6 +211,6 @@ func notRestored(dir string, err error) error {
 	if e, ok := errors.AsType[*chat.Error](err); ok {
 		return e
 	}
-	return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The backup cannot be restored to %s.", dir), Err: err,
-		Hint: "Look at the disk, and at who may write there."}
+	return chat.Errorf(chat.CodeDisk, "The backup cannot be restored to %s.", dir).WithCause(err).
+		WithHint("Look at the disk, and at who may write there.")
 }

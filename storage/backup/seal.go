@@ -62,8 +62,8 @@ func (l Lock) recipients() ([]age.Recipient, error) {
 	for _, text := range l.Recipients {
 		found, err := age.ParseRecipients(strings.NewReader(text))
 		if err != nil {
-			return nil, &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("%q is not the public key of a recipient.", text), Err: err,
-				Hint: "age-keygen makes a pair of keys. The public one begins with age1."}
+			return nil, chat.Errorf(chat.CodeInvalid, "%q is not the public key of a recipient.", text).WithCause(err).
+				WithHint("age-keygen makes a pair of keys. The public one begins with age1.")
 		}
 		all = append(all, found...)
 	}
@@ -128,10 +128,10 @@ func (c *counter) Write(p []byte) (int, error) {
 }
 
 func notWritten(name string, err error) error {
-	e := &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The backup cannot be written to %s.", name), Err: err}
+	e := chat.Errorf(chat.CodeDisk, "The backup cannot be written to %s.", name).WithCause(err)
 	switch {
 	case storage.IsFull(err):
-		e.Message = fmt.Sprintf("The disk is full, so there is no backup in %s.", name)
+		e = chat.Errorf(chat.CodeDisk, "The disk is full, so there is no backup in %s.", name).WithCause(err)
 		return e.WithHint("Free some space, or name a file on another disk.")
 	case errors.Is(err, fs.ErrNotExist):
 		return e.WithHint("There is no folder %s.", filepath.Dir(name))

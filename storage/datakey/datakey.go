@@ -12,7 +12,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -171,8 +170,8 @@ func (a Access) keep(dir string, k Key) error {
 	}
 	name := filepath.Join(dir, FileName)
 	if err := atomic.WriteFile(name, bytes.NewReader(s.text(k, secret))); err != nil {
-		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Err: err,
-			Hint: "Look at the space on the disk, and at who may write there."}
+		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err).
+			WithHint("Look at the space on the disk, and at who may write there.")
 	}
 	return nil
 }
@@ -249,7 +248,7 @@ func read(dir string) (slot, error) {
 		return slot{}, nil
 	}
 	if err != nil {
-		return slot{}, &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be read.", name), Hint: "Run this as the user to whom the data belongs.", Err: err}
+		return slot{}, chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).WithCause(err).WithHint("Run this as the user to whom the data belongs.")
 	}
 	var s slot
 	if err := json.Unmarshal(text, &s); err != nil || s.Place == "" {

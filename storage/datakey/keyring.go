@@ -48,13 +48,11 @@ func (a Access) fromKeyring(dir string, salt []byte) (Key, error) {
 
 // keyringFailed says what to do where the keyring is locked, missing or another one.
 func keyringFailed(dir string, err error) error {
-	e := &chat.Error{Code: chat.CodeUnreachable, Err: err}
+	e := chat.Errorf(chat.CodeUnreachable, "The key to the data in %s is in a keyring that does not open here.", dir)
 	if errors.Is(err, keyring.ErrNotFound) {
-		e.Message = fmt.Sprintf("The keyring here does not have the key to the data in %s.", dir)
-	} else {
-		e.Message = fmt.Sprintf("The key to the data in %s is in a keyring that does not open here.", dir)
+		e = chat.Errorf(chat.CodeUnreachable, "The keyring here does not have the key to the data in %s.", dir)
 	}
-	return e.WithHint("Unlock the keyring of the desktop where the data was made, as the same user. " +
+	return e.WithCause(err).WithHint("Unlock the keyring of the desktop where the data was made, as the same user. " +
 		"To open the data elsewhere, set a passphrase there first: tertulia passphrase")
 }
 
