@@ -1,5 +1,5 @@
-// Package words has the English sentences that both the terminal and the API make of facts. The window has its own,
-// in each language.
+// Package words turns facts and errors into sentences. The terminal and the API share the English
+// ones; a window names its language in each call. It knows no toolkit and no node.
 package words
 
 import (
