@@ -12,10 +12,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"tertulia/cli/internal/attach"
 	"tertulia/cli/internal/command"
 	"tertulia/cli/internal/serve"
 	"tertulia/cli/internal/upkeep"
 	"tertulia/cli/internal/use"
+	"tertulia/client"
 )
 
 // Build describes how the program was built.
@@ -39,7 +41,33 @@ type Build struct {
 func (b Build) String() string { return b.env().Build.String() }
 
 // Window has what OpenWindow needs.
-type Window = serve.Window
+type Window serve.Window
+
+// Links returns the attach links that the window used last, "" if there are none.
+func (w Window) Links() string {
+	return attach.LastLinks(w.Dir)
+}
+
+// Elsewhere returns a client of the nodes that the window uses instead of its own, nil if it
+// uses that. They need not answer.
+func (w Window) Elsewhere(ctx context.Context) (*client.Client, error) {
+	return attach.Resume(ctx, w.Dir)
+}
+
+// Use has the window use the nodes that attach links name, also after a restart, and returns
+// a client of them. Without links it uses its own node, and the client is nil. At least one
+// node must answer, and none may refuse: then the code is chat.CodeExpired for a link that is
+// not valid any more, and chat.CodeForbidden for one that does not allow all that a window does.
+func (w Window) Use(ctx context.Context, links string) (*client.Client, error) {
+	return attach.Use(ctx, w.Dir, links)
+}
+
+// ServeStarts calls raise whenever the program is started again on the same
+// directory, with the link it was started with or "". words returns the texts in the
+// window. ServeStarts returns nil when ctx ends.
+func (w Window) ServeStarts(ctx context.Context, raise func(link string), words func() any) error {
+	return serve.Window(w).ServeStarts(ctx, raise, words)
+}
 
 // ErrStartAnew says that the program is to start once more, with the backup that was
 // restored.
@@ -70,12 +98,14 @@ func Commands() *cobra.Command { return command.Tree(Build{}.env()) }
 
 // env returns the environment of this build's commands, without streams and arguments.
 func (b Build) env() command.Env {
-	build := command.Build{Version: b.Version, Commit: b.Commit, Kind: "desktop", Keyring: b.Keyring}
-	if b.OpenWindow == nil {
-		build.Kind = "headless"
+	build := command.Build{Version: b.Version, Commit: b.Commit, Kind: "headless", Keyring: b.Keyring}
+	desktop := serve.Desktop{AskPassphrase: b.AskPassphrase, ShowFailure: b.ShowFailure}
+	if b.OpenWindow != nil {
+		build.Kind = "desktop"
+		desktop.OpenWindow = func(ctx context.Context, w serve.Window) error { return b.OpenWindow(ctx, Window(w)) }
 	}
 	return command.Env{Build: build, Commands: func(env command.Env) *cobra.Command {
-		root := serve.Command(env, serve.Desktop{OpenWindow: b.OpenWindow, AskPassphrase: b.AskPassphrase, ShowFailure: b.ShowFailure})
+		root := serve.Command(env, desktop)
 		root.AddCommand(use.Commands(env)...)
 		root.AddCommand(upkeep.Commands(env)...)
 		return root

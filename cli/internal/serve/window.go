@@ -19,8 +19,6 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/cli/internal/attach"
-	"tertulia/client"
 	"tertulia/node"
 )
 
@@ -61,25 +59,6 @@ type Window struct {
 	Autostart []string
 
 	starts net.Listener // nil if there is none
-}
-
-// Links returns the attach links that the window used last, "" if there are none.
-func (w Window) Links() string {
-	return attach.LastLinks(w.Dir)
-}
-
-// Elsewhere returns a client of the nodes that the window uses instead of its own, nil if it
-// uses that. They need not answer.
-func (w Window) Elsewhere(ctx context.Context) (*client.Client, error) {
-	return attach.Resume(ctx, w.Dir)
-}
-
-// Use has the window use the nodes that attach links name, also after a restart, and returns
-// a client of them. Without links it uses its own node, and the client is nil. At least one
-// node must answer, and none may refuse: then the code is chat.CodeExpired for a link that is
-// not valid any more, and chat.CodeForbidden for one that does not allow all that a window does.
-func (w Window) Use(ctx context.Context, links string) (*client.Client, error) {
-	return attach.Use(ctx, w.Dir, links)
 }
 
 // openWindow shows the window of the node until it is closed or ctx ends.
