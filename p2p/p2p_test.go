@@ -628,6 +628,8 @@ func mute(t *testing.T, to *node) (host.Host, ordering.DeviceKey, network.Stream
 	if err := fake.Connect(ctx, peer.AddrInfo{ID: to.host.ID(), Addrs: to.host.Addrs()}); err != nil {
 		t.Fatal(err)
 	}
+	// A silent peer whose address arrives after its hello seems to have moved, and loses its session.
+	eventually(t, "its address is known", func() bool { return len(to.host.Peerstore().Addrs(fake.ID())) > 0 })
 	s, err := fake.NewStream(ctx, to.host.ID(), protocolPeer)
 	if err != nil {
 		t.Fatal(err)
@@ -885,11 +887,11 @@ func TestFetchEndsWithItsContextAndWithItsConsumer(t *testing.T) {
 
 func TestFetchThatDripsEnds(t *testing.T) {
 	b := start(t, 2)
-	b.slowest = 300 * time.Millisecond
+	b.slowest = 1500 * time.Millisecond
 	fake, d := stranger(t, 1, b)
 	fake.SetStreamHandler(protocolFetch, func(s network.Stream) {
 		w := wire.NewWriter(s)
-		for range time.Tick(20 * time.Millisecond) { // 15 runs in the window
+		for range time.Tick(b.slowest / 15) { // 15 runs in the window
 			if errors.Join(w.Write(&wire.FetchRun{Run: testRun(1, 1, 100)}), w.Flush()) != nil {
 				return
 			}

@@ -324,12 +324,12 @@ func TestFinalsWithAGapAreRefused(t *testing.T) {
 
 func TestFinalsThatDripEnd(t *testing.T) {
 	b := start(t, 2)
-	b.slowest = 300 * time.Millisecond
+	b.slowest = 1500 * time.Millisecond
 	fake, d := stranger(t, 1, b)
 	fake.SetStreamHandler(protocolFinals, func(s network.Stream) {
 		w := wire.NewWriter(s)
 		first := uint64(1)
-		for range time.Tick(20 * time.Millisecond) { // 15 pages in the window
+		for range time.Tick(b.slowest / 15) { // 15 pages in the window
 			if errors.Join(w.Write(&wire.FinalsPage{First: first, List: []ordering.Listed{{EntryID: ordering.EntryID{Seq: 1}}}, More: true}), w.Flush()) != nil {
 				return
 			}
