@@ -18,6 +18,7 @@ import (
 	"tertulia/cli/internal/upkeep"
 	"tertulia/cli/internal/use"
 	"tertulia/client"
+	"tertulia/client/terminal"
 )
 
 // Build describes how the program was built.
@@ -35,6 +36,8 @@ type Build struct {
 	// are these. A process can call one of the three, once, on the main goroutine.
 	AskPassphrase func(dir string, open func(passphrase string) error) (string, error)
 	ShowFailure   func(dir, message, hint string) error
+	// ShowError, if it is not nil, is called instead of ShowFailure, so that the window can translate err.
+	ShowError func(dir string, err error) error
 }
 
 // String returns the build as `tertulia version` prints it.
@@ -99,7 +102,13 @@ func Commands() *cobra.Command { return command.Tree(Build{}.env()) }
 // env returns the environment of this build's commands, without streams and arguments.
 func (b Build) env() command.Env {
 	build := command.Build{Version: b.Version, Commit: b.Commit, Kind: "headless", Keyring: b.Keyring}
-	desktop := serve.Desktop{AskPassphrase: b.AskPassphrase, ShowFailure: b.ShowFailure}
+	desktop := serve.Desktop{AskPassphrase: b.AskPassphrase, ShowError: b.ShowError}
+	if b.ShowError == nil {
+		desktop.ShowError = func(dir string, err error) error {
+			message, hint := terminal.Words(err)
+			return b.ShowFailure(dir, message, hint)
+		}
+	}
 	if b.OpenWindow != nil {
 		build.Kind = "desktop"
 		desktop.OpenWindow = func(ctx context.Context, w serve.Window) error { return b.OpenWindow(ctx, Window(w)) }

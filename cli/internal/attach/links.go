@@ -76,14 +76,14 @@ func Use(ctx context.Context, data, links string) (*client.Client, error) {
 	}
 	if err := atomic.WriteFile(linksFile(data), strings.NewReader(links)); err != nil {
 		r.Close()
-		return nil, &chat.Error{Code: chat.CodeDisk, Message: "The links cannot be kept in " + attachedDir(data) + ".", Err: err}
+		return nil, chat.Errorf(chat.CodeDisk, "The links cannot be kept in %s.", attachedDir(data)).WithCause(err)
 	}
 	return r.kept(ctx)
 }
 
 func putAside(data string) error {
 	if err := os.Rename(linksFile(data), formerLinksFile(data)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return &chat.Error{Code: chat.CodeDisk, Message: linksFile(data) + " cannot be moved.", Err: err}
+		return chat.Errorf(chat.CodeDisk, "%s cannot be moved.", linksFile(data)).WithCause(err)
 	}
 	return nil
 }

@@ -67,7 +67,7 @@ func (s *socket) announce(name, text string) error {
 	s.files = append([]string{name}, s.files...)
 	if err := atomic.WriteFile(name, strings.NewReader(text)); err != nil {
 		s.remove()
-		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Err: err}
+		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err)
 	}
 	return nil
 }
@@ -83,10 +83,8 @@ func (s *socket) listenTCP(address string) (err error) {
 func listen(flag, address string) (net.Listener, error) {
 	l, err := net.Listen("tcp", address)
 	if err != nil {
-		return nil, &chat.Error{
-			Code: chat.CodeUnreachable, Message: fmt.Sprintf("The node cannot listen on %s.", address), Err: err,
-			Hint: fmt.Sprintf("Another program may have the port. Name another address with %s.", flag),
-		}
+		return nil, chat.Errorf(chat.CodeUnreachable, "The node cannot listen on %s.", address).WithCause(err).
+			WithHint("Another program may have the port. Name another address with %s.", flag)
 	}
 	return l, nil
 }
@@ -121,21 +119,21 @@ func (s *socket) listenPrivate(dir, name string) error {
 	if len(path) > maxSocketPathBytes {
 		private, err := os.MkdirTemp("", "tertulia-") // mode 0700
 		if err != nil {
-			return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("There is no place for the socket %s.", name), Err: err}
+			return chat.Errorf(chat.CodeDisk, "There is no place for the socket %s.", name).WithCause(err)
 		}
 		path = filepath.Join(private, name)
 		s.files = []string{path, private}
 	}
 	if err := os.Remove(path); err != nil && !os.IsNotExist(err) {
-		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s is in the way of a socket.", path), Err: err}
+		return chat.Errorf(chat.CodeDisk, "%s is in the way of a socket.", path).WithCause(err)
 	}
 	l, err := net.Listen("unix", path)
 	if err != nil {
-		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("Nothing can listen on %s.", path), Err: err}
+		return chat.Errorf(chat.CodeDisk, "Nothing can listen on %s.", path).WithCause(err)
 	}
 	s.listener, s.address = l, "unix:"+path
 	if err := os.Chmod(path, 0o600); err != nil && runtime.GOOS != "windows" { // there, the folder protects it
-		return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be made private.", path), Err: err}
+		return chat.Errorf(chat.CodeDisk, "%s cannot be made private.", path).WithCause(err)
 	}
 	return nil
 }
@@ -165,7 +163,8 @@ func newGuard(address, tokenFile string) (guard, error) {
 	}
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return guard{}, &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("--api has no address %q.", address), Hint: "An address is host and port, as 127.0.0.1:8080.", Err: err}
+		return guard{}, chat.Errorf(chat.CodeInvalid, "--api has no address %q.", address).WithCause(err).
+			WithHint("An address is host and port, as 127.0.0.1:8080.")
 	}
 	if tokenFile == "" {
 		if !loopback(host) {

@@ -17,7 +17,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
-	"tertulia/client/terminal"
 	"tertulia/node"
 	"tertulia/storage"
 	"tertulia/storage/backup"
@@ -161,8 +160,7 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 		return startAnew()
 	}
 	if err != nil && !f.headless && !s.opened && !command.IsTerminal(env.Err) { // nobody sees what is written there
-		message, hint := terminal.Words(err)
-		err = errors.Join(err, desktop.ShowFailure(cfg.Dir, message, hint))
+		err = errors.Join(err, desktop.ShowError(cfg.Dir, err))
 	}
 	return err
 }

@@ -44,7 +44,7 @@ const (
 type Desktop struct {
 	OpenWindow    func(ctx context.Context, w Window) error
 	AskPassphrase func(dir string, open func(passphrase string) error) (string, error)
-	ShowFailure   func(dir, message, hint string) error
+	ShowError     func(dir string, err error) error
 }
 
 // Window has what OpenWindow needs.
