@@ -14,7 +14,7 @@ func (s *service) Backup(ctx context.Context, req *connect.Request[pb.BackupRequ
 		return err
 	}
 	defer release()
-	return s.node.SealedBackup(ctx, req.Msg.GetKeyFile(), download(func(part []byte) error {
+	return s.node(ctx).SealedBackup(ctx, req.Msg.GetKeyFile(), download(func(part []byte) error {
 		return stream.Send(&pb.BackupResponse{Data: part})
 	}))
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func (s *service) SendMessage(ctx context.Context, req *connect.Request[pb.SendMessageRequest]) (*connect.Response[pb.SendMessageResponse], error) {
-	sent, err := s.node.Send(ctx, draft(req.Msg))
+	sent, err := s.node(ctx).Send(ctx, draft(req.Msg))
 	return connect.NewResponse(sentMessage(sent)), err
 }
 
@@ -25,7 +25,7 @@ func (s *service) SendMessages(ctx context.Context, req *connect.Request[pb.Send
 		drafts[i] = draft(m)
 	}
 	resp := &pb.SendMessagesResponse{}
-	for _, o := range s.node.SendAll(ctx, drafts) {
+	for _, o := range s.node(ctx).SendAll(ctx, drafts) {
 		if o.Err != nil {
 			logFault(s.log, "SendMessages", o.Err)
 			resp.Outcomes = append(resp.Outcomes, &pb.Outcome{Error: schema.Detail(o.Err)})
@@ -46,7 +46,7 @@ func sentMessage(s chat.Sent) *pb.SendMessageResponse {
 }
 
 func (s *service) Page(ctx context.Context, req *connect.Request[pb.PageRequest]) (*connect.Response[pb.PageResponse], error) {
-	page, err := s.node.Page(ctx, chat.PageQuery{
+	page, err := s.node(ctx).Page(ctx, chat.PageQuery{
 		Room:   roomRef(req.Msg.GetRoom()),
 		Before: string(req.Msg.GetBefore()),
 		After:  string(req.Msg.GetAfter()),
@@ -63,84 +63,84 @@ func (s *service) Page(ctx context.Context, req *connect.Request[pb.PageRequest]
 }
 
 func (s *service) Since(ctx context.Context, req *connect.Request[pb.SinceRequest]) (*connect.Response[pb.SinceResponse], error) {
-	messages, err := s.node.Since(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetArrival(), int(req.Msg.GetLimit()))
+	messages, err := s.node(ctx).Since(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetArrival(), int(req.Msg.GetLimit()))
 	return connect.NewResponse(&pb.SinceResponse{Messages: schema.Messages(messages)}), err
 }
 
 func (s *service) Finals(ctx context.Context, req *connect.Request[pb.FinalsRequest]) (*connect.Response[pb.FinalsResponse], error) {
-	messages, err := s.node.Finals(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetAfter(), int(req.Msg.GetLimit()))
+	messages, err := s.node(ctx).Finals(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetAfter(), int(req.Msg.GetLimit()))
 	return connect.NewResponse(&pb.FinalsResponse{Messages: schema.Messages(messages)}), err
 }
 
 func (s *service) Pins(ctx context.Context, req *connect.Request[pb.PinsRequest]) (*connect.Response[pb.PinsResponse], error) {
-	pins, err := s.node.Pins(ctx, roomRef(req.Msg.GetRoom()))
+	pins, err := s.node(ctx).Pins(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.PinsResponse{Messages: schema.Messages(pins)}), err
 }
 
 func (s *service) Hide(ctx context.Context, req *connect.Request[pb.HideRequest]) (*connect.Response[pb.HideResponse], error) {
-	return connect.NewResponse(&pb.HideResponse{}), s.node.Hide(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetIds())
+	return connect.NewResponse(&pb.HideResponse{}), s.node(ctx).Hide(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetIds())
 }
 
 func (s *service) History(ctx context.Context, req *connect.Request[pb.HistoryRequest]) (*connect.Response[pb.HistoryResponse], error) {
-	resp, err := history(ctx, s.node, req.Msg)
+	resp, err := history(ctx, s.node(ctx), req.Msg)
 	return connect.NewResponse(resp), err
 }
 
 func (s *service) Search(ctx context.Context, req *connect.Request[pb.SearchRequest]) (*connect.Response[pb.SearchResponse], error) {
-	found, err := s.node.Search(ctx, schema.ChatSearch(req.Msg))
+	found, err := s.node(ctx).Search(ctx, schema.ChatSearch(req.Msg))
 	return connect.NewResponse(&pb.SearchResponse{Messages: schema.Messages(found)}), err
 }
 
 func (s *service) Info(ctx context.Context, req *connect.Request[pb.InfoRequest]) (*connect.Response[pb.InfoResponse], error) {
-	info, err := s.node.Info(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+	info, err := s.node(ctx).Info(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
 	return connect.NewResponse(schema.Info(info)), err
 }
 
 func (s *service) MarkRead(ctx context.Context, req *connect.Request[pb.MarkReadRequest]) (*connect.Response[pb.MarkReadResponse], error) {
-	err := s.node.MarkRead(ctx, roomRef(req.Msg.GetRoom()), string(req.Msg.GetPosition()))
+	err := s.node(ctx).MarkRead(ctx, roomRef(req.Msg.GetRoom()), string(req.Msg.GetPosition()))
 	return connect.NewResponse(&pb.MarkReadResponse{}), err
 }
 
 func (s *service) ConfirmRead(ctx context.Context, req *connect.Request[pb.ConfirmReadRequest]) (*connect.Response[pb.ConfirmReadResponse], error) {
-	err := s.node.ConfirmRead(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetId())
+	err := s.node(ctx).ConfirmRead(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetId())
 	return connect.NewResponse(&pb.ConfirmReadResponse{}), err
 }
 
 func (s *service) Confirmations(ctx context.Context, req *connect.Request[pb.ConfirmationsRequest]) (*connect.Response[pb.ConfirmationsResponse], error) {
-	list, err := s.node.Confirmations(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetId())
+	list, err := s.node(ctx).Confirmations(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetId())
 	return connect.NewResponse(&pb.ConfirmationsResponse{Confirmations: schema.Confirmations(list)}), err
 }
 
 func (s *service) Readers(ctx context.Context, req *connect.Request[pb.ReadersRequest]) (*connect.Response[pb.ReadersResponse], error) {
-	readers, err := s.node.Readers(ctx, roomRef(req.Msg.GetRoom()))
+	readers, err := s.node(ctx).Readers(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.ReadersResponse{Readers: schema.Readers(readers)}), err
 }
 
 func (s *service) JoinUser(ctx context.Context, req *connect.Request[pb.JoinUserRequest]) (*connect.Response[pb.JoinUserResponse], error) {
-	err := s.node.JoinUser(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername())
+	err := s.node(ctx).JoinUser(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername())
 	return connect.NewResponse(&pb.JoinUserResponse{}), err
 }
 
 func (s *service) LeaveUser(ctx context.Context, req *connect.Request[pb.LeaveUserRequest]) (*connect.Response[pb.LeaveUserResponse], error) {
-	err := s.node.LeaveUser(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername())
+	err := s.node(ctx).LeaveUser(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername())
 	return connect.NewResponse(&pb.LeaveUserResponse{}), err
 }
 
 func (s *service) SetUsername(ctx context.Context, req *connect.Request[pb.SetUsernameRequest]) (*connect.Response[pb.SetUsernameResponse], error) {
-	return connect.NewResponse(&pb.SetUsernameResponse{}), s.node.SetUsername(ctx, req.Msg.GetUsername())
+	return connect.NewResponse(&pb.SetUsernameResponse{}), s.node(ctx).SetUsername(ctx, req.Msg.GetUsername())
 }
 
 func (s *service) Typing(ctx context.Context, req *connect.Request[pb.TypingRequest]) (*connect.Response[pb.TypingResponse], error) {
-	return connect.NewResponse(&pb.TypingResponse{}), s.node.Typing(ctx, roomRef(req.Msg.GetRoom()))
+	return connect.NewResponse(&pb.TypingResponse{}), s.node(ctx).Typing(ctx, roomRef(req.Msg.GetRoom()))
 }
 
 func (s *service) Rooms(ctx context.Context, _ *connect.Request[pb.RoomsRequest]) (*connect.Response[pb.RoomsResponse], error) {
-	rooms, err := s.node.Rooms(ctx)
+	rooms, err := s.node(ctx).Rooms(ctx)
 	return connect.NewResponse(&pb.RoomsResponse{Rooms: schema.Rooms(rooms)}), err
 }
 
 func (s *service) Room(ctx context.Context, req *connect.Request[pb.RoomRequest]) (*connect.Response[pb.RoomResponse], error) {
-	room, err := s.node.Room(ctx, roomRef(req.Msg.GetRoom()))
+	room, err := s.node(ctx).Room(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.RoomResponse{Room: schema.Room(room)}), err
 }
 
@@ -149,22 +149,22 @@ func (s *service) CreateRoom(ctx context.Context, req *connect.Request[pb.Create
 	if order == "" {
 		order = chat.Lamport
 	}
-	room, err := s.node.CreateRoom(ctx, req.Msg.GetName(), order)
+	room, err := s.node(ctx).CreateRoom(ctx, req.Msg.GetName(), order)
 	return connect.NewResponse(&pb.CreateRoomResponse{Room: schema.Room(room)}), err
 }
 
 func (s *service) JoinRoom(ctx context.Context, req *connect.Request[pb.JoinRoomRequest]) (*connect.Response[pb.JoinRoomResponse], error) {
-	room, err := s.node.JoinRoom(ctx, req.Msg.GetInvite())
+	room, err := s.node(ctx).JoinRoom(ctx, req.Msg.GetInvite())
 	return connect.NewResponse(&pb.JoinRoomResponse{Room: schema.Room(room)}), err
 }
 
 func (s *service) Nearby(ctx context.Context, _ *connect.Request[pb.NearbyRequest]) (*connect.Response[pb.NearbyResponse], error) {
-	list, err := s.node.Nearby(ctx)
+	list, err := s.node(ctx).Nearby(ctx)
 	return connect.NewResponse(&pb.NearbyResponse{Rooms: schema.Nearby(list)}), err
 }
 
 func (s *service) SetRoomSettings(ctx context.Context, req *connect.Request[pb.SetRoomSettingsRequest]) (*connect.Response[pb.SetRoomSettingsResponse], error) {
-	err := s.node.SetRoomSettings(ctx, roomRef(req.Msg.GetRoom()), schema.ChatRoomSettings(req.Msg.GetSettings()))
+	err := s.node(ctx).SetRoomSettings(ctx, roomRef(req.Msg.GetRoom()), schema.ChatRoomSettings(req.Msg.GetSettings()))
 	return connect.NewResponse(&pb.SetRoomSettingsResponse{}), err
 }
 
@@ -175,21 +175,21 @@ func (s *service) LeaveRoom(ctx context.Context, req *connect.Request[pb.LeaveRo
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "LeaveRoom needs a room.")
 	}
-	return connect.NewResponse(&pb.LeaveRoomResponse{}), s.node.LeaveRoom(ctx, req.Msg.GetRoom())
+	return connect.NewResponse(&pb.LeaveRoomResponse{}), s.node(ctx).LeaveRoom(ctx, req.Msg.GetRoom())
 }
 
 func (s *service) RenameRoom(ctx context.Context, req *connect.Request[pb.RenameRoomRequest]) (*connect.Response[pb.RenameRoomResponse], error) {
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "RenameRoom needs a room.")
 	}
-	return connect.NewResponse(&pb.RenameRoomResponse{}), s.node.RenameRoom(ctx, req.Msg.GetRoom(), req.Msg.GetName())
+	return connect.NewResponse(&pb.RenameRoomResponse{}), s.node(ctx).RenameRoom(ctx, req.Msg.GetRoom(), req.Msg.GetName())
 }
 
 func (s *service) SwitchRoom(ctx context.Context, req *connect.Request[pb.SwitchRoomRequest]) (*connect.Response[pb.SwitchRoomResponse], error) {
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "SwitchRoom needs a room.")
 	}
-	err := s.node.SwitchOrder(ctx, req.Msg.GetRoom(), chat.Order(req.Msg.GetOrdering()))
+	err := s.node(ctx).SwitchOrder(ctx, req.Msg.GetRoom(), chat.Order(req.Msg.GetOrdering()))
 	return connect.NewResponse(&pb.SwitchRoomResponse{}), err
 }
 
@@ -197,21 +197,21 @@ func (s *service) RecoverRoom(ctx context.Context, req *connect.Request[pb.Recov
 	if req.Msg.GetRoom() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "RecoverRoom needs a room.")
 	}
-	return connect.NewResponse(&pb.RecoverRoomResponse{}), s.node.RecoverRoom(ctx, req.Msg.GetRoom())
+	return connect.NewResponse(&pb.RecoverRoomResponse{}), s.node(ctx).RecoverRoom(ctx, req.Msg.GetRoom())
 }
 
 func (s *service) Members(ctx context.Context, req *connect.Request[pb.MembersRequest]) (*connect.Response[pb.MembersResponse], error) {
-	members, err := s.node.Members(ctx, roomRef(req.Msg.GetRoom()))
+	members, err := s.node(ctx).Members(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.MembersResponse{Members: schema.Members(members)}), err
 }
 
 func (s *service) Compare(ctx context.Context, req *connect.Request[pb.CompareRequest]) (*connect.Response[pb.CompareResponse], error) {
-	c, err := s.node.Compare(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetPerson())
+	c, err := s.node(ctx).Compare(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetUsername(), req.Msg.GetPerson())
 	return connect.NewResponse(schema.Comparison(c)), err
 }
 
 func (s *service) SetVerified(ctx context.Context, req *connect.Request[pb.SetVerifiedRequest]) (*connect.Response[pb.SetVerifiedResponse], error) {
-	err := s.node.SetVerified(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetPerson(), req.Msg.GetVerified())
+	err := s.node(ctx).SetVerified(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetPerson(), req.Msg.GetVerified())
 	return connect.NewResponse(&pb.SetVerifiedResponse{}), err
 }
 
@@ -219,46 +219,46 @@ func (s *service) RemoveMember(ctx context.Context, req *connect.Request[pb.Remo
 	if req.Msg.GetRoom() == "" || req.Msg.GetMember() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "RemoveMember needs a room and a member.")
 	}
-	return connect.NewResponse(&pb.RemoveMemberResponse{}), s.node.RemoveMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	return connect.NewResponse(&pb.RemoveMemberResponse{}), s.node(ctx).RemoveMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
 }
 
 func (s *service) PromoteMember(ctx context.Context, req *connect.Request[pb.PromoteMemberRequest]) (*connect.Response[pb.PromoteMemberResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetMember() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "PromoteMember needs a room and a member.")
 	}
-	return connect.NewResponse(&pb.PromoteMemberResponse{}), s.node.PromoteMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	return connect.NewResponse(&pb.PromoteMemberResponse{}), s.node(ctx).PromoteMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
 }
 
 func (s *service) DemoteMember(ctx context.Context, req *connect.Request[pb.DemoteMemberRequest]) (*connect.Response[pb.DemoteMemberResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetMember() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "DemoteMember needs a room and a member.")
 	}
-	return connect.NewResponse(&pb.DemoteMemberResponse{}), s.node.DemoteMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
+	return connect.NewResponse(&pb.DemoteMemberResponse{}), s.node(ctx).DemoteMember(ctx, req.Msg.GetRoom(), req.Msg.GetMember())
 }
 
 func (s *service) AcceptNewcomer(ctx context.Context, req *connect.Request[pb.AcceptNewcomerRequest]) (*connect.Response[pb.AcceptNewcomerResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetNewcomer() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "AcceptNewcomer needs a room and a newcomer.")
 	}
-	return connect.NewResponse(&pb.AcceptNewcomerResponse{}), s.node.AcceptNewcomer(ctx, req.Msg.GetRoom(), req.Msg.GetNewcomer())
+	return connect.NewResponse(&pb.AcceptNewcomerResponse{}), s.node(ctx).AcceptNewcomer(ctx, req.Msg.GetRoom(), req.Msg.GetNewcomer())
 }
 
 func (s *service) RefuseNewcomer(ctx context.Context, req *connect.Request[pb.RefuseNewcomerRequest]) (*connect.Response[pb.RefuseNewcomerResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetNewcomer() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "RefuseNewcomer needs a room and a newcomer.")
 	}
-	return connect.NewResponse(&pb.RefuseNewcomerResponse{}), s.node.RefuseNewcomer(ctx, req.Msg.GetRoom(), req.Msg.GetNewcomer())
+	return connect.NewResponse(&pb.RefuseNewcomerResponse{}), s.node(ctx).RefuseNewcomer(ctx, req.Msg.GetRoom(), req.Msg.GetNewcomer())
 }
 
 func (s *service) SetRule(ctx context.Context, req *connect.Request[pb.SetRuleRequest]) (*connect.Response[pb.SetRuleResponse], error) {
 	if req.Msg.GetRoom() == "" || req.Msg.GetRule() == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "SetRule needs a room and a rule.")
 	}
-	return connect.NewResponse(&pb.SetRuleResponse{}), s.node.SetRule(ctx, req.Msg.GetRoom(), chat.Rule(req.Msg.GetRule()), req.Msg.GetOn())
+	return connect.NewResponse(&pb.SetRuleResponse{}), s.node(ctx).SetRule(ctx, req.Msg.GetRoom(), chat.Rule(req.Msg.GetRule()), req.Msg.GetOn())
 }
 
 func (s *service) Invite(ctx context.Context, req *connect.Request[pb.InviteRequest]) (*connect.Response[pb.InviteResponse], error) {
-	invite, err := s.node.Invite(ctx, chat.InviteOptions{
+	invite, err := s.node(ctx).Invite(ctx, chat.InviteOptions{
 		Room:    roomRef(req.Msg.GetRoom()),
 		Expires: time.Duration(req.Msg.GetExpiresMs()) * time.Millisecond,
 		Uses:    int(req.Msg.GetUses()),
@@ -267,23 +267,20 @@ func (s *service) Invite(ctx context.Context, req *connect.Request[pb.InviteRequ
 }
 
 func (s *service) ListInvites(ctx context.Context, req *connect.Request[pb.ListInvitesRequest]) (*connect.Response[pb.ListInvitesResponse], error) {
-	invites, err := s.node.Invites(ctx, roomRef(req.Msg.GetRoom()))
+	invites, err := s.node(ctx).Invites(ctx, roomRef(req.Msg.GetRoom()))
 	return connect.NewResponse(&pb.ListInvitesResponse{Invites: schema.Invites(invites)}), err
 }
 
 func (s *service) RevokeInvite(ctx context.Context, req *connect.Request[pb.RevokeInviteRequest]) (*connect.Response[pb.RevokeInviteResponse], error) {
-	return connect.NewResponse(&pb.RevokeInviteResponse{}), s.node.RevokeInvite(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+	return connect.NewResponse(&pb.RevokeInviteResponse{}), s.node(ctx).RevokeInvite(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
 }
 
 func (s *service) View(ctx context.Context, _ *connect.Request[pb.ViewRequest]) (*connect.Response[pb.ViewResponse], error) {
-	view, err := s.node.View(ctx)
-	if g := chat.GuestOf(ctx); g != nil {
-		view.Username = g.Username
-	}
+	view, err := s.node(ctx).View(ctx)
 	return connect.NewResponse(schema.View(view)), err
 }
 
 func (s *service) Status(ctx context.Context, _ *connect.Request[pb.StatusRequest]) (*connect.Response[pb.StatusResponse], error) {
-	status, err := s.node.Status(ctx)
+	status, err := s.node(ctx).Status(ctx)
 	return connect.NewResponse(schema.Status(status)), err
 }

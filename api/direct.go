@@ -10,14 +10,14 @@ import (
 )
 
 func (s *service) OpenDirect(ctx context.Context, req *connect.Request[pb.OpenDirectRequest]) (*connect.Response[pb.OpenDirectResponse], error) {
-	room, err := s.node.OpenDirect(ctx, req.Msg.GetRoom(), req.Msg.GetUsername(), req.Msg.GetPerson())
+	room, err := s.node(ctx).OpenDirect(ctx, req.Msg.GetRoom(), req.Msg.GetUsername(), req.Msg.GetPerson())
 	return connect.NewResponse(&pb.OpenDirectResponse{Room: schema.Room(room)}), err
 }
 
 func (s *service) AnswerRequest(ctx context.Context, req *connect.Request[pb.AnswerRequestRequest]) (*connect.Response[pb.AnswerRequestResponse], error) {
-	return connect.NewResponse(&pb.AnswerRequestResponse{}), s.node.AnswerRequest(ctx, req.Msg.GetRoom(), req.Msg.GetAccept())
+	return connect.NewResponse(&pb.AnswerRequestResponse{}), s.node(ctx).AnswerRequest(ctx, req.Msg.GetRoom(), req.Msg.GetAccept())
 }
 
 func (s *service) SetBlocked(ctx context.Context, req *connect.Request[pb.SetBlockedRequest]) (*connect.Response[pb.SetBlockedResponse], error) {
-	return connect.NewResponse(&pb.SetBlockedResponse{}), s.node.SetBlocked(ctx, req.Msg.GetRoom(), req.Msg.GetPerson(), req.Msg.GetBlocked())
+	return connect.NewResponse(&pb.SetBlockedResponse{}), s.node(ctx).SetBlocked(ctx, req.Msg.GetRoom(), req.Msg.GetPerson(), req.Msg.GetBlocked())
 }

@@ -21,7 +21,7 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 	}
 	defer release()
 	next, size := &pb.ExportResponse{}, 0
-	err = s.node.Export(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetTentative(), func(object []byte) error {
+	err = s.node(ctx).Export(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetTentative(), func(object []byte) error {
 		next.Messages = append(next.Messages, string(object))
 		if size += len(object); size < exportedAtOnce {
 			return nil
@@ -38,7 +38,7 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 
 func (s *service) Import(ctx context.Context, stream *connect.ClientStream[pb.ImportRequest]) (*connect.Response[pb.ImportResponse], error) {
 	return receiveFile(s, stream, (*pb.ImportRequest).GetFile, func(first *pb.ImportRequest, r io.Reader) (*pb.ImportResponse, error) {
-		room, added, err := s.node.Import(ctx, first.GetName(), r)
+		room, added, err := s.node(ctx).Import(ctx, first.GetName(), r)
 		return &pb.ImportResponse{Room: schema.Room(room), Added: added}, err
 	})
 }
@@ -46,17 +46,17 @@ func (s *service) Import(ctx context.Context, stream *connect.ClientStream[pb.Im
 func (s *service) AddFile(ctx context.Context, stream *connect.ClientStream[pb.AddFileRequest]) (*connect.Response[pb.AddFileResponse], error) {
 	return receiveFile(s, stream, (*pb.AddFileRequest).GetData, func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
 		o := chat.FileOptions{KeepMetadata: first.GetKeepMetadata(), Uncleaned: new(chat.Uncleaned)}
-		file, err := s.node.AddFile(ctx, first.GetName(), r, o)
+		file, err := s.node(ctx).AddFile(ctx, first.GetName(), r, o)
 		return &pb.AddFileResponse{File: file, Uncleaned: string(*o.Uncleaned)}, err
 	})
 }
 
 func (s *service) CancelFile(ctx context.Context, req *connect.Request[pb.CancelFileRequest]) (*connect.Response[pb.CancelFileResponse], error) {
-	return connect.NewResponse(&pb.CancelFileResponse{}), s.node.CancelFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+	return connect.NewResponse(&pb.CancelFileResponse{}), s.node(ctx).CancelFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
 }
 
 func (s *service) FetchFile(ctx context.Context, req *connect.Request[pb.FetchFileRequest]) (*connect.Response[pb.FetchFileResponse], error) {
-	return connect.NewResponse(&pb.FetchFileResponse{}), s.node.FetchFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
+	return connect.NewResponse(&pb.FetchFileResponse{}), s.node(ctx).FetchFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId())
 }
 
 func (s *service) ReadFile(ctx context.Context, req *connect.Request[pb.ReadFileRequest], stream *connect.ServerStream[pb.ReadFileResponse]) error {
@@ -65,7 +65,7 @@ func (s *service) ReadFile(ctx context.Context, req *connect.Request[pb.ReadFile
 		return err
 	}
 	defer release()
-	return s.node.ReadFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId(), download(func(part []byte) error {
+	return s.node(ctx).ReadFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId(), download(func(part []byte) error {
 		return stream.Send(&pb.ReadFileResponse{Data: part})
 	}))
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func (s *service) Grant(ctx context.Context, req *connect.Request[pb.GrantRequest]) (*connect.Response[pb.GrantResponse], error) {
-	grant, secret, err := s.node.Grant(ctx, chat.GrantOptions{
+	grant, secret, err := s.node(ctx).Grant(ctx, chat.GrantOptions{
 		Kind:     chat.GrantKind(req.Msg.GetKind()),
 		Username: req.Msg.GetUsername(),
 		Room:     req.Msg.GetRoom(),
@@ -23,10 +23,10 @@ func (s *service) Grant(ctx context.Context, req *connect.Request[pb.GrantReques
 }
 
 func (s *service) ListGrants(ctx context.Context, req *connect.Request[pb.ListGrantsRequest]) (*connect.Response[pb.ListGrantsResponse], error) {
-	grants, err := s.node.Grants(ctx, chat.GrantKind(req.Msg.GetKind()))
+	grants, err := s.node(ctx).Grants(ctx, chat.GrantKind(req.Msg.GetKind()))
 	return connect.NewResponse(&pb.ListGrantsResponse{Grants: schema.Grants(grants)}), err
 }
 
 func (s *service) RevokeGrant(ctx context.Context, req *connect.Request[pb.RevokeGrantRequest]) (*connect.Response[pb.RevokeGrantResponse], error) {
-	return connect.NewResponse(&pb.RevokeGrantResponse{}), s.node.RevokeGrant(ctx, req.Msg.GetId())
+	return connect.NewResponse(&pb.RevokeGrantResponse{}), s.node(ctx).RevokeGrant(ctx, req.Msg.GetId())
 }

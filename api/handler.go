@@ -9,7 +9,6 @@ package api
 
 import (
 	"context"
-	"io"
 	"log/slog"
 	"net/http"
 
@@ -19,6 +18,7 @@ import (
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/api/tertulia/v1/tertuliav1connect"
 	"tertulia/chat"
+	"tertulia/internal/guest"
 )
 
 // Limits on what clients may ask for.
@@ -30,78 +30,14 @@ const (
 
 // Node is what the service needs of a node. A client.Client is one, too.
 type Node interface {
-	View(ctx context.Context) (chat.View, error)
-	Changes(ctx context.Context) <-chan chat.Changes
-	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
-	Since(ctx context.Context, room string, arrival uint64, limit int) ([]chat.Message, error)
-	Finals(ctx context.Context, room string, after uint64, limit int) ([]chat.Message, error)
-	Room(ctx context.Context, ref string) (chat.Room, error)
-	Rooms(ctx context.Context) ([]chat.Room, error)
-	CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error)
-	JoinRoom(ctx context.Context, invite string) (chat.Room, error)
-	LeaveRoom(ctx context.Context, room string) error
-	RemoveMember(ctx context.Context, room, member string) error // by name or peer id
-	PromoteMember(ctx context.Context, room, member string) error
-	DemoteMember(ctx context.Context, room, member string) error
-	AcceptNewcomer(ctx context.Context, room, newcomer string) error // by name or peer id
-	RefuseNewcomer(ctx context.Context, room, newcomer string) error
-	SetRule(ctx context.Context, room string, rule chat.Rule, on bool) error
-	SwitchOrder(ctx context.Context, room string, order chat.Order) error
-	RecoverRoom(ctx context.Context, room string) error
-	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
-	Invites(ctx context.Context, room string) ([]chat.Invite, error)
-	RevokeInvite(ctx context.Context, room, id string) error
-	Devices(ctx context.Context) ([]chat.Device, error)
-	LinkCode(ctx context.Context, username string) (string, error)
-	LinkDevice(ctx context.Context, code string) error
-	RemoveDevice(ctx context.Context, device string) error
-	Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Grant, secret string, err error)
-	Grants(ctx context.Context, kind chat.GrantKind) ([]chat.Grant, error)
-	RevokeGrant(ctx context.Context, id string) error
-	Members(ctx context.Context, room string) ([]chat.Member, error)
-	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)
-	SetVerified(ctx context.Context, room, person string, verified bool) error
-	SetBlocked(ctx context.Context, room, person string, blocked bool) error
-	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
-	AnswerRequest(ctx context.Context, room string, accept bool) error
-	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
-	SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome
-	JoinUser(ctx context.Context, room, username string) error
-	LeaveUser(ctx context.Context, room, username string) error
-	SetUsername(ctx context.Context, name string) error
-	SetPortrait(ctx context.Context, username string, jpeg []byte) error
-	Portrait(ctx context.Context, person string) ([]byte, error)
-	MarkRead(ctx context.Context, room, position string) error
-	ConfirmRead(ctx context.Context, room, username, id string) error
-	Confirmations(ctx context.Context, room, username, id string) ([]chat.Confirmation, error)
-	Readers(ctx context.Context, room string) ([]chat.Reader, error)
-	Info(ctx context.Context, room, id string) (chat.Info, error)
-	Pins(ctx context.Context, room string) ([]chat.Message, error)
-	Hide(ctx context.Context, room string, ids []string) error
-	RenameRoom(ctx context.Context, room, name string) error
-	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
-	Typing(ctx context.Context, room string) error
-	Nearby(ctx context.Context) ([]chat.Nearby, error)
-	Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error)
-	Status(ctx context.Context) (chat.Status, error)
-	SealedBackup(ctx context.Context, keyFile string, w io.Writer) error
-	Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error
-	Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error)
-	AddFile(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (file string, err error)
-	FetchFile(ctx context.Context, room, id string) error
-	CancelFile(ctx context.Context, room, id string) error
-	Space(ctx context.Context) (chat.Space, error)
-	ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error)
-	SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error)
-	DeleteRoom(ctx context.Context, room string, force bool) error
-	ReadFile(ctx context.Context, room, id string, w io.Writer) error
-	Events(ctx context.Context) <-chan chat.Event
+	chat.Node
 }
 
 // NewHandler returns the service of n. It logs the errors that are the node's own
 // fault.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
-	s := &service{node: n, log: log, streams: make(chan struct{}, maxStreams)}
+	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
+	s := &service{node: limited, log: log, streams: make(chan struct{}, maxStreams)}
 	mux := http.NewServeMux()
 	path, calls := tertuliav1connect.NewChatServiceHandler(s, connect.WithReadMaxBytes(maxRequestBytes),
 		connect.WithCompressMinBytes(minCompressed), connect.WithInterceptors(errorFilter{log}))
@@ -113,7 +49,7 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 
 // service implements the calls; its errors go through errorFilter.
 type service struct {
-	node    Node
+	node    func(context.Context) Node // as the caller may use it
 	log     *slog.Logger
 	streams chan struct{} // one token for each open stream
 }
@@ -144,7 +80,7 @@ func (s *service) Changes(ctx context.Context, _ *connect.Request[pb.ChangesRequ
 		return err
 	}
 	defer release()
-	changes := s.node.Changes(ctx)
+	changes := s.node(ctx).Changes(ctx)
 	for c, open := (chat.Changes{All: true}), true; open; c, open = <-changes {
 		if err := stream.Send(schema.Changes(c)); err != nil {
 			return err
@@ -159,7 +95,7 @@ func (s *service) Events(ctx context.Context, _ *connect.Request[pb.EventsReques
 		return err
 	}
 	defer release()
-	for event := range s.node.Events(ctx) {
+	for event := range s.node(ctx).Events(ctx) {
 		if err := stream.Send(schema.Event(event)); err != nil {
 			return err
 		}
@@ -173,5 +109,5 @@ func (s *service) Messages(ctx context.Context, req *connect.Request[pb.Messages
 		return err
 	}
 	defer release()
-	return deliver(ctx, s.node, req.Msg, connectReceiver{batchOf(ctx), stream}, false)
+	return deliver(ctx, s.node(ctx), req.Msg, connectReceiver{batchOf(ctx), stream}, false)
 }

@@ -112,7 +112,7 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 
 // sendDraft sends d and answers. uncleaned is about its file.
 func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft, uncleaned chat.Uncleaned) error {
-	sent, err := s.node.Send(r.Context(), d)
+	sent, err := s.node(r.Context()).Send(r.Context(), d)
 	if err != nil {
 		return err
 	}
@@ -199,7 +199,7 @@ func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if _, err := s.node.Room(r.Context(), req.GetRoom()); err != nil {
+	if _, err := s.node(r.Context()).Room(r.Context(), req.GetRoom()); err != nil {
 		return err // now it has a status of its own
 	}
 	release, err := s.open()
@@ -208,7 +208,7 @@ func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 	}
 	defer release()
 	out := newPlainStream(w, r)
-	err = deliver(r.Context(), s.node, req, out, !tentative)
+	err = deliver(r.Context(), s.node(r.Context()), req, out, !tentative)
 	if err = cmp.Or(context.Cause(r.Context()), err); out.write(errorLine(err), nil) == nil && out.send() == nil { // else the client is gone
 		logFault(s.log, r.Pattern, err)
 	}

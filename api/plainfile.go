@@ -23,7 +23,7 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	defer release()
-	room, err := s.node.Room(r.Context(), r.PathValue("room"))
+	room, err := s.node(r.Context()).Room(r.Context(), r.PathValue("room"))
 	if err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 	}
 	d.Room = room.ID
 	o := chat.FileOptions{KeepMetadata: q.Get("keep_metadata") == "true", Uncleaned: new(chat.Uncleaned)}
-	if d.File, err = s.node.AddFile(r.Context(), q.Get("name"), r.Body, o); err != nil {
+	if d.File, err = s.node(r.Context()).AddFile(r.Context(), q.Get("name"), r.Body, o); err != nil {
 		return err
 	}
 	return s.sendDraft(w, r, d, *o.Uncleaned)
@@ -48,7 +48,7 @@ func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 	}
 	defer release()
 	room, id := r.PathValue("room"), r.PathValue("id")
-	info, err := s.node.Info(r.Context(), room, id)
+	info, err := s.node(r.Context()).Info(r.Context(), room, id)
 	if err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Content-Length", strconv.FormatInt(f.Size, 10))
 	out := &counted{ResponseWriter: w}
-	if err = s.node.ReadFile(r.Context(), room, id, out); err == nil {
+	if err = s.node(r.Context()).ReadFile(r.Context(), room, id, out); err == nil {
 		return nil
 	}
 	if out.written {

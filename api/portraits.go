@@ -9,10 +9,10 @@ import (
 )
 
 func (s *service) SetPortrait(ctx context.Context, req *connect.Request[pb.SetPortraitRequest]) (*connect.Response[pb.SetPortraitResponse], error) {
-	return connect.NewResponse(&pb.SetPortraitResponse{}), s.node.SetPortrait(ctx, req.Msg.GetUsername(), req.Msg.GetJpeg())
+	return connect.NewResponse(&pb.SetPortraitResponse{}), s.node(ctx).SetPortrait(ctx, req.Msg.GetUsername(), req.Msg.GetJpeg())
 }
 
 func (s *service) Portrait(ctx context.Context, req *connect.Request[pb.PortraitRequest]) (*connect.Response[pb.PortraitResponse], error) {
-	jpeg, err := s.node.Portrait(ctx, req.Msg.GetPerson())
+	jpeg, err := s.node(ctx).Portrait(ctx, req.Msg.GetPerson())
 	return connect.NewResponse(&pb.PortraitResponse{Jpeg: jpeg}), err
 }

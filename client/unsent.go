@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client/journal"
+	"tertulia/internal/guest"
 )
 
 // unsent are the messages of a person that are not known to be final. If a node dies for
@@ -114,15 +115,10 @@ func (u *unsent) came(m chat.Message) {
 	_ = j.Done(done) // a message that stays in the journal is handed in again, and dropped as a repeat
 }
 
-// judge says whose m is, which may be nil: for the node, the messages of all who write there
-// are its own.
+// judge says whose m is, which may be nil.
 func (u *unsent) judge(m *chat.Message) {
 	if _, person := u.kept(); m != nil && person != "" {
-		m.Mine = m.Mine && m.SenderID == person
-		for i := range m.Reactions {
-			r := &m.Reactions[i]
-			r.Mine = r.Mine && slices.ContainsFunc(r.By, func(p chat.Person) bool { return p.ID == person })
-		}
+		guest.MarkOwn(m, person)
 	}
 }
 
