@@ -22,8 +22,8 @@ const (
 	maxPause      = 2 * time.Second       // longest such pause
 )
 
-// outbox has the lines that are not sent yet.
-type outbox struct {
+// sendQueue has the lines that are not sent yet.
+type sendQueue struct {
 	queue   []input
 	sending []input // the node has these now: one command, or some messages
 	awaited string  // client id of the newest message that was sent, until the room's stream brings it

@@ -39,7 +39,7 @@ type session struct {
 	fatal    error // why it must end
 
 	attachment
-	outbox
+	sendQueue
 	own ownLines
 	stall
 	interactive
