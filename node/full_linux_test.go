@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/testenv"
 )
 
 // large is a text that finds no place on a full disk.
@@ -22,7 +23,7 @@ func smallDisk(t *testing.T, size, ballast int) (dir string, free func()) {
 	t.Helper()
 	dir = t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, fmt.Sprintf("size=%dm", size)); err != nil {
-		t.Skipf("a small file system cannot be mounted: %v", err)
+		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
 	}
 	t.Cleanup(func() {
 		if err := syscall.Unmount(dir, 0); err != nil {
