@@ -16,13 +16,13 @@ import (
 var notifies = []chat.Notify{chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone}
 
 // showRoom tells of a room, and holds what can be set for it.
-func (d *dialogs) showRoom(room chat.Room) {
+func (d *roomDialogs) showRoom(room chat.Room) {
 	if room.State == chat.Archived {
 		card := newCard(cardWords{who: room.ID, title: visibleLine(room.Name), below: roomState(&room)})
 		newSheet(d.win, tr(textAbout), tr(textClose), "", column(4, card, small(closedText(&room))), nil).show()
 		return
 	}
-	d.withMembers(room.ID, func(members []chat.Member) {
+	d.members.withMembers(room.ID, func(members []chat.Member) {
 		card := newCard(cardWords{who: room.ID})
 		controls, heading, list := column(4), paragraph("", theme.SizeNameCaptionText, theme.ColorNameForeground, true), column(2)
 		s := newSheet(d.win, tr(textAbout), tr(textClose), "", column(4, controls, heading, list), nil)
@@ -36,8 +36,8 @@ func (d *dialogs) showRoom(room chat.Room) {
 			}
 		}
 		fill(room, members)
-		d.follow(s, room.ID, func(members []chat.Member) { fill(d.roomNow(room, members), members) })
-		d.keepMembers(s, heading, list, room, members)
+		d.members.follow(s, room.ID, func(members []chat.Member) { fill(d.roomNow(room, members), members) })
+		d.members.keepMembers(s, heading, list, room, members)
 		s.show()
 	})
 }
@@ -46,7 +46,7 @@ func (d *dialogs) showRoom(room chat.Room) {
 type rights struct{ admin, write, invite bool }
 
 // roomNow returns a room as it is now that it has these members.
-func (d *dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
+func (d *roomDialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 	rooms := d.Rooms()
 	if i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room.ID }); i >= 0 {
 		room = rooms[i]
@@ -64,7 +64,7 @@ func (d *dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 }
 
 // roomControls are what can be set for a room in the sheet s, below its card.
-func (d *dialogs) roomControls(s *sheet, card *card, room chat.Room, members []chat.Member) []fyne.CanvasObject {
+func (d *roomDialogs) roomControls(s *sheet, card *card, room chat.Room, members []chat.Member) []fyne.CanvasObject {
 	if room.Private() {
 		return []fyne.CanvasObject{padded(0, 4, 8, 0, card), d.settingsForm(&room, s.fail)}
 	}
@@ -75,7 +75,7 @@ func (d *dialogs) roomControls(s *sheet, card *card, room chat.Room, members []c
 			ask(room)
 		}
 	}
-	order := column(2, field(tr(textOrderLabel), paragraph(nameOf(room.Order), theme.SizeNameText, theme.ColorNameForeground, false)),
+	order := column(2, field(tr(textOrderLabel), paragraph(orderName(room.Order), theme.SizeNameText, theme.ColorNameForeground, false)),
 		small(orderAbout(room.Order)))
 	var rename fyne.CanvasObject
 	if rules {
@@ -100,7 +100,7 @@ func (d *dialogs) roomControls(s *sheet, card *card, room chat.Room, members []c
 
 // settingsForm is what this node alone keeps of a room. Each change is saved at
 // once; one after the other, so that the last one stays.
-func (d *dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObject {
+func (d *roomDialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObject {
 	var (
 		id            = room.ID
 		saved, wanted = room.Settings, room.Settings
@@ -111,7 +111,7 @@ func (d *dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObj
 		set()
 		save()
 	}
-	notify := selection(notifies, wanted.Notify, nameOf, func(n chat.Notify) { change(func() { wanted.Notify = n }) })
+	notify := selection(notifies, wanted.Notify, notifyName, func(n chat.Notify) { change(func() { wanted.Notify = n }) })
 	times := keepTimes(wanted.KeepDays)
 	keep := selection(times, wanted.KeepDays, keepName, func(days int) {
 		keep := func() { change(func() { wanted.KeepDays = days }) }
@@ -163,22 +163,22 @@ func (d *dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObj
 	return form
 }
 
-func (d *dialogs) saveSettings(room string, s chat.RoomSettings, done func(error)) {
-	d.loop.act(func(ctx context.Context) error { return d.loop.node.SetRoomSettings(ctx, room, s) }, done)
+func (d *roomDialogs) saveSettings(room string, s chat.RoomSettings, done func(error)) {
+	d.calls.act(func(ctx context.Context) error { return d.node.SetRoomSettings(ctx, room, s) }, done)
 }
 
 // askSwitch explains what another order means before it is asked for.
-func (d *dialogs) askSwitch(room chat.Room) {
+func (d *roomDialogs) askSwitch(room chat.Room) {
 	to := chat.Leader
 	if room.Order == chat.Leader {
 		to = chat.Lamport
 	}
 	var s *sheet
-	s = newSheet(d.win, nameOf(to), tr(textCancel), tr(textSwitch),
+	s = newSheet(d.win, orderName(to), tr(textCancel), tr(textSwitch),
 		column(0, paragraph(orderAbout(to), theme.SizeNameText, theme.ColorNameForeground, false), small(tr(textSwitchAbout))),
 		func() {
 			s.act.Disable()
-			d.loop.act(func(ctx context.Context) error { return d.loop.node.SwitchOrder(ctx, room.ID, to) }, s.done)
+			d.calls.act(func(ctx context.Context) error { return d.node.SwitchOrder(ctx, room.ID, to) }, s.done)
 		})
 	s.first = s.dismiss
 	s.show()
@@ -191,33 +191,33 @@ func stuck(r *chat.Room) bool {
 }
 
 // askRecover goes on without members whose computers are lost, so that messages keep their places again.
-func (d *dialogs) askRecover(room chat.Room) {
+func (d *roomDialogs) askRecover(room chat.Room) {
 	var s *sheet
 	s = newSheet(d.win, tr(textRecover), tr(textCancel), tr(textRecover),
 		paragraph(tr(textRecoverAbout, args{"Names": textOfNames(room.Waiting.Members)}), theme.SizeNameText, theme.ColorNameForeground, false),
 		func() {
 			s.act.Disable()
-			d.loop.act(func(ctx context.Context) error { return d.loop.node.RecoverRoom(ctx, room.ID) }, s.done)
+			d.calls.act(func(ctx context.Context) error { return d.node.RecoverRoom(ctx, room.ID) }, s.done)
 		})
 	s.first = s.dismiss
 	s.show()
 }
 
-func (d *dialogs) askRename(room chat.Room) {
+func (d *roomDialogs) askRename(room chat.Room) {
 	d.askName(tr(textRoomName), tr(textRoomNameHint), room.Name, func(ctx context.Context, name string) error {
-		return d.loop.node.RenameRoom(ctx, room.ID, name)
+		return d.node.RenameRoom(ctx, room.ID, name)
 	})
 }
 
 // askName asks for another name in place of the one there is.
-func (d *dialogs) askName(label, hint, now string, save func(ctx context.Context, name string) error) {
+func (d *host) askName(label, hint, now string, save func(ctx context.Context, name string) error) {
 	name := newNameField(label, hint)
 	name.entry.SetText(now)
 	s := newSheet(d.win, tr(textRename), tr(textCancel), tr(textSave), name.root, name.submit)
 	name.remark.OnSize = s.fit
 	name.OnSubmit = func(to string) {
 		if s.begin() {
-			d.loop.act(func(ctx context.Context) error { return save(ctx, to) }, s.done)
+			d.calls.act(func(ctx context.Context) error { return save(ctx, to) }, s.done)
 		}
 	}
 	s.first = name.entry
@@ -225,12 +225,12 @@ func (d *dialogs) askName(label, hint, now string, save func(ctx context.Context
 	name.entry.TypedShortcut(&fyne.ShortcutSelectAll{})
 }
 
-func (d *dialogs) askLeave(room chat.Room) {
+func (d *roomDialogs) askLeave(room chat.Room) {
 	if !mayWrite(&room) {
 		d.askRemoveRoom(room)
 		return
 	}
-	d.withMembers(room.ID, func(members []chat.Member) {
+	d.members.withMembers(room.ID, func(members []chat.Member) {
 		words := tr(textLeaveSure, args{"Room": visibleLine(room.Name)})
 		switch {
 		case len(members) == 1 && room.Kind != chat.Direct:
@@ -243,7 +243,7 @@ func (d *dialogs) askLeave(room chat.Room) {
 }
 
 // askRemoveRoom takes a room that this computer has no part in off the list.
-func (d *dialogs) askRemoveRoom(room chat.Room) {
+func (d *roomDialogs) askRemoveRoom(room chat.Room) {
 	if room.Total == 0 { // there is nothing to lose
 		d.leave(room.ID)
 		return
@@ -269,13 +269,13 @@ func goName(r *chat.Room) string {
 }
 
 // askGo asks before a room leaves the list, and offers to free its space.
-func (d *dialogs) askGo(room chat.Room, title, words, act string) {
+func (d *roomDialogs) askGo(room chat.Room, title, words, act string) {
 	erase := newToggle(tr(textDeleteRoomToo), false)
 	show(erase, room.State != chat.Archived) // which is always deleted
 	d.askSure(title, words, act, func(s *sheet) {
 		s.hide()
 		d.OnLeave()
-		d.loop.leave(room.ID, func(err error) {
+		d.Leave(room.ID, func(err error) {
 			if d.notice.fail(err); err == nil && erase.Checked {
 				d.deleteRoom(room.ID, false, d.notice.fail)
 			}
@@ -283,13 +283,13 @@ func (d *dialogs) askGo(room chat.Room, title, words, act string) {
 	}, erase)
 }
 
-func (d *dialogs) leave(room string) {
+func (d *roomDialogs) leave(room string) {
 	d.OnLeave()
-	d.loop.leave(room, d.notice.fail)
+	d.Leave(room, d.notice.fail)
 }
 
 // askSure asks before something is done that cannot be taken back.
-func (d *dialogs) askSure(title, words, act string, do func(*sheet), more ...fyne.CanvasObject) *sheet {
+func (d *host) askSure(title, words, act string, do func(*sheet), more ...fyne.CanvasObject) *sheet {
 	body := column(2, paragraph(words, theme.SizeNameText, colorMuted, false))
 	body.Objects = append(body.Objects, more...)
 	var s *sheet
@@ -301,45 +301,45 @@ func (d *dialogs) askSure(title, words, act string, do func(*sheet), more ...fyn
 }
 
 // openMenu offers what can be done with the open room, below its menu button.
-func (w *Window) openMenu(at fyne.Position) {
-	if room, ok := w.shown.openRoom(); ok {
-		w.roomMenu(room, at)
+func (m *roomMenus) openMenu(at fyne.Position) {
+	if room, ok := m.shown.openRoom(); ok {
+		m.roomMenu(room, at)
 	}
 }
 
 // roomMenu offers what can be done with a room; what only an admin can do, only to admins.
-func (w *Window) roomMenu(room chat.Room, at fyne.Position) {
-	w.dialogs.withMembers(room.ID, func(members []chat.Member) {
-		popMenu(w.win.Canvas(), at, w.roomMenuItems(room, isAdmin(members))...)
+func (m *roomMenus) roomMenu(room chat.Room, at fyne.Position) {
+	m.dialogs.withMembers(room.ID, func(members []chat.Member) {
+		popMenu(m.dialogs.win.Canvas(), at, m.roomMenuItems(room, isAdmin(members))...)
 	})
 }
 
-func (w *Window) roomMenuItems(room chat.Room, rules bool) []*fyne.MenuItem {
-	archive, open := room.State == chat.Archived, room.ID == w.shown.room // an archive has no members and no network
+func (m *roomMenus) roomMenuItems(room chat.Room, rules bool) []*fyne.MenuItem {
+	archive, open := room.State == chat.Archived, room.ID == m.shown.room // an archive has no members and no network
 	var items []*fyne.MenuItem
 	add := func(offered bool, label string, do func()) {
 		if offered {
 			items = append(items, fyne.NewMenuItem(tr(label), do))
 		}
 	}
-	add(true, textAbout, func() { w.dialogs.showRoom(room) })
-	add(open && !archive && !room.Private(), textNetwork, w.openNetwork)
-	add(open, textSearch, w.openFinder)
-	add(open, textSharedPage, w.openShared)
-	add(!archive && !room.Private(), textMembers, func() { w.dialogs.showMembers(room) })
-	add(mayInvite(&room), textInvite, func() { w.dialogs.showInvite(room) })
+	add(true, textAbout, func() { m.dialogs.showRoom(room) })
+	add(open && !archive && !room.Private(), textNetwork, m.pages.openNetwork)
+	add(open, textSearch, m.pages.openFinder)
+	add(open, textSharedPage, m.pages.openShared)
+	add(!archive && !room.Private(), textMembers, func() { m.dialogs.showMembers(room) })
+	add(mayInvite(&room), textInvite, func() { m.dialogs.showInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())
 	if !archive {
-		items = append(items, w.dialogs.muteItem(&room))
+		items = append(items, m.dialogs.muteItem(&room))
 	}
-	add(room.Kind == chat.Direct, blockName(&room.With), func() { w.dialogs.toggleBlock(room.With) })
-	add(rules, textRename, func() { w.dialogs.askRename(room) })
-	add(room.Total > 0, textExport, func() { w.dialogs.askExport(room) })
-	return append(items, fyne.NewMenuItem(goName(&room), func() { w.dialogs.askLeave(room) }))
+	add(room.Kind == chat.Direct, blockName(&room.With), func() { m.dialogs.toggleBlock(room.With) })
+	add(rules, textRename, func() { m.dialogs.askRename(room) })
+	add(room.Total > 0, textExport, func() { m.dialogs.askExport(room) })
+	return append(items, fyne.NewMenuItem(goName(&room), func() { m.dialogs.askLeave(room) }))
 }
 
 // muteItem mutes a room, or ends that.
-func (d *dialogs) muteItem(room *chat.Room) *fyne.MenuItem {
+func (d *roomDialogs) muteItem(room *chat.Room) *fyne.MenuItem {
 	label, to := textMute, room.Settings
 	to.Notify = chat.NotifyNone
 	if room.Settings.Notify == chat.NotifyNone {

@@ -20,9 +20,9 @@ type album[K comparable] struct {
 	// OnRead is called when get has another answer for a key.
 	OnRead func(K)
 
-	loop *loop
-	most int // pictures that are kept
-	read func(context.Context, K) (image.Image, error)
+	calls *caller
+	most  int // pictures that are kept
+	read  func(context.Context, K) (image.Image, error)
 
 	slots     []*slot[K] // the one asked for last at the end
 	busyUntil time.Time
@@ -64,7 +64,7 @@ func (a *album[K]) readNext() {
 		return
 	}
 	a.busyUntil = time.Now().Add(readWait)
-	fetch(a.loop, func(ctx context.Context) (image.Image, error) {
+	fetch(a.calls, func(ctx context.Context) (image.Image, error) {
 		ctx, cancel := context.WithTimeout(ctx, readWait)
 		defer cancel()
 		return a.read(ctx, s.key)

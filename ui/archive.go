@@ -3,6 +3,7 @@ package ui
 import (
 	"context"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -14,7 +15,7 @@ import (
 )
 
 // askImport asks for a file with a history, and shows it as an archive.
-func (d *dialogs) askImport() {
+func (d *archiveDialogs) askImport() {
 	trouble := func(err error) string {
 		if _, ofFile := errors.AsType[*fs.PathError](err); ofFile || chat.CodeOf(err) == chat.CodeInvalid {
 			return tr(textFileNoHistory)
@@ -22,18 +23,18 @@ func (d *dialogs) askImport() {
 		return ""
 	}
 	d.askFile(tr(textImport), tr(textImportAbout), tr(textImportDo), "", trouble, func(path string, done func(error)) {
-		d.enter(func(ctx context.Context) (chat.Room, error) { return load(ctx, d.loop.node, path) }, done)
+		d.enter(func(ctx context.Context) (chat.Room, error) { return load(ctx, d.node, path) }, done)
 	})
 }
 
 // askFile asks for a file, a new one if there is a name for it, and has use do something with
 // it. trouble has words for an error that another file may mend, else "".
-func (d *dialogs) askFile(title, about, act, name string, trouble func(error) string, use func(path string, done func(error))) {
+func (d *host) askFile(title, about, act, name string, trouble func(error) string, use func(path string, done func(error))) {
 	d.askFileBelow(nil, title, about, act, name, trouble, use)
 }
 
 // askFileBelow is askFile with another field above that of the file, unless above is nil.
-func (d *dialogs) askFileBelow(above func(*fileField) fyne.CanvasObject, title, about, act, name string, trouble func(error) string, use func(path string, done func(error))) {
+func (d *host) askFileBelow(above func(*fileField) fyne.CanvasObject, title, about, act, name string, trouble func(error) string, use func(path string, done func(error))) {
 	var s *sheet
 	var file *fileField
 	submit := func() {
@@ -65,7 +66,7 @@ func (d *dialogs) askFileBelow(above func(*fileField) fyne.CanvasObject, title, 
 }
 
 // load makes an archive of the history in a file.
-func load(ctx context.Context, node Node, path string) (chat.Room, error) {
+func load(ctx context.Context, node archiveNode, path string) (chat.Room, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return chat.Room{}, err
@@ -74,4 +75,19 @@ func load(ctx context.Context, node Node, path string) (chat.Room, error) {
 	base := filepath.Base(path)
 	room, _, err := node.Import(ctx, strings.TrimSuffix(base, filepath.Ext(base)), f)
 	return room, err
+}
+
+// archiveDialogs are the sheets that export the history of a room and import one.
+type archiveDialogs struct {
+	*host
+	node archiveNode
+}
+
+// archiveNode is what exports and imports need of a node.
+type archiveNode interface {
+	Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error
+	Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error)
+	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
+	FetchFile(ctx context.Context, room, id string) error
+	ReadFile(ctx context.Context, room, id string, w io.Writer) error
 }

@@ -3,6 +3,7 @@ package ui
 import (
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"strings"
 	"unicode/utf8"
@@ -38,72 +39,72 @@ func askFile(win fyne.Window, chosen func(path string)) {
 	d.Resize(c.Size().SubtractWidthHeight(2*padEdge, 2*padEdge).Min(fyne.NewSize(820, 560)))
 }
 
-func (w *Window) chooseFile() {
-	if !w.takesFiles() {
+func (a *uploads) chooseFile() {
+	if !a.takesFiles() {
 		return
 	}
-	if w.config.ChooseFiles == nil {
-		showChooser(w.win, w.loop, w.attachPaths)
+	if a.ChooseFiles == nil {
+		showChooser(a.win, a.calls, a.attachPaths)
 		return
 	}
 	var paths []string
 	title := tr(textChooseFiles)
-	wait := newSheet(w.win, title, tr(textCancel), "", small(tr(textChooseThere)), nil) // so the conversation stays the same
+	wait := newSheet(a.win, title, tr(textCancel), "", small(tr(textChooseThere)), nil) // so the conversation stays the same
 	wait.show()
-	wait.OnHide = w.loop.try(func(ctx context.Context) (err error) {
-		paths, err = w.config.ChooseFiles(ctx, title)
+	wait.OnHide = a.calls.try(func(ctx context.Context) (err error) {
+		paths, err = a.ChooseFiles(ctx, title)
 		return err
 	}, func(err error) {
 		if wait.hide(); err != nil {
-			showChooser(w.win, w.loop, w.attachPaths)
+			showChooser(a.win, a.calls, a.attachPaths)
 			return
 		}
-		w.attachPaths(paths)
+		a.attachPaths(paths)
 	})
 }
 
-func (w *Window) dropped(_ fyne.Position, files []fyne.URI) {
+func (a *uploads) dropped(_ fyne.Position, files []fyne.URI) {
 	paths := make([]string, len(files))
 	for i, f := range files {
 		paths[i] = f.Path()
 	}
-	w.attachPaths(paths)
+	a.attachPaths(paths)
 }
 
 // paste offers to send the files or the picture in the clipboard. If it has neither, its text goes to a field.
 // Ordinary text does so at once, before the next key.
-func (w *Window) paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
+func (a *uploads) paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 	text := from.Content()
 	if !utf8.ValidString(text) { // some programs give a picture when they are asked for text
 		text = ""
 	}
 	asText := func() { field(&fyne.ShortcutPaste{Clipboard: &draftClip{text}}) }
-	if w.config.Paste == nil || text != "" && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "file:") {
+	if a.ReadClipboard == nil || text != "" && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "file:") {
 		asText()
 		return
 	}
 	var paths []string
 	var picture []byte
-	w.loop.act(func(context.Context) (err error) {
-		paths, picture, err = w.config.Paste()
+	a.calls.act(func(context.Context) (err error) {
+		paths, picture, err = a.ReadClipboard()
 		return err
 	}, func(err error) {
 		switch {
 		case err != nil && text == "":
 			slog.Warn("clipboard not read", "err", err)
-			w.notice.say(tr(textPasteFailed), tr(textTryAgain))
+			a.notice.say(tr(textPasteFailed), tr(textTryAgain))
 		case len(paths) > 0:
-			w.attachPaths(paths)
+			a.attachPaths(paths)
 		case len(picture) > 0:
-			w.attach([]*upload{pastedUpload(picture, w.loop.now())}, nil)
+			a.attach([]*upload{pastedUpload(picture, a.calls.now())}, nil)
 		default:
 			asText()
 		}
 	})
 }
 
-func (w *Window) attachPaths(paths []string) {
-	fetch(w.loop, func(context.Context) (files []*upload, refused error) { // a disk may be slow
+func (a *uploads) attachPaths(paths []string) {
+	fetch(a.calls, func(context.Context) (files []*upload, refused error) { // a disk may be slow
 		for _, path := range paths[:min(len(paths), maxUploads+1)] {
 			u, err := fileUpload(path)
 			if refused = errors.Join(refused, err); err == nil {
@@ -111,50 +112,63 @@ func (w *Window) attachPaths(paths []string) {
 			}
 		}
 		return files, refused
-	}, w.attach)
+	}, a.attach)
 }
 
-func (w *Window) takesFiles() bool { return w.sending != nil || w.atRoom() && !w.composer.Disabled() }
+func (a *uploads) takesFiles() bool { return a.sending != nil || a.Accepts() }
 
 // attach adds files to those that are about to be sent, and tells of others that were refused.
-func (w *Window) attach(files []*upload, refused error) {
-	if !w.takesFiles() {
+func (a *uploads) attach(files []*upload, refused error) {
+	if !a.takesFiles() {
 		return
 	}
-	if w.sending == nil && len(files) == 0 {
-		failUpload(w.notice, refused)
+	if a.sending == nil && len(files) == 0 {
+		failUpload(a.notice, refused)
 		return
 	}
-	if w.sending == nil {
-		w.beginSending()
+	if a.sending == nil {
+		a.beginSending()
 	}
-	w.sending.add(files)
-	failUpload(w.sending.notice, refused)
+	a.sending.add(files)
+	failUpload(a.sending.notice, refused)
 }
 
-// beginSending opens the sheet. What is being written becomes the caption, and stays if nothing is sent.
-func (w *Window) beginSending() {
-	d, was := chat.Draft{Room: w.shown.room, Username: w.shown.view.Username}, w.draft()
-	if !was.reply.edits {
-		d.Text, d.ReplyTo = was.text, was.reply.id
-	}
-	s := newSendSheet(w.win, w.loop, d)
-	s.more.OnTapped, s.caption.OnPaste = w.chooseFile, w.paste
-	s.OnSent = func() {
-		if w.shown.room != d.Room {
-			return
-		}
-		if !was.reply.edits && w.composer.Text == was.text {
-			w.composer.SetText("")
-			w.answer(quote{})
-		}
-		w.loop.ask(want{kind: wantAnswer})
-		w.loop.ask(want{kind: wantNewest})
-	}
+// beginSending opens the sheet.
+func (a *uploads) beginSending() {
+	d, sent := a.Draft()
+	s := newSendSheet(a.win, a.calls, a.node, d)
+	s.more.OnTapped, s.caption.OnPaste, s.OnSent = a.chooseFile, a.paste, sent
 	s.OnHide = func() {
 		s.stop()
-		w.sending = nil
+		a.sending = nil
 	}
-	w.sending = s
+	a.sending = s
 	s.show()
+}
+
+// uploads gathers the files that are about to be sent, and sends them.
+type uploads struct {
+	*host
+	node fileNode
+
+	// Accepts reports whether files can be sent to the open room now.
+	Accepts func() bool
+	// Draft returns the message that the first file goes with, and a function to call for each file that is sent.
+	Draft func() (d chat.Draft, sent func())
+	// ChooseFiles waits for the desktop's own chooser. It may be nil.
+	ChooseFiles func(ctx context.Context, title string) ([]string, error)
+	// ReadClipboard returns the files or the picture in the clipboard. It may block, and may be nil.
+	ReadClipboard func() (paths []string, picture []byte, err error)
+
+	sending *sendSheet // nil unless it is open
+}
+
+// fileNode is what sending and saving files needs of a node.
+type fileNode interface {
+	AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error)
+	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
+	FetchFile(ctx context.Context, room, id string) error
+	CancelFile(ctx context.Context, room, id string) error
+	ReadFile(ctx context.Context, room, id string, w io.Writer) error
+	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 }

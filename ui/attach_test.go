@@ -81,7 +81,7 @@ func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
 		t.Errorf("the sheet says %q", s.words())
 	}
 	copied := photo(t, 90, 60)
-	s.win.config.Paste = func() ([]string, []byte, error) { return nil, copied, nil }
+	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return nil, copied, nil }
 	sheet.caption.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &draftClip{}})
 	pasted := s.untilAttached(3).files[2]
 	s.until("its preview", func() bool { p, _ := sheet.previews.get(pasted); return p != nil })

@@ -18,8 +18,7 @@ const (
 // attention tells a person who looks elsewhere of new messages: at most one
 // notification in noticePause for each room, of those that came meanwhile.
 type attention struct {
-	rooms  map[string]*news // by id
-	notify func(Notification)
+	rooms map[string]*news // by id
 }
 
 // news is what came to a room.
@@ -61,11 +60,11 @@ func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Messag
 }
 
 // due takes out what is to be shown of a room now.
-func (n *news) due(r *chat.Room, now time.Time) (Notification, bool) {
+func (n *news) due(r *chat.Room, now time.Time) (notification, bool) {
 	if n.count == 0 || now.Before(n.next) {
-		return Notification{}, false
+		return notification{}, false
 	}
-	note := Notification{Room: r.ID, Title: visibleLine(r.Name), Text: newsText(n.newest), Open: tr(textOpen)}
+	note := notification{Room: r.ID, Title: visibleLine(r.Name), Text: newsText(n.newest), Open: tr(textOpen)}
 	if n.count > 1 {
 		note.Title += " (" + textOfNew(n.count) + ")"
 	}
@@ -74,10 +73,10 @@ func (n *news) due(r *chat.Room, now time.Time) (Notification, bool) {
 }
 
 // knock returns a notification of somebody who asks to be let in, once for each.
-func (n *news) knock(r *chat.Room, quiet bool) (note Notification, ok bool) {
+func (n *news) knock(r *chat.Room, quiet bool) (note notification, ok bool) {
 	for i := range r.Newcomers {
 		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
-			note, ok = Notification{Room: r.ID, Title: visibleLine(r.Name), Text: newcomerText(who), Open: tr(textOpen)}, true
+			note, ok = notification{Room: r.ID, Title: visibleLine(r.Name), Text: newcomerText(who), Open: tr(textOpen)}, true
 		}
 	}
 	n.waiting = r.Newcomers
@@ -105,7 +104,7 @@ func newsText(m *chat.Message) string {
 
 // attend looks for messages to tell of, and tells.
 func (l *loop) attend(ctx context.Context) {
-	if l.attention.notify == nil {
+	if l.notify == nil {
 		return
 	}
 	now, first := l.now(), len(l.attention.rooms) == 0
@@ -120,26 +119,26 @@ func (l *loop) attend(ctx context.Context) {
 		if n.changed(r) {
 			l.listen(ctx, r, n, !known || !synced || !n.synced)
 		}
-		quiet := l.watched(r.ID) || alertOf(r.Settings.Notify, *l.alert.Load()) == AlertNone
+		quiet := l.watched(r.ID) || alertOf(r.Settings.Notify, *l.alert.Load()) == chat.NotifyNone
 		if first && !l.seen.Load() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !own(r.Last) && !r.Last.Blocked &&
-			alertOf(r.Settings.Notify, *l.alert.Load()) == AlertAll {
+			alertOf(r.Settings.Notify, *l.alert.Load()) == chat.NotifyAll {
 			n.count, n.newest = r.Unread, r.Last // the program has started in the tray, so nobody sees the list
 		}
 		if note, ok := n.begun(r, quiet || first); ok {
-			l.attention.notify(note)
+			l.notify(note)
 		}
 		n.synced = synced
 		if note, ok := n.knock(r, quiet); ok {
-			l.attention.notify(note)
+			l.notify(note)
 		}
 		if r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest || l.watched(r.ID) {
 			if n.forget() {
-				l.attention.notify(Notification{Room: r.ID})
+				l.notify(notification{Room: r.ID})
 			}
 			continue
 		}
 		if note, ok := n.due(r, now); ok {
-			l.attention.notify(note)
+			l.notify(note)
 		}
 	}
 	for id := range l.attention.rooms {
@@ -163,8 +162,8 @@ func (l *loop) listen(ctx context.Context, r *chat.Room, n *news, quiet bool) {
 		newest = page.Messages
 	}
 	alert := alertOf(r.Settings.Notify, *l.alert.Load())
-	n.hear(newest, quiet || alert == AlertNone || directClosed(r) || l.watched(r.ID), func(m *chat.Message) bool {
-		return alert == AlertAll || r.Kind == chat.Direct || chat.Mentions(m.Text, l.view.Username) || l.answersMine(ctx, r.ID, m)
+	n.hear(newest, quiet || alert == chat.NotifyNone || directClosed(r) || l.watched(r.ID), func(m *chat.Message) bool {
+		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.Mentions(m.Text, l.view.Username) || l.answersMine(ctx, r.ID, m)
 	})
 }
 
@@ -189,4 +188,20 @@ func (l *loop) nextNews() time.Time {
 		}
 	}
 	return next
+}
+
+// notification tells a person who looks elsewhere of new messages in a room. It replaces the room's last one.
+type notification struct {
+	Room  string // id
+	Title string
+	Text  string // "" takes the room's notification away
+	Open  string // the name of the action that opens the room
+}
+
+// alertOf returns the stricter of a room's choice and the reader's.
+func alertOf(room, reader chat.Notify) chat.Notify {
+	if room == chat.NotifyNone || room == chat.NotifyMentions && reader != chat.NotifyNone {
+		return room
+	}
+	return reader
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // askBackup asks for a file and a passphrase, and makes a backup.
-func (w *Window) askBackup() {
+func (d *settingsDialogs) askBackup() {
 	var s *sheet
 	var file *fileField
 	var next, again *secretField
@@ -22,7 +22,7 @@ func (w *Window) askBackup() {
 		case s.begin():
 			again.remark.say(tr(textTakesLong), false)
 			path, passphrase := file.path(), next.entry.Text
-			w.loop.act(func(ctx context.Context) error { return w.config.Backup(ctx, path, passphrase) }, func(err error) {
+			d.calls.act(func(ctx context.Context) error { return d.Backup(ctx, path, passphrase) }, func(err error) {
 				again.remark.say("", false)
 				switch chat.CodeOf(err) { //nolint:exhaustive // the sheet tells the others
 				case chat.CodeConflict:
@@ -35,15 +35,15 @@ func (w *Window) askBackup() {
 					s.done(err)
 				}
 				if err == nil {
-					w.dialogs.showSaved(tr(textBackupMade), path, tr(textBackupKeep))
+					d.showSaved(tr(textBackupMade), path, tr(textBackupKeep))
 				}
 			})
 		}
 	}
 	again = newSecretField(tr(textPassphraseAgain), submit)
 	next = newSecretField(tr(textPassphrase), again.focus)
-	file = newFileField(w.win, freeName(tr(textAppName), w.loop.now(), ".age"), next.focus)
-	s = newSheet(w.win, tr(textBackup), tr(textCancel), tr(textSave),
+	file = newFileField(d.win, freeName(tr(textAppName), d.calls.now(), ".age"), next.focus)
+	s = newSheet(d.win, tr(textBackup), tr(textCancel), tr(textSave),
 		column(6, small(tr(textBackupAbout)), file.root, next.root, again.root), submit)
 	for _, r := range []*remark{file.remark, next.remark, again.remark} {
 		r.OnSize = s.fit
@@ -54,7 +54,7 @@ func (w *Window) askBackup() {
 
 // askRestore asks for a backup that takes the place of the data here, of which there is
 // none worth keeping. The window closes when that is done, and the program starts anew.
-func (w *Window) askRestore() {
+func (d *settingsDialogs) askRestore() {
 	var s *sheet
 	var file *fileField
 	var secret *secretField
@@ -67,7 +67,7 @@ func (w *Window) askRestore() {
 		case s.begin():
 			secret.remark.say(tr(textTakesLong), false)
 			path, entered := file.path(), secret.entry.Text
-			w.loop.act(func(ctx context.Context) error { return w.config.Restore(ctx, path, entered) }, func(err error) {
+			d.calls.act(func(ctx context.Context) error { return d.Restore(ctx, path, entered) }, func(err error) {
 				secret.remark.say("", false)
 				switch chat.CodeOf(err) { //nolint:exhaustive // the sheet tells the others
 				case chat.CodeForbidden:
@@ -80,14 +80,14 @@ func (w *Window) askRestore() {
 					s.done(err)
 				}
 				if err == nil {
-					w.app.Quit()
+					d.app.Quit()
 				}
 			})
 		}
 	}
 	secret = newSecretField(tr(textPassphrase), submit)
-	file = newFileField(w.win, "", secret.focus)
-	s = newSheet(w.win, tr(textRestore), tr(textCancel), tr(textRestoreDo),
+	file = newFileField(d.win, "", secret.focus)
+	s = newSheet(d.win, tr(textRestore), tr(textCancel), tr(textRestoreDo),
 		column(6, small(tr(textRestoreAbout)), file.root, secret.root), submit)
 	file.remark.OnSize, secret.remark.OnSize = s.fit, s.fit
 	s.first = file.entry

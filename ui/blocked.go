@@ -17,7 +17,7 @@ func blockName(p *chat.Person) string {
 }
 
 // toggleBlock asks before a person is blocked, or ends that at once.
-func (d *dialogs) toggleBlock(p chat.Person) {
+func (d *memberDialogs) toggleBlock(p chat.Person) {
 	if p.Blocked {
 		d.setBlocked(p.ID, false, d.notice.fail)
 		return
@@ -29,12 +29,12 @@ func (d *dialogs) toggleBlock(p chat.Person) {
 	})
 }
 
-func (d *dialogs) setBlocked(person string, blocked bool, done func(error)) {
-	d.loop.act(func(ctx context.Context) error { return d.loop.node.SetBlocked(ctx, "", person, blocked) }, done)
+func (d *memberDialogs) setBlocked(person string, blocked bool, done func(error)) {
+	d.calls.act(func(ctx context.Context) error { return d.node.SetBlocked(ctx, "", person, blocked) }, done)
 }
 
 // showBlocked lists the people who are blocked.
-func (d *dialogs) showBlocked(people []chat.Person) {
+func (d *memberDialogs) showBlocked(people []chat.Person) {
 	list := column(2, small(tr(textBlockAbout)))
 	s := newSheet(d.win, tr(textBlockedPeople), tr(textClose), "", list, nil)
 	for _, p := range people {

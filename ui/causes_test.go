@@ -8,9 +8,6 @@ import (
 )
 
 func TestAKnownCauseIsNamedInPlaceOfThoseWhoAreAway(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	alone := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody}, Last: &chat.Message{Mine: true}}
 	together := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2}
 	joining := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
@@ -39,9 +36,6 @@ func TestAKnownCauseIsNamedInPlaceOfThoseWhoAreAway(t *testing.T) {
 }
 
 func TestTheNetworkPageSaysFirstWhatIsTheMatter(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	for _, c := range []struct {
 		member     chat.PeerState
 		peer       chat.Peer

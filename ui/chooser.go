@@ -16,7 +16,7 @@ import (
 // words that narrow the list.
 type chooser struct {
 	*sheet
-	loop   *loop
+	calls  *caller
 	picker *picker
 	paths  []string // of the items; that of a folder ends with a separator
 	ticked []string
@@ -24,9 +24,9 @@ type chooser struct {
 
 const separator = string(filepath.Separator)
 
-func showChooser(win fyne.Window, l *loop, chosen func(paths []string)) *chooser {
+func showChooser(win fyne.Window, l *caller, chosen func(paths []string)) *chooser {
 	p := newPicker("", 6)
-	c := &chooser{loop: l, picker: p}
+	c := &chooser{calls: l, picker: p}
 	p.root = column(4, p.entry, container.New(&tall{float32(p.most) * pickHeight}, p.box, p.none), small(tr(textChooseHow)))
 	c.sheet = newSheet(win, tr(textChooseFiles), tr(textCancel), tr(textOpen), p.root, func() {
 		c.hide()
@@ -52,7 +52,7 @@ func (c *chooser) list(typed string) {
 		folder = folder[i+1:]
 	}
 	folder = fromHome(filepath.Clean(folder))
-	fetch(c.loop, func(context.Context) ([]os.FileInfo, error) { return filesIn(folder, words), nil }, func(files []os.FileInfo, err error) {
+	fetch(c.calls, func(context.Context) ([]os.FileInfo, error) { return filesIn(folder, words), nil }, func(files []os.FileInfo, err error) {
 		if c.fail(err); typed != strings.TrimSpace(c.picker.entry.Text) {
 			return
 		}
@@ -63,7 +63,7 @@ func (c *chooser) list(typed string) {
 		}
 		for _, f := range files {
 			path := filepath.Join(folder, f.Name())
-			item := pickItem{icon: fileIcon(path), title: visibleLine(f.Name()), text: textOfFileSize(f.Size()), when: textOfMoment(f.ModTime(), c.loop.now())}
+			item := pickItem{icon: fileIcon(path), title: visibleLine(f.Name()), text: textOfFileSize(f.Size()), when: textOfMoment(f.ModTime(), c.calls.now())}
 			item.tickable, item.ticked = !f.IsDir(), slices.Contains(c.ticked, path)
 			if f.IsDir() {
 				path, item.icon, item.text = path+separator, theme.IconNameFolder, ""

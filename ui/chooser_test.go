@@ -17,7 +17,7 @@ func TestSeveralFilesAreChosenByKeysAndATIFFIsWarnedOf(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, "scan"), []byte("II*\x00"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c := showChooser(s.win.win, s.win.loop, s.win.attachPaths)
+	c := showChooser(s.win.win, s.win.loop.caller, s.win.attachPaths)
 	c.enter(folder + separator)
 	s.until("the files", func() bool { return len(c.paths) == 3 })
 	for _, key := range []fyne.KeyName{fyne.KeyDown, fyne.KeyReturn, fyne.KeyDown, fyne.KeyReturn} {

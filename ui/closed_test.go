@@ -72,7 +72,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 	if s.win.writing.Visible() || s.win.closed.invite.Visible() || roomState(s.room("a")) != textArchive {
 		t.Error("one can write, or is asked for an invite, or the header does not say what it is")
 	}
-	for _, item := range s.win.roomMenuItems(*s.room("a"), false) {
+	for _, item := range s.win.menu.roomMenuItems(*s.room("a"), false) {
 		if !slices.Contains([]string{textAbout, textSearch, textSharedPage, "", textExport, textDeleteArchive}, item.Label) {
 			t.Errorf("its menu offers %q", item.Label)
 		}
@@ -102,7 +102,7 @@ func TestARoomThatCannotBeJoinedSaysWhyAndCanGo(t *testing.T) {
 		t.Errorf("it says %q", got)
 	}
 	labels := []string{}
-	for _, item := range s.win.roomMenuItems(*s.room("d"), false) {
+	for _, item := range s.win.menu.roomMenuItems(*s.room("d"), false) {
 		labels = append(labels, item.Label)
 	}
 	if !slices.Contains(labels, textRemoveRoom) || slices.Contains(labels, textInvite) {

@@ -20,7 +20,7 @@ type comparison struct {
 	words   *widget.RichText
 	undo    *button // takes the mark back
 	sheet   *sheet  // around it; its act says that the codes match
-	dialogs *dialogs
+	dialogs *memberDialogs
 	room    string // id
 	person  chat.Person
 }
@@ -28,7 +28,7 @@ type comparison struct {
 const sizeCodeQR float32 = 99 // 3 pixels a module
 
 // newCodeSheet shows somebody of a room, with the code to compare below head.
-func (d *dialogs) newCodeSheet(room string, p chat.Person, head *fyne.Container) *sheet {
+func (d *memberDialogs) newCodeSheet(room string, p chat.Person, head *fyne.Container) *sheet {
 	c := &comparison{picture: newQRPicture(), words: small(""), dialogs: d, room: room, person: p}
 	c.digits = paragraphOff(inPairs(strings.Repeat("····· ", 6)), theme.SizeNameSubHeadingText, theme.ColorNameForeground, false)
 	c.digits.Segments[0].(*widget.TextSegment).Style.TextStyle.Monospace = true
@@ -47,9 +47,9 @@ func (d *dialogs) newCodeSheet(room string, p chat.Person, head *fyne.Container)
 
 // load asks for the code.
 func (c *comparison) load() {
-	node := c.dialogs.loop.node
+	node := c.dialogs.node
 	c.sheet.act.Disable()
-	fetch(c.dialogs.loop, func(ctx context.Context) (chat.Comparison, error) { return node.Compare(ctx, c.room, "", c.person.ID) }, func(found chat.Comparison, err error) {
+	fetch(c.dialogs.calls, func(ctx context.Context) (chat.Comparison, error) { return node.Compare(ctx, c.room, "", c.person.ID) }, func(found chat.Comparison, err error) {
 		if err != nil {
 			c.sheet.fail(err)
 			return
@@ -63,8 +63,8 @@ func (c *comparison) load() {
 
 // verify notes that the codes match, or takes that back.
 func (c *comparison) verify(match bool) {
-	node := c.dialogs.loop.node
-	c.dialogs.loop.act(func(ctx context.Context) error { return node.SetVerified(ctx, c.room, c.person.ID, match) }, func(err error) {
+	node := c.dialogs.node
+	c.dialogs.calls.act(func(ctx context.Context) error { return node.SetVerified(ctx, c.room, c.person.ID, match) }, func(err error) {
 		if err != nil {
 			c.sheet.fail(err)
 			return

@@ -100,16 +100,16 @@ func (c *completion) pick(s suggestion) {
 }
 
 // buildCompletion says where suggestions come from, and what the button for emoji does.
-func (w *Window) buildCompletion() {
-	c := w.composer.completion
+func (e *editor) buildCompletion() {
+	c := e.composer.completion
 	c.People = func() []chat.Person {
-		return slices.DeleteFunc(w.shown.people(), func(p chat.Person) bool { return p.Name == w.shown.view.Username && p.Tag == "" })
+		return slices.DeleteFunc(e.shown.people(), func(p chat.Person) bool { return p.Name == e.shown.view.Username && p.Tag == "" })
 	}
 	c.OnPick = func(s suggestion) {
 		if s.who == "" {
-			w.usedEmoji(s.text)
+			e.usedEmoji(s.text)
 		}
-		w.home()
+		e.OnDone()
 	}
-	w.smiley.OnTapped = w.writeEmoji
+	e.smiley.OnTapped = e.writeEmoji
 }

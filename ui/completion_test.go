@@ -79,7 +79,7 @@ func TestThePickerWritesAndReactsAndKeepsWhatWasUsed(t *testing.T) {
 	if got := s.win.composer.Text; got != "😃🍍" || s.sheetOpen() {
 		t.Errorf("the picker wrote %q", got)
 	}
-	if kept := s.win.stateNow().Emoji; !slices.Equal(kept, []string{"🍍", "😃"}) {
+	if kept := s.stateNow().Emoji; !slices.Equal(kept, []string{"🍍", "😃"}) {
 		t.Errorf("the window keeps %q", kept)
 	}
 	s.win.askReaction("m/0")
@@ -88,7 +88,7 @@ func TestThePickerWritesAndReactsAndKeepsWhatWasUsed(t *testing.T) {
 }
 
 func TestEveryEmojiOnOfferIsOnePictureAndCanBeAReaction(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(newTheme(LookSystem, AccentTeal))
+	test.NewTempApp(t).Settings().SetTheme(newTheme("system", "teal", english))
 	if len(catalog.Groups())+1 != len(emojiGroups) {
 		t.Errorf("%d groups", len(catalog.Groups()))
 	}

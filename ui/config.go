@@ -216,17 +216,14 @@ func (s *State) Mend() bool {
 	return mended
 }
 
-// alertOf is the stricter of what a room and the settings say.
-func alertOf(room chat.Notify, s Alert) Alert {
-	switch room {
-	case chat.NotifyNone:
-		return AlertNone
-	case chat.NotifyMentions:
-		if s == AlertNone {
-			return AlertNone
-		}
-		return AlertMentions
-	case chat.NotifyAll:
+// level returns the choice as a room has it.
+func (a Alert) level() chat.Notify {
+	switch a {
+	case AlertMentions:
+		return chat.NotifyMentions
+	case AlertNone:
+		return chat.NotifyNone
+	case AlertAll:
 	}
-	return s
+	return chat.NotifyAll
 }

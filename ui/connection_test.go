@@ -4,13 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"tertulia/chat"
 )
 
 func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	waits := func(reason chat.WaitReason, members ...string) chat.Room {
 		return chat.Room{State: chat.Joined, Members: 3, Online: 2, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: reason, Members: members, Index: 7}}
 	}
@@ -45,9 +44,6 @@ func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
 }
 
 func TestTheHeaderSaysWhoseComputerMessagesWaitFor(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	waits := func(reason chat.WaitReason, last chat.State, members ...string) chat.Room {
 		return chat.Room{State: chat.Joined, Members: 5, Online: 3, Last: &chat.Message{State: last}, Waiting: chat.Waiting{Reason: reason, Members: members}}
 	}
@@ -77,9 +73,6 @@ func TestTheHeaderSaysWhoseComputerMessagesWaitFor(t *testing.T) {
 }
 
 func TestTheConnectionIsSilentWhileItIsWell(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	three := []chat.Room{{State: chat.Joined, Members: 3, Online: 3}}
 	for _, c := range []struct {
 		name string
@@ -120,7 +113,7 @@ func inPortuguese(t *testing.T) {
 	t.Helper()
 	say := func(l Language) {
 		stageLanguage = l
-		if err := speak(l); err != nil {
+		if err := stageSettings().apply(fyne.CurrentApp()); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // askDelete asks before messages are deleted: for the person here or, where that is allowed, for everybody.
-func (d *dialogs) askDelete(room chat.Room, username string, messages []chat.Message, done func()) {
+func (d *messageDialogs) askDelete(room chat.Room, username string, messages []chat.Message, done func()) {
 	title, body := tr(textDeleteMany, args{"Count": len(messages)}), column(0)
 	if m := &messages[0]; len(messages) == 1 {
 		title = tr(textDeleteTitle)
@@ -37,9 +37,9 @@ func (d *dialogs) askDelete(room chat.Room, username string, messages []chat.Mes
 	}
 	s = newSheet(d.win, title, tr(textCancel), tr(textDelete), body, func() {
 		if forAll.Checked {
-			ended(d.loop.deleteForAll(room.ID, username, ids))
+			ended(d.deleteForAll(room.ID, username, ids))
 		} else if s.begin() {
-			d.loop.act(func(ctx context.Context) error { return d.loop.node.Hide(ctx, room.ID, ids) }, ended)
+			d.calls.act(func(ctx context.Context) error { return d.node.Hide(ctx, room.ID, ids) }, ended)
 		}
 	})
 	forAll.OnChanged = func(on bool) {
@@ -61,9 +61,9 @@ func deleteWords(messages []chat.Message, forAll bool) string {
 	return tr(textDeleteAbout)
 }
 
-func (l *loop) deleteForAll(room, username string, ids []string) error {
+func (d *messageDialogs) deleteForAll(room, username string, ids []string) error {
 	for _, id := range ids {
-		if !l.say(chat.Draft{Room: room, Username: username, Kind: chat.KindDeleted, ReplyTo: id}) {
+		if !d.say(chat.Draft{Room: room, Username: username, Kind: chat.KindDeleted, ReplyTo: id}) {
 			return busy()
 		}
 	}

@@ -15,7 +15,7 @@ const trayWait = 10 * time.Second
 func (w *Window) ShowInTray() {
 	w.hidden, w.unopened = true, true
 	w.look()
-	if !w.hasTray() {
+	if !w.tray.hasTray() {
 		time.AfterFunc(trayWait, func() { fyne.Do(w.TrayChanged) })
 	}
 }
@@ -47,23 +47,23 @@ func (w *Window) OpenLink(link string) {
 
 // TrayChanged is to be called when the desktop's tray comes or goes.
 func (w *Window) TrayChanged() {
-	if w.hidden && !w.hasTray() {
+	if w.hidden && !w.tray.hasTray() {
 		w.Raise()
 	}
 }
 
-func (w *Window) hasTray() bool { return w.config.HasTray != nil && w.config.HasTray() }
+func (t *tray) hasTray() bool { return t.exists != nil && t.exists() }
 
 // buildTray puts the program into the desktop's tray, also into one that comes later. The toolkit
 // can only begin that before it runs.
-func (w *Window) buildTray() {
-	app, ok := w.app.(desktop.App)
-	if !ok || w.config.HasTray == nil {
+func (t *tray) buildTray() {
+	app, ok := t.app.(desktop.App)
+	if !ok || t.exists == nil {
 		return
 	}
-	quit := fyne.NewMenuItem(tr(textQuit), w.quit)
+	quit := fyne.NewMenuItem(tr(textQuit), t.OnQuit)
 	quit.IsQuit = true
-	app.SetSystemTrayMenu(fyne.NewMenu(tr(textAppName), fyne.NewMenuItem(tr(textOpen), w.Raise), quit))
+	app.SetSystemTrayMenu(fyne.NewMenu(tr(textAppName), fyne.NewMenuItem(tr(textOpen), t.OnOpen), quit))
 }
 
 func (w *Window) quit() {
@@ -75,12 +75,12 @@ func (w *Window) quit() {
 }
 
 // markTray puts a dot on the icon in the tray while there are unread messages.
-func (w *Window) markTray(unread bool) {
-	app, ok := w.app.(desktop.App)
-	if !ok || w.config.HasTray == nil || unread == w.marked {
+func (t *tray) markTray(unread bool) {
+	app, ok := t.app.(desktop.App)
+	if !ok || t.exists == nil || unread == t.marked {
 		return
 	}
-	w.marked = unread
+	t.marked = unread
 	icon := appIcon()
 	if unread {
 		const dot = `<circle cx="392" cy="120" r="108" fill="#dc2626" stroke="#ffffff" stroke-width="24"/></svg>`
@@ -91,7 +91,7 @@ func (w *Window) markTray(unread bool) {
 
 // close is what the window's close button does.
 func (w *Window) close() {
-	if !w.settings.CloseToTray || !w.hasTray() {
+	if !w.settings.CloseToTray || !w.tray.hasTray() {
 		w.win.Close()
 		return
 	}
@@ -102,4 +102,13 @@ func (w *Window) close() {
 		w.config.Notify(Notification{Title: tr(textTrayRuns), Text: tr(textTrayRunsAbout), Open: tr(textOpen)})
 		w.choose(func(s *Settings) { s.ToldOfTray = true })
 	}
+}
+
+// tray is the program's icon in the desktop's tray.
+type tray struct {
+	OnOpen, OnQuit func()
+
+	app    fyne.App
+	exists func() bool // tells whether the desktop has a tray now; nil if it cannot have one
+	marked bool        // the icon has its dot
 }

@@ -16,10 +16,10 @@ import (
 
 // followDevices hands over the person's devices now and whenever they change, until the sheet s is closed. There are
 // none on a device that was removed.
-func (d *dialogs) followDevices(s *sheet, use func([]chat.Device)) {
+func (d *settingsDialogs) followDevices(s *sheet, use func([]chat.Device)) {
 	var last []chat.Device
 	look := func() {
-		fetch(d.loop, d.loop.node.Devices, func(devices []chat.Device, err error) {
+		fetch(d.calls, d.node.Devices, func(devices []chat.Device, err error) {
 			if err != nil && chat.CodeOf(err) != chat.CodeForbidden {
 				s.fail(err)
 			} else if s.popup.Visible() && (last == nil || !slices.Equal(devices, last)) {
@@ -28,12 +28,12 @@ func (d *dialogs) followDevices(s *sheet, use func([]chat.Device)) {
 			}
 		})
 	}
-	d.followers = append(d.followers, follower{s, look})
+	d.watchMembers(s, look)
 	look()
 }
 
 // showDevices lists the person's devices, and offers to link and remove one.
-func (d *dialogs) showDevices() {
+func (d *settingsDialogs) showDevices() {
 	list, about := column(4), small(tr(textDevicesAbout))
 	s := newSheet(d.win, tr(textDevices), tr(textClose), tr(textDeviceLink), column(6, about, list), d.showLinkCode)
 	s.show()
@@ -49,7 +49,7 @@ func (d *dialogs) showDevices() {
 	})
 }
 
-func (d *dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
+func (d *settingsDialogs) deviceRow(device chat.Device) fyne.CanvasObject {
 	name := paragraph(visibleLine(device.Name), theme.SizeNameText, theme.ColorNameForeground, true)
 	if device.Self {
 		return column(-10, name, small(tr(textDeviceThis)))
@@ -58,18 +58,18 @@ func (d *dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
 	if device.Online {
 		state = textPresent
 	}
-	since := tr(textDeviceSince, args{"When": textOfTime(device.Linked, d.loop.now())})
+	since := tr(textDeviceSince, args{"When": textOfTime(device.Linked, d.calls.now())})
 	remove := newButton(tr(textRemove), nil, func() {
 		d.askSure(tr(textDeviceRemove, args{"Name": visibleLine(device.Name)}), tr(textDeviceRemoveSure), tr(textRemove), func(s *sheet) {
 			s.act.Disable()
-			d.loop.act(func(ctx context.Context) error { return d.loop.node.RemoveDevice(ctx, device.PeerID) }, s.done)
+			d.calls.act(func(ctx context.Context) error { return d.node.RemoveDevice(ctx, device.PeerID) }, s.done)
 		})
 	})
 	return container.NewBorder(nil, nil, nil, container.NewCenter(remove), column(-10, name, small(tr(state)+" · "+since)))
 }
 
 // showLinkCode shows a code for a new device, until that has used it.
-func (d *dialogs) showLinkCode() {
+func (d *settingsDialogs) showLinkCode() {
 	code := widget.NewLabel("")
 	code.Truncation = fyne.TextTruncateEllipsis
 	how := paragraph(tr(textDeviceHow), theme.SizeNameText, theme.ColorNameForeground, false)
@@ -81,7 +81,7 @@ func (d *dialogs) showLinkCode() {
 	})
 	s.act.Disable()
 	s.show()
-	fetch(d.loop, func(ctx context.Context) (string, error) { return d.loop.node.LinkCode(ctx, "") }, func(made string, err error) {
+	fetch(d.calls, func(ctx context.Context) (string, error) { return d.node.LinkCode(ctx, "") }, func(made string, err error) {
 		if err != nil {
 			s.fail(err)
 			return
@@ -102,7 +102,7 @@ func (d *dialogs) showLinkCode() {
 var linkRefusals = map[chat.Code]string{chat.CodeExpired: textDeviceCodeOver, chat.CodeNotFound: textDeviceSilent}
 
 // askLinkCode asks for the code from a device that the person has already.
-func (d *dialogs) askLinkCode() {
+func (d *settingsDialogs) askLinkCode() {
 	var s *sheet
 	code, remark := newEntry(tr(textDeviceCodeHint)), newRemark()
 	check := func(text string) (good bool) {
@@ -120,7 +120,7 @@ func (d *dialogs) askLinkCode() {
 			return
 		}
 		remark.say(tr(textDeviceSeeking), false)
-		d.loop.act(func(ctx context.Context) error { return d.loop.node.LinkDevice(ctx, text) }, func(err error) {
+		d.calls.act(func(ctx context.Context) error { return d.node.LinkDevice(ctx, text) }, func(err error) {
 			if why, known := linkRefusals[chat.CodeOf(err)]; known {
 				s.act.Enable()
 				remark.say(tr(why), true)
@@ -138,3 +138,39 @@ func (d *dialogs) askLinkCode() {
 
 // ownDeviceTexts are the lines that tell what a person did with another device of theirs.
 var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: textDeviceLinked, chat.KindRemoved: textDeviceRemoved}
+
+// settingsDialogs are the sheets about the person, the data on this computer and the program.
+// A sheet whose functions are nil is not opened.
+type settingsDialogs struct {
+	*host
+	node  settingsNode
+	shown *state // the snapshot in the window
+
+	Version, Commit, Dir string
+	// Describe returns the lines of the diagnostics that are about the window.
+	Describe func() string
+
+	HasPassphrase   func() bool
+	SetPassphrase   func(now, next string) error
+	Backup, Restore func(ctx context.Context, file, passphrase string) error
+
+	// Links returns the attach links that were used last. It may be nil.
+	Links func() string
+	// UseLinks shows the conversations of the nodes that attach links name.
+	UseLinks func(wanted context.Context, links string, done func(error))
+	// DeleteRoom deletes a room that was left.
+	DeleteRoom func(room string, force bool, done func(error))
+}
+
+// settingsNode is what the settings need of a node.
+type settingsNode interface {
+	SetPortrait(ctx context.Context, username string, jpeg []byte) error
+	Devices(ctx context.Context) ([]chat.Device, error)
+	LinkCode(ctx context.Context, username string) (string, error)
+	LinkDevice(ctx context.Context, code string) error
+	RemoveDevice(ctx context.Context, device string) error
+	Space(ctx context.Context) (chat.Space, error)
+	ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error)
+	SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error)
+	Status(ctx context.Context) (chat.Status, error)
+}

@@ -17,12 +17,12 @@ import (
 // Direct conversations and notes.
 
 // openDirect opens the conversation with a person, by id. Without one, it opens the notes.
-func (d *dialogs) openDirect(person string, done func(error)) {
-	d.enter(func(ctx context.Context) (chat.Room, error) { return d.loop.node.OpenDirect(ctx, "", "", person) }, done)
+func (d *memberDialogs) openDirect(person string, done func(error)) {
+	d.enter(func(ctx context.Context) (chat.Room, error) { return d.node.OpenDirect(ctx, "", "", person) }, done)
 }
 
 // offerContact adds below the card in the sheet s what one can do with the person of a member.
-func (d *dialogs) offerContact(s *sheet, body *fyne.Container, room *chat.Room, m *chat.Member) {
+func (d *memberDialogs) offerContact(s *sheet, body *fyne.Container, room *chat.Room, m *chat.Member) {
 	p := personOf(m)
 	if p == nil || m.Self {
 		return
@@ -47,7 +47,7 @@ func (d *dialogs) offerContact(s *sheet, body *fyne.Container, room *chat.Room, 
 }
 
 // hideMembers closes all sheets that show members.
-func (d *dialogs) hideMembers() {
+func (d *host) hideMembers() {
 	for _, f := range slices.Backward(d.followers) {
 		f.sheet.hide()
 	}
@@ -88,13 +88,12 @@ func (b *directBar) set(r *chat.Room) bool {
 }
 
 // connect says what the buttons do.
-func (b *directBar) connect(w *Window) {
-	d := w.dialogs
+func (b *directBar) connect(d *roomDialogs, forOpen func(func(chat.Room)) func()) {
 	answer := func(yes bool) func() {
-		return w.forOpen(func(r chat.Room) {
+		return forOpen(func(r chat.Room) {
 			b.accept.Disable()
 			b.refuse.Disable()
-			d.loop.act(func(ctx context.Context) error { return d.loop.node.AnswerRequest(ctx, r.ID, yes) }, func(err error) {
+			d.calls.act(func(ctx context.Context) error { return d.node.AnswerRequest(ctx, r.ID, yes) }, func(err error) {
 				b.accept.Enable()
 				b.refuse.Enable()
 				d.notice.fail(err)
@@ -102,9 +101,9 @@ func (b *directBar) connect(w *Window) {
 		})
 	}
 	b.accept.OnTapped, b.refuse.OnTapped = answer(true), answer(false)
-	b.block.OnTapped = w.forOpen(func(r chat.Room) { d.toggleBlock(r.With) })
-	b.unblock.OnTapped, b.remove.OnTapped = b.block.OnTapped, w.forOpen(d.askLeave)
-	b.again.OnTapped = w.forOpen(func(r chat.Room) { d.openDirect(r.With.ID, d.notice.fail) })
+	b.block.OnTapped = forOpen(func(r chat.Room) { d.members.toggleBlock(r.With) })
+	b.unblock.OnTapped, b.remove.OnTapped = b.block.OnTapped, forOpen(d.askLeave)
+	b.again.OnTapped = forOpen(func(r chat.Room) { d.members.openDirect(r.With.ID, d.notice.fail) })
 }
 
 // directStates say why one cannot write in a direct conversation.
@@ -142,8 +141,8 @@ func successorOf(gone string, before, now []chat.Room) string {
 }
 
 // begun returns a notification of a direct conversation that has just come with a request or with messages.
-func (n *news) begun(r *chat.Room, quiet bool) (note Notification, ok bool) {
-	note = Notification{Room: r.ID, Title: visibleLine(r.Name), Open: tr(textOpen)}
+func (n *news) begun(r *chat.Room, quiet bool) (note notification, ok bool) {
+	note = notification{Room: r.ID, Title: visibleLine(r.Name), Open: tr(textOpen)}
 	switch {
 	case quiet || r.Kind != chat.Direct || r.State != chat.Joined || n.synced:
 		return note, false

@@ -37,7 +37,7 @@ func seen(text string) string {
 }
 
 func TestMixedTextStandsInOrder(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(newTheme(LookSystem, AccentTeal))
+	test.NewTempApp(t).Settings().SetTheme(newTheme("system", "teal", english))
 	for in, want := range map[string]string{
 		"left only (1, 2)":             "left only (1, 2)",
 		"SHALOM, OLAM!":                "!MALO ,MOLAHS",
@@ -65,7 +65,7 @@ func TestMixedTextStandsInOrder(t *testing.T) {
 }
 
 func TestASearchResultStandsInOrder(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(newTheme(LookSystem, AccentTeal))
+	test.NewTempApp(t).Settings().SetTheme(newTheme("system", "teal", english))
 	m := message(1, "Bob")
 	m.Text = hebrew("a SHALOM, (OLAM) b")
 	cell := newPickCell()

@@ -13,57 +13,57 @@ import (
 // What people do with the file of a message. Nothing is ever opened by another program.
 
 // openFile does what a click on a file asks for.
-func (w *Window) openFile(m *chat.Message) {
+func (d *downloads) openFile(m *chat.Message) {
 	if isPicture(m.File) && m.File.State == chat.FileHere {
-		w.showPicture(m)
+		d.showPicture(m)
 		return
 	}
-	w.advanceFile(m)
+	d.advanceFile(m)
 }
 
 // advanceFile fetches a file, stops that, or saves it, as fileDeeds says.
-func (w *Window) advanceFile(m *chat.Message) {
-	room, call := w.shown.room, w.loop.node.FetchFile
+func (d *downloads) advanceFile(m *chat.Message) {
+	room, call := d.shown.room, d.node.FetchFile
 	switch m.File.State {
 	case chat.FileHere:
-		if f := (fileRef{room, m.ID}); w.saved.has(f) {
-			w.showInFolder(f)
+		if f := (fileRef{room, m.ID}); d.saved.has(f) {
+			d.showInFolder(f)
 		} else {
-			w.saveFile(f, m.File.Name, w.notice, func(error) {})
+			d.saveFile(f, m.File.Name, d.notice, func(error) {})
 		}
 		return
 	case chat.FileComing:
-		call = w.loop.node.CancelFile
+		call = d.node.CancelFile
 	case chat.FileElsewhere, chat.FileFailed:
 	}
-	w.loop.act(func(ctx context.Context) error { return call(ctx, room, m.ID) }, w.notice.fail)
+	d.calls.act(func(ctx context.Context) error { return call(ctx, room, m.ID) }, d.notice.fail)
 }
 
 // fileItems are what the menu of a message offers for its file.
-func (w *Window) fileItems(m *chat.Message) (items []*fyne.MenuItem) {
+func (d *downloads) fileItems(m *chat.Message) (items []*fyne.MenuItem) {
 	if m.File == nil {
 		return nil
 	}
-	f, deed := fileRef{w.shown.room, m.ID}, fileDeeds[m.File.State].text
+	f, deed := fileRef{d.shown.room, m.ID}, fileDeeds[m.File.State].text
 	if isPicture(m.File) && m.File.State == chat.FileHere {
-		items = append(items, fyne.NewMenuItem(tr(textPictureShow), func() { w.showPicture(m) }))
-		if w.config.CopyPicture != nil {
-			items = append(items, fyne.NewMenuItem(tr(textPictureCopy), func() { w.copyPicture(f, w.notice.fail) }))
+		items = append(items, fyne.NewMenuItem(tr(textPictureShow), func() { d.showPicture(m) }))
+		if d.WriteClipboard != nil {
+			items = append(items, fyne.NewMenuItem(tr(textPictureCopy), func() { d.copyPicture(f, d.notice.fail) }))
 		}
 	}
-	if hasFileHere(*m) && w.saved.has(f) {
+	if hasFileHere(*m) && d.saved.has(f) {
 		deed = textFileReveal
 	}
-	items = append(items, fyne.NewMenuItem(tr(deed), func() { w.advanceFile(m) }))
+	items = append(items, fyne.NewMenuItem(tr(deed), func() { d.advanceFile(m) }))
 	if hasFileHere(*m) {
-		items = append(items, fyne.NewMenuItem(tr(textFileSaveAs)+"…", func() { w.saveFileAs(f, m.File.Name) }))
+		items = append(items, fyne.NewMenuItem(tr(textFileSaveAs)+"…", func() { d.saveFileAs(f, m.File.Name) }))
 	}
 	return items
 }
 
-func (w *Window) copyPicture(f fileRef, done func(error)) {
-	node := w.loop.node
-	w.loop.act(func(ctx context.Context) error {
+func (d *downloads) copyPicture(f fileRef, done func(error)) {
+	node := d.node
+	d.calls.act(func(ctx context.Context) error {
 		p, err := readPicture(ctx, node, f.room, f.id, maxViewed)
 		if err != nil {
 			return err
@@ -72,6 +72,26 @@ func (w *Window) copyPicture(f fileRef, done func(error)) {
 		if err := (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&file, p); err != nil {
 			return err
 		}
-		return w.config.CopyPicture(file.Bytes())
+		return d.WriteClipboard(file.Bytes())
 	}, done)
+}
+
+// downloads fetches, saves and shows the files of messages.
+type downloads struct {
+	*host
+	node  fileNode
+	shown *state // the snapshot in the window
+
+	// WriteClipboard puts a PNG into the clipboard. It may block, and may be nil.
+	WriteClipboard func(png []byte) error
+
+	saved  savedFiles
+	viewer *viewer // nil unless it is open
+}
+
+// followViewer closes the picture that is open if its message is deleted.
+func (d *downloads) followViewer() {
+	if d.viewer != nil {
+		d.viewer.follow()
+	}
 }

@@ -20,22 +20,22 @@ import (
 func (w *Window) elsewhere() bool { return w.loop.source.Hold != nil }
 
 // sourceSetting tells which node has the conversations, and offers to use another one.
-func (w *Window) sourceSetting(hide func()) fyne.CanvasObject {
-	if !w.elsewhere() {
+func (p *preferences) sourceSetting(hide func()) fyne.CanvasObject {
+	if !p.shown.link.elsewhere {
 		return newButton(tr(textElsewhere), nil, func() {
 			hide()
-			w.askElsewhere()
+			p.dialogs.askElsewhere()
 		})
 	}
 	change := newButton(tr(textSwitch), nil, func() {
 		hide()
-		w.askElsewhere()
+		p.dialogs.askElsewhere()
 	})
 	back := newButton(tr(textOwnNode), nil, func() {
 		hide()
-		w.useOwn()
+		p.OnOwnNode()
 	})
-	return container.NewBorder(nil, nil, nil, container.NewHBox(change, back), paragraph(visibleLine(w.shown.view.NodeID), theme.SizeNameText, theme.ColorNameForeground, true))
+	return container.NewBorder(nil, nil, nil, container.NewHBox(change, back), paragraph(visibleLine(p.shown.view.NodeID), theme.SizeNameText, theme.ColorNameForeground, true))
 }
 
 // useOwn goes back to the node in this program.
@@ -46,7 +46,7 @@ func (w *Window) useOwn() {
 // useLinks shows the conversations of the nodes that attach links name, unless done gets an
 // error. Nobody wants them any more once wanted has ended.
 func (w *Window) useLinks(wanted context.Context, links string, done func(error)) {
-	fetch(w.loop, func(ctx context.Context) (Source, error) {
+	fetch(w.loop.caller, func(ctx context.Context) (Source, error) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(wanted, cancel)()
@@ -63,7 +63,7 @@ func (w *Window) useLinks(wanted context.Context, links string, done func(error)
 }
 
 // askElsewhere asks for attach links. Those that were used last are there already.
-func (w *Window) askElsewhere() {
+func (d *settingsDialogs) askElsewhere() {
 	var s *sheet
 	wanted, cancel := context.WithCancel(context.Background())
 	links, remark := newEntry(tr(textLinksHint)), newRemark()
@@ -77,7 +77,7 @@ func (w *Window) askElsewhere() {
 			return
 		}
 		remark.say(tr(textNodeSeeking), false)
-		w.useLinks(wanted, links.Text, func(err error) {
+		d.UseLinks(wanted, links.Text, func(err error) {
 			if why := linksRefused(err); why != "" {
 				s.act.Enable()
 				remark.say(tr(why), true)
@@ -90,13 +90,13 @@ func (w *Window) askElsewhere() {
 	links.OnChanged = func(text string) { remark.say(aboutLinks(text)) }
 	links.OnSubmitted = func(string) { submit() }
 	about := column(0, small(tr(textElsewhereAbout)), small(tr(textElsewhereNext)))
-	if len(w.shown.view.Rooms) > 0 {
+	if len(d.shown.view.Rooms) > 0 {
 		about.Add(small(tr(textElsewhereStay)))
 	}
-	s = newSheet(w.win, tr(textElsewhere), tr(textCancel), tr(textElsewhereUse), column(6, about, asking(tr(textLinks), links, nil, remark)), submit)
+	s = newSheet(d.win, tr(textElsewhere), tr(textCancel), tr(textElsewhereUse), column(6, about, asking(tr(textLinks), links, nil, remark)), submit)
 	remark.OnSize, s.first, s.OnHide = s.fit, links, cancel
-	if w.config.Links != nil {
-		if last := w.config.Links(); last != "" {
+	if d.Links != nil {
+		if last := d.Links(); last != "" {
 			links.SetText(last + " ") // another one can be added
 			links.CursorColumn = len(links.Text)
 		}

@@ -71,38 +71,38 @@ func (p *emojiPicker) TypedKey(e *fyne.KeyEvent) {
 }
 
 func emojiName(e *catalog.Emoji) string {
-	if speaks(LanguagePortuguese) {
+	if appLang() == portuguese {
 		return e.Portuguese
 	}
 	return e.English
 }
 
 // chooseEmoji has the person choose an emoji, and remembers it.
-func (w *Window) chooseEmoji(corner fyne.Position, use func(emoji string)) {
-	w.home() // a click beside the picker closes it without a word
-	showEmojiPicker(w.win.Canvas(), corner, w.lastEmoji, func(emoji string) {
-		w.usedEmoji(emoji)
+func (e *editor) chooseEmoji(corner fyne.Position, use func(emoji string)) {
+	e.OnDone() // a click beside the picker closes it without a word
+	showEmojiPicker(e.win.Canvas(), corner, e.lastEmoji, func(emoji string) {
+		e.usedEmoji(emoji)
 		use(emoji)
 	})
 }
 
 // writeEmoji has an emoji chosen for the composer.
-func (w *Window) writeEmoji() {
-	if w.atRoom() && !w.composer.Disabled() {
-		w.chooseEmoji(w.app.Driver().AbsolutePositionForObject(w.writing).AddXY(w.writing.Size().Width, -padEdge), w.composer.insert)
+func (e *editor) writeEmoji() {
+	if e.InSight() && !e.composer.Disabled() {
+		e.chooseEmoji(e.app.Driver().AbsolutePositionForObject(e.writing).AddXY(e.writing.Size().Width, -padEdge), e.composer.insert)
 	}
 }
 
 // askReaction has an emoji chosen for a message, where its menu was.
-func (w *Window) askReaction(id string) {
+func (c *conversation) askReaction(id string) {
 	const grid = emojiColumns * emojiCell
-	w.chooseEmoji(w.menuAt.AddXY(grid, grid*3/4), func(emoji string) { w.react(id, emoji) })
+	c.chooseEmoji(c.menuAt.AddXY(grid, grid*3/4), func(emoji string) { c.react(id, emoji) })
 }
 
-func (w *Window) usedEmoji(emoji string) {
-	others := slices.DeleteFunc(slices.Clone(w.lastEmoji), func(e string) bool { return e == emoji })
-	w.lastEmoji = append([]string{emoji}, others[:min(len(others), maxLastEmoji-1)]...)
-	w.keep()
+func (e *editor) usedEmoji(emoji string) {
+	others := slices.DeleteFunc(slices.Clone(e.lastEmoji), func(other string) bool { return other == emoji })
+	e.lastEmoji = append([]string{emoji}, others[:min(len(others), maxLastEmoji-1)]...)
+	e.OnChange()
 }
 
 var smileyIcon = theme.NewThemedResource(fyne.NewStaticResource("smiley.svg", []byte(

@@ -25,7 +25,7 @@ var formatNames = map[transcript.Format]string{
 }
 
 // askExport asks for a format and a file, and writes all that the person sees of a room to it.
-func (d *dialogs) askExport(room chat.Room) {
+func (d *archiveDialogs) askExport(room chat.Room) {
 	plain := strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`/\:*?"<>|`, r) {
 			return '-'
@@ -33,11 +33,11 @@ func (d *dialogs) askExport(room chat.Room) {
 		return r
 	}, visibleLine(room.Name))
 	format := transcript.Page
-	name := freeName(tr(textAppName)+" "+plain, d.loop.now(), "."+string(format))
+	name := freeName(tr(textAppName)+" "+plain, d.calls.now(), "."+string(format))
 	formats := func(file *fileField) fyne.CanvasObject { return formatField(file, &format) }
 	d.askFileBelow(formats, tr(textExport), tr(textExportAbout), tr(textSave), name, exportTrouble, func(path string, done func(error)) {
-		x := export{room: room, format: format, path: withEnding(path, format)}
-		d.loop.act(func(ctx context.Context) error { return x.run(ctx, d.loop.node) }, func(err error) {
+		x := export{lang: appLang(), room: room, format: format, path: withEnding(path, format)}
+		d.calls.act(func(ctx context.Context) error { return x.run(ctx, d.node) }, func(err error) {
 			done(err)
 			if err == nil {
 				d.showSaved(tr(textExportMade), x.path, x.words())
@@ -88,6 +88,7 @@ func exportTrouble(err error) string {
 
 // export is the history of a room on its way to a file.
 type export struct {
+	lang   tongue
 	room   chat.Room
 	format transcript.Format
 	path   string
@@ -97,7 +98,7 @@ type export struct {
 }
 
 // run writes the history to a new file, and its files into a folder beside that.
-func (x *export) run(ctx context.Context, node Node) error {
+func (x *export) run(ctx context.Context, node archiveNode) error {
 	f, err := os.OpenFile(x.path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
@@ -120,13 +121,10 @@ func (x *export) run(ctx context.Context, node Node) error {
 	return err
 }
 
-func (x *export) transcribe(ctx context.Context, node Node, out io.Writer) error {
+func (x *export) transcribe(ctx context.Context, node archiveNode, out io.Writer) error {
 	words := transcript.Words{
-		Language: string(LanguageEnglish), Bot: tr(textBot), Earlier: tr(textNotHere), NotFinal: tr(textNotFinal), Legend: tr(textNotFinalBelow),
-		Day: func(t time.Time) string { return textOfDate(t, time.Time{}) }, Tell: transcribed, Escape: visibleLine,
-	}
-	if speaks(LanguagePortuguese) {
-		words.Language = string(LanguagePortuguese)
+		Language: string(x.lang), Bot: tr(textBot), Earlier: tr(textNotHere), NotFinal: tr(textNotFinal), Legend: tr(textNotFinalBelow),
+		Day: func(t time.Time) string { return textOfDate(t, time.Time{}) }, Tell: func(m *chat.Message) transcript.Told { return transcribed(m) }, Escape: visibleLine,
 	}
 	w, err := transcript.NewWriter(out, x.format, visibleLine(x.room.Name), words)
 	if err != nil {
@@ -140,7 +138,7 @@ func (x *export) transcribe(ctx context.Context, node Node, out io.Writer) error
 	return w.End()
 }
 
-func (x *export) writeObjects(ctx context.Context, node Node, out io.Writer) error {
+func (x *export) writeObjects(ctx context.Context, node archiveNode, out io.Writer) error {
 	tail, err := transcript.Tentative(ctx, node, x.room.ID)
 	if err != nil {
 		return err

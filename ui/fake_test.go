@@ -151,7 +151,7 @@ func (n *fakeNode) Info(_ context.Context, room, id string) (chat.Info, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.calls = append(n.calls, "info "+id)
-	i := indexIn(n.messages[room], id)
+	i := indexOfMessage(n.messages[room], id)
 	if i < 0 {
 		return chat.Info{}, chat.Errorf(chat.CodeNotFound, "There is no message %s.", id)
 	}
@@ -226,7 +226,7 @@ func (n *fakeNode) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) 
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.reads = append(n.reads, "page "+q.Room)
-	if q.Around != "" && indexIn(n.messages[q.Room], q.Around) < 0 {
+	if q.Around != "" && indexOfMessage(n.messages[q.Room], q.Around) < 0 {
 		return chat.Page{}, chat.Errorf(chat.CodeNotFound, "There is no message %s.", q.Around)
 	}
 	return pageOf(n.messages[q.Room], q), nil
@@ -240,7 +240,7 @@ func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
 	low, high := max(len(all)-q.Limit, 0), len(all)
 	switch {
 	case q.Around != "":
-		i := indexIn(all, q.Around)
+		i := indexOfMessage(all, q.Around)
 		high = min(i+q.Limit-q.Limit/2, len(all))
 		low = max(high-q.Limit, 0)
 		high = min(low+q.Limit, len(all))
@@ -271,7 +271,7 @@ func (n *fakeNode) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 		if d.Kind.Changes() {
 			n.edits = append(n.edits, d)
 			all = slices.Clone(all)
-			i := indexIn(all, d.ReplyTo)
+			i := indexOfMessage(all, d.ReplyTo)
 			all[i].Take(&chat.Message{Kind: d.Kind, Text: d.Text, Sender: d.Username, SenderID: all[i].SenderID, Mine: true})
 			n.messages[d.Room] = all
 			chat.Changes{Rooms: map[string]string{d.Room: chat.BeforeAll}}.Tell(n.changed)
@@ -282,7 +282,7 @@ func (n *fakeNode) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 			m.File = &chat.File{Name: name, Size: int64(len(data)), State: chat.FileHere}
 		}
 		if from := n.messages[d.Forward.Room]; d.Forward.ID != "" {
-			first := from[indexIn(from, d.Forward.ID)]
+			first := from[indexOfMessage(from, d.Forward.ID)]
 			d.Text, m.Forwarded = first.Text, first.Sender
 		}
 		m.ID, m.ClientID, m.Text, m.Mine, m.ReplyTo = fmt.Sprintf("sent/%d", len(all)), d.ClientID, d.Text, true, d.ReplyTo
@@ -565,4 +565,15 @@ func (s *stage) until(what string, ok func() bool) {
 			s.t.Fatalf("never came: %s", what)
 		}
 	}
+}
+
+func indexOfMessage(messages []chat.Message, id string) int {
+	return slices.IndexFunc(messages, func(m chat.Message) bool { return m.ID == id })
+}
+
+// stateNow returns what the window would keep now.
+func (s *stage) stateNow() State {
+	w := s.win
+	w.places[w.shown.room] = w.list.position()
+	return w.stateNow(&w.shown, w.win.Canvas().Size(), w.draft())
 }

@@ -19,7 +19,7 @@ const (
 // feed is a stretch of one room's messages, held in order: usually the newest,
 // or an older stretch while history is read. One goroutine owns it.
 type feed struct {
-	node     Node
+	node     sessionNode
 	room     string // id; "" = none
 	messages []chat.Message
 	older    bool                     // there are messages before the first held
@@ -277,7 +277,7 @@ func (f *feed) find(ctx context.Context, id string) (chat.Message, error) {
 		return chat.Message{}, err
 	}
 	if len(p.Messages) == 0 {
-		return chat.Message{}, chat.Errorf(chat.CodeNotFound, "%s", tr(textNotHere))
+		return chat.Message{}, chat.Errorf(chat.CodeNotFound, "%s", textNotHere)
 	}
 	return p.Messages[0], nil
 }
@@ -353,7 +353,7 @@ func (f *feed) page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	q.Room = f.room
 	p, err := f.node.Page(ctx, q)
 	if err != nil {
-		return chat.Page{}, fmt.Errorf("ui: read messages: %w", err)
+		return chat.Page{}, fmt.Errorf("present: read messages: %w", err)
 	}
 	return p, nil
 }

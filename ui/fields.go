@@ -464,7 +464,7 @@ func (b *cardButton) TypedKey(k *fyne.KeyEvent) {
 
 // face is an avatar: a profile picture, or a disc with the first letter of a name.
 func face(who, name string, x, y, size float32) []fyne.CanvasObject {
-	if p := portraits.of(who, size); p != nil {
+	if p := portraitOf(who, size); p != nil {
 		return []fyne.CanvasObject{put(p, x, y, size, size)}
 	}
 	letter := write(newText(size*0.39), initials(name), onAvatar)
@@ -486,3 +486,6 @@ func presence(dot, ground fyne.ThemeColorName, right, bottom float32) []fyne.Can
 		put(canvas.NewCircle(theme.Color(dot)), x+(ring-core)/2, y+(ring-core)/2, core, core),
 	}
 }
+
+// portraitOf returns the picture of a face as a disc, or nil. Like the theme, it is the same for every widget.
+var portraitOf = func(who string, size float32) *canvas.Image { return nil }

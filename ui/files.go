@@ -91,7 +91,7 @@ func freeName(what string, day time.Time, extension string) string {
 }
 
 // showSaved says where a new file is, and what to know of it.
-func (d *dialogs) showSaved(title, path, about string) {
+func (d *host) showSaved(title, path, about string) {
 	var s *sheet
 	s = newSheet(d.win, title, tr(textClose), tr(textOpenFolder), column(2, paragraph(visibleLine(toHome(path)), theme.SizeNameText, theme.ColorNameForeground, false), small(about)), func() {
 		if err := d.app.OpenURL(&url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Dir(path))}); err != nil {

@@ -140,11 +140,11 @@ func (f *filters) contents() (items []*fyne.MenuItem) {
 }
 
 // buildFilters says what the filters of the search in a room do.
-func (w *Window) buildFilters() {
-	w.filters.People = w.shown.people
-	w.filters.AskDay = func(title string, use func(time.Time)) { w.chooseDay(title, w.loop.now(), use) }
-	w.filters.OnChange = func() {
-		w.finder.entry.OnChanged(w.finder.entry.Text)
-		w.win.Canvas().Focus(w.finder.entry)
+func (s *searcher) buildFilters() {
+	s.filters.People = s.shown.people
+	s.filters.AskDay = func(title string, use func(time.Time)) { s.chooseDay(title, s.calls.now(), use) }
+	s.filters.OnChange = func() {
+		s.finder.entry.OnChanged(s.finder.entry.Text)
+		s.win.Canvas().Focus(s.finder.entry)
 	}
 }

@@ -65,7 +65,7 @@ func (r *run) shown() string {
 
 // style is that of the span; letters that are read from the right have no italics.
 func (r *run) style() fyne.TextStyle {
-	style := r.span.style()
+	style := styleOf(&r.span)
 	style.Italic = style.Italic && !r.level.right()
 	return style
 }
@@ -214,7 +214,7 @@ func (f *flow) passage(p *passage) {
 		f.fill(&p.spans[i])
 	}
 	f.end()
-	levels, whole := p.levels()
+	levels, whole := passageLevels(p)
 	for i := from; i < len(f.lines); i++ {
 		l := &f.lines[i]
 		l.quoted, l.right, l.at = p.quoted, whole.right(), p.at
@@ -232,9 +232,9 @@ func (f *flow) passage(p *passage) {
 	}
 }
 
-// levels are those of the bytes of p. Links and code are read from the left,
+// passageLevels are those of the bytes of p. Links and code are read from the left,
 // whatever is in them.
-func (p *passage) levels() ([]level, level) {
+func passageLevels(p *passage) ([]level, level) {
 	const firstRight = 0x590
 	if strings.IndexFunc(p.text, func(r rune) bool { return r >= firstRight }) < 0 {
 		return nil, 0
@@ -290,7 +290,7 @@ func padOf(m manner) float32 {
 
 // fill adds a span to the line being filled, and to further ones.
 func (f *flow) fill(s *span) {
-	text, style, pads := s.text, s.style(), 2*padOf(s.manner)
+	text, style, pads := s.text, styleOf(s), 2*padOf(s.manner)
 	room := max(f.room-f.inset, minFlow)
 	begin := 0 // of what the line has taken in, and is not in runs yet
 	f.used += pads
@@ -341,7 +341,7 @@ func (f *flow) block(p *passage) {
 	for text := range strings.SplitSeq(p.text, "\n") {
 		for more := true; more; {
 			s := span{text: text, at: at, manner: mannerBlock}
-			s.text = text[:f.ruler.fit(text, f.room-2*blockPad, s.style())]
+			s.text = text[:f.ruler.fit(text, f.room-2*blockPad, styleOf(&s))]
 			l := line{runs: []run{{span: s}}, block: true}
 			f.place(&l)
 			f.widest = max(f.widest, l.width)

@@ -43,7 +43,7 @@ func inked(img image.Image, x int) (ink, colour int) {
 }
 
 func TestASpaceAfterASymbolIsBlank(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(newTheme(LookSystem, AccentTeal))
+	test.NewTempApp(t).Settings().SetTheme(newTheme("system", "teal", english))
 	for _, style := range []fyne.TextStyle{{}, {Bold: true}, {Italic: true}, {Monospace: true}} {
 		for _, symbol := range []string{"→", "←", "≤", "✓", "⌘", "👍"} {
 			end := int(textWidth(symbol, 28, style)) + 3
@@ -55,7 +55,7 @@ func TestASpaceAfterASymbolIsBlank(t *testing.T) {
 }
 
 func TestASentenceFromTheRightIsDrawnInOrder(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(newTheme(LookSystem, AccentTeal))
+	test.NewTempApp(t).Settings().SetTheme(newTheme("system", "teal", english))
 	for _, words := range [][2]string{{"שלום", ", עולם (הנה)!"}, {"مرحبا", "، كيف (جيد)؟"}} {
 		all, first := drawn(t, words[0]+words[1], fyne.TextStyle{}), drawn(t, words[0], fyne.TextStyle{})
 		if n := differing(all, first); n > 100 {
@@ -66,7 +66,7 @@ func TestASentenceFromTheRightIsDrawnInOrder(t *testing.T) {
 
 // Names, quotes and other lines are one piece each.
 func TestAMixedLineIsDrawnInOrder(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(newTheme(LookSystem, AccentTeal))
+	test.NewTempApp(t).Settings().SetTheme(newTheme("system", "teal", english))
 	all, first := drawn(t, inOne("ab שלום, (עולם)"), fyne.TextStyle{}), drawn(t, "שלום", fyne.TextStyle{})
 	if n := differing(all, first); n > 100 {
 		t.Errorf("the sentence does not begin at the right: %d dots differ", n)
@@ -94,7 +94,7 @@ func differing(wide, narrow image.Image) (n int) {
 }
 
 func TestAnEmojiIsOnePictureInColour(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(newTheme(LookSystem, AccentTeal))
+	test.NewTempApp(t).Settings().SetTheme(newTheme("system", "teal", english))
 	for _, style := range []fyne.TextStyle{{}, {Bold: true}} {
 		one := textWidth("😀", 28, style)
 		for _, emoji := range []string{"😀", "👍🏽", "👨‍👩‍👧", "🏳️‍🌈", "🇪🇸", "❤️", "1️⃣", "👩🏿‍🚀"} {

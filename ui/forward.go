@@ -15,7 +15,7 @@ import (
 func hasContent(m chat.Message) bool { return canRead(&m) && !m.Forgotten() }
 
 // askForward asks to which conversations messages go, and sends them after the comment. If it is one, it is opened.
-func (d *dialogs) askForward(from, username string, messages []chat.Message, done func()) {
+func (d *messageDialogs) askForward(from, username string, messages []chat.Message, done func()) {
 	messages = slices.DeleteFunc(slices.Clone(messages), func(m chat.Message) bool { return !hasContent(m) })
 	if len(messages) == 0 || !d.haveFiles(from, messages) {
 		return
@@ -44,7 +44,7 @@ func (d *dialogs) askForward(from, username string, messages []chat.Message, don
 		}
 		s.hide()
 		for _, draft := range drafts {
-			if !d.loop.say(draft) {
+			if !d.say(draft) {
 				d.notice.fail(busy())
 				break
 			}
@@ -55,7 +55,7 @@ func (d *dialogs) askForward(from, username string, messages []chat.Message, don
 	}
 	s = newSheet(d.win, tr(textForwardTo), tr(textCancel), tr(textSend), to.root, func() {
 		if s.begin() {
-			to.prepare(d.loop, send)
+			to.prepare(d.calls, d.node, send)
 		}
 	})
 	to.OnShortcut = s.ctrlEnter
@@ -73,11 +73,11 @@ func (d *dialogs) askForward(from, username string, messages []chat.Message, don
 }
 
 // haveFiles reports whether the files of messages are here. Otherwise it has one fetched, and says so.
-func (d *dialogs) haveFiles(room string, messages []chat.Message) bool {
+func (d *messageDialogs) haveFiles(room string, messages []chat.Message) bool {
 	i := slices.IndexFunc(messages, func(m chat.Message) bool { return m.File != nil && m.File.State != chat.FileHere })
 	if i >= 0 {
 		d.notice.say(tr(textForwardLater, args{"Name": visibleLine(messages[i].File.Name)}), "")
-		d.loop.act(func(ctx context.Context) error { return d.loop.node.FetchFile(ctx, room, messages[i].ID) }, d.notice.fail)
+		d.calls.act(func(ctx context.Context) error { return d.node.FetchFile(ctx, room, messages[i].ID) }, d.notice.fail)
 	}
 	return i < 0
 }

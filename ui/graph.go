@@ -209,7 +209,7 @@ func drawGraph(s *sketch, n *network, x, width float32) {
 		return 1
 	})
 	for i, t := range ties {
-		g.tie(&t, at[t.from].face, at[t.to].face, scale.thick)
+		drawTie(&g, &t, at[t.from].face, at[t.to].face, scale.thick)
 		m := small.text(t.label).MinSize()
 		sizes[i] = fyne.NewSize(m.Width+8, m.Height)
 	}
@@ -223,7 +223,7 @@ func drawGraph(s *sketch, n *network, x, width float32) {
 		g.word(ties[i].label, small, p.X-sizes[i].Width/2+4, p.Y-sizes[i].Height/2, sizes[i].Width)
 	}
 	for i := range members {
-		g.member(&members[i], at[i], scale)
+		drawMember(&g, &members[i], at[i], scale)
 	}
 	for _, o := range g.objects {
 		o.Move(o.Position().AddXY(x, s.y))
@@ -232,8 +232,8 @@ func drawGraph(s *sketch, n *network, x, width float32) {
 	s.y += scale.height
 }
 
-// tie draws a line: dashed where a relay is between.
-func (s *sketch) tie(t *tie, a, b fyne.Position, thick float32) {
+// drawTie draws a line: dashed where a relay is between.
+func drawTie(s *sketch, t *tie, a, b fyne.Position, thick float32) {
 	c := theme.Color(colorOffline)
 	switch {
 	case t.faint:
@@ -258,9 +258,9 @@ func faded(c color.Color) color.Color {
 	return color.NRGBA{R: uint8(r >> 8), G: uint8(g >> 8), B: uint8(b >> 8), A: 0x50}
 }
 
-// member draws a circle with an initial, a dot that tells whether it can be
+// drawMember draws a circle with an initial, a dot that tells whether it can be
 // reached, a crown on who leads, and words.
-func (s *sketch) member(m *member, at seat, scale graphScale) {
+func drawMember(s *sketch, m *member, at seat, scale graphScale) {
 	half := scale.face / 2
 	x, y := at.face.X-half, at.face.Y-half
 	ground := theme.Color(colorBubble)
@@ -282,7 +282,7 @@ func (s *sketch) member(m *member, at seat, scale graphScale) {
 	z := text.MinSize()
 	s.add(text, at.face.X-z.Width/2, at.face.Y-z.Height/2, z.Width, z.Height)
 	if inner := scale.face - 2*face.StrokeWidth; m.present() {
-		if p := portraits.of(m.id, inner); p != nil {
+		if p := portraitOf(m.id, inner); p != nil {
 			s.add(p, at.face.X-inner/2, at.face.Y-inner/2, inner, inner)
 		}
 	}

@@ -122,7 +122,7 @@ func (h *header) about() (string, fyne.ThemeColorName) {
 	}
 	if unsettled(&h.room) {
 		names, count := textOfEnough(&h.room.Waiting)
-		return plural(pluralReturns, pluralReturnsFallback, count, args{"Names": names}), colorOffline
+		return plural(pluralReturns, count, args{"Names": names}), colorOffline
 	}
 	return roomState(&h.room), colorMuted
 }

@@ -21,17 +21,17 @@ type fact struct {
 }
 
 // showInfo tells what is known of a message of a room.
-func (d *dialogs) showInfo(room string, m *chat.Message) {
-	read := func(ctx context.Context) (chat.Info, error) { return d.loop.node.Info(ctx, room, m.ID) }
-	fetch(d.loop, read, func(info chat.Info, err error) {
+func (d *messageDialogs) showInfo(room string, m *chat.Message) {
+	read := func(ctx context.Context) (chat.Info, error) { return d.node.Info(ctx, room, m.ID) }
+	fetch(d.calls, read, func(info chat.Info, err error) {
 		if err != nil {
 			d.notice.fail(err)
 			return
 		}
-		s := d.showFacts(tr(textInfo), infoWords(&info), infoFacts(&info, d.loop.now()))
+		s := d.showFacts(tr(textInfo), infoWords(&info), infoFacts(&info, d.calls.now()))
 		s.OnHide = func() { d.reread = nil }
 		d.reread = func() {
-			fetch(d.loop, read, func(now chat.Info, err error) {
+			fetch(d.calls, read, func(now chat.Info, err error) {
 				if err == nil && s.popup.Visible() && (len(now.Earlier) != len(info.Earlier) || !slices.Equal(now.Parents, info.Parents)) {
 					s.hide() // it may show a text that is deleted
 					d.showInfo(room, m)
@@ -52,7 +52,7 @@ func infoWords(info *chat.Info) string {
 	}
 	words := tr(place)
 	if n := len(info.Missing); n > 0 {
-		words = plural(pluralInfoMissing, pluralInfoMissingFallback, n, args{"Names": textOfNames(info.Missing)}) + " " + words
+		words = plural(pluralInfoMissing, n, args{"Names": textOfNames(info.Missing)}) + " " + words
 	}
 	return words
 }
@@ -149,7 +149,7 @@ func factsText(words string, facts []fact) string {
 }
 
 // showFacts shows words and facts, which can be copied as text.
-func (d *dialogs) showFacts(title, words string, facts []fact) *sheet {
+func (d *messageDialogs) showFacts(title, words string, facts []fact) *sheet {
 	var s *sheet
 	body := newBoard(func(k *sketch) {
 		drawFacts(k, words, facts, func(id string) {
@@ -205,4 +205,32 @@ func drawFacts(s *sketch, words string, facts []fact, jump func(id string)) {
 		s.y += high + gap
 	}
 	s.y = max(s.y, below)
+}
+
+// messageDialogs are the sheets that describe, forward and delete messages.
+type messageDialogs struct {
+	*host
+	node messageNode
+
+	// say queues a message, and reports whether there was room for it.
+	say func(chat.Draft) bool
+	// OnMessage is called with the ID of a message of the open room to go to.
+	OnMessage func(id string)
+
+	reread func() // brings the info of a message up to date; nil unless one is open
+}
+
+// revised brings an open sheet up to date after messages have changed.
+func (d *messageDialogs) revised() {
+	if d.reread != nil {
+		d.reread()
+	}
+}
+
+// messageNode is what the sheets about messages need of a node.
+type messageNode interface {
+	Info(ctx context.Context, room, id string) (chat.Info, error)
+	Hide(ctx context.Context, room string, ids []string) error
+	FetchFile(ctx context.Context, room, id string) error
+	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
 }

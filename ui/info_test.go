@@ -124,7 +124,7 @@ func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
 	s := newStage(t, n)
 	s.until("a page", func() bool { return len(s.win.shown.messages) == pageMessages })
 	overlays := s.win.win.Canvas().Overlays()
-	s.win.dialogs.showInfo(s.win.shown.room, s.win.message("m/1990"))
+	s.win.dialogs.showInfo(s.win.shown.room, s.win.shown.message("m/1990"))
 	s.until("the sheet", func() bool { return overlays.Top() != nil })
 	for _, b := range buttonsIn(overlays.Top()) {
 		if b.Text == textCopy {

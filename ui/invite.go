@@ -40,7 +40,7 @@ func usesName(n int) string {
 
 // showInvite shows a link into a room, as text and as a picture for a camera. Other
 // limits make another link; those made before stay valid until they are revoked.
-func (d *dialogs) showInvite(room chat.Room) {
+func (d *inviteDialogs) showInvite(room chat.Room) {
 	var (
 		s     *sheet
 		asked int // links asked for; an answer to an earlier one is forgotten
@@ -71,7 +71,7 @@ func (d *dialogs) showInvite(room chat.Room) {
 		this, wanted := asked, o
 		s.act.Disable()
 		s.act.SetText(tr(textCopyLink))
-		fetch(d.loop, func(ctx context.Context) (string, error) { return d.loop.node.Invite(ctx, wanted) }, func(made string, err error) {
+		fetch(d.calls, func(ctx context.Context) (string, error) { return d.node.Invite(ctx, wanted) }, func(made string, err error) {
 			switch {
 			case this != asked:
 			case err != nil:
@@ -121,11 +121,11 @@ type inviteList struct {
 
 	fold    *fold
 	list    *fyne.Container
-	dialogs *dialogs
+	dialogs *inviteDialogs
 	room    string // id
 }
 
-func (d *dialogs) newInviteList(room string) *inviteList {
+func (d *inviteDialogs) newInviteList(room string) *inviteList {
 	l := &inviteList{list: column(4), dialogs: d, room: room}
 	l.fold = newFold(tr(textInvites), padded(0, 0, 0, 10, l.list)) // at the right is the bar that scrolls
 	return l
@@ -133,14 +133,14 @@ func (d *dialogs) newInviteList(room string) *inviteList {
 
 // load brings the list up to date.
 func (l *inviteList) load() {
-	fetch(l.dialogs.loop, func(ctx context.Context) ([]chat.Invite, error) { return l.dialogs.loop.node.Invites(ctx, l.room) }, func(open []chat.Invite, err error) {
+	fetch(l.dialogs.calls, func(ctx context.Context) ([]chat.Invite, error) { return l.dialogs.node.Invites(ctx, l.room) }, func(open []chat.Invite, err error) {
 		if err != nil {
 			l.OnFail(err)
 			return
 		}
 		l.list.RemoveAll()
 		for _, i := range slices.Backward(open) {
-			words := column(-10, paragraph(visibleLine(i.By), theme.SizeNameText, theme.ColorNameForeground, false), small(inviteLimits(&i, l.dialogs.loop.now())))
+			words := column(-10, paragraph(visibleLine(i.By), theme.SizeNameText, theme.ColorNameForeground, false), small(inviteLimits(&i, l.dialogs.calls.now())))
 			var revoke fyne.CanvasObject
 			if i.Revocable {
 				revoke = container.NewCenter(newButton(tr(textRevoke), nil, func() { l.revoke(i) }))
@@ -152,7 +152,7 @@ func (l *inviteList) load() {
 }
 
 func (l *inviteList) revoke(i chat.Invite) {
-	l.dialogs.loop.act(func(ctx context.Context) error { return l.dialogs.loop.node.RevokeInvite(ctx, l.room, i.ID) }, func(err error) {
+	l.dialogs.calls.act(func(ctx context.Context) error { return l.dialogs.node.RevokeInvite(ctx, l.room, i.ID) }, func(err error) {
 		if err != nil {
 			l.OnFail(err)
 			return
@@ -224,4 +224,22 @@ func (p *qrPicture) draw(w, h int) image.Image {
 		}
 	}
 	return img
+}
+
+// inviteDialogs are the sheets that make invites and join by one.
+type inviteDialogs struct {
+	*host
+	node inviteNode
+
+	// nearbyEvery returns how often to ask for the rooms nearby.
+	nearbyEvery func() time.Duration
+}
+
+// inviteNode is what invites need of a node.
+type inviteNode interface {
+	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
+	Invites(ctx context.Context, room string) ([]chat.Invite, error)
+	RevokeInvite(ctx context.Context, room, id string) error
+	JoinRoom(ctx context.Context, invite string) (chat.Room, error)
+	Nearby(ctx context.Context) ([]chat.Nearby, error)
 }

@@ -51,9 +51,9 @@ func (w *Window) offerInvite(link string) {
 
 // askJoin asks for an invite, which may be filled in already, and offers the
 // rooms nearby.
-func (d *dialogs) askJoin(link string) *sheet {
+func (d *inviteDialogs) askJoin(link string) *sheet {
 	var s *sheet
-	field := newInviteField(d.loop.now)
+	field := newInviteField(d.calls.now)
 	field.setText(link)
 	near := newNearbyList(3)
 	about := paragraph(tr(textNoneNearby), theme.SizeNameCaptionText, colorMuted, false)
@@ -93,17 +93,17 @@ func (d *dialogs) askJoin(link string) *sheet {
 
 // watchNearby tells show of the rooms on the same network that this node is not
 // in, at once and then every nearbyEvery until stop is called.
-func (d *dialogs) watchNearby(show func([]chat.Nearby)) (stop func()) {
+func (d *inviteDialogs) watchNearby(show func([]chat.Nearby)) (stop func()) {
 	over := make(chan struct{})
-	d.loop.act(func(ctx context.Context) error {
-		ticker := time.NewTicker(d.loop.nearbyEvery)
+	d.calls.act(func(ctx context.Context) error {
+		ticker := time.NewTicker(d.nearbyEvery())
 		defer ticker.Stop()
 		for {
-			rooms, err := d.loop.node.Nearby(ctx)
+			rooms, err := d.node.Nearby(ctx)
 			if err != nil {
 				return err
 			}
-			d.loop.post(func() { show(d.notIn(rooms)) })
+			d.calls.post(func() { show(d.notIn(rooms)) })
 			select {
 			case <-ctx.Done():
 				return nil
@@ -121,7 +121,7 @@ func (d *dialogs) watchNearby(show func([]chat.Nearby)) (stop func()) {
 }
 
 // notIn leaves out the rooms that the list has already.
-func (d *dialogs) notIn(rooms []chat.Nearby) []chat.Nearby {
+func (d *inviteDialogs) notIn(rooms []chat.Nearby) []chat.Nearby {
 	return slices.DeleteFunc(slices.Clone(rooms[:min(len(rooms), chat.MaxNearby)]), func(n chat.Nearby) bool {
 		return slices.ContainsFunc(d.Rooms(), func(r chat.Room) bool { return r.ID == n.RoomID && r.State != chat.Failed })
 	})

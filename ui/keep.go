@@ -5,39 +5,35 @@ import (
 	"slices"
 	"strings"
 
+	"fyne.io/fyne/v2"
+
 	"tertulia/chat"
 )
 
-// restore has the conversations open where s says they were left. It is called before build.
-func (w *Window) restore(s State) {
-	w.drafts, w.places, w.advised = map[string]draft{}, map[string]place{}, map[string]advised{}
+// memory is what the window keeps of each room over a restart.
+type memory struct {
+	*unsentWork
+	places  map[string]place   // by room: where the person stopped reading
+	advised map[string]advised // by room
+}
+
+// recall returns the memory that s has.
+func recall(s *State) *memory {
+	m := &memory{&unsentWork{drafts: map[string]draft{}, lastEmoji: s.Emoji}, map[string]place{}, map[string]advised{}}
 	for id, r := range s.Rooms {
 		if r.Draft != "" || r.ReplyTo != "" {
 			to := quoteOf(r.ReplyTo, nil)
 			to.edits = r.Edits
-			w.drafts[id] = draft{r.Draft, to, r.Before}
+			m.drafts[id] = draft{r.Draft, to, r.Before}
 		}
 		if r.Top != "" {
-			w.places[id] = place{r.Top, r.Bottom}
+			m.places[id] = place{r.Top, r.Bottom}
 		}
 		if a := (advised{r.Advised, r.AdvisedClass}); a != (advised{}) {
-			w.advised[id] = a
+			m.advised[id] = a
 		}
 	}
-	w.lastEmoji = s.Emoji
-	w.loop.begin = want{room: s.Room, at: w.places[s.Room]}
-	w.loop.kept.Store(&s)
-}
-
-// leave notes what is being written in the room that is open, and where it is
-// read.
-func (w *Window) leave(room string) {
-	w.drafts[room] = w.draft()
-	w.notePlace(room)
-}
-
-func (w *Window) notePlace(room string) {
-	w.places[room] = w.list.position()
+	return m
 }
 
 // keep hands over how the window is now, if that has changed.
@@ -46,7 +42,8 @@ func (w *Window) keep() {
 	if keep == nil || w.shown.room == "" {
 		return
 	}
-	s := w.stateNow()
+	w.places[w.shown.room] = w.list.position()
+	s := w.stateNow(&w.shown, w.win.Canvas().Size(), w.draft())
 	if was := w.loop.kept.Load(); s.Width == was.Width && s.Height == was.Height && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
 		slices.Equal(s.Emoji, was.Emoji) {
 		return
@@ -55,16 +52,15 @@ func (w *Window) keep() {
 	keep(s)
 }
 
-func (w *Window) stateNow() State {
-	size := w.win.Canvas().Size()
-	s := State{Width: size.Width, Height: size.Height, Room: w.shown.room, Emoji: w.lastEmoji, Rooms: map[string]RoomState{}}
-	w.notePlace(s.Room)
-	for id, at := range w.places {
+// stateNow returns what is to be kept of a window with this snapshot, size and draft.
+func (m *memory) stateNow(shown *state, size fyne.Size, writing draft) State {
+	s := State{Width: size.Width, Height: size.Height, Room: shown.room, Emoji: m.lastEmoji, Rooms: map[string]RoomState{}}
+	for id, at := range m.places {
 		if at != (place{}) {
 			s.Rooms[id] = RoomState{Top: at.id, Bottom: at.bottom}
 		}
 	}
-	for id, a := range w.advised {
+	for id, a := range m.advised {
 		r := s.Rooms[id]
 		r.Advised, r.AdvisedClass = a.admin, a.class
 		s.Rooms[id] = r
@@ -78,11 +74,11 @@ func (w *Window) stateNow() State {
 		}
 		s.Rooms[id] = r
 	}
-	for id, d := range w.drafts {
+	for id, d := range m.drafts {
 		note(id, d)
 	}
-	note(s.Room, w.draft())
-	maps.DeleteFunc(s.Rooms, func(id string, _ RoomState) bool { return !hasRoom(w.shown.view.Rooms, id) })
+	note(s.Room, writing)
+	maps.DeleteFunc(s.Rooms, func(id string, _ RoomState) bool { return !hasRoom(shown.view.Rooms, id) })
 	return s
 }
 

@@ -32,7 +32,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyF, ctrl | shift, w.openShared},
 		{fyne.KeyN, ctrl | shift, w.openNetwork},
 		{fyne.KeyComma, ctrl, w.showSettings},
-		{fyne.KeySlash, ctrl, w.showShortcuts},
+		{fyne.KeySlash, ctrl, w.dialogs.showShortcuts},
 		{fyne.KeyW, ctrl, w.close},
 		{fyne.KeyQ, ctrl, w.win.Close},
 		{fyne.KeyTab, fyne.KeyModifierControl, func() { w.stepRoom(1, anyRoom) }},
@@ -41,7 +41,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyUp, alt, func() { w.stepRoom(-1, anyRoom) }},
 		{fyne.KeyDown, alt | shift, func() { w.stepRoom(1, unreadRoom) }},
 		{fyne.KeyUp, alt | shift, func() { w.stepRoom(-1, unreadRoom) }},
-		{fyne.KeyLeft, alt, w.showRooms},
+		{fyne.KeyLeft, alt, w.panes.showRooms},
 		{fyne.KeyUp, ctrl, func() { w.stepMessage(-1) }},
 		{fyne.KeyDown, ctrl, func() { w.stepMessage(1) }},
 		{fyne.KeyUp, ctrl | shift, func() { w.list.several.extend(-1) }},
@@ -152,7 +152,7 @@ func (w *Window) escape() {
 	case w.notice.root.Visible():
 		w.notice.dismiss()
 	case w.panes.narrow:
-		w.showRooms()
+		w.panes.showRooms()
 	case !w.list.stuck:
 		w.toNewest()
 	}

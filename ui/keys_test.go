@@ -25,8 +25,8 @@ func (s *stage) sheets() map[string]func() {
 		"another order":      func() { w.dialogs.askSwitch(room) },
 		"leaving":            func() { w.dialogs.askLeave(room) },
 		"the settings":       w.showSettings,
-		"the program":        w.showAbout,
-		"the shortcuts":      w.showShortcuts,
+		"the program":        w.dialogs.showAbout,
+		"the shortcuts":      w.dialogs.showShortcuts,
 		"a day":              func() { w.askDay("2026-11-20") },
 		"a message":          func() { w.dialogs.showInfo(w.shown.room, &w.shown.messages[0]) },
 	}
@@ -71,7 +71,7 @@ func TestNoShortcutActsBehindASheetOrAMenu(t *testing.T) {
 	_, s := inRooms(t)
 	room := *s.room("a")
 	covers := s.sheets()
-	covers["a menu"] = func() { popMenu(s.win.win.Canvas(), fyne.NewPos(400, 100), s.win.roomMenuItems(room, true)...) }
+	covers["a menu"] = func() { popMenu(s.win.win.Canvas(), fyne.NewPos(400, 100), s.win.menu.roomMenuItems(room, true)...) }
 	for name, open := range covers {
 		open()
 		s.until(name, s.sheetOpen)

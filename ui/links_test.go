@@ -6,9 +6,6 @@ import (
 )
 
 func TestAnInviteInAMessageIsALinkWithItsName(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	link := someInvite(time.Time{})
 	text := "- Come: " + link + ", **all** of you!\n" + link + " again, and tertulia:abcdefgh0123"
 	passages := passagesOf(text)

@@ -21,7 +21,7 @@ const slack = 0.5 // px
 
 func newListWindow(t testing.TB) (*messageList, fyne.Window) {
 	app := test.NewTempApp(t)
-	app.Settings().SetTheme(newTheme(LookSystem, AccentTeal))
+	app.Settings().SetTheme(newTheme("system", "teal", english))
 	l := newMessageList()
 	win := test.NewTempWindow(t, l)
 	win.SetPadded(false)

@@ -36,7 +36,7 @@ func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
 	lobby(n, 2000)
 	s := newStage(t, n)
 	s.until("a page", func() bool { return len(s.win.shown.messages) == pageMessages })
-	s.win.startReply(s.win.message("m/1990"))
+	s.win.startReply(s.win.shown.message("m/1990"))
 	if !s.win.reply.root.Visible() || s.win.win.Canvas().Focused() != s.win.composer {
 		t.Fatal("an answer does not begin in the composer, below what is answered")
 	}
@@ -85,7 +85,7 @@ func TestEscapeTakesBackOneThingAtATime(t *testing.T) {
 	lobby(n, 5)
 	s := newStage(t, n)
 	s.until("five messages", func() bool { return len(s.win.shown.messages) == 5 })
-	s.win.startReply(s.win.message("m/1"))
+	s.win.startReply(s.win.shown.message("m/1"))
 	s.key(fyne.KeyF, fyne.KeyModifierShortcutDefault)
 	if !s.win.finder.root.Visible() {
 		t.Fatal("Ctrl+F does not search")
@@ -197,7 +197,7 @@ func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 		n.messages["b"] = append(n.messages["b"], message(i, "Bob"))
 		n.mu.Unlock()
 		n.signal()
-		s.until("a message", func() bool { return s.win.message(message(i, "").ID) != nil })
+		s.until("a message", func() bool { return s.win.shown.message(message(i, "").ID) != nil })
 	}
 	s.until("the first room", func() bool { return s.win.shown.room == "a" })
 	s.win.openRoom("b")

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	"io"
 	"iter"
 	"log/slog"
 	"maps"
@@ -12,8 +11,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
 )
@@ -27,90 +24,6 @@ const (
 
 // lastWait is how long messages may take to the node when the window is closed.
 const lastWait = 2 * time.Second
-
-// Node is what the window needs of a node, in this process or another.
-type Node interface {
-	// View returns an immutable snapshot.
-	View(ctx context.Context) (chat.View, error)
-	// Room returns one of the rooms that View has, by ID.
-	Room(ctx context.Context, id string) (chat.Room, error)
-	// Changes returns a channel with one place, for what reads otherwise since the
-	// reader took something from there. It is closed when ctx ends.
-	Changes(ctx context.Context) <-chan chat.Changes
-	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
-	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
-	SetUsername(ctx context.Context, name string) error
-	// SetPortrait gives a person a profile picture, or none. Portrait returns one that View lists.
-	SetPortrait(ctx context.Context, username string, jpeg []byte) error
-	Portrait(ctx context.Context, person string) ([]byte, error)
-	CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error)
-	JoinRoom(ctx context.Context, invite string) (chat.Room, error)
-	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
-	// Devices lists the person's devices. A LinkCode of one is what LinkDevice of a new one takes.
-	Devices(ctx context.Context) ([]chat.Device, error)
-	LinkCode(ctx context.Context, username string) (string, error)
-	LinkDevice(ctx context.Context, code string) error
-	RemoveDevice(ctx context.Context, device string) error
-	// Invites lists the invites by which somebody can come into a room now.
-	Invites(ctx context.Context, room string) ([]chat.Invite, error)
-	RevokeInvite(ctx context.Context, room, id string) error
-	Members(ctx context.Context, room string) ([]chat.Member, error)
-	// Compare returns the code by which a person of a room, named by id, and username can be
-	// sure of each other. No username is that of View.
-	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)
-	// SetVerified notes that the codes match, or takes that back.
-	SetVerified(ctx context.Context, room, person string, verified bool) error
-	SetBlocked(ctx context.Context, room, person string, blocked bool) error
-	// OpenDirect returns the conversation with a person, by id; without one, the notes.
-	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
-	AnswerRequest(ctx context.Context, room string, accept bool) error
-	LeaveRoom(ctx context.Context, room string) error
-	// RemoveMember ends a membership. Only an administrator can, and only an administrator
-	// can let the member in again.
-	RemoveMember(ctx context.Context, room, member string) error
-	// PromoteMember makes a member an administrator, and DemoteMember takes that back.
-	PromoteMember(ctx context.Context, room, member string) error
-	DemoteMember(ctx context.Context, room, member string) error
-	// AcceptNewcomer and RefuseNewcomer answer one of Room.Newcomers, by peer id.
-	AcceptNewcomer(ctx context.Context, room, newcomer string) error
-	RefuseNewcomer(ctx context.Context, room, newcomer string) error
-	SetRule(ctx context.Context, room string, rule chat.Rule, on bool) error
-	// MarkRead notes that a room was read up to a position; it never goes back.
-	MarkRead(ctx context.Context, room, position string) error
-	// Search returns the newest messages that match, newest first.
-	Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error)
-	// Info tells all that is known of one message.
-	Info(ctx context.Context, room, id string) (chat.Info, error)
-	// Pins returns the pinned messages of a room, oldest first.
-	Pins(ctx context.Context, room string) ([]chat.Message, error)
-	// Hide deletes messages on the node alone.
-	Hide(ctx context.Context, room string, ids []string) error
-	Status(ctx context.Context) (chat.Status, error)
-	SwitchOrder(ctx context.Context, room string, order chat.Order) error
-	RecoverRoom(ctx context.Context, room string) error
-	RenameRoom(ctx context.Context, room, name string) error
-	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
-	// Typing says that the person is writing in a room just now. It may be called
-	// with every key: the node tells others once in a while.
-	Typing(ctx context.Context, room string) error
-	// Export calls each with the JSON object of every final message of a room, oldest first.
-	Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error
-	// Import makes an archive of an exported history, and returns how many messages were new.
-	Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error)
-	// AddFile gives the node a file. A chat.Draft names it by what this returns.
-	AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error)
-	// FetchFile has the file of a message fetched, without waiting. ReadFile writes it once it is here.
-	FetchFile(ctx context.Context, room, id string) error
-	ReadFile(ctx context.Context, room, id string, w io.Writer) error
-	// CancelFile ends a fetch. The file then waits until somebody asks for it again.
-	CancelFile(ctx context.Context, room, id string) error
-	Space(ctx context.Context) (chat.Space, error)
-	ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error)
-	SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error)
-	DeleteRoom(ctx context.Context, room string, force bool) error
-	// Nearby returns the rooms that nodes on the same network offer.
-	Nearby(ctx context.Context) ([]chat.Nearby, error)
-}
 
 // state is a snapshot the loop hands to the widgets; nobody changes it later.
 type state struct {
@@ -172,14 +85,16 @@ const (
 // loop carries snapshots from the node to the widgets and calls the other way.
 // run's goroutine owns everything above wants.
 type loop struct {
-	source Source
-	node   Node // of source
-	link   link // to it
-	feed   feed
-	view   chat.View
-	due    chat.Changes // to be read yet
-	looks  int          // how often the whole view was read
-	read   reading
+	*caller
+
+	node  sessionNode
+	hold  func(...chat.Draft) error // nil for a node in this program
+	link  link                      // to it
+	feed  feed
+	view  chat.View
+	due   chat.Changes // to be read yet
+	looks int          // how often the whole view was read
+	read  reading
 
 	jumps     int
 	aim       aim
@@ -190,11 +105,11 @@ type loop struct {
 	wants     chan want
 	drafts    chan chat.Draft
 	outbox    outbox
-	inherited []chat.Draft // from the source before, whose nodes did not take them
-	actions   chan func(context.Context)
-	followed  atomic.Pointer[string] // the room whose end the list shows and follows, "" = none
-	seen      atomic.Bool            // the window has the focus, and the room is in it
-	alert     atomic.Pointer[Alert]  // of which messages to tell
+	inherited []chat.Draft                // from the source before, whose nodes did not take them
+	lang      atomic.Value                // a locale.Language
+	followed  atomic.Pointer[string]      // the room whose end the list shows and follows, "" = none
+	seen      atomic.Bool                 // the window has the focus, and the room is in it
+	alert     atomic.Pointer[chat.Notify] // of which messages to tell
 	inView    atomic.Pointer[inView]
 	moved     atomic.Bool           // a wantRead waits
 	queries   chan chat.SearchQuery // the one to be answered next
@@ -206,44 +121,39 @@ type loop struct {
 	end  context.CancelFunc
 
 	latest  atomic.Pointer[state]
-	kept    atomic.Pointer[State] // what source was last given to keep
-	pending atomic.Bool           // a post is under way
-	post    func(func())
-	now     func() time.Time
+	pending atomic.Bool // a post is under way
 
-	nearbyEvery time.Duration
-
-	show        func(*state)
-	failed      func(error)
-	unsent      func(chat.Draft, error)
-	found       func(chat.SearchQuery, []chat.Message, error)
-	seenNetwork func(*glance, error)
+	// The callbacks are set before Run. All but OnNotify are called through Post.
+	show        func(*state)                                  // gets the newest snapshot
+	failed      func(error)                                   // the snapshot could not be brought up to date
+	unsent      func(chat.Draft, error)                       // gives back a message that the node refused
+	found       func(chat.SearchQuery, []chat.Message, error) // answers Search
+	seenNetwork func(*glance, error)                          // answers WatchNetwork
+	notify      func(notification)                            // may be nil; it must not block
 }
 
-func newLoop(source Source) *loop {
+// newLoop returns a session of one reader with a node. post runs a function on the reader's goroutine.
+// hold is nil for a node in this program. For a node elsewhere, it keeps messages until they are final.
+func newLoop(node sessionNode, hold func(...chat.Draft) error, lang tongue, post func(func())) *loop {
 	l := &loop{
-		source:  source,
-		node:    source.Node,
-		link:    link{elsewhere: source.Hold != nil},
-		feed:    feed{node: source.Node},
-		wants:   make(chan want, maxWants),
-		drafts:  make(chan chat.Draft, maxDrafts),
-		actions: make(chan func(context.Context), maxActions),
-		queries: make(chan chat.SearchQuery, 1),
-		watch:   newWatch(),
-		typing:  make(chan string, 1),
-		post:    fyne.Do,
-		now:     time.Now,
-
-		nearbyEvery: nearbyEvery,
-		attention:   attention{rooms: map[string]*news{}},
+		caller:    &caller{actions: make(chan func(context.Context), maxActions), post: post, now: time.Now},
+		node:      node,
+		hold:      hold,
+		link:      link{elsewhere: hold != nil},
+		feed:      feed{node: node},
+		wants:     make(chan want, maxWants),
+		drafts:    make(chan chat.Draft, maxDrafts),
+		queries:   make(chan chat.SearchQuery, 1),
+		watch:     newWatch(),
+		typing:    make(chan string, 1),
+		attention: attention{rooms: map[string]*news{}},
 	}
 	l.over, l.end = context.WithCancel(context.Background())
 	l.follow("")
 	l.seen.Store(true)
 	l.inView.Store(&inView{})
-	all := AlertAll
-	l.alert.Store(&all)
+	l.setAlert(chat.NotifyAll)
+	l.setLanguage(lang)
 	return l
 }
 
@@ -673,6 +583,7 @@ func (l *loop) hand(ctx context.Context) {
 		}
 	}
 	seen := stretch{
+		lang:     l.language(),
 		messages: slices.Concat(messages, l.onTheWay()), quotes: quotes, unread: l.read.firstUnread(f.messages), room: room, now: l.now(),
 		admins: adminsOf(&room, l.feed.members), names: book, me: l.view.Username,
 	}
@@ -764,25 +675,25 @@ func (l *loop) ask(w want) {
 
 // act calls the node off the widgets' goroutine. done, where it is not nil,
 // runs on theirs.
-func (l *loop) act(call func(context.Context) error, done func(error)) {
+func (c *caller) act(call func(context.Context) error, done func(error)) {
 	a := func(ctx context.Context) {
 		err := call(ctx)
 		if errors.Is(err, context.Canceled) && ctx.Err() != nil {
 			return
 		}
-		l.post(func() { done(err) })
+		c.post(func() { done(err) })
 	}
 	select {
-	case l.actions <- a:
+	case c.actions <- a:
 	default:
 		done(busy())
 	}
 }
 
 // try is act for a call that the widgets can stop. done is not called after that.
-func (l *loop) try(call func(context.Context) error, done func(error)) (stop func()) {
+func (c *caller) try(call func(context.Context) error, done func(error)) (stop func()) {
 	wanted, stop := context.WithCancel(context.Background())
-	l.act(func(ctx context.Context) error {
+	c.act(func(ctx context.Context) error {
 		defer context.AfterFunc(ctx, stop)()
 		return call(wanted)
 	}, func(err error) {
@@ -794,9 +705,9 @@ func (l *loop) try(call func(context.Context) error, done func(error)) (stop fun
 }
 
 // fetch is act for a call that returns something.
-func fetch[T any](l *loop, call func(context.Context) (T, error), done func(T, error)) {
+func fetch[T any](c *caller, call func(context.Context) (T, error), done func(T, error)) {
 	var got T
-	l.act(func(ctx context.Context) (err error) {
+	c.act(func(ctx context.Context) (err error) {
 		got, err = call(ctx)
 		return err
 	}, func(err error) { done(got, err) })
@@ -834,7 +745,7 @@ func (l *loop) search(q chat.SearchQuery) {
 
 // say queues a message; false when the queue is full.
 func (l *loop) say(d chat.Draft) bool {
-	if l.source.Hold != nil {
+	if l.hold != nil {
 		d.ClientID, d.Written = rand.Text(), l.now()
 	}
 	select {
@@ -846,3 +757,35 @@ func (l *loop) say(d chat.Draft) bool {
 }
 
 func busy() error { return chat.Errorf(chat.CodeBusy, "Too many things are under way.") }
+
+// sessionNode is what a session needs of a node.
+type sessionNode interface {
+	View(ctx context.Context) (chat.View, error)
+	Room(ctx context.Context, id string) (chat.Room, error)
+	Changes(ctx context.Context) <-chan chat.Changes
+	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
+	Pins(ctx context.Context, room string) ([]chat.Message, error)
+	Members(ctx context.Context, room string) ([]chat.Member, error)
+	Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error)
+	Status(ctx context.Context) (chat.Status, error)
+	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
+	Typing(ctx context.Context, room string) error
+	MarkRead(ctx context.Context, room, position string) error
+	LeaveRoom(ctx context.Context, room string) error
+}
+
+// caller calls a node off the reader's goroutine, and hands the answers back to it.
+type caller struct {
+	post func(func()) // runs a function on the reader's goroutine
+	now  func() time.Time
+
+	actions chan func(context.Context)
+}
+
+// message returns a message of the open room, or nil if it is not held.
+func (s *state) message(id string) *chat.Message {
+	if i := indexIn(s.messages, id); i >= 0 {
+		return &s.messages[i]
+	}
+	return nil
+}

@@ -54,7 +54,7 @@ func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
 	s := newStageWith(t, n, d.config())
 	s.until("the first room", func() bool { return s.win.shown.room == "a" && len(s.win.list.rows) > 0 })
 	s.win.win.Resize(fyne.NewSize(900, 620))
-	s.win.startReply(s.win.message("m/399"))
+	s.win.startReply(s.win.shown.message("m/399"))
 	s.win.composer.SetText("half a thought")
 	s.win.list.jump(20)
 	at := s.win.list.position()
@@ -171,11 +171,11 @@ func TestNamesAreFoundAsWords(t *testing.T) {
 func TestTheStricterOfRoomAndSettingsIsInForce(t *testing.T) {
 	for _, c := range []struct {
 		room chat.Notify
-		all  Alert
-		want Alert
+		all  chat.Notify
+		want chat.Notify
 	}{
-		{chat.NotifyAll, AlertAll, AlertAll}, {chat.NotifyAll, AlertMentions, AlertMentions}, {chat.NotifyAll, AlertNone, AlertNone},
-		{chat.NotifyMentions, AlertAll, AlertMentions}, {chat.NotifyMentions, AlertNone, AlertNone}, {chat.NotifyNone, AlertAll, AlertNone},
+		{chat.NotifyAll, chat.NotifyAll, chat.NotifyAll}, {chat.NotifyAll, chat.NotifyMentions, chat.NotifyMentions}, {chat.NotifyAll, chat.NotifyNone, chat.NotifyNone},
+		{chat.NotifyMentions, chat.NotifyAll, chat.NotifyMentions}, {chat.NotifyMentions, chat.NotifyNone, chat.NotifyNone}, {chat.NotifyNone, chat.NotifyAll, chat.NotifyNone},
 	} {
 		if got := alertOf(c.room, c.all); got != c.want {
 			t.Errorf("alertOf(%q, %q) = %q, want %q", c.room, c.all, got, c.want)
@@ -184,13 +184,12 @@ func TestTheStricterOfRoomAndSettingsIsInForce(t *testing.T) {
 }
 
 // earLoop is a loop whose clock and node the test moves by hand.
-func earLoop(n *fakeNode) (l *loop, notes *[]Notification, clock *time.Time) {
+func earLoop(n *fakeNode) (l *loop, notes *[]notification, clock *time.Time) {
 	now := start
-	notes, clock = &[]Notification{}, &now
-	l = newLoop(Source{Node: n})
-	l.post = func(f func()) {}
+	notes, clock = &[]notification{}, &now
+	l = newLoop(n, nil, english, func(func()) {})
 	l.now = func() time.Time { return now }
-	l.attention.notify = func(n Notification) { *notes = append(*notes, n) }
+	l.notify = func(n notification) { *notes = append(*notes, n) }
 	l.feed.room = "a"
 	return l, notes, clock
 }
@@ -212,7 +211,7 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 	twoRooms(n)
 	n.view.Rooms[1].Unread = 3
 	l, notes, clock := earLoop(n)
-	look := func() []Notification {
+	look := func() []notification {
 		t.Helper()
 		l.view, _ = n.View(t.Context())
 		l.feed.messages = n.messages["a"]
@@ -229,7 +228,7 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 		t.Fatalf("told of what is before the eyes or said by oneself: %v", got)
 	}
 	n.arrive("b", "Bob", "hello\nthere", "")
-	if got := look(); len(got) != 1 || got[0] != (Notification{"b", "Garden", "Bob: hello there", "Open"}) {
+	if got := look(); len(got) != 1 || got[0] != (notification{"b", "Garden", "Bob: hello there", "Open"}) {
 		t.Fatalf("told %v", got)
 	}
 	n.arrive("b", "Bob", "second", "")
@@ -241,11 +240,11 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 		t.Errorf("to be told at %v", got)
 	}
 	*clock = clock.Add(noticePause)
-	if got := look(); len(got) != 1 || got[0] != (Notification{"b", "Garden (2 new)", "Carol: third", "Open"}) {
+	if got := look(); len(got) != 1 || got[0] != (notification{"b", "Garden (2 new)", "Carol: third", "Open"}) {
 		t.Fatalf("told %v", got)
 	}
 	n.changeRoom("b", func(r *chat.Room) { r.Unread = 0 })
-	if got := look(); len(got) != 1 || got[0] != (Notification{Room: "b"}) {
+	if got := look(); len(got) != 1 || got[0] != (notification{Room: "b"}) {
 		t.Errorf("what was read is not taken away: %v", got)
 	}
 	l.seen.Store(false)
@@ -365,10 +364,7 @@ func TestANarrowWindowShowsOnePaneWithAWayBack(t *testing.T) {
 
 func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 	t.Cleanup(func() {
-		setTextSize(TextNormal)
-		if err := speak(LanguageEnglish); err != nil {
-			t.Error(err)
-		}
+		setTextSize("normal")
 	})
 	n, d := newFakeNode(), &drawer{}
 	twoRooms(n)
@@ -395,7 +391,7 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 		t.Errorf("text of %.0f, dark %t", textSizeBody, dark())
 	}
 	pick(3, "Só menções")
-	if *s.win.loop.alert.Load() != AlertMentions {
+	if *s.win.loop.alert.Load() != chat.NotifyMentions {
 		t.Errorf("told of %q", *s.win.loop.alert.Load())
 	}
 	pick(0, "English")
@@ -427,11 +423,6 @@ func (s *stage) selects() []*dropdown { return onTop[*dropdown](s) }
 
 func TestTheLanguageIsTheSystemsUnlessOneIsChosen(t *testing.T) {
 	test.NewTempApp(t)
-	t.Cleanup(func() {
-		if err := speak(LanguageEnglish); err != nil {
-			t.Error(err)
-		}
-	})
 	for _, c := range []struct {
 		system string
 		chosen Language
@@ -445,7 +436,7 @@ func TestTheLanguageIsTheSystemsUnlessOneIsChosen(t *testing.T) {
 	} {
 		t.Setenv("LANGUAGE", "")
 		t.Setenv("LC_ALL", c.system)
-		if err := speak(c.chosen); err != nil {
+		if err := (Settings{Language: c.chosen}).apply(fyne.CurrentApp()); err != nil {
 			t.Fatal(err)
 		}
 		if got := tr(textJoin); got != c.want {
@@ -473,7 +464,7 @@ func TestDiagnosticsHaveNothingPrivate(t *testing.T) {
 	s.until("the room", func() bool { return s.win.shown.room == "a" && len(s.win.list.rows) > 0 })
 	s.win.composer.SetText("swordfish")
 	text := ""
-	s.win.diagnose(func(got string, err error) {
+	s.win.dialogs.diagnose(func(got string, err error) {
 		if err != nil {
 			t.Error(err)
 		}
@@ -561,10 +552,7 @@ func TestStrangeStatesAreMended(t *testing.T) {
 // TestSheetsOfTheProgram draws what else there is, with TERTULIA_SHOTS=DIR.
 func TestSheetsOfTheProgram(t *testing.T) {
 	t.Cleanup(func() {
-		if err := speak(LanguageEnglish); err != nil {
-			t.Error(err)
-		}
-		setTextSize(TextNormal)
+		setTextSize("normal")
 	})
 	for _, c := range []struct {
 		name string
@@ -594,10 +582,10 @@ func TestSheetsOfTheProgram(t *testing.T) {
 			s.win.showSettings()
 			s.picture("m-" + c.name + "-2-settings")
 			s.closeSheets()
-			s.win.showAbout()
+			s.win.dialogs.showAbout()
 			s.picture("m-" + c.name + "-3-about")
 			s.closeSheets()
-			s.win.showRooms()
+			s.win.panes.showRooms()
 			s.picture("m-" + c.name + "-4-rooms")
 			if p := s.win.win.Canvas().Size(); p != c.size {
 				t.Errorf("the window grew to %v", p)
@@ -612,7 +600,7 @@ func TestTheSettingsFitIntoTheirSheet(t *testing.T) {
 			if language == LanguagePortuguese {
 				inPortuguese(t)
 			}
-			t.Cleanup(func() { setTextSize(TextNormal) })
+			t.Cleanup(func() { setTextSize("normal") })
 			_, s := inRooms(t)
 			for _, size := range allTextSizes {
 				s.win.choose(func(s *Settings) { s.TextSize = size })

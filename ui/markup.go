@@ -40,7 +40,8 @@ type span struct {
 	link     string // the whole address, of a link
 }
 
-func (s *span) style() fyne.TextStyle {
+// styleOf returns how the toolkit draws a span.
+func styleOf(s *span) fyne.TextStyle {
 	return fyne.TextStyle{
 		Monospace:     s.manner == mannerCode || s.manner == mannerBlock,
 		Bold:          s.emphasis&bold != 0,

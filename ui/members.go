@@ -14,8 +14,8 @@ import (
 )
 
 // withMembers asks for the members of a room, then hands them over.
-func (d *dialogs) withMembers(room string, use func([]chat.Member)) {
-	fetch(d.loop, func(ctx context.Context) ([]chat.Member, error) { return d.loop.node.Members(ctx, room) }, func(members []chat.Member, err error) {
+func (d *memberDialogs) withMembers(room string, use func([]chat.Member)) {
+	fetch(d.calls, func(ctx context.Context) ([]chat.Member, error) { return d.node.Members(ctx, room) }, func(members []chat.Member, err error) {
 		if err != nil {
 			d.notice.fail(err)
 			return
@@ -53,14 +53,14 @@ func mayDecide(members []chat.Member, about *chat.Member) bool {
 
 // follow hands over the members of a room whenever they may have changed, until the
 // sheet s is closed.
-func (d *dialogs) follow(s *sheet, room string, use func([]chat.Member)) {
-	d.followers = append(d.followers, follower{s, func() {
-		fetch(d.loop, func(ctx context.Context) ([]chat.Member, error) { return d.loop.node.Members(ctx, room) }, func(members []chat.Member, err error) {
+func (d *memberDialogs) follow(s *sheet, room string, use func([]chat.Member)) {
+	d.watchMembers(s, func() {
+		fetch(d.calls, func(ctx context.Context) ([]chat.Member, error) { return d.node.Members(ctx, room) }, func(members []chat.Member, err error) {
 			if err == nil && s.popup.Visible() { // an error is told by what the person does next
 				use(chat.ByPerson(members))
 			}
 		})
-	}})
+	})
 }
 
 // follower is a sheet that shows members.
@@ -70,7 +70,7 @@ type follower struct {
 }
 
 // membersChanged brings the sheets that show members up to date.
-func (d *dialogs) membersChanged() {
+func (d *host) membersChanged() {
 	d.followers = slices.DeleteFunc(d.followers, func(f follower) bool { return !f.sheet.popup.Visible() })
 	for _, f := range d.followers {
 		f.look()
@@ -79,7 +79,7 @@ func (d *dialogs) membersChanged() {
 
 // showMembers lists who is in a room, as it is while the sheet is open. A click on
 // somebody shows more.
-func (d *dialogs) showMembers(room chat.Room) {
+func (d *memberDialogs) showMembers(room chat.Room) {
 	d.withMembers(room.ID, func(members []chat.Member) {
 		act := ""
 		if mayInvite(&room) {
@@ -89,7 +89,7 @@ func (d *dialogs) showMembers(room chat.Room) {
 		var s *sheet
 		s = newSheet(d.win, "", tr(textClose), act, list, func() {
 			s.hide()
-			d.showInvite(room)
+			d.OnInvite(room)
 		})
 		d.keepMembers(s, s.title, list, room, members)
 		s.show()
@@ -98,7 +98,7 @@ func (d *dialogs) showMembers(room chat.Room) {
 
 // keepMembers lists the members of a room in the sheet s, below title, and keeps both up to
 // date.
-func (d *dialogs) keepMembers(s *sheet, title *widget.RichText, list *fyne.Container, room chat.Room, members []chat.Member) {
+func (d *memberDialogs) keepMembers(s *sheet, title *widget.RichText, list *fyne.Container, room chat.Room, members []chat.Member) {
 	fill := func(members []chat.Member) {
 		setParagraph(title, textOfMembers(len(members)))
 		list.Objects = list.Objects[:min(len(list.Objects), len(members))]
@@ -184,7 +184,7 @@ func othersAt(m *chat.Member) (names []string) {
 
 // showAuthor shows who wrote a message of a room, and at whose computer. A guest and a program have a code of
 // their own; all names of the owner are one person's.
-func (d *dialogs) showAuthor(room chat.Room, id, name string) {
+func (d *memberDialogs) showAuthor(room chat.Room, id, name string) {
 	d.withMembers(room.ID, func(members []chat.Member) {
 		for i := range members {
 			m, remark := members[i], ""
@@ -208,7 +208,7 @@ func (d *dialogs) showAuthor(room chat.Room, id, name string) {
 
 // showPerson shows a member of a room: how to be sure who it is and, to an admin, how to remove it
 // and to change its rights. Below the name stands a remark, if there is one.
-func (d *dialogs) showPerson(room chat.Room, members []chat.Member, m *chat.Member, remark string) {
+func (d *memberDialogs) showPerson(room chat.Room, members []chat.Member, m *chat.Member, remark string) {
 	card := newCard(memberWords(m))
 	body := column(6, card)
 	if m.LetInBy != "" {
@@ -261,7 +261,7 @@ func asNow(m chat.Member, now *chat.Member) chat.Member {
 }
 
 // newFingerprintSheet shows a computer at which nobody but oneself writes, below head.
-func (d *dialogs) newFingerprintSheet(m *chat.Member, head *fyne.Container) *sheet {
+func (d *memberDialogs) newFingerprintSheet(m *chat.Member, head *fyne.Container) *sheet {
 	head.Add(field(tr(textFingerprint), mono(m.Fingerprint)))
 	if !m.Self {
 		head.Add(small(tr(textFingerprintAbout, args{"Name": visibleLine(m.Title)})))
@@ -297,19 +297,19 @@ func faceKey(m *chat.Member) string {
 }
 
 // askPromote says what an admin may do before it makes somebody one.
-func (d *dialogs) askPromote(room chat.Room, m *chat.Member) {
+func (d *memberDialogs) askPromote(room chat.Room, m *chat.Member) {
 	var s *sheet
 	s = newSheet(d.win, tr(textPromote), tr(textCancel), tr(textPromote),
 		paragraph(tr(textPromoteAbout, args{"Name": visibleLine(m.Title)}), theme.SizeNameText, theme.ColorNameForeground, false), func() {
 			s.act.Disable()
-			d.loop.act(func(ctx context.Context) error { return d.loop.node.PromoteMember(ctx, room.ID, m.PeerID) }, s.done)
+			d.calls.act(func(ctx context.Context) error { return d.node.PromoteMember(ctx, room.ID, m.PeerID) }, s.done)
 		})
 	s.first = s.dismiss
 	s.show()
 }
 
 // askDemote asks before somebody is no admin any more. Where only admins invite people, the invites of others end.
-func (d *dialogs) askDemote(room chat.Room, m *chat.Member) {
+func (d *memberDialogs) askDemote(room chat.Room, m *chat.Member) {
 	about := args{"Name": visibleLine(m.Title)}
 	sure := tr(textDemoteSure, about)
 	if slices.Contains(room.Rules, chat.RuleClass) {
@@ -317,12 +317,12 @@ func (d *dialogs) askDemote(room chat.Room, m *chat.Member) {
 	}
 	d.askSure(tr(textDemoteTitle, about), sure, tr(textDemote), func(s *sheet) {
 		s.act.Disable()
-		d.loop.act(func(ctx context.Context) error { return d.loop.node.DemoteMember(ctx, room.ID, m.PeerID) }, s.done)
+		d.calls.act(func(ctx context.Context) error { return d.node.DemoteMember(ctx, room.ID, m.PeerID) }, s.done)
 	})
 }
 
 // askRemove asks before somebody is removed.
-func (d *dialogs) askRemove(room chat.Room, m *chat.Member) {
+func (d *memberDialogs) askRemove(room chat.Room, m *chat.Member) {
 	about := args{"Name": visibleLine(m.Title), "Room": visibleLine(room.Name)}
 	title := about
 	if names := aliasesOf(m); len(names) > 0 {
@@ -330,7 +330,7 @@ func (d *dialogs) askRemove(room chat.Room, m *chat.Member) {
 	}
 	d.askSure(tr(textRemoveTitle, title), tr(textRemoveSure, about), tr(textRemove), func(s *sheet) {
 		s.act.Disable()
-		d.loop.act(func(ctx context.Context) error { return d.loop.node.RemoveMember(ctx, room.ID, m.PeerID) }, s.done)
+		d.calls.act(func(ctx context.Context) error { return d.node.RemoveMember(ctx, room.ID, m.PeerID) }, s.done)
 	})
 }
 
@@ -340,16 +340,37 @@ type advised struct{ admin, class bool }
 // advise asks the only admin of an open room with several members to name a second one, until
 // there is one or the person closes the notice. Then it tells admins of a large room that not everybody
 // needs to invite people.
-func (w *Window) advise(room *chat.Room) {
-	id, about, heard := room.ID, args{"Room": visibleLine(room.Name)}, w.advised[room.ID]
+func (m *memory) advise(bar *notice, room *chat.Room) {
+	id, about, heard := room.ID, args{"Room": visibleLine(room.Name)}, m.advised[room.ID]
 	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {
 	case room.LoneAdmin && !heard.admin:
 		heard.admin = true
-		w.notice.advise(tr(textLoneAdmin, about), tr(textLoneAdminHint), func() { w.advised[id] = heard })
+		bar.advise(tr(textLoneAdmin, about), tr(textLoneAdminHint), func() { m.advised[id] = heard })
 	case large && !heard.class:
 		heard.class = true
-		w.notice.advise(tr(textLargeRoom, about), tr(textLargeRoomHint), func() { w.advised[id] = heard })
+		bar.advise(tr(textLargeRoom, about), tr(textLargeRoomHint), func() { m.advised[id] = heard })
 	default:
-		w.notice.advise("", "", nil)
+		bar.advise("", "", nil)
 	}
+}
+
+// memberDialogs are the sheets about the members of a room and the people who write there.
+type memberDialogs struct {
+	*host
+	node memberNode
+
+	// OnInvite is called when the person wants to invite somebody to a room.
+	OnInvite func(chat.Room)
+}
+
+// memberNode is what the sheets about members need of a node.
+type memberNode interface {
+	Members(ctx context.Context, room string) ([]chat.Member, error)
+	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)
+	SetVerified(ctx context.Context, room, person string, verified bool) error
+	SetBlocked(ctx context.Context, room, person string, blocked bool) error
+	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
+	PromoteMember(ctx context.Context, room, member string) error
+	DemoteMember(ctx context.Context, room, member string) error
+	RemoveMember(ctx context.Context, room, member string) error
 }

@@ -55,9 +55,6 @@ func TestTheInfoOfAConversationListsItsMembers(t *testing.T) {
 }
 
 func TestAMemberAtWhichAProgramWritesHasTheMark(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	ana, bea, cron := chat.Person{Name: "Ana", ID: "1", Owner: true}, chat.Person{Name: "Bea", ID: "2"}, chat.Person{Name: "Cron", ID: "3", Bot: true}
 	other := chat.Person{Name: "Eva", ID: "4", Owner: true}
 	for want, people := range map[string][]chat.Person{

@@ -20,7 +20,7 @@ func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 	n.messages["a"] = []chat.Message{old, answer}
 	s := newStage(t, n)
 	s.until("the messages", func() bool { return len(s.win.shown.messages) == 2 })
-	names := []string{s.win.message(old.ID).Sender}
+	names := []string{s.win.shown.message(old.ID).Sender}
 	for _, r := range s.win.shown.rows {
 		if r.kind == rowMessage {
 			names = append(names, r.name, r.quote.name)

@@ -15,6 +15,9 @@ func sidebarWidth() float32 { return 300 + 14*max(textSizeBody-14, 0) }
 type panes struct {
 	// OnChange is called when what is in the window has changed.
 	OnChange func()
+	// OnTurn is called after that, if the person went to the other pane.
+	OnTurn func()
+	size   func() fyne.Size // of both panes
 
 	side, room fyne.CanvasObject
 	back       fyne.CanvasObject // in room, the way to the rooms
@@ -57,34 +60,25 @@ func show(o fyne.CanvasObject, visible bool) {
 }
 
 // showRooms is the way back in a narrow window.
-func (w *Window) showRooms() { w.turn(true) }
+func (p *panes) showRooms() { p.turn(true) }
 
 // showRoomPane turns a narrow window to the open room.
-func (w *Window) showRoomPane() { w.turn(false) }
+func (p *panes) showRoomPane() { p.turn(false) }
 
-func (w *Window) turn(rooms bool) {
-	if rooms == w.panes.rooms || rooms && !w.panes.narrow {
+func (p *panes) turn(rooms bool) {
+	if rooms == p.rooms || rooms && !p.narrow {
 		return
 	}
-	w.panes.rooms = rooms
-	w.panes.Layout(nil, w.main.Size())
-	w.paned()
-	w.home()
+	p.rooms = rooms
+	p.Layout(nil, p.size())
+	p.OnChange()
+	p.OnTurn()
 }
 
 // paned follows what has come into the window or gone out of it.
 func (w *Window) paned() {
 	w.listRooms()
 	w.look()
-}
-
-// picked is the room that the list of rooms shows as open: in a narrow window
-// none, so that each can be chosen.
-func (w *Window) picked() string {
-	if w.panes.narrow && w.panes.rooms {
-		return ""
-	}
-	return w.shown.room
 }
 
 func (w *Window) setFront(front bool) {
@@ -99,7 +93,5 @@ func (w *Window) look() {
 		w.showMissed()
 	}
 	w.looking, seen = seen, seen && !w.seeking
-	if w.loop.seen.Swap(seen) != seen {
-		w.loop.ask(want{kind: wantLook})
-	}
+	w.loop.setSeen(seen)
 }

@@ -198,10 +198,10 @@ func (n *network) standing(m *member) listStanding {
 func (a *agreement) text() string {
 	text := tr(textSameOn, args{"Some": count(uint64(a.same)), "All": count(uint64(a.all))})
 	if n := len(a.differs); n > 0 {
-		text += "; " + plural(pluralDiffer, pluralDifferFallback, n, args{"Count": count(uint64(n))})
+		text += "; " + plural(pluralDiffer, n, args{"Count": count(uint64(n))})
 	}
 	if rest := a.all - a.same - len(a.differs); rest > 0 {
-		text += "; " + plural(pluralUncompared, pluralUncomparedFallback, rest, args{"Count": count(uint64(rest))})
+		text += "; " + plural(pluralUncompared, rest, args{"Count": count(uint64(rest))})
 	}
 	return text
 }
@@ -264,7 +264,7 @@ func (n *network) words() (how, means string, tone fyne.ThemeColorName) {
 		means, tone = means+" "+tr(textElecting), colorOffline
 	case r.HasTentative() && len(r.Waiting.Members) > 0 && (r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitAnswer):
 		names, count := textOfEnough(&r.Waiting)
-		means += " " + plural(pluralSettles, pluralSettlesFallback, count, args{"Names": names})
+		means += " " + plural(pluralSettles, count, args{"Names": names})
 	}
 	return how, means, tone
 }
@@ -281,12 +281,12 @@ func (n *network) held() string {
 	blanks := args{"Count": count(s.Tentative), "Names": textOfNames(n.titles(s.WaitingFor))}
 	switch {
 	case s.Tentative > 0 && len(s.WaitingFor) > 0:
-		text = plural(pluralHeldFor, pluralHeldForFallback, int(min(s.Tentative, 1<<30)), blanks)
+		text = plural(pluralHeldFor, int(min(s.Tentative, 1<<30)), blanks)
 	case s.Tentative > 0:
-		text = plural(pluralHeld, pluralHeldFallback, int(min(s.Tentative, 1<<30)), blanks)
+		text = plural(pluralHeld, int(min(s.Tentative, 1<<30)), blanks)
 	}
 	if s.Parked > 0 {
-		text += " " + plural(pluralParked, pluralParkedFallback, s.Parked, args{"Count": count(uint64(s.Parked))})
+		text += " " + plural(pluralParked, s.Parked, args{"Count": count(uint64(s.Parked))})
 	}
 	return text
 }
@@ -395,7 +395,7 @@ func (n *network) turnText(t *chat.Turn) string {
 		}
 		return tr(someone, args{"Leader": visibleLine(n.title(t.Leader)), "Term": count(t.Term)})
 	case chat.EventEpoch:
-		text := tr(textTurnEpoch, args{"Epoch": count(t.Epoch), "Order": nameOf(t.Order)})
+		text := tr(textTurnEpoch, args{"Epoch": count(t.Epoch), "Order": orderName(t.Order)})
 		if len(t.View) > 0 {
 			text += " · " + textOfNames(n.titles(t.View))
 		}

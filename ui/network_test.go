@@ -109,9 +109,6 @@ func TestNobodyWearsACrownWhereNobodyLeads(t *testing.T) {
 }
 
 func TestTheNetworkCallsMembersByWhoWrites(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	s, r := aboutNetwork(), chat.Room{ID: "a", Order: chat.Leader, State: chat.Joined, Members: 5, Online: 3}
 	s.Rooms[0].Titles = map[string]string{"bob-tower": "Bruno"}
 	members := circle()
@@ -126,9 +123,6 @@ func TestTheNetworkCallsMembersByWhoWrites(t *testing.T) {
 }
 
 func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	small := func(members int, states ...chat.PeerState) *network {
 		r := &chat.Room{ID: "a", State: chat.Joined, Members: members, Online: 1}
 		s := &chat.Status{Rooms: []chat.RoomStatus{{ID: "a", Order: chat.Lamport}}}
@@ -179,9 +173,6 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 }
 
 func TestHashesAgreeOrAnAlarmNamesThePosition(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	replicas := func(s *chat.Status) []chat.Replica { return s.Rooms[0].Replicas }
 	for _, c := range []struct {
 		name        string
@@ -216,9 +207,6 @@ func TestHashesAgreeOrAnAlarmNamesThePosition(t *testing.T) {
 }
 
 func TestWhatIsHeldBackNamesWhomItWaitsFor(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	for want, r := range map[string]chat.RoomStatus{
 		textNothingHeld:               {},
 		"1 message is not final yet.": {Tentative: 1},
@@ -232,9 +220,6 @@ func TestWhatIsHeldBackNamesWhomItWaitsFor(t *testing.T) {
 }
 
 func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	for want, m := range map[string]member{
 		"this computer":                {self: true},
 		"direct, internet":             {state: chat.PeerConnected},
@@ -266,9 +251,6 @@ func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
 }
 
 func TestAMemberIsBehindOrAheadOrHasTheSameList(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	n := networkOf(func(_ *chat.Room, s *chat.Status) { s.Rooms[0].Replicas[2].FinalIndex = 1235 })
 	var got []string
 	for i := range n.members {
@@ -460,8 +442,7 @@ func TestTheNetworkIsReadTwiceASecondAtMostAndOnlyWhileLookedAt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := newFakeNode()
 		lobby(n, 1)
-		l := newLoop(Source{Node: n})
-		l.post = func(f func()) { f() }
+		l := newLoop(n, nil, english, func(f func()) { f() })
 		var seen []time.Time
 		l.show, l.failed = func(*state) {}, func(error) {}
 		l.seenNetwork = func(*glance, error) { seen = append(seen, time.Now()) }
@@ -479,7 +460,7 @@ func TestTheNetworkIsReadTwiceASecondAtMostAndOnlyWhileLookedAt(t *testing.T) {
 		if len(n.said("status")) != 0 {
 			t.Error("the network is read though nobody looks")
 		}
-		l.watch.look("lobby")
+		l.watchRoom("lobby")
 		change(300) // three seconds
 		synctest.Wait()
 		if got := len(seen); got < 5 || got > 7 {
@@ -496,7 +477,7 @@ func TestTheNetworkIsReadTwiceASecondAtMostAndOnlyWhileLookedAt(t *testing.T) {
 		if got := len(seen) - before; got < 3 || got > 5 {
 			t.Errorf("read %d times in %v without changes, want about four", got, 4*watchEvery)
 		}
-		l.watch.look("")
+		l.watchRoom("")
 		before = len(seen)
 		change(300)
 		if len(seen) != before {

@@ -151,11 +151,11 @@ func drawNetwork(s *sketch, n *network, now time.Time) {
 		s.y += 12
 	}
 	const gap = 12
-	graph := func(x, width float32) { s.graph(n, x, width) }
-	facts := func(x, width float32) { s.orderFacts(n, &a, x, width) }
+	graph := func(x, width float32) { drawGraphCard(s, n, x, width) }
+	facts := func(x, width float32) { drawOrderFacts(s, n, &a, x, width) }
 	switch left := (width - gap) * 0.58; {
 	case width >= wideNetworkWidth && n.fits(left):
-		s.beside(x, left, gap, width-gap-left, graph, facts)
+		drawBeside(s, x, left, gap, width-gap-left, graph, facts)
 	case n.fits(width):
 		s.card(colorBubble, x, width, graph)
 		s.y += gap
@@ -165,19 +165,19 @@ func drawNetwork(s *sketch, n *network, now time.Time) {
 	}
 	s.y += 12
 	s.card(colorBubble, x, width, func(x, width float32) {
-		s.memberTable(n, x, width)
+		drawMemberTable(s, n, x, width)
 		if apart := n.apart(); apart != "" {
 			s.y += 12
 			s.prose(apart, ink{size: textSizeSmall, color: colorTentative}, x, width)
 		}
 	})
 	s.y += 12
-	s.card(colorBubble, x, width, func(x, width float32) { s.turns(n, now, x, width) })
+	s.card(colorBubble, x, width, func(x, width float32) { drawTurns(s, n, now, x, width) })
 	s.y += padNetwork
 }
 
-// beside draws two cards side by side, equally high.
-func (s *sketch) beside(x, left, gap, right float32, first, second func(x, width float32)) {
+// drawBeside draws two cards side by side, equally high.
+func drawBeside(s *sketch, x, left, gap, right float32, first, second func(x, width float32)) {
 	top := s.y
 	one := len(s.objects)
 	s.card(colorBubble, x, left, first)
@@ -191,8 +191,8 @@ func (s *sketch) beside(x, left, gap, right float32, first, second func(x, width
 	}
 }
 
-// graph draws the members and what its lines mean.
-func (s *sketch) graph(n *network, x, width float32) {
+// drawGraphCard draws the members and what its lines mean.
+func drawGraphCard(s *sketch, n *network, x, width float32) {
 	drawGraph(s, n, x, width)
 	small := ink{size: textSizeTiny, color: colorMuted}
 	if more := len(n.members); more > maxGraph {
@@ -216,7 +216,7 @@ func (s *sketch) graph(n *network, x, width float32) {
 	s.y += 10
 	for _, l := range shown {
 		l.tie.steady, l.tie.faint = true, false
-		s.tie(&l.tie, fyne.NewPos(x, s.y+small.height()/2), fyne.NewPos(x+26, s.y+small.height()/2), 2)
+		drawTie(s, &l.tie, fyne.NewPos(x, s.y+small.height()/2), fyne.NewPos(x+26, s.y+small.height()/2), 2)
 		x += 32 + s.word(tr(l.text), small, x+32, s.y, width) + 18
 	}
 	s.y += small.height()
@@ -228,8 +228,8 @@ type legend struct {
 	text string
 }
 
-// orderFacts says whether all have the same order, who leads, and what waits.
-func (s *sketch) orderFacts(n *network, a *agreement, x, width float32) {
+// drawOrderFacts says whether all have the same order, who leads, and what waits.
+func drawOrderFacts(s *sketch, n *network, a *agreement, x, width float32) {
 	const hashDigits = 16
 	label := ink{size: textSizeTiny, color: colorMuted}
 	value := ink{size: textSizeBody, color: theme.ColorNameForeground}
@@ -246,7 +246,7 @@ func (s *sketch) orderFacts(n *network, a *agreement, x, width float32) {
 	tell(tr(textEveryOrder), a.text(), agreed)
 	tell(tr(textFinalList), tr(textFinalUpTo, args{"Index": count(n.status.FinalIndex), "Hash": cut(n.status.OrderHash, hashDigits)}), value)
 	tell(tr(textLeader), n.leads(), value)
-	epoch := count(n.status.Epoch) + ": " + nameOf(n.status.Order)
+	epoch := count(n.status.Epoch) + ": " + orderName(n.status.Order)
 	if len(n.status.View) > 0 {
 		epoch += " · " + textOfNames(n.titles(n.status.View))
 	}
@@ -288,9 +288,9 @@ func (m *member) final() string {
 	return count(m.replica.FinalIndex)
 }
 
-// memberTable draws what is known of each member: in columns, or where these have no
+// drawMemberTable draws what is known of each member: in columns, or where these have no
 // room, in words below the name.
-func (s *sketch) memberTable(n *network, x, width float32) {
+func drawMemberTable(s *sketch, n *network, x, width float32) {
 	const gap = 12
 	columns := n.columns()
 	name := width
@@ -298,7 +298,7 @@ func (s *sketch) memberTable(n *network, x, width float32) {
 		name -= columns[i].width
 	}
 	if name < 11*textSizeSmall {
-		s.memberList(n, x, width)
+		drawMemberList(s, n, x, width)
 		return
 	}
 	cells := func(text func(c *tableColumn) (string, ink), y float32) {
@@ -324,7 +324,7 @@ func (s *sketch) memberTable(n *network, x, width float32) {
 	for i := range n.members {
 		m := &n.members[i]
 		s.add(canvas.NewRectangle(theme.Color(theme.ColorNameSeparator)), x, s.y, width, 1)
-		s.memberName(m, x, s.y+(high-k.height())/2, name-gap)
+		drawMemberName(s, m, x, s.y+(high-k.height())/2, name-gap)
 		cells(func(c *tableColumn) (string, ink) {
 			if c.title == tr(textOrderColumn) && n.standing(m) == standsApart {
 				return c.text(m), ink{size: textSizeSmall, color: theme.ColorNameError, bold: true}
@@ -336,8 +336,8 @@ func (s *sketch) memberTable(n *network, x, width float32) {
 	s.y -= 6
 }
 
-// memberList is the table without columns.
-func (s *sketch) memberList(n *network, x, width float32) {
+// drawMemberList is the table without columns.
+func drawMemberList(s *sketch, n *network, x, width float32) {
 	const indent, gap = 17, 10
 	for i := range n.members {
 		m := &n.members[i]
@@ -345,7 +345,7 @@ func (s *sketch) memberList(n *network, x, width float32) {
 			s.add(canvas.NewRectangle(theme.Color(theme.ColorNameSeparator)), x, s.y, width, 1)
 			s.y += gap
 		}
-		s.memberName(m, x, s.y, width)
+		drawMemberName(s, m, x, s.y, width)
 		s.y += textHeight(textSizeSmall)
 		words := m.connection()
 		for _, c := range n.columns()[1:] {
@@ -361,8 +361,8 @@ func (s *sketch) memberList(n *network, x, width float32) {
 	s.y -= gap
 }
 
-// memberName draws a dot, the leader's crown and the name.
-func (s *sketch) memberName(m *member, x, y, width float32) {
+// drawMemberName draws a dot, the leader's crown and the name.
+func drawMemberName(s *sketch, m *member, x, y, width float32) {
 	const mark = 9
 	k := ink{size: textSizeSmall, color: theme.ColorNameForeground, bold: m.self}
 	s.add(dot(theme.Color(presenceColor(m)), m.present()), x, y+(k.height()-mark)/2+0.5, mark, mark)
@@ -374,8 +374,8 @@ func (s *sketch) memberName(m *member, x, y, width float32) {
 	s.word(visibleLine(m.who), k, left, y, room)
 }
 
-// turns draws elections and epochs on a line of time, the newest first.
-func (s *sketch) turns(n *network, now time.Time, x, width float32) {
+// drawTurns draws elections and epochs on a line of time, the newest first.
+func drawTurns(s *sketch, n *network, now time.Time, x, width float32) {
 	turns := n.status.Turns
 	const mark, gap = 9, 10
 	k, muted := ink{size: textSizeSmall, color: theme.ColorNameForeground}, ink{size: textSizeSmall, color: colorMuted}
@@ -415,48 +415,48 @@ func (s *sketch) turns(n *network, now time.Time, x, width float32) {
 }
 
 // openNetwork shows the open room's network, or its messages again.
-func (w *Window) openNetwork() {
-	room, ok := w.shown.openRoom()
+func (p *pages) openNetwork() {
+	room, ok := p.shown.openRoom()
 	if !ok || room.State == chat.Archived {
 		return
 	}
-	if w.network.Visible() {
-		w.closeNetwork()
+	if p.network.Visible() {
+		p.closeNetwork()
 		return
 	}
-	w.closeShared()
-	w.closeFinder()
-	w.showRoomPane()
-	w.network.set(room.Name, nil)
-	w.chat.Hide()
-	w.network.Show()
-	w.win.Canvas().Focus(w.network)
-	w.loop.watch.look(room.ID)
+	p.closeShared()
+	p.closeFinder()
+	p.panes.showRoomPane()
+	p.network.set(room.Name, nil)
+	p.room.chat.Hide()
+	p.network.Show()
+	p.win.Canvas().Focus(p.network)
+	p.session.watchRoom(room.ID)
 }
 
-func (w *Window) closeNetwork() {
-	if !w.network.Visible() {
+func (p *pages) closeNetwork() {
+	if !p.network.Visible() {
 		return
 	}
-	w.loop.watch.look("")
-	w.network.Hide()
-	w.chat.Show()
-	w.home()
+	p.session.watchRoom("")
+	p.network.Hide()
+	p.room.chat.Show()
+	p.OnDone()
 }
 
 // seen shows what the node said of a room's network.
-func (w *Window) seen(g *glance, err error) {
-	room, ok := w.shown.openRoom()
+func (p *pages) seen(g *glance, err error) {
+	room, ok := p.shown.openRoom()
 	switch {
-	case !w.network.Visible() || !ok || g.room != room.ID:
+	case !p.network.Visible() || !ok || g.room != room.ID:
 	case err != nil:
-		w.notice.fail(err)
+		p.notice.fail(err)
 	default:
 		n := newNetwork(&room, &g.status, g.members)
 		for i := range n.members {
-			n.members[i].remote = n.members[i].self && w.elsewhere()
+			n.members[i].remote = n.members[i].self && p.shown.link.elsewhere
 		}
-		w.network.set(room.Name, n)
+		p.network.set(room.Name, n)
 	}
 }
 

@@ -115,14 +115,14 @@ func quotedNames(who []chat.Newcomer) []string {
 }
 
 // refusedForm lists the newcomers that were refused, so that an admin can still let them in.
-func (d *dialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObject {
+func (d *roomDialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObject {
 	list := column(2)
 	for _, who := range room.Refused {
 		var in *button
 		var line *fyne.Container
 		in = newButton(tr(textLetIn), nil, func() {
 			in.Disable()
-			d.loop.act(func(ctx context.Context) error { return d.loop.node.AcceptNewcomer(ctx, room.ID, who.PeerID) }, func(err error) {
+			d.calls.act(func(ctx context.Context) error { return d.node.AcceptNewcomer(ctx, room.ID, who.PeerID) }, func(err error) {
 				in.Enable()
 				show(line, err != nil)
 				fail(err)
@@ -143,12 +143,12 @@ func knocks(r *chat.Room) bool {
 }
 
 // answer lets somebody into a room or does not.
-func (d *dialogs) answer(room string, who chat.Newcomer, yes bool, done func()) {
-	answer := d.loop.node.RefuseNewcomer
+func (d *roomDialogs) answer(room string, who chat.Newcomer, yes bool, done func()) {
+	answer := d.node.RefuseNewcomer
 	if yes {
-		answer = d.loop.node.AcceptNewcomer
+		answer = d.node.AcceptNewcomer
 	}
-	d.loop.act(func(ctx context.Context) error { return answer(ctx, room, who.PeerID) }, func(err error) {
+	d.calls.act(func(ctx context.Context) error { return answer(ctx, room, who.PeerID) }, func(err error) {
 		done()
 		d.notice.fail(err)
 	})

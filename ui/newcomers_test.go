@@ -165,7 +165,7 @@ func TestAnAdminIsToldOnceOfANewcomer(t *testing.T) {
 	n := newFakeNode()
 	twoRooms(n)
 	l, notes, _ := earLoop(n)
-	look := func(who ...chat.Newcomer) []Notification {
+	look := func(who ...chat.Newcomer) []notification {
 		t.Helper()
 		*notes = nil
 		n.changeRoom("b", func(r *chat.Room) { r.Newcomers = who })
@@ -181,7 +181,7 @@ func TestAnAdminIsToldOnceOfANewcomer(t *testing.T) {
 	if got := look(carla); len(got) != 0 {
 		t.Errorf("told again: %+v", got)
 	}
-	if got := look(); len(got) != 1 || got[0] != (Notification{Room: "b"}) {
+	if got := look(); len(got) != 1 || got[0] != (notification{Room: "b"}) {
 		t.Errorf("after the answer, the notification does not go: %+v", got)
 	}
 }

@@ -183,11 +183,11 @@ func (w *Window) buildOnboarding() {
 			return
 		}
 		w.notice.hide()
-		w.loop.ask(want{kind: wantRoom, room: w.shown.room})
+		w.loop.openRoom(w.shown.room, place{})
 	}
 	o.OnName = func(name string) {
 		o.work(true)
-		w.loop.act(func(ctx context.Context) error { return w.loop.node.SetUsername(ctx, name) }, func(err error) {
+		w.loop.act(func(ctx context.Context) error { return w.loop.source.Node.SetUsername(ctx, name) }, func(err error) {
 			done(err)
 			if o.starting.Visible() { // it came before the answer, when nothing could be pressed
 				o.focus()
@@ -212,9 +212,9 @@ func (w *Window) buildOnboarding() {
 	o.OnLink = func() { w.dialogs.askLinkCode() }
 	o.OnFocus = w.win.Canvas().Focus
 	if w.config.Restore != nil && !w.elsewhere() {
-		o.OnRestore = w.askRestore
+		o.OnRestore = w.dialogs.askRestore
 	}
-	o.OnSource = w.askElsewhere
+	o.OnSource = w.dialogs.askElsewhere
 	if w.elsewhere() {
 		o.source.SetText(tr(textOwnNode))
 		o.OnSource = w.useOwn

@@ -87,7 +87,7 @@ func (l *loop) inherit(drafts []chat.Draft) {
 // sent.
 func (l *loop) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
 	keep := func(d chat.Draft) {
-		if err := l.source.Hold(d); err != nil {
+		if err := l.hold(d); err != nil {
 			l.refuse(d, err)
 			return
 		}
@@ -123,7 +123,7 @@ func (l *loop) refuse(d chat.Draft, err error) {
 // sendsAgain waits, and reports whether a message is to be sent again that the node did not
 // take: one that is elsewhere will answer again.
 func (l *loop) sendsAgain(ctx context.Context, err error) bool {
-	if s := l.latest.Load(); l.source.Hold == nil || !chat.Temporary(err) && (s == nil || s.link.lost == "") {
+	if s := l.latest.Load(); l.hold == nil || !chat.Temporary(err) && (s == nil || s.link.lost == "") {
 		return false
 	}
 	select {

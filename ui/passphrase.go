@@ -85,11 +85,9 @@ func ShowFailure(app fyne.App, set Settings, message, hint string) error {
 
 // bareWindow makes a window for one sheet, before there is a node.
 func bareWindow(app fyne.App, set Settings) (fyne.Window, error) {
-	if err := speak(set.Language); err != nil {
+	if err := set.apply(app); err != nil {
 		return nil, err
 	}
-	setTextSize(set.TextSize)
-	app.Settings().SetTheme(newTheme(set.Look, set.Accent))
 	app.SetIcon(appIcon())
 	win := app.NewWindow(tr(textAppName))
 	win.SetMaster()
@@ -106,11 +104,11 @@ func runSheet(app fyne.App, win fyne.Window, s *sheet) {
 }
 
 // passphraseSetting tells whether there is a passphrase, and offers to change it.
-func (w *Window) passphraseSetting() fyne.CanvasObject {
+func (d *settingsDialogs) passphraseSetting() fyne.CanvasObject {
 	now := paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
 	change := newButton("", nil, nil)
 	tell := func(set, none string) {
-		if w.config.HasPassphrase() {
+		if d.HasPassphrase() {
 			setParagraph(now, set)
 			change.SetText(tr(textSwitch))
 		} else {
@@ -120,14 +118,14 @@ func (w *Window) passphraseSetting() fyne.CanvasObject {
 	}
 	tell("••••••", tr(textNone))
 	change.OnTapped = func() {
-		w.askPassphrase(func() { tell(tr(textPassphraseSaved), tr(textPassphraseRemoved)) })
+		d.askPassphrase(func() { tell(tr(textPassphraseSaved), tr(textPassphraseRemoved)) })
 	}
 	return container.NewBorder(nil, nil, nil, change, now)
 }
 
 // askPassphrase asks for a new passphrase, and for the current one where there is one.
 // Changed is called once another one, or none, opens the data.
-func (w *Window) askPassphrase(changed func()) {
+func (d *settingsDialogs) askPassphrase(changed func()) {
 	var s *sheet
 	var now, next, again *secretField
 	submit := func() {
@@ -137,7 +135,7 @@ func (w *Window) askPassphrase(changed func()) {
 		case next.entry.Text != again.entry.Text:
 			again.refuse(tr(textPassphraseDiffers))
 		default:
-			w.setPassphrase(s, now, next.entry.Text, changed)
+			d.setPassphrase(s, now, next.entry.Text, changed)
 		}
 	}
 	again = newSecretField(tr(textPassphraseAgain), submit)
@@ -145,16 +143,16 @@ func (w *Window) askPassphrase(changed func()) {
 	now = newSecretField(tr(textPassphraseNow), next.focus)
 	body := column(6, small(tr(textPassphraseAbout)), now.root, next.root, again.root)
 	first := now
-	if w.config.HasPassphrase() {
+	if d.HasPassphrase() {
 		body.Add(container.NewHBox(newButton(tr(textPassphraseRemove), nil, func() {
 			s.hide()
-			w.askRemovePassphrase(changed)
+			d.askRemovePassphrase(changed)
 		})))
 	} else {
 		now.root.Hide()
 		first = next
 	}
-	s = newSheet(w.win, tr(textPassphrase), tr(textCancel), tr(textSave), body, submit)
+	s = newSheet(d.win, tr(textPassphrase), tr(textCancel), tr(textSave), body, submit)
 	for _, f := range []*secretField{now, next, again} {
 		f.remark.OnSize = s.fit
 	}
@@ -164,12 +162,12 @@ func (w *Window) askPassphrase(changed func()) {
 
 // askRemovePassphrase says what it means to have no passphrase, and asks for the current
 // one. Removed is called once the data opens without it.
-func (w *Window) askRemovePassphrase(removed func()) {
+func (d *settingsDialogs) askRemovePassphrase(removed func()) {
 	var s *sheet
 	var now *secretField
-	submit := func() { w.setPassphrase(s, now, "", removed) }
+	submit := func() { d.setPassphrase(s, now, "", removed) }
 	now = newSecretField(tr(textPassphraseNow), submit)
-	s = newSheet(w.win, tr(textPassphraseRemove), tr(textCancel), tr(textRemove),
+	s = newSheet(d.win, tr(textPassphraseRemove), tr(textCancel), tr(textRemove),
 		column(6, paragraph(tr(textPassphraseRemoveSure), theme.SizeNameText, colorMuted, false), now.root), submit)
 	s.act.Importance = widget.DangerImportance
 	now.remark.OnSize, s.first = s.fit, now.entry
@@ -177,12 +175,12 @@ func (w *Window) askRemovePassphrase(removed func()) {
 }
 
 // setPassphrase does what the sheet s asks for.
-func (w *Window) setPassphrase(s *sheet, now *secretField, next string, changed func()) {
+func (d *settingsDialogs) setPassphrase(s *sheet, now *secretField, next string, changed func()) {
 	if !s.begin() {
 		return
 	}
 	old := now.entry.Text
-	w.loop.act(func(context.Context) error { return w.config.SetPassphrase(old, next) }, func(err error) {
+	d.calls.act(func(context.Context) error { return d.SetPassphrase(old, next) }, func(err error) {
 		if code := chat.CodeOf(err); code == chat.CodeForbidden || code == chat.CodeInvalid { // wrong, or none
 			s.act.Enable()
 			now.refuse(tr(textPassphraseWrong))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"image"
 	"image/draw"
+	"io"
 	"slices"
 
 	"fyne.io/fyne/v2/canvas"
@@ -30,9 +31,9 @@ func isPicture(f *chat.File) bool {
 // fileRef names the file of a message. Rooms have messages of equal IDs.
 type fileRef struct{ room, id string }
 
-func newThumbnails(l *loop, onRead func(fileRef)) *album[fileRef] {
-	return &album[fileRef]{OnRead: onRead, loop: l, most: maxThumbnails, read: func(ctx context.Context, f fileRef) (image.Image, error) {
-		p, err := readPicture(ctx, l.node, f.room, f.id, pixelsAPoint*frameWidth)
+func newThumbnails(l *caller, node pictureNode, onRead func(fileRef)) *album[fileRef] {
+	return &album[fileRef]{OnRead: onRead, calls: l, most: maxThumbnails, read: func(ctx context.Context, f fileRef) (image.Image, error) {
+		p, err := readPicture(ctx, node, f.room, f.id, pixelsAPoint*frameWidth)
 		if err != nil {
 			return nil, err
 		}
@@ -41,7 +42,7 @@ func newThumbnails(l *loop, onRead func(fileRef)) *album[fileRef] {
 }
 
 // readPicture reads the picture of a message, with at most so many pixels on its longer side.
-func readPicture(ctx context.Context, node Node, room, id string, most int) (*image.RGBA, error) {
+func readPicture(ctx context.Context, node pictureNode, room, id string, most int) (*image.RGBA, error) {
 	var file pictureBytes
 	if err := node.ReadFile(ctx, room, id, &file); err != nil {
 		return nil, err
@@ -89,4 +90,9 @@ func (l *messageList) thumbnailRead(f fileRef) {
 		v.row = row{}
 		l.settle()
 	}
+}
+
+// pictureNode is what pictures are read from.
+type pictureNode interface {
+	ReadFile(ctx context.Context, room, id string, w io.Writer) error
 }

@@ -97,23 +97,23 @@ func (f *feed) pinned(ctx context.Context) []chat.Message {
 func mayPin(r *chat.Room) bool { return mayWrite(r) && r.MayPin() }
 
 // pinItem is what the menu of a message offers to pin it or to unpin it.
-func (w *Window) pinItem(m *chat.Message) *fyne.MenuItem {
+func (c *conversation) pinItem(m *chat.Message) *fyne.MenuItem {
 	if m.Pinned {
-		return fyne.NewMenuItem(tr(textUnpin), func() { w.change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: m.ID}) })
+		return fyne.NewMenuItem(tr(textUnpin), func() { c.change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: m.ID}) })
 	}
 	return fyne.NewMenuItem(tr(textPin), func() {
-		if len(w.shown.pins) >= chat.MaxPins {
-			w.notice.say(tr(textPinsFull, args{"Count": chat.MaxPins}), "")
+		if len(c.shown.pins) >= chat.MaxPins {
+			c.notice.say(tr(textPinsFull, args{"Count": chat.MaxPins}), "")
 			return
 		}
-		w.change(chat.Draft{Kind: chat.KindPinned, ReplyTo: m.ID})
+		c.change(chat.Draft{Kind: chat.KindPinned, ReplyTo: m.ID})
 	})
 }
 
 // askUnpin asks first, since the button of the bar looks as if it only closed the bar.
-func (w *Window) askUnpin(pin quote) {
-	w.dialogs.askSure(tr(textUnpinTitle), "“"+pin.text+"”", tr(textUnpin), func(s *sheet) {
+func (c *conversation) askUnpin(pin quote) {
+	c.askSure(tr(textUnpinTitle), "“"+pin.text+"”", tr(textUnpin), func(s *sheet) {
 		s.hide()
-		w.change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: pin.id})
+		c.change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: pin.id})
 	})
 }

@@ -117,7 +117,7 @@ func TestADayIsGoneTo(t *testing.T) {
 	want := n.messages["lobby"][first]
 	c.choose = func(at time.Time) {
 		chosen = dayOf(at)
-		s.win.goToPage(chat.PageQuery{At: at})
+		s.win.loop.goToPage(chat.PageQuery{At: at})
 	}
 	press := func(text string) {
 		for _, o := range c.days.Objects {

@@ -35,9 +35,9 @@ type portraitBook struct {
 }
 
 // open begins anew, with the pictures of a node.
-func (b *portraitBook) open(l *loop, c fyne.Canvas) {
-	a := &album[chat.Portrait]{loop: l, most: maxPortraits, read: func(ctx context.Context, p chat.Portrait) (image.Image, error) {
-		file, err := l.node.Portrait(ctx, p.Person)
+func (b *portraitBook) open(l *caller, read func(ctx context.Context, person string) ([]byte, error), c fyne.Canvas) {
+	a := &album[chat.Portrait]{calls: l, most: maxPortraits, read: func(ctx context.Context, p chat.Portrait) (image.Image, error) {
+		file, err := read(ctx, p.Person)
 		if err != nil {
 			return nil, err
 		}
@@ -45,6 +45,7 @@ func (b *portraitBook) open(l *loop, c fyne.Canvas) {
 	}}
 	a.OnRead = func(chat.Portrait) { b.redrawSoon() }
 	*b = portraitBook{album: a, canvas: c}
+	portraitOf = b.of
 }
 
 // set notes who has a picture now.
@@ -61,7 +62,7 @@ func (b *portraitBook) redrawSoon() {
 		return
 	}
 	b.stale = true
-	l := b.album.loop
+	l := b.album.calls
 	time.AfterFunc(redrawWait, func() {
 		l.post(func() {
 			b.stale = false
@@ -93,11 +94,11 @@ func (b *portraitBook) own() string {
 }
 
 // portraitSetting shows the person's picture, and offers to choose or remove it. The notice tells what fails.
-func (w *Window) portraitSetting(notice func() *notice) fyne.CanvasObject {
-	node, name := w.loop.node, w.shown.view.Username
+func (d *settingsDialogs) portraitSetting(notice func() *notice) fyne.CanvasObject {
+	node, name := d.node, d.shown.view.Username
 	var remove *button
 	set := func(path string) {
-		w.loop.act(func(ctx context.Context) error {
+		d.calls.act(func(ctx context.Context) error {
 			jpeg, err := portraitFrom(path)
 			if err != nil {
 				return err
@@ -122,7 +123,7 @@ func (w *Window) portraitSetting(notice func() *notice) fyne.CanvasObject {
 		return []fyne.CanvasObject{put(p, 0, (size.Height-sizeAvatar)/2, sizeAvatar, sizeAvatar)}
 	}}
 	shown.ExtendBaseWidget(shown)
-	return container.NewHBox(shown, newButton(tr(textFileChoose), nil, func() { askFile(w.win, set) }), remove)
+	return container.NewHBox(shown, newButton(tr(textFileChoose), nil, func() { askFile(d.win, set) }), remove)
 }
 
 // portraitFrom makes a profile picture of a file, and none of "".

@@ -11,26 +11,22 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
-
-	"tertulia/chat"
 )
 
-// showSettings offers what a person may choose. Each choice is in force at once.
-func (w *Window) showSettings() {
+// show offers what a person may choose. Each choice is in force at once.
+func (p *preferences) show() {
 	var s *sheet
-	// Some choices make every widget anew, this sheet's too.
 	again := func(change func(*Settings)) {
 		s.hide()
-		w.choose(change)
-		w.rebuild()
-		w.showSettings()
+		p.OnChange(change)
+		p.OnRebuild()
 	}
-	now := &w.settings
+	now := p.settings
 	language := selection(allLanguages, now.Language, nameOf, func(l Language) { again(func(s *Settings) { s.Language = l }) })
-	look := selection(allLooks, now.Look, nameOf, func(l Look) { w.choose(func(s *Settings) { s.Look = l }) })
+	look := selection(allLooks, now.Look, nameOf, func(l Look) { p.OnChange(func(s *Settings) { s.Look = l }) })
 	size := selection(allTextSizes, now.TextSize, nameOf, func(t TextSize) { again(func(s *Settings) { s.TextSize = t }) })
-	accent := newSwatches(now.Accent, func(a Accent) { w.choose(func(s *Settings) { s.Accent = a }) })
-	alert := selection(allAlerts, now.Alert, nameOf, func(a Alert) { w.choose(func(s *Settings) { s.Alert = a }) })
+	accent := newSwatches(now.Accent, func(a Accent) { p.OnChange(func(s *Settings) { s.Accent = a }) })
+	alert := selection(allAlerts, now.Alert, nameOf, func(a Alert) { p.OnChange(func(s *Settings) { s.Alert = a }) })
 	hide := func() { s.hide() }
 	opens := func(label, name string, open func()) fyne.CanvasObject {
 		return setting(tr(label), newButton(tr(name), nil, func() {
@@ -40,34 +36,34 @@ func (w *Window) showSettings() {
 	}
 	// Three groups: the person, the window, the data.
 	person := column(4,
-		setting(tr(textYourName), w.nameSetting(hide)),
-		setting(tr(textPortrait), w.portraitSetting(func() *notice { return s.notice })),
-		opens(textDevices, textDevicesShow, w.dialogs.showDevices))
-	if blocked := w.shown.view.Blocked; len(blocked) > 0 {
-		person.Add(opens(textBlockedPeople, textReveal, func() { w.dialogs.showBlocked(blocked) }))
+		setting(tr(textYourName), p.nameSetting(hide)),
+		setting(tr(textPortrait), p.dialogs.portraitSetting(func() *notice { return s.notice })),
+		opens(textDevices, textDevicesShow, p.dialogs.showDevices))
+	if blocked := p.shown.view.Blocked; len(blocked) > 0 {
+		person.Add(opens(textBlockedPeople, textReveal, func() { p.dialogs.showBlocked(blocked) }))
 	}
 	body := column(4, person, padded(2, 2, 0, 0, widget.NewSeparator()),
 		setting(tr(textLanguage), language), setting(tr(textLook), look), setting(tr(textTextSize), size),
 		setting(tr(textAccent), accent), setting(tr(textNotify), column(-6, alert, small(tr(textAlertAbout)))),
-		setting(tr(textTray), w.traySetting()))
-	if w.config.SetAutostart != nil {
-		body.Add(setting(tr(textAutostart), w.autostartSetting(func() *notice { return s.notice })))
+		setting(tr(textTray), p.traySetting()))
+	if p.config.SetAutostart != nil {
+		body.Add(setting(tr(textAutostart), p.autostartSetting(func() *notice { return s.notice })))
 	}
 	body.Add(padded(2, 2, 0, 0, widget.NewSeparator()))
-	body.Add(opens(textSpace, textSpaceManage, w.dialogs.showSpace))
-	if w.config.Use != nil {
-		body.Add(setting(tr(textNode), w.sourceSetting(hide)))
+	body.Add(opens(textSpace, textSpaceManage, p.dialogs.showSpace))
+	if p.config.Use != nil {
+		body.Add(setting(tr(textNode), p.sourceSetting(hide)))
 	}
-	if w.config.SetPassphrase != nil && !w.elsewhere() { // it is for the data of this computer
-		body.Add(setting(tr(textPassphrase), w.passphraseSetting()))
+	if p.config.SetPassphrase != nil && !p.shown.link.elsewhere { // it is for the data of this computer
+		body.Add(setting(tr(textPassphrase), p.dialogs.passphraseSetting()))
 	}
-	if w.config.Backup != nil && !w.elsewhere() {
-		body.Add(setting(tr(textBackup), newButton(tr(textBackupMake), nil, w.askBackup)))
+	if p.config.Backup != nil && !p.shown.link.elsewhere {
+		body.Add(setting(tr(textBackup), newButton(tr(textBackupMake), nil, p.dialogs.askBackup)))
 	}
-	body.Add(opens(textArchive, textImport, w.dialogs.askImport))
-	s = newSheet(w.win, tr(textSettings), tr(textClose), tr(textAboutProgram), body, func() {
+	body.Add(opens(textArchive, textImport, p.dialogs.askImport))
+	s = newSheet(p.dialogs.win, tr(textSettings), tr(textClose), tr(textAboutProgram), body, func() {
 		s.hide()
-		w.showAbout()
+		p.dialogs.showAbout()
 	})
 	s.act.Importance = widget.MediumImportance
 	s.first = s.dismiss
@@ -75,20 +71,20 @@ func (w *Window) showSettings() {
 }
 
 // nameSetting tells the person's name, and offers to change it unless an attach link says it.
-func (w *Window) nameSetting(hide func()) fyne.CanvasObject {
-	name := paragraph(visibleLine(w.shown.view.Username), theme.SizeNameText, theme.ColorNameForeground, true)
-	if w.elsewhere() {
+func (p *preferences) nameSetting(hide func()) fyne.CanvasObject {
+	name := paragraph(visibleLine(p.shown.view.Username), theme.SizeNameText, theme.ColorNameForeground, true)
+	if p.shown.link.elsewhere {
 		return name
 	}
 	return container.NewBorder(nil, nil, nil, newButton(tr(textRename), nil, func() {
 		hide()
-		w.dialogs.askName(tr(textYourName), tr(textNameHint), w.shown.view.Username, w.loop.node.SetUsername)
+		p.dialogs.askName(tr(textYourName), tr(textNameHint), p.shown.view.Username, p.setName)
 	}), name)
 }
 
 // traySetting asks what closing the window does, where there is a choice.
-func (w *Window) traySetting() fyne.CanvasObject {
-	if !w.hasTray() {
+func (p *preferences) traySetting() fyne.CanvasObject {
+	if !p.hasTray() {
 		return small(tr(textTrayMissing))
 	}
 	name := func(keep bool) string {
@@ -97,21 +93,21 @@ func (w *Window) traySetting() fyne.CanvasObject {
 		}
 		return tr(textTrayQuit)
 	}
-	return selection([]bool{true, false}, w.settings.CloseToTray, name, func(keep bool) {
-		w.choose(func(s *Settings) { s.CloseToTray = keep })
+	return selection([]bool{true, false}, p.settings.CloseToTray, name, func(keep bool) {
+		p.OnChange(func(s *Settings) { s.CloseToTray = keep })
 	})
 }
 
 // autostartSetting asks whether the program starts with the computer. The desktop keeps the answer.
-func (w *Window) autostartSetting(bar func() *notice) fyne.CanvasObject {
+func (p *preferences) autostartSetting(bar func() *notice) fyne.CanvasObject {
 	label := textAutostartOpen
-	if w.hasTray() {
+	if p.hasTray() {
 		label = textAutostartTray
 	}
-	box := newToggle(tr(label), w.config.Autostarts())
+	box := newToggle(tr(label), p.config.Autostarts())
 	box.OnChanged = func(on bool) {
-		w.loop.act(func(context.Context) error { return w.config.SetAutostart(on) }, func(err error) {
-			box.Checked = w.config.Autostarts()
+		p.dialogs.calls.act(func(context.Context) error { return p.config.SetAutostart(on) }, func(err error) {
+			box.Checked = p.config.Autostarts()
 			box.Refresh()
 			if err != nil {
 				bar().say(tr(textAutostartFailed), visibleLine(err.Error()))
@@ -166,15 +162,10 @@ func (w *Window) choose(change func(*Settings)) {
 	if w.config.KeepSettings != nil {
 		w.config.KeepSettings(now)
 	}
-	w.loop.alert.Store(&now.Alert)
-	if now.Language != was.Language {
-		if err := speak(now.Language); err != nil {
-			w.notice.fail(err)
-		}
-	}
-	if now.Look != was.Look || now.Accent != was.Accent || now.TextSize != was.TextSize {
-		setTextSize(now.TextSize)
-		w.app.Settings().SetTheme(newTheme(now.Look, now.Accent))
+	w.loop.setAlert(now.Alert.level())
+	if now.Language != was.Language || now.Look != was.Look || now.Accent != was.Accent || now.TextSize != was.TextSize {
+		w.notice.fail(now.apply(w.app))
+		w.loop.setLanguage(appLang())
 	}
 }
 
@@ -185,8 +176,6 @@ var choiceNames = map[any]string{
 	TextSmall: textSmall, TextNormal: textNormal, TextLarge: textLarge, TextLargest: textLargest,
 	AccentTeal: textTeal, AccentBlue: textBlue, AccentViolet: textViolet, AccentRose: textRose, AccentAmber: textAmber,
 	AlertAll: textAllMessages, AlertMentions: textMentions, AlertNone: textNone,
-	chat.NotifyAll: textAllMessages, chat.NotifyMentions: textMentions, chat.NotifyNone: textNone,
-	chat.Lamport: textOrderLamport, chat.Leader: textOrderLeader,
 }
 
 func nameOf[T any](choice T) string {
@@ -225,7 +214,7 @@ func (s *swatches) draw(size fyne.Size) []fyne.CanvasObject {
 	top := (size.Height - sizeSwatch) / 2
 	for i, a := range allAccents {
 		// The theme's own answer for this accent, light or dark as it is now.
-		t := newTheme(lookNow(), a)
+		t := newTheme(string(lookNow()), string(a), appLang())
 		c := t.Color(theme.ColorNamePrimary, theme.VariantLight)
 		x := float32(i) * sizeSwatch
 		if a == s.now {
@@ -295,4 +284,31 @@ func (s *swatches) TypedKey(e *fyne.KeyEvent) {
 	default:
 		passOn(s, e)
 	}
+}
+
+// preferences is the sheet of the settings. It stands in this package because Settings do.
+type preferences struct {
+	dialogs  *dialogs
+	config   *Config
+	settings *Settings // in force
+	shown    *state    // the snapshot in the window
+	hasTray  func() bool
+	setName  func(ctx context.Context, name string) error
+
+	OnChange  func(change func(*Settings))
+	OnRebuild func() // a change needs every widget made anew, this sheet's too
+	OnOwnNode func()
+}
+
+// showSettings opens the settings.
+func (w *Window) showSettings() {
+	p := &preferences{
+		dialogs: w.dialogs, config: &w.config, settings: &w.settings, shown: &w.shown,
+		hasTray: w.tray.hasTray, setName: w.loop.source.Node.SetUsername, OnChange: w.choose, OnOwnNode: w.useOwn,
+		OnRebuild: func() {
+			w.rebuild()
+			w.showSettings()
+		},
+	}
+	p.show()
 }

@@ -18,7 +18,7 @@ import (
 )
 
 // showAbout tells what program this is, and helps to report trouble.
-func (w *Window) showAbout() {
+func (d *settingsDialogs) showAbout() {
 	icon := canvas.NewImageFromResource(appIcon())
 	icon.FillMode = canvas.ImageFillContain
 	icon.SetMinSize(fyne.NewSize(56, 56))
@@ -26,10 +26,10 @@ func (w *Window) showAbout() {
 	said := small(tr(textDiagnosticsAbout))
 	facts := newBoard(func(k *sketch) {
 		drawFacts(k, "", []fact{
-			{label: tr(textVersion), value: visibleLine(w.versionLine())},
+			{label: tr(textVersion), value: visibleLine(d.versionLine())},
 			{label: tr(textBuiltWith), value: builtWith()},
-			{label: tr(textInfoDevice), value: visibleLine(w.shown.view.NodeID)},
-			{label: tr(textDirectory), value: visibleLine(w.config.Dir)},
+			{label: tr(textInfoDevice), value: visibleLine(d.shown.view.NodeID)},
+			{label: tr(textDirectory), value: visibleLine(d.Dir)},
 		}, nil)
 	})
 	facts.sketch(sizeForm)
@@ -37,25 +37,25 @@ func (w *Window) showAbout() {
 		container.NewBorder(nil, nil, padded(0, 0, 8, 6, container.NewCenter(icon)), nil, words),
 		padded(0, 0, 8, 0, facts), small(tr(textUpdates)), said)
 	var s *sheet
-	s = newSheet(w.win, tr(textAboutProgram), tr(textClose), tr(textCopyDiagnostics), body, func() {
+	s = newSheet(d.win, tr(textAboutProgram), tr(textClose), tr(textCopyDiagnostics), body, func() {
 		s.act.Disable()
-		w.diagnose(func(text string, err error) {
+		d.diagnose(func(text string, err error) {
 			s.act.Enable()
 			if err != nil {
 				s.fail(err)
 				return
 			}
-			w.app.Clipboard().SetContent(text)
+			d.app.Clipboard().SetContent(text)
 			setParagraph(said, tr(textCopied)+". "+tr(textDiagnosticsAbout))
 		})
 	})
 	s.show()
 }
 
-func (w *Window) versionLine() string {
-	version := cmp.Or(w.config.Version, "dev")
-	if w.config.Commit != "" {
-		version += ", " + w.config.Commit
+func (d *settingsDialogs) versionLine() string {
+	version := cmp.Or(d.Version, "dev")
+	if d.Commit != "" {
+		version += ", " + d.Commit
 	}
 	return version
 }
@@ -86,24 +86,21 @@ func moduleVersion(path string) string {
 }
 
 // diagnose makes the diagnostics and hands them to use.
-func (w *Window) diagnose(use func(string, error)) {
-	fetch(w.loop, w.loop.node.Status, func(status chat.Status, err error) { use(w.diagnostics(&status), err) })
+func (d *settingsDialogs) diagnose(use func(string, error)) {
+	fetch(d.calls, d.node.Status, func(status chat.Status, err error) { use(d.diagnostics(&status), err) })
 }
 
 // diagnostics tells how the program does, in figures alone: what a person
 // wrote, whom they know and what keeps it secret is none of it. It is in
 // English, for whoever mends the program.
-func (w *Window) diagnostics(s *chat.Status) string {
+func (d *settingsDialogs) diagnostics(s *chat.Status) string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
-	v := &w.shown.view
-	size := w.win.Canvas().Size()
-	line("Tertulia %s", w.versionLine())
+	v := &d.shown.view
+	line("Tertulia %s", d.versionLine())
 	line("%s, %s/%s", builtWith(), runtime.GOOS, runtime.GOARCH)
 	line("up %s, %d goroutines", s.Uptime.Round(time.Second), runtime.NumGoroutine())
-	line("window %.0fx%.0f, scale %.2f, tray %t", size.Width, size.Height, w.win.Canvas().Scale(), w.hasTray())
-	line("settings %s %s %s %s notify=%s tray=%t", w.settings.Language, w.settings.Look, w.settings.TextSize,
-		w.settings.Accent, w.settings.Alert, w.settings.CloseToTray)
+	line("%s", d.Describe())
 	line("healthy %t, %d addresses", v.Healthy, len(s.Addrs))
 	states := map[chat.PeerState]int{}
 	relayed := 0

@@ -107,8 +107,8 @@ func (v *rowView) bindChips(s *shape, m metrics) {
 }
 
 // react puts an emoji under a message of the open room, or takes one's own away.
-func (w *Window) react(id, emoji string) {
-	m := w.message(id)
+func (e *editor) react(id, emoji string) {
+	m := e.shown.message(id)
 	if m == nil {
 		return
 	}
@@ -116,72 +116,70 @@ func (w *Window) react(id, emoji string) {
 	if slices.ContainsFunc(m.Reactions, func(r chat.Reaction) bool { return r.Emoji == emoji && r.Mine }) {
 		kind = chat.KindUnreacted
 	}
-	w.change(chat.Draft{Kind: kind, ReplyTo: id, Text: emoji})
+	e.change(chat.Draft{Kind: kind, ReplyTo: id, Text: emoji})
 }
 
 // change sends what changes a message of the open room.
-func (w *Window) change(d chat.Draft) {
-	d.Room, d.Username = w.shown.room, w.shown.view.Username
-	if !w.loop.say(d) {
-		w.unsent(d, busy())
+func (e *editor) change(d chat.Draft) {
+	d.Room, d.Username = e.shown.room, e.shown.view.Username
+	if !e.say(d) {
+		e.unsent(d, busy())
 	}
 }
 
 // forgetDeleted takes the texts of messages that are deleted now from where they stand beside the list.
-func (w *Window) forgetDeleted() {
-	if w.viewer != nil {
-		w.viewer.follow()
-	}
-	if m := w.message(w.reply.to.id); m != nil && m.Deleted() {
-		w.answer(quote{})
+func (c *conversation) forgetDeleted() {
+	c.followViewer()
+	if m := c.shown.message(c.reply.to.id); m != nil && m.Deleted() {
+		c.answer(quote{})
 	}
 	deleted := 0
-	for i := range w.shown.messages {
-		if w.shown.messages[i].Deleted() {
+	for i := range c.shown.messages {
+		if c.shown.messages[i].Deleted() {
 			deleted++
 		}
 	}
-	if deleted != w.deleted && !w.query.Empty() {
-		w.loop.search(w.query)
+	if deleted != c.deleted {
+		c.searchAgain()
 	}
-	w.deleted = deleted
+	c.deleted = deleted
 }
 
 // changeItems are what the menu of a message offers to change it.
-func (w *Window) changeItems(m *chat.Message) []*fyne.MenuItem {
-	room, _ := w.shown.openRoom()
+func (c *conversation) changeItems(m *chat.Message) []*fyne.MenuItem {
+	room, _ := c.shown.openRoom()
 	if !canRead(m) || !mayWrite(&room) {
 		return nil
 	}
-	items := []*fyne.MenuItem{fyne.NewMenuItem(tr(textReact), func() { w.askReaction(m.ID) })}
+	items := []*fyne.MenuItem{fyne.NewMenuItem(tr(textReact), func() { c.askReaction(m.ID) })}
 	if own(m) && m.Forwarded == "" {
-		items = append(items, fyne.NewMenuItem(tr(textEdit), func() { w.startEdit(m) }))
+		items = append(items, fyne.NewMenuItem(tr(textEdit), func() { c.startEdit(m) }))
 	}
 	if room.MayPin() && !m.Forgotten() {
-		items = append(items, w.pinItem(m))
+		items = append(items, c.pinItem(m))
 	}
 	return items
 }
 
 // startEdit has a message of one's own corrected in the place where messages are written.
-func (w *Window) startEdit(m *chat.Message) {
-	before := w.composer.Text
-	if w.reply.to.edits {
-		before = w.before
+func (e *editor) startEdit(m *chat.Message) {
+	before := e.composer.Text
+	if e.reply.to.edits {
+		before = e.before
 	}
 	to := quoteOf(m.ID, m)
 	to.edits = true
-	w.answer(to)
-	w.before = before
-	w.composer.fill(m.Text)
-	w.win.Canvas().Focus(w.composer)
+	e.answer(to)
+	e.before = before
+	e.composer.fill(m.Text)
+	e.win.Canvas().Focus(e.composer)
 }
 
 // editLast has the last message of one's own corrected.
-func (w *Window) editLast() {
-	for i := range slices.Backward(w.shown.messages) {
-		if m := &w.shown.messages[i]; own(m) && canRead(m) && m.Forwarded == "" {
-			w.startEdit(m)
+func (e *editor) editLast() {
+	for i := range slices.Backward(e.shown.messages) {
+		if m := &e.shown.messages[i]; own(m) && canRead(m) && m.Forwarded == "" {
+			e.startEdit(m)
 			return
 		}
 	}

@@ -63,14 +63,14 @@ func TestTheKeyUpCorrectsTheLastMessage(t *testing.T) {
 		t.Errorf("after Escape: %q, %+v", c.Text, s.win.reply.to)
 	}
 	c.fill("half a thought")
-	s.win.startEdit(s.win.message(id))
+	s.win.startEdit(s.win.shown.message(id))
 	c.fill("see you at eight")
 	press(c, fyne.KeyReturn)
-	s.until("it reads otherwise", func() bool { return s.win.message(id).Text == "see you at eight" })
+	s.until("it reads otherwise", func() bool { return s.win.shown.message(id).Text == "see you at eight" })
 	if c.Text != "half a thought" {
 		t.Errorf("what was being written before is %q", c.Text)
 	}
-	if r := s.win.list.rows[s.win.list.find(id)]; r.clock == textOfClock(s.win.message(id).Time.Local()) {
+	if r := s.win.list.rows[s.win.list.find(id)]; r.clock == textOfClock(s.win.shown.message(id).Time.Local()) {
 		t.Errorf("the row does not say that it was edited: %+v", r)
 	}
 	if d := n.changes(); len(d) != 1 || d[0].Kind != chat.KindEdited || d[0].ReplyTo != id {
@@ -89,11 +89,11 @@ func TestOnlyWhoMayIsOfferedToEditAndToDelete(t *testing.T) {
 	for _, admin := range []bool{false, true} {
 		s.change(n, func(r *chat.Room) { r.Admin = admin })
 		s.until("the rights", func() bool { return s.room(s.win.shown.room).Admin == admin })
-		own, other := menuLabels(s.win.changeItems(s.win.message(mine))), menuLabels(s.win.changeItems(s.win.message(theirs)))
+		own, other := menuLabels(s.win.changeItems(s.win.shown.message(mine))), menuLabels(s.win.changeItems(s.win.shown.message(theirs)))
 		if !slices.Equal(own, []string{textReact, textEdit, textPin}) {
 			t.Errorf("admin %t: for an own message %q", admin, own)
 		}
-		s.win.list.several.OnDelete([]chat.Message{*s.win.message(theirs)})
+		s.win.list.several.OnDelete([]chat.Message{*s.win.shown.message(theirs)})
 		if offered := len(onTop[*toggle](s)) > 0; offered != admin || !s.reads(textDeleteForMe) {
 			t.Errorf("admin %t: for everybody is offered %t, with %q", admin, offered, s.words())
 		}
@@ -102,18 +102,18 @@ func TestOnlyWhoMayIsOfferedToEditAndToDelete(t *testing.T) {
 			t.Errorf("admin %t: for another's message %q", admin, other)
 		}
 	}
-	s.win.startReply(s.win.message(mine))
-	s.win.list.several.OnDelete([]chat.Message{*s.win.message(mine)})
+	s.win.startReply(s.win.shown.message(mine))
+	s.win.list.several.OnDelete([]chat.Message{*s.win.shown.message(mine)})
 	s.until("the question", s.sheetOpen)
 	if !s.reads("“You: mine”") || s.reads(textDeleteFiles) {
 		t.Errorf("the question does not say which message is meant: %q", s.words())
 	}
 	s.press(textDelete)
-	s.until("it is deleted", func() bool { m := s.win.message(mine); return m.Deleted() })
+	s.until("it is deleted", func() bool { m := s.win.shown.message(mine); return m.Deleted() })
 	if s.win.reply.to.id != "" {
 		t.Error("what is being written still answers it")
 	}
-	if r := s.win.list.rows[s.win.list.find(mine)]; r.note != textDeleted || r.body != "" || s.win.changeItems(s.win.message(mine)) != nil {
+	if r := s.win.list.rows[s.win.list.find(mine)]; r.note != textDeleted || r.body != "" || s.win.changeItems(s.win.shown.message(mine)) != nil {
 		t.Errorf("a deleted message is %+v", r)
 	}
 }

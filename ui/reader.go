@@ -17,22 +17,22 @@ import (
 
 // askDay asks for a day, beginning with the month of one as dayOf writes it,
 // and goes to the first message of it or later.
-func (w *Window) askDay(day string) {
+func (c *conversation) askDay(day string) {
 	at, err := time.ParseInLocation(time.DateOnly, day, time.Local)
 	if err != nil {
-		at = w.loop.now()
+		at = c.loop.now()
 	}
-	w.chooseDay(tr(textGoToDay), at, func(t time.Time) { w.goToPage(chat.PageQuery{At: t}) })
+	c.chooseDay(tr(textGoToDay), at, func(t time.Time) { c.loop.goToPage(chat.PageQuery{At: t}) })
 }
 
 // chooseDay opens a calendar at a day.
-func (w *Window) chooseDay(title string, at time.Time, use func(time.Time)) {
+func (d *host) chooseDay(title string, at time.Time, use func(time.Time)) {
 	var s *sheet
-	c := newCalendar(at, w.loop.now(), func(t time.Time) {
+	c := newCalendar(at, d.calls.now(), func(t time.Time) {
 		s.hide()
 		use(t)
 	})
-	s = newSheet(w.win, title, tr(textClose), "", c.root, nil)
+	s = newSheet(d.win, title, tr(textClose), "", c.root, nil)
 	s.show()
 }
 

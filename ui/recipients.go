@@ -43,14 +43,14 @@ func withNotes(rooms []chat.Room) []chat.Room {
 }
 
 // prepare makes the notes if they are ticked and do not exist yet.
-func (p *recipients) prepare(l *loop, done func([]chat.Room, error)) {
+func (p *recipients) prepare(l *caller, node messageNode, done func([]chat.Room, error)) {
 	rooms := slices.Clone(p.ticked)
 	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == "" })
 	if i < 0 {
 		done(rooms, nil)
 		return
 	}
-	fetch(l, func(ctx context.Context) (chat.Room, error) { return l.node.OpenDirect(ctx, "", "", "") }, func(notes chat.Room, err error) {
+	fetch(l, func(ctx context.Context) (chat.Room, error) { return node.OpenDirect(ctx, "", "", "") }, func(notes chat.Room, err error) {
 		rooms[i] = notes
 		done(rooms, err)
 	})

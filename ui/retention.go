@@ -37,7 +37,7 @@ func keepName(days int) string {
 }
 
 // askErase asks before older texts are erased: they are kept for so many days from now on.
-func (d *dialogs) askErase(days int, erase func()) *sheet {
+func (d *roomDialogs) askErase(days int, erase func()) *sheet {
 	return d.askSure(tr(textKeep)+": "+keepName(days), tr(textKeepAbout), tr(textErase), func(s *sheet) {
 		erase()
 		s.hide()

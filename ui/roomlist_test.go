@@ -37,7 +37,7 @@ func cutIn(o fyne.CanvasObject) (found []string) {
 func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 	for _, language := range []Language{LanguageEnglish, LanguagePortuguese} {
 		t.Run(string(language), func(t *testing.T) {
-			t.Cleanup(func() { setTextSize(TextNormal) })
+			t.Cleanup(func() { setTextSize("normal") })
 			stageLanguage = language
 			t.Cleanup(func() { stageLanguage = LanguageEnglish })
 			n := newFakeNode()
@@ -52,7 +52,7 @@ func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 			if cut := cutIn(s.win.header.root); len(cut) > 0 {
 				t.Errorf("the header is cut after %q", cut)
 			}
-			s.win.showRooms()
+			s.win.panes.showRooms()
 			if words := wordsIn(s.win.rooms.root); !strings.Contains(words, n.view.Rooms[0].Name) {
 				t.Errorf("the list says %q", words)
 			}

@@ -62,7 +62,7 @@ func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
 			}
 			room := *s.room("a")
 			labels := []string{}
-			for _, item := range s.win.roomMenuItems(room, rules) {
+			for _, item := range s.win.menu.roomMenuItems(room, rules) {
 				labels = append(labels, item.Label)
 			}
 			if slices.Contains(labels, textRename) != rules || !slices.Contains(labels, textLeave) {
@@ -458,14 +458,14 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 func TestTheMenuOfARoomMutesIt(t *testing.T) {
 	n, s := inRooms(t)
 	room := *s.room("b")
-	items := s.win.roomMenuItems(room, false)
+	items := s.win.menu.roomMenuItems(room, false)
 	labelled := func(label string) func(*fyne.MenuItem) bool {
 		return func(m *fyne.MenuItem) bool { return m.Label == label }
 	}
 	items[slices.IndexFunc(items, labelled(textMute))].Action()
 	s.said(n, "settings", "settings b {Notify:none HideRead:false Nearby:false KeepDays:0 FetchBelow:0}")
 	s.until("the mark", func() bool { return s.room("b").Settings.Notify == chat.NotifyNone })
-	if !slices.ContainsFunc(s.win.roomMenuItems(*s.room("b"), false), labelled(textUnmute)) {
+	if !slices.ContainsFunc(s.win.menu.roomMenuItems(*s.room("b"), false), labelled(textUnmute)) {
 		t.Error("the menu does not offer to end it")
 	}
 	marks := func(id string) (names []string) {
@@ -715,7 +715,7 @@ func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 	s.until("the question, as that one has gone", func() bool { return said("Evening circle") })
 
 	s.win.notice.dismiss()
-	if !s.win.stateNow().Rooms["a"].Advised {
+	if !s.stateNow().Rooms["a"].Advised {
 		t.Error("that the person has closed it is not kept")
 	}
 	rename("Morning circle")

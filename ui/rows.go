@@ -82,6 +82,7 @@ const runGap = 10 * time.Minute
 
 // stretch is what rows are made of.
 type stretch struct {
+	lang     tongue
 	messages []chat.Message // oldest first
 	quotes   map[string]*chat.Message
 	unread   string // ID of the message above which the unread line stands, "" = nowhere

@@ -701,7 +701,7 @@ func (v *rowView) strokes(i int, from, corner, to fyne.Position, width float32, 
 
 func (v *rowView) bindFace(s shape) {
 	y := s.height - sizeAvatar
-	if p := portraits.of(s.row.who, sizeAvatar); p != nil && !s.row.doubted {
+	if p := portraitOf(s.row.who, sizeAvatar); p != nil && !s.row.doubted {
 		v.show(p, padEdge, y, sizeAvatar, sizeAvatar)
 		return
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // ruleForm is what admins ask of a room. Others read who invites people, if they may not.
-func (d *dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(error)) fyne.CanvasObject {
+func (d *roomDialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(error)) fyne.CanvasObject {
 	switch {
 	case isAdmin(members):
 		return column(2, d.ruleToggle(room, chat.RuleAsk, textApprove, textApproveAbout, fail), d.refusedForm(room, fail), d.ruleToggle(room, chat.RuleClass, textClass, textClassAbout, fail))
@@ -27,12 +27,12 @@ func (d *dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(err
 }
 
 // ruleToggle turns a rule of a room on and off at once.
-func (d *dialogs) ruleToggle(room *chat.Room, rule chat.Rule, label, about string, fail func(error)) fyne.CanvasObject {
+func (d *roomDialogs) ruleToggle(room *chat.Room, rule chat.Rule, label, about string, fail func(error)) fyne.CanvasObject {
 	id, saved := room.ID, slices.Contains(room.Rules, rule)
 	t := newToggle(tr(label), saved)
 	save := func(on bool) {
 		t.Disable()
-		d.loop.act(func(ctx context.Context) error { return d.loop.node.SetRule(ctx, id, rule, on) }, func(err error) {
+		d.calls.act(func(ctx context.Context) error { return d.node.SetRule(ctx, id, rule, on) }, func(err error) {
 			t.Enable()
 			if err != nil {
 				t.SetChecked(saved)
@@ -65,7 +65,7 @@ func (d *dialogs) ruleToggle(room *chat.Room, rule chat.Rule, label, about strin
 }
 
 // newcomers are those that wait to be let into a room now.
-func (d *dialogs) newcomers(room string) []chat.Newcomer {
+func (d *roomDialogs) newcomers(room string) []chat.Newcomer {
 	for _, r := range d.Rooms() {
 		if r.ID == room {
 			return r.Newcomers

@@ -31,7 +31,7 @@ func TestWhereOnlyAdminsInviteOthersAreToldWho(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.Rules = []chat.Rule{chat.RuleClass} })
 	s.until("no button to invite", func() bool { return !s.win.header.invite.Visible() })
-	for _, i := range s.win.roomMenuItems(*s.room("a"), false) {
+	for _, i := range s.win.menu.roomMenuItems(*s.room("a"), false) {
 		if i.Label == textInvite {
 			t.Error("the menu offers to invite")
 		}
@@ -78,7 +78,7 @@ func TestAdminsOfALargeRoomAreToldOnceThatNotAllNeedToInvite(t *testing.T) {
 	s.until("the advice again", advised)
 	s.win.notice.dismiss()
 	s.change(n, func(r *chat.Room) { r.Members++ })
-	if advised() || s.win.stateNow().Rooms["a"] != (RoomState{Advised: true, AdvisedClass: true}) {
-		t.Errorf("it is forgotten that the person knows: %+v", s.win.stateNow().Rooms["a"])
+	if advised() || s.stateNow().Rooms["a"] != (RoomState{Advised: true, AdvisedClass: true}) {
+		t.Errorf("it is forgotten that the person knows: %+v", s.stateNow().Rooms["a"])
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"time"
 
 	"tertulia/chat"
@@ -26,18 +27,18 @@ func (s savedFiles) has(f fileRef) bool {
 }
 
 // saveFile saves a file among the downloads, unless it is saved already. The notice tells how that went.
-func (w *Window) saveFile(f fileRef, name string, n *notice, done func(error)) {
-	if w.saved.has(f) {
-		w.tellSaved(f, n)
+func (d *downloads) saveFile(f fileRef, name string, n *notice, done func(error)) {
+	if d.saved.has(f) {
+		d.tellSaved(f, n)
 		done(nil)
 		return
 	}
-	if path, begun := w.saved[f]; begun && path == "" {
+	if path, begun := d.saved[f]; begun && path == "" {
 		done(busy())
 		return
 	}
 	create := func() (*os.File, error) { return newDownload(received.Name(name)) } // a node elsewhere could give any name
-	w.writeFile(f, create, n, func(err error) {
+	d.writeFile(f, create, n, func(err error) {
 		if words := saveTrouble(err); words != "" {
 			n.say(words, "")
 		} else {
@@ -53,7 +54,7 @@ func hasFileHere(m chat.Message) bool { return hasFile(m) && m.File.State == cha
 
 // saveFiles saves the files of some messages one after the other, and says how many. Those that the node
 // has to fetch come last, since that can take long.
-func (w *Window) saveFiles(room string, messages []chat.Message) {
+func (d *downloads) saveFiles(room string, messages []chat.Message) {
 	var here, away []chat.Message
 	for _, m := range messages {
 		if hasFileHere(m) {
@@ -63,12 +64,12 @@ func (w *Window) saveFiles(room string, messages []chat.Message) {
 		}
 	}
 	all, saved, trouble := slices.Concat(here, away), 0, ""
-	tell := func(hint string) { w.notice.say(tr(textFilesSaved, args{"Some": saved, "All": len(all)}), hint) }
+	tell := func(hint string) { d.notice.say(tr(textFilesSaved, args{"Some": saved, "All": len(all)}), hint) }
 	var save func(i int)
 	save = func(i int) {
 		f, name := fileRef{room, all[i].ID}, all[i].File.Name
 		tell(tr(textFilesWait, args{"Name": visibleLine(name)}))
-		w.saveFile(f, name, w.notice, func(err error) {
+		d.saveFile(f, name, d.notice, func(err error) {
 			if err == nil {
 				saved++
 			} else {
@@ -78,7 +79,7 @@ func (w *Window) saveFiles(room string, messages []chat.Message) {
 			if i+1 < len(all) {
 				save(i + 1)
 			} else if len(all) > 1 {
-				tell(cmp.Or(trouble, tr(textFilesWhere, args{"Folder": visibleLine(toHome(filepath.Dir(w.saved[f])))})))
+				tell(cmp.Or(trouble, tr(textFilesWhere, args{"Folder": visibleLine(toHome(filepath.Dir(d.saved[f])))})))
 			}
 		})
 	}
@@ -87,28 +88,28 @@ func (w *Window) saveFiles(room string, messages []chat.Message) {
 	}
 }
 
-func (w *Window) saveFileAs(f fileRef, name string) {
-	w.dialogs.askFile(tr(textFileSaveAs), tr(textFileCareful), tr(textSave), filepath.Join("~", received.Name(name)), saveTrouble, func(path string, done func(error)) {
-		w.writeFile(f, func() (*os.File, error) { return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) }, w.notice, done)
+func (d *downloads) saveFileAs(f fileRef, name string) {
+	d.askFile(tr(textFileSaveAs), tr(textFileCareful), tr(textSave), filepath.Join("~", received.Name(name)), saveTrouble, func(path string, done func(error)) {
+		d.writeFile(f, func() (*os.File, error) { return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) }, d.notice, done)
 	})
 }
 
-func (w *Window) writeFile(f fileRef, create func() (*os.File, error), n *notice, done func(error)) {
-	if w.saved == nil {
-		w.saved = savedFiles{}
+func (d *downloads) writeFile(f fileRef, create func() (*os.File, error), n *notice, done func(error)) {
+	if d.saved == nil {
+		d.saved = savedFiles{}
 	}
-	w.saved[f] = ""
-	node := w.loop.node
-	fetch(w.loop, func(ctx context.Context) (string, error) {
+	d.saved[f] = ""
+	node := d.node
+	fetch(d.calls, func(ctx context.Context) (string, error) {
 		to, err := create()
 		if err != nil {
 			return "", err
 		}
 		return to.Name(), received.Write(to, func(w io.Writer) error { return node.ReadFile(ctx, f.room, f.id, w) })
 	}, func(path string, err error) {
-		if delete(w.saved, f); err == nil {
-			w.saved[f] = path
-			w.tellSaved(f, n)
+		if delete(d.saved, f); err == nil {
+			d.saved[f] = path
+			d.tellSaved(f, n)
 		}
 		done(err)
 	})
@@ -124,10 +125,10 @@ func saveTrouble(err error) string {
 	return ""
 }
 
-func (w *Window) tellSaved(f fileRef, n *notice) {
-	n.say(tr(textFileSaved)+": "+visibleLine(toHome(w.saved[f]))+".", tr(textFileCareful))
+func (d *downloads) tellSaved(f fileRef, n *notice) {
+	n.say(tr(textFileSaved)+": "+visibleLine(toHome(d.saved[f]))+".", tr(textFileCareful))
 	said := n.text.Segments[0]
-	post := w.loop.post
+	post := d.calls.post
 	time.AfterFunc(savedNoticeTime, func() {
 		post(func() {
 			if n.text.Segments[0] == said {
@@ -137,9 +138,9 @@ func (w *Window) tellSaved(f fileRef, n *notice) {
 	})
 }
 
-func (w *Window) showInFolder(f fileRef) {
-	w.tellSaved(f, w.notice)
-	w.notice.fail(w.app.OpenURL(&url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Dir(w.saved[f]))}))
+func (d *downloads) showInFolder(f fileRef) {
+	d.tellSaved(f, d.notice)
+	d.notice.fail(d.app.OpenURL(&url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Dir(d.saved[f]))}))
 }
 
 // newDownload makes a file among the downloads of the person, under a name that no other has.
@@ -159,6 +160,6 @@ func newDownload(name string) (*os.File, error) {
 		if !errors.Is(err, os.ErrExist) {
 			return f, err
 		}
-		name = stem + " (" + count(uint64(n)) + ")" + end
+		name = stem + " (" + strconv.Itoa(n) + ")" + end
 	}
 }

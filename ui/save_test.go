@@ -37,8 +37,8 @@ func TestOnlyWebAddressesInASCIILeaveTheWindow(t *testing.T) {
 	n := newFakeNode()
 	lobby(n, 1)
 	s := newStage(t, n)
-	b := &browser{App: s.win.app}
-	s.win.app = b
+	b := &browser{App: s.win.dialogs.app}
+	s.win.dialogs.app = b
 	s.win.openLink("file:///C:/a.exe")
 	s.win.openLink("https://example.org/?\u02ba")
 	if want := []string{"https://example.org/?%CA%BA"}; !slices.Equal(b.opened, want) {

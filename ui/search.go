@@ -13,72 +13,67 @@ import (
 
 const maxHits = 100 // messages of one search
 
-func (w *Window) openFinder() {
-	w.closeShared()
-	w.closeNetwork()
-	w.showRoomPane()
-	w.finder.root.Show()
-	relayout(w.chat)
-	w.win.Canvas().Focus(w.finder.entry)
+func (p *pages) openFinder() {
+	p.closeShared()
+	p.closeNetwork()
+	p.panes.showRoomPane()
+	p.room.finder.root.Show()
+	relayout(p.room.chat)
+	p.win.Canvas().Focus(p.room.finder.entry)
 }
 
-func (w *Window) closeFinder() {
-	if !w.finder.root.Visible() {
+func (p *pages) closeFinder() {
+	if !p.room.finder.root.Visible() {
 		return
 	}
-	w.filters.clear()
-	w.finder.clear()
-	if w.query.Room != "" {
-		w.query = chat.SearchQuery{}
-	}
-	w.finder.root.Hide()
-	relayout(w.chat)
-	w.home()
+	p.room.endRoomSearch()
+	relayout(p.room.chat)
+	p.OnDone()
 }
 
-func (w *Window) searchRoom(text string) {
-	q := w.filters.query
-	q.Room = w.shown.room
-	w.ask(q, text, func(hits []chat.Message) {
-		w.hits = hits
+func (s *searcher) searchRoom(text string) {
+	q := s.filters.query
+	q.Room = s.shown.room
+	s.ask(q, text, func(hits []chat.Message) {
+		s.hits = hits
 		items := make([]pickItem, len(hits))
 		for i := range hits {
-			items[i] = hitItem(&hits[i], w.query.Text, visibleLine(hits[i].Author()), w.loop.now())
+			items[i] = hitItem(&hits[i], s.query.Text, visibleLine(hits[i].Author()), s.calls.now())
 		}
-		w.finder.limit = w.whyMore(hits)
-		w.finder.set(items, text != "" || !q.Empty())
+		s.finder.limit = s.whyMore(hits)
+		s.finder.set(items, text != "" || !q.Empty())
 	})
 }
 
 // ask searches for q and what is typed; use gets what is found, unless another search was begun since.
-func (w *Window) ask(q chat.SearchQuery, typed string, use func([]chat.Message)) {
-	if search.Parse(&q, typed, w.loop.now()) != nil { // a filter that is half typed finds nothing
+func (s *searcher) ask(q chat.SearchQuery, typed string, use func([]chat.Message)) {
+	if search.Parse(&q, typed, s.calls.now()) != nil { // a filter that is half typed finds nothing
 		q = chat.SearchQuery{}
 	}
 	q.Limit = maxHits
-	w.query, w.onFound = q, use
+	s.query, s.onFound = q, use
 	if q.Empty() {
 		use(nil)
 		return
 	}
-	w.loop.search(q)
+	s.run(q)
 }
 
-func (w *Window) found(q chat.SearchQuery, hits []chat.Message, err error) {
+func (s *searcher) found(q chat.SearchQuery, hits []chat.Message, err error) {
 	switch {
-	case q != w.query:
+	case q != s.query:
 	case err != nil && chat.CodeOf(err) != chat.CodeNotFound: // as a name that nobody has
-		w.notice.fail(err)
+		s.notice.fail(err)
 	default:
-		w.onFound(w.shown.names.of(hits))
-		w.renewOther()
+		s.onFound(s.shown.names.of(hits))
+		s.renewOther()
 	}
 }
 
 // renewOther repeats the search of a field that still speaks of messages which have been loaded since.
-func (w *Window) renewOther() {
-	for _, p := range []*picker{w.finder, w.rooms.search} {
-		if p.limit == tr(textHitsLoading) && p.entry.Text != "" && !slices.ContainsFunc(w.shown.view.Rooms, isLoading) {
+func (s *searcher) renewOther() {
+	for _, p := range []*picker{s.finder, s.everywhere} {
+		if p.limit == tr(textHitsLoading) && p.entry.Text != "" && !slices.ContainsFunc(s.shown.view.Rooms, isLoading) {
 			p.OnType(strings.TrimSpace(p.entry.Text))
 			return
 		}
@@ -88,9 +83,9 @@ func (w *Window) renewOther() {
 func isLoading(r chat.Room) bool { return r.State == chat.Joining && r.Progress.Want > 0 }
 
 // whyMore says why the last search may have more hits than these, or "".
-func (w *Window) whyMore(hits []chat.Message) string {
+func (s *searcher) whyMore(hits []chat.Message) string {
 	switch {
-	case w.searchesLoading(w.shown.view.Rooms):
+	case s.searchesLoading(s.shown.view.Rooms):
 		return tr(textHitsLoading)
 	case len(hits) >= maxHits:
 		return tr(textHitsNewest)
@@ -99,64 +94,114 @@ func (w *Window) whyMore(hits []chat.Message) string {
 }
 
 // searchesLoading reports whether the last search is in one of these rooms whose messages are on their way.
-func (w *Window) searchesLoading(rooms []chat.Room) bool {
-	return !w.query.Empty() && slices.ContainsFunc(rooms, func(r chat.Room) bool {
-		return isLoading(r) && (w.query.Room == "" || w.query.Room == r.ID)
+func (s *searcher) searchesLoading(rooms []chat.Room) bool {
+	return !s.query.Empty() && slices.ContainsFunc(rooms, func(r chat.Room) bool {
+		return isLoading(r) && (s.query.Room == "" || s.query.Room == r.ID)
 	})
 }
 
 // openSearch puts the cursor into the field above the rooms.
-func (w *Window) openSearch() {
-	w.closeFinder()
-	w.showRooms()
-	w.win.Canvas().Focus(w.rooms.search.entry)
+func (p *pages) openSearch() {
+	p.closeFinder()
+	p.panes.showRooms()
+	p.win.Canvas().Focus(p.room.everywhere.entry)
 }
 
 // closeSearch shows the rooms again.
-func (w *Window) closeSearch() {
-	w.rooms.search.clear()
-	w.home()
+func (p *pages) closeSearch() {
+	p.room.everywhere.clear()
+	p.OnDone()
 }
 
 // buildSearch says what the field above the rooms does.
-func (w *Window) buildSearch() {
+func (s *searcher) buildSearch() {
 	type found struct{ room, message string }
 	var all []found
-	p := w.rooms.search
+	p := s.everywhere
 	fill := func(text string, hits []chat.Message, searched bool) {
 		var items []pickItem
 		all = all[:0]
-		for i := range w.shown.view.Rooms {
-			if r := &w.shown.view.Rooms[i]; text != "" && matches(r.Name, text) {
+		for i := range s.shown.view.Rooms {
+			if r := &s.shown.view.Rooms[i]; text != "" && matches(r.Name, text) {
 				items = append(items, roomItem(r))
 				all = append(all, found{room: r.ID})
 			}
 		}
 		for i := range hits {
 			m, where := &hits[i], visibleLine(hits[i].Room)
-			if room, ok := roomIn(w.shown.view.Rooms, m.RoomID); ok && room.State == chat.Archived {
+			if room, ok := roomIn(s.shown.view.Rooms, m.RoomID); ok && room.State == chat.Archived {
 				where = withTag(where, tr(textArchive)) // which often has the name of the room that it came from
 			}
-			items = append(items, hitItem(m, w.query.Text, visibleLine(m.Author())+", "+where, w.loop.now()))
+			items = append(items, hitItem(m, s.query.Text, visibleLine(m.Author())+", "+where, s.calls.now()))
 			all = append(all, found{m.RoomID, m.ID})
 		}
-		p.limit = w.whyMore(hits)
+		p.limit = s.whyMore(hits)
 		p.set(items, searched && text != "")
 	}
 	p.OnType = func(text string) {
 		fill(text, nil, false)
-		w.ask(chat.SearchQuery{}, text, func(hits []chat.Message) { fill(text, hits, true) })
+		s.ask(chat.SearchQuery{}, text, func(hits []chat.Message) { fill(text, hits, true) })
 	}
 	p.OnPick = func(i int) {
 		to := all[i]
 		if to.message == "" {
-			w.closeSearch()
-			w.openRoom(to.room)
+			s.OnRoom(to.room)
 			return
 		}
-		w.showRoomPane()
-		w.loop.ask(want{kind: wantMessage, room: to.room, id: to.message})
+		s.OnMessage(to.room, to.message)
 	}
-	p.OnClose, p.OnShortcut = w.closeSearch, w.shortcut
-	p.OnDown = func() { w.win.Canvas().Focus(w.rooms.list) }
+}
+
+// searcher has the two fields that search, and the last search of either.
+type searcher struct {
+	*host
+	shown *state                 // the snapshot in the window
+	run   func(chat.SearchQuery) // the answer comes to Found
+
+	OnRoom    func(room string)     // a room was picked
+	OnMessage func(room, id string) // a message of any room was picked
+	OnHit     func(id string)       // a message of the open room was picked
+
+	finder     *picker  // searches the open room
+	filters    *filters // of that field
+	everywhere *picker  // searches all rooms
+
+	query   chat.SearchQuery // the last asked
+	onFound func([]chat.Message)
+	hits    []chat.Message // in the open room
+}
+
+// newSearcher makes the field for the open room, and gives its work to the field everywhere.
+func newSearcher(h *host, shown *state, run func(chat.SearchQuery), everywhere *picker) *searcher {
+	s := &searcher{host: h, shown: shown, run: run, filters: newFilters(), everywhere: everywhere}
+	s.finder = newFinder(s.filters.root)
+	s.finder.OnType = s.searchRoom
+	s.finder.OnPick = func(i int) { s.OnHit(s.hits[i].ID) }
+	s.buildFilters()
+	s.buildSearch()
+	return s
+}
+
+// endRoomSearch empties the field for the open room and hides it.
+func (s *searcher) endRoomSearch() {
+	s.filters.clear()
+	s.finder.clear()
+	if s.query.Room != "" {
+		s.query = chat.SearchQuery{}
+	}
+	s.finder.root.Hide()
+}
+
+// searchAgain repeats the last search, if there is one.
+func (s *searcher) searchAgain() {
+	if !s.query.Empty() {
+		s.run(s.query)
+	}
+}
+
+// roomsChanged repeats the last search once its messages have been loaded. before are the rooms of the last snapshot.
+func (s *searcher) roomsChanged(before []chat.Room) {
+	if s.searchesLoading(before) && !s.searchesLoading(s.shown.view.Rooms) {
+		s.searchAgain()
+	}
 }

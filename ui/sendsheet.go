@@ -21,7 +21,8 @@ type sendSheet struct {
 	*sheet
 	OnSent func() // called for each file
 
-	loop     *loop
+	calls    *caller
+	node     fileNode
 	draft    chat.Draft
 	files    []*upload
 	previews *album[*upload]
@@ -34,12 +35,12 @@ type sendSheet struct {
 	more     *button
 }
 
-func newSendSheet(win fyne.Window, l *loop, d chat.Draft) *sendSheet {
+func newSendSheet(win fyne.Window, l *caller, node fileNode, d chat.Draft) *sendSheet {
 	s := &sendSheet{
-		loop: l, draft: d, stop: func() {}, list: column(6), caption: newCaptionEntry(d.Text),
+		calls: l, node: node, draft: d, stop: func() {}, list: column(6), caption: newCaptionEntry(d.Text),
 		metadata: newToggle(tr(textKeepMetadata), false), progress: widget.NewProgressBar(), more: newButton(tr(textFileAdd), nil, nil),
 	}
-	s.previews = &album[*upload]{OnRead: func(*upload) { s.list.Refresh() }, loop: l, most: maxUploads, read: previewOf}
+	s.previews = &album[*upload]{OnRead: func(*upload) { s.list.Refresh() }, calls: l, most: maxUploads, read: previewOf}
 	s.sheet = newSheet(win, "", tr(textCancel), tr(textSend), s.list, s.sendFirst)
 	s.progress.Hide()
 	s.pin(column(6, s.metadata, s.caption, s.progress))
@@ -131,9 +132,9 @@ func (s *sendSheet) sendFirst() {
 	s.progress.SetValue(0)
 	s.progress.Show()
 	s.update()
-	s.stop = s.loop.try(func(ctx context.Context) error {
-		return u.send(ctx, s.loop.node, d, o, func(bytes int64) {
-			s.loop.post(func() { s.progress.SetValue(float64(bytes) / float64(max(u.Size, 1))) })
+	s.stop = s.calls.try(func(ctx context.Context) error {
+		return u.send(ctx, s.node, d, o, func(bytes int64) {
+			s.calls.post(func() { s.progress.SetValue(float64(bytes) / float64(max(u.Size, 1))) })
 		})
 	}, func(err error) {
 		if err != nil {

@@ -249,30 +249,30 @@ func (s *sketch) check(at fyne.Position, on bool) {
 }
 
 // buildSeveral says what is done with the selected messages.
-func (w *Window) buildSeveral() {
-	s := w.list.several
-	s.OnSave = func(messages []chat.Message) { w.saveFiles(w.shown.room, messages) }
-	s.OnFull = func() { w.notice.say(tr(textSelectFull, args{"Count": maxSeveral}), "") }
+func (c *conversation) buildSeveral() {
+	s := c.list.several
+	s.OnSave = func(messages []chat.Message) { c.saveFiles(c.shown.room, messages) }
+	s.OnFull = func() { c.notice.say(tr(textSelectFull, args{"Count": maxSeveral}), "") }
 	s.OnForward = func(messages []chat.Message) {
-		w.dialogs.askForward(w.shown.room, w.shown.view.Username, messages, s.clear)
+		c.dialogs.askForward(c.shown.room, c.shown.view.Username, messages, s.clear)
 	}
 	s.OnDelete = func(messages []chat.Message) {
-		room, _ := w.shown.openRoom()
-		w.dialogs.askDelete(room, w.shown.view.Username, messages, func() {
-			if s.clear(); indexIn(messages, w.reply.to.id) >= 0 {
-				w.answer(quote{})
+		room, _ := c.shown.openRoom()
+		c.dialogs.askDelete(room, c.shown.view.Username, messages, func() {
+			if s.clear(); indexIn(messages, c.reply.to.id) >= 0 {
+				c.answer(quote{})
 			}
 		})
 	}
 	s.OnTurn = func() {
-		room, _ := w.shown.openRoom()
+		room, _ := c.shown.openRoom()
 		s.mayDelete = room.State == chat.Joined
-		s.count.min.Height = w.titled.MinSize().Height // nothing moves
+		s.count.min.Height = c.titled.MinSize().Height // nothing moves
 		show(s.root, s.active())
-		show(w.titled, !s.active())
-		w.head.Refresh()
-		relayout(w.chat)
-		w.home()
+		show(c.titled, !s.active())
+		c.head.Refresh()
+		relayout(c.chat)
+		c.OnDone()
 	}
 }
 

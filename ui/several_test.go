@@ -26,7 +26,7 @@ func TestTheBarGoesThroughThePinsFromTheNewest(t *testing.T) {
 	_, s := inRooms(t)
 	ids, bar := s.writes("one", "two"), s.win.pins
 	for _, id := range ids {
-		s.win.pinItem(s.win.message(id)).Action()
+		s.win.pinItem(s.win.shown.message(id)).Action()
 	}
 	s.until("both are pinned", func() bool { return len(bar.pins) == 2 && bar.root.Visible() })
 	for _, want := range []string{ids[1], ids[0], ids[1]} {
@@ -66,7 +66,7 @@ func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
 
 func TestAForwardGoesWithItsCommentToAllThatAreTicked(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.list.several.OnForward([]chat.Message{*s.win.message(s.writes("plan")[0])})
+	s.win.list.several.OnForward([]chat.Message{*s.win.shown.message(s.writes("plan")[0])})
 	c, a := s.win.win.Canvas(), s.room("a").Name
 	for _, name := range []string{a, s.room("b").Name, a, textNotes, a} {
 		test.Type(c.Focused(), name)
@@ -96,8 +96,8 @@ func TestMessagesAreSelectedByClicksAndDeletedForMe(t *testing.T) {
 	test.Tap(l.several.remove)
 	onTop[*toggle](s)[0].SetChecked(false)
 	s.press(textDelete)
-	s.until("they are gone", func() bool { return s.win.message(ids[2]) == nil && !l.several.active() })
-	if s.win.message(ids[1]) == nil || len(n.changes()) > 0 {
+	s.until("they are gone", func() bool { return s.win.shown.message(ids[2]) == nil && !l.several.active() })
+	if s.win.shown.message(ids[1]) == nil || len(n.changes()) > 0 {
 		t.Errorf("left %+v, sent %+v", s.win.shown.messages, n.changes())
 	}
 }
@@ -110,7 +110,7 @@ func TestAnOpenInfoLosesWhatWasDeleted(t *testing.T) {
 		return top != nil && strings.Contains(wordsIn(top), "secret")
 	}
 	s.change(n, func(*chat.Room) { n.info.Earlier = []chat.Version{{Text: "secret"}} })
-	s.win.dialogs.showInfo("a", s.win.message(id))
+	s.win.dialogs.showInfo("a", s.win.shown.message(id))
 	s.until("it shows the earlier text", says)
 	s.change(n, func(*chat.Room) { n.info.Earlier = nil })
 	s.win.change(chat.Draft{Kind: chat.KindDeleted, ReplyTo: id})

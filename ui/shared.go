@@ -112,46 +112,51 @@ func (p *sharedPage) set(found []chat.Message) {
 	p.shelf.set(p.query.Has, found)
 }
 
-func (w *Window) buildShared() {
-	p, l := newSharedPage(), w.loop
-	w.shared, w.header.OnShared = p, w.openShared
-	p.OnClose, p.OnTurn = w.closeShared, w.home
-	p.Search = func(q chat.SearchQuery, done func([]chat.Message, error)) {
-		fetch(l, func(ctx context.Context) ([]chat.Message, error) { return l.node.Search(ctx, q) }, func(found []chat.Message, err error) {
-			if err != nil {
-				w.notice.fail(err)
-			}
-			done(w.shown.names.of(found), err)
+// newPages makes the pages that can take the place of the room c.
+func newPages(c *conversation, l *connection, shown *state, pane *panes) *pages {
+	p := &pages{host: c.host, room: c, session: l, shown: shown, panes: pane, network: newNetworkPage(), shared: newSharedPage()}
+	p.network.OnClose = p.closeNetwork
+	p.network.Hide()
+	c.header.OnSearch, c.header.OnShared, c.header.OnNetwork = p.openFinder, p.openShared, p.openNetwork
+	c.finder.OnClose, c.everywhere.OnClose = p.closeFinder, p.closeSearch
+
+	p.shared.OnClose, p.shared.OnTurn = p.closeShared, func() { p.OnDone() }
+	p.shared.Search = func(q chat.SearchQuery, done func([]chat.Message, error)) {
+		fetch(l.caller, func(ctx context.Context) ([]chat.Message, error) { return l.source.Node.Search(ctx, q) }, func(found []chat.Message, err error) {
+			p.notice.fail(err)
+			done(shown.names.of(found), err)
 		})
 	}
-	p.shelf.OnFile, p.shelf.OnLink, p.shelf.pictures = w.openFile, w.openLink, w.list.pictures
-	w.list.pictures.OnRead = func(f fileRef) {
-		w.list.thumbnailRead(f)
-		p.shelf.Refresh()
+	shelf := p.shared.shelf
+	shelf.OnFile, shelf.OnLink, shelf.pictures = c.openFile, c.openLink, c.list.pictures
+	c.list.pictures.OnRead = func(f fileRef) {
+		c.list.thumbnailRead(f)
+		shelf.Refresh()
 	}
-	p.shelf.OnMessage = func(id string) {
-		w.closeShared()
-		w.goTo(id)
+	shelf.OnMessage = func(id string) {
+		p.closeShared()
+		c.goTo(id)
 	}
+	return p
 }
 
-func (w *Window) openShared() {
-	w.closeNetwork()
-	w.closeFinder()
-	w.showRoomPane()
-	w.chat.Hide()
-	w.shared.root.Show()
-	w.shared.open(w.shown.room, chat.HasPicture)
-	w.look()
+func (p *pages) openShared() {
+	p.closeNetwork()
+	p.closeFinder()
+	p.panes.showRoomPane()
+	p.room.chat.Hide()
+	p.shared.root.Show()
+	p.shared.open(p.shown.room, chat.HasPicture)
+	p.OnCover()
 }
 
-func (w *Window) closeShared() {
-	if !w.shared.root.Visible() {
+func (p *pages) closeShared() {
+	if !p.shared.root.Visible() {
 		return
 	}
-	w.shared.root.Hide()
-	w.shared.shelf.clear()
-	w.chat.Show()
-	w.look()
-	w.home()
+	p.shared.root.Hide()
+	p.shared.shelf.clear()
+	p.room.chat.Show()
+	p.OnCover()
+	p.OnDone()
 }

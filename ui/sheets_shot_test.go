@@ -43,10 +43,7 @@ func TestPicturesOfRooms(t *testing.T) {
 		t.Skip("drawn on request")
 	}
 	t.Cleanup(func() {
-		if err := speak(LanguageEnglish); err != nil {
-			t.Error(err)
-		}
-		setTextSize(TextNormal)
+		setTextSize("normal")
 	})
 	for name, c := range map[string]struct {
 		set  Settings
@@ -102,11 +99,11 @@ func TestPicturesOfRooms(t *testing.T) {
 				"r8-join":     func() { s.win.dialogs.askJoin(someInvite(time.Now().Add(48 * time.Hour))) },
 				"r9-crowd":    func() { s.win.dialogs.showMembers(room) },
 				"ra-new":      s.win.dialogs.askNewRoom,
-				"rb-menu":     func() { s.win.openMenu(fyne.NewPos(1060, 50)) },
+				"rb-menu":     func() { s.win.menu.openMenu(fyne.NewPos(1060, 50)) },
 				"rc-remove":   func() { s.win.dialogs.askRemove(room, &n.members[1]) },
 				"rd-person":   func() { s.win.dialogs.showPerson(room, n.members, &n.members[2], "") },
 				"rj-verified": func() { s.win.dialogs.showPerson(room, n.members, &n.members[1], "") },
-				"re-info":     func() { s.win.dialogs.showInfo(s.win.shown.room, s.win.message("m/3")) },
+				"re-info":     func() { s.win.dialogs.showInfo(s.win.shown.room, s.win.shown.message("m/3")) },
 			} {
 				open()
 				s.until(what, s.sheetOpen)

@@ -38,8 +38,8 @@ var allKeyHelp = []keyHelp{
 	{"Ctrl+/", textKeyHelp},
 }
 
-func (w *Window) showShortcuts() {
-	newSheet(w.win, tr(textKeyHelp), tr(textClose), "", padded(0, 0, 9, 0, newBoard(drawKeyHelp)), nil).show()
+func (d *settingsDialogs) showShortcuts() {
+	newSheet(d.win, tr(textKeyHelp), tr(textClose), "", padded(0, 0, 9, 0, newBoard(drawKeyHelp)), nil).show()
 }
 
 func drawKeyHelp(s *sketch) {

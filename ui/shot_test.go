@@ -103,7 +103,7 @@ func TestPictures(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			n := newFakeNode()
 			s := newStage(t, n)
-			s.win.app.Settings().SetTheme(fixedVariant{newTheme(LookSystem, AccentTeal), variant})
+			s.win.app.Settings().SetTheme(fixedVariant{newTheme("system", "teal", english), variant})
 			s.until("the name's step", s.win.onboarding.root.Visible)
 			s.picture(name + "-1-name")
 			n.view.Username = "Ana"
@@ -174,7 +174,7 @@ func rich() []chat.Message {
 
 // pictureLooks draws what one gets to see by looking closer.
 func (s *stage) pictureLooks(name string) {
-	n := s.win.loop.node.(*fakeNode)
+	n := s.win.loop.source.Node.(*fakeNode)
 	n.mu.Lock()
 	n.view.Rooms[0].Total, n.view.Rooms[0].Waiting = 60, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Carla", "Dan"}}
 	n.mu.Unlock()
@@ -182,7 +182,7 @@ func (s *stage) pictureLooks(name string) {
 	s.until("the first room", func() bool { return s.win.shown.room == "a" && len(s.win.shown.messages) > 0 })
 	s.win.goTo("m/2")
 	s.until("the message", func() bool { return s.win.list.lit == "m/2" })
-	s.win.startReply(s.win.message("m/3"))
+	s.win.startReply(s.win.shown.message("m/3"))
 	s.picture(name + "-a-reply")
 	s.win.openFinder()
 	test.Type(s.win.finder.entry, "the")
@@ -194,7 +194,7 @@ func (s *stage) pictureLooks(name string) {
 	s.until("hits", func() bool { return len(s.win.rooms.search.items) > 2 })
 	s.picture(name + "-c-switch")
 	s.win.closeSearch()
-	s.win.dialogs.showInfo(s.win.shown.room, s.win.message("m/3"))
+	s.win.dialogs.showInfo(s.win.shown.room, s.win.shown.message("m/3"))
 	s.until("the sheet", func() bool { return len(s.win.win.Canvas().Overlays().List()) > 0 })
 	s.picture(name + "-d-info")
 	s.closeSheets()
@@ -232,7 +232,7 @@ func (s *stage) pictureLooks(name string) {
 // pictureNetwork draws the network of a room that waits, of one that is well in
 // the smallest window, and of one whose replicas differ.
 func (s *stage) pictureNetwork(name string) {
-	n := s.win.loop.node.(*fakeNode)
+	n := s.win.loop.source.Node.(*fakeNode)
 	show := func(picture string, change func()) {
 		n.mu.Lock()
 		change()

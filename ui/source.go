@@ -2,6 +2,10 @@ package ui
 
 import (
 	"context"
+	"sync/atomic"
+	"time"
+
+	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
 )
@@ -19,24 +23,41 @@ type Source struct {
 	Close func()
 }
 
-// connect makes the loop between a source and the widgets.
+// connection is the window's session with a source.
+type connection struct {
+	*loop
+	source Source
+	kept   atomic.Pointer[State] // the last that source was given to keep
+
+	nearbyEvery time.Duration
+}
+
+// connect opens a session between a source and the widgets.
 func (w *Window) connect(s Source) {
-	l := newLoop(s)
+	post, every := fyne.Do, nearbyEvery
 	if w.loop != nil {
-		l.post, l.nearbyEvery = w.loop.post, w.loop.nearbyEvery
+		post, every = w.loop.post, w.loop.nearbyEvery
 	}
-	l.alert.Store(&w.settings.Alert)
-	l.attention.notify = w.config.Notify
-	l.unsent, l.found, l.seenNetwork = w.unsent, w.found, w.seen
+	l := &connection{loop: newLoop(s.Node, s.Hold, appLang(), post), source: s, nearbyEvery: every}
+	l.setAlert(w.settings.Alert.level())
+	if notify := w.config.Notify; notify != nil {
+		l.notify = func(n notification) { notify(Notification(n)) }
+	}
+	// The views are made anew from time to time, so each call looks for the one there is.
+	l.unsent = func(d chat.Draft, err error) { w.unsent(d, err) }
+	l.found = func(q chat.SearchQuery, hits []chat.Message, err error) { w.found(q, hits, err) }
 	l.failed = func(err error) { w.notice.fail(err) }
+	l.seenNetwork = func(g *glance, err error) { w.seen(g, err) }
 	l.show = func(s *state) {
 		if l == w.loop {
 			w.show(s)
 		}
 	}
-	w.loop, w.shown = l, state{link: l.link}
-	portraits.open(l, w.win.Canvas())
-	w.restore(s.State)
+	w.loop, w.shown = l, state{link: link{elsewhere: s.Hold != nil}}
+	portraits.open(l.caller, s.Node.Portrait, w.win.Canvas())
+	w.memory = recall(&s.State)
+	l.openFirst(s.State.Room, w.places[s.State.Room])
+	l.kept.Store(&s.State)
 }
 
 // use shows the conversations of another source from now on.
@@ -51,9 +72,8 @@ func (w *Window) use(s Source) {
 	was := w.loop
 	w.connect(s)
 	if w.elsewhere() {
-		w.loop.inherit(was.outbox.unsent())
+		w.loop.inherit(was.waiting())
 	}
-	w.listed, w.hits = "", nil
 	w.build()
 	w.next <- w.loop
 	was.end()

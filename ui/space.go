@@ -19,20 +19,20 @@ const sizeSpace = 480 // points that the page is wide
 
 // spacePage shows what takes the disk, and clears it.
 type spacePage struct {
-	*dialogs
+	*settingsDialogs
 	sheet  *sheet
 	total  *widget.RichText
 	list   *fyne.Container
 	limits chat.FileLimits
 }
 
-func (d *dialogs) showSpace() {
-	fetch(d.loop, d.loop.node.Space, func(s chat.Space, err error) {
+func (d *settingsDialogs) showSpace() {
+	fetch(d.calls, d.node.Space, func(s chat.Space, err error) {
 		if err != nil {
 			d.notice.fail(err)
 			return
 		}
-		p := &spacePage{dialogs: d, total: paragraph("", theme.SizeNameText, theme.ColorNameForeground, true), list: column(2), limits: s.Limits}
+		p := &spacePage{settingsDialogs: d, total: paragraph("", theme.SizeNameText, theme.ColorNameForeground, true), list: column(2), limits: s.Limits}
 		p.sheet = newSheet(d.win, tr(textSpace), tr(textClose), "", column(4, p.total, p.limitsForm(), p.list), nil)
 		p.sheet.widen(sizeSpace)
 		p.fill(s)
@@ -46,7 +46,7 @@ func (p *spacePage) limitsForm() fyne.CanvasObject {
 		days.Disable() // one change at a time, so that the last one stays
 		bytes.Disable()
 		l := p.limits
-		fetch(p.loop, func(ctx context.Context) (chat.Cleared, error) { return p.loop.node.SetFileLimits(ctx, l) }, func(_ chat.Cleared, err error) {
+		fetch(p.calls, func(ctx context.Context) (chat.Cleared, error) { return p.node.SetFileLimits(ctx, l) }, func(_ chat.Cleared, err error) {
 			days.Enable()
 			bytes.Enable()
 			p.reload(err)
@@ -114,7 +114,7 @@ func (p *spacePage) addRow(words cardWords, b *button) {
 
 // reload shows the disk as it is after a change, which may have failed.
 func (p *spacePage) reload(failed error) {
-	fetch(p.loop, p.loop.node.Space, func(s chat.Space, err error) {
+	fetch(p.calls, p.node.Space, func(s chat.Space, err error) {
 		if err == nil {
 			p.fill(s)
 		}
@@ -138,7 +138,7 @@ func (p *spacePage) clearButton(what chat.Clearing, name string) (b *button) {
 
 // clear clears the files that others have, and asks about the rest.
 func (p *spacePage) clear(what chat.Clearing) {
-	fetch(p.loop, func(ctx context.Context) (chat.Cleared, error) { return p.loop.node.ClearFiles(ctx, what) }, func(c chat.Cleared, err error) {
+	fetch(p.calls, func(ctx context.Context) (chat.Cleared, error) { return p.node.ClearFiles(ctx, what) }, func(c chat.Cleared, err error) {
 		p.reload(err)
 		if c.Kept > 0 {
 			what.Force = true
@@ -157,13 +157,13 @@ func (p *spacePage) askDeleteRoom(r chat.RoomSpace) {
 	p.sheet.canvas.Focus(p.sheet.dismiss)
 	p.askSure(tr(textDeleteRoom), tr(textDeleteRoomSure, args{"Room": visibleLine(r.Name)}), tr(textDelete), func(s *sheet) {
 		s.hide()
-		p.deleteRoom(r.ID, false, p.reload)
+		p.DeleteRoom(r.ID, false, p.reload)
 	})
 }
 
 // deleteRoom deletes a room that was left. It asks again if some of it may be nowhere else.
-func (d *dialogs) deleteRoom(room string, force bool, done func(error)) {
-	d.loop.act(func(ctx context.Context) error { return d.loop.node.DeleteRoom(ctx, room, force) }, func(err error) {
+func (d *roomDialogs) deleteRoom(room string, force bool, done func(error)) {
+	d.calls.act(func(ctx context.Context) error { return d.node.DeleteRoom(ctx, room, force) }, func(err error) {
 		if chat.CodeOf(err) == chat.CodeConflict {
 			d.askOnlyCopy(tr(textSpaceUntold), func() { d.deleteRoom(room, true, done) })
 			return
@@ -172,7 +172,7 @@ func (d *dialogs) deleteRoom(room string, force bool, done func(error)) {
 	})
 }
 
-func (d *dialogs) askOnlyCopy(words string, anyway func()) *sheet {
+func (d *host) askOnlyCopy(words string, anyway func()) *sheet {
 	return d.askSure(tr(textSpaceOnly), words, tr(textSpaceAnyway), func(s *sheet) {
 		s.hide()
 		anyway()

@@ -74,39 +74,39 @@ func (l *messageList) corner(key string) (at fyne.Position) {
 }
 
 // stepMessage chooses the next message to answer, or the one before.
-func (w *Window) stepMessage(by int) {
-	if !w.atRoom() {
+func (c *conversation) stepMessage(by int) {
+	if !c.InSight() {
 		return
 	}
-	m := w.message(w.list.step(by))
-	if m == nil || !w.mayAnswer(m) {
-		w.answer(quote{})
+	m := c.shown.message(c.list.step(by))
+	if m == nil || !c.mayAnswer(m) {
+		c.answer(quote{})
 		return
 	}
-	w.startReply(m)
+	c.startReply(m)
 }
 
 // chosenMenu opens the menu of the chosen message, or of the last one.
-func (w *Window) chosenMenu() {
-	if w.list.lit == "" {
-		w.stepMessage(-1)
+func (c *conversation) chosenMenu() {
+	if c.list.lit == "" {
+		c.stepMessage(-1)
 	}
-	if key := w.list.lit; key != "" {
-		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(w.list)
-		w.messageMenu(key, "", at.Add(w.list.corner(key)).AddXY(20, 20))
+	if key := c.list.lit; key != "" {
+		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(c.list)
+		c.messageMenu(key, "", at.Add(c.list.corner(key)).AddXY(20, 20))
 	}
 }
 
 // endStepWith has the items of a message's menu end an answer that was only begun by stepping to it.
-func (w *Window) endStepWith(id string, items []*fyne.MenuItem) {
-	if w.list.lit != id || w.reply.to.id != id || w.reply.to.edits || w.composer.Text != "" {
+func (c *conversation) endStepWith(id string, items []*fyne.MenuItem) {
+	if c.list.lit != id || c.reply.to.id != id || c.reply.to.edits || c.composer.Text != "" {
 		return
 	}
 	for _, item := range items {
 		if do := item.Action; do != nil {
 			item.Action = func() {
-				w.list.unlight()
-				w.answer(quote{})
+				c.list.unlight()
+				c.answer(quote{})
 				do()
 			}
 		}
@@ -114,21 +114,21 @@ func (w *Window) endStepWith(id string, items []*fyne.MenuItem) {
 }
 
 // paging gets the keys that concern the messages while one writes.
-func (w *Window) paging(e *fyne.KeyEvent) {
+func (c *conversation) paging(e *fyne.KeyEvent) {
 	switch {
 	case e.Name == desktop.KeyMenu, e.Name == fyne.KeyF10 && currentModifiers() == fyne.KeyModifierShift:
-		w.chosenMenu()
+		c.chosenMenu()
 	case e.Name != fyne.KeyF10:
-		w.list.TypedKey(e)
+		c.list.TypedKey(e)
 	}
 }
 
 // fade takes the light off a message that was jumped to, after a while.
-func (w *Window) fade(key string) {
+func (c *conversation) fade(key string) {
 	time.AfterFunc(litTime, func() {
-		w.loop.post(func() {
-			if w.list.lit == key && w.reply.to.id != key {
-				w.list.unlight()
+		c.loop.post(func() {
+			if c.list.lit == key && c.reply.to.id != key {
+				c.list.unlight()
 			}
 		})
 	})

@@ -660,53 +660,38 @@ const (
 	textNameOdd     = "This name has characters that cannot be shown."
 )
 
-// Keys of texts with plural forms; the fallbacks serve when no language file
-// has them.
+// Keys of texts with plural forms.
 const (
-	pluralMembers             = "members"
-	pluralMembersFallback     = "{{.Count}} members"
-	pluralSettles             = "members to be heard before the order is settled"
-	pluralSettlesFallback     = "Until {{.Names}} are heard, the newest messages may change places."
-	pluralReturns             = "members whose computers settle the order"
-	pluralReturnsFallback     = "Until the computers of {{.Names}} are on, the newest messages may change places."
-	pluralInfoMissing         = "members who lack a message"
-	pluralInfoMissingFallback = "{{.Names}} do not have it yet."
-	pluralUncompared          = "replicas not compared"
-	pluralUncomparedFallback  = "{{.Count}} cannot be compared yet"
-	pluralHeld                = "messages held back"
-	pluralHeldFallback        = "{{.Count}} messages are not final yet."
-	pluralHeldFor             = "messages held back for"
-	pluralHeldForFallback     = "{{.Count}} messages are not final yet: they wait for {{.Names}}."
-	pluralParked              = "entries held back"
-	pluralParkedFallback      = "{{.Count}} more wait for what they build on."
-	pluralDiffer              = "replicas that differ"
-	pluralDifferFallback      = "{{.Count}} differ"
-	pluralNew                 = "new messages"
-	pluralNewFallback         = "{{.Count}} new"
-	pluralTyping              = "people typing"
-	pluralTypingFallback      = "{{.Count}} people are typing…"
-	pluralMerge               = "merged messages"
-	pluralMergeFallback       = "Some members were out of touch ({{.From}}–{{.To}}); {{.Count}} messages were added below"
-	pluralDays                = "days"
-	pluralDaysFallback        = "{{.Count}} days"
-	pluralLeft                = "bytes left"
-	pluralLeftFallback        = "{{.Count}} bytes left"
+	pluralMembers     = "members"
+	pluralSettles     = "members to be heard before the order is settled"
+	pluralReturns     = "members whose computers settle the order"
+	pluralInfoMissing = "members who lack a message"
+	pluralUncompared  = "replicas not compared"
+	pluralHeld        = "messages held back"
+	pluralHeldFor     = "messages held back for"
+	pluralParked      = "entries held back"
+	pluralDiffer      = "replicas that differ"
+	pluralNew         = "new messages"
+	pluralTyping      = "people typing"
+	pluralMerge       = "merged messages"
+	pluralDays        = "days"
+	pluralLeft        = "bytes left"
 )
 
 func textOfMembers(n int) string {
-	return plural(pluralMembers, pluralMembersFallback, n, args{"Count": count(uint64(n))})
+	return plural(pluralMembers, n, args{"Count": count(uint64(n))})
 }
 
 func textOfNew(n int) string {
-	return plural(pluralNew, pluralNewFallback, n, args{"Count": count(uint64(n))})
+	return plural(pluralNew, n, args{"Count": count(uint64(n))})
 }
 
 func textOfTyping(n int) string {
-	return plural(pluralTyping, pluralTypingFallback, n, args{"Count": count(uint64(n))})
+	return plural(pluralTyping, n, args{"Count": count(uint64(n))})
 }
 
 func textOfLeft(bytes int) string {
-	return plural(pluralLeft, pluralLeftFallback, bytes, args{"Count": count(uint64(bytes))})
+	return plural(pluralLeft, bytes, args{"Count": count(uint64(bytes))})
 }
 
 // textOfMerge tells of a separation that ended, with days where they are not the
@@ -720,7 +705,7 @@ func textOfMerge(m *chat.Merge, day string, now time.Time) string {
 	if dayOf(to) != dayOf(from) {
 		end = textOfDay(to, now) + ", " + end
 	}
-	return plural(pluralMerge, pluralMergeFallback, m.Count, args{"From": begin, "To": end, "Count": count(uint64(max(m.Count, 0)))})
+	return plural(pluralMerge, m.Count, args{"From": begin, "To": end, "Count": count(uint64(max(m.Count, 0)))})
 }
 
 // count writes n with a mark between thousands.
@@ -793,7 +778,7 @@ func textOfMoment(t, now time.Time) string {
 func dayOf(t time.Time) string { return t.Local().Format("2006-01-02") }
 
 func textOfDays(n int) string {
-	return plural(pluralDays, pluralDaysFallback, n, args{"Count": count(uint64(n))})
+	return plural(pluralDays, n, args{"Count": count(uint64(n))})
 }
 
 // Why messages do not arrive, or do not get their place.

@@ -142,9 +142,6 @@ func TestTheMenuOfAFieldSpeaksTheChosenLanguage(t *testing.T) {
 }
 
 func TestCountsAndDaysInWords(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	for n, want := range map[int]string{1: "1 member", 2: "2 members", 1200: "1,200 members"} {
 		if got := textOfMembers(n); got != want {
 			t.Errorf("textOfMembers(%d) = %q, want %q", n, got, want)
@@ -167,8 +164,6 @@ func TestEveryChoiceHasAName(t *testing.T) {
 	all = append(all, anys(allTextSizes)...)
 	all = append(all, anys(allAccents)...)
 	all = append(all, anys(allAlerts)...)
-	all = append(all, anys(notifies)...)
-	all = append(all, anys(allOrders)...)
 	for _, choice := range all {
 		if choiceNames[choice] == "" {
 			t.Errorf("%T %v has none", choice, choice)
@@ -181,4 +176,17 @@ func anys[T any](values []T) (out []any) {
 		out = append(out, v)
 	}
 	return out
+}
+
+func TestEveryChoiceOfARoomHasAName(t *testing.T) {
+	for _, n := range notifies {
+		if notifyName(n) == string(n) {
+			t.Errorf("%q has none", n)
+		}
+	}
+	for _, o := range allOrders {
+		if orderName(o) == string(o) {
+			t.Errorf("%q has none", o)
+		}
+	}
 }

@@ -43,16 +43,15 @@ var (
 	textSizeHeading float32 = 17
 )
 
-// setTextSize makes all text larger or smaller.
-func setTextSize(s TextSize) {
+// setTextSize makes all text "small", "large" or "largest". Any other name is the normal size.
+func setTextSize(s string) {
 	textSizeBody, textSizeSmall, textSizeTiny, textSizeHeading = 14, 12, 11, 17
 	switch s {
-	case TextSmall:
+	case "small":
 		textSizeBody, textSizeSmall, textSizeTiny, textSizeHeading = 13, 11, 10, 16
-	case TextNormal:
-	case TextLarge:
+	case "large":
 		textSizeBody, textSizeSmall, textSizeTiny, textSizeHeading = 16, 14, 12, 19
-	case TextLargest:
+	case "largest":
 		textSizeBody, textSizeSmall, textSizeTiny, textSizeHeading = 19, 16, 14, 22
 	}
 }
@@ -156,11 +155,11 @@ func avatarColor(id string) color.NRGBA {
 
 // accents tint what can be pressed, and the own messages, in light and dark.
 // The palettes have those of teal.
-var accents = map[Accent]shade{
-	AccentBlue:   {rgb(0x2563a8), rgb(0x6faaeb)},
-	AccentViolet: {rgb(0x6b4aa8), rgb(0xab92ea)},
-	AccentRose:   {rgb(0xa83862), rgb(0xe58aab)},
-	AccentAmber:  {rgb(0x855608), rgb(0xd8a548)},
+var accents = map[string]shade{
+	"blue":   {rgb(0x2563a8), rgb(0x6faaeb)},
+	"violet": {rgb(0x6b4aa8), rgb(0xab92ea)},
+	"rose":   {rgb(0xa83862), rgb(0xe58aab)},
+	"amber":  {rgb(0x855608), rgb(0xd8a548)},
 }
 
 // tinted is a palette with another accent in the place of teal.
@@ -188,12 +187,15 @@ func mix(a, b color.NRGBA, share float64) color.NRGBA {
 // follows the light or dark variant of the system unless one was chosen.
 type appTheme struct {
 	fyne.Theme
-	look        Look
+	look        string
+	lang        tongue
 	light, dark palette
 }
 
-func newTheme(look Look, accent Accent) fyne.Theme {
-	t := appTheme{theme.DefaultTheme(), look, lightPalette, darkPalette}
+// newTheme returns the theme with a look, "light" or "dark", an accent colour and a language.
+// Any other look follows the system, and an unknown accent is teal.
+func newTheme(look, accent string, lang tongue) fyne.Theme {
+	t := appTheme{theme.DefaultTheme(), look, lang, lightPalette, darkPalette}
 	if a, ok := accents[accent]; ok {
 		t.light = tinted(lightPalette, a.light, rgb(0xffffff), 0.17, 0.09)
 		t.dark = tinted(darkPalette, a.dark, mix(a.dark, rgb(0), 0.16), 0.2, 0.12)
@@ -204,10 +206,9 @@ func newTheme(look Look, accent Accent) fyne.Theme {
 // Color implements fyne.Theme.
 func (t appTheme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color.Color {
 	switch t.look {
-	case LookSystem:
-	case LookLight:
+	case "light":
 		variant = theme.VariantLight
-	case LookDark:
+	case "dark":
 		variant = theme.VariantDark
 	}
 	p := t.light
@@ -267,3 +268,16 @@ func rgb(v uint32) color.NRGBA { return rgba(v, 0xff) }
 func rgba(v uint32, alpha uint8) color.NRGBA {
 	return color.NRGBA{R: uint8(v >> 16), G: uint8(v >> 8), B: uint8(v), A: alpha}
 }
+
+// appLang returns the language of the running application. Like the look, it is part of the theme.
+func appLang() tongue {
+	if t, ok := fyne.CurrentApp().Settings().Theme().(appTheme); ok {
+		return t.lang
+	}
+	return english
+}
+
+// tr returns a text of package phrase in the language of the application.
+func tr(text string, blanks ...args) string { return appLang().translate(text, blanks...) }
+
+func plural(key string, n int, blanks args) string { return appLang().inflect(key, n, blanks) }

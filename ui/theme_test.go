@@ -33,8 +33,8 @@ func contrast(a, b color.Color) float64 {
 func looks() map[string]fyne.Theme {
 	out := map[string]fyne.Theme{}
 	for _, accent := range allAccents {
-		out["light "+string(accent)] = newTheme(LookLight, accent)
-		out["dark "+string(accent)] = newTheme(LookDark, accent)
+		out["light "+string(accent)] = newTheme("light", string(accent), english)
+		out["dark "+string(accent)] = newTheme("dark", string(accent), english)
 	}
 	return out
 }

@@ -32,7 +32,7 @@ func TestUnreadMessagesAreNotSkipped(t *testing.T) {
 			if s.win.stuck(s.win.list.stuck); *s.win.loop.followed.Load() != "" { // as a snapshot does that was on its way
 				t.Error("the next change would lead to the end again")
 			}
-			s.until("the first of them", func() bool { return slices.Contains(s.win.loop.inView.Load().ids, "m/40") })
+			s.until("the first of them", func() bool { return slices.Contains(s.win.loop.idsInView(), "m/40") })
 			read := func() bool { return slices.Contains(n.said("read"), "read lobby "+all[len(all)-1].Position) }
 			if read() {
 				t.Error("all count as read")

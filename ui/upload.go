@@ -92,7 +92,7 @@ func previewOf(_ context.Context, u *upload) (image.Image, error) {
 
 // send sends the file with a message, unless ctx ends before the node has all of it. It tells how many bytes that has.
 // The error is errTelling if only the node finds that the file cannot be cleaned.
-func (u *upload) send(ctx context.Context, node Node, d chat.Draft, o chat.FileOptions, tell func(bytes int64)) error {
+func (u *upload) send(ctx context.Context, node fileNode, d chat.Draft, o chat.FileOptions, tell func(bytes int64)) error {
 	file, err := u.open()
 	if err != nil {
 		return err

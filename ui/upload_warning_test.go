@@ -8,9 +8,6 @@ import (
 )
 
 func TestTheSenderOfAFileIsToldToStayOnline(t *testing.T) {
-	if err := speak(LanguageEnglish); err != nil {
-		t.Fatal(err)
-	}
 	room := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2}
 	v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a", File: "sun & sea.jpg"}}}
 	if banner, _ := roomTexts(&v, &room); !strings.Contains(banner, "sun & sea.jpg yet. Stay online") {

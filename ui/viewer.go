@@ -20,7 +20,7 @@ const maxPictureGap = 20_000
 
 // viewer shows the pictures of a room, one at a time, over all of the window.
 type viewer struct {
-	w     *Window
+	from  *downloads
 	room  string
 	shown chat.Message
 	stop  func()               // ends the reading of its picture
@@ -35,15 +35,15 @@ type viewer struct {
 }
 
 // showPicture opens the picture of a message of the open room.
-func (w *Window) showPicture(m *chat.Message) {
-	c := w.win.Canvas()
+func (d *downloads) showPicture(m *chat.Message) {
+	c := d.win.Canvas()
 	v := &viewer{
-		w: w, room: w.shown.room, stop: func() {}, below: c.OnTypedKey(),
+		from: d, room: d.shown.room, stop: func() {}, below: c.OnTypedKey(),
 		zoom: newZoom(), title: newCard(cardWords{}), status: paragraphOff("", theme.SizeNameText, colorMuted, false), notice: newNotice(),
 	}
 	v.zoom.OnBeside, v.zoom.OnKey, v.zoom.OnShortcut = v.close, v.typed, v.shortcut
 	v.build()
-	w.viewer = v
+	d.viewer = v
 	c.Overlays().Add(v.root)
 	c.SetOnTypedKey(v.zoom.TypedKey)
 	c.Focus(v.zoom)
@@ -53,7 +53,7 @@ func (w *Window) showPicture(m *chat.Message) {
 func (v *viewer) build() {
 	tool := func(text string, icon fyne.Resource, do func()) *button {
 		b := newButton(text, icon, func() {
-			v.w.win.Canvas().Focus(v.zoom)
+			v.from.win.Canvas().Focus(v.zoom)
 			do()
 		})
 		b.Importance = widget.LowImportance
@@ -63,7 +63,7 @@ func (v *viewer) build() {
 	tools := container.NewHBox(v.previous, v.next,
 		tool("", theme.ZoomOutIcon(), func() { v.zoom.TypedRune('-') }), tool("", theme.ZoomInIcon(), func() { v.zoom.TypedRune('+') }),
 		tool(tr(textSave), theme.DownloadIcon(), v.save))
-	if v.w.config.CopyPicture != nil {
+	if v.from.WriteClipboard != nil {
 		tools.Add(tool(tr(textPictureCopy), theme.ContentCopyIcon(), v.copy))
 	}
 	bar := func(content fyne.CanvasObject) fyne.CanvasObject {
@@ -87,7 +87,7 @@ func (v *viewer) show(m *chat.Message) {
 		who = ""
 	}
 	v.title.set(cardWords{
-		who: who, title: visibleLine(m.Author()), note: textOfMoment(m.Time.Local(), v.w.loop.now()),
+		who: who, title: visibleLine(m.Author()), note: textOfMoment(m.Time.Local(), v.from.calls.now()),
 		below: strings.TrimPrefix(strings.Join(about, " · "), " · "),
 	})
 	v.previous.Enable()
@@ -96,8 +96,8 @@ func (v *viewer) show(m *chat.Message) {
 	v.zoom.set(nil)
 	setParagraph(v.status, tr(textPictureLoading))
 	var sizes []*image.RGBA
-	node := v.w.loop.node
-	v.stop = v.w.loop.try(func(ctx context.Context) error {
+	node := v.from.node
+	v.stop = v.from.calls.try(func(ctx context.Context) error {
 		p, err := readPicture(ctx, node, v.room, m.ID, maxViewed)
 		if err == nil {
 			sizes = halves(p)
@@ -119,21 +119,21 @@ func (v *viewer) step(by *button) {
 		return
 	}
 	by.Disable()
-	node, from := v.w.loop.node, v.shown
-	fetch(v.w.loop, func(ctx context.Context) (*chat.Message, error) {
+	node, from := v.from.node, v.shown
+	fetch(v.from.calls, func(ctx context.Context) (*chat.Message, error) {
 		return pictureBeside(ctx, node, v.room, from.Position, by == v.previous)
 	}, func(m *chat.Message, err error) {
 		if err != nil {
 			by.Enable()
 			v.notice.fail(err)
-		} else if m != nil && v.w.viewer == v && v.shown.ID == from.ID {
+		} else if m != nil && v.from.viewer == v && v.shown.ID == from.ID {
 			v.show(m)
 		}
 	})
 }
 
 // pictureBeside returns the nearest message with a picture before or after a position, or nil.
-func pictureBeside(ctx context.Context, node Node, room, position string, before bool) (*chat.Message, error) {
+func pictureBeside(ctx context.Context, node fileNode, room, position string, before bool) (*chat.Message, error) {
 	for range maxPictureGap / pageMessages {
 		q, walk := chat.PageQuery{Room: room, After: position, Limit: pageMessages}, slices.All[[]chat.Message]
 		if before {
@@ -154,7 +154,7 @@ func pictureBeside(ctx context.Context, node Node, room, position string, before
 
 // follow notes what has become of the message, if the window holds it. A picture that is deleted goes.
 func (v *viewer) follow() {
-	if m := v.w.message(v.shown.ID); v.w.shown.room != v.room || m != nil && m.File == nil {
+	if m := v.from.shown.message(v.shown.ID); v.from.shown.room != v.room || m != nil && m.File == nil {
 		v.close()
 	} else if m != nil {
 		v.shown.Position = m.Position
@@ -162,11 +162,11 @@ func (v *viewer) follow() {
 }
 
 func (v *viewer) save() {
-	v.w.saveFile(fileRef{v.room, v.shown.ID}, v.shown.File.Name, v.notice, func(error) {})
+	v.from.saveFile(fileRef{v.room, v.shown.ID}, v.shown.File.Name, v.notice, func(error) {})
 }
 
 func (v *viewer) copy() {
-	v.w.copyPicture(fileRef{v.room, v.shown.ID}, func(err error) {
+	v.from.copyPicture(fileRef{v.room, v.shown.ID}, func(err error) {
 		if v.notice.fail(err); err == nil {
 			v.notice.say(tr(textPictureCopied), "")
 		}
@@ -187,7 +187,7 @@ func (v *viewer) typed(e *fyne.KeyEvent) {
 func (v *viewer) shortcut(s fyne.Shortcut) {
 	switch s := s.(type) {
 	case *fyne.ShortcutCopy:
-		if v.w.config.CopyPicture != nil {
+		if v.from.WriteClipboard != nil {
 			v.copy()
 		}
 	case *desktop.CustomShortcut:
@@ -200,10 +200,10 @@ func (v *viewer) shortcut(s fyne.Shortcut) {
 }
 
 func (v *viewer) close() {
-	c := v.w.win.Canvas()
+	c := v.from.win.Canvas()
 	v.stop()
 	v.zoom.set(nil) // the toolkit remembers widgets for a while
-	v.w.viewer = nil
+	v.from.viewer = nil
 	c.Overlays().Remove(v.root)
 	c.SetOnTypedKey(v.below)
 	uncover(c)

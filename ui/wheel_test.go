@@ -43,7 +43,7 @@ func TestANotchOfTheWheelScrolls100Pixels(t *testing.T) {
 		t.Errorf("the conversations move by %.0f", moved)
 	}
 	s.win.win.Resize(fyne.NewSize(900, 420))
-	s.win.showShortcuts()
+	s.win.dialogs.showShortcuts()
 	body := onTop[*scroll](s)[0]
 	s.wheelAt(body)
 	if moved := body.Offset.Y; !near(moved, 100) {

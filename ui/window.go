@@ -21,45 +21,35 @@ import (
 type Window struct {
 	app  fyne.App
 	win  fyne.Window
-	loop *loop
+	loop *connection
 
-	next chan *loop // takes the place of loop in Run
+	next chan *connection // takes the place of loop in Run
 
 	config   Config
 	settings Settings
 	front    bool // the window has the focus
 	hidden   bool // it is in the tray
 	unopened bool // it has been there since the start
-	marked   bool // the icon in the tray has its dot
 	looking  bool // the person has the open room before the eyes
-	seeking  bool // the list is on its way to the first unread message, so nothing counts as read
 
+	*memory
 	*conversation
+	*uploads
+	*pages
+	menu       *roomMenus
+	tray       tray
 	onboarding *onboarding
 	absence    *absence
 	rooms      *roomList
 	notice     *notice
 	dialogs    *dialogs
-	network    *networkPage
-	shared     *sharedPage
 	main       *fyne.Container
 	panes      *panes
 
 	shown   state
-	listed  string             // the room whose messages are in list: a moment later than in shown
-	before  string             // what was being written before an own message is corrected
-	deleted int                // messages among those shown
-	drafts  map[string]draft   // by room: the unsent text when the person opened another one
-	places  map[string]place   // by room: where the person stopped reading
-	advised map[string]advised // by room
-	query   chat.SearchQuery   // the last asked
-	onFound func([]chat.Message)
-	nearby  func()         // stops the look for rooms nearby while the first one is chosen; nil when there is none
-	invited string         // an invite from outside that waits for the window to be ready
-	offered *sheet         // that asks about the last such invite
-	hits    []chat.Message // that the finder shows
-
-	lastEmoji []string // the last used first
+	nearby  func() // stops the look for rooms nearby while the first one is chosen; nil when there is none
+	invited string // an invite from outside that waits for the window to be ready
+	offered *sheet // that asks about the last such invite
 
 	revealed func() // to be called when another page of the window is shown
 }
@@ -70,12 +60,11 @@ func New(app fyne.App, config Config) (*Window, error) {
 	if config.Settings == (Settings{}) {
 		config.Settings = DefaultSettings()
 	}
-	if err := speak(config.Settings.Language); err != nil {
+	if err := config.Settings.apply(app); err != nil {
 		return nil, err
 	}
-	w := &Window{app: app, next: make(chan *loop, 1), config: config, settings: config.Settings, front: true, looking: true}
-	setTextSize(w.settings.TextSize)
-	app.Settings().SetTheme(newTheme(w.settings.Look, w.settings.Accent))
+	w := &Window{app: app, next: make(chan *connection, 1), config: config, settings: config.Settings, front: true, looking: true}
+	w.tray = tray{OnOpen: w.Raise, OnQuit: w.quit, app: app, exists: config.HasTray}
 	app.SetIcon(appIcon())
 	w.win = app.NewWindow(tr(textAppName))
 	w.win.SetPadded(false)
@@ -100,10 +89,9 @@ func New(app fyne.App, config Config) (*Window, error) {
 // build makes all widgets, in the language and the size of text that are set.
 func (w *Window) build() {
 	w.notice = newNotice()
-	w.dialogs = &dialogs{
-		OnMessage: w.goTo, OnEnter: w.entered, OnLeave: w.showRooms, Rooms: func() []chat.Room { return w.shown.view.Rooms },
-		app: w.app, win: w.win, loop: w.loop, notice: w.notice,
-	}
+	w.panes = &panes{OnChange: w.paned, OnTurn: w.home, rooms: w.panes != nil && w.panes.rooms}
+	w.dialogs = newDialogs(w)
+	w.rooms = newRoomList()
 	w.buildChat()
 	w.buildMain()
 	w.buildOnboarding()
@@ -116,7 +104,7 @@ func (w *Window) build() {
 	w.onboarding.root.Hide()
 	w.win.SetContent(content)
 	w.win.SetTitle(tr(textAppName))
-	w.buildTray()
+	w.tray.buildTray()
 }
 
 // rebuild makes all widgets again and shows what was shown. No sheet is open.
@@ -124,8 +112,8 @@ func (w *Window) rebuild() {
 	w.closeShared()
 	w.closeNetwork()
 	was := w.shown
-	w.leave(was.room)
-	at := w.places[was.room]
+	at := w.list.position()
+	w.drafts[was.room], w.places[was.room] = w.draft(), at
 	w.build()
 	w.shown = state{jumps: was.jumps}
 	if was.view.NodeID == "" {
@@ -135,7 +123,7 @@ func (w *Window) rebuild() {
 	if at != (place{}) {
 		w.list.goTo(aim{kind: aimPlace, key: at.id, bottom: at.bottom})
 	}
-	w.loop.ask(want{kind: wantLook}) // for rows in the language that is set now
+	w.loop.lookAgain() // for rows in the language that is set now
 }
 
 // retitle has the window's title count what is unread, as a task bar shows it, and marks the
@@ -147,7 +135,7 @@ func (w *Window) retitle() {
 			unread += r.Unread
 		}
 	}
-	w.markTray(unread > 0)
+	w.tray.markTray(unread > 0)
 	title := tr(textAppName)
 	if unread > 0 {
 		title += " (" + count(uint64(unread)) + ")"
@@ -161,21 +149,20 @@ func (w *Window) retitle() {
 func (w *Window) Show() { w.win.Show() }
 
 func (w *Window) buildMain() {
-	w.rooms = newRoomList()
+	w.pages = newPages(w.conversation, w.loop, &w.shown, w.panes)
+	w.pages.OnDone, w.pages.OnCover, w.network.OnShortcut = w.home, w.look, w.shortcut
+	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, shown: &w.shown}
+	w.header.OnMenu = w.menu.openMenu
+
 	w.rooms.OnOpen = w.openRoom
 	w.rooms.OnNotes = func() { w.dialogs.openDirect("", w.notice.fail) }
 	w.rooms.OnNew, w.rooms.OnJoin = w.dialogs.askNewRoom, func() { w.dialogs.askJoin("") }
-	w.rooms.OnMenu, w.rooms.OnSettings = w.roomMenu, w.showSettings
-	w.buildSearch()
-	w.network = newNetworkPage()
-	w.network.OnClose, w.network.OnShortcut = w.closeNetwork, w.shortcut
-	w.network.Hide()
-	w.buildShared()
-	was := w.panes
+	w.rooms.OnMenu, w.rooms.OnSettings = w.menu.roomMenu, w.showSettings
+
 	room := container.NewStack(w.chat, w.network, w.shared.root)
-	w.panes = &panes{side: w.rooms.root, room: room, back: w.back, OnChange: w.paned}
-	w.panes.rooms = was != nil && was.rooms
+	w.panes.side, w.panes.room, w.panes.back = w.rooms.root, room, w.back
 	w.main = container.NewStack(newGround(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.root, room))
+	w.panes.size = w.main.Size
 }
 
 // show brings every widget up to the snapshot s.
@@ -186,8 +173,8 @@ func (w *Window) show(s *state) {
 	if s.looks != before.looks {
 		w.dialogs.membersChanged()
 	}
-	if s.revisions != before.revisions && w.dialogs.reread != nil {
-		w.dialogs.reread()
+	if s.revisions != before.revisions {
+		w.dialogs.revised()
 	}
 	w.retitle()
 	if w.absence.set(s) {
@@ -205,9 +192,7 @@ func (w *Window) show(s *state) {
 	w.onboarding.root.Hide()
 	w.main.Show()
 	w.revealed()
-	if w.searchesLoading(before.view.Rooms) && !w.searchesLoading(s.view.Rooms) {
-		w.loop.search(w.query)
-	}
+	w.roomsChanged(before.view.Rooms)
 	room, ok := s.openRoom()
 	if !ok {
 		w.listRooms()
@@ -241,7 +226,7 @@ func (w *Window) show(s *state) {
 	}
 	if s.room == before.room && s.jumps == before.jumps && s.newer && w.list.stuck {
 		// The person went to the end while an older page was on its way.
-		w.loop.ask(want{kind: wantNewest})
+		w.loop.goToNewest()
 		return
 	}
 	w.showMessages(s, room.Total, s.jumps != before.jumps)
@@ -259,28 +244,28 @@ func (w *Window) show(s *state) {
 		w.home()
 		w.welcome(false)
 	}
-	w.advise(&room)
+	w.advise(w.notice, &room)
 	w.keep()
 }
 
 // showMessages brings the messages up to date; of the room there are so many in all. With
 // jump the list goes where the snapshot says.
-func (w *Window) showMessages(s *state, all uint64, jump bool) {
+func (c *conversation) showMessages(s *state, all uint64, jump bool) {
 	if jump {
-		w.list.stuck = s.aim.kind == aimEnd
+		c.list.stuck = s.aim.kind == aimEnd
 	}
-	w.list.before, w.list.all = s.before, all
-	w.list.setRows(s.rows, s.older, s.newer)
-	w.list.several.hold(s.messages)
-	w.forgetDeleted()
+	c.list.before, c.list.all = s.before, all
+	c.list.setRows(s.rows, s.older, s.newer)
+	c.list.several.hold(s.messages)
+	c.forgetDeleted()
 	if !jump {
 		return
 	}
-	w.list.goTo(s.aim)
-	w.seeking = false
-	w.look()
+	c.list.goTo(s.aim)
+	c.seeking = false
+	c.OnJump()
 	if s.aim.kind == aimMessage {
-		w.fade(s.aim.key)
+		c.fade(s.aim.key)
 	}
 }
 
@@ -292,11 +277,15 @@ func (w *Window) listRooms() {
 			drafts[room] = d.text
 		}
 	}
-	w.rooms.set(&w.shown, w.picked(), drafts)
+	open := w.shown.room
+	if w.panes.narrow && w.panes.rooms {
+		open = "" // so that each room can be chosen
+	}
+	w.rooms.set(&w.shown, open, drafts)
 }
 
 func (w *Window) openRoom(room string) {
-	w.showRoomPane()
+	w.panes.showRoomPane()
 	if room == w.shown.room {
 		w.closeShared()
 		w.closeNetwork()
@@ -304,7 +293,7 @@ func (w *Window) openRoom(room string) {
 		return
 	}
 	w.notice.hide()
-	w.loop.ask(want{kind: wantRoom, room: room, at: w.places[room]})
+	w.loop.openRoom(room, w.places[room])
 }
 
 // home puts the cursor where people write, or into what stands in that place.
@@ -327,8 +316,8 @@ func (w *Window) home() {
 
 // entered opens a room that was made or joined just now.
 func (w *Window) entered(room string) {
-	w.showRoomPane()
-	w.loop.ask(want{kind: wantRoom, room: room})
+	w.panes.showRoomPane()
+	w.loop.openRoom(room, place{})
 }
 
 // forOpen makes show one of the open room, if there is one.
