@@ -276,13 +276,13 @@ func (w *window) back(times int) {
 // wording does not break a test.
 func label(t *testing.T, name string) string {
 	t.Helper()
-	source, err := os.ReadFile("../ui/strings.go")
+	source, err := os.ReadFile("../internal/locale/phrase/phrase.go")
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := regexp.MustCompile(`(?m)^\t` + name + ` += "(.*)"$`).FindSubmatch(source)
+	found := regexp.MustCompile(`(?m)^\t` + strings.TrimPrefix(name, "text") + ` += "(.*)"$`).FindSubmatch(source)
 	if found == nil {
-		t.Fatalf("ui/strings.go has no %s", name)
+		t.Fatalf("package phrase has no %s", name)
 	}
 	return string(found[1])
 }

@@ -3,6 +3,9 @@ package ui
 import (
 	"os"
 	"testing"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
 )
 
 func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
@@ -10,30 +13,30 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)
 	path := home + "/book.jsonl"
-	s.win.dialogs.askExport(*s.room("a"))
-	onTop[*entry](s)[0].SetText(path)
-	s.press(textSave)
-	s.until("it says where", func() bool { return s.reads(textExportMade) && s.reads("~/book.jsonl") })
+	s.win.dialogs.archive.AskExport(*s.room("a"))
+	onTop[*kit.Entry](s)[0].SetText(path)
+	s.press(phrase.Save)
+	s.until("it says where", func() bool { return s.reads(phrase.ExportMade) && s.reads("~/book.jsonl") })
 	if text, err := os.ReadFile(path); err != nil || string(text) != "{\"index\":1}\n{\"tentative\":true}\n" {
 		t.Fatalf("the file has %q, %v", text, err)
 	}
 	s.closeSheets()
 
-	s.win.dialogs.askExport(*s.room("a"))
-	onTop[*entry](s)[0].SetText(path)
-	s.press(textSave)
-	s.until("a refusal", func() bool { return s.reads(textFileThere) })
+	s.win.dialogs.archive.AskExport(*s.room("a"))
+	onTop[*kit.Entry](s)[0].SetText(path)
+	s.press(phrase.Save)
+	s.until("a refusal", func() bool { return s.reads(phrase.FileThere) })
 	s.closeSheets()
 
 	s.win.showSettings()
-	s.press(textImport)
+	s.press(phrase.Import)
 	for _, name := range []string{"none.jsonl", "."} {
-		onTop[*entry](s)[0].SetText(home + "/" + name)
-		s.press(textImportDo)
-		s.until("a refusal", func() bool { return s.reads(textFileNoHistory) })
+		onTop[*kit.Entry](s)[0].SetText(home + "/" + name)
+		s.press(phrase.ImportDo)
+		s.until("a refusal", func() bool { return s.reads(phrase.FileNoHistory) })
 	}
-	onTop[*entry](s)[0].SetText("book.jsonl")
-	s.press(textImportDo)
-	s.until("the archive", func() bool { return s.win.shown.room == "archive" && !s.sheetOpen() })
+	onTop[*kit.Entry](s)[0].SetText("book.jsonl")
+	s.press(phrase.ImportDo)
+	s.until("the archive", func() bool { return s.win.shown.Room == "archive" && !s.sheetOpen() })
 	s.said(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
 }

@@ -15,11 +15,15 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/files"
+	"tertulia/ui/internal/kit"
 )
 
 // gallery is a node with one room. All its files have the same bytes.
 type gallery struct {
-	*fakeNode
+	*fakenode.Node
 	file []byte
 }
 
@@ -33,27 +37,27 @@ func (g *gallery) ReadFile(_ context.Context, _, _ string, w io.Writer) error {
 
 // AddFile takes a file called "slow" until it is stopped, and cannot clean one called "cut".
 func (g *gallery) AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error) {
-	id, err := g.fakeNode.AddFile(ctx, fmt.Sprint(name, " ", o.KeepMetadata), file, o)
+	id, err := g.Node.AddFile(ctx, fmt.Sprint(name, " ", o.KeepMetadata), file, o)
 	if name == "cut" {
 		*o.Uncleaned = chat.UncleanedDamaged
 	}
 	if name == "slow" {
 		<-ctx.Done()
-		err = g.do("stopped", func() {})
+		err = g.Do("stopped", func() {})
 	}
 	return id, err
 }
 
 // inGallery is a window with so many messages, of which some have a file.
-func inGallery(t *testing.T, count int, file []byte, files map[int]chat.File) (*fakeNode, *stage) {
+func inGallery(t *testing.T, count int, file []byte, files map[int]chat.File) (*fakenode.Node, *stage) {
 	t.Helper()
-	n := newFakeNode()
-	lobby(n, count)
+	n := fakenode.New()
+	fakenode.Lobby(n, count)
 	for i, f := range files {
-		n.messages[n.view.Rooms[0].ID][i].File = &f
+		n.Messages[n.State.Rooms[0].ID][i].File = &f
 	}
 	s := newStage(t, &gallery{n, file})
-	s.until("the messages", func() bool { return len(s.win.list.rows) > 0 })
+	s.until("the messages", func() bool { return len(s.win.room.List.Rows) > 0 })
 	return n, s
 }
 
@@ -66,78 +70,78 @@ func tempFile(t *testing.T, name string) string {
 	return path
 }
 
-func (s *stage) untilAttached(files int) *sendSheet {
+func (s *stage) untilAttached(files int) *files.SendSheet {
 	s.t.Helper()
-	s.until("the files in the sheet", func() bool { return s.win.sending != nil && len(s.win.sending.files) == files })
-	return s.win.sending
+	s.until("the files in the sheet", func() bool { return s.win.uploads.Sending != nil && len(s.win.uploads.Sending.Files) == files })
+	return s.win.uploads.Sending
 }
 
 func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
-	test.Type(s.win.composer, "look")
-	s.win.dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(tempFile(t, "a.txt")), storage.NewFileURI(t.TempDir()), storage.NewFileURI(tempFile(t, "b.txt"))})
+	test.Type(s.win.room.Editor.Field, "look")
+	s.win.uploads.Dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(tempFile(t, "a.txt")), storage.NewFileURI(t.TempDir()), storage.NewFileURI(tempFile(t, "b.txt"))})
 	sheet := s.untilAttached(2)
-	if !strings.Contains(s.words(), textFileIsFolder) || sheet.metadata.Visible() {
+	if !strings.Contains(s.words(), phrase.FileIsFolder) || sheet.Metadata.Visible() {
 		t.Errorf("the sheet says %q", s.words())
 	}
 	copied := photo(t, 90, 60)
 	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return nil, copied, nil }
-	sheet.caption.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &draftClip{}})
-	pasted := s.untilAttached(3).files[2]
-	s.until("its preview", func() bool { p, _ := sheet.previews.get(pasted); return p != nil })
-	test.Tap(onTop[*button](s)[0]) // removes the first
-	s.press(textFileAdd)
+	sheet.Caption.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{}})
+	pasted := s.untilAttached(3).Files[2]
+	s.until("its preview", func() bool { p, _ := sheet.Previews.Get(pasted); return p != nil })
+	test.Tap(onTop[*kit.Button](s)[0]) // removes the first
+	s.press(phrase.FileAdd)
 	for _, key := range []fyne.KeyName{fyne.KeyReturn, fyne.KeyEscape} { // these are for the chooser alone
 		s.win.win.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: key})
 	}
-	test.Tap(sheet.metadata)
-	test.Type(sheet.caption, "!")
-	press(sheet.caption, fyne.KeyReturn)
+	test.Tap(sheet.Metadata)
+	test.Type(sheet.Caption, "!")
+	press(sheet.Caption, fyne.KeyReturn)
 	s.until("the sheet is gone", func() bool { return !s.win.covered() })
 	s.said(n, "add file", "add file b.txt true", "add file "+pasted.Name+" true")
 	s.said(n, "send", "send look!", "send ")
-	if s.win.composer.Text != "" {
-		t.Errorf("the composer still has %q", s.win.composer.Text)
+	if s.win.room.Editor.Field.Text != "" {
+		t.Errorf("the composer still has %q", s.win.room.Editor.Field.Text)
 	}
 }
 
 func TestAFileThatFailsStaysInTheSheetAndCancelSendsNothing(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
-	test.Type(s.win.composer, "look")
+	test.Type(s.win.room.Editor.Field, "look")
 	gone := tempFile(t, "gone")
-	s.win.attachPaths([]string{gone, tempFile(t, "slow")})
+	s.win.uploads.AttachPaths([]string{gone, tempFile(t, "slow")})
 	sheet := s.untilAttached(2)
 	os.Remove(gone)
-	s.press(textSend)
-	s.until("the reason", func() bool { return strings.Contains(s.words(), textFileUnread) })
-	sheet.remove(sheet.files[0])
-	s.press(textSend)
-	s.until("the progress", func() bool { return sheet.progress.Value == 1 })
-	s.press(textCancel)
+	s.press(phrase.Send)
+	s.until("the reason", func() bool { return strings.Contains(s.words(), phrase.FileUnread) })
+	sheet.Remove(sheet.Files[0])
+	s.press(phrase.Send)
+	s.until("the progress", func() bool { return sheet.Progress.Value == 1 })
+	s.press(phrase.Cancel)
 	s.said(n, "stopped", "stopped")
-	press(s.win.composer, fyne.KeyReturn)
+	press(s.win.room.Editor.Field, fyne.KeyReturn)
 	s.said(n, "send", "send look")
-	if slices.ContainsFunc(s.win.shown.messages, func(m chat.Message) bool { return m.File != nil }) {
+	if slices.ContainsFunc(s.win.shown.Messages, func(m chat.Message) bool { return m.File != nil }) {
 		t.Error("the file was sent")
 	}
 }
 
 func TestAFileThatTheNodeCannotCleanIsSentOnlyAfterAWarning(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
-	s.win.attachPaths([]string{tempFile(t, "cut")})
+	s.win.uploads.AttachPaths([]string{tempFile(t, "cut")})
 	s.untilAttached(1)
-	s.press(textSend)
-	s.until("the warning", func() bool { return strings.Contains(s.words(), textKeepsPlace) })
-	s.press(textSend)
+	s.press(phrase.Send)
+	s.until("the warning", func() bool { return strings.Contains(s.words(), phrase.KeepsPlace) })
+	s.press(phrase.Send)
 	s.until("the sheet is gone", func() bool { return !s.win.covered() })
 	s.said(n, "send", "send ")
 }
 
 // clickFile clicks on the file of a message in view.
 func (s *stage) clickFile(id string) {
-	l := s.win.list
-	shape := l.shape(l.find(id))
-	l.Tapped(&fyne.PointEvent{Position: shape.fileCorner(l.metrics).AddXY(5, 5+edges(l)[id]-shape.height)})
+	l := s.win.room.List
+	shape := l.Shape(l.Find(id))
+	l.Tapped(&fyne.PointEvent{Position: shape.FileCorner(l.Metrics).AddXY(5, 5+edges(l)[id]-shape.Height)})
 }
 
 func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
@@ -148,7 +152,7 @@ func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
 		0: {Name: "a", State: chat.FileElsewhere}, 1: {Name: "b", State: chat.FileComing, Here: 1500, Size: 177_000},
 		2: {Name: "c", State: chat.FileFailed, Failure: chat.FileDiskFull}, 3: {Name: "../plan.txt", State: chat.FileHere},
 	})
-	for _, want := range []string{"1.5 kB / 177 kB", textFileDiskFull} {
+	for _, want := range []string{"1.5 kB / 177 kB", phrase.FileDiskFull} {
 		if !slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == want }) {
 			t.Errorf("no row says %q", want)
 		}
@@ -160,12 +164,12 @@ func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
 	s.clickFile("m/2")
 	s.said(n, "fetch file", "fetch file m/0", "fetch file m/2")
 	s.clickFile("m/3")
-	s.until("it is saved", s.win.notice.root.Visible)
+	s.until("it is saved", s.win.notice.Root.Visible)
 	if got, err := os.ReadFile(filepath.Join(home, "plan (1).txt")); string(got) != "at nine" {
 		t.Errorf("saved %q, %v", got, err)
 	}
 	for _, name := range []string{"plan\u202efdp.exe", "plan.pdf" + strings.Repeat(" ", 150) + ".exe"} {
-		if got := fitFileName(name, 200); !strings.HasSuffix(got, ".exe") || strings.Contains(got, "\u202e") || len(got) > 99 {
+		if got := files.FitFileName(name, 200); !strings.HasSuffix(got, ".exe") || strings.Contains(got, "\u202e") || len(got) > 99 {
 			t.Errorf("%q is shown as %q", name, got)
 		}
 	}

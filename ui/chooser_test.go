@@ -9,6 +9,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/files"
 )
 
 func TestSeveralFilesAreChosenByKeysAndATIFFIsWarnedOf(t *testing.T) {
@@ -17,14 +19,14 @@ func TestSeveralFilesAreChosenByKeysAndATIFFIsWarnedOf(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, "scan"), []byte("II*\x00"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c := showChooser(s.win.win, s.win.loop.caller, s.win.attachPaths)
-	c.enter(folder + separator)
-	s.until("the files", func() bool { return len(c.paths) == 3 })
+	c := files.ShowChooser(s.win.win, s.win.session.Calls, s.win.uploads.AttachPaths)
+	c.Enter(folder + files.Separator)
+	s.until("the files", func() bool { return len(c.Paths) == 3 })
 	for _, key := range []fyne.KeyName{fyne.KeyDown, fyne.KeyReturn, fyne.KeyDown, fyne.KeyReturn} {
-		c.picker.entry.TypedKey(&fyne.KeyEvent{Name: key})
+		c.Picker.Entry.TypedKey(&fyne.KeyEvent{Name: key})
 	}
-	s.press(textOpen)
-	if files := s.untilAttached(2).files; files[0].telling || !strings.Contains(s.words(), textKeepsPlace) {
+	s.press(phrase.Open)
+	if files := s.untilAttached(2).Files; files[0].Telling || !strings.Contains(s.words(), phrase.KeepsPlace) {
 		t.Errorf("the sheet says %q", s.words())
 	}
 }
@@ -35,14 +37,14 @@ func TestAFileIsSavedOnce(t *testing.T) {
 	t.Setenv("HOME", home)
 	t.Setenv("USERPROFILE", home)
 	m := &chat.Message{ID: "1", File: &chat.File{Name: "maps.zip", State: chat.FileHere}}
-	s.win.openFile(m)
-	s.win.openFile(m)
-	s.until("the notice", s.win.notice.root.Visible)
-	s.win.notice.hide()
-	s.win.saveFiles(s.win.shown.room, []chat.Message{*m})
-	s.until("the notice again", s.win.notice.root.Visible)
-	if files, _ := os.ReadDir(home); len(files) != 1 || s.win.fileItems(m)[0].Label != textFileReveal {
-		t.Errorf("saved: %v; the menu offers %q", files, s.win.fileItems(m)[0].Label)
+	s.win.room.Downloads.OpenFile(m)
+	s.win.room.Downloads.OpenFile(m)
+	s.until("the notice", s.win.notice.Root.Visible)
+	s.win.notice.Hide()
+	s.win.room.Downloads.SaveFiles(s.win.shown.Room, []chat.Message{*m})
+	s.until("the notice again", s.win.notice.Root.Visible)
+	if files, _ := os.ReadDir(home); len(files) != 1 || s.win.room.Downloads.FileItems(m)[0].Label != phrase.FileReveal {
+		t.Errorf("saved: %v; the menu offers %q", files, s.win.room.Downloads.FileItems(m)[0].Label)
 	}
 }
 
@@ -53,9 +55,9 @@ func TestSelectedFilesAreFetchedSavedAndCounted(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)
 	t.Setenv("USERPROFILE", home)
-	s.win.saveFiles(s.win.shown.room, s.win.shown.messages)
-	s.until("the count", func() bool { return strings.Contains(s.win.notice.text.String(), "2 of 3") })
-	if files, _ := os.ReadDir(home); len(files) != 2 || !strings.Contains(s.win.notice.text.String(), textFileNotWritten) {
-		t.Errorf("saved: %v; the notice says %q", files, s.win.notice.text.String())
+	s.win.room.Downloads.SaveFiles(s.win.shown.Room, s.win.shown.Messages)
+	s.until("the count", func() bool { return strings.Contains(s.win.notice.Text.String(), "2 of 3") })
+	if files, _ := os.ReadDir(home); len(files) != 2 || !strings.Contains(s.win.notice.Text.String(), phrase.FileNotWritten) {
+		t.Errorf("saved: %v; the notice says %q", files, s.win.notice.Text.String())
 	}
 }

@@ -8,87 +8,90 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
 )
 
 func TestARemovedMemberIsToldSoInPlaceOfTheComposer(t *testing.T) {
 	n, s := inRooms(t)
-	if !s.win.writing.Visible() || s.win.closed.root.Visible() {
+	if !s.win.room.Editor.Root.Visible() || s.win.room.Closed.Root.Visible() {
 		t.Fatal("one cannot write where one is a member")
 	}
-	n.mu.Lock()
-	n.changeRoom("a", func(r *chat.Room) { r.Waiting, r.Total = chat.Waiting{Reason: chat.WaitRemoved}, 12 })
-	n.mu.Unlock()
-	n.signal()
-	s.until("the sentence", s.win.closed.root.Visible)
-	if s.win.writing.Visible() || !s.win.composer.Disabled() {
+	n.Mu.Lock()
+	n.ChangeRoom("a", func(r *chat.Room) { r.Waiting, r.Total = chat.Waiting{Reason: chat.WaitRemoved}, 12 })
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("the sentence", s.win.room.Closed.Root.Visible)
+	if s.win.room.Editor.Root.Visible() || !s.win.room.Editor.Field.Disabled() {
 		t.Error("the composer takes text that nobody will get")
 	}
-	if got := s.win.closed.why.String(); got != textWaitRemoved {
+	if got := s.win.room.Closed.Why.String(); got != phrase.WaitRemoved {
 		t.Errorf("it says %q", got)
 	}
-	if s.win.waiting.root.Visible() || !s.win.header.invite.Disabled() {
+	if s.win.room.Waiting.Root.Visible() || !s.win.room.Header.Invite.Disabled() {
 		t.Error("it is said twice, or one can invite others")
 	}
-	test.Tap(s.win.closed.invite)
+	test.Tap(s.win.room.Closed.Invite)
 	s.until("a place for a new invite", s.sheetOpen)
-	if s.button(textJoin) == nil {
+	if s.button(phrase.Join) == nil {
 		t.Errorf("the sheet says %q", s.words())
 	}
 	s.closeSheets()
-	s.win.dialogs.askLeave(*s.room("a"))
+	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	if !strings.Contains(s.words(), "messages are there again if you come back") {
 		t.Errorf("it does not say what becomes of the messages, but %q", s.words())
 	}
-	s.press(textRemove)
+	s.press(phrase.Remove)
 	s.said(n, "leave", "leave a")
 
-	n.mu.Lock()
-	n.changeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{Reason: chat.WaitRemoved} })
-	n.mu.Unlock()
-	n.signal()
-	s.until("the next room", func() bool { return s.win.shown.room == "b" && s.win.closed.root.Visible() })
-	n.mu.Lock()
-	n.changeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{} })
-	n.mu.Unlock()
-	n.signal()
-	s.until("the composer again", s.win.writing.Visible)
-	if s.win.closed.root.Visible() || s.win.win.Canvas().Focused() != s.win.composer {
+	n.Mu.Lock()
+	n.ChangeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{Reason: chat.WaitRemoved} })
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("the next room", func() bool { return s.win.shown.Room == "b" && s.win.room.Closed.Root.Visible() })
+	n.Mu.Lock()
+	n.ChangeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{} })
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("the composer again", s.win.room.Editor.Root.Visible)
+	if s.win.room.Closed.Root.Visible() || s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
 		t.Error("who is let in again cannot write at once")
 	}
 }
 
 func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 	n, s := inRooms(t)
-	n.mu.Lock()
-	n.changeRoom("a", func(r *chat.Room) {
+	n.Mu.Lock()
+	n.ChangeRoom("a", func(r *chat.Room) {
 		r.State, r.Total, r.Waiting = chat.Archived, 12, chat.Waiting{Reason: chat.WaitArchive}
 	})
-	n.mu.Unlock()
-	n.signal()
-	s.until("the sentence", s.win.closed.root.Visible)
-	if got := s.win.closed.why.String(); got != textWaitArchive {
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("the sentence", s.win.room.Closed.Root.Visible)
+	if got := s.win.room.Closed.Why.String(); got != phrase.WaitArchive {
 		t.Errorf("it says %q", got)
 	}
-	if s.win.writing.Visible() || s.win.closed.invite.Visible() || roomState(s.room("a")) != textArchive {
+	if s.win.room.Editor.Root.Visible() || s.win.room.Closed.Invite.Visible() || present.RoomState(kit.Lang(), s.room("a")) != phrase.Archive {
 		t.Error("one can write, or is asked for an invite, or the header does not say what it is")
 	}
-	for _, item := range s.win.menu.roomMenuItems(*s.room("a"), false) {
-		if !slices.Contains([]string{textAbout, textSearch, textSharedPage, "", textExport, textDeleteArchive}, item.Label) {
+	for _, item := range s.win.menu.items(*s.room("a"), false) {
+		if !slices.Contains([]string{phrase.About, phrase.Search, phrase.SharedPage, "", phrase.Export, phrase.DeleteArchive}, item.Label) {
 			t.Errorf("its menu offers %q", item.Label)
 		}
 	}
-	if s.win.header.invite.Visible() || s.win.mayAnswer(&s.win.shown.messages[0]) {
+	if s.win.room.Header.Invite.Visible() || s.win.room.MayAnswer(&s.win.shown.Messages[0]) {
 		t.Error("one can invite others, or answer")
 	}
-	if s.win.openNetwork(); s.win.network.Visible() {
+	if s.win.pages.openNetwork(); s.win.pages.network.Visible() {
 		t.Error("it has a network")
 	}
-	for i := range s.win.shown.rows {
-		if r := &s.win.shown.rows[i]; r.stand != standingNone {
-			t.Errorf("%s waits to be delivered", r.key)
+	for i := range s.win.shown.Rows {
+		if r := &s.win.shown.Rows[i]; r.Stand != present.StandingNone {
+			t.Errorf("%s waits to be delivered", r.Key)
 		}
 	}
-	s.win.dialogs.askLeave(*s.room("a"))
+	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	if !strings.Contains(s.words(), "deleted from this computer") {
 		t.Errorf("before it is deleted it asks %q", s.words())
 	}
@@ -97,21 +100,21 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 func TestARoomThatCannotBeJoinedSaysWhyAndCanGo(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.openRoom("d")
-	s.until("the reason", s.win.closed.root.Visible)
-	if got := s.win.closed.why.String(); got != textWaitExpired {
+	s.until("the reason", s.win.room.Closed.Root.Visible)
+	if got := s.win.room.Closed.Why.String(); got != phrase.WaitExpired {
 		t.Errorf("it says %q", got)
 	}
 	labels := []string{}
-	for _, item := range s.win.menu.roomMenuItems(*s.room("d"), false) {
+	for _, item := range s.win.menu.items(*s.room("d"), false) {
 		labels = append(labels, item.Label)
 	}
-	if !slices.Contains(labels, textRemoveRoom) || slices.Contains(labels, textInvite) {
+	if !slices.Contains(labels, phrase.RemoveRoom) || slices.Contains(labels, phrase.Invite) {
 		t.Errorf("the menu offers %q", labels)
 	}
-	if c := s.win.closed; c.remove.Text != textRemoveRoom || !c.buttons.Visible() || c.direct.root.Visible() {
-		t.Errorf("the button says %q, is hidden, or is there twice", c.remove.Text)
+	if c := s.win.room.Closed; c.Remove.Text != phrase.RemoveRoom || !c.Buttons.Visible() || c.Direct.Root.Visible() {
+		t.Errorf("the button says %q, is hidden, or is there twice", c.Remove.Text)
 	}
-	test.Tap(s.win.closed.remove)
+	test.Tap(s.win.room.Closed.Remove)
 	s.said(n, "leave", "leave d")
-	s.until("another room", func() bool { return s.win.shown.room == "a" && s.win.writing.Visible() })
+	s.until("another room", func() bool { return s.win.shown.Room == "a" && s.win.room.Editor.Root.Visible() })
 }

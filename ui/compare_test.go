@@ -8,36 +8,40 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/messages"
 )
 
 func TestWhoWasComparedHasAMark(t *testing.T) {
 	n, s := inRooms(t)
-	n.members[1].Title, n.members[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
-	s.until("the talk", func() bool { return len(s.win.list.rows) > 0 })
+	n.People[1].Title, n.People[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
+	s.until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
 	marked := func() (names []string) {
-		for _, r := range s.win.list.rows {
-			if r.verified {
-				names = append(names, r.name)
+		for _, r := range s.win.room.List.Rows {
+			if r.Verified {
+				names = append(names, r.Name)
 			}
 		}
 		return names
 	}
-	s.win.dialogs.showMembers(*s.room("a"))
+	s.win.dialogs.members.ShowMembers(*s.room("a"))
 	s.until("the members", s.sheetOpen)
-	onTop[*cardButton](s)[1].OnTap()
+	onTop[*kit.CardButton](s)[1].OnTap()
 	s.until("the code", func() bool { return strings.Contains(s.words(), "18460 89308\n67520 45925\n58446 77006") })
-	if s.button(textUnverify) != nil || len(marked()) > 0 {
+	if s.button(phrase.Unverify) != nil || len(marked()) > 0 {
 		t.Error("Bob has a mark before the code was compared")
 	}
-	if s.win.win.Canvas().Focused() != s.button(textClose) {
+	if s.win.win.Canvas().Focused() != s.button(phrase.Close) {
 		t.Error("Enter alone says that the codes match")
 	}
-	right := func(b *button) float32 { return b.Position().X + b.Size().Width }
-	edge := right(s.button(textMatch))
-	s.press(textMatch)
+	right := func(b *kit.Button) float32 { return b.Position().X + b.Size().Width }
+	edge := right(s.button(phrase.Match))
+	s.press(phrase.Match)
 	s.until("the mark beside his messages", func() bool { return len(marked()) > 0 })
-	s.until("and in his sheet", func() bool { return onTop[*card](s)[0].verified && s.button(textMatch) == nil })
-	if got := right(s.button(textClose)); got != edge {
+	s.until("and in his sheet", func() bool { return onTop[*kit.Card](s)[0].Verified && s.button(phrase.Match) == nil })
+	if got := right(s.button(phrase.Close)); got != edge {
 		t.Errorf("a gap of %v remains after Close", edge-got)
 	}
 	for _, name := range marked() {
@@ -46,52 +50,52 @@ func TestWhoWasComparedHasAMark(t *testing.T) {
 		}
 	}
 
-	l := s.win.list
-	l.jump(0)
-	y := l.offset
-	for i := l.anchor; i < l.last; i++ {
-		if r := &l.rows[i]; r.verified && r.first {
-			over := fyne.NewPos(bubbleLeft+padBubbleSide+3, y+l.shape(i).top.Y+padBubbleTop+3)
-			if what, _, _, _ := l.spotAt(over); what != spotName {
+	l := s.win.room.List
+	l.Jump(0)
+	y := l.Offset
+	for i := l.Anchor; i < l.Last; i++ {
+		if r := &l.Rows[i]; r.Verified && r.First {
+			over := fyne.NewPos(messages.BubbleLeft+kit.PadBubbleSide+3, y+l.Shape(i).Top.Y+kit.PadBubbleTop+3)
+			if what, _, _, _ := l.SpotAt(over); what != messages.SpotName {
 				t.Errorf("over the name of Bob the pointer finds %v", what)
 			}
 		}
-		y += l.height(i)
+		y += l.Height(i)
 	}
 
-	s.press(textUnverify)
-	s.until("no mark", func() bool { return len(marked()) == 0 && !onTop[*card](s)[0].verified })
+	s.press(phrase.Unverify)
+	s.until("no mark", func() bool { return len(marked()) == 0 && !onTop[*kit.Card](s)[0].Verified })
 }
 
 func TestAClickOnTheWarningOfANameShowsTheCode(t *testing.T) {
 	n, s := inRooms(t)
-	n.members[2].Title, n.members[2].People = "Dan", []chat.Person{{Name: "Dan", ID: "id-Dan", Owner: true, Namesake: chat.NamesakeKnown}}
-	s.until("the talk", func() bool { return len(s.win.list.rows) > 0 })
-	n.mu.Lock()
-	for i := range n.messages["a"] {
-		if m := &n.messages["a"][i]; m.Kind == chat.KindJoined {
+	n.People[2].Title, n.People[2].People = "Dan", []chat.Person{{Name: "Dan", ID: "id-Dan", Owner: true, Namesake: chat.NamesakeKnown}}
+	s.until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
+	n.Mu.Lock()
+	for i := range n.Messages["a"] {
+		if m := &n.Messages["a"][i]; m.Kind == chat.KindJoined {
 			m.Namesake = chat.NamesakeKnown
 		}
 	}
-	n.mu.Unlock()
-	n.signal()
-	l := s.win.list
+	n.Mu.Unlock()
+	n.Signal()
+	l := s.win.room.List
 	at := -1
 	s.until("the warning", func() bool {
-		at = slices.IndexFunc(l.rows, func(r row) bool { return r.kind == rowNamesake })
+		at = slices.IndexFunc(l.Rows, func(r present.Row) bool { return r.Kind == present.RowNamesake })
 		return at >= 0
 	})
-	if before := l.rows[at-1]; before.kind != rowSystem || !strings.Contains(l.rows[at].text, "not the Dan whom you know") || l.rows[at].alarm {
-		t.Errorf("after %+v it says %+v", before, l.rows[at])
+	if before := l.Rows[at-1]; before.Kind != present.RowSystem || !strings.Contains(l.Rows[at].Text, "not the Dan whom you know") || l.Rows[at].Alarm {
+		t.Errorf("after %+v it says %+v", before, l.Rows[at])
 	}
-	l.jump(at)
-	y := l.offset
-	for i := l.anchor; i < at; i++ {
-		y += l.height(i)
+	l.Jump(at)
+	y := l.Offset
+	for i := l.Anchor; i < at; i++ {
+		y += l.Height(i)
 	}
-	l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(l.Size().Width/2, y+l.height(at)/2)})
+	l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(l.Size().Width/2, y+l.Height(at)/2)})
 	s.until("the code", func() bool { return strings.Contains(s.words(), "Compare these digits with Dan") })
-	if c := onTop[*card](s); !strings.HasSuffix(c[0].below, textNamesakeShort) {
-		t.Errorf("in the sheet it says %q", c[0].below)
+	if c := onTop[*kit.Card](s); !strings.HasSuffix(c[0].Below, phrase.NamesakeShort) {
+		t.Errorf("in the sheet it says %q", c[0].Below)
 	}
 }

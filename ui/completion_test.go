@@ -9,24 +9,24 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
-	"tertulia/chat/emoji"
-	"tertulia/chat/emoji/catalog"
+	"tertulia/internal/fakenode"
+	"tertulia/ui/internal/composer"
 )
 
 // among opens a room with these messages.
-func among(t *testing.T, all ...chat.Message) (*fakeNode, *stage) {
+func among(t *testing.T, all ...chat.Message) (*fakenode.Node, *stage) {
 	t.Helper()
-	n := newFakeNode()
-	lobby(n, len(all))
-	n.messages["lobby"] = all
+	n := fakenode.New()
+	fakenode.Lobby(n, len(all))
+	n.Messages["lobby"] = all
 	s := newStage(t, n)
-	s.until("messages", func() bool { return len(s.win.shown.messages) > 0 })
+	s.until("messages", func() bool { return len(s.win.shown.Messages) > 0 })
 	return n, s
 }
 
 func TestNamesAndEmojiAreCompletedWhileOneTypes(t *testing.T) {
-	_, s := among(t, message(0, "José Maria"), message(1, "Joana"))
-	c := s.win.composer
+	_, s := among(t, fakenode.Message(0, "José Maria"), fakenode.Message(1, "Joana"))
+	c := s.win.room.Editor.Field
 	for _, step := range []struct {
 		typed string
 		keys  []fyne.KeyName
@@ -41,77 +41,52 @@ func TestNamesAndEmojiAreCompletedWhileOneTypes(t *testing.T) {
 		{"@Joana?", nil, "@Joana?!"},
 		{"` :smile:", nil, "` :smile:!"},
 	} {
-		c.fill("!")
+		c.Fill("!")
 		press(c, fyne.KeyLeft)
 		test.Type(c, step.typed)
-		if press(c, step.keys...); c.Text != step.want || c.completion.list.Visible() {
-			t.Errorf("%q and %v write %q, and suggest %v", step.typed, step.keys, c.Text, c.completion.list.items)
+		if press(c, step.keys...); c.Text != step.want || c.Completion.List.Visible() {
+			t.Errorf("%q and %v write %q, and suggest %v", step.typed, step.keys, c.Text, c.Completion.List.Items)
 		}
 	}
-	c.fill("")
+	c.Fill("")
 	test.Type(c, "@")
-	test.TapAt(c.completion.list, fyne.NewPos(50, 1.5*suggestionHeight))
+	test.TapAt(c.Completion.List, fyne.NewPos(50, 1.5*composer.SuggestionHeight))
 	if c.Text != "@José Maria " || s.win.win.Canvas().Focused() != c {
 		t.Errorf("a click writes %q", c.Text)
 	}
 }
 
-func TestMentionsStandOut(t *testing.T) {
-	const text = "@ana, **@Ana Maria** @Anabela x@Ana `@Ana`"
-	passages, got := passagesOf(text), map[mention]string{}
-	nameBook{"1": {Name: "Ana Maria"}}.mentionedIn(text, "Ana").mark(passages)
-	for _, s := range passages[0].spans {
-		got[s.mention] += text[s.at : s.at+len(s.text)]
-	}
-	if got[mentionMe] != "@ana" || got[mentionOther] != "@Ana Maria" || got[mentionNone] != ",  @Anabela x@Ana @Ana" {
-		t.Errorf("the spans are %v", got)
-	}
-}
-
 func TestThePickerWritesAndReactsAndKeepsWhatWasUsed(t *testing.T) {
-	n, s := among(t, message(0, "Bob"))
-	picker := func() *emojiPicker { return s.win.win.Canvas().Focused().(*emojiPicker) }
-	test.Tap(s.win.smiley)
+	n, s := among(t, fakenode.Message(0, "Bob"))
+	picker := func() *composer.EmojiPicker { return s.win.win.Canvas().Focused().(*composer.EmojiPicker) }
+	test.Tap(s.win.room.Editor.Smiley)
 	press(picker(), fyne.KeyTab, fyne.KeyRight, fyne.KeyReturn)
-	test.Tap(s.win.smiley)
+	test.Tap(s.win.room.Editor.Smiley)
 	test.Type(picker(), "pineap")
-	test.TapAt(picker().grid, fyne.NewPos(5, emojiCell+5))
-	if got := s.win.composer.Text; got != "😃🍍" || s.sheetOpen() {
+	test.TapAt(picker().Grid, fyne.NewPos(5, composer.EmojiCell+5))
+	if got := s.win.room.Editor.Field.Text; got != "😃🍍" || s.sheetOpen() {
 		t.Errorf("the picker wrote %q", got)
 	}
 	if kept := s.stateNow().Emoji; !slices.Equal(kept, []string{"🍍", "😃"}) {
 		t.Errorf("the window keeps %q", kept)
 	}
-	s.win.askReaction("m/0")
+	s.win.room.AskReaction("m/0")
 	press(picker(), fyne.KeyReturn)
-	s.until("the reaction", func() bool { all := n.changes(); return len(all) == 1 && all[0].Text == "🍍" })
-}
-
-func TestEveryEmojiOnOfferIsOnePictureAndCanBeAReaction(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(newTheme("system", "teal", english))
-	if len(catalog.Groups())+1 != len(emojiGroups) {
-		t.Errorf("%d groups", len(catalog.Groups()))
-	}
-	one := textWidth("😀", 28, fyne.TextStyle{})
-	for _, e := range slices.Concat(catalog.Groups()...) {
-		if w := textWidth(e.Text, 28, fyne.TextStyle{}); w < one-1 || w > one+1 || !emoji.IsOne(e.Text) {
-			t.Errorf("%s (%s) is %.1f wide, 😀 %.1f", e.Text, e.English, w, one)
-		}
-	}
+	s.until("the reaction", func() bool { all := n.SentChanges(); return len(all) == 1 && all[0].Text == "🍍" })
 }
 
 func TestFiltersFindWithoutWords(t *testing.T) {
-	all := []chat.Message{message(0, "Bob"), message(1, "Eva"), message(2, "Bob"), message(1000, "Bob")}
+	all := []chat.Message{fakenode.Message(0, "Bob"), fakenode.Message(1, "Eva"), fakenode.Message(2, "Bob"), fakenode.Message(1000, "Bob")}
 	all[2].File = &chat.File{Name: "plan.pdf"}
 	_, s := among(t, all...)
-	f := s.win.filters
-	f.AskDay = func(_ string, use func(time.Time)) { use(start) }
-	s.win.openFinder()
-	for i, item := range []*fyne.MenuItem{f.persons()[1], f.dates()[1], f.contents()[1]} {
+	f := s.win.room.Search.Filters
+	f.AskDay = func(_ string, use func(time.Time)) { use(fakenode.Start) }
+	s.win.pages.openFinder()
+	for i, item := range []*fyne.MenuItem{f.Persons()[1], f.Dates()[1], f.Contents()[1]} {
 		item.Action()
-		s.until(item.Label, func() bool { return len(s.win.finder.items) == 3-i })
+		s.until(item.Label, func() bool { return len(s.win.room.Search.InRoom.Items) == 3-i })
 	}
-	if s.win.closeFinder(); !f.query.Empty() {
+	if s.win.pages.closeFinder(); !f.Query.Empty() {
 		t.Error("the next search would have these filters")
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/composer"
 )
 
 // Limits of what is kept over restarts.
@@ -198,8 +200,8 @@ func (s *State) Mend() bool {
 		}
 	}
 	for id, r := range s.Rooms {
-		if len(r.Draft) > maxComposerBytes {
-			r.Draft, mended = cut(r.Draft, maxComposerBytes), true
+		if len(r.Draft) > composer.MaxComposerBytes {
+			r.Draft, mended = markup.Cut(r.Draft, composer.MaxComposerBytes), true
 			s.Rooms[id] = r
 		}
 		if r.Bottom != 0 && !(r.Bottom >= -maxKept && r.Bottom <= maxKept) {

@@ -6,6 +6,10 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
 )
 
 // trayWait is how long a window that starts in the tray waits for one. At log-in, the tray may come later than the program.
@@ -15,7 +19,7 @@ const trayWait = 10 * time.Second
 func (w *Window) ShowInTray() {
 	w.hidden, w.unopened = true, true
 	w.look()
-	if !w.tray.hasTray() {
+	if !w.tray.available() {
 		time.AfterFunc(trayWait, func() { fyne.Do(w.TrayChanged) })
 	}
 }
@@ -34,7 +38,7 @@ func (w *Window) OnClosed(f func()) { w.win.SetOnClosed(f) }
 // OpenRoom brings the window to the front with a room in it.
 func (w *Window) OpenRoom(room string) {
 	w.Raise()
-	if hasRoom(w.shown.view.Rooms, room) {
+	if present.HasRoom(w.shown.View.Rooms, room) {
 		w.openRoom(room)
 	}
 }
@@ -47,23 +51,23 @@ func (w *Window) OpenLink(link string) {
 
 // TrayChanged is to be called when the desktop's tray comes or goes.
 func (w *Window) TrayChanged() {
-	if w.hidden && !w.tray.hasTray() {
+	if w.hidden && !w.tray.available() {
 		w.Raise()
 	}
 }
 
-func (t *tray) hasTray() bool { return t.exists != nil && t.exists() }
+func (t *tray) available() bool { return t.exists != nil && t.exists() }
 
-// buildTray puts the program into the desktop's tray, also into one that comes later. The toolkit
+// build puts the program into the desktop's tray, also into one that comes later. The toolkit
 // can only begin that before it runs.
-func (t *tray) buildTray() {
+func (t *tray) build() {
 	app, ok := t.app.(desktop.App)
 	if !ok || t.exists == nil {
 		return
 	}
-	quit := fyne.NewMenuItem(tr(textQuit), t.OnQuit)
+	quit := fyne.NewMenuItem(kit.Tr(phrase.Quit), t.OnQuit)
 	quit.IsQuit = true
-	app.SetSystemTrayMenu(fyne.NewMenu(tr(textAppName), fyne.NewMenuItem(tr(textOpen), t.OnOpen), quit))
+	app.SetSystemTrayMenu(fyne.NewMenu(kit.Tr(phrase.AppName), fyne.NewMenuItem(kit.Tr(phrase.Open), t.OnOpen), quit))
 }
 
 func (w *Window) quit() {
@@ -74,14 +78,14 @@ func (w *Window) quit() {
 	w.win.Close()
 }
 
-// markTray puts a dot on the icon in the tray while there are unread messages.
-func (t *tray) markTray(unread bool) {
+// mark puts a dot on the icon in the tray while there are unread messages.
+func (t *tray) mark(unread bool) {
 	app, ok := t.app.(desktop.App)
 	if !ok || t.exists == nil || unread == t.marked {
 		return
 	}
 	t.marked = unread
-	icon := appIcon()
+	icon := kit.AppIcon()
 	if unread {
 		const dot = `<circle cx="392" cy="120" r="108" fill="#dc2626" stroke="#ffffff" stroke-width="24"/></svg>`
 		icon = fyne.NewStaticResource("unread.svg", bytes.Replace(icon.Content(), []byte("</svg>"), []byte(dot), 1))
@@ -91,7 +95,7 @@ func (t *tray) markTray(unread bool) {
 
 // close is what the window's close button does.
 func (w *Window) close() {
-	if !w.settings.CloseToTray || !w.tray.hasTray() {
+	if !w.settings.CloseToTray || !w.tray.available() {
 		w.win.Close()
 		return
 	}
@@ -99,7 +103,7 @@ func (w *Window) close() {
 	w.look() // first: hiding takes a while
 	w.win.Hide()
 	if !w.settings.ToldOfTray && w.config.Notify != nil {
-		w.config.Notify(Notification{Title: tr(textTrayRuns), Text: tr(textTrayRunsAbout), Open: tr(textOpen)})
+		w.config.Notify(Notification{Title: kit.Tr(phrase.TrayRuns), Text: kit.Tr(phrase.TrayRunsAbout), Open: kit.Tr(phrase.Open)})
 		w.choose(func(s *Settings) { s.ToldOfTray = true })
 	}
 }

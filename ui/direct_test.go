@@ -1,69 +1,58 @@
 package ui
 
 import (
-	"context"
-	"fmt"
 	"testing"
 
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/messages"
 )
-
-func (n *fakeNode) OpenDirect(_ context.Context, _, _, person string) (chat.Room, error) {
-	r := chat.Room{ID: "with-" + person, Name: person, Kind: chat.Direct, State: chat.Joined, With: chat.Person{ID: person}}
-	return r, n.do("direct "+person, func() { n.view.Rooms = append(n.view.Rooms, r) })
-}
-
-func (n *fakeNode) AnswerRequest(_ context.Context, room string, accept bool) error {
-	return n.do(fmt.Sprintf("answer %s %t", room, accept), func() { n.changeRoom(room, func(r *chat.Room) { r.Waiting = chat.Waiting{} }) })
-}
-
-func (n *fakeNode) SetBlocked(_ context.Context, _, person string, blocked bool) error {
-	return n.do(fmt.Sprintf("block %s %t", person, blocked), func() {})
-}
 
 func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
 	n, s := inRooms(t)
 	m := chat.Member{Title: "Bob", People: []chat.Person{{Name: "Bob", ID: "bob", Owner: true}}}
-	s.win.dialogs.showPerson(*s.room("a"), nil, &m, "")
-	s.press(textBlock)
-	s.press(textBlock)
+	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
+	s.press(phrase.Block)
+	s.press(phrase.Block)
 	s.said(n, "block", "block bob true")
 	s.until("the question is gone", func() bool { return !s.sheetOpen() })
-	s.win.dialogs.showPerson(*s.room("a"), nil, &m, "")
-	s.press(textWriteTo)
-	s.until("it is open", func() bool { return s.win.shown.room == "with-bob" && !s.sheetOpen() })
-	if s.win.header.invite.Visible() {
+	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
+	s.press(phrase.WriteTo)
+	s.until("it is open", func() bool { return s.win.shown.Room == "with-bob" && !s.sheetOpen() })
+	if s.win.room.Header.Invite.Visible() {
 		t.Error("one can invite there")
 	}
 }
 
 func TestADirectRequestStandsInPlaceOfTheComposer(t *testing.T) {
 	n, s := inRooms(t)
-	n.mu.Lock()
-	n.changeRoom("a", func(r *chat.Room) { r.Kind, r.Waiting = chat.Direct, chat.Waiting{Reason: chat.WaitRequest} })
-	n.mu.Unlock()
-	n.signal()
-	s.until("it asks", func() bool { return !s.win.writing.Visible() })
-	if note, _ := new(news).begun(s.room("a"), false); note.Text != textRequest {
+	n.Mu.Lock()
+	n.ChangeRoom("a", func(r *chat.Room) { r.Kind, r.Waiting = chat.Direct, chat.Waiting{Reason: chat.WaitRequest} })
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("it asks", func() bool { return !s.win.room.Editor.Root.Visible() })
+	if note, _ := new(present.News).Begun(kit.Lang(), s.room("a"), false); note.Text != phrase.Request {
 		t.Errorf("the notification is %+v", note)
 	}
-	test.Tap(s.win.closed.direct.accept)
+	test.Tap(s.win.room.Closed.Direct.Accept)
 	s.said(n, "answer", "answer a true")
-	s.until("one can write", s.win.writing.Visible)
+	s.until("one can write", s.win.room.Editor.Root.Visible)
 }
 
 func TestAMessageOfABlockedPersonIsFoldedAndSilent(t *testing.T) {
 	inRooms(t)
 	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Arrival: 1}
-	for open, want := range map[bool]string{false: textBlockedMessage, true: "rude"} {
-		if s := shapeOf(rowOf(&m), 600, measureMetrics(), open); s.whole != want || s.fold == "" {
-			t.Errorf("unfolded %t: %q, %q", open, s.whole, s.fold)
+	for open, want := range map[bool]string{false: phrase.BlockedMessage, true: "rude"} {
+		if s := messages.ShapeOf(present.RowOf(kit.Lang(), &m), 600, messages.MeasureMetrics(), open); s.Whole != want || s.Fold == "" {
+			t.Errorf("unfolded %t: %q, %q", open, s.Whole, s.Fold)
 		}
 	}
-	var n news
-	if n.hear([]chat.Message{m}, false, func(*chat.Message) bool { return true }); n.count > 0 {
+	var n present.News
+	if n.Hear([]chat.Message{m}, false, func(*chat.Message) bool { return true }); n.Count > 0 {
 		t.Error("it notifies")
 	}
 }

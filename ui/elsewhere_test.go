@@ -8,7 +8,11 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
 	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
 )
 
 func attachLink(name string) string {
@@ -17,22 +21,22 @@ func attachLink(name string) string {
 
 // abroad is a node elsewhere, and what a window keeps for it.
 type abroad struct {
-	*fakeNode
+	*fakenode.Node
 	mu     sync.Mutex
 	held   []string
 	closed bool
 }
 
 func newAbroad() *abroad {
-	n := &abroad{fakeNode: newFakeNode()}
-	twoRooms(n.fakeNode)
-	n.view.PeerID = "peer-n1"
-	n.changed <- chat.Changes{All: true}
+	n := &abroad{Node: fakenode.New()}
+	fakenode.TwoRooms(n.Node)
+	n.State.PeerID = "peer-n1"
+	n.Changed <- chat.Changes{All: true}
 	return n
 }
 
 func (n *abroad) source() Source {
-	return Source{Node: n.fakeNode, Close: func() { n.closed = true }, Hold: func(drafts ...chat.Draft) error {
+	return Source{Node: n.Node, Close: func() { n.closed = true }, Hold: func(drafts ...chat.Draft) error {
 		n.mu.Lock()
 		defer n.mu.Unlock()
 		for _, d := range drafts {
@@ -44,18 +48,18 @@ func (n *abroad) source() Source {
 
 // lose cuts the connection, or with nil brings it back.
 func (n *abroad) lose(why error) {
-	n.fakeNode.mu.Lock()
-	n.fail = why
-	n.fakeNode.mu.Unlock()
-	chat.Changes{All: true, Lost: why}.Tell(n.changed)
+	n.Node.Mu.Lock()
+	n.Fail = why
+	n.Node.Mu.Unlock()
+	chat.Changes{All: true, Lost: why}.Tell(n.Changed)
 }
 
 // connection is what stands below the conversations.
-func (s *stage) connection() string { return s.win.rooms.network.text.String() }
+func (s *stage) connection() string { return s.win.rooms.Network.Text.String() }
 
-func (s *stage) rowsThatSay(text string) (found []row) {
-	for _, r := range s.win.shown.rows {
-		if r.body == text {
+func (s *stage) rowsThatSay(text string) (found []present.Row) {
+	for _, r := range s.win.shown.Rows {
+		if r.Body == text {
 			found = append(found, r)
 		}
 	}
@@ -63,7 +67,7 @@ func (s *stage) rowsThatSay(text string) (found []row) {
 }
 
 func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
-	n, own := newAbroad(), newFakeNode()
+	n, own := newAbroad(), fakenode.New()
 	answers := []error{chat.Errorf(chat.CodeForbidden, "a guest's"), chat.Errorf(chat.CodeExpired, "revoked"), chat.Errorf(chat.CodeUnreachable, "silent"), nil}
 	s := newStageWith(t, own, Config{Use: func(_ context.Context, links string) (Source, error) {
 		if links == "" {
@@ -73,48 +77,48 @@ func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 		answers = answers[1:]
 		return n.source(), err
 	}})
-	s.until("the first step", func() bool { return s.win.onboarding.root.Visible() })
-	s.win.onboarding.source.OnTapped()
-	field := onTop[*entry](s)[0]
+	s.until("the first step", func() bool { return s.win.onboarding.Root.Visible() })
+	s.win.onboarding.Source.OnTapped()
+	field := onTop[*kit.Entry](s)[0]
 	for text, told := range map[string]string{
-		"hello": textLinksWrong, attachLink("Ana") + " " + attachLink("Bob"): textLinksDiffer, someInvite(start): textLinksInvite,
+		"hello": phrase.LinksWrong, attachLink("Ana") + " " + attachLink("Bob"): phrase.LinksDiffer, fakenode.SomeInvite(fakenode.Start): phrase.LinksInvite,
 	} {
 		field.SetText(text)
-		s.press(tr(textElsewhereUse))
-		if !s.reads(tr(told)) {
+		s.press(kit.Tr(phrase.ElsewhereUse))
+		if !s.reads(kit.Tr(told)) {
 			t.Errorf("%.30q is not refused with %q", text, told)
 		}
 	}
 	field.SetText(attachLink("Ana") + "\n" + attachLink("Ana"))
-	for _, told := range []string{textLinksGuest, textLinksOver, textLinksSilent} {
-		s.press(tr(textElsewhereUse))
-		s.until(told, func() bool { return s.reads(tr(told)) })
+	for _, told := range []string{phrase.LinksGuest, phrase.LinksOver, phrase.LinksSilent} {
+		s.press(kit.Tr(phrase.ElsewhereUse))
+		s.until(told, func() bool { return s.reads(kit.Tr(told)) })
 	}
-	s.press(tr(textElsewhereUse))
-	s.until("the conversations elsewhere", func() bool { return s.win.shown.room == "a" && len(s.win.shown.rows) > 0 })
+	s.press(kit.Tr(phrase.ElsewhereUse))
+	s.until("the conversations elsewhere", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
 	if said := s.connection(); said != "Connected to n1." {
 		t.Errorf("the window says %q", said)
 	}
 
 	s.win.showSettings()
-	if s.reads(tr(textRename)) || s.reads(tr(textBackup)) {
+	if s.reads(kit.Tr(phrase.Rename)) || s.reads(kit.Tr(phrase.Backup)) {
 		t.Error("the settings offer what only this computer has")
 	}
-	s.press(tr(textOwnNode))
-	s.until("the window as it was", func() bool { return s.win.onboarding.root.Visible() && n.closed })
+	s.press(kit.Tr(phrase.OwnNode))
+	s.until("the window as it was", func() bool { return s.win.onboarding.Root.Visible() && n.closed })
 }
 
 func TestWhatIsWrittenWhileNoNodeAnswersIsSentOnce(t *testing.T) {
 	n := newAbroad()
 	s := newStageWith(t, nil, Config{Source: n.source()})
-	s.until("a room", func() bool { return s.win.shown.room == "a" && len(s.win.shown.rows) > 0 })
+	s.until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
 	n.lose(chat.Errorf(chat.CodeUnreachable, "silent"))
 	s.until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
-	if room, _ := s.win.shown.openRoom(); room.Online != 0 {
+	if room, _ := s.win.shown.OpenedRoom(); room.Online != 0 {
 		t.Errorf("while the node is silent, %d are shown online", room.Online)
 	}
-	s.win.send("one")
-	s.win.send("two")
+	s.win.room.Editor.Send("one")
+	s.win.room.Editor.Send("two")
 	s.until("the messages are in the list", func() bool { return len(s.rowsThatSay("one")) == 1 && len(s.rowsThatSay("two")) == 1 })
 	s.until("and on the disk", func() bool {
 		n.mu.Lock()
@@ -122,59 +126,59 @@ func TestWhatIsWrittenWhileNoNodeAnswersIsSentOnce(t *testing.T) {
 		return slices.Equal(n.held, []string{"one", "two"})
 	})
 
-	n.fakeNode.mu.Lock()
-	n.view.NodeID, n.view.PeerID = "n2", "peer-n2"
-	n.fakeNode.mu.Unlock()
+	n.Node.Mu.Lock()
+	n.State.NodeID, n.State.PeerID = "n2", "peer-n2"
+	n.Node.Mu.Unlock()
 	n.lose(nil)
 	s.until("the next node", func() bool {
 		return strings.HasPrefix(s.connection(), "Connected to n2 since") && strings.HasSuffix(s.connection(), "when n1 stopped answering.")
 	})
 	s.until("the next node has them", func() bool {
 		one, two := s.rowsThatSay("one"), s.rowsThatSay("two")
-		return len(one) == 1 && len(two) == 1 && strings.HasPrefix(one[0].key, "sent/") && strings.HasPrefix(two[0].key, "sent/")
+		return len(one) == 1 && len(two) == 1 && strings.HasPrefix(one[0].Key, "sent/") && strings.HasPrefix(two[0].Key, "sent/")
 	})
-	if read := n.said("read b"); len(read) == 0 {
+	if read := n.Said("read b"); len(read) == 0 {
 		t.Error("the next node does not know that the other room was read")
 	}
 }
 
 func TestTheWindowWaitsForANodeElsewhere(t *testing.T) {
 	n := newAbroad()
-	<-n.changed
+	<-n.Changed
 	s := newStageWith(t, nil, Config{Source: n.source()})
-	if s.win.absence.title.String() != tr(textNodeSeeking) || !s.win.absence.root.Visible() {
+	if s.win.absence.Title.String() != kit.Tr(phrase.NodeSeeking) || !s.win.absence.Root.Visible() {
 		t.Error("the window does not say that it connects")
 	}
-	for why, told := range map[chat.Code]string{chat.CodeUnreachable: textNodeMissing, chat.CodeForbidden: textNodeRefuses} {
+	for why, told := range map[chat.Code]string{chat.CodeUnreachable: phrase.NodeMissing, chat.CodeForbidden: phrase.NodeRefuses} {
 		n.lose(chat.Errorf(why, "no"))
-		s.until(told, func() bool { return s.win.absence.title.String() == tr(told) })
+		s.until(told, func() bool { return s.win.absence.Title.String() == kit.Tr(told) })
 	}
 	n.lose(nil)
-	s.until("a room", func() bool { return s.win.shown.room == "a" && !s.win.absence.root.Visible() })
+	s.until("a room", func() bool { return s.win.shown.Room == "a" && !s.win.absence.Root.Visible() })
 }
 
 func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
 	n := newAbroad()
-	all := n.messages["a"]
+	all := n.Messages["a"]
 	for i := range all {
 		all[i].State, all[i].Index, all[i].Hash = chat.Final, uint64(i)+1, "one"
 	}
 	s := newStageWith(t, nil, Config{Source: n.source()})
-	s.until("a room", func() bool { return s.win.shown.room == "a" && len(s.win.shown.rows) > 0 })
+	s.until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
 	move := func(peer, hash string) {
-		n.fakeNode.mu.Lock()
-		n.view.PeerID, n.messages["a"] = peer, slices.Clone(all)
-		n.messages["a"][len(all)-1].Hash = hash
-		n.fakeNode.mu.Unlock()
+		n.Node.Mu.Lock()
+		n.State.PeerID, n.Messages["a"] = peer, slices.Clone(all)
+		n.Messages["a"][len(all)-1].Hash = hash
+		n.Node.Mu.Unlock()
 		n.lose(nil)
-		s.until("the next node", func() bool { return s.win.shown.view.PeerID == peer })
+		s.until("the next node", func() bool { return s.win.shown.View.PeerID == peer })
 	}
 	move("peer-n2", "one")
-	if text := s.win.waiting.text.String(); text != "" {
+	if text := s.win.room.Waiting.Text.String(); text != "" {
 		t.Errorf("with the same order the window says %q", text)
 	}
 	move("peer-n3", "another")
-	if text := s.win.waiting.text.String(); text != tr(textWaitDiffers) {
+	if text := s.win.room.Waiting.Text.String(); text != kit.Tr(phrase.WaitDiffers) {
 		t.Errorf("with another order it says %q", text)
 	}
 }
@@ -186,20 +190,20 @@ func TestAFurtherLinkIsAddedWhileTheNodeIsSilent(t *testing.T) {
 		used = links
 		return second.source(), nil
 	}})
-	s.until("a room", func() bool { return s.win.shown.room == "a" && len(s.win.shown.rows) > 0 })
+	s.until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
 	first.lose(chat.Errorf(chat.CodeUnreachable, "silent"))
 	s.until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
-	s.win.send("waiting")
+	s.win.room.Editor.Send("waiting")
 	s.until("the message is in the list", func() bool { return len(s.rowsThatSay("waiting")) == 1 })
 	s.win.showSettings()
-	s.press(tr(textSwitch))
-	onTop[*entry](s)[0].Append(attachLink("Ana"))
-	s.press(tr(textElsewhereUse))
+	s.press(kit.Tr(phrase.Switch))
+	onTop[*kit.Entry](s)[0].Append(attachLink("Ana"))
+	s.press(kit.Tr(phrase.ElsewhereUse))
 	s.until("the next node has the message", func() bool {
 		rows := s.rowsThatSay("waiting")
-		return len(rows) == 1 && strings.HasPrefix(rows[0].key, "sent/")
+		return len(rows) == 1 && strings.HasPrefix(rows[0].Key, "sent/")
 	})
-	if links, err := invite.ParseAttachLinks(used, start); err != nil || len(links) != 2 {
+	if links, err := invite.ParseAttachLinks(used, fakenode.Start); err != nil || len(links) != 2 {
 		t.Errorf("the window uses %d links: %v", len(links), err)
 	}
 }

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
 )
 
 // exporting opens the export of a room in which the last two messages are not final.
@@ -35,18 +37,18 @@ func exporting(t *testing.T) (s *stage, home string) {
 			m.State, m.Position = chat.Final, fmt.Sprint(chat.BeforeAll, i)
 		}
 	}
-	n.mu.Lock()
-	n.messages["b"] = all
-	n.mu.Unlock()
-	s.win.dialogs.askExport(*s.room("b"))
+	n.Mu.Lock()
+	n.Messages["b"] = all
+	n.Mu.Unlock()
+	s.win.dialogs.archive.AskExport(*s.room("b"))
 	return s, home
 }
 
 // saved saves the export, and returns the file.
 func (s *stage) saved(path string) string {
 	s.t.Helper()
-	s.press(tr(textSave))
-	s.until("it says where", func() bool { return s.reads(tr(textExportMade)) && s.reads(filepath.Base(path)) })
+	s.press(kit.Tr(phrase.Save))
+	s.until("it says where", func() bool { return s.reads(kit.Tr(phrase.ExportMade)) && s.reads(filepath.Base(path)) })
 	b, err := os.ReadFile(path)
 	if err != nil {
 		s.t.Fatal(err)
@@ -56,11 +58,11 @@ func (s *stage) saved(path string) string {
 
 func TestAnExportIsAPageWithAllThatThePersonSees(t *testing.T) {
 	s, home := exporting(t)
-	name := onTop[*entry](s)[0].Text
+	name := onTop[*kit.Entry](s)[0].Text
 	page := s.saved(filepath.Join(home, filepath.Base(name)))
 	for _, want := range []string{
 		"<!doctype html>", "Monday, 4 May 2026", "Bob joined", `&lt;script&gt;alert(1)&lt;/script&gt; \u202e`, "edited · 👍 &lt;i&gt;Ana",
-		textNotFinalBelow, "see you there</p><time><i>not final</i>", `_files/m-3_a_%20onload=_b.png" alt="">`,
+		phrase.NotFinalBelow, "see you there</p><time><i>not final</i>", `_files/m-3_a_%20onload=_b.png" alt="">`,
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page has no %s", want)
@@ -77,7 +79,7 @@ func TestAnExportIsAPageWithAllThatThePersonSees(t *testing.T) {
 func TestAnExportSpeaksTheLanguageOfTheWindow(t *testing.T) {
 	inPortuguese(t)
 	s, home := exporting(t)
-	onTop[*entry](s)[0].SetText("horta.txt")
+	onTop[*kit.Entry](s)[0].SetText("horta.txt")
 	if text := s.saved(filepath.Join(home, "horta.txt")); !strings.Contains(text, "de maio de 2026") || !strings.HasSuffix(text, "see you there  (não definitiva)\n") {
 		t.Error(text)
 	}
@@ -101,9 +103,9 @@ func TestTheContentOfAnExportFitsItsEnding(t *testing.T) {
 	} {
 		t.Run(c.typed+" as "+c.name, func(t *testing.T) {
 			s, home := exporting(t)
-			onTop[*entry](s)[0].SetText(c.typed)
+			onTop[*kit.Entry](s)[0].SetText(c.typed)
 			if c.chosen >= 0 {
-				onTop[*dropdown](s)[0].SetSelectedIndex(c.chosen)
+				onTop[*kit.Dropdown](s)[0].SetSelectedIndex(c.chosen)
 			}
 			if text := s.saved(filepath.Join(home, c.name)); !c.fits(text) {
 				t.Error(text)

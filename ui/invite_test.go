@@ -1,18 +1,11 @@
 package ui
 
 import (
-	"time"
-
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
 )
-
-// someInvite is a link to a room named Book circle.
-func someInvite(expires time.Time) string {
-	return invite.Link{Name: "Book circle", Expires: expires}.String()
-}
 
 // onTop lists the objects of a type that are seen in the sheet on top, in reading
 // order.
@@ -43,8 +36,8 @@ func onTop[T fyne.CanvasObject](s *stage) (found []T) {
 }
 
 // button is the one with this text in the sheet on top, nil when there is none.
-func (s *stage) button(text string) *button {
-	for _, b := range onTop[*button](s) {
+func (s *stage) button(text string) *kit.Button {
+	for _, b := range onTop[*kit.Button](s) {
 		if b.Text == text {
 			return b
 		}

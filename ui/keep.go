@@ -8,26 +8,32 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/composer"
+	"tertulia/ui/internal/kit"
 )
 
 // memory is what the window keeps of each room over a restart.
 type memory struct {
-	*unsentWork
-	places  map[string]place   // by room: where the person stopped reading
-	advised map[string]advised // by room
+	work    *composer.UnsentWork
+	places  map[string]present.Place // by room: where the person stopped reading
+	advised map[string]advised       // by room
 }
 
 // recall returns the memory that s has.
 func recall(s *State) *memory {
-	m := &memory{&unsentWork{drafts: map[string]draft{}, lastEmoji: s.Emoji}, map[string]place{}, map[string]advised{}}
+	m := &memory{&composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji}, map[string]present.Place{}, map[string]advised{}}
 	for id, r := range s.Rooms {
 		if r.Draft != "" || r.ReplyTo != "" {
-			to := quoteOf(r.ReplyTo, nil)
-			to.edits = r.Edits
-			m.drafts[id] = draft{r.Draft, to, r.Before}
+			to := present.QuoteOf(kit.Lang(), r.ReplyTo, nil)
+			to.Edits = r.Edits
+			m.work.Drafts[id] = composer.Draft{Text: r.Draft, Reply: to, Before: r.Before}
 		}
 		if r.Top != "" {
-			m.places[id] = place{r.Top, r.Bottom}
+			m.places[id] = present.Place{ID: r.Top, Bottom: r.Bottom}
 		}
 		if a := (advised{r.Advised, r.AdvisedClass}); a != (advised{}) {
 			m.advised[id] = a
@@ -38,26 +44,26 @@ func recall(s *State) *memory {
 
 // keep hands over how the window is now, if that has changed.
 func (w *Window) keep() {
-	keep := w.loop.source.KeepState
-	if keep == nil || w.shown.room == "" {
+	keep := w.session.source.KeepState
+	if keep == nil || w.shown.Room == "" {
 		return
 	}
-	w.places[w.shown.room] = w.list.position()
-	s := w.stateNow(&w.shown, w.win.Canvas().Size(), w.draft())
-	if was := w.loop.kept.Load(); s.Width == was.Width && s.Height == was.Height && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
+	w.memory.places[w.shown.Room] = w.room.List.Place()
+	s := w.memory.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Draft())
+	if was := w.session.kept.Load(); s.Width == was.Width && s.Height == was.Height && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
 		slices.Equal(s.Emoji, was.Emoji) {
 		return
 	}
-	w.loop.kept.Store(&s)
+	w.session.kept.Store(&s)
 	keep(s)
 }
 
 // stateNow returns what is to be kept of a window with this snapshot, size and draft.
-func (m *memory) stateNow(shown *state, size fyne.Size, writing draft) State {
-	s := State{Width: size.Width, Height: size.Height, Room: shown.room, Emoji: m.lastEmoji, Rooms: map[string]RoomState{}}
+func (m *memory) stateNow(shown *present.Snapshot, size fyne.Size, writing composer.Draft) State {
+	s := State{Width: size.Width, Height: size.Height, Room: shown.Room, Emoji: m.work.LastEmoji, Rooms: map[string]RoomState{}}
 	for id, at := range m.places {
-		if at != (place{}) {
-			s.Rooms[id] = RoomState{Top: at.id, Bottom: at.bottom}
+		if at != (present.Place{}) {
+			s.Rooms[id] = RoomState{Top: at.ID, Bottom: at.Bottom}
 		}
 	}
 	for id, a := range m.advised {
@@ -65,20 +71,20 @@ func (m *memory) stateNow(shown *state, size fyne.Size, writing draft) State {
 		r.Advised, r.AdvisedClass = a.admin, a.class
 		s.Rooms[id] = r
 	}
-	note := func(id string, d draft) {
+	note := func(id string, d composer.Draft) {
 		r := s.Rooms[id]
-		r.Draft, r.ReplyTo, r.Edits, r.Before = d.text, d.reply.id, d.reply.edits, d.before
+		r.Draft, r.ReplyTo, r.Edits, r.Before = d.Text, d.Reply.ID, d.Reply.Edits, d.Before
 		if r == (RoomState{}) {
 			delete(s.Rooms, id)
 			return
 		}
 		s.Rooms[id] = r
 	}
-	for id, d := range m.drafts {
+	for id, d := range m.work.Drafts {
 		note(id, d)
 	}
 	note(s.Room, writing)
-	maps.DeleteFunc(s.Rooms, func(id string, _ RoomState) bool { return !hasRoom(shown.view.Rooms, id) })
+	maps.DeleteFunc(s.Rooms, func(id string, _ RoomState) bool { return !present.HasRoom(shown.View.Rooms, id) })
 	return s
 }
 
@@ -105,4 +111,24 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 		out.Rooms[id] = r
 	}
 	return out
+}
+
+// advised says which advice for a room the person has closed.
+type advised struct{ admin, class bool }
+
+// advise asks the only admin of an open room with several members to name a second one, until
+// there is one or the person closes the notice. Then it tells admins of a large room that not everybody
+// needs to invite people.
+func (m *memory) advise(bar *kit.Notice, room *chat.Room) {
+	id, about, heard := room.ID, locale.Args{"Room": markup.VisibleLine(room.Name)}, m.advised[room.ID]
+	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {
+	case room.LoneAdmin && !heard.admin:
+		heard.admin = true
+		bar.Advise(kit.Tr(phrase.LoneAdmin, about), kit.Tr(phrase.LoneAdminHint), func() { m.advised[id] = heard })
+	case large && !heard.class:
+		heard.class = true
+		bar.Advise(kit.Tr(phrase.LargeRoom, about), kit.Tr(phrase.LargeRoomHint), func() { m.advised[id] = heard })
+	default:
+		bar.Advise("", "", nil)
+	}
 }

@@ -7,6 +7,8 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"tertulia/chat"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
 )
 
 // shortcut is a key that works wherever the cursor is, unless a menu or a sheet is
@@ -17,40 +19,34 @@ type shortcut struct {
 	do       func()
 }
 
-const (
-	ctrl  = fyne.KeyModifierShortcutDefault
-	alt   = fyne.KeyModifierAlt
-	shift = fyne.KeyModifierShift
-)
-
 func (w *Window) shortcuts() []shortcut {
 	all := []shortcut{
-		{fyne.KeyF, ctrl, w.openFinder},
-		{fyne.KeyK, ctrl, w.openSearch},
-		{fyne.KeyO, ctrl, w.chooseFile},
-		{fyne.KeyE, ctrl, w.writeEmoji},
-		{fyne.KeyF, ctrl | shift, w.openShared},
-		{fyne.KeyN, ctrl | shift, w.openNetwork},
-		{fyne.KeyComma, ctrl, w.showSettings},
-		{fyne.KeySlash, ctrl, w.dialogs.showShortcuts},
-		{fyne.KeyW, ctrl, w.close},
-		{fyne.KeyQ, ctrl, w.win.Close},
+		{fyne.KeyF, kit.Ctrl, w.pages.openFinder},
+		{fyne.KeyK, kit.Ctrl, w.pages.openSearch},
+		{fyne.KeyO, kit.Ctrl, w.uploads.ChooseFile},
+		{fyne.KeyE, kit.Ctrl, w.room.Editor.WriteEmoji},
+		{fyne.KeyF, kit.Ctrl | kit.Shift, w.pages.openShared},
+		{fyne.KeyN, kit.Ctrl | kit.Shift, w.pages.openNetwork},
+		{fyne.KeyComma, kit.Ctrl, w.showSettings},
+		{fyne.KeySlash, kit.Ctrl, w.dialogs.settings.ShowShortcuts},
+		{fyne.KeyW, kit.Ctrl, w.close},
+		{fyne.KeyQ, kit.Ctrl, w.win.Close},
 		{fyne.KeyTab, fyne.KeyModifierControl, func() { w.stepRoom(1, anyRoom) }},
-		{fyne.KeyTab, fyne.KeyModifierControl | shift, func() { w.stepRoom(-1, anyRoom) }},
-		{fyne.KeyDown, alt, func() { w.stepRoom(1, anyRoom) }},
-		{fyne.KeyUp, alt, func() { w.stepRoom(-1, anyRoom) }},
-		{fyne.KeyDown, alt | shift, func() { w.stepRoom(1, unreadRoom) }},
-		{fyne.KeyUp, alt | shift, func() { w.stepRoom(-1, unreadRoom) }},
-		{fyne.KeyLeft, alt, w.panes.showRooms},
-		{fyne.KeyUp, ctrl, func() { w.stepMessage(-1) }},
-		{fyne.KeyDown, ctrl, func() { w.stepMessage(1) }},
-		{fyne.KeyUp, ctrl | shift, func() { w.list.several.extend(-1) }},
-		{fyne.KeyDown, ctrl | shift, func() { w.list.several.extend(1) }},
-		{fyne.KeyP, ctrl, func() { w.pins.next() }},
+		{fyne.KeyTab, fyne.KeyModifierControl | kit.Shift, func() { w.stepRoom(-1, anyRoom) }},
+		{fyne.KeyDown, kit.Alt, func() { w.stepRoom(1, anyRoom) }},
+		{fyne.KeyUp, kit.Alt, func() { w.stepRoom(-1, anyRoom) }},
+		{fyne.KeyDown, kit.Alt | kit.Shift, func() { w.stepRoom(1, unreadRoom) }},
+		{fyne.KeyUp, kit.Alt | kit.Shift, func() { w.stepRoom(-1, unreadRoom) }},
+		{fyne.KeyLeft, kit.Alt, w.panes.showRooms},
+		{fyne.KeyUp, kit.Ctrl, func() { w.room.StepMessage(-1) }},
+		{fyne.KeyDown, kit.Ctrl, func() { w.room.StepMessage(1) }},
+		{fyne.KeyUp, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(-1) }},
+		{fyne.KeyDown, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(1) }},
+		{fyne.KeyP, kit.Ctrl, func() { w.room.Pins.Next() }},
 	}
 	for i, key := range []fyne.KeyName{fyne.Key1, fyne.Key2, fyne.Key3, fyne.Key4, fyne.Key5, fyne.Key6, fyne.Key7, fyne.Key8, fyne.Key9} {
-		all = append(all, shortcut{key, ctrl, func() {
-			if rooms := w.shown.view.Rooms; i < len(rooms) {
+		all = append(all, shortcut{key, kit.Ctrl, func() {
+			if rooms := w.shown.View.Rooms; i < len(rooms) {
 				w.openRoom(rooms[i].ID)
 			}
 		}})
@@ -97,35 +93,35 @@ func (w *Window) typedKey(e *fyne.KeyEvent) {
 		w.escape()
 	case fyne.KeyPageUp, fyne.KeyPageDown, fyne.KeyHome, fyne.KeyEnd, desktop.KeyMenu, fyne.KeyF10:
 		if w.atRoom() {
-			w.paging(e)
+			w.room.Paging(e)
 		}
 	}
 }
 
 // typedRune is the same of what is written: it is meant for the open room.
 func (w *Window) typedRune(r rune) {
-	if w.atRoom() && !w.composer.Disabled() {
-		w.win.Canvas().Focus(w.composer)
-		w.composer.TypedRune(r)
+	if w.atRoom() && !w.room.Editor.Field.Disabled() {
+		w.win.Canvas().Focus(w.room.Editor.Field)
+		w.room.Editor.Field.TypedRune(r)
 	}
 }
 
 // typedShortcut gets the shortcuts that the messages have no use for: what is
 // pasted is meant for the open room, too.
 func (w *Window) typedShortcut(s fyne.Shortcut) {
-	if w.shortcut(s) || !w.atRoom() || w.composer.Disabled() {
+	if w.shortcut(s) || !w.atRoom() || w.room.Editor.Field.Disabled() {
 		return
 	}
 	if _, ok := s.(*fyne.ShortcutPaste); ok {
-		w.win.Canvas().Focus(w.composer)
-		w.composer.TypedShortcut(s)
+		w.win.Canvas().Focus(w.room.Editor.Field)
+		w.room.Editor.Field.TypedShortcut(s)
 	}
 }
 
 // atRoom says that the messages of a room are in the window, and nothing over
 // them.
 func (w *Window) atRoom() bool {
-	return w.main.Visible() && w.chat.Visible() && !(w.panes.narrow && w.panes.rooms) && !w.covered()
+	return w.main.Visible() && w.room.Root.Visible() && !(w.panes.narrow && w.panes.rooms) && !w.covered()
 }
 
 // escape leaves the topmost of what is open or was begun, and the cursor is where
@@ -134,27 +130,27 @@ func (w *Window) escape() {
 	switch {
 	case !w.main.Visible() || w.covered() || w.panes.narrow && w.panes.rooms:
 		return
-	case w.network.Visible():
-		w.closeNetwork()
-	case w.shared.root.Visible():
-		w.closeShared()
-	case w.finder.root.Visible():
-		w.closeFinder()
-	case w.rooms.search.entry.Text != "":
-		w.closeSearch()
-	case w.list.several.active():
-		w.list.several.clear()
-	case w.list.unselect():
-	case w.reply.to.id != "":
-		w.list.unlight()
-		w.answer(quote{})
-	case w.list.unlight():
-	case w.notice.root.Visible():
-		w.notice.dismiss()
+	case w.pages.network.Visible():
+		w.pages.closeNetwork()
+	case w.pages.shared.Root.Visible():
+		w.pages.closeShared()
+	case w.room.Search.InRoom.Root.Visible():
+		w.pages.closeFinder()
+	case w.rooms.Search.Entry.Text != "":
+		w.pages.closeSearch()
+	case w.room.List.Several.Active():
+		w.room.List.Several.Clear()
+	case w.room.List.Unselect():
+	case w.room.Editor.Reply.To.ID != "":
+		w.room.List.Unlight()
+		w.room.Editor.Answer(present.Quote{})
+	case w.room.List.Unlight():
+	case w.notice.Root.Visible():
+		w.notice.Dismiss()
 	case w.panes.narrow:
 		w.panes.showRooms()
-	case !w.list.stuck:
-		w.toNewest()
+	case !w.room.List.Stuck:
+		w.room.ToNewest()
 	}
 	w.home()
 }
@@ -166,9 +162,9 @@ func unreadRoom(r *chat.Room) bool { return r.Unread > 0 }
 // stepRoom opens the next room down the list, or up it where by is -1, that is
 // wanted; after the last comes the first.
 func (w *Window) stepRoom(by int, wanted func(*chat.Room) bool) {
-	rooms := w.shown.view.Rooms
+	rooms := w.shown.View.Rooms
 	n := len(rooms)
-	at := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == w.shown.room })
+	at := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == w.shown.Room })
 	if at < 0 {
 		return
 	}

@@ -9,6 +9,8 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/ui/internal/kit"
 )
 
 // sheets opens each of the window's sheets over the open room.
@@ -16,19 +18,19 @@ func (s *stage) sheets() map[string]func() {
 	w := s.win
 	room := *s.room("a")
 	return map[string]func(){
-		"a new conversation": w.dialogs.askNewRoom,
-		"joining":            func() { w.dialogs.askJoin("") },
-		"the invite":         func() { w.dialogs.showInvite(room) },
-		"the room":           func() { w.dialogs.showRoom(room) },
-		"the members":        func() { w.dialogs.showMembers(room) },
-		"another name":       func() { w.dialogs.askRename(room) },
-		"another order":      func() { w.dialogs.askSwitch(room) },
-		"leaving":            func() { w.dialogs.askLeave(room) },
+		"a new conversation": w.dialogs.rooms.AskNewRoom,
+		"joining":            func() { w.dialogs.invites.AskJoin("") },
+		"the invite":         func() { w.dialogs.invites.ShowInvite(room) },
+		"the room":           func() { w.dialogs.rooms.ShowRoom(room) },
+		"the members":        func() { w.dialogs.members.ShowMembers(room) },
+		"another name":       func() { w.dialogs.rooms.AskRename(room) },
+		"another order":      func() { w.dialogs.rooms.AskSwitch(room) },
+		"leaving":            func() { w.dialogs.rooms.AskLeave(room) },
 		"the settings":       w.showSettings,
-		"the program":        w.dialogs.showAbout,
-		"the shortcuts":      w.dialogs.showShortcuts,
-		"a day":              func() { w.askDay("2026-11-20") },
-		"a message":          func() { w.dialogs.showInfo(w.shown.room, &w.shown.messages[0]) },
+		"the program":        w.dialogs.settings.ShowAbout,
+		"the shortcuts":      w.dialogs.settings.ShowShortcuts,
+		"a day":              func() { w.room.AskDay("2026-11-20") },
+		"a message":          func() { w.dialogs.messages.ShowInfo(w.shown.Room, &w.shown.Messages[0]) },
 	}
 }
 
@@ -59,7 +61,7 @@ func TestEscapeClosesASheetWhereverTheCursorIsAndTheComposerHasItThen(t *testing
 					c.Unfocus()
 					s.closeSheets()
 				}
-				if c.Focused() != s.win.composer {
+				if c.Focused() != s.win.room.Editor.Field {
 					t.Errorf("the cursor is in %T then", c.Focused())
 				}
 			}
@@ -71,7 +73,7 @@ func TestNoShortcutActsBehindASheetOrAMenu(t *testing.T) {
 	_, s := inRooms(t)
 	room := *s.room("a")
 	covers := s.sheets()
-	covers["a menu"] = func() { popMenu(s.win.win.Canvas(), fyne.NewPos(400, 100), s.win.menu.roomMenuItems(room, true)...) }
+	covers["a menu"] = func() { kit.PopMenu(s.win.win.Canvas(), fyne.NewPos(400, 100), s.win.menu.items(room, true)...) }
 	for name, open := range covers {
 		open()
 		s.until(name, s.sheetOpen)
@@ -79,7 +81,7 @@ func TestNoShortcutActsBehindASheetOrAMenu(t *testing.T) {
 		for _, k := range s.win.shortcuts() {
 			s.win.shortcut(&desktop.CustomShortcut{KeyName: k.key, Modifier: k.modifier})
 		}
-		if s.win.finder.root.Visible() || s.win.network.Visible() || len(s.win.win.Canvas().Overlays().List()) != before || len(s.win.loop.wants) > 0 {
+		if s.win.room.Search.InRoom.Root.Visible() || s.win.pages.network.Visible() || len(s.win.win.Canvas().Overlays().List()) != before || len(s.win.session.Wants) > 0 {
 			t.Errorf("a shortcut acts behind %s", name)
 		}
 		s.closeSheets()
@@ -90,18 +92,18 @@ func TestAfterAMenuTheComposerHasTheCursor(t *testing.T) {
 	_, s := inRooms(t)
 	c := s.win.win.Canvas()
 	c.Unfocus() // as the click on its button does
-	s.win.messageMenu("m/1", "", fyne.NewPos(400, 100))
+	s.win.room.MessageMenu("m/1", "", fyne.NewPos(400, 100))
 	press(c.Focused(), fyne.KeyEscape)
-	if c.Focused() != s.win.composer {
+	if c.Focused() != s.win.room.Editor.Field {
 		t.Errorf("the cursor is in %T", c.Focused())
 	}
 }
 
 func TestShortcutsGoToConversations(t *testing.T) {
 	n, s := inRooms(t)
-	n.mu.Lock()
-	n.view.Rooms[4].Unread = 1
-	n.mu.Unlock()
+	n.Mu.Lock()
+	n.State.Rooms[4].Unread = 1
+	n.Mu.Unlock()
 	s.elsewhere(n)
 	for i, step := range []struct {
 		key      fyne.KeyName
@@ -117,69 +119,69 @@ func TestShortcutsGoToConversations(t *testing.T) {
 		{fyne.Key2, fyne.KeyModifierShortcutDefault, "b"},
 	} {
 		s.key(step.key, step.modifier)
-		s.until(fmt.Sprintf("room %s in step %d", step.want, i), func() bool { return s.win.shown.room == step.want })
+		s.until(fmt.Sprintf("room %s in step %d", step.want, i), func() bool { return s.win.shown.Room == step.want })
 	}
 	s.key(fyne.Key9, fyne.KeyModifierShortcutDefault) // there are five
-	if s.win.shown.room != "b" {
+	if s.win.shown.Room != "b" {
 		t.Error("a room that is not there was opened")
 	}
 }
 
 func TestEveryMessageIsReachedByKeysAndHasItsMenuThere(t *testing.T) {
-	n := newFakeNode()
-	lobby(n, 300)
-	n.messages["lobby"][297].Kind = chat.KindJoined
+	n := fakenode.New()
+	fakenode.Lobby(n, 300)
+	n.Messages["lobby"][297].Kind = chat.KindJoined
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.messages) > 0 })
-	l := s.win.list
+	s.until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
+	l := s.win.room.List
 	up := func() { s.key(fyne.KeyUp, fyne.KeyModifierShortcutDefault) }
 	up()
-	if l.lit != "m/299" || s.win.reply.to.id != "m/299" {
-		t.Fatalf("lit %q, answers %q", l.lit, s.win.reply.to.id)
+	if l.Lit != "m/299" || s.win.room.Editor.Reply.To.ID != "m/299" {
+		t.Fatalf("lit %q, answers %q", l.Lit, s.win.room.Editor.Reply.To.ID)
 	}
 	up()
 	up()
-	if l.lit != "m/297" || s.win.reply.to.id != "" {
-		t.Errorf("at a line that cannot be answered: lit %q, answers %q", l.lit, s.win.reply.to.id)
+	if l.Lit != "m/297" || s.win.room.Editor.Reply.To.ID != "" {
+		t.Errorf("at a line that cannot be answered: lit %q, answers %q", l.Lit, s.win.room.Editor.Reply.To.ID)
 	}
 	s.key(fyne.KeyDown, fyne.KeyModifierShortcutDefault)
-	if l.lit != "m/298" || s.win.reply.to.id != "m/298" {
-		t.Errorf("down: lit %q, answers %q", l.lit, s.win.reply.to.id)
+	if l.Lit != "m/298" || s.win.room.Editor.Reply.To.ID != "m/298" {
+		t.Errorf("down: lit %q, answers %q", l.Lit, s.win.room.Editor.Reply.To.ID)
 	}
 	for i := 297; i >= 0; i-- {
 		want := fmt.Sprintf("m/%d", i)
 		s.until("the message above", func() bool {
-			if l.lit != want {
+			if l.Lit != want {
 				up()
 			}
-			return l.lit == want
+			return l.Lit == want
 		})
-		if y := s.top(want); y < 0 || y+l.shape(l.anchor).height < 0 {
+		if y := s.top(want); y < 0 || y+l.Shape(l.Anchor).Height < 0 {
 			t.Fatalf("%s is chosen and not in view", want)
 		}
 	}
-	press(s.win.composer, desktop.KeyMenu)
+	press(s.win.room.Editor.Field, desktop.KeyMenu)
 	menu := s.win.win.Canvas().Focused()
 	press(menu, fyne.KeyDown, fyne.KeyReturn)
-	if s.win.reply.to.id != "m/0" || s.win.win.Canvas().Focused() != s.win.composer {
-		t.Errorf("the menu's first answers %q, the cursor is in %T", s.win.reply.to.id, s.win.win.Canvas().Focused())
+	if s.win.room.Editor.Reply.To.ID != "m/0" || s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
+		t.Errorf("the menu's first answers %q, the cursor is in %T", s.win.room.Editor.Reply.To.ID, s.win.win.Canvas().Focused())
 	}
-	press(s.win.composer, fyne.KeyEscape)
-	test.Type(s.win.composer, "x")
-	if s.win.reply.to.id != "" || s.win.composer.Text != "x" {
+	press(s.win.room.Editor.Field, fyne.KeyEscape)
+	test.Type(s.win.room.Editor.Field, "x")
+	if s.win.room.Editor.Reply.To.ID != "" || s.win.room.Editor.Field.Text != "x" {
 		t.Error("Escape does not end the answer")
 	}
 }
 
 func TestTheMarkOfAMessageThatWasJumpedToFades(t *testing.T) {
-	n := newFakeNode()
-	lobby(n, 300)
+	n := fakenode.New()
+	fakenode.Lobby(n, 300)
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.messages) > 0 })
-	s.win.goTo("m/200")
-	s.until("the message", func() bool { return s.win.list.lit == "m/200" })
-	s.until("no mark", func() bool { return s.win.list.lit == "" })
-	if s.win.list.stuck {
+	s.until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
+	s.win.room.GoTo("m/200")
+	s.until("the message", func() bool { return s.win.room.List.Lit == "m/200" })
+	s.until("no mark", func() bool { return s.win.room.List.Lit == "" })
+	if s.win.room.List.Stuck {
 		t.Error("the message is not in view any more")
 	}
 }

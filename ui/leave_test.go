@@ -7,44 +7,46 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
 )
 
 func TestWhoLeavesAConversationSeesTheNextOneAtOnce(t *testing.T) {
 	n, s := inRooms(t)
-	n.hold = make(chan struct{})
-	s.win.dialogs.askLeave(*s.room("a"))
+	n.Hold = make(chan struct{})
+	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.until("a question", s.sheetOpen)
-	s.press(textLeaveConfirm)
-	s.until("the next one", func() bool { return len(n.said("leaving")) == 1 && s.win.shown.room == "b" })
-	if s.sheetOpen() || s.win.closed.root.Visible() || hasRoom(s.win.shown.view.Rooms, "a") {
+	s.press(phrase.LeaveConfirm)
+	s.until("the next one", func() bool { return len(n.Said("leaving")) == 1 && s.win.shown.Room == "b" })
+	if s.sheetOpen() || s.win.room.Closed.Root.Visible() || present.HasRoom(s.win.shown.View.Rooms, "a") {
 		t.Error("what is being left is still shown")
 	}
-	close(n.hold)
+	close(n.Hold)
 	s.said(n, "leave ", "leave a")
 }
 
 func TestAConversationThatCannotBeLeftComesBack(t *testing.T) {
 	n, s := inRooms(t)
-	n.mu.Lock()
-	n.fail = errors.New("busy")
-	n.mu.Unlock()
-	s.win.dialogs.askRemoveRoom(chat.Room{ID: "a"})
-	s.until("the trouble", s.win.notice.root.Visible)
-	s.until("the conversation", func() bool { return hasRoom(s.win.shown.view.Rooms, "a") })
+	n.Mu.Lock()
+	n.Fail = errors.New("busy")
+	n.Mu.Unlock()
+	s.win.dialogs.rooms.AskRemoveRoom(chat.Room{ID: "a"})
+	s.until("the trouble", s.win.notice.Root.Visible)
+	s.until("the conversation", func() bool { return present.HasRoom(s.win.shown.View.Rooms, "a") })
 }
 
 func TestWhoLeavesAConversationInANarrowWindowSeesTheList(t *testing.T) {
 	n, s := inRooms(t)
-	n.members = n.members[:1]
+	n.People = n.People[:1]
 	s.win.win.Resize(fyne.NewSize(600, 620))
-	s.win.dialogs.askLeave(*s.room("a"))
+	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.until("a question", s.sheetOpen)
 	if !s.reads("You are the only member of “Book circle”. Nobody can let you in again, and its messages are lost.") {
 		t.Errorf("the question is %q", s.words())
 	}
-	s.press(textLeaveConfirm)
-	s.until("another room", func() bool { return s.win.shown.room == "b" })
-	if !s.win.rooms.root.Visible() || s.win.panes.room.Visible() || s.win.win.Canvas().Focused() != s.win.rooms.list {
+	s.press(phrase.LeaveConfirm)
+	s.until("another room", func() bool { return s.win.shown.Room == "b" })
+	if !s.win.rooms.Root.Visible() || s.win.panes.room.Visible() || s.win.win.Canvas().Focused() != s.win.rooms.List {
 		t.Error("another conversation is open")
 	}
 }

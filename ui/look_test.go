@@ -2,7 +2,6 @@ package ui
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -10,19 +9,26 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/messages"
+	"tertulia/ui/internal/typeset"
 )
 
 func (s *stage) key(name fyne.KeyName, modifier fyne.KeyModifier) {
-	s.win.composer.TypedShortcut(&desktop.CustomShortcut{KeyName: name, Modifier: modifier})
+	s.win.room.Editor.Field.TypedShortcut(&desktop.CustomShortcut{KeyName: name, Modifier: modifier})
 }
 
 // elsewhere changes something outside the open room and waits until it is shown.
-func (s *stage) elsewhere(n *fakeNode) {
-	n.mu.Lock()
-	n.view.Online = 7
-	n.mu.Unlock()
-	n.signal()
-	s.until("the change", func() bool { return s.win.shown.view.Online == 7 })
+func (s *stage) elsewhere(n *fakenode.Node) {
+	n.Mu.Lock()
+	n.State.Online = 7
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("the change", func() bool { return s.win.shown.View.Online == 7 })
 }
 
 func press(e fyne.Focusable, names ...fyne.KeyName) {
@@ -32,126 +38,116 @@ func press(e fyne.Focusable, names ...fyne.KeyName) {
 }
 
 func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
-	n := newFakeNode()
-	lobby(n, 2000)
+	n := fakenode.New()
+	fakenode.Lobby(n, 2000)
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.messages) == pageMessages })
-	s.win.startReply(s.win.shown.message("m/1990"))
-	if !s.win.reply.root.Visible() || s.win.win.Canvas().Focused() != s.win.composer {
+	s.until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
+	s.win.room.Editor.StartReply(s.win.shown.Message("m/1990"))
+	if !s.win.room.Editor.Reply.Root.Visible() || s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
 		t.Fatal("an answer does not begin in the composer, below what is answered")
 	}
-	test.Type(s.win.composer, "quite so")
-	press(s.win.composer, fyne.KeyReturn)
-	s.until("the answer", func() bool { return s.win.shown.messages[len(s.win.shown.messages)-1].ReplyTo == "m/1990" })
-	if s.win.reply.root.Visible() {
+	test.Type(s.win.room.Editor.Field, "quite so")
+	press(s.win.room.Editor.Field, fyne.KeyReturn)
+	s.until("the answer", func() bool { return s.win.shown.Messages[len(s.win.shown.Messages)-1].ReplyTo == "m/1990" })
+	if s.win.room.Editor.Reply.Root.Visible() {
 		t.Error("the answer is sent, and still being written")
 	}
 	// An answer to a message that is not held.
-	n.mu.Lock()
-	far := message(2001, "Bob")
+	n.Mu.Lock()
+	far := fakenode.Message(2001, "Bob")
 	far.ReplyTo = "m/77"
-	n.messages["lobby"] = append(n.messages["lobby"], far)
-	n.mu.Unlock()
-	n.signal()
-	s.until("the quote", func() bool { return s.win.shown.rows[len(s.win.shown.rows)-1].quote.id == "m/77" })
-	l := s.win.list
-	last := l.rows[len(l.rows)-1]
-	if want := visibleLine(cut(message(77, "").Text, 160)); last.quote.text != want {
-		t.Errorf("quote = %q, want %q", last.quote.text, want)
+	n.Messages["lobby"] = append(n.Messages["lobby"], far)
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("the quote", func() bool { return s.win.shown.Rows[len(s.win.shown.Rows)-1].Quote.ID == "m/77" })
+	l := s.win.room.List
+	last := l.Rows[len(l.Rows)-1]
+	if want := markup.VisibleLine(markup.Cut(fakenode.Message(77, "").Text, 160)); last.Quote.Text != want {
+		t.Errorf("quote = %q, want %q", last.Quote.Text, want)
 	}
-	i := len(l.rows) - 1
+	i := len(l.Rows) - 1
 	y := float32(0)
-	for _, e := range l.reference() {
-		if e.key == last.key {
-			y = e.bottom - l.height(i)
+	for _, e := range l.Reference() {
+		if e.Key == last.Key {
+			y = e.Bottom - l.Height(i)
 		}
 	}
-	shape := l.shape(i)
-	l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(shape.top.X+20, y+shape.quoteTop(l.metrics)+4)})
-	s.until("the origin", func() bool { return l.lit == "m/77" })
-	if e := l.reference(); l.stuck || !slices.ContainsFunc(e, func(e edge) bool { return e.key == "m/77" }) {
+	shape := l.Shape(i)
+	l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(shape.Top.X+20, y+shape.QuoteTop(l.Metrics)+4)})
+	s.until("the origin", func() bool { return l.Lit == "m/77" })
+	if e := l.Reference(); l.Stuck || !slices.ContainsFunc(e, func(e messages.Edge) bool { return e.Key == "m/77" }) {
 		t.Error("the answered message is not in view")
 	}
 	s.elsewhere(n) // does not take the reader away
-	if l.lit != "m/77" || l.stuck {
+	if l.Lit != "m/77" || l.Stuck {
 		t.Error("the reader was taken away")
 	}
-	press(s.win.composer, fyne.KeyEscape, fyne.KeyEscape)
-	s.until("the newest", func() bool { return l.stuck && l.rows[len(l.rows)-1].key == far.ID })
+	press(s.win.room.Editor.Field, fyne.KeyEscape, fyne.KeyEscape)
+	s.until("the newest", func() bool { return l.Stuck && l.Rows[len(l.Rows)-1].Key == far.ID })
 }
 
 func TestEscapeTakesBackOneThingAtATime(t *testing.T) {
-	n := newFakeNode()
-	lobby(n, 5)
+	n := fakenode.New()
+	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
-	s.until("five messages", func() bool { return len(s.win.shown.messages) == 5 })
-	s.win.startReply(s.win.shown.message("m/1"))
+	s.until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
+	s.win.room.Editor.StartReply(s.win.shown.Message("m/1"))
 	s.key(fyne.KeyF, fyne.KeyModifierShortcutDefault)
-	if !s.win.finder.root.Visible() {
+	if !s.win.room.Search.InRoom.Root.Visible() {
 		t.Fatal("Ctrl+F does not search")
 	}
-	press(s.win.finder.entry, fyne.KeyEscape)
-	if s.win.finder.root.Visible() || !s.win.reply.root.Visible() {
+	press(s.win.room.Search.InRoom.Entry, fyne.KeyEscape)
+	if s.win.room.Search.InRoom.Root.Visible() || !s.win.room.Editor.Reply.Root.Visible() {
 		t.Fatal("Escape leaves the search alone")
 	}
-	press(s.win.composer, fyne.KeyEscape)
-	if s.win.reply.root.Visible() {
+	press(s.win.room.Editor.Field, fyne.KeyEscape)
+	if s.win.room.Editor.Reply.Root.Visible() {
 		t.Error("Escape does not leave the answer")
 	}
 }
 
 func TestSearchFindsAsOneTypesAndGoesToTheMessage(t *testing.T) {
-	n := newFakeNode()
-	lobby(n, 1000)
-	n.messages["lobby"][120].Text = "Where is the Lighthouse keeper?"
-	n.messages["lobby"][700].Text = "the lighthouse, again"
+	n := fakenode.New()
+	fakenode.Lobby(n, 1000)
+	n.Messages["lobby"][120].Text = "Where is the Lighthouse keeper?"
+	n.Messages["lobby"][700].Text = "the lighthouse, again"
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.messages) == pageMessages })
-	s.win.openFinder()
-	test.Type(s.win.finder.entry, "lighth")
-	s.until("two hits", func() bool { return len(s.win.finder.items) == 2 })
-	if item := s.win.finder.items[1]; inBold(item) != "Lighth" || item.text != n.messages["lobby"][120].Text {
-		t.Errorf("hit %q in %q", inBold(item), item.text)
+	s.until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
+	s.win.pages.openFinder()
+	test.Type(s.win.room.Search.InRoom.Entry, "lighth")
+	s.until("two hits", func() bool { return len(s.win.room.Search.InRoom.Items) == 2 })
+	if item := s.win.room.Search.InRoom.Items[1]; inBold(item) != "Lighth" || item.Text != n.Messages["lobby"][120].Text {
+		t.Errorf("hit %q in %q", inBold(item), item.Text)
 	}
-	press(s.win.finder.entry, fyne.KeyDown, fyne.KeyReturn)
-	s.until("the older hit", func() bool { return s.win.list.lit == "m/120" })
-	press(s.win.finder.entry, fyne.KeyUp, fyne.KeyReturn)
-	s.until("the newer hit", func() bool { return s.win.list.lit == "m/700" })
-	press(s.win.finder.entry, fyne.KeyDown, fyne.KeyReturn)
-	s.until("the older hit again", func() bool { return s.win.list.lit == "m/120" })
-	test.Type(s.win.finder.entry, "ouse")
-	press(s.win.finder.entry, fyne.KeyReturn) // before there is an answer
-	s.until("what is found first", func() bool { return s.win.list.lit == "m/700" })
-	test.Type(s.win.finder.entry, " tower")
-	s.until("nothing", func() bool { return len(s.win.finder.items) == 0 && s.win.finder.none.Visible() })
+	press(s.win.room.Search.InRoom.Entry, fyne.KeyDown, fyne.KeyReturn)
+	s.until("the older hit", func() bool { return s.win.room.List.Lit == "m/120" })
+	press(s.win.room.Search.InRoom.Entry, fyne.KeyUp, fyne.KeyReturn)
+	s.until("the newer hit", func() bool { return s.win.room.List.Lit == "m/700" })
+	press(s.win.room.Search.InRoom.Entry, fyne.KeyDown, fyne.KeyReturn)
+	s.until("the older hit again", func() bool { return s.win.room.List.Lit == "m/120" })
+	test.Type(s.win.room.Search.InRoom.Entry, "ouse")
+	press(s.win.room.Search.InRoom.Entry, fyne.KeyReturn) // before there is an answer
+	s.until("what is found first", func() bool { return s.win.room.List.Lit == "m/700" })
+	test.Type(s.win.room.Search.InRoom.Entry, " tower")
+	s.until("nothing", func() bool {
+		return len(s.win.room.Search.InRoom.Items) == 0 && s.win.room.Search.InRoom.None.Visible()
+	})
 }
 
-func inBold(item pickItem) (text string) {
-	for _, r := range inParts("", item.text, item.query) {
-		if r.emphasis == bold {
-			text += r.text
+func inBold(item kit.PickItem) (text string) {
+	for _, r := range typeset.InParts("", item.Text, item.Query) {
+		if r.Emphasis == markup.Bold {
+			text += r.Text
 		}
 	}
 	return text
 }
 
-func TestAFoundWordStandsInItsSurroundings(t *testing.T) {
-	m := message(1, "Bob")
-	m.Text = strings.Repeat("before ", 20) + "ÁRVORE\nand after"
-	item := hitItem(&m, "aft arv ore", "Bob", start)
-	if inBold(item) != "ÁRVaft" || !strings.HasPrefix(item.text, "…") || !strings.Contains(item.text, "before ÁRVORE and after") {
-		t.Errorf("hit %q in %q", inBold(item), item.text)
-	}
-	if item := hitItem(&m, "nowhere", "Bob", start); inBold(item) != "" || !strings.HasPrefix(item.text, "before") {
-		t.Errorf("no hit is shown as %q in %q", inBold(item), item.text)
-	}
-}
-
 func TestKeysGoFromRoomToRoom(t *testing.T) {
-	n := newFakeNode()
+	n := fakenode.New()
 	furnish(n)
 	s := newStage(t, n)
-	in := func(room string) func() bool { return func() bool { return s.win.shown.room == room } }
+	in := func(room string) func() bool { return func() bool { return s.win.shown.Room == room } }
 	s.until("the first room", in("a"))
 	s.key(fyne.KeyDown, fyne.KeyModifierAlt)
 	s.until("the second room", in("b"))
@@ -159,156 +155,156 @@ func TestKeysGoFromRoomToRoom(t *testing.T) {
 	s.until("the first room", in("a"))
 	s.key(fyne.KeyUp, fyne.KeyModifierAlt) // there is none above
 	s.key(fyne.KeyK, fyne.KeyModifierShortcutDefault)
-	e, ok := s.win.win.Canvas().Focused().(*pickEntry)
+	e, ok := s.win.win.Canvas().Focused().(*kit.PickerEntry)
 	if !ok {
 		t.Fatal("Ctrl+K does not offer rooms")
 	}
 	test.Type(e, "WALK")
-	if len(e.picker.items) != 1 || e.picker.items[0].title != "Sunday walk" {
-		t.Fatalf("rooms offered for WALK: %v", e.picker.items)
+	if len(e.Picker.Items) != 1 || e.Picker.Items[0].Title != "Sunday walk" {
+		t.Fatalf("rooms offered for WALK: %v", e.Picker.Items)
 	}
 	press(e, fyne.KeyReturn)
 	s.until("the third room", in("c"))
 	s.key(fyne.KeyK, fyne.KeyModifierShortcutDefault)
-	e = s.win.win.Canvas().Focused().(*pickEntry)
+	e = s.win.win.Canvas().Focused().(*kit.PickerEntry)
 	test.Type(e, "harbour")
-	s.until("what was said elsewhere", func() bool { return len(e.picker.items) == 1 })
+	s.until("what was said elsewhere", func() bool { return len(e.Picker.Items) == 1 })
 	press(e, fyne.KeyReturn)
-	s.until("the message in the first room", func() bool { return s.win.shown.room == "a" && s.win.list.lit == "m/2" })
+	s.until("the message in the first room", func() bool { return s.win.shown.Room == "a" && s.win.room.List.Lit == "m/2" })
 }
 
 func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
-	n := newFakeNode()
+	n := fakenode.New()
 	furnish(n) // room b has 40 messages, 3 of them unread
-	for i := range n.messages["b"] {
-		n.messages["b"][i].Mine = false
+	for i := range n.Messages["b"] {
+		n.Messages["b"][i].Mine = false
 	}
 	s := newStage(t, n)
 	line := func() string {
-		for i, r := range s.win.shown.rows {
-			if r.kind == rowUnread {
-				return s.win.shown.rows[i+1].key
+		for i, r := range s.win.shown.Rows {
+			if r.Kind == present.RowUnread {
+				return s.win.shown.Rows[i+1].Key
 			}
 		}
 		return ""
 	}
 	say := func(i int) {
-		n.mu.Lock()
-		n.messages["b"] = append(n.messages["b"], message(i, "Bob"))
-		n.mu.Unlock()
-		n.signal()
-		s.until("a message", func() bool { return s.win.shown.message(message(i, "").ID) != nil })
+		n.Mu.Lock()
+		n.Messages["b"] = append(n.Messages["b"], fakenode.Message(i, "Bob"))
+		n.Mu.Unlock()
+		n.Signal()
+		s.until("a message", func() bool { return s.win.shown.Message(fakenode.Message(i, "").ID) != nil })
 	}
-	s.until("the first room", func() bool { return s.win.shown.room == "a" })
+	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.room == "b" && len(s.win.shown.messages) == 40 })
+	s.until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) == 40 })
 	if got := line(); got != "m/37" {
 		t.Errorf("the line is above %q, want m/37", got)
 	}
 	say(40)
-	if got := line(); got != "m/37" || s.win.newest.Visible() {
+	if got := line(); got != "m/37" || s.win.room.Newest.Visible() {
 		t.Errorf("what is seen to come has the line above %q, want m/37 still", got)
 	}
-	s.win.list.scrollBy(900)
-	n.mu.Lock()
-	n.view.Rooms[1].Unread = 1
-	n.mu.Unlock()
+	s.win.room.List.ScrollBy(900)
+	n.Mu.Lock()
+	n.State.Rooms[1].Unread = 1
+	n.Mu.Unlock()
 	say(41)
 	if got := line(); got != "m/41" {
 		t.Errorf("what came while history was read has the line above %q, want m/41", got)
 	}
-	if !s.win.newest.Visible() || s.win.newest.Text != "1 new" {
-		t.Errorf("the way to the newest says %q", s.win.newest.Text)
+	if !s.win.room.Newest.Visible() || s.win.room.Newest.Text != "1 new" {
+		t.Errorf("the way to the newest says %q", s.win.room.Newest.Text)
 	}
-	s.win.send("seen")
-	s.until("no line", func() bool { return line() == "" && s.win.list.stuck })
+	s.win.room.Editor.Send("seen")
+	s.until("no line", func() bool { return line() == "" && s.win.room.List.Stuck })
 }
 
 func TestReadingIsToldAgainWhenLinesSettle(t *testing.T) {
-	n := newFakeNode()
-	lobby(n, 5)
+	n := fakenode.New()
+	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
-	s.until("the mark in the tail", func() bool { return slices.Equal(n.said("read"), []string{"read lobby 01000000000040"}) })
-	n.mu.Lock()
-	for i := range n.messages["lobby"] {
-		finalize(&n.messages["lobby"][i], uint64(i)+1)
+	s.until("the mark in the tail", func() bool { return slices.Equal(n.Said("read"), []string{"read lobby 01000000000040"}) })
+	n.Mu.Lock()
+	for i := range n.Messages["lobby"] {
+		fakenode.Finalize(&n.Messages["lobby"][i], uint64(i)+1)
 	}
-	n.mu.Unlock()
-	n.signal()
-	s.until("the mark among the final", func() bool { return slices.Contains(n.said("read"), "read lobby 000000000000000005") })
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("the mark among the final", func() bool { return slices.Contains(n.Said("read"), "read lobby 000000000000000005") })
 	s.elsewhere(n)
-	if got := n.said("read"); len(got) != 2 {
+	if got := n.Said("read"); len(got) != 2 {
 		t.Errorf("told %q; nothing changed after the second", got)
 	}
 }
 
 func TestTheBannerComesAndGoes(t *testing.T) {
-	n := newFakeNode()
-	lobby(n, 5)
-	n.view.Rooms[0].Waiting = chat.Waiting{Reason: chat.WaitDiffers, Index: 3}
+	n := fakenode.New()
+	fakenode.Lobby(n, 5)
+	n.State.Rooms[0].Waiting = chat.Waiting{Reason: chat.WaitDiffers, Index: 3}
 	s := newStage(t, n)
-	s.until("the strip", s.win.waiting.root.Visible)
-	if got := s.win.waiting.text.String(); got != textWaitDiffers {
+	s.until("the strip", s.win.room.Waiting.Root.Visible)
+	if got := s.win.room.Waiting.Text.String(); got != phrase.WaitDiffers {
 		t.Errorf("strip = %q", got)
 	}
-	n.mu.Lock()
-	n.view.Rooms[0].Waiting = chat.Waiting{}
-	n.mu.Unlock()
-	n.signal()
-	s.until("no strip", func() bool { return !s.win.waiting.root.Visible() })
+	n.Mu.Lock()
+	n.State.Rooms[0].Waiting = chat.Waiting{}
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("no strip", func() bool { return !s.win.room.Waiting.Root.Visible() })
 }
 
 func TestADraftIsGoneOnWithAtItsEnd(t *testing.T) {
-	n := newFakeNode()
-	twoRooms(n)
+	n := fakenode.New()
+	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.until("the first room", func() bool { return s.win.shown.room == "a" })
-	test.Type(s.win.composer, "half a thought")
+	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
+	test.Type(s.win.room.Editor.Field, "half a thought")
 	s.key(fyne.KeyDown, fyne.KeyModifierAlt)
-	s.until("the other room", func() bool { return s.win.shown.room == "b" })
+	s.until("the other room", func() bool { return s.win.shown.Room == "b" })
 	s.key(fyne.KeyUp, fyne.KeyModifierAlt)
-	s.until("the first room again", func() bool { return s.win.shown.room == "a" })
-	test.Type(s.win.composer, ", the other half")
-	if got := s.win.composer.Text; got != "half a thought, the other half" {
+	s.until("the first room again", func() bool { return s.win.shown.Room == "a" })
+	test.Type(s.win.room.Editor.Field, ", the other half")
+	if got := s.win.room.Editor.Field.Text; got != "half a thought, the other half" {
 		t.Errorf("the composer holds %q", got)
 	}
 }
 
 func TestTheKeyboardLeavesTheComposerAndComesBackFromASheet(t *testing.T) {
-	n := newFakeNode()
-	twoRooms(n)
+	n := fakenode.New()
+	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.until("the room", func() bool { return s.win.shown.room == "a" })
+	s.until("the room", func() bool { return s.win.shown.Room == "a" })
 	c := s.win.win.Canvas()
-	if s.win.composer.AcceptsTab() {
+	if s.win.room.Editor.Field.AcceptsTab() {
 		t.Error("Tab does not lead out of the composer")
 	}
-	c.Focus(s.win.header.invite)
-	press(s.win.header.invite, fyne.KeyReturn)
+	c.Focus(s.win.room.Header.Invite)
+	press(s.win.room.Header.Invite, fyne.KeyReturn)
 	s.until("the invite", func() bool { return c.Overlays().Top() != nil })
 	press(c.Focused(), fyne.KeyEscape)
-	if c.Overlays().Top() != nil || c.Focused() != s.win.composer {
+	if c.Overlays().Top() != nil || c.Focused() != s.win.room.Editor.Field {
 		t.Errorf("the cursor is in %T after the sheet", c.Focused())
 	}
 }
 
 func TestWhatIsTypedAfterAClickGoesIntoTheComposer(t *testing.T) {
-	n := newFakeNode()
-	twoRooms(n)
+	n := fakenode.New()
+	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.until("the room", func() bool { return s.win.shown.room == "a" })
+	s.until("the room", func() bool { return s.win.shown.Room == "a" })
 	c := s.win.win.Canvas()
-	test.Tap(s.win.header.invite)
+	test.Tap(s.win.room.Header.Invite)
 	s.until("the invite", func() bool { return c.Overlays().Top() != nil })
 	c.Unfocus()
 	c.OnTypedRune()('x')
-	if s.win.composer.Text != "" {
+	if s.win.room.Editor.Field.Text != "" {
 		t.Error("what is typed into a sheet goes into the composer below it")
 	}
 	c.OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
 	c.Unfocus() // as a click beside everything does
 	c.OnTypedRune()('y')
-	if s.win.composer.Text != "y" || c.Focused() != s.win.composer {
-		t.Errorf("the composer holds %q, the cursor is in %T", s.win.composer.Text, c.Focused())
+	if s.win.room.Editor.Field.Text != "y" || c.Focused() != s.win.room.Editor.Field {
+		t.Errorf("the composer holds %q, the cursor is in %T", s.win.room.Editor.Field.Text, c.Focused())
 	}
 }

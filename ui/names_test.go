@@ -1,150 +1,111 @@
 package ui
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/messages"
 )
 
 func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
-	n := newFakeNode()
+	n := fakenode.New()
 	furnish(n)
-	n.members = threeMembers()
-	n.members[1].People = []chat.Person{{ID: "id-Bob", Name: "Robert"}}
-	old := message(0, "Bob")
-	answer := message(1, "Carol")
+	n.People = fakenode.ThreeMembers()
+	n.People[1].People = []chat.Person{{ID: "id-Bob", Name: "Robert"}}
+	old := fakenode.Message(0, "Bob")
+	answer := fakenode.Message(1, "Carol")
 	answer.ReplyTo = old.ID
-	n.messages["a"] = []chat.Message{old, answer}
+	n.Messages["a"] = []chat.Message{old, answer}
 	s := newStage(t, n)
-	s.until("the messages", func() bool { return len(s.win.shown.messages) == 2 })
-	names := []string{s.win.shown.message(old.ID).Sender}
-	for _, r := range s.win.shown.rows {
-		if r.kind == rowMessage {
-			names = append(names, r.name, r.quote.name)
+	s.until("the messages", func() bool { return len(s.win.shown.Messages) == 2 })
+	names := []string{s.win.shown.Message(old.ID).Sender}
+	for _, r := range s.win.shown.Rows {
+		if r.Kind == present.RowMessage {
+			names = append(names, r.Name, r.Quote.Name)
 		}
 	}
 	if want := []string{"Robert", "Robert", "", "Carol", "Robert"}; !slices.Equal(names, want) {
 		t.Errorf("the names are %q, want %q", names, want)
 	}
-	s.win.onFound = func(hits []chat.Message) {
+	s.win.room.Search.OnFound = func(hits []chat.Message) {
 		if hits[0].Sender != "Robert" {
 			t.Errorf("the search finds %q", hits[0].Sender)
 		}
 	}
-	s.win.found(s.win.query, []chat.Message{old}, nil)
-}
-
-func TestAProgramHereIsNotTakenForOneself(t *testing.T) {
-	ms := messages(2)
-	for i := range ms {
-		ms[i].Sender, ms[i].SenderID, ms[i].Mine = "Weather", "id-Weather", true
-	}
-	ms[0].Bot = true
-	var got []string
-	for _, r := range rowsOf(ms) {
-		if r.kind == rowMessage {
-			got = append(got, fmt.Sprintf("%s %s mine=%t first=%t", r.name, r.tag, r.mine, r.first))
-		}
-	}
-	if want := []string{"Weather bot mine=false first=true", "Weather  mine=true first=true"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	s.win.room.Search.Found(s.win.room.Search.Query, []chat.Message{old}, nil)
 }
 
 func TestInAClassTheMessagesOfAdminsHaveAMark(t *testing.T) {
-	n := newFakeNode()
+	n := fakenode.New()
 	furnish(n)
-	n.members = threeMembers()
-	n.members[1].Admin, n.members[1].People = 2, []chat.Person{{ID: "id-Bob", Name: "Bob", Owner: true}, {ID: "id-Carol", Name: "Carol"}}
-	n.messages["a"] = []chat.Message{message(0, "Bob"), message(1, "Carol")}
+	n.People = fakenode.ThreeMembers()
+	n.People[1].Admin, n.People[1].People = 2, []chat.Person{{ID: "id-Bob", Name: "Bob", Owner: true}, {ID: "id-Carol", Name: "Carol"}}
+	n.Messages["a"] = []chat.Message{fakenode.Message(0, "Bob"), fakenode.Message(1, "Carol")}
 	s := newStage(t, n)
 	marks := func() (tags []string) {
-		for _, r := range s.win.shown.rows {
-			if r.kind == rowMessage {
-				tags = append(tags, r.tag)
+		for _, r := range s.win.shown.Rows {
+			if r.Kind == present.RowMessage {
+				tags = append(tags, r.Tag)
 			}
 		}
 		return tags
 	}
 	s.until("the messages", func() bool { return slices.Equal(marks(), []string{"", ""}) })
 	s.change(n, func(r *chat.Room) { r.Rules = []chat.Rule{chat.RuleClass} })
-	s.until("the mark", func() bool { return slices.Equal(marks(), []string{textAdmin, ""}) })
-}
-
-func TestATakenNameStaysWhereItWasUsed(t *testing.T) {
-	now := nameBook{"1": {Name: "Mallory"}}.of([]chat.Message{{Sender: "Ana", SenderID: "1", Namesake: chat.NamesakeKnown}, {Sender: "Mal", SenderID: "1", Kind: chat.KindText}})
-	if now[0].Sender != "Ana" || now[1].Sender != "Mallory" {
-		t.Errorf("they are shown as by %s and by %s", now[0].Sender, now[1].Sender)
-	}
-}
-
-func TestAPieceOfTheKeyStandsAfterTheNameThatItBelongsTo(t *testing.T) {
-	ms := messages(4)
-	for i := range ms {
-		ms[i].Sender, ms[i].Tag = "Helga", "44c1 2d13"
-	}
-	ms[0].Kind, ms[0].Change = chat.KindRemoved, chat.Change{Who: "root", By: "Helga"}
-	ms[1].Kind, ms[1].Change = chat.KindJoined, chat.Change{Who: "Helga"}
-	ms[2].Kind, ms[2].Change = chat.KindRenamed, chat.Change{Who: "Helga", Old: "Eva", New: "Helga"}
-	var got []string
-	for _, r := range rowsOf(ms) {
-		if r.kind == rowSystem {
-			got = append(got, r.text)
-		}
-	}
-	if want := []string{"Helga (44c1 2d13) removed root", "Helga (44c1 2d13) joined", "Eva is now called Helga (44c1 2d13)"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	s.until("the mark", func() bool { return slices.Equal(marks(), []string{phrase.Admin, ""}) })
 }
 
 func TestPeopleOfOneNameCanBeToldApartEverywhere(t *testing.T) {
 	const tagged = "Clara (4b41 61c9)"
-	one := message(0, "Clara")
-	other := message(1, "Clara")
+	one := fakenode.Message(0, "Clara")
+	other := fakenode.Message(1, "Clara")
 	other.Tag = "4b41 61c9"
 	clara := chat.Person{Name: "Clara", ID: "00ff", Tag: other.Tag}
 
-	who, _ := preview(&other)
+	who, _ := present.Preview(kit.Lang(), &other)
 	info := chat.Info{Message: other, Readers: []chat.Person{{Name: "Clara", ID: "1"}, clara}}
-	mine := message(2, "Ana")
+	mine := fakenode.Message(2, "Ana")
 	mine.Mine = true
-	finalize(&mine, 1)
-	read := (stretch{messages: []chat.Message{mine}, now: start, room: chat.Room{Readers: []chat.Reader{{Person: clara, UpTo: 1}}}}).rows()
+	fakenode.Finalize(&mine, 1)
+	read := (present.Stretch{Messages: []chat.Message{mine}, Now: fakenode.Start, Room: chat.Room{Readers: []chat.Reader{{Person: clara, UpTo: 1}}}}).Rows()
 	for what, c := range map[string][2]string{
 		"the list of conversations": {who, tagged + ": "},
-		"a notification":            {newsText(&other), tagged + ": " + other.Text},
-		"the answer":                {quoteOf(other.ID, &other).name, tagged},
-		"who is writing":            {typingText([]chat.Person{clara}), tagged + " is typing…"},
-		"who read it":               {factNamed(infoFacts(&info, start), "Read by"), "Clara, " + tagged},
-		"who wrote it":              {factNamed(infoFacts(&info, start), "From"), tagged},
-		"the ticks":                 {read[len(read)-1].readers, tagged},
+		"a notification":            {present.NewsText(kit.Lang(), &other), tagged + ": " + other.Text},
+		"the answer":                {present.QuoteOf(kit.Lang(), other.ID, &other).Name, tagged},
+		"who is writing":            {present.TypingText(kit.Lang(), []chat.Person{clara}), tagged + " is typing…"},
+		"who read it":               {factNamed(messages.InfoFacts(&info, fakenode.Start), "Read by"), "Clara, " + tagged},
+		"who wrote it":              {factNamed(messages.InfoFacts(&info, fakenode.Start), "From"), tagged},
+		"the ticks":                 {read[len(read)-1].Readers, tagged},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: %q, want %q", what, c[0], c[1])
 		}
 	}
 
-	n := newFakeNode()
+	n := fakenode.New()
 	furnish(n)
 	s := newStage(t, n)
-	titles := func(p *picker) (titles []string) {
-		for _, i := range p.items {
-			titles = append(titles, i.title)
+	titles := func(p *kit.Picker) (titles []string) {
+		for _, i := range p.Items {
+			titles = append(titles, i.Title)
 		}
 		return titles
 	}
 	hits := []chat.Message{one, other}
-	s.win.searchRoom("a")
-	s.win.onFound(hits)
-	if got := titles(s.win.finder); !slices.Equal(got, []string{"Clara", tagged}) {
+	s.win.room.Search.SearchRoom("a")
+	s.win.room.Search.OnFound(hits)
+	if got := titles(s.win.room.Search.InRoom); !slices.Equal(got, []string{"Clara", tagged}) {
 		t.Errorf("the search in the room finds %q", got)
 	}
-	s.win.rooms.search.OnType("xyz")
-	s.win.onFound(hits)
-	if got := titles(s.win.rooms.search); len(got) != 2 || !strings.HasPrefix(got[1], tagged+", ") {
+	s.win.rooms.Search.OnType("xyz")
+	s.win.room.Search.OnFound(hits)
+	if got := titles(s.win.rooms.Search); len(got) != 2 || !strings.HasPrefix(got[1], tagged+", ") {
 		t.Errorf("the search in all rooms finds %q", got)
 	}
 }

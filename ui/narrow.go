@@ -2,13 +2,15 @@ package ui
 
 import (
 	"fyne.io/fyne/v2"
+
+	"tertulia/ui/internal/kit"
 )
 
 // minRoomWidth is what the open room needs beside the rooms.
 const minRoomWidth float32 = 380
 
 // sidebarWidth is that of the rooms: larger text needs more.
-func sidebarWidth() float32 { return 300 + 14*max(textSizeBody-14, 0) }
+func sidebarWidth() float32 { return 300 + 14*max(kit.TextSizeBody-14, 0) }
 
 // panes lays out the rooms and the open room: side by side, or in a narrow
 // window one of them, with a way back from the room to the rooms.
@@ -31,32 +33,22 @@ func (p *panes) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		p.narrow = narrow
 		defer p.OnChange()
 	}
-	show(p.back, p.narrow)
-	show(p.side, !p.narrow || p.rooms)
-	show(p.room, !p.narrow || !p.rooms)
+	kit.SetVisible(p.back, p.narrow)
+	kit.SetVisible(p.side, !p.narrow || p.rooms)
+	kit.SetVisible(p.room, !p.narrow || !p.rooms)
 	if p.narrow {
-		put(p.side, 0, 0, size.Width, size.Height)
-		put(p.room, 0, 0, size.Width, size.Height)
+		kit.Put(p.side, 0, 0, size.Width, size.Height)
+		kit.Put(p.room, 0, 0, size.Width, size.Height)
 		return
 	}
 	side := sidebarWidth()
-	put(p.side, 0, 0, side, size.Height)
-	put(p.room, side, 0, size.Width-side, size.Height)
+	kit.Put(p.side, 0, 0, side, size.Height)
+	kit.Put(p.room, side, 0, size.Width-side, size.Height)
 }
 
 // MinSize implements fyne.Layout.
 func (p *panes) MinSize([]fyne.CanvasObject) fyne.Size {
-	return p.side.MinSize().Max(p.room.MinSize()).Max(fyne.NewSize(minWidth, minHeight))
-}
-
-func show(o fyne.CanvasObject, visible bool) {
-	switch {
-	case visible == o.Visible():
-	case visible:
-		o.Show()
-	default:
-		o.Hide()
-	}
+	return p.side.MinSize().Max(p.room.MinSize()).Max(fyne.NewSize(kit.MinWidth, kit.MinHeight))
 }
 
 // showRooms is the way back in a narrow window.
@@ -88,10 +80,10 @@ func (w *Window) setFront(front bool) {
 
 // look tells the loop whether the person has the open room before the eyes.
 func (w *Window) look() {
-	seen := w.front && !w.hidden && !w.shared.root.Visible() && !(w.panes.narrow && w.panes.rooms)
+	seen := w.front && !w.hidden && !w.pages.shared.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
 	if seen && !w.looking {
-		w.showMissed()
+		w.room.ShowMissed()
 	}
-	w.looking, seen = seen, seen && !w.seeking
-	w.loop.setSeen(seen)
+	w.looking, seen = seen, seen && !w.room.Seeking
+	w.session.SetSeen(seen)
 }

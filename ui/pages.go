@@ -1,17 +1,156 @@
 package ui
 
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/conversation"
+	"tertulia/ui/internal/files"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/network"
+	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/sheets"
+)
+
 // pages decides what stands in the place of the open room: its messages, its network or its files.
 // It also opens and closes the fields that search.
 type pages struct {
-	*host
+	*sheets.Host
 	session *connection
-	shown   *state // the snapshot in the window
+	shown   *present.Snapshot // the snapshot in the window
 	panes   *panes
 
 	OnDone  func() // the cursor can go back to its usual place
 	OnCover func() // the files have covered the messages, or are gone
 
-	room    *conversation
-	network *networkPage
-	shared  *sharedPage
+	room    *conversation.View
+	network *network.Page
+	shared  *files.SharedPage
+}
+
+func (p *pages) openFinder() {
+	p.closeShared()
+	p.closeNetwork()
+	p.panes.showRoomPane()
+	p.room.Search.InRoom.Root.Show()
+	kit.Relayout(p.room.Root)
+	p.Win.Canvas().Focus(p.room.Search.InRoom.Entry)
+}
+
+func (p *pages) closeFinder() {
+	if !p.room.Search.InRoom.Root.Visible() {
+		return
+	}
+	p.room.Search.EndRoomSearch()
+	kit.Relayout(p.room.Root)
+	p.OnDone()
+}
+
+// openSearch puts the cursor into the field above the rooms.
+func (p *pages) openSearch() {
+	p.closeFinder()
+	p.panes.showRooms()
+	p.Win.Canvas().Focus(p.room.Search.Everywhere.Entry)
+}
+
+// closeSearch shows the rooms again.
+func (p *pages) closeSearch() {
+	p.room.Search.Everywhere.Clear()
+	p.OnDone()
+}
+
+// openNetwork shows the open room's network, or its messages again.
+func (p *pages) openNetwork() {
+	room, ok := p.shown.OpenedRoom()
+	if !ok || room.State == chat.Archived {
+		return
+	}
+	if p.network.Visible() {
+		p.closeNetwork()
+		return
+	}
+	p.closeShared()
+	p.closeFinder()
+	p.panes.showRoomPane()
+	p.network.Set(room.Name, nil)
+	p.room.Root.Hide()
+	p.network.Show()
+	p.Win.Canvas().Focus(p.network)
+	p.session.WatchNetwork(room.ID)
+}
+
+func (p *pages) closeNetwork() {
+	if !p.network.Visible() {
+		return
+	}
+	p.session.WatchNetwork("")
+	p.network.Hide()
+	p.room.Root.Show()
+	p.OnDone()
+}
+
+// seen shows what the node said of a room's network.
+func (p *pages) seen(g *present.NetworkStatus, err error) {
+	room, ok := p.shown.OpenedRoom()
+	switch {
+	case !p.network.Visible() || !ok || g.Room != room.ID:
+	case err != nil:
+		p.Notice.Fail(err)
+	default:
+		n := network.NewState(&room, &g.Status, g.Members)
+		for i := range n.Members {
+			n.Members[i].Remote = n.Members[i].Self && p.shown.Link.Elsewhere
+		}
+		p.network.Set(room.Name, n)
+	}
+}
+
+// newPages makes the pages that can take the place of the room c.
+func newPages(c *conversation.View, l *connection, shown *present.Snapshot, pane *panes) *pages {
+	p := &pages{Host: c.Host, room: c, session: l, shown: shown, panes: pane, network: network.NewPage(), shared: files.NewSharedPage()}
+	p.network.OnClose = p.closeNetwork
+	p.network.Hide()
+	c.Header.OnSearch, c.Header.OnShared, c.Header.OnNetwork = p.openFinder, p.openShared, p.openNetwork
+	c.Search.InRoom.OnClose, c.Search.Everywhere.OnClose = p.closeFinder, p.closeSearch
+
+	p.shared.OnClose, p.shared.OnTurn = p.closeShared, func() { p.OnDone() }
+	p.shared.Search = func(q chat.SearchQuery, done func([]chat.Message, error)) {
+		present.Fetch(l.Calls, func(ctx context.Context) ([]chat.Message, error) { return l.source.Node.Search(ctx, q) }, func(found []chat.Message, err error) {
+			p.Notice.Fail(err)
+			done(shown.Names.Of(found), err)
+		})
+	}
+	shelf := p.shared.Shelf
+	shelf.OnFile, shelf.OnLink, shelf.Pictures = c.Downloads.OpenFile, c.OpenLink, c.List.Pictures
+	c.List.Pictures.OnRead = func(f pictures.FileRef) {
+		c.List.ThumbnailRead(f)
+		shelf.Refresh()
+	}
+	shelf.OnMessage = func(id string) {
+		p.closeShared()
+		c.GoTo(id)
+	}
+	return p
+}
+
+func (p *pages) openShared() {
+	p.closeNetwork()
+	p.closeFinder()
+	p.panes.showRoomPane()
+	p.room.Root.Hide()
+	p.shared.Root.Show()
+	p.shared.Open(p.shown.Room, chat.HasPicture)
+	p.OnCover()
+}
+
+func (p *pages) closeShared() {
+	if !p.shared.Root.Visible() {
+		return
+	}
+	p.shared.Root.Hide()
+	p.shared.Shelf.Clear()
+	p.room.Root.Show()
+	p.OnCover()
+	p.OnDone()
 }

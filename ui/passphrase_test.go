@@ -7,11 +7,14 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
 )
 
 // underLock is a window on data that *opens opens; "" is no passphrase.
 func underLock(t *testing.T, opens *string) *stage {
-	n := newFakeNode()
+	n := fakenode.New()
 	furnish(n)
 	s := newStageWith(t, n, Config{
 		HasPassphrase: func() bool { return *opens != "" },
@@ -23,7 +26,7 @@ func underLock(t *testing.T, opens *string) *stage {
 			return nil
 		},
 	})
-	s.until("a room", func() bool { return s.win.shown.room != "" })
+	s.until("a room", func() bool { return s.win.shown.Room != "" })
 	s.win.showSettings()
 	return s
 }
@@ -33,26 +36,26 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 	s := underLock(t, &opens)
 	enter := func(texts ...string) {
 		t.Helper()
-		for i, field := range onTop[*entry](s) {
+		for i, field := range onTop[*kit.Entry](s) {
 			field.SetText(texts[i])
 		}
-		s.press(tr(textSave))
+		s.press(kit.Tr(phrase.Save))
 	}
-	s.press(tr(textPassphraseSet))
+	s.press(kit.Tr(phrase.PassphraseSet))
 	enter("first", "frist")
-	if s.button(tr(textSave)) == nil || opens != "" {
+	if s.button(kit.Tr(phrase.Save)) == nil || opens != "" {
 		t.Errorf("the data opens with %q after two that differ", opens)
 	}
 	enter("first", "first")
-	s.until("the settings say so", func() bool { return s.reads(tr(textPassphraseSaved)) })
-	s.press(tr(textSwitch))
+	s.until("the settings say so", func() bool { return s.reads(kit.Tr(phrase.PassphraseSaved)) })
+	s.press(kit.Tr(phrase.Switch))
 	enter("wrong", "second", "second")
-	s.until("the answer", func() bool { return s.reads(tr(textPassphraseWrong)) })
-	if s.win.win.Canvas().Focused() != onTop[*entry](s)[0] || opens != "first" {
+	s.until("the answer", func() bool { return s.reads(kit.Tr(phrase.PassphraseWrong)) })
+	if s.win.win.Canvas().Focused() != onTop[*kit.Entry](s)[0] || opens != "first" {
 		t.Errorf("the data opens with %q after a wrong one, or the cursor is not there", opens)
 	}
 	enter("first", "second", "second")
-	s.until("the settings say so", func() bool { return s.reads(tr(textPassphraseSaved)) })
+	s.until("the settings say so", func() bool { return s.reads(kit.Tr(phrase.PassphraseSaved)) })
 	if opens != "second" {
 		t.Errorf("the data opens with %q", opens)
 	}
@@ -61,8 +64,8 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 func TestEnterRemovesNoPassphrase(t *testing.T) {
 	opens := "first"
 	s := underLock(t, &opens)
-	s.press(tr(textSwitch))
-	fields := onTop[*entry](s)
+	s.press(kit.Tr(phrase.Switch))
+	fields := onTop[*kit.Entry](s)
 	fields[0].SetText("first")
 	for i := range fields {
 		if s.win.win.Canvas().Focused() != fields[i] {
@@ -70,7 +73,7 @@ func TestEnterRemovesNoPassphrase(t *testing.T) {
 		}
 		press(fields[i], fyne.KeyReturn)
 	}
-	if !s.reads(tr(textPassphraseNeeded)) || opens != "first" {
+	if !s.reads(kit.Tr(phrase.PassphraseNeeded)) || opens != "first" {
 		t.Errorf("the data opens with %q after an empty one", opens)
 	}
 }
@@ -78,15 +81,15 @@ func TestEnterRemovesNoPassphrase(t *testing.T) {
 func TestAPassphraseIsRemovedByItsOwnButton(t *testing.T) {
 	opens := "first"
 	s := underLock(t, &opens)
-	s.press(tr(textSwitch))
-	s.press(tr(textPassphraseRemove))
-	if !s.reads(tr(textPassphraseRemoveSure)) {
+	s.press(kit.Tr(phrase.Switch))
+	s.press(kit.Tr(phrase.PassphraseRemove))
+	if !s.reads(kit.Tr(phrase.PassphraseRemoveSure)) {
 		t.Error("nothing says what it means")
 	}
-	onTop[*entry](s)[0].SetText("first")
-	s.press(tr(textRemove))
-	s.until("the settings say so", func() bool { return s.reads(tr(textPassphraseRemoved)) })
-	if opens != "" || s.button(tr(textPassphraseSet)) == nil {
+	onTop[*kit.Entry](s)[0].SetText("first")
+	s.press(kit.Tr(phrase.Remove))
+	s.until("the settings say so", func() bool { return s.reads(kit.Tr(phrase.PassphraseRemoved)) })
+	if opens != "" || s.button(kit.Tr(phrase.PassphraseSet)) == nil {
 		t.Errorf("the data opens with %q", opens)
 	}
 }

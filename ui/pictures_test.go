@@ -2,7 +2,6 @@ package ui
 
 import (
 	"bytes"
-	"context"
 	"image"
 	"image/jpeg"
 	"maps"
@@ -16,6 +15,9 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/drawtest"
+	"tertulia/ui/internal/pictures"
 )
 
 func photo(t *testing.T, width, height int) []byte {
@@ -29,28 +31,20 @@ func photo(t *testing.T, width, height int) []byte {
 
 var aPhoto = chat.File{Name: "a.jpg", Type: "image/jpeg", Size: 9, State: chat.FileHere}
 
-func (n *fakeNode) setFile(i int, f *chat.File) {
-	_ = n.do("file", func() {
-		room := n.view.Rooms[0].ID
-		n.messages[room] = slices.Clone(n.messages[room])
-		n.messages[room][i].File = f
-	})
-}
-
 func TestAPictureThatComesMovesNothing(t *testing.T) {
 	for _, file := range [][]byte{photo(t, 300, 900), []byte("GIF89a\x50\xc3\x50\xc3\x00\x00\x00")} {
 		coming := aPhoto
 		coming.State = chat.FileComing
 		n, s := inGallery(t, 20, file, map[int]chat.File{18: coming})
-		before := edges(s.win.list)
-		n.setFile(18, &aPhoto)
+		before := edges(s.win.room.List)
+		n.SetFile(18, &aPhoto)
 		s.until("the picture, or that it is none", func() bool {
 			if file[0] == 'G' {
-				return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == textBadPicture })
+				return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == phrase.BadPicture })
 			}
-			return s.win.list.views["m/18"].picture.Image != nil
+			return s.win.room.List.Views["m/18"].Picture.Image != nil
 		})
-		if now := edges(s.win.list); !maps.Equal(now, before) {
+		if now := edges(s.win.room.List); !maps.Equal(now, before) {
 			t.Errorf("the rows were at %v, and are at %v", before, now)
 		}
 	}
@@ -59,25 +53,25 @@ func TestAPictureThatComesMovesNothing(t *testing.T) {
 func TestAPictureOpensLargeAndLeadsToTheOthers(t *testing.T) {
 	n, s := inGallery(t, 400, photo(t, 1400, 900), map[int]chat.File{7: aPhoto, 399: aPhoto})
 	s.clickFile("m/399")
-	v := s.win.viewer
-	shows := func(id string) { s.until(id, func() bool { return v.shown.ID == id && v.zoom.sizes != nil }) }
+	v := s.win.room.Downloads.Viewer
+	shows := func(id string) { s.until(id, func() bool { return v.Shown.ID == id && v.Zoom.Sizes != nil }) }
 	shows("m/399")
-	p, pointer := v.zoom.image, fyne.NewPos(400, 300)
+	p, pointer := v.Zoom.Image, fyne.NewPos(400, 300)
 	under := func() float32 { return 1400 * (pointer.X - p.Position().X) / p.Size().Width }
 	width, pixel := p.Size().Width, under()
-	v.zoom.Scrolled(&fyne.ScrollEvent{PointEvent: fyne.PointEvent{Position: pointer}, Scrolled: fyne.Delta{DY: 100}})
+	v.Zoom.Scrolled(&fyne.ScrollEvent{PointEvent: fyne.PointEvent{Position: pointer}, Scrolled: fyne.Delta{DY: 100}})
 	if p.Size().Width < 2*width || max(under()-pixel, pixel-under()) > 1 {
 		t.Errorf("the wheel made it %v wide from %v, and the pointer is on %v from %v", p.Size().Width, width, under(), pixel)
 	}
-	if v.zoom.Dragged(&fyne.DragEvent{Dragged: fyne.Delta{DX: 9999}}); max(p.Position().X, -p.Position().X) > slack {
+	if v.Zoom.Dragged(&fyne.DragEvent{Dragged: fyne.Delta{DX: 9999}}); max(p.Position().X, -p.Position().X) > drawtest.Slack {
 		t.Errorf("it was dragged to %v", p.Position())
 	}
-	v.zoom.TypedRune('0')
-	press(v.zoom, fyne.KeyLeft)
+	v.Zoom.TypedRune('0')
+	press(v.Zoom, fyne.KeyLeft)
 	shows("m/7") // which the list does not hold
-	press(v.zoom, fyne.KeyRight)
+	press(v.Zoom, fyne.KeyRight)
 	shows("m/399")
-	n.setFile(399, nil)
+	n.SetFile(399, nil)
 	s.until("a picture that is deleted goes", func() bool { return !s.win.covered() })
 }
 
@@ -99,21 +93,21 @@ func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 		runtime.ReadMemStats(&m)
 		return int64(m.HeapAlloc)
 	}
-	l, before, seen := s.win.list, heap(), make(map[string]bool)
+	l, before, seen := s.win.room.List, heap(), make(map[string]bool)
 	var frames []time.Duration
 	timed := func(f func()) {
 		began := time.Now()
 		f()
 		frames[len(frames)-1] += time.Since(began)
 	}
-	for l.older || l.anchor > 0 {
+	for l.Older || l.Anchor > 0 {
 		frames = append(frames, 0)
-		timed(func() { l.scrollBy(l.Size().Height / 2) })
-		for l.askedOlder || l.pictures.unread() != nil { // pages and pictures that come count for this frame
+		timed(func() { l.ScrollBy(l.Size().Height / 2) })
+		for l.AskedOlder || l.Pictures.Unread() != nil { // pages and pictures that come count for this frame
 			timed(<-s.posts)
 		}
-		for key, v := range l.views {
-			if v.picture.Image != nil {
+		for key, v := range l.Views {
+			if v.Picture.Image != nil {
 				seen[key] = true
 			}
 		}
@@ -122,35 +116,21 @@ func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 	median, grown := frames[len(frames)/2], heap()-before
 	t.Logf("%d pictures in %d frames: median %v, 99 in 100 within %v, longest %v; the heap grew by %d MB",
 		len(seen), len(frames), median, frames[len(frames)*99/100], frames[len(frames)-1], grown/1e6)
-	if len(seen) != len(files) || len(l.pictures.slots) > maxThumbnails || grown > mostHeap || total == 10_000 && frames[len(frames)*99/100] > frameTime {
-		t.Errorf("want %d pictures, frames of %v, %d MB and %d thumbnails; %d are kept", len(files), frameTime, mostHeap>>20, maxThumbnails, len(l.pictures.slots))
+	if len(seen) != len(files) || len(l.Pictures.Slots) > pictures.MaxThumbnails || grown > mostHeap || total == 10_000 && frames[len(frames)*99/100] > frameTime {
+		t.Errorf("want %d pictures, frames of %v, %d MB and %d thumbnails; %d are kept", len(files), frameTime, mostHeap>>20, pictures.MaxThumbnails, len(l.Pictures.Slots))
 	}
-}
-
-func (n *fakeNode) SetPortrait(_ context.Context, username string, jpeg []byte) error {
-	return n.do("portrait of "+username, func() {
-		if n.view.Portraits = nil; jpeg != nil {
-			n.view.Portraits = []chat.Portrait{{Person: "id-" + username, Version: 1}}
-		}
-	})
-}
-
-func (n *fakeNode) Portrait(context.Context, string) ([]byte, error) {
-	var file bytes.Buffer
-	err := jpeg.Encode(&file, image.NewGray(image.Rect(0, 0, 9, 9)), nil)
-	return file.Bytes(), err
 }
 
 func TestAProfilePictureComesAndGoes(t *testing.T) {
 	n, s := inGallery(t, 6, nil, nil)
 	has := func(id string) bool {
-		return slices.ContainsFunc(s.win.list.views[id].root.Objects, func(o fyne.CanvasObject) bool { _, is := o.(*canvas.Image); return is })
+		return slices.ContainsFunc(s.win.room.List.Views[id].Root.Objects, func(o fyne.CanvasObject) bool { _, is := o.(*canvas.Image); return is })
 	}
-	_ = n.do("direct", func() {
-		n.changeRoom(n.view.Rooms[0].ID, func(r *chat.Room) { r.Kind, r.With.ID = chat.Direct, "id-Bob" })
+	_ = n.Do("direct", func() {
+		n.ChangeRoom(n.State.Rooms[0].ID, func(r *chat.Room) { r.Kind, r.With.ID = chat.Direct, "id-Bob" })
 	})
 	listed := func() (has bool) {
-		each(s.win.rooms.list, func(o fyne.CanvasObject) {
+		drawtest.Each(s.win.rooms.List, func(o fyne.CanvasObject) {
 			if p, is := o.(*canvas.Image); is && p.CornerRadius > 0 {
 				has = true
 			}

@@ -11,143 +11,117 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+	"tertulia/ui/internal/welcome"
 )
 
 // show offers what a person may choose. Each choice is in force at once.
 func (p *preferences) show() {
-	var s *sheet
+	var s *kit.Sheet
 	again := func(change func(*Settings)) {
-		s.hide()
+		s.Hide()
 		p.OnChange(change)
 		p.OnRebuild()
 	}
 	now := p.settings
-	language := selection(allLanguages, now.Language, nameOf, func(l Language) { again(func(s *Settings) { s.Language = l }) })
-	look := selection(allLooks, now.Look, nameOf, func(l Look) { p.OnChange(func(s *Settings) { s.Look = l }) })
-	size := selection(allTextSizes, now.TextSize, nameOf, func(t TextSize) { again(func(s *Settings) { s.TextSize = t }) })
+	language := kit.Selection(allLanguages, now.Language, nameOf, func(l Language) { again(func(s *Settings) { s.Language = l }) })
+	look := kit.Selection(allLooks, now.Look, nameOf, func(l Look) { p.OnChange(func(s *Settings) { s.Look = l }) })
+	size := kit.Selection(allTextSizes, now.TextSize, nameOf, func(t TextSize) { again(func(s *Settings) { s.TextSize = t }) })
 	accent := newSwatches(now.Accent, func(a Accent) { p.OnChange(func(s *Settings) { s.Accent = a }) })
-	alert := selection(allAlerts, now.Alert, nameOf, func(a Alert) { p.OnChange(func(s *Settings) { s.Alert = a }) })
-	hide := func() { s.hide() }
+	alert := kit.Selection(allAlerts, now.Alert, nameOf, func(a Alert) { p.OnChange(func(s *Settings) { s.Alert = a }) })
+	hide := func() { s.Hide() }
 	opens := func(label, name string, open func()) fyne.CanvasObject {
-		return setting(tr(label), newButton(tr(name), nil, func() {
+		return kit.Setting(kit.Tr(label), kit.NewButton(kit.Tr(name), nil, func() {
 			hide()
 			open()
 		}))
 	}
 	// Three groups: the person, the window, the data.
-	person := column(4,
-		setting(tr(textYourName), p.nameSetting(hide)),
-		setting(tr(textPortrait), p.dialogs.portraitSetting(func() *notice { return s.notice })),
-		opens(textDevices, textDevicesShow, p.dialogs.showDevices))
-	if blocked := p.shown.view.Blocked; len(blocked) > 0 {
-		person.Add(opens(textBlockedPeople, textReveal, func() { p.dialogs.showBlocked(blocked) }))
+	person := kit.Column(4,
+		kit.Setting(kit.Tr(phrase.YourName), p.nameSetting(hide)),
+		kit.Setting(kit.Tr(phrase.Portrait), p.dialogs.settings.PortraitSetting(func() *kit.Notice { return s.Notice })),
+		opens(phrase.Devices, phrase.DevicesShow, p.dialogs.settings.ShowDevices))
+	if blocked := p.shown.View.Blocked; len(blocked) > 0 {
+		person.Add(opens(phrase.BlockedPeople, phrase.Reveal, func() { p.dialogs.members.ShowBlocked(blocked) }))
 	}
-	body := column(4, person, padded(2, 2, 0, 0, widget.NewSeparator()),
-		setting(tr(textLanguage), language), setting(tr(textLook), look), setting(tr(textTextSize), size),
-		setting(tr(textAccent), accent), setting(tr(textNotify), column(-6, alert, small(tr(textAlertAbout)))),
-		setting(tr(textTray), p.traySetting()))
+	body := kit.Column(4, person, kit.Padded(2, 2, 0, 0, widget.NewSeparator()),
+		kit.Setting(kit.Tr(phrase.Language), language), kit.Setting(kit.Tr(phrase.Look), look), kit.Setting(kit.Tr(phrase.TextSize), size),
+		kit.Setting(kit.Tr(phrase.Accent), accent), kit.Setting(kit.Tr(phrase.Notify), kit.Column(-6, alert, kit.Small(kit.Tr(phrase.AlertAbout)))),
+		kit.Setting(kit.Tr(phrase.Tray), p.traySetting()))
 	if p.config.SetAutostart != nil {
-		body.Add(setting(tr(textAutostart), p.autostartSetting(func() *notice { return s.notice })))
+		body.Add(kit.Setting(kit.Tr(phrase.Autostart), p.autostartSetting(func() *kit.Notice { return s.Notice })))
 	}
-	body.Add(padded(2, 2, 0, 0, widget.NewSeparator()))
-	body.Add(opens(textSpace, textSpaceManage, p.dialogs.showSpace))
+	body.Add(kit.Padded(2, 2, 0, 0, widget.NewSeparator()))
+	body.Add(opens(phrase.Space, phrase.SpaceManage, p.dialogs.settings.ShowSpace))
 	if p.config.Use != nil {
-		body.Add(setting(tr(textNode), p.sourceSetting(hide)))
+		body.Add(kit.Setting(kit.Tr(phrase.Node), p.sourceSetting(hide)))
 	}
-	if p.config.SetPassphrase != nil && !p.shown.link.elsewhere { // it is for the data of this computer
-		body.Add(setting(tr(textPassphrase), p.dialogs.passphraseSetting()))
+	if p.config.SetPassphrase != nil && !p.shown.Link.Elsewhere { // it is for the data of this computer
+		body.Add(kit.Setting(kit.Tr(phrase.Passphrase), p.dialogs.settings.PassphraseSetting()))
 	}
-	if p.config.Backup != nil && !p.shown.link.elsewhere {
-		body.Add(setting(tr(textBackup), newButton(tr(textBackupMake), nil, p.dialogs.askBackup)))
+	if p.config.Backup != nil && !p.shown.Link.Elsewhere {
+		body.Add(kit.Setting(kit.Tr(phrase.Backup), kit.NewButton(kit.Tr(phrase.BackupMake), nil, p.dialogs.settings.AskBackup)))
 	}
-	body.Add(opens(textArchive, textImport, p.dialogs.askImport))
-	s = newSheet(p.dialogs.win, tr(textSettings), tr(textClose), tr(textAboutProgram), body, func() {
-		s.hide()
-		p.dialogs.showAbout()
+	body.Add(opens(phrase.Archive, phrase.Import, p.dialogs.archive.AskImport))
+	s = kit.NewSheet(p.dialogs.Win, kit.Tr(phrase.Settings), kit.Tr(phrase.Close), kit.Tr(phrase.AboutProgram), body, func() {
+		s.Hide()
+		p.dialogs.settings.ShowAbout()
 	})
-	s.act.Importance = widget.MediumImportance
-	s.first = s.dismiss
-	s.show()
+	s.Action.Importance = widget.MediumImportance
+	s.First = s.Dismiss
+	s.Show()
 }
 
 // nameSetting tells the person's name, and offers to change it unless an attach link says it.
 func (p *preferences) nameSetting(hide func()) fyne.CanvasObject {
-	name := paragraph(visibleLine(p.shown.view.Username), theme.SizeNameText, theme.ColorNameForeground, true)
-	if p.shown.link.elsewhere {
+	name := kit.Paragraph(markup.VisibleLine(p.shown.View.Username), theme.SizeNameText, theme.ColorNameForeground, true)
+	if p.shown.Link.Elsewhere {
 		return name
 	}
-	return container.NewBorder(nil, nil, nil, newButton(tr(textRename), nil, func() {
+	return container.NewBorder(nil, nil, nil, kit.NewButton(kit.Tr(phrase.Rename), nil, func() {
 		hide()
-		p.dialogs.askName(tr(textYourName), tr(textNameHint), p.shown.view.Username, p.setName)
+		p.dialogs.AskName(kit.Tr(phrase.YourName), kit.Tr(phrase.NameHint), p.shown.View.Username, p.setName)
 	}), name)
 }
 
 // traySetting asks what closing the window does, where there is a choice.
 func (p *preferences) traySetting() fyne.CanvasObject {
 	if !p.hasTray() {
-		return small(tr(textTrayMissing))
+		return kit.Small(kit.Tr(phrase.TrayMissing))
 	}
 	name := func(keep bool) string {
 		if keep {
-			return tr(textTrayKeep)
+			return kit.Tr(phrase.TrayKeep)
 		}
-		return tr(textTrayQuit)
+		return kit.Tr(phrase.TrayQuit)
 	}
-	return selection([]bool{true, false}, p.settings.CloseToTray, name, func(keep bool) {
+	return kit.Selection([]bool{true, false}, p.settings.CloseToTray, name, func(keep bool) {
 		p.OnChange(func(s *Settings) { s.CloseToTray = keep })
 	})
 }
 
 // autostartSetting asks whether the program starts with the computer. The desktop keeps the answer.
-func (p *preferences) autostartSetting(bar func() *notice) fyne.CanvasObject {
-	label := textAutostartOpen
+func (p *preferences) autostartSetting(bar func() *kit.Notice) fyne.CanvasObject {
+	label := phrase.AutostartOpen
 	if p.hasTray() {
-		label = textAutostartTray
+		label = phrase.AutostartTray
 	}
-	box := newToggle(tr(label), p.config.Autostarts())
+	box := kit.NewToggle(kit.Tr(label), p.config.Autostarts())
 	box.OnChanged = func(on bool) {
-		p.dialogs.calls.act(func(context.Context) error { return p.config.SetAutostart(on) }, func(err error) {
+		p.dialogs.Calls.Do(func(context.Context) error { return p.config.SetAutostart(on) }, func(err error) {
 			box.Checked = p.config.Autostarts()
 			box.Refresh()
 			if err != nil {
-				bar().say(tr(textAutostartFailed), visibleLine(err.Error()))
+				bar().Say(kit.Tr(phrase.AutostartFailed), markup.VisibleLine(err.Error()))
 			}
 		})
 	}
 	return container.NewHBox(box)
-}
-
-func small(text string) *widget.RichText {
-	return paragraph(text, theme.SizeNameCaptionText, colorMuted, false)
-}
-
-// mono is text that is read letter by letter.
-func mono(text string) *widget.RichText {
-	t := paragraph(visibleLine(text), theme.SizeNameText, theme.ColorNameForeground, false)
-	t.Segments[0].(*widget.TextSegment).Style.TextStyle.Monospace = true
-	return t
-}
-
-// setting is a control beside its label.
-func setting(label string, control fyne.CanvasObject) fyne.CanvasObject {
-	name := container.NewVBox(paragraph(label, theme.SizeNameText, theme.ColorNameForeground, false))
-	return container.NewBorder(nil, nil, container.New(fixedWidth(sizeSetting), name), nil, control)
-}
-
-// selection is a list of values to choose one of.
-func selection[T comparable](all []T, now T, name func(T) string, chosen func(T)) *dropdown {
-	names := make([]string, len(all))
-	for i, v := range all {
-		names[i] = name(v)
-	}
-	list := newDropdown(names, slices.Index(all, now))
-	list.OnChanged = func(string) {
-		if i := list.SelectedIndex(); all[i] != now {
-			now = all[i]
-			chosen(now)
-		}
-	}
-	return list
 }
 
 // choose changes the settings, keeps them, and lets them show.
@@ -162,32 +136,32 @@ func (w *Window) choose(change func(*Settings)) {
 	if w.config.KeepSettings != nil {
 		w.config.KeepSettings(now)
 	}
-	w.loop.setAlert(now.Alert.level())
+	w.session.SetAlert(now.Alert.level())
 	if now.Language != was.Language || now.Look != was.Look || now.Accent != was.Accent || now.TextSize != was.TextSize {
-		w.notice.fail(now.apply(w.app))
-		w.loop.setLanguage(appLang())
+		w.notice.Fail(now.apply(w.app))
+		w.session.SetLanguage(kit.Lang())
 	}
 }
 
 // choiceNames has what a person can choose among, in the settings and for a room.
 var choiceNames = map[any]string{
-	LanguageSystem: textAsSystem, LanguageEnglish: textEnglish, LanguagePortuguese: textPortuguese,
-	LookSystem: textAsSystem, LookLight: textLight, LookDark: textDark,
-	TextSmall: textSmall, TextNormal: textNormal, TextLarge: textLarge, TextLargest: textLargest,
-	AccentTeal: textTeal, AccentBlue: textBlue, AccentViolet: textViolet, AccentRose: textRose, AccentAmber: textAmber,
-	AlertAll: textAllMessages, AlertMentions: textMentions, AlertNone: textNone,
+	LanguageSystem: phrase.AsSystem, LanguageEnglish: phrase.English, LanguagePortuguese: phrase.Portuguese,
+	LookSystem: phrase.AsSystem, LookLight: phrase.Light, LookDark: phrase.Dark,
+	TextSmall: phrase.Small, TextNormal: phrase.Normal, TextLarge: phrase.Large, TextLargest: phrase.Largest,
+	AccentTeal: phrase.Teal, AccentBlue: phrase.Blue, AccentViolet: phrase.Violet, AccentRose: phrase.Rose, AccentAmber: phrase.Amber,
+	AlertAll: phrase.AllMessages, AlertMentions: phrase.Mentions, AlertNone: phrase.None,
 }
 
 func nameOf[T any](choice T) string {
 	if name, ok := choiceNames[choice]; ok {
-		return tr(name)
+		return kit.Tr(name)
 	}
 	return fmt.Sprint(choice)
 }
 
 // swatches are the accents to choose one of, by click or with the arrow keys.
 type swatches struct {
-	paint
+	kit.Paint
 	OnChoose func(Accent)
 
 	now     Accent
@@ -200,10 +174,10 @@ func newSwatches(now Accent, chosen func(Accent)) *swatches {
 	s := &swatches{OnChoose: chosen, now: now}
 	widest := float32(0)
 	for _, a := range allAccents {
-		widest = max(widest, textWidth(nameOf(a), textSizeBody, fyne.TextStyle{}))
+		widest = max(widest, typeset.TextWidth(nameOf(a), kit.TextSizeBody, fyne.TextStyle{}))
 	}
-	s.min = fyne.NewSize(sizeSwatch*float32(len(allAccents))+swatchGap+widest, sizeSwatch+6)
-	s.place = s.draw
+	s.Min = fyne.NewSize(kit.SizeSwatch*float32(len(allAccents))+swatchGap+widest, kit.SizeSwatch+6)
+	s.Place = s.draw
 	s.ExtendBaseWidget(s)
 	return s
 }
@@ -211,30 +185,30 @@ func newSwatches(now Accent, chosen func(Accent)) *swatches {
 func (s *swatches) draw(size fyne.Size) []fyne.CanvasObject {
 	const gap, ring = 5, 2
 	var objects []fyne.CanvasObject
-	top := (size.Height - sizeSwatch) / 2
+	top := (size.Height - kit.SizeSwatch) / 2
 	for i, a := range allAccents {
 		// The theme's own answer for this accent, light or dark as it is now.
-		t := newTheme(string(lookNow()), string(a), appLang())
+		t := kit.NewTheme(string(lookNow()), string(a), kit.Lang())
 		c := t.Color(theme.ColorNamePrimary, theme.VariantLight)
-		x := float32(i) * sizeSwatch
+		x := float32(i) * kit.SizeSwatch
 		if a == s.now {
 			around := canvas.NewCircle(theme.Color(theme.ColorNameOverlayBackground))
 			around.StrokeColor, around.StrokeWidth = c, ring
 			if s.focused {
 				around.StrokeColor = theme.Color(theme.ColorNameForeground)
 			}
-			objects = append(objects, put(around, x, top, sizeSwatch, sizeSwatch))
+			objects = append(objects, kit.Put(around, x, top, kit.SizeSwatch, kit.SizeSwatch))
 		}
-		objects = append(objects, put(canvas.NewCircle(c), x+gap, top+gap, sizeSwatch-2*gap, sizeSwatch-2*gap))
+		objects = append(objects, kit.Put(canvas.NewCircle(c), x+gap, top+gap, kit.SizeSwatch-2*gap, kit.SizeSwatch-2*gap))
 	}
-	name := write(newText(textSizeBody), nameOf(s.now), theme.Color(theme.ColorNameForeground))
+	name := kit.SetText(kit.NewText(kit.TextSizeBody), nameOf(s.now), theme.Color(theme.ColorNameForeground))
 	m := name.MinSize()
-	return append(objects, put(name, float32(len(allAccents))*sizeSwatch+swatchGap, (size.Height-m.Height)/2, m.Width, m.Height))
+	return append(objects, kit.Put(name, float32(len(allAccents))*kit.SizeSwatch+swatchGap, (size.Height-m.Height)/2, m.Width, m.Height))
 }
 
 // lookNow tells whether the window is light or dark.
 func lookNow() Look {
-	if dark() {
+	if kit.Dark() {
 		return LookDark
 	}
 	return LookLight
@@ -251,7 +225,7 @@ func (s *swatches) choose(a Accent) {
 
 // Tapped implements fyne.Tappable.
 func (s *swatches) Tapped(e *fyne.PointEvent) {
-	if i := int(e.Position.X / sizeSwatch); i >= 0 && i < len(allAccents) {
+	if i := int(e.Position.X / kit.SizeSwatch); i >= 0 && i < len(allAccents) {
 		s.choose(allAccents[i])
 	}
 }
@@ -282,7 +256,7 @@ func (s *swatches) TypedKey(e *fyne.KeyEvent) {
 	case fyne.KeyRight, fyne.KeyDown:
 		s.choose(allAccents[min(i+1, len(allAccents)-1)])
 	default:
-		passOn(s, e)
+		kit.PassOn(s, e)
 	}
 }
 
@@ -290,8 +264,8 @@ func (s *swatches) TypedKey(e *fyne.KeyEvent) {
 type preferences struct {
 	dialogs  *dialogs
 	config   *Config
-	settings *Settings // in force
-	shown    *state    // the snapshot in the window
+	settings *Settings         // in force
+	shown    *present.Snapshot // the snapshot in the window
 	hasTray  func() bool
 	setName  func(ctx context.Context, name string) error
 
@@ -304,11 +278,71 @@ type preferences struct {
 func (w *Window) showSettings() {
 	p := &preferences{
 		dialogs: w.dialogs, config: &w.config, settings: &w.settings, shown: &w.shown,
-		hasTray: w.tray.hasTray, setName: w.loop.source.Node.SetUsername, OnChange: w.choose, OnOwnNode: w.useOwn,
+		hasTray: w.tray.available, setName: w.session.source.Node.SetUsername, OnChange: w.choose, OnOwnNode: w.useOwn,
 		OnRebuild: func() {
 			w.rebuild()
 			w.showSettings()
 		},
 	}
 	p.show()
+}
+
+// elsewhere reports whether the window shows the conversations of a node on another computer.
+func (w *Window) elsewhere() bool { return w.session.source.Hold != nil }
+
+// sourceSetting tells which node has the conversations, and offers to use another one.
+func (p *preferences) sourceSetting(hide func()) fyne.CanvasObject {
+	if !p.shown.Link.Elsewhere {
+		return kit.NewButton(kit.Tr(phrase.Elsewhere), nil, func() {
+			hide()
+			p.dialogs.settings.AskElsewhere()
+		})
+	}
+	change := kit.NewButton(kit.Tr(phrase.Switch), nil, func() {
+		hide()
+		p.dialogs.settings.AskElsewhere()
+	})
+	back := kit.NewButton(kit.Tr(phrase.OwnNode), nil, func() {
+		hide()
+		p.OnOwnNode()
+	})
+	return container.NewBorder(nil, nil, nil, container.NewHBox(change, back), kit.Paragraph(markup.VisibleLine(p.shown.View.NodeID), theme.SizeNameText, theme.ColorNameForeground, true))
+}
+
+// useOwn goes back to the node in this program.
+func (w *Window) useOwn() {
+	w.useLinks(context.Background(), "", func(err error) { w.notice.Fail(err) })
+}
+
+// useLinks shows the conversations of the nodes that attach links name, unless done gets an
+// error. Nobody wants them any more once wanted has ended.
+func (w *Window) useLinks(wanted context.Context, links string, done func(error)) {
+	present.Fetch(w.session.Calls, func(ctx context.Context) (Source, error) {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		defer context.AfterFunc(wanted, cancel)()
+		return w.config.Use(ctx, links)
+	}, func(s Source, err error) {
+		if err != nil && wanted.Err() != nil {
+			return
+		}
+		done(err)
+		if err == nil {
+			w.use(s)
+		}
+	})
+}
+
+func (w *Window) buildAbsence() {
+	picture := canvas.NewImageFromResource(kit.AppIcon())
+	picture.FillMode = canvas.ImageFillContain
+	picture.SetMinSize(fyne.NewSize(72, 72))
+	a := &welcome.Absence{
+		Title: kit.Paragraph("", theme.SizeNameSubHeadingText, theme.ColorNameForeground, true),
+		About: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false),
+	}
+	body := kit.Column(10, picture, kit.Column(8, a.Title, a.About), kit.NewButton(kit.Tr(phrase.OwnNode), nil, w.useOwn))
+	a.Root = container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), body)))
+	w.absence = a
+	a.Set(&w.shown)
 }

@@ -7,6 +7,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/messages"
 )
 
 func menuLabels(items []*fyne.MenuItem) (labels []string) {
@@ -18,102 +22,102 @@ func menuLabels(items []*fyne.MenuItem) (labels []string) {
 
 func TestAClickOnAReactionPutsOnesOwnThereAndTakesItAway(t *testing.T) {
 	n, s := inRooms(t)
-	l := s.win.list
+	l := s.win.room.List
 	click := func(emoji string) {
 		t.Helper()
-		i := l.find("m/2")
-		l.jump(i)
-		shape := l.shape(i)
-		c := slices.IndexFunc(shape.chips, func(c chip) bool { return c.emoji == emoji })
+		i := l.Find("m/2")
+		l.Jump(i)
+		shape := l.Shape(i)
+		c := slices.IndexFunc(shape.Chips, func(c messages.Chip) bool { return c.Emoji == emoji })
 		if c < 0 {
-			t.Fatalf("no %s among %+v", emoji, shape.chips)
+			t.Fatalf("no %s among %+v", emoji, shape.Chips)
 		}
-		y := l.offset
-		for j := l.anchor; j < i; j++ {
-			y += l.height(j)
+		y := l.Offset
+		for j := l.Anchor; j < i; j++ {
+			y += l.Height(j)
 		}
-		at := fyne.NewPos(shape.top.X+padBubbleSide+shape.chips[c].at.X+3, y+shape.chipsTop(l.metrics)+shape.chips[c].at.Y+3)
-		if what, found, _, _ := l.spotAt(at); what != spotReaction || found != emoji {
+		at := fyne.NewPos(shape.Top.X+kit.PadBubbleSide+shape.Chips[c].At.X+3, y+shape.ChipsTop(l.Metrics)+shape.Chips[c].At.Y+3)
+		if what, found, _, _ := l.SpotAt(at); what != messages.SpotReaction || found != emoji {
 			t.Fatalf("at %v: %v, %q", at, what, found)
 		}
 		l.Tapped(&fyne.PointEvent{Position: at})
 	}
-	s.win.react("m/2", "🎉")
-	s.until("it stands there", func() bool { return l.rows[l.find("m/2")].reactions == "🎉\t1\tmine\tAna" })
+	s.win.room.Editor.React("m/2", "🎉")
+	s.until("it stands there", func() bool { return l.Rows[l.Find("m/2")].Reactions == "🎉\t1\tmine\tAna" })
 	click("🎉")
-	s.until("it is gone", func() bool { return l.rows[l.find("m/2")].reactions == "" })
-	if drafts := n.changes(); len(drafts) != 2 || drafts[0].Kind != chat.KindReacted || drafts[1].Kind != chat.KindUnreacted {
+	s.until("it is gone", func() bool { return l.Rows[l.Find("m/2")].Reactions == "" })
+	if drafts := n.SentChanges(); len(drafts) != 2 || drafts[0].Kind != chat.KindReacted || drafts[1].Kind != chat.KindUnreacted {
 		t.Errorf("sent %+v", drafts)
 	}
 }
 
 func TestTheKeyUpCorrectsTheLastMessage(t *testing.T) {
 	n, s := inRooms(t)
-	c := s.win.composer
-	c.fill("see you at eihgt")
+	c := s.win.room.Editor.Field
+	c.Fill("see you at eihgt")
 	press(c, fyne.KeyReturn)
-	s.until("it is sent", func() bool { m := s.win.shown.messages; return m[len(m)-1].Text == "see you at eihgt" })
-	id := s.win.shown.messages[len(s.win.shown.messages)-1].ID
+	s.until("it is sent", func() bool { m := s.win.shown.Messages; return m[len(m)-1].Text == "see you at eihgt" })
+	id := s.win.shown.Messages[len(s.win.shown.Messages)-1].ID
 	press(c, fyne.KeyUp)
-	if c.Text != "see you at eihgt" || s.win.reply.to.id != id || !s.win.reply.to.edits {
-		t.Fatalf("the composer has %q, about %+v", c.Text, s.win.reply.to)
+	if c.Text != "see you at eihgt" || s.win.room.Editor.Reply.To.ID != id || !s.win.room.Editor.Reply.To.Edits {
+		t.Fatalf("the composer has %q, about %+v", c.Text, s.win.room.Editor.Reply.To)
 	}
 	s.win.escape()
-	if c.Text != "" || s.win.reply.to.id != "" {
-		t.Errorf("after Escape: %q, %+v", c.Text, s.win.reply.to)
+	if c.Text != "" || s.win.room.Editor.Reply.To.ID != "" {
+		t.Errorf("after Escape: %q, %+v", c.Text, s.win.room.Editor.Reply.To)
 	}
-	c.fill("half a thought")
-	s.win.startEdit(s.win.shown.message(id))
-	c.fill("see you at eight")
+	c.Fill("half a thought")
+	s.win.room.Editor.StartEdit(s.win.shown.Message(id))
+	c.Fill("see you at eight")
 	press(c, fyne.KeyReturn)
-	s.until("it reads otherwise", func() bool { return s.win.shown.message(id).Text == "see you at eight" })
+	s.until("it reads otherwise", func() bool { return s.win.shown.Message(id).Text == "see you at eight" })
 	if c.Text != "half a thought" {
 		t.Errorf("what was being written before is %q", c.Text)
 	}
-	if r := s.win.list.rows[s.win.list.find(id)]; r.clock == textOfClock(s.win.shown.message(id).Time.Local()) {
+	if r := s.win.room.List.Rows[s.win.room.List.Find(id)]; r.Clock == locale.Clock(s.win.shown.Message(id).Time.Local()) {
 		t.Errorf("the row does not say that it was edited: %+v", r)
 	}
-	if d := n.changes(); len(d) != 1 || d[0].Kind != chat.KindEdited || d[0].ReplyTo != id {
+	if d := n.SentChanges(); len(d) != 1 || d[0].Kind != chat.KindEdited || d[0].ReplyTo != id {
 		t.Errorf("sent %+v", d)
 	}
 }
 
 func TestOnlyWhoMayIsOfferedToEditAndToDelete(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.composer.fill("mine")
-	press(s.win.composer, fyne.KeyReturn)
-	s.until("it is sent", func() bool { m := s.win.shown.messages; return m[len(m)-1].Text == "mine" })
-	mine := s.win.shown.messages[len(s.win.shown.messages)-1].ID
-	others := slices.IndexFunc(s.win.shown.messages, func(m chat.Message) bool { return !m.Mine && m.Kind.Said() })
-	theirs := s.win.shown.messages[others].ID
+	s.win.room.Editor.Field.Fill("mine")
+	press(s.win.room.Editor.Field, fyne.KeyReturn)
+	s.until("it is sent", func() bool { m := s.win.shown.Messages; return m[len(m)-1].Text == "mine" })
+	mine := s.win.shown.Messages[len(s.win.shown.Messages)-1].ID
+	others := slices.IndexFunc(s.win.shown.Messages, func(m chat.Message) bool { return !m.Mine && m.Kind.Said() })
+	theirs := s.win.shown.Messages[others].ID
 	for _, admin := range []bool{false, true} {
 		s.change(n, func(r *chat.Room) { r.Admin = admin })
-		s.until("the rights", func() bool { return s.room(s.win.shown.room).Admin == admin })
-		own, other := menuLabels(s.win.changeItems(s.win.shown.message(mine))), menuLabels(s.win.changeItems(s.win.shown.message(theirs)))
-		if !slices.Equal(own, []string{textReact, textEdit, textPin}) {
+		s.until("the rights", func() bool { return s.room(s.win.shown.Room).Admin == admin })
+		own, other := menuLabels(s.win.room.ChangeItems(s.win.shown.Message(mine))), menuLabels(s.win.room.ChangeItems(s.win.shown.Message(theirs)))
+		if !slices.Equal(own, []string{phrase.React, phrase.Edit, phrase.Pin}) {
 			t.Errorf("admin %t: for an own message %q", admin, own)
 		}
-		s.win.list.several.OnDelete([]chat.Message{*s.win.shown.message(theirs)})
-		if offered := len(onTop[*toggle](s)) > 0; offered != admin || !s.reads(textDeleteForMe) {
+		s.win.room.List.Several.OnDelete([]chat.Message{*s.win.shown.Message(theirs)})
+		if offered := len(onTop[*kit.Toggle](s)) > 0; offered != admin || !s.reads(phrase.DeleteForMe) {
 			t.Errorf("admin %t: for everybody is offered %t, with %q", admin, offered, s.words())
 		}
-		s.press(textCancel)
-		if !slices.Equal(other, []string{textReact, textPin}) {
+		s.press(phrase.Cancel)
+		if !slices.Equal(other, []string{phrase.React, phrase.Pin}) {
 			t.Errorf("admin %t: for another's message %q", admin, other)
 		}
 	}
-	s.win.startReply(s.win.shown.message(mine))
-	s.win.list.several.OnDelete([]chat.Message{*s.win.shown.message(mine)})
+	s.win.room.Editor.StartReply(s.win.shown.Message(mine))
+	s.win.room.List.Several.OnDelete([]chat.Message{*s.win.shown.Message(mine)})
 	s.until("the question", s.sheetOpen)
-	if !s.reads("“You: mine”") || s.reads(textDeleteFiles) {
+	if !s.reads("“You: mine”") || s.reads(phrase.DeleteFiles) {
 		t.Errorf("the question does not say which message is meant: %q", s.words())
 	}
-	s.press(textDelete)
-	s.until("it is deleted", func() bool { m := s.win.shown.message(mine); return m.Deleted() })
-	if s.win.reply.to.id != "" {
+	s.press(phrase.Delete)
+	s.until("it is deleted", func() bool { m := s.win.shown.Message(mine); return m.Deleted() })
+	if s.win.room.Editor.Reply.To.ID != "" {
 		t.Error("what is being written still answers it")
 	}
-	if r := s.win.list.rows[s.win.list.find(mine)]; r.note != textDeleted || r.body != "" || s.win.changeItems(s.win.shown.message(mine)) != nil {
+	if r := s.win.room.List.Rows[s.win.room.List.Find(mine)]; r.Note != phrase.Deleted || r.Body != "" || s.win.room.ChangeItems(s.win.shown.Message(mine)) != nil {
 		t.Errorf("a deleted message is %+v", r)
 	}
 }

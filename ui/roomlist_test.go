@@ -9,26 +9,30 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/ui/internal/composer"
+	"tertulia/ui/internal/drawtest"
+	"tertulia/ui/internal/kit"
 )
 
 func TestADraftIsMarkedInTheListWhileAnotherConversationIsOpen(t *testing.T) {
 	_, s := inRooms(t)
-	test.Type(s.win.composer, "half a thought")
+	test.Type(s.win.room.Editor.Field, "half a thought")
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.room == "b" })
-	if words := wordsIn(s.win.rooms.root); !strings.Contains(words, "Draft:  half a thought") {
+	s.until("the other room", func() bool { return s.win.shown.Room == "b" })
+	if words := drawtest.WordsIn(s.win.rooms.Root); !strings.Contains(words, "Draft:  half a thought") {
 		t.Errorf("the list says %q", words)
 	}
 	s.win.openRoom("a")
-	s.until("the first room", func() bool { return s.win.shown.room == "a" })
-	if words := wordsIn(s.win.rooms.root); strings.Contains(words, "Draft:") {
+	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
+	if words := drawtest.WordsIn(s.win.rooms.Root); strings.Contains(words, "Draft:") {
 		t.Errorf("the list marks what is before the eyes: %q", words)
 	}
 }
 
 // cut lists what is cut short in o.
 func cutIn(o fyne.CanvasObject) (found []string) {
-	for text := range strings.SplitSeq(wordsIn(o), "…") {
+	for text := range strings.SplitSeq(drawtest.WordsIn(o), "…") {
 		found = append(found, text)
 	}
 	return found[:len(found)-1]
@@ -37,23 +41,23 @@ func cutIn(o fyne.CanvasObject) (found []string) {
 func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 	for _, language := range []Language{LanguageEnglish, LanguagePortuguese} {
 		t.Run(string(language), func(t *testing.T) {
-			t.Cleanup(func() { setTextSize("normal") })
+			t.Cleanup(func() { kit.SetTextSize("normal") })
 			stageLanguage = language
 			t.Cleanup(func() { stageLanguage = LanguageEnglish })
-			n := newFakeNode()
+			n := fakenode.New()
 			furnish(n)
-			n.view.Rooms[0].Name = "Choir of the old town, tenors"
-			n.view.Rooms[0].Settings.Notify = chat.NotifyNone
+			n.State.Rooms[0].Name = "Choir of the old town, tenors"
+			n.State.Rooms[0].Settings.Notify = chat.NotifyNone
 			s := newStage(t, n)
 			s.win.choose(func(s *Settings) { s.TextSize = TextLargest })
 			s.win.rebuild()
 			s.win.win.Resize(fyne.NewSize(600, 600))
-			s.until("the room", func() bool { return s.win.shown.room == "a" })
-			if cut := cutIn(s.win.header.root); len(cut) > 0 {
+			s.until("the room", func() bool { return s.win.shown.Room == "a" })
+			if cut := cutIn(s.win.room.Header.Root); len(cut) > 0 {
 				t.Errorf("the header is cut after %q", cut)
 			}
 			s.win.panes.showRooms()
-			if words := wordsIn(s.win.rooms.root); !strings.Contains(words, n.view.Rooms[0].Name) {
+			if words := drawtest.WordsIn(s.win.rooms.Root); !strings.Contains(words, n.State.Rooms[0].Name) {
 				t.Errorf("the list says %q", words)
 			}
 		})
@@ -63,7 +67,7 @@ func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 func TestButtonsOfTheHeaderFoldWhereTheNameNeedsTheRoom(t *testing.T) {
 	_, s := inRooms(t)
 	bar := func() (visible int) {
-		for _, o := range s.win.header.bar.Objects {
+		for _, o := range s.win.room.Header.Bar.Objects {
 			if o.Visible() {
 				visible++
 			}
@@ -75,12 +79,12 @@ func TestButtonsOfTheHeaderFoldWhereTheNameNeedsTheRoom(t *testing.T) {
 	}
 	room := *s.room("a")
 	room.Name = strings.Repeat("a long name ", 5)
-	s.win.header.set(room)
+	s.win.room.Header.Set(room)
 	if got := bar(); got >= 6 {
 		t.Error("a long name is cut before a button folds")
 	}
 	room.Name = strings.Repeat("a long name ", 50)
-	s.win.header.set(room)
+	s.win.room.Header.Set(room)
 	if got := bar(); got != 2 {
 		t.Errorf("beside a name without end there are %d parts, want the name and the menu", got)
 	}
@@ -88,37 +92,27 @@ func TestButtonsOfTheHeaderFoldWhereTheNameNeedsTheRoom(t *testing.T) {
 
 func TestANewMessageIsShownBeforeADraft(t *testing.T) {
 	_, s := inRooms(t)
-	s.win.drafts["b"], s.win.drafts["e"] = draft{text: "half a thought"}, draft{text: "another one"}
+	s.win.memory.work.Drafts["b"], s.win.memory.work.Drafts["e"] = composer.Draft{Text: "half a thought"}, composer.Draft{Text: "another one"}
 	s.win.listRooms()
-	words := wordsIn(s.win.rooms.root)
+	words := drawtest.WordsIn(s.win.rooms.Root)
 	if strings.Contains(words, "half a thought") || !strings.Contains(words, "Draft:  another one") {
 		t.Errorf("the list says %q", words)
 	}
 }
 
-// The name before a message must not turn its direction.
-func TestAMessageInTheListKeepsItsDirection(t *testing.T) {
-	last := message(1, "Bob")
-	last.Text = "שלום (הכול בסדר)?"
-	who, text := preview(&last)
-	if parts := inParts(who, who+text, ""); len(parts) != 2 || parts[0].shown() != "Bob: " || parts[1].shown() != rightMark+last.Text {
-		t.Errorf("it is drawn as %+v", parts)
-	}
-}
-
 func TestTheMarkInTheListStaysWithItsConversation(t *testing.T) {
 	n, s := inRooms(t)
-	list := s.win.rooms.list
+	list := s.win.rooms.List
 	turn := func() { // the open room and the one after it change places
-		n.mu.Lock()
-		rooms := slices.Clone(n.view.Rooms)
+		n.Mu.Lock()
+		rooms := slices.Clone(n.State.Rooms)
 		rooms[0], rooms[1] = rooms[1], rooms[0]
-		n.view.Rooms = rooms
-		n.mu.Unlock()
-		n.signal()
-		s.until("the other order", func() bool { return s.win.rooms.rooms[0].ID == rooms[0].ID })
+		n.State.Rooms = rooms
+		n.Mu.Unlock()
+		n.Signal()
+		s.until("the other order", func() bool { return s.win.rooms.Rooms[0].ID == rooms[0].ID })
 	}
-	marked := func() string { return s.win.rooms.rooms[list.marked].ID }
+	marked := func() string { return s.win.rooms.Rooms[list.Marked].ID }
 	turn()
 	s.win.win.Canvas().Focus(list)
 	if marked() != "a" {

@@ -2,8 +2,6 @@ package ui
 
 import (
 	"fmt"
-	"image"
-	"image/color"
 	"slices"
 	"strings"
 	"testing"
@@ -13,20 +11,24 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 	"fyne.io/fyne/v2/widget"
-	"rsc.io/qr"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
 	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/rooms"
 )
 
 // inRooms is a window that shows the rooms of furnish.
-func inRooms(t *testing.T) (*fakeNode, *stage) {
+func inRooms(t *testing.T) (*fakenode.Node, *stage) {
 	t.Helper()
-	n := newFakeNode()
+	n := fakenode.New()
 	furnish(n)
-	n.members = threeMembers()
+	n.People = fakenode.ThreeMembers()
 	s := newStage(t, n)
-	s.until("the first room", func() bool { return s.win.shown.room == "a" })
+	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
 	return n, s
 }
 
@@ -48,44 +50,44 @@ func (s *stage) press(text string) {
 	test.Tap(b)
 }
 
-func (s *stage) said(n *fakeNode, prefix string, want ...string) {
+func (s *stage) said(n *fakenode.Node, prefix string, want ...string) {
 	s.t.Helper()
-	s.until(prefix, func() bool { return slices.Equal(n.said(prefix), want) })
+	s.until(prefix, func() bool { return slices.Equal(n.Said(prefix), want) })
 }
 
 func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
 	for _, rules := range []bool{true, false} {
 		t.Run(fmt.Sprint(rules), func(t *testing.T) {
 			n, s := inRooms(t)
-			if n.members[0].Creator, n.members[1].Creator = rules, !rules; !rules {
-				n.members[0].Admin, n.members[1].Admin = 0, 1
+			if n.People[0].Creator, n.People[1].Creator = rules, !rules; !rules {
+				n.People[0].Admin, n.People[1].Admin = 0, 1
 			}
 			room := *s.room("a")
 			labels := []string{}
-			for _, item := range s.win.menu.roomMenuItems(room, rules) {
+			for _, item := range s.win.menu.items(room, rules) {
 				labels = append(labels, item.Label)
 			}
-			if slices.Contains(labels, textRename) != rules || !slices.Contains(labels, textLeave) {
+			if slices.Contains(labels, phrase.Rename) != rules || !slices.Contains(labels, phrase.Leave) {
 				t.Errorf("menu = %q", labels)
 			}
-			s.win.dialogs.showRoom(room)
+			s.win.dialogs.rooms.ShowRoom(room)
 			s.until("the room's sheet", s.sheetOpen)
-			s.press(textAdvanced)
-			if (s.button(textRename) != nil) != rules || (s.button(textSwitch) != nil) != rules {
-				t.Errorf("to rename: %v, to switch: %v", s.button(textRename), s.button(textSwitch))
+			s.press(phrase.Advanced)
+			if (s.button(phrase.Rename) != nil) != rules || (s.button(phrase.Switch) != nil) != rules {
+				t.Errorf("to rename: %v, to switch: %v", s.button(phrase.Rename), s.button(phrase.Switch))
 			}
 			s.closeSheets()
-			s.win.dialogs.showMembers(room)
+			s.win.dialogs.members.ShowMembers(room)
 			s.until("the members", s.sheetOpen)
 			for i, may := range []bool{false, rules, rules} { // oneself, and two others
-				test.Tap(onTop[*cardButton](s)[i])
-				if (s.button(textRemoveMember) != nil) != may {
+				test.Tap(onTop[*kit.CardButton](s)[i])
+				if (s.button(phrase.RemoveMember) != nil) != may {
 					t.Errorf("the %d. member can be removed: %v", i, !may)
 				}
-				s.press(textClose)
+				s.press(phrase.Close)
 			}
 			s.closeSheets()
-			s.win.dialogs.askLeave(room)
+			s.win.dialogs.rooms.AskLeave(room)
 			s.until("the question", s.sheetOpen)
 			if strings.Contains(s.words(), "nobody can rename it") != rules {
 				t.Errorf("the sheet says %q", s.words())
@@ -96,98 +98,98 @@ func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
 
 func TestTheOrderIsSwitchedAfterAnExplanation(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.dialogs.showRoom(*s.room("a"))
+	s.win.dialogs.rooms.ShowRoom(*s.room("a"))
 	s.until("the room's sheet", s.sheetOpen)
-	s.press(textAdvanced)
-	s.press(textSwitch)
-	for _, want := range []string{textLeaderAbout, textSwitchAbout} {
+	s.press(phrase.Advanced)
+	s.press(phrase.Switch)
+	for _, want := range []string{phrase.LeaderAbout, phrase.SwitchAbout} {
 		if !strings.Contains(s.words(), want) {
 			t.Errorf("the sheet does not say %q", want)
 		}
 	}
-	if s.win.win.Canvas().Focused() != s.button(textCancel) {
+	if s.win.win.Canvas().Focused() != s.button(phrase.Cancel) {
 		t.Error("Enter alone switches the order")
 	}
-	s.press(textSwitch)
+	s.press(phrase.Switch)
 	s.said(n, "switch", "switch a leader")
 	s.until("the sheet's end", func() bool { return !s.sheetOpen() })
-	s.until("the other mark", func() bool { return s.win.header.room.Order == chat.Leader })
+	s.until("the other mark", func() bool { return s.win.room.Header.Room.Order == chat.Leader })
 }
 
 func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.dialogs.askRename(*s.room("a"))
-	name, ok := s.win.win.Canvas().Focused().(*entry)
+	s.win.dialogs.rooms.AskRename(*s.room("a"))
+	name, ok := s.win.win.Canvas().Focused().(*kit.Entry)
 	if !ok || name.SelectedText() != "Book circle" {
 		t.Fatal("the name is not there to be typed over")
 	}
 	test.Type(name, "Evening circle")
 	press(name, fyne.KeyReturn)
 	s.said(n, "rename", "rename a Evening circle")
-	s.until("the name", func() bool { return !s.sheetOpen() && s.win.header.room.Name == "Evening circle" })
+	s.until("the name", func() bool { return !s.sheetOpen() && s.win.room.Header.Room.Name == "Evening circle" })
 
-	s.win.dialogs.showMembers(*s.room("a"))
+	s.win.dialogs.members.ShowMembers(*s.room("a"))
 	s.until("the members", s.sheetOpen)
-	test.Tap(onTop[*cardButton](s)[2])
-	s.press(textRemoveMember)
+	test.Tap(onTop[*kit.CardButton](s)[2])
+	s.press(phrase.RemoveMember)
 	if !strings.Contains(s.words(), "n3 will no longer get messages") {
 		t.Fatalf("the sheet says %q", s.words())
 	}
-	s.press(textRemove)
+	s.press(phrase.Remove)
 	s.said(n, "remove", "remove a peer-n3")
-	s.until("two members", func() bool { return len(onTop[*cardButton](s)) == 2 })
+	s.until("two members", func() bool { return len(onTop[*kit.CardButton](s)) == 2 })
 	s.closeSheets()
 
-	s.win.dialogs.askLeave(*s.room("a"))
+	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.until("the question", s.sheetOpen)
 	s.escape()
-	if s.sheetOpen() || len(n.said("leave")) != 0 {
+	if s.sheetOpen() || len(n.Said("leave")) != 0 {
 		t.Fatal("Escape does not leave it at that")
 	}
-	s.win.dialogs.askLeave(*s.room("a"))
+	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.until("the question", s.sheetOpen)
-	s.press(textLeaveConfirm)
+	s.press(phrase.LeaveConfirm)
 	s.said(n, "leave", "leave a")
-	s.until("another room", func() bool { return s.win.shown.room == "b" && !s.sheetOpen() })
+	s.until("another room", func() bool { return s.win.shown.Room == "b" && !s.sheetOpen() })
 }
 
 func TestMembersAreCalledByTheNamesOfThoseWhoWrite(t *testing.T) {
 	n, s := inRooms(t)
-	n.members[0].Title = "Ana"
-	n.members[1].Title, n.members[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
-	n.members[2].Title, n.members[2].Name = "Bob (~x)", "Bob" // where nobody has written yet
-	s.win.dialogs.showMembers(*s.room("a"))
+	n.People[0].Title = "Ana"
+	n.People[1].Title, n.People[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
+	n.People[2].Title, n.People[2].Name = "Bob (~x)", "Bob" // where nobody has written yet
+	s.win.dialogs.members.ShowMembers(*s.room("a"))
 	s.until("the members", s.sheetOpen)
 	var got []string
-	for _, c := range onTop[*cardButton](s) {
-		got = append(got, c.title+", "+c.note+", "+c.below)
+	for _, c := range onTop[*kit.CardButton](s) {
+		got = append(got, c.Title+", "+c.Note+", "+c.Below)
 	}
 	if want := []string{"Ana, You, admin, online", "Bob, , online", "Bob (~x), , away · perhaps not the one you know"}; !slices.Equal(got, want) {
 		t.Errorf("the members are shown as %q, want %q", got, want)
 	}
-	test.Tap(onTop[*cardButton](s)[0])
-	if !strings.Contains(s.words(), n.members[0].Fingerprint) {
+	test.Tap(onTop[*kit.CardButton](s)[0])
+	if !strings.Contains(s.words(), n.People[0].Fingerprint) {
 		t.Errorf("of this computer it says %q", s.words())
 	}
-	s.press(textCopyFingerprint)
-	if got := s.win.app.Clipboard().Content(); got != n.members[0].Fingerprint {
+	s.press(phrase.CopyFingerprint)
+	if got := s.win.app.Clipboard().Content(); got != n.People[0].Fingerprint {
 		t.Errorf("copied %q", got)
 	}
 }
 
 func TestAClickOnAFaceShowsWhoItIs(t *testing.T) {
 	n, s := inRooms(t)
-	n.members[1].People = []chat.Person{{Name: "Bob", ID: "id-Bob"}}
-	s.until("the talk", func() bool { return len(s.win.list.rows) > 0 })
+	n.People[1].People = []chat.Person{{Name: "Bob", ID: "id-Bob"}}
+	s.until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
 	click := func(name string) {
 		t.Helper()
-		l := s.win.list
-		l.jump(0)
-		y := l.offset
-		for i := l.anchor; i < l.last; i++ {
-			y += l.height(i)
-			if r := &l.rows[i]; r.kind == rowMessage && r.last && r.name == name {
-				l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(padEdge+sizeAvatar/2, y-sizeAvatar/2)})
+		l := s.win.room.List
+		l.Jump(0)
+		y := l.Offset
+		for i := l.Anchor; i < l.Last; i++ {
+			y += l.Height(i)
+			if r := &l.Rows[i]; r.Kind == present.RowMessage && r.Last && r.Name == name {
+				l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(kit.PadEdge+kit.SizeAvatar/2, y-kit.SizeAvatar/2)})
 				return
 			}
 		}
@@ -198,259 +200,226 @@ func TestAClickOnAFaceShowsWhoItIs(t *testing.T) {
 	s.closeSheets()
 	click("Carla")
 	s.until("who left", s.sheetOpen)
-	if c := onTop[*card](s); len(c) != 1 || c[0].below != textNoMember {
+	if c := onTop[*kit.Card](s); len(c) != 1 || c[0].Below != phrase.NoMember {
 		t.Errorf("of somebody who is no member it says %+v", c)
 	}
 }
 
 func TestAnInviteIsMadeAnewWhenItsLimitsChange(t *testing.T) {
 	n, s := inRooms(t)
-	n.link = someInvite(time.Time{})
-	s.win.dialogs.showInvite(*s.room("a"))
-	ready := func() bool { return s.button(textCopyLink) != nil && !s.button(textCopyLink).Disabled() }
+	n.Link = fakenode.SomeInvite(time.Time{})
+	s.win.dialogs.invites.ShowInvite(*s.room("a"))
+	ready := func() bool { return s.button(phrase.CopyLink) != nil && !s.button(phrase.CopyLink).Disabled() }
 	s.until("a link", ready)
 	limits := s.selects()
-	limits[0].SetSelected(textAlways)
-	s.until("a second link", func() bool { return len(n.said("invite")) == 2 && ready() })
+	limits[0].SetSelected(phrase.Always)
+	s.until("a second link", func() bool { return len(n.Said("invite")) == 2 && ready() })
 	limits[1].SetSelected("1")
 	s.said(n, "invite", "invite a 168h0m0s 0", "invite a -1ms 0", "invite a -1ms 1")
 	s.until("a third link", ready)
 	link := onTop[*widget.Label](s)[0]
-	if link.Text != n.link {
+	if link.Text != n.Link {
 		t.Errorf("the link is shown as %q", link.Text)
 	}
-	s.press(textCopyLink)
-	if got := s.win.app.Clipboard().Content(); got != n.link || s.button(textCopied) == nil {
+	s.press(phrase.CopyLink)
+	if got := s.win.app.Clipboard().Content(); got != n.Link || s.button(phrase.Copied) == nil {
 		t.Errorf("copied %q", got)
 	}
-	n.mu.Lock()
-	n.fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
-	n.mu.Unlock()
+	n.Mu.Lock()
+	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
+	n.Mu.Unlock()
 	limits[1].SetSelected("10")
-	s.until("the refusal", func() bool { return strings.Contains(s.words(), textDiskTrouble) })
-	if link.Text != "" || !s.button(textCopyLink).Disabled() {
+	s.until("the refusal", func() bool { return strings.Contains(s.words(), phrase.DiskTrouble) })
+	if link.Text != "" || !s.button(phrase.CopyLink).Disabled() {
 		t.Error("a link with other limits than those that are shown can be copied")
 	}
 }
 
 func TestOpenInvitesAreListedAndRevoked(t *testing.T) {
 	n, s := inRooms(t)
-	n.link = someInvite(time.Time{})
-	until := s.win.loop.now().Add(time.Minute)
-	n.invites = []chat.Invite{
+	n.Link = fakenode.SomeInvite(time.Time{})
+	until := s.win.session.Now().Add(time.Minute)
+	n.Issued = []chat.Invite{
 		{ID: "1", By: "Bob", Expires: until, Uses: 10, Used: 2},
-		{ID: "2", By: "Ana", Link: n.link, Revocable: true},
+		{ID: "2", By: "Ana", Link: n.Link, Revocable: true},
 	}
-	s.win.dialogs.showInvite(*s.room("a"))
-	s.until("a link", func() bool { return s.button(textCopyLink) != nil && !s.button(textCopyLink).Disabled() })
-	s.press(textInvites)
-	s.until("the list", func() bool { return s.button(textRevoke) != nil })
-	for _, want := range []string{"Expires: " + textOfTime(until, until) + " · Joined: 2 of 10", "Never expires · Joined: 0"} {
+	s.win.dialogs.invites.ShowInvite(*s.room("a"))
+	s.until("a link", func() bool { return s.button(phrase.CopyLink) != nil && !s.button(phrase.CopyLink).Disabled() })
+	s.press(phrase.Invites)
+	s.until("the list", func() bool { return s.button(phrase.Revoke) != nil })
+	for _, want := range []string{"Expires: " + kit.Lang().Time(until, until) + " · Joined: 2 of 10", "Never expires · Joined: 0"} {
 		if !strings.Contains(s.words(), want) {
 			t.Errorf("the sheet does not say %q: %q", want, s.words())
 		}
 	}
-	s.press(textRevoke) // Bob's is not one's own to end
+	s.press(phrase.Revoke) // Bob's is not one's own to end
 	s.said(n, "revoke", "revoke a 2")
-	s.until("another link in place of the one that was shown", func() bool { return len(n.said("invite")) == 2 })
-	s.until("the shorter list", func() bool { return s.button(textRevoke) == nil })
-}
-
-func TestACodeIsBlackOnWhiteWithItsQuietZoneAtAnySize(t *testing.T) {
-	test.NewTempApp(t)
-	link := longInvite()
-	p := newQRPicture()
-	if !p.set(link) {
-		t.Fatal("no code for a long link")
-	}
-	code, err := qr.Encode(strings.ToUpper(link), qr.L)
-	if err != nil {
-		t.Fatal(err)
-	}
-	black := func(img image.Image, x, y int) bool { return img.At(x, y) == color.Color(color.Black) }
-	for _, side := range []int{280, 281, 413, 560, 840} {
-		img := p.draw(side, side+7)
-		module := side / (code.Size + 8)
-		left, top := (side-module*code.Size)/2, (side+7-module*code.Size)/2
-		if left < 4*module || top < 4*module {
-			t.Errorf("at %d the quiet zone is %d by %d pixels, modules of %d", side, left, top, module)
-		}
-		for y := range side + 7 {
-			for x := range side {
-				mx, my := (x-left+module)/module-1, (y-top+module)/module-1
-				if want := code.Black(mx, my); black(img, x, y) != want {
-					t.Fatalf("at %d the pixel %d, %d is black: %v", side, x, y, !want)
-				}
-			}
-		}
-	}
-	if p.set("tertulia:" + strings.Repeat("a", 5000)); p.code != nil {
-		t.Error("a code for what no code can hold")
-	}
+	s.until("another link in place of the one that was shown", func() bool { return len(n.Said("invite")) == 2 })
+	s.until("the shorter list", func() bool { return s.button(phrase.Revoke) == nil })
 }
 
 func TestAnInviteIsReadWhileItIsTyped(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.dialogs.askJoin("")
-	field := s.win.win.Canvas().Focused().(*entry)
-	now := s.win.loop.now()
+	s.win.dialogs.invites.AskJoin("")
+	field := s.win.win.Canvas().Focused().(*kit.Entry)
+	now := s.win.session.Now()
 	until := now.Add(time.Minute)
 	for _, c := range []struct {
 		typed, want string
 		valid       bool
 	}{
-		{"nonsense", textInviteWrong, false},
-		{someInvite(time.Time{})[:60], textInviteWrong, false},
-		{someInvite(now.Add(-400 * 24 * time.Hour)), "has expired", false},
-		{someInvite(until), "Expires: " + textOfTime(until, now), true},
-		{"Here you go: " + strings.ToUpper(someInvite(time.Time{})) + " see you", "An invite to “Book circle” · Never expires", true},
+		{"nonsense", phrase.InviteWrong, false},
+		{fakenode.SomeInvite(time.Time{})[:60], phrase.InviteWrong, false},
+		{fakenode.SomeInvite(now.Add(-400 * 24 * time.Hour)), "has expired", false},
+		{fakenode.SomeInvite(until), "Expires: " + kit.Lang().Time(until, now), true},
+		{"Here you go: " + strings.ToUpper(fakenode.SomeInvite(time.Time{})) + " see you", "An invite to “Book circle” · Never expires", true},
 	} {
 		field.SetText(c.typed)
 		if !strings.Contains(s.words(), c.want) {
 			t.Errorf("of %.20q the sheet says %q, want %q", c.typed, s.words(), c.want)
 		}
-		if s.button(textJoin).Disabled() == c.valid {
+		if s.button(phrase.Join).Disabled() == c.valid {
 			t.Errorf("of %.20q one can join: %v", c.typed, !c.valid)
 		}
 		if !c.valid {
 			press(field, fyne.KeyReturn)
 		}
-		if len(n.said("join")) > 0 {
+		if len(n.Said("join")) > 0 {
 			t.Fatalf("joined by %.20q", c.typed)
 		}
 	}
 	press(field, fyne.KeyReturn)
-	s.said(n, "join", "join "+someInvite(time.Time{}))
+	s.said(n, "join", "join "+fakenode.SomeInvite(time.Time{}))
 }
 
 func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
-	n := newFakeNode()
+	n := fakenode.New()
 	s := newStage(t, n)
-	link := someInvite(time.Time{})
+	link := fakenode.SomeInvite(time.Time{})
 	s.win.OpenInvite(link) // before anything is shown
-	s.until("the name's step", s.win.onboarding.root.Visible)
-	n.hold = make(chan struct{}) // the next step may be seen before the call returns
-	test.Type(s.win.onboarding.name.entry, "Ana")
-	press(s.win.onboarding.name.entry, fyne.KeyReturn)
-	s.until("the room's step", s.win.onboarding.starting.Visible)
-	close(n.hold)
-	s.until("the answer", func() bool { return !s.win.onboarding.busy })
-	if s.win.onboarding.invite.link != link || s.win.win.Canvas().Focused() != s.win.onboarding.join {
+	s.until("the name's step", s.win.onboarding.Root.Visible)
+	n.Hold = make(chan struct{}) // the next step may be seen before the call returns
+	test.Type(s.win.onboarding.Name.Entry, "Ana")
+	press(s.win.onboarding.Name.Entry, fyne.KeyReturn)
+	s.until("the room's step", s.win.onboarding.Starting.Visible)
+	close(n.Hold)
+	s.until("the answer", func() bool { return !s.win.onboarding.Busy })
+	if s.win.onboarding.Invite.Link != link || s.win.win.Canvas().Focused() != s.win.onboarding.Join {
 		t.Fatal("the invite is not there to be taken by one key")
 	}
-	if got := n.said("join"); len(got) != 0 {
+	if got := n.Said("join"); len(got) != 0 {
 		t.Fatalf("calls = %q", got)
 	}
-	n.hold = make(chan struct{}) // the room may be seen before the call returns
-	press(s.win.onboarding.join, fyne.KeyReturn)
+	n.Hold = make(chan struct{}) // the room may be seen before the call returns
+	press(s.win.onboarding.Join, fyne.KeyReturn)
 	s.said(n, "join", "join "+link)
 	s.until("the room", s.win.main.Visible)
 	if s.sheetOpen() {
 		t.Error("an invite that was taken is offered again")
 	}
-	close(n.hold)
-	s.until("the answer", func() bool { return !s.win.onboarding.busy })
+	close(n.Hold)
+	s.until("the answer", func() bool { return !s.win.onboarding.Busy })
 	if s.sheetOpen() {
 		t.Error("an invite that was taken is offered after all")
 	}
 	s.win.OpenInvite(link) // while it runs
-	if !s.sheetOpen() || s.win.win.Canvas().Focused() != s.button(textJoin) || len(n.said("join")) != 1 {
+	if !s.sheetOpen() || s.win.win.Canvas().Focused() != s.button(phrase.Join) || len(n.Said("join")) != 1 {
 		t.Error("the invite is not offered in a sheet")
 	}
 }
 
 func TestALinkFromOutsideWaitsForTheRooms(t *testing.T) {
-	n := newFakeNode()
+	n := fakenode.New()
 	furnish(n)
 	s := newStage(t, n)
-	s.win.OpenInvite(someInvite(time.Time{}))
-	s.until("the offer", func() bool { return s.button(textJoin) != nil && !s.button(textJoin).Disabled() })
+	s.win.OpenInvite(fakenode.SomeInvite(time.Time{}))
+	s.until("the offer", func() bool { return s.button(phrase.Join) != nil && !s.button(phrase.Join).Disabled() })
 	s.closeSheets()
 	s.elsewhere(n)
-	if s.sheetOpen() || len(n.said("join")) != 0 {
+	if s.sheetOpen() || len(n.Said("join")) != 0 {
 		t.Error("an invite that was waved away is back")
 	}
 }
 
 func TestRoomsNearbyAreJoinedByOneClick(t *testing.T) {
-	n := newFakeNode()
-	n.view.Username = "Ana"
+	n := fakenode.New()
+	n.State.Username = "Ana"
 	s := newStage(t, n)
 	o := s.win.onboarding
-	s.until("the room's step", o.starting.Visible)
-	if o.near.root.Visible() {
+	s.until("the room's step", o.Starting.Visible)
+	if o.Near.Root.Visible() {
 		t.Error("a list of nothing is shown")
 	}
-	n.mu.Lock()
-	n.nearby = []chat.Nearby{{Room: "Book\u202ecircle", RoomID: "near", By: "Bob", Invite: "tertulia:near"}}
-	n.mu.Unlock()
-	s.until("the room nearby", func() bool { return o.near.root.Visible() && len(o.near.buttons) == 1 })
-	test.Tap(o.near.buttons[0])
+	n.Mu.Lock()
+	n.Offered = []chat.Nearby{{Room: "Book\u202ecircle", RoomID: "near", By: "Bob", Invite: "tertulia:near"}}
+	n.Mu.Unlock()
+	s.until("the room nearby", func() bool { return o.Near.Root.Visible() && len(o.Near.Buttons) == 1 })
+	test.Tap(o.Near.Buttons[0])
 	s.said(n, "join", "join tertulia:near")
 	s.until("the room", s.win.main.Visible)
 
-	n.mu.Lock()
-	n.nearby = append(manyNearby(), chat.Nearby{Room: "ours", RoomID: "id-tertulia:near", Invite: "w"})
-	n.mu.Unlock()
-	s.win.dialogs.askJoin("")
-	s.until("the rooms nearby", func() bool { return len(onTop[*card](s)) == 4 })
-	for _, c := range onTop[*card](s) {
-		if c.title == "ours" {
+	n.Mu.Lock()
+	n.Offered = append(manyNearby(), chat.Nearby{Room: "ours", RoomID: "id-tertulia:near", Invite: "w"})
+	n.Mu.Unlock()
+	s.win.dialogs.invites.AskJoin("")
+	s.until("the rooms nearby", func() bool { return len(onTop[*kit.Card](s)) == 4 })
+	for _, c := range onTop[*kit.Card](s) {
+		if c.Title == "ours" {
 			t.Error("a room that one is in is offered")
 		}
 	}
-	test.Tap(slices.DeleteFunc(onTop[*button](s), func(b *button) bool { return b.Text != textJoin })[2])
+	test.Tap(slices.DeleteFunc(onTop[*kit.Button](s), func(b *kit.Button) bool { return b.Text != phrase.Join })[2])
 	s.said(n, "join", "join tertulia:near", "join y")
 	s.until("the sheet's end", func() bool { return !s.sheetOpen() })
 }
 
 func TestANewConversationAsksForANameAndNothingElse(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.dialogs.askNewRoom()
-	if len(s.selects()) != 0 || len(onTop[*toggle](s)) != 0 || len(onTop[*entry](s)) != 1 {
+	s.win.dialogs.rooms.AskNewRoom()
+	if len(s.selects()) != 0 || len(onTop[*kit.Toggle](s)) != 0 || len(onTop[*kit.Entry](s)) != 1 {
 		t.Errorf("it asks %q", s.words())
 	}
-	name := s.win.win.Canvas().Focused().(*entry)
+	name := s.win.win.Canvas().Focused().(*kit.Entry)
 	press(name, fyne.KeyReturn)
-	if !strings.Contains(s.words(), textNameNeeded) {
+	if !strings.Contains(s.words(), phrase.NameNeeded) {
 		t.Error("an empty name is not told of at its field")
 	}
 	test.Type(name, "Friday")
-	if strings.Contains(s.words(), textNameNeeded) {
+	if strings.Contains(s.words(), phrase.NameNeeded) {
 		t.Error("the remark stays though the name is mended")
 	}
-	s.press(textAdvanced)
-	s.selects()[0].SetSelected(textOrderLeader)
-	if !strings.Contains(s.words(), textLeaderAbout) {
+	s.press(phrase.Advanced)
+	s.selects()[0].SetSelected(phrase.OrderLeader)
+	if !strings.Contains(s.words(), phrase.LeaderAbout) {
 		t.Error("what the order means is not told")
 	}
 	press(name, fyne.KeyReturn)
 	s.said(n, "create", "create Friday leader")
-	s.until("the room", func() bool { return !s.sheetOpen() && s.win.header.room.Name == "Friday" })
+	s.until("the room", func() bool { return !s.sheetOpen() && s.win.room.Header.Room.Name == "Friday" })
 }
 
 func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.dialogs.showRoom(*s.room("a"))
+	s.win.dialogs.rooms.ShowRoom(*s.room("a"))
 	s.until("the room's sheet", s.sheetOpen)
-	notify, toggles := s.selects()[0], onTop[*toggle](s)
+	notify, toggles := s.selects()[0], onTop[*kit.Toggle](s)
 	press(notify, fyne.KeyRight, fyne.KeyRight) // past mentions, while that is being saved
 	test.Tap(toggles[0])
 	last := "settings a {Notify:none HideRead:true Nearby:false KeepDays:0 FetchBelow:0}"
 	s.until("the last of them", func() bool {
-		said := n.said("settings")
+		said := n.Said("settings")
 		return len(said) > 0 && said[len(said)-1] == last
 	})
-	if got := n.said("settings"); len(got) != 2 || got[0] != "settings a {Notify:mentions HideRead:false Nearby:false KeepDays:0 FetchBelow:0}" {
+	if got := n.Said("settings"); len(got) != 2 || got[0] != "settings a {Notify:mentions HideRead:false Nearby:false KeepDays:0 FetchBelow:0}" {
 		t.Errorf("saved %q", got)
 	}
 	s.until("the settings", func() bool { return s.room("a").Settings.HideRead })
-	n.mu.Lock()
-	n.fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
-	n.mu.Unlock()
+	n.Mu.Lock()
+	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
+	n.Mu.Unlock()
 	test.Tap(toggles[1])
-	s.until("the refusal", func() bool { return strings.Contains(s.words(), textDiskTrouble) })
-	if toggles[1].Checked || toggles[0].Checked || notify.Selected != textNone {
+	s.until("the refusal", func() bool { return strings.Contains(s.words(), phrase.DiskTrouble) })
+	if toggles[1].Checked || toggles[0].Checked || notify.Selected != phrase.None {
 		t.Error("the sheet shows what was not saved")
 	}
 }
@@ -458,20 +427,20 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 func TestTheMenuOfARoomMutesIt(t *testing.T) {
 	n, s := inRooms(t)
 	room := *s.room("b")
-	items := s.win.menu.roomMenuItems(room, false)
+	items := s.win.menu.items(room, false)
 	labelled := func(label string) func(*fyne.MenuItem) bool {
 		return func(m *fyne.MenuItem) bool { return m.Label == label }
 	}
-	items[slices.IndexFunc(items, labelled(textMute))].Action()
+	items[slices.IndexFunc(items, labelled(phrase.Mute))].Action()
 	s.said(n, "settings", "settings b {Notify:none HideRead:false Nearby:false KeepDays:0 FetchBelow:0}")
 	s.until("the mark", func() bool { return s.room("b").Settings.Notify == chat.NotifyNone })
-	if !slices.ContainsFunc(s.win.menu.roomMenuItems(*s.room("b"), false), labelled(textUnmute)) {
+	if !slices.ContainsFunc(s.win.menu.items(*s.room("b"), false), labelled(phrase.Unmute)) {
 		t.Error("the menu does not offer to end it")
 	}
 	marks := func(id string) (names []string) {
-		c := newRoomCell(nil)
-		c.room = *s.room(id)
-		for _, o := range c.draw(fyne.NewSize(290, 60)) {
+		c := rooms.NewRoomCell(nil)
+		c.Room = *s.room(id)
+		for _, o := range c.Draw(fyne.NewSize(290, 60)) {
 			if img, ok := o.(*canvas.Image); ok {
 				names = append(names, img.Resource.Name())
 			}
@@ -496,16 +465,16 @@ func TestWhoIsWritingStandsInPlaceOfThePreview(t *testing.T) {
 	} {
 		r := *s.room("a")
 		r.Typing = c.people
-		if who, text, _ := roomPreview(&r); who+text != c.want {
+		if who, text, _ := rooms.RoomPreview(&r); who+text != c.want {
 			t.Errorf("of %v the list says %q, want %q", c.people, who+text, c.want)
 		}
 	}
-	n.mu.Lock()
-	n.view.Rooms[0].Typing = []chat.Person{{Name: "Bob"}}
-	n.mu.Unlock()
-	n.signal()
+	n.Mu.Lock()
+	n.State.Rooms[0].Typing = []chat.Person{{Name: "Bob"}}
+	n.Mu.Unlock()
+	n.Signal()
 	s.until("the header's line", func() bool {
-		return slices.ContainsFunc(s.win.header.place(fyne.NewSize(600, 52)), func(o fyne.CanvasObject) bool {
+		return slices.ContainsFunc(s.win.room.Header.Place(fyne.NewSize(600, 52)), func(o fyne.CanvasObject) bool {
 			t, ok := o.(*canvas.Text)
 			return ok && t.Text == "Bob is typing…"
 		})
@@ -515,7 +484,7 @@ func TestWhoIsWritingStandsInPlaceOfThePreview(t *testing.T) {
 func TestEscapeClosesTheSheetOnTopWhereverTheCursorIs(t *testing.T) {
 	_, s := inRooms(t)
 	c := s.win.win.Canvas()
-	open := func() { s.win.dialogs.askNewRoom() }
+	open := func() { s.win.dialogs.rooms.AskNewRoom() }
 	const fields = 4 // name, advanced, cancel, create
 	next := c.(interface{ FocusNext() }).FocusNext
 	open()
@@ -542,16 +511,16 @@ func TestEscapeClosesTheSheetOnTopWhereverTheCursorIs(t *testing.T) {
 	if s.sheetOpen() {
 		t.Fatal("Escape does nothing without a focus")
 	}
-	s.win.dialogs.showMembers(*s.room("a"))
+	s.win.dialogs.members.ShowMembers(*s.room("a"))
 	s.until("the members", s.sheetOpen)
-	test.Tap(onTop[*cardButton](s)[1])
-	s.press(textRemoveMember)
+	test.Tap(onTop[*kit.CardButton](s)[1])
+	s.press(phrase.RemoveMember)
 	s.escape()
-	if !s.sheetOpen() || len(onTop[*cardButton](s)) != 3 {
+	if !s.sheetOpen() || len(onTop[*kit.CardButton](s)) != 3 {
 		t.Fatal("Escape closed more than the sheet on top")
 	}
 	s.escape()
-	if s.sheetOpen() || c.Focused() != s.win.composer {
+	if s.sheetOpen() || c.Focused() != s.win.room.Editor.Field {
 		t.Error("the cursor is not back in the composer")
 	}
 }
@@ -561,45 +530,21 @@ func TestWhatIsTypedAfterAClickIsWrittenInTheOpenRoom(t *testing.T) {
 	c := s.win.win.Canvas()
 	c.Unfocus() // as the toolkit does when a button is pressed
 	c.OnTypedRune()('h')
-	if c.Focused() != s.win.composer || s.win.composer.Text != "h" {
-		t.Errorf("the composer holds %q", s.win.composer.Text)
+	if c.Focused() != s.win.room.Editor.Field || s.win.room.Editor.Field.Text != "h" {
+		t.Errorf("the composer holds %q", s.win.room.Editor.Field.Text)
 	}
 	c.Unfocus()
-	s.win.dialogs.askNewRoom()
+	s.win.dialogs.rooms.AskNewRoom()
 	c.OnTypedRune()('x')
 	s.closeSheets()
-	if s.win.composer.Text != "h" {
-		t.Errorf("under a sheet the composer took %q", s.win.composer.Text)
+	if s.win.room.Editor.Field.Text != "h" {
+		t.Errorf("under a sheet the composer took %q", s.win.room.Editor.Field.Text)
 	}
-	s.win.openNetwork()
+	s.win.pages.openNetwork()
 	c.Unfocus()
 	c.OnTypedRune()('x')
-	if s.win.composer.Text != "h" {
-		t.Errorf("under the network page the composer took %q", s.win.composer.Text)
-	}
-}
-
-// A toolkit that finds a new picture paints again, and lays out what has new
-// objects: a widget that made them anew each time would be painted for ever.
-func TestARoomInTheListIsDrawnAnewOnlyWhenItChanges(t *testing.T) {
-	test.NewTempApp(t)
-	cell := newRoomCell(nil)
-	cell.Resize(fyne.NewSize(280, 60))
-	cell.set(chat.Room{ID: "r", Name: "lobby", State: chat.Joined}, false, "")
-	r := test.WidgetRenderer(cell)
-	was := r.Objects()
-	r.Layout(cell.Size())
-	if now := r.Objects(); !slices.Equal(now, was) {
-		t.Error("laid out at the size it has, it is another")
-	}
-	cell.set(chat.Room{ID: "r", Name: "foyer", State: chat.Joined}, false, "")
-	if slices.Equal(r.Objects(), was) {
-		t.Error("it has another name and is not drawn anew")
-	}
-	was = r.Objects()
-	cell.Resize(fyne.NewSize(200, 60))
-	if slices.Equal(r.Objects(), was) {
-		t.Error("it has another size and is not drawn anew")
+	if s.win.room.Editor.Field.Text != "h" {
+		t.Errorf("under the network page the composer took %q", s.win.room.Editor.Field.Text)
 	}
 }
 
@@ -607,28 +552,28 @@ func TestOnlyWhatChangedIsRead(t *testing.T) {
 	n, s := inRooms(t)
 	s.elsewhere(n)
 	reads := func(change func(), shown func() bool) []string {
-		n.mu.Lock()
-		n.reads = nil
+		n.Mu.Lock()
+		n.Reads = nil
 		change()
-		n.mu.Unlock()
-		n.signal()
+		n.Mu.Unlock()
+		n.Signal()
 		s.until("the change", shown)
-		n.mu.Lock()
-		defer n.mu.Unlock()
-		return slices.Compact(slices.Sorted(slices.Values(n.reads)))
+		n.Mu.Lock()
+		defer n.Mu.Unlock()
+		return slices.Compact(slices.Sorted(slices.Values(n.Reads)))
 	}
 	writes := reads(func() {
-		n.changeRoom("b", func(r *chat.Room) { r.Typing = []chat.Person{{Name: "Bob"}} })
+		n.ChangeRoom("b", func(r *chat.Room) { r.Typing = []chat.Person{{Name: "Bob"}} })
 	}, func() bool {
-		return slices.ContainsFunc(s.win.shown.view.Rooms, func(r chat.Room) bool { return len(r.Typing) > 0 })
+		return slices.ContainsFunc(s.win.shown.View.Rooms, func(r chat.Room) bool { return len(r.Typing) > 0 })
 	})
 	if !slices.Equal(writes, []string{"room b"}) {
 		t.Errorf("somebody writes elsewhere, and read is %q", writes)
 	}
-	count := len(s.win.shown.messages)
+	count := len(s.win.shown.Messages)
 	says := reads(func() {
-		n.messages["a"] = append(n.messages["a"], message(len(n.messages["a"]), "Bob"))
-	}, func() bool { return len(s.win.shown.messages) > count })
+		n.Messages["a"] = append(n.Messages["a"], fakenode.Message(len(n.Messages["a"]), "Bob"))
+	}, func() bool { return len(s.win.shown.Messages) > count })
 	if !slices.Equal(says, []string{"page a", "room a"}) {
 		t.Errorf("somebody said something in the open room, and read is %q", says)
 	}
@@ -638,105 +583,107 @@ func TestARoomGoesOnWithoutComputersThatAreLost(t *testing.T) {
 	n, s := inRooms(t)
 	room := *s.room("a")
 	room.Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Carla"}}
-	s.win.dialogs.showRoom(room)
+	s.win.dialogs.rooms.ShowRoom(room)
 	s.until("the room's sheet", s.sheetOpen)
-	s.press(textAdvanced)
+	s.press(phrase.Advanced)
 	if !strings.Contains(s.words(), "until Carla can be reached") {
 		t.Errorf("the sheet does not say for whom the room waits: %q", s.words())
 	}
-	s.press(textRecover)
-	if s.win.win.Canvas().Focused() != s.button(textCancel) {
+	s.press(phrase.Recover)
+	if s.win.win.Canvas().Focused() != s.button(phrase.Cancel) {
 		t.Error("Enter alone goes on without them")
 	}
-	s.press(textRecover)
+	s.press(phrase.Recover)
 	s.said(n, "recover", "recover a")
 }
 
 func TestAMemberIsMadeAdminAndThatIsTakenBack(t *testing.T) {
 	n, s := inRooms(t)
-	s.win.dialogs.showMembers(*s.room("a"))
+	s.win.dialogs.members.ShowMembers(*s.room("a"))
 	s.until("the members", s.sheetOpen)
-	test.Tap(onTop[*cardButton](s)[1])
-	s.press(textPromote)
+	test.Tap(onTop[*kit.CardButton](s)[1])
+	s.press(phrase.Promote)
 	if !strings.Contains(s.words(), "n2 can then invite people and let them in") {
 		t.Fatalf("the sheet says %q", s.words())
 	}
-	s.press(textPromote)
+	s.press(phrase.Promote)
 	s.said(n, "promote", "promote a peer-n2")
 	s.closeSheets()
-	s.win.dialogs.showMembers(*s.room("a"))
-	s.until("the mark", func() bool { return len(onTop[*cardButton](s)) == 3 && onTop[*cardButton](s)[1].note == textAdmin })
-	test.Tap(onTop[*cardButton](s)[1])
-	s.press(textDemote)
-	if !strings.Contains(s.words(), "Take back n2’s admin rights?") || len(n.said("demote")) > 0 {
+	s.win.dialogs.members.ShowMembers(*s.room("a"))
+	s.until("the mark", func() bool {
+		return len(onTop[*kit.CardButton](s)) == 3 && onTop[*kit.CardButton](s)[1].Note == phrase.Admin
+	})
+	test.Tap(onTop[*kit.CardButton](s)[1])
+	s.press(phrase.Demote)
+	if !strings.Contains(s.words(), "Take back n2’s admin rights?") || len(n.Said("demote")) > 0 {
 		t.Fatalf("the sheet says %q", s.words())
 	}
-	s.press(textDemote)
+	s.press(phrase.Demote)
 	s.said(n, "demote", "demote a peer-n2")
 }
 
 func TestAnElderAdminIsNotOfferedForRemoval(t *testing.T) {
 	n, s := inRooms(t)
-	n.members[0].Creator, n.members[0].Admin, n.members[1].Creator, n.members[1].Admin = false, 2, true, 1
-	s.win.dialogs.showMembers(*s.room("a"))
+	n.People[0].Creator, n.People[0].Admin, n.People[1].Creator, n.People[1].Admin = false, 2, true, 1
+	s.win.dialogs.members.ShowMembers(*s.room("a"))
 	s.until("the members", s.sheetOpen)
 	for i, may := range []bool{false, false, true} {
-		test.Tap(onTop[*cardButton](s)[i])
-		if (s.button(textRemoveMember) != nil) != may {
+		test.Tap(onTop[*kit.CardButton](s)[i])
+		if (s.button(phrase.RemoveMember) != nil) != may {
 			t.Errorf("the %d. member can be removed: %v", i, !may)
 		}
-		s.press(textClose)
+		s.press(phrase.Close)
 	}
 }
 
 func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 	n, s := inRooms(t)
 	said := func(room string) bool {
-		return strings.Contains(s.win.notice.text.String(), "Only you can remove members of “"+room) && s.win.notice.root.Visible()
+		return strings.Contains(s.win.notice.Text.String(), "Only you can remove members of “"+room) && s.win.notice.Root.Visible()
 	}
 	change := func(f func(*chat.Room)) {
-		n.mu.Lock()
-		n.changeRoom("a", f)
-		n.mu.Unlock()
-		n.signal()
+		n.Mu.Lock()
+		n.ChangeRoom("a", f)
+		n.Mu.Unlock()
+		n.Signal()
 	}
 	alone := func(is bool) { change(func(r *chat.Room) { r.LoneAdmin = is }) }
 	rename := func(name string) {
 		change(func(r *chat.Room) { r.Name = name })
-		s.until("the change", func() bool { return s.win.header.room.Name == name })
+		s.until("the change", func() bool { return s.win.room.Header.Room.Name == name })
 	}
 	alone(true)
-	s.until("the question", func() bool { return s.win.notice.root.Visible() })
+	s.until("the question", func() bool { return s.win.notice.Root.Visible() })
 	rename("Evening circle")
 	s.until("the question with the new name", func() bool { return said("Evening circle") })
 	alone(false)
-	s.until("the end of the question, as there is another one", func() bool { return !s.win.notice.root.Visible() })
+	s.until("the end of the question, as there is another one", func() bool { return !s.win.notice.Root.Visible() })
 	alone(true)
 	s.until("the question, as that one has gone", func() bool { return said("Evening circle") })
 
-	s.win.notice.dismiss()
+	s.win.notice.Dismiss()
 	if !s.stateNow().Rooms["a"].Advised {
 		t.Error("that the person has closed it is not kept")
 	}
 	rename("Morning circle")
-	if s.win.notice.root.Visible() {
+	if s.win.notice.Root.Visible() {
 		t.Error("it is asked again")
 	}
 }
 
 func TestALinkAsksOnceAndOpensARoomThatOneIsIn(t *testing.T) {
-	n := newFakeNode()
-	twoRooms(n)
-	link := someInvite(time.Time{})
+	n := fakenode.New()
+	fakenode.TwoRooms(n)
+	link := fakenode.SomeInvite(time.Time{})
 	s := newStage(t, n)
-	s.until("the room", func() bool { return s.win.shown.room == "a" })
+	s.until("the room", func() bool { return s.win.shown.Room == "a" })
 	s.win.OpenInvite(link)
 	s.win.OpenInvite(link)
 	if sheets := len(s.win.win.Canvas().Overlays().List()); sheets != 1 {
 		t.Fatalf("%d sheets ask", sheets)
 	}
 	to, _ := invite.Parse(link, time.Now())
-	s.win.shown.view.Rooms = append(slices.Clone(s.win.shown.view.Rooms), chat.Room{ID: to.Room.String(), State: chat.Joined})
+	s.win.shown.View.Rooms = append(slices.Clone(s.win.shown.View.Rooms), chat.Room{ID: to.Room.String(), State: chat.Joined})
 	s.win.OpenInvite(link)
 	if s.sheetOpen() {
 		t.Error("a member is asked to join")

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
 	"tertulia/internal/received/receivedtest"
 )
 
@@ -18,7 +19,7 @@ func TestASavedFileIsMarkedAndHasASafeNameWhateverTheNodeCallsIt(t *testing.T) {
 	t.Setenv("USERPROFILE", home)
 	_, s := inGallery(t, 1, []byte("at nine"), map[int]chat.File{0: {Name: `..\COM7.a:b`, State: chat.FileHere}})
 	s.clickFile("m/0")
-	s.until("it is saved", s.win.notice.root.Visible)
+	s.until("it is saved", s.win.notice.Root.Visible)
 	receivedtest.WantMark(t, filepath.Join(home, "_COM7.a_b"))
 }
 
@@ -34,13 +35,13 @@ func (b *browser) OpenURL(u *url.URL) error {
 }
 
 func TestOnlyWebAddressesInASCIILeaveTheWindow(t *testing.T) {
-	n := newFakeNode()
-	lobby(n, 1)
+	n := fakenode.New()
+	fakenode.Lobby(n, 1)
 	s := newStage(t, n)
-	b := &browser{App: s.win.dialogs.app}
-	s.win.dialogs.app = b
-	s.win.openLink("file:///C:/a.exe")
-	s.win.openLink("https://example.org/?\u02ba")
+	b := &browser{App: s.win.dialogs.App}
+	s.win.dialogs.App = b
+	s.win.room.OpenLink("file:///C:/a.exe")
+	s.win.room.OpenLink("https://example.org/?\u02ba")
 	if want := []string{"https://example.org/?%CA%BA"}; !slices.Equal(b.opened, want) {
 		t.Errorf("opened %q, want %q", b.opened, want)
 	}

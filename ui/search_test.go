@@ -8,57 +8,60 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/finder"
 )
 
 func TestTheFieldAboveTheConversationsSearchesAllOfThem(t *testing.T) {
 	_, s := inRooms(t)
-	p := s.win.rooms.search
-	if p.root.Visible() || !s.win.rooms.list.Visible() {
+	p := s.win.rooms.Search
+	if p.Root.Visible() || !s.win.rooms.List.Visible() {
 		t.Fatal("the conversations are not there")
 	}
-	test.Tap(p.entry)
-	test.Type(p.entry, "harbour")
-	s.until("what was said in one", func() bool { return len(p.items) == 1 && p.root.Visible() })
-	p.list.Select(0)
-	s.until("the message", func() bool { return s.win.list.lit == "m/2" })
-	if !p.root.Visible() {
+	test.Tap(p.Entry)
+	test.Type(p.Entry, "harbour")
+	s.until("what was said in one", func() bool { return len(p.Items) == 1 && p.Root.Visible() })
+	p.List.Select(0)
+	s.until("the message", func() bool { return s.win.room.List.Lit == "m/2" })
+	if !p.Root.Visible() {
 		t.Error("the other hits are gone")
 	}
-	press(p.entry, fyne.KeyEscape)
-	if p.root.Visible() || p.entry.Text != "" || s.win.win.Canvas().Focused() != s.win.composer {
+	press(p.Entry, fyne.KeyEscape)
+	if p.Root.Visible() || p.Entry.Text != "" || s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
 		t.Error("Escape does not show the conversations again")
 	}
-	s.win.openSearch()
-	press(p.entry, fyne.KeyDown)
-	if s.win.win.Canvas().Focused() != s.win.rooms.list {
+	s.win.pages.openSearch()
+	press(p.Entry, fyne.KeyDown)
+	if s.win.win.Canvas().Focused() != s.win.rooms.List {
 		t.Error("Down does not go to the conversations")
 	}
 }
 
 func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	n, s := inRooms(t)
-	n.mu.Lock()
-	n.changeRoom("c", func(r *chat.Room) { r.State = chat.Joined })
-	n.changeRoom("a", func(r *chat.Room) { r.State, r.Progress = chat.Joining, chat.Progress{Have: 1, Want: 9} })
-	n.mu.Unlock()
-	n.signal()
-	s.until("no composer", s.win.composer.Disabled)
-	p := s.win.rooms.search
+	n.Mu.Lock()
+	n.ChangeRoom("c", func(r *chat.Room) { r.State = chat.Joined })
+	n.ChangeRoom("a", func(r *chat.Room) { r.State, r.Progress = chat.Joining, chat.Progress{Have: 1, Want: 9} })
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("no composer", s.win.room.Editor.Field.Disabled)
+	p := s.win.rooms.Search
 	says := func(text string) func() bool {
-		return func() bool { return p.none.Visible() && strings.TrimSpace(p.none.String()) == text }
+		return func() bool { return p.None.Visible() && strings.TrimSpace(p.None.String()) == text }
 	}
-	s.win.openSearch()
-	test.Type(p.entry, "some words")
-	s.until("that more may come", says(textHitsLoading))
-	s.win.openFinder()
-	test.Type(s.win.finder.entry, "words")
-	n.mu.Lock()
-	n.messages["a"] = messages(maxHits)
-	n.changeRoom("a", func(r *chat.Room) { r.State = chat.Joined })
-	n.mu.Unlock()
-	n.signal()
-	s.until("that there are older ones", says(textHitsNewest))
-	if s.win.composer.Disabled() || s.win.win.Canvas().Focused() != s.win.finder.entry {
+	s.win.pages.openSearch()
+	test.Type(p.Entry, "some words")
+	s.until("that more may come", says(phrase.HitsLoading))
+	s.win.pages.openFinder()
+	test.Type(s.win.room.Search.InRoom.Entry, "words")
+	n.Mu.Lock()
+	n.Messages["a"] = fakenode.Messages(finder.MaxHits)
+	n.ChangeRoom("a", func(r *chat.Room) { r.State = chat.Joined })
+	n.Mu.Unlock()
+	n.Signal()
+	s.until("that there are older ones", says(phrase.HitsNewest))
+	if s.win.room.Editor.Field.Disabled() || s.win.win.Canvas().Focused() != s.win.room.Search.InRoom.Entry {
 		t.Error("the next word of the search would be a message")
 	}
 }

@@ -1,23 +1,24 @@
 package ui
 
 import (
-	"image"
 	"image/color"
-	"image/png"
-	"os"
-	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale"
+	"tertulia/ui/internal/composer"
+	"tertulia/ui/internal/drawtest"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/messages"
 )
 
 // talk is a room as people use it.
@@ -38,14 +39,14 @@ func talk() []chat.Message {
 	now := time.Now().Truncate(24 * time.Hour).Add(-3 * time.Hour)
 	out := make([]chat.Message, 0, len(says)+2)
 	for i, s := range says {
-		m := message(i, s.who)
+		m := fakenode.Message(i, s.who)
 		m.Text, m.Mine = s.text, s.who == "Ana"
 		m.Time = now.Add(time.Duration(i) * 100 * time.Second)
 		if i > 5 {
 			m.Time = m.Time.Add(24 * time.Hour)
 		}
 		if i < 7 {
-			finalize(&m, uint64(i)+1)
+			fakenode.Finalize(&m, uint64(i)+1)
 			m.Epoch, m.Lamport, m.Origin = 1, uint64(20+i), "n1"
 			m.Hash = strings.Repeat("5f", 32)
 			m.Late, m.Received = i == 3, 4
@@ -65,26 +66,26 @@ func talk() []chat.Message {
 	return out
 }
 
-func furnish(n *fakeNode) {
-	n.view.Username = "Ana"
-	n.view.Peers = []chat.Peer{{Name: "n2", State: chat.PeerConnected}}
-	n.view.Rooms = []chat.Room{
+func furnish(n *fakenode.Node) {
+	n.State.Username = "Ana"
+	n.State.Peers = []chat.Peer{{Name: "n2", State: chat.PeerConnected}}
+	n.State.Rooms = []chat.Room{
 		{ID: "a", Name: "Book circle", Order: chat.Lamport, State: chat.Joined, Members: 4, Online: 3},
 		{ID: "b", Name: "Garden", Order: chat.Leader, State: chat.Joined, Members: 2, Online: 1, Unread: 3, FirstUnread: "m/37"},
 		{ID: "c", Name: "Sunday walk", Order: chat.Lamport, State: chat.Joining, Progress: chat.Progress{Have: 1200, Want: 10000}},
 		{ID: "d", Name: "Old invite", Order: chat.Lamport, State: chat.Failed, Waiting: chat.Waiting{Reason: chat.WaitExpired}},
 		{ID: "e", Name: "émigrés", Order: chat.Lamport, State: chat.Joined, Members: 1, Online: 1},
 	}
-	n.messages["a"] = talk()
-	n.info = aboutMessage()
-	n.status = aboutNetwork()
-	n.members = circle()
-	n.messages["b"] = messages(40)
-	n.messages["e"] = rich()
-	at := n.messages["e"][2].Time
-	n.view.Rooms[4].Merges = []chat.Merge{{From: at.Add(-20 * time.Minute), To: at.Add(-3 * time.Minute), Before: "m/2", Count: 23}}
-	n.view.Rooms[4].Readers = []chat.Reader{{Person: chat.Person{Name: "Bob", ID: "id-Bob"}, UpTo: 3}}
-	n.view.Rooms[4].Members = 4
+	n.Messages["a"] = talk()
+	n.Details = fakenode.AboutMessage()
+	n.Health = fakenode.AboutNetwork()
+	n.People = fakenode.Circle()
+	n.Messages["b"] = fakenode.Messages(40)
+	n.Messages["e"] = rich()
+	at := n.Messages["e"][2].Time
+	n.State.Rooms[4].Merges = []chat.Merge{{From: at.Add(-20 * time.Minute), To: at.Add(-3 * time.Minute), Before: "m/2", Count: 23}}
+	n.State.Rooms[4].Readers = []chat.Reader{{Person: chat.Person{Name: "Bob", ID: "id-Bob"}, UpTo: 3}}
+	n.State.Rooms[4].Members = 4
 }
 
 type fixedVariant struct {
@@ -101,40 +102,40 @@ func (f fixedVariant) Color(name fyne.ThemeColorName, _ fyne.ThemeVariant) color
 func TestPictures(t *testing.T) {
 	for name, variant := range map[string]fyne.ThemeVariant{"light": theme.VariantLight, "dark": theme.VariantDark} {
 		t.Run(name, func(t *testing.T) {
-			n := newFakeNode()
+			n := fakenode.New()
 			s := newStage(t, n)
-			s.win.app.Settings().SetTheme(fixedVariant{newTheme("system", "teal", english), variant})
-			s.until("the name's step", s.win.onboarding.root.Visible)
+			s.win.app.Settings().SetTheme(fixedVariant{kit.NewTheme("system", "teal", locale.English), variant})
+			s.until("the name's step", s.win.onboarding.Root.Visible)
 			s.picture(name + "-1-name")
-			n.view.Username = "Ana"
-			n.signal()
-			s.until("the room's step", s.win.onboarding.starting.Visible)
+			n.State.Username = "Ana"
+			n.Signal()
+			s.until("the room's step", s.win.onboarding.Starting.Visible)
 			s.picture(name + "-2-start")
 			furnish(n)
-			n.signal()
-			s.until("the talk", func() bool { return len(s.win.shown.messages) == len(talk()) })
+			n.Signal()
+			s.until("the talk", func() bool { return len(s.win.shown.Messages) == len(talk()) })
 			s.picture(name + "-3-talk")
-			s.win.notice.say("Not sent yet.", "It goes out when a peer is back.")
-			s.win.composer.SetText("A first line\nand a second one that somebody is still writing, so that the composer has to grow a little and wrap this text")
+			s.win.notice.Say("Not sent yet.", "It goes out when a peer is back.")
+			s.win.room.Editor.Field.SetText("A first line\nand a second one that somebody is still writing, so that the composer has to grow a little and wrap this text")
 			s.picture(name + "-4-notice")
-			s.win.notice.hide()
-			s.win.dialogs.askNewRoom()
+			s.win.notice.Hide()
+			s.win.dialogs.rooms.AskNewRoom()
 			s.picture(name + "-5-new")
 			s.closeSheets()
-			s.win.dialogs.showInvite(*s.room("a"))
+			s.win.dialogs.invites.ShowInvite(*s.room("a"))
 			s.until("the invite", s.sheetOpen)
 			s.picture(name + "-6-invite")
 			s.closeSheets()
-			s.win.dialogs.showMembers(*s.room("a"))
+			s.win.dialogs.members.ShowMembers(*s.room("a"))
 			s.until("the members", s.sheetOpen)
 			s.picture(name + "-7-members")
 			s.closeSheets()
 			s.win.openRoom("b")
-			s.until("the other room", func() bool { return s.win.shown.room == "b" && len(s.win.shown.messages) > 0 })
-			s.win.list.scrollBy(700)
+			s.until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) > 0 })
+			s.win.room.List.ScrollBy(700)
 			s.picture(name + "-8-history")
 			s.win.openRoom("c")
-			s.until("the third room", func() bool { return s.win.shown.room == "c" })
+			s.until("the third room", func() bool { return s.win.shown.Room == "c" })
 			s.picture(name + "-9-joining")
 			s.pictureLooks(name)
 		})
@@ -159,11 +160,11 @@ func rich() []chat.Message {
 	now := time.Now().Truncate(24 * time.Hour).Add(-3 * time.Hour)
 	out := make([]chat.Message, len(says))
 	for i, s := range says {
-		m := message(i, s.who)
+		m := fakenode.Message(i, s.who)
 		m.Text, m.Mine, m.Time, m.Received = s.text, s.who == "Ana", now.Add(time.Duration(i)*time.Minute), 1
 		m.Bot = s.who == "Weather"
 		if i < 9 {
-			finalize(&m, uint64(i)+1)
+			fakenode.Finalize(&m, uint64(i)+1)
 			m.Received = 4
 		}
 		out[i] = m
@@ -174,103 +175,103 @@ func rich() []chat.Message {
 
 // pictureLooks draws what one gets to see by looking closer.
 func (s *stage) pictureLooks(name string) {
-	n := s.win.loop.source.Node.(*fakeNode)
-	n.mu.Lock()
-	n.view.Rooms[0].Total, n.view.Rooms[0].Waiting = 60, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Carla", "Dan"}}
-	n.mu.Unlock()
+	n := s.win.session.source.Node.(*fakenode.Node)
+	n.Mu.Lock()
+	n.State.Rooms[0].Total, n.State.Rooms[0].Waiting = 60, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Carla", "Dan"}}
+	n.Mu.Unlock()
 	s.win.openRoom("a")
-	s.until("the first room", func() bool { return s.win.shown.room == "a" && len(s.win.shown.messages) > 0 })
-	s.win.goTo("m/2")
-	s.until("the message", func() bool { return s.win.list.lit == "m/2" })
-	s.win.startReply(s.win.shown.message("m/3"))
+	s.until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Messages) > 0 })
+	s.win.room.GoTo("m/2")
+	s.until("the message", func() bool { return s.win.room.List.Lit == "m/2" })
+	s.win.room.Editor.StartReply(s.win.shown.Message("m/3"))
 	s.picture(name + "-a-reply")
-	s.win.openFinder()
-	test.Type(s.win.finder.entry, "the")
-	s.until("hits", func() bool { return len(s.win.finder.items) > 2 })
+	s.win.pages.openFinder()
+	test.Type(s.win.room.Search.InRoom.Entry, "the")
+	s.until("hits", func() bool { return len(s.win.room.Search.InRoom.Items) > 2 })
 	s.picture(name + "-b-search")
 	s.win.escape()
-	s.win.openSearch()
-	test.Type(s.win.rooms.search.entry, "the")
-	s.until("hits", func() bool { return len(s.win.rooms.search.items) > 2 })
+	s.win.pages.openSearch()
+	test.Type(s.win.rooms.Search.Entry, "the")
+	s.until("hits", func() bool { return len(s.win.rooms.Search.Items) > 2 })
 	s.picture(name + "-c-switch")
-	s.win.closeSearch()
-	s.win.dialogs.showInfo(s.win.shown.room, s.win.shown.message("m/3"))
+	s.win.pages.closeSearch()
+	s.win.dialogs.messages.ShowInfo(s.win.shown.Room, s.win.shown.Message("m/3"))
 	s.until("the sheet", func() bool { return len(s.win.win.Canvas().Overlays().List()) > 0 })
 	s.picture(name + "-d-info")
 	s.closeSheets()
-	s.win.dialogs.showRoom(*s.room("a"))
+	s.win.dialogs.rooms.ShowRoom(*s.room("a"))
 	s.until("the room's sheet", s.sheetOpen)
 	s.picture(name + "-e-room")
 	s.closeSheets()
-	n.mu.Lock()
-	n.view.Rooms[1].Unread = 3
-	n.mu.Unlock()
+	n.Mu.Lock()
+	n.State.Rooms[1].Unread = 3
+	n.Mu.Unlock()
 	s.pictureNetwork(name)
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.room == "b" && len(s.win.shown.messages) > 0 })
-	s.win.list.scrollBy(60)
-	s.win.list.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: foot(s.win.list, s.win.list.last-2)}})
-	if !s.win.list.tip.root.Visible() {
+	s.until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) > 0 })
+	s.win.room.List.ScrollBy(60)
+	s.win.room.List.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: foot(s.win.room.List, s.win.room.List.Last-2)}})
+	if !s.win.room.List.Tip.Root.Visible() {
 		s.t.Error("no tip over a message's foot")
 	}
 	s.picture(name + "-f-unread")
 	s.win.openRoom("e")
-	s.until("the last room", func() bool { return s.win.shown.room == "e" && len(s.win.shown.messages) > 0 })
+	s.until("the last room", func() bool { return s.win.shown.Room == "e" && len(s.win.shown.Messages) > 0 })
 	s.picture(name + "-g-end")
-	s.win.list.jump(0)
-	s.win.list.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: foot(s.win.list, 4)}})
+	s.win.room.List.Jump(0)
+	s.win.room.List.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: foot(s.win.room.List, 4)}})
 	s.picture(name + "-h-rich")
-	s.win.list.tip.hide()
-	s.win.askDay(dayOf(s.win.shown.messages[0].Time))
+	s.win.room.List.Tip.Hide()
+	s.win.room.AskDay(locale.DayOf(s.win.shown.Messages[0].Time))
 	s.picture(name + "-i-day")
 	s.closeSheets()
-	s.win.composer.SetText(strings.Repeat("word ", (maxComposerBytes-300)/5))
-	s.win.list.follow()
+	s.win.room.Editor.Field.SetText(strings.Repeat("word ", (composer.MaxComposerBytes-300)/5))
+	s.win.room.List.Follow()
 	s.picture(name + "-j-counter")
 }
 
 // pictureNetwork draws the network of a room that waits, of one that is well in
 // the smallest window, and of one whose replicas differ.
 func (s *stage) pictureNetwork(name string) {
-	n := s.win.loop.source.Node.(*fakeNode)
+	n := s.win.session.source.Node.(*fakenode.Node)
 	show := func(picture string, change func()) {
-		n.mu.Lock()
+		n.Mu.Lock()
 		change()
-		n.mu.Unlock()
-		s.win.closeNetwork()
-		s.win.openNetwork()
+		n.Mu.Unlock()
+		s.win.pages.closeNetwork()
+		s.win.pages.openNetwork()
 		s.until("the network", func() bool {
-			seen := s.win.network.net
-			return seen != nil && reflect.DeepEqual(seen.status, n.status.Rooms[0])
+			seen := s.win.pages.network.Net
+			return seen != nil && reflect.DeepEqual(seen.Status, n.Health.Rooms[0])
 		})
 		s.picture(name + picture)
 	}
 	s.win.win.Resize(fyne.NewSize(1280, 800))
 	show("-g-network", func() {})
-	s.win.network.scroll.ScrollToBottom()
+	s.win.pages.network.Scroll.ScrollToBottom()
 	s.picture(name + "-g-network-end")
 	s.win.win.Resize(fyne.NewSize(800, 600))
 	show("-h-network-small", func() {})
-	s.win.network.scroll.ScrollToOffset(fyne.NewPos(0, 500))
+	s.win.pages.network.Scroll.ScrollToOffset(fyne.NewPos(0, 500))
 	s.picture(name + "-h-network-small-middle")
 	s.win.win.Resize(fyne.NewSize(1280, 800))
 	show("-i-network-alarm", func() {
-		n.status = aboutNetwork()
-		n.status.Rooms[0].Replicas[2].OrderHash = strings.Repeat("0b", 32)
+		n.Health = fakenode.AboutNetwork()
+		n.Health.Rooms[0].Replicas[2].OrderHash = strings.Repeat("0b", 32)
 	})
-	show("-j-network-many", func() { n.status, n.members = crowd(12) })
+	show("-j-network-many", func() { n.Health, n.People = fakenode.Crowd(12) })
 	s.win.win.Resize(fyne.NewSize(1100, 760))
-	s.win.closeNetwork()
+	s.win.pages.closeNetwork()
 }
 
 // foot is a point on the clock of row i.
-func foot(l *messageList, i int) fyne.Position {
-	y := l.offset
-	for j := l.anchor; j <= i; j++ {
-		y += l.height(j)
+func foot(l *messages.List, i int) fyne.Position {
+	y := l.Offset
+	for j := l.Anchor; j <= i; j++ {
+		y += l.Height(j)
 	}
-	s := l.shape(i)
-	return fyne.NewPos(s.top.X+s.bubble.Width-padBubbleSide-4, y-padBubbleTop)
+	s := l.Shape(i)
+	return fyne.NewPos(s.Top.X+s.Bubble.Width-kit.PadBubbleSide-4, y-kit.PadBubbleTop)
 }
 
 func (s *stage) sheetOpen() bool { return s.win.win.Canvas().Overlays().Top() != nil }
@@ -298,9 +299,9 @@ func (s *stage) escape() {
 
 // room is one of the rooms that are shown.
 func (s *stage) room(id string) *chat.Room {
-	for i := range s.win.shown.view.Rooms {
-		if s.win.shown.view.Rooms[i].ID == id {
-			return &s.win.shown.view.Rooms[i]
+	for i := range s.win.shown.View.Rooms {
+		if s.win.shown.View.Rooms[i].ID == id {
+			return &s.win.shown.View.Rooms[i]
 		}
 	}
 	s.t.Fatalf("no room %q is shown", id)
@@ -323,34 +324,5 @@ func (s *stage) picture(name string) {
 	if len(seen) < 20 {
 		s.t.Errorf("%s: only %d colours are drawn", name, len(seen))
 	}
-	savePicture(s.t, name, img)
-}
-
-func savePicture(t *testing.T, name string, img image.Image) {
-	t.Helper()
-	dir := os.Getenv("TERTULIA_SHOTS")
-	if dir == "" {
-		return
-	}
-	f, err := os.Create(filepath.Join(dir, name+".png"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer f.Close()
-	if err := png.Encode(f, img); err != nil {
-		t.Fatal(err)
-	}
-}
-
-func TestIconCanBeDrawn(t *testing.T) {
-	test.NewTempApp(t)
-	picture := canvas.NewImageFromResource(appIcon())
-	win := test.NewTempWindow(t, picture)
-	win.SetPadded(false)
-	win.Resize(fyne.NewSize(512, 512))
-	img := win.Canvas().Capture()
-	savePicture(t, "icon", img)
-	if r, g, b, _ := img.At(256, 172).RGBA(); r>>8 != 0xd9 || g>>8 != 0x67 || b>>8 != 0x3d {
-		t.Errorf("the uppermost head is drawn in %x %x %x", r>>8, g>>8, b>>8)
-	}
+	drawtest.SavePicture(s.t, name, img)
 }

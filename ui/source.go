@@ -8,6 +8,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/invites"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
 )
 
 // Source is a node, with what the window keeps of its conversations.
@@ -25,7 +29,7 @@ type Source struct {
 
 // connection is the window's session with a source.
 type connection struct {
-	*loop
+	*present.Session
 	source Source
 	kept   atomic.Pointer[State] // the last that source was given to keep
 
@@ -34,57 +38,57 @@ type connection struct {
 
 // connect opens a session between a source and the widgets.
 func (w *Window) connect(s Source) {
-	post, every := fyne.Do, nearbyEvery
-	if w.loop != nil {
-		post, every = w.loop.post, w.loop.nearbyEvery
+	post, every := fyne.Do, invites.NearbyEvery
+	if w.session != nil {
+		post, every = w.session.Post, w.session.nearbyEvery
 	}
-	l := &connection{loop: newLoop(s.Node, s.Hold, appLang(), post), source: s, nearbyEvery: every}
-	l.setAlert(w.settings.Alert.level())
+	l := &connection{Session: present.Open(s.Node, s.Hold, kit.Lang(), post), source: s, nearbyEvery: every}
+	l.SetAlert(w.settings.Alert.level())
 	if notify := w.config.Notify; notify != nil {
-		l.notify = func(n notification) { notify(Notification(n)) }
+		l.OnNotify = func(n present.Notification) { notify(Notification(n)) }
 	}
 	// The views are made anew from time to time, so each call looks for the one there is.
-	l.unsent = func(d chat.Draft, err error) { w.unsent(d, err) }
-	l.found = func(q chat.SearchQuery, hits []chat.Message, err error) { w.found(q, hits, err) }
-	l.failed = func(err error) { w.notice.fail(err) }
-	l.seenNetwork = func(g *glance, err error) { w.seen(g, err) }
-	l.show = func(s *state) {
-		if l == w.loop {
+	l.OnRefused = func(d chat.Draft, err error) { w.room.Editor.Unsent(d, err) }
+	l.OnFound = func(q chat.SearchQuery, hits []chat.Message, err error) { w.room.Search.Found(q, hits, err) }
+	l.OnFailure = func(err error) { w.notice.Fail(err) }
+	l.OnNetwork = func(g *present.NetworkStatus, err error) { w.pages.seen(g, err) }
+	l.OnSnapshot = func(s *present.Snapshot) {
+		if l == w.session {
 			w.show(s)
 		}
 	}
-	w.loop, w.shown = l, state{link: link{elsewhere: s.Hold != nil}}
-	portraits.open(l.caller, s.Node.Portrait, w.win.Canvas())
+	w.session, w.shown = l, present.Snapshot{Link: present.Link{Elsewhere: s.Hold != nil}}
+	pictures.Portraits.Open(l.Calls, s.Node.Portrait, w.win.Canvas())
 	w.memory = recall(&s.State)
-	l.openFirst(s.State.Room, w.places[s.State.Room])
+	l.OpenFirst(s.State.Room, w.memory.places[s.State.Room])
 	l.kept.Store(&s.State)
 }
 
 // use shows the conversations of another source from now on.
 func (w *Window) use(s Source) {
-	w.closeShared()
-	w.closeNetwork()
+	w.pages.closeShared()
+	w.pages.closeNetwork()
 	if w.nearby != nil {
 		w.nearby()
 		w.nearby = nil
 	}
 	w.keep()
-	was := w.loop
+	was := w.session
 	w.connect(s)
 	if w.elsewhere() {
-		w.loop.inherit(was.waiting())
+		w.session.Inherit(was.Waiting())
 	}
 	w.build()
-	w.next <- w.loop
-	was.end()
+	w.next <- w.session
+	was.End()
 }
 
 // Run brings the window up to date until ctx ends, then waits for calls of the
 // node under way and returns nil. A message that the node does not take any
 // more is kept as a draft.
 func (w *Window) Run(ctx context.Context) error {
-	for l := w.loop; l != nil; {
-		unsent := l.run(ctx)
+	for l := w.session; l != nil; {
+		unsent := l.Run(ctx)
 		if len(unsent) > 0 && l.source.Hold == nil && l.source.KeepState != nil {
 			l.source.KeepState(withUnsent(l.kept.Load(), unsent))
 		}

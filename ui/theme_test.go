@@ -9,6 +9,9 @@ import (
 	"fyne.io/fyne/v2/test"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/locale"
+	"tertulia/ui/internal/kit"
 )
 
 // luminance and contrast are those of WCAG 2.1.
@@ -33,8 +36,8 @@ func contrast(a, b color.Color) float64 {
 func looks() map[string]fyne.Theme {
 	out := map[string]fyne.Theme{}
 	for _, accent := range allAccents {
-		out["light "+string(accent)] = newTheme("light", string(accent), english)
-		out["dark "+string(accent)] = newTheme("dark", string(accent), english)
+		out["light "+string(accent)] = kit.NewTheme("light", string(accent), locale.English)
+		out["dark "+string(accent)] = kit.NewTheme("dark", string(accent), locale.English)
 	}
 	return out
 }
@@ -45,24 +48,24 @@ func TestAllIsReadableInLightAndDarkAndEveryAccent(t *testing.T) {
 	for name, is := range looks() {
 		app.Settings().SetTheme(is)
 		for _, id := range []string{"a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p"} {
-			if c := contrast(authorColor(id), theme.Color(colorBubble)); c < enough {
-				t.Errorf("%s: the name of %s, %v, has a contrast of %.1f", name, id, authorColor(id), c)
+			if c := contrast(kit.AuthorColor(id), theme.Color(kit.ColorBubble)); c < enough {
+				t.Errorf("%s: the name of %s, %v, has a contrast of %.1f", name, id, kit.AuthorColor(id), c)
 			}
-			if c := contrast(authorColor(id), theme.Color(colorBubbleTail)); c < enough {
-				t.Errorf("%s: in the tail the name of %s, %v, has a contrast of %.1f", name, id, authorColor(id), c)
+			if c := contrast(kit.AuthorColor(id), theme.Color(kit.ColorBubbleTail)); c < enough {
+				t.Errorf("%s: in the tail the name of %s, %v, has a contrast of %.1f", name, id, kit.AuthorColor(id), c)
 			}
 		}
 		for text, ground := range map[fyne.ThemeColorName]fyne.ThemeColorName{
-			theme.ColorNameForegroundOnPrimary: theme.ColorNamePrimary, colorText: theme.ColorNameSelection,
-			theme.ColorNameForeground: theme.ColorNameOverlayBackground, colorNoticeText: colorNotice, colorDayText: colorDay,
-			colorMuted: theme.ColorNameOverlayBackground,
+			theme.ColorNameForegroundOnPrimary: theme.ColorNamePrimary, kit.ColorText: theme.ColorNameSelection,
+			theme.ColorNameForeground: theme.ColorNameOverlayBackground, kit.ColorNoticeText: kit.ColorNotice, kit.ColorDayText: kit.ColorDay,
+			kit.ColorMuted: theme.ColorNameOverlayBackground,
 		} {
 			if c := contrast(theme.Color(text), theme.Color(ground)); c < enough {
 				t.Errorf("%s: %s on %s has a contrast of %.1f", name, text, ground, c)
 			}
 		}
 		const enoughOfAShape = 3 // WCAG AA for what is not text
-		for _, ground := range []fyne.ThemeColorName{theme.ColorNameOverlayBackground, colorSidebar} {
+		for _, ground := range []fyne.ThemeColorName{theme.ColorNameOverlayBackground, kit.ColorSidebar} {
 			if c := contrast(theme.Color(theme.ColorNamePrimary), theme.Color(ground)); c < enoughOfAShape {
 				t.Errorf("%s: the accent on %s has a contrast of %.1f", name, ground, c)
 			}
@@ -72,16 +75,16 @@ func TestAllIsReadableInLightAndDarkAndEveryAccent(t *testing.T) {
 				t.Errorf("%s: what is typed into or ticked ends on %s with a contrast of %.1f", name, ground, c)
 			}
 		}
-		for _, text := range []fyne.ThemeColorName{colorText, colorTentative, colorClock, theme.ColorNameHyperlink} {
-			for _, ground := range []fyne.ThemeColorName{colorBubble, colorBubbleMine, colorBubbleTail, colorBubbleMineTail} {
+		for _, text := range []fyne.ThemeColorName{kit.ColorText, kit.ColorTentative, kit.ColorClock, theme.ColorNameHyperlink} {
+			for _, ground := range []fyne.ThemeColorName{kit.ColorBubble, kit.ColorBubbleMine, kit.ColorBubbleTail, kit.ColorBubbleMineTail} {
 				if c := contrast(theme.Color(text), theme.Color(ground)); c < enough {
 					t.Errorf("%s: %s on %s has a contrast of %.1f", name, text, ground, c)
 				}
 			}
 		}
 	}
-	for _, c := range avatarColors {
-		if r := contrast(c, onAvatar); r < enough {
+	for _, c := range kit.AvatarColors {
+		if r := contrast(c, kit.OnAvatar); r < enough {
 			t.Errorf("initials on %v have a contrast of %.1f", c, r)
 		}
 	}
@@ -90,7 +93,7 @@ func TestAllIsReadableInLightAndDarkAndEveryAccent(t *testing.T) {
 func TestTheFocusIsSeenOnEveryButton(t *testing.T) {
 	const enough = 3 // WCAG AA for what is not text
 	app := test.NewTempApp(t)
-	b := newButton("Join", nil, func() {})
+	b := kit.NewButton("Join", nil, func() {})
 	win := test.NewTempWindow(t, b)
 	win.Resize(fyne.NewSize(100, 40))
 	for name, is := range looks() {
@@ -125,21 +128,21 @@ func TestTheNetworkIsReadableInLightAndDark(t *testing.T) {
 			ink, ground fyne.ThemeColorName
 			enough      float64
 		}{
-			{colorAlarmText, colorAlarm, text},
+			{kit.ColorAlarmText, kit.ColorAlarm, text},
 			{theme.ColorNameForeground, theme.ColorNameBackground, text},
-			{colorTentative, theme.ColorNameBackground, text},
-			{theme.ColorNameForeground, colorBubble, text},
-			{colorMuted, colorBubble, text},
-			{theme.ColorNameError, colorBubble, text},
-			{colorDayText, colorDay, text},
+			{kit.ColorTentative, theme.ColorNameBackground, text},
+			{theme.ColorNameForeground, kit.ColorBubble, text},
+			{kit.ColorMuted, kit.ColorBubble, text},
+			{theme.ColorNameError, kit.ColorBubble, text},
+			{kit.ColorDayText, kit.ColorDay, text},
 			{theme.ColorNameHyperlink, theme.ColorNameOverlayBackground, text},
-			{colorMuted, theme.ColorNameOverlayBackground, text},
-			{colorCrown, colorBubble, mark},
-			{colorOnline, colorBubble, mark},
-			{colorOffline, colorBubble, mark},
-			{colorOnline, theme.ColorNameBackground, mark},
-			{colorOffline, theme.ColorNameBackground, mark},
-			{theme.ColorNamePrimary, colorBubble, mark},
+			{kit.ColorMuted, theme.ColorNameOverlayBackground, text},
+			{kit.ColorCrown, kit.ColorBubble, mark},
+			{kit.ColorOnline, kit.ColorBubble, mark},
+			{kit.ColorOffline, kit.ColorBubble, mark},
+			{kit.ColorOnline, theme.ColorNameBackground, mark},
+			{kit.ColorOffline, theme.ColorNameBackground, mark},
+			{theme.ColorNamePrimary, kit.ColorBubble, mark},
 		} {
 			if got := contrast(theme.Color(c.ink), theme.Color(c.ground)); got < c.enough {
 				t.Errorf("%s: %s on %s has a contrast of %.1f, want %.1f", name, c.ink, c.ground, got, c.enough)

@@ -9,6 +9,8 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/ui/internal/kit"
 )
 
 // wheelAt turns a wheel by one notch towards the user where the middle of o is, as the
@@ -24,27 +26,27 @@ func TestANotchOfTheWheelScrolls100Pixels(t *testing.T) {
 	if runtime.GOOS == "darwin" {
 		t.Skip("the system says how far")
 	}
-	n := newFakeNode()
-	lobby(n, 200)
+	n := fakenode.New()
+	fakenode.Lobby(n, 200)
 	for i := range 40 {
-		n.view.Rooms = append(n.view.Rooms, chat.Room{ID: fmt.Sprint(i), Name: fmt.Sprint("room ", i), State: chat.Joined})
+		n.State.Rooms = append(n.State.Rooms, chat.Room{ID: fmt.Sprint(i), Name: fmt.Sprint("room ", i), State: chat.Joined})
 	}
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.messages) > 0 })
-	l := s.win.list
-	l.jump(20)
-	before := s.top(l.rows[22].key)
+	s.until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
+	l := s.win.room.List
+	l.Jump(20)
+	before := s.top(l.Rows[22].Key)
 	s.wheelAt(l)
-	if moved := before - s.top(l.rows[22].key); !near(moved, 100) {
+	if moved := before - s.top(l.Rows[22].Key); !near(moved, 100) {
 		t.Errorf("the messages move by %.0f", moved)
 	}
-	s.wheelAt(s.win.rooms.list)
-	if moved := s.win.rooms.list.GetScrollOffset(); !near(moved, 100) {
+	s.wheelAt(s.win.rooms.List)
+	if moved := s.win.rooms.List.GetScrollOffset(); !near(moved, 100) {
 		t.Errorf("the conversations move by %.0f", moved)
 	}
 	s.win.win.Resize(fyne.NewSize(900, 420))
-	s.win.dialogs.showShortcuts()
-	body := onTop[*scroll](s)[0]
+	s.win.dialogs.settings.ShowShortcuts()
+	body := onTop[*kit.Scroll](s)[0]
 	s.wheelAt(body)
 	if moved := body.Offset.Y; !near(moved, 100) {
 		t.Errorf("a sheet moves by %.0f", moved)

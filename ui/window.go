@@ -1,10 +1,9 @@
-// Package ui is the window: it shows snapshots of a node and turns what a
-// person does into calls of it. It knows nothing of networks, disks or orders.
+// Package ui is the frame of the window. It owns the settings, the tray, the shortcuts and what is kept
+// over a restart. It knows nothing of networks, disks or orders.
 //
-// One goroutine, in loop.go, waits for changes, reads what the window needs and
-// hands over an immutable state; the widgets live on the toolkit's goroutine
-// alone and hold no locks. Widgets report through On… callbacks and decide
-// nothing: what is to be done stands in this file.
+// A present.Session hands the window immutable snapshots. Each large view is a package below
+// ui/internal. A view gets a few inputs and On… callbacks, never the Window; wiring.go connects them.
+// All widgets live on the toolkit's goroutine, and hold no locks.
 package ui
 
 import (
@@ -15,13 +14,22 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/composer"
+	"tertulia/ui/internal/conversation"
+	"tertulia/ui/internal/files"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/rooms"
+	"tertulia/ui/internal/welcome"
 )
 
 // Window is the one window of the program.
 type Window struct {
-	app  fyne.App
-	win  fyne.Window
-	loop *connection
+	app     fyne.App
+	win     fyne.Window
+	session *connection
 
 	next chan *connection // takes the place of loop in Run
 
@@ -32,24 +40,24 @@ type Window struct {
 	unopened bool // it has been there since the start
 	looking  bool // the person has the open room before the eyes
 
-	*memory
-	*conversation
-	*uploads
-	*pages
+	memory     *memory
+	room       *conversation.View
+	uploads    *files.Uploads
+	pages      *pages
 	menu       *roomMenus
 	tray       tray
-	onboarding *onboarding
-	absence    *absence
-	rooms      *roomList
-	notice     *notice
+	onboarding *welcome.Page
+	absence    *welcome.Absence
+	rooms      *rooms.List
+	notice     *kit.Notice
 	dialogs    *dialogs
 	main       *fyne.Container
 	panes      *panes
 
-	shown   state
-	nearby  func() // stops the look for rooms nearby while the first one is chosen; nil when there is none
-	invited string // an invite from outside that waits for the window to be ready
-	offered *sheet // that asks about the last such invite
+	shown   present.Snapshot
+	nearby  func()     // stops the look for rooms nearby while the first one is chosen; nil when there is none
+	invited string     // an invite from outside that waits for the window to be ready
+	offered *kit.Sheet // that asks about the last such invite
 
 	revealed func() // to be called when another page of the window is shown
 }
@@ -65,8 +73,8 @@ func New(app fyne.App, config Config) (*Window, error) {
 	}
 	w := &Window{app: app, next: make(chan *connection, 1), config: config, settings: config.Settings, front: true, looking: true}
 	w.tray = tray{OnOpen: w.Raise, OnQuit: w.quit, app: app, exists: config.HasTray}
-	app.SetIcon(appIcon())
-	w.win = app.NewWindow(tr(textAppName))
+	app.SetIcon(kit.AppIcon())
+	w.win = app.NewWindow(kit.Tr(phrase.AppName))
 	w.win.SetPadded(false)
 	w.win.SetMaster()
 	w.win.SetCloseIntercept(w.close)
@@ -81,64 +89,64 @@ func New(app fyne.App, config Config) (*Window, error) {
 	app.Lifecycle().SetOnEnteredForeground(func() { w.setFront(true) })
 	app.Lifecycle().SetOnExitedForeground(func() { w.setFront(false) })
 	if config.Trouble != nil {
-		w.notice.say(tr(textReset), "")
+		w.notice.Say(kit.Tr(phrase.Reset), "")
 	}
 	return w, nil
 }
 
 // build makes all widgets, in the language and the size of text that are set.
 func (w *Window) build() {
-	w.notice = newNotice()
+	w.notice = kit.NewNotice()
 	w.panes = &panes{OnChange: w.paned, OnTurn: w.home, rooms: w.panes != nil && w.panes.rooms}
 	w.dialogs = newDialogs(w)
-	w.rooms = newRoomList()
+	w.rooms = rooms.NewList()
 	w.buildChat()
 	w.buildMain()
 	w.buildOnboarding()
 	w.buildAbsence()
-	root := &whole{tip: newTip(), OnSize: func() { w.keep() }, OnBare: w.home}
-	content := container.New(root, container.NewStack(w.main, w.onboarding.root, w.absence.root), w.notice.root, root.tip.root)
-	w.revealed = func() { relayout(content) }
+	root := &kit.Whole{Tip: kit.NewTip(), OnSize: func() { w.keep() }, OnBare: w.home}
+	content := container.New(root, container.NewStack(w.main, w.onboarding.Root, w.absence.Root), w.notice.Root, root.Tip.Root)
+	w.revealed = func() { kit.Relayout(content) }
 	w.notice.OnSize = w.revealed
 	w.main.Hide()
-	w.onboarding.root.Hide()
+	w.onboarding.Root.Hide()
 	w.win.SetContent(content)
-	w.win.SetTitle(tr(textAppName))
-	w.tray.buildTray()
+	w.win.SetTitle(kit.Tr(phrase.AppName))
+	w.tray.build()
 }
 
 // rebuild makes all widgets again and shows what was shown. No sheet is open.
 func (w *Window) rebuild() {
-	w.closeShared()
-	w.closeNetwork()
+	w.pages.closeShared()
+	w.pages.closeNetwork()
 	was := w.shown
-	at := w.list.position()
-	w.drafts[was.room], w.places[was.room] = w.draft(), at
+	at := w.room.List.Place()
+	w.memory.work.Drafts[was.Room], w.memory.places[was.Room] = w.room.Editor.Draft(), at
 	w.build()
-	w.shown = state{jumps: was.jumps}
-	if was.view.NodeID == "" {
+	w.shown = present.Snapshot{Jumps: was.Jumps}
+	if was.View.NodeID == "" {
 		return // nothing was shown yet
 	}
 	w.show(&was)
-	if at != (place{}) {
-		w.list.goTo(aim{kind: aimPlace, key: at.id, bottom: at.bottom})
+	if at != (present.Place{}) {
+		w.room.List.GoTo(present.Aim{Kind: present.AimPlace, Key: at.ID, Bottom: at.Bottom})
 	}
-	w.loop.lookAgain() // for rows in the language that is set now
+	w.session.LookAgain() // for rows in the language that is set now
 }
 
 // retitle has the window's title count what is unread, as a task bar shows it, and marks the
 // icon in the tray. Muted rooms do not count.
 func (w *Window) retitle() {
 	unread := 0
-	for i := range w.shown.view.Rooms {
-		if r := &w.shown.view.Rooms[i]; r.Settings.Notify != chat.NotifyNone {
+	for i := range w.shown.View.Rooms {
+		if r := &w.shown.View.Rooms[i]; r.Settings.Notify != chat.NotifyNone {
 			unread += r.Unread
 		}
 	}
-	w.tray.markTray(unread > 0)
-	title := tr(textAppName)
+	w.tray.mark(unread > 0)
+	title := kit.Tr(phrase.AppName)
 	if unread > 0 {
-		title += " (" + count(uint64(unread)) + ")"
+		title += " (" + kit.Lang().Number(uint64(unread)) + ")"
 	}
 	if w.win.Title() != title {
 		w.win.SetTitle(title)
@@ -149,167 +157,146 @@ func (w *Window) retitle() {
 func (w *Window) Show() { w.win.Show() }
 
 func (w *Window) buildMain() {
-	w.pages = newPages(w.conversation, w.loop, &w.shown, w.panes)
-	w.pages.OnDone, w.pages.OnCover, w.network.OnShortcut = w.home, w.look, w.shortcut
+	w.pages = newPages(w.room, w.session, &w.shown, w.panes)
+	w.pages.OnDone, w.pages.OnCover, w.pages.network.OnShortcut = w.home, w.look, w.shortcut
 	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, shown: &w.shown}
-	w.header.OnMenu = w.menu.openMenu
+	w.room.Header.OnMenu = w.menu.showForOpen
 
 	w.rooms.OnOpen = w.openRoom
-	w.rooms.OnNotes = func() { w.dialogs.openDirect("", w.notice.fail) }
-	w.rooms.OnNew, w.rooms.OnJoin = w.dialogs.askNewRoom, func() { w.dialogs.askJoin("") }
-	w.rooms.OnMenu, w.rooms.OnSettings = w.menu.roomMenu, w.showSettings
+	w.rooms.OnNotes = func() { w.dialogs.members.OpenDirect("", w.notice.Fail) }
+	w.rooms.OnNew, w.rooms.OnJoin = w.dialogs.rooms.AskNewRoom, func() { w.dialogs.invites.AskJoin("") }
+	w.rooms.OnMenu, w.rooms.OnSettings = w.menu.show, w.showSettings
 
-	room := container.NewStack(w.chat, w.network, w.shared.root)
-	w.panes.side, w.panes.room, w.panes.back = w.rooms.root, room, w.back
-	w.main = container.NewStack(newGround(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.root, room))
+	room := container.NewStack(w.room.Root, w.pages.network, w.pages.shared.Root)
+	w.panes.side, w.panes.room, w.panes.back = w.rooms.Root, room, w.room.Back
+	w.main = container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.Root, room))
 	w.panes.size = w.main.Size
 }
 
 // show brings every widget up to the snapshot s.
-func (w *Window) show(s *state) {
+func (w *Window) show(s *present.Snapshot) {
 	before := w.shown
 	w.shown = *s
-	portraits.set(s.view.Portraits)
-	if s.looks != before.looks {
-		w.dialogs.membersChanged()
+	pictures.Portraits.Set(s.View.Portraits)
+	if s.Looks != before.Looks {
+		w.dialogs.MembersChanged()
 	}
-	if s.revisions != before.revisions {
-		w.dialogs.revised()
+	if s.Revisions != before.Revisions {
+		w.dialogs.messages.Revised()
 	}
 	w.retitle()
-	if w.absence.set(s) {
+	if w.absence.Set(s) {
 		w.revealed()
 		return
 	}
-	if s.view.Username == "" || len(s.view.Rooms) == 0 {
+	if s.View.Username == "" || len(s.View.Rooms) == 0 {
 		w.main.Hide()
-		w.onboarding.set(s)
-		w.welcome(s.view.Username != "")
+		w.onboarding.Set(s)
+		w.welcome(s.View.Username != "")
 		w.revealed()
 		return
 	}
-	entered := s.room != before.room || w.onboarding.root.Visible()
-	w.onboarding.root.Hide()
+	entered := s.Room != before.Room || w.onboarding.Root.Visible()
+	w.onboarding.Root.Hide()
 	w.main.Show()
 	w.revealed()
-	w.roomsChanged(before.view.Rooms)
-	room, ok := s.openRoom()
+	w.room.Search.RoomsChanged(before.View.Rooms)
+	room, ok := s.OpenedRoom()
 	if !ok {
 		w.listRooms()
 		return
 	}
-	w.header.set(room)
-	trouble, whyClosed := roomTexts(&s.view, &room)
-	if s.link.differs == room.ID {
-		trouble = tr(textWaitDiffers)
+	w.room.Header.Set(room)
+	trouble, whyClosed := present.RoomTexts(kit.Lang(), &s.View, &room)
+	if s.Link.Differs == room.ID {
+		trouble = kit.Tr(phrase.WaitDiffers)
 	}
-	if resized := w.waiting.set(trouble); w.door.set(&room) || resized {
-		relayout(w.chat)
+	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized {
+		kit.Relayout(w.room.Root)
 	}
-	if w.pins.set(s.pins, mayPin(&room)) {
-		relayout(w.chat)
+	if w.room.Pins.Set(s.Pins, present.MayPin(&room)) {
+		kit.Relayout(w.room.Root)
 	}
-	w.listed = s.room
-	if s.room != before.room {
-		w.places[before.room] = w.list.position()
-		w.list.several.clear()
-		w.list.clear(s.jumps == before.jumps || s.aim.kind == aimEnd)
-		if s.room == successorOf(before.room, before.view.Rooms, s.view.Rooms) {
-			w.drafts[s.room] = draft{text: w.composer.Text}
+	w.room.Listed = s.Room
+	if s.Room != before.Room {
+		w.memory.places[before.Room] = w.room.List.Place()
+		w.room.List.Several.Clear()
+		w.room.List.Clear(s.Jumps == before.Jumps || s.Aim.Kind == present.AimEnd)
+		if s.Room == present.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
+			w.memory.work.Drafts[s.Room] = composer.Draft{Text: w.room.Editor.Field.Text}
 		}
-		w.swapDraft(before.room, s.room)
-		w.closeFinder()
+		w.room.Editor.SwapDraft(before.Room, s.Room)
+		w.pages.closeFinder()
 	}
 	w.listRooms()
-	if s.room != before.room || s.jumps != before.jumps {
-		w.closeNetwork()
+	if s.Room != before.Room || s.Jumps != before.Jumps {
+		w.pages.closeNetwork()
 	}
-	if s.room == before.room && s.jumps == before.jumps && s.newer && w.list.stuck {
+	if s.Room == before.Room && s.Jumps == before.Jumps && s.Newer && w.room.List.Stuck {
 		// The person went to the end while an older page was on its way.
-		w.loop.goToNewest()
+		w.session.GoToNewest()
 		return
 	}
-	w.showMessages(s, room.Total, s.jumps != before.jumps)
-	if s.room != before.room || s.jumps != before.jumps && s.aim.kind == aimMessage {
-		w.closeShared()
+	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
+	if s.Room != before.Room || s.Jumps != before.Jumps && s.Aim.Kind == present.AimMessage {
+		w.pages.closeShared()
 	}
-	w.shared.renew()
-	w.tellNew(room.Unread)
-	w.stuck(w.list.stuck)
-	w.showHint(&room, len(s.rows) == 0)
-	if _, searches := w.win.Canvas().Focused().(*pickEntry); w.allowWriting(&room, whyClosed) && !searches {
-		w.win.Canvas().Focus(w.composer)
+	w.pages.shared.Renew()
+	w.room.TellNew(room.Unread)
+	w.room.Stuck(w.room.List.Stuck)
+	w.room.ShowHint(&room, len(s.Rows) == 0)
+	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); w.room.AllowWriting(&room, whyClosed) && !searches {
+		w.win.Canvas().Focus(w.room.Editor.Field)
 	}
 	if entered {
 		w.home()
 		w.welcome(false)
 	}
-	w.advise(w.notice, &room)
+	w.memory.advise(w.notice, &room)
 	w.keep()
-}
-
-// showMessages brings the messages up to date; of the room there are so many in all. With
-// jump the list goes where the snapshot says.
-func (c *conversation) showMessages(s *state, all uint64, jump bool) {
-	if jump {
-		c.list.stuck = s.aim.kind == aimEnd
-	}
-	c.list.before, c.list.all = s.before, all
-	c.list.setRows(s.rows, s.older, s.newer)
-	c.list.several.hold(s.messages)
-	c.forgetDeleted()
-	if !jump {
-		return
-	}
-	c.list.goTo(s.aim)
-	c.seeking = false
-	c.OnJump()
-	if s.aim.kind == aimMessage {
-		c.fade(s.aim.key)
-	}
 }
 
 // listRooms brings the list of rooms up to date.
 func (w *Window) listRooms() {
 	drafts := map[string]string{}
-	for room, d := range w.drafts {
-		if strings.TrimSpace(d.text) != "" && room != w.shown.room {
-			drafts[room] = d.text
+	for room, d := range w.memory.work.Drafts {
+		if strings.TrimSpace(d.Text) != "" && room != w.shown.Room {
+			drafts[room] = d.Text
 		}
 	}
-	open := w.shown.room
+	open := w.shown.Room
 	if w.panes.narrow && w.panes.rooms {
 		open = "" // so that each room can be chosen
 	}
-	w.rooms.set(&w.shown, open, drafts)
+	w.rooms.Set(&w.shown, open, drafts)
 }
 
 func (w *Window) openRoom(room string) {
 	w.panes.showRoomPane()
-	if room == w.shown.room {
-		w.closeShared()
-		w.closeNetwork()
+	if room == w.shown.Room {
+		w.pages.closeShared()
+		w.pages.closeNetwork()
 		w.home()
 		return
 	}
-	w.notice.hide()
-	w.loop.openRoom(room, w.places[room])
+	w.notice.Hide()
+	w.session.OpenRoom(room, w.memory.places[room])
 }
 
 // home puts the cursor where people write, or into what stands in that place.
 func (w *Window) home() {
-	var to fyne.Focusable = w.composer
+	var to fyne.Focusable = w.room.Editor.Field
 	switch {
 	case !w.main.Visible():
 		return
 	case w.panes.narrow && w.panes.rooms:
-		to = w.rooms.list
-	case w.network.Visible():
-		to = w.network
-	case w.shared.root.Visible():
-		to = w.shared.shelf
-	case w.list.several.active():
-		to = w.list
+		to = w.rooms.List
+	case w.pages.network.Visible():
+		to = w.pages.network
+	case w.pages.shared.Root.Visible():
+		to = w.pages.shared.Shelf
+	case w.room.List.Several.Active():
+		to = w.room.List
 	}
 	w.win.Canvas().Focus(to)
 }
@@ -317,13 +304,13 @@ func (w *Window) home() {
 // entered opens a room that was made or joined just now.
 func (w *Window) entered(room string) {
 	w.panes.showRoomPane()
-	w.loop.openRoom(room, place{})
+	w.session.OpenRoom(room, present.Place{})
 }
 
 // forOpen makes show one of the open room, if there is one.
 func (w *Window) forOpen(show func(chat.Room)) func() {
 	return func() {
-		if room, ok := w.shown.openRoom(); ok {
+		if room, ok := w.shown.OpenedRoom(); ok {
 			show(room)
 		}
 	}

@@ -5,43 +5,54 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/ui/internal/archive"
+	"tertulia/ui/internal/composer"
+	"tertulia/ui/internal/conversation"
+	"tertulia/ui/internal/files"
+	"tertulia/ui/internal/finder"
+	"tertulia/ui/internal/invites"
+	"tertulia/ui/internal/members"
+	"tertulia/ui/internal/messages"
+	"tertulia/ui/internal/rooms"
+	"tertulia/ui/internal/settings"
+	"tertulia/ui/internal/sheets"
 )
 
 // dialogs are the sheets of all views.
 type dialogs struct {
-	*host
-	*roomDialogs
-	*memberDialogs
-	*inviteDialogs
-	*archiveDialogs
-	*messageDialogs
-	*settingsDialogs
+	*sheets.Host
+	rooms    *rooms.Dialogs
+	members  *members.Dialogs
+	invites  *invites.Dialogs
+	archive  *archive.Dialogs
+	messages *messages.Dialogs
+	settings *settings.Dialogs
 }
 
 // newDialogs gives each view's sheets their inputs.
 func newDialogs(w *Window) *dialogs {
-	l, node, c := w.loop, w.loop.source.Node, &w.config
-	h := &host{
-		OnEnter: w.entered, Rooms: func() []chat.Room { return w.shown.view.Rooms },
-		app: w.app, win: w.win, calls: l.caller, notice: w.notice,
+	l, node, c := w.session, w.session.source.Node, &w.config
+	h := &sheets.Host{
+		OnEnter: w.entered, Rooms: func() []chat.Room { return w.shown.View.Rooms },
+		App: w.app, Win: w.win, Calls: l.Calls, Notice: w.notice,
 	}
-	d := &dialogs{host: h}
-	d.inviteDialogs = &inviteDialogs{host: h, node: node, nearbyEvery: func() time.Duration { return l.nearbyEvery }}
-	d.memberDialogs = &memberDialogs{host: h, node: node, OnInvite: d.showInvite}
-	d.roomDialogs = &roomDialogs{
-		host: h, node: node, members: d.memberDialogs,
-		Leave: l.leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.askJoin(invite) },
+	d := &dialogs{Host: h}
+	d.invites = &invites.Dialogs{Host: h, Node: node, NearbyEvery: func() time.Duration { return l.nearbyEvery }}
+	d.members = &members.Dialogs{Host: h, Node: node, OnInvite: d.invites.ShowInvite}
+	d.rooms = &rooms.Dialogs{
+		Host: h, Node: node, Members: d.members,
+		Leave: l.Leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
 	}
-	d.archiveDialogs = &archiveDialogs{host: h, node: node}
-	d.messageDialogs = &messageDialogs{host: h, node: node, say: l.say}
-	d.settingsDialogs = &settingsDialogs{
-		host: h, node: node, shown: &w.shown, Version: c.Version, Commit: c.Commit, Dir: c.Dir,
+	d.archive = &archive.Dialogs{Host: h, Node: node}
+	d.messages = &messages.Dialogs{Host: h, Node: node, Say: l.Send}
+	d.settings = &settings.Dialogs{
+		Host: h, Node: node, Shown: &w.shown, Version: c.Version, Commit: c.Commit, Dir: c.Dir,
 		HasPassphrase: c.HasPassphrase, SetPassphrase: c.SetPassphrase, Backup: c.Backup, Restore: c.Restore,
-		Links: c.Links, UseLinks: w.useLinks, DeleteRoom: d.deleteRoom,
+		Links: c.Links, UseLinks: w.useLinks, DeleteRoom: d.rooms.DeleteRoom,
 		Describe: func() string {
 			canvas, s := w.win.Canvas(), &w.settings
 			return fmt.Sprintf("window %.0fx%.0f, scale %.2f, tray %t\nsettings %s %s %s %s notify=%s tray=%t",
-				canvas.Size().Width, canvas.Size().Height, canvas.Scale(), w.tray.hasTray(),
+				canvas.Size().Width, canvas.Size().Height, canvas.Scale(), w.tray.available(),
 				s.Language, s.Look, s.TextSize, s.Accent, s.Alert, s.CloseToTray)
 		},
 	}
@@ -50,39 +61,39 @@ func newDialogs(w *Window) *dialogs {
 
 // buildChat makes the views of the open room, and says what they do in the window.
 func (w *Window) buildChat() {
-	d, node := w.dialogs, w.loop.source.Node
-	e := newEditor(d.host, node, &w.shown, w.loop.say, w.unsentWork)
+	d, node := w.dialogs, w.session.source.Node
+	e := composer.New(d.Host, node, &w.shown, w.session.Send, w.memory.work)
 	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.keep, w.listRooms, w.home
-	s := newSearcher(d.host, &w.shown, w.loop.search, w.rooms.search)
-	saver := &downloads{host: d.host, node: node, shown: &w.shown, WriteClipboard: w.config.CopyPicture}
-	c := newConversation(w.loop.loop, &w.shown, e, s, saver, d.messageDialogs, node)
+	s := finder.New(d.Host, &w.shown, w.session.Search, w.rooms.Search)
+	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture}
+	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, node)
 	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.keep, w.look, w.home
-	c.OnInvite = func(link string) { d.askJoin(link) }
-	w.conversation = c
-	w.uploads = &uploads{
-		host: d.host, node: node, Draft: c.caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
-		Accepts: func() bool { return w.atRoom() && !e.composer.Disabled() },
+	c.OnInvite = func(link string) { d.invites.AskJoin(link) }
+	w.room = c
+	w.uploads = &files.Uploads{
+		Host: d.Host, Node: node, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
+		Accepts: func() bool { return w.atRoom() && !e.Field.Disabled() },
 	}
-	e.clip.OnTapped, e.composer.OnPaste = w.chooseFile, w.paste
-	w.win.SetOnDropped(w.dropped)
+	e.Clip.OnTapped, e.Field.OnPaste = w.uploads.ChooseFile, w.uploads.Paste
+	w.win.SetOnDropped(w.uploads.Dropped)
 
-	c.back.OnTapped = w.panes.showRooms
-	c.header.OnInvite, c.header.OnAbout = w.forOpen(d.showInvite), w.forOpen(d.showRoom)
-	c.closed.OnInvite, c.closed.OnRemove = func() { d.askJoin("") }, w.forOpen(d.askLeave)
-	c.closed.direct.connect(d.roomDialogs, w.forOpen)
-	c.door.OnAnswer = func(who chat.Newcomer, yes bool, done func()) { d.answer(w.shown.room, who, yes, done) }
-	c.list.OnPerson = func(id, name string) { w.forOpen(func(room chat.Room) { d.showAuthor(room, id, name) })() }
-	c.list.OnEscape, c.list.OnTyped, c.list.OnShortcut = w.escape, w.typedRune, w.typedShortcut
-	e.composer.OnEscape, e.composer.OnShortcut = w.escape, w.shortcut
+	c.Back.OnTapped = w.panes.showRooms
+	c.Header.OnInvite, c.Header.OnAbout = w.forOpen(d.invites.ShowInvite), w.forOpen(d.rooms.ShowRoom)
+	c.Closed.OnInvite, c.Closed.OnRemove = func() { d.invites.AskJoin("") }, w.forOpen(d.rooms.AskLeave)
+	c.Closed.Direct.Connect(d.rooms, w.forOpen)
+	c.Door.OnAnswer = func(who chat.Newcomer, yes bool, done func()) { d.rooms.Answer(w.shown.Room, who, yes, done) }
+	c.List.OnPerson = func(id, name string) { w.forOpen(func(room chat.Room) { d.members.ShowAuthor(room, id, name) })() }
+	c.List.OnEscape, c.List.OnTyped, c.List.OnShortcut = w.escape, w.typedRune, w.typedShortcut
+	e.Field.OnEscape, e.Field.OnShortcut = w.escape, w.shortcut
 
-	s.finder.OnShortcut, s.everywhere.OnShortcut = w.shortcut, w.shortcut
-	s.everywhere.OnDown = func() { w.win.Canvas().Focus(w.rooms.list) }
+	s.InRoom.OnShortcut, s.Everywhere.OnShortcut = w.shortcut, w.shortcut
+	s.Everywhere.OnDown = func() { w.win.Canvas().Focus(w.rooms.List) }
 	s.OnRoom = func(room string) {
-		w.closeSearch()
+		w.pages.closeSearch()
 		w.openRoom(room)
 	}
 	s.OnMessage = func(room, id string) {
 		w.panes.showRoomPane()
-		w.loop.goToMessage(room, id)
+		w.session.GoToMessage(room, id)
 	}
 }

@@ -2,10 +2,12 @@ package ui
 
 import (
 	"strings"
-	_ "unsafe" // for go:linkname
+	_ "unsafe"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
+
+	"tertulia/ui/internal/kit"
 )
 
 // Word is a text that can be read in the window, or the name of a button that is a
@@ -30,8 +32,8 @@ func (w *Window) Words() []Word {
 		switch o := o.(type) {
 		case *canvas.Text:
 			text = strings.TrimSpace(o.Text)
-		case *button:
-			text = o.label
+		case *kit.Button:
+			text = o.Label
 		}
 		middle := at.AddXY(o.Size().Width/2, o.Size().Height/2)
 		in := middle.Subtract(clipAt)

@@ -6,6 +6,8 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
+
+	"tertulia/internal/locale/phrase"
 )
 
 func TestWhatIsReadInTheWindowIsWhereItCanBeClicked(t *testing.T) {
@@ -25,15 +27,15 @@ func TestWhatIsReadInTheWindowIsWhereItCanBeClicked(t *testing.T) {
 		test.TapCanvas(s.win.win.Canvas(), fyne.NewPos(float32(at.X), float32(at.Y)))
 	}
 	tap("Garden")
-	s.until("the garden", func() bool { return s.win.shown.room == "b" })
-	tap(textNewRoom) // the name of a button without words
+	s.until("the garden", func() bool { return s.win.shown.Room == "b" })
+	tap(phrase.NewRoom) // the name of a button without words
 	if !s.sheetOpen() {
 		t.Fatal("no sheet")
 	}
 	if slices.ContainsFunc(s.win.Words(), func(o Word) bool { return o.Text == "Garden" }) {
 		t.Error("what is below a sheet can be clicked")
 	}
-	tap(textCancel)
+	tap(phrase.Cancel)
 	if s.sheetOpen() {
 		t.Error("the sheet is still there")
 	}

@@ -1,0 +1,633 @@
+// Package fakenode is for tests of sessions and windows. It has a node that keeps its rooms in memory, and
+// rooms, members and messages to fill it with. It has no network, disk or order.
+package fakenode
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"image"
+	"image/jpeg"
+	"io"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"tertulia/chat"
+	"tertulia/chat/search"
+)
+
+// Devices implements ui.Node.
+func (n *Node) Devices(context.Context) ([]chat.Device, error) {
+	return []chat.Device{{Name: "desk", Self: true}, {Name: "laptop", PeerID: "p2"}}, nil
+}
+
+// LinkCode implements ui.Node.
+func (n *Node) LinkCode(context.Context, string) (string, error) { return DeviceCode, nil }
+
+// LinkDevice implements ui.Node.
+func (n *Node) LinkDevice(context.Context, string) error {
+	return n.Do("link", func() { n.State.Username = "Ana" })
+}
+
+// RemoveDevice implements ui.Node.
+func (n *Node) RemoveDevice(_ context.Context, device string) error {
+	return n.Do("remove device "+device, func() {})
+}
+
+// OpenDirect implements ui.Node.
+func (n *Node) OpenDirect(_ context.Context, _, _, person string) (chat.Room, error) {
+	r := chat.Room{ID: "with-" + person, Name: person, Kind: chat.Direct, State: chat.Joined, With: chat.Person{ID: person}}
+	return r, n.Do("direct "+person, func() { n.State.Rooms = append(n.State.Rooms, r) })
+}
+
+// AnswerRequest implements ui.Node.
+func (n *Node) AnswerRequest(_ context.Context, room string, accept bool) error {
+	return n.Do(fmt.Sprintf("answer %s %t", room, accept), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting = chat.Waiting{} }) })
+}
+
+// SetBlocked implements ui.Node.
+func (n *Node) SetBlocked(_ context.Context, _, person string, blocked bool) error {
+	return n.Do(fmt.Sprintf("block %s %t", person, blocked), func() {})
+}
+
+// Node keeps rooms in memory and writes down what it was asked.
+type Node struct {
+	Mu       sync.Mutex
+	State    chat.View
+	Messages map[string][]chat.Message // by room id, in order
+	Calls    []string
+	edits    []chat.Draft // what was sent to change messages
+	Reads    []string     // which rooms and pages it was asked for, and the view
+	Changed  chan chat.Changes
+	told     toldState
+	Health   chat.Status
+	Details  chat.Info
+	Offered  []chat.Nearby
+	People   []chat.Member // of every room; three where there are none
+	Link     string        // answers Invite, unless it is ""
+	Issued   []chat.Invite // of every room
+	Fail     error         // answers every call that does something
+	Hold     chan struct{} // unless nil, SetUsername, JoinRoom and LeaveRoom answer when it is closed
+}
+
+// New returns a node without a name or a room.
+func New() *Node {
+	return &Node{
+		State:    chat.View{NodeID: "n1", Online: 2, Healthy: true},
+		Messages: map[string][]chat.Message{},
+		People:   ThreeMembers(),
+		Changed:  make(chan chat.Changes, 1),
+	}
+}
+
+// Do notes a call and makes its change, unless Fail is set.
+func (n *Node) Do(call string, change func()) error {
+	n.Mu.Lock()
+	n.Calls = append(n.Calls, call)
+	err := n.Fail
+	if err == nil {
+		change()
+	}
+	n.Mu.Unlock()
+	if err == nil {
+		n.Signal()
+	}
+	return err
+}
+
+// toldState is a node as it was when changes were told last.
+type toldState struct {
+	view     chat.View
+	members  []chat.Member
+	messages map[string][]chat.Message
+}
+
+// Signal tells of just what changed since it was called last.
+func (n *Node) Signal() {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	was := n.told
+	n.told = toldState{view: n.State, members: slices.Clone(n.People), messages: map[string][]chat.Message{}}
+	n.told.view.Rooms = slices.Clone(n.State.Rooms)
+	c := chat.Changes{Rooms: map[string]string{}}
+	for _, r := range slices.Concat(was.view.Rooms, n.State.Rooms) {
+		i, j := indexOfRoom(was.view.Rooms, r.ID), indexOfRoom(n.State.Rooms, r.ID)
+		now := slices.Clone(n.Messages[r.ID])
+		n.told.messages[r.ID] = now
+		from := changedFrom(was.messages[r.ID], now)
+		if from != "" || i < 0 || j < 0 || !was.view.Rooms[i].Equal(&n.State.Rooms[j]) {
+			c.Rooms[r.ID] = from
+		}
+	}
+	turned := !slices.EqualFunc(was.view.Rooms, n.State.Rooms, func(a, b chat.Room) bool { return a.ID == b.ID })
+	was.view.Rooms, was.messages = nil, nil
+	now := toldState{view: n.State, members: n.People}
+	now.view.Rooms = nil
+	c.Node = turned || !reflect.DeepEqual(was, now)
+	c.Tell(n.Changed)
+}
+
+func indexOfRoom(rooms []chat.Room, id string) int {
+	return slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == id })
+}
+
+// changedFrom is the position from which on two lists of messages differ, "" when they
+// are equal.
+func changedFrom(a, b []chat.Message) string {
+	i := 0
+	for i < len(a) && i < len(b) && reflect.DeepEqual(a[i], b[i]) {
+		i++
+	}
+	from := ""
+	if i < len(a) {
+		from = a[i].Position
+	}
+	if i < len(b) {
+		from = chat.FirstOf(from, b[i].Position)
+	}
+	return from
+}
+
+// View implements ui.Node.
+func (n *Node) View(context.Context) (chat.View, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	n.Reads = append(n.Reads, "view")
+	v := n.State
+	v.Rooms = slices.Clone(v.Rooms)
+	for i := range v.Rooms {
+		v.Rooms[i] = n.withLast(v.Rooms[i])
+	}
+	return v, nil
+}
+
+func (n *Node) withLast(r chat.Room) chat.Room {
+	if ms := n.Messages[r.ID]; len(ms) > 0 {
+		last := ms[len(ms)-1]
+		r.Last = &last
+	}
+	return r
+}
+
+// Room implements ui.Node.
+func (n *Node) Room(_ context.Context, id string) (chat.Room, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	n.Reads = append(n.Reads, "room "+id)
+	i := indexOfRoom(n.State.Rooms, id)
+	if i < 0 {
+		return chat.Room{}, chat.Errorf(chat.CodeNotFound, "There is no room %s.", id)
+	}
+	return n.withLast(n.State.Rooms[i]), nil
+}
+
+// Info implements ui.Node.
+func (n *Node) Info(_ context.Context, room, id string) (chat.Info, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	n.Calls = append(n.Calls, "info "+id)
+	i := indexOfMessage(n.Messages[room], id)
+	if i < 0 {
+		return chat.Info{}, chat.Errorf(chat.CodeNotFound, "There is no message %s.", id)
+	}
+	info := n.Details
+	info.Message = n.Messages[room][i]
+	return info, nil
+}
+
+// Status implements ui.Node.
+func (n *Node) Status(context.Context) (chat.Status, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	n.Calls = append(n.Calls, "status")
+	s := n.Health
+	s.Rooms = slices.Clone(s.Rooms)
+	return s, nil
+}
+
+// SwitchOrder implements ui.Node.
+func (n *Node) SwitchOrder(_ context.Context, room string, order chat.Order) error {
+	return n.Do("switch "+room+" "+string(order), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Order = order }) })
+}
+
+// RecoverRoom implements ui.Node.
+func (n *Node) RecoverRoom(_ context.Context, room string) error {
+	return n.Do("recover "+room, func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting = chat.Waiting{} }) })
+}
+
+// RenameRoom implements ui.Node.
+func (n *Node) RenameRoom(_ context.Context, room, name string) error {
+	return n.Do("rename "+room+" "+name, func() { n.ChangeRoom(room, func(r *chat.Room) { r.Name = name }) })
+}
+
+// SetRoomSettings implements ui.Node.
+func (n *Node) SetRoomSettings(_ context.Context, room string, s chat.RoomSettings) error {
+	return n.Do(fmt.Sprintf("settings %s %+v", room, s), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Settings = s }) })
+}
+
+// Export implements ui.Node.
+func (n *Node) Export(_ context.Context, room string, tentative bool, each func([]byte) error) error {
+	err := errors.Join(n.Do("export "+room, func() {}), each([]byte(`{"index":1}`)))
+	if tentative {
+		err = errors.Join(err, each([]byte(`{"tentative":true}`)))
+	}
+	return err
+}
+
+// Import implements ui.Node.
+func (n *Node) Import(_ context.Context, name string, file io.Reader) (chat.Room, uint64, error) {
+	text, err := io.ReadAll(file)
+	if err != nil || !strings.HasPrefix(string(text), "{") {
+		return chat.Room{}, 0, chat.Errorf(chat.CodeInvalid, "Line 1 is no message.")
+	}
+	r := chat.Room{ID: "archive", Name: name, State: chat.Archived, Total: 2}
+	return r, 2, n.Do("import "+string(text), func() { n.State.Rooms = append(n.State.Rooms, r) })
+}
+
+// Typing implements ui.Node.
+func (n *Node) Typing(_ context.Context, room string) error {
+	return n.Do("typing "+room, func() {})
+}
+
+// Nearby implements ui.Node.
+func (n *Node) Nearby(context.Context) ([]chat.Nearby, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	return slices.Clone(n.Offered), nil
+}
+
+// ChangeRoom changes a room of the view.
+func (n *Node) ChangeRoom(room string, change func(*chat.Room)) {
+	for i := range n.State.Rooms {
+		if n.State.Rooms[i].ID == room {
+			change(&n.State.Rooms[i])
+		}
+	}
+}
+
+// Changes implements ui.Node.
+func (n *Node) Changes(context.Context) <-chan chat.Changes { return n.Changed }
+
+// Page implements ui.Node.
+func (n *Node) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	n.Reads = append(n.Reads, "page "+q.Room)
+	if q.Around != "" && indexOfMessage(n.Messages[q.Room], q.Around) < 0 {
+		return chat.Page{}, chat.Errorf(chat.CodeNotFound, "There is no message %s.", q.Around)
+	}
+	return pageOf(n.Messages[q.Room], q), nil
+}
+
+// pageOf answers q from all messages of a room, which are in order.
+func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
+	at := func(position string) (int, bool) {
+		return slices.BinarySearchFunc(all, position, func(m chat.Message, p string) int { return cmp.Compare(m.Position, p) })
+	}
+	low, high := max(len(all)-q.Limit, 0), len(all)
+	switch {
+	case q.Around != "":
+		i := indexOfMessage(all, q.Around)
+		high = min(i+q.Limit-q.Limit/2, len(all))
+		low = max(high-q.Limit, 0)
+		high = min(low+q.Limit, len(all))
+	case !q.At.IsZero():
+		low = slices.IndexFunc(all, func(m chat.Message) bool { return !m.Time.Before(q.At) })
+		if low < 0 {
+			low = len(all)
+		}
+		high = min(low+q.Limit, len(all))
+	case q.Before != "":
+		high, _ = at(q.Before)
+		low = max(high-q.Limit, 0)
+	case q.After != "":
+		i, found := at(q.After)
+		if low = i; found {
+			low++
+		}
+		high = min(low+q.Limit, len(all))
+	}
+	return chat.Page{
+		Messages: slices.Clone(all[low:high]), Older: low > 0, Newer: high < len(all), Total: uint64(len(all)),
+	}
+}
+
+// Send implements ui.Node.
+func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
+	err := n.Do("send "+d.Text, func() {
+		all := n.Messages[d.Room]
+		if d.Kind.Changes() {
+			n.edits = append(n.edits, d)
+			all = slices.Clone(all)
+			i := indexOfMessage(all, d.ReplyTo)
+			all[i].Take(&chat.Message{Kind: d.Kind, Text: d.Text, Sender: d.Username, SenderID: all[i].SenderID, Mine: true})
+			n.Messages[d.Room] = all
+			chat.Changes{Rooms: map[string]string{d.Room: chat.BeforeAll}}.Tell(n.Changed)
+			return
+		}
+		m := Message(len(all), d.Username)
+		if name, data, is := strings.Cut(d.File, ":"); is {
+			m.File = &chat.File{Name: name, Size: int64(len(data)), State: chat.FileHere}
+		}
+		if from := n.Messages[d.Forward.Room]; d.Forward.ID != "" {
+			first := from[indexOfMessage(from, d.Forward.ID)]
+			d.Text, m.Forwarded = first.Text, first.Sender
+		}
+		m.ID, m.ClientID, m.Text, m.Mine, m.ReplyTo = fmt.Sprintf("sent/%d", len(all)), d.ClientID, d.Text, true, d.ReplyTo
+		n.Messages[d.Room] = append(all, m)
+	})
+	return chat.Sent{}, err
+}
+
+// Pins implements ui.Node.
+func (n *Node) Pins(_ context.Context, room string) ([]chat.Message, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(n.Messages[room]), func(m chat.Message) bool { return !m.Pinned }), nil
+}
+
+// Hide implements ui.Node.
+func (n *Node) Hide(_ context.Context, room string, ids []string) error {
+	return n.Do("hide "+strings.Join(ids, " "), func() {
+		n.Messages[room] = slices.DeleteFunc(slices.Clone(n.Messages[room]), func(m chat.Message) bool { return slices.Contains(ids, m.ID) })
+	})
+}
+
+// SentChanges returns what was sent to change messages.
+func (n *Node) SentChanges() []chat.Draft {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	return slices.Clone(n.edits)
+}
+
+// AddFile implements ui.Node.
+func (n *Node) AddFile(_ context.Context, name string, file io.Reader, _ chat.FileOptions) (string, error) {
+	data, err := io.ReadAll(file)
+	return name + ":" + string(data), errors.Join(err, n.Do("add file "+name, func() {}))
+}
+
+// FetchFile implements ui.Node.
+func (n *Node) FetchFile(_ context.Context, _, id string) error {
+	return n.Do("fetch file "+id, func() {})
+}
+
+// CancelFile implements ui.Node.
+func (n *Node) CancelFile(_ context.Context, _, id string) error {
+	return n.Do("cancel file "+id, func() {})
+}
+
+// ReadFile implements ui.Node.
+func (n *Node) ReadFile(_ context.Context, _, id string, w io.Writer) error {
+	_, err := io.WriteString(w, "file of "+id)
+	return err
+}
+
+// SetUsername implements ui.Node.
+func (n *Node) SetUsername(_ context.Context, name string) error {
+	err := n.Do("name "+name, func() { n.State.Username = name })
+	if n.Hold != nil {
+		<-n.Hold
+	}
+	return err
+}
+
+// CreateRoom implements ui.Node.
+func (n *Node) CreateRoom(_ context.Context, name string, order chat.Order) (chat.Room, error) {
+	r := chat.Room{ID: "id-" + name, Name: name, Order: order, State: chat.Joined, Members: 1, Online: 1}
+	return r, n.Do("create "+name+" "+string(order), func() { n.State.Rooms = append(n.State.Rooms, r) })
+}
+
+// JoinRoom implements ui.Node.
+func (n *Node) JoinRoom(_ context.Context, invite string) (chat.Room, error) {
+	r := chat.Room{
+		ID: "id-" + invite, Name: invite, Order: chat.Lamport, State: chat.Joining,
+		Progress: chat.Progress{Have: 1200, Want: 10000},
+	}
+	err := n.Do("join "+invite, func() { n.State.Rooms = append(n.State.Rooms, r) })
+	if n.Hold != nil {
+		<-n.Hold
+	}
+	return r, err
+}
+
+// Invite implements ui.Node.
+func (n *Node) Invite(_ context.Context, o chat.InviteOptions) (string, error) {
+	return cmp.Or(n.Link, "tertulia:"+strings.Repeat("abcdefgh", 24)), n.Do(fmt.Sprintf("invite %s %v %d", o.Room, o.Expires, o.Uses), func() {})
+}
+
+// Invites implements ui.Node.
+func (n *Node) Invites(context.Context, string) ([]chat.Invite, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	return slices.Clone(n.Issued), nil
+}
+
+// RevokeInvite implements ui.Node.
+func (n *Node) RevokeInvite(_ context.Context, room, id string) error {
+	return n.Do("revoke "+room+" "+id, func() {
+		n.Issued = slices.DeleteFunc(n.Issued, func(i chat.Invite) bool { return i.ID == id })
+	})
+}
+
+// Members implements ui.Node.
+func (n *Node) Members(context.Context, string) ([]chat.Member, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	if n.People != nil {
+		return slices.Clone(n.People), nil
+	}
+	return ThreeMembers(), nil
+}
+
+// Compare has the same code for everybody.
+func (n *Node) Compare(_ context.Context, _, _, person string) (chat.Comparison, error) {
+	return chat.Comparison{Person: chat.Person{ID: person}, Code: "18460 89308 67520 45925 58446 77006"}, nil
+}
+
+// SetVerified implements ui.Node.
+func (n *Node) SetVerified(_ context.Context, room, person string, verified bool) error {
+	return n.Do(fmt.Sprintf("verify %s %s %t", room, person, verified), func() {
+		for i := range n.People {
+			n.People[i].People = slices.Clone(n.People[i].People)
+			for j := range n.People[i].People {
+				if p := &n.People[i].People[j]; p.ID == person {
+					p.Verified = verified
+				}
+			}
+		}
+		for _, all := range n.Messages {
+			for i := range all {
+				if all[i].SenderID == person {
+					all[i].Verified = verified
+				}
+			}
+		}
+	})
+}
+
+// RemoveMember implements ui.Node.
+func (n *Node) RemoveMember(_ context.Context, room, member string) error {
+	return n.Do("remove "+room+" "+member, func() {
+		n.People = slices.DeleteFunc(n.People, func(m chat.Member) bool { return m.PeerID == member })
+	})
+}
+
+// PromoteMember implements ui.Node.
+func (n *Node) PromoteMember(_ context.Context, room, member string) error {
+	return n.Do("promote "+room+" "+member, func() { n.member(member).Admin = 2 })
+}
+
+// DemoteMember implements ui.Node.
+func (n *Node) DemoteMember(_ context.Context, room, member string) error {
+	return n.Do("demote "+room+" "+member, func() { n.member(member).Admin = 0 })
+}
+
+// AcceptNewcomer implements ui.Node.
+func (n *Node) AcceptNewcomer(_ context.Context, room, newcomer string) error {
+	return n.Do("accept "+room+" "+newcomer, func() { n.answered(room, newcomer) })
+}
+
+// RefuseNewcomer implements ui.Node.
+func (n *Node) RefuseNewcomer(_ context.Context, room, newcomer string) error {
+	return n.Do("refuse "+room+" "+newcomer, func() { n.answered(room, newcomer) })
+}
+
+func (n *Node) answered(room, newcomer string) {
+	n.ChangeRoom(room, func(r *chat.Room) {
+		r.Newcomers = slices.DeleteFunc(slices.Clone(r.Newcomers), func(x chat.Newcomer) bool { return x.PeerID == newcomer })
+	})
+}
+
+// SetRule implements ui.Node.
+func (n *Node) SetRule(_ context.Context, room string, rule chat.Rule, on bool) error {
+	return n.Do(fmt.Sprintf("rule %s %s %t", room, rule, on), func() {
+		n.ChangeRoom(room, func(r *chat.Room) {
+			r.Rules = nil
+			if on {
+				r.Rules = []chat.Rule{rule}
+			}
+		})
+	})
+}
+
+func (n *Node) member(peer string) *chat.Member {
+	return &n.People[slices.IndexFunc(n.People, func(m chat.Member) bool { return m.PeerID == peer })]
+}
+
+// LeaveRoom implements ui.Node.
+func (n *Node) LeaveRoom(_ context.Context, room string) error {
+	if n.Hold != nil { // the device is no member any more, and the room is still there
+		_ = n.Do("leaving", func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting.Reason = chat.WaitRemoved }) })
+		<-n.Hold
+	}
+	return n.Do("leave "+room, func() {
+		n.State.Rooms = slices.DeleteFunc(n.State.Rooms, func(r chat.Room) bool { return r.ID == room })
+	})
+}
+
+// MarkRead implements ui.Node.
+func (n *Node) MarkRead(_ context.Context, room, position string) error {
+	return n.Do("read "+room+" "+position, func() {})
+}
+
+// Search implements ui.Node.
+func (n *Node) Search(_ context.Context, q chat.SearchQuery) ([]chat.Message, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	var hits []chat.Message
+	for room, all := range n.Messages {
+		for _, m := range slices.Backward(all) {
+			if (q.Room == "" || q.Room == room) && (q.From == "" || q.From == m.SenderID) && (q.Before == 0 || m.Arrival < q.Before) && search.Matches(&q, &m) {
+				m.RoomID = room
+				hits = append(hits, m)
+			}
+		}
+	}
+	return hits[:min(len(hits), q.Limit)], nil
+}
+
+func indexOfMessage(messages []chat.Message, id string) int {
+	return slices.IndexFunc(messages, func(m chat.Message) bool { return m.ID == id })
+}
+
+// Arrive adds a message to a room.
+func (n *Node) Arrive(room, sender, text, replyTo string) {
+	i := len(n.Messages[room])
+	m := Message(i, sender)
+	m.Text, m.ReplyTo, m.Mine = text, replyTo, sender == "Ana"
+	n.Messages[room] = append(n.Messages[room], m)
+	n.ChangeRoom(room, func(r *chat.Room) {
+		if !m.Mine {
+			r.Unread++
+		}
+	})
+}
+
+// SetFile changes the file of a message.
+func (n *Node) SetFile(i int, f *chat.File) {
+	_ = n.Do("file", func() {
+		room := n.State.Rooms[0].ID
+		n.Messages[room] = slices.Clone(n.Messages[room])
+		n.Messages[room][i].File = f
+	})
+}
+
+// SetPortrait implements ui.Node.
+func (n *Node) SetPortrait(_ context.Context, username string, jpeg []byte) error {
+	return n.Do("portrait of "+username, func() {
+		if n.State.Portraits = nil; jpeg != nil {
+			n.State.Portraits = []chat.Portrait{{Person: "id-" + username, Version: 1}}
+		}
+	})
+}
+
+// Portrait implements ui.Node.
+func (n *Node) Portrait(context.Context, string) ([]byte, error) {
+	var file bytes.Buffer
+	err := jpeg.Encode(&file, image.NewGray(image.Rect(0, 0, 9, 9)), nil)
+	return file.Bytes(), err
+}
+
+// Space implements ui.Node.
+func (n *Node) Space(_ context.Context) (chat.Space, error) {
+	return chat.Space{Rooms: []chat.RoomSpace{{ID: "a", Name: "Book circle", Files: 5 << 20}, {ID: "z", Name: "Choir", Left: true}}}, nil
+}
+
+// ClearFiles implements ui.Node.
+func (n *Node) ClearFiles(_ context.Context, what chat.Clearing) (chat.Cleared, error) {
+	var c chat.Cleared
+	if !what.Force {
+		c.Files, c.Kept = 1, 2
+	}
+	return c, n.Do(fmt.Sprint("clear ", what), func() {})
+}
+
+// SetFileLimits implements ui.Node.
+func (n *Node) SetFileLimits(_ context.Context, l chat.FileLimits) (chat.Cleared, error) {
+	return chat.Cleared{}, n.Do(fmt.Sprint("limits ", l), func() {})
+}
+
+// DeleteRoom implements ui.Node.
+func (n *Node) DeleteRoom(_ context.Context, room string, force bool) error {
+	if !force {
+		return chat.Errorf(chat.CodeConflict, "Nobody was online.")
+	}
+	return n.Do("delete room "+room, func() {})
+}
+
+// Said returns the noted calls that begin with prefix.
+func (n *Node) Said(prefix string) []string {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	var out []string
+	for _, c := range n.Calls {
+		if strings.HasPrefix(c, prefix) {
+			out = append(out, c)
+		}
+	}
+	return out
+}

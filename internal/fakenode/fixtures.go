@@ -1,0 +1,191 @@
+package fakenode
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/invite"
+)
+
+// Hebrew writes a text in Hebrew letters. Capitals stand for Hebrew letters, as in Unicode's annex 9.
+func Hebrew(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r >= 'A' && r <= 'Z' {
+			return 'א' + r - 'A'
+		}
+		return r
+	}, s)
+}
+
+// AboutMessage is what a node tells of a message besides the message.
+func AboutMessage() chat.Info {
+	return chat.Info{
+		Author: chat.Member{Name: "n2", Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567"},
+		Parents: []chat.Parent{
+			{ID: "m/0", Name: "n3", Text: "Morning! Did anybody bring the second volume?"},
+			{ID: "joined/1", Name: "n4"},
+		},
+		Arrived: time.Date(2026, 11, 21, 21, 5, 7, 0, time.Local),
+		Holders: []string{"n1", "n2", "n3"}, Missing: []string{"n4"},
+		Readers: []chat.Person{{Name: "Bob", ID: "b"}, {Name: "Émile", ID: "e"}},
+		Signed:  true, Seq: 17, Term: 3,
+	}
+}
+
+// ThreeMembers has this computer as the one that started the room.
+func ThreeMembers() []chat.Member {
+	return []chat.Member{
+		{Name: "n1", Title: "n1", PeerID: "peer-n1", Fingerprint: "ABCD EFGH IJKL MNOP QRST UVWX YZ23 4567", Self: true, Creator: true, Admin: 1},
+		{Name: "n2", Title: "n2", PeerID: "peer-n2", Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567", State: chat.PeerConnected},
+		{Name: "n3", Title: "n3", PeerID: "peer-n3", Fingerprint: "CBCD EFGH IJKL MNOP QRST UVWX YZ23 4567", State: chat.PeerSuspected},
+	}
+}
+
+// Start is the time of the first message.
+var Start = time.Date(2026, 11, 20, 9, 0, 0, 0, time.Local)
+
+// Message is the i-th of a room; texts differ in length.
+func Message(i int, sender string) chat.Message {
+	return chat.Message{
+		ID: fmt.Sprintf("m/%d", i), Position: fmt.Sprintf("01%012d", i*10), Arrival: uint64(i) + 1, Kind: chat.KindText, State: chat.Tentative,
+		Sender: sender, SenderID: "id-" + sender, Text: strings.Repeat("some words ", 1+i*7%23), Time: Start.Add(time.Duration(i) * 3 * time.Minute),
+	}
+}
+
+// Messages returns n messages of several people.
+func Messages(n int) []chat.Message {
+	out := make([]chat.Message, n)
+	for i := range out {
+		out[i] = Message(i, []string{"Alice", "Bob", "Carol"}[i/2%3])
+		out[i].Mine = i/2%3 == 0
+	}
+	return out
+}
+
+// SomeInvite is a link to a room named Book circle.
+func SomeInvite(expires time.Time) string {
+	return invite.Link{Name: "Book circle", Expires: expires}.String()
+}
+
+// Finalize gives m an index.
+func Finalize(m *chat.Message, index uint64) {
+	m.State, m.Index, m.Position = chat.Final, index, fmt.Sprintf("00%016x", index)
+}
+
+// SortRoom sorts messages by position.
+func SortRoom(all []chat.Message) {
+	slices.SortStableFunc(all, func(a, b chat.Message) int { return strings.Compare(a.Position, b.Position) })
+}
+
+// TwoRooms gives n a person and the rooms "a" and "b".
+func TwoRooms(n *Node) {
+	n.State.Username = "Ana"
+	n.State.Rooms = []chat.Room{
+		{ID: "a", Name: "Book circle", State: chat.Joined, Members: 2, Online: 2},
+		{ID: "b", Name: "Garden", State: chat.Joined, Members: 2, Online: 1},
+	}
+	n.Messages["a"], n.Messages["b"] = Messages(400), Messages(3)
+}
+
+// Circle is the members of the book circle.
+func Circle() []chat.Member {
+	return []chat.Member{
+		{Name: "ana-laptop", Title: "ana-laptop", PeerID: "p1", Self: true, Creator: true, State: chat.PeerConnected},
+		{Name: "bob-tower", Title: "bob-tower", PeerID: "p2", Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567", State: chat.PeerConnected},
+		{Name: "carla-desk", Title: "carla-desk", PeerID: "p3", State: chat.PeerSuspected},
+		{Name: "emile-pi", Title: "emile-pi", PeerID: "p4", State: chat.PeerConnected},
+		{Name: "dan~7k3qv2mx", Title: "dan~7k3qv2mx", PeerID: "p5", State: chat.PeerJoined},
+	}
+}
+
+// AboutNetwork is the book circle, led by Bob, without Carla.
+func AboutNetwork() chat.Status {
+	hash := strings.Repeat("5f", 32)
+	at := Start.Add(time.Hour)
+	return chat.Status{
+		NodeID: "ana-laptop",
+		Peers: []chat.Peer{
+			{Name: "bob-tower", PeerID: "p2", State: chat.PeerConnected, RTT: 12 * time.Millisecond, Near: true},
+			{Name: "carla-desk", PeerID: "p3", State: chat.PeerSuspected, RTT: 140 * time.Millisecond},
+			{Name: "emile-pi", PeerID: "p4", State: chat.PeerConnected, RTT: 48 * time.Millisecond, Relayed: true, Via: "Bob"},
+			{Name: "dan~7k3qv2mx", PeerID: "p5", State: chat.PeerJoined, HeardBy: []string{"Bob"}},
+		},
+		Rooms: []chat.RoomStatus{{
+			ID: "a", Name: "Book circle", Order: chat.Leader, State: chat.Joined, Epoch: 4, Term: 7, Leader: "bob-tower",
+			View:   []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"},
+			Voters: []string{"ana-laptop", "bob-tower", "carla-desk"}, FinalIndex: 1234, OrderHash: hash, Tentative: 3,
+			WaitingFor: []string{"carla-desk"}, Parked: 1,
+			Clocks: map[string]uint64{"ana-laptop": 4012, "bob-tower": 4010, "carla-desk": 3877, "emile-pi": 4011},
+			Replicas: []chat.Replica{
+				{NodeID: "ana-laptop", FinalIndex: 1234, OrderHash: hash},
+				{NodeID: "bob-tower", FinalIndex: 1234, OrderHash: hash},
+				{NodeID: "emile-pi", FinalIndex: 1234, OrderHash: hash},
+				{NodeID: "carla-desk", FinalIndex: 1200, OrderHash: strings.Repeat("3c", 32)},
+			},
+			Links: []chat.Link{
+				{A: "ana-laptop", B: "bob-tower", RTT: 12 * time.Millisecond},
+				{A: "ana-laptop", B: "emile-pi", RTT: 48 * time.Millisecond, Relayed: true},
+				{A: "bob-tower", B: "emile-pi", RTT: 31 * time.Millisecond},
+				{A: "bob-tower", B: "carla-desk"},
+			},
+			Turns: []chat.Turn{
+				{Time: at, Type: chat.EventEpoch, Epoch: 3, Order: chat.Lamport, View: []string{"ana-laptop", "bob-tower"}, Reason: "the room was made"},
+				{Time: at.Add(9 * time.Minute), Type: chat.EventEpoch, Epoch: 4, Order: chat.Leader, View: []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"}, Reason: "the order was switched"},
+				{Time: at.Add(9*time.Minute + time.Second), Type: chat.EventLeader, Term: 6, Leader: "carla-desk", Reason: "elected"},
+				{Time: at.Add(24 * time.Minute), Type: chat.EventLeader, Term: 7, Reason: "carla-desk does not answer"},
+				{Time: at.Add(24*time.Minute + 3*time.Second), Type: chat.EventLeader, Term: 7, Leader: "bob-tower", Reason: "elected"},
+			},
+		}},
+	}
+}
+
+// Crowd is n members, each connected with each, some through a relay.
+func Crowd(n int) (chat.Status, []chat.Member) {
+	hash := strings.Repeat("5f", 32)
+	r := chat.RoomStatus{ID: "a", Order: chat.Lamport, State: chat.Joined, Epoch: 1, FinalIndex: 9, OrderHash: hash, Clocks: map[string]uint64{}}
+	s := chat.Status{NodeID: "node-0"}
+	var members []chat.Member
+	for i := range n {
+		name := fmt.Sprintf("node-%d", i)
+		members = append(members, chat.Member{Name: name, Title: name, PeerID: name, Self: i == 0, State: chat.PeerConnected})
+		r.Replicas = append(r.Replicas, chat.Replica{NodeID: name, FinalIndex: 9, OrderHash: hash})
+		r.View = append(r.View, name)
+		if i > 0 {
+			s.Peers = append(s.Peers, chat.Peer{Name: name, State: chat.PeerConnected, RTT: time.Duration(i*7) * time.Millisecond})
+		}
+		for j := range i {
+			r.Links = append(r.Links, chat.Link{A: fmt.Sprintf("node-%d", j), B: name, Relayed: (i+j)%3 == 0})
+		}
+	}
+	s.Rooms = []chat.RoomStatus{r}
+	return s, members
+}
+
+// Ben and Carla wait to be let in.
+var Ben, Carla = chat.Newcomer{Name: "Ben", PeerID: "peer-ben", InvitedBy: "Ana"}, chat.Newcomer{Name: "Carla", PeerID: "peer-carla"}
+
+// LongInvite is as long as links from a house with several networks are.
+func LongInvite() string {
+	l := invite.Link{Name: "Book circle"}
+	for i := range 3 {
+		p := invite.Peer{}
+		for j := range 4 {
+			p.Addrs = append(p.Addrs, fmt.Sprintf("/ip4/192.168.%d.%d/tcp/40123", i, j))
+		}
+		l.Peers = append(l.Peers, p)
+	}
+	return l.String()
+}
+
+// Lobby gives n a person and a room with count messages.
+func Lobby(n *Node, count int) {
+	n.State.Username = "Ana"
+	n.State.Rooms = []chat.Room{{ID: "lobby", Name: "lobby", Order: chat.Lamport, State: chat.Joined, Members: 3, Online: 2}}
+	n.Messages["lobby"] = Messages(count)
+}
+
+// DeviceCode is the answer of Node.LinkCode.
+var DeviceCode = invite.Device{Secret: "secret", Username: "Ana"}.String()

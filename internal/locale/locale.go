@@ -1,0 +1,116 @@
+// Package locale says things in a person's language: the texts of package phrase, plurals, numbers,
+// dates and lists of names. A Language is a value, so readers with different languages can share a
+// program. The package knows no toolkit and no node.
+package locale
+
+import (
+	"embed"
+	"strings"
+	"sync"
+
+	"github.com/nicksnyder/go-i18n/v2/i18n"
+	"golang.org/x/text/language"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+)
+
+// Language is a language that has texts, named by its IETF tag. The zero value is English.
+// Its methods may be called from any goroutine.
+type Language string
+
+// The languages.
+const (
+	English    Language = "en"
+	Portuguese Language = "pt-BR"
+)
+
+// Match returns the language for a tag such as "pt-PT". It is English if no other fits.
+func Match(tag string) Language {
+	if code, _, _ := strings.Cut(tag, "-"); code == "pt" {
+		return Portuguese
+	}
+	return English
+}
+
+//go:embed translations
+var translations embed.FS
+
+// Catalog returns all texts of the language, as a message file of go-i18n.
+func (l Language) Catalog() []byte {
+	name := "translations/en.json"
+	if l == Portuguese {
+		name = "translations/pt-BR.json"
+	}
+	data, err := translations.ReadFile(name)
+	if err != nil {
+		panic(err) // the file is part of the program
+	}
+	return data
+}
+
+// localizers are read only. Each is made when its language is first used.
+var localizers = map[Language]func() *i18n.Localizer{
+	English:    sync.OnceValue(English.load),
+	Portuguese: sync.OnceValue(Portuguese.load),
+}
+
+func (l Language) load() *i18n.Localizer {
+	bundle := i18n.NewBundle(language.Make(string(l)))
+	bundle.MustParseMessageFileBytes(l.Catalog(), string(l)+".json")
+	return i18n.NewLocalizer(bundle, string(l))
+}
+
+// Args fill the blanks of a text, by name.
+type Args map[string]any
+
+// Tr returns a text of package phrase in the language, with its blanks filled.
+// A text that the language lacks stays English.
+func (l Language) Tr(text string, blanks ...Args) string {
+	c := &i18n.LocalizeConfig{DefaultMessage: &i18n.Message{ID: text, Other: text}}
+	if len(blanks) > 0 {
+		c.TemplateData = blanks[0]
+	}
+	return l.localize(c, text)
+}
+
+// Plural returns the form of a text that fits the number n.
+func (l Language) Plural(key string, n int, blanks Args) string {
+	return l.localize(&i18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateData: blanks}, key)
+}
+
+func (l Language) localize(c *i18n.LocalizeConfig, fallback string) string {
+	localizer, known := localizers[l]
+	if !known {
+		localizer = localizers[English]
+	}
+	text, err := localizer().Localize(c)
+	if err != nil && text == "" {
+		return fallback
+	}
+	return text
+}
+
+// OrderName names an order of a room.
+func (l Language) OrderName(o chat.Order) string {
+	switch o {
+	case chat.Lamport:
+		return l.Tr(phrase.OrderLamport)
+	case chat.Leader:
+		return l.Tr(phrase.OrderLeader)
+	}
+	return string(o)
+}
+
+// NotifyName names a choice of the messages that a person is told of.
+func (l Language) NotifyName(n chat.Notify) string {
+	switch n {
+	case chat.NotifyAll:
+		return l.Tr(phrase.AllMessages)
+	case chat.NotifyMentions:
+		return l.Tr(phrase.Mentions)
+	case chat.NotifyNone:
+		return l.Tr(phrase.None)
+	}
+	return string(n)
+}

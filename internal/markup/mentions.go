@@ -1,0 +1,64 @@
+package markup
+
+import (
+	"strings"
+
+	"tertulia/chat"
+)
+
+// MaxMentions limits the work for one message.
+const MaxMentions = 64 // "@" signs of one message that are looked at
+
+// Mention says whom a span names.
+type Mention uint8
+
+// The kinds of mention.
+const (
+	MentionNone Mention = iota
+	MentionOther
+	MentionMe
+)
+
+// Mentions has the names after "@" in a message. Rows are compared, so it is no slice.
+type Mentions struct {
+	Names string // one a line
+	Me    string // the name of the person who reads
+}
+
+// Mark gives each mention in plain text a span of its own.
+func (m Mentions) Mark(passages []Passage) {
+	if m.Names == "" {
+		return
+	}
+	names := strings.Split(m.Names, "\n")
+	for i := range passages {
+		var spans []Span
+		for _, s := range passages[i].Spans {
+			spans = append(spans, m.split(s, names)...)
+		}
+		passages[i].Spans = spans
+	}
+}
+
+func (m Mentions) split(s Span, names []string) (parts []Span) {
+	if s.Manner != MannerPlain {
+		return []Span{s}
+	}
+	done := 0
+	upTo := func(end int, whom Mention) {
+		if end > done {
+			parts = append(parts, Span{Text: s.Text[done:end], At: s.At + done, Emphasis: s.Emphasis, Mention: whom})
+		}
+		done = end
+	}
+	for from, to := range chat.Addressed(s.Text, names, MaxMentions) {
+		upTo(from, MentionNone)
+		if strings.EqualFold(s.Text[from+1:to], m.Me) {
+			upTo(to, MentionMe)
+		} else {
+			upTo(to, MentionOther)
+		}
+	}
+	upTo(len(s.Text), MentionNone)
+	return parts
+}

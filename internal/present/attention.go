@@ -1,0 +1,228 @@
+package present
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+)
+
+const (
+	noticePause      = 4 * time.Second // between two notifications of one room
+	pageNews         = 30              // messages looked through when a room changes
+	maxNewsTextBytes = 200             // of a notification
+)
+
+// attention tells a person who looks elsewhere of new messages: at most one
+// notification in noticePause for each room, of those that came meanwhile.
+type attention struct {
+	rooms map[string]*News // by id
+}
+
+// News is what came to a room.
+type News struct {
+	last    string // ID of the newest message when it was looked at
+	unread  int
+	arrival uint64 // of the last message heard of
+	synced  bool   // the room had been fetched when it was looked at
+	Count   int    // of messages to tell of
+	newest  *chat.Message
+	told    bool            // there is a notification
+	waiting []chat.Newcomer // who waited to be let in when it was looked at
+	next    time.Time       // no other before
+}
+
+// changed tells whether a room may have messages not heard of.
+func (n *News) changed(r *chat.Room) bool {
+	last := ""
+	if r.Last != nil {
+		last = r.Last.ID
+	}
+	was := *n
+	n.last, n.unread = last, r.Unread
+	return last != was.last || r.Unread > was.unread || !was.synced
+}
+
+// Hear takes the newest messages of a room. quiet ones are not to be told of;
+// worth chooses among the others.
+func (n *News) Hear(messages []chat.Message, quiet bool, worth func(*chat.Message) bool) {
+	known := n.arrival
+	for i := range messages {
+		m := &messages[i]
+		n.arrival = max(n.arrival, m.Arrival)
+		if m.Arrival > known && !quiet && !Own(m) && !m.Blocked && m.Kind.Said() && worth(m) {
+			n.Count++
+			n.newest = m
+		}
+	}
+}
+
+// due takes out what is to be shown of a room now.
+func (n *News) due(lang locale.Language, r *chat.Room, now time.Time) (Notification, bool) {
+	if n.Count == 0 || now.Before(n.next) {
+		return Notification{}, false
+	}
+	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: NewsText(lang, n.newest), Open: lang.Tr(phrase.Open)}
+	if n.Count > 1 {
+		note.Title += " (" + lang.NewMessages(n.Count) + ")"
+	}
+	n.Count, n.newest, n.told, n.next = 0, nil, true, now.Add(noticePause)
+	return note, true
+}
+
+// knock returns a notification of somebody who asks to be let in, once for each.
+func (n *News) knock(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+	for i := range r.Newcomers {
+		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
+			note, ok = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: NewcomerText(lang, who), Open: lang.Tr(phrase.Open)}, true
+		}
+	}
+	n.waiting = r.Newcomers
+	n.told = n.told || ok
+	return note, ok
+}
+
+// forget drops what waits, and tells whether a notification is to be taken away.
+func (n *News) forget() bool {
+	was := n.told
+	n.Count, n.newest, n.told = 0, nil, false
+	return was
+}
+
+// NewsText returns the text of a notification of m.
+func NewsText(lang locale.Language, m *chat.Message) string {
+	text := markup.VisibleLine(m.Text)
+	if m.Unreadable {
+		text = lang.Tr(phrase.Unreadable)
+	}
+	if short := markup.Cut(text, maxNewsTextBytes); short != text {
+		text = short + "…"
+	}
+	return markup.VisibleLine(m.Author()) + ": " + text
+}
+
+// attend looks for messages to tell of, and tells.
+func (l *Session) attend(ctx context.Context) {
+	if l.OnNotify == nil {
+		return
+	}
+	now, first := l.Now(), len(l.attention.rooms) == 0
+	for i := range l.view.Rooms {
+		r := &l.view.Rooms[i]
+		n, known := l.attention.rooms[r.ID]
+		if !known {
+			n = &News{}
+			l.attention.rooms[r.ID] = n
+		}
+		synced := r.State == chat.Joined && r.Progress.Want == 0
+		if n.changed(r) {
+			l.listen(ctx, r, n, !known || !synced || !n.synced)
+		}
+		quiet := l.watched(r.ID) || alertOf(r.Settings.Notify, *l.Alert.Load()) == chat.NotifyNone
+		if first && !l.Seen.Load() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
+			alertOf(r.Settings.Notify, *l.Alert.Load()) == chat.NotifyAll {
+			n.Count, n.newest = r.Unread, r.Last // the program has started in the tray, so nobody sees the list
+		}
+		if note, ok := n.Begun(l.language(), r, quiet || first); ok {
+			l.OnNotify(note)
+		}
+		n.synced = synced
+		if note, ok := n.knock(l.language(), r, quiet); ok {
+			l.OnNotify(note)
+		}
+		if r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest || l.watched(r.ID) {
+			if n.forget() {
+				l.OnNotify(Notification{Room: r.ID})
+			}
+			continue
+		}
+		if note, ok := n.due(l.language(), r, now); ok {
+			l.OnNotify(note)
+		}
+	}
+	for id := range l.attention.rooms {
+		if !HasRoom(l.view.Rooms, id) {
+			delete(l.attention.rooms, id)
+		}
+	}
+}
+
+// listen reads the newest messages of a room; quiet only notes them.
+func (l *Session) listen(ctx context.Context, r *chat.Room, n *News, quiet bool) {
+	newest := l.feed.Messages // of the room, if the feed has them
+	if r.ID != l.feed.room || l.feed.Newer {
+		page, err := l.node.Page(ctx, chat.PageQuery{Room: r.ID, Limit: pageNews})
+		if err != nil {
+			if ctx.Err() == nil {
+				slog.Warn("new messages not read", "room", r.ID, "err", err)
+			}
+			return
+		}
+		newest = page.Messages
+	}
+	alert := alertOf(r.Settings.Notify, *l.Alert.Load())
+	n.Hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || l.watched(r.ID), func(m *chat.Message) bool {
+		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.Mentions(m.Text, l.view.Username) || l.answersMine(ctx, r.ID, m)
+	})
+}
+
+// answersMine tells whether m answers a message of the person's own.
+func (l *Session) answersMine(ctx context.Context, room string, m *chat.Message) bool {
+	if m.ReplyTo == "" {
+		return false
+	}
+	page, err := l.node.Page(ctx, chat.PageQuery{Room: room, Around: m.ReplyTo, Limit: 1})
+	return err == nil && len(page.Messages) == 1 && page.Messages[0].Mine
+}
+
+// watched tells whether the person has the room before the eyes.
+func (l *Session) watched(room string) bool { return room == l.feed.room && l.Seen.Load() }
+
+// nextNews is when something that waits is to be told, the zero time if nothing is.
+func (l *Session) nextNews() time.Time {
+	var next time.Time
+	for _, n := range l.attention.rooms {
+		if n.Count > 0 && (next.IsZero() || n.next.Before(next)) {
+			next = n.next
+		}
+	}
+	return next
+}
+
+// Notification tells a person who looks elsewhere of new messages in a room. It replaces the room's last one.
+type Notification struct {
+	Room  string // id
+	Title string
+	Text  string // "" takes the room's notification away
+	Open  string // the name of the action that opens the room
+}
+
+// alertOf returns the stricter of a room's choice and the reader's.
+func alertOf(room, reader chat.Notify) chat.Notify {
+	if room == chat.NotifyNone || room == chat.NotifyMentions && reader != chat.NotifyNone {
+		return room
+	}
+	return reader
+}
+
+// Begun returns a notification of a direct conversation that has just come with a request or with messages.
+func (n *News) Begun(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+	note = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Open: lang.Tr(phrase.Open)}
+	switch {
+	case quiet || r.Kind != chat.Direct || r.State != chat.Joined || n.synced:
+		return note, false
+	case r.Waiting.Reason == chat.WaitRequest:
+		note.Text = lang.Tr(phrase.Request)
+	case r.Unread > 0 && r.Last != nil:
+		note.Text = NewsText(lang, r.Last)
+	default:
+		return note, false
+	}
+	n.told = true
+	return note, true
+}

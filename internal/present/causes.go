@@ -1,0 +1,73 @@
+package present
+
+import (
+	"slices"
+	"strconv"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+)
+
+// CauseText says why messages do not arrive or do not get their place, and what to do. It tells of the room with
+// an id or, for "", of the node. It is "" if no cause is known.
+func CauseText(lang locale.Language, warnings []chat.Warning, room string) string {
+	w := CauseOf(warnings, room)
+	if w.Kind == "" {
+		return ""
+	}
+	text := causeTexts[w.Kind]
+	switch {
+	case len(w.Members) == 0 && text == phrase.Firewall:
+		text = phrase.FirewallInviter
+	case len(w.Members) == 0 && text == phrase.Stalled:
+		text = phrase.StalledHere
+	}
+	return lang.Tr(text, locale.Args{"Names": lang.Names(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": markup.VisibleLine(w.File)})
+}
+
+// CauseOf returns the warning that CauseText tells of, or the zero one.
+func CauseOf(warnings []chat.Warning, room string) chat.Warning {
+	i := slices.IndexFunc(warnings, func(w chat.Warning) bool { return w.RoomID == room && causeTexts[w.Kind] != "" })
+	if i < 0 {
+		return chat.Warning{}
+	}
+	return warnings[i]
+}
+
+// CauseHeadlines stand above causeTexts when nobody is reached.
+var CauseHeadlines = map[chat.WarningKind]string{
+	chat.WarnFirewall: phrase.FirewallHead,
+	chat.WarnTooOld:   phrase.VersionHead,
+	chat.WarnTooNew:   phrase.VersionHead,
+}
+
+var causeTexts = map[chat.WarningKind]string{
+	chat.WarnNoNetwork: phrase.NoNetwork,
+	chat.WarnFirewall:  phrase.Firewall,
+	chat.WarnTooOld:    phrase.TooOld,
+	chat.WarnTooNew:    phrase.TooNew,
+	chat.WarnStalled:   phrase.Stalled,
+	chat.WarnUpload:    phrase.Upload,
+}
+
+// RoomTexts returns the text of the banner above a room, and the one that stands in place of the composer. A known
+// cause replaces the texts that say that the others are away.
+func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed string) {
+	banner, closed = waitingText(lang, r), ClosedText(lang, r)
+	cause := CauseText(lang, v.Warnings, r.ID)
+	offline := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
+	asking := r.Waiting.Reason == chat.WaitInviters || r.Waiting.Reason == chat.WaitAdmission
+	switch {
+	case asking && offline:
+		closed = lang.Tr(phrase.NoNetworkJoin)
+	case asking && cause != "":
+		closed = cause
+	case offline && banner == lang.Tr(phrase.WaitNobody):
+		banner = lang.Tr(phrase.NoNetworkWait)
+	case banner == "":
+		banner = cause
+	}
+	return banner, closed
+}

@@ -1,0 +1,91 @@
+package present
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+)
+
+// tagOf is what stands after the name of m's author.
+func tagOf(lang locale.Language, m *chat.Message) string {
+	if m.Bot {
+		return strings.TrimSpace(lang.Tr(phrase.Bot) + " " + m.Tag)
+	}
+	return m.Tag
+}
+
+// WithTag puts a tag in brackets after a name, unless it is "".
+func WithTag(name, tag string) string {
+	if tag == "" {
+		return name
+	}
+	return name + " (" + tag + ")"
+}
+
+// NameBook has people as they are called now, by their keys.
+type NameBook map[string]chat.Person
+
+// Of are the messages as if their authors had always had these names. Where somebody took the
+// name of another, it stays, and so does what a system line tells.
+func (b NameBook) Of(messages []chat.Message) []chat.Message {
+	out := slices.Clone(messages)
+	for i := range out {
+		if now := b[out[i].SenderID]; now.Name != "" && out[i].Namesake == "" && out[i].Kind.Said() {
+			out[i].Sender, out[i].Tag = now.Name, now.Tag
+		}
+	}
+	return out
+}
+
+// FaceKey is what the colour of a member's face derives from: the key of who writes
+// there, as beside that person's messages.
+func FaceKey(m *chat.Member) string {
+	for _, p := range m.People {
+		if p.Owner {
+			return p.ID
+		}
+	}
+	if len(m.People) > 0 {
+		return m.People[0].ID
+	}
+	return m.PeerID
+}
+
+// People returns the people of the open room: the last to write first, then the others by name.
+func (s *Snapshot) People() []chat.Person {
+	last := map[string]int{}
+	for i := range s.Messages {
+		last[s.Messages[i].SenderID] = i + 1
+	}
+	var all []chat.Person
+	for id, p := range s.Names {
+		if p.ID = id; id != "" && p.Name != "" {
+			all = append(all, p)
+		}
+	}
+	slices.SortFunc(all, func(a, b chat.Person) int {
+		return cmp.Or(last[b.ID]-last[a.ID], cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
+	return all
+}
+
+// mentionedIn returns those of the book, and me, that a text names after "@".
+func (b NameBook) mentionedIn(text, me string) markup.Mentions {
+	if !strings.Contains(text, "@") {
+		return markup.Mentions{}
+	}
+	names := []string{me}
+	for _, p := range b {
+		names = append(names, p.Name)
+	}
+	m := markup.Mentions{Me: me}
+	for from, to := range chat.Addressed(text, names, markup.MaxMentions) {
+		m.Names += text[from+1:to] + "\n"
+	}
+	return m
+}

@@ -1,0 +1,275 @@
+package present
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+)
+
+// LeaveLabel is what it is called to take a room off the list.
+func LeaveLabel(lang locale.Language, r *chat.Room) string {
+	switch {
+	case r.State == chat.Archived:
+		return lang.Tr(phrase.DeleteArchive)
+	case AwaitsApproval(r):
+		return lang.Tr(phrase.CancelRequest)
+	case MayWrite(r):
+		return lang.Tr(phrase.Leave)
+	}
+	return lang.Tr(phrase.RemoveRoom)
+}
+
+// waitingText says what is the matter with a room for somebody who writes in it, and
+// what to do; "" when nothing is. That others are away is nothing: they get what was
+// said when they are back.
+func waitingText(lang locale.Language, r *chat.Room) string {
+	switch {
+	case len(r.Outsiders) > 0:
+		return lang.Tr(phrase.Outsiders, locale.Args{"Names": lang.Names(r.Outsiders)})
+	case r.With.Namesake != "":
+		return namesakeText(lang, r.With.Namesake, r.With.Name)
+	case !MayWrite(r):
+		return "" // what stands in place of the composer says it
+	case r.Waiting.Reason == chat.WaitDiffers:
+		return lang.Tr(phrase.WaitDiffers)
+	case len(r.Forked) > 0:
+		return lang.Tr(phrase.Forked, locale.Args{"Names": lang.Names(r.Forked)})
+	case r.Waiting.Reason == chat.WaitNobody && r.Last != nil && r.Last.Mine && r.Last.Received <= 1:
+		return lang.Tr(phrase.WaitNobody)
+	}
+	return ""
+}
+
+// ClosedText says why one cannot write in a room, and what to do; "" where one can.
+func ClosedText(lang locale.Language, r *chat.Room) string {
+	if MayWrite(r) {
+		return ""
+	}
+	text, ok := ClosedTexts[r.Waiting.Reason]
+	switch {
+	case !ok:
+		text = phrase.WaitNoInvite
+	case r.Waiting.Unlinked:
+		text = phrase.DeviceGone
+	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
+		text = phrase.WaitRemovedBy
+	case text == phrase.WaitApproval && r.Waiting.Away:
+		text = phrase.WaitNoAdmin
+	case text == phrase.WaitApproval && len(r.Waiting.Members) > 0:
+		text = phrase.WaitAdmins
+	}
+	return lang.Tr(text, locale.Args{"Names": lang.Names(r.Waiting.Members)})
+}
+
+// MayWrite reports whether the person can write in a room.
+func MayWrite(r *chat.Room) bool {
+	return r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved && !DirectClosed(r)
+}
+
+// ClosedTexts say why nobody can write in a room.
+var ClosedTexts = map[chat.WaitReason]string{
+	"":                 phrase.WaitMoment,
+	chat.WaitAdmission: phrase.WaitMoment,
+	chat.WaitHistory:   phrase.WaitMoment,
+	chat.WaitRestored:  phrase.WaitMoment,
+	chat.WaitInviters:  phrase.WaitInviters,
+	chat.WaitMember:    phrase.WaitInviters,
+	chat.WaitInvite:    phrase.WaitInvite,
+	chat.WaitOlder:     phrase.WaitOlder,
+	chat.WaitArchive:   phrase.WaitArchive,
+	chat.WaitRequest:   phrase.WaitRequest,
+	chat.WaitOver:      phrase.WaitOver,
+	chat.WaitBlocked:   phrase.WaitBlocked,
+	chat.WaitRemoved:   phrase.WaitRemoved,
+	chat.WaitCreator:   phrase.WaitCreator,
+	chat.WaitApproval:  phrase.WaitApproval,
+	chat.WaitDeclined:  phrase.WaitDeclined,
+	chat.WaitExpired:   phrase.WaitExpired,
+	chat.WaitRevoked:   phrase.WaitRevoked,
+	chat.WaitUsedUp:    phrase.WaitUsedUp,
+	chat.WaitUnknown:   phrase.WaitNoInvite,
+	chat.WaitWrong:     phrase.WaitNoInvite,
+	chat.WaitTooOften:  phrase.WaitTooOften,
+	chat.WaitFull:      phrase.WaitFull,
+	chat.WaitNewer:     phrase.WaitNewer,
+	chat.WaitDisk:      phrase.WaitDisk,
+}
+
+// NobodyOnline says that there are others in some rooms, and none of them is online.
+func NobodyOnline(rooms []chat.Room) bool {
+	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return MayWrite(&r) && !r.Private() && r.Members > 1 })
+	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Online > 1 })
+}
+
+// directStates say why one cannot write in a direct conversation.
+var directStates = map[chat.WaitReason]string{chat.WaitRequest: phrase.Request, chat.WaitBlocked: phrase.Blocked, chat.WaitOver: phrase.NoMember}
+
+// DirectClosed reports whether a direct conversation is only requested, blocked or over.
+func DirectClosed(r *chat.Room) bool { return directStates[r.Waiting.Reason] != "" }
+
+// privateState is RoomState of a private room that this computer is in.
+func privateState(lang locale.Language, r *chat.Room) string {
+	switch {
+	case r.Kind == chat.Notes:
+		return lang.Tr(phrase.OnlyYou)
+	case DirectClosed(r):
+		return lang.Tr(directStates[r.Waiting.Reason])
+	case r.Waiting.Reason == chat.WaitConsent:
+		return lang.Tr(phrase.NotAccepted)
+	case r.Online > 1:
+		return lang.Tr(phrase.Present)
+	}
+	return lang.Tr(phrase.Away)
+}
+
+// RoomFace is what the face of a room derives from: a direct conversation has that of the other person.
+func RoomFace(r *chat.Room) string { return cmp.Or(r.With.ID, r.ID) }
+
+// SuccessorOf returns the id of the room that has taken the place of one that is gone, "" if there is none.
+// That happens when two people ask each other at once.
+func SuccessorOf(gone string, before, now []chat.Room) string {
+	was, _ := FindRoom(before, gone)
+	i := slices.IndexFunc(now, func(r chat.Room) bool { return r.Kind == was.Kind && r.With.ID == was.With.ID && MayWrite(&r) })
+	if !was.Private() || i < 0 || HasRoom(now, gone) {
+		return ""
+	}
+	return now[i].ID
+}
+
+// MayInvite reports whether the person can invite others to a room.
+func MayInvite(r *chat.Room) bool { return MayWrite(r) && r.MayInvite() }
+
+// Unsettled reports whether messages wait for their place until somebody's computer is on.
+func Unsettled(r *chat.Room) bool {
+	return r.State == chat.Joined && r.Waiting.Reason == chat.WaitReturn && len(r.Waiting.Members) > 0 && r.HasTentative()
+}
+
+// TypingText says who is writing, "" when nobody is.
+func TypingText(lang locale.Language, people []chat.Person) string {
+	switch len(people) {
+	case 0:
+		return ""
+	case 1:
+		return lang.Tr(phrase.TypingOne, locale.Args{"Name": markup.VisibleLine(people[0].Called())})
+	case 2:
+		return lang.Tr(phrase.TypingTwo, locale.Args{"Name": markup.VisibleLine(people[0].Called()), "Other": markup.VisibleLine(people[1].Called())})
+	}
+	return lang.Typing(len(people))
+}
+
+// RoomState says in words how a room stands.
+func RoomState(lang locale.Language, r *chat.Room) string {
+	switch {
+	case r.State == chat.Joining && r.Progress.Want > 0:
+		return lang.Tr(phrase.Fetching, locale.Args{"Have": lang.Number(r.Progress.Have), "Want": lang.Number(r.Progress.Want)})
+	case AwaitsApproval(r):
+		return lang.Tr(phrase.Knocking)
+	case r.State == chat.Joining:
+		return lang.Tr(phrase.Joining)
+	case r.State == chat.Failed:
+		return lang.Tr(phrase.JoinFailed)
+	case r.State == chat.Archived:
+		return lang.Tr(phrase.Archive)
+	case r.Private() && r.Waiting.Reason != chat.WaitRemoved:
+		return privateState(lang, r)
+	case !MayWrite(r):
+		return lang.Tr(phrase.Removed)
+	case r.Online > 1:
+		return lang.Members(r.Members) + ", " + lang.Tr(phrase.Online, locale.Args{"Count": lang.Number(uint64(r.Online))})
+	}
+	return lang.Members(r.Members)
+}
+
+// OrderAbout is the trade-off of an order, in one sentence.
+func OrderAbout(lang locale.Language, o chat.Order) string {
+	switch o {
+	case chat.Leader:
+		return lang.Tr(phrase.LeaderAbout)
+	case chat.Lamport:
+		return lang.Tr(phrase.LamportAbout)
+	}
+	return ""
+}
+
+// FindRoom returns the room with an id.
+func FindRoom(rooms []chat.Room, id string) (room chat.Room, ok bool) {
+	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == id })
+	if i < 0 {
+		return room, false
+	}
+	return rooms[i], true
+}
+
+// HasRoom reports whether one of rooms has an id.
+func HasRoom(rooms []chat.Room, id string) bool {
+	_, ok := FindRoom(rooms, id)
+	return ok
+}
+
+// SameRoom reports whether two rooms read the same.
+func SameRoom(a, b chat.Room) bool { return a.Equal(&b) }
+
+// IsAdmin says whether this computer may change the name, the order and the members of a room.
+func IsAdmin(members []chat.Member) bool {
+	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && m.Self })
+}
+
+// adminsOf are the keys of the admins of a room in which only these invite people: there, others may take their
+// names. Elsewhere nobody needs to know who is one.
+func adminsOf(r *chat.Room, members []chat.Member) map[string]bool {
+	if !slices.Contains(r.Rules, chat.RuleClass) {
+		return nil
+	}
+	admins := make(map[string]bool)
+	for i := range members {
+		for _, p := range members[i].People {
+			if members[i].Admin > 0 && p.Owner {
+				admins[p.ID] = true
+			}
+		}
+	}
+	return admins
+}
+
+// NewcomerText says who would like to join.
+func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
+	words, text := locale.Args{"Name": QuotedName(n.Name), "By": markup.VisibleLine(n.InvitedBy)}, phrase.WouldJoinBy
+	if n.Namesake != "" {
+		words["Name"] = WithTag(QuotedName(n.Name), lang.Tr(phrase.NamesakeShort))
+	}
+	if n.InvitedBy == "" {
+		text = phrase.WouldJoin
+	}
+	if n.RemovedBy == "" {
+		return lang.Tr(text, words)
+	}
+	return lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
+}
+
+// QuotedName marks where the name of a newcomer begins and ends, so that it cannot pass for a part
+// of the sentence.
+func QuotedName(name string) string {
+	return "“" + strings.NewReplacer("“", "'", "”", "'", "„", "'", "\"", "'").Replace(markup.VisibleLine(name)) + "”"
+}
+
+// QuotedNames returns the names of newcomers, each in quotation marks.
+func QuotedNames(who []chat.Newcomer) []string {
+	names := make([]string, len(who))
+	for i := range who {
+		names[i] = QuotedName(who[i].Name)
+	}
+	return names
+}
+
+// AwaitsApproval reports whether the person waits until an admin lets them into a room.
+func AwaitsApproval(r *chat.Room) bool {
+	return r.State == chat.Joining && r.Waiting.Reason == chat.WaitApproval
+}
+
+// MayPin reports whether the person can pin messages in a room.
+func MayPin(r *chat.Room) bool { return MayWrite(r) && r.MayPin() }

@@ -1,0 +1,43 @@
+package present
+
+import (
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
+	waits := func(reason chat.WaitReason, members ...string) chat.Room {
+		return chat.Room{State: chat.Joined, Members: 3, Online: 2, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: reason, Members: members, Index: 7}}
+	}
+	last := func(mine bool, received int) chat.Room {
+		r := waits(chat.WaitNobody, "Bob")
+		r.Last = &chat.Message{Mine: mine, Received: received}
+		return r
+	}
+	forked := waits("")
+	forked.Forked = []string{"B\u202eob"}
+	for _, c := range []struct {
+		name string
+		room chat.Room
+		want string
+	}{
+		{"all is well", waits(""), ""},
+		{"joining", chat.Room{State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitHistory}}, ""},
+		{"removed", waits(chat.WaitRemoved), ""}, // is told in place of the composer
+		{"alone", waits(chat.WaitAlone), ""},
+		{"others see another order", waits(chat.WaitDiffers), phrase.WaitDiffers},
+		{"nobody there, and nobody got the last words", last(true, 1), phrase.WaitNobody},
+		{"nobody there, who has them", last(true, 2), ""},
+		{"nobody there, and others spoke last", last(false, 0), ""},
+		{"an answer is missing", waits(chat.WaitAnswer, "Bob"), ""},
+		{"somebody is away", waits(chat.WaitReturn, "Carol", "Émile"), ""},
+		{"two write as one", forked, `Somebody may be pretending to be B\u202eob. Check with them in person.`},
+	} {
+		if got := waitingText(locale.English, &c.room); got != c.want {
+			t.Errorf("%s:\n got %q\nwant %q", c.name, got, c.want)
+		}
+	}
+}

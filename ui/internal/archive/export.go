@@ -1,0 +1,175 @@
+package archive
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat"
+	"tertulia/chat/folder"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/internal/transcript"
+	"tertulia/ui/internal/kit"
+)
+
+// formatNames has the formats of an export, as a person chooses among them.
+var formatNames = map[transcript.Format]string{
+	transcript.Page: phrase.FormatPage, transcript.Text: phrase.FormatText, transcript.JSON: phrase.FormatJSON, transcript.JSONLines: phrase.FormatLines,
+}
+
+// AskExport asks for a format and a file, and writes all that the person sees of a room to it.
+func (d *Dialogs) AskExport(room chat.Room) {
+	plain := strings.Map(func(r rune) rune {
+		if strings.ContainsRune(`/\:*?"<>|`, r) {
+			return '-'
+		}
+		return r
+	}, markup.VisibleLine(room.Name))
+	format := transcript.Page
+	name := kit.FreeName(kit.Tr(phrase.AppName)+" "+plain, d.Calls.Now(), "."+string(format))
+	formats := func(file *kit.FileField) fyne.CanvasObject { return formatField(file, &format) }
+	d.AskFileBelow(formats, kit.Tr(phrase.Export), kit.Tr(phrase.ExportAbout), kit.Tr(phrase.Save), name, exportTrouble, func(path string, done func(error)) {
+		x := export{lang: kit.Lang(), room: room, format: format, path: withEnding(path, format)}
+		d.Calls.Do(func(ctx context.Context) error { return x.run(ctx, d.Node) }, func(err error) {
+			done(err)
+			if err == nil {
+				d.ShowSaved(kit.Tr(phrase.ExportMade), x.path, x.words())
+			}
+		})
+	})
+}
+
+// formatField offers the formats. The choice and the ending of the file follow each other.
+func formatField(file *kit.FileField, format *transcript.Format) fyne.CanvasObject {
+	all := transcript.Formats()
+	list := kit.Selection(all, *format, func(f transcript.Format) string { return kit.Tr(formatNames[f]) + " (." + string(f) + ")" }, func(f transcript.Format) {
+		*format = f
+		if name := strings.TrimSpace(file.Entry.Text); name != "" && withEnding(name, f) != name {
+			file.Entry.SetText(withEnding(name, f))
+		}
+	})
+	typed := file.Entry.OnChanged
+	file.Entry.OnChanged = func(name string) {
+		typed(name)
+		if f, known := transcript.FormatOf(strings.TrimSpace(name)); known {
+			list.SetSelectedIndex(slices.Index(all, f))
+		}
+	}
+	return kit.Labelled(kit.Tr(phrase.Format), list)
+}
+
+// withEnding returns a name that ends as the files of a format do. The ending of another format is replaced.
+func withEnding(name string, f transcript.Format) string {
+	switch has, known := transcript.FormatOf(name); {
+	case has == f:
+		return name
+	case known:
+		name = strings.TrimSuffix(name, filepath.Ext(name))
+	}
+	return name + "." + string(f)
+}
+
+func exportTrouble(err error) string {
+	if _, ofFile := errors.AsType[*fs.PathError](err); !ofFile {
+		return ""
+	}
+	if errors.Is(err, fs.ErrExist) {
+		return kit.Tr(phrase.FileThere)
+	}
+	return kit.Tr(phrase.FileNotWritten)
+}
+
+// export is the history of a room on its way to a file.
+type export struct {
+	lang   locale.Language
+	room   chat.Room
+	format transcript.Format
+	path   string
+
+	tentative      int // messages that are not final
+	saved, missing int // files
+}
+
+// run writes the history to a new file, and its files into a folder beside that.
+func (x *export) run(ctx context.Context, node Node) error {
+	f, err := os.OpenFile(x.path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	out := bufio.NewWriter(f)
+	if x.format.ForPeople() {
+		err = x.transcribe(ctx, node, out)
+	} else {
+		err = x.writeObjects(ctx, node, out)
+	}
+	if err == nil {
+		err = errors.Join(out.Flush(), f.Sync())
+	}
+	if err = errors.Join(err, f.Close()); err == nil {
+		x.saved, x.missing, err = folder.Save(ctx, node, x.room.ID, true, folder.Beside(x.path))
+	}
+	if err != nil {
+		os.Remove(x.path) // so that the person can try again under this name
+	}
+	return err
+}
+
+func (x *export) transcribe(ctx context.Context, node Node, out io.Writer) error {
+	words := transcript.Words{
+		Language: string(x.lang), Bot: x.lang.Tr(phrase.Bot), Earlier: x.lang.Tr(phrase.NotHere), NotFinal: x.lang.Tr(phrase.NotFinal), Legend: x.lang.Tr(phrase.NotFinalBelow),
+		Day: func(t time.Time) string { return x.lang.Date(t, time.Time{}) }, Tell: func(m *chat.Message) transcript.Told { return present.Transcribed(x.lang, m) }, Escape: markup.VisibleLine,
+	}
+	w, err := transcript.NewWriter(out, x.format, markup.VisibleLine(x.room.Name), words)
+	if err != nil {
+		return err
+	}
+	w.Folder = filepath.Base(folder.Beside(x.path))
+	if err := transcript.Read(ctx, node, x.room.ID, w.Add); err != nil {
+		return err
+	}
+	x.tentative = w.Tentative
+	return w.End()
+}
+
+func (x *export) writeObjects(ctx context.Context, node Node, out io.Writer) error {
+	tail, err := transcript.Tentative(ctx, node, x.room.ID)
+	if err != nil {
+		return err
+	}
+	x.tentative = len(tail)
+	return transcript.WriteObjects(out, x.format, func(each func([]byte) error) error { return node.Export(ctx, x.room.ID, true, each) })
+}
+
+// words says what to know of an export that is done.
+func (x *export) words() string {
+	words := x.lang.Tr(phrase.ExportKeep)
+	switch x.format {
+	case transcript.Page:
+		words = x.lang.Tr(phrase.ExportPage)
+	case transcript.Text:
+		words = x.lang.Tr(phrase.ExportText)
+	case transcript.JSON, transcript.JSONLines:
+	}
+	if x.tentative > 0 {
+		words += " " + x.lang.Tr(phrase.ExportNotFinal, locale.Args{"Count": x.lang.Number(uint64(x.tentative))})
+	}
+	if x.saved > 0 {
+		words += " " + x.lang.Tr(phrase.ExportFiles, locale.Args{"Folder": markup.VisibleLine(filepath.Base(folder.Beside(x.path)))})
+	}
+	if x.missing > 0 {
+		words += " " + x.lang.Tr(phrase.ExportMissing, locale.Args{"Count": x.lang.Number(uint64(x.missing))})
+	}
+	return words
+}

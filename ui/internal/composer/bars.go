@@ -1,0 +1,94 @@
+package composer
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// counter says below the composer how much still fits, when that is little.
+type counter struct {
+	Root *fyne.Container
+	Text *canvas.Text
+}
+
+func newCounter() *counter {
+	c := &counter{Text: kit.NewText(kit.TextSizeTiny)}
+	c.Text.Alignment = fyne.TextAlignTrailing
+	c.Root = container.NewStack(c.Text)
+	c.Root.Hide()
+	return c
+}
+
+// ReplyBar says above the composer what is being answered.
+type ReplyBar struct {
+	OnCancel func()
+
+	Root *fyne.Container
+	line *kit.Paint
+	To   present.Quote
+}
+
+func newReplyBar() *ReplyBar {
+	b := &ReplyBar{}
+	b.line = &kit.Paint{Min: fyne.NewSize(120, 36), Place: b.place}
+	b.line.ExtendBaseWidget(b.line)
+	cancel := kit.NewIconButton(kit.Tr(phrase.CancelReply), theme.CancelIcon(), func() { b.OnCancel() })
+	b.Root = container.NewBorder(nil, nil, nil, cancel, b.line)
+	b.Root.Hide()
+	return b
+}
+
+// set tells whether the bar came or went.
+func (b *ReplyBar) set(to present.Quote) bool {
+	if b.To == to {
+		return false
+	}
+	b.To = to
+	b.line.Refresh()
+	was := b.Root.Visible()
+	kit.SetVisible(b.Root, to.ID != "")
+	return was != b.Root.Visible()
+}
+
+func (b *ReplyBar) place(size fyne.Size) []fyne.CanvasObject {
+	bar := canvas.NewRectangle(kit.AuthorColor(b.To.Who))
+	bar.CornerRadius = 1.5
+	name := kit.NewText(kit.TextSizeSmall)
+	name.TextStyle.Bold = true
+	about := kit.Tr(phrase.ReplyTo, locale.Args{"Name": b.To.Name})
+	if b.To.Edits {
+		about = kit.Tr(phrase.Editing)
+	}
+	kit.SetText(name, typeset.FitLine(about, size.Width-16, kit.TextSizeSmall, true), kit.AuthorColor(b.To.Who))
+	text := kit.SetText(kit.NewText(kit.TextSizeSmall), typeset.FitLine(b.To.Text, size.Width-16, kit.TextSizeSmall, false), theme.Color(kit.ColorMuted))
+	h := name.MinSize().Height
+	return []fyne.CanvasObject{
+		kit.Put(bar, 0, 0, 3, size.Height),
+		kit.Put(name, 12, size.Height/2-h, size.Width-16, h),
+		kit.Put(text, 12, size.Height/2, size.Width-16, h),
+	}
+}
+
+// set tells whether the counter came or went; it is gone below 0.
+func (c *counter) set(bytes int) bool {
+	was := c.Root.Visible()
+	if bytes < 0 {
+		c.Root.Hide()
+		return was
+	}
+	ink := kit.ColorMuted
+	if bytes == 0 {
+		ink = theme.ColorNameError
+	}
+	kit.SetText(c.Text, kit.Lang().BytesLeft(bytes), theme.Color(ink)).Refresh()
+	c.Root.Show()
+	return !was
+}

@@ -1,0 +1,116 @@
+package composer
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat"
+	"tertulia/chat/emoji"
+	"tertulia/chat/emoji/catalog"
+	"tertulia/chat/search"
+	"tertulia/internal/markup"
+)
+
+// completion suggests people after "@" and emoji after ":" in the composer.
+type completion struct {
+	People func() []chat.Person
+	OnPick func(suggestion) // called after the word was replaced
+
+	composer *Field
+	List     *suggestions
+	word     string // before the cursor; the list is for this one
+	busy     bool   // the word is being replaced
+}
+
+func newCompletion(in *Field) *completion {
+	c := &completion{composer: in, List: newSuggestions()}
+	c.List.OnPick = c.pick
+	return c
+}
+
+// follow brings the list up to date with the text and the cursor.
+func (c *completion) follow() {
+	if word := c.wordAtCursor(); word != c.word && !c.busy {
+		c.word = word
+		c.List.set(c.suggest(word))
+	}
+}
+
+// wordAtCursor returns the part of a word before the cursor; "" within code, and while something is selected.
+func (c *completion) wordAtCursor() string {
+	in := c.composer
+	if !strings.ContainsAny(in.Text, "@:") || in.Disabled() || in.SelectedText() != "" {
+		return ""
+	}
+	letters := []rune(in.Text)
+	before := string(letters[:min(in.CursorTextOffset(), len(letters))])
+	if strings.Count(before, "`")%2 == 1 {
+		return ""
+	}
+	rest := strings.TrimRightFunc(before, func(r rune) bool {
+		return !unicode.IsSpace(r) && r != '(' && !emoji.Is(r) && !unicode.Is(unicode.Variation_Selector, r)
+	})
+	return before[len(rest):]
+}
+
+func (c *completion) suggest(word string) (items []suggestion) {
+	for _, e := range catalog.Complete(word) {
+		items = append(items, suggestion{text: e.Text, title: ":" + e.Codes[0] + ":", note: emojiName(e)})
+	}
+	name, ok := strings.CutPrefix(word, "@")
+	if last, _ := utf8.DecodeLastRuneInString(name); !ok || unicode.IsPunct(last) { // "@Ana?" is complete
+		return items
+	}
+	for _, p := range c.People() {
+		if !search.HasWords(p.Name, name) {
+			continue
+		}
+		at := len(items)
+		if strings.EqualFold(p.Name, name) {
+			at = 0
+		}
+		items = slices.Insert(items, at, suggestion{text: "@" + p.Name + " ", title: markup.VisibleLine(p.Name), note: p.Tag, who: p.ID})
+	}
+	return items
+}
+
+// typed replaces a whole code, such as ":smile:", at its second colon.
+func (c *completion) typed(r rune) {
+	if c.follow(); r == ':' && len(c.List.Items) == 1 {
+		c.pick(c.List.Items[0])
+	}
+}
+
+func (c *completion) pick(s suggestion) {
+	in := c.composer
+	c.busy = true
+	rest := len(in.Text) - len(c.word)
+	for range c.word {
+		if len(in.Text) > rest { // one key may take a letter with its accent
+			in.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyBackspace})
+		}
+	}
+	in.insert(s.text)
+	c.busy = false
+	c.follow()
+	c.OnPick(s)
+}
+
+// buildCompletion says where suggestions come from, and what the button for emoji does.
+func (e *Editor) buildCompletion() {
+	c := e.Field.Completion
+	c.People = func() []chat.Person {
+		return slices.DeleteFunc(e.shown.People(), func(p chat.Person) bool { return p.Name == e.shown.View.Username && p.Tag == "" })
+	}
+	c.OnPick = func(s suggestion) {
+		if s.who == "" {
+			e.usedEmoji(s.text)
+		}
+		e.OnDone()
+	}
+	e.Smiley.OnTapped = e.WriteEmoji
+}

@@ -1,0 +1,311 @@
+// Package conversation puts the open room together: the header, the list of messages, the editor and the
+// menu of a message. It tells the session which messages are in view. It does not know the list of rooms,
+// the other pages or the settings.
+package conversation
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/chat/weblink"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/composer"
+	"tertulia/ui/internal/files"
+	"tertulia/ui/internal/finder"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/messages"
+	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/rooms"
+	"tertulia/ui/internal/sheets"
+)
+
+// View is the open room: its header, its messages and the editor.
+type View struct {
+	*sheets.Host
+	Editor    *composer.Editor
+	Search    *finder.Search
+	Downloads *files.Downloads
+	session   *present.Session
+	shown     *present.Snapshot // the snapshot in the window
+	dialogs   *messages.Dialogs
+
+	InSight  func() bool       // reports whether nothing covers the messages
+	OnChange func()            // other messages are in view
+	OnJump   func()            // the list has gone where the snapshot says
+	OnDone   func()            // the cursor can go back to its usual place
+	OnInvite func(link string) // an invite in a message was clicked
+
+	Header  *rooms.Header
+	titled  *fyne.Container // header and back
+	head    *fyne.Container // that, or the bar of the selected messages
+	Pins    *messages.PinBar
+	Waiting *kit.Strip
+	Door    *rooms.Door
+	List    *messages.List
+	hint    *widget.RichText // in place of messages where there are none
+	Newest  *widget.Button   // the way to the end
+	corner  *fyne.Container  // of newest
+	Closed  *rooms.Closed    // in place of the editor where nobody can write
+	Back    *kit.Button      // in a narrow window, the way to the rooms
+	Root    *fyne.Container  // all of these
+
+	menuAt  fyne.Position // where the menu of a message was last
+	Listed  string        // the room whose messages are in list: a moment later than in shown
+	Seeking bool          // the list is on its way to the first unread message, so nothing counts as read
+	deleted int           // messages among those shown
+}
+
+// New lays out the open room of shown around its parts. Its callbacks are yet to be set.
+func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, thumbnails pictures.PictureNode) *View {
+	c := &View{
+		Host: d.Host, Editor: e, Search: s, Downloads: files, session: l, shown: shown, dialogs: d,
+		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewDoor(), List: messages.NewList(),
+		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewClosed(),
+	}
+	c.List.Pictures = pictures.NewThumbnails(l.Calls, thumbnails, c.List.ThumbnailRead)
+	c.hint.Wrapping = fyne.TextWrapOff
+	c.Newest = widget.NewButtonWithIcon(kit.Tr(phrase.NewMessages), theme.MoveDownIcon(), nil)
+	c.Newest.Hide()
+	c.corner = container.NewVBox(layout.NewSpacer(), container.NewHBox(layout.NewSpacer(), kit.Padded(0, 10, 0, 22, c.Newest)))
+	c.Back = kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil)
+	c.Back.Hide()
+
+	clip := container.NewClip(c.List)
+	clip.ExtendBaseWidget(clip) // or it forgets a size it is given before it is asked for one
+	middle := container.NewStack(clip, container.NewCenter(c.hint), c.corner, e.Overlay())
+	c.Pins, c.List.Several = messages.NewPinBar(), messages.NewSeveral(c.List)
+	c.titled = container.NewBorder(nil, nil, kit.Padded(0, 0, 6, -6, container.NewCenter(c.Back)), nil, c.Header.Root)
+	c.head = container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
+	bottom := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
+	c.Root = container.New(kit.Frame{}, kit.Column(0, c.head, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Search.InRoom.Root), middle, bottom)
+	c.connect()
+	return c
+}
+
+// connect says what the parts do among each other.
+func (c *View) connect() {
+	resize := func() { kit.Relayout(c.Root) }
+	c.Editor.OnResize, c.Search.InRoom.OnSize, c.Door.OnResize = resize, resize, resize
+	c.Editor.OnSent = func() {
+		c.session.NoteAnswer()
+		c.ToNewest()
+	}
+	c.Editor.Field.OnCopy, c.Editor.Field.OnPage = c.List.Copy, c.Paging
+	c.Editor.Field.OnTyped = func() { c.session.Typing(c.shown.Room) }
+	c.Newest.OnTapped = c.toNew
+	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
+	c.Search.OnHit, c.dialogs.OnMessage = c.GoTo, c.GoTo
+	c.buildSeveral()
+
+	c.List.OnOlder, c.List.OnNewer, c.List.OnEnd = c.session.LoadOlder, c.session.LoadNewer, c.session.GoToNewest
+	c.List.OnHome = func() { c.session.GoToPage(chat.PageQuery{After: chat.BeforeAll}) }
+	c.List.OnSeek = func(n uint64) {
+		if room, ok := c.shown.OpenedRoom(); ok && room.Total > 0 && room.FinalIndex > room.Total { // corrections and reactions have an index, too
+			n = uint64(float64(n) * float64(room.FinalIndex) / float64(room.Total))
+		}
+		c.session.GoToPage(chat.PageQuery{After: present.FinalPosition(n)})
+	}
+	c.List.OnStuck, c.List.OnView = c.Stuck, c.viewed
+	c.List.OnMenu, c.List.OnQuote, c.List.OnReact = c.MessageMenu, c.GoTo, c.Editor.React
+	c.List.OnFile = func(id string) {
+		if m := c.shown.Message(id); m != nil && m.File != nil {
+			c.Downloads.OpenFile(m)
+		}
+	}
+	c.List.OnLink, c.List.OnDay = c.OpenLink, c.AskDay
+	c.List.OnFocus = func() { c.Win.Canvas().Focus(c.List) }
+}
+
+// Caption returns the message that files are sent with, and a function to call for each file that is sent.
+// The text that is being written becomes the caption, and stays if nothing is sent.
+func (c *View) Caption() (d chat.Draft, sent func()) {
+	was := c.Editor.Draft()
+	d = chat.Draft{Room: c.shown.Room, Username: c.shown.View.Username}
+	if !was.Reply.Edits {
+		d.Text, d.ReplyTo = was.Text, was.Reply.ID
+	}
+	return d, func() {
+		if c.shown.Room != d.Room {
+			return
+		}
+		if !was.Reply.Edits && c.Editor.Field.Text == was.Text {
+			c.Editor.Field.SetText("")
+			c.Editor.Answer(present.Quote{})
+		}
+		c.session.NoteAnswer()
+		c.session.GoToNewest()
+	}
+}
+
+// ShowHint says in place of messages why there are none.
+func (c *View) ShowHint(r *chat.Room, empty bool) {
+	text := ""
+	switch {
+	case !empty, !present.MayWrite(r): // what stands in place of the composer says why
+	case r.Kind == chat.Notes:
+		text = kit.Tr(phrase.NotesHint)
+	case r.Members <= 1 && !r.Private():
+		text = kit.Tr(phrase.Alone)
+	default:
+		text = kit.Tr(phrase.NoMessages)
+	}
+	kit.SetParagraph(c.hint, text)
+}
+
+// AllowWriting has the composer there where one may write. It reports whether one may
+// again.
+func (c *View) AllowWriting(r *chat.Room, whyNot string) (again bool) {
+	may := present.MayWrite(r)
+	if c.Closed.Set(r, whyNot) {
+		kit.SetVisible(c.Editor.Root, may)
+		kit.Relayout(c.Root)
+	}
+	again = may && c.Editor.Field.Disabled()
+	switch {
+	case again:
+		c.Editor.Field.Enable()
+	case !may && !c.Editor.Field.Disabled():
+		c.Editor.Field.Disable()
+	}
+	return again
+}
+
+// TellNew says on the way to the newest how many of them are new.
+func (c *View) TellNew(n int) {
+	text := kit.Tr(phrase.NewMessages)
+	if n > 0 {
+		text = kit.Lang().NewMessages(n)
+	}
+	if c.Newest.Text != text {
+		c.Newest.SetText(text)
+		c.corner.Refresh()
+	}
+}
+
+// viewed is told which messages are in view, topmost first.
+func (c *View) viewed(keys []string) {
+	c.session.SetInView(c.Listed, keys)
+	c.OnChange()
+}
+
+// Stuck is told whether the list follows the end.
+func (c *View) Stuck(stuck bool) {
+	room := ""
+	if stuck && !c.Seeking { // else an older snapshot would call the loop back to the end
+		room = c.Listed
+	}
+	if c.session.Follow(room) != room && stuck {
+		c.session.LookAgain()
+	}
+	if stuck == c.Newest.Visible() {
+		kit.SetVisible(c.Newest, !stuck)
+		c.corner.Refresh()
+	}
+}
+
+// ToNewest goes to the end of the room.
+func (c *View) ToNewest() {
+	c.Win.Canvas().Focus(c.Editor.Field)
+	if c.shown.Newer {
+		c.session.GoToNewest()
+		return
+	}
+	c.List.Follow()
+}
+
+// GoTo shows a message of the open room where it stands.
+func (c *View) GoTo(id string) {
+	c.session.GoToMessage(c.shown.Room, id)
+}
+
+// OpenLink opens an address in the browser; an invite asks whether to join.
+func (c *View) OpenLink(link string) {
+	if present.IsInvite(link) {
+		c.OnInvite(link)
+		return
+	}
+	to, err := weblink.ForBrowser(link)
+	if err == nil {
+		err = c.App.OpenURL(to)
+	}
+	if err != nil {
+		c.Notice.Say(kit.Tr(phrase.LinkFailed), link)
+	}
+}
+
+// MessageMenu opens the menu of a message at a place. link is the address under the pointer, or "".
+func (c *View) MessageMenu(id, link string, at fyne.Position) {
+	m := c.shown.Message(id)
+	if m == nil {
+		return
+	}
+	c.menuAt = at
+	var items []*fyne.MenuItem
+	if link != "" {
+		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.CopyLink), func() { c.App.Clipboard().SetContent(link) }))
+	}
+	items = append(items, c.Downloads.FileItems(m)...)
+	if c.List.IsSelected(id) {
+		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.CopyPart), func() { c.List.Copy(c.App.Clipboard()) }))
+	}
+	if c.MayAnswer(m) {
+		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Reply), func() { c.Editor.StartReply(m) }))
+	}
+	items = append(items, c.ChangeItems(m)...)
+	if present.CanRead(m) {
+		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Copy), func() { c.App.Clipboard().SetContent(m.Text) }))
+	}
+	room, _ := c.shown.OpenedRoom()
+	if items = append(items, c.List.Several.Items(m, &room)...); len(items) > 0 {
+		items = append(items, fyne.NewMenuItemSeparator())
+	}
+	items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Info), func() { c.dialogs.ShowInfo(c.shown.Room, m) }))
+	c.endStepWith(id, items)
+	kit.PopMenu(c.Win.Canvas(), at, items...)
+}
+
+// MayAnswer reports whether the person can answer m.
+func (c *View) MayAnswer(m *chat.Message) bool {
+	room, _ := c.shown.OpenedRoom()
+	return present.CanRead(m) && present.MayWrite(&room)
+}
+
+// AskDay asks for a day, beginning with the month of one as DayOf writes it,
+// and goes to the first message of it or later.
+func (c *View) AskDay(day string) {
+	at, err := time.ParseInLocation(time.DateOnly, day, time.Local)
+	if err != nil {
+		at = c.session.Now()
+	}
+	c.ChooseDay(kit.Tr(phrase.GoToDay), at, func(t time.Time) { c.session.GoToPage(chat.PageQuery{At: t}) })
+}
+
+// ShowMessages brings the messages up to date; of the room there are so many in all. With
+// jump the list goes where the snapshot says.
+func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
+	if jump {
+		c.List.Stuck = s.Aim.Kind == present.AimEnd
+	}
+	c.List.Before, c.List.All = s.Before, all
+	c.List.SetRows(s.Rows, s.Older, s.Newer)
+	c.List.Several.Hold(s.Messages)
+	c.forgetDeleted()
+	if !jump {
+		return
+	}
+	c.List.GoTo(s.Aim)
+	c.Seeking = false
+	c.OnJump()
+	if s.Aim.Kind == present.AimMessage {
+		c.fade(s.Aim.Key)
+	}
+}

@@ -1,0 +1,80 @@
+// Package drawtest is for tests of widgets. It walks through the objects that a widget draws.
+package drawtest
+
+import (
+	"image"
+	"image/png"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/test"
+)
+
+// CheckApart fails where two objects overlap, or one is not within size.
+func CheckApart(t *testing.T, objects []fyne.CanvasObject, size fyne.Size) {
+	t.Helper()
+	for i, a := range objects {
+		if p, s := a.Position(), a.Size(); p.X < -Slack || p.Y < -Slack || p.X+s.Width > size.Width+Slack || p.Y+s.Height > size.Height+Slack {
+			t.Errorf("%v at %v, %v is not within %v", WordsIn(a), p, s, size)
+		}
+		for _, b := range objects[:i] {
+			if overlap(a, b) {
+				t.Errorf("%q at %v, %v and %q at %v, %v overlap", WordsIn(a), a.Position(), a.Size(), WordsIn(b), b.Position(), b.Size())
+			}
+		}
+	}
+}
+
+func overlap(a, b fyne.CanvasObject) bool {
+	p, q, s, z := a.Position(), b.Position(), a.Size(), b.Size()
+	return p.X+s.Width > q.X+Slack && q.X+z.Width > p.X+Slack && p.Y+s.Height > q.Y+Slack && q.Y+z.Height > p.Y+Slack
+}
+
+// Slack is the error that a position may have, in pixels.
+const Slack = 0.5 // px
+
+// SavePicture writes a PNG into the folder that TERTULIA_SHOTS names.
+func SavePicture(t *testing.T, name string, img image.Image) {
+	t.Helper()
+	dir := os.Getenv("TERTULIA_SHOTS")
+	if dir == "" {
+		return
+	}
+	f, err := os.Create(filepath.Join(dir, name+".png"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	if err := png.Encode(f, img); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// Each visits o and all that is drawn within it.
+func Each(o fyne.CanvasObject, visit func(fyne.CanvasObject)) {
+	visit(o)
+	switch o := o.(type) {
+	case *fyne.Container:
+		for _, c := range o.Objects {
+			Each(c, visit)
+		}
+	case fyne.Widget:
+		for _, c := range test.WidgetRenderer(o).Objects() {
+			Each(c, visit)
+		}
+	}
+}
+
+// WordsIn is what o says, its lines parted by spaces.
+func WordsIn(o fyne.CanvasObject) string {
+	words := ""
+	Each(o, func(o fyne.CanvasObject) {
+		if t, ok := o.(*canvas.Text); ok {
+			words += t.Text + " "
+		}
+	})
+	return words
+}

@@ -1,0 +1,157 @@
+// Package files sends, saves and shows the files of messages: the sheet before sending, the chooser,
+// the picture viewer and the page of shared files. It knows neither the editor nor the list of messages.
+package files
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"strings"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// ChooseFile has the person choose files to send.
+func (a *Uploads) ChooseFile() {
+	if !a.takesFiles() {
+		return
+	}
+	if a.ChooseFiles == nil {
+		ShowChooser(a.Win, a.Calls, a.AttachPaths)
+		return
+	}
+	var paths []string
+	title := kit.Tr(phrase.ChooseFiles)
+	wait := kit.NewSheet(a.Win, title, kit.Tr(phrase.Cancel), "", kit.Small(kit.Tr(phrase.ChooseThere)), nil) // so the conversation stays the same
+	wait.Show()
+	wait.OnHide = a.Calls.Try(func(ctx context.Context) (err error) {
+		paths, err = a.ChooseFiles(ctx, title)
+		return err
+	}, func(err error) {
+		if wait.Hide(); err != nil {
+			ShowChooser(a.Win, a.Calls, a.AttachPaths)
+			return
+		}
+		a.AttachPaths(paths)
+	})
+}
+
+// Dropped takes the files that were dropped on the window.
+func (a *Uploads) Dropped(_ fyne.Position, files []fyne.URI) {
+	paths := make([]string, len(files))
+	for i, f := range files {
+		paths[i] = f.Path()
+	}
+	a.AttachPaths(paths)
+}
+
+// Paste offers to send the files or the picture in the clipboard. If it has neither, its text goes to a field.
+// Ordinary text does so at once, before the next key.
+func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
+	text := from.Content()
+	if !utf8.ValidString(text) { // some programs give a picture when they are asked for text
+		text = ""
+	}
+	asText := func() { field(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{Text: text}}) }
+	if a.ReadClipboard == nil || text != "" && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "file:") {
+		asText()
+		return
+	}
+	var paths []string
+	var picture []byte
+	a.Calls.Do(func(context.Context) (err error) {
+		paths, picture, err = a.ReadClipboard()
+		return err
+	}, func(err error) {
+		switch {
+		case err != nil && text == "":
+			slog.Warn("clipboard not read", "err", err)
+			a.Notice.Say(kit.Tr(phrase.PasteFailed), kit.Tr(phrase.TryAgain))
+		case len(paths) > 0:
+			a.AttachPaths(paths)
+		case len(picture) > 0:
+			a.attach([]*Upload{pastedUpload(picture, a.Calls.Now())}, nil)
+		default:
+			asText()
+		}
+	})
+}
+
+// AttachPaths adds files on this computer to those that are about to be sent.
+func (a *Uploads) AttachPaths(paths []string) {
+	present.Fetch(a.Calls, func(context.Context) (files []*Upload, refused error) { // a disk may be slow
+		for _, path := range paths[:min(len(paths), maxUploads+1)] {
+			u, err := fileUpload(path)
+			if refused = errors.Join(refused, err); err == nil {
+				files = append(files, u)
+			}
+		}
+		return files, refused
+	}, a.attach)
+}
+
+func (a *Uploads) takesFiles() bool { return a.Sending != nil || a.Accepts() }
+
+// attach adds files to those that are about to be sent, and tells of others that were refused.
+func (a *Uploads) attach(files []*Upload, refused error) {
+	if !a.takesFiles() {
+		return
+	}
+	if a.Sending == nil && len(files) == 0 {
+		FailUpload(a.Notice, refused)
+		return
+	}
+	if a.Sending == nil {
+		a.beginSending()
+	}
+	a.Sending.add(files)
+	FailUpload(a.Sending.Notice, refused)
+}
+
+// beginSending opens the sheet.
+func (a *Uploads) beginSending() {
+	d, sent := a.Draft()
+	s := newSendSheet(a.Win, a.Calls, a.Node, d)
+	s.more.OnTapped, s.Caption.OnPaste, s.OnSent = a.ChooseFile, a.Paste, sent
+	s.OnHide = func() {
+		s.stop()
+		a.Sending = nil
+	}
+	a.Sending = s
+	s.Show()
+}
+
+// Uploads gathers the files that are about to be sent, and sends them.
+type Uploads struct {
+	*sheets.Host
+	Node Node
+
+	// Accepts reports whether files can be sent to the open room now.
+	Accepts func() bool
+	// Draft returns the message that the first file goes with, and a function to call for each file that is sent.
+	Draft func() (d chat.Draft, sent func())
+	// ChooseFiles waits for the desktop's own chooser. It may be nil.
+	ChooseFiles func(ctx context.Context, title string) ([]string, error)
+	// ReadClipboard returns the files or the picture in the clipboard. It may block, and may be nil.
+	ReadClipboard func() (paths []string, picture []byte, err error)
+
+	Sending *SendSheet // nil unless it is open
+}
+
+// Node is what sending and saving files needs of a node.
+type Node interface {
+	AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error)
+	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
+	FetchFile(ctx context.Context, room, id string) error
+	CancelFile(ctx context.Context, room, id string) error
+	ReadFile(ctx context.Context, room, id string, w io.Writer) error
+	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
+}

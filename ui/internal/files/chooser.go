@@ -1,0 +1,119 @@
+package files
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// Chooser lets a person tick files where the desktop has no chooser. Its field has a folder, and after it
+// words that narrow the list.
+type Chooser struct {
+	*kit.Sheet
+	calls  *present.Calls
+	Picker *kit.Picker
+	Paths  []string // of the items; that of a folder ends with a separator
+	ticked []string
+}
+
+// Separator ends the path of a folder.
+const Separator = string(filepath.Separator)
+
+// ShowChooser opens a chooser in the home directory.
+func ShowChooser(win fyne.Window, l *present.Calls, chosen func(paths []string)) *Chooser {
+	p := kit.NewPicker("", 6)
+	c := &Chooser{calls: l, Picker: p}
+	p.Root = kit.Column(4, p.Entry, container.New(&kit.Tall{Height: float32(p.Most) * kit.PickHeight}, p.Box, p.None), kit.Small(kit.Tr(phrase.ChooseHow)))
+	c.Sheet = kit.NewSheet(win, kit.Tr(phrase.ChooseFiles), kit.Tr(phrase.Cancel), kit.Tr(phrase.Open), p.Root, func() {
+		c.Hide()
+		chosen(c.ticked)
+	})
+	p.OnType, p.OnPick, p.OnClose = c.list, c.pick, c.Hide
+	p.OnShortcut = c.CtrlEnter
+	c.First = p.Entry
+	c.Action.Disable()
+	c.Show()
+	c.Enter("~" + Separator)
+	return c
+}
+
+// Enter lists a folder.
+func (c *Chooser) Enter(folder string) {
+	c.Picker.Entry.SetText(folder)
+	c.Picker.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
+}
+
+func (c *Chooser) list(typed string) {
+	folder, words := filepath.Split(typed)
+	if i := strings.LastIndex(folder, "//"); i >= 0 { // a whole path was typed after what was there
+		folder = folder[i+1:]
+	}
+	folder = kit.FromHome(filepath.Clean(folder))
+	present.Fetch(c.calls, func(context.Context) ([]os.FileInfo, error) { return filesIn(folder, words), nil }, func(files []os.FileInfo, err error) {
+		if c.Fail(err); typed != strings.TrimSpace(c.Picker.Entry.Text) {
+			return
+		}
+		var items []kit.PickItem
+		if c.Paths = nil; words == "" && filepath.Dir(folder) != folder {
+			up := strings.TrimSuffix(filepath.Dir(folder), Separator) + Separator
+			c.Paths, items = []string{up}, []kit.PickItem{{Icon: theme.IconNameFolder, Title: "..", Text: markup.VisibleLine(up)}}
+		}
+		for _, f := range files {
+			path := filepath.Join(folder, f.Name())
+			item := kit.PickItem{Icon: kit.FileIcon(path), Title: markup.VisibleLine(f.Name()), Text: kit.Lang().FileSize(f.Size()), When: kit.Lang().Moment(f.ModTime(), c.calls.Now())}
+			item.Tickable, item.Ticked = !f.IsDir(), slices.Contains(c.ticked, path)
+			if f.IsDir() {
+				path, item.Icon, item.Text = path+Separator, theme.IconNameFolder, ""
+			}
+			c.Paths, items = append(c.Paths, path), append(items, item)
+		}
+		c.Picker.Set(items, true)
+	})
+}
+
+func (c *Chooser) pick(i int) {
+	path := c.Paths[i]
+	c.Canvas.Focus(c.Picker.Entry)
+	if strings.HasSuffix(path, Separator) {
+		c.Enter(strings.TrimSuffix(kit.ToHome(path), Separator) + Separator)
+		return
+	}
+	if at := slices.Index(c.ticked, path); at >= 0 {
+		c.ticked = slices.Delete(c.ticked, at, at+1)
+	} else {
+		c.ticked = append(c.ticked, path)
+	}
+	c.Picker.Items[i].Ticked = slices.Contains(c.ticked, path)
+	c.Picker.List.RefreshItem(i)
+	kit.SetParagraph(c.Title, kit.Tr(phrase.Selected, locale.Args{"Count": len(c.ticked)}))
+	kit.SetEnabled(c.Action, len(c.ticked) > 0)
+}
+
+// filesIn returns what has some words in its name, folders first. Hidden files need words that begin with a dot.
+func filesIn(folder, words string) []os.FileInfo {
+	var folders, files []os.FileInfo
+	entries, _ := os.ReadDir(folder) // it may be half typed
+	for _, e := range entries {
+		if !kit.Matches(e.Name(), words) || strings.HasPrefix(e.Name(), ".") && !strings.HasPrefix(words, ".") {
+			continue
+		}
+		if info, err := os.Stat(filepath.Join(folder, e.Name())); err == nil && info.IsDir() {
+			folders = append(folders, info)
+		} else if err == nil {
+			files = append(files, info)
+		}
+	}
+	return append(folders, files...)
+}

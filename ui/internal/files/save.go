@@ -1,0 +1,169 @@
+package files
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/internal/received"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+)
+
+const savedNoticeTime = 6 * time.Second
+
+// savedFiles has where files were saved since the window opened; "" while one is being saved.
+type savedFiles map[pictures.FileRef]string
+
+func (s savedFiles) has(f pictures.FileRef) bool {
+	_, err := os.Stat(s[f])
+	return err == nil
+}
+
+// saveFile saves a file among the downloads, unless it is saved already. The notice tells how that went.
+func (d *Downloads) saveFile(f pictures.FileRef, name string, n *kit.Notice, done func(error)) {
+	if d.saved.has(f) {
+		d.tellSaved(f, n)
+		done(nil)
+		return
+	}
+	if path, begun := d.saved[f]; begun && path == "" {
+		done(present.Busy())
+		return
+	}
+	create := func() (*os.File, error) { return newDownload(received.Name(name)) } // a node elsewhere could give any name
+	d.writeFile(f, create, n, func(err error) {
+		if words := saveTrouble(err); words != "" {
+			n.Say(words, "")
+		} else {
+			n.Fail(err)
+		}
+		done(err)
+	})
+}
+
+// SaveFiles saves the files of some messages one after the other, and says how many. Those that the node
+// has to fetch come last, since that can take long.
+func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
+	var here, away []chat.Message
+	for _, m := range messages {
+		if present.HasFileHere(m) {
+			here = append(here, m)
+		} else if present.HasFile(m) {
+			away = append(away, m)
+		}
+	}
+	all, saved, trouble := slices.Concat(here, away), 0, ""
+	tell := func(hint string) {
+		d.Notice.Say(kit.Tr(phrase.FilesSaved, locale.Args{"Some": saved, "All": len(all)}), hint)
+	}
+	var save func(i int)
+	save = func(i int) {
+		f, name := pictures.FileRef{Room: room, ID: all[i].ID}, all[i].File.Name
+		tell(kit.Tr(phrase.FilesWait, locale.Args{"Name": markup.VisibleLine(name)}))
+		d.saveFile(f, name, d.Notice, func(err error) {
+			if err == nil {
+				saved++
+			} else {
+				words, _ := kit.Lang().Explain(err)
+				trouble = markup.VisibleLine(name) + ": " + cmp.Or(saveTrouble(err), words)
+			}
+			if i+1 < len(all) {
+				save(i + 1)
+			} else if len(all) > 1 {
+				tell(cmp.Or(trouble, kit.Tr(phrase.FilesWhere, locale.Args{"Folder": markup.VisibleLine(kit.ToHome(filepath.Dir(d.saved[f])))})))
+			}
+		})
+	}
+	if len(all) > 0 {
+		save(0)
+	}
+}
+
+func (d *Downloads) saveFileAs(f pictures.FileRef, name string) {
+	d.AskFile(kit.Tr(phrase.FileSaveAs), kit.Tr(phrase.FileCareful), kit.Tr(phrase.Save), filepath.Join("~", received.Name(name)), saveTrouble, func(path string, done func(error)) {
+		d.writeFile(f, func() (*os.File, error) { return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) }, d.Notice, done)
+	})
+}
+
+func (d *Downloads) writeFile(f pictures.FileRef, create func() (*os.File, error), n *kit.Notice, done func(error)) {
+	if d.saved == nil {
+		d.saved = savedFiles{}
+	}
+	d.saved[f] = ""
+	node := d.Node
+	present.Fetch(d.Calls, func(ctx context.Context) (string, error) {
+		to, err := create()
+		if err != nil {
+			return "", err
+		}
+		return to.Name(), received.Write(to, func(w io.Writer) error { return node.ReadFile(ctx, f.Room, f.ID, w) })
+	}, func(path string, err error) {
+		if delete(d.saved, f); err == nil {
+			d.saved[f] = path
+			d.tellSaved(f, n)
+		}
+		done(err)
+	})
+}
+
+func saveTrouble(err error) string {
+	if errors.Is(err, os.ErrExist) {
+		return kit.Tr(phrase.FileThere)
+	}
+	if _, ofFile := errors.AsType[*os.PathError](err); ofFile {
+		return kit.Tr(phrase.FileNotWritten)
+	}
+	return ""
+}
+
+func (d *Downloads) tellSaved(f pictures.FileRef, n *kit.Notice) {
+	n.Say(kit.Tr(phrase.FileSaved)+": "+markup.VisibleLine(kit.ToHome(d.saved[f]))+".", kit.Tr(phrase.FileCareful))
+	said := n.Text.Segments[0]
+	post := d.Calls.Post
+	time.AfterFunc(savedNoticeTime, func() {
+		post(func() {
+			if n.Text.Segments[0] == said {
+				n.Hide()
+			}
+		})
+	})
+}
+
+func (d *Downloads) showInFolder(f pictures.FileRef) {
+	d.tellSaved(f, d.Notice)
+	d.Notice.Fail(d.App.OpenURL(&url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Dir(d.saved[f]))}))
+}
+
+// newDownload makes a file among the downloads of the person, under a name that no other has.
+func newDownload(name string) (*os.File, error) {
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return nil, err
+	}
+	folder := filepath.Join(home, "Downloads")
+	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
+		folder = home
+	}
+	end := filepath.Ext(name)
+	stem := name[:len(name)-len(end)]
+	for n := 1; ; n++ {
+		f, err := os.OpenFile(filepath.Join(folder, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if !errors.Is(err, os.ErrExist) {
+			return f, err
+		}
+		name = stem + " (" + strconv.Itoa(n) + ")" + end
+	}
+}

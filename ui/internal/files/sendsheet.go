@@ -1,0 +1,162 @@
+package files
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+)
+
+// SendSheet shows files before they are sent. Each becomes a message, the first with the caption. A file leaves
+// the sheet when it is sent, so after a failure the sheet has what is left to do.
+type SendSheet struct {
+	*kit.Sheet
+	OnSent func() // called for each file
+
+	calls    *present.Calls
+	node     Node
+	draft    chat.Draft
+	Files    []*Upload
+	Previews *pictures.Album[*Upload]
+	stop     func() // ends the sending
+
+	list     *fyne.Container
+	Caption  *kit.CaptionEntry
+	Metadata *kit.Toggle
+	Progress *widget.ProgressBar // shown while files are sent
+	more     *kit.Button
+}
+
+func newSendSheet(win fyne.Window, l *present.Calls, node Node, d chat.Draft) *SendSheet {
+	s := &SendSheet{
+		calls: l, node: node, draft: d, stop: func() {}, list: kit.Column(6), Caption: kit.NewCaptionEntry(d.Text),
+		Metadata: kit.NewToggle(kit.Tr(phrase.KeepMetadata), false), Progress: widget.NewProgressBar(), more: kit.NewButton(kit.Tr(phrase.FileAdd), nil, nil),
+	}
+	s.Previews = &pictures.Album[*Upload]{OnRead: func(*Upload) { s.list.Refresh() }, Calls: l, Most: maxUploads, Read: previewOf}
+	s.Sheet = kit.NewSheet(win, "", kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), s.list, s.sendFirst)
+	s.Progress.Hide()
+	s.Pin(kit.Column(6, s.Metadata, s.Caption, s.Progress))
+	s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(s.more))
+	s.First = s.Caption
+	return s
+}
+
+func (s *SendSheet) add(files []*Upload) {
+	if s.Progress.Visible() { // they would be sent unseen
+		return
+	}
+	s.Notice.Hide()
+	if s.Files = append(s.Files, files...); len(s.Files) > maxUploads {
+		s.Files = s.Files[:maxUploads]
+		s.Notice.Say(kit.Tr(phrase.FilesTooMany, locale.Args{"Max": maxUploads}), "")
+	}
+	s.update()
+}
+
+// Remove takes a file out of the sheet.
+func (s *SendSheet) Remove(u *Upload) {
+	s.Files = slices.DeleteFunc(s.Files, func(other *Upload) bool { return other == u })
+	s.update()
+}
+
+// update shows the files that are left, and closes the sheet if there are none.
+func (s *SendSheet) update() {
+	if len(s.Files) == 0 {
+		s.Hide()
+		return
+	}
+	title, idle := kit.Tr(phrase.SendFile), !s.Progress.Visible()
+	if len(s.Files) > 1 {
+		title = kit.Tr(phrase.SendFiles, locale.Args{"Count": len(s.Files)})
+	}
+	kit.SetParagraph(s.Title, title)
+	s.list.RemoveAll()
+	for _, u := range s.Files {
+		remove := kit.NewIconButton("", theme.DeleteIcon(), func() { s.Remove(u) })
+		kit.SetEnabled(remove, idle)
+		s.list.Add(container.NewBorder(nil, nil, nil, kit.Padded(0, 0, 0, 10, container.NewCenter(remove)), s.line(u)))
+		if u.Telling {
+			s.list.Add(kit.Paragraph(kit.Tr(phrase.KeepsPlace), theme.SizeNameCaptionText, theme.ColorNameError, false))
+		}
+	}
+	kit.SetVisible(s.Metadata, slices.ContainsFunc(s.Files, func(u *Upload) bool { return u.filmed }))
+	for _, control := range []fyne.Disableable{s.Action, s.more, s.Metadata, s.Caption} {
+		kit.SetEnabled(control, idle)
+	}
+	s.Fit()
+	s.Content.Refresh()
+	if s.Canvas.Unfocus(); idle {
+		s.Canvas.Focus(s.Caption)
+	}
+}
+
+// line shows a file. A picture that is alone is as large as in the conversation.
+func (s *SendSheet) line(u *Upload) fyne.CanvasObject {
+	const pad = 8
+	name, below := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	high := name.Height() + below.Height()
+	frame := fyne.NewSize(pictures.FrameWidth*0.3, pictures.FrameHeight*0.3)
+	words := fyne.NewPos(frame.Width+2*pad, (frame.Height-high)/2)
+	if len(s.Files) == 1 && present.IsPicture(&u.File) {
+		frame, words = fyne.NewSize(pictures.FrameWidth, pictures.FrameHeight), fyne.NewPos(pad, pictures.FrameHeight+FileGap)
+	}
+	line := &kit.Paint{Min: fyne.NewSize(frame.Width, max(frame.Height, words.Y+high)), Place: func(size fyne.Size) []fyne.CanvasObject {
+		k := &kit.Sketch{}
+		k.Add(&canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: pad}, pad, 0, frame.Width, frame.Height)
+		k.Add(canvas.NewImageFromResource(theme.FileIcon()), pad+(frame.Width-SizeFileSign)/2, (frame.Height-SizeFileSign)/2, SizeFileSign, SizeFileSign)
+		if present.IsPicture(&u.File) {
+			if p, _ := s.Previews.Get(u); p != nil {
+				k.Add(kit.NewImage(p, pad), pad, 0, frame.Width, frame.Height)
+			}
+		}
+		k.Line(name.Text(FitFileName(u.Name, size.Width-words.X)), words.X, words.Y)
+		k.Line(below.Text(kit.Lang().FileSize(u.Size)), words.X, words.Y+name.Height())
+		return k.Objects
+	}}
+	line.ExtendBaseWidget(line)
+	return line
+}
+
+// sendFirst sends the first file, and then the others.
+func (s *SendSheet) sendFirst() {
+	u, d, o := s.Files[0], s.draft, chat.FileOptions{KeepMetadata: s.Metadata.Checked}
+	d.Text = strings.TrimSpace(s.Caption.Text)
+	s.Notice.Hide()
+	s.Progress.SetValue(0)
+	s.Progress.Show()
+	s.update()
+	s.stop = s.calls.Try(func(ctx context.Context) error {
+		return u.send(ctx, s.node, d, o, func(bytes int64) {
+			s.calls.Post(func() { s.Progress.SetValue(float64(bytes) / float64(max(u.Size, 1))) })
+		})
+	}, func(err error) {
+		if err != nil {
+			telling := errors.Is(err, errTelling) // the sheet warns of it, and the person decides
+			u.Telling = u.Telling || telling
+			s.Progress.Hide()
+			if s.update(); !telling {
+				FailUpload(s.Notice, err)
+			}
+			return
+		}
+		s.draft.ReplyTo = ""
+		s.Caption.SetText("")
+		s.OnSent()
+		if s.Remove(u); len(s.Files) > 0 {
+			s.sendFirst()
+		}
+	})
+}

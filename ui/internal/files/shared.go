@@ -1,0 +1,115 @@
+package files
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+)
+
+// SharedAtOnce limits a SharedPage.
+const SharedAtOnce = 24 // messages on one page
+
+var sharedTabs = []struct {
+	has  chat.Content
+	name string
+}{{chat.HasPicture, phrase.SharedPictures}, {chat.HasDocument, phrase.SharedFiles}, {chat.HasLink, phrase.SharedLinks}}
+
+// SharedPage stands in the place of a room, and lists its pictures, files or links, the newest first.
+type SharedPage struct {
+	Search  func(q chat.SearchQuery, done func([]chat.Message, error))
+	OnTurn  func() // called when it goes to another page
+	OnClose func()
+
+	Root         *fyne.Container
+	Tabs         []*kit.Button
+	Shelf        *Shelf
+	Newer, Older *kit.Button
+
+	query   chat.SearchQuery // of the page shown
+	earlier []uint64         // Before of the pages with newer messages
+	next    uint64           // Before of the next page; 0: there is none
+	asking  bool             // a search is under way
+	again   bool             // and another one is to follow it
+}
+
+// NewSharedPage returns a page that is hidden.
+func NewSharedPage() *SharedPage {
+	p := &SharedPage{Shelf: newShelf()}
+	left := container.NewHBox(kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), func() { p.OnClose() }))
+	for i, tab := range sharedTabs {
+		p.Tabs = append(p.Tabs, kit.NewButton(kit.Tr(tab.name), nil, func() { p.Open(p.query.Room, tab.has) }))
+		left.Add(p.Tabs[i])
+	}
+	p.Newer, p.Older = kit.NewButton(kit.Tr(phrase.SharedNewer), theme.NavigateBackIcon(), p.toNewer), kit.NewButton(kit.Tr(phrase.SharedOlder), theme.NavigateNextIcon(), p.toOlder)
+	p.Older.IconPlacement = widget.ButtonIconTrailingText
+	p.Shelf.OnNewer, p.Shelf.OnOlder = p.toNewer, p.toOlder
+	head := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(9, 9, 6, 8, left), widget.NewSeparator()))
+	p.Root = container.New(kit.Frame{}, head, p.Shelf.scroll, kit.Padded(6, 8, 0, 0, container.NewCenter(container.NewHBox(p.Newer, p.Older))))
+	p.Root.Hide()
+	return p
+}
+
+// Open shows the first page of a tab.
+func (p *SharedPage) Open(room string, has chat.Content) {
+	p.query, p.earlier = chat.SearchQuery{Room: room, Has: has, Limit: SharedAtOnce + 1}, nil
+	for i, b := range p.Tabs {
+		if b.Importance = widget.LowImportance; sharedTabs[i].has == has {
+			b.Importance = widget.HighImportance
+		}
+		b.Refresh()
+	}
+	p.turn(0)
+}
+
+func (p *SharedPage) toOlder() {
+	if p.next != 0 {
+		p.earlier = append(p.earlier, p.query.Before)
+		p.turn(p.next)
+	}
+}
+
+func (p *SharedPage) toNewer() {
+	if n := len(p.earlier); n > 0 {
+		before := p.earlier[n-1]
+		p.earlier = p.earlier[:n-1]
+		p.turn(before)
+	}
+}
+
+func (p *SharedPage) turn(before uint64) {
+	p.query.Before, p.next = before, 0
+	p.Shelf.Clear()
+	p.Renew()
+	p.OnTurn()
+}
+
+// Renew reads the page again, since messages come and go, and files arrive.
+func (p *SharedPage) Renew() {
+	if p.again = p.asking; p.asking || !p.Root.Visible() {
+		return
+	}
+	q := p.query
+	p.asking = true
+	p.Search(q, func(found []chat.Message, err error) {
+		if p.asking = false; err == nil && q == p.query {
+			p.set(found)
+		}
+		if p.again {
+			p.Renew()
+		}
+	})
+}
+
+func (p *SharedPage) set(found []chat.Message) {
+	if p.next = 0; len(found) > SharedAtOnce {
+		found, p.next = found[:SharedAtOnce], found[SharedAtOnce-1].Arrival
+	}
+	kit.SetEnabled(p.Newer, len(p.earlier) > 0)
+	kit.SetEnabled(p.Older, p.next != 0)
+	p.Shelf.set(p.query.Has, found)
+}

@@ -1,0 +1,250 @@
+package files
+
+import (
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/chat/weblink"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+)
+
+// Sizes of a shelf.
+const (
+	shelfColumns         = 4  // of pictures
+	shelfLinks           = 10 // of one message
+	shelfPicture float32 = 164
+	shelfRow     float32 = 60
+	shelfGap     float32 = 6
+	shelfArrow   float32 = 34 // the corner of a cell that goes to its message
+)
+
+// Shelf shows pictures in a grid, or files or links in rows. A click or Enter opens one. Its arrow, or the
+// space bar, goes to its message.
+type Shelf struct {
+	kit.Paint
+	OnFile           func(*chat.Message)
+	OnLink           func(address string)
+	OnMessage        func(id string)
+	OnNewer, OnOlder func()
+
+	scroll   *kit.Scroll // around the shelf
+	Pictures *pictures.Album[pictures.FileRef]
+	has      chat.Content // "" until the items are known
+	Items    []shelfItem
+	marked   int
+	focused  bool
+}
+
+type shelfItem struct {
+	*chat.Message
+	link string // "": the item is the file
+}
+
+func newShelf() *Shelf {
+	f := &Shelf{}
+	f.Place = f.draw
+	f.ExtendBaseWidget(f)
+	f.scroll = kit.NewScroll(f)
+	return f
+}
+
+// Clear empties the shelf.
+func (f *Shelf) Clear() {
+	f.set("", nil)
+	f.scroll.ScrollToTop()
+}
+
+func (f *Shelf) set(has chat.Content, found []chat.Message) {
+	f.has, f.Items = has, nil
+	for i := range found {
+		m := &found[i]
+		if has == chat.HasLink {
+			links := slices.Compact(weblink.In(markup.Visible(m.Text)))
+			for _, address := range links[:min(len(links), shelfLinks)] {
+				f.Items = append(f.Items, shelfItem{m, address})
+			}
+		} else if m.File != nil {
+			f.Items = append(f.Items, shelfItem{Message: m})
+		}
+	}
+	last := max(len(f.Items)-1, 0)
+	at, size := f.Cell(last)
+	f.marked, f.Min.Height = min(f.marked, last), at.Y+size.Height+shelfGap
+	f.scroll.Refresh()
+	f.Refresh()
+}
+
+func (f *Shelf) columns() int {
+	if f.has == chat.HasPicture {
+		return shelfColumns
+	}
+	return 1
+}
+
+// Cell returns the place and the size of item i.
+func (f *Shelf) Cell(i int) (fyne.Position, fyne.Size) {
+	n, height := f.columns(), shelfRow
+	if n > 1 {
+		height = shelfPicture
+	}
+	width := (f.Size().Width - 2*kit.PadEdge + shelfGap) / float32(n)
+	return fyne.NewPos(kit.PadEdge+float32(i%n)*width, 2*shelfGap+float32(i/n)*height), fyne.NewSize(width-shelfGap, height-shelfGap)
+}
+
+func (f *Shelf) open(i int, toMessage bool) {
+	if i >= len(f.Items) {
+		return
+	}
+	switch item := f.Items[i]; {
+	case toMessage:
+		f.OnMessage(item.ID)
+	case item.link != "":
+		f.OnLink(item.link)
+	default:
+		f.OnFile(item.Message)
+	}
+}
+
+// Tapped implements fyne.Tappable.
+func (f *Shelf) Tapped(e *fyne.PointEvent) {
+	for i := range f.Items {
+		at, size := f.Cell(i)
+		if in := e.Position.Subtract(at); in.X >= 0 && in.Y >= 0 && in.X < size.Width && in.Y < size.Height {
+			f.mark(i)
+			f.open(i, in.X > size.Width-shelfArrow && (f.columns() == 1 || in.Y > size.Height-shelfArrow))
+			return
+		}
+	}
+}
+
+// Cursor implements desktop.Cursorable.
+func (f *Shelf) Cursor() desktop.Cursor { return desktop.PointerCursor }
+
+// FocusGained implements fyne.Focusable.
+func (f *Shelf) FocusGained() {
+	f.focused = true
+	f.Refresh()
+}
+
+// FocusLost implements fyne.Focusable.
+func (f *Shelf) FocusLost() {
+	f.focused = false
+	f.Refresh()
+}
+
+// TypedRune implements fyne.Focusable. The space is taken here and not as a key, or the composer would get it.
+func (f *Shelf) TypedRune(r rune) {
+	if r == ' ' {
+		f.open(f.marked, true)
+	}
+}
+
+// TypedKey implements fyne.Focusable.
+func (f *Shelf) TypedKey(e *fyne.KeyEvent) {
+	switch e.Name {
+	case fyne.KeyLeft:
+		f.mark(f.marked - 1)
+	case fyne.KeyRight:
+		f.mark(f.marked + 1)
+	case fyne.KeyUp:
+		f.mark(f.marked - f.columns())
+	case fyne.KeyDown:
+		f.mark(f.marked + f.columns())
+	case fyne.KeyPageUp:
+		f.OnNewer()
+	case fyne.KeyPageDown:
+		f.OnOlder()
+	case fyne.KeyReturn, fyne.KeyEnter:
+		f.open(f.marked, false)
+	default:
+		kit.PassOn(f, e)
+	}
+}
+
+func (f *Shelf) mark(i int) {
+	f.marked = max(min(i, len(f.Items)-1), 0)
+	at, size := f.Cell(f.marked)
+	f.scroll.ScrollToOffset(fyne.NewPos(0, max(min(f.scroll.Offset.Y, at.Y-shelfGap), at.Y+size.Height-f.scroll.Size().Height)))
+	f.Refresh()
+}
+
+func (f *Shelf) draw(whole fyne.Size) []fyne.CanvasObject {
+	const icon = 18
+	s := &kit.Sketch{}
+	if f.has != "" && len(f.Items) == 0 {
+		t := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorMuted}.Text(kit.Tr(phrase.SharedNone))
+		s.Line(t, (whole.Width-t.MinSize().Width)/2, whole.Height/3)
+	}
+	for i, item := range slices.Backward(f.Items) { // the album first reads what it was asked for last
+		at, size := f.Cell(i)
+		ground := canvas.NewRectangle(theme.Color(kit.ColorBubble))
+		if ground.CornerRadius = 8; f.focused && i == f.marked {
+			ground.StrokeWidth, ground.StrokeColor = 2, theme.Color(theme.ColorNamePrimary)
+		}
+		s.Add(ground, at.X, at.Y, size.Width, size.Height)
+		arrow := size.Height / 2
+		if f.has == chat.HasPicture {
+			arrow = size.Height - shelfArrow/2
+			f.drawPicture(s, item.Message, at, size)
+		} else {
+			item.drawRow(s, at, size)
+		}
+		s.Add(canvas.NewImageFromResource(theme.NavigateNextIcon()), at.X+size.Width-(shelfArrow+icon)/2, at.Y+arrow-icon/2, icon, icon)
+	}
+	return s.Objects
+}
+
+func (f *Shelf) drawPicture(s *kit.Sketch, m *chat.Message, at fyne.Position, size fyne.Size) {
+	const rim, pad = 4, 8
+	small := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	s.Word(byWhom(m), small, at.X+pad, at.Y+size.Height-(shelfArrow+small.Height())/2, size.Width-shelfArrow)
+	if present.IsPicture(m.File) && m.File.State == chat.FileHere {
+		if p, _ := f.Pictures.Get(pictures.FileRef{Room: m.RoomID, ID: m.ID}); p != nil {
+			picture := kit.NewImage(p, kit.RadiusCorner)
+			picture.FillMode = canvas.ImageFillCover
+			s.Add(picture, at.X+rim, at.Y+rim, size.Width-2*rim, size.Height-shelfArrow)
+			return
+		}
+	}
+	drawDeed(s, m.File, at.AddXY(size.Width/2, size.Height/2))
+	s.Word(markup.VisibleLine(m.File.Name), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}, at.X+pad, at.Y+pad, size.Width-2*pad)
+	s.Word(FileStatus(m.File), small, at.X+pad, at.Y+pad+small.Height(), size.Width-2*pad)
+}
+
+func (item shelfItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size) {
+	const pad = 12
+	large, small := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameHyperlink}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	x, y := at.X+pad, at.Y+(size.Height-large.Height()-small.Height())/2
+	width, more := size.Width-pad-shelfArrow, present.OneLine(kit.Lang(), item.Text)
+	switch {
+	case item.link == "":
+		drawDeed(s, item.File, at.AddXY(pad+SizeFileSign/2, size.Height/2))
+		x, width, more = x+SizeFileSign+pad, width-SizeFileSign-pad, FileStatus(item.File)
+		s.Line(kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}.Text(FitFileName(item.File.Name, width)), x, y)
+	case present.IsInvite(item.link) && present.InviteName(kit.Lang(), item.link) != "":
+		s.Word(present.InviteName(kit.Lang(), item.link), large, x, y, width)
+	default:
+		s.Word(item.link, large, x, y, width)
+	}
+	s.Word(byWhom(item.Message)+" · "+more, small, x, y+large.Height(), width)
+}
+
+// drawDeed draws the sign of what a click on a file does.
+func drawDeed(s *kit.Sketch, f *chat.File, middle fyne.Position) {
+	sign := theme.NewPrimaryThemedResource(theme.Icon(FileDeeds[f.State].Sign))
+	s.Add(canvas.NewImageFromResource(sign), middle.X-SizeFileSign/2, middle.Y-SizeFileSign/2, SizeFileSign, SizeFileSign)
+}
+
+func byWhom(m *chat.Message) string {
+	return kit.Lang().Moment(m.Time.Local(), time.Now()) + " · " + markup.VisibleLine(m.Author())
+}

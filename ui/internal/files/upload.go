@@ -1,0 +1,154 @@
+package files
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"errors"
+	"image"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/chat/picture"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+)
+
+const (
+	maxFile       = 1 << 30 // bytes
+	maxUploads    = 50      // files in one sheet
+	progressEvery = 100 * time.Millisecond
+)
+
+var (
+	errNoFile   = errors.New("a folder or a device")
+	errTooLarge = errors.New("too large")
+	errTelling  = errors.New("not cleaned, and the person was not warned")
+)
+
+// Upload is a file that is about to be sent.
+type Upload struct {
+	chat.File
+	filmed  bool // a camera may have made it
+	Telling bool // its place and camera cannot be taken out
+	open    func() (io.ReadCloser, error)
+}
+
+// fileUpload looks at a file. Its errors are *os.PathError.
+func fileUpload(path string) (*Upload, error) {
+	info, err := os.Stat(path)
+	switch {
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular():
+		return nil, &os.PathError{Op: "send", Path: path, Err: errNoFile}
+	case info.Size() > maxFile:
+		return nil, &os.PathError{Op: "send", Path: path, Err: errTooLarge}
+	}
+	u := &Upload{File: chat.File{Name: filepath.Base(path), Size: info.Size()}, open: func() (io.ReadCloser, error) { return os.Open(path) }}
+	head, err := u.read(picture.HeadBytes)
+	u.Type = picture.MediaType(head)
+	u.filmed = strings.HasPrefix(u.Type, "image/") || picture.HasBoxes(head)
+	u.Telling = picture.KeepsPlace(head)
+	return u, err
+}
+
+// pastedUpload makes a file of a picture from the clipboard.
+func pastedUpload(data []byte, now time.Time) *Upload {
+	kind := picture.MediaType(data)
+	name := now.Format("2006-01-02 15.04.05") + ".png"
+	if kind == "image/jpeg" {
+		name = strings.TrimSuffix(name, "png") + "jpg"
+	}
+	return &Upload{
+		File: chat.File{Name: name, Type: kind, Size: int64(len(data))}, filmed: true,
+		open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
+	}
+}
+
+// read returns the first bytes.
+func (u *Upload) read(most int64) ([]byte, error) {
+	file, err := u.open()
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return io.ReadAll(io.LimitReader(file, most))
+}
+
+func previewOf(_ context.Context, u *Upload) (image.Image, error) {
+	file, err := u.read(picture.MaxBytes)
+	if err != nil {
+		return nil, err
+	}
+	p, err := picture.Decode(file, pictures.PixelsAPoint*pictures.FrameWidth)
+	if err != nil {
+		return nil, err
+	}
+	return pictures.Framed(p, image.Pt(pictures.FrameWidth, pictures.FrameHeight).Mul(pictures.PixelsAPoint)), nil
+}
+
+// send sends the file with a message, unless ctx ends before the node has all of it. It tells how many bytes that has.
+// The error is errTelling if only the node finds that the file cannot be cleaned.
+func (u *Upload) send(ctx context.Context, node Node, d chat.Draft, o chat.FileOptions, tell func(bytes int64)) error {
+	file, err := u.open()
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	o.Uncleaned = new(chat.Uncleaned)
+	d.File, err = node.AddFile(ctx, u.Name, &meter{ctx: ctx, from: file, tell: tell}, o)
+	if err = errors.Join(err, ctx.Err()); err != nil {
+		return err
+	}
+	if *o.Uncleaned != "" && !u.Telling {
+		return errTelling
+	}
+	d.ClientID = rand.Text()
+	_, err = node.Send(ctx, d)
+	return err
+}
+
+// meter reads until ctx ends, and tells now and then how far it is.
+type meter struct {
+	ctx   context.Context
+	from  io.Reader
+	tell  func(bytes int64)
+	bytes int64
+	told  time.Time
+}
+
+// Read implements io.Reader.
+func (m *meter) Read(p []byte) (int, error) {
+	if err := m.ctx.Err(); err != nil {
+		return 0, err
+	}
+	n, err := m.from.Read(p)
+	if m.bytes += int64(n); time.Since(m.told) >= progressEvery {
+		m.told = time.Now()
+		m.tell(m.bytes)
+	}
+	return n, err
+}
+
+// FailUpload says why a file is not sent, if there is an error.
+func FailUpload(n *kit.Notice, err error) {
+	file, ofFile := errors.AsType[*os.PathError](err)
+	if _, ofNode := errors.AsType[*chat.Error](err); ofNode || !ofFile {
+		n.Fail(err)
+		return
+	}
+	text := phrase.FileUnread
+	if errors.Is(file, errTooLarge) {
+		text = phrase.FileTooLarge
+	} else if errors.Is(file, errNoFile) {
+		text = phrase.FileIsFolder
+	}
+	n.Say(kit.Tr(text), markup.VisibleLine(filepath.Base(file.Path)))
+}

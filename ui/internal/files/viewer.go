@@ -1,0 +1,215 @@
+package files
+
+import (
+	"context"
+	"image"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+)
+
+// maxPictureGap is how many messages are looked through for the next picture.
+const maxPictureGap = 20_000
+
+// viewer shows the pictures of a room, one at a time, over all of the window.
+type viewer struct {
+	from  *Downloads
+	room  string
+	Shown chat.Message
+	stop  func()               // ends the reading of its picture
+	below func(*fyne.KeyEvent) // gets the keys once the viewer is gone
+
+	root           *fyne.Container
+	Zoom           *kit.Zoom
+	title          *kit.Card
+	status         *widget.RichText // in place of the picture
+	notice         *kit.Notice
+	previous, next *kit.Button
+}
+
+// showPicture opens the picture of a message of the open room.
+func (d *Downloads) showPicture(m *chat.Message) {
+	c := d.Win.Canvas()
+	v := &viewer{
+		from: d, room: d.Shown.Room, stop: func() {}, below: c.OnTypedKey(),
+		Zoom: kit.NewZoom(), title: kit.NewCard(kit.CardWords{}), status: kit.ParagraphOff("", theme.SizeNameText, kit.ColorMuted, false), notice: kit.NewNotice(),
+	}
+	v.Zoom.OnBeside, v.Zoom.OnKey, v.Zoom.OnShortcut = v.close, v.typed, v.shortcut
+	v.build()
+	d.Viewer = v
+	c.Overlays().Add(v.root)
+	c.SetOnTypedKey(v.Zoom.TypedKey)
+	c.Focus(v.Zoom)
+	v.show(m)
+}
+
+func (v *viewer) build() {
+	tool := func(text string, icon fyne.Resource, do func()) *kit.Button {
+		b := kit.NewButton(text, icon, func() {
+			v.from.Win.Canvas().Focus(v.Zoom)
+			do()
+		})
+		b.Importance = widget.LowImportance
+		return b
+	}
+	v.previous, v.next = tool("", theme.NavigateBackIcon(), func() { v.step(v.previous) }), tool("", theme.NavigateNextIcon(), func() { v.step(v.next) })
+	tools := container.NewHBox(v.previous, v.next,
+		tool("", theme.ZoomOutIcon(), func() { v.Zoom.TypedRune('-') }), tool("", theme.ZoomInIcon(), func() { v.Zoom.TypedRune('+') }),
+		tool(kit.Tr(phrase.Save), theme.DownloadIcon(), v.save))
+	if v.from.WriteClipboard != nil {
+		tools.Add(tool(kit.Tr(phrase.PictureCopy), theme.ContentCopyIcon(), v.copy))
+	}
+	bar := func(content fyne.CanvasObject) fyne.CanvasObject {
+		return container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0), kit.Padded(6, 6, kit.PadEdge, kit.PadEdge, content))
+	}
+	clip := container.NewClip(v.Zoom)
+	clip.ExtendBaseWidget(clip)
+	v.root = container.New(kit.Frame{},
+		bar(container.NewBorder(nil, nil, nil, container.NewCenter(tool("", theme.CancelIcon(), v.close)), v.title)),
+		container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), clip, container.NewCenter(v.status)),
+		kit.Column(0, v.notice.Root, bar(container.NewCenter(tools))))
+	v.notice.OnSize = func() { kit.Relayout(v.root) }
+}
+
+func (v *viewer) show(m *chat.Message) {
+	v.stop()
+	v.Shown = *m
+	about := []string{present.OneLine(kit.Lang(), m.Text), markup.VisibleLine(m.File.Name), kit.Lang().FileSize(m.File.Size)}
+	who := m.SenderID
+	if present.RowOf(kit.Lang(), m).Doubted {
+		who = ""
+	}
+	v.title.Set(kit.CardWords{
+		Who: who, Title: markup.VisibleLine(m.Author()), Note: kit.Lang().Moment(m.Time.Local(), v.from.Calls.Now()),
+		Below: strings.TrimPrefix(strings.Join(about, " · "), " · "),
+	})
+	v.previous.Enable()
+	v.next.Enable()
+	v.notice.Hide()
+	v.Zoom.Set(nil)
+	kit.SetParagraph(v.status, kit.Tr(phrase.PictureLoading))
+	var sizes []*image.RGBA
+	node := v.from.Node
+	v.stop = v.from.Calls.Try(func(ctx context.Context) error {
+		p, err := pictures.ReadPicture(ctx, node, v.room, m.ID, kit.MaxViewed)
+		if err == nil {
+			sizes = kit.Halves(p)
+		}
+		return err
+	}, func(err error) {
+		v.Zoom.Set(sizes)
+		if kit.SetParagraph(v.status, ""); pictures.IsNoPicture(err) {
+			kit.SetParagraph(v.status, kit.Tr(phrase.BadPicture))
+		} else {
+			v.notice.Fail(err)
+		}
+	})
+}
+
+// step goes to the previous or the next picture. The button stays disabled if there is none.
+func (v *viewer) step(by *kit.Button) {
+	if by.Disabled() {
+		return
+	}
+	by.Disable()
+	node, from := v.from.Node, v.Shown
+	present.Fetch(v.from.Calls, func(ctx context.Context) (*chat.Message, error) {
+		return pictureBeside(ctx, node, v.room, from.Position, by == v.previous)
+	}, func(m *chat.Message, err error) {
+		if err != nil {
+			by.Enable()
+			v.notice.Fail(err)
+		} else if m != nil && v.from.Viewer == v && v.Shown.ID == from.ID {
+			v.show(m)
+		}
+	})
+}
+
+// pictureBeside returns the nearest message with a picture before or after a position, or nil.
+func pictureBeside(ctx context.Context, node Node, room, position string, before bool) (*chat.Message, error) {
+	for range maxPictureGap / present.PageMessages {
+		q, walk := chat.PageQuery{Room: room, After: position, Limit: present.PageMessages}, slices.All[[]chat.Message]
+		if before {
+			q.Before, q.After, walk = position, "", slices.Backward
+		}
+		page, err := node.Page(ctx, q)
+		if len(page.Messages) == 0 {
+			return nil, err
+		}
+		for _, m := range walk(page.Messages) {
+			if position = m.Position; present.IsPicture(m.File) {
+				return &m, nil
+			}
+		}
+	}
+	return nil, nil
+}
+
+// follow notes what has become of the message, if the window holds it. A picture that is deleted goes.
+func (v *viewer) follow() {
+	if m := v.from.Shown.Message(v.Shown.ID); v.from.Shown.Room != v.room || m != nil && m.File == nil {
+		v.close()
+	} else if m != nil {
+		v.Shown.Position = m.Position
+	}
+}
+
+func (v *viewer) save() {
+	v.from.saveFile(pictures.FileRef{Room: v.room, ID: v.Shown.ID}, v.Shown.File.Name, v.notice, func(error) {})
+}
+
+func (v *viewer) copy() {
+	v.from.copyPicture(pictures.FileRef{Room: v.room, ID: v.Shown.ID}, func(err error) {
+		if v.notice.Fail(err); err == nil {
+			v.notice.Say(kit.Tr(phrase.PictureCopied), "")
+		}
+	})
+}
+
+func (v *viewer) typed(e *fyne.KeyEvent) {
+	switch e.Name {
+	case fyne.KeyEscape:
+		v.close()
+	case fyne.KeyLeft, fyne.KeyPageUp:
+		v.step(v.previous)
+	case fyne.KeyRight, fyne.KeyPageDown:
+		v.step(v.next)
+	}
+}
+
+func (v *viewer) shortcut(s fyne.Shortcut) {
+	switch s := s.(type) {
+	case *fyne.ShortcutCopy:
+		if v.from.WriteClipboard != nil {
+			v.copy()
+		}
+	case *desktop.CustomShortcut:
+		if s.KeyName == fyne.KeyS && s.Modifier == kit.Ctrl {
+			v.save()
+		} else if len(s.KeyName) == 1 { // +, - and 0 work with Ctrl, too
+			v.Zoom.TypedRune(rune(s.KeyName[0]))
+		}
+	}
+}
+
+func (v *viewer) close() {
+	c := v.from.Win.Canvas()
+	v.stop()
+	v.Zoom.Set(nil) // the toolkit remembers widgets for a while
+	v.from.Viewer = nil
+	c.Overlays().Remove(v.root)
+	c.SetOnTypedKey(v.below)
+	kit.Uncover(c)
+}

@@ -1,0 +1,41 @@
+package finder
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/chat/search"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/kit"
+)
+
+// newFinder makes a picker that lies across a room.
+func newFinder(filters fyne.CanvasObject) *kit.Picker {
+	p := kit.NewPicker(kit.Tr(phrase.SearchHint), 4)
+	p.Root = container.NewStack(kit.NewGround(theme.ColorNameOverlayBackground, 0),
+		kit.Padded(6, 6, kit.PadEdge-4, 8, kit.Column(4, container.NewBorder(nil, nil, nil, p.Shut, p.Entry), filters, p.Box, p.None)))
+	p.Root.Hide()
+	return p
+}
+
+// hitItem shows a message that was found by a text, in the words around the
+// first of it.
+func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
+	const lead = 24  // characters before what was found
+	const most = 400 // bytes
+	whole := markup.VisibleLine(m.Text)
+	if m.File != nil {
+		whole = "📎 " + markup.VisibleLine(m.File.Name) + "  " + whole
+	}
+	if hits := search.Hits(whole, text); len(hits) > 0 {
+		if before := []rune(whole[:hits[0].From]); len(before) > lead {
+			whole = "…" + string(before[len(before)-lead:]) + whole[hits[0].From:]
+		}
+	}
+	return kit.PickItem{Title: title, Who: m.SenderID, When: kit.Lang().Moment(m.Time.Local(), now), Text: markup.Cut(whole, most), Query: text}
+}

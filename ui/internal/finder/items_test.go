@@ -1,0 +1,54 @@
+package finder
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/test"
+
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale"
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+func TestASearchResultStandsInOrder(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("system", "teal", locale.English))
+	m := fakenode.Message(1, "Bob")
+	m.Text = fakenode.Hebrew("a SHALOM, (OLAM) b")
+	cell := kit.NewPickCell()
+	cell.Item = hitItem(&m, fakenode.Hebrew("OLAM"), "Bob", fakenode.Start)
+	got := ""
+	for _, o := range cell.Draw(fyne.NewSize(600, kit.PickHeight)) {
+		if words, ok := o.(*canvas.Text); ok && o.Position().Y > kit.PickHeight/2 {
+			got += words.Text + "|"
+		}
+	}
+	if want := fakenode.Hebrew("|a |" + typeset.RightMark + ")|" + typeset.RightMark + "OLAM|" + typeset.RightMark + "SHALOM, (| b|"); got != want {
+		t.Errorf("it is drawn as %q, want %q", got, want)
+	}
+}
+
+func inBold(item kit.PickItem) (text string) {
+	for _, r := range typeset.InParts("", item.Text, item.Query) {
+		if r.Emphasis == markup.Bold {
+			text += r.Text
+		}
+	}
+	return text
+}
+
+func TestAFoundWordStandsInItsSurroundings(t *testing.T) {
+	m := fakenode.Message(1, "Bob")
+	m.Text = strings.Repeat("before ", 20) + "ÁRVORE\nand after"
+	item := hitItem(&m, "aft arv ore", "Bob", fakenode.Start)
+	if inBold(item) != "ÁRVaft" || !strings.HasPrefix(item.Text, "…") || !strings.Contains(item.Text, "before ÁRVORE and after") {
+		t.Errorf("hit %q in %q", inBold(item), item.Text)
+	}
+	if item := hitItem(&m, "nowhere", "Bob", fakenode.Start); inBold(item) != "" || !strings.HasPrefix(item.Text, "before") {
+		t.Errorf("no hit is shown as %q in %q", inBold(item), item.Text)
+	}
+}

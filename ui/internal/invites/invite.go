@@ -1,0 +1,193 @@
+// Package invites has the sheets that make and revoke invites, and those that join by an invite or a room
+// nearby. It does not know members or messages.
+package invites
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// life is how long an invite is valid.
+type life struct {
+	time.Duration
+	name string
+}
+
+// The limits that an invite can be given.
+var (
+	usualLife   = life{chat.InviteLife, phrase.Week}
+	inviteLives = []life{{time.Hour, phrase.Hour}, {24 * time.Hour, phrase.OneDay}, usualLife, {chat.NeverExpires, phrase.Always}}
+	inviteUses  = []int{1, 10, 100, 0} // 0 = no limit
+)
+
+func usesName(n int) string {
+	if n == 0 {
+		return kit.Tr(phrase.AnyTimes)
+	}
+	return kit.Lang().Number(uint64(n))
+}
+
+// ShowInvite shows a link into a room, as text and as a picture for a camera. Other
+// limits make another link; those made before stay valid until they are revoked.
+func (d *Dialogs) ShowInvite(room chat.Room) {
+	var (
+		s     *kit.Sheet
+		asked int // links asked for; an answer to an earlier one is forgotten
+		ask   func()
+	)
+	o := chat.InviteOptions{Room: room.ID, Expires: usualLife.Duration}
+	picture := kit.NewQRPicture()
+	link := widget.NewLabel("")
+	link.Truncation = fyne.TextTruncateEllipsis
+	trouble := kit.NewRemark()
+	open := d.newInviteList(room.ID)
+	limits := inviteLimitsForm(func(change func(*chat.InviteOptions)) {
+		change(&o)
+		ask()
+	})
+	tell := func(made string) {
+		link.SetText(made)
+		words := ""
+		if !picture.Set(made) {
+			words = kit.Tr(phrase.NoPicture)
+		}
+		trouble.Say(words, false)
+		kit.SetEnabled(&s.Action.Button, made != "")
+		open.load()
+	}
+	ask = func() {
+		asked++
+		this, wanted := asked, o
+		s.Action.Disable()
+		s.Action.SetText(kit.Tr(phrase.CopyLink))
+		present.Fetch(d.Calls, func(ctx context.Context) (string, error) { return d.Node.Invite(ctx, wanted) }, func(made string, err error) {
+			switch {
+			case this != asked:
+			case err != nil:
+				s.Fail(err)
+				tell("")
+			default:
+				s.Notice.Hide()
+				tell(made)
+			}
+		})
+	}
+	about := phrase.InviteAbout
+	if slices.Contains(room.Rules, chat.RuleAsk) {
+		about = phrase.InviteAsk
+	}
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.InviteTo, locale.Args{"Room": markup.VisibleLine(room.Name)}), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
+		kit.Small(kit.Tr(about)), container.NewCenter(picture.Raster), trouble.Text,
+		container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), link), limits, open.fold.Root), func() {
+		d.App.Clipboard().SetContent(link.Text)
+		s.Action.SetText(kit.Tr(phrase.Copied))
+	})
+	trouble.OnSize, open.fold.OnSize, open.OnFail = s.Fit, s.Fit, s.Fail
+	open.OnRevoke = func(i chat.Invite) {
+		if i.Link == link.Text {
+			ask() // for another in its place
+		}
+	}
+	s.Show()
+	ask()
+}
+
+// inviteLimitsForm asks how long an invite is good for, and how often.
+func inviteLimitsForm(changed func(change func(*chat.InviteOptions))) fyne.CanvasObject {
+	lives := kit.Selection(inviteLives, usualLife, func(l life) string { return kit.Tr(l.name) }, func(l life) {
+		changed(func(o *chat.InviteOptions) { o.Expires = l.Duration })
+	})
+	uses := kit.Selection(inviteUses, 0, usesName, func(n int) {
+		changed(func(o *chat.InviteOptions) { o.Uses = n })
+	})
+	return kit.Column(4, kit.Setting(kit.Tr(phrase.InviteEnds), lives), kit.Setting(kit.Tr(phrase.InviteUses), uses))
+}
+
+// inviteList has the invites of a room that are open, in a fold.
+type inviteList struct {
+	OnRevoke func(chat.Invite)
+	OnFail   func(error)
+
+	fold    *kit.Fold
+	list    *fyne.Container
+	dialogs *Dialogs
+	room    string // id
+}
+
+func (d *Dialogs) newInviteList(room string) *inviteList {
+	l := &inviteList{list: kit.Column(4), dialogs: d, room: room}
+	l.fold = kit.NewFold(kit.Tr(phrase.Invites), kit.Padded(0, 0, 0, 10, l.list)) // at the right is the bar that scrolls
+	return l
+}
+
+// load brings the list up to date.
+func (l *inviteList) load() {
+	present.Fetch(l.dialogs.Calls, func(ctx context.Context) ([]chat.Invite, error) { return l.dialogs.Node.Invites(ctx, l.room) }, func(open []chat.Invite, err error) {
+		if err != nil {
+			l.OnFail(err)
+			return
+		}
+		l.list.RemoveAll()
+		for _, i := range slices.Backward(open) {
+			words := kit.Column(-10, kit.Paragraph(markup.VisibleLine(i.By), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(inviteLimits(&i, l.dialogs.Calls.Now())))
+			var revoke fyne.CanvasObject
+			if i.Revocable {
+				revoke = container.NewCenter(kit.NewButton(kit.Tr(phrase.Revoke), nil, func() { l.revoke(i) }))
+			}
+			l.list.Add(container.NewBorder(nil, nil, nil, revoke, words))
+		}
+		l.fold.OnSize()
+	})
+}
+
+func (l *inviteList) revoke(i chat.Invite) {
+	l.dialogs.Calls.Do(func(ctx context.Context) error { return l.dialogs.Node.RevokeInvite(ctx, l.room, i.ID) }, func(err error) {
+		if err != nil {
+			l.OnFail(err)
+			return
+		}
+		l.load()
+		l.OnRevoke(i)
+	})
+}
+
+// inviteLimits says until when an invite is valid, and how many came by it.
+func inviteLimits(i *chat.Invite, now time.Time) string {
+	joined := kit.Lang().Number(uint64(i.Used))
+	if i.Uses > 0 {
+		joined = kit.Tr(phrase.SomeOfAll, locale.Args{"Some": joined, "All": kit.Lang().Number(uint64(i.Uses))})
+	}
+	return kit.Lang().Expiry(i.Expires, now) + " · " + kit.Tr(phrase.InviteJoined, locale.Args{"Count": joined})
+}
+
+// Dialogs are the sheets that make invites and join by one.
+type Dialogs struct {
+	*sheets.Host
+	Node Node
+
+	// NearbyEvery returns how often to ask for the rooms nearby.
+	NearbyEvery func() time.Duration
+}
+
+// Node is what invites need of a node.
+type Node interface {
+	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
+	Invites(ctx context.Context, room string) ([]chat.Invite, error)
+	RevokeInvite(ctx context.Context, room, id string) error
+	JoinRoom(ctx context.Context, invite string) (chat.Room, error)
+	Nearby(ctx context.Context) ([]chat.Nearby, error)
+}

@@ -1,0 +1,229 @@
+package invites
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
+)
+
+// NearbyEvery is how often rooms nearby are asked for while they are shown.
+const NearbyEvery = 3 * time.Second
+
+// AskJoin asks for an invite, which may be filled in already, and offers the
+// rooms nearby.
+func (d *Dialogs) AskJoin(link string) *kit.Sheet {
+	var s *kit.Sheet
+	field := NewField(d.Calls.Now)
+	field.SetText(link)
+	near := NewNearbyList(3)
+	about := kit.Paragraph(kit.Tr(phrase.NoneNearby), theme.SizeNameCaptionText, kit.ColorMuted, false)
+	about.Hidden = link != ""
+	join := func(link string) {
+		if s.Action.Disabled() && link == field.Link {
+			return
+		}
+		s.Action.Disable()
+		near.Work(true)
+		d.JoinRoom(link, func(err error) {
+			near.Work(false)
+			s.Done(err)
+		})
+	}
+	submit := func() { field.Submit(join) }
+	field.Entry.OnSubmitted = func(string) { submit() }
+	near.OnJoin = join
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.JoinRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Join), kit.Column(6, near.Root, about, field.root), submit)
+	field.OnValid = func(valid bool) { kit.SetEnabled(&s.Action.Button, valid) }
+	field.OnValid(field.Link != "")
+	field.Remark.OnSize = s.Fit
+	stop := d.WatchNearby(func(rooms []chat.Nearby) {
+		if near.Set(rooms) {
+			about.Hidden = len(rooms) > 0 || link != ""
+			s.Fit()
+		}
+	})
+	s.OnHide = stop
+	s.First = field.Entry
+	if field.Link != "" {
+		s.First = s.Action
+	}
+	s.Show()
+	return s
+}
+
+// WatchNearby tells show of the rooms on the same network that this node is not
+// in, at once and then every NearbyEvery until stop is called.
+func (d *Dialogs) WatchNearby(show func([]chat.Nearby)) (stop func()) {
+	over := make(chan struct{})
+	d.Calls.Do(func(ctx context.Context) error {
+		ticker := time.NewTicker(d.NearbyEvery())
+		defer ticker.Stop()
+		for {
+			rooms, err := d.Node.Nearby(ctx)
+			if err != nil {
+				return err
+			}
+			d.Calls.Post(func() { show(d.notIn(rooms)) })
+			select {
+			case <-ctx.Done():
+				return nil
+			case <-over:
+				return nil
+			case <-ticker.C:
+			}
+		}
+	}, func(err error) {
+		if err != nil {
+			slog.Warn("rooms nearby are not known", "err", err)
+		}
+	})
+	return sync.OnceFunc(func() { close(over) })
+}
+
+// notIn leaves out the rooms that the list has already.
+func (d *Dialogs) notIn(rooms []chat.Nearby) []chat.Nearby {
+	return slices.DeleteFunc(slices.Clone(rooms[:min(len(rooms), chat.MaxNearby)]), func(n chat.Nearby) bool {
+		return slices.ContainsFunc(d.Rooms(), func(r chat.Room) bool { return r.ID == n.RoomID && r.State != chat.Failed })
+	})
+}
+
+// Field is where an invite is pasted. It says what the invite is for, or
+// what is wrong with it, while it is typed.
+type Field struct {
+	OnValid func(valid bool) // called with every change; may be nil
+
+	root   fyne.CanvasObject
+	Entry  *kit.Entry
+	Remark *kit.Remark
+	Link   string // the valid invite in what was typed, "" = there is none
+	now    func() time.Time
+}
+
+// NewField returns an empty field. now tells whether an invite has expired.
+func NewField(now func() time.Time) *Field {
+	f := &Field{Entry: kit.NewEntry(kit.Tr(phrase.InviteHint)), Remark: kit.NewRemark(), now: now}
+	f.Entry.OnChanged = f.check
+	f.root = kit.Asking(kit.Tr(phrase.InviteLink), f.Entry, nil, f.Remark)
+	return f
+}
+
+// SetText replaces the text, and checks it.
+func (f *Field) SetText(text string) { f.Entry.SetText(text) }
+
+func (f *Field) check(text string) {
+	words, wrong := f.read(text)
+	f.Remark.Say(words, wrong)
+	if f.OnValid != nil {
+		f.OnValid(f.Link != "")
+	}
+}
+
+// read finds the invite within what was typed and says what to tell of it.
+func (f *Field) read(text string) (words string, wrong bool) {
+	f.Link = ""
+	if strings.TrimSpace(text) == "" {
+		return "", false
+	}
+	link, err := invite.Parse(text, f.now())
+	about := locale.Args{"Room": markup.VisibleLine(string([]rune(link.Name)[:min(utf8.RuneCountInString(link.Name), chat.MaxNameRunes)]))}
+	switch {
+	case chat.CodeOf(err) == chat.CodeExpired:
+		return kit.Tr(phrase.InviteOver, about), true
+	case err != nil:
+		return kit.Tr(phrase.InviteWrong), true
+	}
+	f.Link = link.String()
+	return kit.Tr(phrase.InviteGood, about) + " · " + kit.Lang().Expiry(link.Expires, f.now()), false
+}
+
+// Submit hands a valid invite over; of another it has said already what is wrong.
+func (f *Field) Submit(use func(link string)) {
+	if f.Link != "" {
+		use(f.Link)
+	}
+}
+
+// NearbyList offers rooms on the same network; it is gone while there are none.
+type NearbyList struct {
+	OnJoin func(invite string)
+
+	Root    *fyne.Container
+	list    *fyne.Container
+	box     *kit.Tall
+	Rooms   []chat.Nearby
+	Buttons []*kit.Button
+	most    int // rooms in sight at once
+	busy    bool
+}
+
+// NewNearbyList returns a list that has at most so many rooms in sight.
+func NewNearbyList(most int) *NearbyList {
+	l := &NearbyList{list: kit.Column(4), box: &kit.Tall{}, most: most}
+	title := kit.Paragraph(kit.Tr(phrase.Nearby), theme.SizeNameCaptionText, theme.ColorNameForeground, true)
+	l.Root = kit.Column(-2, title, container.New(l.box, kit.NewScroll(kit.Padded(0, 0, 8, 0, l.list))))
+	l.Root.Hide()
+	return l
+}
+
+// Set tells whether anything changed.
+func (l *NearbyList) Set(rooms []chat.Nearby) bool {
+	if slices.Equal(l.Rooms, rooms) {
+		return false
+	}
+	l.Rooms, l.Buttons = rooms, nil
+	l.list.RemoveAll()
+	height, scrollBar := float32(6), float32(0)
+	if len(rooms) > l.most {
+		scrollBar = 12
+	}
+	for i, r := range rooms {
+		join := kit.NewButton(kit.Tr(phrase.Join), nil, func() { l.OnJoin(r.Invite) })
+		l.Buttons = append(l.Buttons, join)
+		row := container.NewBorder(nil, nil, nil, kit.Padded(0, 0, 8, scrollBar, container.NewCenter(join)),
+			kit.NewCard(kit.CardWords{Who: r.RoomID, Title: markup.VisibleLine(r.Room), Below: offeredBy(r.By)}))
+		l.list.Add(row)
+		if i < l.most {
+			height += row.MinSize().Height + 4
+		}
+	}
+	l.Work(l.busy)
+	l.box.Height = height
+	l.Root.Hidden = len(rooms) == 0
+	l.Root.Refresh()
+	return true
+}
+
+// Work disables the list while an answer is awaited.
+func (l *NearbyList) Work(busy bool) {
+	l.busy = busy
+	for _, b := range l.Buttons {
+		kit.SetEnabled(&b.Button, !busy)
+	}
+}
+
+func offeredBy(name string) string {
+	if name == "" {
+		return ""
+	}
+	return kit.Tr(phrase.OfferedBy, locale.Args{"Name": markup.VisibleLine(name)})
+}
+
+// JoinRoom joins a room by an invite, and opens it.
+func (d *Dialogs) JoinRoom(invite string, done func(error)) {
+	d.Enter(func(ctx context.Context) (chat.Room, error) { return d.Node.JoinRoom(ctx, invite) }, done)
+}

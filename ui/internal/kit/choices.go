@@ -1,0 +1,80 @@
+package kit
+
+import (
+	"image/color"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+)
+
+// Choices is a list of things to choose one of, by a click, by Enter or by the
+// space bar. What is drawn of a thing that was chosen is up to its cell. While the list
+// has the focus, a ring marks what Enter chooses, as it does a button.
+type Choices struct {
+	widget.List
+	OnChoose func(i int)
+	Begin    func() int // where the mark is when the list gets the focus; nil = where it was
+
+	Focused bool
+	Marked  int
+}
+
+// NewChoices returns a list. Its functions are those of a widget.List.
+func NewChoices(length func() int, cell func() fyne.CanvasObject, fill func(i int, cell fyne.CanvasObject)) *Choices {
+	l := &Choices{}
+	l.Length, l.HideSeparators = length, true
+	l.CreateItem = func() fyne.CanvasObject {
+		ring := canvas.NewRectangle(color.Transparent)
+		ring.StrokeWidth = 2
+		return container.NewStack(cell(), ring)
+	}
+	l.UpdateItem = func(i int, o fyne.CanvasObject) {
+		parts := o.(*fyne.Container).Objects
+		fill(i, parts[0])
+		ring := parts[1].(*canvas.Rectangle)
+		ring.StrokeColor, ring.CornerRadius = theme.Color(theme.ColorNamePrimary), theme.Size(theme.SizeNameSelectionRadius)
+		SetVisible(ring, l.Focused && i == l.Marked)
+	}
+	l.OnHighlighted = func(i int) {
+		was := l.Marked
+		l.Marked = i
+		l.RefreshItem(was)
+		l.RefreshItem(i)
+	}
+	l.OnSelected = func(i int) {
+		l.UnselectAll() // so that it can be chosen again
+		l.OnChoose(i)
+	}
+	l.ExtendBaseWidget(l)
+	return l
+}
+
+// FocusGained implements fyne.Focusable.
+func (l *Choices) FocusGained() {
+	l.Focused = true
+	if l.Begin != nil {
+		l.Highlight(l.Begin())
+	}
+	l.List.FocusGained()
+}
+
+// FocusLost implements fyne.Focusable.
+func (l *Choices) FocusLost() {
+	l.Focused = false
+	l.List.FocusLost()
+}
+
+// TypedKey implements fyne.Focusable.
+func (l *Choices) TypedKey(e *fyne.KeyEvent) {
+	switch e.Name {
+	case fyne.KeyReturn, fyne.KeyEnter:
+		l.List.TypedKey(&fyne.KeyEvent{Name: fyne.KeySpace})
+	case fyne.KeyEscape:
+		PassOn(l, e)
+	default:
+		l.List.TypedKey(e)
+	}
+}

@@ -1,0 +1,500 @@
+package kit
+
+import (
+	"image/color"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+)
+
+// What is typed into, pressed and chosen in sheets. The toolkit gives a key to
+// what has the focus and to nothing else; these hand on to the window what they
+// have no use for, so that Enter and Escape do the same wherever the cursor is.
+
+// PassOn hands a key to the window of a widget.
+func PassOn(from fyne.CanvasObject, e *fyne.KeyEvent) {
+	c := fyne.CurrentApp().Driver().CanvasForObject(from)
+	if c == nil {
+		return
+	}
+	if typed := c.OnTypedKey(); typed != nil {
+		typed(e)
+	}
+}
+
+// Entry is a line to type in.
+type Entry struct{ widget.Entry }
+
+// NewEntry returns an empty line that shows a hint.
+func NewEntry(hint string) *Entry {
+	e := &Entry{}
+	e.ExtendBaseWidget(e)
+	e.SetPlaceHolder(hint)
+	return e
+}
+
+// TypedKey implements fyne.Focusable.
+func (e *Entry) TypedKey(k *fyne.KeyEvent) {
+	if k.Name == fyne.KeyEscape {
+		PassOn(e, k)
+		return
+	}
+	e.Entry.TypedKey(k)
+}
+
+// Remark is a line below a field: what is wrong with what was typed there, or what it
+// means. Without words it takes no place.
+type Remark struct {
+	OnSize func() // called when it comes, goes or has other words; may be nil
+
+	Text *widget.RichText
+}
+
+// NewRemark returns a remark without words.
+func NewRemark() *Remark {
+	r := &Remark{Text: Small("")}
+	r.Text.Hide()
+	return r
+}
+
+// Say sets the words, in the colour of errors if wrong is set.
+func (r *Remark) Say(words string, wrong bool) {
+	segment := r.Text.Segments[0].(*widget.TextSegment)
+	if segment.Text == words {
+		return
+	}
+	segment.Text, segment.Style.ColorName = words, ColorMuted
+	if wrong {
+		segment.Style.ColorName = theme.ColorNameError
+	}
+	r.Text.Refresh()
+	SetVisible(r.Text, words != "")
+	if r.OnSize != nil {
+		r.OnSize()
+	}
+}
+
+// Focus puts the cursor into e.
+func Focus(e *Entry) {
+	if c := fyne.CurrentApp().Driver().CanvasForObject(e); c != nil {
+		c.Focus(e)
+	}
+}
+
+// Button is pressed by Enter as well as by the space bar, and then keeps the focus,
+// which a ring shows: the toolkit's shade is not seen on every ground.
+type Button struct {
+	widget.Button
+	ring  *canvas.Rectangle
+	Label string // under the pointer a tip says it
+	Tip   *Tip   // where it is said
+}
+
+// NewButton returns a button. icon may be nil.
+func NewButton(text string, icon fyne.Resource, tap func()) *Button {
+	b := &Button{}
+	b.ExtendBaseWidget(b)
+	b.Text, b.Icon, b.OnTapped = text, icon, tap
+	return b
+}
+
+// NewIconButton is a button of a picture alone, without a ground.
+func NewIconButton(label string, icon fyne.Resource, tap func()) *Button {
+	b := NewButton("", icon, tap)
+	b.Label = label
+	b.Importance = widget.LowImportance
+	return b
+}
+
+// CreateRenderer implements fyne.Widget.
+func (b *Button) CreateRenderer() fyne.WidgetRenderer {
+	b.ring = canvas.NewRectangle(color.Transparent)
+	b.ring.StrokeWidth = 2
+	b.ring.Hide()
+	return &ringed{b.Button.CreateRenderer(), b}
+}
+
+// FocusGained implements fyne.Focusable.
+func (b *Button) FocusGained() {
+	b.mark(true)
+	b.Button.FocusGained()
+}
+
+// FocusLost implements fyne.Focusable.
+func (b *Button) FocusLost() {
+	b.mark(false)
+	b.Button.FocusLost()
+}
+
+func (b *Button) mark(focused bool) {
+	if b.ring == nil {
+		return
+	}
+	b.ring.StrokeColor = theme.Color(theme.ColorNamePrimary)
+	if b.Importance == widget.HighImportance || b.Importance == widget.DangerImportance {
+		b.ring.StrokeColor = theme.Color(theme.ColorNameForegroundOnPrimary)
+	}
+	b.ring.CornerRadius = theme.Size(theme.SizeNameButtonRadius) - ringInset
+	b.ring.Hidden = !focused
+}
+
+const ringInset = 2
+
+// ringed draws a button and, when it has the focus, a ring in it.
+type ringed struct {
+	fyne.WidgetRenderer
+	button *Button
+}
+
+// Layout implements fyne.WidgetRenderer.
+func (r *ringed) Layout(size fyne.Size) {
+	r.WidgetRenderer.Layout(size)
+	Put(r.button.ring, ringInset, ringInset, size.Width-2*ringInset, size.Height-2*ringInset)
+}
+
+// Objects implements fyne.WidgetRenderer.
+func (r *ringed) Objects() []fyne.CanvasObject {
+	return append(slices.Clone(r.WidgetRenderer.Objects()), r.button.ring)
+}
+
+// TypedKey implements fyne.Focusable.
+func (b *Button) TypedKey(k *fyne.KeyEvent) {
+	switch k.Name {
+	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
+		if !b.Disabled() {
+			b.untip()
+			b.OnTapped() // Tapped takes the focus away, and with it the place among the fields
+		}
+	case fyne.KeyEscape:
+		PassOn(b, k)
+	default:
+		b.Button.TypedKey(k)
+	}
+}
+
+// MouseIn implements desktop.Hoverable.
+func (b *Button) MouseIn(e *desktop.MouseEvent) {
+	b.Button.MouseIn(e)
+	driver := fyne.CurrentApp().Driver()
+	c := driver.CanvasForObject(b)
+	if b.Label == "" || c == nil {
+		return
+	}
+	if root := wholeOf(c); root != nil {
+		b.Tip = root.Tip
+		b.Tip.Show(b.Label, driver.AbsolutePositionForObject(b).AddXY(b.Size().Width, b.Size().Height), c.Content())
+	}
+}
+
+// MouseOut implements desktop.Hoverable.
+func (b *Button) MouseOut() {
+	b.Button.MouseOut()
+	b.untip()
+}
+
+// Tapped implements fyne.Tappable.
+func (b *Button) Tapped(e *fyne.PointEvent) {
+	b.untip()
+	b.Button.Tapped(e)
+}
+
+func (b *Button) untip() {
+	if b.Tip != nil {
+		b.Tip.Hide()
+	}
+}
+
+// Toggle is something that is on or off.
+type Toggle struct{ widget.Check }
+
+// NewToggle returns a check box.
+func NewToggle(text string, on bool) *Toggle {
+	t := &Toggle{}
+	t.ExtendBaseWidget(t)
+	t.Text, t.Checked = text, on
+	return t
+}
+
+// TypedKey implements fyne.Focusable.
+func (t *Toggle) TypedKey(k *fyne.KeyEvent) {
+	if k.Name == fyne.KeySpace {
+		t.Check.TypedKey(k)
+		return
+	}
+	PassOn(t, k)
+}
+
+// Dropdown offers texts to choose one of.
+type Dropdown struct{ widget.Select }
+
+func newDropdown(options []string, chosen int) *Dropdown {
+	d := &Dropdown{}
+	d.ExtendBaseWidget(d)
+	d.Options = options
+	d.SetSelectedIndex(chosen)
+	return d
+}
+
+// TypedKey implements fyne.Focusable.
+func (d *Dropdown) TypedKey(k *fyne.KeyEvent) {
+	switch k.Name {
+	case fyne.KeyEscape:
+		PassOn(d, k)
+	case fyne.KeyReturn, fyne.KeyEnter:
+		d.Select.TypedKey(&fyne.KeyEvent{Name: fyne.KeySpace})
+	default:
+		d.Select.TypedKey(k)
+	}
+}
+
+// Fold is a part of a form that few people need: a click opens it.
+type Fold struct {
+	OnSize func() // called when it was opened or closed
+
+	Root *fyne.Container
+	head *Button
+	body fyne.CanvasObject
+}
+
+// NewFold returns a fold that is closed.
+func NewFold(title string, body fyne.CanvasObject) *Fold {
+	f := &Fold{body: body}
+	f.head = NewButton(title, theme.MenuExpandIcon(), f.turn)
+	f.head.Importance, f.head.Alignment = widget.LowImportance, widget.ButtonAlignLeading
+	f.Root = Column(4, container.NewHBox(f.head), body)
+	body.Hide()
+	return f
+}
+
+func (f *Fold) turn() {
+	open := !f.body.Visible()
+	SetVisible(f.body, open)
+	if open {
+		f.head.SetIcon(theme.MenuDropDownIcon())
+	} else {
+		f.head.SetIcon(theme.MenuExpandIcon())
+	}
+	f.OnSize()
+}
+
+// CardWords are what a card says.
+type CardWords struct {
+	Icon     fyne.ThemeIconName // in place of the face, "" = none
+	Who      string             // what the face's colour derives from
+	Title    string
+	Verified bool   // there is a mark after the title
+	Note     string // muted, after that
+	Below    string
+	Dot      fyne.ThemeColorName // at the face, "" = none
+}
+
+// Card is a face, a line of words beside it and a smaller one below.
+type Card struct {
+	Paint
+	CardWords
+}
+
+// NewCard returns a card that says words.
+func NewCard(words CardWords) *Card {
+	c := &Card{CardWords: words}
+	c.Min = fyne.NewSize(160, cardHeight())
+	c.Place = c.draw
+	c.ExtendBaseWidget(c)
+	return c
+}
+
+// Set changes the words.
+func (c *Card) Set(words CardWords) {
+	if c.CardWords != words {
+		c.CardWords = words
+		c.Refresh()
+	}
+}
+
+func cardHeight() float32 {
+	return max(SizeAvatar, TextHeight(TextSizeBody)+TextHeight(TextSizeSmall)) + 6
+}
+
+func (c *Card) draw(size fyne.Size) []fyne.CanvasObject {
+	const left = SizeAvatar + 12
+	title, muted := Ink{TextSizeBody, ColorText, true}, Ink{Size: TextSizeSmall, Color: ColorMuted}
+	high := title.Height()
+	top := (size.Height - high - muted.Height()) / 2
+	s := &Sketch{}
+	if y := (size.Height - SizeAvatar) / 2; c.Icon == "" {
+		s.Objects = Face(c.Who, c.Title, 0, y, SizeAvatar)
+	} else {
+		s.Add(canvas.NewImageFromResource(theme.Icon(c.Icon)), 4, y+4, SizeAvatar-8, SizeAvatar-8)
+	}
+	if c.Dot != "" {
+		s.Objects = append(s.Objects, Presence(c.Dot, theme.ColorNameOverlayBackground, SizeAvatar, (size.Height+SizeAvatar)/2)...)
+	}
+	room := size.Width - left
+	const markGap = 5
+	marked := float32(0)
+	if c.Verified {
+		marked = markGap + SizeMark
+	}
+	wide := s.Word(c.Title, title, left, top, room-marked)
+	if c.Verified {
+		s.Add(VerifiedMark(), left+wide+markGap, top+(high-SizeMark)/2+1, SizeMark, SizeMark)
+		wide += marked
+	}
+	if rest := room - wide - 8; c.Note != "" && rest > 30 {
+		s.Word(c.Note, muted, left+wide+8, top+high-muted.Height()-1, rest)
+	}
+	s.Word(c.Below, muted, left, top+high, room)
+	return s.Objects
+}
+
+// CardButton is a card that can be pressed, also by Enter and the space bar.
+type CardButton struct {
+	Card
+	OnTap func()
+
+	lit bool // the pointer is on it, or the focus
+}
+
+// NewCardButton returns a card that calls tap when it is pressed.
+func NewCardButton(words CardWords, tap func()) *CardButton {
+	b := &CardButton{Card: Card{CardWords: words}, OnTap: tap}
+	b.Min = fyne.NewSize(160, cardHeight()+4)
+	b.Place = func(size fyne.Size) []fyne.CanvasObject {
+		ground := canvas.NewRectangle(color.Transparent)
+		ground.CornerRadius = 10
+		if b.lit {
+			ground.FillColor = theme.Color(theme.ColorNameHover)
+		}
+		const pad = 6
+		words := b.draw(size.SubtractWidthHeight(2*pad, 0))
+		for _, o := range words {
+			o.Move(o.Position().AddXY(pad, 0))
+		}
+		return append([]fyne.CanvasObject{Put(ground, 0, 0, size.Width, size.Height)}, words...)
+	}
+	b.ExtendBaseWidget(b)
+	return b
+}
+
+// Set changes the words and the action.
+func (b *CardButton) Set(words CardWords, tap func()) {
+	b.OnTap = tap
+	b.Card.Set(words)
+}
+
+func (b *CardButton) light(on bool) {
+	b.lit = on
+	b.Refresh()
+}
+
+// Tapped implements fyne.Tappable.
+func (b *CardButton) Tapped(*fyne.PointEvent) { b.OnTap() }
+
+// Cursor implements desktop.Cursorable.
+func (b *CardButton) Cursor() desktop.Cursor { return desktop.PointerCursor }
+
+// MouseIn implements desktop.Hoverable.
+func (b *CardButton) MouseIn(*desktop.MouseEvent) { b.light(true) }
+
+// MouseMoved implements desktop.Hoverable.
+func (b *CardButton) MouseMoved(*desktop.MouseEvent) {}
+
+// MouseOut implements desktop.Hoverable.
+func (b *CardButton) MouseOut() { b.light(false) }
+
+// FocusGained implements fyne.Focusable.
+func (b *CardButton) FocusGained() { b.light(true) }
+
+// FocusLost implements fyne.Focusable.
+func (b *CardButton) FocusLost() { b.light(false) }
+
+// TypedRune implements fyne.Focusable.
+func (b *CardButton) TypedRune(rune) {}
+
+// TypedKey implements fyne.Focusable.
+func (b *CardButton) TypedKey(k *fyne.KeyEvent) {
+	switch k.Name {
+	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
+		b.OnTap()
+	default:
+		PassOn(b, k)
+	}
+}
+
+// Face is an avatar: a profile picture, or a disc with the first letter of a name.
+func Face(who, name string, x, y, size float32) []fyne.CanvasObject {
+	if p := PortraitOf(who, size); p != nil {
+		return []fyne.CanvasObject{Put(p, x, y, size, size)}
+	}
+	letter := SetText(NewText(size*0.39), Initials(name), OnAvatar)
+	letter.TextStyle.Bold = true
+	m := letter.MinSize()
+	return []fyne.CanvasObject{
+		Put(canvas.NewCircle(AvatarColor(who)), x, y, size, size),
+		Put(letter, x+(size-m.Width)/2, y+(size-m.Height)/2, m.Width, m.Height),
+	}
+}
+
+// Presence is a dot at the lower right corner of a face, in a ring of the ground
+// it lies on.
+func Presence(dot, ground fyne.ThemeColorName, right, bottom float32) []fyne.CanvasObject {
+	const ring, core = 14, 9
+	x, y := right-ring+2, bottom-ring+2
+	return []fyne.CanvasObject{
+		Put(canvas.NewCircle(theme.Color(ground)), x, y, ring, ring),
+		Put(canvas.NewCircle(theme.Color(dot)), x+(ring-core)/2, y+(ring-core)/2, core, core),
+	}
+}
+
+// PortraitOf returns the picture of a face as a disc, or nil. Like the theme, it is the same for every widget.
+var PortraitOf = func(who string, size float32) *canvas.Image { return nil }
+
+// NewMenuButton returns a button that opens a menu below itself.
+func NewMenuButton(items func() []*fyne.MenuItem) *Button {
+	b := NewButton("", theme.MenuDropDownIcon(), nil)
+	b.IconPlacement = widget.ButtonIconTrailingText
+	b.OnTapped = func() {
+		driver := fyne.CurrentApp().Driver()
+		PopMenu(driver.CanvasForObject(b), driver.AbsolutePositionForObject(b).AddXY(0, b.Size().Height), items()...)
+	}
+	return b
+}
+
+// Asking is an entry under its label, with a button at its end, unless that is nil,
+// and a remark below.
+func Asking(label string, e *Entry, end fyne.CanvasObject, r *Remark) fyne.CanvasObject {
+	return Column(-4, Labelled(label, container.NewBorder(nil, nil, nil, end, e)), r.Text)
+}
+
+// Labelled is an entry under its label.
+func Labelled(label string, entry fyne.CanvasObject) fyne.CanvasObject {
+	t := Paragraph(label, theme.SizeNameCaptionText, theme.ColorNameForeground, true)
+	return Column(-6, t, entry)
+}
+
+// Setting is a control beside its label.
+func Setting(label string, control fyne.CanvasObject) fyne.CanvasObject {
+	name := container.NewVBox(Paragraph(label, theme.SizeNameText, theme.ColorNameForeground, false))
+	return container.NewBorder(nil, nil, container.New(FixedWidth(sizeSetting), name), nil, control)
+}
+
+// Selection is a list of values to choose one of.
+func Selection[T comparable](all []T, now T, name func(T) string, chosen func(T)) *Dropdown {
+	names := make([]string, len(all))
+	for i, v := range all {
+		names[i] = name(v)
+	}
+	list := newDropdown(names, slices.Index(all, now))
+	list.OnChanged = func(string) {
+		if i := list.SelectedIndex(); all[i] != now {
+			now = all[i]
+			chosen(now)
+		}
+	}
+	return list
+}

@@ -1,0 +1,129 @@
+package kit
+
+import (
+	"fmt"
+	"mime"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/dialog"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/locale/phrase"
+)
+
+// Files are chosen by the clip beside the composer, dropped on the window, or pasted. All three lead to a SendSheet.
+
+// AskFile lets a person choose a file.
+func AskFile(win fyne.Window, chosen func(path string)) {
+	d := dialog.NewFileOpen(func(file fyne.URIReadCloser, err error) {
+		if err == nil && file != nil {
+			file.Close()
+			chosen(file.URI().Path())
+		}
+	}, win)
+	c := win.Canvas()
+	below := c.OnTypedKey() // a sheet there must not get Enter
+	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
+		if e.Name == fyne.KeyEscape {
+			d.Hide()
+		}
+	})
+	d.SetOnClosed(func() {
+		c.SetOnTypedKey(below)
+		Uncover(c)
+	})
+	d.Show()
+	d.Resize(c.Size().SubtractWidthHeight(2*PadEdge, 2*PadEdge).Min(fyne.NewSize(820, 560)))
+}
+
+// FileField asks for the name of a file.
+type FileField struct {
+	Root   fyne.CanvasObject
+	Entry  *Entry
+	Remark *Remark
+}
+
+// NewFileField makes a field in which Enter calls next. With a name it is for a new file, and
+// its button chooses the folder; else the button chooses a file.
+func NewFileField(win fyne.Window, name string, next func()) *FileField {
+	f := &FileField{Entry: NewEntry(""), Remark: NewRemark()}
+	f.Entry.SetText(name)
+	f.Entry.OnChanged = func(string) { f.Remark.Say("", false) }
+	f.Entry.OnSubmitted = func(string) { next() }
+	choose := f.chooseFile
+	if name != "" {
+		choose = f.chooseFolder
+	}
+	f.Root = Asking(Tr(phrase.File), f.Entry, NewButton(Tr(phrase.FileChoose), nil, func() { choose(win, next) }), f.Remark)
+	return f
+}
+
+// FromHome returns the whole path of a name that is relative to the home directory.
+func FromHome(name string) string {
+	if home, err := os.UserHomeDir(); err == nil && name != "" && !filepath.IsAbs(name) {
+		return filepath.Join(home, strings.TrimPrefix(name, "~"))
+	}
+	return name
+}
+
+// ToHome is the inverse of FromHome.
+func ToHome(path string) string {
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return path
+	}
+	if rest, ok := strings.CutPrefix(path, home+string(filepath.Separator)); ok {
+		return filepath.Join("~", rest)
+	}
+	return path
+}
+
+// FreeName is a name with a day in the home directory that no file has yet.
+func FreeName(what string, day time.Time, extension string) string {
+	stem := filepath.Join("~", what+" "+day.Format(time.DateOnly))
+	name := stem + extension
+	for n := 2; ; n++ {
+		if _, err := os.Stat(FromHome(name)); err != nil {
+			return name
+		}
+		name = fmt.Sprintf("%s (%d)%s", stem, n, extension)
+	}
+}
+
+// FileIcon returns the icon for a file, by the ending of its name.
+func FileIcon(name string) fyne.ThemeIconName {
+	if strings.HasPrefix(mime.TypeByExtension(path.Ext(name)), "image/") {
+		return theme.IconNameMediaPhoto
+	}
+	return theme.IconNameFile
+}
+
+func (f *FileField) chooseFolder(win fyne.Window, next func()) {
+	dialog.ShowFolderOpen(func(folder fyne.ListableURI, err error) {
+		if err == nil && folder != nil {
+			f.Entry.SetText(ToHome(filepath.Join(folder.Path(), filepath.Base(f.Path()))))
+			next()
+		}
+	}, win)
+}
+
+func (f *FileField) chooseFile(win fyne.Window, next func()) {
+	AskFile(win, func(path string) {
+		f.Entry.SetText(path)
+		next()
+	})
+}
+
+// Path is the file as entered. Without a folder it is in the home directory.
+func (f *FileField) Path() string { return FromHome(strings.TrimSpace(f.Entry.Text)) }
+
+// Refuse says what is wrong with the name, and puts the cursor into the field.
+func (f *FileField) Refuse(words string) {
+	f.Remark.Say(words, true)
+	Focus(f.Entry)
+}

@@ -1,0 +1,112 @@
+package kit
+
+import (
+	"image"
+	"image/color"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/test"
+
+	"tertulia/internal/locale"
+	"tertulia/ui/internal/typeset"
+)
+
+// drawn is text in black on white, large.
+func drawn(t *testing.T, text string, style fyne.TextStyle) image.Image {
+	t.Helper()
+	words := canvas.NewText(text, color.Black)
+	words.TextSize, words.TextStyle = 28, style
+	ground := canvas.NewRectangle(color.White)
+	ground.Resize(words.MinSize())
+	words.Resize(words.MinSize())
+	win := test.NewTempWindow(t, Bare(ground, words))
+	win.SetPadded(false)
+	win.Resize(words.MinSize())
+	return win.Canvas().Capture()
+}
+
+// inked counts the dots of a picture, from column x on, that are not white, and
+// those of them that are not grey either.
+func inked(img image.Image, x int) (ink, colour int) {
+	b := img.Bounds()
+	for ; x < b.Dx(); x++ {
+		for y := range b.Dy() {
+			red, green, blue, _ := img.At(x, y).RGBA()
+			if min(red, green, blue) < 0xf000 {
+				ink++
+			}
+			if max(red, green, blue)-min(red, green, blue) > 0x2000 {
+				colour++
+			}
+		}
+	}
+	return ink, colour
+}
+
+func TestASpaceAfterASymbolIsBlank(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
+	for _, style := range []fyne.TextStyle{{}, {Bold: true}, {Italic: true}, {Monospace: true}} {
+		for _, symbol := range []string{"→", "←", "≤", "✓", "⌘", "👍"} {
+			end := int(typeset.TextWidth(symbol, 28, style)) + 3
+			if ink, _ := inked(drawn(t, symbol+"   ", style), end); ink > 0 {
+				t.Errorf("%+v: %d dots are drawn behind %s", style, ink, symbol)
+			}
+		}
+	}
+}
+
+func TestASentenceFromTheRightIsDrawnInOrder(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
+	for _, words := range [][2]string{{"שלום", ", עולם (הנה)!"}, {"مرحبا", "، كيف (جيد)؟"}} {
+		all, first := drawn(t, words[0]+words[1], fyne.TextStyle{}), drawn(t, words[0], fyne.TextStyle{})
+		if n := differing(all, first); n > 100 {
+			t.Errorf("%s is not at the right of its sentence: %d dots differ", words[0], n)
+		}
+	}
+}
+
+// Names, quotes and other lines are one piece each.
+func TestAMixedLineIsDrawnInOrder(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
+	all, first := drawn(t, typeset.InOne("ab שלום, (עולם)"), fyne.TextStyle{}), drawn(t, "שלום", fyne.TextStyle{})
+	if n := differing(all, first); n > 100 {
+		t.Errorf("the sentence does not begin at the right: %d dots differ", n)
+	}
+}
+
+// differing counts the dots in which the right end of a picture differs clearly
+// from a narrower one; they may be parts of a dot apart.
+func differing(wide, narrow image.Image) (n int) {
+	b := narrow.Bounds()
+	grey := func(img image.Image, x, y int) int { return int(color.GrayModel.Convert(img.At(x, y)).(color.Gray).Y) }
+	for x := 2; x < b.Dx()-2; x++ {
+		for y := range b.Dy() {
+			best := 255
+			for by := -1; by <= 1; by++ {
+				d := grey(wide, wide.Bounds().Dx()-b.Dx()+x+by, y) - grey(narrow, x, y)
+				best = min(best, max(d, -d))
+			}
+			if best > 100 {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+func TestAnEmojiIsOnePictureInColour(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
+	for _, style := range []fyne.TextStyle{{}, {Bold: true}} {
+		one := typeset.TextWidth("😀", 28, style)
+		for _, emoji := range []string{"😀", "👍🏽", "👨‍👩‍👧", "🏳️‍🌈", "🇪🇸", "❤️", "1️⃣", "👩🏿‍🚀"} {
+			if w := typeset.TextWidth(emoji, 28, style); w < one-1 || w > one+1 {
+				t.Errorf("%s is %.1f wide, 😀 %.1f", emoji, w, one)
+			}
+			if _, colour := inked(drawn(t, emoji, style), 0); colour < 100 {
+				t.Errorf("%s has %d dots of colour", emoji, colour)
+			}
+		}
+	}
+}

@@ -1,0 +1,244 @@
+package kit
+
+import (
+	"cmp"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/locale/phrase"
+)
+
+// PickItem is one thing to choose: a room, or a message that was found.
+type PickItem struct {
+	Title string
+	When  string
+	By    string // who said text, and a colon; may be ""
+	Text  string
+	Query string // the words that were searched for
+	Who   string // what the mark's colour derives from
+
+	Icon             fyne.ThemeIconName // in place of the mark, "" = none
+	Tickable, Ticked bool               // what can be ticked has an icon or a face, and a circle for the tick
+}
+
+// Picker is a field and, below it, what matches what is typed there. Up, Down
+// and Enter choose without leaving the field.
+type Picker struct {
+	OnType     func(text string) // without space around it
+	OnPick     func(i int)
+	OnClose    func()
+	OnShortcut func(fyne.Shortcut) bool // as composer.OnShortcut; may be nil
+	OnSize     func()                   // called when it wants another height; may be nil
+	OnDown     func()                   // called for Down while there is nothing to choose; may be nil
+
+	Root   *fyne.Container // of the parts below, which the user of the picker arranges
+	Entry  *PickerEntry
+	Shut   *Button
+	List   *Choices
+	Box    *fyne.Container // around list
+	None   *widget.RichText
+	Limit  string // why there may be more than items; none says it
+	Items  []PickItem
+	chosen int
+	Most   int  // items in sight at once
+	stale  bool // what matches is not known yet
+	eager  bool // Enter was pressed meanwhile: the first that comes is picked
+}
+
+// PickHeight is the height of an item of a Picker.
+const PickHeight float32 = 50
+
+// NewPicker returns a picker that has at most so many items in sight.
+func NewPicker(hint string, most int) *Picker {
+	p := &Picker{Most: most}
+	p.Entry = &PickerEntry{Picker: p}
+	p.Entry.ExtendBaseWidget(p.Entry)
+	p.Entry.SetPlaceHolder(hint)
+	p.Entry.OnChanged = func(text string) {
+		p.stale, p.eager = true, false
+		p.OnType(strings.TrimSpace(text))
+	}
+	p.List = NewChoices(
+		func() int { return len(p.Items) },
+		func() fyne.CanvasObject { return NewPickCell() },
+		func(i widget.ListItemID, o fyne.CanvasObject) { o.(*PickCell).set(p.Items[i], i == p.chosen) },
+	)
+	p.List.OnChoose = func(i int) {
+		p.choose(i)
+		p.pick()
+	}
+	p.None = Paragraph(Tr(phrase.Nothing), theme.SizeNameCaptionText, ColorMuted, false)
+	p.Box = container.New(&Tall{}, p.List, NewWheel(&p.List.List))
+	p.Shut = NewIconButton(Tr(phrase.Close), theme.CancelIcon(), func() { p.OnClose() })
+	p.Box.Hide()
+	p.None.Hide()
+	return p
+}
+
+// Set shows what there is to choose; asked says that nothing means nothing found.
+func (p *Picker) Set(items []PickItem, asked bool) {
+	p.Items, p.chosen = items, 0
+	p.Box.Layout.(*Tall).Height = float32(min(len(items), p.Most)) * (PickHeight + theme.Padding())
+	p.Box.Hidden = len(items) == 0
+	SetParagraph(p.None, cmp.Or(p.Limit, Tr(phrase.Nothing)))
+	p.None.Hidden = len(items) > 0 && p.Limit == "" || !asked
+	p.List.Refresh()
+	p.List.ScrollToTop()
+	p.Root.Refresh()
+	if p.OnSize != nil {
+		p.OnSize()
+	}
+	p.stale = len(items) == 0 && !asked
+	if p.eager && !p.stale {
+		p.pick()
+	}
+}
+
+// Clear empties the field and the list.
+func (p *Picker) Clear() {
+	p.Entry.SetText("")
+	p.Set(nil, false)
+}
+
+func (p *Picker) choose(i int) {
+	if i < 0 || i >= len(p.Items) || i == p.chosen {
+		return
+	}
+	was := p.chosen
+	p.chosen = i
+	p.List.RefreshItem(was)
+	p.List.RefreshItem(i)
+	p.List.ScrollTo(i)
+}
+
+// pick chooses what is marked, once it is known.
+func (p *Picker) pick() {
+	p.eager = p.stale
+	if !p.stale && p.chosen < len(p.Items) {
+		p.OnPick(p.chosen)
+	}
+}
+
+// Tall gives its content a height.
+type Tall struct{ Height float32 }
+
+// Layout implements fyne.Layout.
+func (t *Tall) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	for _, o := range objects {
+		Put(o, 0, 0, size.Width, size.Height)
+	}
+}
+
+// MinSize implements fyne.Layout.
+func (t *Tall) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(120, t.Height) }
+
+// PickerEntry is the field of a picker.
+type PickerEntry struct {
+	widget.Entry
+	Picker *Picker
+}
+
+// TypedKey implements fyne.Focusable.
+func (e *PickerEntry) TypedKey(k *fyne.KeyEvent) {
+	p := e.Picker
+	switch k.Name {
+	case fyne.KeyUp:
+		p.choose(p.chosen - 1)
+	case fyne.KeyDown:
+		if len(p.Items) == 0 && p.OnDown != nil {
+			p.OnDown()
+			return
+		}
+		p.choose(p.chosen + 1)
+	case fyne.KeyPageUp:
+		p.choose(max(p.chosen-p.Most, 0))
+	case fyne.KeyPageDown:
+		p.choose(min(p.chosen+p.Most, len(p.Items)-1))
+	case fyne.KeyReturn, fyne.KeyEnter:
+		p.pick()
+	case fyne.KeyEscape:
+		p.OnClose()
+	default:
+		e.Entry.TypedKey(k)
+	}
+}
+
+// TypedShortcut implements fyne.Shortcutable.
+func (e *PickerEntry) TypedShortcut(s fyne.Shortcut) {
+	if e.Picker.OnShortcut == nil || !e.Picker.OnShortcut(s) {
+		e.Entry.TypedShortcut(s)
+	}
+}
+
+// ChosenGround is what a chosen cell of so much is drawn on.
+func ChosenGround(size fyne.Size) fyne.CanvasObject {
+	back := canvas.NewRectangle(theme.Color(theme.ColorNameSelection))
+	back.CornerRadius = 8
+	return Put(back, 0, 0, size.Width, size.Height)
+}
+
+// PickCell draws one item.
+type PickCell struct {
+	Paint
+	Item   PickItem
+	chosen bool
+}
+
+// NewPickCell returns a cell without an item.
+func NewPickCell() *PickCell {
+	c := &PickCell{}
+	c.Min = fyne.NewSize(120, PickHeight)
+	c.Place = c.Draw
+	c.ExtendBaseWidget(c)
+	return c
+}
+
+func (c *PickCell) set(item PickItem, chosen bool) {
+	c.Item, c.chosen = item, chosen
+	c.Refresh()
+}
+
+// Draw returns the objects of the cell at a size.
+func (c *PickCell) Draw(size fyne.Size) []fyne.CanvasObject {
+	const mark = 8
+	var left, right float32 = 26, 8
+	s := &Sketch{}
+	if c.chosen {
+		s.Objects = append(s.Objects, ChosenGround(size))
+	}
+	if c.Item.Tickable {
+		right = SizeCheck + 24
+		s.Check(fyne.NewPos(size.Width-right+8, (size.Height-SizeCheck)/2), c.Item.Ticked)
+	}
+	switch y := (size.Height - SizeAvatar) / 2; {
+	case c.Item.Icon != "":
+		left = SizeAvatar + 16
+		s.Add(canvas.NewImageFromResource(theme.Icon(c.Item.Icon)), 10, y+4, SizeAvatar-8, SizeAvatar-8)
+	case c.Item.Tickable:
+		left = SizeAvatar + 16
+		s.Objects = append(s.Objects, Face(c.Item.Who, c.Item.Title, 6, y, SizeAvatar)...)
+	default:
+		s.Add(canvas.NewCircle(AvatarColor(c.Item.Who)), 9, (size.Height-mark)/2, mark, mark)
+	}
+	room := size.Width - left - right
+	clock := s.Ending(c.Item.When, Ink{Size: TextSizeTiny, Color: ColorMuted}, size.Width-right, 7)
+	s.Word(c.Item.Title, Ink{TextSizeSmall, ColorText, true}, left, 6, room-clock-8)
+	s.Said(c.Item.By, c.Item.Text, c.Item.Query, Ink{Size: TextSizeSmall, Color: ColorMuted}, left, 26, room-12)
+	return s.Objects
+}
+
+// Matches says whether every word of text is in name, regardless of case.
+func Matches(name, text string) bool {
+	name = strings.ToLower(name)
+	for word := range strings.FieldsSeq(strings.ToLower(text)) {
+		if !strings.Contains(name, word) {
+			return false
+		}
+	}
+	return true
+}

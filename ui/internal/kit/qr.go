@@ -1,0 +1,60 @@
+package kit
+
+import (
+	"image"
+	"image/color"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"rsc.io/qr"
+)
+
+// QrPicture is a text as a QR code: black on white in every theme, each module
+// a whole number of the screen's pixels, and the quiet zone around that readers
+// need.
+type QrPicture struct {
+	Raster *canvas.Raster
+	code   *qr.Code
+}
+
+const sizeQR float32 = 292 // 4 pixels a module up to version 12, 3 up to 16
+
+const quietZone = 4 // modules, ISO/IEC 18004
+
+// NewQRPicture returns a picture without a code.
+func NewQRPicture() *QrPicture {
+	p := &QrPicture{}
+	p.Raster = canvas.NewRaster(p.draw)
+	p.Raster.SetMinSize(fyne.NewSize(sizeQR, sizeQR))
+	return p
+}
+
+// Set shows a link, or nothing for ""; false when it is too long for a code.
+// Links mean the same in capitals, and those take a third less room.
+func (p *QrPicture) Set(link string) bool {
+	p.code = nil
+	var err error
+	if link != "" {
+		p.code, err = qr.Encode(strings.ToUpper(link), qr.L)
+	}
+	p.Raster.Refresh()
+	return err == nil
+}
+
+func (p *QrPicture) draw(w, h int) image.Image {
+	img := image.NewPaletted(image.Rect(0, 0, w, h), color.Palette{color.White, color.Black})
+	if p.code == nil {
+		return img
+	}
+	module := min(w, h) / (p.code.Size + 2*quietZone)
+	left, top := (w-module*p.code.Size)/2, (h-module*p.code.Size)/2
+	for y := range p.code.Size * module {
+		for x := range p.code.Size * module {
+			if p.code.Black(x/module, y/module) {
+				img.SetColorIndex(left+x, top+y, 1)
+			}
+		}
+	}
+	return img
+}

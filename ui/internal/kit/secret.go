@@ -1,0 +1,30 @@
+package kit
+
+import "fyne.io/fyne/v2"
+
+// SecretField asks for a passphrase.
+type SecretField struct {
+	Root   fyne.CanvasObject
+	Entry  *Entry
+	Remark *Remark
+}
+
+// NewSecretField makes a field in which Enter calls next.
+func NewSecretField(label string, next func()) *SecretField {
+	f := &SecretField{Entry: NewEntry(""), Remark: NewRemark()}
+	f.Entry.Password = true
+	f.Entry.OnChanged = func(string) { f.Remark.Say("", false) }
+	f.Entry.OnSubmitted = func(string) { next() }
+	f.Root = Asking(label, f.Entry, nil, f.Remark)
+	return f
+}
+
+// Focus puts the cursor into the field.
+func (f *SecretField) Focus() { Focus(f.Entry) }
+
+// Refuse says what is wrong with what was entered, and has it entered again.
+func (f *SecretField) Refuse(words string) {
+	f.Entry.SetText("")
+	f.Remark.Say(words, true)
+	f.Focus()
+}

@@ -1,0 +1,162 @@
+package kit
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+)
+
+// Sheet is a small window within the window: a title, a body, buttons. What
+// goes wrong in it is said in it. Enter does what act does, Escape closes the one
+// on top.
+type Sheet struct {
+	width  float32
+	OnHide func() // called when the sheet is gone; may be nil
+
+	Title   *widget.RichText
+	Notice  *Notice
+	Popup   *widget.PopUp
+	Content *fyne.Container
+	body    fyne.CanvasObject
+	scroll  *Scroll        // around the body
+	First   fyne.Focusable // where the cursor is when the sheet opens
+	Action  *Button        // nil in a sheet that only shows something
+	Dismiss *Button
+	Buttons *fyne.Container
+	Canvas  fyne.Canvas
+	below   func(*fyne.KeyEvent) // who gets keys once the sheet is gone
+}
+
+// NewSheet makes a sheet whose dismiss button closes it. act, unless it is "",
+// names a second button, which calls submit. A body that is higher than the window
+// scrolls.
+func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObject, submit func()) *Sheet {
+	body = Padded(0, 0, 2, 2, body) // the focus of a field is drawn around it
+	s := &Sheet{width: SizeForm, Notice: NewNotice(), Canvas: win.Canvas(), body: body, scroll: NewScroll(body)}
+	s.Dismiss = NewButton(dismiss, nil, s.Hide)
+	s.First = s.Dismiss
+	s.Buttons = container.NewHBox(layout.NewSpacer(), s.Dismiss)
+	if act != "" {
+		s.Action = NewButton(act, nil, submit)
+		s.Action.Importance = widget.HighImportance
+		s.First = s.Action
+		s.Buttons.Add(s.Action)
+	}
+	s.Title = Paragraph(title, theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
+	s.Content = container.New(FixedWidth(SizeForm), Column(6, s.Title, s.scroll, s.Notice.Root, Padded(8, 0, 0, 0, s.Buttons)))
+	s.Notice.OnSize = s.Fit
+	s.Popup = widget.NewModalPopUp(Padded(10, 14, 14, 14, s.Content), s.Canvas)
+	s.Popup.Hide()
+	return s
+}
+
+// Widen gives the sheet a width of its own.
+func (s *Sheet) Widen(width float32) {
+	s.width, s.Content.Layout = width, FixedWidth(width)
+}
+
+// Pin puts something below the body that does not scroll with it.
+func (s *Sheet) Pin(o fyne.CanvasObject) {
+	parts := s.Content.Objects[0].(*fyne.Container)
+	parts.Objects = slices.Insert(parts.Objects, slices.Index(parts.Objects, fyne.CanvasObject(s.scroll))+1, o)
+}
+
+// Show opens the sheet. It gets the window's keys until it is closed.
+func (s *Sheet) Show() {
+	s.Fit()
+	s.Popup.Show()
+	s.below = s.Canvas.OnTypedKey()
+	s.Canvas.SetOnTypedKey(s.typed)
+	s.Canvas.Focus(s.First)
+}
+
+// Fit gives the sheet the height that its body wants now, or what the window has.
+func (s *Sheet) Fit() {
+	const least, air = 100, 16 // of the body, and around the sheet
+	s.Content.Resize(fyne.NewSize(s.width, 0))
+	s.body.Resize(fyne.NewSize(s.width, 0)) // text wraps only where it has a width
+	high := s.body.MinSize().Height
+	s.scroll.SetMinSize(fyne.NewSize(s.width, 0))
+	rest := s.Popup.MinSize().Height - s.scroll.MinSize().Height
+	s.scroll.SetMinSize(fyne.NewSize(s.width, min(high, max(s.Canvas.Size().Height-air-rest, least))))
+	size := s.Popup.MinSize()
+	s.Popup.Resize(size)
+	if s.Popup.Visible() { // else it is put in the middle when it comes
+		s.Popup.Move(fyne.NewPos((s.Canvas.Size().Width-size.Width)/2, (s.Canvas.Size().Height-size.Height)/2))
+	}
+}
+
+// typed gets the keys that nothing in the sheet has a use for.
+func (s *Sheet) typed(e *fyne.KeyEvent) {
+	if !s.Popup.Visible() {
+		s.below(e) // one further up was closed later than this one
+		return
+	}
+	switch e.Name {
+	case fyne.KeyEscape:
+		s.Hide()
+	case fyne.KeyReturn, fyne.KeyEnter:
+		if s.Action != nil && !s.Action.Disabled() {
+			s.Action.OnTapped()
+		}
+	}
+}
+
+func isCtrlEnter(s fyne.Shortcut) bool {
+	key, ok := s.(fyne.KeyboardShortcut)
+	return ok && (key.Key() == fyne.KeyReturn || key.Key() == fyne.KeyEnter)
+}
+
+// CtrlEnter does what act does from a field that has its own use for Enter. It reports whether that was the shortcut.
+func (s *Sheet) CtrlEnter(shortcut fyne.Shortcut) bool {
+	ok := isCtrlEnter(shortcut)
+	if ok {
+		s.typed(&fyne.KeyEvent{Name: fyne.KeyReturn})
+	}
+	return ok
+}
+
+// Hide closes the sheet, if it is open.
+func (s *Sheet) Hide() {
+	if !s.Popup.Visible() {
+		return
+	}
+	s.Popup.Hide()
+	s.Canvas.SetOnTypedKey(s.below)
+	Uncover(s.Canvas)
+	if s.OnHide != nil {
+		s.OnHide()
+	}
+}
+
+// Offer shows act or hides it. The other button then takes its place.
+func (s *Sheet) Offer(act bool) {
+	SetVisible(s.Action, act)
+	Relayout(s.Buttons)
+}
+
+// Begin says that act may do what it is for: it is not under way yet.
+func (s *Sheet) Begin() bool {
+	if s.Action.Disabled() {
+		return false
+	}
+	s.Action.Disable()
+	return true
+}
+
+// Done is what to do with the answer to what the sheet asked for.
+func (s *Sheet) Done(err error) {
+	s.Action.Enable()
+	if err != nil {
+		s.Fail(err)
+		return
+	}
+	s.Hide()
+}
+
+// Fail shows err in the sheet, unless it is nil.
+func (s *Sheet) Fail(err error) { s.Notice.Fail(err) }

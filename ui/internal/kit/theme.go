@@ -1,0 +1,286 @@
+package kit
+
+import (
+	"hash/fnv"
+	"image/color"
+	"maps"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/locale"
+)
+
+// Colours of ours beyond those the toolkit names.
+const (
+	ColorSidebar    fyne.ThemeColorName = "tertuliaSidebar"
+	ColorBubble     fyne.ThemeColorName = "tertuliaBubble"
+	ColorBubbleMine fyne.ThemeColorName = "tertuliaBubbleMine"
+	// The tentative tail: between the bubble and the ground it lies on.
+	ColorBubbleTail     fyne.ThemeColorName = "tertuliaBubbleTail"
+	ColorBubbleMineTail fyne.ThemeColorName = "tertuliaBubbleMineTail"
+	ColorText           fyne.ThemeColorName = "tertuliaText"
+	ColorTentative      fyne.ThemeColorName = "tertuliaTentative"
+	ColorMuted          fyne.ThemeColorName = "tertuliaMuted"
+	ColorClock          fyne.ThemeColorName = "tertuliaClock" // on a bubble
+	ColorDay            fyne.ThemeColorName = "tertuliaDay"
+	ColorDayText        fyne.ThemeColorName = "tertuliaDayText"
+	ColorNotice         fyne.ThemeColorName = "tertuliaNotice"
+	ColorNoticeText     fyne.ThemeColorName = "tertuliaNoticeText"
+	ColorBadge          fyne.ThemeColorName = "tertuliaBadge"
+	ColorOnline         fyne.ThemeColorName = "tertuliaOnline"
+	ColorOffline        fyne.ThemeColorName = "tertuliaOffline"
+	ColorShade          fyne.ThemeColorName = "tertuliaShade"
+	ColorCrown          fyne.ThemeColorName = "tertuliaCrown" // of who leads
+	ColorAlarm          fyne.ThemeColorName = "tertuliaAlarm" // what should never be
+	ColorAlarmText      fyne.ThemeColorName = "tertuliaAlarmText"
+)
+
+// Sizes of text in the toolkit's device-independent pixels. SetTextSize alone
+// changes them, on the toolkit's goroutine, before the window is built anew.
+var (
+	TextSizeBody    float32 = 14
+	TextSizeSmall   float32 = 12
+	TextSizeTiny    float32 = 11
+	TextSizeHeading float32 = 17
+)
+
+// SetTextSize makes all text "small", "large" or "largest". Any other name is the normal size.
+func SetTextSize(s string) {
+	TextSizeBody, TextSizeSmall, TextSizeTiny, TextSizeHeading = 14, 12, 11, 17
+	switch s {
+	case "small":
+		TextSizeBody, TextSizeSmall, TextSizeTiny, TextSizeHeading = 13, 11, 10, 16
+	case "large":
+		TextSizeBody, TextSizeSmall, TextSizeTiny, TextSizeHeading = 16, 14, 12, 19
+	case "largest":
+		TextSizeBody, TextSizeSmall, TextSizeTiny, TextSizeHeading = 19, 16, 14, 22
+	}
+}
+
+// Other sizes in the same pixels.
+const (
+	MinWidth       float32 = 460 // of the window: a sheet fits
+	MinHeight      float32 = 360
+	SizeSwatch     float32 = 30
+	SizeAvatar     float32 = 36
+	SizeAvatarRoom float32 = 44
+	SizeForm       float32 = 420
+	sizeLabel      float32 = 140 // of a fact
+	sizeSetting    float32 = 150 // of a setting's label
+
+	PadEdge        float32 = 16 // window edge to content
+	PadRow         float32 = 3  // between messages of one author
+	PadGroup       float32 = 12 // between authors
+	PadBubbleSide  float32 = 12
+	PadBubbleTop   float32 = 7
+	PadList        float32 = 12 // above the first and below the last message
+	RadiusBubble   float32 = 14
+	RadiusCorner   float32 = 4 // the corner that points at the author
+	MaxBubbleWidth float32 = 580
+)
+
+type palette map[fyne.ThemeColorName]color.NRGBA
+
+// shade is a colour as it is in a light window and in a dark one.
+type shade struct{ light, dark color.NRGBA }
+
+var lightPalette, darkPalette = palettes(map[fyne.ThemeColorName]shade{
+	theme.ColorNameBackground:          {rgb(0xf3f1ec), rgb(0x101415)},
+	theme.ColorNameForeground:          {rgb(0x1d2523), rgb(0xe6ebe9)},
+	theme.ColorNamePrimary:             {rgb(0x0f766e), rgb(0x3aa597)},
+	theme.ColorNameForegroundOnPrimary: {rgb(0xffffff), rgb(0x06211d)},
+	theme.ColorNameButton:              {rgb(0xe6e8e4), rgb(0x283032)},
+	theme.ColorNameDisabledButton:      {rgb(0xe4e5e1), rgb(0x222829)},
+	theme.ColorNameDisabled:            {rgb(0x8b9592), rgb(0x738080)},
+	theme.ColorNamePlaceHolder:         {rgb(0x75807d), rgb(0x87938f)},
+	theme.ColorNameHover:               {rgba(0x0f2622, 0x0f), rgba(0xe6ebe9, 0x10)},
+	theme.ColorNamePressed:             {rgba(0x0f2622, 0x1f), rgba(0xe6ebe9, 0x20)},
+	theme.ColorNameFocus:               {rgba(0x0f766e, 0x40), rgba(0x3aa597, 0x50)},
+	theme.ColorNameSelection:           {rgb(0xdcece8), rgb(0x1f3f3b)},
+	theme.ColorNameInputBackground:     {rgb(0xffffff), rgb(0x1f2628)},
+	theme.ColorNameInputBorder:         {rgb(0x808a86), rgb(0x66736f)},
+	theme.ColorNameSeparator:           {rgb(0xe2e2dd), rgb(0x262d2f)},
+	theme.ColorNameOverlayBackground:   {rgb(0xfbfaf7), rgb(0x1a2022)},
+	theme.ColorNameMenuBackground:      {rgb(0xffffff), rgb(0x232a2c)},
+	theme.ColorNameScrollBar:           {rgba(0x1d2523, 0x66), rgba(0xe6ebe9, 0x66)},
+	theme.ColorNameScrollBarBackground: {rgba(0x1d2523, 0x00), rgba(0xe6ebe9, 0x00)},
+	theme.ColorNameShadow:              {rgba(0x1d2523, 0x2a), rgba(0x000000, 0x60)},
+	theme.ColorNameHyperlink:           {rgb(0x0b6a9c), rgb(0x6cb8e6)},
+	theme.ColorNameError:               {rgb(0xb3372b), rgb(0xef7d70)},
+	theme.ColorNameHeaderBackground:    {rgb(0xffffff), rgb(0x181e20)},
+
+	ColorSidebar:        {rgb(0xffffff), rgb(0x181e20)},
+	ColorBubble:         {rgb(0xffffff), rgb(0x20282a)},
+	ColorBubbleMine:     {rgb(0xcfe9e2), rgb(0x1d4a44)},
+	ColorBubbleTail:     {rgb(0xfbfaf8), rgb(0x171d1f)},
+	ColorBubbleMineTail: {rgb(0xe3f0ec), rgb(0x173430)},
+	ColorText:           {rgb(0x1d2523), rgb(0xe6ebe9)},
+	ColorTentative:      {rgb(0x55615e), rgb(0xb4bebb)},
+	ColorMuted:          {rgb(0x6b7673), rgb(0x8d9995)},
+	ColorClock:          {rgb(0x55615e), rgb(0xa7b2af)},
+	ColorDay:            {rgb(0xe2e3dd), rgb(0x232b2d)},
+	ColorDayText:        {rgb(0x515c59), rgb(0xa9b4b1)},
+	ColorNotice:         {rgb(0xfbe9d6), rgb(0x46331c)},
+	ColorNoticeText:     {rgb(0x6b3a0c), rgb(0xf5d7ab)},
+	ColorBadge:          {rgb(0x0f766e), rgb(0x3aa597)},
+	ColorOnline:         {rgb(0x2f9e5b), rgb(0x4cc37c)},
+	ColorOffline:        {rgb(0xc27a1a), rgb(0xe0a24a)},
+	ColorShade:          {rgba(0x1d2523, 0x1c), rgba(0x000000, 0x50)},
+	ColorCrown:          {rgb(0xb07d05), rgb(0xf0c04a)},
+	ColorAlarm:          {rgb(0xfbdfdb), rgb(0x4f211d)},
+	ColorAlarmText:      {rgb(0x7d150b), rgb(0xffd0c8)},
+})
+
+func palettes(shades map[fyne.ThemeColorName]shade) (light, dark palette) {
+	light, dark = palette{}, palette{}
+	for name, s := range shades {
+		light[name], dark[name] = s.light, s.dark
+	}
+	return light, dark
+}
+
+// AvatarColors tell authors apart; white text is readable on all of them.
+var AvatarColors = [...]color.NRGBA{
+	rgb(0xb85036), rgb(0x2f7d6b), rgb(0x3b74b8), rgb(0x8a5bb5),
+	rgb(0x9a6510), rgb(0xb4517f), rgb(0x5d7a2e), rgb(0x4f6a86),
+}
+
+// OnAvatar is the colour of the letter on a face.
+var OnAvatar = rgb(0xffffff)
+
+// AvatarColor is the same for a person everywhere and always.
+func AvatarColor(id string) color.NRGBA {
+	h := fnv.New32a()
+	_, _ = h.Write([]byte(id)) // never fails
+	return AvatarColors[h.Sum32()%uint32(len(AvatarColors))]
+}
+
+// accents tint what can be pressed, and the own messages, in light and dark.
+// The palettes have those of teal.
+var accents = map[string]shade{
+	"blue":   {rgb(0x2563a8), rgb(0x6faaeb)},
+	"violet": {rgb(0x6b4aa8), rgb(0xab92ea)},
+	"rose":   {rgb(0xa83862), rgb(0xe58aab)},
+	"amber":  {rgb(0x855608), rgb(0xd8a548)},
+}
+
+// tinted is a palette with another accent in the place of teal.
+func tinted(p palette, accent, ink color.NRGBA, strong, faint float64) palette {
+	out := maps.Clone(p)
+	out[theme.ColorNamePrimary] = accent
+	out[theme.ColorNameForegroundOnPrimary] = ink
+	out[ColorBadge] = accent
+	focus := accent
+	focus.A = p[theme.ColorNameFocus].A
+	out[theme.ColorNameFocus] = focus
+	out[theme.ColorNameSelection] = mix(accent, p[ColorSidebar], faint)
+	out[ColorBubbleMine] = mix(accent, p[ColorBubble], strong)
+	out[ColorBubbleMineTail] = mix(accent, p[theme.ColorNameBackground], faint)
+	return out
+}
+
+// mix is a share of a over b.
+func mix(a, b color.NRGBA, share float64) color.NRGBA {
+	of := func(a, b uint8) uint8 { return uint8(float64(a)*share + float64(b)*(1-share) + 0.5) }
+	return color.NRGBA{R: of(a.R, b.R), G: of(a.G, b.G), B: of(a.B, b.B), A: 255}
+}
+
+// appTheme is our palette and spacing over the toolkit's fonts and icons. It
+// follows the light or dark variant of the system unless one was chosen.
+type appTheme struct {
+	fyne.Theme
+	look        string
+	lang        locale.Language
+	light, dark palette
+}
+
+// NewTheme returns the theme with a look, "light" or "dark", an accent colour and a language.
+// Any other look follows the system, and an unknown accent is teal.
+func NewTheme(look, accent string, lang locale.Language) fyne.Theme {
+	t := appTheme{theme.DefaultTheme(), look, lang, lightPalette, darkPalette}
+	if a, ok := accents[accent]; ok {
+		t.light = tinted(lightPalette, a.light, rgb(0xffffff), 0.17, 0.09)
+		t.dark = tinted(darkPalette, a.dark, mix(a.dark, rgb(0), 0.16), 0.2, 0.12)
+	}
+	return t
+}
+
+// Color implements fyne.Theme.
+func (t appTheme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color.Color {
+	switch t.look {
+	case "light":
+		variant = theme.VariantLight
+	case "dark":
+		variant = theme.VariantDark
+	}
+	p := t.light
+	if variant == theme.VariantDark {
+		p = t.dark
+	}
+	if c, ok := p[name]; ok {
+		return c
+	}
+	return t.Theme.Color(name, variant)
+}
+
+// Size implements fyne.Theme.
+func (t appTheme) Size(name fyne.ThemeSizeName) float32 {
+	switch name {
+	case theme.SizeNameText:
+		return TextSizeBody
+	case theme.SizeNameCaptionText:
+		return TextSizeSmall
+	case theme.SizeNameSubHeadingText:
+		return TextSizeHeading
+	case theme.SizeNamePadding:
+		return 4
+	case theme.SizeNameInnerPadding:
+		return 9
+	case theme.SizeNameInputRadius, theme.SizeNameButtonRadius, theme.SizeNameSelectionRadius:
+		return 10
+	case theme.SizeNameScrollBar:
+		return 8
+	case theme.SizeNameSeparatorThickness:
+		return 1
+	case theme.SizeNameModalBlurRadius:
+		return 0 // where a processor draws, a blur behind a sheet takes longer than all else
+	}
+	return t.Theme.Size(name)
+}
+
+// AuthorColor is the avatar's colour, made lighter where it stands as text on
+// a dark ground.
+func AuthorColor(id string) color.NRGBA {
+	c := AvatarColor(id)
+	if !Dark() {
+		return c
+	}
+	lift := func(v uint8) uint8 { return v + uint8((255-int(v))*2/5) }
+	return color.NRGBA{R: lift(c.R), G: lift(c.G), B: lift(c.B), A: 255}
+}
+
+// Dark tells whether the window is dark now.
+func Dark() bool {
+	red, _, _, _ := theme.Color(ColorBubble).RGBA()
+	return red < 0x8000
+}
+
+func rgb(v uint32) color.NRGBA { return rgba(v, 0xff) }
+
+func rgba(v uint32, alpha uint8) color.NRGBA {
+	return color.NRGBA{R: uint8(v >> 16), G: uint8(v >> 8), B: uint8(v), A: alpha}
+}
+
+// Lang returns the language of the running application. Like the look, it is part of the theme.
+func Lang() locale.Language {
+	if app := fyne.CurrentApp(); app != nil {
+		if t, ok := app.Settings().Theme().(appTheme); ok {
+			return t.lang
+		}
+	}
+	return locale.English
+}
+
+// Tr returns a text of package phrase in the language of the application.
+func Tr(text string, blanks ...locale.Args) string { return Lang().Tr(text, blanks...) }

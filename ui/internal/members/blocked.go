@@ -1,0 +1,60 @@
+package members
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2/container"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/kit"
+)
+
+// BlockName is the text of what ToggleBlock does.
+func BlockName(p *chat.Person) string {
+	if p.Blocked {
+		return phrase.Unblock
+	}
+	return phrase.Block
+}
+
+// ToggleBlock asks before a person is blocked, or ends that at once.
+func (d *Dialogs) ToggleBlock(p chat.Person) {
+	if p.Blocked {
+		d.setBlocked(p.ID, false, d.Notice.Fail)
+		return
+	}
+	d.AskSure(kit.Tr(phrase.BlockTitle, locale.Args{"Name": markup.VisibleLine(p.Called())}), kit.Tr(phrase.BlockAbout), kit.Tr(phrase.Block), func(s *kit.Sheet) {
+		if s.Begin() {
+			d.setBlocked(p.ID, true, s.Done)
+		}
+	})
+}
+
+func (d *Dialogs) setBlocked(person string, blocked bool, done func(error)) {
+	d.Calls.Do(func(ctx context.Context) error { return d.Node.SetBlocked(ctx, "", person, blocked) }, done)
+}
+
+// ShowBlocked lists the people who are blocked.
+func (d *Dialogs) ShowBlocked(people []chat.Person) {
+	list := kit.Column(2, kit.Small(kit.Tr(phrase.BlockAbout)))
+	s := kit.NewSheet(d.Win, kit.Tr(phrase.BlockedPeople), kit.Tr(phrase.Close), "", list, nil)
+	for _, p := range people {
+		toggle := kit.NewButton(kit.Tr(BlockName(&p)), nil, nil)
+		toggle.OnTapped = func() {
+			to := !p.Blocked
+			d.setBlocked(p.ID, to, func(err error) {
+				if s.Fail(err); err == nil {
+					p.Blocked = to
+					toggle.SetText(kit.Tr(BlockName(&p)))
+					list.Refresh()
+				}
+			})
+		}
+		card := kit.NewCard(kit.CardWords{Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: p.ID})
+		list.Add(kit.Padded(0, 0, 8, 0, container.NewBorder(nil, nil, nil, container.NewCenter(toggle), card)))
+	}
+	s.Show()
+}

@@ -1,0 +1,101 @@
+package members
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// comparison is the part of a sheet with the code by which two people can be sure of each other.
+type comparison struct {
+	digits  *widget.RichText
+	picture *kit.QrPicture
+	words   *widget.RichText
+	undo    *kit.Button // takes the mark back
+	sheet   *kit.Sheet  // around it; its act says that the codes match
+	dialogs *Dialogs
+	room    string // id
+	person  chat.Person
+}
+
+const sizeCodeQR float32 = 99 // 3 pixels a module
+
+// newCodeSheet shows somebody of a room, with the code to compare below head.
+func (d *Dialogs) newCodeSheet(room string, p chat.Person, head *fyne.Container) *kit.Sheet {
+	c := &comparison{picture: kit.NewQRPicture(), words: kit.Small(""), dialogs: d, room: room, person: p}
+	c.digits = kit.ParagraphOff(inPairs(strings.Repeat("····· ", 6)), theme.SizeNameSubHeadingText, theme.ColorNameForeground, false)
+	c.digits.Segments[0].(*widget.TextSegment).Style.TextStyle.Monospace = true
+	c.picture.Raster.SetMinSize(fyne.NewSize(sizeCodeQR, sizeCodeQR))
+	c.picture.Raster.Translucency = 1 // until there is a code
+	c.undo = kit.NewButton(kit.Tr(phrase.Unverify), nil, func() { c.verify(false) })
+	head.Add(container.NewCenter(container.NewHBox(container.NewCenter(c.digits), container.NewCenter(c.picture.Raster))))
+	head.Add(c.words)
+	head.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(c.undo)))
+	c.sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), kit.Tr(phrase.Match), head, func() { c.verify(true) })
+	c.sheet.First = c.sheet.Dismiss // Enter alone must not say that they match
+	c.show()
+	c.load()
+	return c.sheet
+}
+
+// load asks for the code.
+func (c *comparison) load() {
+	node := c.dialogs.Node
+	c.sheet.Action.Disable()
+	present.Fetch(c.dialogs.Calls, func(ctx context.Context) (chat.Comparison, error) { return node.Compare(ctx, c.room, "", c.person.ID) }, func(found chat.Comparison, err error) {
+		if err != nil {
+			c.sheet.Fail(err)
+			return
+		}
+		kit.SetParagraph(c.digits, inPairs(found.Code))
+		c.picture.Raster.Translucency = 0
+		c.picture.Set(found.Code)
+		c.sheet.Action.Enable()
+	})
+}
+
+// verify notes that the codes match, or takes that back.
+func (c *comparison) verify(match bool) {
+	node := c.dialogs.Node
+	c.dialogs.Calls.Do(func(ctx context.Context) error { return node.SetVerified(ctx, c.room, c.person.ID, match) }, func(err error) {
+		if err != nil {
+			c.sheet.Fail(err)
+			return
+		}
+		c.person.Verified = match
+		c.show()
+	})
+}
+
+// show says whether the codes were compared, and what to do if not.
+func (c *comparison) show() {
+	about := phrase.CodeAbout
+	if c.person.Verified {
+		about = phrase.Verified
+	}
+	kit.SetParagraph(c.words, kit.Tr(about, locale.Args{"Name": markup.VisibleLine(c.person.Called())}))
+	kit.SetVisible(c.undo, c.person.Verified)
+	c.sheet.Offer(!c.person.Verified)
+	c.sheet.Fit()
+}
+
+// inPairs puts two groups of digits on each line.
+func inPairs(code string) string {
+	var lines []string
+	for pair := range slices.Chunk(strings.Fields(code), 2) {
+		lines = append(lines, strings.Join(pair, " "))
+	}
+	return strings.Join(lines, "\n")
+}

@@ -1,0 +1,314 @@
+// Package members has the sheets about the people of a room: the list, one person, comparing codes,
+// rights and blocking. It does not know messages or the settings of a room.
+package members
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// WithMembers asks for the members of a room, then hands them over.
+func (d *Dialogs) WithMembers(room string, use func([]chat.Member)) {
+	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) }, func(members []chat.Member, err error) {
+		if err != nil {
+			d.Notice.Fail(err)
+			return
+		}
+		use(chat.ByPerson(members))
+	})
+}
+
+// mayDecide says whether this computer may remove a member and change its rights.
+func mayDecide(members []chat.Member, about *chat.Member) bool {
+	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Self && m.Outranks(about) })
+}
+
+// Follow hands over the members of a room whenever they may have changed, until the
+// sheet s is closed.
+func (d *Dialogs) Follow(s *kit.Sheet, room string, use func([]chat.Member)) {
+	d.WatchMembers(s, func() {
+		present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) }, func(members []chat.Member, err error) {
+			if err == nil && s.Popup.Visible() { // an error is told by what the person does next
+				use(chat.ByPerson(members))
+			}
+		})
+	})
+}
+
+// ShowMembers lists who is in a room, as it is while the sheet is open. A click on
+// somebody shows more.
+func (d *Dialogs) ShowMembers(room chat.Room) {
+	d.WithMembers(room.ID, func(members []chat.Member) {
+		act := ""
+		if present.MayInvite(&room) {
+			act = kit.Tr(phrase.Invite)
+		}
+		list := kit.Column(2)
+		var s *kit.Sheet
+		s = kit.NewSheet(d.Win, "", kit.Tr(phrase.Close), act, list, func() {
+			s.Hide()
+			d.OnInvite(room)
+		})
+		d.KeepMembers(s, s.Title, list, room, members)
+		s.Show()
+	})
+}
+
+// KeepMembers lists the members of a room in the sheet s, below title, and keeps both up to
+// date.
+func (d *Dialogs) KeepMembers(s *kit.Sheet, title *widget.RichText, list *fyne.Container, room chat.Room, members []chat.Member) {
+	fill := func(members []chat.Member) {
+		kit.SetParagraph(title, kit.Lang().Members(len(members)))
+		list.Objects = list.Objects[:min(len(list.Objects), len(members))]
+		for i := range members {
+			words, open := memberWords(&members[i]), func() { d.ShowPerson(room, members, &members[i], "") }
+			if i < len(list.Objects) {
+				list.Objects[i].(*kit.CardButton).Set(words, open)
+			} else {
+				list.Add(kit.NewCardButton(words, open))
+			}
+		}
+		s.Fit()
+	}
+	fill(members)
+	d.Follow(s, room.ID, fill)
+}
+
+// memberWords are the name that people know a member by, and whether it is there.
+func memberWords(m *chat.Member) kit.CardWords {
+	c := kit.CardWords{Who: present.FaceKey(m), Title: markup.VisibleLine(m.Title), Below: kit.Tr(phrase.Away)}
+	if m.Self || m.State == chat.PeerConnected {
+		c.Below, c.Dot = kit.Tr(phrase.Present), kit.ColorOnline
+	}
+	if p := personOf(m); p != nil && !m.Self {
+		c.Verified = p.Verified
+		if p.Blocked {
+			c.Below += " · " + kit.Tr(phrase.Blocked)
+		}
+	}
+	var notes []string
+	if m.Self {
+		notes = append(notes, kit.Tr(phrase.You))
+	}
+	if m.Admin > 0 {
+		notes = append(notes, kit.Tr(phrase.Admin))
+	}
+	c.Note = strings.Join(notes, ", ")
+	if doubt := shortDoubt(m.Namesake()); doubt != "" && !m.Self {
+		c.Below += " · " + doubt
+	}
+	if names := aliasesOf(m); len(names) > 0 {
+		c.Below += " · " + kit.Tr(phrase.AlsoAs, locale.Args{"Names": kit.Lang().Names(names)})
+	}
+	if others := othersAt(m); len(others) > 0 {
+		c.Below += " · " + kit.Lang().Names(others)
+	}
+	return c
+}
+
+// shortDoubt says what is to be known of the name of a member, "" when that is nothing.
+func shortDoubt(n chat.Namesake) string {
+	switch n {
+	case chat.NamesakeOwn:
+		return kit.Tr(phrase.NamesakeOwnShort)
+	case chat.NamesakeKnown, chat.NamesakeVerified:
+		return kit.Tr(phrase.NamesakeShort)
+	}
+	return ""
+}
+
+// aliasesOf are the names under which the owner of a member wrote, apart from the first.
+func aliasesOf(m *chat.Member) (names []string) {
+	for _, p := range m.People {
+		if p.Owner && p.ID != present.FaceKey(m) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+// othersAt are the guests and programs that write at a member, with the mark of programs.
+func othersAt(m *chat.Member) (names []string) {
+	for _, p := range m.People {
+		switch {
+		case p.Bot:
+			names = append(names, present.WithTag(p.Called(), kit.Tr(phrase.Bot)))
+		case !p.Owner && p.Called() != m.Title:
+			names = append(names, p.Called())
+		}
+	}
+	return names
+}
+
+// ShowAuthor shows who wrote a message of a room, and at whose computer. A guest and a program have a code of
+// their own; all names of the owner are one person's.
+func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
+	d.WithMembers(room.ID, func(members []chat.Member) {
+		for i := range members {
+			m, remark := members[i], ""
+			at := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == id })
+			if at < 0 {
+				continue
+			}
+			if id != present.FaceKey(&m) || name != markup.VisibleLine(m.People[at].Name) {
+				remark = kit.Tr(phrase.AtComputer, locale.Args{"Name": name, "Owner": markup.VisibleLine(m.Title)})
+			}
+			if !m.People[at].Owner {
+				m.Title, m.People = chat.Called(name, m.People[at].Tag), m.People[at:at+1]
+			}
+			d.ShowPerson(room, members, &m, remark)
+			return
+		}
+		gone := kit.NewCard(kit.CardWords{Who: id, Title: name, Below: kit.Tr(phrase.NoMember)})
+		kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", gone, nil).Show()
+	})
+}
+
+// ShowPerson shows a member of a room: how to be sure who it is and, to an admin, how to remove it
+// and to change its rights. Below the name stands a remark, if there is one.
+func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Member, remark string) {
+	card := kit.NewCard(memberWords(m))
+	body := kit.Column(6, card)
+	if m.LetInBy != "" {
+		body.Add(kit.Small(kit.Tr(phrase.LetInBy, locale.Args{"Name": markup.VisibleLine(m.LetInBy)})))
+	}
+	var s *kit.Sheet
+	if remark != "" {
+		body.Add(kit.Paragraph(remark, theme.SizeNameText, theme.ColorNameForeground, false))
+	}
+	if p := personOf(m); p != nil && !m.Self {
+		s = d.newCodeSheet(room.ID, *p, body)
+	} else {
+		s = d.newFingerprintSheet(m, body)
+	}
+	d.offerContact(s, body, &room, m)
+	if mayDecide(members, m) && !m.Self && present.MayWrite(&room) {
+		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may be a guest there
+		offer := func(label string, icon fyne.Resource, ask func(chat.Room, *chat.Member)) {
+			body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(label), icon, func() {
+				s.Hide()
+				ask(room, &whole)
+			}))))
+		}
+		if m.Admin > 0 {
+			offer(phrase.Demote, nil, d.askDemote)
+		} else {
+			offer(phrase.Promote, nil, d.askPromote)
+		}
+		offer(phrase.RemoveMember, theme.DeleteIcon(), d.AskRemove)
+	}
+	d.Follow(s, room.ID, func(members []chat.Member) {
+		if i := slices.IndexFunc(members, func(now chat.Member) bool { return now.PeerID == m.PeerID }); i >= 0 {
+			*m = asNow(*m, &members[i])
+			card.Set(memberWords(m))
+		}
+	})
+	s.Show()
+}
+
+// asNow is a member as it was shown, with the state that it has now, and what is known of its
+// people.
+func asNow(m chat.Member, now *chat.Member) chat.Member {
+	m.State, m.Admin, m.People = now.State, now.Admin, slices.Clone(m.People)
+	for i := range m.People {
+		if j := slices.IndexFunc(now.People, func(p chat.Person) bool { return p.ID == m.People[i].ID }); j >= 0 {
+			m.People[i] = now.People[j]
+		}
+	}
+	return m
+}
+
+// newFingerprintSheet shows a computer at which nobody but oneself writes, below head.
+func (d *Dialogs) newFingerprintSheet(m *chat.Member, head *fyne.Container) *kit.Sheet {
+	head.Add(kit.Labelled(kit.Tr(phrase.Fingerprint), kit.Mono(m.Fingerprint)))
+	if !m.Self {
+		head.Add(kit.Small(kit.Tr(phrase.FingerprintAbout, locale.Args{"Name": markup.VisibleLine(m.Title)})))
+	}
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), kit.Tr(phrase.CopyFingerprint), head, func() {
+		d.App.Clipboard().SetContent(m.Fingerprint)
+		s.Action.SetText(kit.Tr(phrase.Copied))
+	})
+	return s
+}
+
+// personOf is who gives a member its name, nil where nobody writes.
+func personOf(m *chat.Member) *chat.Person {
+	if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == present.FaceKey(m) }); i >= 0 {
+		return &m.People[i]
+	}
+	return nil
+}
+
+// askPromote says what an admin may do before it makes somebody one.
+func (d *Dialogs) askPromote(room chat.Room, m *chat.Member) {
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Promote), kit.Tr(phrase.Cancel), kit.Tr(phrase.Promote),
+		kit.Paragraph(kit.Tr(phrase.PromoteAbout, locale.Args{"Name": markup.VisibleLine(m.Title)}), theme.SizeNameText, theme.ColorNameForeground, false), func() {
+			s.Action.Disable()
+			d.Calls.Do(func(ctx context.Context) error { return d.Node.PromoteMember(ctx, room.ID, m.PeerID) }, s.Done)
+		})
+	s.First = s.Dismiss
+	s.Show()
+}
+
+// askDemote asks before somebody is no admin any more. Where only admins invite people, the invites of others end.
+func (d *Dialogs) askDemote(room chat.Room, m *chat.Member) {
+	about := locale.Args{"Name": markup.VisibleLine(m.Title)}
+	sure := kit.Tr(phrase.DemoteSure, about)
+	if slices.Contains(room.Rules, chat.RuleClass) {
+		sure = kit.Tr(phrase.DemoteInvites, about) + " " + sure
+	}
+	d.AskSure(kit.Tr(phrase.DemoteTitle, about), sure, kit.Tr(phrase.Demote), func(s *kit.Sheet) {
+		s.Action.Disable()
+		d.Calls.Do(func(ctx context.Context) error { return d.Node.DemoteMember(ctx, room.ID, m.PeerID) }, s.Done)
+	})
+}
+
+// AskRemove asks before somebody is removed.
+func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
+	about := locale.Args{"Name": markup.VisibleLine(m.Title), "Room": markup.VisibleLine(room.Name)}
+	title := about
+	if names := aliasesOf(m); len(names) > 0 {
+		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), kit.Tr(phrase.AlsoAs, locale.Args{"Names": kit.Lang().Names(names)}))}
+	}
+	d.AskSure(kit.Tr(phrase.RemoveTitle, title), kit.Tr(phrase.RemoveSure, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
+		s.Action.Disable()
+		d.Calls.Do(func(ctx context.Context) error { return d.Node.RemoveMember(ctx, room.ID, m.PeerID) }, s.Done)
+	})
+}
+
+// Dialogs are the sheets about the members of a room and the people who write there.
+type Dialogs struct {
+	*sheets.Host
+	Node Node
+
+	// OnInvite is called when the person wants to invite somebody to a room.
+	OnInvite func(chat.Room)
+}
+
+// Node is what the sheets about members need of a node.
+type Node interface {
+	Members(ctx context.Context, room string) ([]chat.Member, error)
+	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)
+	SetVerified(ctx context.Context, room, person string, verified bool) error
+	SetBlocked(ctx context.Context, room, person string, blocked bool) error
+	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
+	PromoteMember(ctx context.Context, room, member string) error
+	DemoteMember(ctx context.Context, room, member string) error
+	RemoveMember(ctx context.Context, room, member string) error
+}

@@ -1,0 +1,19 @@
+package members
+
+import (
+	"testing"
+
+	"tertulia/chat"
+)
+
+func TestAMemberAtWhichAProgramWritesHasTheMark(t *testing.T) {
+	ana, bea, cron := chat.Person{Name: "Ana", ID: "1", Owner: true}, chat.Person{Name: "Bea", ID: "2"}, chat.Person{Name: "Cron", ID: "3", Bot: true}
+	other := chat.Person{Name: "Eva", ID: "4", Owner: true}
+	for want, people := range map[string][]chat.Person{
+		"away": {ana}, "away · Cron (bot)": {ana, cron}, "away · Bea and Cron (bot)": {ana, bea, cron}, "away · also wrote as Eva · Bea": {ana, bea, other},
+	} {
+		if got := memberWords(&chat.Member{Title: "Ana", People: people}).Below; got != want {
+			t.Errorf("below %v it says %q, want %q", people, got, want)
+		}
+	}
+}

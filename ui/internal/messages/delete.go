@@ -1,0 +1,75 @@
+package messages
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// AskDelete asks before messages are deleted: for the person here or, where that is allowed, for everybody.
+func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Message, done func()) {
+	title, body := kit.Tr(phrase.DeleteMany, locale.Args{"Count": len(messages)}), kit.Column(0)
+	if m := &messages[0]; len(messages) == 1 {
+		title = kit.Tr(phrase.DeleteTitle)
+		who, text := present.Preview(kit.Lang(), m)
+		body.Add(kit.Paragraph("“"+who+text+"”", theme.SizeNameText, theme.ColorNameForeground, false))
+	}
+	may := present.MayWrite(&room) && !slices.ContainsFunc(messages, func(m chat.Message) bool { return !present.CanRead(&m) || !present.Own(&m) && !room.Admin })
+	forAll := kit.NewToggle(kit.Tr(phrase.DeleteForAll), may && !slices.ContainsFunc(messages, func(m chat.Message) bool { return !present.Own(&m) }))
+	if may {
+		body.Add(forAll)
+	}
+	about := kit.Paragraph(deleteWords(messages, forAll.Checked), theme.SizeNameText, kit.ColorMuted, false)
+	body.Add(about)
+	ids := make([]string, len(messages))
+	for i := range messages {
+		ids[i] = messages[i].ID
+	}
+	var s *kit.Sheet
+	ended := func(err error) {
+		if s.Done(err); err == nil {
+			done()
+		}
+	}
+	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Cancel), kit.Tr(phrase.Delete), body, func() {
+		if forAll.Checked {
+			ended(d.deleteForAll(room.ID, username, ids))
+		} else if s.Begin() {
+			d.Calls.Do(func(ctx context.Context) error { return d.Node.Hide(ctx, room.ID, ids) }, ended)
+		}
+	})
+	forAll.OnChanged = func(on bool) {
+		kit.SetParagraph(about, deleteWords(messages, on))
+		s.Fit()
+	}
+	s.Action.Importance, s.First = widget.DangerImportance, s.Dismiss
+	s.Show()
+}
+
+// deleteWords says what deleting does.
+func deleteWords(messages []chat.Message, forAll bool) string {
+	switch {
+	case !forAll:
+		return kit.Tr(phrase.DeleteForMe)
+	case slices.ContainsFunc(messages, func(m chat.Message) bool { return m.File != nil }):
+		return kit.Tr(phrase.DeleteAbout) + " " + kit.Tr(phrase.DeleteFiles)
+	}
+	return kit.Tr(phrase.DeleteAbout)
+}
+
+func (d *Dialogs) deleteForAll(room, username string, ids []string) error {
+	for _, id := range ids {
+		if !d.Say(chat.Draft{Room: room, Username: username, Kind: chat.KindDeleted, ReplyTo: id}) {
+			return present.Busy()
+		}
+	}
+	return nil
+}

@@ -1,0 +1,105 @@
+package messages
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// AskForward asks to which conversations messages go, and sends them after the comment. If it is one, it is opened.
+func (d *Dialogs) AskForward(from, username string, messages []chat.Message, done func()) {
+	messages = slices.DeleteFunc(slices.Clone(messages), func(m chat.Message) bool { return !present.HasContent(m) })
+	if len(messages) == 0 || !d.haveFiles(from, messages) {
+		return
+	}
+	var s *kit.Sheet
+	to, comment := newRecipients(d.Rooms), kit.NewCaptionEntry("")
+	comment.PlaceHolder = kit.Tr(phrase.Comment)
+	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) { field(&fyne.ShortcutPaste{Clipboard: from}) }
+	send := func(rooms []chat.Room, err error) {
+		kit.SetEnabled(s.Action, len(to.ticked) > 0)
+		if s.Fail(err); err != nil || !s.Popup.Visible() {
+			return
+		}
+		var drafts []chat.Draft
+		for _, room := range rooms {
+			if text := strings.TrimSpace(comment.Text); text != "" {
+				drafts = append(drafts, chat.Draft{Room: room.ID, Username: username, Text: text})
+			}
+			for i := range messages {
+				drafts = append(drafts, chat.Draft{Room: room.ID, Username: username, Forward: chat.Source{Room: from, ID: messages[i].ID}})
+			}
+		}
+		if len(drafts) > present.MaxDrafts {
+			s.Notice.Say(kit.Tr(phrase.ForwardFull, locale.Args{"Count": present.MaxDrafts}), "")
+			return
+		}
+		s.Hide()
+		for _, draft := range drafts {
+			if !d.Say(draft) {
+				d.Notice.Fail(present.Busy())
+				break
+			}
+		}
+		if done(); len(rooms) == 1 {
+			d.OnEnter(rooms[0].ID)
+		}
+	}
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.ForwardTo), kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), to.Root, func() {
+		if s.Begin() {
+			to.prepare(d.Calls, d.Node, send)
+		}
+	})
+	to.OnShortcut = s.CtrlEnter
+	names := kit.Small(to.names())
+	s.Pin(kit.Column(0, names, comment))
+	s.Action.Disable()
+	to.OnClose, to.OnSize, s.First = s.Hide, s.Fit, to.Entry
+	to.OnTick = func() {
+		kit.SetParagraph(names, to.names())
+		kit.SetEnabled(s.Action, len(to.ticked) > 0)
+		s.Fit()
+		s.Canvas.Focus(to.Entry)
+	}
+	s.Show()
+}
+
+// haveFiles reports whether the files of messages are here. Otherwise it has one fetched, and says so.
+func (d *Dialogs) haveFiles(room string, messages []chat.Message) bool {
+	i := slices.IndexFunc(messages, func(m chat.Message) bool { return m.File != nil && m.File.State != chat.FileHere })
+	if i >= 0 {
+		d.Notice.Say(kit.Tr(phrase.ForwardLater, locale.Args{"Name": markup.VisibleLine(messages[i].File.Name)}), "")
+		d.Calls.Do(func(ctx context.Context) error { return d.Node.FetchFile(ctx, room, messages[i].ID) }, d.Notice.Fail)
+	}
+	return i < 0
+}
+
+// layForwarded makes room for the line that says whose message is forwarded, and returns its width.
+func (s *Shape) layForwarded(room float32, m Metrics) float32 {
+	if s.row.Forwarded == "" {
+		return 0
+	}
+	s.forwarded = m.small + 2
+	s.Bubble.Height += s.forwarded
+	return min(typeset.TextWidth(s.row.Forwarded, kit.TextSizeSmall, fyne.TextStyle{})+1, room)
+}
+
+func (v *rowView) bindForwarded(s *Shape, m Metrics) {
+	if s.forwarded == 0 {
+		return
+	}
+	width := s.Bubble.Width - 2*kit.PadBubbleSide
+	t := v.word(typeset.FitLine(s.row.Forwarded, width, kit.TextSizeSmall, false), kit.TextSizeSmall, theme.Color(theme.ColorNameHyperlink), fyne.TextStyle{})
+	v.show(t, s.Top.X+kit.PadBubbleSide, s.QuoteTop(m)-s.forwarded, width, m.small)
+}

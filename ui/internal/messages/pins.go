@@ -1,0 +1,90 @@
+package messages
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// PinBar shows one of the pinned messages below the header. A click goes to it, and the bar turns to the one before.
+type PinBar struct {
+	OnGo    func(id string)
+	OnUnpin func(present.Quote)
+
+	Root  *fyne.Container
+	Line  *kit.Tappable
+	Unpin *kit.Button
+	Pins  []pin // oldest first
+	at    int   // the one that is shown
+}
+
+// pin is a pinned message, and who pinned it.
+type pin struct {
+	present.Quote
+	pinner string
+}
+
+// NewPinBar returns a bar that is hidden.
+func NewPinBar() *PinBar {
+	b := &PinBar{}
+	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place}, OnTap: b.Next}
+	b.Line.ExtendBaseWidget(b.Line)
+	b.Unpin = kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(b.Pins[b.at].Quote) })
+	b.Root = container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+		kit.Column(0, kit.Padded(0, 0, kit.PadEdge, 8, container.NewBorder(nil, nil, nil, container.NewCenter(b.Unpin), b.Line)), widget.NewSeparator()))
+	b.Root.Hide()
+	return b
+}
+
+// Set reports whether the bar has changed.
+func (b *PinBar) Set(messages []chat.Message, mayUnpin bool) bool {
+	pins := make([]pin, len(messages))
+	for i := range messages {
+		pins[i] = pin{present.QuoteOf(kit.Lang(), messages[i].ID, &messages[i]), markup.VisibleLine(messages[i].PinnedBy.Called())}
+	}
+	if slices.Equal(pins, b.Pins) && mayUnpin == b.Unpin.Visible() {
+		return false
+	}
+	b.Pins, b.at = pins, len(pins)-1
+	kit.SetVisible(b.Unpin, mayUnpin)
+	kit.SetVisible(b.Root, len(pins) > 0)
+	b.Root.Refresh()
+	return true
+}
+
+// Next goes to the shown message, and turns to the one before.
+func (b *PinBar) Next() {
+	if n := len(b.Pins); n > 0 {
+		b.OnGo(b.Pins[b.at].ID)
+		b.at = (b.at + n - 1) % n
+		b.Line.Refresh()
+	}
+}
+
+func (b *PinBar) place(size fyne.Size) []fyne.CanvasObject {
+	if len(b.Pins) == 0 {
+		return nil
+	}
+	title := kit.Tr(phrase.PinnedOne)
+	if len(b.Pins) > 1 {
+		title = kit.Tr(phrase.PinnedOf, locale.Args{"Some": b.at + 1, "All": len(b.Pins)})
+	}
+	s, high := &kit.Sketch{}, kit.TextHeight(kit.TextSizeSmall)
+	top := size.Height/2 - high
+	s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), 0, top, quoteBar, 2*high)
+	end := quoteInset + s.Word(title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, quoteInset, top, size.Width-quoteInset) + 8
+	s.Word(kit.Tr(phrase.PinnedBy, locale.Args{"Name": b.Pins[b.at].pinner}), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, end, top, max(size.Width-end, 0))
+	s.Word(b.Pins[b.at].Text, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText}, quoteInset, top+high, size.Width-quoteInset)
+	return s.Objects
+}

@@ -1,0 +1,91 @@
+package messages
+
+import (
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// Reactions stand below the text of a message: each emoji with the number of people who put it there. A
+// click puts one's own there, or takes it away.
+
+const (
+	chipPad float32 = 7 // the ground of a reaction to what it shows
+	chipGap float32 = 4 // from one to the next
+)
+
+// Chip is a reaction as a message shows it.
+type Chip struct {
+	Emoji, text string
+	names       string
+	mine        bool
+	At          fyne.Position // below the text
+	width       float32
+}
+
+// layChips places the reactions in lines of a width. It returns the width of the longest line, and that of the last.
+func (s *Shape) layChips(room float32, m Metrics) (widest, last float32) {
+	s.Chips = nil
+	for line := range strings.SplitSeq(s.row.Reactions, "\n") {
+		if parts := strings.SplitN(line, "\t", 4); len(parts) == 4 {
+			s.Chips = append(s.Chips, Chip{Emoji: parts[0], text: parts[0] + " " + parts[1], mine: parts[2] != "", names: parts[3]})
+		}
+	}
+	if s.Chips == nil {
+		return 0, 0
+	}
+	at := fyne.NewPos(0, chipGap)
+	for i := range s.Chips {
+		c := &s.Chips[i]
+		c.width = typeset.TextWidth(c.text, kit.TextSizeSmall, fyne.TextStyle{}) + 2*chipPad
+		if at.X > 0 && at.X+c.width > room {
+			at = fyne.NewPos(0, at.Y+s.chipHeight(m)+chipGap)
+		}
+		c.At = at
+		last = at.X + c.width
+		at.X, widest = last+chipGap, max(widest, last)
+	}
+	s.under = at.Y + s.chipHeight(m) + chipGap/2
+	return widest, last
+}
+
+func (s *Shape) chipHeight(m Metrics) float32 { return m.small + 6 }
+
+// ChipsTop is where the reactions begin, below the upper edge of the row.
+func (s *Shape) ChipsTop(m Metrics) float32 {
+	y := s.TextTop(m) + s.text
+	if s.Fold != "" {
+		y += m.body
+	}
+	return y
+}
+
+// chipAt returns the reaction at a place in the row, or nil.
+func (s *Shape) chipAt(at fyne.Position, m Metrics) *Chip {
+	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.ChipsTop(m)
+	i := slices.IndexFunc(s.Chips, func(c Chip) bool {
+		return x >= c.At.X && x < c.At.X+c.width && y >= c.At.Y && y < c.At.Y+s.chipHeight(m)
+	})
+	if i < 0 {
+		return nil
+	}
+	return &s.Chips[i]
+}
+
+func (v *rowView) bindChips(s *Shape, m Metrics) {
+	x, y, height := s.Top.X+kit.PadBubbleSide, s.ChipsTop(m), s.chipHeight(m)
+	for i := range s.Chips {
+		c := &s.Chips[i]
+		ground, ink := theme.ColorNameHover, kit.ColorText
+		if c.mine {
+			ground, ink = theme.ColorNamePrimary, theme.ColorNameForegroundOnPrimary
+		}
+		v.show(v.patch(ground, height/2), x+c.At.X, y+c.At.Y, c.width, height)
+		v.show(v.word(c.text, kit.TextSizeSmall, theme.Color(ink), fyne.TextStyle{}), x+c.At.X+chipPad, y+c.At.Y+3, c.width-2*chipPad, m.small)
+	}
+}

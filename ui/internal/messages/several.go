@@ -1,0 +1,261 @@
+package messages
+
+import (
+	"cmp"
+	"image/color"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// MaxSeveral is how many messages can be selected. They fit among MaxDrafts.
+const MaxSeveral = 50
+
+// Several has the whole messages that are selected, and the bar that takes the place of the header meanwhile.
+type Several struct {
+	OnForward, OnDelete, OnSave func([]chat.Message)
+	OnTurn                      func() // selecting began or ended
+	OnFull                      func()
+
+	Root                           *fyne.Container
+	Count                          *kit.Paint
+	saver, copier, forward, Remove *kit.Button
+
+	list          *List
+	on, MayDelete bool
+	held          []chat.Message // by the list
+	Messages      []chat.Message // the selected ones, oldest first; they stay when the list lets go of them
+	last          string         // id of the one that was clicked last
+	byKeys        bool           // selecting lasts even while nothing is selected, so that no key reaches the composer
+	took          bool           // the last click
+}
+
+// NewSeveral returns an empty selection of the messages of list.
+func NewSeveral(list *List) *Several {
+	s := &Several{list: list}
+	s.Count = &kit.Paint{Place: func(size fyne.Size) []fyne.CanvasObject {
+		k, bold := &kit.Sketch{}, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
+		k.Word(kit.Tr(phrase.Selected, locale.Args{"Count": len(s.Messages)}), bold, 0, (size.Height-bold.Height())/2, size.Width)
+		return k.Objects
+	}}
+	s.Count.ExtendBaseWidget(s.Count)
+	s.copier = kit.NewIconButton(kit.Tr(phrase.Copy), theme.ContentCopyIcon(), func() {
+		list.Copy(fyne.CurrentApp().Clipboard())
+		s.Clear()
+	})
+	s.saver = kit.NewIconButton(kit.Tr(phrase.FileSave), theme.DownloadIcon(), func() {
+		s.OnSave(s.Messages)
+		s.Clear()
+	})
+	s.forward = kit.NewButton(kit.Tr(phrase.Forward), nil, func() { s.OnForward(s.Messages) })
+	s.Remove = kit.NewButton(kit.Tr(phrase.Delete), nil, func() { s.OnDelete(s.Messages) })
+	s.Root = container.NewStack(kit.Padded(0, 0, 8, kit.PadEdge, container.NewBorder(nil, nil,
+		container.NewCenter(kit.NewIconButton(kit.Tr(phrase.Cancel), theme.CancelIcon(), s.Clear)),
+		container.NewCenter(container.NewHBox(s.saver, s.copier, s.forward, s.Remove)), s.Count)))
+	s.Root.Hide()
+	return s
+}
+
+// Active reports whether messages are being selected. A list by itself has a nil s.
+func (s *Several) Active() bool { return s != nil && s.on }
+
+// Has reports whether a message is selected.
+func (s *Several) Has(id string) bool { return present.IndexOf(s.Messages, id) >= 0 }
+
+// Clear ends the selection.
+func (s *Several) Clear() {
+	s.byKeys = false
+	s.set(nil)
+}
+
+func (s *Several) set(messages []chat.Message) {
+	was := s.Active()
+	if !was && len(messages) == 0 {
+		return
+	}
+	slices.SortStableFunc(messages, func(a, b chat.Message) int { return strings.Compare(a.Position, b.Position) })
+	s.Messages, s.on = messages, len(messages) > 0 || s.byKeys
+	kit.SetEnabled(s.copier, slices.ContainsFunc(messages, present.HasContent))
+	kit.SetEnabled(s.saver, slices.ContainsFunc(messages, present.HasFile))
+	kit.SetEnabled(s.forward, !s.copier.Disabled())
+	s.Count.Refresh()
+	s.list.Unselect() // text; this also draws the marks
+	if was != s.Active() {
+		s.list.Unlight()
+		s.OnTurn()
+	}
+	kit.SetEnabled(s.Remove, s.MayDelete && len(messages) > 0)
+}
+
+// Hold takes the messages that the list has now. The selected ones may read otherwise.
+func (s *Several) Hold(held []chat.Message) {
+	s.held = held
+	now := slices.Clone(s.Messages)
+	for i := range now {
+		if j := present.IndexOf(held, now[i].ID); j >= 0 {
+			now[i] = held[j]
+		}
+	}
+	s.set(now)
+}
+
+// toggle selects a message, or lets it go.
+func (s *Several) toggle(id string) {
+	if s.last = id; s.Has(id) {
+		s.set(slices.DeleteFunc(slices.Clone(s.Messages), func(m chat.Message) bool { return m.ID == id }))
+	} else {
+		s.add(id, id)
+	}
+}
+
+// toggleLit is toggle for the space bar.
+func (s *Several) toggleLit() {
+	s.byKeys = true
+	s.toggle(cmp.Or(s.list.Lit, s.last))
+}
+
+// add selects two messages and all between them.
+func (s *Several) add(from, to string) {
+	i, j := present.IndexOf(s.held, from), present.IndexOf(s.held, to)
+	if j < 0 {
+		return
+	}
+	if i < 0 {
+		i = j
+	}
+	all := slices.Clone(s.Messages)
+	for _, m := range s.held[min(i, j) : max(i, j)+1] {
+		if present.Spoken(&m) && !s.Has(m.ID) {
+			all = append(all, m)
+		}
+	}
+	if len(all) > MaxSeveral {
+		s.OnFull()
+		return
+	}
+	s.last = to
+	s.set(all)
+}
+
+// click reports whether a click at a height of the list is about whole messages.
+func (s *Several) click(y float32, with fyne.KeyModifier) bool {
+	if s == nil {
+		return false
+	}
+	s.took = s.Active() || with&kit.Ctrl != 0
+	switch i, _ := s.list.rowAt(y); {
+	case !s.took || i < 0:
+	case with&kit.Shift != 0 && s.Active():
+		s.add(s.last, s.list.Rows[i].Key)
+	default:
+		s.toggle(s.list.Rows[i].Key)
+	}
+	return s.took
+}
+
+// step lights up the next message, or the one before, and returns its id. At the end, the light stays.
+func (s *Several) step(by int) string {
+	l := s.list
+	if l.Lit == "" && s.Active() {
+		l.Lit = s.last
+	}
+	if was := l.Lit; l.Step(by) == "" {
+		l.Lit = was
+		l.settle()
+	}
+	return l.Lit
+}
+
+// Extend steps, and selects on the way.
+func (s *Several) Extend(by int) {
+	from := s.list.Lit
+	s.add(from, s.step(by))
+}
+
+// key reports whether a key is about the selected messages.
+func (s *Several) key(name fyne.KeyName) bool {
+	switch {
+	case !s.Active():
+		return false
+	case name == fyne.KeyUp:
+		s.step(-1)
+	case name == fyne.KeyDown:
+		s.step(1)
+	case name == fyne.KeyReturn || name == fyne.KeyEnter:
+		s.OnForward(s.Messages)
+	case (name == fyne.KeyDelete || name == fyne.KeyBackspace) && !s.Remove.Disabled():
+		s.OnDelete(s.Messages)
+	default:
+		return false
+	}
+	return true
+}
+
+// text is what to copy: of several messages also who wrote each, and when.
+func (s *Several) text() string {
+	var said []string
+	for _, m := range s.Messages {
+		switch r := present.RowOf(kit.Lang(), &m); {
+		case !present.HasContent(m):
+		case len(s.Messages) == 1:
+			return markup.Visible(r.Body)
+		default:
+			said = append(said, r.Signed(markup.Visible(r.Body)))
+		}
+	}
+	return strings.Join(said, "\n\n")
+}
+
+// marks returns a circle beside each message in view, with a tick if it is selected.
+func (s *Several) marks() []fyne.CanvasObject {
+	if !s.Active() {
+		return nil
+	}
+	l, k := s.list, &kit.Sketch{}
+	for i, y := l.Anchor, l.Offset; i < min(l.Last, len(l.Rows)); i++ {
+		r := &l.Rows[i]
+		if y += l.Height(i); r.Kind != present.RowMessage {
+			continue
+		}
+		at := fyne.NewPos(kit.PadEdge, y-kit.SizeAvatar)
+		if !r.Mine { // the circle takes the place of the face
+			k.Add(canvas.NewCircle(theme.Color(theme.ColorNameBackground)), at.X-1, at.Y-1, kit.SizeAvatar+2, kit.SizeAvatar+2)
+		}
+		if s.Has(r.Key) {
+			tint := color.NRGBAModel.Convert(selectionInk()).(color.NRGBA)
+			tint.A /= 3
+			k.Add(canvas.NewRectangle(tint), 0, y-l.Height(i)+kit.PadRow/2, l.Size().Width, l.Height(i))
+		}
+		k.Check(at.AddXY((kit.SizeAvatar-kit.SizeCheck)/2, kit.SizeAvatar-kit.SizeCheck-6), s.Has(r.Key))
+	}
+	return k.Objects
+}
+
+// Items are what the menu of a message offers for it, or for all that are selected if it is among them.
+func (s *Several) Items(m *chat.Message, room *chat.Room) (items []*fyne.MenuItem) {
+	messages := []chat.Message{*m}
+	if s.Has(m.ID) {
+		messages = s.Messages
+	}
+	if slices.ContainsFunc(messages, present.HasContent) {
+		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Forward)+"…", func() { s.OnForward(messages) }))
+	}
+	if room.State == chat.Joined {
+		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Delete)+"…", func() { s.OnDelete(messages) }))
+	}
+	if present.Spoken(m) && !s.Has(m.ID) {
+		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Select), func() { s.toggle(m.ID) }))
+	}
+	return items
+}

@@ -1,0 +1,31 @@
+package network
+
+import (
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+func TestTheConnectionIsSilentWhileItIsWell(t *testing.T) {
+	three := []chat.Room{{State: chat.Joined, Members: 3, Online: 3}}
+	for _, c := range []struct {
+		name string
+		view chat.View
+		want string
+		dot  string
+	}{
+		{"starting", chat.View{Healthy: true}, phrase.Connecting, string(kit.ColorOffline)},
+		{"disk", chat.View{NodeID: "n1", Online: 2, Rooms: three}, phrase.DiskTrouble, "error"},
+		{"two", chat.View{NodeID: "n1", Healthy: true, Online: 2, Rooms: three}, "", string(kit.ColorOnline)},
+		{"no company", chat.View{NodeID: "n1", Healthy: true, Rooms: []chat.Room{{State: chat.Joined, Members: 1, Online: 1}}}, "", string(kit.ColorOnline)},
+		{"nobody", chat.View{NodeID: "n1", Healthy: true, Online: 2, Rooms: []chat.Room{{State: chat.Joined, Members: 3, Online: 1}}}, phrase.Nobody, string(kit.ColorOffline)},
+		{"joining", chat.View{NodeID: "n1", Healthy: true, Rooms: []chat.Room{{State: chat.Joining}}}, "", string(kit.ColorOnline)},
+	} {
+		if got, dot := networkText(&c.view, &present.Link{}); got != c.want || string(dot) != c.dot {
+			t.Errorf("%s: %q, %s; want %q, %s", c.name, got, dot, c.want, c.dot)
+		}
+	}
+}

@@ -1,0 +1,420 @@
+package network
+
+import (
+	"image/color"
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// Page shows a room's network in the place of its messages. It takes
+// the keys that scroll.
+type Page struct {
+	widget.BaseWidget
+	OnClose    func()
+	OnShortcut func(fyne.Shortcut) bool // as composer.OnShortcut
+
+	root   *fyne.Container
+	title  *widget.RichText
+	board  *kit.Board
+	Scroll *kit.Scroll
+	Net    *State // nil until the node answered
+}
+
+// NewPage returns a page without a network.
+func NewPage() *Page {
+	p := &Page{}
+	p.title = kit.Paragraph("", theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
+	p.title.Wrapping = fyne.TextWrapOff
+	p.title.Truncation = fyne.TextTruncateEllipsis
+	back := kit.NewIconButton(kit.Tr(phrase.Close), theme.NavigateBackIcon(), func() { p.OnClose() })
+	high := canvas.NewRectangle(color.Transparent)
+	high.SetMinSize(fyne.NewSize(0, 52))
+	head := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+		container.NewBorder(nil, widget.NewSeparator(), nil, nil,
+			kit.Padded(5, 4, 8, 8, container.NewStack(high, container.NewBorder(nil, nil, container.NewCenter(back), nil,
+				container.NewVBox(layout.NewSpacer(), p.title, layout.NewSpacer()))))))
+	p.board = kit.NewBoard(func(s *kit.Sketch) { DrawNetwork(s, p.Net, time.Now()) })
+	p.Scroll = kit.NewScroll(p.board)
+	p.root = container.New(pageLayout{p.board}, kit.NewGround(theme.ColorNameBackground, 0), head, p.Scroll)
+	p.ExtendBaseWidget(p)
+	return p
+}
+
+// Set shows n, or that it is being asked for.
+func (p *Page) Set(room string, n *State) {
+	kit.SetParagraph(p.title, kit.Tr(phrase.Network)+" · "+markup.VisibleLine(room))
+	p.Net = n
+	p.board.Refresh()
+	p.Scroll.Refresh()
+}
+
+// CreateRenderer implements fyne.Widget.
+func (p *Page) CreateRenderer() fyne.WidgetRenderer { return widget.NewSimpleRenderer(p.root) }
+
+// FocusGained implements fyne.Focusable.
+func (p *Page) FocusGained() {}
+
+// FocusLost implements fyne.Focusable.
+func (p *Page) FocusLost() {}
+
+// TypedRune implements fyne.Focusable.
+func (p *Page) TypedRune(rune) {}
+
+// TypedKey implements fyne.Focusable.
+func (p *Page) TypedKey(e *fyne.KeyEvent) {
+	const step = 40
+	page := p.Scroll.Size().Height - step
+	by := func(dy float32) { p.Scroll.ScrollToOffset(p.Scroll.Offset.AddXY(0, dy)) }
+	switch e.Name {
+	case fyne.KeyEscape:
+		p.OnClose()
+	case fyne.KeyUp:
+		by(-step)
+	case fyne.KeyDown:
+		by(step)
+	case fyne.KeyPageUp:
+		by(-page)
+	case fyne.KeyPageDown, fyne.KeySpace:
+		by(page)
+	case fyne.KeyHome:
+		p.Scroll.ScrollToTop()
+	case fyne.KeyEnd:
+		p.Scroll.ScrollToBottom()
+	}
+}
+
+// TypedShortcut implements fyne.Shortcutable.
+func (p *Page) TypedShortcut(s fyne.Shortcut) { p.OnShortcut(s) }
+
+// pageLayout puts its second object at the top, the third below it and the
+// first behind both. What the third scrolls is as high as its width makes it.
+type pageLayout struct{ board *kit.Board }
+
+// Layout implements fyne.Layout.
+func (l pageLayout) Layout(o []fyne.CanvasObject, size fyne.Size) {
+	top := o[1].MinSize().Height
+	l.board.Sketch(size.Width)
+	kit.Put(o[0], 0, 0, size.Width, size.Height)
+	kit.Put(o[1], 0, 0, size.Width, top)
+	kit.Put(o[2], 0, top, size.Width, max(size.Height-top, 0))
+}
+
+// MinSize implements fyne.Layout.
+func (l pageLayout) MinSize(o []fyne.CanvasObject) fyne.Size {
+	return o[1].MinSize().Add(fyne.NewSize(0, 100))
+}
+
+const (
+	maxNetworkWidth  float32 = 1040
+	wideNetworkWidth float32 = 720 // from here on the graph has words beside it
+	padNetwork       float32 = 20
+)
+
+// DrawNetwork draws all that is known of a room's network; words come first.
+func DrawNetwork(s *kit.Sketch, n *State, now time.Time) {
+	width := min(s.Width-2*padNetwork, maxNetworkWidth)
+	x := (s.Width - width) / 2
+	s.Y = padNetwork
+	if n == nil {
+		s.Prose(kit.Tr(phrase.NotKnownYet), kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorMuted}, x, width)
+		return
+	}
+	how, means, tone := n.words()
+	const mark = 12
+	head := kit.Ink{Size: kit.TextSizeHeading + 3, Color: theme.ColorNameForeground, Bold: true}
+	s.Add(kit.Dot(theme.Color(tone), tone == kit.ColorOnline), x, s.Y+(head.Height()-mark)/2+1, mark, mark)
+	s.Prose(how, head, x+mark+12, width-mark-12)
+	s.Y += 2
+	s.Prose(means, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorTentative}, x+mark+12, width-mark-12)
+	s.Y += 16
+	a := n.agreement()
+	if alarm := a.alarm(); alarm != "" {
+		s.Card(kit.ColorAlarm, x, width, func(x, width float32) {
+			s.Prose(alarm, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorAlarmText, Bold: true}, x, width)
+			s.Prose(kit.Tr(phrase.Report), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorAlarmText}, x, width)
+		})
+		s.Y += 12
+	}
+	if len(n.wrong) > 0 {
+		s.Card(kit.ColorAlarm, x, width, func(x, width float32) {
+			s.Prose(kit.Tr(phrase.WrongPieces, locale.Args{"Names": kit.Lang().Names(n.wrong)}), kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorAlarmText}, x, width)
+		})
+		s.Y += 12
+	}
+	const gap = 12
+	graph := func(x, width float32) { drawGraphCard(s, n, x, width) }
+	facts := func(x, width float32) { drawOrderFacts(s, n, &a, x, width) }
+	switch left := (width - gap) * 0.58; {
+	case width >= wideNetworkWidth && n.fits(left):
+		drawBeside(s, x, left, gap, width-gap-left, graph, facts)
+	case n.fits(width):
+		s.Card(kit.ColorBubble, x, width, graph)
+		s.Y += gap
+		s.Card(kit.ColorBubble, x, width, facts)
+	default:
+		s.Card(kit.ColorBubble, x, width, facts)
+	}
+	s.Y += 12
+	s.Card(kit.ColorBubble, x, width, func(x, width float32) {
+		drawMemberTable(s, n, x, width)
+		if apart := n.apart(); apart != "" {
+			s.Y += 12
+			s.Prose(apart, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorTentative}, x, width)
+		}
+	})
+	s.Y += 12
+	s.Card(kit.ColorBubble, x, width, func(x, width float32) { drawTurns(s, n, now, x, width) })
+	s.Y += padNetwork
+}
+
+// drawBeside draws two cards side by side, equally high.
+func drawBeside(s *kit.Sketch, x, left, gap, right float32, first, second func(x, width float32)) {
+	top := s.Y
+	one := len(s.Objects)
+	s.Card(kit.ColorBubble, x, left, first)
+	bottom := s.Y
+	s.Y = top
+	two := len(s.Objects)
+	s.Card(kit.ColorBubble, x+left+gap, right, second)
+	s.Y = max(s.Y, bottom)
+	for i, width := range map[int]float32{one: left, two: right} {
+		s.Objects[i].Resize(fyne.NewSize(width, s.Y-top))
+	}
+}
+
+// drawGraphCard draws the members and what its lines mean.
+func drawGraphCard(s *kit.Sketch, n *State, x, width float32) {
+	drawGraph(s, n, x, width)
+	small := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
+	if more := len(n.Members); more > maxGraph {
+		s.Y += 4
+		s.Centred(kit.Tr(phrase.MoreMembers, locale.Args{"Count": kit.Lang().Number(uint64(more))}), small, x+width/2, s.Y, width)
+		s.Y += small.Height()
+	}
+	var shown []legend
+	for _, t := range n.ties() {
+		l := legend{t, phrase.Direct}
+		if t.relayed {
+			l.text = phrase.Relayed
+		}
+		if !slices.ContainsFunc(shown, func(o legend) bool { return o.text == l.text }) {
+			shown = append(shown, l)
+		}
+	}
+	if len(shown) == 0 {
+		return
+	}
+	s.Y += 10
+	for _, l := range shown {
+		l.tie.steady, l.tie.faint = true, false
+		drawTie(s, &l.tie, fyne.NewPos(x, s.Y+small.Height()/2), fyne.NewPos(x+26, s.Y+small.Height()/2), 2)
+		x += 32 + s.Word(kit.Tr(l.text), small, x+32, s.Y, width) + 18
+	}
+	s.Y += small.Height()
+}
+
+// legend is a kind of line and what it means.
+type legend struct {
+	tie  tie
+	text string
+}
+
+// drawOrderFacts says whether all have the same order, who leads, and what waits.
+func drawOrderFacts(s *kit.Sketch, n *State, a *agreement, x, width float32) {
+	const hashDigits = 16
+	label := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
+	value := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground}
+	tell := func(what, words string, k kit.Ink) {
+		s.Prose(what, label, x, width)
+		s.Prose(words, k, x, width)
+		s.Y += 12
+	}
+	agreed := value
+	agreed.Bold = true
+	if a.at > 0 {
+		agreed.Color = theme.ColorNameError
+	}
+	tell(kit.Tr(phrase.EveryOrder), a.text(), agreed)
+	tell(kit.Tr(phrase.FinalList), kit.Tr(phrase.FinalUpTo, locale.Args{"Index": kit.Lang().Number(n.Status.FinalIndex), "Hash": markup.Cut(n.Status.OrderHash, hashDigits)}), value)
+	tell(kit.Tr(phrase.Leader), n.leads(), value)
+	epoch := kit.Lang().Number(n.Status.Epoch) + ": " + kit.Lang().OrderName(n.Status.Order)
+	if len(n.Status.View) > 0 {
+		epoch += " · " + kit.Lang().Names(n.titles(n.Status.View))
+	}
+	tell(kit.Tr(phrase.InfoEpoch), epoch, value)
+	tell(kit.Tr(phrase.HeldBack), n.held(), value)
+	s.Y -= 12
+}
+
+// tableColumn is a column of the table of members; its figures end at the right.
+type tableColumn struct {
+	title string
+	width float32
+	right bool
+	text  func(m *Member) string
+}
+
+// columns is all but the first column, which has the names.
+func (n *State) columns() []tableColumn {
+	figures, state := 8*kit.TextSizeSmall, 17*kit.TextSizeSmall
+	return []tableColumn{
+		{kit.Tr(phrase.Connection), state, false, (*Member).connection},
+		{kit.Tr(phrase.Clock), figures, true, func(m *Member) string { return kit.Lang().Number(m.clock) }},
+		{kit.Tr(phrase.FinalColumn), figures, true, (*Member).final},
+		{kit.Tr(phrase.OrderColumn), state, false, func(m *Member) string {
+			text := n.standing(m).text()
+			if m.replica != nil {
+				text += ", " + markup.Cut(m.replica.OrderHash, 8)
+			}
+			return text
+		}},
+	}
+}
+
+// final is how many messages are final at the member.
+func (m *Member) final() string {
+	if m.replica == nil {
+		return "–"
+	}
+	return kit.Lang().Number(m.replica.FinalIndex)
+}
+
+// drawMemberTable draws what is known of each member: in columns, or where these have no
+// room, in words below the name.
+func drawMemberTable(s *kit.Sketch, n *State, x, width float32) {
+	const gap = 12
+	columns := n.columns()
+	name := width
+	for i := range columns {
+		name -= columns[i].width
+	}
+	if name < 11*kit.TextSizeSmall {
+		drawMemberList(s, n, x, width)
+		return
+	}
+	cells := func(text func(c *tableColumn) (string, kit.Ink), y float32) {
+		at := x + name
+		for i := range columns {
+			c := &columns[i]
+			words, k := text(c)
+			room, shift := c.width-gap, float32(0)
+			words = typeset.FitLine(words, room, k.Size, k.Bold)
+			if c.right {
+				shift = room - typeset.TextWidth(words, k.Size, fyne.TextStyle{Bold: k.Bold})
+			}
+			s.Word(words, k, at+shift, y, room+1)
+			at += c.width
+		}
+	}
+	title := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
+	s.Word(kit.Tr(phrase.Member), title, x, s.Y, name-gap)
+	cells(func(c *tableColumn) (string, kit.Ink) { return c.title, title }, s.Y)
+	s.Y += title.Height() + 4
+	k := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}
+	high := k.Height() + 14
+	for i := range n.Members {
+		m := &n.Members[i]
+		s.Add(canvas.NewRectangle(theme.Color(theme.ColorNameSeparator)), x, s.Y, width, 1)
+		drawMemberName(s, m, x, s.Y+(high-k.Height())/2, name-gap)
+		cells(func(c *tableColumn) (string, kit.Ink) {
+			if c.title == kit.Tr(phrase.OrderColumn) && n.standing(m) == standsApart {
+				return c.text(m), kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError, Bold: true}
+			}
+			return c.text(m), k
+		}, s.Y+(high-k.Height())/2)
+		s.Y += high
+	}
+	s.Y -= 6
+}
+
+// drawMemberList is the table without columns.
+func drawMemberList(s *kit.Sketch, n *State, x, width float32) {
+	const indent, gap = 17, 10
+	for i := range n.Members {
+		m := &n.Members[i]
+		if i > 0 {
+			s.Add(canvas.NewRectangle(theme.Color(theme.ColorNameSeparator)), x, s.Y, width, 1)
+			s.Y += gap
+		}
+		drawMemberName(s, m, x, s.Y, width)
+		s.Y += kit.TextHeight(kit.TextSizeSmall)
+		words := m.connection()
+		for _, c := range n.columns()[1:] {
+			words += " · " + c.title + ": " + c.text(m)
+		}
+		k := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
+		if n.standing(m) == standsApart {
+			k.Color = theme.ColorNameError
+		}
+		s.Prose(words, k, x+indent, width-indent)
+		s.Y += gap
+	}
+	s.Y -= gap
+}
+
+// drawMemberName draws a dot, the leader's crown and the name.
+func drawMemberName(s *kit.Sketch, m *Member, x, y, width float32) {
+	const mark = 9
+	k := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground, Bold: m.Self}
+	s.Add(kit.Dot(theme.Color(presenceColor(m)), m.present()), x, y+(k.Height()-mark)/2+0.5, mark, mark)
+	left, room := x+mark+8, width-mark-8
+	if m.leader {
+		s.Add(crown(), left, y+(k.Height()-10)/2, 14, 10)
+		left, room = left+19, room-19
+	}
+	s.Word(markup.VisibleLine(m.who), k, left, y, room)
+}
+
+// drawTurns draws elections and epochs on a line of time, the newest first.
+func drawTurns(s *kit.Sketch, n *State, now time.Time, x, width float32) {
+	turns := n.Status.Turns
+	const mark, gap = 9, 10
+	k, muted := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	clock := 9.8 * kit.TextSizeSmall
+	above := width < 3*clock // there is no room for the time beside the words
+	left := x + clock
+	if above {
+		left = x
+	}
+	s.Prose(kit.Tr(phrase.Since), kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}, x, width)
+	s.Y += 6
+	if len(turns) == 0 {
+		s.Prose(kit.Tr(phrase.NoTurns), k, x, width)
+		return
+	}
+	for i, t := range slices.Backward(turns[max(len(turns)-chat.MaxTurns, 0):]) {
+		top, words := s.Y, left+mark+gap
+		thread := canvas.NewRectangle(theme.Color(kit.ColorMuted))
+		s.Objects = append(s.Objects, thread)
+		bead := canvas.NewCircle(theme.Color(theme.ColorNamePrimary))
+		if t.Type == chat.EventLeader && t.Leader == "" {
+			bead.FillColor = theme.Color(kit.ColorOffline)
+		}
+		s.Add(bead, left, s.Y+(k.Height()-mark)/2, mark, mark)
+		if above {
+			s.Prose(textOfTurn(t.Time, now), muted, words, x+width-words)
+		} else {
+			s.Word(textOfTurn(t.Time, now), muted, x, s.Y, clock-gap)
+		}
+		s.Prose(n.turnText(&t), k, words, x+width-words)
+		s.Y += 8
+		if i > 0 {
+			kit.Put(thread, left+mark/2, top+k.Height()/2, 1, s.Y-top)
+		}
+	}
+	s.Y -= 8
+}

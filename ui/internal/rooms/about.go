@@ -1,0 +1,288 @@
+package rooms
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// notifies are the choices of Notify.
+var notifies = []chat.Notify{chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone}
+
+// ShowRoom tells of a room, and holds what can be set for it.
+func (d *Dialogs) ShowRoom(room chat.Room) {
+	if room.State == chat.Archived {
+		card := kit.NewCard(kit.CardWords{Who: room.ID, Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})
+		kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", kit.Column(4, card, kit.Small(present.ClosedText(kit.Lang(), &room))), nil).Show()
+		return
+	}
+	d.Members.WithMembers(room.ID, func(members []chat.Member) {
+		card := kit.NewCard(kit.CardWords{Who: room.ID})
+		controls, heading, list := kit.Column(4), kit.Paragraph("", theme.SizeNameCaptionText, theme.ColorNameForeground, true), kit.Column(2)
+		s := kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", kit.Column(4, controls, heading, list), nil)
+		var drawn rights
+		fill := func(room chat.Room, members []chat.Member) {
+			card.Set(kit.CardWords{Who: present.RoomFace(&room), Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})
+			if now := (rights{present.IsAdmin(members), present.MayWrite(&room), room.MayInvite()}); len(controls.Objects) == 0 || now != drawn {
+				drawn, controls.Objects = now, d.roomControls(s, card, room, members)
+				controls.Refresh()
+				s.Fit()
+			}
+		}
+		fill(room, members)
+		d.Members.Follow(s, room.ID, func(members []chat.Member) { fill(d.roomNow(room, members), members) })
+		d.Members.KeepMembers(s, heading, list, room, members)
+		s.Show()
+	})
+}
+
+// rights are what the person may do in a room.
+type rights struct{ admin, write, invite bool }
+
+// roomNow returns a room as it is now that it has these members.
+func (d *Dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
+	rooms := d.Rooms()
+	if i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room.ID }); i >= 0 {
+		room = rooms[i]
+	}
+	if room.Private() {
+		return room
+	}
+	room.Admin, room.Members, room.Online = present.IsAdmin(members), len(members), 0
+	for i := range members {
+		if members[i].Self || members[i].State == chat.PeerConnected {
+			room.Online++
+		}
+	}
+	return room
+}
+
+// roomControls are what can be set for a room in the sheet s, below its card.
+func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, members []chat.Member) []fyne.CanvasObject {
+	if room.Private() {
+		return []fyne.CanvasObject{kit.Padded(0, 4, 8, 0, card), d.settingsForm(&room, s.Fail)}
+	}
+	rules := present.IsAdmin(members) && present.MayWrite(&room)
+	next := func(ask func(chat.Room)) func() {
+		return func() {
+			s.Hide()
+			ask(room)
+		}
+	}
+	order := kit.Column(2, kit.Labelled(kit.Tr(phrase.OrderLabel), kit.Paragraph(kit.Lang().OrderName(room.Order), theme.SizeNameText, theme.ColorNameForeground, false)),
+		kit.Small(present.OrderAbout(kit.Lang(), room.Order)))
+	var rename fyne.CanvasObject
+	if rules {
+		rename = container.NewCenter(kit.NewButton(kit.Tr(phrase.Rename), nil, next(d.AskRename)))
+		order.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Switch), nil, next(d.AskSwitch)))))
+	}
+	if stuck(&room) {
+		names, _ := kit.Lang().Enough(&room.Waiting)
+		order.Add(kit.Small(kit.Tr(phrase.RecoverNeeds, locale.Args{"Names": names})))
+		if rules && slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self }) {
+			order.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Recover), nil, next(d.askRecover)))))
+		}
+	}
+	form := kit.Column(2, d.settingsForm(&room, s.Fail))
+	if present.MayWrite(&room) {
+		form.Add(d.ruleForm(&room, members, s.Fail))
+	}
+	more := kit.NewFold(kit.Tr(phrase.Advanced), order)
+	more.OnSize = s.Fit
+	return []fyne.CanvasObject{kit.Padded(0, 4, 8, 0, container.NewBorder(nil, nil, nil, rename, card)), form, more.Root}
+}
+
+// settingsForm is what this node alone keeps of a room. Each change is saved at
+// once; one after the other, so that the last one stays.
+func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObject {
+	var (
+		id            = room.ID
+		saved, wanted = room.Settings, room.Settings
+		saving        bool
+	)
+	var draw, save func()
+	change := func(set func()) {
+		set()
+		save()
+	}
+	notify := kit.Selection(notifies, wanted.Notify, kit.Lang().NotifyName, func(n chat.Notify) { change(func() { wanted.Notify = n }) })
+	times := sheets.KeepTimes(wanted.KeepDays)
+	keep := kit.Selection(times, wanted.KeepDays, sheets.KeepName, func(days int) {
+		keep := func() { change(func() { wanted.KeepDays = days }) }
+		switch {
+		case days == wanted.KeepDays: // it was drawn
+		case days == 0 || wanted.KeepDays > 0 && days > wanted.KeepDays:
+			keep()
+		default:
+			d.askErase(days, keep).OnHide = draw
+		}
+	})
+	sizes := sheets.Including(wanted.FetchBelow, chat.FetchNothing, 1e6, 0, 100e6, 1e9)
+	atOnce := kit.Selection(sizes, wanted.FetchBelow, fetchName, func(below int64) { change(func() { wanted.FetchBelow = below }) })
+	reading := kit.NewToggle(kit.Tr(phrase.TellRead), !wanted.HideRead)
+	reading.OnChanged = func(on bool) { change(func() { wanted.HideRead = !on }) }
+	nearby := kit.NewToggle(kit.Tr(phrase.Offer), wanted.Nearby)
+	nearby.OnChanged = func(on bool) { change(func() { wanted.Nearby = on }) }
+	draw = func() {
+		notify.SetSelectedIndex(slices.Index(notifies, wanted.Notify))
+		keep.SetSelectedIndex(slices.Index(times, wanted.KeepDays))
+		atOnce.SetSelectedIndex(slices.Index(sizes, wanted.FetchBelow))
+		reading.Checked, nearby.Checked = !wanted.HideRead, wanted.Nearby
+		reading.Refresh()
+		nearby.Refresh()
+	}
+	save = func() {
+		if saving || wanted == saved {
+			return
+		}
+		saving = true
+		asked := wanted
+		d.saveSettings(id, asked, func(err error) {
+			saving = false
+			if err != nil {
+				wanted = saved
+				draw()
+				fail(err)
+				return
+			}
+			saved = asked
+			save()
+		})
+	}
+	form := kit.Column(2, kit.Setting(kit.Tr(phrase.Notify), notify), kit.Setting(kit.Tr(phrase.Keep), keep), kit.Setting(kit.Tr(phrase.FetchAtOnce), atOnce), reading)
+	if room.MayInvite() {
+		form.Add(nearby)
+		form.Add(kit.Padded(-8, 0, 28, 0, kit.Small(kit.Tr(phrase.OfferAbout))))
+	}
+	return form
+}
+
+func (d *Dialogs) saveSettings(room string, s chat.RoomSettings, done func(error)) {
+	d.Calls.Do(func(ctx context.Context) error { return d.Node.SetRoomSettings(ctx, room, s) }, done)
+}
+
+// AskSwitch explains what another order means before it is asked for.
+func (d *Dialogs) AskSwitch(room chat.Room) {
+	to := chat.Leader
+	if room.Order == chat.Leader {
+		to = chat.Lamport
+	}
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, kit.Lang().OrderName(to), kit.Tr(phrase.Cancel), kit.Tr(phrase.Switch),
+		kit.Column(0, kit.Paragraph(present.OrderAbout(kit.Lang(), to), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(kit.Tr(phrase.SwitchAbout))),
+		func() {
+			s.Action.Disable()
+			d.Calls.Do(func(ctx context.Context) error { return d.Node.SwitchOrder(ctx, room.ID, to) }, s.Done)
+		})
+	s.First = s.Dismiss
+	s.Show()
+}
+
+// stuck reports whether nothing becomes final until others return. Somebody who is alone in a room of two
+// may be the one who decides.
+func stuck(r *chat.Room) bool {
+	return r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitNobody && r.HasTentative()
+}
+
+// askRecover goes on without members whose computers are lost, so that messages keep their places again.
+func (d *Dialogs) askRecover(room chat.Room) {
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Recover), kit.Tr(phrase.Cancel), kit.Tr(phrase.Recover),
+		kit.Paragraph(kit.Tr(phrase.RecoverAbout, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)}), theme.SizeNameText, theme.ColorNameForeground, false),
+		func() {
+			s.Action.Disable()
+			d.Calls.Do(func(ctx context.Context) error { return d.Node.RecoverRoom(ctx, room.ID) }, s.Done)
+		})
+	s.First = s.Dismiss
+	s.Show()
+}
+
+// AskRename asks for another name of a room.
+func (d *Dialogs) AskRename(room chat.Room) {
+	d.AskName(kit.Tr(phrase.RoomName), kit.Tr(phrase.RoomNameHint), room.Name, func(ctx context.Context, name string) error {
+		return d.Node.RenameRoom(ctx, room.ID, name)
+	})
+}
+
+// AskLeave asks before a room is left, or taken off the list.
+func (d *Dialogs) AskLeave(room chat.Room) {
+	if !present.MayWrite(&room) {
+		d.AskRemoveRoom(room)
+		return
+	}
+	d.Members.WithMembers(room.ID, func(members []chat.Member) {
+		words := kit.Tr(phrase.LeaveSure, locale.Args{"Room": markup.VisibleLine(room.Name)})
+		switch {
+		case len(members) == 1 && room.Kind != chat.Direct:
+			words = kit.Tr(phrase.LeaveLast, locale.Args{"Room": markup.VisibleLine(room.Name)})
+		case present.IsAdmin(members) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && !m.Self }):
+			words += " " + kit.Tr(phrase.LeaveRuler)
+		}
+		d.askGo(room, kit.Tr(phrase.Leave), words, kit.Tr(phrase.LeaveConfirm))
+	})
+}
+
+// AskRemoveRoom takes a room that this computer has no part in off the list.
+func (d *Dialogs) AskRemoveRoom(room chat.Room) {
+	if room.Total == 0 { // there is nothing to lose
+		d.leave(room.ID)
+		return
+	}
+	title, sure, act := phrase.RemoveRoom, phrase.RemoveRoomSure, phrase.Remove
+	if room.State == chat.Archived {
+		title, sure, act = phrase.DeleteArchive, phrase.DeleteArchiveSure, phrase.Delete
+	}
+	d.askGo(room, kit.Tr(title), kit.Tr(sure, locale.Args{"Room": markup.VisibleLine(room.Name)}), kit.Tr(act))
+}
+
+// askGo asks before a room leaves the list, and offers to free its space.
+func (d *Dialogs) askGo(room chat.Room, title, words, act string) {
+	erase := kit.NewToggle(kit.Tr(phrase.DeleteRoomToo), false)
+	kit.SetVisible(erase, room.State != chat.Archived) // which is always deleted
+	d.AskSure(title, words, act, func(s *kit.Sheet) {
+		s.Hide()
+		d.OnLeave()
+		d.Leave(room.ID, func(err error) {
+			if d.Notice.Fail(err); err == nil && erase.Checked {
+				d.DeleteRoom(room.ID, false, d.Notice.Fail)
+			}
+		})
+	}, erase)
+}
+
+func (d *Dialogs) leave(room string) {
+	d.OnLeave()
+	d.Leave(room, d.Notice.Fail)
+}
+
+// MuteItem mutes a room, or ends that.
+func (d *Dialogs) MuteItem(room *chat.Room) *fyne.MenuItem {
+	label, to := phrase.Mute, room.Settings
+	to.Notify = chat.NotifyNone
+	if room.Settings.Notify == chat.NotifyNone {
+		label, to.Notify = phrase.Unmute, chat.NotifyAll
+	}
+	return fyne.NewMenuItem(kit.Tr(label), func() { d.saveSettings(room.ID, to, d.Notice.Fail) })
+}
+
+// DeleteRoom deletes a room that was left. It asks again if some of it may be nowhere else.
+func (d *Dialogs) DeleteRoom(room string, force bool, done func(error)) {
+	d.Calls.Do(func(ctx context.Context) error { return d.Node.DeleteRoom(ctx, room, force) }, func(err error) {
+		if chat.CodeOf(err) == chat.CodeConflict {
+			d.AskOnlyCopy(kit.Tr(phrase.SpaceUntold), func() { d.DeleteRoom(room, true, done) })
+			return
+		}
+		done(err)
+	})
+}

@@ -1,0 +1,55 @@
+package rooms
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// Closed stands in place of the composer where nobody can write: it says why, and
+// offers what can be done.
+type Closed struct {
+	OnInvite func()
+	OnRemove func()
+
+	Root    *fyne.Container
+	Why     *widget.RichText
+	Buttons *fyne.Container
+	Invite  *kit.Button
+	Remove  *kit.Button
+	Direct  *DirectBar // in place of buttons
+}
+
+// NewClosed returns a bar that is hidden.
+func NewClosed() *Closed {
+	c := &Closed{Why: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)}
+	c.Invite = kit.NewButton(kit.Tr(phrase.JoinRoom), nil, func() { c.OnInvite() })
+	c.Invite.Importance = widget.HighImportance
+	c.Remove = kit.NewButton("", nil, func() { c.OnRemove() })
+	c.Buttons = container.New(layout.NewRowWrapLayout(), c.Invite, c.Remove)
+	c.Direct = newDirectBar()
+	c.Root = kit.Column(2, c.Why, kit.Padded(0, 0, 8, 0, container.NewStack(c.Buttons, c.Direct.Root)))
+	c.Root.Hide()
+	return c
+}
+
+// Set tells whether it came, went or says something else.
+func (c *Closed) Set(r *chat.Room, text string) bool {
+	if c.Why.String() == text && c.Root.Visible() == (text != "") {
+		return false
+	}
+	kit.SetParagraph(c.Why, text)
+	kit.SetVisible(c.Invite, r.State != chat.Archived && !present.AwaitsApproval(r) && !r.Private() && !r.Waiting.Unlinked)
+	c.Remove.SetText(present.LeaveLabel(kit.Lang(), r))
+	kit.Relayout(c.Buttons)
+	kit.SetVisible(c.Buttons, !c.Direct.set(r) && text != kit.Tr(phrase.WaitMoment)) // a moment later one can write
+	kit.SetVisible(c.Root, text != "")
+	return true
+}

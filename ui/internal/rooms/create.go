@@ -1,0 +1,74 @@
+package rooms
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/members"
+	"tertulia/ui/internal/sheets"
+)
+
+// Dialogs are the sheets that make, describe, change and leave a room.
+type Dialogs struct {
+	*sheets.Host
+	Node    Node
+	Members *members.Dialogs
+
+	// Leave leaves a room, and calls done with the answer.
+	Leave func(room string, done func(error))
+	// OnLeave is called when a room is about to go from the list.
+	OnLeave func()
+	// OnJoin is called with an invite that was pasted in place of a name.
+	OnJoin func(invite string)
+}
+
+// Node is what the sheets of a room need of a node.
+type Node interface {
+	CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error)
+	RenameRoom(ctx context.Context, room, name string) error
+	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
+	SetRule(ctx context.Context, room string, rule chat.Rule, on bool) error
+	SwitchOrder(ctx context.Context, room string, order chat.Order) error
+	RecoverRoom(ctx context.Context, room string) error
+	DeleteRoom(ctx context.Context, room string, force bool) error
+	AcceptNewcomer(ctx context.Context, room, newcomer string) error
+	RefuseNewcomer(ctx context.Context, room, newcomer string) error
+	AnswerRequest(ctx context.Context, room string, accept bool) error
+}
+
+// allOrders are the orders of a room, the usual one first.
+var allOrders = []chat.Order{chat.Lamport, chat.Leader}
+
+// AskNewRoom asks for a name. What few people need waits in a fold.
+func (d *Dialogs) AskNewRoom() {
+	var s *kit.Sheet
+	order, about := chat.Lamport, kit.Small(present.OrderAbout(kit.Lang(), chat.Lamport))
+	orders := kit.Selection(allOrders, order, kit.Lang().OrderName, func(o chat.Order) {
+		order = o
+		kit.SetParagraph(about, present.OrderAbout(kit.Lang(), o))
+		s.Fit()
+	})
+	more := kit.NewFold(kit.Tr(phrase.Advanced), kit.Column(2, kit.Labelled(kit.Tr(phrase.OrderLabel), orders), about))
+	name := sheets.NewNameField(kit.Tr(phrase.RoomName), kit.Tr(phrase.RoomNameHint))
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, more.Root), name.Submit)
+	name.Remark.OnSize, more.OnSize = s.Fit, s.Fit
+	name.OnSubmit = func(name string) {
+		if s.Begin() {
+			d.CreateRoom(name, order, s.Done)
+		}
+	}
+	name.OnInvite = func(text string) {
+		s.Hide()
+		d.OnJoin(text)
+	}
+	s.First = name.Entry
+	s.Show()
+}
+
+// CreateRoom makes a room and opens it.
+func (d *Dialogs) CreateRoom(name string, order chat.Order, done func(error)) {
+	d.Enter(func(ctx context.Context) (chat.Room, error) { return d.Node.CreateRoom(ctx, name, order) }, done)
+}

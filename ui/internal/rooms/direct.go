@@ -1,0 +1,68 @@
+package rooms
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// DirectBar has the buttons of a direct conversation in which one cannot write.
+type DirectBar struct {
+	Root                                          *fyne.Container
+	Accept, refuse, block, unblock, again, remove *kit.Button
+}
+
+func newDirectBar() *DirectBar {
+	b := &DirectBar{Root: container.New(layout.NewRowWrapLayout())}
+	add := func(label string) *kit.Button {
+		x := kit.NewButton(kit.Tr(label), nil, nil)
+		b.Root.Add(x)
+		return x
+	}
+	b.Accept, b.refuse, b.block = add(phrase.Accept), add(phrase.Refuse), add(phrase.Block)
+	b.unblock, b.again, b.remove = add(phrase.Unblock), add(phrase.WriteAgain), add(phrase.RemoveRoom)
+	b.Accept.Importance = widget.HighImportance
+	b.Accept.Refresh()
+	return b
+}
+
+// set reports whether the bar is shown.
+func (b *DirectBar) set(r *chat.Room) bool {
+	why := r.Waiting.Reason
+	for _, x := range []*kit.Button{b.Accept, b.refuse, b.block} {
+		kit.SetVisible(x, why == chat.WaitRequest)
+	}
+	kit.SetVisible(b.unblock, why == chat.WaitBlocked)
+	kit.SetVisible(b.again, why == chat.WaitOver)
+	kit.SetVisible(b.remove, why != chat.WaitRequest)
+	kit.Relayout(b.Root)
+	kit.SetVisible(b.Root, present.DirectClosed(r))
+	return present.DirectClosed(r)
+}
+
+// Connect says what the buttons do.
+func (b *DirectBar) Connect(d *Dialogs, forOpen func(func(chat.Room)) func()) {
+	answer := func(yes bool) func() {
+		return forOpen(func(r chat.Room) {
+			b.Accept.Disable()
+			b.refuse.Disable()
+			d.Calls.Do(func(ctx context.Context) error { return d.Node.AnswerRequest(ctx, r.ID, yes) }, func(err error) {
+				b.Accept.Enable()
+				b.refuse.Enable()
+				d.Notice.Fail(err)
+			})
+		})
+	}
+	b.Accept.OnTapped, b.refuse.OnTapped = answer(true), answer(false)
+	b.block.OnTapped = forOpen(func(r chat.Room) { d.Members.ToggleBlock(r.With) })
+	b.unblock.OnTapped, b.remove.OnTapped = b.block.OnTapped, forOpen(d.AskLeave)
+	b.again.OnTapped = forOpen(func(r chat.Room) { d.Members.OpenDirect(r.With.ID, d.Notice.Fail) })
+}

@@ -1,0 +1,167 @@
+package rooms
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// Header names the open room and says how it stands.
+type Header struct {
+	OnInvite func()
+	OnMenu   func(at fyne.Position)
+	OnSearch func()
+	OnShared func()
+	OnAbout  func()
+
+	OnNetwork func()
+
+	Root   *fyne.Container
+	Bar    *fyne.Container // what is in it
+	title  *kit.Tappable
+	Invite *kit.Button
+	Room   chat.Room
+}
+
+// NewHeader returns a header without a room.
+func NewHeader() *Header {
+	h := &Header{}
+	h.title = &kit.Tappable{Paint: kit.Paint{Place: h.Place}, OnTap: func() { h.OnAbout() }}
+	h.title.ExtendBaseWidget(h.title)
+	h.Invite = kit.NewButton(kit.Tr(phrase.Invite), theme.ContentAddIcon(), func() { h.OnInvite() })
+	h.Invite.Importance = widget.HighImportance
+	var more *kit.Button
+	more = kit.NewIconButton(kit.Tr(phrase.More), theme.MoreVerticalIcon(), func() {
+		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(more)
+		h.OnMenu(at.AddXY(0, more.Size().Height))
+	})
+	search := kit.NewIconButton(kit.Tr(phrase.Search), theme.SearchIcon(), func() { h.OnSearch() })
+	shared := kit.NewIconButton(kit.Tr(phrase.SharedPage), theme.FolderIcon(), func() { h.OnShared() })
+	network := kit.NewIconButton(kit.Tr(phrase.Network), kit.NetworkIcon, func() { h.OnNetwork() })
+	useless := func(b *kit.Button) bool {
+		return h.Room.State == chat.Archived && b != search || b == h.Invite && !h.Room.MayInvite() || b == network && h.Room.Private()
+	}
+	h.Bar = container.New(&folding{title: h.title, wanted: h.wanted, first: []*kit.Button{shared, network, h.Invite, search}, useless: useless},
+		h.title, h.Invite, network, shared, search, more)
+	h.Root = container.NewStack(kit.Padded(5, 4, kit.PadEdge, 8, h.Bar))
+	return h
+}
+
+// folding lays out a title and, at its right, buttons. Where the title would have to
+// be cut, buttons go first: the menu at the end has what they do.
+type folding struct {
+	title   fyne.CanvasObject
+	wanted  func() fyne.Size       // of the title
+	first   []*kit.Button          // to go, one after the other
+	useless func(*kit.Button) bool // one of first that is not wanted, however much room there is
+}
+
+// Layout implements fyne.Layout.
+func (f *folding) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	gap := theme.Padding()
+	rest := size.Width
+	for _, o := range objects {
+		if o != f.title {
+			rest -= o.MinSize().Width + gap
+		}
+	}
+	for _, b := range f.first {
+		folds := rest < f.wanted().Width || f.useless(b)
+		if folds {
+			rest += b.MinSize().Width + gap
+		}
+		kit.SetVisible(b, !folds)
+	}
+	x := max(rest, 0)
+	kit.Put(f.title, 0, 0, x, size.Height)
+	for _, o := range objects {
+		if m := o.MinSize(); o != f.title && o.Visible() {
+			x += gap
+			kit.Put(o, x, (size.Height-m.Height)/2, m.Width, m.Height)
+			x += m.Width
+		}
+	}
+}
+
+// MinSize implements fyne.Layout.
+func (f *folding) MinSize(objects []fyne.CanvasObject) fyne.Size {
+	last := objects[len(objects)-1].MinSize()
+	return fyne.NewSize(120+last.Width, max(f.wanted().Height, last.Height, f.first[0].MinSize().Height))
+}
+
+// Set shows a room.
+func (h *Header) Set(r chat.Room) {
+	was := h.shown()
+	h.Room = r
+	if h.shown() == was {
+		return
+	}
+	kit.SetEnabled(h.Invite, present.MayWrite(&r))
+	kit.Relayout(h.Bar)
+	h.title.Refresh()
+}
+
+// headline is what the header shows of a room.
+type headline struct {
+	id, name, state, about string
+	muted, open, invites   bool
+}
+
+func (h *Header) shown() headline {
+	about, _ := h.about()
+	return headline{h.Room.ID, h.Room.Name, present.RoomState(kit.Lang(), &h.Room), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite()}
+}
+
+const headerText = kit.SizeAvatar + 2 + 12 // where it begins, after the face
+
+// about is the line below the name, and its colour.
+func (h *Header) about() (string, fyne.ThemeColorName) {
+	if typing := present.TypingText(kit.Lang(), h.Room.Typing); typing != "" && h.Room.State == chat.Joined {
+		return typing, theme.ColorNamePrimary
+	}
+	if present.Unsettled(&h.Room) {
+		names, count := kit.Lang().Enough(&h.Room.Waiting)
+		return kit.Lang().Plural(phrase.PluralReturns, count, locale.Args{"Names": names}), kit.ColorOffline
+	}
+	return present.RoomState(kit.Lang(), &h.Room), kit.ColorMuted
+}
+
+// wanted is the size of the title with nothing cut.
+func (h *Header) wanted() fyne.Size {
+	name := typeset.TextWidth(markup.VisibleLine(h.Room.Name), kit.TextSizeHeading, fyne.TextStyle{Bold: true})
+	if h.muted() {
+		name += 8 + kit.SizeMark
+	}
+	about := typeset.TextWidth(present.RoomState(kit.Lang(), &h.Room), kit.TextSizeSmall, fyne.TextStyle{}) // which stays when somebody stops writing
+	return fyne.NewSize(headerText+max(name, about)+8, max(52, kit.TextHeight(kit.TextSizeHeading)+kit.TextHeight(kit.TextSizeSmall)+6))
+}
+
+func (h *Header) muted() bool { return h.Room.Settings.Notify == chat.NotifyNone }
+
+// Place returns the objects of the title at a size.
+func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
+	const across = kit.SizeAvatar + 2
+	s := &kit.Sketch{Objects: kit.Face(present.RoomFace(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)}
+	about, color := h.about()
+	name, below := kit.Ink{Size: kit.TextSizeHeading, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: color}
+	high := name.Height()
+	top := (size.Height - high - below.Height()) / 2
+	room := size.Width - headerText - 8
+	if h.muted() {
+		wide := s.Word(markup.VisibleLine(h.Room.Name), name, headerText, top, room-8-kit.SizeMark)
+		s.Add(kit.MuteMark(), headerText+wide+8, top+(high-kit.SizeMark)/2+1, kit.SizeMark, kit.SizeMark)
+	} else {
+		s.Word(markup.VisibleLine(h.Room.Name), name, headerText, top, room)
+	}
+	s.Word(about, below, headerText, top+high, room)
+	return s.Objects
+}

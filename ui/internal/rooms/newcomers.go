@@ -1,0 +1,126 @@
+package rooms
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// Door asks an admin about newcomers, one after the other. It is gone while nobody waits.
+type Door struct {
+	OnAnswer func(who chat.Newcomer, yes bool, done func())
+	OnResize func() // it wants another height after a click
+
+	Root          *fyne.Container
+	Text          *widget.RichText
+	Yes, No, Next *kit.Button
+	waiting       []chat.Newcomer
+	asked         int // the one of them that the door asks about
+}
+
+// NewDoor returns a door that is hidden.
+func NewDoor() *Door {
+	d := &Door{Text: kit.Paragraph("", theme.SizeNameText, kit.ColorNoticeText, false)}
+	d.Yes = kit.NewButton(kit.Tr(phrase.LetIn), nil, func() { d.answer(true) })
+	d.Yes.Importance = widget.HighImportance
+	d.No = kit.NewButton(kit.Tr(phrase.Refuse), nil, func() { d.answer(false) })
+	d.Next = kit.NewIconButton(kit.Tr(phrase.NextOne), theme.NavigateNextIcon(), func() {
+		d.asked = (d.asked + 1) % len(d.waiting)
+		if d.ask() {
+			d.OnResize()
+		}
+	})
+	buttons := container.NewCenter(container.NewHBox(d.Yes, d.No, d.Next))
+	d.Root = container.NewStack(kit.NewGround(kit.ColorNotice, 0), kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text)))
+	d.Root.Hide()
+	return d
+}
+
+func (d *Door) answer(yes bool) {
+	buttons := []*kit.Button{d.Yes, d.No, d.Next}
+	for _, b := range buttons {
+		b.Disable()
+	}
+	d.OnAnswer(d.waiting[d.asked], yes, func() {
+		for _, b := range buttons {
+			b.Enable()
+		}
+	})
+}
+
+// Set tells whether the door wants another height.
+func (d *Door) Set(r *chat.Room) bool {
+	if len(r.Newcomers) == 0 {
+		was := d.Root.Visible()
+		d.Root.Hide()
+		d.waiting, d.asked = nil, 0
+		return was
+	}
+	at := -1
+	if len(d.waiting) > 0 { // the question stays under the hand
+		at = slices.IndexFunc(r.Newcomers, func(x chat.Newcomer) bool { return x.PeerID == d.waiting[d.asked].PeerID })
+	}
+	if at < 0 { // it was answered: the next one has its place now
+		at = d.asked % len(r.Newcomers)
+	}
+	d.waiting, d.asked = r.Newcomers, at
+	kit.SetVisible(d.Next, len(d.waiting) > 1)
+	changed := d.ask() || !d.Root.Visible()
+	d.Root.Show()
+	return changed
+}
+
+// ask writes the question, and tells whether it is another one.
+func (d *Door) ask() bool {
+	words := present.NewcomerText(kit.Lang(), &d.waiting[d.asked])
+	if all := len(d.waiting); all > 1 {
+		words += " (" + kit.Tr(phrase.SomeOfAll, locale.Args{"Some": kit.Lang().Number(uint64(d.asked + 1)), "All": kit.Lang().Number(uint64(all))}) + ")"
+	}
+	return kit.SetParagraph(d.Text, words)
+}
+
+// refusedForm lists the newcomers that were refused, so that an admin can still let them in.
+func (d *Dialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObject {
+	list := kit.Column(2)
+	for _, who := range room.Refused {
+		var in *kit.Button
+		var line *fyne.Container
+		in = kit.NewButton(kit.Tr(phrase.LetIn), nil, func() {
+			in.Disable()
+			d.Calls.Do(func(ctx context.Context) error { return d.Node.AcceptNewcomer(ctx, room.ID, who.PeerID) }, func(err error) {
+				in.Enable()
+				kit.SetVisible(line, err != nil)
+				fail(err)
+			})
+		})
+		line = container.NewBorder(nil, nil, nil, container.NewCenter(in), kit.Small(kit.Tr(phrase.RefusedBy, locale.Args{"By": markup.VisibleLine(who.RefusedBy), "Name": present.QuotedName(who.Name)})))
+		list.Add(line)
+	}
+	if len(room.Refused) > 0 {
+		list.Add(kit.Small(kit.Tr(phrase.RefusedAbout)))
+	}
+	return kit.Padded(0, 0, 20, 0, list)
+}
+
+// Answer lets somebody into a room or does not.
+func (d *Dialogs) Answer(room string, who chat.Newcomer, yes bool, done func()) {
+	answer := d.Node.RefuseNewcomer
+	if yes {
+		answer = d.Node.AcceptNewcomer
+	}
+	d.Calls.Do(func(ctx context.Context) error { return answer(ctx, room, who.PeerID) }, func(err error) {
+		done()
+		d.Notice.Fail(err)
+	})
+}

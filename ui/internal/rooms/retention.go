@@ -1,0 +1,27 @@
+package rooms
+
+import (
+	"cmp"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// fetchName names a value of chat.RoomSettings.FetchBelow.
+func fetchName(below int64) string {
+	if below < 0 {
+		return kit.Tr(phrase.FetchNothing)
+	}
+	return kit.Tr(phrase.FetchBelow, locale.Args{"Size": kit.Lang().FileSize(cmp.Or(below, chat.DefaultFetchBelow>>20*1e6))}) // as a round number
+}
+
+// askErase asks before older texts are erased: they are kept for so many days from now on.
+func (d *Dialogs) askErase(days int, erase func()) *kit.Sheet {
+	return d.AskSure(kit.Tr(phrase.Keep)+": "+sheets.KeepName(days), kit.Tr(phrase.KeepAbout), kit.Tr(phrase.Erase), func(s *kit.Sheet) {
+		erase()
+		s.Hide()
+	})
+}

@@ -1,0 +1,97 @@
+package settings
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+)
+
+// AskBackup asks for a file and a passphrase, and makes a backup.
+func (d *Dialogs) AskBackup() {
+	var s *kit.Sheet
+	var file *kit.FileField
+	var next, again *kit.SecretField
+	submit := func() {
+		switch {
+		case file.Path() == "":
+			file.Refuse(kit.Tr(phrase.FileNeeded))
+		case next.Entry.Text == "":
+			next.Refuse(kit.Tr(phrase.PassphraseNeeded))
+		case next.Entry.Text != again.Entry.Text:
+			again.Refuse(kit.Tr(phrase.PassphraseDiffers))
+		case s.Begin():
+			again.Remark.Say(kit.Tr(phrase.TakesLong), false)
+			path, passphrase := file.Path(), next.Entry.Text
+			d.Calls.Do(func(ctx context.Context) error { return d.Backup(ctx, path, passphrase) }, func(err error) {
+				again.Remark.Say("", false)
+				switch chat.CodeOf(err) { //nolint:exhaustive // the sheet tells the others
+				case chat.CodeConflict:
+					s.Action.Enable()
+					file.Refuse(kit.Tr(phrase.FileThere))
+				case chat.CodeDisk:
+					s.Action.Enable()
+					file.Refuse(kit.Tr(phrase.FileNotWritten))
+				default:
+					s.Done(err)
+				}
+				if err == nil {
+					d.ShowSaved(kit.Tr(phrase.BackupMade), path, kit.Tr(phrase.BackupKeep))
+				}
+			})
+		}
+	}
+	again = kit.NewSecretField(kit.Tr(phrase.PassphraseAgain), submit)
+	next = kit.NewSecretField(kit.Tr(phrase.Passphrase), again.Focus)
+	file = kit.NewFileField(d.Win, kit.FreeName(kit.Tr(phrase.AppName), d.Calls.Now(), ".age"), next.Focus)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Backup), kit.Tr(phrase.Cancel), kit.Tr(phrase.Save),
+		kit.Column(6, kit.Small(kit.Tr(phrase.BackupAbout)), file.Root, next.Root, again.Root), submit)
+	for _, r := range []*kit.Remark{file.Remark, next.Remark, again.Remark} {
+		r.OnSize = s.Fit
+	}
+	s.First = next.Entry
+	s.Show()
+}
+
+// AskRestore asks for a backup that takes the place of the data here, of which there is
+// none worth keeping. The window closes when that is done, and the program starts anew.
+func (d *Dialogs) AskRestore() {
+	var s *kit.Sheet
+	var file *kit.FileField
+	var secret *kit.SecretField
+	submit := func() {
+		switch {
+		case file.Path() == "":
+			file.Refuse(kit.Tr(phrase.FileNeeded))
+		case secret.Entry.Text == "":
+			secret.Refuse(kit.Tr(phrase.PassphraseNeeded))
+		case s.Begin():
+			secret.Remark.Say(kit.Tr(phrase.TakesLong), false)
+			path, entered := file.Path(), secret.Entry.Text
+			d.Calls.Do(func(ctx context.Context) error { return d.Restore(ctx, path, entered) }, func(err error) {
+				secret.Remark.Say("", false)
+				switch chat.CodeOf(err) { //nolint:exhaustive // the sheet tells the others
+				case chat.CodeForbidden:
+					s.Action.Enable()
+					secret.Refuse(kit.Tr(phrase.PassphraseWrong))
+				case chat.CodeInvalid, chat.CodeNotFound:
+					s.Action.Enable()
+					file.Refuse(kit.Tr(phrase.FileNoBackup))
+				default:
+					s.Done(err)
+				}
+				if err == nil {
+					d.App.Quit()
+				}
+			})
+		}
+	}
+	secret = kit.NewSecretField(kit.Tr(phrase.Passphrase), submit)
+	file = kit.NewFileField(d.Win, "", secret.Focus)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Restore), kit.Tr(phrase.Cancel), kit.Tr(phrase.RestoreDo),
+		kit.Column(6, kit.Small(kit.Tr(phrase.RestoreAbout)), file.Root, secret.Root), submit)
+	file.Remark.OnSize, secret.Remark.OnSize = s.Fit, s.Fit
+	s.First = file.Entry
+	s.Show()
+}

@@ -1,0 +1,182 @@
+// Package settings has the sheets that the settings lead to: devices, profile picture, disk space, passphrase,
+// backup, nodes elsewhere, shortcuts and the program itself. It does not know the look or the language
+// that a person chose: package ui keeps those.
+package settings
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// followDevices hands over the person's devices now and whenever they change, until the sheet s is closed. There are
+// none on a device that was removed.
+func (d *Dialogs) followDevices(s *kit.Sheet, use func([]chat.Device)) {
+	var last []chat.Device
+	look := func() {
+		present.Fetch(d.Calls, d.Node.Devices, func(devices []chat.Device, err error) {
+			if err != nil && chat.CodeOf(err) != chat.CodeForbidden {
+				s.Fail(err)
+			} else if s.Popup.Visible() && (last == nil || !slices.Equal(devices, last)) {
+				last = devices
+				use(devices)
+			}
+		})
+	}
+	d.WatchMembers(s, look)
+	look()
+}
+
+// ShowDevices lists the person's devices, and offers to link and remove one.
+func (d *Dialogs) ShowDevices() {
+	list, about := kit.Column(4), kit.Small(kit.Tr(phrase.DevicesAbout))
+	s := kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), d.showLinkCode)
+	s.Show()
+	d.followDevices(s, func(devices []chat.Device) {
+		if s.Offer(len(devices) > 0); len(devices) == 0 {
+			kit.SetParagraph(about, kit.Tr(phrase.DeviceGone))
+		}
+		list.RemoveAll()
+		for _, device := range devices {
+			list.Add(d.deviceRow(device))
+		}
+		s.Fit()
+	})
+}
+
+func (d *Dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
+	name := kit.Paragraph(markup.VisibleLine(device.Name), theme.SizeNameText, theme.ColorNameForeground, true)
+	if device.Self {
+		return kit.Column(-10, name, kit.Small(kit.Tr(phrase.DeviceThis)))
+	}
+	state := phrase.Away
+	if device.Online {
+		state = phrase.Present
+	}
+	since := kit.Tr(phrase.DeviceSince, locale.Args{"When": kit.Lang().Time(device.Linked, d.Calls.Now())})
+	remove := kit.NewButton(kit.Tr(phrase.Remove), nil, func() {
+		d.AskSure(kit.Tr(phrase.DeviceRemove, locale.Args{"Name": markup.VisibleLine(device.Name)}), kit.Tr(phrase.DeviceRemoveSure), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
+			s.Action.Disable()
+			d.Calls.Do(func(ctx context.Context) error { return d.Node.RemoveDevice(ctx, device.PeerID) }, s.Done)
+		})
+	})
+	return container.NewBorder(nil, nil, nil, container.NewCenter(remove), kit.Column(-10, name, kit.Small(kit.Tr(state)+" · "+since)))
+}
+
+// showLinkCode shows a code for a new device, until that has used it.
+func (d *Dialogs) showLinkCode() {
+	code := widget.NewLabel("")
+	code.Truncation = fyne.TextTruncateEllipsis
+	how := kit.Paragraph(kit.Tr(phrase.DeviceHow), theme.SizeNameText, theme.ColorNameForeground, false)
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceLink), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceCopy), kit.Column(4,
+		how, container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), code), kit.Small(kit.Tr(phrase.DeviceSecret))), func() {
+		d.App.Clipboard().SetContent(code.Text)
+		s.Action.SetText(kit.Tr(phrase.Copied))
+	})
+	s.Action.Disable()
+	s.Show()
+	present.Fetch(d.Calls, func(ctx context.Context) (string, error) { return d.Node.LinkCode(ctx, "") }, func(made string, err error) {
+		if err != nil {
+			s.Fail(err)
+			return
+		}
+		code.SetText(made)
+		s.Action.Enable()
+	})
+	before := chat.MaxDevices
+	d.followDevices(s, func(devices []chat.Device) {
+		if len(devices) > before {
+			s.Hide()
+		}
+		before = len(devices)
+	})
+}
+
+// linkRefusals say why this device was not linked.
+var linkRefusals = map[chat.Code]string{chat.CodeExpired: phrase.DeviceCodeOver, chat.CodeNotFound: phrase.DeviceSilent}
+
+// AskLinkCode asks for the code from a device that the person has already.
+func (d *Dialogs) AskLinkCode() {
+	var s *kit.Sheet
+	code, remark := kit.NewEntry(kit.Tr(phrase.DeviceCodeHint)), kit.NewRemark()
+	check := func(text string) (good bool) {
+		c, err := invite.ParseDevice(text)
+		if err != nil {
+			remark.Say(kit.Tr(phrase.DeviceCodeWrong), strings.TrimSpace(text) != "")
+		} else {
+			remark.Say(kit.Tr(phrase.DeviceCodeGood, locale.Args{"Name": markup.VisibleLine(c.Username)}), false)
+		}
+		return err == nil
+	}
+	submit := func() {
+		text := code.Text
+		if !check(text) || !s.Begin() {
+			return
+		}
+		remark.Say(kit.Tr(phrase.DeviceSeeking), false)
+		d.Calls.Do(func(ctx context.Context) error { return d.Node.LinkDevice(ctx, text) }, func(err error) {
+			if why, known := linkRefusals[chat.CodeOf(err)]; known {
+				s.Action.Enable()
+				remark.Say(kit.Tr(why), true)
+				return
+			}
+			remark.Say("", false)
+			s.Done(err)
+		})
+	}
+	code.OnChanged, code.OnSubmitted = func(text string) { check(text) }, func(string) { submit() }
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Cancel), kit.Tr(phrase.DeviceJoin), kit.Column(6, kit.Small(kit.Tr(phrase.DeviceWhere)), kit.Asking(kit.Tr(phrase.DeviceCode), code, nil, remark)), submit)
+	remark.OnSize, s.First = s.Fit, code
+	s.Show()
+}
+
+// Dialogs are the sheets about the person, the data on this computer and the program.
+// A sheet whose functions are nil is not opened.
+type Dialogs struct {
+	*sheets.Host
+	Node  Node
+	Shown *present.Snapshot // the snapshot in the window
+
+	Version, Commit, Dir string
+	// Describe returns the lines of the diagnostics that are about the window.
+	Describe func() string
+
+	HasPassphrase   func() bool
+	SetPassphrase   func(now, next string) error
+	Backup, Restore func(ctx context.Context, file, passphrase string) error
+
+	// Links returns the attach links that were used last. It may be nil.
+	Links func() string
+	// UseLinks shows the conversations of the nodes that attach links name.
+	UseLinks func(wanted context.Context, links string, done func(error))
+	// DeleteRoom deletes a room that was left.
+	DeleteRoom func(room string, force bool, done func(error))
+}
+
+// Node is what the settings need of a node.
+type Node interface {
+	SetPortrait(ctx context.Context, username string, jpeg []byte) error
+	Devices(ctx context.Context) ([]chat.Device, error)
+	LinkCode(ctx context.Context, username string) (string, error)
+	LinkDevice(ctx context.Context, code string) error
+	RemoveDevice(ctx context.Context, device string) error
+	Space(ctx context.Context) (chat.Space, error)
+	ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error)
+	SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error)
+	Status(ctx context.Context) (chat.Status, error)
+}

@@ -1,0 +1,104 @@
+package settings
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+)
+
+// PassphraseSetting tells whether there is a passphrase, and offers to change it.
+func (d *Dialogs) PassphraseSetting() fyne.CanvasObject {
+	now := kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
+	change := kit.NewButton("", nil, nil)
+	tell := func(set, none string) {
+		if d.HasPassphrase() {
+			kit.SetParagraph(now, set)
+			change.SetText(kit.Tr(phrase.Switch))
+		} else {
+			kit.SetParagraph(now, none)
+			change.SetText(kit.Tr(phrase.PassphraseSet))
+		}
+	}
+	tell("••••••", kit.Tr(phrase.None))
+	change.OnTapped = func() {
+		d.askPassphrase(func() { tell(kit.Tr(phrase.PassphraseSaved), kit.Tr(phrase.PassphraseRemoved)) })
+	}
+	return container.NewBorder(nil, nil, nil, change, now)
+}
+
+// askPassphrase asks for a new passphrase, and for the current one where there is one.
+// Changed is called once another one, or none, opens the data.
+func (d *Dialogs) askPassphrase(changed func()) {
+	var s *kit.Sheet
+	var now, next, again *kit.SecretField
+	submit := func() {
+		switch {
+		case next.Entry.Text == "":
+			next.Refuse(kit.Tr(phrase.PassphraseNeeded))
+		case next.Entry.Text != again.Entry.Text:
+			again.Refuse(kit.Tr(phrase.PassphraseDiffers))
+		default:
+			d.setPassphrase(s, now, next.Entry.Text, changed)
+		}
+	}
+	again = kit.NewSecretField(kit.Tr(phrase.PassphraseAgain), submit)
+	next = kit.NewSecretField(kit.Tr(phrase.PassphraseNext), again.Focus)
+	now = kit.NewSecretField(kit.Tr(phrase.PassphraseNow), next.Focus)
+	body := kit.Column(6, kit.Small(kit.Tr(phrase.PassphraseAbout)), now.Root, next.Root, again.Root)
+	first := now
+	if d.HasPassphrase() {
+		body.Add(container.NewHBox(kit.NewButton(kit.Tr(phrase.PassphraseRemove), nil, func() {
+			s.Hide()
+			d.askRemovePassphrase(changed)
+		})))
+	} else {
+		now.Root.Hide()
+		first = next
+	}
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Passphrase), kit.Tr(phrase.Cancel), kit.Tr(phrase.Save), body, submit)
+	for _, f := range []*kit.SecretField{now, next, again} {
+		f.Remark.OnSize = s.Fit
+	}
+	s.First = first.Entry
+	s.Show()
+}
+
+// askRemovePassphrase says what it means to have no passphrase, and asks for the current
+// one. Removed is called once the data opens without it.
+func (d *Dialogs) askRemovePassphrase(removed func()) {
+	var s *kit.Sheet
+	var now *kit.SecretField
+	submit := func() { d.setPassphrase(s, now, "", removed) }
+	now = kit.NewSecretField(kit.Tr(phrase.PassphraseNow), submit)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.PassphraseRemove), kit.Tr(phrase.Cancel), kit.Tr(phrase.Remove),
+		kit.Column(6, kit.Paragraph(kit.Tr(phrase.PassphraseRemoveSure), theme.SizeNameText, kit.ColorMuted, false), now.Root), submit)
+	s.Action.Importance = widget.DangerImportance
+	now.Remark.OnSize, s.First = s.Fit, now.Entry
+	s.Show()
+}
+
+// setPassphrase does what the sheet s asks for.
+func (d *Dialogs) setPassphrase(s *kit.Sheet, now *kit.SecretField, next string, changed func()) {
+	if !s.Begin() {
+		return
+	}
+	old := now.Entry.Text
+	d.Calls.Do(func(context.Context) error { return d.SetPassphrase(old, next) }, func(err error) {
+		if code := chat.CodeOf(err); code == chat.CodeForbidden || code == chat.CodeInvalid { // wrong, or none
+			s.Action.Enable()
+			now.Refuse(kit.Tr(phrase.PassphraseWrong))
+			return
+		}
+		s.Done(err)
+		if err == nil {
+			changed()
+		}
+	})
+}

@@ -1,0 +1,64 @@
+package settings
+
+import (
+	"cmp"
+	"context"
+	"os"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat/picture"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/files"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+)
+
+// PortraitSetting shows the person's picture, and offers to choose or remove it. The notice tells what fails.
+func (d *Dialogs) PortraitSetting(notice func() *kit.Notice) fyne.CanvasObject {
+	node, name := d.Node, d.Shown.View.Username
+	var remove *kit.Button
+	set := func(path string) {
+		d.Calls.Do(func(ctx context.Context) error {
+			jpeg, err := portraitFrom(path)
+			if err != nil {
+				return err
+			}
+			return node.SetPortrait(ctx, name, jpeg)
+		}, func(err error) {
+			switch {
+			case pictures.IsNoPicture(err):
+				notice().Say(kit.Tr(phrase.BadPicture), kit.Tr(phrase.PortraitHint))
+			case err != nil:
+				files.FailUpload(notice(), err)
+			default:
+				notice().Hide()
+				kit.SetEnabled(remove, path != "")
+			}
+		})
+	}
+	remove = kit.NewIconButton("", theme.DeleteIcon(), func() { set("") })
+	kit.SetEnabled(remove, pictures.Portraits.Own() != "")
+	shown := &kit.Paint{Min: fyne.NewSquareSize(kit.SizeAvatar), Place: func(size fyne.Size) []fyne.CanvasObject {
+		p := cmp.Or(pictures.Portraits.Of(pictures.Portraits.Own(), kit.SizeAvatar), canvas.NewImageFromResource(theme.NewDisabledResource(theme.AccountIcon())))
+		return []fyne.CanvasObject{kit.Put(p, 0, (size.Height-kit.SizeAvatar)/2, kit.SizeAvatar, kit.SizeAvatar)}
+	}}
+	shown.ExtendBaseWidget(shown)
+	return container.NewHBox(shown, kit.NewButton(kit.Tr(phrase.FileChoose), nil, func() { kit.AskFile(d.Win, set) }), remove)
+}
+
+// portraitFrom makes a profile picture of a file, and none of "".
+func portraitFrom(path string) ([]byte, error) {
+	if path == "" {
+		return nil, nil
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return picture.Portrait(file)
+}

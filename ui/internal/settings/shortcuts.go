@@ -1,0 +1,68 @@
+package settings
+
+import (
+	"runtime"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// keyHelp is what some keys do. Ctrl stands for the key that a system has for
+// shortcuts.
+type keyHelp struct{ keys, does string }
+
+var allKeyHelp = []keyHelp{
+	{"Enter", phrase.KeySend},
+	{"Shift+Enter", phrase.KeyLine},
+	{"Ctrl+B  Ctrl+I", phrase.KeyEmphasis},
+	{"Ctrl+O", phrase.SendFile},
+	{"@", phrase.KeyMention},
+	{"Ctrl+E  :smile", phrase.Emoji},
+	{"↑", phrase.KeyEdit},
+	{"Ctrl+↑  Ctrl+↓", phrase.KeyMessage},
+	{"Ctrl+Shift+↑  Ctrl+Shift+↓", phrase.KeySelect},
+	{"Ctrl+P", phrase.KeyPins},
+	{"Ctrl+F", phrase.SearchHint},
+	{"Ctrl+Shift+F", phrase.SharedPage},
+	{"Ctrl+K", phrase.SwitchHint},
+	{"Ctrl+Tab  Alt+↓", phrase.KeyNext},
+	{"Ctrl+Shift+Tab  Alt+↑", phrase.KeyPrevious},
+	{"Ctrl+1 … Ctrl+9", phrase.KeyNumber},
+	{"Alt+Shift+↑  Alt+Shift+↓", phrase.KeyUnread},
+	{"Ctrl+Shift+N", phrase.Network},
+	{"Ctrl+,", phrase.Settings},
+	{"Esc", phrase.KeyEscape},
+	{"Ctrl+W", phrase.KeyClose},
+	{"Ctrl+Q", phrase.Quit},
+	{"Ctrl+/", phrase.KeyHelp},
+}
+
+// ShowShortcuts lists the keys of the window.
+func (d *Dialogs) ShowShortcuts() {
+	kit.NewSheet(d.Win, kit.Tr(phrase.KeyHelp), kit.Tr(phrase.Close), "", kit.Padded(0, 0, 9, 0, kit.NewBoard(drawKeyHelp)), nil).Show()
+}
+
+func drawKeyHelp(s *kit.Sketch) {
+	const gap = 8
+	keys := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground, Bold: true}
+	does := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}
+	left := float32(0)
+	for _, h := range allKeyHelp {
+		left = max(left, typeset.TextWidth(h.keys, keys.Size, fyne.TextStyle{Bold: true}))
+	}
+	left += 2 * gap
+	for _, h := range allKeyHelp {
+		names := h.keys
+		if runtime.GOOS == "darwin" && !strings.Contains(names, "Tab") {
+			names = strings.ReplaceAll(names, "Ctrl+", "⌘")
+		}
+		s.Word(names, keys, 0, s.Y, left)
+		s.Prose(kit.Tr(h.does), does, left, s.Width-left-gap)
+		s.Y += gap
+	}
+}

@@ -1,0 +1,159 @@
+package settings
+
+import (
+	"cmp"
+	"context"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+const sizeSpace = 480 // points that the page is wide
+
+// spacePage shows what takes the disk, and clears it.
+type spacePage struct {
+	*Dialogs
+	sheet  *kit.Sheet
+	total  *widget.RichText
+	list   *fyne.Container
+	limits chat.FileLimits
+}
+
+// ShowSpace shows what takes the disk, and offers to clear it.
+func (d *Dialogs) ShowSpace() {
+	present.Fetch(d.Calls, d.Node.Space, func(s chat.Space, err error) {
+		if err != nil {
+			d.Notice.Fail(err)
+			return
+		}
+		p := &spacePage{Dialogs: d, total: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, true), list: kit.Column(2), limits: s.Limits}
+		p.sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Space), kit.Tr(phrase.Close), "", kit.Column(4, p.total, p.limitsForm(), p.list), nil)
+		p.sheet.Widen(sizeSpace)
+		p.fill(s)
+		p.sheet.Show()
+	})
+}
+
+func (p *spacePage) limitsForm() fyne.CanvasObject {
+	var days, bytes *kit.Dropdown
+	save := func() {
+		days.Disable() // one change at a time, so that the last one stays
+		bytes.Disable()
+		l := p.limits
+		present.Fetch(p.Calls, func(ctx context.Context) (chat.Cleared, error) { return p.Node.SetFileLimits(ctx, l) }, func(_ chat.Cleared, err error) {
+			days.Enable()
+			bytes.Enable()
+			p.reload(err)
+		})
+	}
+	days = kit.Selection(sheets.KeepTimes(p.limits.Days), p.limits.Days, sheets.KeepName, func(n int) {
+		p.limits.Days = n
+		save()
+	})
+	bytes = kit.Selection(sheets.Including(p.limits.Bytes, 0, 50e9, 20e9, 5e9, 1e9, 200e6), p.limits.Bytes, limitName, func(n int64) {
+		p.limits.Bytes = n
+		save()
+	})
+	return kit.Column(2, kit.Setting(kit.Tr(phrase.SpaceDays), days), kit.Setting(kit.Tr(phrase.SpaceBytes), bytes), kit.Small(kit.Tr(phrase.SpaceAbout)))
+}
+
+func limitName(bytes int64) string {
+	if bytes == 0 {
+		return kit.Tr(phrase.SpaceNoLimit)
+	}
+	return kit.Lang().FileSize(bytes)
+}
+
+func (p *spacePage) fill(s chat.Space) {
+	kit.SetParagraph(p.total, kit.Tr(phrase.SpaceUsed, locale.Args{"Used": kit.Lang().FileSize(s.Used), "Free": kit.Lang().FileSize(s.Free)}))
+	p.list.Objects = nil
+	p.addHeading(phrase.Rooms, len(s.Rooms))
+	if len(s.Rooms) > 1 {
+		p.list.Add(kit.Small(kit.Tr(phrase.SpaceShared)))
+	}
+	for _, r := range s.Rooms {
+		words := kit.CardWords{Who: r.ID, Title: markup.VisibleLine(r.Name), Below: kit.Tr(phrase.SpaceRoom, locale.Args{"Files": kit.Lang().FileSize(r.Files), "Messages": kit.Lang().FileSize(r.Messages)})}
+		b := p.clearButton(chat.Clearing{Room: r.ID}, kit.Tr(phrase.SpaceAll, locale.Args{"Room": words.Title}))
+		kit.SetEnabled(b, r.Files > 0)
+		if r.Left {
+			words.Note, b = kit.Tr(phrase.SpaceLeft), kit.NewButton(kit.Tr(phrase.Delete), nil, func() { p.askDeleteRoom(r) })
+		}
+		p.addRow(words, b)
+	}
+	p.addHeading(phrase.SpaceLargest, len(s.Largest))
+	for _, f := range s.Largest {
+		p.addRow(kit.CardWords{Icon: kit.FileIcon(f.Name), Title: markup.VisibleLine(f.Name), Below: kit.Lang().FileSize(f.Size) + " · " + markup.VisibleLine(f.Room)},
+			p.clearButton(chat.Clearing{Room: f.RoomID, Message: f.Message}, markup.VisibleLine(f.Name)))
+	}
+	p.list.Refresh()
+	p.sheet.Fit()
+}
+
+func (p *spacePage) addHeading(text string, rows int) {
+	if rows > 0 {
+		p.list.Add(kit.Paragraph(kit.Tr(text), theme.SizeNameCaptionText, theme.ColorNameForeground, true))
+	}
+}
+
+func (p *spacePage) addRow(words kit.CardWords, b *kit.Button) {
+	p.list.Add(kit.Padded(0, 0, 8, 8, container.NewBorder(nil, nil, nil, container.NewCenter(b), kit.NewCard(words))))
+}
+
+// reload shows the disk as it is after a change, which may have failed.
+func (p *spacePage) reload(failed error) {
+	present.Fetch(p.Calls, p.Node.Space, func(s chat.Space, err error) {
+		if err == nil {
+			p.fill(s)
+		}
+		if err = cmp.Or(failed, err); err != nil {
+			p.sheet.Fail(err)
+		}
+	})
+}
+
+func (p *spacePage) clearButton(what chat.Clearing, name string) (b *kit.Button) {
+	b = kit.NewButton(kit.Tr(phrase.SpaceClear), nil, func() {
+		p.AskSure(kit.Tr(phrase.SpaceSure), name, kit.Tr(phrase.SpaceClear), func(s *kit.Sheet) {
+			s.Hide()
+			b.Disable()
+			p.sheet.Canvas.Focus(p.sheet.Dismiss) // the row is about to go
+			p.clear(what)
+		}, kit.Small(kit.Tr(phrase.SpaceAgain)))
+	})
+	return b
+}
+
+// clear clears the files that others have, and asks about the rest.
+func (p *spacePage) clear(what chat.Clearing) {
+	present.Fetch(p.Calls, func(ctx context.Context) (chat.Cleared, error) { return p.Node.ClearFiles(ctx, what) }, func(c chat.Cleared, err error) {
+		p.reload(err)
+		if c.Kept > 0 {
+			what.Force = true
+			words := kit.Tr(phrase.SpaceKept, locale.Args{"Count": kit.Lang().Number(uint64(c.Kept))})
+			if c.Files > 0 {
+				words += " " + kit.Tr(phrase.SpaceRest)
+			}
+			s := p.AskOnlyCopy(words, func() { p.clear(what) })
+			s.Dismiss.SetText(kit.Tr(phrase.SpaceKeep))
+			kit.Relayout(s.Buttons)
+		}
+	})
+}
+
+func (p *spacePage) askDeleteRoom(r chat.RoomSpace) {
+	p.sheet.Canvas.Focus(p.sheet.Dismiss)
+	p.AskSure(kit.Tr(phrase.DeleteRoom), kit.Tr(phrase.DeleteRoomSure, locale.Args{"Room": markup.VisibleLine(r.Name)}), kit.Tr(phrase.Delete), func(s *kit.Sheet) {
+		s.Hide()
+		p.DeleteRoom(r.ID, false, p.reload)
+	})
+}

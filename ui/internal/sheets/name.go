@@ -1,0 +1,59 @@
+package sheets
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// NameField asks for a name, of a person or a room.
+type NameField struct {
+	OnSubmit func(name string) // gets a good name, without space around it
+	OnInvite func(text string) // gets what was pasted with an invite in it; nil where none is expected
+
+	Root   fyne.CanvasObject
+	Entry  *kit.Entry
+	Remark *kit.Remark
+}
+
+// NewNameField returns an empty field below a label.
+func NewNameField(label, hint string) *NameField {
+	f := &NameField{Entry: kit.NewEntry(hint), Remark: kit.NewRemark()}
+	f.Entry.OnChanged = func(text string) {
+		f.Remark.Say("", false)
+		if f.OnInvite != nil && strings.Contains(text, present.InviteScheme) {
+			f.Entry.SetText("")
+			f.OnInvite(text)
+		}
+	}
+	f.Entry.OnSubmitted = func(string) { f.Submit() }
+	f.Root = kit.Asking(label, f.Entry, nil, f.Remark)
+	return f
+}
+
+// Submit hands the name over, or says what is wrong with it.
+func (f *NameField) Submit() {
+	name := strings.TrimSpace(f.Entry.Text)
+	var wrong string
+	switch {
+	case name == "":
+		wrong = kit.Tr(phrase.NameNeeded)
+	case utf8.RuneCountInString(name) > chat.MaxNameRunes:
+		wrong = kit.Tr(phrase.NameLong, locale.Args{"Max": chat.MaxNameRunes})
+	case strings.ContainsFunc(name, markup.IsHidden):
+		wrong = kit.Tr(phrase.NameOdd)
+	default:
+		f.OnSubmit(name)
+		return
+	}
+	f.Remark.Say(wrong, true)
+	kit.Focus(f.Entry) // a click on the button took it away
+}

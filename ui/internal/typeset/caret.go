@@ -1,0 +1,47 @@
+package typeset
+
+import (
+	"sort"
+
+	"tertulia/chat/emoji"
+)
+
+// Part is where the bytes of r between two places of the message are drawn.
+func (r *Run) Part(begin, end int, size float32) (left, width float32) {
+	begin, end = max(begin-r.At, 0), min(end-r.At, len(r.Text))
+	if begin >= end {
+		return 0, 0
+	}
+	a, b := r.Edge(begin, size), r.Edge(end, size)
+	return r.X + min(a, b), max(a, b) - min(a, b)
+}
+
+// Edge is where the border before byte n of r is drawn.
+func (r *Run) Edge(n int, size float32) float32 {
+	x := r.Width
+	if n < len(r.Text) {
+		x = TextWidth(r.Text[:n], size, r.Style())
+	}
+	if r.Level.Right() {
+		return r.Width - x
+	}
+	return x
+}
+
+// Nearest is the border between characters of r that is nearest to x.
+func (r *Run) Nearest(x, size float32) int {
+	ends := []int{0}
+	for n := 0; n < len(r.Text); {
+		n += emoji.FirstEnd(r.Text[n:])
+		ends = append(ends, n)
+	}
+	sign := float32(1)
+	if r.Level.Right() {
+		sign = -1
+	}
+	i := sort.Search(len(ends), func(i int) bool { return (r.Edge(ends[i], size)-x)*sign >= 0 })
+	if i == len(ends) || i > 0 && (x-r.Edge(ends[i-1], size))*sign < (r.Edge(ends[i], size)-x)*sign {
+		i--
+	}
+	return ends[i]
+}

@@ -1,0 +1,245 @@
+package typeset
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/bidi"
+)
+
+// level tells how deep a letter is nested in text of the other direction: even
+// ones are read from the left, odd ones from the right.
+type level int8
+
+func (l level) Right() bool { return l%2 == 1 }
+
+// levelsOf finds the level of each byte of a paragraph, and that of the
+// paragraph itself, by Unicode's annex 9. The rules for characters that set a
+// direction are left out: visible leaves none in a text. Levels is nil where all
+// is read from the left.
+func levelsOf(text string) (levels []level, paragraph level) {
+	classes, right := classesOf(text)
+	if !right {
+		return nil, 0
+	}
+	for _, c := range classes { // rules P2 and P3
+		if isStrong(c) {
+			if c != bidi.L {
+				paragraph = 1
+			}
+			break
+		}
+	}
+	outer := bidi.L
+	if paragraph.Right() {
+		outer = bidi.R
+	}
+	resolveWeak(classes, outer)
+	resolveBrackets(text, classes, outer)
+	resolveNeutral(classes, outer)
+	levels = make([]level, 0, len(text))
+	for _, c := range classes {
+		_, width := utf8.DecodeRuneInString(text[len(levels):])
+		for range width {
+			levels = append(levels, levelOf(c, paragraph))
+		}
+	}
+	return levels, paragraph
+}
+
+// classesOf are the classes of the letters of text, and whether some are read
+// from the right.
+func classesOf(text string) (classes []bidi.Class, right bool) {
+	classes = make([]bidi.Class, 0, len(text))
+	for _, r := range text {
+		c := bidi.L
+		if r < 'A' || r > 'Z' && r < 'a' || r > 'z' {
+			p, _ := bidi.LookupRune(r)
+			c = p.Class()
+		}
+		right = right || c == bidi.R || c == bidi.AL || c == bidi.AN
+		classes = append(classes, c)
+	}
+	return classes, right
+}
+
+func isStrong(c bidi.Class) bool { return c == bidi.L || c == bidi.R || c == bidi.AL }
+
+func isNumber(c bidi.Class) bool { return c == bidi.EN || c == bidi.AN }
+
+// resolveWeak gives marks, numbers and what belongs to them their class: rules
+// W1 to W7. Outer is the direction of the paragraph.
+func resolveWeak(classes []bidi.Class, outer bidi.Class) {
+	before, strong := outer, outer
+	for i, c := range classes {
+		switch {
+		case c == bidi.NSM || c == bidi.BN:
+			c = before
+		case c == bidi.EN && strong == bidi.AL:
+			c = bidi.AN
+		case isStrong(c):
+			strong = c
+		}
+		classes[i], before = c, c
+	}
+	for i, c := range classes {
+		if c == bidi.AL {
+			classes[i] = bidi.R
+		}
+		if i > 0 && i < len(classes)-1 && classes[i-1] == classes[i+1] && (c == bidi.CS && isNumber(classes[i-1]) || c == bidi.ES && classes[i-1] == bidi.EN) {
+			classes[i] = classes[i-1]
+		}
+	}
+	for i := 0; i < len(classes); i++ {
+		end := i
+		for end < len(classes) && classes[end] == bidi.ET {
+			end++
+		}
+		switch {
+		case end > i:
+			to := bidi.ON
+			if i > 0 && classes[i-1] == bidi.EN || end < len(classes) && classes[end] == bidi.EN {
+				to = bidi.EN
+			}
+			fill(classes[i:end], to)
+			i = end - 1
+		case classes[i] == bidi.ES || classes[i] == bidi.CS:
+			classes[i] = bidi.ON
+		}
+	}
+	strong = outer
+	for i, c := range classes {
+		if c == bidi.L || c == bidi.R {
+			strong = c
+		}
+		if c == bidi.EN && strong == bidi.L {
+			classes[i] = bidi.L
+		}
+	}
+}
+
+// resolveBrackets gives both brackets of a pair one direction: rule N0.
+func resolveBrackets(text string, classes []bidi.Class, outer bidi.Class) {
+	const deepest = 63 // as the annex asks
+	type opened struct {
+		at      int
+		closing rune
+		before  bidi.Class // direction before it
+		in, out bool       // letters of the paragraph's direction within, and of the other
+	}
+	var stack []opened
+	last, i := outer, -1
+	for _, r := range text {
+		i++
+		c := directionOf(classes[i])
+		if c == bidi.ON {
+			if closing, ok := brackets[r]; ok {
+				if len(stack) == deepest {
+					return
+				}
+				stack = append(stack, opened{at: i, closing: closing, before: last})
+				continue
+			}
+			n := len(stack) - 1
+			for n >= 0 && stack[n].closing != r {
+				n--
+			}
+			if n < 0 {
+				continue
+			}
+			pair := stack[n]
+			stack = stack[:n]
+			switch {
+			case pair.in:
+				c = outer
+			case pair.out:
+				c = pair.before
+			default:
+				continue
+			}
+			classes[pair.at], classes[i], last = c, c, c
+			continue
+		}
+		last = c
+		for n := range stack {
+			stack[n].in = stack[n].in || c == outer
+			stack[n].out = stack[n].out || c != outer
+		}
+	}
+}
+
+// brackets are those that people write, by the one that opens.
+var brackets = map[rune]rune{'(': ')', '[': ']', '{': '}'}
+
+// directionOf takes numbers for letters that are read from the right, as the
+// rules for what is between letters do.
+func directionOf(c bidi.Class) bidi.Class {
+	switch {
+	case c == bidi.L:
+		return bidi.L
+	case c == bidi.R || isNumber(c):
+		return bidi.R
+	}
+	return bidi.ON
+}
+
+// resolveNeutral gives spaces and signs the direction of what is on both sides
+// of them, else that of the paragraph: rules N1 and N2.
+func resolveNeutral(classes []bidi.Class, outer bidi.Class) {
+	before := outer
+	for i := 0; i < len(classes); i++ {
+		if c := directionOf(classes[i]); c != bidi.ON {
+			before = c
+			continue
+		}
+		end := i
+		for end < len(classes) && directionOf(classes[end]) == bidi.ON {
+			end++
+		}
+		after := outer
+		if end < len(classes) {
+			after = directionOf(classes[end])
+		}
+		if before != after {
+			after = outer
+		}
+		fill(classes[i:end], after)
+		i = end - 1
+	}
+}
+
+func fill(classes []bidi.Class, c bidi.Class) {
+	for i := range classes {
+		classes[i] = c
+	}
+}
+
+// levelOf is the level of a letter of a resolved class: rules I1 and I2.
+func levelOf(c bidi.Class, paragraph level) level {
+	switch {
+	case isNumber(c) && !paragraph.Right():
+		return paragraph + 2
+	case paragraph.Right() == (c == bidi.R):
+		return paragraph
+	}
+	return paragraph + 1
+}
+
+// inOrder puts runs, each of one level, into the order in which they are drawn:
+// rule L2.
+func inOrder(runs []Run) {
+	deepest := level(0)
+	for i := range runs {
+		deepest = max(deepest, runs[i].Level)
+	}
+	for l := deepest; l > 0; l-- {
+		for i := 0; i < len(runs); i++ {
+			end := i
+			for end < len(runs) && runs[end].Level >= l {
+				end++
+			}
+			slices.Reverse(runs[i:end])
+			i = max(i, end)
+		}
+	}
+}

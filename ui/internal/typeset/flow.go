@@ -1,0 +1,506 @@
+// Package typeset breaks the passages of package markup into lines, in both directions of writing.
+// It measures text with the toolkit, and knows no widget, colour or message.
+package typeset
+
+import (
+	"slices"
+	"sort"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat/emoji"
+	"tertulia/chat/search"
+	"tertulia/internal/markup"
+)
+
+// Sizes of a message's text, beside those of letters.
+const (
+	CodePad   float32 = 3  // code to the edge of its ground, within a line
+	BlockPad  float32 = 7  // the same, of a block
+	BlockGap  float32 = 3  // block to the text around it
+	quotedPad float32 = 10 // a quoted line to the edge, where a bar stands
+	itemGap   float32 = 6  // what begins an item of a list to its words
+	minFlow   float32 = 40 // of words, however far they are moved in
+	maxRuled          = 4096
+	wideSlack float32 = 1 // by which a line may exceed its room: kerning
+	leftMark          = "\u200e"
+	RightMark         = "\u200f"
+)
+
+// Line is one drawn line of text.
+type Line struct {
+	Runs   []Run
+	Width  float32
+	Block  bool    // of a block of code
+	First  bool    // first of its block
+	Last   bool    // last of it
+	Quoted bool    // a bar stands beside it
+	Right  bool    // its paragraph is read from the right, and stands there
+	At     int     // where its paragraph begins in the message
+	Y      float32 // of its upper edge, below that of the text
+}
+
+// Run is a stretch of a line that is drawn at once. The runs of a line stand in
+// the order in which they are drawn.
+type Run struct {
+	markup.Span
+	item   bool // it begins an item of a list
+	Level  level
+	X      float32
+	Width  float32
+	Height float32
+	Base   float32 // upper edge to base line
+}
+
+// Shown is what is drawn of r. A mark that has no shape keeps the toolkit from
+// moving signs at the ends of a run that is read from the right.
+func (r *Run) Shown() string {
+	switch {
+	case r.item:
+		return strings.NewReplacer("-", "•", "*", "•").Replace(r.Text)
+	case r.Level.Right():
+		return RightMark + r.Text
+	}
+	return r.Text
+}
+
+// Style is that of the span; letters that are read from the right have no italics.
+func (r *Run) Style() fyne.TextStyle {
+	style := styleOf(&r.Span)
+	style.Italic = style.Italic && !r.Level.Right()
+	return style
+}
+
+// text is the line as it was written, without the spaces at its end.
+func (l *Line) text() string {
+	runs := slices.Clone(l.Runs)
+	slices.SortFunc(runs, func(a, b Run) int { return a.At - b.At })
+	var b strings.Builder
+	for i := range runs {
+		b.WriteString(runs[i].Text)
+	}
+	return strings.TrimRight(b.String(), " ")
+}
+
+// Ruler breaks text of one size into lines. It breaks them by the widths of
+// single characters, which it learns, and measures only what it made: measuring
+// a word at a time takes long for long texts.
+type Ruler struct {
+	size  float32
+	ascii [typefaces][utf8.RuneSelf]float32
+	other [typefaces]map[rune]float32
+}
+
+const typefaces = 5 // regular, bold, italic, both, and that of code
+
+func typeface(style fyne.TextStyle) (n int) {
+	if style.Monospace {
+		return typefaces - 1
+	}
+	if style.Bold {
+		n++
+	}
+	if style.Italic {
+		n += 2
+	}
+	return n
+}
+
+// NewRuler returns a ruler for letters of a size.
+func NewRuler(size float32) *Ruler {
+	u := &Ruler{size: size}
+	for i := range u.other {
+		u.other[i] = map[rune]float32{}
+	}
+	return u
+}
+
+// advance is about how far r moves the text on.
+func (u *Ruler) advance(r rune, style fyne.TextStyle) float32 {
+	face := typeface(style)
+	if r < utf8.RuneSelf {
+		w := &u.ascii[face][r]
+		if *w == 0 {
+			*w = TextWidth(string(r), u.size, style)
+		}
+		return *w
+	}
+	known := u.other[face]
+	w, ok := known[r]
+	if !ok {
+		if len(known) >= maxRuled {
+			clear(known)
+		}
+		w = TextWidth(string(r), u.size, style)
+		known[r] = w
+	}
+	return w
+}
+
+// rough is about the width of s, or something beyond limit.
+func (u *Ruler) rough(s string, style fyne.TextStyle, limit float32) (w float32) {
+	for _, r := range s {
+		if w += u.advance(r, style); w > limit {
+			break
+		}
+	}
+	return w
+}
+
+// fit returns how many bytes of s fit in width, at least one character. No mark
+// is parted from its letter.
+func (u *Ruler) fit(s string, width float32, style fyne.TextStyle) int {
+	n := len(s)
+	var w float32
+	for i, r := range s {
+		if w += u.advance(r, style); w > width && i > 0 {
+			n = i
+			break
+		}
+	}
+	for n > 0 && TextWidth(s[:n], u.size, style) > width+wideSlack {
+		n = emoji.LastStart(s[:n])
+	}
+	whole := n
+	for n > 0 && n < len(s) && emoji.JoinsOn(s[:n], s[n:]) {
+		n = emoji.LastStart(s[:n])
+	}
+	if n == 0 {
+		n = whole
+	}
+	if n == 0 && s != "" {
+		_, n = utf8.DecodeRuneInString(s)
+	}
+	return n
+}
+
+// Flow breaks passages into lines no wider than room, and returns the width of
+// the widest.
+func (u *Ruler) Flow(passages []markup.Passage, room float32) (lines []Line, widest float32) {
+	f := flow{ruler: u, room: room}
+	for i := range passages {
+		if p := &passages[i]; p.Block {
+			f.block(p)
+		} else {
+			f.passage(p)
+		}
+	}
+	return f.lines, f.widest
+}
+
+// flow is text on its way into lines.
+type flow struct {
+	ruler  *Ruler
+	room   float32
+	lines  []Line
+	widest float32
+
+	inset float32 // of the paragraph
+	runs  []Run   // of the line being filled
+	used  float32
+}
+
+// passage adds the lines of p, which is no block.
+func (f *flow) passage(p *markup.Passage) {
+	f.inset = 0
+	if p.Quoted {
+		f.inset = quotedPad
+	}
+	item := Run{Span: p.Item, item: true}
+	if item.Text != "" {
+		f.measure(&item)
+		f.inset = min(item.Width+itemGap, f.room/2)
+	}
+	from := len(f.lines)
+	for i := range p.Spans {
+		f.fill(&p.Spans[i])
+	}
+	f.end()
+	levels, whole := passageLevels(p)
+	for i := from; i < len(f.lines); i++ {
+		l := &f.lines[i]
+		l.Quoted, l.Right, l.At = p.Quoted, whole.Right(), p.At
+		if levels != nil {
+			l.Runs = arranged(l.Runs, p.At, levels)
+		}
+		f.place(l)
+		if i == from && item.Text != "" {
+			if l.Right {
+				item.X = l.Width - item.Width
+			}
+			l.Runs = append(l.Runs, item)
+		}
+		f.widest = max(f.widest, l.Width)
+	}
+}
+
+// passageLevels are those of the bytes of p. Links and code are read from the left,
+// whatever is in them.
+func passageLevels(p *markup.Passage) ([]level, level) {
+	const firstRight = 0x590
+	if strings.IndexFunc(p.Text, func(r rune) bool { return r >= firstRight }) < 0 {
+		return nil, 0
+	}
+	text := []byte(p.Text)
+	for i := range p.Spans {
+		if s := &p.Spans[i]; s.Manner != markup.MannerPlain {
+			copy(text[s.At-p.At:], strings.Repeat("a", len(s.Text)))
+		}
+	}
+	return levelsOf(string(text))
+}
+
+// place finds where the runs of l stand.
+func (f *flow) place(l *Line) {
+	if !l.Right {
+		l.Width = f.inset
+	}
+	for i := range l.Runs {
+		r := &l.Runs[i]
+		pad := padOf(r.Manner)
+		f.measure(r)
+		r.X = l.Width + pad
+		l.Width += r.Width + 2*pad
+	}
+	if l.Right {
+		l.Width += f.inset
+	}
+}
+
+func (f *flow) measure(r *Run) {
+	size, base := fyne.CurrentApp().Driver().RenderedTextSize(r.Shown(), f.ruler.size, r.Style(), nil)
+	r.Width, r.Height, r.Base = size.Width, size.Height, base
+}
+
+// end closes the line being filled.
+func (f *flow) end() {
+	f.lines = append(f.lines, Line{Runs: f.runs})
+	f.runs, f.used = nil, 0
+}
+
+// padOf is what code has on both sides.
+func padOf(m markup.Manner) float32 {
+	switch m {
+	case markup.MannerCode:
+		return CodePad
+	case markup.MannerBlock:
+		return BlockPad
+	case markup.MannerPlain, markup.MannerLink:
+	}
+	return 0
+}
+
+// fill adds a span to the line being filled, and to further ones.
+func (f *flow) fill(s *markup.Span) {
+	text, style, pads := s.Text, styleOf(s), 2*padOf(s.Manner)
+	room := max(f.room-f.inset, minFlow)
+	begin := 0 // of what the line has taken in, and is not in runs yet
+	f.used += pads
+	next := func(at int) {
+		f.put(s, begin, at)
+		f.end()
+		f.used = pads
+	}
+	for at := 0; at < len(text); {
+		word := at + len(text[at:]) - len(strings.TrimLeft(text[at:], " "))
+		to := len(text)
+		if n := strings.IndexByte(text[word:], ' '); n >= 0 {
+			to = word + n
+		}
+		w := f.ruler.rough(text[at:to], style, room)
+		switch {
+		case f.used+w <= room:
+			f.used += w
+			at = to
+		case at > begin || len(f.runs) > 0:
+			next(at)
+			begin, at = word, word
+		case word == len(text): // spaces alone
+			begin, at = word, word
+		default:
+			begin = word
+			at = word + f.ruler.fit(text[word:to], room-pads, style)
+			f.used = room
+		}
+	}
+	f.put(s, begin, len(text))
+}
+
+// put adds a part of s to the line being filled.
+func (f *flow) put(s *markup.Span, from, to int) {
+	if from == to {
+		return
+	}
+	r := Run{Span: *s}
+	r.Text, r.At = s.Text[from:to], s.At+from
+	f.runs = append(f.runs, r)
+}
+
+// block adds lines of code.
+func (f *flow) block(p *markup.Passage) {
+	from, at := len(f.lines), p.At
+	f.inset = 0
+	for text := range strings.SplitSeq(p.Text, "\n") {
+		for more := true; more; {
+			s := markup.Span{Text: text, At: at, Manner: markup.MannerBlock}
+			s.Text = text[:f.ruler.fit(text, f.room-2*BlockPad, styleOf(&s))]
+			l := Line{Runs: []Run{{Span: s}}, Block: true}
+			f.place(&l)
+			f.widest = max(f.widest, l.Width)
+			f.lines = append(f.lines, l)
+			text = text[len(s.Text):]
+			at += len(s.Text)
+			more = text != ""
+		}
+		at++ // the line break
+	}
+	f.lines[from].First, f.lines[len(f.lines)-1].Last = true, true
+}
+
+// arranged cuts the runs of a line, which stand as they were written, so that
+// each is of one level, and puts them into the order in which they are drawn.
+// Levels begins at a place of the message.
+func arranged(runs []Run, at int, levels []level) []Run {
+	var out []Run
+	for _, r := range runs {
+		if r.Manner != markup.MannerPlain {
+			r.Level = levels[r.At-at]
+			out = append(out, r)
+			continue
+		}
+		for r.Text != "" {
+			piece := r
+			piece.Level = levels[r.At-at]
+			n := 1
+			for n < len(r.Text) && levels[r.At-at+n] == piece.Level {
+				n++
+			}
+			if piece.Level.Right() {
+				n = sameFont(r.Text[:n])
+			}
+			piece.Text = r.Text[:n]
+			out = append(out, piece)
+			r.Text, r.At = r.Text[n:], r.At+n
+		}
+	}
+	inOrder(out)
+	return out
+}
+
+// InParts cuts one line of plain text into what is drawn at once, leftmost first. What
+// follows who wrote it has a direction of its own, and the words that a query finds there are bold.
+func InParts(who, line, query string) []Run {
+	text, whole := strings.CutPrefix(line, who)
+	hits := search.Hits(text, query)
+	levels, _ := levelsOf(text)
+	if !whole || levels == nil && hits == nil {
+		return []Run{{Span: markup.Span{Text: line}}}
+	}
+	var parts []Run
+	at := 0
+	for _, h := range hits {
+		parts = append(parts, Run{Span: markup.Span{Text: text[at:h.From], At: at}}, Run{Span: markup.Span{Text: text[h.From:h.To], At: h.From, Emphasis: markup.Bold}})
+		at = h.To
+	}
+	parts = append(parts, Run{Span: markup.Span{Text: text[at:], At: at}})
+	if levels != nil {
+		parts = arranged(parts, 0, levels)
+	}
+	return append([]Run{{Span: markup.Span{Text: who}}}, parts...)
+}
+
+// InOne returns a line of plain text as one piece that the toolkit draws in order: it
+// finds the stretches of one direction by itself, and puts each to the right of the one
+// before. Marks without a shape part them.
+func InOne(line string) string {
+	levels, _ := levelsOf(line)
+	if levels == nil {
+		return line
+	}
+	var b strings.Builder
+	for _, r := range arranged([]Run{{Span: markup.Span{Text: line}}}, 0, levels) {
+		b.WriteString(leftMark + r.Shown())
+		if r.Level.Right() {
+			b.WriteString(RightMark)
+		}
+	}
+	return b.String() + leftMark
+}
+
+// sameFont is how much of s, which is read from the right, the toolkit draws in
+// order: it knows none between scripts and between fonts.
+func sameFont(s string) int {
+	var script *unicode.RangeTable
+	for i := 0; i < len(s); {
+		r, width := utf8.DecodeRuneInString(s[i:])
+		if emoji.Is(r) {
+			if i == 0 {
+				return emoji.FirstEnd(s)
+			}
+			return i
+		}
+		for _, t := range []*unicode.RangeTable{unicode.Hebrew, unicode.Arabic} {
+			if !unicode.IsLetter(r) || !unicode.Is(t, r) {
+				continue
+			}
+			if script != nil && script != t {
+				return i
+			}
+			script = t
+		}
+		i += width
+	}
+	return len(s)
+}
+
+// FitLine returns what to draw of s, a line of plain text, in width.
+func FitLine(s string, width, size float32, bold bool) string {
+	return InOne(CutLine(s, width, size, bold))
+}
+
+// CutLine cuts s to width, with an ellipsis where something is missing.
+func CutLine(s string, width, size float32, bold bool) string {
+	style := fyne.TextStyle{Bold: bold}
+	if s == "" || TextWidth(s, size, style) <= width {
+		return s
+	}
+	ends := make([]int, 0, len(s))
+	for i := range s {
+		ends = append(ends, i)
+	}
+	n := sort.Search(len(ends), func(i int) bool { return TextWidth(s[:ends[i]]+"…", size, style) > width })
+	return strings.TrimRight(s[:ends[max(n-1, 0)]], " ") + "…"
+}
+
+// styleOf returns how the toolkit draws a span.
+func styleOf(s *markup.Span) fyne.TextStyle {
+	return fyne.TextStyle{
+		Monospace:     s.Manner == markup.MannerCode || s.Manner == markup.MannerBlock,
+		Bold:          s.Emphasis&markup.Bold != 0,
+		Italic:        s.Emphasis&markup.Italic != 0,
+		Strikethrough: s.Emphasis&markup.Struck != 0,
+	}
+}
+
+// TextWidth returns the width of one line.
+func TextWidth(s string, size float32, style fyne.TextStyle) float32 {
+	return fyne.MeasureText(s, size, style).Width
+}
+
+// Wrap breaks text into lines no wider than width: at line breaks, else between
+// words, else inside a word that fits on no line. It also returns the width of
+// the widest line.
+func Wrap(text string, width, size float32) (lines []string, widest float32) {
+	var passages []markup.Passage
+	for p := range strings.SplitSeq(text, "\n") {
+		passages = append(passages, markup.Passage{Text: p, Spans: []markup.Span{{Text: p}}})
+	}
+	drawn, widest := NewRuler(size).Flow(passages, width)
+	for _, l := range drawn {
+		lines = append(lines, InOne(l.text()))
+	}
+	return lines, widest
+}

@@ -1,0 +1,34 @@
+package welcome
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// Absence is in the window while no node elsewhere has ever answered.
+type Absence struct {
+	Root  fyne.CanvasObject
+	Title *widget.RichText
+	About *widget.RichText
+}
+
+// Set reports whether s shows that no node has answered yet.
+func (a *Absence) Set(s *present.Snapshot) bool {
+	title, about := phrase.NodeMissing, phrase.NodeMissingAll
+	switch s.Link.Lost { //nolint:exhaustive // in all other cases none answers
+	case "":
+		title, about = phrase.NodeSeeking, phrase.NodeSeekingAll
+	case chat.CodeForbidden:
+		title, about = phrase.NodeRefuses, phrase.NodeRefusesAll
+	}
+	kit.SetParagraph(a.Title, kit.Tr(title))
+	kit.SetParagraph(a.About, kit.Tr(about))
+	absent := s.Link.Elsewhere && s.View.NodeID == ""
+	kit.SetVisible(a.Root, absent)
+	return absent
+}

@@ -1,0 +1,111 @@
+package ui
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/welcome"
+)
+
+// OpenInvite offers to join by a link that came from outside the window. It
+// never joins by itself.
+func (w *Window) OpenInvite(link string) {
+	if w.main.Visible() {
+		w.offerInvite(link)
+		return
+	}
+	w.invited = link
+	w.onboarding.Invite.SetText(link)
+	if w.onboarding.Starting.Visible() {
+		w.onboarding.Focus()
+	}
+}
+
+// offerInvite asks whether to join, in place of an earlier such question. An invite to a room that the person is in opens that.
+func (w *Window) offerInvite(link string) {
+	if w.offered != nil {
+		w.offered.Hide()
+	}
+	if to, err := invite.Parse(link, w.session.Now()); err == nil {
+		id := to.Room.String()
+		if slices.ContainsFunc(w.shown.View.Rooms, func(r chat.Room) bool { return r.ID == id && r.State == chat.Joined }) {
+			w.openRoom(id)
+			return
+		}
+	}
+	w.offered = w.dialogs.invites.AskJoin(link)
+}
+
+func (w *Window) buildOnboarding() {
+	o := welcome.New(w.session.Now)
+	w.onboarding = o
+	done := func(err error) {
+		o.Work(false)
+		if err != nil {
+			w.notice.Fail(err)
+			return
+		}
+		w.notice.Hide()
+		w.session.OpenRoom(w.shown.Room, present.Place{})
+	}
+	o.OnName = func(name string) {
+		o.Work(true)
+		w.session.Do(func(ctx context.Context) error { return w.session.source.Node.SetUsername(ctx, name) }, func(err error) {
+			done(err)
+			if o.Starting.Visible() { // it came before the answer, when nothing could be pressed
+				o.Focus()
+			}
+		})
+	}
+	o.OnCreate = func(room string) {
+		o.Work(true)
+		w.dialogs.rooms.CreateRoom(room, chat.Lamport, done)
+	}
+	o.OnJoin = func(invite string) {
+		o.Work(true)
+		waiting := w.invited
+		w.invited = "" // taken, or another preferred; the room may be here before the answer is
+		w.dialogs.invites.JoinRoom(invite, func(err error) {
+			if err != nil && w.invited == "" {
+				w.invited = waiting
+			}
+			done(err)
+		})
+	}
+	o.OnLink = func() { w.dialogs.settings.AskLinkCode() }
+	o.OnFocus = w.win.Canvas().Focus
+	if w.config.Restore != nil && !w.elsewhere() {
+		o.OnRestore = w.dialogs.settings.AskRestore
+	}
+	o.OnSource = w.dialogs.settings.AskElsewhere
+	if w.elsewhere() {
+		o.Source.SetText(kit.Tr(phrase.OwnNode))
+		o.OnSource = w.useOwn
+	}
+	kit.SetVisible(o.Source, w.config.Use != nil)
+}
+
+// welcome looks for rooms nearby while a first room is being chosen. When that
+// is over, an invite from outside that still waits is offered.
+func (w *Window) welcome(choosing bool) {
+	switch {
+	case choosing && w.nearby == nil:
+		w.nearby = w.dialogs.invites.WatchNearby(func(rooms []chat.Nearby) {
+			if w.onboarding.Near.Set(rooms) {
+				w.onboarding.Root.Refresh()
+			}
+		})
+	case !choosing && w.nearby != nil:
+		w.nearby()
+		w.nearby = nil
+	}
+	if link := w.invited; link != "" && w.main.Visible() {
+		w.invited = ""
+		w.offerInvite(link)
+	}
+}
