@@ -17,13 +17,18 @@ type Server struct {
 	path string
 	stop context.CancelFunc
 	done chan error
+
+	hangUp context.CancelFunc // closes all connections
 }
 
 // Serve serves n until the test ends.
 func Serve(t testing.TB, n api.Node) *Server {
 	s := &Server{t: t, node: n, path: filepath.Join(t.TempDir(), "s")}
 	s.Start()
-	t.Cleanup(s.Stop)
+	t.Cleanup(func() {
+		s.hangUp() // else the server waits a second for its clients to go
+		s.Stop()
+	})
 	return s
 }
 
@@ -35,7 +40,11 @@ func (s *Server) Start() {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	s.stop, s.done = stop, make(chan error, 1)
-	go func() { s.done <- api.Serve(ctx, l, api.NewHandler(s.node, slog.New(slog.DiscardHandler))) }()
+	var connected context.Context
+	connected, s.hangUp = context.WithCancel(context.Background())
+	go func() {
+		s.done <- api.Serve(ctx, listener{l, connected}, api.NewHandler(s.node, slog.New(slog.DiscardHandler)))
+	}()
 }
 
 // Stop ends the server like that of a node that stops.
@@ -56,4 +65,18 @@ func (s *Server) Address() string { return "unix:" + s.path }
 // Dial connects to the server.
 func (s *Server) Dial(ctx context.Context) (net.Conn, error) {
 	return new(net.Dialer).DialContext(ctx, "unix", s.path)
+}
+
+// listener closes its connections when ctx ends.
+type listener struct {
+	net.Listener
+	ctx context.Context
+}
+
+func (l listener) Accept() (net.Conn, error) {
+	c, err := l.Listener.Accept()
+	if err == nil {
+		context.AfterFunc(l.ctx, func() { c.Close() })
+	}
+	return c, err
 }

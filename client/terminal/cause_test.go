@@ -27,6 +27,7 @@ func TestAPersonIsToldWhyAMessageWaits(t *testing.T) {
 }
 
 func TestAPersonIsToldWhenMessagesArriveAgain(t *testing.T) {
+	t.Parallel()
 	n := apitest.New()
 	p := sit(t, apitest.Serve(t, n), 250, 10)
 	p.until("/help lists the commands")

@@ -333,6 +333,7 @@ func TestAMessageToThePersonRingsTheBell(t *testing.T) {
 }
 
 func TestUnreadMessagesAreCounted(t *testing.T) {
+	t.Parallel()
 	n := apitest.New()
 	for i := range 30 {
 		n.Put("lobby", bob(fmt.Sprintf("n2/%d", i+1), "x"))
@@ -447,6 +448,7 @@ func TestTheMembersAreListedUnderBothNames(t *testing.T) {
 }
 
 func TestAPersonStaysUntilAnAdministratorAnswers(t *testing.T) {
+	t.Parallel()
 	for answer, then := range map[chat.RoomState]string{chat.Joined: "lobby> ▮\n", chat.Failed: ""} {
 		n := apitest.New()
 		n.AddRoom("lobby", chat.Joining)

@@ -123,6 +123,7 @@ func TestFinalsAreReplayedFromAnIndexAndThenGoOn(t *testing.T) {
 }
 
 func TestAnAttachReadsNoFinals(t *testing.T) {
+	t.Parallel()
 	n := apitest.New()
 	for range 20_000 {
 		n.Put("lobby", chat.Message{State: chat.Final})
@@ -343,6 +344,7 @@ func TestPeopleReadALineOnce(t *testing.T) {
 }
 
 func TestPeopleAreToldWhomTheRoomWaitsFor(t *testing.T) {
+	t.Parallel()
 	n := apitest.New()
 	n.Answers.Status = chat.Status{Rooms: []chat.RoomStatus{{ID: "other", WaitingFor: []string{"n9"}}, {ID: lobbyID, WaitingFor: []string{"n2", "n3"}, Titles: map[string]string{"n2": "Bob"}}}}
 	n.Put("lobby", bob("n2/1", "a"))
