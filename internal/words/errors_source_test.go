@@ -15,7 +15,7 @@ import (
 
 // The errors of these files and folders, with all below them, can reach the window.
 var (
-	reachWindow = []string{"api", "chat", "client", "desktop", "gui.go", "internal", "node", "storage", "ui"}
+	reachWindow = []string{"api", "chat", "cli/internal/attach", "cli/internal/serve/api.go", "client", "desktop", "gui.go", "internal", "node", "storage", "ui"}
 	// But these speak only to programs or to the terminal.
 	neverInWindow = []string{"api/apitest", "api/hook.go", "api/plain.go", "api/plainfile.go", "api/tertulia", "client/bench", "client/terminal", "internal/fakenode"}
 )
