@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji/catalog"
+	"tertulia/internal/words"
 )
 
 const (
@@ -297,7 +298,7 @@ func (s *session) showNews(rooms []chat.Room) {
 		s.unread[r.ID] = r.Unread
 	}
 	if len(news) > 0 {
-		s.print.status(inList(news))
+		s.print.status(words.List(news))
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 func RequestWords(room, name string) string { return words.Request(room, name) }
 
 func outsiderWords(names []string) string {
-	return "CAREFUL: somebody else was let into this conversation, and can read it: " + inList(names) + "."
+	return "CAREFUL: somebody else was let into this conversation, and can read it: " + words.List(names) + "."
 }
 
 // privateWords says of a room that is no group what it is.

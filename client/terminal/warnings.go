@@ -6,11 +6,12 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/words"
 )
 
 // WarningWords says what is wrong, and what to do about it.
 func WarningWords(w chat.Warning) (message, hint string) {
-	people := inList(w.Members)
+	people := words.List(w.Members)
 	switch w.Kind {
 	case chat.WarnOrder:
 		return fmt.Sprintf("ALARM: from message %d on, the final order here is not that of another member.", w.Index),
@@ -24,7 +25,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		if w.Creator {
 			hint = "People can go on writing. If too many of these computers are lost for good, this node can go on without them: tertulia rooms recover ROOM"
 		}
-		return "Nothing becomes final until " + returned(w.Members, w.Enough) + ".", hint
+		return "Nothing becomes final until " + words.Returned(w.Members, w.Enough) + ".", hint
 	case chat.WarnFork:
 		return fmt.Sprintf("Two computers write as %s, or one says different things to different members. It has no say in the order any more.", people),
 			"If the data directory was copied, stop the copy."
@@ -68,7 +69,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		for i, name := range w.Members {
 			names[i] = quoted(name)
 		}
-		return newcomerWarning(w.Room, inList(names))
+		return newcomerWarning(w.Room, words.List(names))
 	case chat.WarnNewer:
 		return fmt.Sprintf("A newer Tertulia runs at %s.", people), "Update this one."
 	case chat.WarnNoNetwork:
@@ -91,7 +92,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 func firewallWarning(w chat.Warning) (message, hint string) {
 	who, there := "the inviter", "there"
 	if len(w.Members) > 0 {
-		who = inList(w.Members)
+		who = words.List(w.Members)
 	}
 	if len(w.Members) > 1 {
 		there = "at " + w.Members[0]

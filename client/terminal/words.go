@@ -15,10 +15,6 @@ import (
 // if it waits for nothing.
 func WaitingWords(room string, w chat.Waiting) string { return words.Waiting(room, w) }
 
-func inList(names []string) string { return words.List(names) }
-
-func returned(names []string, enough int) string { return words.Returned(names, enough) }
-
 // quoted marks where a name begins and ends, so that it cannot pass for a part of the sentence.
 func quoted(name string) string { return strconv.Quote(name) }
 
