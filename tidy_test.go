@@ -72,7 +72,10 @@ var apart = []struct {
 	{"desktop", []string{"ui/...", "p2p/...", "storage", "node", "client", "api/..."}},
 	{"p2p/...", []string{"ui/...", "storage", "node", "client", "api/..."}},
 	{"storage", []string{"ui/...", "p2p/...", "node", "client", "api/..."}},
-	{"node", []string{"ui/...", "client", "api/..."}},
+	{"node/...", []string{"ui/...", "client", "api/..."}},
+	{"node/internal/...", []string{"node"}},
+	{"node/internal/replica", []string{"node/internal/registry"}},
+	{"node/internal/roomview", []string{"node/internal/replica"}},
 	{"api/...", []string{"ui/...", "p2p/...", "storage", "node"}},
 	{"client", []string{"ui/...", "p2p/...", "storage", "node"}},
 }
@@ -378,6 +381,7 @@ func (src *codebase) findings() []string {
 				found = append(found, src.importFindings(dir, name, importPath(spec))...)
 			}
 			found = append(found, scriptFindings(name, file)...)
+			found = append(found, probeFindings(name, file)...)
 		}
 		found = append(found, src.reachFindings(dir)...)
 		if within(dir, pure...) && !within(dir, impure...) {
@@ -420,6 +424,16 @@ func scriptFindings(name string, file *ast.File) (found []string) {
 	for n := range ast.Preorder(file) {
 		if id, ok := n.(*ast.Ident); ok && slices.Contains(scripted, id.Name) && !strings.HasSuffix(name, "_darwin.go") {
 			found = append(found, fmt.Sprintf("%s names %s: on Windows, that runs its text as a script", name, id.Name))
+		}
+	}
+	return found
+}
+
+// probeFindings names the code of node that opens a replica by its Probe, which is for tests.
+func probeFindings(name string, file *ast.File) (found []string) {
+	for n := range ast.Preorder(file) {
+		if s, ok := n.(*ast.SelectorExpr); ok && s.Sel.Name == "Probe" && strings.HasPrefix(name, "node/") {
+			found = append(found, name+" uses a replica's Probe: only tests may")
 		}
 	}
 	return found

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/status"
 )
 
 // promote makes a member an administrator and waits until it knows.
@@ -13,15 +14,15 @@ func (r *rig) promote(who *rig) {
 	if err := r.PromoteMember(r.t.Context(), lobby, who.NodeID()); err != nil {
 		r.t.Fatal(err)
 	}
-	who.until("it is an administrator", func() bool { return who.inner().view.Load().isAdmin(who.device()) })
+	who.until("it is an administrator", func() bool { return who.inner().View().IsAdmin(who.device()) })
 }
 
 func TestAnotherAdministratorGoesOnWithoutTheCreator(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2", "n3")
 	a, b, c := nodes[0], nodes[1], nodes[2]
-	if err := b.RemoveMember(t.Context(), lobby, "n3"); inWords(err) != "Only an administrator of lobby can remove others. Ask n1." {
-		t.Errorf("told %q", inWords(err))
+	if err := b.RemoveMember(t.Context(), lobby, "n3"); status.InWords(err) != "Only an administrator of lobby can remove others. Ask n1." {
+		t.Errorf("told %q", status.InWords(err))
 	}
 	a.promote(b)
 	a.say("n2 is one, too")
@@ -31,7 +32,7 @@ func TestAnotherAdministratorGoesOnWithoutTheCreator(t *testing.T) {
 	b.expel(c)
 	c.until("it is told who removed it", func() bool { return slices.Equal(c.state(lobby).Waiting.Members, []string{"n2"}) })
 	c.join(b.invite(chat.InviteOptions{}))
-	c.until("it is back", func() bool { return c.inner().view.Load().self })
+	c.until("it is back", func() bool { return c.inner().View().Self })
 	b.say("welcome back")
 	if err := b.RenameRoom(t.Context(), lobby, "salon"); err != nil {
 		t.Fatal(err)
@@ -39,7 +40,7 @@ func TestAnotherAdministratorGoesOnWithoutTheCreator(t *testing.T) {
 
 	a = a.again()
 	for _, r := range []*rig{a, b, c} {
-		r.until("it has the new name", func() bool { return r.inner().view.Load().meta.Name == "salon" }, a, b, c)
+		r.until("it has the new name", func() bool { return r.inner().View().Meta.Name == "salon" }, a, b, c)
 		var told []chat.Change
 		for _, m := range must(r.Page(t.Context(), chat.PageQuery{Room: "salon"}))(t).Messages {
 			if !m.Kind.Said() && m.Kind != chat.KindJoined {
@@ -60,14 +61,14 @@ func TestAYoungerAdministratorCannotTakeTheRightsOfAnElder(t *testing.T) {
 	b.promote(c)
 	err := c.DemoteMember(t.Context(), lobby, "n2")
 	wantCode(t, err, chat.CodeForbidden)
-	if want := "n2 has been an administrator for longer than you, and keeps that right. Ask n1."; inWords(err) != want {
-		t.Errorf("told %q", inWords(err))
+	if want := "n2 has been an administrator for longer than you, and keeps that right. Ask n1."; status.InWords(err) != want {
+		t.Errorf("told %q", status.InWords(err))
 	}
 	wantCode(t, b.RemoveMember(t.Context(), lobby, "n1"), chat.CodeForbidden)
 	if err := b.DemoteMember(t.Context(), lobby, "n3"); err != nil {
 		t.Fatal(err)
 	}
-	c.until("it is none any more", func() bool { return !c.inner().view.Load().isAdmin(c.device()) })
+	c.until("it is none any more", func() bool { return !c.inner().View().IsAdmin(c.device()) })
 	wantCode(t, c.SwitchOrder(t.Context(), lobby, chat.Leader), chat.CodeForbidden)
 }
 
@@ -91,12 +92,12 @@ func TestWhatAFormerAdministratorDecidedHasNoEffect(t *testing.T) {
 	b = b.again()
 	for _, r := range []*rig{a, b, c} {
 		r.until("the line is final and has no effect", func() bool {
-			page := must(r.Page(t.Context(), chat.PageQuery{Room: r.inner().id.String()}))(t)
+			page := must(r.Page(t.Context(), chat.PageQuery{Room: r.inner().ID.String()}))(t)
 			return slices.ContainsFunc(page.Messages, func(m chat.Message) bool {
 				return m.State == chat.Final && m.Change == chat.Change{New: "salon", By: "n2", Overruled: true}
 			})
 		}, a, b, c)
-		if name := r.inner().view.Load().meta.Name; name != lobby {
+		if name := r.inner().View().Meta.Name; name != lobby {
 			t.Errorf("%s calls the room %s", r.NodeID(), name)
 		}
 	}

@@ -2,39 +2,69 @@ package node
 
 import (
 	"context"
+	"net"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
+	"tertulia/p2p/wire"
 )
 
 // Grant lets one person use this node from outside. secret is what that person needs: an
 // attach link, or the token of a hook.
 func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Grant, secret string, err error) {
-	if o.Username, err = n.author(ctx, o.Username); err != nil {
+	if o.Username, err = n.people.Author(ctx, o.Username); err != nil {
 		return granted, "", err
 	}
 	switch o.Kind {
 	case chat.GrantClient:
 		o.Room = ""
 	case chat.GrantHook:
-		r, err := n.find(ctx, o.Room)
+		r, err := n.rooms.Find(ctx, o.Room)
 		if err != nil {
 			return granted, "", err
 		}
-		if v := r.view.Load(); v.private() {
-			return granted, "", onlyInGroups(v, "let a program post there")
+		if v := r.View(); v.Private() {
+			return granted, "", roomview.OnlyInGroups(v, "let a program post there")
 		}
-		o.Room, o.Owner = r.id.String(), false
+		o.Room, o.Owner = r.ID.String(), false
 	default:
 		return granted, "", chat.Errorf(chat.CodeInvalid, "There is no kind of link or token %q.", o.Kind).WithHint("It is client or hook.")
 	}
-	granted, secret, err = n.addGrant(ctx, o)
+	granted, secret, err = n.grants.AddGrant(ctx, o)
 	if err != nil || o.Kind == chat.GrantHook {
 		return granted, secret, err
 	}
 	link := invite.Attach{
-		Node:   invite.Peer{Device: n.id.origin.Device, Addrs: worthTelling(n.net.Addrs())},
+		Node:   invite.Peer{Device: n.host.Device, Addrs: host.WorthTelling(n.host.Net.Addrs())},
 		Secret: secret, Username: granted.Username, Expires: granted.Expires,
 	}
 	return granted, link.String(), nil
+}
+
+// Guests returns the listener on which clients on other machines arrive. The RemoteAddr of
+// a connection has a method Guest, which says whose it is: its calls must be made with
+// chat.WithGuest.
+func (n *Node) Guests() net.Listener { return n.guests }
+
+// AdmitClient answers a client that asks to use this node.
+func (n handler) AdmitClient(ctx context.Context, req wire.AttachRequest) (reply wire.AttachReply, serve func(net.Conn)) {
+	granted, ended, err := n.UseGrant(ctx, chat.GrantClient, req.Secret)
+	if err != nil {
+		reply.Refused = wire.RefusedLink
+		return reply, nil
+	}
+	key, err := n.people.GuestKey(ctx, granted.Username, req.Person)
+	if err != nil || !n.guests.HasPlace(granted.ID) {
+		reply.Refused = wire.RefusedBusy
+		return reply, nil
+	}
+	for _, r := range n.rooms.All() {
+		if r.Running() {
+			r.ReaderCame() // this may be the first time that the person is here
+		}
+	}
+	copy(reply.Person[:], key.Seed())
+	return reply, func(c net.Conn) { n.guests.Serve(ended, c, &chat.Guest{Grant: granted, Key: key}) }
 }

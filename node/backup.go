@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/storage"
 	"tertulia/storage/backup"
 	"tertulia/storage/datakey"
@@ -19,7 +20,7 @@ const maxKeyBytes = 4 << 10
 // Backup writes a copy of the data directory as it is now to w, as backup.Write does. The
 // copy goes on as a new instance wherever it is opened.
 func (n *Node) Backup(ctx context.Context, w io.Writer) error {
-	return writeBackup(ctx, w, n.cfg.Dir, n.store)
+	return writeBackup(ctx, w, n.host.Dir, n.host.Store)
 }
 
 // Backup does the same for a directory on which no node runs.
@@ -32,7 +33,7 @@ func Backup(ctx context.Context, w io.Writer, dir string, access datakey.Access)
 }
 
 func writeBackup(ctx context.Context, w io.Writer, dir string, s *storage.Store) error {
-	return backup.Write(ctx, w, dir, s, settingMachine) // without it, loadIdentity draws another instance
+	return backup.Write(ctx, w, dir, s, host.SettingMachine) // without it, loadIdentity draws another instance
 }
 
 // SealedBackup is Backup for a caller of the API, who may be allowed to talk here and no
@@ -42,7 +43,7 @@ func (n *Node) SealedBackup(ctx context.Context, keyFile string, w io.Writer) er
 	if filepath.Base(keyFile) != keyFile {
 		return chat.Errorf(chat.CodeInvalid, "The key of a backup lies in the data directory.")
 	}
-	f, err := os.Open(filepath.Join(n.cfg.Dir, keyFile))
+	f, err := os.Open(filepath.Join(n.host.Dir, keyFile))
 	if err != nil {
 		return &chat.Error{Code: chat.CodeNotFound, Message: "There is no such key in the data directory.", Err: err}
 	}

@@ -1,13 +1,13 @@
 package node
 
 import (
-	"reflect"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"tertulia/chat"
-	"tertulia/node/invite"
+	"tertulia/node/internal/roomview"
+	"tertulia/node/internal/status"
 	"tertulia/ordering"
 	"tertulia/p2p"
 )
@@ -34,49 +34,27 @@ func TestARoomThatStandsStillWithAMajorityIsNamed(t *testing.T) {
 			a, b := start(t, cfg), start(t, loopback(t, "n2"))
 			must(a.CreateRoom(t.Context(), lobby, order))(t)
 			b.join(a.invite(chat.InviteOptions{}))
-			var s stalls
+			var s status.Stalls
 			later := time.Now()
 			stalled := func() bool { // two looks, stallAfter apart
-				s.look(later, b.all())
-				later = later.Add(stallAfter)
-				s.look(later, b.all())
-				return len(s.warnings([]*roomView{b.inner().view.Load()})) > 0
+				s.Look(later, b.rooms.All())
+				later = later.Add(status.StallAfter)
+				s.Look(later, b.rooms.All())
+				return len(s.Warnings([]*roomview.View{b.inner().View()})) > 0
 			}
 			b.say("all is well")
-			b.until("nothing waits", func() bool { return b.inner().view.Load().order.Tentative == 0 })
+			b.until("nothing waits", func() bool { return b.inner().View().Order.Tentative == 0 })
 			on.Store(true)
 			b.say("and now?")
 			b.until("it is named", stalled)
-			if w := s.warnings([]*roomView{b.inner().view.Load()})[0]; w.Kind != chat.WarnStalled || w.Room != lobby || w.Time < stallAfter {
+			if w := s.Warnings([]*roomview.View{b.inner().View()})[0]; w.Kind != chat.WarnStalled || w.Room != lobby || w.Time < status.StallAfter {
 				t.Errorf("the warning is %+v", w)
 			}
 			a.stop()
 			b.until("a missing majority is no stall", func() bool { return !stalled() })
 			on.Store(false)
 			a.again()
-			b.until("it goes on", func() bool { return b.inner().view.Load().order.Tentative == 0 && !stalled() })
+			b.until("it goes on", func() bool { return b.inner().View().Order.Tentative == 0 && !stalled() })
 		})
-	}
-}
-
-func TestObstaclesNameMembersAndInvitersAndNoStrangers(t *testing.T) {
-	ana, ben, cleo, inviter, stranger := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}, ordering.DeviceKey{4}, ordering.DeviceKey{5}
-	joined := &roomView{
-		self: true, member: map[ordering.DeviceKey]bool{ana: true, ben: true, cleo: true},
-		titles: map[ordering.DeviceKey]string{ana: "Ana", ben: "Ben", cleo: "Cleo"},
-	}
-	joining := &roomView{room: chat.Room{ID: "ab", Name: "choir", Waiting: chat.Waiting{Reason: chat.WaitInviters}}}
-	joining.meta.Invite = invite.Link{Room: ordering.RoomID{1}, Name: "choir", Peers: []invite.Peer{{Device: inviter}}}.String()
-	wall := func(port int) p2p.Obstacle { return p2p.Obstacle{Cause: p2p.ErrBlocked, Port: port, OwnPort: 9} }
-	got := obstacleWarnings(map[ordering.DeviceKey]p2p.Obstacle{
-		ana: wall(1), ben: wall(2), cleo: {Cause: p2p.ErrNewer}, inviter: wall(4), stranger: wall(5),
-	}, []*roomView{joined, joined, joining})
-	want := []chat.Warning{
-		{Kind: chat.WarnFirewall, Members: []string{"Ana", "Ben"}, Port: 1, OwnPort: 9},
-		{Kind: chat.WarnTooNew, Members: []string{"Cleo"}},
-		{Kind: chat.WarnFirewall, Room: "choir", RoomID: "ab", Port: 4, OwnPort: 9},
-	}
-	if !reflect.DeepEqual(got, want) {
-		t.Errorf("warnings:\n%+v, want\n%+v", got, want)
 	}
 }

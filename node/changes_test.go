@@ -71,7 +71,7 @@ func TestADeletedMessageIsGoneFromEveryDisk(t *testing.T) {
 			r.until("it is deleted", func() bool { m := r.shown(id); return m.DeletedBy.Name == "n1" && m.Text == "" && !m.Forgotten() }, nodes...)
 		}
 		r.until("no text is left", func() bool {
-			for _, row := range must(r.store.Finals(t.Context(), r.inner().id, 0, chat.MaxPage))(t) {
+			for _, row := range must(r.host.Store.Finals(t.Context(), r.inner().ID, 0, chat.MaxPage))(t) {
 				if row.Line.Text == "my secret" || row.Line.Text == "my other secret" || row.Line.Text == "their secret" {
 					return false
 				}

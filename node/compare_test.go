@@ -6,24 +6,11 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
-
-func TestTwoPeopleSeeOneCode(t *testing.T) {
-	t.Parallel()
-	a, b, c := ordering.PersonKey{1}, ordering.PersonKey{2}, ordering.PersonKey{3}
-	code := codeOf(a, b)
-	if want := "18460 89308 67520 45925 58446 77006"; code != want { // later versions must show the same
-		t.Errorf("the code is %q, want %q", code, want)
-	}
-	if codeOf(b, a) != code {
-		t.Error("the other side sees another code")
-	}
-	if codeOf(a, c) == code {
-		t.Error("another pair has the same code")
-	}
-}
 
 // person returns how r knows the person who writes at another node.
 func (r *rig) person(name string) chat.Person {
@@ -87,32 +74,30 @@ func TestAnUnclearPersonIsNotCompared(t *testing.T) {
 	introduced(a)
 	r := a.inner()
 	one, other := ordering.PersonKey{1, 2, 3, 4, 5, 6, 7, 8, 9}, ordering.PersonKey{1, 2, 3, 4, 5, 6, 7, 8, 10} // a pair that has one id
-	inRoom(a, func(r *room) bool {
-		r.lines.authors.take([]storage.Author{{Device: a.device(), Person: one, Name: "Eva"}, {Device: a.device(), Person: other, Name: "Eva"}})
-		r.census = -1
-		r.views.show()
+	inRoom(a, func(r *replica.Room) bool {
+		r.Probe().Lines.Authors.Take([]storage.Author{{Device: a.device(), Person: one, Name: "Eva"}, {Device: a.device(), Person: other, Name: "Eva"}})
+		r.Probe().Views.ShowTitles()
 		return true
 	})
 	for who, code := range map[string]chat.Code{
-		"Ana": chat.CodeInvalid, "Zoe": chat.CodeNotFound, "Eva (0102 0304)": chat.CodeAmbiguous, personOf(one, "").ID: chat.CodeAmbiguous,
+		"Ana": chat.CodeInvalid, "Zoe": chat.CodeNotFound, "Eva (0102 0304)": chat.CodeAmbiguous, people.PersonOf(one, "").ID: chat.CodeAmbiguous,
 	} {
-		if _, err := a.Compare(t.Context(), r.id.String(), "", who); chat.CodeOf(err) != code {
+		if _, err := a.Compare(t.Context(), r.ID.String(), "", who); chat.CodeOf(err) != code {
 			t.Errorf("%s: %v, want %s", who, err, code)
 		}
 	}
-	inRoom(a, func(r *room) bool {
-		r.lines.authors.take([]storage.Author{{Device: a.device(), Person: ordering.PersonKey{9}, Name: "Kim"}, {Device: a.device(), Person: ordering.PersonKey{8}, Name: personOf(ordering.PersonKey{9}, "").ID}})
-		r.census = -1
-		r.views.show()
+	inRoom(a, func(r *replica.Room) bool {
+		r.Probe().Lines.Authors.Take([]storage.Author{{Device: a.device(), Person: ordering.PersonKey{9}, Name: "Kim"}, {Device: a.device(), Person: ordering.PersonKey{8}, Name: people.PersonOf(ordering.PersonKey{9}, "").ID}})
+		r.Probe().Views.ShowTitles()
 		return true
 	})
-	if c, err := a.Compare(t.Context(), lobby, "", personOf(ordering.PersonKey{9}, "").ID); err != nil || c.Person.Name != "Kim" {
+	if c, err := a.Compare(t.Context(), lobby, "", people.PersonOf(ordering.PersonKey{9}, "").ID); err != nil || c.Person.Name != "Kim" {
 		t.Errorf("somebody took the id of another as a name: %+v, %v", c.Person, err)
 	}
 	if _, err := a.Compare(t.Context(), lobby, "Bob", "Eva"); chat.CodeOf(err) != chat.CodeNotFound || !strings.Contains(err.Error(), "Bob") {
 		t.Errorf("as somebody who never wrote here: %v", err)
 	}
-	if _, used := a.usedKey(t.Context(), "Bob"); used {
+	if _, used := a.people.UsedKey(t.Context(), "Bob"); used {
 		t.Error("a name that was only asked for has a key now")
 	}
 	if err := a.SetVerified(t.Context(), lobby, "Eva (0102 0304)", true); chat.CodeOf(err) != chat.CodeAmbiguous {
@@ -122,17 +107,7 @@ func TestAnUnclearPersonIsNotCompared(t *testing.T) {
 
 func BenchmarkCode(b *testing.B) {
 	for b.Loop() {
-		codeOf(ordering.PersonKey{1}, ordering.PersonKey{2})
-	}
-}
-
-func TestNoNameLooksVerified(t *testing.T) {
-	t.Parallel()
-	if got := shownName("Carla ✓", "?"); got != "Carla" {
-		t.Errorf("shown as %q", got)
-	}
-	if got := shownName("✅", "?"); got != "?" {
-		t.Errorf("a name of marks is shown as %q", got)
+		people.CodeOf(ordering.PersonKey{1}, ordering.PersonKey{2})
 	}
 }
 
@@ -142,13 +117,12 @@ func TestAPersonIsFoundByEveryNameThatIsShown(t *testing.T) {
 	called(map[*rig]string{a: "Ana"})
 	introduced(a)
 	one, other, imitator := ordering.PersonKey{0x4b, 0x41, 0x61, 0xc9}, ordering.PersonKey{7}, ordering.PersonKey{8}
-	inRoom(a, func(r *room) bool {
-		r.lines.authors.take([]storage.Author{
+	inRoom(a, func(r *replica.Room) bool {
+		r.Probe().Lines.Authors.Take([]storage.Author{
 			{Device: a.device(), Person: other, Name: "Clara"}, {Device: a.device(), Person: one, Name: "Clara"},
 			{Device: a.device(), Person: imitator, Name: "Clara (4b41 61c9)"},
 		})
-		r.census = -1
-		r.views.show()
+		r.Probe().Views.ShowTitles()
 		return true
 	})
 	find := func(plain ordering.PersonKey) {
@@ -157,7 +131,7 @@ func TestAPersonIsFoundByEveryNameThatIsShown(t *testing.T) {
 			"Clara": plain, "Clara (4b41 61c9)": one, "4b41 61c9": one, "4b4161c9": one, "Clara (0700 0000)": other,
 			"Clara (4b41 61c9) (0800 0000)": imitator,
 		} {
-			if c, err := a.Compare(t.Context(), lobby, "", ref); err != nil || c.Person.ID != personOf(want, "").ID {
+			if c, err := a.Compare(t.Context(), lobby, "", ref); err != nil || c.Person.ID != people.PersonOf(want, "").ID {
 				t.Errorf("%s is %s, %v", ref, c.Person.ID, err)
 			}
 		}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/ordering"
 	"tertulia/p2p/wire"
 	"tertulia/storage/files"
 )
@@ -16,14 +15,14 @@ func TestDeletingARoomIsFinishedAtTheNextStart(t *testing.T) {
 	t.Parallel()
 	a, ctx := party(t, "n1")[0], t.Context()
 	a.sends("plan.pdf", randomBytes(1000), "")
-	id := a.inner().id
+	id := a.inner().ID
 	a.succeeds(a.LeaveRoom(ctx, lobby))
 	must(a.retire(ctx, lobby, true))(t)
 	a.stop()
 	a = a.again()
 	a.until("nothing is left", func() bool {
-		rows, _ := a.store.Since(ctx, id, 0, 1)
-		return len(rows)+len(a.all())+len(must(os.ReadDir(filepath.Join(a.cfg.Dir, files.Dir)))(t)) == 0
+		rows, _ := a.host.Store.Since(ctx, id, 0, 1)
+		return len(rows)+len(a.rooms.All())+len(must(os.ReadDir(filepath.Join(a.cfg.Dir, files.Dir)))(t)) == 0
 	})
 }
 
@@ -33,12 +32,12 @@ func TestADeletedConversationDoesNotComeBackByItsRequest(t *testing.T) {
 	ana, bob := nodes[0], nodes[1]
 	id, _ := ana.writeTo("Bob", "oi")
 	bob.untilDirect(id, chat.WaitRequest, "oi")
-	r := ana.all()[1]
-	request := wire.DirectRequest{Genesis: must(ask(ctx, r.shared, func() ordering.Run { run, _ := r.genesis(); return run }))(t)}
+	r := ana.rooms.All()[1]
+	request := wire.DirectRequest{Genesis: must(r.Founding(ctx))(t)}
 	bob.succeeds(bob.LeaveRoom(ctx, id))
 	bob.succeeds(bob.DeleteRoom(ctx, id, true))
 	handler{bob.Node}.ServeDirect(ctx, ana.device(), request)
-	if len(bob.all()) != 1 {
+	if len(bob.rooms.All()) != 1 {
 		t.Error("it is back")
 	}
 	if !bob.takes(ana, ana, 1) {

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/devices"
+	"tertulia/node/internal/people"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -31,13 +33,13 @@ func (r *rig) linkNew(name string) *rig {
 func (r *rig) untilLinked(d *rig) {
 	r.t.Helper()
 	r.until("it knows whose the device is", func() bool {
-		return must(r.find(r.t.Context(), lobby))(r.t).view.Load().firstOf(d.device()) != d.device()
+		return must(r.rooms.Find(r.t.Context(), lobby))(r.t).View().FirstOf(d.device()) != d.device()
 	})
 }
 
 func (r *rig) isInside(ref string) bool {
-	room, err := r.find(r.t.Context(), ref)
-	return err == nil && room.view.Load().inside()
+	room, err := r.rooms.Find(r.t.Context(), ref)
+	return err == nil && room.View().Inside()
 }
 
 func (r *rig) untilInside(ref string) {
@@ -81,7 +83,7 @@ func TestWhatIsChosenOnOneDeviceReachesOneThatWasOff(t *testing.T) {
 	desk.create("old")
 	laptop := desk.linkNew("laptop")
 	laptop.untilInside("old")
-	laptop.until("nothing is open", func() bool { return len(wantedRooms(laptop.devices.book())) == 0 })
+	laptop.until("nothing is open", func() bool { return len(devices.WantedRooms(laptop.people.Linked.Book())) == 0 })
 	desk.stop()
 	laptop.create("new")
 	laptop.succeeds(laptop.LeaveRoom(ctx, "old"))
@@ -91,10 +93,10 @@ func TestWhatIsChosenOnOneDeviceReachesOneThatWasOff(t *testing.T) {
 	laptop.succeeds(laptop.SetBlocked(ctx, lobby, "Bob", true))
 	desk = desk.again()
 	desk.until("it is like the laptop", func() bool {
-		return desk.isInside("new") && !desk.isInside("old") && desk.chosen() == "Anna" && len(desk.allVerified()) == 1 &&
-			desk.state(lobby).Settings.Notify == chat.NotifyNone && len(desk.blocks.all()) == 1
+		return desk.isInside("new") && !desk.isInside("old") && desk.people.Chosen() == "Anna" && len(desk.people.AllVerified()) == 1 &&
+			desk.state(lobby).Settings.Notify == chat.NotifyNone && len(desk.people.Blocks.All()) == 1
 	})
-	bob.until("she has her new name", func() bool { return bob.inner().view.Load().titleOf(desk.device()) == "Anna" })
+	bob.until("she has her new name", func() bool { return bob.inner().View().TitleOf(desk.device()) == "Anna" })
 }
 
 func TestAnyDeviceRemovesAnotherOneWithoutItsHelp(t *testing.T) {
@@ -112,10 +114,10 @@ func TestAnyDeviceRemovesAnotherOneWithoutItsHelp(t *testing.T) {
 			laptop.succeeds(laptop.RemoveDevice(t.Context(), stolen.NodeID()))
 			secret := other.untilShown(laptop.say("after the theft").ID)
 			other.until("it is out, and the key is new", func() bool {
-				return other.inner().view.Load().expelled(stolen.device()) && other.keyInUse() != key
+				return other.inner().View().Expelled(stolen.device()) && other.keyInUse() != key
 			})
 			stolen = stolen.again()
-			stolen.until("it knows", func() bool { return stolen.state(lobby).Waiting.Unlinked && len(stolen.devices.book()) == 0 })
+			stolen.until("it knows", func() bool { return stolen.state(lobby).Waiting.Unlinked && len(stolen.people.Linked.Book()) == 0 })
 			if slices.ContainsFunc(stolen.history(), func(m chat.Message) bool { return m.Text == "after the theft" }) {
 				t.Errorf("the thief reads %s", secret.ID)
 			}
@@ -129,9 +131,9 @@ func TestAnAdministratorRemovesAPersonWithAllDevices(t *testing.T) {
 	ana.untilLinked(bob.linkNew("laptop"))
 	ana.untilLinked(bob.linkNew("tablet"))
 	ana.succeeds(ana.RemoveMember(t.Context(), lobby, "tablet"))
-	ana.until("only that one is out", func() bool { return len(ana.inner().view.Load().member) == 3 })
+	ana.until("only that one is out", func() bool { return len(ana.inner().View().Member) == 3 })
 	ana.succeeds(ana.RemoveMember(t.Context(), lobby, "Bob"))
-	ana.until("she is alone", func() bool { return len(ana.inner().view.Load().member) == 1 })
+	ana.until("she is alone", func() bool { return len(ana.inner().View().Member) == 1 })
 }
 
 func TestALinkedDeviceAsksWhereAdministratorsLetNewcomersIn(t *testing.T) {
@@ -152,9 +154,9 @@ func TestALinkCodeLinksOneEmptyDeviceThatCanBeRemoved(t *testing.T) {
 	ana, bob := anaWithBob(t)
 	code := must(ana.LinkCode(ctx, ""))(t)
 	wantCode(t, bob.LinkDevice(ctx, code), chat.CodeConflict)
-	claim := []wire.Fact{{Key: choiceOf("device", bob.device()), Value: "n2", At: 1}}
+	claim := []wire.Fact{{Key: people.ChoiceOf("device", bob.device()), Value: "n2", At: 1}}
 	for _, secret := range []string{"", "guessed", must(invite.ParseDevice(code))(t).Secret} { // the last one without a consent
-		reply := must(bob.net.Devices(ctx, ana.device(), wire.DevicesRequest{Secret: secret, Facts: claim, Wanted: []ordering.RoomID{ana.inner().id}}))(t)
+		reply := must(bob.host.Net.Devices(ctx, ana.device(), wire.DevicesRequest{Secret: secret, Facts: claim, Wanted: []ordering.RoomID{ana.inner().ID}}))(t)
 		if reply.Refused == "" || reply.Person != [32]byte{} || len(reply.Facts)+len(reply.Invites) > 0 {
 			t.Errorf("with the secret %q, Bob gets %+v", secret, reply)
 		}
@@ -163,9 +165,9 @@ func TestALinkCodeLinksOneEmptyDeviceThatCanBeRemoved(t *testing.T) {
 	first.succeeds(first.LinkDevice(ctx, code))
 	wantCode(t, second.LinkDevice(ctx, code), chat.CodeExpired)
 	code = must(ana.LinkCode(ctx, ""))(t)
-	ana.devices.mu.Lock()
-	ana.devices.code.expires = time.Now()
-	ana.devices.mu.Unlock()
+	ana.devices.Mu.Lock()
+	ana.devices.Code.Expires = time.Now()
+	ana.devices.Mu.Unlock()
 	wantCode(t, second.LinkDevice(ctx, code), chat.CodeExpired)
 }
 
@@ -174,14 +176,14 @@ func TestARemovedDeviceGetsNoDirectMessagesThroughAnotherRoom(t *testing.T) {
 	desk, bob := anaWithBob(t)
 	laptop := desk.linkNew("laptop")
 	desk.succeeds(desk.RemoveDevice(t.Context(), "laptop"))
-	laptop.until("it knows", func() bool { return len(laptop.devices.book()) == 0 })
+	laptop.until("it knows", func() bool { return len(laptop.people.Linked.Book()) == 0 })
 	bob.create("trap")
 	laptop.join(bob.invite(chat.InviteOptions{Room: "trap"}))
-	ana, _ := desk.profile()
+	ana, _ := desk.people.Profile()
 	bob.until("he knows of both", func() bool {
-		return bob.inner().view.Load().expelled(laptop.device()) && bob.all()[1].view.Load().authors.atHome(laptop.device(), ana.person)
+		return bob.inner().View().Expelled(laptop.device()) && bob.rooms.All()[1].View().Authors.AtHome(laptop.device(), ana.Person)
 	})
-	if homes := bob.homesOf(ana.person); len(homes) != 1 {
+	if homes := bob.rooms.HomesOf(ana.Person); len(homes) != 1 {
 		t.Errorf("a request for Ana goes to %d devices", len(homes))
 	}
 }
@@ -214,7 +216,7 @@ func TestNotesBecomeFinalAfterTheDeviceThatOrderedThemWasRemoved(t *testing.T) {
 				return len(slices.DeleteFunc(finals, func(m chat.Message) bool { return !m.Kind.Said() })) == 2
 			})
 			if state == "running" {
-				desk.until("it knows", desk.devices.removed)
+				desk.until("it knows", desk.devices.Removed)
 			}
 		})
 	}
@@ -250,7 +252,7 @@ func TestADirectConversationGoesOnAfterTheDeviceThatOrderedItIsLost(t *testing.T
 	laptop.stop()
 	desk.stop()
 	laptop, bob = laptop.again(), bob.again()
-	laptop.net.Meet(bob.Addrs())
+	laptop.host.Net.Meet(bob.Addrs())
 	laptop.succeeds(laptop.RemoveDevice(ctx, "desk"))
 	final(laptop, bob)
 }
@@ -265,7 +267,7 @@ func TestARequestArrivesAfterTheDeviceThatMadeItWasRemoved(t *testing.T) {
 	desk.stop()
 	laptop.succeeds(laptop.RemoveDevice(t.Context(), "desk"))
 	bob = bob.again()
-	laptop.net.Meet(bob.Addrs())
+	laptop.host.Net.Meet(bob.Addrs())
 	bob.untilInside(id)
 	if r := bob.state(id); r.Waiting.Reason != chat.WaitRequest || len(r.Outsiders) > 0 {
 		t.Errorf("Bob sees %+v", r)

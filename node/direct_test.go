@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/direct"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/p2p/wire"
@@ -19,7 +21,7 @@ func acquainted(t *testing.T, names ...string) []*rig {
 		r.succeeds(r.SetUsername(t.Context(), names[i]))
 	}
 	for _, r := range nodes {
-		r.until("all are known", func() bool { return len(r.inner().view.Load().authors) == len(nodes) })
+		r.until("all are known", func() bool { return len(r.inner().View().Authors) == len(nodes) })
 	}
 	return nodes
 }
@@ -50,10 +52,10 @@ func (r *rig) untilDirect(ref string, reason chat.WaitReason, texts ...string) (
 
 // takes reports whether a node takes a new request that a device makes in the name of a person.
 func (r *rig) takes(device, person *rig, salt byte) bool {
-	from, _ := person.profile()
-	to, _ := r.profile()
-	g := ordering.Genesis{Name: "x", NodeName: "x", Mode: ordering.Lamport, Salt: [ordering.SaltSize]byte{salt}, Pair: ordering.Pair{From: from.person, To: to.person}}
-	run := core.Found(device.origin(), device.id.key, g, time.Now()).Run()
+	from, _ := person.people.Profile()
+	to, _ := r.people.Profile()
+	g := ordering.Genesis{Name: "x", NodeName: "x", Mode: ordering.Lamport, Salt: [ordering.SaltSize]byte{salt}, Pair: ordering.Pair{From: from.Person, To: to.Person}}
+	run := core.Found(device.host.Origin(), device.host.Key, g, time.Now()).Run()
 	return handler{r.Node}.ServeDirect(r.t.Context(), device.device(), wire.DirectRequest{Genesis: run}).Taken
 }
 
@@ -80,20 +82,20 @@ func TestADirectRequestOutlivesRestartsAndWaitsForAYes(t *testing.T) {
 	ana.untilDirect("Bob", chat.WaitConsent, "oi")
 	bob.succeeds(bob.AnswerRequest(ctx, id, true))
 	bob.writeTo("Ana", "olá")
-	if room := ana.untilDirect("Bob", "", "oi", "olá"); room.ID != id || room.Admin || room.Outsiders != nil || len(eve.all()) != 1 {
-		t.Errorf("the room is %+v, and Eve has %d", room, len(eve.all()))
+	if room := ana.untilDirect("Bob", "", "oi", "olá"); room.ID != id || room.Admin || room.Outsiders != nil || len(eve.rooms.All()) != 1 {
+		t.Errorf("the room is %+v, and Eve has %d", room, len(eve.rooms.All()))
 	}
 	bob.until("all is final", func() bool { return bob.state(id).Last.State == chat.Final })
 
 	_, err := ana.Invite(ctx, chat.InviteOptions{Room: id})
 	wantCode(t, err, chat.CodeForbidden)
 	wantCode(t, ana.RenameRoom(ctx, id, "x"), chat.CodeForbidden)
-	r, third := ana.all()[1], joiner{device: eve.device(), invite: ordering.InviteKey{1}, node: "Eve"}
-	if r.askToAdmit(ctx, third).Refused == "" {
+	r, third := ana.rooms.All()[1], replica.Joiner{Device: eve.device(), Invite: ordering.InviteKey{1}, Node: "Eve"}
+	if r.AskToAdmit(ctx, third).Refused == "" {
 		t.Fatal("Eve is admitted")
 	}
-	ana.succeeds(r.outbox.sayAndWait(ctx, act(ordering.KindInvite, ordering.Invite{Key: third.invite}.Encode(), nil))) // as a changed program could
-	r.askToAdmit(ctx, third)
+	ana.succeeds(r.SayAndWait(ctx, replica.Act(ordering.KindInvite, ordering.Invite{Key: third.Invite}.Encode(), nil))) // as a changed program could
+	r.AskToAdmit(ctx, third)
 	bob.until("Eve is named", func() bool { return slices.Equal(bob.state(id).Outsiders, []string{"Eve"}) })
 }
 
@@ -126,8 +128,8 @@ func TestDirectRequestsCanBeRefusedAndNotForgedOrHeapedUp(t *testing.T) {
 	if bob.takes(eve, ana, 0) {
 		t.Error("Eve asks as Ana")
 	}
-	for i := range byte(maxUnansweredDevice + 1) {
-		if got := bob.takes(eve, eve, i); got != (i < maxUnansweredDevice) {
+	for i := range byte(direct.MaxUnansweredDevice + 1) {
+		if got := bob.takes(eve, eve, i); got != (i < direct.MaxUnansweredDevice) {
 			t.Errorf("request %d is taken: %t", i, got)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/storage"
 )
 
@@ -88,7 +89,7 @@ func TestAFirstStartThatWasKilledGoesOn(t *testing.T) {
 		cfg := loopback(t, "n1")
 		s := must(storage.Open(cfg.Dir, cfg.Access))(t)
 		if hadKey {
-			must(loadKey(filepath.Join(cfg.Dir, storage.DeviceKeyFile), s.Key, nil, true))(t)
+			must(host.LoadKey(filepath.Join(cfg.Dir, storage.DeviceKeyFile), s.Key, nil, true))(t)
 		}
 		if err := s.Close(); err != nil {
 			t.Fatal(err)

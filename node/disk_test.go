@@ -41,7 +41,7 @@ func TestWhoFindsTheDiskReadsNothing(t *testing.T) {
 	if _, err := r.Send(t.Context(), chat.Draft{Room: "zarzuela", Username: "Wilhelmina", Text: "flibbertigibbet"}); err != nil {
 		t.Fatal(err)
 	}
-	seed := r.id.key.Seed()
+	seed := r.host.Key.Seed()
 	words := map[string][]byte{
 		"what was said": []byte("flibbertigibbet"), "its beginning": []byte("flibb"), "a person's name": []byte("Wilhelmina"),
 		"a member's name": []byte("quixotic"), "a room's name": []byte("zarzuela"),
@@ -57,7 +57,7 @@ func TestWhoFindsTheDiskReadsNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	again := r.again()
-	if !bytes.Equal(again.id.key.Seed(), seed) {
+	if !bytes.Equal(again.host.Key.Seed(), seed) {
 		t.Error("the device is another")
 	}
 	unreadable(t, cfg.Dir, words)

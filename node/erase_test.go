@@ -18,13 +18,13 @@ func TestADeletionThatComesWhileTextsAreErasedIsNotMissed(t *testing.T) {
 		var eraser sync.WaitGroup
 		eraser.Go(func() {
 			for deleting.Err() == nil {
-				_ = a.eraseDeleted(t.Context(), a.inner())
+				_ = a.eraser.EraseDeleted(t.Context(), a.inner())
 			}
 		})
 		a.does(chat.KindDeleted, id, "")
 		deleted()
 		eraser.Wait()
-		a.until("the text is erased", func() bool { return must(a.row(t.Context(), a.inner(), id))(t).Line.Text == "" })
+		a.until("the text is erased", func() bool { return must(a.Node.history.Row(t.Context(), a.inner(), id))(t).Line.Text == "" })
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/archive"
+	"tertulia/node/internal/portable"
 	"tertulia/storage/datakey"
 )
 
@@ -70,7 +71,7 @@ func conversation(t *testing.T) (ana, bob *rig, room string) {
 	if err := ana.PromoteMember(t.Context(), room, "n2"); err != nil {
 		t.Fatal(err)
 	}
-	bob.until("it is an administrator", func() bool { return bob.inner().view.Load().isAdmin(bob.device()) })
+	bob.until("it is an administrator", func() bool { return bob.inner().View().IsAdmin(bob.device()) })
 	if err := bob.RenameRoom(t.Context(), room, "Our garden"); err != nil {
 		t.Fatal(err)
 	}
@@ -176,7 +177,7 @@ func TestAnArchiveIsReadAndExportedAsTheRoomItCameFrom(t *testing.T) {
 func TestAnExportHasNoTextThatWasErased(t *testing.T) {
 	ana, _, room := conversation(t)
 	hits := must(ana.Search(t.Context(), chat.SearchQuery{Text: "tomatoes"}))(t)
-	if err := ana.store.Forget(t.Context(), []uint64{hits[0].Arrival}); err != nil {
+	if err := ana.host.Store.Forget(t.Context(), []uint64{hits[0].Arrival}); err != nil {
 		t.Fatal(err)
 	}
 	lines := ana.exported(room)
@@ -210,18 +211,18 @@ func (r *rig) restart() *rig {
 func TestAFileWithAMistakeMakesNoArchive(t *testing.T) {
 	n := start(t, loopback(t, "n1"))
 	var file strings.Builder
-	for i := range importedAtOnce + 1 {
+	for i := range portable.ImportedAtOnce + 1 {
 		fmt.Fprintf(&file, `{"type":"CHAT","sender":"Ana","message":"m%d","timestamp":1.5,"msg_id":"a%d"}`+"\n", i, i)
 	}
 	_, _, err := n.Import(t.Context(), "old", strings.NewReader(file.String()+`{"type":1}`))
-	if err == nil || !strings.Contains(err.Error(), fmt.Sprintf("line %d", importedAtOnce+2)) {
+	if err == nil || !strings.Contains(err.Error(), fmt.Sprintf("line %d", portable.ImportedAtOnce+2)) {
 		t.Errorf("the mistake is called: %v", err)
 	}
 	if rooms := must(n.Rooms(t.Context()))(t); len(rooms) != 0 {
 		t.Errorf("there is %+v", rooms)
 	}
 	room, added, err := n.Import(t.Context(), "old", strings.NewReader(file.String()))
-	if err != nil || added != importedAtOnce+1 || room.Name != "old" {
+	if err != nil || added != portable.ImportedAtOnce+1 || room.Name != "old" {
 		t.Fatalf("without the mistake: %+v, %d, %v", room, added, err)
 	}
 	file.WriteString(`{"type":"CHAT","sender":"Bob","message":"new","timestamp":2,"msg_id":"b","seq_number":9,"leader_id":"node3"}`)
@@ -229,7 +230,7 @@ func TestAFileWithAMistakeMakesNoArchive(t *testing.T) {
 		t.Errorf("a file that has grown: %d added, %v", added, err)
 	}
 	last := must(n.Page(t.Context(), chat.PageQuery{Room: "old", Limit: 1}))(t).Messages[0]
-	if last.Text != "new" || last.Sender != "Bob" || last.Leader != "node3" || last.Index != importedAtOnce+2 || last.ClientID != "b" {
+	if last.Text != "new" || last.Sender != "Bob" || last.Leader != "node3" || last.Index != portable.ImportedAtOnce+2 || last.ClientID != "b" {
 		t.Errorf("its last message is %+v", last)
 	}
 }

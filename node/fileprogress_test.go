@@ -8,7 +8,6 @@ import (
 	"tertulia/ordering"
 	"tertulia/p2p"
 	"tertulia/p2p/wire"
-	"tertulia/storage/files"
 )
 
 // halting sends no piece before goOn is closed.
@@ -46,25 +45,4 @@ func TestAFileIsArrivingOnlyWhileAMemberSendsIt(t *testing.T) {
 	b.until("it arrives", func() bool { return b.shown(id).File.Arriving })
 	a.stop()
 	b.until("it waits", func() bool { f := b.shown(id).File; return f.State == chat.FileComing && !f.Arriving })
-}
-
-func TestProgressCountsTheBytesOfPiecesThatAreNotWhole(t *testing.T) {
-	t.Parallel()
-	p := &pull{cabinet: &cabinet{}, x: &fileFetch{}, partial: make(map[int]int64)}
-	p.f = must(must(files.Open(t.TempDir()))(t).Fill(files.ID{1}, 3*pieceBytes+500))(t)
-	defer p.f.Close()
-	want := func(what string, bytes int64) {
-		t.Helper()
-		if p.count(); p.x.here.Load() != bytes {
-			t.Errorf("%s: %d bytes are here, want %d", what, p.x.here.Load(), bytes)
-		}
-	}
-	want("at first", 0)
-	p.note(0, 1000)
-	p.note(0, 300)
-	want("two members send one piece", 1000)
-	p.note(3, 540)
-	want("the last piece with its frame", 1500)
-	p.settle(0)
-	want("a piece broke off", 500)
 }

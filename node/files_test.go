@@ -85,10 +85,10 @@ func TestAFileComesFromSeveralMembersThatHaveAPartOfIt(t *testing.T) {
 	for _, r := range nodes[1:] {
 		r.untilShown(id)
 	}
-	file := files.ID(must(a.store.Files(t.Context(), a.inner().id, 1))(t)[0].Line.File.ID)
-	source := must(a.cabinet.store.Read(file))(t)
+	file := files.ID(must(a.host.Store.Files(t.Context(), a.inner().ID, 1))(t)[0].Line.File.ID)
+	source := must(a.cache.Store.Read(file))(t)
 	for i, r := range holders {
-		part := must(r.cabinet.store.Fill(file, int64(len(data))))(t)
+		part := must(r.cache.Store.Fill(file, int64(len(data))))(t)
 		if err := part.SetHashes(source.Hashes()); err != nil {
 			t.Fatal(err)
 		}
@@ -102,7 +102,7 @@ func TestAFileComesFromSeveralMembersThatHaveAPartOfIt(t *testing.T) {
 		part.Close()
 	}
 	a.stop()
-	d.until("the author is away", func() bool { return !slices.Contains(d.inner().view.Load().connected, a.device()) })
+	d.until("the author is away", func() bool { return !slices.Contains(d.inner().View().Connected, a.device()) })
 	d.receives(id, data)
 }
 
@@ -115,39 +115,15 @@ func TestNobodyDeletesTheFileOfAnother(t *testing.T) {
 	id := a.sends("plan.pdf", data, "").ID
 	b.untilShown(id)
 	b.receives(id, data)
-	file := must(b.store.Files(t.Context(), b.inner().id, 1))(t)[0].Line.File
+	file := must(b.host.Store.Files(t.Context(), b.inner().ID, 1))(t)[0].Line.File
 	again := must(b.Send(t.Context(), chat.Draft{Room: lobby, File: base64.RawURLEncoding.EncodeToString(file.Encode())}))(t).ID
 	a.untilShown(again)
 	b.does(chat.KindDeleted, again, "")
 	for _, r := range nodes {
 		r.until("the second is erased", func() bool {
-			return len(must(r.store.Files(t.Context(), r.inner().id, 9))(t)) == 1
+			return len(must(r.host.Store.Files(t.Context(), r.inner().ID, 9))(t)) == 1
 		}, nodes...)
 		r.receives(id, data)
-	}
-}
-
-// A member that answers slowly, or wrongly, does not hold up a file that others have.
-func TestASlowMemberDoesNotHoldUpAFile(t *testing.T) {
-	t.Parallel()
-	p := &pull{asked: make(map[int]int)}
-	s := must(files.Open(t.TempDir()))(t)
-	p.f = must(s.Fill(files.ID{1}, 10*256<<10))(t)
-	defer p.f.Close()
-	slow, fast := make(map[int]bool), make(map[int]bool)
-	if first, count := p.next(0, 4, slow); first != 0 || count != 4 {
-		t.Fatalf("the slow one is asked for %d from %d on", count, first)
-	}
-	var order []int
-	for {
-		first, count := p.next(5, 3, fast)
-		if count == 0 {
-			break
-		}
-		order = append(order, first, count)
-	}
-	if want := []int{5, 3, 8, 2, 4, 1, 0, 1, 1, 1, 2, 1, 3, 1}; !slices.Equal(order, want) {
-		t.Errorf("the fast one is asked for %v, want %v", order, want)
 	}
 }
 
@@ -185,18 +161,7 @@ func TestAFileThatBreaksOffLeavesNothing(t *testing.T) {
 	}
 	_, err := a.Send(t.Context(), chat.Draft{Room: lobby, File: "AAAA"})
 	wantCode(t, err, chat.CodeNotFound)
-	if err := (handler{a.Node}).ServeFile(t.Context(), a.device(), wire.FileRequest{Room: a.inner().id, Count: 9, First: wire.MaxPieces}, nil); err != nil {
+	if err := (handler{a.Node}).ServeFile(t.Context(), a.device(), wire.FileRequest{Room: a.inner().ID, Count: 9, First: wire.MaxPieces}, nil); err != nil {
 		t.Error(err)
-	}
-}
-
-func TestNamesOfFilesAreSafe(t *testing.T) {
-	for name, want := range map[string]string{
-		"a.png": "a.png", "../../x": "x", `C:\Users\x.doc`: "x.doc", "": "file", "...": "file", "con.txt": "_con.txt", "a\u202egnp.exe": "agnp.exe",
-		"a\x00b\n.txt": "ab.txt", "what?.txt": "what_.txt", "..profile.": "profile", strings.Repeat("é", 300) + ".pdf": strings.Repeat("é", 98) + ".pdf",
-	} {
-		if got := safeName(name); got != want {
-			t.Errorf("%q becomes %q, want %q", name, got, want)
-		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/naming"
 	"tertulia/node/invite"
 	"tertulia/p2p"
 	"tertulia/storage"
@@ -18,7 +19,7 @@ func checkFirst(cfg Config) error {
 		return nil
 	}
 	if cfg.NodeID != "" {
-		if _, err := readNodeID(cfg.NodeID); err != nil {
+		if _, err := naming.OfNode(cfg.NodeID); err != nil {
 			return err
 		}
 	}
@@ -38,15 +39,6 @@ func checkFirst(cfg Config) error {
 		return cannotListen(refused, &network)
 	}
 	return nil
-}
-
-// readNodeID returns the name that somebody chose for a node.
-func readNodeID(text string) (string, error) {
-	name, err := cleanName("The node id", text)
-	if err == nil && strings.Contains(name, "~") {
-		err = chat.Errorf(chat.CodeInvalid, "The node id %q has a ~, which marks members of one name.", name).WithHint("Take a --node-id without it.")
-	}
-	return name, err
 }
 
 // readRelays returns the full multiaddrs in texts, each of which may have several.

@@ -3,40 +3,11 @@ package node
 import (
 	"slices"
 	"testing"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/ordering"
-	"tertulia/ordering/linear"
 	"tertulia/storage"
 )
-
-func TestOldRowsEndAtTheFirstThatIsNew(t *testing.T) {
-	now, year := time.Now(), 365*day
-	rows := func(ages ...time.Duration) (all []storage.Row) {
-		for i, age := range ages {
-			all = append(all, storage.Row{Final: linear.Final{Index: uint64(i + 1)}, WallMS: now.Add(-age).UnixMilli()})
-		}
-		return all
-	}
-	for _, c := range []struct {
-		ages []time.Duration
-		old  int
-	}{
-		{nil, 0},
-		{[]time.Duration{3 * year, 2 * year, day, 2 * year}, 2},
-		{[]time.Duration{day, 50 * year}, 0},                // a clock of 1970
-		{[]time.Duration{3 * year, -9 * year, 2 * year}, 3}, // one that is years ahead
-		{[]time.Duration{3 * year, -time.Minute}, 1},
-	} {
-		if got := len(oldRows(rows(c.ages...), now, year)); got != c.old {
-			t.Errorf("%v: %d are old, want %d", c.ages, got, c.old)
-		}
-	}
-	if tentative := []storage.Row{{WallMS: 1}}; len(oldRows(tentative, now, year)) > 0 {
-		t.Error("a tentative one is old")
-	}
-}
 
 // A member that erased old texts still has a newcomer get all of them from it.
 func TestForgottenTextsAreGoneHereAndStillReachANewcomer(t *testing.T) {
@@ -47,7 +18,7 @@ func TestForgottenTextsAreGoneHereAndStillReachANewcomer(t *testing.T) {
 		a.untilFinal(a.say(text).ID)
 	}
 	r := a.inner()
-	rows, _, _, err := a.store.Page(t.Context(), r.id, storage.Query{Limit: chat.MaxPage})
+	rows, _, _, err := a.host.Store.Page(t.Context(), r.ID, storage.Query{Limit: chat.MaxPage})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +29,7 @@ func TestForgottenTextsAreGoneHereAndStillReachANewcomer(t *testing.T) {
 		}
 	}
 	for range 2 { // once more does no harm
-		if err := a.store.Forget(t.Context(), texts); err != nil {
+		if err := a.host.Store.Forget(t.Context(), texts); err != nil {
 			t.Fatal(err)
 		}
 	}

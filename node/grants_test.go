@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/access"
 	"tertulia/node/invite"
 	"tertulia/p2p/wire"
 )
@@ -15,7 +16,7 @@ func TestAGrantOpensUntilItIsRevoked(t *testing.T) {
 	r := start(t, loopback(t, "n1"))
 	r.create(lobby)
 	granted, token, err := r.Grant(t.Context(), chat.GrantOptions{Kind: chat.GrantHook, Username: "builds", Room: lobby})
-	if err != nil || granted.Room != r.inner().id.String() {
+	if err != nil || granted.Room != r.inner().ID.String() {
 		t.Fatalf("%+v, %v", granted, err)
 	}
 	r.stop()
@@ -72,7 +73,7 @@ func TestAClientThatGoesAwayHoldsNoPlace(t *testing.T) {
 		t.Fatal(err)
 	}
 	request := wire.AttachRequest{Secret: must(invite.ParseAttach(text, time.Time{}))(t).Secret}
-	for i := range 4 * maxGrantConns {
+	for i := range 4 * access.MaxGrantConns {
 		reply, serve := handler{r.Node}.AdmitClient(t.Context(), request)
 		if reply.Refused != "" {
 			t.Fatalf("client %d is refused: %s", i, reply.Refused)
@@ -90,7 +91,7 @@ func TestWhatAGuestReadAtOneNodeIsReadAtTheNext(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
-	key := must(a.guestKey(t.Context(), "Ana", [32]byte{}))(t)
+	key := must(a.people.GuestKey(t.Context(), "Ana", [32]byte{}))(t)
 	ana := chat.WithGuest(t.Context(), &chat.Guest{Grant: chat.Grant{Username: "Ana"}, Key: key})
 	a.untilFinal(must(a.Send(ana, chat.Draft{Room: lobby, Username: "Ana", Text: "hello"}))(t).ID)
 	read := a.untilFinal(a.say("read this").ID)

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
 
@@ -13,9 +14,9 @@ func TestARoomIsDueOnlyWhenThereIsSomethingToDo(t *testing.T) {
 	a, b := nodes[0], nodes[1]
 	longAgo := time.Now().Add(-time.Hour)
 	overdue := func() bool {
-		return inRoom(a, func(r *room) bool {
-			r.lines.askAt = longAgo
-			due := r.deadline()
+		return inRoom(a, func(r *replica.Room) bool {
+			r.Probe().Lines.AskAt = longAgo
+			due := r.Probe().Deadline()
 			return !due.IsZero() && time.Since(due) > time.Minute
 		})
 	}
@@ -23,9 +24,9 @@ func TestARoomIsDueOnlyWhenThereIsSomethingToDo(t *testing.T) {
 		t.Error("no key is missing, and the room asks for one")
 	}
 	b.stop()
-	a.until("nobody is connected", func() bool { return len(a.inner().view.Load().connected) == 0 })
-	inRoom(a, func(r *room) bool {
-		r.lines.wanted[ordering.KeyID{1}] = &wanted{at: longAgo, pause: keysEvery}
+	a.until("nobody is connected", func() bool { return len(a.inner().View().Connected) == 0 })
+	inRoom(a, func(r *replica.Room) bool {
+		r.Probe().Lines.Wanted[ordering.KeyID{1}] = &replica.Wanted{At: longAgo, Pause: replica.KeysEvery}
 		return true
 	})
 	if overdue() {

@@ -1,11 +1,13 @@
 package node
 
 import (
+	"bytes"
 	"crypto/ed25519"
 	"slices"
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -14,7 +16,7 @@ import (
 func (r *rig) told(who *rig) {
 	r.t.Helper()
 	r.until("it is told where "+who.NodeID()+" is", func() bool {
-		return slices.ContainsFunc(must(r.store.Peers(r.t.Context()))(r.t), func(p storage.Peer) bool { return p.Device == who.device() })
+		return slices.ContainsFunc(must(r.host.Store.Peers(r.t.Context()))(r.t), func(p storage.Peer) bool { return p.Device == who.device() })
 	})
 }
 
@@ -36,7 +38,7 @@ func TestWhoWasAdmittedMeanwhileIsListenedTo(t *testing.T) {
 	b.untilShown(said.ID)
 	b.untilShown(d.say("to b").ID)
 	d.untilShown(b.say("to d").ID)
-	if n := inRoom(b, func(r *room) int { return len(r.strangers.vouched) }); n > 0 {
+	if n := inRoom(b, func(r *replica.Room) int { return len(r.Probe().Strangers.Vouched) }); n > 0 {
 		t.Errorf("%d are vouched for, who are members", n)
 	}
 }
@@ -45,10 +47,10 @@ func TestOnlyAMemberVouches(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2", "n3", "n4")
 	a, b, c, gone := nodes[0], nodes[1], nodes[2], nodes[3]
-	id := b.inner().id
+	id := b.inner().ID
 	remove := func(who *rig) {
 		a.remove(who)
-		b.until(who.NodeID()+" is removed", func() bool { return !b.inner().view.Load().member[who.device()] })
+		b.until(who.NodeID()+" is removed", func() bool { return !b.inner().View().Member[who.device()] })
 	}
 	remove(gone)
 	key, stranger := testDevice(99)
@@ -61,40 +63,45 @@ func TestOnlyAMemberVouches(t *testing.T) {
 		run := ordering.SignRun(key, ordering.Seal(e)).Run()
 		spoil(&run)
 		handler{b.Node}.Message(other, id, &ordering.Push{Run: run})
-		return inRoom(b, func(r *room) bool { return r.strangers.hasVoucher(whom) })
+		return inRoom(b, func(r *replica.Room) bool { return r.Probe().Strangers.HasVoucher(whom) })
 	}
 	good := func(*ordering.Run) {}
 	if show(stranger, key, stranger, good) {
 		t.Error("a stranger vouches for itself")
 	}
-	if show(c.device(), c.id.key, stranger, func(r *ordering.Run) { r.Sig[0] ^= 1 }) {
+	if show(c.device(), c.host.Key, stranger, func(r *ordering.Run) { r.Sig[0] ^= 1 }) {
 		t.Error("a forged entry vouches")
 	}
-	if show(gone.device(), gone.id.key, stranger, good) {
+	if show(gone.device(), gone.host.Key, stranger, good) {
 		t.Error("one who was removed vouches")
 	}
-	if show(c.device(), c.id.key, gone.device(), good) {
+	if show(c.device(), c.host.Key, gone.device(), good) {
 		t.Error("one who was removed is listened to")
 	}
 	in = ordering.RoomID{1}
-	if show(c.device(), c.id.key, stranger, good) {
+	if show(c.device(), c.host.Key, stranger, good) {
 		t.Error("an admission to another room vouches")
 	}
 	in = id
-	if !show(c.device(), c.id.key, stranger, good) {
+	if !show(c.device(), c.host.Key, stranger, good) {
 		t.Error("a member does not vouch")
 	}
 	if !show(stranger, key, other, good) {
 		t.Error("who is vouched for does not")
 	}
 	remove(c)
-	if n := inRoom(b, func(r *room) int { return len(r.strangers.vouched) }); n > 0 {
+	if n := inRoom(b, func(r *replica.Room) int { return len(r.Probe().Strangers.Vouched) }); n > 0 {
 		t.Errorf("%d are listened to on the word of one who was removed", n)
 	}
-	for range maxShown {
-		show(c.device(), c.id.key, stranger, good)
+	for range replica.MaxShown {
+		show(c.device(), c.host.Key, stranger, good)
 	}
-	if show(a.device(), a.id.key, stranger, good) {
+	if show(a.device(), a.host.Key, stranger, good) {
 		t.Error("a stranger may show what it likes as often as it likes")
 	}
+}
+
+func testDevice(b byte) (ed25519.PrivateKey, ordering.DeviceKey) {
+	k := ed25519.NewKeyFromSeed(bytes.Repeat([]byte{b}, ed25519.SeedSize))
+	return k, ordering.DeviceKey(k.Public().(ed25519.PublicKey))
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/invites"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p"
@@ -22,7 +24,7 @@ func TestAnInviteEndsAfterAWeekUnlessAskedOtherwise(t *testing.T) {
 	nodes := party(t, "n1", "n2")
 	for _, r := range nodes {
 		one, two := r.linkTo(chat.InviteOptions{}), r.linkTo(chat.InviteOptions{})
-		if one.Secret != two.Secret || one.Name != lobby || one.Room != r.inner().id || one.Peers[0].Device != r.device() {
+		if one.Secret != two.Secret || one.Name != lobby || one.Room != r.inner().ID || one.Peers[0].Device != r.device() {
 			t.Errorf("%s: %+v, then %+v", r.NodeID(), one, two)
 		}
 		if left := time.Until(one.Expires); left > chat.InviteLife || left < chat.InviteLife-24*time.Hour {
@@ -53,7 +55,7 @@ func TestARemovalEndsInvites(t *testing.T) {
 	if err := a.RemoveMember(t.Context(), lobby, "n3"); err != nil {
 		t.Fatal(err)
 	}
-	b.until("it is told", func() bool { return !b.inner().view.Load().member[c.device()] })
+	b.until("it is told", func() bool { return !b.inner().View().Member[c.device()] })
 	for _, r := range []*rig{a, b} {
 		if left := must(r.Invites(t.Context(), lobby))(t); len(left) != 0 {
 			t.Errorf("%s still has %+v", r.NodeID(), left)
@@ -141,11 +143,11 @@ func TestTheInviteOfAnEarlierVersionIsListed(t *testing.T) {
 	a := start(t, loopback(t, "n1"))
 	a.create(lobby)
 	never := a.linkTo(chat.InviteOptions{Expires: chat.NeverExpires})
-	id := a.inner().id.String()
-	if err := a.store.Put(t.Context(), settingInvite+id+"/"+inviteID(never.PublicKey()), nil); err != nil {
+	id := a.inner().ID.String()
+	if err := a.host.Store.Put(t.Context(), host.SettingInvite+id+"/"+invites.ID(never.PublicKey()), nil); err != nil {
 		t.Fatal(err)
 	}
-	if err := a.store.Put(t.Context(), settingInvite+id, never.Secret[:]); err != nil {
+	if err := a.host.Store.Put(t.Context(), host.SettingInvite+id, never.Secret[:]); err != nil {
 		t.Fatal(err)
 	}
 	list := must(a.Invites(t.Context(), lobby))(t)
@@ -164,7 +166,7 @@ func TestAnInviteNamesFewAddressesAndOneOfEachReach(t *testing.T) {
 		for i := range addrs {
 			addrs[i] += "/p2p/" + p2p.PeerIDOf(ordering.DeviceKey{2})
 		}
-		return worthTelling(addrs)
+		return host.WorthTelling(addrs)
 	}
 	got := tell("/ip4/172.17.0.1/tcp/1", "/ip4/172.18.0.1/tcp/1", "/ip4/172.17.0.1/udp/1/quic-v1", "/ip4/192.168.0.2/tcp/1", "/ip4/192.168.0.2/udp/1/quic-v1",
 		"/ip4/8.8.8.8/tcp/1", "/ip4/8.8.8.8/udp/1/quic-v1", relayed, "/ip4/127.0.0.1/tcp/1")
@@ -180,7 +182,7 @@ func TestAnInviteNamesFewAddressesAndOneOfEachReach(t *testing.T) {
 	}
 	nodes := party(t, "n1", "n2", "n3", "n4", "n5")
 	l := nodes[4].linkTo(chat.InviteOptions{})
-	if len(l.Peers) != maxInviters || l.Peers[0].Device != nodes[4].device() {
+	if len(l.Peers) != host.MaxInviters || l.Peers[0].Device != nodes[4].device() {
 		t.Errorf("names %d members, this node first: %t", len(l.Peers), l.Peers[0].Device == nodes[4].device())
 	}
 }

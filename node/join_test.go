@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -24,11 +26,11 @@ func TestAddressesToldByAMemberOutliveARestart(t *testing.T) {
 	b.stop()
 	c.join(a.invite(chat.InviteOptions{}))
 	c.until("it is told where b is", func() bool {
-		return slices.ContainsFunc(must(c.store.Peers(t.Context()))(t), func(p storage.Peer) bool { return p.Device == b.device() })
+		return slices.ContainsFunc(must(c.host.Store.Peers(t.Context()))(t), func(p storage.Peer) bool { return p.Device == b.device() })
 	})
 	c.stop()
 	c = c.again()
-	if addrs := c.net.AddrsOf(b.device()); !slices.ContainsFunc(addrs, func(s string) bool { return withoutPeer(s) == b.addr }) {
+	if addrs := c.host.Net.AddrsOf(b.device()); !slices.ContainsFunc(addrs, func(s string) bool { return host.WithoutPeer(s) == b.addr }) {
 		t.Errorf("%s is at %v", b.addr, addrs)
 	}
 }
@@ -112,7 +114,7 @@ func TestJoiningARoomOneIsInDoesNothing(t *testing.T) {
 	link := nodes[0].invite(chat.InviteOptions{})
 	expired := must(invite.Parse(link, time.Now()))(t)
 	expired.Expires = time.UnixMilli(1)
-	before := nodes[0].inner().view.Load().entries
+	before := nodes[0].inner().View().Entries
 	for _, r := range nodes {
 		for _, l := range []string{link, expired.String()} {
 			room := must(r.JoinRoom(t.Context(), l))(t)
@@ -121,7 +123,7 @@ func TestJoiningARoomOneIsInDoesNothing(t *testing.T) {
 			}
 		}
 	}
-	if after := nodes[0].inner().view.Load().entries; after != before {
+	if after := nodes[0].inner().View().Entries; after != before {
 		t.Errorf("%d entries became %d", before, after)
 	}
 }
@@ -166,9 +168,9 @@ func TestLeavingARoomThatIsBeingJoinedEndsIt(t *testing.T) {
 		t.Errorf("listed %+v", rooms)
 	}
 	// What asked ends by itself, without a word.
-	b.inner().joining.askToJoin(t.Context())
-	b.inner().joining.giveUp(t.Context(), chat.WaitExpired, nil)
-	inRoom(b, func(*room) bool { return true })
+	b.inner().Probe().Joining.AskToJoin(t.Context())
+	b.inner().Probe().Joining.GiveUp(t.Context(), chat.WaitExpired, nil)
+	inRoom(b, func(*replica.Room) bool { return true })
 	if rooms := must(b.Rooms(t.Context()))(t); len(rooms) != 0 {
 		t.Errorf("listed again %+v", rooms)
 	}
@@ -211,7 +213,7 @@ func TestALateJoinerSeesTheNewestFirstAndThenAll(t *testing.T) {
 	a.create(lobby)
 	a.sayMany("message", count)
 	a.until("all is final", func() bool { r := a.state(lobby); return r.Total >= count && r.FinalIndex == r.Total })
-	page := must(a.Page(t.Context(), chat.PageQuery{Room: lobby, Limit: previewSize}))(t)
+	page := must(a.Page(t.Context(), chat.PageQuery{Room: lobby, Limit: replica.PreviewSize}))(t)
 	newest := page.Messages[len(page.Messages)-1]
 
 	changes := b.Changes(t.Context())
@@ -226,13 +228,13 @@ func TestALateJoinerSeesTheNewestFirstAndThenAll(t *testing.T) {
 		if room.Progress.Have > 0 && room.Progress.Have < room.Progress.Want {
 			steps[room.Progress.Have] = true
 			if room.Last != nil && room.Last.ID == newest.ID && room.Last.Text == newest.Text {
-				p := must(b.Page(t.Context(), chat.PageQuery{Room: lobby, Limit: previewSize}))(t)
+				p := must(b.Page(t.Context(), chat.PageQuery{Room: lobby, Limit: replica.PreviewSize}))(t)
 				previewed = max(previewed, len(p.Messages))
 			}
 		}
 	}
-	if previewed < previewSize || len(steps) < 2 {
-		t.Errorf("%d of the newest %d were there early, in %d steps", previewed, previewSize, len(steps))
+	if previewed < replica.PreviewSize || len(steps) < 2 {
+		t.Errorf("%d of the newest %d were there early, in %d steps", previewed, replica.PreviewSize, len(steps))
 	}
 	if refused := must(a.Status(t.Context()))(t).Refused; refused[string(ordering.NotMember)] > 0 {
 		t.Errorf("who admits a member refuses what it asks for: %v", refused)
@@ -360,13 +362,13 @@ func TestAJoinThatStallsAsksAgainHoweverBusyItsRoomIs(t *testing.T) {
 	a, b := start(t, loopback(t, "n1")), start(t, loopback(t, "n2"))
 	a.create(lobby)
 	link := must(invite.Parse(a.invite(chat.InviteOptions{}), time.Now()))(t)
-	meta := unjoined(link, ordering.Lamport)
+	meta := replica.Unjoined(link, ordering.Lamport)
 	meta.Via = ordering.DeviceKey{7} // it has admitted this device, and is gone
 	must(b.open(t.Context(), &storage.Write{Room: link.Room, Meta: &meta}))(t)
-	r := b.room(link.Room)
-	err := r.do(t.Context(), func() error {
-		r.joining.stallAt = time.Now()
-		r.joining.pursue(time.Now())
+	r := b.rooms.Room(link.Room)
+	err := r.Probe().Do(t.Context(), func() error {
+		r.Probe().Joining.StallAt = time.Now()
+		r.Probe().Joining.Pursue(time.Now())
 		a.until("the newcomer has asked", func() bool { return a.state(lobby).Members == 2 })
 		return nil
 	})

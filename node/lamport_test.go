@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/ordering"
+	"tertulia/node/internal/status"
 )
 
 // Rooms without a leader, and the switch of a room's order, with real nodes, disks
@@ -28,7 +28,7 @@ func round(t testing.TB, names ...string) []*rig {
 	t.Cleanup(func() {
 		for _, r := range nodes {
 			if t.Failed() {
-				t.Logf("%s: %+v", r.NodeID(), r.inner().view.Load().order)
+				t.Logf("%s: %+v", r.NodeID(), r.inner().View().Order)
 			}
 		}
 	})
@@ -42,9 +42,9 @@ func untilViewed(nodes, who []*rig) {
 	for _, r := range nodes {
 		r.t.Helper()
 		r.until("the view is complete", func() bool {
-			view := r.inner().view.Load().order.View
+			view := r.inner().View().Order.View
 			for _, o := range who {
-				if !slices.Contains(view, o.inner().view.Load().origin) {
+				if !slices.Contains(view, o.inner().View().Origin) {
 					return false
 				}
 			}
@@ -126,7 +126,7 @@ func TestWhoWritesAloneStandsAtTheBottomMarkedLate(t *testing.T) {
 	sameFinals(1, nodes...)
 	a.stop()
 	b.stop()
-	c.until("it is alone", func() bool { return len(c.inner().view.Load().connected) == 0 })
+	c.until("it is alone", func() bool { return len(c.inner().View().Connected) == 0 })
 	const alone, others = 40, 60
 	ids := c.sayMany("alone", alone)
 	c.until("it says whom it waits for", func() bool {
@@ -142,7 +142,7 @@ func TestWhoWritesAloneStandsAtTheBottomMarkedLate(t *testing.T) {
 	a, b = a.again(), b.again()
 	untilViewed([]*rig{a, b}, []*rig{a, b})
 	a.sayMany("meanwhile", others)
-	a.until("the others went on", func() bool { return len(a.history()) == others+1 && a.inner().view.Load().order.Tentative == 0 })
+	a.until("the others went on", func() bool { return len(a.history()) == others+1 && a.inner().View().Order.Tentative == 0 })
 	c = c.again()
 	list := sameFinals(1+alone+others, a, b, c)
 	if !slices.EqualFunc(list[:len(before)], before, func(a, b chat.Message) bool { return asFinal(a) == asFinal(b) }) {
@@ -234,7 +234,7 @@ func TestOnlyTheCreatorSwitchesTheOrder(t *testing.T) {
 	nodes := round(t, "n1", "n2")
 	err := nodes[1].SwitchOrder(t.Context(), lobby, chat.Leader)
 	wantCode(t, err, chat.CodeForbidden)
-	if !strings.Contains(inWords(err), "n1") {
+	if !strings.Contains(status.InWords(err), "n1") {
 		t.Errorf("no word of who can: %v", err)
 	}
 	wantCode(t, nodes[0].SwitchOrder(t.Context(), lobby, "bully"), chat.CodeInvalid)
@@ -281,13 +281,5 @@ func TestWhoJoinsLaterReadsThatTheOrderWasSwitched(t *testing.T) {
 	nodes[0].say("welcome")
 	if lines := orders(sameFinals(1, append(nodes, late)...)); len(lines) != 1 || lines[0].Unreadable {
 		t.Errorf("%+v", lines)
-	}
-}
-
-func TestASwitchIsPlainOnTheWire(t *testing.T) {
-	for kind, want := range map[ordering.Kind]bool{ordering.LineMessage: true, ordering.LineRenamed: true, 200: true, ordering.LineSwitch: false, ordering.KindKey: false} {
-		if kind.Encrypted() != want {
-			t.Errorf("kind %d: encrypted is %t", kind, !want)
-		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
 
@@ -86,7 +87,7 @@ func filled(b *testing.B, n int) Config {
 func (r *rig) fill(n int) {
 	r.t.Helper()
 	r.say("hello")
-	key := must(r.clientKey(r.t.Context(), person))(r.t)
+	key := must(r.people.ClientKey(r.t.Context(), person))(r.t)
 	chance := rand.New(rand.NewPCG(1, 2))
 	frequent := rand.NewZipf(chance, 1.07, 1, uint64(len(vocabulary)-1))
 	text := func() string {
@@ -99,15 +100,15 @@ func (r *rig) fill(n int) {
 	for at := 0; at < n; at += fillAtOnce {
 		count := min(fillAtOnce, n-at)
 		answers := make(chan error, count)
-		said := make([]*saying, count)
+		said := make([]*replica.Saying, count)
 		for i := range said {
 			said[i] = r.message(key, strconv.Itoa(at+i), text())
-			said[i].reply = func(_ ordering.Ref, _ bool, err error) { answers <- err }
+			said[i].Reply = func(_ ordering.Ref, _ bool, err error) { answers <- err }
 		}
-		if err := r.inner().post(r.t.Context(), func() {
+		if err := r.inner().Probe().Post(r.t.Context(), func() {
 			for _, s := range said {
-				r.inner().outbox.say(s)
-				r.inner().outbox.speak() // each in a run of its own, as people write
+				r.inner().Probe().Outbox.Say(s)
+				r.inner().Probe().Outbox.Speak() // each in a run of its own, as people write
 			}
 		}); err != nil {
 			r.t.Fatal(err)
@@ -129,7 +130,7 @@ func (r *rig) fill(n int) {
 func (r *rig) untilOutlined(n int) {
 	const rest = 2048 // entries that may be too few for another one
 	for upTo, until := 0, time.Now().Add(5*time.Minute); upTo+rest < n; <-time.After(time.Second) {
-		for o, err := range r.store.Outlines(r.t.Context(), r.inner().id) {
+		for o, err := range r.host.Store.Outlines(r.t.Context(), r.inner().ID) {
 			upTo = int(must(o, err)(r.t).UpTo)
 		}
 		if time.Now().After(until) {
@@ -143,7 +144,7 @@ func TestALongRoomGoesOnFromItsOutlinesAndTakesANewcomer(t *testing.T) {
 	r := party(t, "n1")[0]
 	r.fill(n)
 	r.untilOutlined(n)
-	before := r.inner().view.Load().order
+	before := r.inner().View().Order
 	r.stop()
 	r = r.again()
 	if m := r.untilFinal(r.say("again").ID); m.Index != before.FinalIndex+1 {
@@ -162,8 +163,8 @@ func TestALongRoomGoesOnFromItsOutlinesAndTakesANewcomer(t *testing.T) {
 	})
 }
 
-func (r *rig) message(key ed25519.PrivateKey, id, text string) *saying {
-	return r.inner().person(key, ordering.LineMessage, id, ordering.Payload{Name: person, Text: text})
+func (r *rig) message(key ed25519.PrivateKey, id, text string) *replica.Saying {
+	return r.inner().Person(key, ordering.LineMessage, id, ordering.Payload{Name: person, Text: text})
 }
 
 // BenchmarkRoom measures what a window asks of a node whose room is long, on the disk.
@@ -279,7 +280,7 @@ func (r *rig) benchDate(b *testing.B) {
 
 func (r *rig) benchUnread(b *testing.B) {
 	for b.Loop() {
-		id := must(r.store.FirstUnread(b.Context(), r.inner().id))(b)
+		id := must(r.host.Store.FirstUnread(b.Context(), r.inner().ID))(b)
 		if page := must(r.Page(b.Context(), chat.PageQuery{Room: lobby, Around: id.String(), Limit: window}))(b); len(page.Messages) != window {
 			b.Fatal(len(page.Messages))
 		}

@@ -17,7 +17,7 @@ func TestALeaderWithAFullDiskLeadsNoMore(t *testing.T) {
 
 	sent := leader.fillDisk()
 	for _, r := range []*rig{a, b} {
-		r.until("n2 leads", func() bool { return r.inner().view.Load().order.Leader == b.id.origin }, nodes...)
+		r.until("n2 leads", func() bool { return r.inner().View().Order.Leader == b.host.Opened }, nodes...)
 	}
 	if m := a.untilFinal(a.say("can it be final?").ID); m.Leader != "n2" {
 		t.Errorf("%+v", m)

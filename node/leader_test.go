@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 )
@@ -39,7 +40,7 @@ func courtOf(t testing.TB, cfgs ...Config) (nodes []*rig, leader *rig) {
 	t.Cleanup(func() {
 		for _, r := range nodes {
 			if t.Failed() {
-				t.Logf("%s: %+v", r.NodeID(), r.inner().view.Load().order)
+				t.Logf("%s: %+v", r.NodeID(), r.inner().View().Order)
 			}
 		}
 	})
@@ -62,14 +63,14 @@ func untilLed(nodes ...*rig) (leader *rig) {
 	for _, r := range nodes {
 		r.t.Helper()
 		r.until("the highest voter leads", func() bool {
-			o := r.inner().view.Load().order
+			o := r.inner().View().Order
 			voters := 0
 			for _, v := range nodes {
-				if slices.Contains(o.Voters, v.id.origin) {
+				if slices.Contains(o.Voters, v.host.Opened) {
 					voters, leader = voters+1, v
 				}
 			}
-			return voters == want && len(o.Voters) == want && len(o.Outgoing) == 0 && o.Leader == leader.id.origin
+			return voters == want && len(o.Voters) == want && len(o.Outgoing) == 0 && o.Leader == leader.host.Opened
 		}, nodes...)
 	}
 	return leader
@@ -77,7 +78,7 @@ func untilLed(nodes ...*rig) (leader *rig) {
 
 // votes reports whether a node has a vote, as it knows itself.
 func (r *rig) votes() bool {
-	return slices.Contains(r.inner().view.Load().order.Voters, r.id.origin)
+	return slices.Contains(r.inner().View().Order.Voters, r.host.Opened)
 }
 
 // finals returns all final lines.
@@ -119,7 +120,7 @@ func sameFinals(texts int, nodes ...*rig) []chat.Message {
 	for i, r := range nodes {
 		r.t.Helper()
 		r.until(fmt.Sprintf("%d messages are final and nothing is tentative", texts), func() bool {
-			order := r.inner().view.Load().order
+			order := r.inner().View().Order
 			if order.Tentative > 0 || order.FinalIndex < uint64(texts) {
 				return false
 			}
@@ -254,23 +255,23 @@ func TestAMessageHandedToTwoNodesAppearsOnce(t *testing.T) {
 	t.Parallel()
 	nodes, _ := court(t, "n1", "n2", "n3")
 	a := nodes[0]
-	key := must(a.clientKey(t.Context(), "Ana"))(t)
+	key := must(a.people.ClientKey(t.Context(), "Ana"))(t)
 	d := chat.Draft{Room: lobby, Username: "Ana", Text: "only once", ClientID: "c1"}
 	// It is handed to n1, which reaches nobody and stops, and then to n2, which
 	// knows nothing of that.
 	for _, r := range nodes[1:] {
 		r.stop()
 	}
-	a.until("nobody is connected", func() bool { return len(a.inner().view.Load().connected) == 0 })
+	a.until("nobody is connected", func() bool { return len(a.inner().View().Connected) == 0 })
 	first := must(a.Send(t.Context(), d))(t)
 	if again := must(a.Send(t.Context(), d))(t); !again.Duplicate || again.ID != first.ID {
 		t.Errorf("a repeat at the same node: %+v, want %+v", again, first)
 	}
 	a.stop()
 	b, c := nodes[1].again(), nodes[2].again()
-	b.persons.mu.Lock()
-	b.clients["Ana"] = key
-	b.persons.mu.Unlock()
+	b.people.Persons.Mu.Lock()
+	b.people.Clients["Ana"] = key
+	b.people.Persons.Mu.Unlock()
 	second := must(b.Send(t.Context(), d))(t)
 	if second.Duplicate || second.ID == first.ID {
 		t.Fatalf("handed in at n2: %+v", second)
@@ -280,7 +281,7 @@ func TestAMessageHandedToTwoNodesAppearsOnce(t *testing.T) {
 	allConnected(a, b, c)
 	for _, r := range []*rig{a, b, c} {
 		r.until("n1 has both", func() bool {
-			return inRoom(r, func(room *room) uint64 { return room.core.Graph().Have()[a.id.origin] }) >= seqOf(t, first.ID)
+			return inRoom(r, func(room *replica.Room) uint64 { return room.Probe().Core().Graph().Have()[a.host.Opened] }) >= seqOf(t, first.ID)
 		})
 	}
 	last := a.say("and on").ID
@@ -319,7 +320,7 @@ func TestWhoJoinsLaterGetsAllFinals(t *testing.T) {
 	late.join(nodes[1].invite(chat.InviteOptions{}))
 	late.say("late")
 	sameFinals(201, append(nodes, late)...)
-	if o := late.inner().view.Load().order; late.votes() || o.Leader != nodes[2].id.origin {
+	if o := late.inner().View().Order; late.votes() || o.Leader != nodes[2].host.Opened {
 		t.Errorf("%+v", o)
 	}
 }
@@ -340,7 +341,7 @@ func TestWhoJoinsBehindTheLogGetsAllFinals(t *testing.T) {
 	sameFinals(1, nodes...)
 	a.stop()
 	b.stop()
-	c.until("it is alone", func() bool { return len(c.inner().view.Load().connected) == 0 })
+	c.until("it is alone", func() bool { return len(c.inner().View().Connected) == 0 })
 	c.say("alone")
 	c.stop()
 	a, b = a.again(), b.again()
@@ -354,7 +355,7 @@ func TestWhoJoinsBehindTheLogGetsAllFinals(t *testing.T) {
 	said := 2 + meanwhile
 	sameFinals(said, nodes...)
 	snapshot := func(r *rig) uint64 {
-		saved, _, err := r.store.Control(t.Context(), r.inner().id)
+		saved, _, err := r.host.Store.Control(t.Context(), r.inner().ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -423,9 +424,9 @@ func TestFinalsOutliveARestart(t *testing.T) {
 		r.stop()
 	}
 	for i, r := range nodes { // each is alone at first
-		before := r.inner().view.Load().order
+		before := r.inner().View().Order
 		r = r.again()
-		after := r.inner().view.Load().order
+		after := r.inner().View().Order
 		if got := r.finals(); !slices.EqualFunc(got, want, func(a, b chat.Message) bool { return asFinal(a) == asFinal(b) }) {
 			t.Errorf("%s has %d finals, had %d", r.NodeID(), len(got), len(want))
 		}
@@ -482,7 +483,7 @@ func TestALeaderThatStopsHandsOver(t *testing.T) {
 	enough()
 	wg.Wait()
 	t.Logf("n2 finalised %d ms after n3 was asked to stop; the longest pause was %d ms", over.Milliseconds(), pause.Milliseconds())
-	if pause > handoverWait { // a node that does not hand over waits at least as long
+	if pause > replica.HandoverWait { // a node that does not hand over waits at least as long
 		t.Errorf("nothing became final for %v", pause)
 	}
 	sameFinals(said, a, b)
@@ -495,7 +496,7 @@ func TestALeaderThatStopsHandsOver(t *testing.T) {
 func (r *rig) remove(who *rig) {
 	r.t.Helper()
 	remove := ordering.Remove{Device: who.device()}
-	if err := r.inner().outbox.sayAndWait(r.t.Context(), act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
+	if err := r.inner().SayAndWait(r.t.Context(), replica.Act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
 		r.t.Fatal(err)
 	}
 }

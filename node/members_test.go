@@ -16,6 +16,9 @@ import (
 	"github.com/libp2p/go-libp2p/core/protocol"
 
 	"tertulia/chat"
+	"tertulia/node/internal/receipts"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomkey"
 	"tertulia/ordering"
 	"tertulia/p2p"
 	"tertulia/p2p/wire"
@@ -24,15 +27,15 @@ import (
 // keyInUse is the id of the room key that a node would seal with now.
 func (r *rig) keyInUse() ordering.KeyID {
 	r.t.Helper()
-	return inRoom(r, func(room *room) ordering.KeyID {
-		k, _ := room.keys.current()
+	return inRoom(r, func(room *replica.Room) ordering.KeyID {
+		k, _ := room.Probe().Keys.Current()
 		return k.ID()
 	})
 }
 
 // holdsKey reports whether a node holds a room key.
 func (r *rig) holdsKey(id ordering.KeyID) bool {
-	_, ok := r.inner().keys.ring.get(id)
+	_, ok := r.inner().Probe().Keys.Ring.Get(id)
 	return ok
 }
 
@@ -53,17 +56,17 @@ func goneFor(t *testing.T, old ordering.KeyID, gone *rig, stay ...*rig) {
 		t.Error("who is gone has the new key")
 	}
 	// Asked openly, a member gives nothing either.
-	lobbyID := gone.inner().id
+	lobbyID := gone.inner().ID
 	var got int
-	_, err := gone.net.Fetch(t.Context(), stay[0].device(), wire.FetchRequest{Room: lobbyID}, func(ordering.Run) error { got++; return nil })
-	keys, err2 := gone.net.Keys(t.Context(), stay[0].device(), wire.KeysRequest{Room: lobbyID, IDs: []ordering.KeyID{key}})
+	_, err := gone.host.Net.Fetch(t.Context(), stay[0].device(), wire.FetchRequest{Room: lobbyID}, func(ordering.Run) error { got++; return nil })
+	keys, err2 := gone.host.Net.Keys(t.Context(), stay[0].device(), wire.KeysRequest{Room: lobbyID, IDs: []ordering.KeyID{key}})
 	if got > 0 || len(keys.Keys) > 0 {
 		t.Errorf("%d runs (%v) and %d keys (%v) for who is gone", got, err, len(keys.Keys), err2)
 	}
-	id := inRoom(stay[0], func(r *room) ordering.EntryID {
-		return ordering.EntryID{Origin: r.n.id.origin, Seq: r.core.NextSeq() - 1}
+	id := inRoom(stay[0], func(r *replica.Room) ordering.EntryID {
+		return ordering.EntryID{Origin: r.Host.Opened, Seq: r.Probe().Core().NextSeq() - 1}
 	})
-	if inRoom(gone, func(r *room) bool { return r.core.Graph().Holds(id) }) {
+	if inRoom(gone, func(r *replica.Room) bool { return r.Probe().Core().Graph().Holds(id) }) {
 		t.Error("who is gone received what was said after it")
 	}
 }
@@ -85,7 +88,7 @@ func TestWhoLeavesGetsNothingMore(t *testing.T) {
 		r.until("one left", func() bool { return r.state(lobby).Members == 2 })
 	}
 	goneFor(t, old, c, a, b)
-	_, err := c.Send(t.Context(), chat.Draft{Room: c.inner().id.String(), Text: "still here?"})
+	_, err := c.Send(t.Context(), chat.Draft{Room: c.inner().ID.String(), Text: "still here?"})
 	wantCode(t, err, chat.CodeNotFound)
 
 	back := must(c.JoinRoom(t.Context(), a.invite(chat.InviteOptions{})))(t)
@@ -110,7 +113,7 @@ func TestWhoIsRemovedGetsNothingMore(t *testing.T) {
 	sameLists(1, nodes...)
 	old := a.keyInUse()
 	remove := ordering.Remove{Device: c.device()}
-	if err := a.inner().outbox.sayAndWait(t.Context(), act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
+	if err := a.inner().SayAndWait(t.Context(), replica.Act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
 		t.Fatal(err)
 	}
 	for _, r := range []*rig{a, b} {
@@ -133,7 +136,7 @@ func TestANewKeyIsOwedAcrossARestart(t *testing.T) {
 	b.stop()
 	// The room's goroutine stops before the new key's time has come.
 	remove := ordering.Remove{Device: b.device()}
-	if err := a.inner().outbox.sayAndWait(t.Context(), act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
+	if err := a.inner().SayAndWait(t.Context(), replica.Act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
 		t.Fatal(err)
 	}
 	a.stop()
@@ -145,31 +148,31 @@ func TestAnEntryWithoutItsKeyIsUnreadableUntilTheKeyComes(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
-	ring := &a.inner().keys.ring
-	hidden := ring.all()
+	ring := &a.inner().Probe().Keys.Ring
+	hidden := ring.All()
 	// A key that only its author is given, and cannot pass on for now.
 	hide := func() ordering.KeyID {
-		g := must(grant(newRoomKey(), []ordering.DeviceKey{a.device()}))(t)
-		if err := a.inner().outbox.sayAndWait(t.Context(), act(ordering.KindKey, g.Encode(), nil)); err != nil {
+		g := must(roomkey.Grant(roomkey.New(), []ordering.DeviceKey{a.device()}))(t)
+		if err := a.inner().SayAndWait(t.Context(), replica.Act(ordering.KindKey, g.Encode(), nil)); err != nil {
 			t.Fatal(err)
 		}
 		a.until("it has the key", func() bool { return a.holdsKey(g.ID) })
 		return g.ID
 	}
 	without := func(id ordering.KeyID) {
-		inRoom(a, func(*room) bool {
-			hidden = ring.all()
+		inRoom(a, func(*replica.Room) bool {
+			hidden = ring.All()
 			less := make(map[ordering.KeyID]ordering.RoomKey)
 			for k, v := range hidden {
 				if k != id {
 					less[k] = v
 				}
 			}
-			ring.keys.Store(&less)
+			ring.Keys.Store(&less)
 			return true
 		})
 	}
-	giveBack := func() { inRoom(a, func(*room) bool { ring.keys.Store(&hidden); return true }) }
+	giveBack := func() { inRoom(a, func(*replica.Room) bool { ring.Keys.Store(&hidden); return true }) }
 	unreadable := func(id string) func() bool {
 		return func() bool {
 			i := slices.IndexFunc(b.history(), func(m chat.Message) bool { return m.ID == id })
@@ -178,25 +181,25 @@ func TestAnEntryWithoutItsKeyIsUnreadableUntilTheKeyComes(t *testing.T) {
 	}
 
 	says := func(text string, key ordering.RoomKey) (id string) {
-		return inRoom(a, func(r *room) ordering.EntryID {
-			stamp, plain := stamped(must(a.clientKey(t.Context(), "Ana"))(t), r.id, a.device(), text, ordering.Payload{Name: "Ana", Text: text})
-			e := r.core.Graph().Next(r.n.id.origin)
+		return inRoom(a, func(r *replica.Room) ordering.EntryID {
+			stamp, plain := roomkey.Stamped(must(a.people.ClientKey(t.Context(), "Ana"))(t), r.ID, a.device(), text, ordering.Payload{Name: "Ana", Text: text})
+			e := r.Probe().Core().Graph().Next(r.Host.Opened)
 			e.Kind, e.Client = ordering.LineMessage, stamp
-			e.Body = seal(key, plain, place(r.id, 0, e.ID(), e.Kind))
-			v := ordering.SignRun(r.n.id.key, ordering.Seal(e))
-			r.refused(r.core.Receive(time.Now(), r.n.id.origin.Device, v))
+			e.Body = roomkey.Seal(key, plain, roomkey.Place(r.ID, 0, e.ID(), e.Kind))
+			v := ordering.SignRun(r.Host.Key, ordering.Seal(e))
+			r.Probe().Core().Receive(time.Now(), r.Host.Device, v)
 			return e.ID()
 		}).String()
 	}
 
 	// The message comes while nobody has the key, and the key a little later.
 	id := hide()
-	key, _ := ring.get(id)
+	key, _ := ring.Get(id)
 	without(id)
 	sent := says("secret", key)
 	b.until("it is there, not readable", unreadable(sent))
 	giveBack()
-	inRoom(b, func(r *room) bool { r.lines.askAt = time.Now(); return true }) // else it asks a little later
+	inRoom(b, func(r *replica.Room) bool { r.Probe().Lines.AskAt = time.Now(); return true }) // else it asks a little later
 	b.until("the key came", func() bool { return b.holdsKey(id) })
 	b.until("it is readable", func() bool { return !unreadable(sent)() })
 	if m := b.untilShown(sent); m.Text != "secret" || m.Sender != "Ana" {
@@ -208,7 +211,7 @@ func TestAnEntryWithoutItsKeyIsUnreadableUntilTheKeyComes(t *testing.T) {
 	}
 
 	// Where the author can pass the key on, it is asked for at once.
-	key, _ = ring.get(hide())
+	key, _ = ring.Get(hide())
 	sent = says("second secret", key)
 	b.untilShown(sent)
 	b.until("it is readable", func() bool { return !unreadable(sent)() })
@@ -219,8 +222,8 @@ func TestAfterARestartMissingKeysAreAskedForAgain(t *testing.T) {
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
 	a.stop() // so that nobody can answer
-	g := must(grant(newRoomKey(), []ordering.DeviceKey{a.device()}))(t)
-	if err := b.inner().outbox.sayAndWait(t.Context(), act(ordering.KindKey, g.Encode(), nil)); err != nil {
+	g := must(roomkey.Grant(roomkey.New(), []ordering.DeviceKey{a.device()}))(t)
+	if err := b.inner().SayAndWait(t.Context(), replica.Act(ordering.KindKey, g.Encode(), nil)); err != nil {
 		t.Fatal(err)
 	}
 	b.stop()
@@ -263,29 +266,43 @@ func meetStranger(t *testing.T, a *rig) (s *stranger, key ed25519.PrivateKey, de
 	return s, key, device, stop
 }
 
-func (s *stranger) PeerUp(d ordering.DeviceKey, _ wire.Hello)   { s.up <- d }
+func (s *stranger) PeerUp(d ordering.DeviceKey, _ wire.Hello) { s.up <- d }
+
 func (s *stranger) PeerDown(ordering.DeviceKey, p2p.DownReason) {}
-func (s *stranger) PeerSuspected(ordering.DeviceKey, bool)      {}
-func (s *stranger) PeerAddrs(ordering.DeviceKey)                {}
-func (s *stranger) PeerHealth(ordering.DeviceKey, p2p.Health)   {}
+
+func (s *stranger) PeerSuspected(ordering.DeviceKey, bool) {}
+
+func (s *stranger) PeerAddrs(ordering.DeviceKey) {}
+
+func (s *stranger) PeerHealth(ordering.DeviceKey, p2p.Health) {}
+
 func (s *stranger) ServeFinals(context.Context, ordering.DeviceKey, wire.FinalsRequest, func(uint64, []ordering.Listed) error) error {
 	return nil
 }
-func (s *stranger) PeerHears(ordering.DeviceKey, []ordering.DeviceKey)        {}
-func (s *stranger) TwinFound()                                                {}
-func (s *stranger) PeerMoved(ordering.DeviceKey)                              {}
+
+func (s *stranger) PeerHears(ordering.DeviceKey, []ordering.DeviceKey) {}
+
+func (s *stranger) TwinFound() {}
+
+func (s *stranger) PeerMoved(ordering.DeviceKey) {}
+
 func (s *stranger) SharedRooms(ordering.DeviceKey, []ordering.RoomID, string) {}
+
 func (s *stranger) Message(_ ordering.DeviceKey, _ ordering.RoomID, m ordering.Message) {
 	select {
 	case s.told <- m:
 	default:
 	}
 }
+
 func (s *stranger) Gossip(ordering.DeviceKey, ordering.RoomID, ordering.Verified) {}
-func (s *stranger) Refused(ordering.DeviceKey, ordering.Reason)                   {}
+
+func (s *stranger) Refused(ordering.DeviceKey, ordering.Reason) {}
+
 func (s *stranger) AdmitJoin(context.Context, ordering.DeviceKey, wire.JoinRequest) wire.JoinReply {
 	return wire.JoinReply{Refused: wire.RefusedNotMember}
 }
+
 func (s *stranger) ServeDevices(context.Context, ordering.DeviceKey, wire.DevicesRequest) wire.DevicesReply {
 	return wire.DevicesReply{Refused: wire.RefusedLink}
 }
@@ -293,6 +310,7 @@ func (s *stranger) ServeDevices(context.Context, ordering.DeviceKey, wire.Device
 func (s *stranger) ServeFetch(context.Context, ordering.DeviceKey, wire.FetchRequest, func(ordering.Run) error) (bool, error) {
 	return false, nil
 }
+
 func (s *stranger) AdmitClient(context.Context, wire.AttachRequest) (wire.AttachReply, func(net.Conn)) {
 	return wire.AttachReply{Refused: wire.RefusedLink}, nil
 }
@@ -319,15 +337,17 @@ func TestAStrangerIsGivenNothingAndCounted(t *testing.T) {
 	a.create(lobby)
 	a.say("not for strangers")
 	s, key, device, stop := meetStranger(t, a)
-	lobbyID := a.inner().id
-	held := func() uint64 { return inRoom(a, func(r *room) uint64 { return r.core.Graph().Have().Count() }) }
+	lobbyID := a.inner().ID
+	held := func() uint64 {
+		return inRoom(a, func(r *replica.Room) uint64 { return r.Probe().Core().Graph().Have().Count() })
+	}
 	before := held()
 	refused := func() uint64 { return must(a.Status(t.Context()))(t).Refused[string(ordering.NotMember)] }
 
 	if more, err := s.net.Fetch(t.Context(), a.device(), wire.FetchRequest{Room: lobbyID, Newest: 10}, func(ordering.Run) error { return errors.New("a run") }); more || err != nil && strings.Contains(err.Error(), "a run") {
 		t.Errorf("fetch: %t, %v", more, err)
 	}
-	if more, err := s.net.Fetch(t.Context(), a.device(), wire.FetchRequest{Room: lobbyID, Wants: []ordering.Want{{Origin: a.id.origin}}}, func(ordering.Run) error { return errors.New("a run") }); more || err != nil && strings.Contains(err.Error(), "a run") {
+	if more, err := s.net.Fetch(t.Context(), a.device(), wire.FetchRequest{Room: lobbyID, Wants: []ordering.Want{{Origin: a.host.Opened}}}, func(ordering.Run) error { return errors.New("a run") }); more || err != nil && strings.Contains(err.Error(), "a run") {
 		t.Errorf("fetch: %t, %v", more, err)
 	}
 	if k, err := s.net.Keys(t.Context(), a.device(), wire.KeysRequest{Room: lobbyID, IDs: []ordering.KeyID{a.keyInUse()}}); len(k.Keys) > 0 {
@@ -351,7 +371,7 @@ func TestAStrangerIsGivenNothingAndCounted(t *testing.T) {
 	if after := held(); after != before {
 		t.Errorf("%d entries became %d", before, after)
 	}
-	if c := inRoom(a, func(r *room) int { return len(r.core.Connected()) }); c != 0 {
+	if c := inRoom(a, func(r *replica.Room) int { return len(r.Probe().Core().Connected()) }); c != 0 {
 		t.Errorf("%d strangers share the room", c)
 	}
 }
@@ -400,22 +420,22 @@ func TestAMembersForgeriesAreRefusedAndCounted(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
-	next := inRoom(b, func(r *room) ordering.Entry { return r.core.Graph().Next(r.n.id.origin) })
+	next := inRoom(b, func(r *replica.Room) ordering.Entry { return r.Probe().Core().Graph().Next(r.Host.Opened) })
 	next.Kind = ordering.KindNull
-	good := ordering.SignRun(b.id.key, ordering.Seal(next)).Run()
+	good := ordering.SignRun(b.host.Key, ordering.Seal(next)).Run()
 	unsigned := good
 	unsigned.Sig[0] ^= 1
 	wrongTime := next
 	wrongTime.TS += 1000
-	before := a.inner().view.Load().entries
+	before := a.inner().View().Entries
 	for want, run := range map[ordering.Reason]ordering.Run{
 		ordering.BadSignature: unsigned,
-		ordering.WrongTime:    ordering.SignRun(b.id.key, ordering.Seal(wrongTime)).Run(),
+		ordering.WrongTime:    ordering.SignRun(b.host.Key, ordering.Seal(wrongTime)).Run(),
 	} {
-		handler{a.Node}.Message(b.device(), a.inner().id, &ordering.Push{Run: run})
+		handler{a.Node}.Message(b.device(), a.inner().ID, &ordering.Push{Run: run})
 		counted(t, string(want), func() bool { return must(a.Status(t.Context()))(t).Refused[string(want)] == 1 })
 	}
-	if after := a.inner().view.Load().entries; after != before {
+	if after := a.inner().View().Entries; after != before {
 		t.Errorf("%d entries became %d", before, after)
 	}
 	if !bytes.Equal(good.Bytes()[:3], unsigned.Bytes()[:3]) {
@@ -425,8 +445,8 @@ func TestAMembersForgeriesAreRefusedAndCounted(t *testing.T) {
 	// One that waited for its past is counted when that comes.
 	early := next
 	early.Seq, early.Prev, early.TS, early.Deps = next.Seq+1, good.Last().Hash(), next.TS+1000, nil
-	for _, run := range []ordering.Run{ordering.SignRun(b.id.key, ordering.Seal(early)).Run(), good} {
-		handler{a.Node}.Message(b.device(), a.inner().id, &ordering.Push{Run: run})
+	for _, run := range []ordering.Run{ordering.SignRun(b.host.Key, ordering.Seal(early)).Run(), good} {
+		handler{a.Node}.Message(b.device(), a.inner().ID, &ordering.Push{Run: run})
 	}
 	counted(t, "the one that waited", func() bool {
 		return must(a.Status(t.Context()))(t).Refused[string(ordering.WrongTime)] == 2
@@ -457,12 +477,12 @@ func TestARemovedVoterHearsNothingOfPeople(t *testing.T) {
 	called(map[*rig]string{a: "Ana"})
 	a.markRead(a.untilFinal(a.say("one").ID))
 	s, _, device, _ := meetStranger(t, a)
-	inRoom(a, func(r *room) bool {
-		r.peers[device] = 1 // as with a seat
-		r.presence.again(time.Now())
-		r.presence.tell(time.Now().Add(receiptsEvery))
-		r.presence.tellTyping(time.Now(), ordering.Typing{Name: "Ana"})
-		r.n.net.Send(device, r.id, &ordering.Ephemeral{Typing: &ordering.Typing{Name: "the end"}})
+	inRoom(a, func(r *replica.Room) bool {
+		r.Probe().Peers[device] = 1 // as with a seat
+		r.Probe().Presence.Again(time.Now())
+		r.Probe().Presence.Tell(time.Now().Add(receipts.ReceiptsEvery))
+		r.Probe().Presence.TellTyping(time.Now(), ordering.Typing{Name: "Ana"})
+		r.Host.Net.Send(device, r.ID, &ordering.Ephemeral{Typing: &ordering.Typing{Name: "the end"}})
 		return true
 	})
 	for m, ok := within(s.told); ; m, ok = within(s.told) {

@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/ordering"
-	"tertulia/storage"
 )
 
 // newcomer joins the lobby of host under a name, and says something there.
@@ -166,70 +164,4 @@ func TestNamesakesWhoWereThereBeforeAreNotWarnedOf(t *testing.T) {
 	bob, said := newcomer(ana, "n3", "Bob")
 	other.untilShown(said)
 	bob.expectWarned("two of one name from the beginning")
-}
-
-func TestWhoseNameSomebodyTakes(t *testing.T) {
-	t.Parallel()
-	self, there := ordering.DeviceKey{1}, ordering.DeviceKey{2}
-	book, garden := ordering.RoomID{1}, ordering.RoomID{2}
-	me, ana, eva, bob, newcomer := ordering.PersonKey{1}, ordering.PersonKey{2}, ordering.PersonKey{3}, ordering.PersonKey{4}, ordering.PersonKey{5}
-	as := newAcquaintances(nil)
-	as.remember(book, self, []storage.Author{
-		{Device: self, Person: me, Name: "Zoe", Marks: storage.AuthorAtHome}, {Device: self, Person: bob, Name: "Bob"},
-		{Device: there, Person: ana, Name: "Ana"}, {Device: there, Person: eva, Name: "Eva"}, {Device: there, Person: eva, Name: "Ana"},
-	})
-	nobody, none := ordering.PersonKey{}, ordering.RoomID{}
-	for _, c := range []struct {
-		what, name string
-		joining    ordering.RoomID
-		want       ordering.PersonKey
-	}{
-		{"a name that is new", "Rui", none, nobody},
-		{"that of somebody known", "ANA", none, ana},
-		{"one that somebody had once", "Eva", none, nobody},
-		{"that of a guest of this node", "Bob", none, bob},
-		{"the own one", "Zoe", none, me},
-		{"in a room that is being joined, the own one", "Zoe", garden, nobody},
-		{"in a room that is being joined, that of somebody from another", "Ana", garden, ana},
-		{"and from the same", "Ana", book, nobody},
-		{"signs alone", "…", none, nobody},
-	} {
-		if got := as.namesakeOf(newcomer, c.name, c.joining); got != c.want {
-			t.Errorf("%s: %v, want %v", c.what, got[0], c.want[0])
-		}
-	}
-	as.verified[eva] = true
-	if got := as.namesakeOf(newcomer, "Ana", none); got != eva {
-		t.Errorf("of two, %v is told and not the one that was verified", got[0])
-	}
-	as.remember(book, self, []storage.Author{{Device: there, Person: newcomer, Name: "Ana", Namesake: storage.Namesake{Of: ana, SeenMS: 1}}})
-	if got := as.namesakeOf(newcomer, "Ana", garden); got != ana {
-		t.Errorf("in the next room it is the name of %v", got[0])
-	}
-	as.remember(book, self, []storage.Author{{Device: there, Person: newcomer, Name: "Bob", Namesake: storage.Namesake{Of: bob, SeenMS: 1}}, {Device: there, Person: bob, Name: "Rob"}})
-	if got := as.namesakeOf(bob, "Bob", none); got != nobody {
-		t.Errorf("who had the name first takes it from %v", got[0])
-	}
-}
-
-func TestNamesakesFindAPlaceAmongManyPeople(t *testing.T) {
-	t.Parallel()
-	device, anna := ordering.DeviceKey{1}, ordering.PersonKey{99}
-	as := make(authors)
-	judge := func(a storage.Author) (n storage.Namesake) {
-		if a.Name == "Ana" {
-			n = storage.Namesake{Of: anna, Line: a.Namesake.Line}
-		}
-		return n
-	}
-	var said []storage.Author
-	for i := range 3 * maxAuthorsDevice { // all in one commit
-		said = append(said, storage.Author{Device: device, Person: ordering.PersonKey{byte(i)}, Name: "X"})
-	}
-	said = append(said, storage.Author{Device: device, Person: ordering.PersonKey{200}, Name: "Ana", Namesake: storage.Namesake{Line: "first"}})
-	said = append(said, storage.Author{Device: device, Person: ordering.PersonKey{200}, Name: "Ana", Marks: storage.AuthorHuman, Namesake: storage.Namesake{Line: "second"}})
-	as.take(as.news(said, judge))
-	if got := as[device]; len(got) != maxAuthorsDevice+1 || got[maxAuthorsDevice].Namesake != (storage.Namesake{Of: anna, Line: "first"}) {
-		t.Errorf("%d people are known, the last of them %+v", len(got), got[len(got)-1])
-	}
 }

@@ -5,10 +5,13 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testenv"
+	"tertulia/node/internal/access"
 	"tertulia/node/invite"
 )
 
 func TestARoomIsOfferedToWhoIsNear(t *testing.T) {
+	testenv.NeedsOwnNetwork(t)
 	near := func(name string) Config {
 		cfg := loopback(t, name)
 		cfg.NoMDNS = false
@@ -21,7 +24,7 @@ func TestARoomIsOfferedToWhoIsNear(t *testing.T) {
 	if err := a.SetRoomSettings(t.Context(), "open", chat.RoomSettings{Nearby: true}); err != nil {
 		t.Fatal(err)
 	}
-	entries := func() uint64 { return a.room(must(a.find(t.Context(), "open"))(t).id).view.Load().entries }
+	entries := func() uint64 { return a.rooms.Room(must(a.rooms.Find(t.Context(), "open"))(t).ID).View().Entries }
 	before := entries()
 	offer := func() chat.Nearby {
 		t.Helper()
@@ -38,7 +41,7 @@ func TestARoomIsOfferedToWhoIsNear(t *testing.T) {
 	}
 	got := offer()
 	l := must(invite.Parse(got.Invite, time.Now()))(t)
-	if got.Room != "open" || got.By != "" || got.Node == "" || len(l.Peers) != 1 || l.Expires.IsZero() || time.Until(l.Expires) > offerLasts {
+	if got.Room != "open" || got.By != "" || got.Node == "" || len(l.Peers) != 1 || l.Expires.IsZero() || time.Until(l.Expires) > access.OfferLasts {
 		t.Errorf("offered %+v, %+v", got, l)
 	}
 	b.nearby.at = time.Time{}

@@ -10,36 +10,38 @@ package node
 
 import (
 	"context"
-	"crypto/ed25519"
 	"errors"
 	"log/slog"
 	"path/filepath"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
-	"tertulia/node/signature"
-	"tertulia/ordering"
+	"tertulia/node/internal/access"
+	"tertulia/node/internal/compose"
+	"tertulia/node/internal/devices"
+	"tertulia/node/internal/direct"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/erasure"
+	"tertulia/node/internal/filecache"
+	"tertulia/node/internal/history"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/portable"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/node/internal/status"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 	"tertulia/storage/files"
 )
-
-// Limits of a node.
-const (
-	maxRooms   = 256
-	maxClients = 1024 // usernames of one profile
-	eventsKept = 256  // events a slow reader may lag behind
-)
-
-// stateLeft is a room that this device left: kept, but not listed.
-const stateLeft = "left"
 
 // Config says how a node is run. Zero values are sensible but for Dir.
 type Config struct {
@@ -68,58 +70,38 @@ type Config struct {
 type Node struct {
 	Key datakey.Key // encrypts the files of the data directory
 
-	persons               // the people that write here (identity.go)
-	acquaintances         // what they know of others (acquaintances.go)
-	grants                // who may use this node from outside (grants.go)
-	guests        *guests // those that do just now
-	watchers              // who waits for changes and events (watch.go)
-	refusals              // of what others sent (watch.go)
-	diskHealth            // whether the disk takes writes (health.go)
-	registry              // the rooms (rooms.go)
-	connections           // the connected nodes (peers.go)
-	history               // the messages (history.go)
-	nearby        nearby
-	offers        offers
-	directs       directs
-	blocks        blocks
-	stalls        stalls
-	signatures    signature.Verifier
-	metrics       metrics // how long messages take (metrics.go)
+	cfg   Config
+	store *storage.Store
 
-	cfg       Config
-	log       *slog.Logger
-	id        identity
-	store     *storage.Store
-	net       *p2p.Network
-	cabinet   *cabinet
-	devices   *devices // of the same person (devices.go)
+	host     *host.Host
+	people   *people.People
+	rooms    *registry.Registry
+	env      *replica.Env
+	cache    *filecache.Cache
+	history  *history.History
+	sender   *compose.Sender
+	eraser   *erasure.Eraser
+	reporter *status.Reporter
+	archives *portable.Archives
+	directs  *direct.Conversations
+	devices  *devices.Devices
+	grants   access.Grants
+	guests   *access.Guests
+	offers   access.Offers
+
+	nearby    nearby
 	relays    []string // full multiaddrs
-	started   time.Time
-	ctx       context.Context // of Run: ends the rooms and what goFor started
 	ready     chan struct{}
-	comparing chan struct{}  // held while a code is computed
-	lobby     string         // written before ready is closed
-	tasks     sync.WaitGroup // what goFor started
+	comparing chan struct{}      // held while a code is computed
+	lobby     string             // written before ready is closed
+	runRooms  chan *replica.Room // made or joined while running
 
 	disk     errgroup.Group // the committer, from Open on
 	stopDisk func()
 
-	instance atomic.Pointer[ordering.Instance] // of the directory
-	renewing sync.Mutex                        // held while another is drawn, or a room is made under it
-
-	runRooms chan *room  // made or joined while running
-	draining atomic.Bool // about to leave
-
-	forgetting chan struct{} // one place: somebody texts may have to be erased
-
 	// telling is held from looking at the rooms until the network was told of
-	// them, so that what it was told last is the newest. It comes before connections.mu.
+	// them, so that what it was told last is the newest. It comes before the lock of the connections.
 	telling sync.Mutex
-
-	entering  sync.Mutex // held while a room is made or joined, one at a time
-	importing sync.Mutex // held while an archive is made or removed
-	mu        sync.Mutex // guards what follows
-	stopping  bool       // no more tasks
 }
 
 // Open locks the data directory and reads what is in it. The error is a
@@ -140,35 +122,21 @@ func Open(cfg Config) (*Node, error) {
 		return nil, storage.StartError(cfg.Dir, err)
 	}
 	n := &Node{
-		Key: store.Key, cfg: cfg, store: store, ctx: ctx,
-		log:           cfg.Log.With("pkg", "room"),
-		ready:         make(chan struct{}),
-		comparing:     make(chan struct{}, 1),
-		runRooms:      make(chan *room, maxRooms),
-		forgetting:    make(chan struct{}, 1),
-		persons:       persons{store: store, clients: make(map[string]ed25519.PrivateKey), own: make(map[ordering.PersonKey]ed25519.PrivateKey)},
-		guests:        newGuests(),
-		acquaintances: newAcquaintances(store),
-		grants:        grants{store: store, open: make(map[string]openGrant)},
-		metrics:       newMetrics(),
-		offers:        offers{made: make(map[ordering.InviteKey]offer)},
-		nearby:        nearby{asking: make(chan struct{}, 1)},
-		connections:   connections{peers: make(map[ordering.DeviceKey]peer)},
-		watchers:      watchers{changes: make(map[chan chat.Changes]bool), events: make(map[chan chat.Event]bool)},
+		Key: store.Key, cfg: cfg, store: store, guests: access.NewGuests(), nearby: nearby{asking: make(chan struct{}, 1)},
+		ready: make(chan struct{}), comparing: make(chan struct{}, 1), runRooms: make(chan *replica.Room, registry.MaxRooms),
 	}
-	n.directs, n.watchers.private = directs{n: n, news: make(chan struct{}, 1)}, n.isPrivate
 	sealed, err := files.Open(filepath.Join(cfg.Dir, files.Dir))
 	if err != nil {
 		return nil, errors.Join(storage.FileError(cfg.Dir, err), store.Close())
 	}
-	n.cabinet = newCabinet(n, sealed)
-	n.history = history{files: n.cabinet, store: store, registry: &n.registry, persons: &n.persons, acquaintances: &n.acquaintances, blocks: &n.blocks}
-	n.devices = &devices{n: n, linked: make(chan struct{}, 1)}
 	// A first start writes, so the committer runs from now on.
 	diskCtx, stop := context.WithCancel(ctx)
 	n.stopDisk = stop
 	n.disk.Go(func() error { return store.Run(diskCtx) })
-	if err := n.load(ctx); err != nil {
+	if err = n.assemble(ctx, sealed); err == nil {
+		err = n.load(ctx)
+	}
+	if err != nil {
 		return nil, errors.Join(storage.StartError(cfg.Dir, err), n.closeDisk())
 	}
 	return n, nil
@@ -180,42 +148,56 @@ func (n *Node) closeDisk() error {
 	return errors.Join(n.disk.Wait(), n.store.Close())
 }
 
-// load reads identity and rooms, and opens the network.
+// assemble makes the parts, and gives each what it needs of the others.
+func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
+	rooms := &registry.Registry{}
+	h, err := host.New(ctx, n.cfg.Dir, n.cfg.NodeID, n.store, n.cfg.Log.With("pkg", "room"), rooms.IsPrivate)
+	if err != nil {
+		return err
+	}
+	p, err := people.Load(ctx, h)
+	rooms.Host, n.host, n.people, n.rooms = h, h, p, rooms
+	n.cache = filecache.New(h, p, rooms, sealed)
+	n.history = history.New(h, p, rooms, n.cache)
+	n.eraser = erasure.New(h, rooms, n.history, n.cache)
+	n.directs = direct.New(h, p, rooms, n.history, backend{n, rooms})
+	n.devices = devices.New(h, p, rooms, backend{n, rooms})
+	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.directs.Successor)
+	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap)
+	n.env = &replica.Env{
+		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnCommit: n.cache.Came, OnDeletion: n.eraser.LookAtTexts,
+		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
+	}
+	n.archives = portable.NewArchives(n.env, rooms, n.eraser.Erase)
+	return errors.Join(err, n.grants.LoadGrants(ctx, n.store))
+}
+
+// load reads the rooms, and opens the network.
 func (n *Node) load(ctx context.Context) error {
-	var err error
-	if n.id, err = loadIdentity(ctx, n.cfg.Dir, n.cfg.NodeID, n.store); err != nil {
-		return err
-	}
-	n.instance.Store(&n.id.origin.Instance)
-	if err := errors.Join(n.loadPersons(ctx), n.loadAcquaintances(ctx), n.blocks.load(ctx, n.store), n.loadGrants(ctx), n.devices.load(ctx)); err != nil {
-		return err
-	}
-	metas, err := n.store.Rooms(ctx)
+	metas, err := n.host.Store.Rooms(ctx)
 	if err != nil {
 		return err
 	}
 	for _, m := range metas {
-		if isHidden(m.State) {
+		if portable.IsHidden(m.State) {
 			continue
 		}
 		if m.State == string(chat.Archived) {
-			r, err := n.archiveOf(ctx, m)
+			r, err := replica.OpenArchive(ctx, n.env, m)
 			if err != nil {
 				return err
 			}
-			n.putArchive(r)
+			n.rooms.PutArchive(r)
 			continue
 		}
-		r := newRoom(n, m)
-		if err := r.load(ctx); err != nil {
+		r := replica.New(n.env, m)
+		if err := r.Reopen(ctx); err != nil {
 			return err
 		}
-		r.separation.restored()
-		r.views.show()
-		n.register(r)
+		n.rooms.Register(r)
 	}
-	if n.id.moved {
-		if err := n.leaveOriginal(ctx); err != nil {
+	if n.host.Moved {
+		if err := n.rooms.LeaveOriginal(ctx); err != nil {
 			return err
 		}
 	}
@@ -226,10 +208,10 @@ func (n *Node) load(ctx context.Context) error {
 		return err
 	}
 	network := p2p.Config{
-		Key: n.id.key, Instance: n.id.origin.Instance, Name: n.id.nodeID, Version: n.cfg.Version,
+		Key: n.host.Key, Instance: n.host.Opened.Instance, Name: n.host.NodeID, Version: n.cfg.Version,
 		Listen: n.cfg.Listen, Bootstrap: n.cfg.Bootstrap || n.cfg.Relay,
 		NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
-		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, CausesChanged: func() { n.notify(chat.Changes{Node: true}) },
+		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
 	}
 	if n.cfg.answers != nil {
 		network.Handler = n.cfg.answers(handler{n})
@@ -237,52 +219,49 @@ func (n *Node) load(ctx context.Context) error {
 	if err := n.choosePort(ctx, &network); err != nil {
 		return err
 	}
-	n.net, err = p2p.New(network)
+	n.host.Net, err = p2p.New(network)
 	return err
 }
 
 // Run runs the node until ctx ends, then says goodbye and closes the storage. It
 // is called once after each Open.
 func (n *Node) Run(ctx context.Context) error {
-	n.started = time.Now()
+	n.reporter.Started = time.Now()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	netCtx, stopNet := context.WithCancel(context.WithoutCancel(ctx))
 	defer stopNet()
 
 	rooms, roomsCtx := errgroup.WithContext(ctx)
-	n.ctx = roomsCtx // before the network, whose handler starts tasks
+	n.host.Ctx = roomsCtx // before the network, whose handler starts tasks
 	var network errgroup.Group
-	network.Go(func() error { return n.net.Run(netCtx) })
+	network.Go(func() error { return n.host.Net.Run(netCtx) })
 	rooms.Go(func() error { return n.superviseRooms(roomsCtx, rooms) })
 	rooms.Go(func() error { return n.seek(roomsCtx) })
-	rooms.Go(func() error { return n.directs.run(roomsCtx) })
+	rooms.Go(func() error { return n.directs.Run(roomsCtx) })
 	rooms.Go(func() error { return n.watchClocks(roomsCtx) })
-	rooms.Go(func() error { return n.forgetTexts(roomsCtx) })
-	rooms.Go(func() error { return n.cabinet.keepLimits(roomsCtx) })
+	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
+	rooms.Go(func() error { return n.cache.KeepLimits(roomsCtx) })
 
 	err := n.greet(roomsCtx)
 	if err == nil {
 		close(n.ready)
-		n.goFor(n.devices.run)
+		n.host.Go(n.devices.Run)
 		<-roomsCtx.Done()
 	} else if roomsCtx.Err() != nil {
 		err = nil // it was interrupted
 	}
-	n.draining.Store(true)
-	n.tellHealth()
+	n.host.Draining.Store(true)
+	n.rooms.TellHealth()
 	stop()
 	// Rooms first, so that their last words go out; then the network; then the
 	// disk, which holds all of it.
 	err = errors.Join(err, rooms.Wait())
 	stopNet()
-	n.mu.Lock()
-	n.stopping = true
-	n.mu.Unlock()
-	n.tasks.Wait()
+	n.host.WaitForTasks()
 	err = errors.Join(err, network.Wait())
 	err = errors.Join(err, n.closeDisk())
-	n.watchers.close()
+	n.host.Watchers.Close()
 	return err
 }
 
@@ -291,7 +270,7 @@ func (n *Node) superviseRooms(ctx context.Context, g *errgroup.Group) error {
 	for {
 		select {
 		case r := <-n.runRooms:
-			g.Go(func() error { return r.run(ctx) })
+			g.Go(func() error { return r.Run(ctx) })
 		case <-ctx.Done():
 			return nil
 		}
@@ -300,17 +279,17 @@ func (n *Node) superviseRooms(ctx context.Context, g *errgroup.Group) error {
 
 // greet does what a start asks for: known peers, the lobby, the invites.
 func (n *Node) greet(ctx context.Context) error {
-	peers, err := n.store.Peers(ctx)
+	peers, err := n.host.Store.Peers(ctx)
 	if err != nil {
 		return err
 	}
 	for _, p := range peers {
-		n.net.Remember(p.Device, p.Addrs)
+		n.host.Net.Remember(p.Device, p.Addrs)
 	}
-	for _, r := range n.all() {
+	for _, r := range n.rooms.All() {
 		n.startRoom(r)
 	}
-	if err := n.discardHidden(ctx); err != nil {
+	if err := n.archives.DiscardHidden(ctx); err != nil {
 		return err
 	}
 	n.membersChanged()
@@ -332,20 +311,20 @@ func (n *Node) greet(ctx context.Context) error {
 // is in no room: one that joins the lobby of others has none of its own.
 func (n *Node) keepLobby(ctx context.Context) error {
 	alone := true
-	for _, r := range n.all() {
-		v := r.view.Load()
-		if v.meta.State == stateLeft || v.private() {
+	for _, r := range n.rooms.All() {
+		v := r.View()
+		if v.Meta.State == roomview.StateLeft || v.Private() {
 			continue
 		}
 		alone = false
-		if v.meta.Name != chat.DefaultRoom || v.meta.State != string(chat.Joined) {
+		if v.Meta.Name != chat.DefaultRoom || v.Meta.State != string(chat.Joined) {
 			continue
 		}
-		if orderOf(v.mode()) != n.cfg.Ordering {
-			n.log.Warn("the lobby has another order; to change it: tertulia rooms switch lobby --ordering "+string(n.cfg.Ordering),
-				"ordering", string(orderOf(v.mode())))
+		if entrytext.OrderOf(v.Mode()) != n.cfg.Ordering {
+			n.host.Log.Warn("the lobby has another order; to change it: tertulia rooms switch lobby --ordering "+string(n.cfg.Ordering),
+				"ordering", string(entrytext.OrderOf(v.Mode())))
 		}
-		n.lobby = r.id.String()
+		n.lobby = r.ID.String()
 		return nil
 	}
 	if !alone {
@@ -360,24 +339,10 @@ func (n *Node) keepLobby(ctx context.Context) error {
 // closed; "" at nodes without one.
 func (n *Node) Lobby() string { return n.lobby }
 
-// startRoom hands a room to its goroutine and, if it is still to be admitted,
-// starts asking.
-func (n *Node) startRoom(r *room) {
-	if r.started.Swap(true) {
-		return // a room has one goroutine
-	}
-	n.runRooms <- r // has place for all rooms there may be
-	if m := r.view.Load().meta; m.State == string(chat.Joining) && m.Via == (ordering.DeviceKey{}) {
-		n.goFor(r.joining.askToJoin)
-	}
-}
-
-// goFor runs a task that ends with the node; Run waits for it.
-func (n *Node) goFor(task func(context.Context)) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if !n.stopping {
-		n.tasks.Go(func() { task(n.ctx) })
+// startRoom hands a room to its goroutine.
+func (n *Node) startRoom(r *replica.Room) {
+	if r.Start() {
+		n.runRooms <- r // has place for all rooms there may be
 	}
 }
 
@@ -385,27 +350,15 @@ func (n *Node) goFor(task func(context.Context)) {
 func (n *Node) Ready() <-chan struct{} { return n.ready }
 
 // NodeID returns the name fixed at the first start.
-func (n *Node) NodeID() string { return n.id.nodeID }
+func (n *Node) NodeID() string { return n.host.NodeID }
 
 // PeerID returns the libp2p peer id.
-func (n *Node) PeerID() string { return p2p.PeerIDOf(n.id.origin.Device) }
+func (n *Node) PeerID() string { return n.host.PeerID() }
 
 // Addrs returns the multiaddrs under which this node may be reached.
-func (n *Node) Addrs() []string { return n.net.Addrs() }
+func (n *Node) Addrs() []string { return n.host.Net.Addrs() }
 
-func orderOf(m ordering.Mode) chat.Order {
-	if m == ordering.Leader {
-		return chat.Leader
-	}
-	return chat.Lamport
-}
-
-func modeOf(o chat.Order) (ordering.Mode, error) {
-	switch o {
-	case chat.Lamport:
-		return ordering.Lamport, nil
-	case chat.Leader:
-		return ordering.Leader, nil
-	}
-	return 0, chat.Errorf(chat.CodeInvalid, "There is no order %q.", o).WithHint("A room's order is lamport or leader.")
+// Collectors returns the metrics that the node measures itself. Status has the others.
+func (n *Node) Collectors() []prometheus.Collector {
+	return []prometheus.Collector{n.host.Store.Commits, n.env.Metrics.Tentative, n.env.Metrics.Final}
 }

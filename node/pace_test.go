@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 )
 
 // Programs that write as fast as they can do not have the others wait behind a heap of their messages.
@@ -37,14 +38,14 @@ func TestAFloodDoesNotPileUp(t *testing.T) {
 	}
 	most := 0
 	for ctx.Err() == nil {
-		most = max(most, inRoom(a, func(r *room) int { return len(r.outbox.timed) }))
+		most = max(most, inRoom(a, func(r *replica.Room) int { return len(r.Probe().Outbox.Timed) }))
 		time.Sleep(10 * time.Millisecond)
 	}
 	total := 0
 	for range writers {
 		total += <-done
 	}
-	if limit := paceBusy + writers*paceBatch; most > limit || total == 0 {
+	if limit := replica.PaceBusy + writers*replica.PaceBatch; most > limit || total == 0 {
 		t.Errorf("of %d messages, up to %d were not final at once, want at most %d", total, most, limit)
 	}
 	b.untilFinal(b.say("and me?").ID)
@@ -58,15 +59,15 @@ func TestWhoIsAloneOrWritesLittleNeverWaits(t *testing.T) {
 	sameLists(1, nodes...)
 	nodes[1].stop()
 	nodes[2].stop()
-	a.until("nothing becomes final", func() bool { return len(a.inner().view.Load().connected) == 0 })
-	for range paceFree {
-		if began := time.Now(); a.say("alone").ID == "" || time.Since(began) > paceMost/2 {
+	a.until("nothing becomes final", func() bool { return len(a.inner().View().Connected) == 0 })
+	for range replica.PaceFree {
+		if began := time.Now(); a.say("alone").ID == "" || time.Since(began) > replica.PaceMost/2 {
 			t.Error("who writes little waited")
 		}
 	}
 	began := time.Now()
-	a.sayMany("alone", 20*paceBatch)
-	if time.Since(began) > 10*paceMost {
+	a.sayMany("alone", 20*replica.PaceBatch)
+	if time.Since(began) > 10*replica.PaceMost {
 		t.Errorf("who is alone waited for %v", time.Since(began))
 	}
 }

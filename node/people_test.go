@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
 
@@ -171,18 +172,18 @@ func TestForgedReceiptsAreRefusedAndCounted(t *testing.T) {
 	for i := range 5 {
 		a.untilFinal(a.say(fmt.Sprint("message ", i)).ID)
 	}
-	person := must(b.clientKey(t.Context(), "Bea"))(t)
+	person := must(b.people.ClientKey(t.Context(), "Bea"))(t)
 	stranger, strange := testDevice(99)
-	told := ordering.SignReceipt(b.id.key, person, r.id, "Bea", 5)
+	told := ordering.SignReceipt(b.host.Key, person, r.ID, "Bea", 5)
 	further, another := told, told
 	further.UpTo++
 	another.Person[0] ^= 1
-	foreign := ordering.SignReceipt(stranger, person, r.id, "Bea", 6)
-	elsewhere := ordering.SignReceipt(b.id.key, person, ordering.RoomID{1}, "Bea", 7)
+	foreign := ordering.SignReceipt(stranger, person, r.ID, "Bea", 6)
+	elsewhere := ordering.SignReceipt(b.host.Key, person, ordering.RoomID{1}, "Bea", 7)
 	refused := func(reason ordering.Reason) uint64 { return must(a.Status(t.Context()))(t).Refused[string(reason)] }
 
-	r.presence.heard(b.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{further, another, foreign, elsewhere, told}})
-	r.presence.heard(strange, &ordering.Ephemeral{Receipts: []ordering.Receipt{told}})
+	r.Probe().Presence.Heard(b.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{further, another, foreign, elsewhere, told}})
+	r.Probe().Presence.Heard(strange, &ordering.Ephemeral{Receipts: []ordering.Receipt{told}})
 	a.untilReads("Bea", 5)
 	if bad, strangers := refused(ordering.BadSignature), refused(ordering.NotMember); bad != 3 || strangers != 1 {
 		t.Errorf("%d bad signatures and %d of strangers are counted, want 3 and 1", bad, strangers)
@@ -198,9 +199,9 @@ func TestAReceiptWaitsUntilItsDeviceIsAMember(t *testing.T) {
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
 	c := start(t, loopback(t, "n3"))
-	early := ordering.SignReceipt(c.id.key, must(c.clientKey(t.Context(), "Cid"))(t), a.inner().id, "Cid", 1)
-	b.inner().presence.heard(a.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{early}})
-	if held := inRoom(b, func(r *room) int { return len(r.presence.early) }); held != 1 || b.reads("Cid") != 0 {
+	early := ordering.SignReceipt(c.host.Key, must(c.people.ClientKey(t.Context(), "Cid"))(t), a.inner().ID, "Cid", 1)
+	b.inner().Probe().Presence.Heard(a.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{early}})
+	if held := inRoom(b, func(r *replica.Room) int { return len(r.Probe().Presence.Early) }); held != 1 || b.reads("Cid") != 0 {
 		t.Fatalf("%d are held, and read up to %d", held, b.reads("Cid"))
 	}
 	c.join(a.invite(chat.InviteOptions{}))
@@ -214,11 +215,11 @@ func TestAMemberCannotSayThatOthersHaveRead(t *testing.T) {
 	a, b := nodes[0], nodes[1]
 	b.writes("Eve")
 	m := a.untilFinal(a.say("one").ID)
-	eve := must(b.clientKey(t.Context(), "Eve"))(t)
+	eve := must(b.people.ClientKey(t.Context(), "Eve"))(t)
 	nobody, _ := testDevice(77)
 	tells := func(key ed25519.PrivateKey, name string, upTo uint64) {
-		told := ordering.SignReceipt(b.id.key, key, a.inner().id, name, upTo)
-		a.inner().presence.heard(b.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{told}})
+		told := ordering.SignReceipt(b.host.Key, key, a.inner().ID, name, upTo)
+		a.inner().Probe().Presence.Heard(b.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{told}})
 	}
 	tells(nobody, "Bob", 1)      // nobody has written with this key
 	tells(eve, "Bob", m.Index)   // under another name
@@ -232,137 +233,6 @@ func TestAMemberCannotSayThatOthersHaveRead(t *testing.T) {
 	a.untilFinal(a.say("three").ID)
 	if got := a.reads("Eve"); got > next.Index {
 		t.Errorf("Eve has read up to %d", got)
-	}
-}
-
-func TestSoManyReceiptsWait(t *testing.T) {
-	p := newPeople()
-	one := func(i int, upTo uint64) ordering.Receipt {
-		return ordering.Receipt{Device: ordering.DeviceKey{byte(i), byte(i >> 8)}, Name: "Ana", UpTo: upTo}
-	}
-	for i := range maxEarly + 1 {
-		p.hold(ordering.DeviceKey{9}, one(i, 2))
-	}
-	p.hold(ordering.DeviceKey{9}, one(0, 3))
-	p.hold(ordering.DeviceKey{9}, one(1, 1))
-	if len(p.early) != maxEarly {
-		t.Errorf("%d wait", len(p.early))
-	}
-	for i := range maxReadersDevice + 1 {
-		p.hold(ordering.DeviceKey{9}, ordering.Receipt{Device: ordering.DeviceKey{0}, Person: ordering.PersonKey{byte(i)}, UpTo: 1})
-	}
-	p.admit(time.Unix(1, 0), func(r ordering.Receipt) bool {
-		return r.Device == ordering.DeviceKey{0} || r.Device == ordering.DeviceKey{1}
-	})
-	first, second := p.receipts[readerKey{device: ordering.DeviceKey{0}}], p.receipts[readerKey{device: ordering.DeviceKey{1}}]
-	if len(p.receipts) != 2 || first.UpTo != 3 || second.UpTo != 2 || first.from != (ordering.DeviceKey{9}) || len(p.early) != maxEarly-2 || p.due.IsZero() {
-		t.Errorf("%+v, %+v; %d wait", first, second, len(p.early))
-	}
-}
-
-func TestADeviceHasSoManyReaders(t *testing.T) {
-	p := newPeople()
-	now := time.Unix(1, 0)
-	for i := range maxReadersDevice + 1 {
-		r := ordering.Receipt{Device: ordering.DeviceKey{1}, Person: ordering.PersonKey{byte(i)}, Name: "Ana", UpTo: 1}
-		p.take(now, r.Device, r)
-		if _, took := p.receipts[readerKey{r.Device, r.Person}]; took != (i < maxReadersDevice) {
-			t.Errorf("the %dth person: taken %t", i+1, took)
-		}
-	}
-	p.take(now, ordering.DeviceKey{1}, ordering.Receipt{Device: ordering.DeviceKey{1}, Name: "Ana", UpTo: 2})
-	if p.receipts[readerKey{device: ordering.DeviceKey{1}}].UpTo != 2 {
-		t.Error("a known person reads no further")
-	}
-}
-
-func TestReceiptsAreToldOnceASecondAndToWhoLacksThem(t *testing.T) {
-	p := newPeople()
-	self, b, c := ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.DeviceKey{3}
-	now := time.Unix(100, 0)
-	p.take(now, self, ordering.Receipt{Device: self, Name: "Ana", UpTo: 1})
-	p.take(now, b, ordering.Receipt{Device: b, Name: "Bea", UpTo: 1})
-	if !p.due.Equal(now) {
-		t.Errorf("the first is due at %s", p.due)
-	}
-	shown := func(string) bool { return false }
-	names := func(d ordering.DeviceKey, hears []ordering.DeviceKey) string {
-		list, _ := p.news(d, hears, self, func(r *ordering.Receipt) bool { return shown(r.Name) })
-		s := ""
-		for _, r := range list {
-			s += r.Name
-		}
-		return s
-	}
-	if got := names(b, nil); got != "Ana" {
-		t.Errorf("to Bea's device: %q", got)
-	}
-	if got := names(c, []ordering.DeviceKey{self, b}); got != "Ana" {
-		t.Errorf("to who hears Bea's device: %q", got)
-	}
-	if got := names(c, nil); got != "" {
-		t.Errorf("once more: %q", got)
-	}
-	p.again(now)
-	shown = func(name string) bool { return name == "Ana" }
-	if got := names(c, nil); got != "Bea" {
-		t.Errorf("without what is hidden: %q", got)
-	}
-	p.due, p.last = time.Time{}, now
-	p.take(now.Add(time.Millisecond), self, ordering.Receipt{Device: self, Name: "Ana", UpTo: 2})
-	if want := now.Add(receiptsEvery); !p.due.Equal(want) {
-		t.Errorf("the next is due at %s, want %s", p.due, want)
-	}
-	for i := range 3 * ordering.MaxReceipts {
-		d := ordering.DeviceKey{9, byte(i)}
-		p.take(now, d, ordering.Receipt{Device: d, Name: "x", UpTo: 1})
-	}
-	total := 0
-	for more := true; more; {
-		var list []ordering.Receipt
-		if list, more = p.news(b, nil, self, func(*ordering.Receipt) bool { return false }); len(list) > ordering.MaxReceipts {
-			t.Fatalf("%d at once", len(list))
-		}
-		total += len(list)
-	}
-	if total != 3*ordering.MaxReceipts+1 {
-		t.Errorf("%d were told", total)
-	}
-}
-
-func TestTypingEndsBySilenceOrByWords(t *testing.T) {
-	p := newPeople()
-	now, d := time.Unix(100, 0), ordering.DeviceKey{2}
-	ana := ordering.Typing{Person: ordering.PersonKey{7}, Name: "Ana"}
-	p.writes(now, d, ana)
-	if got := p.writing(personOf); len(got) != 1 || got[0].Name != "Ana" {
-		t.Fatalf("writing: %+v", got)
-	}
-	if at := p.deadline(); !at.Equal(now.Add(typingLasts)) {
-		t.Errorf("looked at again at %s", at)
-	}
-	p.writes(now.Add(typingEvery), d, ana)
-	p.expire(now.Add(typingLasts))
-	if len(p.writing(personOf)) != 1 {
-		t.Error("who goes on writing is forgotten")
-	}
-	p.expire(now.Add(typingEvery + typingLasts))
-	if len(p.writing(personOf)) != 0 {
-		t.Error("who stopped is still writing")
-	}
-	p.writes(now, d, ana)
-	p.wrote(d, ordering.PersonKey{8})
-	if len(p.writing(personOf)) != 1 {
-		t.Error("another's words end it")
-	}
-	p.wrote(d, ana.Person)
-	if len(p.writing(personOf)) != 0 {
-		t.Error("her own words do not end it")
-	}
-	p.take(now, ordering.DeviceKey{1}, ordering.Receipt{Device: ordering.DeviceKey{1}, Person: ana.Person, Name: "Ana", UpTo: 1})
-	p.writes(now, d, ana)
-	if len(p.writing(personOf)) != 0 {
-		t.Error("a device writes in the name of another's person")
 	}
 }
 
@@ -503,7 +373,7 @@ func TestTheCreatorGivesARoomAnotherName(t *testing.T) {
 	d.until("a newcomer has the name", func() bool { return d.state(room).Name == "foyer" })
 
 	// A member's own pen does not write it either.
-	err := b.inner().outbox.sayAndWait(t.Context(), act(ordering.LineTitle, ordering.Title{Name: "mine"}.Encode(), nil))
+	err := b.inner().SayAndWait(t.Context(), replica.Act(ordering.LineTitle, ordering.Title{Name: "mine"}.Encode(), nil))
 	if refusal, ok := errors.AsType[*ordering.Refusal](err); !ok || refusal.Reason != ordering.NotAllowed {
 		t.Errorf("another member renames it: %v", err)
 	}
@@ -553,9 +423,9 @@ func (r *rig) untilQuiet(changes <-chan chat.Changes) {
 		case <-changes:
 		default:
 		}
-		quiet = inRoom(r, func(room *room) bool {
+		quiet = inRoom(r, func(room *replica.Room) bool {
 			for range 20 {
-				room.flush()
+				room.Probe().Flush()
 			}
 			return len(changes) == 0
 		})
@@ -616,8 +486,8 @@ func TestAGuestOfTwoNodesIsOnePerson(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2", "n3")
 	a, b, c := nodes[0], nodes[1], nodes[2]
-	key := must(a.guestKey(t.Context(), "Ana", [32]byte{}))(t)
-	must(b.guestKey(t.Context(), "Ana", [32]byte(key.Seed())))(t)
+	key := must(a.people.GuestKey(t.Context(), "Ana", [32]byte{}))(t)
+	must(b.people.GuestKey(t.Context(), "Ana", [32]byte(key.Seed())))(t)
 	ana := chat.WithGuest(t.Context(), &chat.Guest{Grant: chat.Grant{Username: "Ana", Owner: true}, Key: key})
 	id := must(a.Send(ana, chat.Draft{Room: lobby, Text: "from afar"}))(t).ID
 	if m := b.untilShown(id); !m.Mine || m.Received < 2 {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/portable"
 	"tertulia/ordering"
 )
 
@@ -80,7 +81,7 @@ func TestAForwardedFileReachesAnotherRoomAndOutlivesItsFirstMessage(t *testing.T
 	id := must(a.Send(t.Context(), d))(t).ID
 	must(a.Send(t.Context(), chat.Draft{Room: club, Username: "Eva", Kind: chat.KindDeleted, ReplyTo: first}))(t)
 	a.until("the first is erased", func() bool {
-		return must(a.row(t.Context(), must(a.find(t.Context(), club))(t), first))(t).Line.File == nil
+		return must(a.Node.history.Row(t.Context(), must(a.rooms.Find(t.Context(), club))(t), first))(t).Line.File == nil
 	})
 	_, err := a.Send(t.Context(), d)
 	wantCode(t, err, chat.CodeNotFound)
@@ -139,10 +140,10 @@ func TestADeletedMessageLeavesNoKeyInExportsAndNoUnknownLine(t *testing.T) {
 	id := a.sends("a.bin", randomBytes(1000), "").ID
 	a.does(chat.KindReacted, id, "👍")
 	a.does(chat.KindDeleted, id, "")
-	a.until("it is erased", func() bool { return must(a.row(t.Context(), a.inner(), id))(t).Line.File == nil })
+	a.until("it is erased", func() bool { return must(a.Node.history.Row(t.Context(), a.inner(), id))(t).Line.File == nil })
 	r := a.inner()
-	v := r.view.Load()
-	line := must(newExporter(a.store, v.meta, &r.keys.ring, v.nameOf).line(t.Context(), must(a.row(t.Context(), r, id))(t)))(t)
+	v := r.View()
+	line := must(portable.NewExporter(a.host.Store, v.Meta, &r.Probe().Keys.Ring, v.NameOf).Line(t.Context(), must(a.Node.history.Row(t.Context(), r, id))(t)))(t)
 	if p, _ := ordering.DecodePayload(line.Signed); p.File != nil {
 		t.Errorf("an export has %+v", p.File)
 	}

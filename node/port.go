@@ -9,6 +9,7 @@ import (
 	"syscall"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/p2p"
 )
 
@@ -25,7 +26,7 @@ const (
 // disk before the network begins. While another program has it, the node takes another
 // until it stops; members learn of that as of every address.
 func (n *Node) choosePort(ctx context.Context, cfg *p2p.Config) error {
-	kept, err := n.store.Get(ctx, settingPort)
+	kept, err := n.host.Store.Get(ctx, host.SettingPort)
 	if err != nil {
 		return err
 	}
@@ -43,9 +44,9 @@ func (n *Node) choosePort(ctx context.Context, cfg *p2p.Config) error {
 	}
 	switch {
 	case own == 0:
-		return n.store.Put(ctx, settingPort, []byte(strconv.Itoa(cfg.Port)))
+		return n.host.Store.Put(ctx, host.SettingPort, []byte(strconv.Itoa(cfg.Port)))
 	case n.cfg.Port == 0 && cfg.Port != own:
-		n.log.Warn("another program has this node's port; it listens on another until it stops", "port", own, "instead", cfg.Port)
+		n.host.Log.Warn("another program has this node's port; it listens on another until it stops", "port", own, "instead", cfg.Port)
 	}
 	return nil
 }
@@ -53,21 +54,18 @@ func (n *Node) choosePort(ctx context.Context, cfg *p2p.Config) error {
 func drawPort() int { return lowestPort + rand.IntN(highestPort-lowestPort+1) }
 
 func cannotListen(refused *p2p.ListenError, cfg *p2p.Config) error {
-	e := &chat.Error{
-		Code: chat.CodeUnreachable, Err: refused,
-		Message: "The node cannot listen on " + refused.Addr + ".",
-		Hint:    "Another program may have the port, or the address is not this machine's.",
-	}
+	port := strconv.Itoa(cfg.Port)
 	switch {
 	case refused.Own && errors.Is(refused, syscall.EADDRINUSE):
-		e.Message = "Port " + strconv.Itoa(cfg.Port) + " is taken by another program."
-		e.Hint = "Name another with --port or in the settings, or none: the node finds a free one."
+		return chat.Errorf(chat.CodeUnreachable, "Port %s is taken by another program.", port).WithCause(refused).
+			WithHint("Name another with --port or in the settings, or none: the node finds a free one.")
 	case len(cfg.Listen) == 0:
-		e.Message = "The node cannot listen on port " + strconv.Itoa(cfg.Port) + "."
-		e.Hint = "Another program may have it. Name another with --port, or none: the node finds a free one."
+		return chat.Errorf(chat.CodeUnreachable, "The node cannot listen on port %s.", port).WithCause(refused).
+			WithHint("Another program may have it. Name another with --port, or none: the node finds a free one.")
 	case p2p.CheckAddr(refused.Addr) != nil:
-		e.Code, e.Message = chat.CodeInvalid, "The node cannot listen on "+strconv.Quote(refused.Addr)+": that is no address."
-		e.Hint = "An address is written as /ip4/0.0.0.0/tcp/4001 or /ip4/0.0.0.0/udp/4001/quic-v1."
+		return chat.Errorf(chat.CodeInvalid, "The node cannot listen on %s: that is no address.", strconv.Quote(refused.Addr)).WithCause(refused).
+			WithHint("An address is written as /ip4/0.0.0.0/tcp/4001 or /ip4/0.0.0.0/udp/4001/quic-v1.")
 	}
-	return e
+	return chat.Errorf(chat.CodeUnreachable, "The node cannot listen on %s.", refused.Addr).WithCause(refused).
+		WithHint("Another program may have the port, or the address is not this machine's.")
 }

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/status"
 )
 
 // occupy has another program listen on a loopback address until free is called.
@@ -27,7 +29,7 @@ func TestANodeKeepsThePortOfItsFirstStart(t *testing.T) {
 	cfg.Listen = append(cfg.Listen, "/ip4/127.0.0.1/udp/0/quic-v1")
 	first := start(t, cfg)
 	_, port, _ := strings.Cut(first.addr, "/tcp/")
-	if addrs := first.Addrs(); !slices.ContainsFunc(addrs, func(a string) bool { return withoutPeer(a) == "/ip4/127.0.0.1/udp/"+port+"/quic-v1" }) {
+	if addrs := first.Addrs(); !slices.ContainsFunc(addrs, func(a string) bool { return host.WithoutPeer(a) == "/ip4/127.0.0.1/udp/"+port+"/quic-v1" }) {
 		t.Errorf("TCP and UDP have different ports: %v", addrs)
 	}
 	first.stop()
@@ -50,7 +52,7 @@ func TestAPortThatIsAskedForAndTakenIsRefused(t *testing.T) {
 	cfg.Port, _ = strconv.Atoi(taken[strings.LastIndex(taken, "/")+1:])
 	_, err := Open(cfg)
 	wantCode(t, err, chat.CodeUnreachable)
-	if want := "Port " + strconv.Itoa(cfg.Port) + " is taken by another program."; err == nil || !strings.HasPrefix(inWords(err), want) {
+	if want := "Port " + strconv.Itoa(cfg.Port) + " is taken by another program."; err == nil || !strings.HasPrefix(status.InWords(err), want) {
 		t.Errorf("told %v, want %q", err, want)
 	}
 	for listen, code := range map[string]chat.Code{taken: chat.CodeUnreachable, "nonsense": chat.CodeInvalid} {

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/people"
 	"tertulia/ordering"
 )
 
@@ -27,8 +29,8 @@ func (r *rig) poses(name string, picture []byte) string {
 	r.t.Helper()
 	must(0, r.SetUsername(r.t.Context(), name))(r.t)
 	must(0, r.SetPortrait(r.t.Context(), "", picture))(r.t)
-	own, _ := r.profile()
-	return personOf(own.person, name).ID
+	own, _ := r.people.Profile()
+	return people.PersonOf(own.Person, name).ID
 }
 
 // sideOf returns the side of a person's profile picture, 0 if none is shown.
@@ -57,10 +59,10 @@ func TestAProfilePictureReachesNewcomersAndIsNoLine(t *testing.T) {
 
 	huge := square(t, chat.MaxPortraitSide+1)
 	wantCode(t, a.SetPortrait(t.Context(), "", huge), chat.CodeInvalid)
-	own, _ := a.profile()
+	own, _ := a.people.Profile()
 	for version, file := range map[string][]byte{"1": nil, "2": square(t, 60), "9000000000000": huge, "9000000000001": []byte("none"), "x": nil} {
-		s := a.inner().person(own.key, ordering.LinePortrait, clientPortrait+version, ordering.Payload{Name: "Ana", Text: base64.StdEncoding.EncodeToString(file)})
-		must(0, a.inner().outbox.sayAndWait(t.Context(), s))(t)
+		s := a.inner().Person(own.Key, ordering.LinePortrait, entrytext.ClientPortrait+version, ordering.Payload{Name: "Ana", Text: base64.StdEncoding.EncodeToString(file)})
+		must(0, a.inner().SayAndWait(t.Context(), s))(t)
 	}
 	b.untilShown(a.say("after them").ID)
 	if side := b.sideOf(ana); side != 50 {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/ordering/dag"
+	"tertulia/node/internal/replica"
 	core "tertulia/ordering/room"
 )
 
@@ -20,27 +20,27 @@ const (
 // RecoverRoom lets the creator of a room go on without the members whose computers vote and are lost for
 // good (P11). It returns when messages can become final again.
 func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
-	r, err := n.findOpen(ctx, ref)
+	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
 		return err
 	}
-	v := r.view.Load()
-	if err := n.creatorAlone(v, "go on without the others"); err != nil {
+	v := r.View()
+	if err := v.CreatorAlone("go on without the others"); err != nil {
 		return err
 	}
-	err = r.do(ctx, func() error { return r.core.Recover(time.Now()) })
+	err = r.RecoverOrder(ctx)
 	switch {
 	case errors.Is(err, core.ErrNotLost):
-		return chat.Errorf(chat.CodeInvalid, "%s does not need this: enough members can be reached to make messages final.", v.meta.Name)
+		return chat.Errorf(chat.CodeInvalid, "%s does not need this: enough members can be reached to make messages final.", v.Meta.Name)
 	case err != nil:
 		return err
 	}
-	r.log.Info("going on without the voters that are lost", "voters", v.namesOf(v.order.WaitingFor))
+	r.Log.Info("going on without the voters that are lost", "voters", v.NamesOf(v.Order.WaitingFor))
 	until := time.Now().Add(recoverMost)
 	for time.Now().Before(until) {
-		done, err := ask(ctx, r.shared, func() bool {
-			o := r.core.Order()
-			return o.Leading || o.Leader != n.id.origin && slices.Contains(o.Voters, o.Leader) && r.core.Graph().IsMember(o.Leader.Device) // or they are back
+		done, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
+			o := c.Order()
+			return o.Leading || o.Leader != n.host.Opened && slices.Contains(o.Voters, o.Leader) && c.Graph().IsMember(o.Leader.Device) // or they are back
 		})
 		if err != nil || done {
 			return err
@@ -51,18 +51,5 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 			return ctx.Err()
 		}
 	}
-	return chat.Errorf(chat.CodeBusy, "%s still fetches what other members have.", v.meta.Name).WithHint("Try again in a minute.")
-}
-
-// creatorAlone returns an error unless this device made the room, or has taken the place of that one.
-func (n *Node) creatorAlone(v *roomView, act string) error {
-	made := slices.IndexFunc(v.members, func(m dag.Member) bool { return m.Device == v.founder })
-	switch {
-	case made < 0:
-		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.meta.Name).WithHint("Wait until its history is here.")
-	case v.members[made].Device != n.id.origin.Device:
-		return chat.Errorf(chat.CodeForbidden, "Only the member that made %s can %s.", v.meta.Name, act).
-			WithHint("That is %s.", v.titleOf(v.members[made].Device))
-	}
-	return nil
+	return chat.Errorf(chat.CodeBusy, "%s still fetches what other members have.", v.Meta.Name).WithHint("Try again in a minute.")
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 )
 
 const relayWait = 3 * time.Second // for a relay, at the start
@@ -17,21 +18,21 @@ var errRelay = chat.Errorf(chat.CodeForbidden, "This node is a relay: it is in n
 // user names, which it remembers, else those of the start before. An empty name forgets them.
 func (n *Node) chooseRelays(ctx context.Context) ([]string, error) {
 	if len(n.cfg.UseRelay) == 0 {
-		kept, err := n.store.Get(ctx, settingRelays)
+		kept, err := n.host.Store.Get(ctx, host.SettingRelays)
 		return strings.Fields(string(kept)), err
 	}
 	relays, err := readRelays(n.cfg.UseRelay)
 	if err != nil {
 		return nil, err
 	}
-	return relays, n.store.Put(ctx, settingRelays, []byte(strings.Join(relays, " ")))
+	return relays, n.host.Store.Put(ctx, host.SettingRelays, []byte(strings.Join(relays, " ")))
 }
 
 // awaitRelay waits for a relay, so that the first invite names it.
 func (n *Node) awaitRelay(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, relayWait)
 	defer cancel()
-	if !n.net.AwaitRelay(ctx) && !errors.Is(ctx.Err(), context.Canceled) {
-		n.log.Warn("no relay answers yet, so invites do not name one", "relays", n.relays)
+	if !n.host.Net.AwaitRelay(ctx) && !errors.Is(ctx.Err(), context.Canceled) {
+		n.host.Log.Warn("no relay answers yet, so invites do not name one", "relays", n.relays)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
 
@@ -15,10 +16,10 @@ import (
 func (r *rig) decrypts(word string) bool {
 	r.t.Helper()
 	var entries []*ordering.Entry
-	for stored, err := range r.store.Restore(r.t.Context(), r.inner().id, 0) {
+	for stored, err := range r.host.Store.Restore(r.t.Context(), r.inner().ID, 0) {
 		entries = append(entries, must(stored, err)(r.t).Entry)
 	}
-	saved, _, err := r.store.Control(r.t.Context(), r.inner().id)
+	saved, _, err := r.host.Store.Control(r.t.Context(), r.inner().ID)
 	for _, record := range must(saved, err)(r.t).Log {
 		command, _ := ordering.DecodeCommand(record.Data)
 		if batch, ok := command.(*ordering.Batch); ok {
@@ -28,7 +29,7 @@ func (r *rig) decrypts(word string) bool {
 		}
 	}
 	return slices.ContainsFunc(entries, func(e *ordering.Entry) bool {
-		plain, _ := r.inner().keys.ring.open(e)
+		plain, _ := r.inner().Probe().Keys.Ring.Open(e)
 		return bytes.Contains(plain, []byte(word))
 	})
 }
@@ -80,10 +81,10 @@ func TestAnOverlappingRunOfReleasedMessagesKeepsNoNewcomerOut(t *testing.T) {
 		a.untilShown(b.say(strings.Repeat("x", 60_000)).ID)
 	}
 	sameLists(5, a, b)
-	key, self := must(b.clientKey(t.Context(), "n2"))(t), b.origin()
+	key, self := must(b.people.ClientKey(t.Context(), "n2"))(t), b.host.Origin()
 	b.stop()
 	var run []*ordering.Entry
-	for stored, err := range a.store.Restore(t.Context(), a.inner().id, 0) {
+	for stored, err := range a.host.Store.Restore(t.Context(), a.inner().ID, 0) {
 		if e := must(stored, err)(t).Entry; e.Origin == self && e.Kind.Said() {
 			run = append(run, e.Release(ordering.SignRelease(key, e.Room, e.Client.Key, e.Client.Hash)))
 		} else if e.Origin == self {
@@ -92,8 +93,8 @@ func TestAnOverlappingRunOfReleasedMessagesKeepsNoNewcomerOut(t *testing.T) {
 	}
 	last := run[len(run)-1]
 	next := ordering.Seal(ordering.Entry{Room: last.Room, Origin: self, Seq: last.Seq + 1, Prev: last.Hash(), TS: last.TS + 1, Kind: ordering.KindNull})
-	a.succeeds(inRoom(a, func(r *room) error {
-		return r.core.Receive(time.Now(), self.Device, ordering.SignRun(b.id.key, append(run, next)...))
+	a.succeeds(inRoom(a, func(r *replica.Room) error {
+		return r.Probe().Core().Receive(time.Now(), self.Device, ordering.SignRun(b.host.Key, append(run, next)...))
 	}))
 	a.say("this depends on it")
 	start(t, loopback(t, "n3")).join(a.invite(chat.InviteOptions{}))

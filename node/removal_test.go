@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/status"
 	"tertulia/ordering"
 )
 
@@ -16,7 +18,7 @@ func (r *rig) expel(who *rig, others ...*rig) {
 		r.t.Fatal(err)
 	}
 	for _, o := range others {
-		o.until(who.NodeID()+" is removed", func() bool { return !o.inner().view.Load().member[who.device()] })
+		o.until(who.NodeID()+" is removed", func() bool { return !o.inner().View().Member[who.device()] })
 	}
 }
 
@@ -31,11 +33,11 @@ func TestAMemberThatWasRemovedWhileAwayIsShownIt(t *testing.T) {
 	a.say("without c")
 	a.stop() // any member shows it
 	c = c.again()
-	c.until("it is told", func() bool { return !c.inner().view.Load().self })
+	c.until("it is told", func() bool { return !c.inner().View().Self })
 	_, err := c.Send(t.Context(), chat.Draft{Room: lobby, Text: "still here?"})
 	wantCode(t, err, chat.CodeForbidden)
-	if want := "n1 removed you from lobby. Only an administrator can let you in again: ask n1 for a new invite."; inWords(err) != want {
-		t.Errorf("told %q", inWords(err))
+	if want := "n1 removed you from lobby. Only an administrator can let you in again: ask n1 for a new invite."; status.InWords(err) != want {
+		t.Errorf("told %q", status.InWords(err))
 	}
 	if n := len(c.history()); n != 1 {
 		t.Errorf("%d messages are left to read, want 1", n)
@@ -43,7 +45,7 @@ func TestAMemberThatWasRemovedWhileAwayIsShownIt(t *testing.T) {
 	b.stop()
 	c.stop()
 	c = c.again() // and it knows without being told again
-	if v := c.inner().view.Load(); v.self || !v.removed {
+	if v := c.inner().View(); v.Self || !v.Removed {
 		t.Error("it forgot over a restart")
 	}
 
@@ -77,8 +79,8 @@ func TestAnInviteCountsThatCameBeforeTheRemovalWasKnown(t *testing.T) {
 		t.Errorf("%+v", room)
 	}
 	a = a.again()
-	a.until("it is back", func() bool { return a.inner().view.Load().member[c.device()] })
-	c.until("it may write", func() bool { return c.state(lobby).State == chat.Joined && c.inner().view.Load().self })
+	a.until("it is back", func() bool { return a.inner().View().Member[c.device()] })
+	c.until("it may write", func() bool { return c.state(lobby).State == chat.Joined && c.inner().View().Self })
 	c.say("back")
 	sameLists(1, a, c)
 
@@ -94,14 +96,14 @@ func TestOnlyTheCreatorsOwnWordRemoves(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2", "n3")
 	a, b, c := nodes[0], nodes[1], nodes[2]
-	id := c.inner().id
+	id := c.inner().ID
 	show := func(by *rig, e ordering.Entry, spoil func(*ordering.Run)) (told bool) {
 		e.Origin = ordering.Origin{Device: by.device(), Instance: ordering.Instance{9}} // its past is nowhere
 		e.Seq, e.TS, e.Kind = 77, 77, ordering.KindRemove
-		run := ordering.SignRun(by.id.key, ordering.Seal(e)).Run()
+		run := ordering.SignRun(by.host.Key, ordering.Seal(e)).Run()
 		spoil(&run)
 		handler{c.Node}.Message(b.device(), id, &ordering.Push{Run: run})
-		return inRoom(c, func(r *room) bool { return !r.isMember() })
+		return inRoom(c, func(r *replica.Room) bool { return !r.Probe().IsMember() })
 	}
 	good := func(*ordering.Run) {}
 	of := func(r *rig) []byte { return ordering.Remove{Device: r.device()}.Encode() }
@@ -189,8 +191,8 @@ func TestANameThatSeveralDevicesAnswerToRemovesNobody(t *testing.T) {
 		must(said.at.Send(t.Context(), chat.Draft{Room: lobby, Text: "hello", Username: said.name}))(t)
 	}
 	a.until("it knows who writes where", func() bool {
-		v := a.inner().view.Load()
-		return len(v.authors[b.device()]) == 2 && len(v.authors[c.device()]) == 2
+		v := a.inner().View()
+		return len(v.Authors[b.device()]) == 2 && len(v.Authors[c.device()]) == 2
 	})
 	err := a.RemoveMember(t.Context(), lobby, "Carla M")
 	wantCode(t, err, chat.CodeAmbiguous)
@@ -200,8 +202,8 @@ func TestANameThatSeveralDevicesAnswerToRemovesNobody(t *testing.T) {
 	if err := a.RemoveMember(t.Context(), lobby, "dora"); err != nil {
 		t.Error(err)
 	}
-	a.until("the one is removed", func() bool { return !a.inner().view.Load().member[c.device()] })
-	if !a.inner().view.Load().member[b.device()] {
+	a.until("the one is removed", func() bool { return !a.inner().View().Member[c.device()] })
+	if !a.inner().View().Member[b.device()] {
 		t.Error("the other was removed")
 	}
 }
@@ -254,7 +256,11 @@ func TestTheHistorySaysThatARemovedMemberIsBack(t *testing.T) {
 	b = b.again()
 	b.say("and a restart adds none")
 	a.until("that is here", func() bool { return len(a.history()) == 1 })
-	inRoom(b, func(r *room) bool { r.outbox.presentAgain(); r.outbox.presentSelf(); return true })
+	inRoom(b, func(r *replica.Room) bool {
+		r.Probe().Outbox.PresentAgain()
+		r.Probe().Outbox.PresentSelf()
+		return true
+	})
 	b.say("nor does a repeat")
 	a.until("that is here too", func() bool { return len(a.history()) == 2 })
 	if n := joins(a); n != 3 {
@@ -272,7 +278,7 @@ func TestWhomARemovedMemberLetInWhileApartCanWrite(t *testing.T) {
 	d := start(t, loopback(t, "n4"))
 	d.join(b.invite(chat.InviteOptions{}))
 	d.say("hello")
-	c.until("n4 is here", func() bool { return c.inner().view.Load().member[d.device()] })
+	c.until("n4 is here", func() bool { return c.inner().View().Member[d.device()] })
 	b.stop()
 	c.stop()
 	d.stop()

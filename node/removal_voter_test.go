@@ -14,7 +14,7 @@ func TestTheOnlyVoterGivesUpItsSeatWhenItIsShownItsRemoval(t *testing.T) {
 	sameLists(1, a, b)
 	a.stop() // b gets the seat
 	b.until("it votes alone", func() bool {
-		o := b.inner().view.Load().order
+		o := b.inner().View().Order
 		return slices.Equal(o.Voters, o.View) && len(o.Voters) == 1 && o.Voters[0].Device == b.device()
 	})
 	b.stop()
@@ -22,6 +22,6 @@ func TestTheOnlyVoterGivesUpItsSeatWhenItIsShownItsRemoval(t *testing.T) {
 	a.say("while b is away")
 	a.expel(b)
 	b = b.again()
-	a.until("it has the seat back", func() bool { return a.inner().view.Load().order.Leading }, b)
+	a.until("it has the seat back", func() bool { return a.inner().View().Order.Leading }, b)
 	sameLists(2, a)
 }

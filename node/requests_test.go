@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -105,10 +107,10 @@ func TestAnAdministratorReadsWhoAsksFromATerminal(t *testing.T) {
 	t.Parallel()
 	a, b := strict(t)
 	c := start(t, loopback(t, "n3"))
-	if _, err := c.clientKey(t.Context(), "somebody else"); err != nil { // who also uses this node
+	if _, err := c.people.ClientKey(t.Context(), "somebody else"); err != nil { // who also uses this node
 		t.Fatal(err)
 	}
-	if _, err := c.clientKey(t.Context(), "a third one"); err != nil {
+	if _, err := c.people.ClientKey(t.Context(), "a third one"); err != nil {
 		t.Fatal(err)
 	}
 	room := must(c.JoinRoom(t.Context(), b.onlyBy()))(t).ID
@@ -181,7 +183,7 @@ func TestSomebodyWhoWasRefusedFindsOutThatAnAdministratorChangedTheirMind(t *tes
 	}
 	c, id := refused("n3")
 	accept(c)
-	inRoom(c, func(r *room) bool { r.joining.looks.next = time.Now(); return true })
+	inRoom(c, func(r *replica.Room) bool { r.Probe().Joining.Looks.Next = time.Now(); return true })
 	c.untilState(id, chat.Joined)
 
 	d, id := refused("n4")
@@ -196,8 +198,8 @@ func TestLookingAgainAsksNobody(t *testing.T) {
 	a, _ := strict(t)
 	link := a.linkTo(chat.InviteOptions{})
 	c := ordering.Origin{Device: ordering.DeviceKey{7}}
-	req := wire.JoinRequest{Room: a.inner().id, Invite: link.PublicKey(), Origin: c, Name: "n7", Look: true}
-	copy(req.Proof[:], ed25519.Sign(link.Key(), joinProof(req, a.device())))
+	req := wire.JoinRequest{Room: a.inner().ID, Invite: link.PublicKey(), Origin: c, Name: "n7", Look: true}
+	copy(req.Proof[:], ed25519.Sign(link.Key(), replica.JoinProof(req, a.device())))
 	if got := (handler{a.Node}).AdmitJoin(t.Context(), c.Device, req).Refused; got != wire.RefusedDeclined {
 		t.Errorf("it is told %q", got)
 	}
@@ -210,21 +212,21 @@ func TestLookingAgainGetsRarerAndEnds(t *testing.T) {
 	t.Parallel()
 	r := start(t, loopback(t, "n1"))
 	r.create(lobby)
-	inRoom(r, func(r *room) bool {
-		was := r.meta
-		r.meta.State, r.meta.Reason = string(chat.Failed), string(chat.WaitDeclined)
+	inRoom(r, func(r *replica.Room) bool {
+		was := *r.Probe().Meta
+		r.Probe().Meta.State, r.Probe().Meta.Reason = string(chat.Failed), string(chat.WaitDeclined)
 		began := time.Now()
-		r.joining.looks = looks{since: began, next: began, until: began.Add(lookLasts)}
+		r.Probe().Joining.Looks = replica.Looks{Since: began, Next: began, Until: began.Add(replica.LookLasts)}
 		const most = 250
 		count, last := 0, began
-		for ; !r.joining.looks.next.IsZero() && count <= most; count++ {
-			last = r.joining.looks.next
-			r.joining.lookAgain(last)
+		for ; !r.Probe().Joining.Looks.Next.IsZero() && count <= most; count++ {
+			last = r.Probe().Joining.Looks.Next
+			r.Probe().Joining.LookAgain(last)
 		}
-		if count > most || last.Sub(began) < lookLasts {
+		if count > most || last.Sub(began) < replica.LookLasts {
 			t.Errorf("%d looks in %s", count, last.Sub(began))
 		}
-		r.meta, r.joining.looks = was, looks{}
+		*r.Probe().Meta, r.Probe().Joining.Looks = was, replica.Looks{}
 		return true
 	})
 }
@@ -307,24 +309,24 @@ func TestFewNewcomersAreShownAtATime(t *testing.T) {
 	key := b.linkTo(chat.InviteOptions{}).PublicKey()
 	a.until("it knows the invite", func() bool { return len(must(a.Invites(t.Context(), lobby))(t)) == 2 })
 	asks := func(i byte, at time.Time) string {
-		return inRoom(a, func(r *room) string {
-			return r.requests.note(joiner{device: ordering.DeviceKey{i}, invite: key, node: "n"}, at)
+		return inRoom(a, func(r *replica.Room) string {
+			return r.Probe().Requests.Note(replica.Joiner{Device: ordering.DeviceKey{i}, Invite: key, Node: "n"}, at)
 		})
 	}
 	began := time.Now()
-	for i := range byte(maxRequests + 2) {
+	for i := range byte(replica.MaxRequests + 2) {
 		if got := asks(i, began); got != wire.RefusedNeedsCreator {
 			t.Fatalf("newcomer %d is told %q", i, got)
 		}
 	}
-	if got := inRoom(a, func(r *room) int { return len(r.requests.list) }); got != maxRequests {
-		t.Errorf("%d newcomers are kept, want %d", got, maxRequests)
+	if got := inRoom(a, func(r *replica.Room) int { return len(r.Probe().Requests.List) }); got != replica.MaxRequests {
+		t.Errorf("%d newcomers are kept, want %d", got, replica.MaxRequests)
 	}
-	asks(1, began.Add(requestLasts+time.Second))
-	if got := inRoom(a, func(r *room) int { return len(r.requests.list) }); got != 1 {
+	asks(1, began.Add(replica.RequestLasts+time.Second))
+	if got := inRoom(a, func(r *replica.Room) int { return len(r.Probe().Requests.List) }); got != 1 {
 		t.Errorf("%d newcomers are left after a day, want 1", got)
 	}
-	if err := a.RevokeInvite(t.Context(), lobby, inviteID(key)); err != nil {
+	if err := a.RevokeInvite(t.Context(), lobby, invites.ID(key)); err != nil {
 		t.Fatal(err)
 	}
 	a.until("their invite has ended", func() bool { return len(a.state(lobby).Newcomers) == 0 })
@@ -349,8 +351,8 @@ func TestAMemberPassesOnOnlyWhoHasAnInvite(t *testing.T) {
 	link := a.linkTo(chat.InviteOptions{})
 	c := ordering.Origin{Device: ordering.DeviceKey{7}}
 	signed := func(asked ordering.DeviceKey) wire.JoinRequest {
-		req := wire.JoinRequest{Room: a.inner().id, Invite: link.PublicKey(), Origin: c, Name: "n7"}
-		copy(req.Proof[:], ed25519.Sign(link.Key(), joinProof(req, asked)))
+		req := wire.JoinRequest{Room: a.inner().ID, Invite: link.PublicKey(), Origin: c, Name: "n7"}
+		copy(req.Proof[:], ed25519.Sign(link.Key(), replica.JoinProof(req, asked)))
 		return req
 	}
 	unsigned := signed(b.device())
@@ -382,7 +384,7 @@ func TestAnOfferNearbyIsPassedOn(t *testing.T) {
 	t.Parallel()
 	a, b := strict(t)
 	c := start(t, loopback(t, "n3"))
-	link := must(b.offers.to(c.device(), invite.Link{Room: b.inner().id, Name: lobby, Peers: b.inviters(b.inner().view.Load())[:1]}))(t)
+	link := must(b.offers.To(c.device(), invite.Link{Room: b.inner().ID, Name: lobby, Peers: invites.Of(b.inner()).Inviters()[:1]}))(t)
 	must(c.JoinRoom(t.Context(), link.String()))(t)
 	a.until("it is asked", func() bool { return len(a.state(lobby).Newcomers) == 1 })
 }

@@ -72,7 +72,7 @@ func watched(t *testing.T, order chat.Order, size int) ([]*rig, *alarms) {
 	}
 	allConnected(nodes...)
 	nodes[0].until("all have their part in the order", func() bool {
-		o := nodes[0].inner().view.Load().order
+		o := nodes[0].inner().View().Order
 		return o.Leading && len(o.Voters) == (size-1)/2*2+1 && len(o.Outgoing) == 0 && (order == chat.Leader || len(o.View) == size)
 	})
 	return nodes, log
@@ -86,7 +86,7 @@ func unalarmed(log *alarms, nodes ...*rig) {
 		t.Errorf("alarms: %q", lines)
 	}
 	for _, r := range nodes {
-		if o := r.inner().view.Load().order; len(o.Forks) > 0 || o.Diverged+o.Differs > 0 {
+		if o := r.inner().View().Order; len(o.Forks) > 0 || o.Diverged+o.Differs > 0 {
 			t.Errorf("%s: %+v", r.NodeID(), o)
 		}
 	}
@@ -118,7 +118,7 @@ func TestARestoredServerRaisesNoAlarm(t *testing.T) {
 				nodes[0].say("before")
 				total := 1
 				sameFinals(total, nodes...)
-				was, dir := nodes[0].id.origin, nodes[0].backup()
+				was, dir := nodes[0].host.Opened, nodes[0].backup()
 				if c.writer > 0 {
 					nodes[c.writer-1].say("after the backup")
 					total++
@@ -138,8 +138,8 @@ func TestARestoredServerRaisesNoAlarm(t *testing.T) {
 				}
 				if server = nodes[0]; c.lost {
 					server.until("it is a new instance that misses the old one", func() bool {
-						v := server.inner().view.Load()
-						return v.origin != was && v.meta.State == string(chat.Joined) && len(v.order.WaitingFor) > 0
+						v := server.inner().View()
+						return v.Origin != was && v.Meta.State == string(chat.Joined) && len(v.Order.WaitingFor) > 0
 					})
 					must(0, server.RecoverRoom(t.Context(), lobby))(t)
 				}
@@ -160,7 +160,7 @@ func TestARestoredServerGoesOnWhenItRemovesTheMemberThatItWaitsFor(t *testing.T)
 	nodes[0].stop()
 	server := nodes[0].again(func(c *Config) { c.Dir = dir })
 	id := server.say("alone").ID
-	if server.inner().view.Load().order.Leading {
+	if server.inner().View().Order.Leading {
 		t.Error("it leads before it has met the other member")
 	}
 	must(0, server.RemoveMember(t.Context(), lobby, "n2"))(t)
@@ -172,8 +172,8 @@ func TestAnOlderImageOfAServerThatHandedOverRaisesNoAlarm(t *testing.T) {
 	t.Parallel()
 	nodes, log := watched(t, chat.Leader, 2)
 	server, other := nodes[0], nodes[1]
-	was, dir := server.id.origin, server.backup()
-	must(0, server.store.WithCopy(t.Context(), nil, func(database string) error { // with the setting that names the machine
+	was, dir := server.host.Opened, server.backup()
+	must(0, server.host.Store.WithCopy(t.Context(), nil, func(database string) error { // with the setting that names the machine
 		return os.Rename(database, filepath.Join(dir, storage.DatabaseFile))
 	}))(t)
 	server.stop()

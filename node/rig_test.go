@@ -11,7 +11,10 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 	"tertulia/storage"
 )
 
@@ -50,7 +53,7 @@ func start(t testing.TB, cfg Config) *rig {
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)
 	go func() { done <- n.Run(ctx) }()
-	r := &rig{Node: n, t: t, addr: withoutPeer(n.Addrs()[0])}
+	r := &rig{Node: n, t: t, addr: host.WithoutPeer(n.Addrs()[0])}
 	r.stop = sync.OnceFunc(func() {
 		cancel()
 		if err, ok := within(done); err != nil || !ok {
@@ -103,17 +106,17 @@ func (r *rig) until(what string, so func() bool, nodes ...*rig) {
 		}
 		if !open {
 			for _, n := range nodes {
-				v := n.inner().view.Load()
-				r.t.Logf("%s: %d members, %d connected, %d entries", n.NodeID(), len(v.member), len(v.connected), v.entries)
-				for _, p := range n.net.Peers() {
-					r.t.Logf("  %s %s member %t at %s, knows %v", n.nameOf(p.Device), p.State, p.Member, p.Addr, n.net.AddrsOf(p.Device))
+				v := n.inner().View()
+				r.t.Logf("%s: %d members, %d connected, %d entries", n.NodeID(), len(v.Member), len(v.Connected), v.Entries)
+				for _, p := range n.host.Net.Peers() {
+					r.t.Logf("  %s %s member %t at %s, knows %v", n.rooms.NameOf(p.Device), p.State, p.Member, p.Addr, n.host.Net.AddrsOf(p.Device))
 				}
-				n.connections.mu.Lock()
-				for d, p := range n.peers {
-					r.t.Logf("  up: %s shares %d rooms, hears %d", p.name, len(p.rooms), len(p.vital.Hears))
+				n.host.Connections.Mu.Lock()
+				for d, p := range n.host.Connections.Peers {
+					r.t.Logf("  up: %s shares %d rooms, hears %d", p.Name, len(p.Rooms), len(p.Vital.Hears))
 					_ = d
 				}
-				n.connections.mu.Unlock()
+				n.host.Connections.Mu.Unlock()
 			}
 			r.t.Fatalf("%s: waited in vain until %s", r.NodeID(), what)
 		}
@@ -235,15 +238,15 @@ func (r *rig) untilShown(id string) chat.Message {
 }
 
 // inner is the only room's owner.
-func (r *rig) inner() *room { return r.all()[0] }
+func (r *rig) inner() *replica.Room { return r.rooms.All()[0] }
 
 // inRoom runs f on the goroutine of the only room.
-func inRoom[T any](r *rig, f func(*room) T) T {
+func inRoom[T any](r *rig, f func(*replica.Room) T) T {
 	r.t.Helper()
-	return must(ask(r.t.Context(), r.inner().shared, func() T { return f(r.inner()) }))(r.t)
+	return must(replica.Inspect(r.t.Context(), r.inner(), func(*core.Core) T { return f(r.inner()) }))(r.t)
 }
 
-func (r *rig) device() ordering.DeviceKey { return r.id.origin.Device }
+func (r *rig) device() ordering.DeviceKey { return r.host.Device }
 
 // party starts nodes that share the lobby, all connected with all.
 func party(t testing.TB, names ...string) []*rig {
@@ -275,8 +278,8 @@ func allConnected(nodes ...*rig) {
 	for _, r := range nodes {
 		r.t.Helper()
 		r.until("all are connected", func() bool {
-			v := r.inner().view.Load()
-			return len(v.member) >= len(nodes) && len(v.connected) == len(nodes)-1
+			v := r.inner().View()
+			return len(v.Member) >= len(nodes) && len(v.Connected) == len(nodes)-1
 		}, nodes...)
 	}
 }

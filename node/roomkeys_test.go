@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomkey"
 	"tertulia/ordering"
 )
 
@@ -16,11 +18,11 @@ func (r *rig) sealedBy(id string) (key ordering.KeyID) {
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	for run, err := range r.store.Runs(r.t.Context(), r.inner().id, []ordering.Want{{Origin: r.id.origin, After: seq - 1}}, 1) {
+	for run, err := range r.host.Store.Runs(r.t.Context(), r.inner().ID, []ordering.Want{{Origin: r.host.Opened, After: seq - 1}}, 1) {
 		if err != nil {
 			r.t.Fatal(err)
 		}
-		key, _ = keyOf(run.First())
+		key, _ = roomkey.KeyOf(run.First())
 		return key
 	}
 	r.t.Fatalf("%s is not on the disk", id)
@@ -28,7 +30,9 @@ func (r *rig) sealedBy(id string) (key ordering.KeyID) {
 }
 
 // grants counts the room keys that were handed out.
-func (r *rig) grants() int { return inRoom(r, func(r *room) int { return len(r.keys.grants) }) }
+func (r *rig) grants() int {
+	return inRoom(r, func(r *replica.Room) int { return len(r.Probe().Keys.Grants) })
+}
 
 // Nobody has written a new key yet when the others write on.
 func TestNobodySealsWithAKeyOfOneWhoLeft(t *testing.T) {
@@ -39,7 +43,7 @@ func TestNobodySealsWithAKeyOfOneWhoLeft(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, r := range stay {
-		r.until("one left", func() bool { return !r.inner().view.Load().member[gone.device()] })
+		r.until("one left", func() bool { return !r.inner().View().Member[gone.device()] })
 	}
 	var said sync.WaitGroup
 	for _, r := range stay {
@@ -87,7 +91,7 @@ func TestOneWhoWasRemovedCannotReadANewcomer(t *testing.T) {
 	}
 	a.until("it has a new key", func() bool { return a.keyInUse() != old })
 	carol = carol.again()
-	carol.until("it knows of the removal", func() bool { return !carol.inner().view.Load().member[x.device()] }, a, carol)
+	carol.until("it knows of the removal", func() bool { return !carol.inner().View().Member[x.device()] }, a, carol)
 	sent := carol.say("not for x")
 	if x.holdsKey(carol.sealedBy(sent.ID)) {
 		t.Error("one who was removed can read a newcomer")
@@ -108,25 +112,25 @@ func TestAMessageThatComesWithItsKeyIsReadableAtOnce(t *testing.T) {
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
 	b.stop()
-	key := newRoomKey()
-	shown := inRoom(a, func(r *room) []chat.Message {
-		handsOut := r.core.Graph().Next(b.id.origin)
-		handsOut.Kind, handsOut.Body = ordering.KindKey, must(grant(key, []ordering.DeviceKey{a.device()}))(t).Encode()
-		first := ordering.SignRun(b.id.key, ordering.Seal(handsOut))
-		e := ordering.Entry{Room: r.id, Origin: b.id.origin, Seq: handsOut.Seq + 1, TS: handsOut.TS + 1, Prev: first.Run().Last().Hash(), Kind: ordering.LineMessage}
-		stamp, plain := stamped(b.id.key, r.id, b.device(), "c1", ordering.Payload{Name: "Bea", Text: "with its key"})
-		e.Client, e.Body = stamp, seal(key, plain, place(r.id, 0, e.ID(), e.Kind))
-		for _, run := range []ordering.Verified{first, ordering.SignRun(b.id.key, ordering.Seal(e))} {
-			if err := r.core.Receive(time.Now(), b.device(), run); err != nil {
+	key := roomkey.New()
+	shown := inRoom(a, func(r *replica.Room) []chat.Message {
+		handsOut := r.Probe().Core().Graph().Next(b.host.Opened)
+		handsOut.Kind, handsOut.Body = ordering.KindKey, must(roomkey.Grant(key, []ordering.DeviceKey{a.device()}))(t).Encode()
+		first := ordering.SignRun(b.host.Key, ordering.Seal(handsOut))
+		e := ordering.Entry{Room: r.ID, Origin: b.host.Opened, Seq: handsOut.Seq + 1, TS: handsOut.TS + 1, Prev: first.Run().Last().Hash(), Kind: ordering.LineMessage}
+		stamp, plain := roomkey.Stamped(b.host.Key, r.ID, b.device(), "c1", ordering.Payload{Name: "Bea", Text: "with its key"})
+		e.Client, e.Body = stamp, roomkey.Seal(key, plain, roomkey.Place(r.ID, 0, e.ID(), e.Kind))
+		for _, run := range []ordering.Verified{first, ordering.SignRun(b.host.Key, ordering.Seal(e))} {
+			if err := r.Probe().Core().Receive(time.Now(), b.device(), run); err != nil {
 				t.Error(err)
 			}
 		}
-		ready := r.core.Ready()
-		keys, err := r.persist(ready)
+		ready := r.Probe().Core().Ready()
+		keys, err := r.Probe().Persist(ready)
 		if err != nil {
 			t.Error(err)
 		}
-		defer func() { r.core.Advance(time.Now()); r.learn(ready.Persist, keys) }()
+		defer func() { r.Probe().Core().Advance(time.Now()); r.Probe().Learn(ready.Persist, keys) }()
 		return a.history()
 	})
 	if len(shown) != 1 || shown[0].Text != "with its key" {
@@ -141,8 +145,8 @@ func (r *rig) handsOut(k ordering.RoomKey, to ...*rig) {
 	for _, x := range to {
 		devices = append(devices, x.device())
 	}
-	g := must(grant(k, devices))(r.t)
-	if err := r.inner().outbox.sayAndWait(r.t.Context(), act(ordering.KindKey, g.Encode(), nil)); err != nil {
+	g := must(roomkey.Grant(k, devices))(r.t)
+	if err := r.inner().SayAndWait(r.t.Context(), replica.Act(ordering.KindKey, g.Encode(), nil)); err != nil {
 		r.t.Fatal(err)
 	}
 }
@@ -155,7 +159,7 @@ func TestAMemberCannotMakeOthersChangeTheKey(t *testing.T) {
 	keeps := func(when string) {
 		t.Helper()
 		used := a.keyInUse()
-		k := newRoomKey()
+		k := roomkey.New()
 		b.handsOut(k, a)
 		a.until("it has the key", func() bool { return a.holdsKey(k.ID()) })
 		if a.keyInUse() != used {
@@ -163,8 +167,8 @@ func TestAMemberCannotMakeOthersChangeTheKey(t *testing.T) {
 		}
 	}
 	keeps("all are here")
-	k := newRoomKey()
-	inRoom(a, func(r *room) bool { r.lines.addKey(k); return true }) // one that a member gave for its own words
+	k := roomkey.New()
+	inRoom(a, func(r *replica.Room) bool { r.Probe().Lines.AddKey(k); return true }) // one that a member gave for its own words
 	for range 20 {
 		if a.keyInUse() == k.ID() {
 			t.Fatal("it seals with a key that nobody was given")
@@ -183,8 +187,8 @@ func TestAMemberCannotMakeOthersChangeTheKey(t *testing.T) {
 	keeps("one has left")
 	// A removal by a member that may not remove anybody.
 	called(map[*rig]string{b: "Bob"})
-	claim := must(b.decides(t.Context(), b.inner(), ordering.Decision{Deed: ordering.Expel, Device: a.device(), Name: "Ana"}, 0, nil))(t)
-	if err := b.inner().outbox.sayAndWait(t.Context(), claim); err != nil {
+	claim := must(b.inner().Decides(t.Context(), ordering.Decision{Deed: ordering.Expel, Device: a.device(), Name: "Ana"}, 0, nil))(t)
+	if err := b.inner().SayAndWait(t.Context(), claim); err != nil {
 		t.Fatal(err)
 	}
 	keeps("one claims to remove somebody")
@@ -193,16 +197,16 @@ func TestAMemberCannotMakeOthersChangeTheKey(t *testing.T) {
 func TestAllMembersAreAskedUntilNoKeyIsMissing(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2", "n3")
-	k := []ordering.RoomKey{newRoomKey(), newRoomKey()}
+	k := []ordering.RoomKey{roomkey.New(), roomkey.New()}
 	for i, r := range nodes[:2] {
-		inRoom(r, func(r *room) bool { r.keys.ring.add(k[i]); return true })
+		inRoom(r, func(r *replica.Room) bool { r.Probe().Keys.Ring.Add(k[i]); return true })
 	}
 	c := nodes[2]
-	inRoom(c, func(r *room) bool {
+	inRoom(c, func(r *replica.Room) bool {
 		for _, k := range k {
-			r.lines.wanted[k.ID()] = &wanted{at: time.Now(), pause: time.Hour} // there is one round
+			r.Probe().Lines.Wanted[k.ID()] = &replica.Wanted{At: time.Now(), Pause: time.Hour} // there is one round
 		}
-		r.lines.askKeys(time.Now())
+		r.Probe().Lines.AskKeys(time.Now())
 		return true
 	})
 	c.until("both are here", func() bool { return c.holdsKey(k[0].ID()) && c.holdsKey(k[1].ID()) })

@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
+	"io"
 	"io/fs"
 	"iter"
 	"os"
 
 	"tertulia/chat"
 	"tertulia/node/archive"
-	"tertulia/ordering"
-	"tertulia/ordering/linear"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/portable"
+	"tertulia/node/internal/roomview"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 )
@@ -23,14 +24,7 @@ type SavedRoom struct {
 	ID   string // "" where nothing is signed
 	// Differs is the first message at which another member has another order; 0 = none is known.
 	Differs uint64
-	lines   func(context.Context) iter.Seq2[savedLine, error]
-}
-
-// savedLine is a line of a history that was checked.
-type savedLine struct {
-	archive.Line
-	entry   *ordering.Entry // what its author signed; nil in files of the earlier programs
-	payload *ordering.Payload
+	lines   func(context.Context) iter.Seq2[portable.SavedLine, error]
 }
 
 // OpenSaved returns the rooms of a data directory or of a file. The caller calls done at the end.
@@ -46,11 +40,13 @@ func OpenSaved(ctx context.Context, path string, access datakey.Access) (rooms [
 		}
 	}
 	if err != nil {
-		return nil, nil, &chat.Error{Code: chat.CodeForbidden, Message: fmt.Sprintf("%s cannot be read.", path), Hint: "See whether this user may read it.", Err: err}
+		return nil, nil, chat.Errorf(chat.CodeForbidden, "%s cannot be read.", path).WithCause(err).WithHint("See whether this user may read it.")
 	}
 	done = func() error { return nil }
 	if !info.IsDir() {
-		r := &SavedRoom{lines: func(context.Context) iter.Seq2[savedLine, error] { return check(fileLines(path)) }}
+		r := &SavedRoom{lines: func(context.Context) iter.Seq2[portable.SavedLine, error] {
+			return portable.Check(portable.FileLines(path))
+		}}
 		r.identify(ctx)
 		return []*SavedRoom{r}, done, nil
 	}
@@ -67,17 +63,21 @@ func OpenSaved(ctx context.Context, path string, access datakey.Access) (rooms [
 	}
 	metas, err := store.Rooms(ctx)
 	for _, m := range metas {
-		if m.State == stateLeft || isHidden(m.State) || err != nil {
+		if m.State == roomview.StateLeft || portable.IsHidden(m.State) || err != nil {
 			continue
 		}
 		r := &SavedRoom{Name: m.Name, ID: m.ID.String()}
-		list, damage := listOf(ctx, store, m.ID)
+		list, damage := portable.ListOf(ctx, store, m.ID)
 		if damage == nil {
 			r.Differs, _ = list.Diverged()
 		}
-		r.lines = func(ctx context.Context) iter.Seq2[savedLine, error] { return storedLines(ctx, store, m, list, damage) }
+		r.lines = func(ctx context.Context) iter.Seq2[portable.SavedLine, error] {
+			return portable.StoredLines(ctx, store, m, list, damage)
+		}
 		if m.State == string(chat.Archived) {
-			r.lines = func(ctx context.Context) iter.Seq2[savedLine, error] { return check(archivedLines(ctx, store, m.ID)) }
+			r.lines = func(ctx context.Context) iter.Seq2[portable.SavedLine, error] {
+				return portable.Check(portable.ArchivedLines(ctx, store, m.ID))
+			}
 			r.identify(ctx)
 		}
 		rooms = append(rooms, r)
@@ -92,8 +92,8 @@ func OpenSaved(ctx context.Context, path string, access datakey.Access) (rooms [
 func (r *SavedRoom) identify(ctx context.Context) {
 	next, stop := iter.Pull2(r.lines(ctx))
 	defer stop()
-	if line, err, _ := next(); err == nil && line.entry != nil {
-		r.ID = roomOf(line.entry).String()
+	if line, err, _ := next(); err == nil && line.Entry != nil {
+		r.ID = entrytext.RoomOf(line.Entry).String()
 	}
 }
 
@@ -132,25 +132,17 @@ func Compare(ctx context.Context, a, b *SavedRoom, tell func(uint64)) (Checked, 
 		if ra == nil && rb == nil {
 			return wa.Checked, wb.Checked, d
 		}
-		if d == nil && ra != nil && rb != nil && !sameLine(ra, rb) {
+		if d == nil && ra != nil && rb != nil && !portable.SameLine(ra, rb) {
 			d = &Difference{wa.Messages, ra, rb}
 		}
 		tell(max(wa.Messages, wb.Messages))
 	}
 }
 
-// sameLine reports whether two histories have the same message in one place.
-func sameLine(a, b *archive.Record) bool {
-	if a.OrderHash != "" && b.OrderHash != "" {
-		return a.OrderHash == b.OrderHash
-	}
-	return a.ID == b.ID && a.Sender == b.Sender && a.Message == b.Message && a.Timestamp == b.Timestamp
-}
-
 // walker goes through the lines of a room until the first mistake.
 type walker struct {
 	Checked
-	next func() (savedLine, error, bool)
+	next func() (portable.SavedLine, error, bool)
 	stop func()
 }
 
@@ -174,121 +166,14 @@ func (w *walker) step() *archive.Record {
 	return &l.Record
 }
 
-// roomOf returns the room of an entry.
-func roomOf(e *ordering.Entry) ordering.RoomID {
-	if e.Kind == ordering.KindGenesis {
-		return ordering.RoomID(e.Hash())
-	}
-	return e.Room
-}
-
-func fileLines(path string) iter.Seq2[archive.Line, error] {
-	return func(yield func(archive.Line, error) bool) {
-		f, err := os.Open(path)
-		if err != nil {
-			yield(archive.Line{}, fmt.Errorf("node: read: %w", err))
-			return
-		}
-		defer f.Close()
-		archive.Read(f)(yield)
-	}
-}
-
-// archivedLines yields the lines of an archive, as they stood in the file.
-func archivedLines(ctx context.Context, s *storage.Store, room ordering.RoomID) iter.Seq2[archive.Line, error] {
-	return func(yield func(archive.Line, error) bool) {
-		for object, err := range records(ctx, s, room) {
-			var line archive.Line
-			if err == nil {
-				line, err = archive.Decode(object)
-			}
-			if !yield(line, err) || err != nil {
-				return
-			}
-		}
-	}
-}
-
-const year10000 = 253_402_300_800 // in seconds since 1970
-
-// check checks the lines of a file. Those of the earlier programs get an index, and have nothing
-// else that could be checked.
-func check(lines iter.Seq2[archive.Line, error]) iter.Seq2[savedLine, error] {
-	return func(yield func(savedLine, error) bool) {
-		var ev evidence
-		signed, index := false, uint64(0)
-		for line, err := range lines {
-			index++
-			if index == 1 {
-				signed = len(line.Runs) > 0 || line.Digest != "" || line.OrderHash != ""
-			}
-			l := savedLine{Line: line}
-			switch {
-			case err != nil:
-			case signed:
-				l.entry, l.payload, err = ev.checkLine(&line)
-			case line.Timestamp < 0 || line.Timestamp >= year10000:
-				err = chat.Errorf(chat.CodeInvalid, "The timestamp of message %d is not in seconds since 1970.", index)
-			}
-			l.Index = index
-			if !yield(l, err) || err != nil {
-				return
-			}
-		}
-	}
-}
-
-// storedLines checks all that a directory has of a room, and yields its final lines. damage is the
-// error of listOf.
-func storedLines(ctx context.Context, s *storage.Store, room storage.Room, list *linear.List, damage error) iter.Seq2[savedLine, error] {
-	return func(yield func(savedLine, error) bool) {
-		keys, err := s.Keys(ctx, room.ID)
-		if err := cmp.Or(damage, err); err != nil {
-			yield(savedLine{}, err)
-			return
-		}
-		var ring keyring
-		for _, k := range keys {
-			ring.add(k)
-		}
-		var ev evidence
-		x := newExporter(s, room, &ring, ordering.Origin.Tag)
-		for line, err := range x.lines(ctx, list.Index()) {
-			l := savedLine{Line: archive.Line{Record: line.Record}}
-			if err == nil {
-				l.entry, l.payload, err = ev.check(&line.Record)
-			}
-			if shown := line.row.Line; err == nil && shown.Readable && (shown.Text != line.said.Text || shown.Sender != line.said.Sender) {
-				err = changed(&line.Record, "people here read “"+beginning(shown.Text)+"”")
-			}
-			if !yield(l, err) || err != nil {
-				return
-			}
-		}
-		for run, err := range x.rest(ctx) {
-			if err == nil && !ev.take(run.Bytes()) {
-				err = chat.Errorf(chat.CodeInvalid, "The signature of entry %s does not hold, or an entry before it is missing.", run.Last().ID())
-			}
-			if err != nil {
-				yield(savedLine{}, err)
-				return
-			}
-		}
-		if ev.index > 0 && ev.order != list.OrderHash() {
-			yield(savedLine{}, chat.Errorf(chat.CodeInvalid, "The order hash of the room is not that of its last message."))
-		}
-	}
-}
-
-// listOf returns the final list of a room, which fits to what is stored of it.
-func listOf(ctx context.Context, s *storage.Store, room ordering.RoomID) (*linear.List, error) {
-	saved, err := savedOrder(ctx, s, room)
-	if err != nil || saved.Mark == nil {
-		return linear.New(linear.Config{Room: room}, ordering.Lamport, ordering.Origin{}), err
-	}
-	recent, err := s.Recent(ctx, room)
+// Import makes an archive of the history in a file, and returns how many messages were new. If the
+// file does not name its room, the archive gets the name given. When a file is imported again,
+// only messages that were added to it since are new. A file with a mistake makes no archive.
+func (n *Node) Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error) {
+	r, added, err := n.archives.ImportFile(ctx, name, file)
 	if err != nil {
-		return nil, err
+		return room, 0, err
 	}
-	return linear.Resume(linear.Config{Room: room}, saved.Mark, saved.Emitted, recent, saved.Kept)
+	room, err = n.history.RoomOf(ctx, r)
+	return room, added, err
 }

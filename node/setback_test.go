@@ -11,7 +11,9 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	core "tertulia/ordering/room"
 )
 
 // copyDir returns a copy of a stopped node's directory.
@@ -42,9 +44,9 @@ func (r *rig) restore(from string) {
 func (r *rig) untilAnew(was ordering.Origin) {
 	r.t.Helper()
 	r.until("it is a new instance and nothing is set aside", func() bool {
-		v := r.inner().view.Load()
-		return v.origin != was && v.meta.State == string(chat.Joined) &&
-			len(must(r.store.Asides(r.t.Context(), r.inner().id))(r.t)) == 0
+		v := r.inner().View()
+		return v.Origin != was && v.Meta.State == string(chat.Joined) &&
+			len(must(r.host.Store.Asides(r.t.Context(), r.inner().ID))(r.t)) == 0
 	}, r)
 }
 
@@ -137,7 +139,7 @@ func TestARestoredCopyGoesOnAsANewInstance(t *testing.T) {
 				t.Parallel()
 				nodes, total := setBack(t, mode.meet(t, "n1", "n2", "n3"), mode.same, 1, offline...)
 				b := nodes[1]
-				was := b.id.origin
+				was := b.host.Opened
 				b.untilAnew(was)
 				b.say("goes on")
 				mode.same(total+1, nodes...)
@@ -145,11 +147,11 @@ func TestARestoredCopyGoesOnAsANewInstance(t *testing.T) {
 					r.onceEach(append(offline, "before the backup", "goes on")...)
 				}
 				noForks(nodes...)
-				now := b.inner().view.Load().origin
+				now := b.inner().View().Origin
 				b.stop()
 				b = b.again()
-				if b.id.origin != now {
-					t.Errorf("it writes as %s after a restart, as %s before", b.id.origin.Tag(), now.Tag())
+				if b.host.Opened != now {
+					t.Errorf("it writes as %s after a restart, as %s before", b.host.Opened.Tag(), now.Tag())
 				}
 				b.say("after a restart")
 				mode.same(total+2, nodes[0], b, nodes[2])
@@ -180,7 +182,7 @@ func TestWhatWasReadBeforeABackupIsReadAfterIt(t *testing.T) {
 	b.stop()
 	b.restore(backup)
 	b = b.again()
-	b.untilAnew(b.id.origin)
+	b.untilAnew(b.host.Opened)
 	sameFinals(26, a, b, nodes[2])
 	if r := b.state(lobby); r.Unread != 5 {
 		t.Errorf("%d messages are unread, want the 5 that came after the backup", r.Unread)
@@ -215,11 +217,11 @@ func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
 	b.stop()
 	b.restore(backup)
 	b = b.again()
-	was := b.id.origin
+	was := b.host.Opened
 	b.untilAnew(was)
 	for _, room := range []chat.Room{alone, quiet} {
-		r := must(b.find(t.Context(), room.ID))(t)
-		b.until("the instance of "+room.Name+" is settled", func() bool { return (r.view.Load().origin != was) == (room.ID == quiet.ID) })
+		r := must(b.rooms.Find(t.Context(), room.ID))(t)
+		b.until("the instance of "+room.Name+" is settled", func() bool { return (r.View().Origin != was) == (room.ID == quiet.ID) })
 		must(b.Send(t.Context(), chat.Draft{Room: room.ID, Text: "after"}))(t)
 	}
 	b.until("who is alone with a leader goes on to finalise", func() bool {
@@ -228,7 +230,7 @@ func TestAllRoomsOfARestoredCopyGoOnAsTheNewInstance(t *testing.T) {
 	})
 	b.stop()
 	b = b.again()
-	if r := must(b.find(t.Context(), alone.ID))(t); r.view.Load().origin != was {
+	if r := must(b.rooms.Find(t.Context(), alone.ID))(t); r.View().Origin != was {
 		t.Error("the room of one voter has lost it")
 	}
 	c = c.again()
@@ -253,7 +255,7 @@ func TestARestoredCopyThatIsKilledGoesOn(t *testing.T) {
 	b.stop() // first, or it would get the vote, and lose it with its disk
 	a.stop()
 	b.restore(backup)
-	was := b.id.origin
+	was := b.host.Opened
 
 	// live runs a process until it ends, or has sent a number of messages.
 	live := func(most int) (sent int) {
@@ -311,19 +313,19 @@ func TestWhatWasSetAsideIsKeptUntilItIsFinal(t *testing.T) {
 	a.until("both are in the view", func() bool { return len(a.status().View) == 2 })
 	held, release := make(chan struct{}), make(chan struct{})
 	go func() { // b acknowledges nothing meanwhile
-		_, _ = ask(t.Context(), b.inner().shared, func() int { close(held); <-release; return 0 })
+		_, _ = replica.Inspect(t.Context(), b.inner(), func(*core.Core) int { close(held); <-release; return 0 })
 	}()
 	<-held
 	id := a.say("alone").ID
 	again := func() int {
 		r := a.inner()
 		said := 0
-		for run, err := range a.store.Runs(t.Context(), r.id, []ordering.Want{{Origin: r.self}}, 0) {
+		for run, err := range a.host.Store.Runs(t.Context(), r.ID, []ordering.Want{{Origin: r.View().Origin}}, 0) {
 			if err != nil {
 				t.Fatal(err)
 			}
 			if run.Last().ID().String() == id {
-				said += must(r.leftovers.sayAgain(t.Context(), run))(t)
+				said += must(r.Probe().Orphans.SayAgain(t.Context(), run))(t)
 			}
 		}
 		return said

@@ -14,7 +14,7 @@ func TestFetchedRunsAreVerifiedAndTakenInOrder(t *testing.T) {
 		r.say("a run of its own")
 	}
 	var runs []ordering.Run
-	for run, err := range r.store.Runs(t.Context(), r.inner().id, []ordering.Want{{Origin: r.id.origin}}, 0) {
+	for run, err := range r.host.Store.Runs(t.Context(), r.inner().ID, []ordering.Want{{Origin: r.host.Opened}}, 0) {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -29,16 +29,16 @@ func TestFetchedRunsAreVerifiedAndTakenInOrder(t *testing.T) {
 		}
 		var taken []ordering.EntryID
 		cancelled := false
-		c := r.inner().transfers.checkRuns(func() { cancelled = true }, func(v ordering.Verified) error {
+		c := r.inner().Probe().Transfers.CheckRuns(func() { cancelled = true }, func(v ordering.Verified) error {
 			taken = append(taken, v.Run().Last().ID())
 			return nil
 		})
 		for _, run := range runs {
-			if err := c.add(run); err != nil {
+			if err := c.Add(run); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if err := c.end(); (err != nil) != bad || cancelled != bad {
+		if err := c.End(); (err != nil) != bad || cancelled != bad {
 			t.Errorf("forged %t: error %v, cancelled %t", bad, err, cancelled)
 		}
 		if !slices.EqualFunc(taken, runs[:want], func(id ordering.EntryID, run ordering.Run) bool { return id == run.Last().ID() }) {

@@ -59,8 +59,8 @@ func TestClearingSparesTheOnlyCopyAndLastsAsCancellingDoes(t *testing.T) {
 	b.fetchesBelow(0)
 	b.stop()
 	b = b.again()
-	a.cabinet.resume(ctx)
-	b.cabinet.resume(ctx)
+	a.cache.Resume(ctx)
+	b.cache.Resume(ctx)
 	b.wantFile(lost, chat.FileElsewhere)
 	a.wantFile(shared, chat.FileElsewhere)
 	a.receives(shared, data)
@@ -90,7 +90,7 @@ func TestLimitsClearTheOldestFilesOfOthers(t *testing.T) {
 		}
 		b.wantFile(ids[i+1], chat.FileElsewhere)
 	}
-	a.cabinet.clearing.Store(files.ID(must(hex.DecodeString(a.shown(ids[3]).File.ID))(t)), true)
+	a.cache.Clearing.Store(files.ID(must(hex.DecodeString(a.shown(ids[3]).File.ID))(t)), true)
 	if c := must(b.SetFileLimits(t.Context(), chat.FileLimits{Days: 1}))(t); c != (chat.Cleared{Kept: 1}) {
 		t.Errorf("while the other member clears the same file: %+v", c)
 	}
@@ -120,7 +120,7 @@ func TestAWrongPieceIsRefusedAndItsSenderNamed(t *testing.T) {
 	id := a.sends("plan.pdf", data, "").ID
 	b.until("the sender is named", func() bool {
 		return slices.ContainsFunc(must(b.Status(t.Context()))(t).Warnings, func(w chat.Warning) bool {
-			return w.Kind == chat.WarnWrongPiece && slices.Equal(w.Members, []string{b.inner().view.Load().titleOf(a.device())})
+			return w.Kind == chat.WarnWrongPiece && slices.Equal(w.Members, []string{b.inner().View().TitleOf(a.device())})
 		})
 	})
 	if f := b.shown(id).File; f.State != chat.FileComing || f.Here > 0 {
@@ -138,7 +138,7 @@ func TestADeletedRoomFreesItsDiskAndCanBeJoinedAgain(t *testing.T) {
 			a, b, ctx := start(t, loopback(t, "n1")), start(t, loopback(t, "n2")), t.Context()
 			must(b.CreateRoom(ctx, lobby, order))(t) // so it votes
 			a.join(b.invite(chat.InviteOptions{}))
-			b.until("both are in the view", func() bool { return len(b.inner().view.Load().order.View) == 2 })
+			b.until("both are in the view", func() bool { return len(b.inner().View().Order.View) == 2 })
 			for i := range 10 {
 				b.say(fmt.Sprint(i, strings.Repeat(" marmalade", 6000)))
 			}
@@ -146,7 +146,7 @@ func TestADeletedRoomFreesItsDiskAndCanBeJoinedAgain(t *testing.T) {
 			id := b.sends("plan.pdf", data, "").ID
 			a.untilShown(id)
 			a.receives(id, data)
-			before := b.inner().view.Load().origin
+			before := b.inner().View().Origin
 			wantCode(t, b.DeleteRoom(ctx, lobby, true), chat.CodeNotFound)
 			wantCode(t, b.LeaveRoom(ctx, lobby), "")
 			b.until("it can be deleted", func() bool { return b.DeleteRoom(ctx, lobby, false) == nil })
@@ -159,7 +159,7 @@ func TestADeletedRoomFreesItsDiskAndCanBeJoinedAgain(t *testing.T) {
 			sameLists(13, a, b)
 			b.until("it is final", func() bool { return b.shown(back).State == chat.Final })
 			b.receives(id, data)
-			if now := b.inner().view.Load().origin; now == before || b.origin() != before || len(a.state(lobby).Forked) > 0 {
+			if now := b.inner().View().Origin; now == before || b.host.Origin() != before || len(a.state(lobby).Forked) > 0 {
 				t.Errorf("it wrote as %s and writes as %s; forked: %v", before.Tag(), now.Tag(), a.state(lobby).Forked)
 			}
 			if found := must(b.Search(ctx, chat.SearchQuery{Text: "marmalade"}))(t); len(found) != 10 {

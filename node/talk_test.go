@@ -11,6 +11,9 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomkey"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
@@ -64,7 +67,7 @@ func TestTheyTalkOverQUIC(t *testing.T) {
 	nodes[0].say("one")
 	nodes[1].say("two")
 	sameLists(2, nodes...)
-	if p := nodes[0].peerList(); len(p) != 1 || !strings.Contains(p[0].Addr, "/quic-v1") {
+	if p := nodes[0].reporter.PeerList(); len(p) != 1 || !strings.Contains(p[0].Addr, "/quic-v1") {
 		t.Errorf("peers %+v", p)
 	}
 }
@@ -74,9 +77,9 @@ func TestAMessageIsRelayedToWhomItsAuthorCannotReach(t *testing.T) {
 	nodes := party(t, "n1", "n2", "n3")
 	a, b, c := nodes[0], nodes[1], nodes[2]
 	b.until("it knows who hears whom", func() bool {
-		b.connections.mu.Lock()
-		defer b.connections.mu.Unlock()
-		return len(b.peers[a.device()].vital.Hears) == 2 && len(b.peers[c.device()].vital.Hears) == 2
+		b.host.Connections.Mu.Lock()
+		defer b.host.Connections.Mu.Unlock()
+		return len(b.host.Connections.Peers[a.device()].Vital.Hears) == 2 && len(b.host.Connections.Peers[c.device()].Vital.Hears) == 2
 	})
 	// What the network would say if the two could not reach each other. It is said
 	// again before each message, for the true state may have been under way.
@@ -84,8 +87,8 @@ func TestAMessageIsRelayedToWhomItsAuthorCannotReach(t *testing.T) {
 		for _, end := range []struct{ at, other *rig }{{a, c}, {c, a}} {
 			handler{end.at.Node}.SharedRooms(end.other.device(), nil, "")
 			handler{b.Node}.PeerHears(end.at.device(), []ordering.DeviceKey{b.device()})
-			end.at.net.Topics(nil)
-			end.at.until("it has one neighbour", func() bool { return len(end.at.inner().view.Load().connected) == 1 })
+			end.at.host.Net.Topics(nil)
+			end.at.until("it has one neighbour", func() bool { return len(end.at.inner().View().Connected) == 1 })
 		}
 	}
 	begin := time.Now()
@@ -181,8 +184,8 @@ func TestACopiedDirectoryWritesAsAnotherInstance(t *testing.T) {
 
 	moveToAnotherMachine(t, copied)
 	other := a.again(func(c *Config) { c.Dir = copied })
-	if other.id.origin.Device != a.id.origin.Device || other.id.origin.Instance == a.id.origin.Instance {
-		t.Errorf("the copy writes as %s, the original as %s", other.id.origin.Tag(), a.id.origin.Tag())
+	if other.host.Device != a.host.Device || other.host.Opened.Instance == a.host.Opened.Instance {
+		t.Errorf("the copy writes as %s, the original as %s", other.host.Opened.Tag(), a.host.Opened.Tag())
 	}
 	// At once, before it knows what came after it; or as soon as it has fetched that.
 	other.until("it takes a message", func() bool {
@@ -214,7 +217,7 @@ func moveToAnotherMachine(t *testing.T, dir string) {
 	t.Helper()
 	s := must(storage.Open(dir, datakey.Access{}))(t)
 	stop := runStore(t, s)
-	if err := s.Put(t.Context(), settingMachine, []byte("elsewhere")); err != nil {
+	if err := s.Put(t.Context(), host.SettingMachine, []byte("elsewhere")); err != nil {
 		t.Error(err)
 	}
 	stop()
@@ -246,7 +249,7 @@ func TestRepeatsInOneBatchAreOneMessage(t *testing.T) {
 	t.Parallel()
 	r := start(t, loopback(t, "n1"))
 	r.create(lobby)
-	key := must(r.clientKey(t.Context(), "Ana"))(t)
+	key := must(r.people.ClientKey(t.Context(), "Ana"))(t)
 	type answer struct {
 		ref       ordering.Ref
 		duplicate bool
@@ -254,10 +257,10 @@ func TestRepeatsInOneBatchAreOneMessage(t *testing.T) {
 	}
 	const count = 40
 	answers := make(chan answer, count)
-	inRoom(r, func(room *room) bool {
+	inRoom(r, func(room *replica.Room) bool {
 		for i := range count {
-			stamp, plain := stamped(key, room.id, room.n.id.origin.Device, "same", ordering.Payload{Name: "Ana", Text: fmt.Sprintf("text %d", i%2)})
-			room.outbox.say(&saying{Draft: core.Draft{Kind: ordering.LineMessage, Client: stamp}, plain: plain, reply: func(ref ordering.Ref, duplicate bool, err error) {
+			stamp, plain := roomkey.Stamped(key, room.ID, room.Host.Device, "same", ordering.Payload{Name: "Ana", Text: fmt.Sprintf("text %d", i%2)})
+			room.Probe().Outbox.Say(&replica.Saying{Draft: core.Draft{Kind: ordering.LineMessage, Client: stamp}, Payload: plain, Reply: func(ref ordering.Ref, duplicate bool, err error) {
 				answers <- answer{ref, duplicate, err}
 			}})
 		}

@@ -7,6 +7,9 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomkey"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -19,14 +22,14 @@ func TestWhatWasVerifiedBeforeItsKeyCameIsReadable(t *testing.T) {
 	t.Parallel()
 	a := start(t, loopback(t, "n1"))
 	a.create(lobby)
-	key := must(a.clientKey(t.Context(), "Ana"))(t)
-	readable := inRoom(a, func(r *room) bool {
-		k, _ := r.keys.current()
-		e := r.core.Graph().Next(r.n.id.origin)
-		stamp, plain := stamped(key, r.id, r.n.id.origin.Device, "c1", ordering.Payload{Name: "Ana", Text: "hello"})
+	key := must(a.people.ClientKey(t.Context(), "Ana"))(t)
+	readable := inRoom(a, func(r *replica.Room) bool {
+		k, _ := r.Probe().Keys.Current()
+		e := r.Probe().Core().Graph().Next(r.Host.Opened)
+		stamp, plain := roomkey.Stamped(key, r.ID, r.Host.Device, "c1", ordering.Payload{Name: "Ana", Text: "hello"})
 		e.Kind, e.Client = ordering.LineMessage, stamp
-		e.Body = seal(k, plain, place(r.id, 0, e.ID(), e.Kind))
-		l := r.lines.line(ordering.Seal(e), nil) // as if the key had come after the check
+		e.Body = roomkey.Seal(k, plain, roomkey.Place(r.ID, 0, e.ID(), e.Kind))
+		l := r.Probe().Lines.Line(ordering.Seal(e), nil) // as if the key had come after the check
 		return l.Readable && l.Text == "hello"
 	})
 	if !readable {
@@ -39,13 +42,13 @@ func TestAJoinerIsToldNoMoreKeysThanAFrameHolds(t *testing.T) {
 	a := start(t, loopback(t, "n1"))
 	a.create(lobby)
 	first := a.keyInUse()
-	keys := inRoom(a, func(r *room) []ordering.RoomKey {
+	keys := inRoom(a, func(r *replica.Room) []ordering.RoomKey {
 		for n := range uint64(wire.MaxRoomKeys + 100) {
-			k := newRoomKey()
-			r.keys.ring.add(k)
-			r.keys.grants = append(r.keys.grants, keyGrant{at: ordering.Key{TS: n + 10, EntryID: ordering.EntryID{Origin: r.n.id.origin, Seq: n + 2}}, id: k.ID()})
+			k := roomkey.New()
+			r.Probe().Keys.Ring.Add(k)
+			r.Probe().Keys.Grants = append(r.Probe().Keys.Grants, replica.KeyGrant{At: ordering.Key{TS: n + 10, EntryID: ordering.EntryID{Origin: r.Host.Opened, Seq: n + 2}}, ID: k.ID()})
 		}
-		return r.keys.newest()
+		return r.Probe().Keys.Newest()
 	})
 	if len(keys) != wire.MaxRoomKeys || keys[0].ID() != first {
 		t.Errorf("%d keys, the room's first among them: %t", len(keys), keys[0].ID() == first)
@@ -57,14 +60,14 @@ func TestWhoWasRemovedDoesNotSayWhatTheOthersSealWith(t *testing.T) {
 	nodes := party(t, "n1", "n2", "n3")
 	a, c := nodes[0], nodes[2]
 	// n3 hands out a key with a clock far ahead, then is removed.
-	evil := newRoomKey()
+	evil := roomkey.New()
 	if err := a.RemoveMember(t.Context(), lobby, "n3"); err != nil {
 		t.Fatal(err)
 	}
-	used := inRoom(a, func(r *room) ordering.KeyID {
-		r.keys.ring.add(evil)
-		r.keys.grants = append(r.keys.grants, keyGrant{at: ordering.Key{TS: 1 << 40, EntryID: ordering.EntryID{Origin: c.id.origin, Seq: 99}}, id: evil.ID(), to: []ordering.DeviceKey{a.device(), nodes[1].device()}})
-		k, _ := r.keys.current()
+	used := inRoom(a, func(r *replica.Room) ordering.KeyID {
+		r.Probe().Keys.Ring.Add(evil)
+		r.Probe().Keys.Grants = append(r.Probe().Keys.Grants, replica.KeyGrant{At: ordering.Key{TS: 1 << 40, EntryID: ordering.EntryID{Origin: c.host.Opened, Seq: 99}}, ID: evil.ID(), To: []ordering.DeviceKey{a.device(), nodes[1].device()}})
+		k, _ := r.Probe().Keys.Current()
 		return k.ID()
 	})
 	if used == evil.ID() {
@@ -77,9 +80,9 @@ func TestARoomWhoseHistoryIsHereIsJoinedAfterACrashInBetween(t *testing.T) {
 	a := start(t, loopback(t, "n1"))
 	a.create(lobby)
 	// As a crash leaves it that comes after the last entry and before the state.
-	err := inRoom(a, func(r *room) error {
-		r.meta.State, r.meta.Via, r.meta.Target = string(chat.Joining), ordering.DeviceKey{1}, r.core.Graph().Have().Clone()
-		return r.saveMeta()
+	err := inRoom(a, func(r *replica.Room) error {
+		r.Probe().Meta.State, r.Probe().Meta.Via, r.Probe().Meta.Target = string(chat.Joining), ordering.DeviceKey{1}, r.Probe().Core().Graph().Have().Clone()
+		return r.Probe().SaveMeta()
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -92,11 +95,11 @@ func TestInventedHeadsDoNotHoldAJoinerForEver(t *testing.T) {
 	t.Parallel()
 	nodes := party(t, "n1", "n2")
 	b := nodes[1]
-	inRoom(b, func(r *room) bool {
-		r.meta.State, r.meta.Via = string(chat.Joining), nodes[0].device()
-		r.meta.Target = r.core.Graph().Have().Clone()
-		r.meta.Target[ordering.Origin{Device: ordering.DeviceKey{7}}] = 5
-		r.joining.stallAt = time.Now()
+	inRoom(b, func(r *replica.Room) bool {
+		r.Probe().Meta.State, r.Probe().Meta.Via = string(chat.Joining), nodes[0].device()
+		r.Probe().Meta.Target = r.Probe().Core().Graph().Have().Clone()
+		r.Probe().Meta.Target[ordering.Origin{Device: ordering.DeviceKey{7}}] = 5
+		r.Probe().Joining.StallAt = time.Now()
 		return true
 	})
 	b.untilState(lobby, chat.Joined)
@@ -110,14 +113,14 @@ func TestAJoinerAsksAnotherMemberWhenTheOneThatAdmittedItIsGone(t *testing.T) {
 	meta := must(c.JoinRoom(t.Context(), link))(t)
 	c.untilState(meta.ID, chat.Joined)
 	// As if the admitting member had gone before it told anybody.
-	inRoom(c, func(r *room) bool {
-		r.meta.State, r.meta.Via = string(chat.Joining), ordering.DeviceKey{7}
-		r.meta.Target = ordering.Vector{ordering.Origin{Device: ordering.DeviceKey{7}}: 5}
-		for d := range r.peers {
-			r.core.Disconnect(time.Now(), d)
-			delete(r.peers, d)
+	inRoom(c, func(r *replica.Room) bool {
+		r.Probe().Meta.State, r.Probe().Meta.Via = string(chat.Joining), ordering.DeviceKey{7}
+		r.Probe().Meta.Target = ordering.Vector{ordering.Origin{Device: ordering.DeviceKey{7}}: 5}
+		for d := range r.Probe().Peers {
+			r.Probe().Core().Disconnect(time.Now(), d)
+			delete(r.Probe().Peers, d)
 		}
-		r.joining.stallAt = time.Now()
+		r.Probe().Joining.StallAt = time.Now()
 		return true
 	})
 	c.until("it was admitted by another", func() bool { return c.state(lobby).State == chat.Joined })
@@ -147,7 +150,7 @@ func TestARoomHasOneGoroutine(t *testing.T) {
 	t.Parallel()
 	a := start(t, loopback(t, "n1"))
 	a.create(lobby)
-	inRoom(a, func(*room) bool { return true }) // it runs
+	inRoom(a, func(*replica.Room) bool { return true }) // it runs
 	a.startRoom(a.inner())
 	if n := len(a.runRooms); n != 0 {
 		t.Errorf("started %d times more", n)
@@ -165,7 +168,7 @@ func TestABadAddressInAnInviteIsRefusedAndHarmsNoStart(t *testing.T) {
 	wantCode(t, err, chat.CodeInvalid)
 	// One that an older program stored does not keep the node from starting.
 	stored := storage.Room{ID: l.Room, Name: "other", State: string(chat.Joining), Invite: l.String(), Mode: ordering.Lamport}
-	if err := a.store.Commit(t.Context(), &storage.Write{Room: l.Room, Meta: &stored}); err != nil {
+	if err := a.host.Store.Commit(t.Context(), &storage.Write{Room: l.Room, Meta: &stored}); err != nil {
 		t.Fatal(err)
 	}
 	a.stop()
@@ -176,14 +179,14 @@ func TestABrokenRoomWaitsForItsDiskWithoutSpinning(t *testing.T) {
 	t.Parallel()
 	a := start(t, loopback(t, "n1"))
 	a.create(lobby)
-	soon := inRoom(a, func(r *room) time.Duration {
-		r.broken, r.probeAt = true, time.Now().Add(probeEvery)
-		r.keys.rekeyAt = time.Now().Add(-time.Hour) // something else is overdue
-		d := time.Until(r.deadline())
-		r.broken = false
+	soon := inRoom(a, func(r *replica.Room) time.Duration {
+		*r.Probe().Broken, *r.Probe().ProbeAt = true, time.Now().Add(replica.ProbeEvery)
+		r.Probe().Keys.RekeyAt = time.Now().Add(-time.Hour) // something else is overdue
+		d := time.Until(r.Probe().Deadline())
+		*r.Probe().Broken = false
 		return d
 	})
-	if soon < probeEvery/2 {
+	if soon < replica.ProbeEvery/2 {
 		t.Errorf("it looks again after %s", soon)
 	}
 }
@@ -195,23 +198,23 @@ func TestADiskThatFailedCountsAgainOnceItIsSteady(t *testing.T) {
 	r := start(t, loopback(t, "n1"))
 	is := func(when string, writes, counts bool) {
 		t.Helper()
-		if w := must(r.Status(t.Context()))(t).Disk == "ok"; w != writes || r.diskOK() != counts {
-			t.Errorf("%s: takes writes %t, counts %t; want %t, %t", when, w, r.diskOK(), writes, counts)
+		if w := must(r.Status(t.Context()))(t).Disk == "ok"; w != writes || r.host.DiskOK() != counts {
+			t.Errorf("%s: takes writes %t, counts %t; want %t, %t", when, w, r.host.DiskOK(), writes, counts)
 		}
 	}
 	is("at first", true, true)
-	r.setDisk(nil)
+	r.rooms.SetDisk(nil)
 	is("without a failure", true, true)
-	r.setDisk(errors.New("full"))
+	r.rooms.SetDisk(errors.New("full"))
 	is("full", false, false)
-	r.setDisk(nil)
-	r.steady(time.Now())
+	r.rooms.SetDisk(nil)
+	r.host.Steady(time.Now())
 	is("freed", true, false)
-	r.setDisk(errors.New("full"))
-	r.steady(time.Now().Add(time.Hour))
+	r.rooms.SetDisk(errors.New("full"))
+	r.host.Steady(time.Now().Add(time.Hour))
 	is("full again", false, false)
-	r.setDisk(nil)
-	r.setDisk(nil) // by another room
-	r.steady(time.Now().Add(diskSteady))
+	r.rooms.SetDisk(nil)
+	r.rooms.SetDisk(nil) // by another room
+	r.host.Steady(time.Now().Add(host.DiskSteady))
 	is("steady", true, true)
 }

@@ -13,7 +13,7 @@ func TestASenderIsWarnedUntilAMemberHasAllOfTheFile(t *testing.T) {
 	a, b, goOn := haltingPair(t)
 	warned := func() bool {
 		return slices.ContainsFunc(must(a.View(t.Context()))(t).Warnings, func(w chat.Warning) bool {
-			return w.Kind == chat.WarnUpload && w.File == "beach.bin" && w.RoomID == a.inner().id.String()
+			return w.Kind == chat.WarnUpload && w.File == "beach.bin" && w.RoomID == a.inner().ID.String()
 		})
 	}
 	data := randomBytes(300 << 10)
@@ -22,7 +22,7 @@ func TestASenderIsWarnedUntilAMemberHasAllOfTheFile(t *testing.T) {
 	close(goOn)
 	b.untilShown(id)
 	b.receives(id, data)
-	file := files.ID(must(a.store.Files(t.Context(), a.inner().id, 1))(t)[0].Line.File.ID)
-	defer a.cabinet.serving(a.inner(), b.device(), file)() // the file is still asked for
+	file := files.ID(must(a.host.Store.Files(t.Context(), a.inner().ID, 1))(t)[0].Line.File.ID)
+	defer a.cache.Serving(a.inner(), b.device(), file)() // the file is still asked for
 	a.until("the warning ends", func() bool { return !warned() })
 }

@@ -40,14 +40,3 @@ func TestStatusWarnsOfOtherVersionsAndOfAMissingMajority(t *testing.T) {
 		return of == "old"
 	})
 }
-
-func TestReleasesAreComparedAndNothingElse(t *testing.T) {
-	for _, c := range []struct {
-		a, b string
-		want int
-	}{{"v1.2.0", "v1.10.0", -1}, {"v2.0.0", "v1.10.0", 1}, {"v1.2.0-5-gabc", "v1.2.0", 0}, {"8eee6c9", "v1.2.0", 0}, {"", "dev", 0}} {
-		if got := compareVersions(c.a, c.b); got != c.want {
-			t.Errorf("%q and %q: %d, want %d", c.a, c.b, got, c.want)
-		}
-	}
-}

@@ -5,7 +5,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/ordering"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
 )
 
 func TestARoomTellsWhatItWaitsFor(t *testing.T) {
@@ -32,17 +33,17 @@ func TestARoomTellsWhatItWaitsFor(t *testing.T) {
 	c.stop()
 	says(a, "", 1) // that one is away is nothing to tell
 	handler{a.Node}.PeerSuspected(b.device(), true)
-	a.until("the room knows of the silence", func() bool { return len(a.inner().view.Load().connected) == 0 })
+	a.until("the room knows of the silence", func() bool { return len(a.inner().View().Connected) == 0 })
 	if r := a.state(lobby); r.Online != 2 || r.Waiting.Reason == chat.WaitNobody {
 		t.Errorf("after a brief silence %d are online, and it waits for %q", r.Online, r.Waiting.Reason)
 	}
 	for _, silent := range []bool{true, false} { // it hangs for longer
 		handler{a.Node}.PeerSuspected(b.device(), silent)
-		a.change(b.device(), func(p *peer) {
-			if (p.grace != nil) != silent {
-				t.Errorf("silent: %t, but the timer is %v", silent, p.grace)
+		a.host.Connections.Change(b.device(), func(p *host.Peer) {
+			if (p.Grace != nil) != silent {
+				t.Errorf("silent: %t, but the timer is %v", silent, p.Grace)
 			} else if silent {
-				p.grace.Reset(0)
+				p.Grace.Reset(0)
 			}
 		})
 		a.until("it counts as away while it is silent", func() bool {
@@ -122,7 +123,7 @@ func TestAServerIsCalledByItsOwnerAlone(t *testing.T) {
 			return members[at].Title == want
 		})
 	}
-	sam := chat.WithGuest(t.Context(), &chat.Guest{Grant: chat.Grant{Username: "Sam"}, Key: newClientKey()})
+	sam := chat.WithGuest(t.Context(), &chat.Guest{Grant: chat.Grant{Username: "Sam"}, Key: people.NewClientKey()})
 	if err := a.JoinUser(sam, lobby, ""); err != nil {
 		t.Fatal(err)
 	}
@@ -208,14 +209,5 @@ func TestRepliesAndPagesPointAtMessages(t *testing.T) {
 		q.Room = lobby
 		_, err := a.Page(t.Context(), q)
 		wantCode(t, err, chat.CodeInvalid)
-	}
-}
-
-func TestARoomWhoseNameCannotBeShownHasItsID(t *testing.T) {
-	id := ordering.RoomID{0xab}
-	for name, want := range map[string]string{"Círculo": "Círculo", "\u202eevil": "ab0000000000", "a\nb": "ab0000000000", "": "ab0000000000"} {
-		if got := roomName(name, id); got != want {
-			t.Errorf("%q is shown as %q", name, got)
-		}
 	}
 }

@@ -10,6 +10,10 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/ordering/sim"
@@ -44,7 +48,7 @@ func (q *quarrel) Write(node int, in ordering.RoomID, at ordering.DeviceKey) cor
 			p.Text = ""
 		}
 	}
-	stamp, body := stamped(ed25519.NewKeyFromSeed(fmt.Appendf(nil, "%32d", node)), in, at, fmt.Sprint(q.written), p)
+	stamp, body := roomkey.Stamped(ed25519.NewKeyFromSeed(fmt.Appendf(nil, "%32d", node)), in, at, fmt.Sprint(q.written), p)
 	return core.Draft{Kind: kind, Client: stamp, Body: body}
 }
 
@@ -57,7 +61,7 @@ func (q *quarrel) Commit(node int, ready *core.Ready) {
 			if e.Kind == ordering.KindGenesis {
 				q.room = ordering.RoomID(e.Hash())
 			} else if e.Kind.IsLine() {
-				x.Line = lineOf(e, new(must(ordering.DecodePayload(e.Body))(q.t)))
+				x.Line = entrytext.LineOf(e, new(must(ordering.DecodePayload(e.Body))(q.t)))
 			}
 			if e == run.Last() {
 				x.Run, x.Sig = len(run.Entries), run.Sig
@@ -69,7 +73,7 @@ func (q *quarrel) Commit(node int, ready *core.Ready) {
 		}
 	}
 	if w.Room = q.room; len(w.Entries)+len(w.Finals) > 0 {
-		must(0, q.nodes[node].store.Commit(q.t.Context(), w))(q.t)
+		must(0, q.nodes[node].host.Store.Commit(q.t.Context(), w))(q.t)
 	}
 }
 
@@ -96,17 +100,17 @@ func (q *quarrel) want(id ordering.EntryID, order []ordering.EntryID) string {
 }
 
 func (q *quarrel) check(n *rig, order []ordering.EntryID) {
-	t, r := q.t, newRoom(n.Node, storage.Room{ID: q.room})
-	r.view.Store(&roomView{})
-	must(0, n.eraseDeleted(t.Context(), r))(t)
-	pins := must(n.pinned(t.Context(), r))(t)
+	t, r := q.t, replica.New(n.env, storage.Room{ID: q.room})
+	r.Probe().View.Store(&roomview.View{})
+	must(0, n.eraser.EraseDeleted(t.Context(), r))(t)
+	pins := must(n.Node.history.Pinned(t.Context(), r))(t)
 	deleted := map[ordering.EntryID]bool{}
-	rows := must(n.store.Finals(t.Context(), q.room, 0, chat.MaxPage))(t)
+	rows := must(n.host.Store.Finals(t.Context(), q.room, 0, chat.MaxPage))(t)
 	if len(rows) != quarrelMessages+quarrelChanges {
 		t.Fatalf("%s has %d final lines", n.NodeID(), len(rows))
 	}
 	for _, row := range rows[:quarrelMessages] {
-		m := n.messageOf(t.Context(), r, row)
+		m := n.Node.history.MessageOf(t.Context(), r, row)
 		var reactions []string
 		for _, x := range m.Reactions {
 			for _, by := range x.By {

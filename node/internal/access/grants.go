@@ -1,0 +1,189 @@
+// Package access keeps the ways into a node from outside: attach links and tokens, the connections of guests, and offers to
+// devices nearby. It does not know what a guest may do.
+package access
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"slices"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/storage"
+)
+
+// Limits of grants.
+const (
+	maxGrants = 256
+	usedNoted = time.Minute // uses within it are noted as one
+)
+
+// Grants are the ways into this node from outside; chat.Grant says what one is.
+type Grants struct {
+	store    *storage.Store
+	changing sync.Mutex           // held while a grant is written, across its commit
+	mu       sync.Mutex           // guards open
+	open     map[string]openGrant // by the hash of the secret
+}
+
+// openGrant is a chat.Grant as the settings keep it.
+type openGrant struct {
+	chat.Grant
+	Hash  string
+	ended context.Context // when it is revoked, or its time is over
+	end   context.CancelFunc
+}
+
+func hashOf(secret string) string {
+	h := sha256.Sum256([]byte(secret))
+	return hex.EncodeToString(h[:])
+}
+
+// LoadGrants reads them from a store.
+func (g *Grants) LoadGrants(ctx context.Context, store *storage.Store) error {
+	g.store, g.open = store, make(map[string]openGrant)
+	kept, err := g.store.Settings(ctx, host.SettingGrant)
+	if err != nil {
+		return err
+	}
+	for _, text := range kept {
+		var one openGrant
+		if err := json.Unmarshal(text, &one); err != nil {
+			return err
+		}
+		g.add(one)
+	}
+	return nil
+}
+
+func (g *Grants) add(one openGrant) {
+	if one.Expires.IsZero() {
+		one.ended, one.end = context.WithCancel(context.Background())
+	} else {
+		one.ended, one.end = context.WithDeadline(context.Background(), one.Expires)
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.open[one.Hash] = one
+}
+
+// list returns the grants that match.
+func (g *Grants) list(match func(openGrant) bool) []openGrant {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	var found []openGrant
+	for _, one := range g.open {
+		if match(one) {
+			found = append(found, one)
+		}
+	}
+	return found
+}
+
+func (g openGrant) expired() bool { return !g.Expires.IsZero() && !time.Now().Before(g.Expires) }
+
+// AddGrant makes a grant and returns its secret.
+func (g *Grants) AddGrant(ctx context.Context, o chat.GrantOptions) (chat.Grant, string, error) {
+	g.changing.Lock()
+	defer g.changing.Unlock()
+	for _, one := range g.list(openGrant.expired) {
+		if err := g.remove(ctx, one); err != nil {
+			return chat.Grant{}, "", err
+		}
+	}
+	if len(g.list(func(openGrant) bool { return true })) >= maxGrants {
+		return chat.Grant{}, "", chat.Errorf(chat.CodeBusy, "This node has %d links and tokens already.", maxGrants).
+			WithHint("Revoke those that nobody needs.")
+	}
+	id := make([]byte, 6)
+	rand.Read(id)
+	secret := rand.Text()
+	one := openGrant{
+		Grant: chat.Grant{ID: hex.EncodeToString(id), Kind: o.Kind, Username: o.Username, Room: o.Room, Owner: o.Owner},
+		Hash:  hashOf(secret),
+	}
+	if o.Expires > 0 {
+		one.Expires = time.Now().Add(o.Expires).Truncate(time.Millisecond)
+	}
+	if err := g.write(ctx, one); err != nil {
+		return chat.Grant{}, "", err
+	}
+	g.add(one)
+	return one.Grant, secret, nil
+}
+
+// write makes a grant durable. changing is held.
+func (g *Grants) write(ctx context.Context, one openGrant) error {
+	text, err := json.Marshal(one)
+	if err != nil {
+		return err
+	}
+	return g.store.Put(ctx, host.SettingGrant+one.ID, text)
+}
+
+// remove ends a grant. changing is held.
+func (g *Grants) remove(ctx context.Context, one openGrant) error {
+	if err := g.store.Put(ctx, host.SettingGrant+one.ID, nil); err != nil {
+		return err
+	}
+	g.mu.Lock()
+	delete(g.open, one.Hash)
+	g.mu.Unlock()
+	one.end()
+	return nil
+}
+
+// Grants lists the grants of a kind that are valid now, by the name of their person.
+func (g *Grants) Grants(_ context.Context, kind chat.GrantKind) ([]chat.Grant, error) {
+	var valid []chat.Grant
+	for _, one := range g.list(func(one openGrant) bool { return one.Kind == kind && !one.expired() }) {
+		valid = append(valid, one.Grant)
+	}
+	slices.SortFunc(valid, func(a, b chat.Grant) int { return cmp.Or(cmp.Compare(a.Username, b.Username), cmp.Compare(a.ID, b.ID)) })
+	return valid, nil
+}
+
+// RevokeGrant ends a grant, and with it the connections that it opened.
+func (g *Grants) RevokeGrant(ctx context.Context, id string) error {
+	g.changing.Lock()
+	defer g.changing.Unlock()
+	found := g.list(func(one openGrant) bool { return one.ID == id })
+	if len(found) == 0 {
+		return chat.Errorf(chat.CodeNotFound, "There is no link or token %q.", id).WithHint("`tertulia attach-link list` and `tertulia webhook list` list them.")
+	}
+	return g.remove(ctx, found[0])
+}
+
+// UseGrant returns the grant that a secret opens.
+func (g *Grants) UseGrant(ctx context.Context, kind chat.GrantKind, secret string) (granted chat.Grant, ended context.Context, err error) {
+	g.mu.Lock()
+	one, ok := g.open[hashOf(secret)]
+	g.mu.Unlock()
+	if !ok || one.Kind != kind || one.expired() {
+		return granted, nil, chat.Errorf(chat.CodeForbidden, "This link or token is not valid here: it was revoked, its time is over, or it is for another node.").
+			WithHint("Ask the person who runs the node for a new one.")
+	}
+	_ = g.noteUse(ctx, one.Hash) // a full disk keeps nobody out
+	return one.Grant, one.ended, nil
+}
+
+func (g *Grants) noteUse(ctx context.Context, hash string) error {
+	g.changing.Lock()
+	defer g.changing.Unlock()
+	for _, one := range g.list(func(one openGrant) bool { return one.Hash == hash && time.Since(one.Used) > usedNoted }) {
+		one.Used = time.Now().Truncate(time.Millisecond)
+		if err := g.write(ctx, one); err != nil {
+			return err
+		}
+		g.mu.Lock()
+		g.open[hash] = one
+		g.mu.Unlock()
+	}
+	return nil
+}

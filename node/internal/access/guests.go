@@ -1,0 +1,116 @@
+package access
+
+import (
+	"context"
+	"net"
+	"sync"
+
+	"tertulia/chat"
+)
+
+// Limits of the connections of guests, who are clients on other machines.
+const (
+	maxGuestConns = 128
+	MaxGrantConns = 32 // by one grant
+)
+
+// Guests is the listener on which their connections arrive.
+type Guests struct {
+	arrived chan net.Conn
+	closed  chan struct{}
+
+	mu   sync.Mutex
+	open map[string]int // connections by the id of the grant
+}
+
+// NewGuests returns a listener on which nobody has arrived yet.
+func NewGuests() *Guests {
+	return &Guests{arrived: make(chan net.Conn, maxGuestConns), closed: make(chan struct{}), open: make(map[string]int)}
+}
+
+// Accept implements net.Listener.
+func (g *Guests) Accept() (net.Conn, error) {
+	select {
+	case c := <-g.arrived:
+		return c, nil
+	case <-g.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+// Close implements net.Listener. It is called once.
+func (g *Guests) Close() error {
+	close(g.closed)
+	return nil
+}
+
+// Addr implements net.Listener.
+func (g *Guests) Addr() net.Addr { return guestAddr{id: "guests"} }
+
+// HasPlace reports whether one more connection by a grant may come.
+func (g *Guests) HasPlace(grant string) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	all := 0
+	for _, n := range g.open {
+		all += n
+	}
+	return all < maxGuestConns && g.open[grant] < MaxGrantConns
+}
+
+// enter hands over a connection. Several may have found the last place.
+func (g *Guests) enter(c *guestConn) {
+	g.mu.Lock()
+	g.open[c.guest.ID]++
+	g.mu.Unlock()
+	select {
+	case g.arrived <- c:
+	default:
+		c.Close()
+	}
+}
+
+func (g *Guests) leave(grant string) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.open[grant]--; g.open[grant] == 0 {
+		delete(g.open, grant)
+	}
+}
+
+// guestAddr is the address of a guest.
+type guestAddr struct {
+	id    string
+	guest *chat.Guest
+}
+
+func (guestAddr) Network() string { return "libp2p" }
+
+func (a guestAddr) String() string { return a.id }
+
+func (a guestAddr) Guest() *chat.Guest { return a.guest }
+
+// guestConn is the connection of a guest.
+type guestConn struct {
+	net.Conn
+	guest *chat.Guest
+	left  func()
+}
+
+func (c *guestConn) RemoteAddr() net.Addr { return guestAddr{c.Conn.RemoteAddr().String(), c.guest} }
+
+func (c *guestConn) Close() error {
+	c.left()
+	return c.Conn.Close()
+}
+
+// Serve hands over the connection of a guest, and closes it when the grant has ended.
+func (g *Guests) Serve(ended context.Context, c net.Conn, who *chat.Guest) {
+	open, left := context.WithCancel(ended)
+	guest := &guestConn{c, who, sync.OnceFunc(func() {
+		left()
+		g.leave(who.ID)
+	})}
+	context.AfterFunc(open, func() { guest.Close() })
+	g.enter(guest)
+}

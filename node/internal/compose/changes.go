@@ -1,0 +1,46 @@
+package compose
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// mayChange returns the kind of the entry by which a person changes a message, which may be nil. An administrator
+// deletes what others wrote by a decision.
+func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, of *storage.Row, by ordering.PersonKey) (ordering.Kind, error) {
+	if of == nil {
+		return 0, chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
+	}
+	m := s.history.MessageOf(ctx, r, *of)
+	guest := chat.GuestOf(ctx)
+	decides := r.View().Room.Admin && (guest == nil || guest.Owner)
+	own := of.ClientKey == by
+	switch {
+	case !m.Kind.Said():
+		return 0, chat.Errorf(chat.CodeInvalid, "Only what people wrote can be changed.")
+	case m.Deleted() && !s.handedIn(ctx, r, by, d.ClientID):
+		return 0, chat.Errorf(chat.CodeNotFound, "%s has deleted the message.", m.DeletedBy.Called())
+	case d.Kind.Pins() && !s.handedIn(ctx, r, by, d.ClientID):
+		return entrytext.ChangeKinds[d.Kind], s.history.MayPin(ctx, r, d.Kind == chat.KindPinned && !m.Pinned, decides)
+	case d.Kind == chat.KindEdited && m.Forwarded != "":
+		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be corrected.")
+	case d.Kind == chat.KindEdited && !own:
+		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can correct this message.", m.Author())
+	case d.Kind == chat.KindDeleted && !own && !decides:
+		return 0, chat.Errorf(chat.CodeForbidden, "Only %s or an administrator can delete this message.", m.Author())
+	case d.Kind == chat.KindDeleted && !own:
+		return ordering.LineDecision, nil
+	}
+	return entrytext.ChangeKinds[d.Kind], nil
+}
+
+// handedIn reports whether a person is known to have used a client id. The room answers such a draft as a repeat.
+func (s *Sender) handedIn(ctx context.Context, r *replica.Room, by ordering.PersonKey, id string) bool {
+	_, found, _ := s.host.Store.Client(ctx, r.ID, by, id)
+	return found
+}

@@ -1,0 +1,199 @@
+// Package compose checks the drafts of people, and has their rooms say them. It does not know how entries are ordered or stored.
+package compose
+
+import (
+	"cmp"
+	"context"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/google/uuid"
+
+	"tertulia/chat"
+	"tertulia/chat/emoji"
+	"tertulia/node/internal/filecache"
+	"tertulia/node/internal/history"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Sender checks drafts, and has their rooms say them.
+type Sender struct {
+	host      *host.Host
+	people    *people.People
+	rooms     *registry.Registry
+	history   *history.History
+	cache     *filecache.Cache
+	successor func(room string) string
+}
+
+// New returns a sender to some rooms. successor returns the id of the room that has taken the place of one, or the same id.
+func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, cache *filecache.Cache, successor func(room string) string) *Sender {
+	return &Sender{host: h, people: p, rooms: rooms, history: lines, cache: cache, successor: successor}
+}
+
+// sendBatch takes some messages, at least one, which are said at once.
+func (s *Sender) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
+	outcomes := make([]chat.Outcome, len(drafts))
+	r, err := s.rooms.FindOpen(ctx, s.successor(drafts[0].Room))
+	if err == nil {
+		err = r.View().MayTalk()
+	}
+	if err == nil {
+		err = s.sendAll(ctx, r, drafts, outcomes)
+	}
+	for i := range outcomes {
+		if outcomes[i] == (chat.Outcome{}) {
+			outcomes[i].Err = err
+		}
+	}
+	return outcomes
+}
+
+func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft) (replica.Message, error) {
+	if err := checkDraft(&d); err != nil {
+		return replica.Message{}, err
+	}
+	name, err := r.AuthorIn(ctx, d.Username)
+	if err != nil {
+		return replica.Message{}, err
+	}
+	file, err := s.cache.FileFrom(&d)
+	if err != nil {
+		return replica.Message{}, err
+	}
+	p := ordering.Payload{Name: name, Text: d.Text, Bot: d.Bot, File: file}
+	if d.Forward.ID != "" {
+		if err := s.forward(ctx, d.Forward, &p); err != nil {
+			return replica.Message{}, err
+		}
+	}
+	var about *storage.Row
+	if d.ReplyTo != "" {
+		row, err := s.history.Row(ctx, r, d.ReplyTo)
+		if err != nil {
+			return replica.Message{}, err
+		}
+		about, p.ReplyTo = &row, &row.ID
+	}
+	key, err := s.people.ClientKey(ctx, name)
+	if err != nil {
+		return replica.Message{}, err
+	}
+	kind := ordering.LineMessage
+	if d.Kind.Changes() {
+		if kind, err = s.mayChange(ctx, r, &d, about, people.PersonKey(key)); err != nil {
+			return replica.Message{}, err
+		}
+	}
+	if kind == ordering.LineDecision {
+		p.Releases, err = s.history.Releases(ctx, r, about, s.host.Key, ordering.MaxDecidedReleases)
+	}
+	if kind == ordering.LineDeleted {
+		p.Releases, err = s.history.Releases(ctx, r, about, key, ordering.MaxReleases)
+	}
+	if err != nil {
+		return replica.Message{}, err
+	}
+	m := replica.Message{Name: name, Key: key}
+	if id := cmp.Or(d.ClientID, uuid.NewString()); kind == ordering.LineDecision {
+		m.Saying = r.Decision(key, id, ordering.Decision{Deed: ordering.Delete, By: name, Message: about.ID, Releases: p.Releases})
+	} else {
+		m.Saying = r.Person(key, kind, id, p)
+	}
+	if d.UntilFinal {
+		m.Final = make(chan uint64, 1)
+	}
+	if ago := time.Since(d.Written); ago > 0 && ago <= chat.MaxWaited {
+		m.WallMS = d.Written.UnixMilli()
+	}
+	return m, nil
+}
+
+// checkDraft returns an error if a draft cannot be sent anywhere.
+func checkDraft(d *chat.Draft) error {
+	switch {
+	case d.Kind.Changes() && d.File != "":
+		return chat.Errorf(chat.CodeInvalid, "A file comes with a message of its own.")
+	case d.Forward.ID != "":
+		if !cmp.Or(d.Kind, chat.KindText).Said() || d.Text+d.File+d.ReplyTo != "" {
+			return chat.Errorf(chat.CodeInvalid, "A message is forwarded as it is.").WithHint("Send your own words as another message.")
+		}
+	case d.Kind == chat.KindDeleted || d.Kind.Pins():
+		d.Text = ""
+	case d.Kind == chat.KindReacted || d.Kind == chat.KindUnreacted:
+		if !emoji.IsOne(d.Text) {
+			return chat.Errorf(chat.CodeInvalid, "A reaction is one emoji.").WithHint("As in: 👍")
+		}
+	case d.Kind != "" && d.Kind != chat.KindText && d.Kind != chat.KindEdited:
+		return chat.Errorf(chat.CodeInvalid, "Nobody can write a line of the kind %q.", d.Kind)
+	case strings.TrimSpace(d.Text) == "" && d.File == "":
+		return chat.Errorf(chat.CodeInvalid, "The message is empty.")
+	case !utf8.ValidString(d.Text):
+		return chat.Errorf(chat.CodeInvalid, "The message is not UTF-8 text.").WithHint("Convert it to UTF-8.")
+	case len(d.Text) > chat.MaxTextBytes:
+		return chat.Errorf(chat.CodeInvalid, "The message has %d bytes; at most %d can be sent.", len(d.Text), chat.MaxTextBytes).
+			WithHint("Send it in parts.")
+	}
+	if len(d.ClientID) > ordering.MaxClientID {
+		return chat.Errorf(chat.CodeInvalid, "The client id has %d bytes; at most %d are allowed.", len(d.ClientID), ordering.MaxClientID)
+	}
+	return nil
+}
+
+// sendAll fills in what became of each draft. Its error is that of all others.
+func (s *Sender) sendAll(ctx context.Context, r *replica.Room, drafts []chat.Draft, outcomes []chat.Outcome) error {
+	began := time.Now()
+	messages := make([]replica.Message, 0, len(drafts))
+	for i, d := range drafts {
+		if d.Room != drafts[0].Room {
+			outcomes[i].Err = chat.Errorf(chat.CodeInvalid, "Messages sent together are for one room.")
+			continue
+		}
+		m, err := s.messageFrom(ctx, r, d)
+		if outcomes[i].Err = err; err == nil {
+			m.Outcome = &outcomes[i]
+			messages = append(messages, m)
+		}
+	}
+	if len(messages) == 0 {
+		return nil
+	}
+	return r.Send(ctx, began, messages)
+}
+
+// SendAll takes messages for one room, in their order, and tells what became of each.
+func (s *Sender) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
+	outcomes := make([]chat.Outcome, 0, len(drafts))
+	for len(drafts) > 0 {
+		batch := drafts[:min(len(drafts), replica.PaceBatch)]
+		batch = batch[:beforeDeletion(batch)]
+		drafts = drafts[len(batch):]
+		said := s.sendBatch(ctx, batch)
+		outcomes = append(outcomes, said...)
+		if last := said[len(said)-1].Err; chat.Temporary(last) {
+			for range drafts {
+				outcomes = append(outcomes, chat.Outcome{Err: last})
+			}
+			break
+		}
+	}
+	return outcomes
+}
+
+// beforeDeletion returns how many drafts may be said together. A deletion has to find the corrections before it on the disk.
+func beforeDeletion(drafts []chat.Draft) int {
+	edited := false
+	for i := range drafts {
+		if edited && drafts[i].Kind == chat.KindDeleted {
+			return i
+		}
+		edited = edited || drafts[i].Kind == chat.KindEdited
+	}
+	return len(drafts)
+}

@@ -1,0 +1,35 @@
+package compose
+
+import (
+	"cmp"
+	"context"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// forward makes p repeat a message as it reads now. Both name the same file, so its bytes are kept once.
+func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payload) error {
+	r, err := s.rooms.Find(ctx, from.Room)
+	if err != nil {
+		return err
+	}
+	row, err := s.history.Row(ctx, r, from.ID)
+	if err != nil {
+		return err
+	}
+	m := s.history.MessageOf(ctx, r, row)
+	p.Text, p.File, p.From = m.Text, row.Line.File, cmp.Or(m.Forwarded, m.Sender)
+	switch {
+	case m.Deleted():
+		return chat.ErrDeleted
+	case !m.Kind.Said() || m.Text == "" && m.File == nil:
+		return chat.Errorf(chat.CodeNotFound, "The message has nothing to forward.")
+	case len(p.Text)+len(p.From) > chat.MaxTextBytes:
+		return chat.Errorf(chat.CodeInvalid, "The message is too long to be forwarded.").WithHint("Copy it, and send it in parts.")
+	case m.File != nil && m.File.State != chat.FileHere: // the other room can only get it from here
+		s.cache.Fetch(r, row.ID.Origin.Device, row.Line.File)
+		return chat.Errorf(chat.CodeNotFound, "%s is not on this computer yet.", m.File.Name).WithHint("It is being fetched. Forward it when it is here.")
+	}
+	return nil
+}

@@ -1,0 +1,266 @@
+// Package devices links the devices of one person, and keeps their rooms and choices alike. It changes the node only through the
+// calls that it is given.
+package devices
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/subtle"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/devicebook"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p"
+	"tertulia/p2p/wire"
+)
+
+// One person on several devices. All have the person's key, and each is a member of its own in the
+// person's rooms. This file links and removes them, devicesync.go keeps them alike, and devicerooms.go
+// has what rooms see of them.
+
+// Devices are those of this node's person.
+type Devices struct {
+	*people.Linked
+	host   *host.Host
+	people *people.People
+	rooms  *registry.Registry
+	node   node
+
+	news chan struct{} // one place: the book is not empty any more
+
+	expelling sync.Mutex // held while removals are written, so that each is written once
+
+	Mu   sync.Mutex // held while the book changes, across its commit; guards code
+	Code linkCode
+}
+
+// node does here what the person has chosen on another device.
+type node interface {
+	SetUsername(ctx context.Context, name string) error
+	JoinRoom(ctx context.Context, link string) (chat.Room, error)
+	LeaveRoom(ctx context.Context, ref string) error
+	SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error
+	MarkVerified(ctx context.Context, key ordering.PersonKey, verified bool) error
+	Block(ctx context.Context, p ordering.PersonKey, name string) error
+	// MembersChanged says that other devices are linked.
+	MembersChanged()
+}
+
+// New returns the devices of a node's person. They are to run.
+func New(h *host.Host, p *people.People, rooms *registry.Registry, node node) *Devices {
+	return &Devices{Linked: &p.Linked, host: h, people: p, rooms: rooms, node: node, news: make(chan struct{}, 1)}
+}
+
+// linkCode is the code that was made last.
+type linkCode struct {
+	secret  string
+	Expires time.Time
+	usedBy  ordering.DeviceKey // it may ask again, since an answer can get lost
+}
+
+// Removed reports whether the person has removed this device, and it has joined nothing since.
+func (ds *Devices) Removed() bool {
+	return len(ds.Book()) == 0 && ds.unlinkedFrom() > 0 && !slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() })
+}
+
+// unlinkedFrom counts the rooms from which the person has removed this device.
+func (ds *Devices) unlinkedFrom() (rooms int) {
+	for _, r := range ds.rooms.All() {
+		if r.View().Room.Waiting.Unlinked {
+			rooms++
+		}
+	}
+	return rooms
+}
+
+// Edit changes the book, and keeps it. A device that was removed forgets it.
+func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now time.Time)) error {
+	ds.Mu.Lock()
+	defer ds.Mu.Unlock()
+	old := ds.Book()
+	b, now := old.Clone(), time.Now()
+	if change(b, now); b.NameOf(ds.host.Device) == "" {
+		clear(b)
+	}
+	for _, d := range b.Linked() {
+		b.GiveConsent(ds.host.Key, d.Key, now)
+	}
+	if maps.Equal(b, old) {
+		return nil
+	}
+	if err := ds.Keep(ctx, b); err != nil {
+		return err
+	}
+	select {
+	case ds.news <- struct{}{}:
+	default:
+	}
+	if !slices.Equal(b.Linked(), old.Linked()) {
+		ds.node.MembersChanged()
+	}
+	ds.host.Notify(chat.Changes{Node: true})
+	return nil
+}
+
+// Devices lists the devices of this node's person, the first one first.
+func (ds *Devices) Devices(context.Context) ([]chat.Device, error) {
+	if ds.Removed() {
+		return nil, replica.ErrUnlinked
+	}
+	linked := ds.Book().Linked()
+	if len(linked) == 0 {
+		linked = []devicebook.Device{{Key: ds.host.Device, Name: ds.host.NodeID}}
+	}
+	list := make([]chat.Device, len(linked))
+	for i, d := range linked {
+		self := d.Key == ds.host.Device
+		list[i] = chat.Device{Name: naming.Shown(d.Name, "?"), PeerID: p2p.PeerIDOf(d.Key), Self: self, Online: self || !ds.host.Connections.Silent(d.Key), Linked: d.Since}
+	}
+	return list, nil
+}
+
+// LinkCode returns a code by which one new device becomes the person's, for chat.LinkCodeLife.
+func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error) {
+	if ds.Removed() {
+		return "", replica.ErrUnlinked
+	}
+	if len(ds.Book().Linked()) >= chat.MaxDevices {
+		return "", chat.Errorf(chat.CodeBusy, "You have %d devices already.", chat.MaxDevices).WithHint("Remove one first.")
+	}
+	name, err := ds.people.Person(ctx, username)
+	if names := ds.people.Names(); err == nil && ds.people.Chosen() == "" && !slices.Contains(names, name) && (len(names) > 0 || username == "") {
+		return "", chat.Errorf(chat.CodeInvalid, "This node does not know whose device it is.").
+			WithHint("Say so with --username %s.", cmp.Or(strings.Join(names, " or "), "NAME"))
+	}
+	if err == nil && ds.people.Chosen() == "" {
+		err = ds.node.SetUsername(ctx, name)
+	}
+	if err != nil {
+		return "", err
+	}
+	if name != ds.people.Chosen() {
+		return "", chat.Errorf(chat.CodeForbidden, "This is a device of %s, not of %s.", ds.people.Chosen(), name).WithHint("Only its own person can link it with others.")
+	}
+	code := invite.Device{
+		Node:   invite.Peer{Device: ds.host.Device, Addrs: host.WorthTelling(ds.host.Net.Addrs())},
+		Secret: rand.Text(), Username: name, Expires: time.Now().Add(chat.LinkCodeLife),
+	}
+	ds.Mu.Lock()
+	defer ds.Mu.Unlock()
+	ds.Code = linkCode{secret: code.Secret, Expires: code.Expires}
+	return code.String(), nil
+}
+
+// welcome links a device that has the code, and that lets this one remove it again.
+func (ds *Devices) welcome(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) wire.DevicesReply {
+	self, welcome := ds.host.Device, false
+	own, _ := ds.people.Profile() // there is one where there is a code
+	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		c := &ds.Code
+		if subtle.ConstantTimeCompare([]byte(req.Secret), []byte(c.secret)) != 1 || now.After(c.Expires) {
+			return
+		}
+		told := devicebook.Book{}
+		told.Merge(req.Facts, now)
+		consent, given := told.Consent(d, self)
+		unused := c.usedBy == ordering.DeviceKey{} || c.usedBy == d && !b.WasRemoved(d)
+		if welcome = unused && given && told.NameOf(d) != ""; !welcome {
+			return
+		}
+		c.usedBy = d
+		b.Link(self, ds.host.NodeID, now.Add(-time.Millisecond))
+		b.Link(d, told.NameOf(d), now)
+		b.KeepConsent(d, self, consent, now)
+		ds.observe(b, now)
+	})
+	switch {
+	case err != nil:
+		return wire.DevicesReply{Refused: wire.RefusedBusy}
+	case !welcome:
+		return wire.DevicesReply{Refused: wire.RefusedLink}
+	}
+	return wire.DevicesReply{Person: [32]byte(own.Key.Seed()), Facts: ds.Book().Facts()}
+}
+
+// LinkDevice makes this device one of the person who made a link code.
+func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
+	ds.rooms.Entering.Lock()
+	defer ds.rooms.Entering.Unlock()
+	inUse := func(r *replica.Room) bool { return !r.IsArchive() && !r.View().Removed }
+	switch {
+	case code.Node.Device == ds.host.Device:
+		return chat.Errorf(chat.CodeInvalid, "This device has made the code itself.").WithHint("Enter it on the new device.")
+	case len(ds.Book().Linked()) > 1:
+		return chat.Errorf(chat.CodeConflict, "This is a linked device of %s already.", ds.people.Chosen()).WithHint("Remove it on one of the others first.")
+	case slices.ContainsFunc(ds.rooms.Readable(ctx), inUse):
+		return chat.Errorf(chat.CodeConflict, "Only a device that is in no room can be linked.").WithHint("Leave its rooms first, or start with another --data directory.")
+	}
+	reply, err := ds.present(ctx, code)
+	if err != nil {
+		return err
+	}
+	if err := ds.people.Adopt(ctx, naming.Shown(code.Username, ds.host.NodeID), ed25519.NewKeyFromSeed(reply.Person[:])); err != nil {
+		return err
+	}
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		clear(b)
+		b.Merge(reply.Facts, now)
+	})
+}
+
+// present shows a code to the device that made it.
+func (ds *Devices) present(ctx context.Context, code invite.Device) (wire.DevicesReply, error) {
+	own := devicebook.Book{}
+	own.Link(ds.host.Device, ds.host.NodeID, time.Now())
+	own.GiveConsent(ds.host.Key, code.Node.Device, time.Now())
+	ds.host.Net.Remember(code.Node.Device, host.FullAddrs(code.Node))
+	ctx, cancel := context.WithTimeout(ctx, replica.JoinTimeout)
+	defer cancel()
+	reply, err := ds.host.Net.Devices(ctx, code.Node.Device, wire.DevicesRequest{Secret: code.Secret, Facts: own.Facts()})
+	switch {
+	case err != nil || reply.Refused == wire.RefusedBusy:
+		ds.host.Log.Debug("could not link", "err", err)
+		return reply, chat.Errorf(chat.CodeNotFound, "Your other device does not answer.").WithHint("Leave Tertulia running there, and put both on the same network.")
+	case reply.Refused == wire.RefusedRemoved:
+		return reply, replica.ErrUnlinked
+	case reply.Refused != "":
+		return reply, chat.Errorf(chat.CodeExpired, "This link code was used already, or is too old.").WithHint("Make a new one on your other device.")
+	}
+	return reply, nil
+}
+
+// RemoveDevice removes another device of the person, by its name or peer id, from the person's devices and rooms.
+func (ds *Devices) RemoveDevice(ctx context.Context, device string) error {
+	found := slices.DeleteFunc(ds.Book().Linked(), func(d devicebook.Device) bool {
+		return d.Key == ds.host.Device || d.Name != device && p2p.PeerIDOf(d.Key) != device
+	})
+	switch {
+	case len(found) > 1:
+		return chat.Errorf(chat.CodeAmbiguous, "%d of your devices are called %q.", len(found), device).WithHint("Name one by its peer id: `tertulia devices --json`.")
+	case len(found) == 0 && (device == ds.host.NodeID || device == ds.host.PeerID()):
+		return chat.Errorf(chat.CodeInvalid, "A device does not remove itself.").WithHint("Remove it on one of your other devices.")
+	case len(found) == 0:
+		return chat.Errorf(chat.CodeNotFound, "You have no device %q.", device).WithHint("`tertulia devices` lists them.")
+	}
+	if err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Remove(found[0].Key, now) }); err != nil {
+		return err
+	}
+	if _, given := ds.Book().Consent(found[0].Key, ds.host.Device); !given {
+		return chat.Errorf(chat.CodeForbidden, "%s is unlinked, but still in your rooms: it has never met this device.", naming.Shown(found[0].Name, "?")).
+			WithHint("Start the device that linked it, or have an administrator remove it.")
+	}
+	return ds.expelRemoved(ctx)
+}

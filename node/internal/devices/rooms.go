@@ -1,0 +1,38 @@
+package devices
+
+import (
+	"context"
+	"errors"
+
+	"tertulia/ordering"
+)
+
+// expelRemoved takes the devices that the person has removed out of all rooms, also if they come back.
+func (ds *Devices) expelRemoved(ctx context.Context) (errs error) {
+	ds.expelling.Lock()
+	defer ds.expelling.Unlock()
+	b := ds.Book()
+	for _, gone := range b.Removed() {
+		consent, given := b.Consent(gone.Key, ds.host.Device)
+		for _, r := range ds.rooms.All() {
+			v := r.View()
+			if !given || !v.Inside() || !v.Member[gone.Key] {
+				continue
+			}
+			removal := r.AboutOwnDevice(ordering.Decision{Deed: ordering.Expel, Device: gone.Key, Consent: consent})
+			errs = errors.Join(errs, r.SayAndWait(ctx, removal), r.Refresh(ctx))
+		}
+	}
+	return errs
+}
+
+// recoverStranded goes on without such voters (P11) once all members are connected: then none has a final
+// message that would be missed.
+func (ds *Devices) recoverStranded() {
+	for _, r := range ds.rooms.All() {
+		v := r.View()
+		if v.Inside() && v.Founder == v.Origin.Device && v.Stranded() && v.MembersAmong(v.Connected) == len(v.Member)-1 {
+			r.TryRecover()
+		}
+	}
+}

@@ -1,0 +1,252 @@
+package devices
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/devicebook"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+)
+
+const (
+	syncPause  = 250 * time.Millisecond // between two looks at what has changed
+	syncAgain  = time.Second            // before a device is asked again; doubles
+	syncRarely = 5 * time.Minute
+)
+
+// Run keeps this device like the others until ctx ends. It costs nothing before one is linked.
+func (ds *Devices) Run(ctx context.Context) {
+	for len(ds.Book()) == 0 {
+		select {
+		case <-ds.news:
+		case <-ctx.Done():
+			return
+		}
+	}
+	changes, talks := ds.host.Changes(ctx), make(map[ordering.DeviceKey]talk)
+	for ctx.Err() == nil {
+		if err := errors.Join(ds.Edit(ctx, ds.observe), ds.follow(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
+			ds.host.Log.Warn("could not follow the person's other devices", "err", err)
+		}
+		ds.recoverStranded()
+		again := ds.talkAll(ctx, talks)
+		select {
+		case <-time.After(syncPause):
+		case <-ctx.Done():
+		}
+		select {
+		case <-changes: // closed when ctx ends
+		case <-again:
+		}
+	}
+}
+
+// observe notes how the person's choices stand here. That the person leaves a room, left notes: a device may
+// be out of one for other reasons.
+func (ds *Devices) observe(b devicebook.Book, now time.Time) {
+	b.Observe(people.ChoiceName, ds.people.Chosen(), now)
+	for _, r := range ds.rooms.All() {
+		if v := r.View(); v.Inside() {
+			b.Observe(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, now)
+			b.Observe(people.ChoiceOf(people.ChoiceNotify, r.ID), string(v.Room.Settings.Notify), now)
+		}
+	}
+	verified := make(map[ordering.PersonKey]string)
+	for _, p := range ds.people.AllVerified() {
+		verified[p] = people.Chosen
+	}
+	observePeople(b, people.ChoiceVerified, verified, now)
+	observePeople(b, people.ChoiceBlocked, ds.people.Blocks.All(), now)
+}
+
+// observePeople notes that a choice holds for some people, and for no others.
+func observePeople(b devicebook.Book, kind string, chosen map[ordering.PersonKey]string, now time.Time) {
+	values := make(map[string]string)
+	for key := range b {
+		if strings.HasPrefix(key, kind+"/") {
+			values[key] = ""
+		}
+	}
+	for p, value := range chosen {
+		values[people.ChoiceOf(kind, p)] = value
+	}
+	for key, value := range values {
+		b.Observe(key, value, now)
+	}
+}
+
+// Left has the other devices leave a room, too.
+func (ds *Devices) Left(ctx context.Context, room ordering.RoomID) error {
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", now) })
+}
+
+// follow does what the person has chosen on other devices.
+func (ds *Devices) follow(ctx context.Context) (errs error) {
+	for key, e := range ds.Book() {
+		if !e.Pending {
+			continue
+		}
+		done, err := ds.apply(ctx, key, e.Value)
+		if done && (err == nil || chat.CodeOf(err) == chat.CodeInvalid) { // else it is tried again
+			err = ds.settle(ctx, key, e)
+		}
+		errs = errors.Join(errs, err)
+	}
+	return errs
+}
+
+func (ds *Devices) settle(ctx context.Context, key string, e devicebook.Entry) error {
+	return ds.Edit(ctx, func(b devicebook.Book, _ time.Time) { b.Settle(key, e) })
+}
+
+// apply puts a choice in force. It reports false if that has to wait, as for a room or a later version.
+func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err error) {
+	kind, about, _ := strings.Cut(key, "/")
+	id, _ := devicebook.ID(about)
+	r := ds.rooms.Room(id)
+	inside := r != nil && r.View().Inside()
+	switch {
+	case kind == people.ChoiceName:
+		return true, ds.node.SetUsername(ctx, value)
+	case kind == people.ChoiceVerified:
+		return true, ds.node.MarkVerified(ctx, id, value == people.Chosen)
+	case kind == people.ChoiceBlocked:
+		return true, ds.node.Block(ctx, id, naming.Shown(value, ""))
+	case kind == people.ChoiceNotify && inside:
+		s := r.View().Room.Settings
+		s.Notify = chat.Notify(value)
+		return true, ds.node.SetRoomSettings(ctx, about, s)
+	case kind == people.ChoiceRoom && value == people.Chosen:
+		return inside, nil // talk asks for an invite
+	case kind == people.ChoiceRoom && r != nil && r.View().Meta.State != roomview.StateLeft:
+		return true, ds.node.LeaveRoom(ctx, about)
+	}
+	return kind == people.ChoiceRoom, nil
+}
+
+// WantedRooms returns the person's rooms to which this device has no invite yet.
+func WantedRooms(b devicebook.Book) (rooms []ordering.RoomID) {
+	for key, e := range b {
+		if about, is := strings.CutPrefix(key, people.ChoiceRoom+"/"); is && e.Pending && e.Value == people.Chosen && len(rooms) < wire.MaxWanted {
+			id, _ := devicebook.ID(about)
+			rooms = append(rooms, id)
+		}
+	}
+	return rooms
+}
+
+// talk is the last exchange with another device.
+type talk struct {
+	session uint64
+	told    devicebook.Book
+	out     int           // rooms that had removed this device: the other one confirms that
+	pause   time.Duration // until again; 0: nothing is open
+	again   time.Time
+}
+
+// talkAll talks with the connected devices for which there is news. It returns when to do so again, nil
+// if nothing is open.
+func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]talk) <-chan time.Time {
+	var waits []time.Duration
+	for d, p := range ds.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
+		if !ds.Has(d) {
+			continue
+		}
+		t, b, out := talks[d], ds.Book(), ds.unlinkedFrom()
+		news := t.session != p.Session || !maps.Equal(t.told, b) || t.out != out
+		if news {
+			t = talk{session: p.Session, told: b, out: out}
+		}
+		if news || t.pause > 0 && !time.Now().Before(t.again) {
+			t.pause = min(max(2*t.pause, syncAgain), syncRarely)
+			if err := ds.talk(ctx, d, b); err != nil {
+				ds.host.Log.Debug("could not talk with a linked device", "err", err)
+			} else if len(WantedRooms(b)) == 0 {
+				t.pause = 0
+			}
+			t.again = time.Now().Add(t.pause)
+		}
+		if talks[d] = t; t.pause > 0 {
+			waits = append(waits, time.Until(t.again))
+		}
+	}
+	if len(waits) == 0 {
+		return nil
+	}
+	return time.After(slices.Min(waits))
+}
+
+// talk exchanges books with a device, and joins the rooms to which it invites.
+func (ds *Devices) talk(ctx context.Context, d ordering.DeviceKey, told devicebook.Book) error {
+	reply, err := ds.host.Net.Devices(ctx, d, wire.DevicesRequest{Facts: told.Facts(), Wanted: WantedRooms(told)})
+	switch {
+	case err != nil || !ds.Has(d):
+		return err
+	case reply.Refused == wire.RefusedRemoved:
+		return ds.Edit(ctx, func(b devicebook.Book, _ time.Time) { clear(b) })
+	case reply.Refused != "":
+		return errors.New("node: the device refuses: " + reply.Refused)
+	}
+	errs := ds.merge(ctx, d, reply.Facts)
+	for _, link := range reply.Invites {
+		l, err := invite.Parse(link, time.Time{})
+		if err == nil {
+			_, err = ds.node.JoinRoom(ctx, link)
+		}
+		if key := people.ChoiceOf(people.ChoiceRoom, l.Room); err == nil {
+			err = ds.settle(ctx, key, told[key])
+		}
+		errs = errors.Join(errs, err)
+	}
+	return errs
+}
+
+// merge takes what a device tells, unless it was removed meanwhile.
+func (ds *Devices) merge(ctx context.Context, from ordering.DeviceKey, facts []wire.Fact) error {
+	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
+		if b.NameOf(from) != "" {
+			b.Merge(facts, now)
+		}
+	})
+}
+
+// Serve answers another device of the person, or one that wants to be.
+func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) (reply wire.DevicesReply) {
+	switch {
+	case ds.Book().WasRemoved(d):
+		return wire.DevicesReply{Refused: wire.RefusedRemoved}
+	case req.Secret != "":
+		return ds.welcome(ctx, d, req)
+	case !ds.Has(d):
+		return wire.DevicesReply{Refused: wire.RefusedLink}
+	case ds.merge(ctx, d, req.Facts) != nil:
+		return wire.DevicesReply{Refused: wire.RefusedBusy}
+	}
+	b := ds.Book()
+	_, removable := b.Consent(d, ds.host.Device)
+	for _, id := range req.Wanted {
+		r := ds.rooms.Room(id)
+		if r == nil || !r.View().Inside() || !removable || len(reply.Invites) == wire.MaxInvites {
+			continue
+		}
+		if link, err := invites.Of(r).BringIn(ctx, d, naming.Shown(b.NameOf(d), "?")); err != nil {
+			r.Log.Warn("could not bring in a linked device", "err", err)
+		} else {
+			reply.Invites = append(reply.Invites, link.String())
+		}
+	}
+	reply.Facts = b.Facts()
+	return reply
+}

@@ -1,0 +1,137 @@
+package direct
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Merge gives up a room if another one has taken its place.
+func (ds *Conversations) Merge(ctx context.Context, r *replica.Room) error {
+	v := r.View()
+	if !v.Private() || v.Meta.Reason != roomview.ReasonMerging && (v.Room.State != chat.Joined || ds.delivered(v)) {
+		return nil
+	}
+	to := ds.Between(v.Pair.Own, v.Pair.Other)
+	if to == nil || to == r || to.View().Room.State != chat.Joined || ds.rooms.Outsiders(to.View()) != nil {
+		return nil
+	}
+	if err := ds.handSettings(ctx, r, to); err != nil {
+		return err
+	}
+	for _, reason := range []string{roomview.ReasonMerging, roomview.ReasonMerged} { // the second round is for what was written during the first
+		if err := ds.SayAllIn(ctx, r, to); err != nil {
+			return err
+		}
+		if err := r.GiveUp(ctx, reason); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Successor returns the id of the room that has taken the place of the one with the id ref; else ref.
+func (ds *Conversations) Successor(ref string) string {
+	for _, r := range ds.rooms.All() {
+		if v := r.View(); v.Merged() && v.Room.ID == ref {
+			if to := ds.Between(v.Pair.Own, v.Pair.Other); to != nil {
+				return to.ID.String()
+			}
+		}
+	}
+	return ref
+}
+
+// SayAllIn says the messages of r in another room, with what changes them.
+func (ds *Conversations) SayAllIn(ctx context.Context, r, to *replica.Room) error {
+	copies := make(map[ordering.EntryID]*storage.Row)
+	for after := uint64(0); ; {
+		rows, err := ds.host.Store.Since(ctx, r.ID, after, chat.MaxPage)
+		if err != nil || len(rows) == 0 {
+			return err
+		}
+		for i := range rows {
+			if err := ds.copyTo(ctx, r, to, &rows[i], copies); err != nil {
+				return err
+			}
+			after = rows[i].Arrival
+		}
+	}
+}
+
+// sayIn says one line in another room, unless it is there or was erased.
+func (ds *Conversations) sayIn(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
+	e, _, err := ds.host.Store.Entry(ctx, r.ID, row.ID)
+	if err != nil {
+		return err
+	}
+	key, own := ds.people.KeyOf(row.ClientKey)
+	p, _ := r.Keyring().Read(e) // nil if it was erased
+	if !own || p == nil || row.Line.Empty() && (p.Text != "" || p.File != nil) {
+		return nil
+	}
+	var about *storage.Row
+	if p.ReplyTo != nil {
+		about, p.ReplyTo = copies[*p.ReplyTo], nil
+	}
+	if about != nil {
+		p.ReplyTo = &about.ID
+	} else if !e.Kind.Said() {
+		return nil
+	}
+	if e.Kind == ordering.LineDeleted { // a release holds in one room
+		if p.Releases, err = ds.history.Releases(ctx, to, about, key, ordering.MaxReleases); err != nil {
+			return err
+		}
+	}
+	s := to.Person(key, e.Kind, row.ClientID, *p)
+	s.WallMS = e.WallMS
+	return to.SayAndWait(ctx, s)
+}
+
+// copyTo brings one line to another room, and notes it in copies. What is hidden here is hidden there.
+func (ds *Conversations) copyTo(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
+	failed := ds.sayIn(ctx, r, to, row, copies)
+	if !row.Kind.Said() && failed == nil {
+		return nil
+	}
+	said, found, err := ds.host.Store.Client(ctx, to.ID, row.ClientKey, row.ClientID)
+	if !found {
+		return cmp.Or(failed, err)
+	}
+	copies[row.ID] = &said
+	if row.Dismissed && row.Kind.Said() {
+		return ds.history.Hide(ctx, to.ID.String(), []string{said.ID.String()})
+	}
+	return nil
+}
+
+// handSettings gives another room those settings of r that were not chosen there.
+func (ds *Conversations) handSettings(ctx context.Context, r, to *replica.Room) error {
+	old, s := r.View().Room.Settings, to.View().Room.Settings
+	s.Notify, s.HideRead = cmp.Or(s.Notify, old.Notify), s.HideRead || old.HideRead
+	s.KeepDays, s.FetchBelow = cmp.Or(s.KeepDays, old.KeepDays), cmp.Or(s.FetchBelow, old.FetchBelow)
+	return to.SetSettings(ctx, s)
+}
+
+// DropIfReplaced leaves a request whose two people have another room: it was merged into that.
+func (ds *Conversations) DropIfReplaced(ctx context.Context, r *replica.Room) bool {
+	v := r.View()
+	replaces := func(other *replica.Room) bool {
+		o := other.View()
+		return o.Pair.Own == v.Pair.Own && o.Pair.Other == v.Pair.Other && o.Room.State == chat.Joined && !o.Over()
+	}
+	if !v.Private() || !slices.ContainsFunc(ds.rooms.All(), replaces) {
+		return false
+	}
+	if err := ds.node.LeaveRoom(ctx, r.ID.String()); err != nil {
+		r.Log.Warn("could not drop a request that was withdrawn", "err", err)
+	}
+	return true
+}

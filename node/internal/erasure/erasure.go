@@ -1,0 +1,173 @@
+// Package erasure takes off the disk the texts that were deleted or are too old, their files, and rooms that were dropped. It
+// does not decide who may delete.
+package erasure
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/filecache"
+	"tertulia/node/internal/history"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+	"tertulia/storage/files"
+)
+
+// A person may choose for how long this node keeps the texts of a room
+// (chat.RoomSettings.KeepDays). Other members keep theirs.
+
+const forgetEvery = host.Day
+
+// Eraser takes texts, files and rooms off the disk.
+type Eraser struct {
+	host    *host.Host
+	rooms   *registry.Registry
+	history *history.History
+	cache   *filecache.Cache
+
+	forgetting chan struct{} // one place: some texts may have to be erased
+}
+
+// New returns an eraser, which is to run Run.
+func New(h *host.Host, rooms *registry.Registry, lines *history.History, cache *filecache.Cache) *Eraser {
+	return &Eraser{host: h, rooms: rooms, history: lines, cache: cache, forgetting: make(chan struct{}, 1)}
+}
+
+// Run erases texts that are older than the time chosen, and those of messages that were deleted: when
+// the node starts, once a day, and when there is a reason to.
+func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
+	select {
+	case <-ready:
+	case <-ctx.Done():
+	}
+	x.cache.Resume(ctx)
+	forgotten := make(map[ordering.RoomID]uint64) // the index up to which nothing is left to erase
+	for ctx.Err() == nil {
+		for _, r := range x.rooms.All() {
+			if !r.Running() {
+				continue
+			}
+			if err := errors.Join(x.forgetIn(ctx, r, forgotten), x.EraseDeleted(ctx, r), x.eraseRepeats(ctx, r)); err != nil && ctx.Err() == nil {
+				r.Log.Warn("could not erase old texts", "err", err)
+			}
+		}
+		if err := x.host.Store.FinishForgetting(ctx); err != nil && ctx.Err() == nil {
+			x.host.Log.Warn("could not remove the traces of erased texts", "err", err)
+		}
+		select {
+		case <-x.forgetting:
+		case <-time.After(forgetEvery):
+		case <-ctx.Done():
+		}
+	}
+	return nil
+}
+
+// LookAtTexts has the texts looked at that may have to be erased.
+func (x *Eraser) LookAtTexts() {
+	select {
+	case x.forgetting <- struct{}{}:
+	default: // they are looked at soon
+	}
+}
+
+// forgetIn erases the old texts of one room, a page at a time.
+func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[ordering.RoomID]uint64) error {
+	keep, err := r.KeepDays(ctx)
+	if err != nil || keep == 0 {
+		return err
+	}
+	from := forgotten[r.ID]
+	if from > r.View().Order.FinalIndex {
+		from = 0 // the room began anew
+	}
+	erased := false
+	for more := true; more && err == nil; {
+		var rows []storage.Row
+		if rows, err = x.host.Store.Finals(ctx, r.ID, from, chat.MaxPage); err != nil { // with corrections
+			break
+		}
+		old := oldRows(rows, time.Now(), time.Duration(keep)*host.Day)
+		more = len(old) == chat.MaxPage
+		var texts []storage.Row
+		for _, row := range old {
+			from = row.Final.Index
+			if (row.Kind.Said() || row.Kind == ordering.LineEdited) && (row.Line.Text != "" || row.Line.File != nil) {
+				texts = append(texts, row)
+			}
+		}
+		if len(texts) > 0 {
+			err, erased = x.Forget(ctx, texts), true
+		}
+	}
+	if err == nil {
+		forgotten[r.ID] = from
+	}
+	if erased {
+		return r.LinesChanged(ctx)
+	}
+	return err
+}
+
+// eraseRepeats erases the other copies of erased messages that were handed to several nodes (L7).
+func (x *Eraser) eraseRepeats(ctx context.Context, r *replica.Room) error {
+	repeats, err := x.host.Store.RepeatsOfErased(ctx, r.ID, chat.MaxPage)
+	return errors.Join(err, x.Forget(ctx, repeats))
+}
+
+// Forget erases the texts of lines, and the files that came with them.
+func (x *Eraser) Forget(ctx context.Context, lines []storage.Row) error {
+	if len(lines) == 0 {
+		return nil
+	}
+	texts := make([]uint64, len(lines))
+	var sent []files.ID
+	for i := range lines {
+		texts[i] = lines[i].Arrival
+		if f := lines[i].Line.File; f != nil {
+			sent = append(sent, files.ID(f.ID))
+		}
+	}
+	if err := x.host.Store.Forget(ctx, texts); err != nil {
+		return err
+	}
+	return x.cache.Drop(ctx, sent)
+}
+
+// oldRows returns the final rows that come before the first one written within keep of
+// now. A clock that is days ahead says nothing.
+func oldRows(rows []storage.Row, now time.Time, keep time.Duration) []storage.Row {
+	for i, row := range rows {
+		written := entrytext.WrittenAt(row.WallMS)
+		if row.Final.Index == 0 || written.After(now.Add(-keep)) && written.Before(now.Add(host.Day)) {
+			return rows[:i]
+		}
+	}
+	return rows
+}
+
+// Erase deletes all that the disk has of a room in storage.StateDropped. It goes on where it was interrupted.
+func (x *Eraser) Erase(ctx context.Context, id ordering.RoomID) error {
+	var sent []files.ID
+	for row, err := range x.host.Store.AllFiles(ctx, id) {
+		if err != nil {
+			return err
+		}
+		sent = append(sent, files.ID(row.Line.File.ID))
+	}
+	asides, err := x.host.Store.Asides(ctx, id)
+	for _, a := range asides {
+		err = errors.Join(err, x.host.Store.Drop(ctx, a.ID))
+	}
+	if err != nil {
+		return err
+	}
+	return cmp.Or(x.host.Store.Drop(ctx, id), x.cache.Drop(ctx, sent), x.host.Store.Shrink(ctx))
+}

@@ -1,0 +1,105 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+	"tertulia/storage"
+)
+
+// EraseDeleted erases the texts of messages whose deletion is final, and of their corrections. It looks at all that
+// could be one, since members may write many that delete nothing.
+func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
+	noted, allFinal := r.Deletes.Load(), true
+	for after, more := uint64(0), noted > 0; more; {
+		page, err := x.host.Store.Deletions(ctx, r.ID, after, chat.MaxPage)
+		if err != nil {
+			return err
+		}
+		waits, err := x.eraseBy(ctx, r, page)
+		if err != nil {
+			return err
+		}
+		allFinal = allFinal && !waits
+		if more = len(page) == chat.MaxPage; more {
+			after = page[len(page)-1].Arrival
+		}
+	}
+	if allFinal {
+		r.Deletes.CompareAndSwap(noted, 0) // unless more have come meanwhile
+	}
+	return nil
+}
+
+// eraseBy erases what some deletions delete, and reports whether others of them are not final yet. The texts go last,
+// since they show that there is work left.
+func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []storage.Row) (waits bool, err error) {
+	var texts []storage.Row
+	released := make(ordering.Released)
+	for _, d := range deletions {
+		of, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
+		switch {
+		case err != nil || !entrytext.Changes(&d, &of):
+		case d.Index == 0:
+			waits = true
+		default:
+			all, err := x.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey) // also those without effect
+			if err := errors.Join(err, x.collectReleased(ctx, r, &d, &of, released)); err != nil {
+				return false, err
+			}
+			texts = append(append(texts, of), all...)
+		}
+	}
+	if err := r.EraseBodies(ctx, released); err != nil {
+		return false, err
+	}
+	if len(texts) > 0 { // fewer may be unread then
+		defer x.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
+	}
+	return waits, x.Forget(ctx, texts)
+}
+
+// releasesIn returns the releases of a deletion, and the key that should have signed them.
+func releasesIn(r *replica.Room, e *ordering.Entry) ([]ordering.Release, [32]byte) {
+	if d, ok := entrytext.DecisionIn(e); ok {
+		return d.Releases, e.Origin.Device
+	}
+	if p, err := r.Keyring().Read(e); err == nil {
+		return p.Releases, e.Client.Key
+	}
+	return nil, [32]byte{}
+}
+
+// collectReleased adds the entries that a final deletion has released. Corrections that it did not know of
+// have no release.
+func (x *Eraser) collectReleased(ctx context.Context, r *replica.Room, deletion, of *storage.Row, into ordering.Released) error {
+	said, err := x.host.Store.Copies(ctx, deletion.Arrival)
+	if err != nil || len(said) == 0 {
+		return err
+	}
+	releases, by := releasesIn(r, said[0])
+	rows, err := x.history.Wordings(ctx, r, of, 2*ordering.MaxReleases)
+	for ; err == nil && len(rows) > 0 && len(releases) > 0; rows = rows[1:] {
+		var copies []*ordering.Entry
+		if copies, err = x.host.Store.Copies(ctx, rows[0].Arrival); len(copies) == 0 || !copies[0].Release(releases[0]).ReleasedBy(by) {
+			continue
+		}
+		for _, e := range copies {
+			erased := e.Release(releases[0])
+			may, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return !e.Erased && c.Graph().MayLackBody(erased) })
+			if err != nil {
+				return err
+			}
+			if may {
+				into[e.Hash()] = erased
+			}
+		}
+		releases = releases[1:]
+	}
+	return err
+}

@@ -1,0 +1,235 @@
+package filecache
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+	"tertulia/storage/files"
+)
+
+// Limits and waits of fetching files.
+const (
+	maxFetches   = 256             // files of one author that wait or are fetched
+	fetchesOfOne = 2               // of them, at a time
+	fetchesNow   = 4               // of all authors, at a time
+	fetchTurn    = 3 * time.Minute // then others have their turn, as soon as a piece is whole
+	leastPause   = time.Second     // before the members are asked again; doubles
+	longestPause = time.Minute
+	progressTold = 500 * time.Millisecond
+	spareDisk    = 32 << 20 // bytes that files leave free for messages
+)
+
+var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.").WithHint("Free some space, and ask for the file again.")
+
+// Fetch is a file on its way.
+type Fetch struct {
+	id      files.ID
+	claims  []claim       // under Cache.mu
+	several chan struct{} // closed when there is more than one claim
+	part    *files.File   // what has come of it; nil before the first turn
+	here    atomic.Int64  // bytes, also of pieces that are not whole yet
+	flow    flow
+	queued  atomic.Bool   // it waits for a place
+	ended   chan struct{} // closed when it is here, or err is set
+	cancel  func()        // it is not wanted any more
+	again   chan struct{} // one place: a member is there that was not
+
+	err     error
+	failure chat.FileFailure
+}
+
+// Fetch begins to fetch a file. It returns nil if that is here, or if too many of its author's wait.
+func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.File) *Fetch {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	id := files.ID(f.ID)
+	x := c.fetches[id]
+	waiting := 0
+	for _, other := range c.fetches {
+		if slices.ContainsFunc(other.claims, func(cl claim) bool { return cl.author == author }) {
+			waiting++
+		}
+	}
+	if c.Store.Has(id) || waiting >= maxFetches {
+		return x
+	}
+	if c.placesOf[author] == nil {
+		c.placesOf[author] = make(chan struct{}, fetchesOfOne)
+	}
+	cl := claim{room: r, author: author, size: f.Size}
+	if x != nil {
+		x.add(cl)
+		return x
+	}
+	wanted, cancel := context.WithCancel(context.Background())
+	x = &Fetch{id: id, claims: []claim{cl}, several: make(chan struct{}), ended: make(chan struct{}), cancel: cancel, again: make(chan struct{}, 1)}
+	c.fetches[id] = x
+	delete(c.failed, id)
+	c.host.Go(func(ctx context.Context) {
+		ctx, end := context.WithCancel(ctx)
+		defer end()
+		defer context.AfterFunc(wanted, end)()
+		c.tell(r)
+		err := c.bring(ctx, x)
+		switch {
+		case wanted.Err() != nil:
+			x.err = chat.Errorf(chat.CodeNotFound, "The file was cancelled, or its message was deleted.")
+		case ctx.Err() != nil:
+			x.err = host.ErrStopping
+		case err != nil:
+			r.Log.Warn("could not fetch a file", "file", id.String(), "err", err)
+			x.failure, x.err = c.failureOf(err)
+		}
+		c.end(x)
+	})
+	return x
+}
+
+// end ends a fetch. A part of a file is only kept for the next start: after a failure, messages need its space.
+func (c *Cache) end(x *Fetch) {
+	id := x.id
+	x.cancel()
+	x.part = nil
+	if x.err != nil && !errors.Is(x.err, host.ErrStopping) {
+		if err := c.Store.Remove(id); err != nil {
+			c.host.Log.Warn("could not delete a part of a file", "file", id.String(), "err", err)
+		}
+	}
+	c.mu.Lock()
+	delete(c.fetches, id)
+	if x.failure != "" {
+		c.failed[id] = x
+	}
+	c.mu.Unlock()
+	close(x.ended)
+	c.LookAtLimits()
+	c.tellAll(x)
+}
+
+// failureOf returns why a fetch has failed, as a fact and in words.
+func (c *Cache) failureOf(err error) (chat.FileFailure, error) {
+	switch {
+	case errors.Is(err, errNoSpace) || storage.IsFull(err):
+		return chat.FileDiskFull, errNoSpace
+	case errors.Is(err, files.ErrSize) || errors.Is(err, files.ErrTooLarge):
+		return chat.FileInvalid, chat.Errorf(chat.CodeNotFound, "The file is not what its message says.").WithHint("Ask its sender to send it again.")
+	}
+	return chat.FileDisk, chat.Errorf(chat.CodeDisk, "The disk does not take the file.").WithCause(err).
+		WithHint("Look at the disk and the permissions of %s.", c.host.Dir)
+}
+
+// bring asks the members for a file until it is here.
+func (c *Cache) bring(ctx context.Context, x *Fetch) error {
+	for pause := leastPause; ; pause = min(2*pause, longestPause) {
+		before := x.here.Load()
+		for _, cl := range c.claimsOf(x) {
+			if cl.failed {
+				continue
+			}
+			if whole, err := c.pull(ctx, x, cl); whole || err != nil && c.fail(x, cl) {
+				return err
+			}
+		}
+		if x.here.Load() > before {
+			pause = leastPause
+		}
+		select {
+		case <-time.After(pause):
+		case <-x.again:
+			pause = leastPause
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// TryAgain has what is missing asked for at once: a member has come.
+func (c *Cache) TryAgain() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, x := range c.fetches {
+		x.wake()
+	}
+}
+
+func (x *Fetch) wake() {
+	select {
+	case x.again <- struct{}{}:
+	default: // it is about to
+	}
+}
+
+// enter waits for one of an author's places, but not for long if other claims wait: the author may keep them all busy.
+func (x *Fetch) enter(ctx context.Context, places chan<- struct{}) bool {
+	var late <-chan time.Time
+	for several := x.several; ; {
+		select {
+		case places <- struct{}{}:
+			return true
+		case <-several:
+			several, late = nil, time.After(leastPause)
+		case <-late:
+			return false
+		case <-ctx.Done():
+			return false
+		}
+	}
+}
+
+// pull waits for a turn and asks the members that can be reached once. After an error the file cannot come by this claim.
+func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err error) {
+	c.mu.Lock()
+	own := c.placesOf[cl.author]
+	c.mu.Unlock()
+	x.queued.Store(true)
+	defer x.queued.Store(false)
+	if !x.enter(ctx, own) {
+		return false, ctx.Err()
+	}
+	defer func() { <-own }()
+	select {
+	case c.places <- struct{}{}:
+		defer func() { <-c.places }()
+	case <-ctx.Done():
+		return false, ctx.Err()
+	}
+	x.queued.Store(false)
+	first, size := x.part == nil, int64(min(cl.size, files.MaxSize+1)) //nolint:gosec // within the limit
+	if first || x.part.Hashes() == nil {
+		x.part, err = c.Store.Fill(x.id, size)
+	} else {
+		err = x.part.Reopen()
+	}
+	if err != nil {
+		return false, err
+	}
+	f := x.part
+	defer f.Close()
+	if err := f.Resize(size); err != nil {
+		return false, err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	p := &pull{Cache: c, x: x, room: cl.room, f: f, done: cancel, until: time.Now().Add(fetchTurn), asked: make(map[int]int), partial: make(map[int]int64)}
+	if !storage.Fits(c.host.Dir, uint64(p.count())*files.SealedPiece+spareDisk) {
+		return false, errNoSpace
+	}
+	stopTelling := p.tellProgress(ctx)
+	defer stopTelling()
+	p.fromAll(ctx, sourcesIn(cl.room.View(), cl.author, !first))
+	if p.failed != nil {
+		return false, p.failed
+	}
+	if f.Hashes() == nil || p.count() > 0 {
+		return false, nil
+	}
+	return true, f.Finish()
+}

@@ -1,0 +1,239 @@
+package filecache
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage/files"
+)
+
+const (
+	fileSources = 4  // members from which a file comes at a time
+	piecesAsked = 64 // in one request, at most
+	piecesHeld  = 8  // of one member, that are being checked and written
+)
+
+// pull is a file that comes from several members at once.
+type pull struct {
+	*Cache
+	x     *Fetch
+	room  *replica.Room
+	f     *files.File
+	done  func()    // nobody needs to be asked any more
+	until time.Time // the end of its turn
+
+	mu      sync.Mutex
+	asked   map[int]int   // how many members are asked for a piece now
+	partial map[int]int64 // bytes that have arrived of pieces that are not written yet
+	failed  error
+}
+
+// fromAll asks all sources, some at a time, until the file is here.
+func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
+	var all errgroup.Group
+	all.SetLimit(fileSources)
+	for i, d := range sources {
+		if ctx.Err() != nil {
+			break
+		}
+		all.Go(func() error {
+			if err := p.from(ctx, d, i); errors.Is(err, files.ErrWrong) {
+				p.WrongPieces.note(p.room.ID, d)
+				p.room.Log.Warn("a member sends another file than it was asked for", "member", p.room.View().TitleOf(d))
+				p.tell(p.room)
+			}
+			return nil
+		})
+	}
+	_ = all.Wait() // a member that fails is asked again in the next turn
+}
+
+// sourcesIn returns the members that are asked for a file: its author, then all that are connected. With far, a few
+// follow that are online elsewhere in a large room.
+func sourcesIn(v *roomview.View, author ordering.DeviceKey, far bool) []ordering.DeviceKey {
+	list := slices.Clone(v.Connected)
+	rand.Shuffle(len(list), func(i, k int) { list[i], list[k] = list[k], list[i] })
+	for d := range v.Heard { // others each time
+		if far && len(list) < len(v.Connected)+fileSources && !slices.Contains(list, d) {
+			list = append(list, d)
+		}
+	}
+	list = slices.DeleteFunc(list, func(d ordering.DeviceKey) bool { return d == author || d == v.Origin.Device })
+	if author == v.Origin.Device {
+		return list
+	}
+	return slices.Insert(list, 0, author)
+}
+
+// from asks one member for every missing piece, each once: for few at first, since it may be slow.
+func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
+	if has, err := p.hashes(ctx, d); err != nil || !has {
+		return err
+	}
+	tried := make(map[int]bool)
+	at := nth * p.f.Pieces() / fileSources
+	for most := 1; ctx.Err() == nil; most = min(2*most, piecesAsked) {
+		first, count := p.next(at, most, tried)
+		if count == 0 {
+			break
+		}
+		err := p.pieces(ctx, d, first, count)
+		p.mu.Lock()
+		for i := first; i < first+count; i++ {
+			p.asked[i]-- // what it does not have, others may
+		}
+		p.mu.Unlock()
+		if err != nil {
+			return err
+		}
+		if at = first + count; p.count() == 0 {
+			p.done()
+		}
+	}
+	return nil
+}
+
+// hashes asks a member for the hashes of the pieces. It reports whether the member has anything of the file.
+func (p *pull) hashes(ctx context.Context, d ordering.DeviceKey) (has bool, err error) {
+	err = p.host.Net.File(ctx, d, wire.FileRequest{Room: p.room.ID, File: ordering.Hash(p.x.id)}, func(_ int, data []byte) error {
+		has = true
+		return p.check(p.setHashes(data))
+	})
+	return has, err
+}
+
+func (p *pull) setHashes(data []byte) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.f.Hashes() != nil {
+		return nil
+	}
+	return p.f.SetHashes(data)
+}
+
+// next returns missing pieces that this member was not asked for: up to most for which nobody is asked now, or else
+// one for which others are. So a slow member holds up nothing.
+func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	n := p.f.Pieces()
+	for others := range fileSources {
+		for k := range n {
+			first = (at + k) % n
+			for i := first; i < n && count < most && p.f.Lacks(i) && !tried[i] && p.asked[i] == others; i++ {
+				p.asked[i]++
+				tried[i] = true
+				count++
+			}
+			if count > 0 {
+				return first, count
+			}
+		}
+		most = 1
+	}
+	return 0, 0
+}
+
+// pieces asks a member for some pieces. While one is checked and written, the next ones come.
+func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count int) error {
+	puts, ctx := errgroup.WithContext(ctx)
+	puts.SetLimit(piecesHeld)
+	defer p.x.flow.open()()
+	defer p.flow.open()()
+	next, arrived := first, int64(0) // the piece that is on its way, and its bytes
+	defer func() {
+		if arrived > 0 {
+			p.settle(next)
+		}
+	}()
+	came := func(bytes int) {
+		if next < first+count {
+			arrived += int64(bytes)
+			p.note(next, arrived)
+		}
+	}
+	req := wire.FileRequest{Room: p.room.ID, File: ordering.Hash(p.x.id), First: first, Count: count}
+	err := p.host.Net.FileWithProgress(ctx, d, req, came, func(i int, data []byte) error {
+		if i != next { // the member lacks that one
+			p.note(i, arrived)
+			p.settle(next)
+		}
+		next, arrived = i+1, 0
+		puts.Go(func() error {
+			defer p.settle(i)
+			return p.check(p.f.Put(i, data))
+		})
+		if time.Now().After(p.until) {
+			p.done()
+		}
+		return nil
+	})
+	return cmp.Or(puts.Wait(), err)
+}
+
+// check ends the pull after an error that is not the sender's fault.
+func (p *pull) check(err error) error {
+	if err != nil && !errors.Is(err, files.ErrWrong) {
+		p.mu.Lock()
+		p.failed = err
+		p.mu.Unlock()
+		p.done()
+	}
+	return err
+}
+
+// WrongPieces knows when members last sent a wrong piece, by room and device.
+type wrongPieces struct{ last sync.Map }
+
+func (w *wrongPieces) note(room ordering.RoomID, d ordering.DeviceKey) {
+	w.last.Store([2][32]byte{room, d}, time.Now())
+}
+
+// Senders names the members that did so within a day.
+func (w *wrongPieces) Senders(v *roomview.View) (names []string) {
+	for d := range v.Member {
+		if at, ok := w.last.Load([2][32]byte{v.Meta.ID, d}); ok && time.Since(at.(time.Time)) < host.Day {
+			names = append(names, v.TitleOf(d))
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// Serve gives a member what is here of a file. Whoever knows its id has read the message.
+func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error {
+	if req.Count == 0 && req.First == wire.IfWhole && !c.keeps(files.ID(req.File)) {
+		return nil
+	}
+	f, err := c.Store.Read(files.ID(req.File))
+	if err != nil {
+		return nil // it is not here, or not enough of it
+	}
+	defer f.Close()
+	if req.Count == 0 {
+		return send(&wire.FileHashes{Hashes: f.Hashes()})
+	}
+	defer c.Serving(r, d, files.ID(req.File))()
+	for i := req.First; i < req.First+min(req.Count, piecesAsked); i++ {
+		piece, err := f.Piece(i)
+		if err == nil && piece != nil {
+			err = send(&wire.FilePiece{Index: i, Data: piece})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

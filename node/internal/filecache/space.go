@@ -1,0 +1,79 @@
+package filecache
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+	"tertulia/storage/files"
+)
+
+// keptFile is the file of a message, on the disk.
+type keptFile struct {
+	room    *replica.Room
+	message ordering.EntryID
+	id      files.ID
+	name    string
+	size    int64 // bytes
+	used    time.Time
+}
+
+// kept returns the files of a room's messages that are here, each with its first message.
+func (c *Cache) kept(ctx context.Context, r *replica.Room) ([]keptFile, error) {
+	var all []keptFile
+	seen := make(map[files.ID]bool)
+	for row, err := range c.host.Store.AllFiles(ctx, r.ID) {
+		if err != nil {
+			return nil, err
+		}
+		id := files.ID(row.Line.File.ID)
+		if size, used, here := c.Store.Used(id); here && !seen[id] && row.Kind.Said() {
+			seen[id] = true
+			all = append(all, keptFile{r, row.ID, id, row.Line.File.Name, size, used})
+		}
+	}
+	return all, nil
+}
+
+// Space says what takes the disk.
+func (c *Cache) Space(ctx context.Context) (chat.Space, error) {
+	used, free, err := storage.Space(c.host.Dir)
+	if err != nil {
+		return chat.Space{}, err
+	}
+	s := chat.Space{Used: int64(used), Free: int64(free)}
+	var largest []keptFile
+	for _, r := range slices.Concat(c.rooms.All(), c.rooms.Archives()) {
+		meta := r.View().Meta
+		room := chat.RoomSpace{ID: r.ID.String(), Name: meta.Name, Left: meta.State == roomview.StateLeft}
+		if room.Messages, err = c.host.Store.Estimate(ctx, r.ID); err != nil {
+			return s, err
+		}
+		kept, err := c.kept(ctx, r)
+		if err != nil {
+			return s, err
+		}
+		for _, f := range kept {
+			room.Files += f.size
+		}
+		if s.Rooms = append(s.Rooms, room); !room.Left {
+			largest = append(largest, kept...)
+		}
+	}
+	slices.SortStableFunc(s.Rooms, func(a, b chat.RoomSpace) int { return cmp.Compare(b.Messages+b.Files, a.Messages+a.Files) })
+	slices.SortStableFunc(largest, func(a, b keptFile) int { return cmp.Compare(b.size, a.size) })
+	for _, f := range largest[:min(len(largest), chat.MaxLargest)] {
+		s.Largest = append(s.Largest, chat.KeptFile{
+			Room: f.room.View().Meta.Name, RoomID: f.room.ID.String(), Message: f.message.String(), Name: naming.OfFile(f.name), Size: f.size,
+		})
+	}
+	s.Limits, err = c.limits(ctx)
+	return s, err
+}

@@ -1,0 +1,267 @@
+// Package history reads what was said, as people see it: pages, search, pins, mentions and the list of rooms. It says nothing
+// in a room.
+package history
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"errors"
+	"math"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/filecache"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// History reads what was said.
+type History struct {
+	host   *host.Host
+	people *people.People
+	rooms  *registry.Registry
+	cache  *filecache.Cache
+
+	mentions mentions
+}
+
+// New returns the history of some rooms.
+func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *filecache.Cache) *History {
+	return &History{host: h, people: p, rooms: rooms, cache: cache}
+}
+
+// Page returns messages of a room in predicted order.
+func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
+	r, err := h.rooms.Find(ctx, q.Room)
+	if err != nil {
+		return chat.Page{}, err
+	}
+	if q.Limit < 0 || q.Limit > chat.MaxPage {
+		return chat.Page{}, chat.Errorf(chat.CodeInvalid, "A page has 1 to %d messages.", chat.MaxPage)
+	}
+	sq := storage.Query{Limit: cmp.Or(q.Limit, 100), At: q.At}
+	if sq.Before, err = PositionBytes(q.Before); err != nil {
+		return chat.Page{}, err
+	}
+	if sq.After, err = PositionBytes(q.After); err != nil {
+		return chat.Page{}, err
+	}
+	if q.Around != "" {
+		row, err := h.Row(ctx, r, q.Around)
+		if err != nil {
+			return chat.Page{}, err
+		}
+		if row.Dismissed {
+			return chat.Page{}, errHidden
+		}
+		sq.Around = &row.ID
+	}
+	rows, older, newer, err := h.host.Store.Page(ctx, r.ID, sq)
+	if err != nil {
+		return chat.Page{}, err
+	}
+	total, _, err := h.host.Store.Counts(ctx, r.ID)
+	if err != nil {
+		return chat.Page{}, err
+	}
+	return chat.Page{Messages: h.messagesOf(ctx, r, rows), Older: older, Newer: newer, Total: total}, nil
+}
+
+// Since returns messages stored after an arrival, in the order of storing.
+func (h *History) Since(ctx context.Context, ref string, arrival uint64, limit int) ([]chat.Message, error) {
+	return h.after(ctx, ref, arrival, limit, h.host.Store.Since)
+}
+
+// Finals returns the final messages after an index, in the order of their
+// indexes.
+func (h *History) Finals(ctx context.Context, ref string, after uint64, limit int) ([]chat.Message, error) {
+	return h.after(ctx, ref, after, limit, h.host.Store.Finals)
+}
+
+func (h *History) after(ctx context.Context, ref string, after uint64, limit int,
+	read func(context.Context, ordering.RoomID, uint64, int) ([]storage.Row, error),
+) ([]chat.Message, error) {
+	r, err := h.rooms.Find(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := read(ctx, r.ID, after, min(cmp.Or(limit, 100), chat.MaxPage))
+	if err != nil {
+		return nil, err
+	}
+	return h.messagesOf(ctx, r, rows), nil
+}
+
+// Row finds a message by its id.
+func (h *History) Row(ctx context.Context, r *replica.Room, id string) (storage.Row, error) {
+	tag, seq, err := ordering.ParseEntryID(id)
+	if err == nil {
+		var row storage.Row
+		if row, err = h.host.Store.Find(ctx, r.ID, tag, seq); err == nil {
+			return row, nil
+		}
+		if !errors.Is(err, storage.ErrNotFound) {
+			return row, err
+		}
+	}
+	return storage.Row{}, chat.Errorf(chat.CodeNotFound, "There is no message %q in %s.", id, r.View().Meta.Name)
+}
+
+func (h *History) messagesOf(ctx context.Context, r *replica.Room, rows []storage.Row) []chat.Message {
+	list := make([]chat.Message, len(rows))
+	for i, row := range rows {
+		list[i] = h.MessageOf(ctx, r, row)
+	}
+	return list
+}
+
+// MessageOf is a stored line as people read it.
+func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Row) chat.Message {
+	v := r.View()
+	m := chat.Message{
+		ID: row.ID.String(), Room: v.Meta.Name, RoomID: r.ID.String(), Kind: entrytext.KindOf(row.Kind, row.Deed),
+		Origin: v.Names[row.ID.Origin.Device], Sender: row.Line.Sender, SenderID: hex.EncodeToString(row.ClientKey[:8]),
+		Text: row.Line.Text, Bot: row.Line.Bot, State: chat.Tentative, Lamport: row.TS, Time: entrytext.WrittenAt(row.WallMS), ClientID: row.ClientID,
+		Unreadable: !row.Line.Readable, Arrival: row.Arrival, Verified: h.people.IsVerified(ctx, row.ClientKey),
+		Position: hex.EncodeToString(row.Place()), Forwarded: row.Line.Forwarded,
+	}
+	if f := row.Final; f.Index > 0 {
+		m.State, m.Index, m.Hash, m.Epoch, m.Late = chat.Final, f.Index, f.OrderHash.String(), f.Epoch, f.Late
+		if f.Leader != (ordering.Origin{}) {
+			m.Leader = v.NameOf(f.Leader)
+		}
+	}
+	if m.Origin == "" {
+		m.Origin = row.ID.Origin.Tag()
+	}
+	if row.ClientKey == ([32]byte{}) { // no person's doing
+		m.SenderID = ""
+	}
+	authors := v.Authors[row.ID.Origin.Device]
+	if i := v.Authors.Find(row.ID.Origin.Device, row.ClientKey); i >= 0 && authors[i].Namesake.Line == row.ClientID {
+		m.Namesake = h.people.WarningOf(ctx, authors[i])
+	}
+	if m.Sender == "" && row.Line.Readable && row.Kind.Encrypted() { // it came without its body
+		m.Sender, _ = v.Authors.NameOf(row.ID.Origin.Device, row.ClientKey)
+	}
+	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
+	m.Blocked, m.Implied = !v.Private() && h.people.Blocks.Hides(ctx, row.ClientKey), row.Line.Changes && (m.Kind == chat.KindJoined || m.Kind == chat.KindPromoted)
+	if row.Line.File != nil {
+		m.File = h.cache.FileOf(row.Line.File)
+	}
+	if row.Line.ReplyTo != nil {
+		m.ReplyTo = row.Line.ReplyTo.String()
+	}
+	switch {
+	case m.Kind.Changes():
+		h.asChange(ctx, r, &m, &row)
+	case !m.Kind.Said():
+		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
+		m.Change.OwnDevice = entrytext.IsAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
+	case row.Changed:
+		h.asChanged(ctx, r, &m, &row)
+	}
+	if row.Dismissed {
+		m.Hide()
+	}
+	if owner, known := v.Authors.Owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && known && owner.Person != row.ClientKey {
+		m.Change.At = v.TitleOf(row.ID.Origin.Device)
+	}
+	//exhaustive:ignore
+	switch row.Kind {
+	case ordering.LineRemoved, ordering.LineTitle, ordering.LineSwitch: // only the creator writes these, without a name
+		m.Change.By = cmp.Or(v.Titles[row.ID.Origin.Device], m.Origin)
+	case ordering.LineDecision:
+		if m.Kind.Changes() {
+			break
+		}
+		m.Change.By, m.Change.Overruled = row.Line.Sender, slices.Contains(v.Overruled, row.ID)
+		if !row.Line.Readable { // no decision, or one without the right to it
+			m.Kind, m.Change, m.Unreadable = chat.KindUnknown, chat.Change{}, false
+		}
+	}
+	if _, m.Mine = h.people.KeyOf(row.ClientKey); m.Mine {
+		m.Received = 1
+		if row.ID.Origin.Device != v.Origin.Device {
+			m.Received = 2 // the person wrote it at another node, which has it, too
+		}
+		for _, by := range v.Held {
+			if by.Origin == row.ID.Origin {
+				m.Received += by.By(row.ID.Seq)
+			}
+		}
+		if r.WasDelivered(row.ID) {
+			m.Received = max(m.Received, 2)
+		}
+	}
+	return m
+}
+
+// PositionBytes returns the place that a position names; nil for "".
+func PositionBytes(s string) ([]byte, error) {
+	switch s {
+	case "":
+		return nil, nil
+	case chat.BeforeAll:
+		return storage.FinalPlace(0), nil
+	case chat.BeforeTentative:
+		return storage.FinalPlace(math.MaxUint64), nil
+	}
+	b, err := hex.DecodeString(s)
+	if err != nil || !storage.IsPlace(b) {
+		return nil, chat.Errorf(chat.CodeInvalid, "%q is not a position in a room.", s)
+	}
+	return b, nil
+}
+
+// maxParents is how many parents are told of one message.
+const maxParents = 20
+
+// FileIn returns the file of a message.
+func (h *History) FileIn(ctx context.Context, ref, id string) (*replica.Room, storage.Row, error) {
+	r, err := h.rooms.Find(ctx, ref)
+	if err != nil {
+		return nil, storage.Row{}, err
+	}
+	row, err := h.Row(ctx, r, id)
+	if err != nil {
+		return r, row, err
+	}
+	if m := h.MessageOf(ctx, r, row); m.Deleted() {
+		err = chat.ErrDeleted
+	} else if m.File == nil {
+		err = chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
+	}
+	return r, row, err
+}
+
+// Parents tells what the author of an entry had seen last: what it names, then
+// what it wrote itself before.
+func (h *History) Parents(ctx context.Context, r *replica.Room, e *ordering.Entry) ([]chat.Parent, error) {
+	var ids []ordering.EntryID
+	for _, d := range e.Deps {
+		ids = append(ids, d.EntryID)
+	}
+	if e.Seq > 1 {
+		ids = append(ids, ordering.EntryID{Origin: e.Origin, Seq: e.Seq - 1})
+	}
+	var list []chat.Parent
+	for _, id := range ids[:min(len(ids), maxParents)] {
+		p := chat.Parent{ID: id.String(), Name: r.View().TitleOf(id.Origin.Device)}
+		row, err := h.host.Store.Find(ctx, r.ID, ordering.OriginTag(id.Origin), id.Seq)
+		switch {
+		case err == nil && row.Kind.Said():
+			p.Text = entrytext.Beginning(h.MessageOf(ctx, r, row).Text)
+		case err != nil && !errors.Is(err, storage.ErrNotFound):
+			return nil, err
+		}
+		list = append(list, p)
+	}
+	return list, nil
+}

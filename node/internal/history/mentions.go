@@ -1,0 +1,115 @@
+package history
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/storage"
+)
+
+// Limits of the look for unread mentions.
+const (
+	mentionsKept  = 32     // messages, for one reader of a room
+	mentionsAhead = 100    // entries that arrived before the first unread message, and may stand behind it
+	mentionsAmong = 10_000 // the newest entries, where more is unread than is counted
+)
+
+// mentions remembers which messages are meant for the readers here, so that each line is looked at once.
+type mentions struct {
+	byName sync.Map // of mentionList, by mentionKey
+}
+
+type mentionKey struct {
+	room *replica.Room
+	name string
+}
+
+type mentionList struct {
+	upTo uint64   // arrival of the last line that was looked at
+	ids  []string // of messages, the newest last
+}
+
+// unread reports whether an unread message of a room names a person or answers them. c is the room as it is now.
+func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *chat.Room, name string) bool {
+	if name == "" || c.FirstUnread == "" || c.Last == nil {
+		return false
+	}
+	first, err := h.Row(ctx, r, c.FirstUnread)
+	if err != nil {
+		return false
+	}
+	kept, _ := ms.byName.Load(mentionKey{r, name})
+	list, _ := kept.(mentionList)
+	list.upTo = max(list.upTo, first.Arrival-min(first.Arrival, mentionsAhead))
+	if c.Unread >= storage.MaxUnread {
+		list.upTo = max(list.upTo, c.Last.Arrival-min(c.Last.Arrival, mentionsAmong))
+	}
+	to := addressee{h, r, name}
+	list.catchUp(ctx, to)
+	for ; len(list.ids) > 0; list.ids = list.ids[:len(list.ids)-1] {
+		row, err := h.Row(ctx, r, list.ids[len(list.ids)-1])
+		if err != nil || row.Hidden || slices.Compare(row.Place(), first.Place()) < 0 {
+			continue
+		}
+		if m := h.MessageOf(ctx, r, row); isFindable(&m) && to.isMeantBy(ctx, &row, m.Text) {
+			break
+		}
+	}
+	if ctx.Err() == nil {
+		ms.byName.Store(mentionKey{r, name}, list)
+	}
+	return len(list.ids) > 0
+}
+
+// catchUp looks at the lines that have arrived since the last time.
+func (l *mentionList) catchUp(ctx context.Context, to addressee) {
+	l.ids = slices.Clone(l.ids) // other calls may read them
+	for more := true; more; {
+		rows, _ := to.history.host.Store.Since(ctx, to.room.ID, l.upTo, chat.MaxPage) // after an error, the next call goes on here
+		for i := range rows {
+			row := &rows[i]
+			if l.upTo = row.Arrival; row.Kind.Said() && to.isMeantBy(ctx, row, row.Line.Text) {
+				l.ids = append(l.ids[max(len(l.ids)+1-mentionsKept, 0):], row.ID.String())
+			}
+		}
+		more = len(rows) == chat.MaxPage
+	}
+}
+
+// addressee is a person of this node who reads a room.
+type addressee struct {
+	history *History
+	room    *replica.Room
+	name    string
+}
+
+// isMeantBy reports whether another person's line, which says text now, names or answers a.
+func (a addressee) isMeantBy(ctx context.Context, row *storage.Row, text string) bool {
+	switch {
+	case a.wrote(row), a.history.people.Blocks.Hides(ctx, row.ClientKey):
+		return false
+	case chat.Mentions(text, a.name):
+		return true
+	case row.Line.ReplyTo == nil:
+		return false
+	}
+	answered, err := a.history.Row(ctx, a.room, row.Line.ReplyTo.String())
+	return err == nil && a.wrote(&answered)
+}
+
+func (a addressee) wrote(row *storage.Row) bool {
+	_, here := a.history.people.KeyOf(row.ClientKey)
+	return here && row.Line.Sender == a.name
+}
+
+// ForgetRoom drops what is remembered of a room that is gone.
+func (h *History) ForgetRoom(r *replica.Room) {
+	for key := range h.mentions.byName.Range {
+		if key.(mentionKey).room == r {
+			h.mentions.byName.Delete(key)
+		}
+	}
+}

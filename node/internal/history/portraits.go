@@ -1,0 +1,65 @@
+package history
+
+import (
+	"context"
+	"encoding/hex"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/people"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Portrait returns a profile picture that View lists, by the id of its person.
+func (h *History) Portrait(ctx context.Context, person string) ([]byte, error) {
+	shown, err := h.shownPortraits(ctx)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(shown, func(p storage.Portrait) bool { return hex.EncodeToString(p.Person[:8]) == person })
+	if i < 0 {
+		return nil, chat.Errorf(chat.CodeNotFound, "There is no profile picture of %q.", person)
+	}
+	p, err := h.host.Store.Portrait(ctx, shown[i].Person)
+	return p.Picture, err
+}
+
+// Portraits lists the profile pictures for View.
+func (h *History) Portraits(ctx context.Context) (list []chat.Portrait, err error) {
+	own, _ := h.people.Profile()
+	if g := chat.GuestOf(ctx); g != nil {
+		own.Person = people.PersonKey(g.Key)
+	}
+	shown, err := h.shownPortraits(ctx)
+	for _, p := range shown {
+		list = append(list, chat.Portrait{Person: hex.EncodeToString(p.Person[:8]), Version: p.Version, Mine: p.Person == own.Person})
+	}
+	return list, err
+}
+
+// shownPortraits lists the profile pictures that people may see. Anybody can copy a picture, so a person
+// who has the name of another in any room has none until verified.
+func (h *History) shownPortraits(ctx context.Context) ([]storage.Portrait, error) {
+	all, err := h.host.Store.Portraits(ctx)
+	if len(all) == 0 {
+		return nil, err
+	}
+	namesake := make(map[ordering.PersonKey]bool) // has all known authors
+	for _, r := range h.rooms.All() {
+		v := r.View()
+		if !v.ShownTo(ctx) {
+			continue
+		}
+		for _, authors := range v.Authors {
+			for _, a := range authors {
+				namesake[a.Person] = namesake[a.Person] || a.Namesake.SeenMS > 0 || v.NameOwners.TagOf(a.Person, a.Name) != ""
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(p storage.Portrait) bool {
+		_, own := h.people.KeyOf(p.Person)
+		doubted, known := namesake[p.Person]
+		return (doubted || !known) && !own && !h.people.IsVerified(ctx, p.Person)
+	}), nil
+}

@@ -1,0 +1,46 @@
+package history
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/node/internal/roomview"
+)
+
+// confirmations looked through and told of.
+const (
+	confirmedAmong = 200
+	confirmedMost  = 20
+)
+
+// Confirmations tells who has read a message or, without an id, each of the newest
+// final messages of a person of this node, oldest first.
+func (h *History) Confirmations(ctx context.Context, ref, username, id string) ([]chat.Confirmation, error) {
+	r, err := h.rooms.Find(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	if id != "" {
+		row, err := h.Row(ctx, r, id)
+		if err != nil {
+			return nil, err
+		}
+		m := h.MessageOf(ctx, r, row)
+		return []chat.Confirmation{{Message: m, Readers: roomview.ReadersOf(r.View(), m)}}, nil
+	}
+	name, err := r.AuthorIn(ctx, username)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := h.host.Store.Finals(ctx, r.ID, r.View().Order.FinalIndex-min(r.View().Order.FinalIndex, confirmedAmong), confirmedAmong)
+	if err != nil {
+		return nil, err
+	}
+	var list []chat.Confirmation
+	for _, m := range h.messagesOf(ctx, r, rows) {
+		if m.Mine && m.Sender == name && m.Kind.Said() {
+			list = append(list, chat.Confirmation{Message: m, Readers: roomview.ReadersOf(r.View(), m)})
+		}
+	}
+	return list[max(0, len(list)-confirmedMost):], nil
+}

@@ -1,0 +1,85 @@
+package history
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/storage"
+)
+
+// lookedForLast is how many messages are read for the one that a list shows.
+const lookedForLast = 20
+
+// completePair adds to a private room what other rooms tell of it.
+func (h *History) completePair(ctx context.Context, v *roomview.View, c *chat.Room) {
+	if c.Kind == chat.Direct {
+		c.With.Verified, c.With.Namesake = h.people.IsVerified(ctx, v.Pair.Other), h.people.DoubtOf(ctx, v.Pair.Other)
+	}
+	c.Outsiders = h.rooms.Outsiders(v)
+}
+
+// Rooms lists the rooms, as chat.ByNewest orders them.
+func (h *History) Rooms(ctx context.Context) ([]chat.Room, error) {
+	var list []chat.Room
+	for _, r := range slices.Backward(h.rooms.Readable(ctx)) {
+		c, err := h.RoomOf(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, c)
+	}
+	slices.SortStableFunc(list, chat.ByNewest)
+	return list, nil
+}
+
+// RoomOf tells of a room what a list shows.
+func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error) {
+	v := r.View()
+	c := v.Room
+	if c.Private() {
+		h.completePair(ctx, v, &c)
+	}
+	total, unread, err := h.host.Store.Counts(ctx, r.ID)
+	if err != nil {
+		return c, err
+	}
+	if c.State == chat.Joining { // the history is no news, and the number would change all the time
+		unread = 0
+	}
+	c.Total, c.Unread = total, int(unread)
+	if unread > 0 {
+		switch first, err := h.host.Store.FirstUnread(ctx, r.ID); {
+		case err == nil:
+			c.FirstUnread = first.String()
+		case !errors.Is(err, storage.ErrNotFound): // read meanwhile
+			return c, err
+		}
+	}
+	c.Last, err = h.lastOf(ctx, r)
+	c.Mentioned = h.mentions.unread(ctx, h, r, &c, h.people.Reader(ctx))
+	return c, err
+}
+
+// lastOf returns the message that a list shows of a room: the newest, but that somebody has
+// another name or device now is only told where nothing was said of late.
+func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Message, err error) {
+	for _, limit := range []int{1, lookedForLast} {
+		rows, _, _, err := h.host.Store.Page(ctx, r.ID, storage.Query{Limit: limit})
+		if err != nil {
+			return nil, err
+		}
+		for _, row := range slices.Backward(rows) {
+			m := h.MessageOf(ctx, r, row)
+			if m.Kind != chat.KindRenamed && !m.Change.OwnDevice {
+				return &m, nil
+			}
+			last = cmp.Or(last, &m)
+		}
+	}
+	return last, nil
+}

@@ -1,0 +1,152 @@
+package history
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/chat/search"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Search returns the messages that a query asks for, the newest first.
+func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error) {
+	err := q.Has.Check()
+	if err != nil {
+		return nil, err
+	}
+	s := sieve{history: h, query: &q, rooms: h.rooms.Readable(ctx), known: map[messageIn]*corrected{}}
+	filter := storage.Filter{Text: q.Text, Since: q.Since, Until: q.Until, Has: q.Has, Before: q.Before}
+	if q.Room != "" {
+		r, err := h.rooms.Find(ctx, q.Room)
+		if err != nil {
+			return nil, err
+		}
+		s.rooms, filter.Room = []*replica.Room{r}, &r.ID
+	}
+	if q.From != "" {
+		if filter.Persons, err = h.personsCalled(ctx, s.rooms, q.From); err != nil {
+			return nil, err
+		}
+	}
+	var list []chat.Message
+	limit := max(min(cmp.Or(q.Limit, 50), chat.MaxPage), 1)
+	for page := limit; ; page = min(2*page, chat.MaxPage) {
+		hits, err := h.host.Store.Search(ctx, filter, page)
+		if err != nil {
+			return nil, err
+		}
+		for i := range hits {
+			if m, ok := s.messageFor(ctx, &hits[i]); ok {
+				list = append(list, m)
+			}
+			if len(list) == limit {
+				return list, nil
+			}
+		}
+		if len(hits) < page {
+			return list, nil
+		}
+		filter.Before = hits[page-1].Arrival
+	}
+}
+
+// sieve turns hits into messages. The index has every version of a message, and only the last one counts.
+type sieve struct {
+	history *History
+	query   *chat.SearchQuery
+	rooms   []*replica.Room
+	known   map[messageIn]*corrected // a message is read once, however often it was corrected
+}
+
+type messageIn struct {
+	room *replica.Room
+	id   ordering.EntryID
+}
+
+// corrected is a message of which a correction was hit.
+type corrected struct {
+	chat.Message
+	due bool // it matches now, did not at first, and is not listed yet
+}
+
+// messageFor returns the message that is listed in the place of a hit, if any.
+func (s *sieve) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Message, ok bool) {
+	i := slices.IndexFunc(s.rooms, func(r *replica.Room) bool { return r.ID == hit.Room })
+	if i < 0 { // as a private room, for a guest
+		return m, false
+	}
+	if hit.Kind != ordering.LineEdited || hit.Line.ReplyTo == nil {
+		m = s.history.MessageOf(ctx, s.rooms[i], hit.Row)
+		return m, isFindable(&m) && (!m.Edited || search.Matches(s.query, &m))
+	}
+	of := messageIn{s.rooms[i], *hit.Line.ReplyTo}
+	if s.known[of] == nil {
+		s.known[of] = s.read(ctx, of)
+	}
+	c := s.known[of]
+	if !c.due || c.Text != hit.Line.Text || c.SenderID != hex.EncodeToString(hit.ClientKey[:8]) {
+		return m, false
+	}
+	c.due, c.Arrival = false, hit.Arrival
+	return c.Message, true
+}
+
+func (s *sieve) read(ctx context.Context, of messageIn) *corrected {
+	row, err := s.history.host.Store.Find(ctx, of.room.ID, ordering.OriginTag(of.id.Origin), of.id.Seq)
+	if err != nil || row.Hidden {
+		return &corrected{}
+	}
+	now := s.history.MessageOf(ctx, of.room, row)
+	first := now
+	first.Text = row.Line.Text
+	return &corrected{now, isFindable(&now) && search.Matches(s.query, &now) && !search.Matches(s.query, &first)}
+}
+
+// isFindable reports whether a person who is not blocked said m, and something of it can still be read.
+func isFindable(m *chat.Message) bool {
+	return m.Kind.Said() && !m.Blocked && (m.Text != "" || m.File != nil)
+}
+
+// personsCalled returns the person with an id, else those with a name, else those whose names begin so.
+func (h *History) personsCalled(ctx context.Context, rooms []*replica.Room, name string) ([]storage.PersonID, error) {
+	if id, err := hex.DecodeString(name); err == nil && len(id) == len(storage.PersonID{}) {
+		return []storage.PersonID{storage.PersonID(id)}, nil
+	}
+	var same, similar []storage.PersonID
+	words := search.Words(name)
+	for _, r := range rooms {
+		authors, err := h.writersOf(ctx, r)
+		if err != nil {
+			return nil, err
+		}
+		for _, a := range authors {
+			switch p := (chat.Person{Name: a.Name, ID: hex.EncodeToString(a.Person[:8])}); {
+			case strings.EqualFold(p.Name, name) || p.HasKey(name):
+				same = append(same, storage.PersonID(a.Person[:]))
+			case len(words) > 0 && search.Begin(search.Words(p.Name), words):
+				similar = append(similar, storage.PersonID(a.Person[:]))
+			}
+		}
+	}
+	switch {
+	case same != nil:
+		return same, nil
+	case similar != nil:
+		return similar, nil
+	}
+	return nil, chat.Errorf(chat.CodeNotFound, "Nobody here is called %q.", name).WithHint("Write the name that the person has now, or its beginning.")
+}
+
+func (h *History) writersOf(ctx context.Context, r *replica.Room) ([]storage.Author, error) {
+	if r.IsArchive() {
+		return h.host.Store.Senders(ctx, r.ID)
+	}
+	return slices.Concat(slices.Collect(maps.Values(r.View().Authors))...), nil
+}

@@ -1,0 +1,167 @@
+package host
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/natefinch/atomic"
+
+	"tertulia/chat"
+	"tertulia/node/internal/naming"
+	"tertulia/ordering"
+	"tertulia/storage"
+	"tertulia/storage/datakey"
+)
+
+// identity is who a node is: fixed at the first start on a directory.
+type identity struct {
+	Key    ed25519.PrivateKey
+	Device ordering.DeviceKey
+	Opened ordering.Origin // under which this device wrote when the directory was opened; see origin
+	NodeID string
+	Moved  bool // the directory is a copy: of a backup, or from another machine
+}
+
+// loadIdentity reads the identity of a data directory, or makes it.
+func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (identity, error) {
+	var id identity
+	instance, err := s.Get(ctx, SettingInstance)
+	if err != nil {
+		return id, err
+	}
+	device, err := s.Get(ctx, SettingDevice)
+	if err != nil {
+		return id, err
+	}
+	first := instance == nil // or the first start was interrupted
+	if id.Key, err = LoadKey(filepath.Join(dir, storage.DeviceKeyFile), s.Key, device, first); err != nil {
+		return id, err
+	}
+	copy(id.Device[:], id.Key.Public().(ed25519.PublicKey))
+	if device == nil {
+		if err := s.Put(ctx, SettingDevice, id.Device[:]); err != nil {
+			return id, err
+		}
+	}
+	if id.NodeID, err = loadNodeID(ctx, wantID, s); err != nil {
+		return id, err
+	}
+
+	machine, err := s.Get(ctx, SettingMachine)
+	if err != nil {
+		return id, err
+	}
+	here := MachineID()
+	if len(instance) != ordering.InstanceSize {
+		instance = make([]byte, ordering.InstanceSize)
+		rand.Read(instance)
+		if err := s.Commit(ctx, &storage.Write{Put: map[string][]byte{SettingInstance: instance, SettingMachine: []byte(here)}}); err != nil {
+			return id, err
+		}
+	} else {
+		id.Moved = string(machine) != here
+	}
+	id.Opened = ordering.Origin{Device: id.Device, Instance: ordering.Instance(instance)}
+	return id, nil
+}
+
+// loadNodeID returns the node id fixed for the directory, or fixes it.
+func loadNodeID(ctx context.Context, want string, s *storage.Store) (string, error) {
+	kept, err := s.Get(ctx, settingNodeID)
+	if err != nil {
+		return "", err
+	}
+	if want == "" && len(kept) > 0 {
+		return string(kept), nil
+	}
+	if want == "" {
+		if want, err = os.Hostname(); err != nil || want == "" {
+			want = "node"
+		}
+	}
+	if want, err = naming.OfNode(want); err != nil {
+		return "", err
+	}
+	if len(kept) > 0 && string(kept) != want {
+		return "", chat.Errorf(chat.CodeInvalid, "This directory belongs to the node %q, not %q.", kept, want).
+			WithHint("Leave out --node-id, or take another --data directory for another node.")
+	}
+	return want, s.Put(ctx, settingNodeID, []byte(want))
+}
+
+// LoadKey reads the device key. At the first start it makes one.
+func LoadKey(path string, data datakey.Key, known []byte, first bool) (ed25519.PrivateKey, error) {
+	seed, sealed, err := ReadSeed(path, data, known, first)
+	if err != nil {
+		return nil, err
+	}
+	if sealed {
+		return ed25519.NewKeyFromSeed(seed), nil
+	}
+	if seed == nil {
+		seed = make([]byte, ed25519.SeedSize)
+		rand.Read(seed)
+	}
+	return saveKey(path, data, seed)
+}
+
+// ReadSeed reads the seed of the device key; nil if the first start has not made one yet. It is sealed
+// with the data's key, unless a version before encryption wrote it. The public half that the data knows,
+// if any, must be that of the key.
+func ReadSeed(path string, data datakey.Key, known []byte, first bool) (seed []byte, sealed bool, _ error) {
+	b, err := os.ReadFile(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist) && first:
+		return nil, false, nil
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is missing.", path).WithHint(restoreKey)
+	case err != nil:
+		return nil, false, fmt.Errorf("node: read the device key: %w", err)
+	}
+	seed, err = hex.DecodeString(strings.TrimSpace(string(b)))
+	if sealed = err != nil; sealed {
+		seed, err = data.Open(b)
+	}
+	if err != nil || len(seed) != ed25519.SeedSize {
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is damaged, or of another directory.", path).WithHint(restoreKey)
+	}
+	if known != nil && !bytes.Equal(known, ed25519.NewKeyFromSeed(seed).Public().(ed25519.PublicKey)) {
+		return nil, false, chat.Errorf(chat.CodeDisk, "The device key %s is of another directory.", path).WithHint(restoreKey)
+	}
+	return seed, sealed, nil
+}
+
+const restoreKey = "Restore the file from a backup. Without it this device cannot go on as the same member; with another --data directory it can join anew."
+
+func saveKey(path string, data datakey.Key, seed []byte) (ed25519.PrivateKey, error) {
+	if err := atomic.WriteFile(path, bytes.NewReader(data.Seal(seed))); err != nil {
+		return nil, fmt.Errorf("node: write the device key: %w", err)
+	}
+	return ed25519.NewKeyFromSeed(seed), nil
+}
+
+// MachineID tells machines apart, as far as the system says.
+func MachineID() string {
+	for _, path := range []string{"/etc/machine-id", "/var/lib/dbus/machine-id"} {
+		if b, err := os.ReadFile(path); err == nil && len(b) > 8 {
+			return digest(b)
+		}
+	}
+	name, _ := os.Hostname() // "" where it has none
+	return digest([]byte(name))
+}
+
+func digest(b []byte) string {
+	h := sha256.Sum256(append([]byte("tertulia machine v1\x00"), b...))
+	return hex.EncodeToString(h[:16])
+}

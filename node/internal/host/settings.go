@@ -1,0 +1,30 @@
+package host
+
+// Settings kept in storage.
+const (
+	settingNodeID   = "node_id"
+	SettingDevice   = "device" // public half of the device key
+	SettingInstance = "instance"
+	SettingKept     = "instance/" // + room id: the instance under which this room alone goes on
+	SettingCopied   = "copied/"   // + room id: the term of the room when this directory was found to be a copy, in decimal
+	SettingMachine  = "machine"
+	SettingPort     = "port"    // the node's own, in decimal
+	SettingRelays   = "relays"  // through which the node is found, with spaces between
+	SettingChecked  = "checked" // when Check last wrote
+	SettingDevices  = "devices" // the devicebook.Book as JSON
+	SettingUsername = "username"
+	SettingClient   = "client/"   // + username: seed of the client key
+	SettingVerified = "verified/" // + person key in hex: that its code was compared
+	SettingBlocked  = "blocked/"  // + person key in hex: the name of somebody who is blocked
+	SettingRefused  = "refused/"  // + person key in hex: until when their requests are ignored, in Unix milliseconds
+	SettingSeal     = "seal/"     // + room id: what this replica sealed last
+	SettingRoom     = "room/"     // + room id: chat.RoomSettings as JSON
+	SettingSeams    = "seams/"    // + room id: merges, and who was away
+	SettingRemoval  = "removal/"  // + room id: the run by which this device was removed, where its past is not here
+	SettingLooks    = "looks/"    // + room id: until when this device looks whether it was let in after a refusal, in Unix milliseconds
+	SettingDeleted  = "deleted "  // + room id: this device has deleted a copy of the room; without a slash, so that it outlasts the room
+	SettingLimits   = "limits"    // chat.FileLimits as JSON
+	SettingGrant    = "grant/"    // + its id: a grant as JSON
+	SettingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
+	SettingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector
+)

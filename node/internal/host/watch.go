@@ -1,0 +1,141 @@
+package host
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// eventsKept is how many events a slow reader may lag behind.
+const eventsKept = 256
+
+// Watchers are those who wait for changes and events. Nobody among them can slow
+// the node down: changes that wait for one are merged, and a slow reader of events
+// loses the oldest.
+type Watchers struct {
+	mu      sync.Mutex
+	closed  bool
+	changes map[chan chat.Changes]bool // whether the reader may know of private rooms
+	events  map[chan chat.Event]bool   // the same
+	private func(room string) bool
+}
+
+// Changes returns a channel with one place, for what reads otherwise since the reader took
+// something from there.
+func (w *Watchers) Changes(ctx context.Context) <-chan chat.Changes {
+	return watch(ctx, w, w.changes, 1)
+}
+
+// Events returns what happens at this node from now on.
+func (w *Watchers) Events(ctx context.Context) <-chan chat.Event {
+	return watch(ctx, w, w.events, eventsKept)
+}
+
+// watch adds a channel to a set of w until ctx ends.
+func watch[T any](ctx context.Context, w *Watchers, set map[chan T]bool, places int) <-chan T {
+	c := make(chan T, places)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.closed {
+		close(c)
+		return c
+	}
+	set[c] = MayKnow(ctx)
+	context.AfterFunc(ctx, func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		if _, ok := set[c]; ok {
+			delete(set, c)
+			close(c)
+		}
+	})
+	return c
+}
+
+// Notify tells of changes that can be read already.
+func (w *Watchers) Notify(changed chat.Changes) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for c, all := range w.changes {
+		told := changed
+		if !all {
+			told.Rooms = maps.Clone(told.Rooms)
+			maps.DeleteFunc(told.Rooms, func(id, _ string) bool { return w.private(id) })
+		}
+		told.Tell(c)
+	}
+}
+
+// Emit tells of an event.
+func (w *Watchers) Emit(e chat.Event) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for c, all := range w.events {
+		if !all && w.private(e.RoomID) {
+			continue
+		}
+		for {
+			select {
+			case c <- e:
+			default:
+				select {
+				case <-c:
+				default:
+				}
+				continue
+			}
+			break
+		}
+	}
+}
+
+// Close closes the channels of all watchers.
+func (w *Watchers) Close() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.closed = true
+	for c := range w.changes {
+		delete(w.changes, c)
+		close(c)
+	}
+	for c := range w.events {
+		delete(w.events, c)
+		close(c)
+	}
+}
+
+// reasons are the refusals that are counted, in a fixed order.
+var reasons = [...]ordering.Reason{
+	ordering.Duplicate, ordering.Fork, ordering.BadSignature, ordering.BadClientSignature, ordering.BadChain,
+	ordering.WrongTime, ordering.WrongRoom, ordering.Malformed, ordering.Oversize,
+	ordering.NotMember, ordering.NotAllowed, ordering.TooMany, ordering.BadKind, ordering.NoBody,
+}
+
+// refusals counts them, in the order of reasons.
+type refusals [len(reasons)]atomic.Uint64
+
+func (c *refusals) Count(reason ordering.Reason) {
+	if i := slices.Index(reasons[:], reason); i >= 0 {
+		c[i].Add(1)
+	}
+}
+
+// AddRefusals adds the counts to a map, by their reasons.
+func (c *refusals) AddRefusals(to map[string]uint64) {
+	for i, reason := range reasons {
+		if n := c[i].Load(); n > 0 {
+			to[string(reason)] += n
+		}
+	}
+}
+
+// MayKnow reports whether a call may be told whom the person here has verified: guests may not.
+func MayKnow(ctx context.Context) bool {
+	g := chat.GuestOf(ctx)
+	return g == nil || g.Owner
+}

@@ -1,0 +1,100 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// blocks are the people from whom the person here does not want to hear. Nobody else is told.
+type blocks struct {
+	store *storage.Store
+
+	mu    sync.RWMutex
+	names map[ordering.PersonKey]string
+}
+
+func (b *blocks) load(ctx context.Context) error {
+	b.names = make(map[ordering.PersonKey]string)
+	kept, err := b.store.Settings(ctx, host.SettingBlocked)
+	for setting, name := range kept {
+		if key, _ := hex.DecodeString(strings.TrimPrefix(setting, host.SettingBlocked)); len(key) == len(ordering.PersonKey{}) {
+			b.names[ordering.PersonKey(key)] = string(name)
+		}
+	}
+	return err
+}
+
+func (b *blocks) Has(p ordering.PersonKey) bool {
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	return b.names[p] != ""
+}
+
+func (b *blocks) All() map[ordering.PersonKey]string {
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	return maps.Clone(b.names)
+}
+
+// Hides is has for a call: guests read everybody.
+func (b *blocks) Hides(ctx context.Context, p ordering.PersonKey) bool {
+	return b.Has(p) && host.MayKnow(ctx)
+}
+
+// List returns those who are blocked, by name, to a call that may know.
+func (b *blocks) List(ctx context.Context) (people []chat.Person) {
+	if !host.MayKnow(ctx) {
+		return nil
+	}
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	for key, name := range b.names {
+		p := PersonOf(key, name)
+		p.Blocked = true
+		people = append(people, p)
+	}
+	slices.SortFunc(people, func(a, b chat.Person) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	return people
+}
+
+// Called returns those who are blocked and have an id or else a name. They may be in no room any more.
+func (b *blocks) Called(ref string) (keys []ordering.PersonKey) {
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	for key, name := range b.names {
+		if PersonOf(key, name).ID == ref {
+			return []ordering.PersonKey{key}
+		}
+		if name == ref {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+// Set blocks a person, who is listed under a name. Without a name it ends that.
+func (b *blocks) Set(ctx context.Context, p ordering.PersonKey, name string) error {
+	var kept []byte
+	if name != "" {
+		kept = []byte(name)
+	}
+	if err := b.store.Put(ctx, host.SettingBlocked+hex.EncodeToString(p[:]), kept); err != nil {
+		return err
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.names[p] = name; name == "" {
+		delete(b.names, p)
+	}
+	return nil
+}

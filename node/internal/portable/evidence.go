@@ -1,0 +1,185 @@
+package portable
+
+import (
+	"crypto/sha256"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/archive"
+	"tertulia/node/internal/entrytext"
+	"tertulia/ordering"
+)
+
+// What shows that an export was not changed: each line belongs to an entry that its author's
+// device has signed, the person has signed the name and the text, the order hash covers all
+// lines up to there, and a digest covers the rest.
+
+// evidence checks the records of a room, from the first one on.
+type evidence struct {
+	room   ordering.RoomID
+	index  uint64        // of the last record
+	tail   bool          // it was not final when it was exported
+	order  ordering.Hash // the order hash of the last final one
+	chains map[string]*signedChain
+}
+
+// signedChain is what an author signed, by ordering.OriginTag.
+type signedChain struct {
+	end     ordering.Ref      // the last entry
+	forked  bool              // there are several branches
+	entries []*ordering.Entry // behind the author's last line
+}
+
+// checkLine checks the next line of a file, as check does, and its digest.
+func (ev *evidence) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Payload, error) {
+	e, p, err := ev.check(&l.Record)
+	if err != nil {
+		return nil, nil, err
+	}
+	if digest, err := archive.DigestOf(l.Object); err != nil || digest != l.Digest {
+		return nil, nil, changed(&l.Record, "its node, or another fact around it, is not the one that was exported")
+	}
+	return e, p, nil
+}
+
+// check returns the entry of the next record, and its payload if it has one. The error is a
+// *chat.Error that says what was changed.
+func (ev *evidence) check(r *archive.Record) (*ordering.Entry, *ordering.Payload, error) {
+	ev.tail = ev.tail || r.Index == 0
+	if ev.index++; !ev.tail && r.Index != ev.index || ev.tail && r.Index+r.SeqNumber > 0 {
+		return nil, nil, chat.Errorf(chat.CodeInvalid, "After message %d comes message %d.", ev.index-1, r.Index).
+			WithHint("Messages are missing, or stand in another order.")
+	}
+	r.Index = ev.index
+	for _, b := range r.Runs {
+		if !ev.take(b) {
+			return nil, nil, changed(r, "its signature does not hold, or something before it is missing")
+		}
+	}
+	e := ev.entry(r)
+	if e == nil {
+		return nil, nil, changed(r, "nobody has signed a message with its id")
+	}
+	p, err := checkWords(r, e)
+	if err != nil {
+		return nil, nil, err
+	}
+	hash := ""
+	if !ev.tail {
+		ev.order = ordering.NextOrderHash(ev.order, e.Hash())
+		hash = ev.order.String()
+	}
+	switch {
+	case r.Timestamp != archive.Seconds(e.WallMS):
+		return nil, nil, changed(r, "its time is not the one that was signed")
+	case r.Lamport != e.TS, r.SeqNumber != 0 && r.SeqNumber != r.Index, r.OrderHash != hash:
+		return nil, nil, changed(r, "its place in the order is not the one that it had")
+	}
+	return e, p, nil
+}
+
+func changed(r *archive.Record, what string) error {
+	return chat.Errorf(chat.CodeInvalid, "Message %d (%s) was changed: %s.", r.Index, quote(r), what)
+}
+
+// quote names a message to a person.
+func quote(r *archive.Record) string {
+	if r.Type != archive.Chat {
+		return r.Type
+	}
+	return r.Sender + ": “" + entrytext.Beginning(r.Message) + "”"
+}
+
+// take verifies the signatures of a run, and that its author wrote nothing between the run before
+// and this one. It keeps the entries until their lines come.
+func (ev *evidence) take(b []byte) bool {
+	run, err := ordering.DecodeRun(b)
+	if err != nil {
+		return false
+	}
+	if _, err := ordering.VerifyRun(run); err != nil {
+		return false
+	}
+	if ev.chains == nil {
+		ev.room = entrytext.RoomOf(run.First())
+		ev.order, ev.chains = ordering.Hash(ev.room), make(map[string]*signedChain)
+	}
+	tag := ordering.OriginTag(run.Origin())
+	c := ev.chains[tag]
+	if c == nil {
+		c = &signedChain{}
+		ev.chains[tag] = c
+	}
+	c.entries = append(c.entries, run.Entries...)
+	return entrytext.RoomOf(run.First()) == ev.room && c.follows(run)
+}
+
+// follows reports whether a run continues the chain, or another branch of it, and moves the end
+// of the chain.
+func (c *signedChain) follows(run ordering.Run) bool {
+	first := run.First()
+	c.forked = c.forked || first.Seq <= c.end.Seq
+	whole := c.forked || first.Seq == c.end.Seq+1 && first.Prev == c.end.Hash
+	if last := run.Last(); last.Seq > c.end.Seq {
+		c.end = last.Ref()
+	}
+	return whole
+}
+
+// entry returns the signed entry of a record, nil if there is none.
+func (ev *evidence) entry(r *archive.Record) (found *ordering.Entry) {
+	tag, seq, err := ordering.ParseEntryID(r.ID)
+	c := ev.chains[tag]
+	if err != nil || c == nil {
+		return nil
+	}
+	for _, e := range c.entries {
+		// An author that forked has several entries with one seq.
+		if e.Seq == seq && (found == nil || ordering.NextOrderHash(ev.order, e.Hash()).String() == r.OrderHash) {
+			found = e
+		}
+	}
+	if found != nil {
+		c.entries = slices.DeleteFunc(c.entries, func(e *ordering.Entry) bool { return e.Seq <= seq })
+	}
+	return found
+}
+
+// checkWords checks what a person reads in a record against what was signed.
+func checkWords(r *archive.Record, e *ordering.Entry) (*ordering.Payload, error) {
+	if r.Type != typeOf(e) {
+		return nil, changed(r, "its type is not the one that was signed")
+	}
+	if !e.Kind.Encrypted() {
+		if name, text := said(e, nil); r.Message != text || r.Sender != name {
+			return nil, changed(r, "its text is not the one that was signed, “"+text+"”")
+		}
+		return nil, nil
+	}
+	if r.Unreadable {
+		if r.Message+r.ReplyTo != "" { // the name is not signed alone; the digest has it
+			return nil, changed(r, "its text was not signed")
+		}
+		return nil, nil
+	}
+	p, err := ordering.DecodePayload(r.Signed)
+	if err != nil || e.Client == nil {
+		return nil, changed(r, "its signed part cannot be read")
+	}
+	replyTo := ""
+	if p.ReplyTo != nil {
+		replyTo = p.ReplyTo.String()
+	}
+	p.Text = r.Message
+	switch {
+	case r.Sender != p.Name:
+		return nil, changed(r, "its name is not the one that was signed, “"+p.Name+"”")
+	case r.Bot != p.Bot:
+		return nil, changed(r, "it does not say rightly whether a program wrote it")
+	case r.ReplyTo != replyTo:
+		return nil, changed(r, "it answered another message")
+	case sha256.Sum256(p.Encode()) != e.Client.Hash:
+		return nil, changed(r, "its text is not the one that was signed")
+	}
+	return &p, nil
+}

@@ -1,0 +1,296 @@
+// Package portable exports a room with its signatures, checks such a file or a data directory, and imports a file as an
+// archive. It knows no network.
+package portable
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/archive"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/roomkey"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// runsAhead is how many bytes of an author's runs are read at once for an export.
+const runsAhead = 64 << 10
+
+// Export calls each for every final message of a room, in its order, with an object as
+// package archive describes it, until each returns an error.
+func (as *Archives) Export(ctx context.Context, ref string, tentative bool, each func(object []byte) error) error {
+	r, err := as.rooms.Find(ctx, ref)
+	if err != nil {
+		return err
+	}
+	if r.IsArchive() {
+		for object, err := range records(ctx, as.host.Store, r.ID) {
+			if err == nil {
+				err = each(object)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	v := r.View()
+	x := NewExporter(as.host.Store, v.Meta, r.Keyring(), v.NameOf)
+	lines := x.lines(ctx, v.Order.FinalIndex)
+	if tentative && v.Meta.State != string(chat.Joining) { // a preview is shown then, without what it depends on
+		lines = x.withTail(ctx, lines)
+	}
+	for line, err := range lines {
+		if err != nil {
+			return err
+		}
+		object, err := line.Encode()
+		if err == nil {
+			err = each(object)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Exporter makes records of the final messages of a room.
+type Exporter struct {
+	store  *storage.Store
+	room   storage.Room
+	ring   *roomkey.Ring
+	name   func(ordering.Origin) string // node ids
+	chains map[ordering.Origin]*exportedChain
+}
+
+// NewExporter returns an Exporter of a room. name returns the node id of an origin.
+func NewExporter(s *storage.Store, room storage.Room, ring *roomkey.Ring, name func(ordering.Origin) string) *Exporter {
+	return &Exporter{store: s, room: room, ring: ring, name: name, chains: make(map[ordering.Origin]*exportedChain)}
+}
+
+// exportedLine is a line of the history and the record of it.
+type exportedLine struct {
+	archive.Record
+	row  storage.Row
+	said *storage.Line // how the signed entry reads
+}
+
+// lines yields the final lines up to an index.
+func (x *Exporter) lines(ctx context.Context, last uint64) iter.Seq2[exportedLine, error] {
+	return func(yield func(exportedLine, error) bool) {
+		for after := uint64(0); after < last; {
+			rows, err := x.store.Finals(ctx, x.room.ID, after, int(min(chat.MaxPage, last-after)))
+			if err == nil && len(rows) == 0 {
+				err = fmt.Errorf("node: export %s: nothing after message %d", x.room.ID, after)
+			}
+			if err != nil {
+				yield(exportedLine{}, err)
+				return
+			}
+			for _, row := range rows {
+				line, err := x.Line(ctx, row)
+				if !yield(line, err) || err != nil {
+					return
+				}
+				after = row.Index
+			}
+		}
+	}
+}
+
+// withTail yields the final lines, and then those that are not final.
+func (x *Exporter) withTail(ctx context.Context, finals iter.Seq2[exportedLine, error]) iter.Seq2[exportedLine, error] {
+	return func(yield func(exportedLine, error) bool) {
+		last := storage.FinalPlace(0)
+		for line, err := range finals {
+			if !yield(line, err) || err != nil {
+				return
+			}
+			last = line.row.Place()
+		}
+		rows, err := x.store.LinesAfter(ctx, x.room.ID, last)
+		if err != nil {
+			yield(exportedLine{}, err)
+			return
+		}
+		for _, row := range rows {
+			line, err := x.Line(ctx, row)
+			if !yield(line, err) || err != nil {
+				return
+			}
+		}
+	}
+}
+
+// rest yields the runs that lines has left out: of authors without a line, and those after the
+// last line of the others.
+func (x *Exporter) rest(ctx context.Context) iter.Seq2[ordering.Run, error] {
+	return func(yield func(ordering.Run, error) bool) {
+		origins, err := x.store.Origins(ctx, x.room.ID)
+		if err != nil {
+			yield(ordering.Run{}, err)
+			return
+		}
+		var wants []ordering.Want
+		for _, o := range origins {
+			c := x.chains[o]
+			if c == nil {
+				c = &exportedChain{}
+			}
+			for _, run := range c.ahead {
+				if !yield(run, nil) {
+					return
+				}
+			}
+			wants = append(wants, ordering.Want{Origin: o, After: c.read})
+		}
+		x.store.Runs(ctx, x.room.ID, wants, 0)(yield)
+	}
+}
+
+// Line returns the record of a row, with the runs that its author wrote since the last one.
+func (x *Exporter) Line(ctx context.Context, row storage.Row) (exportedLine, error) {
+	c := x.chains[row.ID.Origin]
+	if c == nil {
+		c = &exportedChain{}
+		x.chains[row.ID.Origin] = c
+	}
+	runs, err := c.upTo(ctx, x, row)
+	if err != nil {
+		return exportedLine{}, err
+	}
+	e := c.take(row.Hash)
+	line := exportedLine{row: row, Record: archive.Record{
+		Type: typeOf(e), Timestamp: archive.Seconds(e.WallMS), ID: e.ID().String(), Lamport: e.TS, Node: x.name(e.Origin),
+		Room: x.room.Name, Tentative: row.Index == 0, Index: row.Index, Epoch: row.Epoch, Late: row.Late, Runs: runs,
+	}}
+	if row.Index > 0 {
+		line.OrderHash = row.OrderHash.String()
+	}
+	if row.Leader != (ordering.Origin{}) {
+		line.SeqNumber, line.Leader = row.Index, x.name(row.Leader)
+	}
+	var p *ordering.Payload
+	if e.Kind.Encrypted() {
+		p, _ = x.ring.Read(e) // nil if its key is not here
+		forgotten := p != nil && (p.Text != "" || p.File != nil) && (row.Line.Empty() || row.Dismissed)
+		if p == nil || e.Client == nil || forgotten {
+			line.Unreadable, line.Sender, line.said = true, row.Line.Sender, &row.Line
+			return line, nil
+		}
+		unsaid := *p
+		unsaid.Text = ""
+		line.Signed, line.Bot = unsaid.Encode(), p.Bot
+		if p.ReplyTo != nil {
+			line.ReplyTo = p.ReplyTo.String()
+		}
+	}
+	line.Sender, line.Message = said(e, p)
+	line.said = entrytext.LineOf(e, p)
+	return line, nil
+}
+
+// said returns the name and the text that the author of a line has signed.
+func said(e *ordering.Entry, p *ordering.Payload) (name, text string) {
+	if p != nil {
+		return p.Name, p.Text
+	}
+	l := entrytext.PlainLine(e)
+	return l.Sender, l.Text
+}
+
+// typeOf returns the archive.Record.Type of a line.
+func typeOf(e *ordering.Entry) string {
+	if e.Kind.Said() {
+		return archive.Chat
+	}
+	d, _ := entrytext.DecisionIn(e)
+	return string(entrytext.KindOf(e.Kind, d.Deed))
+}
+
+// exportedChain is what an author wrote, as far as it was exported.
+type exportedChain struct {
+	ahead []ordering.Run    // that were read and not exported
+	read  uint64            // the seq up to which runs were read
+	told  []*ordering.Entry // that were exported and not taken
+}
+
+// upTo returns the encoded runs that were not exported yet, up to that with the entry of a row.
+func (c *exportedChain) upTo(ctx context.Context, x *Exporter, row storage.Row) (runs [][]byte, err error) {
+	for !slices.ContainsFunc(c.told, func(e *ordering.Entry) bool { return e.Hash() == row.Hash }) {
+		if len(c.ahead) == 0 {
+			if err := c.readOn(ctx, x, row); err != nil {
+				return nil, err
+			}
+		}
+		run := c.ahead[0]
+		c.ahead = c.ahead[1:]
+		c.told = append(c.told, run.Entries...)
+		runs = append(runs, withoutSecrets(run).Bytes())
+	}
+	return runs, nil
+}
+
+// readOn reads the next runs of the author of a row.
+func (c *exportedChain) readOn(ctx context.Context, x *Exporter, row storage.Row) error {
+	// Where the author forked, the chain may go on in a run that was passed.
+	named := ordering.Want{Origin: row.ID.Origin, After: row.ID.Seq - 1, Tip: ordering.TipOf(row.ID.Seq, row.Hash)}
+	for _, want := range []ordering.Want{{Origin: row.ID.Origin, After: c.read}, named} {
+		for run, err := range x.store.Runs(ctx, x.room.ID, []ordering.Want{want}, runsAhead) {
+			if err != nil {
+				return err
+			}
+			c.ahead = append(c.ahead, run)
+			c.read = max(c.read, run.Last().Seq)
+		}
+		if len(c.ahead) > 0 {
+			return nil
+		}
+	}
+	return errors.New("node: export: the run of entry " + row.ID.String() + " is not here")
+}
+
+// take returns an exported entry, and forgets it and those before it.
+func (c *exportedChain) take(hash ordering.Hash) *ordering.Entry {
+	i := slices.IndexFunc(c.told, func(e *ordering.Entry) bool { return e.Hash() == hash })
+	e := c.told[i]
+	c.told = slices.DeleteFunc(c.told, func(o *ordering.Entry) bool { return o.Seq <= e.Seq })
+	return e
+}
+
+// withoutSecrets returns a run without the bodies that are encrypted. Its signature still holds.
+func withoutSecrets(run ordering.Run) ordering.Run {
+	entries := slices.Clone(run.Entries)
+	for i, e := range entries {
+		if e.Kind.Encrypted() || e.Kind == ordering.KindKey {
+			entries[i] = e.Erase()
+		}
+	}
+	return ordering.Run{Entries: entries, Sig: run.Sig}
+}
+
+// records yields the objects of an archive.
+func records(ctx context.Context, s *storage.Store, room ordering.RoomID) iter.Seq2[[]byte, error] {
+	return func(yield func([]byte, error) bool) {
+		for after := uint64(0); ; {
+			page, err := s.Records(ctx, room, after, chat.MaxPage)
+			if err != nil {
+				yield(nil, err)
+				return
+			}
+			for _, object := range page {
+				if !yield(object, nil) {
+					return
+				}
+			}
+			if after += uint64(len(page)); len(page) < chat.MaxPage {
+				return
+			}
+		}
+	}
+}

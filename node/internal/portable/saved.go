@@ -1,0 +1,145 @@
+package portable
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"iter"
+	"os"
+
+	"tertulia/chat"
+	"tertulia/node/archive"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomkey"
+	"tertulia/ordering"
+	"tertulia/ordering/linear"
+	"tertulia/storage"
+)
+
+// SavedLine is a line of a history that was checked.
+type SavedLine struct {
+	archive.Line
+	Entry   *ordering.Entry // what its author signed; nil in files of the earlier programs
+	payload *ordering.Payload
+}
+
+const year10000 = 253_402_300_800 // in seconds since 1970
+
+// SameLine reports whether two histories have the same message in one place.
+func SameLine(a, b *archive.Record) bool {
+	if a.OrderHash != "" && b.OrderHash != "" {
+		return a.OrderHash == b.OrderHash
+	}
+	return a.ID == b.ID && a.Sender == b.Sender && a.Message == b.Message && a.Timestamp == b.Timestamp
+}
+
+// FileLines yields the lines of an exported file.
+func FileLines(path string) iter.Seq2[archive.Line, error] {
+	return func(yield func(archive.Line, error) bool) {
+		f, err := os.Open(path)
+		if err != nil {
+			yield(archive.Line{}, fmt.Errorf("node: read: %w", err))
+			return
+		}
+		defer f.Close()
+		archive.Read(f)(yield)
+	}
+}
+
+// ArchivedLines yields the lines of an archive, as they stood in the file.
+func ArchivedLines(ctx context.Context, s *storage.Store, room ordering.RoomID) iter.Seq2[archive.Line, error] {
+	return func(yield func(archive.Line, error) bool) {
+		for object, err := range records(ctx, s, room) {
+			var line archive.Line
+			if err == nil {
+				line, err = archive.Decode(object)
+			}
+			if !yield(line, err) || err != nil {
+				return
+			}
+		}
+	}
+}
+
+// Check checks the lines of a file. Those of the earlier programs get an index, and have nothing
+// else that could be checked.
+func Check(lines iter.Seq2[archive.Line, error]) iter.Seq2[SavedLine, error] {
+	return func(yield func(SavedLine, error) bool) {
+		var ev evidence
+		signed, index := false, uint64(0)
+		for line, err := range lines {
+			index++
+			if index == 1 {
+				signed = len(line.Runs) > 0 || line.Digest != "" || line.OrderHash != ""
+			}
+			l := SavedLine{Line: line}
+			switch {
+			case err != nil:
+			case signed:
+				l.Entry, l.payload, err = ev.checkLine(&line)
+			case line.Timestamp < 0 || line.Timestamp >= year10000:
+				err = chat.Errorf(chat.CodeInvalid, "The timestamp of message %d is not in seconds since 1970.", index)
+			}
+			l.Index = index
+			if !yield(l, err) || err != nil {
+				return
+			}
+		}
+	}
+}
+
+// StoredLines checks all that a directory has of a room, and yields its final lines. damage is the
+// error of ListOf.
+func StoredLines(ctx context.Context, s *storage.Store, room storage.Room, list *linear.List, damage error) iter.Seq2[SavedLine, error] {
+	return func(yield func(SavedLine, error) bool) {
+		keys, err := s.Keys(ctx, room.ID)
+		if err := cmp.Or(damage, err); err != nil {
+			yield(SavedLine{}, err)
+			return
+		}
+		var ring roomkey.Ring
+		for _, k := range keys {
+			ring.Add(k)
+		}
+		var ev evidence
+		x := NewExporter(s, room, &ring, ordering.Origin.Tag)
+		for line, err := range x.lines(ctx, list.Index()) {
+			l := SavedLine{Line: archive.Line{Record: line.Record}}
+			if err == nil {
+				l.Entry, l.payload, err = ev.check(&line.Record)
+			}
+			if shown := line.row.Line; err == nil && shown.Readable && (shown.Text != line.said.Text || shown.Sender != line.said.Sender) {
+				err = changed(&line.Record, "people here read “"+entrytext.Beginning(shown.Text)+"”")
+			}
+			if !yield(l, err) || err != nil {
+				return
+			}
+		}
+		for run, err := range x.rest(ctx) {
+			if err == nil && !ev.take(run.Bytes()) {
+				err = chat.Errorf(chat.CodeInvalid, "The signature of entry %s does not hold, or an entry before it is missing.", run.Last().ID())
+			}
+			if err != nil {
+				yield(SavedLine{}, err)
+				return
+			}
+		}
+		if ev.index > 0 && ev.order != list.OrderHash() {
+			yield(SavedLine{}, chat.Errorf(chat.CodeInvalid, "The order hash of the room is not that of its last message."))
+		}
+	}
+}
+
+// ListOf returns the final list of a room, which fits to what is stored of it.
+func ListOf(ctx context.Context, s *storage.Store, room ordering.RoomID) (*linear.List, error) {
+	saved, err := replica.SavedOrder(ctx, s, room)
+	if err != nil || saved.Mark == nil {
+		return linear.New(linear.Config{Room: room}, ordering.Lamport, ordering.Origin{}), err
+	}
+	recent, err := s.Recent(ctx, room)
+	if err != nil {
+		return nil, err
+	}
+	return linear.Resume(linear.Config{Room: room}, saved.Mark, saved.Emitted, recent, saved.Kept)
+}

@@ -1,0 +1,145 @@
+package registry
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+)
+
+// Contact is somebody who writes in a room.
+type Contact struct {
+	Key  ordering.PersonKey
+	Name string
+	Room *replica.Room
+}
+
+// TitleOf returns what people call a device, by the first room that knows who
+// writes there or, without one, by the first that knows the device.
+func (g *Registry) TitleOf(d ordering.DeviceKey) string {
+	title := ""
+	for _, r := range g.All() {
+		v := r.View()
+		if len(v.Authors[d]) > 0 && v.Titles[d] != "" {
+			return v.Titles[d]
+		}
+		title = cmp.Or(title, v.Titles[d])
+	}
+	return cmp.Or(title, g.NameOf(d))
+}
+
+// ContactCalled finds a person as personCalled does: in one room, or in all if ref is "".
+func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found Contact, err error) {
+	if ref != "" {
+		if found.Room, err = g.FindOpen(ctx, ref); err == nil {
+			found.Key, found.Name, err = found.Room.View().PersonCalled(person)
+		}
+		return found, err
+	}
+	for _, r := range g.Readable(ctx) {
+		key, name, err := r.View().PersonCalled(person)
+		if v := r.View(); v.Pair.Kind == chat.Direct && v.Room.With.ID == person { // also one who has not written there
+			key, name, err = v.Pair.Other, v.Room.With.Name, nil
+		}
+		switch c := (Contact{key, name, r}); {
+		case chat.CodeOf(err) == chat.CodeNotFound:
+		case err != nil:
+			return found, err
+		case people.PersonOf(key, name).ID == person: // nobody can take the id of another as a name
+			return c, nil
+		case isPersonID(person):
+		case found.Room == nil:
+			found = c
+		case found.Key != key:
+			return found, chat.Errorf(chat.CodeAmbiguous, "Several people are called %q.", person).WithHint("Say where the person writes, with --room.")
+		}
+	}
+	if found.Room == nil {
+		return found, chat.Errorf(chat.CodeNotFound, "Nobody called %q writes in a room of this node.", person).
+			WithHint("`tertulia members` lists the members, and with --json all who write.")
+	}
+	return found, nil
+}
+
+func isPersonID(ref string) bool {
+	b, err := hex.DecodeString(ref)
+	return err == nil && len(b) == 8
+}
+
+// HomesOf returns the members of all rooms at which a person is at home, with the name used there. The
+// person's own signature says so.
+func (g *Registry) HomesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
+	homes := make(map[ordering.DeviceKey]string)
+	for _, r := range g.All() {
+		v := r.View()
+		for d := range v.Member {
+			if v.Meta.State != roomview.StateLeft && v.Authors.AtHome(d, p) {
+				homes[d], _ = v.Authors.NameOf(d, p)
+			}
+		}
+	}
+	for _, r := range g.All() {
+		for _, m := range r.View().Members {
+			if m.Unlinked { // a thief may have it, and be in other rooms
+				delete(homes, m.Device)
+			}
+		}
+	}
+	return homes
+}
+
+// Outsiders names the devices that were ever let into a private room, and that neither person has signed for.
+func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
+	if !v.Private() || v.Room.State != chat.Joined {
+		return nil
+	}
+	for _, m := range v.Members {
+		signed := func(r *replica.Room) bool {
+			as := r.View().Authors
+			return as.AtHome(m.Device, v.Pair.Own) || as.AtHome(m.Device, v.Pair.Other)
+		}
+		if !v.Ours(m.Device) && !slices.ContainsFunc(g.All(), signed) {
+			titles = append(titles, v.Titles[m.Device])
+		}
+	}
+	return titles
+}
+
+// ReconcileAll has every room look again at whom it shares with.
+func (g *Registry) ReconcileAll() {
+	for _, r := range g.All() {
+		r.Reconcile()
+	}
+}
+
+// NameOf returns a device's name as far as it is known. What a stranger calls
+// itself does not pass for a member's name.
+func (g *Registry) NameOf(d ordering.DeviceKey) string {
+	said := g.Host.Connections.NameOf(d)
+	name := said
+	for _, r := range g.All() {
+		v := r.View()
+		if _, named := v.NameOwners[naming.Outline(said)]; named {
+			name = said + "~" + ordering.Origin{Device: d}.Tag()
+		}
+		for member, known := range v.Names {
+			if member == d {
+				return known
+			}
+			if known == said {
+				name = said + "~" + ordering.Origin{Device: d}.Tag()
+			}
+		}
+	}
+	if name == "" {
+		return "~" + ordering.Origin{Device: d}.Tag()
+	}
+	return name
+}

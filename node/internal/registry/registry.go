@@ -1,0 +1,160 @@
+// Package registry has the rooms and archives of a node, finds them by name, and answers what takes a look at all of them.
+// It reads their views, and does not know how a room runs.
+package registry
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+)
+
+// shortestPrefix is how many characters of a room id may stand for it.
+const shortestPrefix = 6
+
+// Registry has the rooms, in the order they were made.
+type Registry struct {
+	Host     *host.Host
+	Entering sync.Mutex // held while a room is made or joined, one at a time
+
+	list     atomic.Pointer[[]*replica.Room] // a new list for each room that comes
+	imported atomic.Pointer[[]*replica.Room] // likewise, the archives
+}
+
+// Readable returns the rooms that people can read: those that this device has not left, and the
+// archives. Guests get no private ones.
+func (g *Registry) Readable(ctx context.Context) []*replica.Room {
+	hidden := func(r *replica.Room) bool { return !r.View().ShownTo(ctx) }
+	return slices.DeleteFunc(slices.Concat(g.All(), g.Archives()), hidden)
+}
+
+// IsPrivate reports whether the room with an id is kept from guests.
+func (g *Registry) IsPrivate(id string) bool {
+	return slices.ContainsFunc(slices.Concat(g.All(), g.Archives()), func(r *replica.Room) bool { return r.View().KeptFromGuests() && r.ID.String() == id })
+}
+
+// All returns the rooms, also those that were left. Nobody may change the list.
+func (g *Registry) All() []*replica.Room {
+	if list := g.list.Load(); list != nil {
+		return *list
+	}
+	return nil
+}
+
+// Register adds a room. Its callers take turns.
+func (g *Registry) Register(r *replica.Room) {
+	list := append(slices.Clone(g.All()), r)
+	g.list.Store(&list)
+}
+
+// Unregister removes a room. Its callers take turns with those of Register.
+func (g *Registry) Unregister(r *replica.Room) {
+	list := slices.DeleteFunc(slices.Clone(g.All()), func(other *replica.Room) bool { return other == r })
+	g.list.Store(&list)
+}
+
+// Room returns the room with an id, or nil.
+func (g *Registry) Room(id ordering.RoomID) *replica.Room {
+	for _, r := range g.All() {
+		if r.ID == id {
+			return r
+		}
+	}
+	return nil
+}
+
+// Find returns the room with a name, an id or a unique prefix of one.
+func (g *Registry) Find(ctx context.Context, ref string) (*replica.Room, error) {
+	r, err := FindAmong(g.Readable(ctx), ref)
+	if err != nil {
+		return nil, cmp.Or(g.mergedError(ctx, ref), err)
+	}
+	return r, nil
+}
+
+// FindAmong returns the one of some rooms that has a name, an id or a unique prefix of one.
+func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
+	var named, prefixed []*replica.Room
+	for _, r := range rooms {
+		if v := r.View(); v.Meta.Name == ref && !(v.Private() && chat.LooksLikeID(ref)) {
+			named = append(named, r)
+		}
+		if len(ref) >= shortestPrefix && strings.HasPrefix(r.ID.String(), strings.ToLower(ref)) {
+			prefixed = append(prefixed, r)
+		}
+	}
+	found := chat.MeantByName(named, func(r *replica.Room) *chat.Room { return &r.View().Room })
+	if len(found) == 0 {
+		found = prefixed
+	}
+	switch len(found) {
+	case 1:
+		return found[0], nil
+	case 0:
+		return nil, chat.Errorf(chat.CodeNotFound, "There is no room %q on this node.", ref).
+			WithHint("`tertulia rooms` lists the rooms; an invite lets this node join another.")
+	}
+	ids := make([]string, len(found))
+	for i, r := range found {
+		ids[i] = r.ID.String()[:12]
+	}
+	return nil, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(found), strings.Join(ids, ", ")).
+		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
+}
+
+// MaxRooms is how many rooms a node keeps.
+const MaxRooms = 256
+
+// FindOpen returns the room that ref names, as find does, unless it is an archive: nothing can be
+// written or changed there.
+func (g *Registry) FindOpen(ctx context.Context, ref string) (*replica.Room, error) {
+	r, err := g.Find(ctx, ref)
+	if err == nil && r.IsArchive() {
+		return nil, chat.Errorf(chat.CodeForbidden, "%s is an archive. Nobody can write or change anything there.", r.View().Meta.Name)
+	}
+	return r, err
+}
+
+// Archives returns the archives, in the order in which they were imported.
+func (g *Registry) Archives() []*replica.Room {
+	if list := g.imported.Load(); list != nil {
+		return *list
+	}
+	return nil
+}
+
+// PutArchive adds an archive, or puts it in the place of its older state. The callers of this
+// and ForgetArchive take turns.
+func (g *Registry) PutArchive(r *replica.Room) {
+	list := slices.Clone(g.Archives())
+	if i := slices.IndexFunc(list, func(o *replica.Room) bool { return o.ID == r.ID }); i >= 0 {
+		list[i] = r
+	} else {
+		list = append(list, r)
+	}
+	g.imported.Store(&list)
+}
+
+// ForgetArchive removes an archive from the list.
+func (g *Registry) ForgetArchive(id ordering.RoomID) {
+	list := slices.DeleteFunc(slices.Clone(g.Archives()), func(r *replica.Room) bool { return r.ID == id })
+	g.imported.Store(&list)
+}
+
+// mergedError says where a conversation goes on, if ref begins the id of a room that was given up.
+func (g *Registry) mergedError(ctx context.Context, ref string) error {
+	for _, r := range g.All() {
+		if v := r.View(); v.Merged() && host.MayKnow(ctx) && len(ref) >= shortestPrefix && strings.HasPrefix(v.Room.ID, ref) {
+			return chat.Errorf(chat.CodeNotFound, "This conversation goes on under another id.").
+				WithHint("Open it by its name: %q", v.Room.Name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,307 @@
+package replica
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"runtime/debug"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomkey"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/ordering/linear"
+	core "tertulia/ordering/room"
+	"tertulia/storage"
+)
+
+// load restores the core from disk. It is called before run, and again when a
+// write failed.
+func (r *Room) load(ctx context.Context) error {
+	self, err := r.Host.OriginIn(ctx, r.ID)
+	if err != nil {
+		return err
+	}
+	saved, err := SavedOrder(ctx, r.Host.Store, r.ID)
+	if err != nil {
+		return err
+	}
+	cfg := r.Order
+	cfg.Room, cfg.Self, cfg.Key, cfg.Seed = r.ID, self, r.Host.Key, rand.Uint64()
+	c := core.New(cfg, saved)
+	r.keys.Grants, r.keys.gone = nil, ordering.Key{}
+	r.pending.at, r.pending.mode = ordering.Key{}, 0
+	clear(r.pending.titles)
+	r.pending.first = ""
+	if err := r.restore(ctx, c); err != nil {
+		return err
+	}
+	if err := r.pending.place(ctx); err != nil {
+		return err
+	}
+	if err := r.lines.load(ctx); err != nil {
+		return err
+	}
+	if err := r.strangers.loadRemoval(ctx); err != nil {
+		return err
+	}
+	if err := r.joining.loadRefusal(ctx, time.Now()); err != nil {
+		return err
+	}
+	if err := r.loadAside(ctx); err != nil {
+		return err
+	}
+	now := time.Now()
+	if err := c.Resume(now); err != nil {
+		return fmt.Errorf("node: resume the order of room %s: %w", r.ID, err)
+	}
+	c.Health(now, r.Host.DiskOK(), r.Host.Draining.Load())
+	c.ShowRemoval(now, r.removal)
+	first := r.core == nil
+	r.core, r.self = c, self
+	if first {
+		if err := r.delivered.load(ctx, r.shared); err != nil {
+			return err
+		}
+		if err := r.presence.load(ctx); err != nil {
+			return err
+		}
+	}
+	clear(r.peers)
+	r.outbox.Timed = nil
+	if r.keys.owed() {
+		r.keys.plan()
+	}
+	return nil
+}
+
+// restore hands a new core the entries on the disk.
+func (r *Room) restore(ctx context.Context, c *core.Core) error {
+	restored := func(e *ordering.Entry) {
+		r.separation.Has(e)
+		r.keys.take(e, c.Graph())
+		r.pending.take(e, c.Graph())
+	}
+	var outlined uint64
+	for o, err := range r.Host.Store.Outlines(ctx, r.ID) {
+		if err == nil {
+			err = c.RestoreOutline(o.Graph, restored)
+		}
+		if err != nil {
+			return err
+		}
+		for _, final := range o.Recent {
+			c.RestoreRecent(final)
+		}
+		outlined = o.UpTo
+	}
+	for stored, err := range r.Host.Store.Restore(ctx, r.ID, outlined) {
+		if err != nil {
+			return err
+		}
+		c.Restore(stored.Entry, stored.Run, stored.Beside)
+		if stored.Recent.Index > 0 {
+			c.RestoreRecent(stored.Recent)
+		}
+		restored(stored.Entry)
+	}
+	return nil
+}
+
+// SavedOrder reads where the order of a room stood, without the recent part of the final list.
+func SavedOrder(ctx context.Context, store *storage.Store, room ordering.RoomID) (s core.Saved, err error) {
+	var errs [5]error
+	s.Control, s.Mark, errs[0] = store.Control(ctx, room)
+	s.Emitted, errs[1] = store.Emitted(ctx, room)
+	s.Kept, errs[2] = store.Kept(ctx, room)
+	s.Seal, errs[3] = store.Get(ctx, host.SettingSeal+room.String())
+	s.Seen, errs[4] = store.Seen(ctx, room)
+	return s, errors.Join(errs[:]...)
+}
+
+// loadAside reads what is kept of the room beside its entries, once.
+func (r *Room) loadAside(ctx context.Context) error {
+	if r.core != nil {
+		return nil
+	}
+	b, err := r.Host.Store.Get(ctx, host.SettingRoom+r.ID.String())
+	if err != nil {
+		return err
+	}
+	if b != nil {
+		if err := json.Unmarshal(b, &r.settings); err != nil {
+			r.Log.Warn("could not read the room's settings", "err", err)
+		}
+	}
+	if b, err = r.Host.Store.Get(ctx, host.SettingSeams+r.ID.String()); err != nil {
+		return err
+	}
+	r.separation.Decode(b)
+	return nil
+}
+
+// persist makes durable what a Ready wants durable, in one commit, runs with
+// their readable text; it returns the room keys that came with them.
+func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
+	if !ready.Durable() {
+		return nil, nil
+	}
+	w := &storage.Write{Room: r.ID, Follows: ready.Follows, Finals: ready.Final, Mark: ready.Mark, Seen: ready.Seen, Install: ready.Install}
+	if !ready.Control.Empty() {
+		w.Control = &ready.Control
+	}
+	if ready.Seal != nil {
+		w.Put = map[string][]byte{host.SettingSeal + r.ID.String(): ready.Seal}
+	}
+	r.fill(w, ready.Persist)
+	if err := r.eraseOverlaps(w, ready.Persist); err != nil {
+		return nil, err
+	}
+	meta := r.meta
+	if meta.Name = cmp.Or(r.pending.named(ready), meta.Name); meta.Name != r.meta.Name {
+		w.Meta, w.Follows = &meta, false
+	}
+	// The outcome must be known, also while stopping.
+	if err := r.lines.commit(context.WithoutCancel(r.ctx), w); err != nil {
+		return nil, err
+	}
+	r.meta = meta
+	if len(ready.Final) > manyFinals || ready.Install != nil && len(ready.Install.Order) > manyFinals {
+		r.Host.Go(freeMemory)
+	}
+	r.outbox.timeFinals(ready.Final)
+	if len(ready.Final) > 0 {
+		r.presence.Plan(time.Now())
+	}
+	if r.Log.Enabled(r.ctx, slog.LevelDebug) {
+		r.logWrite(w)
+	}
+	return w.Keys, nil
+}
+
+// A history takes much memory while it waits for its order. An idle program would keep that for minutes.
+const (
+	manyFinals = 10_000          // in one commit
+	freeAfter  = 3 * time.Second // until nothing refers to them any more
+)
+
+func freeMemory(ctx context.Context) {
+	select {
+	case <-time.After(freeAfter):
+		debug.FreeOSMemory()
+	case <-ctx.Done():
+	}
+}
+
+func (r *Room) logWrite(w *storage.Write) {
+	for _, e := range w.Entries {
+		r.Log.Debug("journaled", "entry", e.Entry.ID().String(), "kind", int(e.Entry.Kind))
+	}
+	for _, f := range w.Finals {
+		if f.Fate == linear.Lost {
+			r.Log.Debug("lost to another branch", "entry", f.ID.String())
+			continue
+		}
+		r.Log.Debug("final", "entry", f.ID.String(), "index", f.Index)
+	}
+}
+
+// fill adds entries to a commit, with their readable text, and the room keys among them. What
+// comes with its key is readable at once.
+func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
+	var given roomkey.Ring
+	for _, a := range accepted {
+		run := a.Run.Run()
+		for i, e := range run.Entries[a.Skip:] {
+			plain := a.Run.Plain[a.Skip+i]
+			if plain == nil && e.Kind.Encrypted() {
+				plain, _ = given.Read(e)
+			}
+			s := storage.Entry{Entry: e, Line: r.lines.Line(e, plain), Beside: a.Branch != ordering.Hash{}, Quiet: r.lines.quiet(e)}
+			r.pending.take(e, r.core.Graph()) // a name may be final in the same commit
+			if author, ok := entrytext.AuthorOf(e, s.Line); ok {
+				w.Authors = append(w.Authors, author)
+			}
+			if e == run.Last() {
+				s.Run, s.Sig = len(run.Entries), run.Sig
+			}
+			w.Entries = append(w.Entries, s)
+			if e.Kind != ordering.KindKey {
+				continue
+			}
+			if g, err := ordering.DecodeKeyGrant(e.Body); err == nil {
+				if k, ok := roomkey.AcceptGrant(g, r.Host.Key); ok {
+					w.Keys = append(w.Keys, k)
+					given.Add(k)
+				}
+			}
+		}
+	}
+}
+
+// learn draws the consequences of entries that are durable now.
+func (r *Room) learn(accepted []dag.Accepted, keys []ordering.RoomKey) {
+	for _, k := range keys {
+		r.lines.AddKey(k)
+	}
+	r.separation.look(accepted, r.transfers.pulled)
+	for _, a := range accepted {
+		for _, e := range a.Entries() {
+			if e.Kind.Said() && e.Client != nil {
+				r.presence.Wrote(e.Origin.Device, ordering.PersonKey(e.Client.Key))
+			}
+			r.keys.take(e, r.core.Graph())
+			if e.Kind == ordering.KindAdmit {
+				if m, err := ordering.DecodeAdmit(e.Body); err == nil && m.Device != r.Host.Device {
+					r.Host.Emit(chat.Event{Type: chat.EventPeer, NodeID: m.Name, Title: m.Name, State: string(chat.PeerJoined)})
+				}
+			}
+		}
+	}
+	if len(accepted) > 0 {
+		r.joining.StallAt = time.Time{}
+		r.keys.plan()
+		r.lines.wantCurrent()
+	}
+}
+
+func (r *shared) saveMeta() error {
+	m := r.meta
+	return r.Host.Store.Commit(context.WithoutCancel(r.ctx), &storage.Write{Room: r.ID, Meta: &m})
+}
+
+// breakDown is called when a commit failed: the core knows entries that are not
+// on disk, so it is not used again. Reading goes on.
+func (r *Room) breakDown(err error) {
+	r.broken, r.probeAt = true, time.Now().Add(ProbeEvery)
+	r.Siblings.SetDisk(err)
+	r.outbox.fail(r.Host.DiskError())
+	r.Log.Error("the disk takes no writes", "err", err)
+}
+
+// mend tries the disk and, if it takes writes, goes on from what it holds.
+func (r *Room) mend() bool {
+	err := r.Host.Store.Put(r.ctx, "probe", make([]byte, probeBytes)) // more than most commits
+	if err == nil {
+		err = r.Host.Store.Put(r.ctx, "probe", nil)
+	}
+	if err == nil {
+		err = r.load(r.ctx)
+	}
+	if err != nil {
+		r.probeAt = time.Now().Add(ProbeEvery)
+		return false
+	}
+	r.broken = false
+	r.Siblings.SetDisk(nil)
+	r.sharing.reconcile()
+	r.Log.Info("the disk takes writes again")
+	return true
+}

@@ -1,0 +1,278 @@
+package replica
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage"
+)
+
+// lines knows how the entries of a room read, and asks for the keys of those that cannot be
+// read yet.
+type lines struct {
+	*shared
+	keys        *keys
+	Authors     roomview.Authors
+	changedFrom string // the position from which on lines read otherwise than people were told
+	Wanted      map[ordering.KeyID]*Wanted
+	AskAt       time.Time // the earliest that members are asked for keys again
+	restored    bool      // the room is joined again after a backup was restored: its history may be news
+
+	portraitsDue bool // the room may lack a profile picture of somebody who writes here
+}
+
+// Wanted says when to ask for a room key again.
+type Wanted struct {
+	At    time.Time
+	Pause time.Duration
+}
+
+// load reads the room's keys, and who writes at which device.
+func (ls *lines) load(ctx context.Context) error {
+	held, err := ls.Host.Store.Keys(ctx, ls.ID)
+	if err != nil {
+		return err
+	}
+	for _, k := range held {
+		ls.keys.Ring.Add(k)
+	}
+	for _, g := range ls.keys.Grants {
+		if _, ok := ls.keys.Ring.Get(g.ID); !ok {
+			ls.wantKey(g.ID)
+		}
+	}
+	if ls.meta.State == string(chat.Joining) {
+		asides, err := ls.Host.Store.Asides(ctx, ls.ID)
+		if err != nil {
+			return err
+		}
+		ls.restored = len(asides) > 0
+	}
+	known, err := ls.Host.Store.Authors(ctx, ls.ID)
+	ls.Authors = make(roomview.Authors)
+	ls.Authors.Take(known)
+	ls.People.Remember(ls.ID, ls.Host.Device, known)
+	ls.census, ls.portraitsDue = -1, true
+	return err
+}
+
+// commit makes lines durable, notes their authors, and has people told of what changed. While
+// the room is being joined that may be anything: previews are removed.
+func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
+	w.Authors = ls.Authors.OnAllDevices(ls.Authors.News(w.Authors, ls.namesake))
+	if err := ls.Host.Store.Commit(ctx, w); err != nil {
+		return err
+	}
+	ls.OnCommit(ls.whole, w)
+	ls.noteDeletions(w)
+	from := hex.EncodeToString(w.From())
+	if from != "" && ls.meta.State == string(chat.Joining) {
+		from = chat.BeforeAll
+	}
+	ls.changedFrom = chat.FirstOf(ls.changedFrom, from)
+	ls.notePortraits(w)
+	if len(w.Authors) > 0 {
+		ls.Authors.Take(w.Authors)
+		ls.People.Remember(ls.ID, ls.Host.Device, w.Authors)
+		ls.census = -1
+	}
+	return nil
+}
+
+// namesake says whose name an author has taken. Those who write at this device were let in here.
+func (ls *lines) namesake(a storage.Author) storage.Namesake {
+	var together ordering.RoomID // whose people all come at once
+	if ls.meta.State == string(chat.Joining) {
+		together = ls.ID
+	}
+	of := ls.People.NamesakeOf(a.Person, a.Name, together)
+	if a.Device == ls.Host.Device || of == (ordering.PersonKey{}) {
+		return storage.Namesake{}
+	}
+	return storage.Namesake{Of: of, Line: a.Namesake.Line, SeenMS: time.Now().UnixMilli()}
+}
+
+// Line returns how an entry reads, nil for one that takes no line. p is its payload, if
+// it was read already.
+func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
+	if !e.Kind.IsLine() {
+		return nil
+	}
+	if e.Kind == ordering.LineDecision && !ls.core.Graph().Decided(e.Ref()) {
+		return &storage.Line{} // its author had no right to it
+	}
+	if p == nil && e.Kind.Encrypted() {
+		var err error
+		if p, err = ls.keys.Ring.Read(e); errors.Is(err, roomkey.ErrNoKey) { // the key may have come since it was verified
+			l := entrytext.InPair(ls.pair, e, entrytext.LineOf(e, nil))
+			l.KeyID, _ = roomkey.KeyOf(e)
+			ls.wantKey(l.KeyID)
+			return l
+		}
+	}
+	l := entrytext.InPair(ls.pair, e, entrytext.LineOf(e, p))
+	if d, _ := entrytext.DecisionIn(e); d.Deed == ordering.Appoint && entrytext.IsAboutOwnDevice(e.Client.ID) {
+		l.Changes = true // on no page: the device says that it was linked
+	}
+	if e.Kind == ordering.LinePortrait && l.Readable {
+		l.Portrait = entrytext.PortraitIn(e, p)
+	}
+	if e.Kind == ordering.LineRenamed && l.Readable {
+		l.Text = ls.Authors.FormerName(e.Origin.Device, l.SenderKey, naming.Shown(l.Text, e.Origin.Tag()))
+	}
+	return l
+}
+
+// quiet reports whether nobody here waits to read an entry: it is no message, it is of the history before
+// this node joined, or this node's person wrote it, or somebody who is blocked.
+func (ls *lines) quiet(e *ordering.Entry) bool {
+	if e.Kind.Known() && !e.Kind.Said() || ls.isHistory(e) {
+		return true
+	}
+	own, ok := ls.resident()
+	return e.Client != nil && (ok && e.Client.Key == own.Person || ls.People.Blocks.Has(e.Client.Key))
+}
+
+// isHistory reports whether an entry was there when this node was let into a group. In a direct conversation,
+// it would be meant for the person here.
+func (ls *lines) isHistory(e *ordering.Entry) bool {
+	return e.Seq <= ls.meta.Target[e.Origin] && !ls.restored && ls.pair == ordering.Pair{}
+}
+
+// AddKey takes a room key that is on disk and opens what it sealed.
+func (ls *lines) AddKey(k ordering.RoomKey) {
+	ls.keys.Ring.Add(k)
+	ls.openSealed(k.ID())
+	ls.openSealed(k.ID().Short())
+}
+
+// openSealed opens what was sealed by a key that is here.
+func (ls *lines) openSealed(id ordering.KeyID) {
+	delete(ls.Wanted, id)
+	for {
+		sealed, err := ls.Host.Store.Unreadable(ls.ctx, ls.ID, id, reopenBatch)
+		if err != nil || len(sealed) == 0 {
+			return
+		}
+		w := &storage.Write{Room: ls.ID}
+		for _, e := range sealed {
+			// What cannot be opened now never will: it loses its key id.
+			l := ls.Line(e, nil)
+			w.Opened = append(w.Opened, storage.Opened{ID: e.ID(), Line: *l})
+			if a, ok := entrytext.AuthorOf(e, l); ok {
+				w.Authors = append(w.Authors, a)
+			}
+		}
+		if err := ls.commit(ls.ctx, w); err != nil {
+			ls.Log.Warn("could not store opened messages", "err", err)
+			return
+		}
+	}
+}
+
+// reopen looks again at lines whose key was not here when they came: what a
+// crash between a key and its lines left behind is opened, and for the rest the
+// key is asked for.
+func (ls *lines) reopen() {
+	ids, err := ls.Host.Store.Sealed(ls.ctx, ls.ID)
+	if err != nil {
+		ls.Log.Warn("could not look for sealed messages", "err", err)
+		return
+	}
+	for _, id := range ids {
+		if k, ok := ls.keys.Ring.Get(id); ok {
+			ls.AddKey(k)
+		} else {
+			ls.wantKey(id)
+		}
+	}
+}
+
+// wantKey notes a key that members may have. Who invents key ids gets them asked
+// for ever more rarely.
+func (ls *lines) wantKey(id ordering.KeyID) {
+	if _, ok := ls.Wanted[id]; !ok && len(ls.Wanted) < maxWanted {
+		ls.Wanted[id] = &Wanted{At: time.Now(), Pause: KeysEvery}
+	}
+}
+
+// wantCurrent notes the key that others encrypt with, if it is not here.
+func (ls *lines) wantCurrent() {
+	for g := range ls.keys.safe {
+		if _, ok := ls.keys.Ring.Get(g.ID); !ok && ls.keys.somebodyWent() {
+			ls.wantKey(g.ID)
+		}
+		return
+	}
+}
+
+// keysDue returns when to ask for missing keys, zero while none is missing or no
+// member is connected.
+func (ls *lines) keysDue() time.Time {
+	var due time.Time
+	if len(ls.peers) == 0 {
+		return due
+	}
+	for _, w := range ls.Wanted {
+		if due.IsZero() || w.At.Before(due) {
+			due = w.At
+		}
+	}
+	if !due.IsZero() && due.Before(ls.AskAt) {
+		return ls.AskAt
+	}
+	return due
+}
+
+// AskKeys asks the connected members, one after the other, for keys that sealed
+// entries here and were never handed to this device, until all are here.
+func (ls *lines) AskKeys(now time.Time) {
+	ls.AskAt = now.Add(KeysEvery)
+	var ids []ordering.KeyID
+	for id, w := range ls.Wanted {
+		if !now.Before(w.At) && len(ids) < wire.MaxRoomKeys {
+			ids = append(ids, id)
+			w.At, w.Pause = now.Add(w.Pause), min(2*w.Pause, keysRarely)
+		}
+	}
+	peers := ls.core.Connected()
+	ls.Host.Go(func(ctx context.Context) {
+		for _, d := range peers {
+			if len(ids) == 0 {
+				return
+			}
+			reply, err := ls.Host.Net.Keys(ctx, d, wire.KeysRequest{Room: ls.ID, IDs: ids})
+			if err != nil {
+				continue
+			}
+			w := &storage.Write{Room: ls.ID}
+			missing := slices.Clone(ids)
+			for _, k := range reply.Keys {
+				asked := len(missing)
+				missing = slices.DeleteFunc(missing, func(id ordering.KeyID) bool { return id == k.ID() || id == k.ID().Short() })
+				if len(missing) < asked {
+					w.Keys = append(w.Keys, k)
+				}
+			}
+			if len(w.Keys) == 0 || ls.Host.Store.Commit(ctx, w) != nil {
+				continue
+			}
+			ids = missing
+			ls.post(ctx, func() { //nolint:errcheck // stopping
+				for _, k := range w.Keys {
+					ls.AddKey(k)
+				}
+			})
+		}
+	})
+}

@@ -1,0 +1,214 @@
+package replica
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/p2p"
+	"tertulia/p2p/wire"
+)
+
+// Limits of newcomers that wait for people here to decide.
+const (
+	MaxRequests  = 64             // of a room
+	RequestLasts = 24 * time.Hour // after the newcomer has asked last, or was refused
+)
+
+// requests has the newcomers that wait for people here to decide, in a room with the rule Ask. They
+// are in memory only: a newcomer asks again every few seconds.
+type requests struct {
+	*shared
+	List map[ordering.DeviceKey]request
+}
+
+type request struct {
+	Joiner                       // as it asked last
+	since   time.Time            // it began to ask
+	asked   time.Time            // it asked last, or was refused
+	refused []ordering.InviteKey // by which it does not come in
+	by      ordering.DeviceKey   // the administrator that refused it last
+}
+
+// isRefused reports whether the newcomer was refused. By another invite it may ask again.
+func (x *request) isRefused() bool { return slices.Contains(x.refused, x.Invite) }
+
+// Note takes a newcomer that asks, and returns why it does not come in yet.
+func (q *requests) Note(c Joiner, now time.Time) (refused string) {
+	q.tidy(now)
+	x, known := q.List[c.Device]
+	named := x.person == "" && c.person != ""
+	c.person = cmp.Or(c.person, x.person)
+	switch {
+	case slices.Contains(x.refused, c.Invite):
+		if x.by == q.self.Device {
+			q.tellRefusal(c) // another administrator may have started since
+		}
+		return wire.RefusedDeclined
+	case !known && len(q.List) >= MaxRequests:
+		return wire.RefusedNeedsCreator // there is a place when others were answered
+	case !known || x.isRefused():
+		x.since = now
+		q.tell(c)
+	case named: // until now, people have read only what the computer is called
+		q.tell(c)
+	}
+	x.Joiner, x.asked = c, now
+	q.List[c.Device] = x
+	return wire.RefusedNeedsCreator
+}
+
+// tell tells people here of a newcomer.
+func (q *requests) tell(c Joiner) {
+	q.Host.Emit(chat.Event{Type: chat.EventNewcomer, Room: q.meta.Name, RoomID: q.ID.String(), NodeID: c.Node, Title: c.name(), RemovedBy: q.removerOf(q.View(), c.Device)})
+}
+
+// refuse notes that an administrator does not let a newcomer in by its invite.
+func (q *requests) refuse(c Joiner, by ordering.DeviceKey, now time.Time) {
+	x, known := q.List[c.Device]
+	switch {
+	case !known && len(q.List) >= MaxRequests:
+		return
+	case !known:
+		x.Joiner, x.since = c, now
+	}
+	if !slices.Contains(x.refused, c.Invite) {
+		x.refused = append(slices.Clone(x.refused), c.Invite)
+	}
+	x.asked, x.by = now, by
+	q.List[c.Device] = x
+}
+
+// refusedBy returns the invites by which somebody was refused. Whoever gets a new one can ask again.
+func (q *requests) refusedBy() (keys []ordering.InviteKey) {
+	for _, x := range q.List {
+		keys = append(keys, x.refused...)
+	}
+	return keys
+}
+
+// tellRefusal tells the other administrators that this one has refused a newcomer, so that nobody
+// lets it in unknowingly.
+func (q *requests) tellRefusal(c Joiner) {
+	req := wire.JoinRequest{Room: q.ID, Invite: c.Invite, Origin: ordering.Origin{Device: c.Device}, Name: c.Node, Person: c.person, Declined: true}
+	q.Host.Go(func(ctx context.Context) {
+		if _, err := q.tellAdmins(ctx, req); err != nil {
+			q.Log.Debug("no administrator knows of the refusal", "err", err)
+		}
+	})
+}
+
+// HearRefusal takes it from another administrator that it has refused a newcomer.
+func (r *Room) HearRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey) {
+	_ = r.post(ctx, func() {
+		r.requests.refuse(c, by, time.Now())
+		r.views.show()
+	})
+}
+
+// tidy drops newcomers that do not ask any more, those whose invite has ended, and those that
+// another administrator let in.
+func (q *requests) tidy(now time.Time) {
+	g := q.core.Graph()
+	maps.DeleteFunc(q.List, func(d ordering.DeviceKey, x request) bool {
+		return now.Sub(x.asked) > RequestLasts || g.IsMember(d) || !g.HasRule(ordering.Ask) || g.CheckInvite(x.Invite, q.self.Device, d, 0) != ""
+	})
+}
+
+// show fills in the newcomers that people are asked about, and those that were refused, the first
+// ones first.
+func (q *requests) show(v *roomview.View) {
+	if len(q.List) == 0 {
+		return
+	}
+	q.tidy(time.Now())
+	list := slices.SortedFunc(maps.Values(q.List), func(a, b request) int {
+		return cmp.Or(a.since.Compare(b.since), strings.Compare(string(a.Device[:]), string(b.Device[:])))
+	})
+	by := make(map[ordering.InviteKey]ordering.DeviceKey)
+	for _, i := range q.core.Graph().Invites() {
+		by[i.Key] = i.By
+	}
+	for _, x := range list {
+		c := chat.Newcomer{
+			Name: x.name(), NodeID: x.Node, PeerID: p2p.PeerIDOf(x.Device), InvitedBy: v.Titles[by[x.Invite]],
+			Namesake: q.People.Namesake(x.name()), RemovedBy: q.removerOf(v, x.Device),
+		}
+		if x.isRefused() {
+			c.RefusedBy = v.TitleOf(x.by)
+			v.Room.Refused = append(v.Room.Refused, c)
+		} else {
+			v.Room.Newcomers = append(v.Room.Newcomers, c)
+		}
+	}
+}
+
+// removerOf names the administrator that removed a device, "" if it was not removed.
+func (q *requests) removerOf(v *roomview.View, d ordering.DeviceKey) string {
+	if at, removed := q.core.Graph().Removal(d); removed {
+		return v.TitleOf(at.Origin.Device)
+	}
+	return ""
+}
+
+// Accept lets a newcomer in that has asked.
+func (r *Room) Accept(ctx context.Context, who string) error {
+	x, err := r.requestOf(ctx, who)
+	if err != nil {
+		return err
+	}
+	answer := make(chan wire.JoinReply, 1)
+	if err := r.post(ctx, func() { r.letIn(x.Joiner, answer) }); err != nil {
+		return err
+	}
+	reply, err := await(ctx, r.shared, answer)
+	if err == nil && reply.Refused != "" {
+		return chat.Errorf(chat.CodeForbidden, "%s could not be let in.", x.name()).WithHint("Make a new invite: tertulia invite")
+	}
+	return err
+}
+
+// Refuse tells a newcomer that it does not come in.
+func (r *Room) Refuse(ctx context.Context, who string) error {
+	x, err := r.requestOf(ctx, who)
+	if err != nil {
+		return err
+	}
+	return r.post(ctx, func() {
+		r.requests.refuse(x.Joiner, r.self.Device, time.Now())
+		r.requests.tellRefusal(x.Joiner)
+		r.views.show()
+	})
+}
+
+// requestOf returns the one newcomer that has a name, a node id or a peer id.
+func (r *Room) requestOf(ctx context.Context, who string) (x request, err error) {
+	v := r.View()
+	if err := v.Administrator("let newcomers in"); err != nil {
+		return x, err
+	}
+	found, err := ask(ctx, r.shared, func() (found []request) {
+		r.requests.tidy(time.Now())
+		for d, x := range r.requests.List {
+			if p2p.PeerIDOf(d) == who || x.name() == who || x.Node == who {
+				found = append(found, x)
+			}
+		}
+		return found
+	})
+	switch {
+	case err != nil:
+		return x, err
+	case len(found) == 0:
+		return x, chat.Errorf(chat.CodeNotFound, "Nobody called %q asks to join %s.", who, v.Meta.Name).WithHint("`tertulia members requests` lists who does.")
+	case len(found) > 1:
+		return x, chat.Errorf(chat.CodeAmbiguous, "%d newcomers are called %q.", len(found), who).WithHint("Name one by its peer id: `tertulia members requests --json`.")
+	}
+	return found[0], nil
+}

@@ -1,0 +1,109 @@
+package replica
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/naming"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	core "tertulia/ordering/room"
+)
+
+// How a room gets another order, and another name.
+
+// pendingChanges are what administrators asked for.
+type pendingChanges struct {
+	*shared
+	at     ordering.Key
+	mode   ordering.Mode // asked for last; zero: none but the one it began with
+	first  string        // the name that the room began with
+	titles map[ordering.EntryID]*title
+	judged int // dag.Graph.MembersVersion when the name was last decided
+}
+
+// title is a name that an administrator gives the room.
+type title struct {
+	name  string
+	index uint64 // of the entry in the final list; 0 while it is not final
+}
+
+// take notes an entry that asks for another order or another name. G has it.
+func (w *pendingChanges) take(e *ordering.Entry, g *dag.Graph) {
+	if first, err := ordering.DecodeGenesis(e.Body); e.Kind == ordering.KindGenesis && err == nil {
+		w.first, w.pair = naming.OfRoom(first.Name, w.ID), first.Pair
+	}
+	d, ok := entrytext.DecisionIn(e)
+	if !ok || e.Kind == ordering.LineDecision && !g.Decided(e.Ref()) {
+		return
+	}
+	if d.Deed == ordering.Reorder && e.Key().Compare(w.at) > 0 {
+		w.at, w.mode = e.Key(), d.Mode
+	}
+	if d.Deed == ordering.Rename {
+		w.titles[e.ID()] = &title{name: naming.OfRoom(d.Name, w.ID)}
+	}
+}
+
+// named returns the name of the room once ready is on the disk: the last one that is final and was not
+// overruled. "" means that it is as before.
+func (w *pendingChanges) named(ready core.Ready) string {
+	news := w.judged != w.core.Graph().MembersVersion()
+	place := func(id ordering.EntryID, index uint64) {
+		if t := w.titles[id]; t != nil && index > 0 {
+			t.index, news = index, true
+		}
+	}
+	if ready.Install != nil {
+		for i, l := range ready.Install.Order {
+			place(l.EntryID, ready.Install.First+uint64(i))
+		}
+	}
+	for _, f := range ready.Final {
+		place(f.ID, f.Index)
+	}
+	if !news {
+		return ""
+	}
+	return w.name(w.core.Graph())
+}
+
+func (w *pendingChanges) name(g *dag.Graph) string {
+	w.judged = g.MembersVersion()
+	if w.pair != (ordering.Pair{}) { // each side has its own
+		return w.meta.Name
+	}
+	overruled, name, last := g.Overruled(), w.first, uint64(0)
+	for id, t := range w.titles {
+		if t.index > last && !slices.Contains(overruled, id) {
+			name, last = t.name, t.index
+		}
+	}
+	return name
+}
+
+// place reads where the names are in the final list.
+func (w *pendingChanges) place(ctx context.Context) error {
+	for id, t := range w.titles {
+		row, err := w.Host.Store.Find(ctx, w.ID, ordering.OriginTag(id.Origin), id.Seq)
+		if err != nil {
+			return err
+		}
+		t.index = row.Final.Index
+	}
+	return nil
+}
+
+// asksName reports whether an administrator asked for a name.
+func (w *pendingChanges) asksName(name string) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(w.titles)), func(t *title) bool { return t.name == name })
+}
+
+// HasOrder reports whether the room has an order or is about to get it.
+func (w *pendingChanges) hasOrder(mode ordering.Mode) bool {
+	order := w.core.Order()
+	return cmp.Or(w.mode, w.meta.Mode) == mode && (order.Mode == mode || order.Tentative > 0)
+}

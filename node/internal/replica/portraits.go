@@ -1,0 +1,44 @@
+package replica
+
+import (
+	"context"
+	"encoding/base64"
+	"slices"
+	"strconv"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// notePortraits draws the consequences of a commit for profile pictures.
+func (ls *lines) notePortraits(w *storage.Write) {
+	if slices.ContainsFunc(w.Authors, func(a storage.Author) bool { return a.Device == ls.Host.Device }) {
+		ls.portraitsDue = true
+	}
+	if slices.ContainsFunc(w.Entries, func(e storage.Entry) bool { return e.Line != nil && e.Line.Portrait != nil }) ||
+		slices.ContainsFunc(w.Opened, func(o storage.Opened) bool { return o.Line.Portrait != nil }) {
+		ls.Host.Notify(chat.Changes{Node: true})
+	}
+}
+
+// PresentPortraits writes the newest choices of the persons who write at this device, on whichever device they were made.
+func (o *outbox) presentPortraits() {
+	if !o.lines.portraitsDue || o.meta.State != string(chat.Joined) || !o.isMember() {
+		return
+	}
+	o.lines.portraitsDue = false
+	for _, a := range o.lines.Authors[o.Host.Device] {
+		p, err := o.Host.Store.Portrait(context.WithoutCancel(o.ctx), a.Person)
+		if err != nil {
+			o.Log.Warn("could not read a profile picture", "err", err)
+		}
+		id := entrytext.ClientPortrait + strconv.FormatInt(p.Version, 10)
+		if key, ok := o.People.KeyOf(a.Person); ok && p.Version > 0 {
+			s := o.Person(key, ordering.LinePortrait, id, ordering.Payload{Name: a.Name, Text: base64.StdEncoding.EncodeToString(p.Picture)})
+			s.Reply = func(ordering.Ref, bool, error) {} // the room may have it under an earlier name; after a failed commit, it is due again
+			o.Say(s)
+		}
+	}
+}

@@ -1,0 +1,246 @@
+package replica
+
+import (
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/receipts"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// presence tells the members how far people have read and who is writing.
+type presence struct {
+	*shared
+	receipts.Book
+	lines    *lines
+	durable  []roomview.Reader  // as last made durable
+	spreader ordering.DeviceKey // passes receipts on in a large room; zero: nobody does
+}
+
+// load reads the receipts on disk.
+func (p *presence) load(ctx context.Context) error {
+	kept, err := p.Host.Store.Receipts(ctx, p.ID)
+	counts := p.counting(p.core.Order().FinalIndex)
+	for _, k := range kept {
+		p.Receive(time.Time{}, p.Host.Device, k, counts)
+	}
+	p.Unkept, p.Due, p.durable = nil, time.Time{}, p.Readers(p.lines.Authors)
+	return err
+}
+
+// counting returns which receipts count: those of members, for people who have written in the room, up
+// to what is final here. Otherwise a member could say that others have read what nobody has written yet.
+func (p *presence) counting(final uint64) func(ordering.Receipt) bool {
+	return func(r ordering.Receipt) bool {
+		_, known := p.lines.Authors.NameOf(r.Device, r.Person)
+		return r.Device == p.Host.Device || known && r.UpTo <= final && p.core.Graph().IsMember(r.Device)
+	}
+}
+
+// Heard takes what a member tells of people. It is called on that peer's
+// goroutine: signatures are verified here, of what says more than is known.
+func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
+	v := p.View()
+	if !v.Eligible(d) {
+		p.Host.Count(ordering.NotMember)
+		return
+	}
+	typing := m.Typing
+	if !v.Member[d] || p.People.Linked.Has(d) || typing != nil && p.People.Blocks.Has(typing.Person) {
+		typing = nil
+	}
+	var good []ordering.Receipt
+	for _, x := range m.Receipts {
+		switch {
+		case x.UpTo <= v.Read[roomview.ReaderKey{Device: x.Device, Person: x.Person}] || x.Device == p.Host.Device:
+		case v.Former(x.Device):
+			p.Host.Count(ordering.NotMember)
+		case !x.Verify(p.ID):
+			p.Host.Count(ordering.BadSignature)
+		default:
+			good = append(good, x)
+		}
+	}
+	if len(good) == 0 && typing == nil {
+		return
+	}
+	p.hint(func() {
+		now, counts := time.Now(), p.counting(p.core.Order().FinalIndex)
+		for _, x := range good {
+			p.Receive(now, d, x, counts)
+		}
+		if typing != nil {
+			if p.lines.Authors.Find(d, typing.Person) >= 0 { // the person may have read at another device
+				p.Owner[typing.Person] = d
+			}
+			p.Writes(now, d, *typing)
+		}
+	})
+}
+
+// Tell does what is due for people: it makes new receipts durable, then
+// tells them to the members that are connected.
+func (p *presence) Tell(now time.Time) {
+	p.Expire(now)
+	if spreader := p.core.Spreader(); spreader != p.spreader {
+		p.spreader = spreader
+		p.Plan(now) // the last one may not have told everything
+	}
+	if p.Due.IsZero() || now.Before(p.Due) {
+		return
+	}
+	p.Due, p.Last = time.Time{}, now
+	p.noteElsewhere()
+	p.noteOwn(now)
+	if len(p.Unkept) > 0 {
+		if err := p.Host.Store.Commit(context.WithoutCancel(p.ctx), &storage.Write{Room: p.ID, Read: p.Unkept}); err != nil {
+			p.Log.Warn("could not keep how far was read", "err", err)
+			p.Plan(now)
+			return
+		}
+		p.Unkept = nil
+		p.durable = p.Readers(p.lines.Authors)
+	}
+	hidden := func(*ordering.Receipt) bool { return false }
+	if own, ok := p.People.Profile(); ok && p.settings.HideRead {
+		hidden = func(x *ordering.Receipt) bool { return x.Person == own.Person && x.Device == p.Host.Device }
+	}
+	sharing := p.Host.Connections.Sharing(p.ID)
+	p.Due = time.Time{} // what noteOwnReading found is told now
+	for d := range p.listeners {
+		hears := sharing[d].Vital.Hears
+		switch {
+		case p.spreader == p.self.Device || p.spreader == d:
+			hears = nil // the device of a receipt may have told the spreader alone
+		case slices.Contains(sharing[p.spreader].Vital.Hears, d):
+			continue
+		}
+		list, more := p.News(d, hears, p.Host.Device, hidden)
+		if len(list) > 0 {
+			p.Host.Net.Send(d, p.ID, &ordering.Ephemeral{Receipts: list})
+		}
+		if more {
+			p.Plan(now)
+		}
+	}
+}
+
+// noteElsewhere marks as read here the messages that a person of this node has read at another one.
+// A message that is not final here yet is marked once it is.
+func (p *presence) noteElsewhere() {
+	reader, upTo := p.People.Chosen(), uint64(0)
+	for key, r := range p.Receipts {
+		if key.Device == p.Host.Device || reader != "" && reader != r.Name {
+			continue
+		}
+		if _, own := p.People.KeyOf(key.Person); own {
+			upTo = max(upTo, r.UpTo)
+		}
+	}
+	upTo = min(upTo, p.core.Order().FinalIndex)
+	if upTo == 0 {
+		return
+	}
+	read, err := p.Host.Store.ReadUpTo(p.ctx, p.ID)
+	if err == nil && read < upTo {
+		err = p.KeepRead(p.ctx, storage.FinalPlace(upTo))
+	}
+	if err != nil {
+		p.Log.Warn("could not note what was read at another node", "err", err)
+	}
+}
+
+// noteOwn makes the receipt of the window's person, who also reads on when
+// something read in the tail becomes final.
+func (p *presence) noteOwn(now time.Time) {
+	if own, ok := p.People.Profile(); ok {
+		p.noteRead(now, own.Key, own.Name)
+	}
+}
+
+// NoteRead makes the receipt of a person who has read what is read on this node.
+func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) {
+	if p.settings.HideRead || !p.isMember() {
+		return
+	}
+	upTo, err := p.Host.Store.ReadUpTo(p.ctx, p.ID)
+	if err != nil {
+		p.Log.Warn("could not read how far was read", "err", err)
+		return
+	}
+	p.confirm(now, key, name, upTo)
+}
+
+// confirm takes a person's own receipt.
+func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, upTo uint64) {
+	if v := p.View(); v.Private() && !v.Pair.Agreed { // a request can be read unnoticed
+		return
+	}
+	device := p.Host.Device
+	if upTo > p.Receipts[roomview.ReaderKey{Device: device, Person: people.PersonKey(key)}].UpTo {
+		p.Take(now, device, ordering.SignReceipt(p.Host.Key, key, p.ID, name, upTo))
+	}
+}
+
+// NoteRead tells the members how far a person here has read, by what KeepRead has kept.
+func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string) error {
+	err := r.post(ctx, func() {
+		if name == r.People.Chosen() {
+			r.presence.Plan(time.Now())
+		} else {
+			r.presence.noteRead(time.Now(), key, name)
+		}
+	})
+	if errors.Is(err, host.ErrStopping) {
+		return nil // it is on disk
+	}
+	return err
+}
+
+// KeepRead keeps on the disk that people here have read up to a place.
+func (r *shared) KeepRead(ctx context.Context, to []byte) error {
+	err := r.Host.Store.Commit(ctx, &storage.Write{Room: r.ID, ReadTo: to})
+	if err == nil {
+		r.Host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
+	}
+	return err
+}
+
+// ConfirmRead tells the members that a person has read up to a final index.
+func (r *Room) ConfirmRead(ctx context.Context, key ed25519.PrivateKey, name string, index uint64) error {
+	return r.post(ctx, func() { r.presence.confirm(time.Now(), key, name, index) })
+}
+
+// Typing tells the members that a person is writing. It does not wait.
+func (r *Room) Typing(t ordering.Typing) { r.hint(func() { r.presence.TellTyping(time.Now(), t) }) }
+
+// ReaderCame has the room look at how far the people here have read at other nodes. It does not wait.
+func (r *Room) ReaderCame() { r.hint(r.presence.noteElsewhere) }
+
+func (p *presence) TellTyping(now time.Time, t ordering.Typing) {
+	if now.Sub(p.Typed) < receipts.TypingEvery || !p.isMember() {
+		return
+	}
+	p.Typed = now
+	for d := range p.listeners {
+		p.Host.Net.Send(d, p.ID, &ordering.Ephemeral{Typing: &t})
+	}
+}
+
+// listeners yields the members that share the room. A removed one that still votes shares it
+// too, and is told nothing of people.
+func (p *presence) listeners(yield func(ordering.DeviceKey) bool) {
+	for d := range p.peers {
+		if p.core.Graph().IsMember(d) && !yield(d) {
+			return
+		}
+	}
+}

@@ -1,0 +1,55 @@
+package replica
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/storage"
+)
+
+// noteDeletions has what a commit deletes or corrects looked at, once that is final. The commit is on the disk.
+func (r *shared) noteDeletions(w *storage.Write) {
+	deletes := func(e storage.Entry) bool {
+		k := e.Entry.Kind
+		return k == ordering.LineEdited || k == ordering.LineDeleted || k == ordering.LineDecision && e.Line.Changes
+	}
+	if len(w.Opened) > 0 || slices.ContainsFunc(w.Entries, deletes) {
+		r.Deletes.Add(1)
+	}
+	if r.Deletes.Load() > 0 && (len(w.Finals) > 0 || len(w.Opened) > 0 || w.Install != nil) {
+		r.OnDeletion()
+	}
+}
+
+// EraseBodies erases bodies on the disk, and in the control log that members may still be sent.
+func (r *Room) EraseBodies(ctx context.Context, released ordering.Released) error {
+	if len(released) == 0 {
+		return nil
+	}
+	return r.do(ctx, func() error {
+		r.core.Erase(released)
+		return r.Host.Store.EraseBodies(ctx, r.ID, released)
+	})
+}
+
+// eraseOverlaps takes the releases of entries that were here already when a longer run brought them again. Runs
+// are read back from their entries, and with the bodies that one could be too large for anybody to fetch.
+func (r *Room) eraseOverlaps(w *storage.Write, accepted []dag.Accepted) error {
+	released := make(ordering.Released)
+	for _, a := range accepted {
+		for _, e := range a.Run.Run().Entries[:a.Skip] {
+			if e.Erased {
+				released[e.Hash()] = e
+			}
+		}
+	}
+	if len(released) == 0 {
+		return nil
+	}
+	for i := range w.Entries {
+		w.Entries[i].Entry = released.Of(w.Entries[i].Entry)
+	}
+	return r.Host.Store.EraseBodies(context.WithoutCancel(r.ctx), r.ID, released)
+}

@@ -1,0 +1,253 @@
+package replica
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+)
+
+// How what is said becomes entries.
+
+const runBudget = 240 << 10 // bytes of entries said as one run
+
+// outbox has what waits to be said, and who waits until it is durable.
+type outbox struct {
+	*shared
+	keys    *keys
+	lines   *lines
+	sayings []*Saying
+	waits   []func(error) // told when the next commit is done
+	Timed   []timed       // own messages that are not final yet, oldest first, at most maxTimed
+	finalAt time.Time     // when one of them last became final
+	paced   chan struct{} // closed when those who write too much may go on
+}
+
+// Saying is an entry on its way in. An encrypted kind has its payload in plain, until
+// the entry has its place and the payload is sealed for it.
+type Saying struct {
+	core.Draft
+	Payload []byte
+	Reply   func(ref ordering.Ref, duplicate bool, err error) // nil: a failure is only logged
+	Final   chan uint64                                       // one place, for its index; nil: nobody waits for that
+}
+
+// Act makes an entry whose body is plain.
+func Act(kind ordering.Kind, body []byte, reply func(ref ordering.Ref, duplicate bool, err error)) *Saying {
+	return &Saying{Draft: core.Draft{Kind: kind, Body: body}, Reply: reply}
+}
+
+// Person makes the entry of what a person does.
+func (r *shared) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *Saying {
+	stamp, plain := roomkey.Stamped(key, r.ID, r.Host.Device, id, p)
+	return &Saying{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain}
+}
+
+// Say adds entries to those that go into the next run.
+func (o *outbox) Say(says ...*Saying) {
+	for _, s := range says {
+		if s.Reply == nil {
+			s.Reply = func(_ ordering.Ref, _ bool, err error) {
+				if err != nil {
+					o.Log.Warn("could not say something", "kind", int(s.Kind), "err", err)
+				}
+			}
+		}
+	}
+	o.sayings = append(o.sayings, says...)
+}
+
+// Speak writes what was said: as few runs as hold it.
+func (o *outbox) Speak() {
+	says := o.sayings
+	o.sayings = nil
+	if len(says) == 0 {
+		return
+	}
+	if o.meta.State != string(chat.Joined) || !o.isMember() {
+		for _, s := range says {
+			s.Reply(ordering.Ref{}, false, o.closed())
+		}
+		return
+	}
+	pending := make(map[string]*repeats)
+	says = slices.DeleteFunc(says, func(s *Saying) bool { return o.repeated(s, pending) })
+	key, ok := o.keys.Current()
+	for len(says) > 0 {
+		var err error
+		if !ok && says[0].Kind.Encrypted() {
+			key, err = o.rekey()
+			ok = err == nil
+		}
+		if err != nil {
+			says[0].Reply(ordering.Ref{}, false, err)
+			says = says[1:]
+			continue
+		}
+		_, removes := (&ordering.Entry{Kind: says[0].Kind, Body: says[0].Body}).Removes()
+		says = says[o.sayRun(says, key):]
+		if removes {
+			key, err = o.rekey()
+			ok = err == nil
+		}
+	}
+}
+
+// WhyClosed returns the error that says why nothing can be said here.
+func (r *Room) WhyClosed(ctx context.Context) error { return r.do(ctx, r.outbox.closed) }
+
+// closed says why nothing can be said here.
+func (o *outbox) closed() error {
+	switch g := o.core.Graph(); {
+	case o.View().Room.Waiting.Unlinked:
+		return ErrUnlinked
+	case o.isRemoved() && o.meta.State != string(chat.Joining):
+		v := o.View()
+		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.TitleOf(o.removedBy()), o.meta.Name).
+			WithHint("Only an administrator can let you in again: ask %s for a new invite.", strings.Join(v.Admins(), " or "))
+	case o.meta.Reason == roomview.ReasonMerging || o.meta.Reason == roomview.ReasonMerged:
+		return chat.Errorf(chat.CodeBusy, "Two conversations with %s have just become one.", o.meta.Name).WithHint("Send again.")
+	case o.meta.State == roomview.StateLeft || g.MemberCount() > 0 && o.meta.State == string(chat.Joined):
+		return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", o.meta.Name).WithHint("Ask an administrator for a new invite.")
+	}
+	return chat.Errorf(chat.CodeBusy, "%s is still being joined.", o.meta.Name).WithHint("Wait until its history is here, then try again.")
+}
+
+// repeats are those that handed in a client id more than once within a batch.
+type repeats struct {
+	hash ordering.Hash
+	also []*Saying
+}
+
+// repeated answers a saying whose client id was handed in before.
+func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
+	if s.Client == nil {
+		return false
+	}
+	conflict := chat.Errorf(chat.CodeConflict, "The client id %q was used with another text.", s.Client.ID).
+		WithHint("Take a new id for a new message.")
+	key := string(s.Client.Key[:]) + s.Client.ID
+	if p, ok := pending[key]; ok {
+		if p.hash != s.Client.Hash {
+			s.Reply(ordering.Ref{}, false, conflict)
+		} else {
+			p.also = append(p.also, s)
+		}
+		return true
+	}
+	row, found, err := o.Host.Store.Client(context.WithoutCancel(o.ctx), o.ID, s.Client.Key, s.Client.ID)
+	switch {
+	case err != nil:
+		s.Reply(ordering.Ref{}, false, err)
+		return true
+	case found && row.ClientHash == s.Client.Hash:
+		s.Reply(ordering.Ref{EntryID: row.ID, Hash: row.Hash}, true, nil)
+		return true
+	case found:
+		s.Reply(ordering.Ref{}, false, conflict)
+		return true
+	}
+	p := &repeats{hash: s.Client.Hash}
+	pending[key] = p
+	first := s.Reply
+	s.Reply = func(ref ordering.Ref, duplicate bool, err error) {
+		first(ref, duplicate, err)
+		for _, again := range p.also {
+			again.Reply(ref, err == nil, err)
+		}
+	}
+	return false
+}
+
+// sayRun says as many as fit one run, at least one, and returns how many. The key seals them.
+func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) int {
+	seq := o.core.NextSeq()
+	var drafts []core.Draft
+	size, n := 0, 0
+	for ; n < len(says) && n < ordering.MaxRunEntries; n++ {
+		s := says[n]
+		size += len(s.Payload) + len(s.Body) + 512 + ordering.MaxDeps*(ordering.OriginSize+8+ordering.HashSize)/ordering.MaxRunEntries
+		alone := !s.Kind.Encrypted()
+		if n > 0 && (size > runBudget || alone) {
+			break
+		}
+		d := s.Draft
+		if s.Kind.Encrypted() {
+			id := ordering.EntryID{Origin: o.self, Seq: seq + uint64(n)}
+			d.Body = roomkey.Seal(key, s.Payload, roomkey.Place(o.ID, 0, id, s.Kind))
+		}
+		drafts = append(drafts, d)
+		if alone {
+			n++
+			break
+		}
+	}
+	now := time.Now()
+	refs, err := o.core.Say(now, now, drafts...)
+	said := says[:n]
+	if err != nil {
+		err = fmt.Errorf("node: say: %w", err)
+		if errors.Is(err, core.ErrSetBack) {
+			err = chat.Errorf(chat.CodeBusy, "This data directory is an older copy: %s is about to be fetched anew.", o.meta.Name).WithHint("Send again in a moment.")
+		}
+		for _, s := range said {
+			s.Reply(ordering.Ref{}, false, err)
+		}
+		return n
+	}
+	for i, ref := range refs {
+		o.Log.Debug("said", "entry", ref.EntryID.String())
+		s := said[i]
+		if (s.Kind.Said() || s.Final != nil) && len(o.Timed) < maxTimed {
+			o.Timed = append(o.Timed, timed{ref.EntryID, ordering.PersonKey(s.Client.Key), now, s.Final})
+		}
+		o.waits = append(o.waits, func(err error) { s.Reply(ref, false, err) })
+	}
+	return n
+}
+
+// answer tells those who wait for the last commit how it went.
+func (o *outbox) answer(err error) {
+	for _, tell := range o.waits {
+		tell(err)
+	}
+	o.waits = nil
+}
+
+// fail answers everybody who waits with an error.
+func (o *outbox) fail(err error) {
+	o.answer(err)
+	for _, s := range o.sayings {
+		s.Reply(ordering.Ref{}, false, err)
+	}
+	o.sayings = nil
+}
+
+// SayAndWait says entries together and waits until they are durable; it tells
+// of the last.
+func (r *Room) SayAndWait(ctx context.Context, says ...*Saying) error {
+	answer := make(chan error, 1)
+	for _, s := range says {
+		s.Reply = func(ordering.Ref, bool, error) {} // the last one's outcome is that of all
+	}
+	says[len(says)-1].Reply = func(_ ordering.Ref, _ bool, err error) { answer <- err }
+	if err := r.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
+		return err
+	}
+	failed, err := await(ctx, r.shared, answer)
+	return cmp.Or(err, failed)
+}
+
+// ErrUnlinked is the error at a device that its person has removed.
+var ErrUnlinked = chat.Errorf(chat.CodeForbidden, "You removed this device on another one of yours.").
+	WithHint("To use this computer again, link it with an empty data directory.")

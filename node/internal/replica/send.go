@@ -1,0 +1,81 @@
+package replica
+
+import (
+	"context"
+	"crypto/ed25519"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/people"
+	"tertulia/ordering"
+)
+
+// Message is a draft that was found right, and the person who says it.
+type Message struct {
+	*Saying
+	Name    string
+	Key     ed25519.PrivateKey
+	Outcome *chat.Outcome // send fills it in
+}
+
+// JoinedID returns the client id with which a person joins.
+func JoinedID(ctx context.Context) string {
+	if g := chat.GuestOf(ctx); g != nil && !g.Owner {
+		return entrytext.ClientCame
+	}
+	return entrytext.ClientJoined
+}
+
+// Knows reports whether the room has lines of a person of this node.
+func (r *shared) Knows(key ed25519.PrivateKey) bool {
+	return r.View().Authors.Find(r.Host.Device, people.PersonKey(key)) >= 0
+}
+
+// Send says messages together, and fills in the outcome of each. Its error is that of all others. began is when they were handed in.
+func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) error {
+	type answer struct {
+		to    *Message
+		pause <-chan struct{} // as outbox.pause returns it
+		chat.Outcome
+	}
+	answers := make(chan answer, len(messages))
+	joined := make(map[string]bool) // by name
+	var says []*Saying
+	for i := range messages {
+		m := &messages[i]
+		if !joined[m.Name] && !r.Knows(m.Key) { // a person that speaks has joined
+			join := r.Person(m.Key, ordering.LineJoined, JoinedID(ctx), ordering.Payload{Name: m.Name})
+			join.Reply = func(ordering.Ref, bool, error) {} // the message's outcome is that of both
+			says = append(says, join)
+		}
+		joined[m.Name] = true
+		m.Reply = func(ref ordering.Ref, duplicate bool, err error) {
+			o := chat.Outcome{Err: err}
+			if err == nil {
+				o.Sent = chat.Sent{ID: ref.EntryID.String(), ClientID: m.Client.ID, Duplicate: duplicate}
+			}
+			answers <- answer{m, r.outbox.pause(ordering.PersonKey(m.Client.Key)), o}
+		}
+		says = append(says, m.Saying)
+	}
+	if err := r.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
+		return err
+	}
+	var pause <-chan struct{}
+	for range messages {
+		a, err := await(ctx, r.shared, answers)
+		if err != nil {
+			return err
+		}
+		if *a.to.Outcome = a.Outcome; a.Err == nil {
+			r.Metrics.Tentative.Observe(time.Since(began).Seconds())
+		}
+		if pause = a.pause; a.Err == nil && a.to.Final != nil {
+			r.awaitFinal(ctx, a.to.Saying, &a.to.Outcome.Sent)
+			pause = nil
+		}
+	}
+	r.pace(ctx, pause)
+	return nil
+}

@@ -1,0 +1,340 @@
+package replica
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	core "tertulia/ordering/room"
+	"tertulia/storage"
+)
+
+// A data directory that is older than what members remember of it, a restored
+// backup, goes on as a new instance (docs/protocol.md#set-back). Its chains may
+// have been continued by what was lost, so that whatever it wrote since may be a
+// fork: the room whose members say so begins anew from what they hold, and what only
+// this copy has is said again under the new instance, with the stamps of those who
+// said it. Until that is done the old copy is kept aside (storage.SetAside).
+
+// Waits of saying again what was set aside.
+const (
+	salvageAgain   = 5 * time.Second // after it failed, or not all of it is final yet; doubling
+	salvageSlowest = 10 * time.Minute
+)
+
+// goOnAnew is called when members remember more of this replica than its disk
+// holds: the room begins anew, and so does the instance of every other. On the disk
+// this is one commit.
+func (r *Room) goOnAnew() {
+	if s := r.meta.State; s != string(chat.Joined) && s != string(chat.Joining) {
+		return // nothing is said in it any more
+	}
+	r.Host.Renewing.Lock()
+	defer r.Host.Renewing.Unlock()
+	instance := *r.Host.Instance.Load()
+	put := make(map[string][]byte)
+	drawn := r.self.Instance == instance || r.Host.HasDeleted(r.ctx, r.ID) // the directory's instance has had a chain here
+	if drawn {
+		rand.Read(instance[:])
+		put[host.SettingInstance] = instance[:]
+		r.Siblings.KeepAlone(put)
+	}
+	put[host.SettingKept+r.ID.String()] = nil
+	m := r.meta
+	m.State, m.Reason, m.Via, m.Target, m.Invite = string(chat.Joining), string(chat.WaitRestored), ordering.DeviceKey{}, nil, r.wayBack()
+	var entries []storage.Entry
+	if run, ok := r.genesis(); ok {
+		entries = []storage.Entry{{Entry: run.First(), Run: 1, Sig: run.Sig}}
+	}
+	err := r.Host.Store.SetAside(context.WithoutCancel(r.ctx), &storage.Write{Room: r.ID, Meta: &m, Entries: entries, Put: put})
+	if err != nil {
+		r.breakDown(err)
+		return
+	}
+	r.Log.Warn("this data directory is older than what members remember of it; it goes on as a new instance",
+		"was", r.self.Tag(), "is", ordering.Origin{Device: r.self.Device, Instance: instance}.Tag())
+	r.meta, r.joining.StallAt, r.keys.RekeyAt, r.lines.changedFrom = m, time.Time{}, time.Time{}, chat.BeforeAll
+	r.separation.Forget()
+	if drawn {
+		r.Host.Instance.Store(&instance)
+		r.Siblings.RenewOthers(r)
+	}
+	if err := r.load(r.ctx); err != nil {
+		r.breakDown(err)
+		return
+	}
+	r.sharing.reconcile()
+	r.views.show()
+	r.Siblings.MembersChanged()
+	r.Host.Go(r.joining.AskToJoin)
+	r.tellState()
+}
+
+// awaitMember has a room that a copy has kept under the old instance wait for a member, over any number of
+// starts. Its first election ends the wait for good, since that changes the term.
+func (r *Room) awaitMember() {
+	term, err := r.Host.Store.Get(r.ctx, host.SettingCopied+r.ID.String())
+	if err != nil && r.ctx.Err() == nil {
+		r.breakDown(err)
+	} else if string(term) == fmt.Sprint(r.core.Order().Term) {
+		r.core.AwaitMember()
+	}
+}
+
+// renew goes on under the instance that is the room's now.
+func (r *Room) renew() {
+	self, err := r.Host.OriginIn(r.ctx, r.ID)
+	if r.broken || err == nil && self == r.self {
+		return // mending reads it anyway
+	}
+	if err == nil {
+		r.outbox.answer(errRenewed) // of what the old core had taken
+		err = r.load(r.ctx)
+	}
+	if err != nil {
+		r.breakDown(err)
+		return
+	}
+	r.sharing.reconcile()
+}
+
+var errRenewed = errors.New("node: the room goes on under another instance")
+
+// genesis returns the run with which the room begins, if it is here.
+func (r *shared) genesis() (run ordering.Run, ok bool) {
+	for run, err := range r.Host.Store.Runs(r.ctx, r.ID, []ordering.Want{{Origin: r.core.Graph().Creator()}}, 1) {
+		return run, err == nil && len(run.Entries) == 1 && run.First().Kind == ordering.KindGenesis
+	}
+	return run, false
+}
+
+// wayBack is a link by which this device, a member already, asks the members to be
+// shown the room: its secret opens nothing.
+func (r *Room) wayBack() string {
+	l := invite.Link{Room: r.ID, Name: r.meta.Name}
+	rand.Read(l.Secret[:])
+	ask := r.core.Connected()
+	for _, m := range r.core.Graph().Members() {
+		ask = append(ask, m.Device)
+	}
+	for _, d := range ask {
+		known := d == r.self.Device || slices.ContainsFunc(l.Peers, func(p invite.Peer) bool { return p.Device == d })
+		if addrs := host.WorthTelling(r.Host.Net.AddrsOf(d)); !known && len(addrs) > 0 && len(l.Peers) < invite.MaxPeers {
+			l.Peers = append(l.Peers, invite.Peer{Device: d, Addrs: addrs})
+		}
+	}
+	if old, _ := invite.Parse(r.meta.Invite, time.Time{}); len(l.Peers) == 0 {
+		l.Peers = old.Peers
+	}
+	return l.String()
+}
+
+// orphans are what only an older copy of the directory has.
+type orphans struct {
+	*shared
+	keys      *keys
+	pending   *pendingChanges
+	outbox    *outbox
+	transfers *transfers
+	busy      bool // they are being said again
+}
+
+// salvage begins to say again what was set aside, once the room is joined.
+func (l *orphans) salvage() {
+	if l.busy || l.meta.State != string(chat.Joined) {
+		return
+	}
+	l.busy = true
+	l.Host.Go(func(ctx context.Context) {
+		for pause := salvageAgain; ; pause = min(2*pause, salvageSlowest) {
+			done, err := l.sayAll(ctx)
+			if done || ctx.Err() != nil {
+				break
+			}
+			if err != nil {
+				l.Log.Warn("could not say again all that was set aside", "err", err)
+			}
+			select {
+			case <-time.After(pause):
+			case <-ctx.Done():
+			}
+		}
+		l.post(ctx, func() { l.busy = false }) //nolint:errcheck // stopping
+	})
+}
+
+// sayAll says again what was set aside, and drops it once the own words in it are
+// final: until then another branch may still win over that by which the room has
+// them. Own words carry their old stamps, and others' runs are themselves, so what
+// the room has already is no news to it, however often this is done.
+func (l *orphans) sayAll(ctx context.Context) (done bool, err error) {
+	asides, err := l.Host.Store.Asides(ctx, l.ID)
+	if err != nil {
+		return false, err
+	}
+	done = true
+	for _, a := range asides {
+		wants := make([]ordering.Want, len(a.Origins))
+		for i, o := range a.Origins {
+			wants[i].Origin = o
+		}
+		final := true
+		for run, err := range l.Host.Store.Runs(ctx, a.ID, wants, 0) {
+			if err != nil {
+				return false, err
+			}
+			if run.Origin().Device == l.Host.Device {
+				said, err := l.SayAgain(ctx, run)
+				if err != nil {
+					return false, err
+				}
+				final = final && said == 0
+			} else if err := l.offer(ctx, run); err != nil {
+				return false, err
+			}
+		}
+		if !final {
+			done = false
+			continue
+		}
+		if err := l.Host.Store.Drop(ctx, a.ID); err != nil {
+			return false, err
+		}
+		l.Log.Info("what only the old copy of this room had was said again")
+	}
+	return done, nil
+}
+
+// SayAgain says what people said in an own run and is not final, and renews those
+// own acts that others wait for. It returns how many that were, once they are
+// durable.
+func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
+	var says []*Saying
+	answers := make(chan error, len(run.Entries))
+	for _, e := range run.Entries {
+		s := &Saying{Draft: core.Draft{Kind: e.Kind, Client: e.Client, WallMS: e.WallMS}, Reply: func(_ ordering.Ref, _ bool, err error) { answers <- err }}
+		if e.Client != nil {
+			row, found, err := l.Host.Store.Client(ctx, l.ID, e.Client.Key, e.Client.ID)
+			if err != nil {
+				return 0, err
+			}
+			if found && row.Final.Index > 0 {
+				continue
+			}
+		}
+		switch {
+		case !e.Kind.Encrypted():
+			s.Body = e.Body
+		case e.Client == nil:
+			continue
+		default:
+			var err error
+			if s.Payload, err = l.keys.Ring.Open(e); err != nil {
+				l.Log.Warn("cannot say again what cannot be opened", "entry", e.ID().String(), "err", err)
+				continue
+			}
+		}
+		says = append(says, s)
+	}
+	said, err := ask(ctx, l.shared, func() int {
+		says = slices.DeleteFunc(says, func(s *Saying) bool { return s.Client == nil && !l.owes(s) })
+		l.outbox.Say(says...)
+		if len(says) == 1 && says[0].Kind == ordering.KindRemove {
+			if m, err := ordering.DecodeRemove(says[0].Body); err == nil {
+				l.outbox.tellRemoval(m.Device)
+			}
+		}
+		return len(says)
+	})
+	if err != nil {
+		return 0, err
+	}
+	waits := 0
+	for range said {
+		failed, err := await(ctx, l.shared, answers)
+		switch err = cmp.Or(err, failed); {
+		case err == nil:
+			waits++
+		case chat.CodeOf(err) != chat.CodeConflict: // else another text took the id meanwhile
+			return 0, err
+		}
+	}
+	return waits, nil
+}
+
+// owes reports whether an own act without a stamp is unknown to the room.
+func (l *orphans) owes(s *Saying) bool {
+	g := l.core.Graph()
+	switch s.Kind {
+	case ordering.KindInvite:
+		i, err := ordering.DecodeInvite(s.Body)
+		return err == nil && g.CheckInvite(i.Key, l.self.Device, ordering.DeviceKey{}, 0) == dag.UnknownInvite
+	case ordering.KindRevoke:
+		v, err := ordering.DecodeRevoke(s.Body)
+		problem := g.CheckInvite(v.Key, l.self.Device, ordering.DeviceKey{}, 0)
+		return err == nil && problem != dag.Revoked && problem != dag.UnknownInvite
+	case ordering.KindRemove:
+		v, err := ordering.DecodeRemove(s.Body)
+		return err == nil && g.IsMember(v.Device)
+	case ordering.LineSwitch:
+		v, err := ordering.DecodeSwitch(s.Body)
+		return err == nil && !l.pending.hasOrder(v.Mode)
+	case ordering.LineTitle:
+		v, err := ordering.DecodeTitle(s.Body)
+		return err == nil && !l.pending.asksName(naming.OfRoom(v.Name, l.ID))
+	case ordering.KindGenesis, ordering.KindAdmit, ordering.KindKey, ordering.KindLeave, ordering.KindNull:
+	}
+	return false
+}
+
+// offer takes a run of somebody else's that the members did not have, unless it
+// stands on what nobody has any more; it returns when that is durable.
+func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
+	v, err := l.transfers.verify(run)
+	if err != nil {
+		l.refused(err)
+		return nil
+	}
+	answer := make(chan error, 1)
+	err = l.post(ctx, func() {
+		switch {
+		case l.broken:
+			answer <- l.Host.DiskError()
+		case l.core.Graph().Holds(run.Last().ID()) || !founded(l.core.Graph(), run):
+			answer <- nil
+		default:
+			l.refused(l.core.Receive(time.Now(), l.self.Device, v))
+			l.outbox.waits = append(l.outbox.waits, func(err error) { answer <- err })
+		}
+	})
+	if err != nil {
+		return err
+	}
+	failed, err := await(ctx, l.shared, answer)
+	return cmp.Or(err, failed)
+}
+
+// founded reports whether a graph holds all that a run stands on.
+func founded(g *dag.Graph, run ordering.Run) bool {
+	if first := run.First(); first.Seq > 1 && !g.Holds(ordering.EntryID{Origin: first.Origin, Seq: first.Seq - 1}) {
+		return false
+	}
+	for _, e := range run.Entries {
+		for _, d := range e.Deps {
+			if h, ok := g.HashOf(d.EntryID); !ok || h != d.Hash {
+				return false
+			}
+		}
+	}
+	return true
+}

@@ -1,0 +1,304 @@
+package replica
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+	"tertulia/p2p/wire"
+)
+
+// sharing knows with whom the room is shared now.
+type sharing struct {
+	*shared
+	strangers  *strangers
+	presence   *presence
+	separation *separation
+	reconciled uint64 // the version of the connections at the last reconcile
+}
+
+// reconcileFor is reconcile before a message of a peer. It costs little if nothing has changed.
+func (sh *sharing) reconcileFor(d ordering.DeviceKey) {
+	if _, shares := sh.peers[d]; !shares || !sh.mayShare(d) || sh.reconciled != sh.Host.Connections.Version.Load() {
+		sh.reconcile()
+	}
+}
+
+// reconcile connects the core with the members that share the room now.
+func (sh *sharing) reconcile() {
+	sh.reconciled = sh.Host.Connections.Version.Load()
+	sharing := sh.Host.Connections.Sharing(sh.ID)
+	now := time.Now()
+	left := false
+	for d := range sh.peers {
+		if p, ok := sharing[d]; !ok || p.Session != sh.peers[d] || !sh.mayShare(d) {
+			sh.core.Disconnect(now, d)
+			delete(sh.peers, d)
+			delete(sh.presence.Told, d)
+			delete(sh.presence.Typing, d)
+			sh.separation.Gone(now, d)
+			left = true
+		}
+	}
+	for d, p := range sharing {
+		if _, ok := sh.peers[d]; !ok && sh.mayShare(d) {
+			sh.core.Connect(now, d)
+			sh.core.Observe(now, d, p.Vital)
+			sh.peers[d] = p.Session
+			sh.separation.Came(now, d)
+			sh.presence.Plan(now)
+		}
+	}
+	if left {
+		sh.separation.save()
+	}
+	sh.strangers.introduce()
+	sh.strangers.showRemovals()
+}
+
+func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
+	if sh.View().Bars(d) {
+		return false
+	}
+	return sh.core.Graph().IsMember(d) || sh.core.HasSeat(d) || sh.strangers.HasVoucher(d) || sh.meta.State == string(chat.Joining) && sh.meta.Via == d
+}
+
+// transfers bring entries from peers, and from the own disk.
+type transfers struct {
+	*shared
+	keys   *keys
+	pulled time.Time // when a fetch brought something last
+}
+
+// verify checks a run from outside and reads what can be read. It is called off the
+// room's goroutine.
+func (t *transfers) verify(run ordering.Run) (ordering.Verified, error) {
+	v, err := ordering.VerifyRunBy(t.Host.Signatures.Verify, run)
+	if ref, ok := errors.AsType[*ordering.Refusal](err); ok {
+		t.Host.Count(ref.Reason) // the graph counts what it refuses itself
+	}
+	if err == nil {
+		t.read(v)
+	}
+	return v, err
+}
+
+func (t *transfers) read(v ordering.Verified) {
+	for i, e := range v.Run().Entries {
+		if e.Kind.Encrypted() {
+			v.Plain[i], _ = t.keys.Ring.Read(e) // nil: not readable yet
+		}
+	}
+}
+
+// received takes a pushed run, verified, from a peer.
+func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
+	r.hint(func() {
+		if r.broken {
+			return
+		}
+		r.Log.Debug("received", "entry", v.Run().Last().ID().String())
+		if r.strangers.removes(v) && !founded(r.core.Graph(), v.Run()) {
+			if r.strangers.learnRemoval(v) {
+				r.views.show()
+			}
+			return
+		}
+		err := r.core.Receive(time.Now(), from, v)
+		if r.refused(err); err == nil && !r.core.Graph().HoldsRef(v.Run().Last().Ref()) {
+			r.joining.showEarly(v)
+		}
+	})
+}
+
+// refused logs why a run was not taken. A duplicate is no news.
+func (r *shared) refused(err error) {
+	if ref, ok := errors.AsType[*ordering.Refusal](err); ok && ref.Reason != ordering.Duplicate {
+		r.Log.Debug("refused", "entry", ref.ID.String(), "reason", string(ref.Reason))
+	}
+}
+
+// maxUseless is how many runs in a row a peer may send that bring nothing new. Then another one is asked.
+const maxUseless = 64
+
+// fetch brings entries from a peer's disk.
+func (t *transfers) fetch(f core.Fetch) {
+	t.Host.Go(func(whole context.Context) {
+		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
+		useless := 0 // belongs to the room's goroutine
+		checks := t.CheckRuns(cancel, func(v ordering.Verified) error {
+			return t.post(ctx, func() {
+				if !t.broken {
+					t.pulled = time.Now()
+					err := t.core.Pulled(t.pulled, f.From, v)
+					t.refused(err)
+					if useless++; err == nil {
+						useless = 0
+					}
+					if useless >= maxUseless || !t.core.FetchesFrom(f.From) {
+						cancel()
+					}
+				}
+			})
+		})
+		_, err := t.Host.Net.Fetch(ctx, f.From, wire.FetchRequest{Room: t.ID, Wants: f.Wants}, checks.Add)
+		err = cmp.Or(checks.End(), err)
+		cancel()
+		if err != nil {
+			t.Log.Debug("fetch ended early", "peer", t.Siblings.NameOf(f.From), "err", err)
+		}
+		t.post(whole, func() { t.core.Fetched(time.Now(), f.From, err) }) //nolint:errcheck // stopping
+	})
+}
+
+// maxChecks is how many runs of a fetch are being verified, or wait for their turn: 16 MiB at most.
+const maxChecks = 64
+
+// checks verifies several runs at once: a long history has many signatures.
+type checks struct {
+	verify func(ordering.Run) (ordering.Verified, error)
+	queue  chan chan checkedRun // in the order of the runs
+	ended  chan error
+}
+
+type checkedRun struct {
+	ordering.Verified
+	err error
+}
+
+// CheckRuns returns checks that hand the runs to take, one after the other in their order. After an
+// error of a run or of take they call cancel, and take gets no more.
+func (t *transfers) CheckRuns(cancel func(), take func(ordering.Verified) error) *checks {
+	c := &checks{verify: t.verify, queue: make(chan chan checkedRun, maxChecks), ended: make(chan error, 1)}
+	go func() {
+		var failed error
+		for next := range c.queue {
+			run := <-next
+			if failed != nil {
+				continue
+			}
+			if failed = run.err; failed == nil {
+				failed = take(run.Verified)
+			}
+			if failed != nil {
+				t.refused(failed)
+				cancel()
+			}
+		}
+		c.ended <- failed
+	}()
+	return c
+}
+
+// Add waits while too many runs are being verified.
+func (c *checks) Add(run ordering.Run) error {
+	result := make(chan checkedRun, 1)
+	c.queue <- result
+	go func() {
+		v, err := c.verify(run)
+		result <- checkedRun{v, err}
+	}()
+	return nil
+}
+
+// End waits until all runs are handed on, and returns the first error.
+func (c *checks) End() error {
+	close(c.queue)
+	return <-c.ended
+}
+
+// fetchFinals brings a part of the final list from a peer.
+func (t *transfers) fetchFinals(f core.FetchFinals) {
+	t.Host.Go(func(whole context.Context) {
+		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
+		err := t.Host.Net.Finals(ctx, f.From, wire.FinalsRequest{Room: t.ID, After: f.After}, func(first uint64, part []ordering.Listed) error {
+			return t.post(ctx, func() {
+				if !t.broken {
+					t.core.FinalsPulled(time.Now(), f.From, first, part)
+				}
+			})
+		})
+		cancel()
+		t.post(whole, func() { t.core.FinalsEnded(time.Now(), f.From, err) }) //nolint:errcheck // stopping
+	})
+}
+
+// readBack hands the core runs from the own disk.
+func (t *transfers) readBack(wants []ordering.Want) {
+	asked := t.core
+	t.Host.Go(func(ctx context.Context) {
+		var runs []ordering.Run
+		for run, err := range t.Host.Store.Runs(ctx, t.ID, wants, core.LoadBytes) {
+			if err != nil {
+				t.Log.Warn("could not read back what waits for its place", "err", err)
+				break
+			}
+			runs = append(runs, run)
+		}
+		t.post(ctx, func() { //nolint:errcheck // stopping
+			if t.core == asked {
+				t.core.Loaded(time.Now(), runs)
+			}
+		})
+	})
+}
+
+// send says what the core wants said.
+func (t *transfers) send(ready core.Ready) {
+	for _, m := range ready.Send {
+		t.Host.Net.Send(m.To, t.ID, m.Msg)
+	}
+	for _, run := range ready.Publish {
+		t.Host.Net.Publish(t.ID, run)
+	}
+	if ready.Fetch != nil {
+		t.fetch(*ready.Fetch)
+	}
+	if ready.FetchFinals != nil {
+		t.fetchFinals(*ready.FetchFinals)
+	}
+	if ready.Load != nil {
+		t.readBack(ready.Load)
+	}
+}
+
+// Hear takes a message of a peer, on that peer's goroutine.
+func (r *Room) Hear(d ordering.DeviceKey, m ordering.Message) {
+	if !r.View().Eligible(d) {
+		if push, ok := m.(*ordering.Push); !ok || !r.meet(d, push.Run) {
+			r.Host.Count(ordering.NotMember)
+		}
+		return
+	}
+	switch m := m.(type) {
+	case *ordering.Push:
+		v, err := r.transfers.verify(m.Run)
+		if err != nil {
+			r.refused(err)
+			return
+		}
+		r.received(d, v)
+	case *ordering.Ephemeral:
+		r.presence.Heard(d, m)
+	case *ordering.Digest, *ordering.Have, *ordering.Relay, ordering.Signal:
+		r.hint(func() {
+			if r.broken {
+				return
+			}
+			r.sharing.reconcileFor(d)
+			r.refused(r.core.Hear(time.Now(), d, m))
+		})
+	}
+}
+
+// Gossip takes a run that was published. It is a hint: what matters comes by comparison.
+func (r *Room) Gossip(from ordering.DeviceKey, v ordering.Verified) {
+	if r.View().Member[v.Run().Origin().Device] {
+		r.transfers.read(v)
+		r.received(from, v)
+	}
+}

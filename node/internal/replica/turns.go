@@ -1,0 +1,76 @@
+package replica
+
+import (
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+)
+
+// tell tells people what happened to the order.
+func (r *Room) tell(events []core.Event) {
+	self, setBack := r.self, false
+	for _, e := range events {
+		v := r.View()
+		at := chat.Event{Room: r.meta.Name, RoomID: r.ID.String(), Term: e.Term, Epoch: e.Epoch}
+		switch e.Kind {
+		case core.LeaderChanged:
+			at.Type = chat.EventLeader
+			if e.Leader == (ordering.Origin{}) {
+				r.turn(at, "")
+				continue // soon there is another
+			}
+			at.Leader, at.Order = v.NameOf(e.Leader), entrytext.OrderOf(v.Mode())
+		case core.EpochOpened:
+			at.Type, at.Order = chat.EventEpoch, entrytext.OrderOf(e.Mode)
+			at.View = v.NamesOf(e.View)
+		case core.Diverged:
+			r.Log.Error("replicas differ in the final order", "index", e.Index)
+			continue
+		case core.Forked:
+			if setBack && e.Origin == self {
+				continue // the entry that proves the set-back; no member has the other branch from here
+			}
+			r.Log.Warn("a member signed two entries for one place of its chain, or two votes in one term; it takes no part in the order", "member", v.NameOf(e.Origin), "origin", e.Origin.Tag())
+			r.Host.Emit(chat.Event{Type: chat.EventPeer, Room: r.ID.String(), NodeID: v.NameOf(e.Origin), Title: v.TitleOf(e.Origin.Device), State: string(chat.PeerForked)})
+			continue
+		case core.SetBack:
+			setBack = true
+			r.goOnAnew()
+			continue
+		}
+		r.Log.Debug("order", "event", string(at.Type), "term", at.Term, "leader", at.Leader, "epoch", at.Epoch)
+		if r.isNews(at) {
+			r.Host.Emit(at)
+		}
+		r.turn(at, e.Reason)
+	}
+}
+
+// isNews reports whether people should hear of a turn. A newcomer goes through all past epochs
+// at once, and a leader that was not heard for a moment is still the one that they know.
+func (r *Room) isNews(e chat.Event) bool {
+	if e.Type == chat.EventEpoch {
+		return e.Epoch == r.core.Order().Epoch
+	}
+	for _, t := range slices.Backward(r.turns) {
+		if t.Leader != "" {
+			return t.Leader != e.Leader || t.Term != e.Term
+		}
+	}
+	return true
+}
+
+// turn notes a change in who leads or in what moves the room's order.
+func (r *Room) turn(e chat.Event, reason string) {
+	if v := r.View(); e.Order == "" && v != nil {
+		e.Order = entrytext.OrderOf(v.Mode())
+	}
+	r.turns = append(r.turns, chat.Turn{
+		Time: time.Now(), Type: e.Type, Term: e.Term, Leader: e.Leader, Epoch: e.Epoch, Order: e.Order, View: e.View, Reason: reason,
+	})
+	r.turns = slices.Clone(r.turns[max(0, len(r.turns)-chat.MaxTurns):])
+}

@@ -1,0 +1,231 @@
+package replica
+
+import (
+	"encoding/hex"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	core "tertulia/ordering/room"
+	"tertulia/storage"
+)
+
+// maxReceived is how many own entries are looked through for the first one that more
+// members hold: beyond it, all of the room is read again.
+const maxReceived = 64
+
+// views publishes what others may know of the room.
+type views struct {
+	*shared
+	lines         *lines
+	strangers     *strangers
+	presence      *presence
+	separation    *separation
+	requests      *requests
+	shownHeld     uint64               // HeldVersion last shown
+	shownReceipts uint64               // version of people last shown
+	shownLinks    uint64               // version of the connections last shown
+	shownPeers    []ordering.DeviceKey // that shared the room then
+}
+
+// show publishes the room's view, and tells what reads otherwise in it. It runs after every
+// input, so it takes from the last view all that cannot have changed.
+func (vs *views) show() {
+	g, old := vs.core.Graph(), vs.View()
+	if vs.census != g.MembersVersion() {
+		vs.strangers.endVouching()
+	}
+	v := &roomview.View{
+		Meta: vs.meta, Approval: vs.approval, Entries: g.Have().Count(), Parked: g.Parked(), Refused: maps.Clone(g.Refused()),
+		Self: vs.isMember(), Origin: vs.self, Order: vs.core.Order(), Readers: vs.presence.durable,
+	}
+	if v.Entries == 0 {
+		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
+	}
+	v.Remover = vs.removedBy()
+	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
+	v.Guests = vs.guests(&v.Order)
+	sameMembers := old != nil && vs.census == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
+	if sameMembers {
+		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
+		v.Firsts, v.Founder = old.Firsts, old.Founder
+		v.Pair = old.Pair
+	} else {
+		vs.showMembers(v)
+	}
+	if sameMembers && v.SameCircle(old) {
+		v.Near, v.Quick = old.Near, old.Quick
+	} else {
+		v.Near, v.Quick = v.Circle()
+		sameMembers = sameMembers && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
+	}
+	vs.showConnections(v, old, sameMembers)
+	vs.showPeople(v, old)
+	vs.showRoom(v)
+	vs.view.Store(v)
+	if old == nil || v.Meta.State != old.Meta.State || !sameMembers && !v.SameTies(old) {
+		vs.Siblings.MembersChanged()
+	}
+	vs.tellRemoved(old)
+	vs.tellPair(old, v, !sameMembers)
+	vs.tellChanges(old, v, !sameMembers)
+}
+
+// showConnections fills in which members are there.
+func (vs *views) showConnections(v, old *roomview.View, sameMembers bool) {
+	version, peers := vs.Host.Connections.Version.Load(), vs.core.Connected()
+	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
+		v.Connected, v.Online, v.Heard = old.Connected, old.Online, old.Heard
+		return
+	}
+	vs.shownLinks, vs.shownPeers = version, peers
+	v.Connected = slices.DeleteFunc(slices.Clone(peers), vs.Host.Connections.Silent)
+	v.Heard = v.HeardBy(&vs.Host.Connections)
+	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d) })
+}
+
+// tellChanges tells what reads otherwise in v than in old.
+func (vs *views) tellChanges(old, v *roomview.View, members bool) {
+	from := vs.lines.changedFrom
+	vs.lines.changedFrom = ""
+	if old == nil || members && (!maps.Equal(v.Names, old.Names) || !slices.Equal(v.Overruled, old.Overruled) || !slices.Equal(v.Pinners(), old.Pinners())) {
+		from = chat.BeforeAll
+	} else {
+		from = chat.FirstOf(from, vs.receivedFrom(old.Held, v.Held))
+	}
+	switch {
+	case old == nil && v.KeptFromGuests(): // it is not registered yet, so guests would be told
+	case members || from != "" || !v.Room.Equal(&old.Room):
+		vs.Host.Notify(chat.Changes{Node: members, Rooms: map[string]string{v.Room.ID: from}})
+	case !v.SameStatus(old):
+		vs.Host.Notify(chat.Changes{})
+	}
+}
+
+// guests are devices that are told of the room though they may be no members.
+func (vs *views) guests(o *core.Order) map[ordering.DeviceKey]bool {
+	guests := make(map[ordering.DeviceKey]bool)
+	for d := range vs.strangers.Vouched {
+		guests[d] = true
+	}
+	for _, o := range slices.Concat(o.Voters, o.Outgoing, o.Learners) {
+		guests[o.Device] = true
+	}
+	return guests
+}
+
+// showMembers fills in who belongs to the room.
+func (vs *views) showMembers(v *roomview.View) {
+	g := vs.core.Graph()
+	vs.census = g.MembersVersion()
+	v.Members = g.Known()
+	v.Names = naming.OfMembers(v.Members, g.Have())
+	v.Authors, v.NameOwners = maps.Clone(vs.lines.Authors), vs.nameOwners(v.Members)
+	v.Pair = vs.pairingOf(v)
+	v.Titles = vs.titles(v.Members, v.Names, v.NameOwners)
+	v.Member = make(map[ordering.DeviceKey]bool)
+	for _, m := range v.Members {
+		if !m.Former {
+			v.Member[m.Device] = true
+		}
+	}
+	v.Firsts, v.Founder = v.FirstDevices(), g.Founder()
+	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
+	vs.presence.Plan(time.Now()) // new members are told what is known
+}
+
+// showPeople fills in what the view tells of receipts, anew where they changed.
+func (vs *views) showPeople(v, old *roomview.View) {
+	vs.presence.Admit(time.Now(), vs.presence.counting(v.Order.FinalIndex))
+	if version := vs.core.HeldVersion() + uint64(vs.core.Graph().MembersVersion()); old == nil || vs.shownHeld != version {
+		vs.shownHeld, v.Held = version, vs.core.Held()
+	} else {
+		v.Held = old.Held
+	}
+	if old != nil && vs.presence.Version == vs.shownReceipts {
+		v.Read = old.Read
+		return
+	}
+	vs.shownReceipts = vs.presence.Version
+	v.Read = make(map[roomview.ReaderKey]uint64, len(vs.presence.Receipts))
+	for k, x := range vs.presence.Receipts {
+		v.Read[k] = x.UpTo
+	}
+}
+
+// showRoom fills in what a list shows of the room.
+func (vs *views) showRoom(v *roomview.View) {
+	own, _ := vs.People.Profile()
+	v.Room = chat.Room{
+		ID: vs.ID.String(), Name: v.Meta.Name, Order: entrytext.OrderOf(v.Mode()),
+		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(),
+		Members: len(v.Member) - len(v.Firsts), Online: v.Present() - v.OnlineTwice(), FinalIndex: v.Order.FinalIndex,
+		Readers: v.ReadersBut(own.Person), Typing: vs.presence.Writing(v.PersonOf), Settings: vs.settings, Merges: vs.separation.Merges, Rules: v.Rules,
+		Forked: v.TitlesOf(slices.DeleteFunc(slices.Clone(v.Order.Forks), func(o ordering.Origin) bool { return !v.Member[o.Device] })),
+	}
+	if v.Self {
+		v.Room.Online++
+		v.Room.Admin = v.IsAdmin(v.Origin.Device)
+		v.Room.LoneAdmin = v.Room.Members >= chat.SeveralMembers && v.Room.Admin && !slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Admin > 1 })
+	}
+	vs.requests.show(v)
+	if v.Private() {
+		v.ShowPair()
+	}
+	if v.Room.State == chat.Joining {
+		v.Room.Progress = chat.Progress{Have: v.Entries, Want: v.Meta.Target.Count()}
+	}
+}
+
+// receivedFrom returns the position of the first own message that more or fewer members
+// are known to hold than before, "" when there is none.
+func (vs *views) receivedFrom(old, now []core.Held) (from string) {
+	for _, h := range now {
+		i := slices.IndexFunc(old, func(o core.Held) bool { return o.Origin == h.Origin })
+		if i < 0 {
+			return chat.BeforeAll
+		}
+		first, last := unequal(old[i].Seqs, h.Seqs)
+		if last-first > maxReceived {
+			return chat.BeforeAll
+		}
+		for seq := first; seq <= last && seq > 0; seq++ {
+			row, err := vs.Host.Store.Find(vs.ctx, vs.ID, ordering.OriginTag(h.Origin), seq)
+			if errors.Is(err, storage.ErrNotFound) {
+				continue // it takes no line
+			}
+			if err != nil {
+				return chat.BeforeAll
+			}
+			from = chat.FirstOf(from, hex.EncodeToString(row.Place()))
+			break
+		}
+	}
+	return from
+}
+
+// unequal returns the lowest and the highest seq that more or fewer members hold by b
+// than by a, 0 when there is none. Both ascend, and have one seq a member.
+func unequal(a, b []uint64) (first, last uint64) {
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	a = append(make([]uint64, len(b)-len(a)), a...) // the other members hold nothing
+	for i := range b {
+		if a[i] == b[i] {
+			continue
+		}
+		if last = max(a[i], b[i]); first == 0 {
+			first = min(a[i], b[i]) + 1
+		}
+	}
+	return first, last
+}

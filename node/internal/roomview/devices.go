@@ -1,0 +1,105 @@
+package roomview
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/storage"
+)
+
+// Inside reports whether this device is a member that has the room.
+func (v *View) Inside() bool { return v.Self && v.Meta.State == string(chat.Joined) }
+
+// unlinked reports whether it was the person who removed this device. One that was away has only been shown
+// the removal, and its graph does not know.
+func (v *View) unlinked() bool {
+	own, _ := v.Authors.Owner(v.Origin.Device)
+	return v.Authors.AtHome(v.Remover, own.Person) || v.wasUnlinked(v.Origin.Device)
+}
+
+// Stranded reports whether nothing becomes final any more, because people have removed devices of theirs that vote
+// and are away.
+func (v *View) Stranded() bool {
+	away, enough := v.VotersAway(v.Connected)
+	return len(slices.DeleteFunc(away, func(o ordering.Origin) bool { return v.wasUnlinked(o.Device) })) < enough
+}
+
+func (v *View) wasUnlinked(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Unlinked && m.Device == d })
+}
+
+// FirstDevices returns, for each member that is a further device of a person, the first one of that person.
+func (v *View) FirstDevices() map[ordering.DeviceKey]ordering.DeviceKey {
+	firsts, byPerson := make(map[ordering.DeviceKey]ordering.DeviceKey), make(map[ordering.PersonKey]storage.Author)
+	for _, m := range v.Members {
+		owner, known := v.Authors.Owner(m.Device)
+		switch first, met := byPerson[owner.Person]; {
+		case m.Former || !known:
+		case !met:
+			byPerson[owner.Person] = owner
+		case (owner.Marks|first.Marks)&storage.AuthorLinked != 0:
+			firsts[m.Device] = first.Device
+		}
+	}
+	return firsts
+}
+
+// FirstOf returns the device that stands for all of a person.
+func (v *View) FirstOf(d ordering.DeviceKey) ordering.DeviceKey {
+	if first, linked := v.Firsts[d]; linked {
+		return first
+	}
+	return d
+}
+
+// DevicesWith returns the members that are devices of the same person as d, d included. This device comes last,
+// so that it keeps its rights while it decides about the others.
+func (v *View) DevicesWith(d ordering.DeviceKey) (list []ordering.DeviceKey) {
+	for _, m := range v.Members {
+		if !m.Former && v.FirstOf(m.Device) == v.FirstOf(d) && m.Device != v.Origin.Device {
+			list = append(list, m.Device)
+		}
+	}
+	if v.FirstOf(v.Origin.Device) == v.FirstOf(d) {
+		list = append(list, v.Origin.Device)
+	}
+	return list
+}
+
+// OnlineTwice counts the devices that are online beside another one of the same person.
+func (v *View) OnlineTwice() (count int) {
+	online := func(d ordering.DeviceKey) bool {
+		return d == v.Origin.Device || v.Heard[d] || slices.Contains(v.Online, d)
+	}
+	counted := make(map[ordering.DeviceKey]bool)
+	for d, first := range v.Firsts {
+		if !online(d) {
+			continue
+		}
+		if online(first) || counted[first] {
+			count++
+		}
+		counted[first] = true
+	}
+	return count
+}
+
+// OnAllDevices adds to news of authors that a new name holds on the person's linked devices, too.
+func (as Authors) OnAllDevices(news []storage.Author) []storage.Author {
+	for _, a := range news {
+		i := as.Find(a.Device, a.Person)
+		if i < 0 || as[a.Device][i].Name == a.Name {
+			continue
+		}
+		for d, known := range as {
+			if j := as.Find(d, a.Person); j >= 0 && d != a.Device && (known[j].Marks|as[a.Device][i].Marks)&storage.AuthorLinked != 0 {
+				there := a
+				there.Device, there.Marks = d, known[j].Marks
+				news = append(news, there)
+			}
+		}
+	}
+	return news
+}

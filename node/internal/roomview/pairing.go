@@ -1,0 +1,117 @@
+package roomview
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/storage"
+)
+
+// A private room is an ordinary one whose genesis names two persons: a direct conversation or, if both are
+// the same, notes. A person says yes to it by the line that they joined, so all their devices know of that.
+
+// Pairing is how a private room stands. That of a group is zero.
+type Pairing struct {
+	Kind       chat.RoomKind
+	Own, Other ordering.PersonKey
+	Began      bool                          // the person here made the room
+	Agreed     bool                          // the person here has said yes, or is not asked
+	Blocked    bool                          // the person here has blocked the other
+	Linked     func(ordering.DeviceKey) bool // as devices.has
+}
+
+// Merged reports whether a direct conversation was given up for another one of the same people.
+func (v *View) Merged() bool {
+	return v.Meta.State == StateLeft && (v.Meta.Reason == ReasonMerging || v.Meta.Reason == ReasonMerged)
+}
+
+// Private reports whether the room is a direct conversation, or notes.
+func (v *View) Private() bool { return v.Pair.Kind != chat.Group }
+
+// AtHome reports whether a person has joined at a device that is theirs.
+func (as Authors) AtHome(d ordering.DeviceKey, p ordering.PersonKey) bool {
+	i := as.Find(d, p)
+	return i >= 0 && as[d][i].Marks&storage.AuthorAtHome != 0
+}
+
+// Joined reports whether a person is at home at any device.
+func (as Authors) Joined(p ordering.PersonKey) bool {
+	for d := range as {
+		if as.AtHome(d, p) {
+			return true
+		}
+	}
+	return false
+}
+
+// Ours reports whether a device of a private room belongs to the person here.
+func (v *View) Ours(d ordering.DeviceKey) bool {
+	return d == v.Origin.Device || v.Pair.Linked(d) || v.Authors.AtHome(d, v.Pair.Own)
+}
+
+// Bars reports whether the room is kept from a device, because its person is blocked.
+func (v *View) Bars(d ordering.DeviceKey) bool { return v != nil && v.Pair.Blocked && !v.Ours(d) }
+
+// Over reports whether the other person has left a direct conversation, or refused it.
+func (v *View) Over() bool {
+	theirs := func(former bool) bool {
+		return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Former == former && !v.Ours(m.Device) })
+	}
+	return v.Pair.Kind == chat.Direct && theirs(true) && !theirs(false)
+}
+
+// ShowPair makes a private room read as one. That one of two is away is nothing to tell of.
+func (v *View) ShowPair() {
+	c := &v.Room
+	c.Kind, c.Admin, c.LoneAdmin, c.Merges, c.Rules = v.Pair.Kind, false, false, nil, nil
+	if c.Online = 1; slices.ContainsFunc(v.Online, func(d ordering.DeviceKey) bool { return !v.Ours(d) }) {
+		c.Online++
+	}
+	if c.Kind == chat.Direct {
+		if name, known := v.Authors.NameOf(ordering.DeviceKey{}, v.Pair.Other); known {
+			c.Name = name
+		}
+		c.With = v.PersonOf(v.Pair.Other, c.Name)
+		c.With.Blocked = v.Pair.Blocked
+		c.Name, v.Meta.Name = c.With.Called(), c.With.Called()
+	}
+	if c.State != chat.Joined || !v.Self || c.Waiting.Reason == chat.WaitDiffers {
+		return
+	}
+	if c.Waiting = (chat.Waiting{Reason: v.pairWaits()}); c.Waiting.Reason != "" {
+		c.Waiting.Members = []string{c.Name}
+	}
+}
+
+func (v *View) pairWaits() chat.WaitReason {
+	switch {
+	case v.Pair.Blocked:
+		return chat.WaitBlocked
+	case v.Over():
+		return chat.WaitOver
+	case !v.Pair.Agreed:
+		return chat.WaitRequest
+	case v.Pair.Kind == chat.Direct && v.Pair.Began && !v.Authors.Joined(v.Pair.Other):
+		return chat.WaitConsent
+	}
+	return ""
+}
+
+// MayTalk returns an error if a direct conversation takes no messages.
+func (v *View) MayTalk() error {
+	switch with := v.Room.With; {
+	case v.Pair.Blocked:
+		return chat.Errorf(chat.CodeForbidden, "You have blocked %s.", with.Called()).WithHint("To end that: tertulia members unblock %s", with.ID)
+	case v.Over():
+		return chat.Errorf(chat.CodeForbidden, "%s has refused or left this conversation.", with.Called()).
+			WithHint("After a refusal, requests are ignored for a week. To begin another: tertulia rooms direct %s", with.ID)
+	}
+	return nil
+}
+
+// OnlyInGroups is the error of something that nobody can do in a private room.
+func OnlyInGroups(v *View, act string) error {
+	return chat.Errorf(chat.CodeForbidden, "%s is no group, so nobody can %s.", v.Meta.Name, act).WithHint("To make a group: tertulia rooms create NAME")
+}

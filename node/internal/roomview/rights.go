@@ -1,0 +1,110 @@
+package roomview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/p2p/wire"
+	"tertulia/storage"
+)
+
+// Administrators: who may decide what, and how that is written.
+
+// Administrator returns an error unless this device is an administrator of the room.
+func (v *View) Administrator(act string) error {
+	admins := v.Admins()
+	switch {
+	case v.Private():
+		return OnlyInGroups(v, act)
+	case len(v.Members) == 0:
+		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).WithHint("Wait until its history is here.")
+	case v.IsAdmin(v.Origin.Device):
+		return nil
+	case len(admins) == 0:
+		return chat.Errorf(chat.CodeForbidden, "Only an administrator can %s, and %s has none any more.", act, v.Meta.Name).WithHint("Make a new room.")
+	}
+	return chat.Errorf(chat.CodeForbidden, "Only an administrator of %s can %s.", v.Meta.Name, act).WithHint("Ask %s.", strings.Join(admins, " or "))
+}
+
+// IsAdmin reports whether a device is an administrator.
+func (v *View) IsAdmin(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Admin > 0 && m.Device == d })
+}
+
+// Admins returns the titles of the administrators, the eldest first.
+func (v *View) Admins() (titles []string) {
+	admins := slices.DeleteFunc(slices.Clone(v.Members), func(m dag.Member) bool { return m.Admin == 0 })
+	slices.SortFunc(admins, func(a, b dag.Member) int { return cmp.Compare(a.Admin, b.Admin) })
+	for _, m := range admins {
+		if title := v.Titles[v.FirstOf(m.Device)]; !slices.Contains(titles, title) {
+			titles = append(titles, title)
+		}
+	}
+	return titles
+}
+
+// Doorkeepers names the administrators to a newcomer, and says whether none is online.
+func (v *View) Doorkeepers() (names []string, away bool) {
+	for _, name := range v.Admins() {
+		if len(name) <= wire.MaxTitle && len(names) < wire.MaxAdmins {
+			names = append(names, name)
+		}
+	}
+	return names, len(names) > 0 && !v.IsAdmin(v.Origin.Device) && !slices.ContainsFunc(v.Connected, v.IsAdmin)
+}
+
+// MayRevoke reports whether this node may end an invite: its own, and any as an
+// administrator.
+func (v *View) MayRevoke(i dag.Invite) bool {
+	return i.By == v.Origin.Device || v.Administrator("") == nil
+}
+
+// Of the lines that pin and unpin a message, the last in the order counts. While a room is a class, only the
+// lines of its present administrators do. Every member judges that, so a changed program gains nothing.
+
+// Pinners returns the devices whose pins count, or nil if those of all do.
+func (v *View) Pinners() (list []ordering.DeviceKey) {
+	if !slices.Contains(v.Rules, chat.RuleClass) {
+		return nil
+	}
+	for _, m := range v.Members {
+		if m.Admin > 0 {
+			list = append(list, m.Device)
+		}
+	}
+	return list
+}
+
+// OverrulesPin reports whether a line pins or unpins without the right to it.
+func (v *View) OverrulesPin(c *storage.Row) bool {
+	if !c.Kind.Pins() {
+		return false
+	}
+	by := v.Pinners()
+	return by != nil && !slices.Contains(by, c.ID.Origin.Device)
+}
+
+// CreatorAlone returns an error unless this device made the room, or has taken the place of that one.
+func (v *View) CreatorAlone(act string) error {
+	made := slices.IndexFunc(v.Members, func(m dag.Member) bool { return m.Device == v.Founder })
+	switch {
+	case made < 0:
+		return chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).WithHint("Wait until its history is here.")
+	case v.Members[made].Device != v.Origin.Device:
+		return chat.Errorf(chat.CodeForbidden, "Only the member that made %s can %s.", v.Meta.Name, act).
+			WithHint("That is %s.", v.TitleOf(v.Members[made].Device))
+	}
+	return nil
+}
+
+// MayInvite returns an error if the rules of the room do not let people here invite others.
+func (v *View) MayInvite() error {
+	if v.Room.MayInvite() {
+		return nil
+	}
+	return v.Administrator("invite people")
+}

@@ -1,0 +1,130 @@
+package roomview
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+	"tertulia/storage"
+)
+
+func TestNobodyIsRenamedFromTheNameOfAnother(t *testing.T) {
+	ana, mal := ordering.DeviceKey{1}, ordering.DeviceKey{2}
+	as := Authors{ana: {{Device: ana, Person: ordering.PersonKey{1}, Name: "Ana"}}}
+	if got := as.FormerName(mal, ordering.PersonKey{2}, "Ana"); got == "Ana" {
+		t.Errorf("a newcomer was %q before", got)
+	}
+	as[mal] = []storage.Author{{Device: mal, Person: ordering.PersonKey{2}, Name: "Mal"}}
+	for claimed, want := range map[string]string{"Ana": "Mal", "Mal": "Mal", "Leo": "Leo"} {
+		if got := as.FormerName(mal, ordering.PersonKey{2}, claimed); got != want {
+			t.Errorf("who was %q by his own words was %q, want %q", claimed, got, want)
+		}
+	}
+	if got := as.FormerName(ana, ordering.PersonKey{1}, "Ana"); got != "Ana" {
+		t.Errorf("Ana was %q before", got)
+	}
+}
+
+func TestWhoStaysConnectedWithWhom(t *testing.T) {
+	for _, size := range []int{1, 2, SmallRoom, SmallRoom + 1, 100} {
+		near := make(map[ordering.DeviceKey][]ordering.DeviceKey)
+		quick := make(map[ordering.DeviceKey][]ordering.DeviceKey)
+		for i := range size {
+			v := oneOf(size, i)
+			near[v.Origin.Device], quick[v.Origin.Device] = v.Circle()
+		}
+		for a, list := range near {
+			want := min(size-1, 3+2*neighbours)
+			if size <= SmallRoom || a[0] < 3 {
+				want = size - 1
+			}
+			if len(list) > want || len(list) < want-3 || slices.Contains(list, a) || !slices.IsSortedFunc(list, ordering.DeviceKey.Compare) {
+				t.Errorf("of %d members, %d is connected with %d, want %d", size, a[0], len(list), want)
+			}
+			for _, b := range list {
+				if !slices.Contains(near[b], a) || slices.Contains(quick[a], b) != slices.Contains(quick[b], a) {
+					t.Errorf("of %d members, %d and %d do not want the same", size, a[0], b[0])
+				}
+			}
+			if size > SmallRoom && len(quick[a]) > 2 {
+				t.Errorf("of %d members, %d exchanges quick heartbeats with %d", size, a[0], len(quick[a]))
+			}
+		}
+	}
+}
+
+func TestNamesakesFindAPlaceAmongManyPeople(t *testing.T) {
+	t.Parallel()
+	device, anna := ordering.DeviceKey{1}, ordering.PersonKey{99}
+	as := make(Authors)
+	judge := func(a storage.Author) (n storage.Namesake) {
+		if a.Name == "Ana" {
+			n = storage.Namesake{Of: anna, Line: a.Namesake.Line}
+		}
+		return n
+	}
+	var said []storage.Author
+	for i := range 3 * maxAuthorsDevice { // all in one commit
+		said = append(said, storage.Author{Device: device, Person: ordering.PersonKey{byte(i)}, Name: "X"})
+	}
+	said = append(said, storage.Author{Device: device, Person: ordering.PersonKey{200}, Name: "Ana", Namesake: storage.Namesake{Line: "first"}})
+	said = append(said, storage.Author{Device: device, Person: ordering.PersonKey{200}, Name: "Ana", Marks: storage.AuthorHuman, Namesake: storage.Namesake{Line: "second"}})
+	as.Take(as.News(said, judge))
+	if got := as[device]; len(got) != maxAuthorsDevice+1 || got[maxAuthorsDevice].Namesake != (storage.Namesake{Of: anna, Line: "first"}) {
+		t.Errorf("%d people are known, the last of them %+v", len(got), got[len(got)-1])
+	}
+}
+
+func TestARoomWaitsForThoseWhoVote(t *testing.T) {
+	t.Parallel()
+	titles := map[ordering.DeviceKey]string{{1}: "me", {2}: "Ana", {3}: "Ben", {4}: "Cid", {5}: "Dan"}
+	of := func(keys ...byte) (list []ordering.Origin) {
+		for _, k := range keys {
+			list = append(list, ordering.Origin{Device: ordering.DeviceKey{k}})
+		}
+		return list
+	}
+	for _, c := range []struct {
+		name               string
+		voters, waitingFor []ordering.Origin
+		connected          []byte
+		want               chat.Waiting
+	}{
+		{"the only voter is away", of(2), of(2, 3), []byte{4}, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Ana"}, Enough: 1}},
+		{"most voters are away", of(2, 3, 4), of(2, 3), []byte{4}, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Ana", "Ben"}, Enough: 1}},
+		{"all voters are away", of(2, 3, 4), of(2, 3, 4), []byte{5}, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Ana", "Ben", "Cid"}, Enough: 2}},
+		{"one of three is away, and will be left out", of(2, 3, 4), of(2), []byte{3, 4}, chat.Waiting{Reason: chat.WaitAnswer, Members: []string{"Ana"}}},
+		{"a member without a vote is away", of(1), of(3), []byte{2}, chat.Waiting{Reason: chat.WaitAnswer, Members: []string{"Ben"}}},
+		{"all is final", of(2, 3, 4), nil, []byte{4}, chat.Waiting{}},
+	} {
+		v := View{
+			Meta: storage.Room{State: string(chat.Joined)}, Self: true, Origin: of(1)[0], Titles: titles, Member: make(map[ordering.DeviceKey]bool),
+			Order: core.Order{Voters: c.voters, WaitingFor: c.waitingFor},
+		}
+		for d := range titles {
+			v.Member[d] = true
+		}
+		for _, k := range c.connected {
+			v.Online = append(v.Online, ordering.DeviceKey{k})
+		}
+		if got := v.Waiting(); !reflect.DeepEqual(got, c.want) {
+			t.Errorf("%s: %+v, want %+v", c.name, got, c.want)
+		}
+	}
+}
+
+// oneOf returns the view that one of many members has of a room with three hubs.
+func oneOf(size, self int) *View {
+	v := &View{Member: map[ordering.DeviceKey]bool{}, Origin: ordering.Origin{Device: ordering.DeviceKey{byte(self)}}}
+	for i := range size {
+		v.Member[ordering.DeviceKey{byte(i)}] = true
+	}
+	v.Order.Mode = ordering.Leader
+	for i := range 3 {
+		v.Order.Voters = append(v.Order.Voters, ordering.Origin{Device: ordering.DeviceKey{byte(i)}})
+	}
+	return v
+}

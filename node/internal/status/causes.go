@@ -1,0 +1,132 @@
+package status
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p"
+)
+
+// StallAfter is how long a room may make nothing final while a majority is present.
+const StallAfter = 30 * time.Second
+
+// Causes returns the warnings that say why messages do not arrive or do not become final.
+func (rp *Reporter) Causes(ctx context.Context) (all []chat.Warning) {
+	var views []*roomview.View
+	for _, r := range rp.rooms.All() {
+		if v := r.View(); v.ShownTo(ctx) {
+			views = append(views, v)
+		}
+	}
+	if rp.host.Net.Offline() && rp.Online() == 0 { // members on this computer need no network
+		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
+	}
+	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Uploads.Warnings(views))
+}
+
+// obstacleWarnings names the members that an obstacle keeps away, once for all rooms. A room that is being joined
+// has a warning of its own, without names: an invite has none.
+func obstacleWarnings(obstacles map[ordering.DeviceKey]p2p.Obstacle, views []*roomview.View) (all []chat.Warning) {
+	add := func(o p2p.Obstacle, room *chat.Room, names ...string) {
+		w := chat.Warning{Kind: obstacleKind(o), Room: room.Name, RoomID: room.ID, Port: o.Port, OwnPort: o.OwnPort}
+		i := slices.IndexFunc(all, func(x chat.Warning) bool { return x.Kind == w.Kind && x.RoomID == w.RoomID })
+		if i < 0 {
+			i, all = len(all), append(all, w)
+		}
+		all[i].Members = append(all[i].Members, names...)
+	}
+	for _, d := range slices.SortedFunc(maps.Keys(obstacles), ordering.DeviceKey.Compare) {
+		if i := slices.IndexFunc(views, func(v *roomview.View) bool { return v.Self && v.Member[d] }); i >= 0 {
+			add(obstacles[d], &chat.Room{}, views[i].TitleOf(d))
+		}
+		for _, v := range views {
+			if v.Room.Waiting.Reason != chat.WaitInviters && v.Room.Waiting.Reason != chat.WaitAdmission {
+				continue
+			}
+			l, _ := invite.Parse(v.Meta.Invite, time.Time{}) // one that cannot be read names nobody
+			if errors.Is(obstacles[d].Cause, p2p.ErrBlocked) && slices.ContainsFunc(l.Peers, func(p invite.Peer) bool { return p.Device == d }) {
+				add(obstacles[d], &v.Room)
+			}
+		}
+	}
+	return all
+}
+
+func obstacleKind(o p2p.Obstacle) chat.WarningKind {
+	switch {
+	case errors.Is(o.Cause, p2p.ErrOlder):
+		return chat.WarnTooOld
+	case errors.Is(o.Cause, p2p.ErrNewer):
+		return chat.WarnTooNew
+	}
+	return chat.WarnFirewall
+}
+
+// Stalls finds the rooms in which entries wait for their place, a majority is present, and nothing becomes
+// final. The zero value is ready.
+type Stalls struct {
+	mu    sync.Mutex
+	rooms map[string]stall // those that wait, by id
+}
+
+type stall struct {
+	final uint64 // the room's final index
+	since time.Time
+	lasts time.Duration // at the last look
+}
+
+// Look is called every second. It reports whether a warning came or went.
+func (s *Stalls) Look(now time.Time, rooms []*replica.Room) (changed bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	old := s.rooms
+	s.rooms = nil
+	for _, r := range rooms {
+		v := r.View()
+		was, waited := old[v.Room.ID]
+		next := stall{final: v.Order.FinalIndex, since: now}
+		if v.ShouldProgress() {
+			if waited && was.final == next.final {
+				next.since, next.lasts = was.since, now.Sub(was.since)
+			}
+			if s.rooms == nil {
+				s.rooms = map[string]stall{}
+			}
+			s.rooms[v.Room.ID] = next
+		}
+		changed = changed || (was.lasts >= StallAfter) != (next.lasts >= StallAfter)
+	}
+	return changed
+}
+
+// Forget is for a node that slept, and so could not see the rooms go on.
+func (s *Stalls) Forget() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.rooms = nil
+}
+
+// Warnings returns a warning for each of the rooms that stands still.
+func (s *Stalls) Warnings(views []*roomview.View) (all []chat.Warning) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, v := range views {
+		if at := s.rooms[v.Room.ID]; at.lasts >= StallAfter && at.final == v.Order.FinalIndex {
+			w := chat.Warning{Kind: chat.WarnStalled, Room: v.Room.Name, RoomID: v.Room.ID, Time: at.lasts}
+			if leader := v.Order.Leader; leader != (ordering.Origin{}) && leader != v.Origin {
+				w.Members = []string{v.TitleOf(leader.Device)}
+			}
+			all = append(all, w)
+		}
+	}
+	return all
+}

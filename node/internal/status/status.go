@@ -1,0 +1,260 @@
+// Package status tells how a node is: its peers, members and rooms, and what people should be warned of. It changes nothing.
+package status
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/filecache"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+	"tertulia/p2p"
+	"tertulia/storage"
+)
+
+// Reporter tells how a node is.
+type Reporter struct {
+	host      *host.Host
+	people    *people.People
+	rooms     *registry.Registry
+	cache     *filecache.Cache
+	version   string // of the program
+	bootstrap bool   // others rely on reaching this node
+	Started   time.Time
+
+	Stalls Stalls
+}
+
+// New returns a reporter for the program of a version. bootstrap says that others rely on reaching this node.
+func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *filecache.Cache, version string, bootstrap bool) *Reporter {
+	return &Reporter{host: h, people: p, rooms: rooms, cache: cache, version: version, bootstrap: bootstrap}
+}
+
+// Status tells how the node is.
+func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
+	s := chat.Status{
+		NodeID: rp.host.NodeID, PeerID: rp.host.PeerID(), Version: rp.version, Uptime: time.Since(rp.Started),
+		Addrs: rp.host.Net.Addrs(), Peers: rp.PeerList(), Refused: make(map[string]uint64), Disk: "ok", Relay: chat.Relaying(rp.host.Net.Relaying()),
+	}
+	if rp.host.DiskFails() {
+		s.Disk = InWords(rp.host.DiskError())
+	}
+	var err error
+	if s.Used, s.Free, err = storage.Space(rp.host.Dir); err != nil {
+		return s, err
+	}
+	if reachable, known := rp.host.Net.Outside(); reachable {
+		s.Outside = chat.OutsideYes
+	} else if known {
+		s.Outside = chat.OutsideNo
+	}
+	s.Warnings = append(rp.Causes(ctx), rp.warnings(&s)...)
+	rp.host.AddRefusals(s.Refused)
+	for _, r := range rp.rooms.All() {
+		v := r.View()
+		for reason, c := range v.Refused {
+			s.Refused[string(reason)] += c
+		}
+		if !v.ShownTo(ctx) {
+			continue
+		}
+		rs, err := rp.roomStatus(ctx, r)
+		if err != nil {
+			return s, err
+		}
+		s.Rooms = append(s.Rooms, rs)
+		warnings, err := rp.roomWarnings(ctx, r)
+		if err != nil {
+			return s, err
+		}
+		s.Warnings = append(s.Warnings, warnings...)
+	}
+	return s, nil
+}
+
+func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomStatus, error) {
+	v := r.View()
+	tentative, err := rp.host.Store.Tentative(ctx, r.ID, v.Order.FinalIndex)
+	if err != nil {
+		return chat.RoomStatus{}, err
+	}
+	s := chat.RoomStatus{
+		Name: v.Meta.Name, ID: r.ID.String(), Order: entrytext.OrderOf(v.Mode()), State: chat.RoomState(v.Meta.State),
+		Epoch: v.Order.Epoch, Term: v.Order.Term, FinalIndex: v.Order.FinalIndex,
+		OrderHash: r.ID.String(), // of the empty final list
+		Tentative: tentative, Clocks: make(map[string]uint64), Parked: v.Parked, Diverged: v.Order.Diverged,
+		View: v.NamesOf(v.Order.View), Voters: v.NamesOf(v.Order.Voters), WaitingFor: v.NamesOf(v.Order.WaitingFor),
+		Forked: v.NamesOf(v.Order.Forks), Titles: make(map[string]string),
+	}
+	for d, name := range v.Names {
+		s.Titles[name] = v.Titles[d]
+	}
+	if len(v.Order.Outgoing) > 0 { // nothing is decided without them until the change is over
+		s.Voters = v.NamesOf(v.Order.Outgoing)
+	}
+	if v.Order.FinalIndex > 0 {
+		s.OrderHash = v.Order.OrderHash.String()
+	}
+	if v.Order.Leader != (ordering.Origin{}) {
+		s.Leader, s.Leads = v.NameOf(v.Order.Leader), v.Order.Leader == v.Origin
+	}
+	s.Replicas = append(s.Replicas, chat.Replica{NodeID: rp.host.NodeID, FinalIndex: v.Order.FinalIndex, OrderHash: s.OrderHash, Diverged: v.Order.Diverged > 0})
+	for _, p := range v.Order.Replicas {
+		s.Replicas = append(s.Replicas, chat.Replica{NodeID: v.NameOf(p.Origin), FinalIndex: p.FinalIndex, OrderHash: p.OrderHash.String(), Diverged: p.Diverged})
+	}
+	clocks, err := replica.Inspect(ctx, r, func(c *core.Core) map[ordering.Origin]uint64 {
+		g := c.Graph()
+		s.TailHash = g.Sync().Hash().String()
+		all := make(map[ordering.Origin]uint64)
+		for o := range g.Have() {
+			all[o] = g.ClockOf(o)
+		}
+		// A member's clock is the highest ts it holds, which it may not have written.
+		for _, p := range v.Order.Replicas {
+			all[p.Origin] = max(all[p.Origin], p.Clock)
+		}
+		all[v.Origin] = g.Clock()
+		return all
+	})
+	if err != nil {
+		return s, err
+	}
+	for o, ts := range clocks {
+		name := v.Names[o.Device]
+		s.Clocks[name] = max(s.Clocks[name], ts)
+	}
+	s.Links = rp.links(v)
+	s.Turns, err = r.LastTurns(ctx)
+	return s, err
+}
+
+// PeerList returns the nodes that are connected or missed, by name.
+func (rp *Reporter) PeerList() []chat.Peer {
+	var list []chat.Peer
+	peers := rp.host.Net.Peers()
+	for _, p := range peers {
+		c := chat.Peer{Name: rp.rooms.NameOf(p.Device), Title: rp.rooms.TitleOf(p.Device), PeerID: p.PeerID, RTT: p.RTT, Addr: p.Addr, Near: p.Near, Relayed: p.Relayed}
+		for _, o := range peers {
+			switch {
+			case o.Member && o.Device == p.Via:
+				c.Via = rp.rooms.TitleOf(o.Device)
+			case p.State == p2p.Away && o.State == p2p.Connected && slices.Contains(o.Hears, p.Device):
+				c.HeardBy = append(c.HeardBy, rp.rooms.TitleOf(o.Device))
+			}
+		}
+		if len(c.HeardBy) > 0 && !slices.ContainsFunc(rp.rooms.All(), func(r *replica.Room) bool { return slices.Contains(r.View().Near, p.Device) }) {
+			continue // it is there, and a large room needs no connection with it
+		}
+		switch p.State {
+		case p2p.Connected:
+			c.State = chat.PeerConnected
+		case p2p.Suspected:
+			c.State = chat.PeerSuspected
+		case p2p.Away:
+			c.State = chat.PeerLeft
+			if p.Name == "" {
+				c.State = chat.PeerJoined // never met
+			}
+		}
+		list = append(list, c)
+	}
+	slices.SortFunc(list, func(a, b chat.Peer) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.PeerID, b.PeerID)) })
+	return list
+}
+
+// Members lists the devices that may write in a room.
+func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, error) {
+	r, err := rp.rooms.Find(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	v := r.View()
+	states := make(map[string]chat.PeerState)
+	for _, p := range rp.PeerList() {
+		states[p.PeerID] = p.State
+	}
+	var list []chat.Member
+	for _, m := range v.Members {
+		if m.Former {
+			continue
+		}
+		c := chat.Member{
+			Name: v.Names[m.Device], Title: v.Titles[m.Device], PeerID: p2p.PeerIDOf(m.Device), Fingerprint: m.Device.Fingerprint(),
+			Creator: m.Creator || m.Device == v.Founder, Admin: m.Admin, Self: m.Device == rp.host.Device,
+		}
+		if first, linked := v.Firsts[m.Device]; linked {
+			c.LinkedTo = p2p.PeerIDOf(first)
+		}
+		if v.Private() {
+			c.Admin = 0
+		}
+		if m.LetIn != (ordering.DeviceKey{}) {
+			c.LetInBy = v.TitleOf(m.LetIn)
+		}
+		for _, a := range v.Authors[m.Device] {
+			p := v.PersonOf(a.Person, a.Name)
+			p.Bot, p.Owner, p.Verified = a.IsBot(), a.IsOwner(), rp.people.IsVerified(ctx, a.Person)
+			p.Blocked = rp.people.Blocks.Hides(ctx, a.Person)
+			if a.Namesake.SeenMS > 0 {
+				p.Namesake = rp.people.WarningOf(ctx, a)
+			}
+			c.People = append(c.People, p)
+		}
+		c.State = cmp.Or(states[c.PeerID], chat.PeerJoined)
+		if v.Heard[m.Device] || c.State == chat.PeerSuspected && rp.host.Connections.SeemsOnline(m.Device) {
+			c.State = chat.PeerConnected
+		}
+		if c.Self {
+			c.State = chat.PeerConnected
+		}
+		list = append(list, c)
+	}
+	return list, nil
+}
+
+// links lists who is connected to whom: this node's own connections, and those
+// that its peers tell of in their heartbeats.
+func (rp *Reporter) links(v *roomview.View) []chat.Link {
+	all := make(map[[2]string]chat.Link)
+	add := func(a, b ordering.DeviceKey, link chat.Link) {
+		if !v.Member[a] || !v.Member[b] || a == b {
+			return
+		}
+		link.A, link.B = v.Names[a], v.Names[b]
+		if link.A > link.B {
+			link.A, link.B = link.B, link.A
+		}
+		key := [2]string{link.A, link.B}
+		if old, known := all[key]; !known || old.RTT == 0 && link.RTT > 0 {
+			all[key] = link
+		}
+	}
+	self := rp.host.Device
+	for _, p := range rp.host.Net.Peers() {
+		if p.State != p2p.Connected {
+			continue
+		}
+		add(self, p.Device, chat.Link{RTT: p.RTT, Relayed: p.Relayed})
+		for _, d := range p.Hears {
+			if d != self {
+				add(p.Device, d, chat.Link{})
+			}
+		}
+	}
+	list := make([]chat.Link, 0, len(all))
+	for _, l := range all {
+		list = append(list, l)
+	}
+	slices.SortFunc(list, func(a, b chat.Link) int { return cmp.Or(strings.Compare(a.A, b.A), strings.Compare(a.B, b.B)) })
+	return list
+}

@@ -1,0 +1,192 @@
+package status
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/mod/semver"
+
+	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/p2p"
+	"tertulia/storage"
+)
+
+// From when on an administrator is warned.
+const (
+	lowDisk   = 512 << 20          // bytes free
+	clockOff  = 10 * time.Second   // between the clocks of two members
+	longLag   = 5 * time.Minute    // that a connected member lacks a final message
+	maxLagged = 16                 // members of a room that are looked at
+	nameFor   = 7 * 24 * time.Hour // after somebody took the name of another
+)
+
+// warnings lists what an administrator should know of the node itself.
+func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
+	if !rp.host.DiskOK() {
+		all = append(all, chat.Warning{Kind: chat.WarnDisk})
+	}
+	if s.Free < lowDisk {
+		all = append(all, chat.Warning{Kind: chat.WarnDiskLow, Bytes: s.Free})
+	}
+	if rp.bootstrap && s.Outside == chat.OutsideNo {
+		all = append(all, chat.Warning{Kind: chat.WarnUnreachable})
+	}
+	if rp.host.Net.HasTwin() {
+		all = append(all, chat.Warning{Kind: chat.WarnTwin})
+	}
+	return append(all, rp.peerWarnings()...)
+}
+
+// roomWarnings lists what an administrator should know of a room.
+func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []chat.Warning, _ error) {
+	v := r.View()
+	if at := cmp.Or(v.Order.Diverged, v.Order.Differs); at > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnOrder, Index: at})
+	}
+	if len(v.Order.Forks) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnFork, Members: v.TitlesOf(v.Order.Forks)})
+	}
+	names, ours := rp.takenNames(ctx, v)
+	if len(names) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnName, Members: names})
+	}
+	if len(ours) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnOwnName, Members: ours})
+	}
+	var strays []ordering.Origin
+	for _, d := range v.Strays {
+		if !slices.ContainsFunc(v.Authors[d], func(a storage.Author) bool { return rp.people.IsVerified(ctx, a.Person) }) {
+			strays = append(strays, ordering.Origin{Device: d})
+		}
+	}
+	if len(strays) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnStray, Members: v.TitlesOf(strays)})
+	}
+	if senders := rp.cache.WrongPieces.Senders(v); len(senders) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnWrongPiece, Members: senders})
+	}
+	if names := rp.rooms.Outsiders(v); len(names) > 0 {
+		all = append(all, chat.Warning{Kind: chat.WarnOutsider, Members: names})
+	}
+	if v.Room.LoneAdmin {
+		all = append(all, chat.Warning{Kind: chat.WarnLoneAdmin})
+	}
+	if len(v.Room.Newcomers) > 0 {
+		w := chat.Warning{Kind: chat.WarnNewcomer}
+		for _, q := range v.Room.Newcomers {
+			w.Members = append(w.Members, q.Name)
+		}
+		all = append(all, w)
+	}
+	if v.Self && v.Order.Diverged == 0 {
+		away := slices.DeleteFunc(slices.Clone(v.Order.WaitingFor), func(o ordering.Origin) bool { return slices.Contains(v.Online, o.Device) })
+		if len(away) > 0 && (!v.Private() || v.Stranded()) && !rp.host.Net.HasTwin() { // they may talk with the twin
+			enough := 0
+			if voters, some := v.VotersAway(v.Online); some > 0 {
+				away, enough = voters, some
+			}
+			all = append(all, chat.Warning{Kind: chat.WarnMajority, Members: v.TitlesOf(away), Enough: enough, Creator: v.CreatorAlone("") == nil})
+		}
+		behind, lag, err := rp.behind(ctx, r.ID, v)
+		if err != nil {
+			return nil, err
+		}
+		if len(behind) > 0 {
+			all = append(all, chat.Warning{Kind: chat.WarnBehind, Members: behind, Time: lag})
+		}
+	}
+	for i := range all {
+		all[i].Room, all[i].RoomID = v.Meta.Name, r.ID.String()
+	}
+	return all, nil
+}
+
+// takenNames lists who has of late taken the name of somebody known here, and who that of a person of this node.
+func (rp *Reporter) takenNames(ctx context.Context, v *roomview.View) (names, ours []string) {
+	for d := range v.Member {
+		for _, a := range v.Authors[d] {
+			if time.Since(time.UnixMilli(a.Namesake.SeenMS)) >= nameFor {
+				continue
+			}
+			who := v.PersonOf(a.Person, a.Name)
+			switch rp.people.WarningOf(ctx, a) {
+			case chat.NamesakeOwn:
+				ours = append(ours, who.Called())
+			case chat.NamesakeKnown, chat.NamesakeVerified:
+				names = append(names, who.Called())
+			}
+		}
+	}
+	slices.Sort(names)
+	slices.Sort(ours)
+	return slices.Compact(names), slices.Compact(ours)
+}
+
+// peerWarnings compares clocks and programs with those of the connected members.
+func (rp *Reporter) peerWarnings() (all []chat.Warning) {
+	clock := chat.Warning{Kind: chat.WarnClock}
+	older, newer := chat.Warning{Kind: chat.WarnOlder}, chat.Warning{Kind: chat.WarnNewer}
+	for _, p := range rp.host.Net.Peers() {
+		if !p.Member || p.State != p2p.Connected {
+			continue
+		}
+		name := rp.rooms.TitleOf(p.Device)
+		if p.Ahead.Abs() > clockOff {
+			clock.Members = append(clock.Members, name)
+			clock.Time = -p.Ahead
+		}
+		switch compareVersions(p.Version, rp.version) {
+		case -1:
+			older.Members = append(older.Members, name)
+		case 1:
+			newer.Members = append(newer.Members, name)
+		}
+	}
+	for _, w := range []chat.Warning{clock, older, newer} {
+		if len(w.Members) > 0 {
+			all = append(all, w)
+		}
+	}
+	return all
+}
+
+// compareVersions compares releases, as 1.2.3 or v1.2.3. A build of a later commit, as
+// v1.2.3-4-gabcdef, counts as the release before it. Other versions are equal to all.
+func compareVersions(a, b string) int {
+	a, b = "v"+strings.TrimPrefix(a, "v"), "v"+strings.TrimPrefix(b, "v")
+	if !semver.IsValid(a) || !semver.IsValid(b) {
+		return 0
+	}
+	release := func(v string) string { return strings.TrimSuffix(v, semver.Prerelease(v)+semver.Build(v)) }
+	return semver.Compare(release(a), release(b))
+}
+
+// behind names the members that are connected and have long lacked a message that is final
+// here, and says for how long.
+func (rp *Reporter) behind(ctx context.Context, room ordering.RoomID, v *roomview.View) (names []string, longest time.Duration, err error) {
+	looked := 0
+	for _, p := range v.Order.Replicas {
+		if p.FinalIndex >= v.Order.FinalIndex || !slices.Contains(v.Connected, p.Origin.Device) || looked == maxLagged {
+			continue
+		}
+		looked++
+		next, err := rp.host.Store.Finals(ctx, room, p.FinalIndex, 1)
+		if err != nil || len(next) == 0 {
+			return names, longest, err
+		}
+		_, arrived, err := rp.host.Store.Entry(ctx, room, next[0].ID)
+		if err != nil {
+			return names, longest, err
+		}
+		if lag := time.Since(arrived); lag > longLag && !arrived.IsZero() {
+			names, longest = append(names, v.TitleOf(p.Origin.Device)), max(longest, lag)
+		}
+	}
+	return names, longest, nil
+}
