@@ -22,7 +22,7 @@ import (
 	"tertulia/storage"
 )
 
-// Conversations finds and begins private rooms, and brings them to the other person (courier.go).
+// Conversations finds and begins private rooms, and brings them to the other person (delivery.go).
 type Conversations struct {
 	host    *host.Host
 	people  *people.People

@@ -38,17 +38,17 @@ type Room struct {
 	*shared
 	keys       *keys           // which room key seals (roomkeys.go)
 	lines      *lines          // how entries read, and who wrote them (lines.go)
-	pending    *pendingChanges // the order and the names that the creator asked for (switch.go)
+	pending    *pendingChanges // the order and the names that the creator asked for (pending.go)
 	outbox     *outbox         // what waits to be said (say.go)
 	transfers  *transfers      // what is fetched from peers (sharing.go)
-	strangers  *strangers      // what devices that do not share the room are shown (introduce.go, removal.go)
-	presence   *presence       // how far people have read, and who is writing (reading.go)
-	separation *separation     // parts of the room that talked separately (seams.go)
+	strangers  *strangers      // what devices that do not share the room are shown (strangers.go, removal.go)
+	presence   *presence       // how far people have read, and who is writing (presence.go)
+	separation *separation     // parts of the room that talked separately (separation.go)
 	orphans    *orphans        // what only an older copy of the directory has (setback.go)
 	sharing    *sharing        // with whom the room is shared now (sharing.go)
-	views      *views          // what others may know of the room (view.go)
+	views      *views          // what others may know of the room (views.go)
 	joining    *joining        // until the history is here (join.go)
-	requests   *requests       // newcomers that people decide about (requests.go)
+	requests   *requests       // newcomers that people decide about (newcomers.go)
 	served     *served         // what members fetched (serve.go)
 	delivered  delivered       // which own messages others had before the start (delivered.go)
 
@@ -69,7 +69,7 @@ type shared struct {
 	done  chan struct{} // closed when run returned
 	view  atomic.Pointer[roomview.View]
 
-	Deletes atomic.Uint64 // commits that deleted or corrected something which may still be on the disk (changes.go)
+	Deletes atomic.Uint64 // commits that deleted or corrected something which may still be on the disk (release.go)
 
 	// The room's goroutine alone touches what follows.
 	ctx      context.Context // of run: ends what the room started
