@@ -40,7 +40,7 @@ const (
 
 // addWindow gives the program its windows.
 func addWindow(b *cli.Build) {
-	b.OpenWindow, b.AskPassphrase, b.ShowFailure = openWindow, askPassphrase, showFailure
+	b.OpenWindow, b.AskPassphrase, b.ShowError = openWindow, askPassphrase, showError
 }
 
 // openWindow shows the window until it is closed or ctx ends, then returns nil.
@@ -145,9 +145,9 @@ func askPassphrase(dir string, open func(string) error) (string, error) {
 	return ui.AskPassphrase(newApp(), settingsIn(dir), open)
 }
 
-// showFailure says in a window why the program does not start on dir.
-func showFailure(dir, message, hint string) error {
-	return ui.ShowFailure(newApp(), settingsIn(dir), message, hint)
+// showError says in a window why the program does not start on dir.
+func showError(dir string, err error) error {
+	return ui.ShowError(newApp(), settingsIn(dir), err)
 }
 
 // settingsIn returns what can be read of them; the window that opens later tells of the rest.

@@ -30,10 +30,10 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 
 	s.win.showSettings()
 	s.press(phrase.Import)
-	for _, name := range []string{"none.jsonl", "."} {
+	for name, told := range map[string]string{"none.jsonl": phrase.FileNoHistory, ".": "Line 1 is no message."} {
 		onTop[*kit.Entry](s)[0].SetText(home + "/" + name)
 		s.press(phrase.ImportDo)
-		s.until("a refusal", func() bool { return s.reads(phrase.FileNoHistory) })
+		s.until("a refusal", func() bool { return s.reads(told) })
 	}
 	onTop[*kit.Entry](s)[0].SetText("book.jsonl")
 	s.press(phrase.ImportDo)

@@ -56,7 +56,7 @@ func TestABackupIsMadeInTheSettings(t *testing.T) {
 }
 
 func TestAFreshWindowRestoresABackup(t *testing.T) {
-	answers := []error{chat.Errorf(chat.CodeNotFound, "none"), chat.Errorf(chat.CodeForbidden, "wrong"), nil}
+	answers := []error{chat.Errorf(chat.CodeNotFound, "The backup %s cannot be read.", "/backup.age"), chat.Errorf(chat.CodeForbidden, "wrong"), nil}
 	var asked []string
 	s := newStageWith(t, fakenode.New(), Config{Restore: func(_ context.Context, file, passphrase string) error {
 		asked = append(asked, file+" "+passphrase)
@@ -67,7 +67,7 @@ func TestAFreshWindowRestoresABackup(t *testing.T) {
 	s.until("the first step", func() bool { return s.win.onboarding.Root.Visible() })
 	s.win.onboarding.Restore.OnTapped()
 	fields := onTop[*kit.Entry](s)
-	for i, told := range []string{kit.Tr(phrase.FileNoBackup), kit.Tr(phrase.PassphraseWrong), ""} {
+	for i, told := range []string{"The backup /backup.age cannot be read.", kit.Tr(phrase.PassphraseWrong), ""} {
 		fields[0].SetText("/backup.age")
 		fields[1].SetText("secret")
 		s.press(kit.Tr(phrase.RestoreDo))

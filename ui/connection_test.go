@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -37,22 +36,5 @@ func TestWhyOneCannotWriteIsToldInPortuguese(t *testing.T) {
 	r.Waiting = chat.Waiting{Reason: chat.WaitRemoved, Members: []string{"Ana"}}
 	if got := present.ClosedText(kit.Lang(), &r); got != "Ana removeu você desta conversa. Para voltar, peça um novo convite a Ana." {
 		t.Errorf("who removed one is told as %q", got)
-	}
-}
-
-// The node's sentences are English and speak of commands: none reaches the window.
-func TestErrorsAreToldByWhatTheyAre(t *testing.T) {
-	inPortuguese(t)
-	for _, code := range []chat.Code{
-		chat.CodeInvalid, chat.CodeNotFound, chat.CodeAmbiguous, chat.CodeConflict, chat.CodeExpired, chat.CodeForbidden,
-		chat.CodeUnreachable, chat.CodeDisk, chat.CodeBusy, chat.CodeLater, chat.CodeInternal,
-	} {
-		message, hint := kit.Lang().Explain(chat.Errorf(code, "The room %q is broken.", "lobby").WithHint("`tertulia rooms` lists the rooms."))
-		if message == "" || strings.Contains(message+hint, "room") || strings.Contains(message+hint, "tertulia rooms") {
-			t.Errorf("%s is told as %q, %q", code, message, hint)
-		}
-	}
-	if message, _ := kit.Lang().Explain(chat.Errorf(chat.CodeDisk, "x")); message != "O disco está cheio ou não aceita gravações. Libere espaço." {
-		t.Errorf("a full disk is told as %q", message)
 	}
 }

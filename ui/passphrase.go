@@ -72,3 +72,9 @@ func runSheet(app fyne.App, win fyne.Window, s *kit.Sheet) {
 	win.Show()
 	app.Run()
 }
+
+// ShowError is ShowFailure for an error, which it tells in the language of the settings.
+func ShowError(app fyne.App, set Settings, err error) error {
+	message, hint := set.Language.resolve().Explain(err)
+	return ShowFailure(app, set, message, hint)
+}

@@ -229,7 +229,7 @@ func TestAnInviteIsMadeAnewWhenItsLimitsChange(t *testing.T) {
 	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
 	n.Mu.Unlock()
 	limits[1].SetSelected("10")
-	s.until("the refusal", func() bool { return strings.Contains(s.words(), phrase.DiskTrouble) })
+	s.until("the refusal", func() bool { return strings.Contains(s.words(), "The disk is full.") })
 	if link.Text != "" || !s.button(phrase.CopyLink).Disabled() {
 		t.Error("a link with other limits than those that are shown can be copied")
 	}
@@ -418,7 +418,7 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
 	n.Mu.Unlock()
 	test.Tap(toggles[1])
-	s.until("the refusal", func() bool { return strings.Contains(s.words(), phrase.DiskTrouble) })
+	s.until("the refusal", func() bool { return strings.Contains(s.words(), "The disk is full.") })
 	if toggles[1].Checked || toggles[0].Checked || notify.Selected != phrase.None {
 		t.Error("the sheet shows what was not saved")
 	}

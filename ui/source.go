@@ -14,6 +14,9 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
+// Node is what the window needs of a node, in this process or another.
+type Node interface{ chat.Interactive }
+
 // Source is a node, with what the window keeps of its conversations.
 type Source struct {
 	Node      Node

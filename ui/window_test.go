@@ -11,7 +11,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 )
@@ -71,7 +70,7 @@ func TestJoiningByInviteShowsProgressThenOneCanWrite(t *testing.T) {
 	test.Type(o.Invite.Entry, fakenode.SomeInvite(time.Time{}))
 	test.Tap(o.Join)
 	s.until("the refusal", s.win.notice.Root.Visible)
-	if got := s.win.notice.Text.String(); strings.TrimSpace(got) != phrase.WaitExpired {
+	if got := s.win.notice.Text.String(); strings.TrimSpace(got) != "This invite ran out. Ask for another one." {
 		t.Errorf("notice = %q", got)
 	}
 	n.Fail = nil

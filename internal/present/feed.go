@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/locale/phrase"
 )
 
 // Limits of what a window holds of a room.
@@ -278,7 +277,7 @@ func (f *Feed) find(ctx context.Context, id string) (chat.Message, error) {
 		return chat.Message{}, err
 	}
 	if len(p.Messages) == 0 {
-		return chat.Message{}, chat.Errorf(chat.CodeNotFound, "%s", phrase.NotHere)
+		return chat.Message{}, chat.Errorf(chat.CodeNotFound, "This message is not here.")
 	}
 	return p.Messages[0], nil
 }

@@ -20,8 +20,11 @@ import (
 // AskImport asks for a file with a history, and shows it as an archive.
 func (d *Dialogs) AskImport() {
 	trouble := func(err error) string {
-		if _, ofFile := errors.AsType[*fs.PathError](err); ofFile || chat.CodeOf(err) == chat.CodeInvalid {
+		if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
 			return kit.Tr(phrase.FileNoHistory)
+		}
+		if chat.CodeOf(err) == chat.CodeInvalid {
+			return kit.Explain(err)
 		}
 		return ""
 	}

@@ -2,6 +2,7 @@ package kit
 
 import (
 	"log/slog"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -94,4 +95,10 @@ func (n *Notice) sized() {
 	if n.OnSize != nil {
 		n.OnSize()
 	}
+}
+
+// Explain returns what went wrong and what to do, in one line.
+func Explain(err error) string {
+	message, hint := Lang().Explain(err)
+	return strings.TrimSpace(message + " " + hint)
 }

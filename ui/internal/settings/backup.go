@@ -77,7 +77,7 @@ func (d *Dialogs) AskRestore() {
 					secret.Refuse(kit.Tr(phrase.PassphraseWrong))
 				case chat.CodeInvalid, chat.CodeNotFound:
 					s.Action.Enable()
-					file.Refuse(kit.Tr(phrase.FileNoBackup))
+					file.Refuse(kit.Explain(err))
 				default:
 					s.Done(err)
 				}
