@@ -7,9 +7,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
-	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/messages"
 )
 
 func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
@@ -35,24 +32,7 @@ func TestADirectRequestStandsInPlaceOfTheComposer(t *testing.T) {
 	n.Mu.Unlock()
 	n.Signal()
 	s.until("it asks", func() bool { return !s.win.room.Editor.Root.Visible() })
-	if note, _ := new(present.News).Begun(kit.Lang(), s.room("a"), false); note.Text != phrase.Request {
-		t.Errorf("the notification is %+v", note)
-	}
 	test.Tap(s.win.room.Closed.Direct.Accept)
 	s.said(n, "answer", "answer a true")
 	s.until("one can write", s.win.room.Editor.Root.Visible)
-}
-
-func TestAMessageOfABlockedPersonIsFoldedAndSilent(t *testing.T) {
-	inRooms(t)
-	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Arrival: 1}
-	for open, want := range map[bool]string{false: phrase.BlockedMessage, true: "rude"} {
-		if s := messages.ShapeOf(present.RowOf(kit.Lang(), &m), 600, messages.MeasureMetrics(), open); s.Whole != want || s.Fold == "" {
-			t.Errorf("unfolded %t: %q, %q", open, s.Whole, s.Fold)
-		}
-	}
-	var n present.News
-	if n.Hear([]chat.Message{m}, false, func(*chat.Message) bool { return true }); n.Count > 0 {
-		t.Error("it notifies")
-	}
 }

@@ -81,7 +81,7 @@ func TestNoShortcutActsBehindASheetOrAMenu(t *testing.T) {
 		for _, k := range s.win.shortcuts() {
 			s.win.shortcut(&desktop.CustomShortcut{KeyName: k.key, Modifier: k.modifier})
 		}
-		if s.win.room.Search.InRoom.Root.Visible() || s.win.pages.network.Visible() || len(s.win.win.Canvas().Overlays().List()) != before || len(s.win.session.Wants) > 0 {
+		if s.win.room.Search.InRoom.Root.Visible() || s.win.pages.network.Visible() || len(s.win.win.Canvas().Overlays().List()) != before || s.win.session.Backlog() > 0 {
 			t.Errorf("a shortcut acts behind %s", name)
 		}
 		s.closeSheets()

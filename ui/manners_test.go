@@ -184,12 +184,12 @@ func TestANarrowWindowShowsOnePaneWithAWayBack(t *testing.T) {
 	}
 	test.Tap(s.win.room.Back)
 	visible("back", true, false, true)
-	if s.win.session.Seen.Load() {
+	if s.win.session.Seen() {
 		t.Error("a room that is not in the window counts as read")
 	}
 	s.win.openRoom("a")
 	visible("the same room again", false, true, true)
-	if !s.win.session.Seen.Load() || s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
+	if !s.win.session.Seen() || s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
 		t.Error("the room is there but not looked at, or cannot be written in")
 	}
 	s.win.escape()
@@ -235,8 +235,8 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 		t.Errorf("text of %.0f, dark %t", kit.TextSizeBody, kit.Dark())
 	}
 	pick(3, "Só menções")
-	if *s.win.session.Alert.Load() != chat.NotifyMentions {
-		t.Errorf("told of %q", *s.win.session.Alert.Load())
+	if s.win.session.Alert() != chat.NotifyMentions {
+		t.Errorf("told of %q", s.win.session.Alert())
 	}
 	pick(0, "English")
 	if s.win.room.Editor.Field.PlaceHolder != "Write a message…" {
@@ -347,8 +347,8 @@ func TestClosingGoesToTheTrayOnlyWhereThereIsOne(t *testing.T) {
 	if told.Load() != 1 {
 		t.Errorf("the person was told %d times that it keeps running", told.Load())
 	}
-	if !s.win.hidden || s.win.session.Seen.Load() {
-		t.Errorf("hidden %t, looked at %t", s.win.hidden, s.win.session.Seen.Load())
+	if !s.win.hidden || s.win.session.Seen() {
+		t.Errorf("hidden %t, looked at %t", s.win.hidden, s.win.session.Seen())
 	}
 	tray = false
 	s.win.TrayChanged()

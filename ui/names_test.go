@@ -70,18 +70,12 @@ func TestPeopleOfOneNameCanBeToldApartEverywhere(t *testing.T) {
 
 	who, _ := present.Preview(kit.Lang(), &other)
 	info := chat.Info{Message: other, Readers: []chat.Person{{Name: "Clara", ID: "1"}, clara}}
-	mine := fakenode.Message(2, "Ana")
-	mine.Mine = true
-	fakenode.Finalize(&mine, 1)
-	read := (present.Stretch{Messages: []chat.Message{mine}, Now: fakenode.Start, Room: chat.Room{Readers: []chat.Reader{{Person: clara, UpTo: 1}}}}).Rows()
 	for what, c := range map[string][2]string{
 		"the list of conversations": {who, tagged + ": "},
-		"a notification":            {present.NewsText(kit.Lang(), &other), tagged + ": " + other.Text},
 		"the answer":                {present.QuoteOf(kit.Lang(), other.ID, &other).Name, tagged},
 		"who is writing":            {present.TypingText(kit.Lang(), []chat.Person{clara}), tagged + " is typing…"},
 		"who read it":               {factNamed(messages.InfoFacts(&info, fakenode.Start), "Read by"), "Clara, " + tagged},
 		"who wrote it":              {factNamed(messages.InfoFacts(&info, fakenode.Start), "From"), tagged},
-		"the ticks":                 {read[len(read)-1].Readers, tagged},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: %q, want %q", what, c[0], c[1])

@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
 )
@@ -43,9 +44,11 @@ func TestAClickOnAReactionPutsOnesOwnThereAndTakesItAway(t *testing.T) {
 		l.Tapped(&fyne.PointEvent{Position: at})
 	}
 	s.win.room.Editor.React("m/2", "🎉")
-	s.until("it stands there", func() bool { return l.Rows[l.Find("m/2")].Reactions == "🎉\t1\tmine\tAna" })
+	s.until("it stands there", func() bool {
+		return slices.Equal(slices.Collect(l.Rows[l.Find("m/2")].Reactions.All()), []present.Reaction{{Emoji: "🎉", Count: "1", Names: "Ana", Mine: true}})
+	})
 	click("🎉")
-	s.until("it is gone", func() bool { return l.Rows[l.Find("m/2")].Reactions == "" })
+	s.until("it is gone", func() bool { return l.Rows[l.Find("m/2")].Reactions == present.Reactions{} })
 	if drafts := n.SentChanges(); len(drafts) != 2 || drafts[0].Kind != chat.KindReacted || drafts[1].Kind != chat.KindUnreacted {
 		t.Errorf("sent %+v", drafts)
 	}

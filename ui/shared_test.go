@@ -28,7 +28,7 @@ func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
 	lists(files.SharedAtOnce, all[len(all)-1].ID)
 	test.Tap(p.Older)
 	lists(2, "m/3")
-	if !p.Older.Disabled() || p.Newer.Disabled() || s.win.session.Seen.Load() {
+	if !p.Older.Disabled() || p.Newer.Disabled() || s.win.session.Seen() {
 		t.Error("the last page leads elsewhere than back, or messages behind it count as read")
 	}
 	n.Mu.Lock()

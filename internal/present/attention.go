@@ -21,16 +21,16 @@ const (
 // attention tells a person who looks elsewhere of new messages: at most one
 // notification in noticePause for each room, of those that came meanwhile.
 type attention struct {
-	rooms map[string]*News // by id
+	rooms map[string]*news // by id
 }
 
-// News is what came to a room.
-type News struct {
+// news is what came to a room.
+type news struct {
 	last    string // ID of the newest message when it was looked at
 	unread  int
 	arrival uint64 // of the last message heard of
 	synced  bool   // the room had been fetched when it was looked at
-	Count   int    // of messages to tell of
+	count   int    // of messages to tell of
 	newest  *chat.Message
 	told    bool            // there is a notification
 	waiting []chat.Newcomer // who waited to be let in when it was looked at
@@ -38,7 +38,7 @@ type News struct {
 }
 
 // changed tells whether a room may have messages not heard of.
-func (n *News) changed(r *chat.Room) bool {
+func (n *news) changed(r *chat.Room) bool {
 	last := ""
 	if r.Last != nil {
 		last = r.Last.ID
@@ -48,35 +48,35 @@ func (n *News) changed(r *chat.Room) bool {
 	return last != was.last || r.Unread > was.unread || !was.synced
 }
 
-// Hear takes the newest messages of a room. quiet ones are not to be told of;
+// hear takes the newest messages of a room. quiet ones are not to be told of;
 // worth chooses among the others.
-func (n *News) Hear(messages []chat.Message, quiet bool, worth func(*chat.Message) bool) {
+func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Message) bool) {
 	known := n.arrival
 	for i := range messages {
 		m := &messages[i]
 		n.arrival = max(n.arrival, m.Arrival)
 		if m.Arrival > known && !quiet && !Own(m) && !m.Blocked && m.Kind.Said() && worth(m) {
-			n.Count++
+			n.count++
 			n.newest = m
 		}
 	}
 }
 
 // due takes out what is to be shown of a room now.
-func (n *News) due(lang locale.Language, r *chat.Room, now time.Time) (Notification, bool) {
-	if n.Count == 0 || now.Before(n.next) {
+func (n *news) due(lang locale.Language, r *chat.Room, now time.Time) (Notification, bool) {
+	if n.count == 0 || now.Before(n.next) {
 		return Notification{}, false
 	}
-	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: NewsText(lang, n.newest), Open: lang.Tr(phrase.Open)}
-	if n.Count > 1 {
-		note.Title += " (" + lang.NewMessages(n.Count) + ")"
+	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: newsText(lang, n.newest), Open: lang.Tr(phrase.Open)}
+	if n.count > 1 {
+		note.Title += " (" + lang.NewMessages(n.count) + ")"
 	}
-	n.Count, n.newest, n.told, n.next = 0, nil, true, now.Add(noticePause)
+	n.count, n.newest, n.told, n.next = 0, nil, true, now.Add(noticePause)
 	return note, true
 }
 
 // knock returns a notification of somebody who asks to be let in, once for each.
-func (n *News) knock(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+func (n *news) knock(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
 	for i := range r.Newcomers {
 		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
 			note, ok = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: NewcomerText(lang, who), Open: lang.Tr(phrase.Open)}, true
@@ -88,14 +88,14 @@ func (n *News) knock(lang locale.Language, r *chat.Room, quiet bool) (note Notif
 }
 
 // forget drops what waits, and tells whether a notification is to be taken away.
-func (n *News) forget() bool {
+func (n *news) forget() bool {
 	was := n.told
-	n.Count, n.newest, n.told = 0, nil, false
+	n.count, n.newest, n.told = 0, nil, false
 	return was
 }
 
-// NewsText returns the text of a notification of m.
-func NewsText(lang locale.Language, m *chat.Message) string {
+// newsText returns the text of a notification of m.
+func newsText(lang locale.Language, m *chat.Message) string {
 	text := markup.VisibleLine(m.Text)
 	if m.Unreadable {
 		text = lang.Tr(phrase.Unreadable)
@@ -116,19 +116,19 @@ func (l *Session) attend(ctx context.Context) {
 		r := &l.view.Rooms[i]
 		n, known := l.attention.rooms[r.ID]
 		if !known {
-			n = &News{}
+			n = &news{}
 			l.attention.rooms[r.ID] = n
 		}
 		synced := r.State == chat.Joined && r.Progress.Want == 0
 		if n.changed(r) {
 			l.listen(ctx, r, n, !known || !synced || !n.synced)
 		}
-		quiet := l.watched(r.ID) || alertOf(r.Settings.Notify, *l.Alert.Load()) == chat.NotifyNone
-		if first && !l.Seen.Load() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
-			alertOf(r.Settings.Notify, *l.Alert.Load()) == chat.NotifyAll {
-			n.Count, n.newest = r.Unread, r.Last // the program has started in the tray, so nobody sees the list
+		quiet := l.watched(r.ID) || alertOf(r.Settings.Notify, l.Alert()) == chat.NotifyNone
+		if first && !l.Seen() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
+			alertOf(r.Settings.Notify, l.Alert()) == chat.NotifyAll {
+			n.count, n.newest = r.Unread, r.Last // the program has started in the tray, so nobody sees the list
 		}
-		if note, ok := n.Begun(l.language(), r, quiet || first); ok {
+		if note, ok := n.begun(l.language(), r, quiet || first); ok {
 			l.OnNotify(note)
 		}
 		n.synced = synced
@@ -153,7 +153,7 @@ func (l *Session) attend(ctx context.Context) {
 }
 
 // listen reads the newest messages of a room; quiet only notes them.
-func (l *Session) listen(ctx context.Context, r *chat.Room, n *News, quiet bool) {
+func (l *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool) {
 	newest := l.feed.Messages // of the room, if the feed has them
 	if r.ID != l.feed.room || l.feed.Newer {
 		page, err := l.node.Page(ctx, chat.PageQuery{Room: r.ID, Limit: pageNews})
@@ -165,8 +165,8 @@ func (l *Session) listen(ctx context.Context, r *chat.Room, n *News, quiet bool)
 		}
 		newest = page.Messages
 	}
-	alert := alertOf(r.Settings.Notify, *l.Alert.Load())
-	n.Hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || l.watched(r.ID), func(m *chat.Message) bool {
+	alert := alertOf(r.Settings.Notify, l.Alert())
+	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || l.watched(r.ID), func(m *chat.Message) bool {
 		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.Mentions(m.Text, l.view.Username) || l.answersMine(ctx, r.ID, m)
 	})
 }
@@ -181,13 +181,13 @@ func (l *Session) answersMine(ctx context.Context, room string, m *chat.Message)
 }
 
 // watched tells whether the person has the room before the eyes.
-func (l *Session) watched(room string) bool { return room == l.feed.room && l.Seen.Load() }
+func (l *Session) watched(room string) bool { return room == l.feed.room && l.seen.Load() }
 
 // nextNews is when something that waits is to be told, the zero time if nothing is.
 func (l *Session) nextNews() time.Time {
 	var next time.Time
 	for _, n := range l.attention.rooms {
-		if n.Count > 0 && (next.IsZero() || n.next.Before(next)) {
+		if n.count > 0 && (next.IsZero() || n.next.Before(next)) {
 			next = n.next
 		}
 	}
@@ -210,8 +210,8 @@ func alertOf(room, reader chat.Notify) chat.Notify {
 	return reader
 }
 
-// Begun returns a notification of a direct conversation that has just come with a request or with messages.
-func (n *News) Begun(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+// begun returns a notification of a direct conversation that has just come with a request or with messages.
+func (n *news) begun(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
 	note = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Open: lang.Tr(phrase.Open)}
 	switch {
 	case quiet || r.Kind != chat.Direct || r.State != chat.Joined || n.synced:
@@ -219,7 +219,7 @@ func (n *News) Begun(lang locale.Language, r *chat.Room, quiet bool) (note Notif
 	case r.Waiting.Reason == chat.WaitRequest:
 		note.Text = lang.Tr(phrase.Request)
 	case r.Unread > 0 && r.Last != nil:
-		note.Text = NewsText(lang, r.Last)
+		note.Text = newsText(lang, r.Last)
 	default:
 		return note, false
 	}

@@ -78,7 +78,7 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 	if got := look(); len(got) != 1 || got[0] != (Notification{Room: "b"}) {
 		t.Errorf("what was read is not taken away: %v", got)
 	}
-	l.Seen.Store(false)
+	l.seen.Store(false)
 	*clock = clock.Add(noticePause)
 	n.Arrive("a", "Bob", "you are away", "")
 	if got := look(); len(got) != 1 || got[0].Text != "Bob: you are away" {
@@ -206,5 +206,20 @@ func TestAnAdminIsToldOnceOfANewcomer(t *testing.T) {
 	}
 	if got := look(); len(got) != 1 || got[0] != (Notification{Room: "b"}) {
 		t.Errorf("after the answer, the notification does not go: %+v", got)
+	}
+}
+
+func TestADirectRequestIsToldOf(t *testing.T) {
+	r := chat.Room{Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitRequest}}
+	if note, ok := new(news).begun(locale.English, &r, false); !ok || note.Text != phrase.Request {
+		t.Errorf("the notification is %+v", note)
+	}
+}
+
+func TestAMessageOfABlockedPersonIsSilent(t *testing.T) {
+	var n news
+	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Arrival: 1}
+	if n.hear([]chat.Message{m}, false, func(*chat.Message) bool { return true }); n.count > 0 {
+		t.Error("it notifies")
 	}
 }

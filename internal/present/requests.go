@@ -41,7 +41,7 @@ func (l *Session) GoToPage(q chat.PageQuery) { l.ask(want{kind: wantPage, page: 
 
 // SetSeen says whether the reader looks at the open room. Only then do messages count as read.
 func (l *Session) SetSeen(seen bool) {
-	if l.Seen.Swap(seen) != seen {
+	if l.seen.Swap(seen) != seen {
 		l.LookAgain()
 	}
 }
@@ -61,7 +61,7 @@ func (l *Session) IdsInView() []string { return l.inView.Load().ids }
 func (l *Session) WatchNetwork(room string) { l.watch.look(room) }
 
 // SetAlert chooses the messages that the reader is told of. A room can be stricter.
-func (l *Session) SetAlert(level chat.Notify) { l.Alert.Store(&level) }
+func (l *Session) SetAlert(level chat.Notify) { l.alert.Store(&level) }
 
 // SetLanguage sets the language of the next snapshots and notifications.
 func (l *Session) SetLanguage(lang locale.Language) { l.lang.Store(lang) }
@@ -70,3 +70,15 @@ func (l *Session) language() locale.Language { return l.lang.Load().(locale.Lang
 
 // Waiting returns the messages that no node elsewhere has taken yet.
 func (l *Session) Waiting() []chat.Draft { return l.outbox.unsent() }
+
+// Seen reports whether the reader was last said to look at the open room.
+func (l *Session) Seen() bool { return l.seen.Load() }
+
+// Alert returns the choice of SetAlert.
+func (l *Session) Alert() chat.Notify { return *l.alert.Load() }
+
+// Followed returns the room whose end the reader follows, or "".
+func (l *Session) Followed() string { return *l.followed.Load() }
+
+// Backlog returns the number of requests that wait.
+func (l *Session) Backlog() int { return len(l.wants) }

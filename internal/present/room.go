@@ -50,7 +50,7 @@ func ClosedText(lang locale.Language, r *chat.Room) string {
 	if MayWrite(r) {
 		return ""
 	}
-	text, ok := ClosedTexts[r.Waiting.Reason]
+	text, ok := closedTexts[r.Waiting.Reason]
 	switch {
 	case !ok:
 		text = phrase.WaitNoInvite
@@ -71,8 +71,8 @@ func MayWrite(r *chat.Room) bool {
 	return r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved && !DirectClosed(r)
 }
 
-// ClosedTexts say why nobody can write in a room.
-var ClosedTexts = map[chat.WaitReason]string{
+// closedTexts say why nobody can write in a room.
+var closedTexts = map[chat.WaitReason]string{
 	"":                 phrase.WaitMoment,
 	chat.WaitAdmission: phrase.WaitMoment,
 	chat.WaitHistory:   phrase.WaitMoment,

@@ -41,3 +41,17 @@ func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
 		}
 	}
 }
+
+func TestWhyOneCannotWriteIsToldInPortuguese(t *testing.T) {
+	r := chat.Room{State: chat.Failed}
+	for reason, text := range closedTexts {
+		r.Waiting.Reason = reason
+		if got := ClosedText(locale.Portuguese, &r); got == text || got == "" {
+			t.Errorf("%q is told as %q", reason, got)
+		}
+	}
+	r.Waiting = chat.Waiting{Reason: chat.WaitRemoved, Members: []string{"Ana"}}
+	if got := ClosedText(locale.Portuguese, &r); got != "Ana removeu você desta conversa. Para voltar, peça um novo convite a Ana." {
+		t.Errorf("who removed one is told as %q", got)
+	}
+}

@@ -75,7 +75,7 @@ type Row struct {
 	Named    markup.Mentions
 
 	File      RowFile
-	Reactions string // see reactionsOf
+	Reactions Reactions
 	Forwarded string // says whose message it was
 	// Who read an own message.
 	Readers string
@@ -426,21 +426,4 @@ func HasContent(m chat.Message) bool { return CanRead(&m) && !m.Forgotten() }
 // IsPicture reports whether a file is shown in the list.
 func IsPicture(f *chat.File) bool {
 	return f != nil && f.Size <= picture.MaxBytes && slices.Contains([]string{"image/jpeg", "image/png", "image/gif", "image/webp"}, f.Type)
-}
-
-// reactionsOf returns the reactions to a message as a row has them: a line for each, since rows are compared.
-func reactionsOf(lang locale.Language, m *chat.Message) string {
-	var lines []string
-	for _, r := range m.Reactions {
-		mine := ""
-		if r.Mine {
-			mine = "mine"
-		}
-		names := make([]string, len(r.By))
-		for i := range r.By {
-			names[i] = markup.VisibleLine(r.By[i].Called())
-		}
-		lines = append(lines, strings.Join([]string{r.Emoji, lang.Number(uint64(len(r.By))), mine, lang.Names(names)}, "\t"))
-	}
-	return strings.Join(lines, "\n")
 }

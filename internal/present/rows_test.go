@@ -221,3 +221,16 @@ func TestReaderOfHistoryKeepsTheStretchWhenTooMuchIsNew(t *testing.T) {
 		t.Errorf("following: last %s, newer %v; want m/2999, false", got, f.Newer)
 	}
 }
+
+func TestRowsWithTheSameReactionsAreEqual(t *testing.T) {
+	m := fakenode.Message(1, "Bob")
+	m.Reactions = []chat.Reaction{{Emoji: "👍", Mine: true, By: []chat.Person{{Name: "Ana"}, {Name: "Ben"}}}, {Emoji: "🎉", By: []chat.Person{{Name: "Ben"}}}}
+	row := RowOf(locale.English, &m)
+	want := []Reaction{{Emoji: "👍", Count: "2", Names: "Ana and Ben", Mine: true}, {Emoji: "🎉", Count: "1", Names: "Ben"}}
+	if got := slices.Collect(row.Reactions.All()); !slices.Equal(got, want) || row != RowOf(locale.English, &m) {
+		t.Errorf("the reactions are %v, want %v in every row of the message", got, want)
+	}
+	if m.Reactions[1].Mine = true; row == RowOf(locale.English, &m) {
+		t.Error("a row is the same after the last reaction has changed")
+	}
+}

@@ -80,14 +80,14 @@ type Session struct {
 	attention attention
 	begin     want // what to open first; the zero value is any room at its end
 
-	Wants     chan want
+	wants     chan want
 	drafts    chan chat.Draft
 	outbox    outbox
 	inherited []chat.Draft                // from the source before, whose nodes did not take them
 	lang      atomic.Value                // a locale.Language
-	Followed  atomic.Pointer[string]      // the room whose end the list shows and follows, "" = none
-	Seen      atomic.Bool                 // the window has the focus, and the room is in it
-	Alert     atomic.Pointer[chat.Notify] // of which messages to tell
+	followed  atomic.Pointer[string]      // the room whose end the list shows and follows, "" = none
+	seen      atomic.Bool                 // the window has the focus, and the room is in it
+	alert     atomic.Pointer[chat.Notify] // of which messages to tell
 	inView    atomic.Pointer[inView]
 	moved     atomic.Bool           // a wantRead waits
 	queries   chan chat.SearchQuery // the one to be answered next
@@ -119,16 +119,16 @@ func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post 
 		hold:      hold,
 		link:      Link{Elsewhere: hold != nil},
 		feed:      Feed{Node: node},
-		Wants:     make(chan want, maxWants),
+		wants:     make(chan want, maxWants),
 		drafts:    make(chan chat.Draft, MaxDrafts),
 		queries:   make(chan chat.SearchQuery, 1),
 		watch:     newWatch(),
 		typing:    make(chan string, 1),
-		attention: attention{rooms: map[string]*News{}},
+		attention: attention{rooms: map[string]*news{}},
 	}
 	l.over, l.End = context.WithCancel(context.Background())
 	l.Follow("")
-	l.Seen.Store(true)
+	l.seen.Store(true)
 	l.inView.Store(&inView{})
 	l.SetAlert(chat.NotifyAll)
 	l.SetLanguage(lang)
@@ -188,7 +188,7 @@ func (l *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 			if l.link.Elsewhere && chat.CodeOf(err) == chat.CodeUnreachable {
 				err = nil // the next change tells of that
 			}
-		case w := <-l.Wants:
+		case w := <-l.wants:
 			err = l.serve(ctx, w)
 		case act := <-l.actions:
 			select {
@@ -441,13 +441,13 @@ func (l *Session) goToEnd() {
 // Follow notes whose end the list follows, and returns whose it did before. Both
 // goroutines do: what the widgets say of one room must not be taken for another.
 func (l *Session) Follow(room string) (before string) {
-	if was := l.Followed.Swap(&room); was != nil {
+	if was := l.followed.Swap(&room); was != nil {
 		before = *was
 	}
 	return before
 }
 
-func (l *Session) follows() bool { return *l.Followed.Load() == l.feed.room }
+func (l *Session) follows() bool { return *l.followed.Load() == l.feed.room }
 
 // inView is what a person sees of a room. Rooms have messages of equal IDs.
 type inView struct {
@@ -607,7 +607,7 @@ func (l *Session) nameBook(ctx context.Context) NameBook {
 // reports whether the node was told.
 func (l *Session) markRead(ctx context.Context) bool {
 	f := &l.feed
-	read, looks, atEnd := f.Messages, l.Seen.Load(), !f.Newer && l.follows()
+	read, looks, atEnd := f.Messages, l.Seen(), !f.Newer && l.follows()
 	if !looks || !atEnd {
 		l.read.miss(f.Messages)
 	}
@@ -644,7 +644,7 @@ func (l *Session) report(ctx context.Context, err error) {
 // dropped: the list asks again when it next moves.
 func (l *Session) ask(w want) {
 	select {
-	case l.Wants <- w:
+	case l.wants <- w:
 	default:
 	}
 }

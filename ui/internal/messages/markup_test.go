@@ -12,6 +12,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
@@ -179,5 +180,15 @@ func TestALinkIsClickedAndCopied(t *testing.T) {
 	test.TapAt(l, fyne.NewPos(s.Top.X+kit.PadBubbleSide+8, y+s.TextTop(l.Metrics)+6))
 	if clicked != "" {
 		t.Errorf("words open %q", clicked)
+	}
+}
+
+func TestAMessageOfABlockedPersonIsFolded(t *testing.T) {
+	newListWindow(t)
+	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Arrival: 1}
+	for open, want := range map[bool]string{false: phrase.BlockedMessage, true: "rude"} {
+		if s := ShapeOf(present.RowOf(kit.Lang(), &m), 600, MeasureMetrics(), open); s.Whole != want || s.Fold == "" {
+			t.Errorf("unfolded %t: %q, %q", open, s.Whole, s.Fold)
+		}
 	}
 }

@@ -2,7 +2,6 @@ package messages
 
 import (
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -31,10 +30,8 @@ type Chip struct {
 // layChips places the reactions in lines of a width. It returns the width of the longest line, and that of the last.
 func (s *Shape) layChips(room float32, m Metrics) (widest, last float32) {
 	s.Chips = nil
-	for line := range strings.SplitSeq(s.row.Reactions, "\n") {
-		if parts := strings.SplitN(line, "\t", 4); len(parts) == 4 {
-			s.Chips = append(s.Chips, Chip{Emoji: parts[0], text: parts[0] + " " + parts[1], mine: parts[2] != "", names: parts[3]})
-		}
+	for r := range s.row.Reactions.All() {
+		s.Chips = append(s.Chips, Chip{Emoji: r.Emoji, text: r.Emoji + " " + r.Count, mine: r.Mine, names: r.Names})
 	}
 	if s.Chips == nil {
 		return 0, 0
