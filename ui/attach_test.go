@@ -19,6 +19,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // gallery is a node with one room. All its files have the same bytes.
@@ -57,7 +58,7 @@ func inGallery(t *testing.T, count int, file []byte, files map[int]chat.File) (*
 		n.Messages[n.State.Rooms[0].ID][i].File = &f
 	}
 	s := newStage(t, &gallery{n, file})
-	s.until("the messages", func() bool { return len(s.win.room.List.Rows) > 0 })
+	s.Until("the messages", func() bool { return len(s.win.room.List.Rows) > 0 })
 	return n, s
 }
 
@@ -72,7 +73,7 @@ func tempFile(t *testing.T, name string) string {
 
 func (s *stage) untilAttached(files int) *files.SendSheet {
 	s.t.Helper()
-	s.until("the files in the sheet", func() bool { return s.win.uploads.Sending != nil && len(s.win.uploads.Sending.Files) == files })
+	s.Until("the files in the sheet", func() bool { return s.win.uploads.Sending != nil && len(s.win.uploads.Sending.Files) == files })
 	return s.win.uploads.Sending
 }
 
@@ -81,25 +82,25 @@ func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
 	test.Type(s.win.room.Editor.Field, "look")
 	s.win.uploads.Dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(tempFile(t, "a.txt")), storage.NewFileURI(t.TempDir()), storage.NewFileURI(tempFile(t, "b.txt"))})
 	sheet := s.untilAttached(2)
-	if !strings.Contains(s.words(), phrase.FileIsFolder) || sheet.Metadata.Visible() {
-		t.Errorf("the sheet says %q", s.words())
+	if !strings.Contains(s.Words(), phrase.FileIsFolder) || sheet.Metadata.Visible() {
+		t.Errorf("the sheet says %q", s.Words())
 	}
 	copied := photo(t, 90, 60)
 	s.win.uploads.ReadClipboard = func() ([]string, []byte, error) { return nil, copied, nil }
 	sheet.Caption.TypedShortcut(&fyne.ShortcutPaste{Clipboard: &kit.Clipboard{}})
 	pasted := s.untilAttached(3).Files[2]
-	s.until("its preview", func() bool { p, _ := sheet.Previews.Get(pasted); return p != nil })
-	test.Tap(onTop[*kit.Button](s)[0]) // removes the first
-	s.press(phrase.FileAdd)
+	s.Until("its preview", func() bool { p, _ := sheet.Previews.Get(pasted); return p != nil })
+	test.Tap(sheetstest.OnTop[*kit.Button](s)[0]) // removes the first
+	s.Press(phrase.FileAdd)
 	for _, key := range []fyne.KeyName{fyne.KeyReturn, fyne.KeyEscape} { // these are for the chooser alone
 		s.win.win.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: key})
 	}
 	test.Tap(sheet.Metadata)
 	test.Type(sheet.Caption, "!")
 	press(sheet.Caption, fyne.KeyReturn)
-	s.until("the sheet is gone", func() bool { return !s.win.covered() })
-	s.said(n, "add file", "add file b.txt true", "add file "+pasted.Name+" true")
-	s.said(n, "send", "send look!", "send ")
+	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
+	s.Said(n, "add file", "add file b.txt true", "add file "+pasted.Name+" true")
+	s.Said(n, "send", "send look!", "send ")
 	if s.win.room.Editor.Field.Text != "" {
 		t.Errorf("the composer still has %q", s.win.room.Editor.Field.Text)
 	}
@@ -112,15 +113,15 @@ func TestAFileThatFailsStaysInTheSheetAndCancelSendsNothing(t *testing.T) {
 	s.win.uploads.AttachPaths([]string{gone, tempFile(t, "slow")})
 	sheet := s.untilAttached(2)
 	os.Remove(gone)
-	s.press(phrase.Send)
-	s.until("the reason", func() bool { return strings.Contains(s.words(), phrase.FileUnread) })
+	s.Press(phrase.Send)
+	s.Until("the reason", func() bool { return strings.Contains(s.Words(), phrase.FileUnread) })
 	sheet.Remove(sheet.Files[0])
-	s.press(phrase.Send)
-	s.until("the progress", func() bool { return sheet.Progress.Value == 1 })
-	s.press(phrase.Cancel)
-	s.said(n, "stopped", "stopped")
+	s.Press(phrase.Send)
+	s.Until("the progress", func() bool { return sheet.Progress.Value == 1 })
+	s.Press(phrase.Cancel)
+	s.Said(n, "stopped", "stopped")
 	press(s.win.room.Editor.Field, fyne.KeyReturn)
-	s.said(n, "send", "send look")
+	s.Said(n, "send", "send look")
 	if slices.ContainsFunc(s.win.shown.Messages, func(m chat.Message) bool { return m.File != nil }) {
 		t.Error("the file was sent")
 	}
@@ -130,11 +131,11 @@ func TestAFileThatTheNodeCannotCleanIsSentOnlyAfterAWarning(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
 	s.win.uploads.AttachPaths([]string{tempFile(t, "cut")})
 	s.untilAttached(1)
-	s.press(phrase.Send)
-	s.until("the warning", func() bool { return strings.Contains(s.words(), phrase.KeepsPlace) })
-	s.press(phrase.Send)
-	s.until("the sheet is gone", func() bool { return !s.win.covered() })
-	s.said(n, "send", "send ")
+	s.Press(phrase.Send)
+	s.Until("the warning", func() bool { return strings.Contains(s.Words(), phrase.KeepsPlace) })
+	s.Press(phrase.Send)
+	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
+	s.Said(n, "send", "send ")
 }
 
 // clickFile clicks on the file of a message in view.
@@ -158,13 +159,13 @@ func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
 		}
 	}
 	s.clickFile("m/0")
-	s.said(n, "fetch file", "fetch file m/0")
+	s.Said(n, "fetch file", "fetch file m/0")
 	s.clickFile("m/1")
-	s.said(n, "cancel file", "cancel file m/1")
+	s.Said(n, "cancel file", "cancel file m/1")
 	s.clickFile("m/2")
-	s.said(n, "fetch file", "fetch file m/0", "fetch file m/2")
+	s.Said(n, "fetch file", "fetch file m/0", "fetch file m/2")
 	s.clickFile("m/3")
-	s.until("it is saved", s.win.notice.Root.Visible)
+	s.Until("it is saved", s.win.notice.Root.Visible)
 	if got, err := os.ReadFile(filepath.Join(home, "plan (1).txt")); string(got) != "at nine" {
 		t.Errorf("saved %q, %v", got, err)
 	}

@@ -21,13 +21,13 @@ func TestSeveralFilesAreChosenByKeysAndATIFFIsWarnedOf(t *testing.T) {
 	}
 	c := files.ShowChooser(s.win.win, s.win.session.Calls, s.win.uploads.AttachPaths)
 	c.Enter(folder + files.Separator)
-	s.until("the files", func() bool { return len(c.Paths) == 3 })
+	s.Until("the files", func() bool { return len(c.Paths) == 3 })
 	for _, key := range []fyne.KeyName{fyne.KeyDown, fyne.KeyReturn, fyne.KeyDown, fyne.KeyReturn} {
 		c.Picker.Entry.TypedKey(&fyne.KeyEvent{Name: key})
 	}
-	s.press(phrase.Open)
-	if files := s.untilAttached(2).Files; files[0].Telling || !strings.Contains(s.words(), phrase.KeepsPlace) {
-		t.Errorf("the sheet says %q", s.words())
+	s.Press(phrase.Open)
+	if files := s.untilAttached(2).Files; files[0].Telling || !strings.Contains(s.Words(), phrase.KeepsPlace) {
+		t.Errorf("the sheet says %q", s.Words())
 	}
 }
 
@@ -39,10 +39,10 @@ func TestAFileIsSavedOnce(t *testing.T) {
 	m := &chat.Message{ID: "1", File: &chat.File{Name: "maps.zip", State: chat.FileHere}}
 	s.win.room.Downloads.OpenFile(m)
 	s.win.room.Downloads.OpenFile(m)
-	s.until("the notice", s.win.notice.Root.Visible)
+	s.Until("the notice", s.win.notice.Root.Visible)
 	s.win.notice.Hide()
 	s.win.room.Downloads.SaveFiles(s.win.shown.Room, []chat.Message{*m})
-	s.until("the notice again", s.win.notice.Root.Visible)
+	s.Until("the notice again", s.win.notice.Root.Visible)
 	if files, _ := os.ReadDir(home); len(files) != 1 || s.win.room.Downloads.FileItems(m)[0].Label != phrase.FileReveal {
 		t.Errorf("saved: %v; the menu offers %q", files, s.win.room.Downloads.FileItems(m)[0].Label)
 	}
@@ -56,7 +56,7 @@ func TestSelectedFilesAreFetchedSavedAndCounted(t *testing.T) {
 	t.Setenv("HOME", home)
 	t.Setenv("USERPROFILE", home)
 	s.win.room.Downloads.SaveFiles(s.win.shown.Room, s.win.shown.Messages)
-	s.until("the count", func() bool { return strings.Contains(s.win.notice.Text.String(), "2 of 3") })
+	s.Until("the count", func() bool { return strings.Contains(s.win.notice.Text.String(), "2 of 3") })
 	if files, _ := os.ReadDir(home); len(files) != 2 || !strings.Contains(s.win.notice.Text.String(), phrase.FileNotWritten) {
 		t.Errorf("saved: %v; the notice says %q", files, s.win.notice.Text.String())
 	}

@@ -22,7 +22,7 @@ func TestARemovedMemberIsToldSoInPlaceOfTheComposer(t *testing.T) {
 	n.ChangeRoom("a", func(r *chat.Room) { r.Waiting, r.Total = chat.Waiting{Reason: chat.WaitRemoved}, 12 })
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the sentence", s.win.room.Closed.Root.Visible)
+	s.Until("the sentence", s.win.room.Closed.Root.Visible)
 	if s.win.room.Editor.Root.Visible() || !s.win.room.Editor.Field.Disabled() {
 		t.Error("the composer takes text that nobody will get")
 	}
@@ -33,28 +33,28 @@ func TestARemovedMemberIsToldSoInPlaceOfTheComposer(t *testing.T) {
 		t.Error("it is said twice, or one can invite others")
 	}
 	test.Tap(s.win.room.Closed.Invite)
-	s.until("a place for a new invite", s.sheetOpen)
-	if s.button(phrase.Join) == nil {
-		t.Errorf("the sheet says %q", s.words())
+	s.Until("a place for a new invite", s.SheetOpen)
+	if s.Button(phrase.Join) == nil {
+		t.Errorf("the sheet says %q", s.Words())
 	}
 	s.closeSheets()
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
-	if !strings.Contains(s.words(), "messages are there again if you come back") {
-		t.Errorf("it does not say what becomes of the messages, but %q", s.words())
+	if !strings.Contains(s.Words(), "messages are there again if you come back") {
+		t.Errorf("it does not say what becomes of the messages, but %q", s.Words())
 	}
-	s.press(phrase.Remove)
-	s.said(n, "leave", "leave a")
+	s.Press(phrase.Remove)
+	s.Said(n, "leave", "leave a")
 
 	n.Mu.Lock()
 	n.ChangeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{Reason: chat.WaitRemoved} })
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the next room", func() bool { return s.win.shown.Room == "b" && s.win.room.Closed.Root.Visible() })
+	s.Until("the next room", func() bool { return s.win.shown.Room == "b" && s.win.room.Closed.Root.Visible() })
 	n.Mu.Lock()
 	n.ChangeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{} })
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the composer again", s.win.room.Editor.Root.Visible)
+	s.Until("the composer again", s.win.room.Editor.Root.Visible)
 	if s.win.room.Closed.Root.Visible() || s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
 		t.Error("who is let in again cannot write at once")
 	}
@@ -68,7 +68,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 	})
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the sentence", s.win.room.Closed.Root.Visible)
+	s.Until("the sentence", s.win.room.Closed.Root.Visible)
 	if got := s.win.room.Closed.Why.String(); got != phrase.WaitArchive {
 		t.Errorf("it says %q", got)
 	}
@@ -92,15 +92,15 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 		}
 	}
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
-	if !strings.Contains(s.words(), "deleted from this computer") {
-		t.Errorf("before it is deleted it asks %q", s.words())
+	if !strings.Contains(s.Words(), "deleted from this computer") {
+		t.Errorf("before it is deleted it asks %q", s.Words())
 	}
 }
 
 func TestARoomThatCannotBeJoinedSaysWhyAndCanGo(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.openRoom("d")
-	s.until("the reason", s.win.room.Closed.Root.Visible)
+	s.Until("the reason", s.win.room.Closed.Root.Visible)
 	if got := s.win.room.Closed.Why.String(); got != phrase.WaitExpired {
 		t.Errorf("it says %q", got)
 	}
@@ -115,6 +115,6 @@ func TestARoomThatCannotBeJoinedSaysWhyAndCanGo(t *testing.T) {
 		t.Errorf("the button says %q, is hidden, or is there twice", c.Remove.Text)
 	}
 	test.Tap(s.win.room.Closed.Remove)
-	s.said(n, "leave", "leave d")
-	s.until("another room", func() bool { return s.win.shown.Room == "a" && s.win.room.Editor.Root.Visible() })
+	s.Said(n, "leave", "leave d")
+	s.Until("another room", func() bool { return s.win.shown.Room == "a" && s.win.room.Editor.Root.Visible() })
 }

@@ -12,12 +12,13 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
+	"tertulia/ui/internal/sheetstest"
 )
 
 func TestWhoWasComparedHasAMark(t *testing.T) {
 	n, s := inRooms(t)
 	n.People[1].Title, n.People[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
-	s.until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
+	s.Until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
 	marked := func() (names []string) {
 		for _, r := range s.win.room.List.Rows {
 			if r.Verified {
@@ -27,21 +28,21 @@ func TestWhoWasComparedHasAMark(t *testing.T) {
 		return names
 	}
 	s.win.dialogs.members.ShowMembers(*s.room("a"))
-	s.until("the members", s.sheetOpen)
-	onTop[*kit.CardButton](s)[1].OnTap()
-	s.until("the code", func() bool { return strings.Contains(s.words(), "18460 89308\n67520 45925\n58446 77006") })
-	if s.button(phrase.Unverify) != nil || len(marked()) > 0 {
+	s.Until("the members", s.SheetOpen)
+	sheetstest.OnTop[*kit.CardButton](s)[1].OnTap()
+	s.Until("the code", func() bool { return strings.Contains(s.Words(), "18460 89308\n67520 45925\n58446 77006") })
+	if s.Button(phrase.Unverify) != nil || len(marked()) > 0 {
 		t.Error("Bob has a mark before the code was compared")
 	}
-	if s.win.win.Canvas().Focused() != s.button(phrase.Close) {
+	if s.win.win.Canvas().Focused() != s.Button(phrase.Close) {
 		t.Error("Enter alone says that the codes match")
 	}
 	right := func(b *kit.Button) float32 { return b.Position().X + b.Size().Width }
-	edge := right(s.button(phrase.Match))
-	s.press(phrase.Match)
-	s.until("the mark beside his messages", func() bool { return len(marked()) > 0 })
-	s.until("and in his sheet", func() bool { return onTop[*kit.Card](s)[0].Verified && s.button(phrase.Match) == nil })
-	if got := right(s.button(phrase.Close)); got != edge {
+	edge := right(s.Button(phrase.Match))
+	s.Press(phrase.Match)
+	s.Until("the mark beside his messages", func() bool { return len(marked()) > 0 })
+	s.Until("and in his sheet", func() bool { return sheetstest.OnTop[*kit.Card](s)[0].Verified && s.Button(phrase.Match) == nil })
+	if got := right(s.Button(phrase.Close)); got != edge {
 		t.Errorf("a gap of %v remains after Close", edge-got)
 	}
 	for _, name := range marked() {
@@ -63,14 +64,14 @@ func TestWhoWasComparedHasAMark(t *testing.T) {
 		y += l.Height(i)
 	}
 
-	s.press(phrase.Unverify)
-	s.until("no mark", func() bool { return len(marked()) == 0 && !onTop[*kit.Card](s)[0].Verified })
+	s.Press(phrase.Unverify)
+	s.Until("no mark", func() bool { return len(marked()) == 0 && !sheetstest.OnTop[*kit.Card](s)[0].Verified })
 }
 
 func TestAClickOnTheWarningOfANameShowsTheCode(t *testing.T) {
 	n, s := inRooms(t)
 	n.People[2].Title, n.People[2].People = "Dan", []chat.Person{{Name: "Dan", ID: "id-Dan", Owner: true, Namesake: chat.NamesakeKnown}}
-	s.until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
+	s.Until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
 	n.Mu.Lock()
 	for i := range n.Messages["a"] {
 		if m := &n.Messages["a"][i]; m.Kind == chat.KindJoined {
@@ -81,7 +82,7 @@ func TestAClickOnTheWarningOfANameShowsTheCode(t *testing.T) {
 	n.Signal()
 	l := s.win.room.List
 	at := -1
-	s.until("the warning", func() bool {
+	s.Until("the warning", func() bool {
 		at = slices.IndexFunc(l.Rows, func(r present.Row) bool { return r.Kind == present.RowNamesake })
 		return at >= 0
 	})
@@ -94,8 +95,8 @@ func TestAClickOnTheWarningOfANameShowsTheCode(t *testing.T) {
 		y += l.Height(i)
 	}
 	l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(l.Size().Width/2, y+l.Height(at)/2)})
-	s.until("the code", func() bool { return strings.Contains(s.words(), "Compare these digits with Dan") })
-	if c := onTop[*kit.Card](s); !strings.HasSuffix(c[0].Below, phrase.NamesakeShort) {
+	s.Until("the code", func() bool { return strings.Contains(s.Words(), "Compare these digits with Dan") })
+	if c := sheetstest.OnTop[*kit.Card](s); !strings.HasSuffix(c[0].Below, phrase.NamesakeShort) {
 		t.Errorf("in the sheet it says %q", c[0].Below)
 	}
 }

@@ -20,7 +20,7 @@ func among(t *testing.T, all ...chat.Message) (*fakenode.Node, *stage) {
 	fakenode.Lobby(n, len(all))
 	n.Messages["lobby"] = all
 	s := newStage(t, n)
-	s.until("messages", func() bool { return len(s.win.shown.Messages) > 0 })
+	s.Until("messages", func() bool { return len(s.win.shown.Messages) > 0 })
 	return n, s
 }
 
@@ -64,7 +64,7 @@ func TestThePickerWritesAndReactsAndKeepsWhatWasUsed(t *testing.T) {
 	test.Tap(s.win.room.Editor.Smiley)
 	test.Type(picker(), "pineap")
 	test.TapAt(picker().Grid, fyne.NewPos(5, composer.EmojiCell+5))
-	if got := s.win.room.Editor.Field.Text; got != "😃🍍" || s.sheetOpen() {
+	if got := s.win.room.Editor.Field.Text; got != "😃🍍" || s.SheetOpen() {
 		t.Errorf("the picker wrote %q", got)
 	}
 	if kept := s.stateNow().Emoji; !slices.Equal(kept, []string{"🍍", "😃"}) {
@@ -72,7 +72,7 @@ func TestThePickerWritesAndReactsAndKeepsWhatWasUsed(t *testing.T) {
 	}
 	s.win.room.AskReaction("m/0")
 	press(picker(), fyne.KeyReturn)
-	s.until("the reaction", func() bool { all := n.SentChanges(); return len(all) == 1 && all[0].Text == "🍍" })
+	s.Until("the reaction", func() bool { all := n.SentChanges(); return len(all) == 1 && all[0].Text == "🍍" })
 }
 
 func TestFiltersFindWithoutWords(t *testing.T) {
@@ -84,7 +84,7 @@ func TestFiltersFindWithoutWords(t *testing.T) {
 	s.win.pages.openFinder()
 	for i, item := range []*fyne.MenuItem{f.Persons()[1], f.Dates()[1], f.Contents()[1]} {
 		item.Action()
-		s.until(item.Label, func() bool { return len(s.win.room.Search.InRoom.Items) == 3-i })
+		s.Until(item.Label, func() bool { return len(s.win.room.Search.InRoom.Items) == 3-i })
 	}
 	if s.win.pages.closeFinder(); !f.Query.Empty() {
 		t.Error("the next search would have these filters")

@@ -13,13 +13,13 @@ func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
 	n, s := inRooms(t)
 	m := chat.Member{Title: "Bob", People: []chat.Person{{Name: "Bob", ID: "bob", Owner: true}}}
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
-	s.press(phrase.Block)
-	s.press(phrase.Block)
-	s.said(n, "block", "block bob true")
-	s.until("the question is gone", func() bool { return !s.sheetOpen() })
+	s.Press(phrase.Block)
+	s.Press(phrase.Block)
+	s.Said(n, "block", "block bob true")
+	s.Until("the question is gone", func() bool { return !s.SheetOpen() })
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
-	s.press(phrase.WriteTo)
-	s.until("it is open", func() bool { return s.win.shown.Room == "with-bob" && !s.sheetOpen() })
+	s.Press(phrase.WriteTo)
+	s.Until("it is open", func() bool { return s.win.shown.Room == "with-bob" && !s.SheetOpen() })
 	if s.win.room.Header.Invite.Visible() {
 		t.Error("one can invite there")
 	}
@@ -31,8 +31,8 @@ func TestADirectRequestStandsInPlaceOfTheComposer(t *testing.T) {
 	n.ChangeRoom("a", func(r *chat.Room) { r.Kind, r.Waiting = chat.Direct, chat.Waiting{Reason: chat.WaitRequest} })
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("it asks", func() bool { return !s.win.room.Editor.Root.Visible() })
+	s.Until("it asks", func() bool { return !s.win.room.Editor.Root.Visible() })
 	test.Tap(s.win.room.Closed.Direct.Accept)
-	s.said(n, "answer", "answer a true")
-	s.until("one can write", s.win.room.Editor.Root.Visible)
+	s.Said(n, "answer", "answer a true")
+	s.Until("one can write", s.win.room.Editor.Root.Visible)
 }

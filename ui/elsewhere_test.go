@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 func attachLink(name string) string {
@@ -77,50 +78,50 @@ func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 		answers = answers[1:]
 		return n.source(), err
 	}})
-	s.until("the first step", func() bool { return s.win.onboarding.Root.Visible() })
+	s.Until("the first step", func() bool { return s.win.onboarding.Root.Visible() })
 	s.win.onboarding.Source.OnTapped()
-	field := onTop[*kit.Entry](s)[0]
+	field := sheetstest.OnTop[*kit.Entry](s)[0]
 	for text, told := range map[string]string{
 		"hello": phrase.LinksWrong, attachLink("Ana") + " " + attachLink("Bob"): phrase.LinksDiffer, fakenode.SomeInvite(fakenode.Start): phrase.LinksInvite,
 	} {
 		field.SetText(text)
-		s.press(kit.Tr(phrase.ElsewhereUse))
-		if !s.reads(kit.Tr(told)) {
+		s.Press(kit.Tr(phrase.ElsewhereUse))
+		if !s.Reads(kit.Tr(told)) {
 			t.Errorf("%.30q is not refused with %q", text, told)
 		}
 	}
 	field.SetText(attachLink("Ana") + "\n" + attachLink("Ana"))
 	for _, told := range []string{phrase.LinksGuest, phrase.LinksOver, phrase.LinksSilent} {
-		s.press(kit.Tr(phrase.ElsewhereUse))
-		s.until(told, func() bool { return s.reads(kit.Tr(told)) })
+		s.Press(kit.Tr(phrase.ElsewhereUse))
+		s.Until(told, func() bool { return s.Reads(kit.Tr(told)) })
 	}
-	s.press(kit.Tr(phrase.ElsewhereUse))
-	s.until("the conversations elsewhere", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
+	s.Press(kit.Tr(phrase.ElsewhereUse))
+	s.Until("the conversations elsewhere", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
 	if said := s.connection(); said != "Connected to n1." {
 		t.Errorf("the window says %q", said)
 	}
 
 	s.win.showSettings()
-	if s.reads(kit.Tr(phrase.Rename)) || s.reads(kit.Tr(phrase.Backup)) {
+	if s.Reads(kit.Tr(phrase.Rename)) || s.Reads(kit.Tr(phrase.Backup)) {
 		t.Error("the settings offer what only this computer has")
 	}
-	s.press(kit.Tr(phrase.OwnNode))
-	s.until("the window as it was", func() bool { return s.win.onboarding.Root.Visible() && n.closed })
+	s.Press(kit.Tr(phrase.OwnNode))
+	s.Until("the window as it was", func() bool { return s.win.onboarding.Root.Visible() && n.closed })
 }
 
 func TestWhatIsWrittenWhileNoNodeAnswersIsSentOnce(t *testing.T) {
 	n := newAbroad()
 	s := newStageWith(t, nil, Config{Source: n.source()})
-	s.until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
+	s.Until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
 	n.lose(chat.Errorf(chat.CodeUnreachable, "silent"))
-	s.until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
+	s.Until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
 	if room, _ := s.win.shown.OpenedRoom(); room.Online != 0 {
 		t.Errorf("while the node is silent, %d are shown online", room.Online)
 	}
 	s.win.room.Editor.Send("one")
 	s.win.room.Editor.Send("two")
-	s.until("the messages are in the list", func() bool { return len(s.rowsThatSay("one")) == 1 && len(s.rowsThatSay("two")) == 1 })
-	s.until("and on the disk", func() bool {
+	s.Until("the messages are in the list", func() bool { return len(s.rowsThatSay("one")) == 1 && len(s.rowsThatSay("two")) == 1 })
+	s.Until("and on the disk", func() bool {
 		n.mu.Lock()
 		defer n.mu.Unlock()
 		return slices.Equal(n.held, []string{"one", "two"})
@@ -130,10 +131,10 @@ func TestWhatIsWrittenWhileNoNodeAnswersIsSentOnce(t *testing.T) {
 	n.State.NodeID, n.State.PeerID = "n2", "peer-n2"
 	n.Node.Mu.Unlock()
 	n.lose(nil)
-	s.until("the next node", func() bool {
+	s.Until("the next node", func() bool {
 		return strings.HasPrefix(s.connection(), "Connected to n2 since") && strings.HasSuffix(s.connection(), "when n1 stopped answering.")
 	})
-	s.until("the next node has them", func() bool {
+	s.Until("the next node has them", func() bool {
 		one, two := s.rowsThatSay("one"), s.rowsThatSay("two")
 		return len(one) == 1 && len(two) == 1 && strings.HasPrefix(one[0].Key, "sent/") && strings.HasPrefix(two[0].Key, "sent/")
 	})
@@ -151,10 +152,10 @@ func TestTheWindowWaitsForANodeElsewhere(t *testing.T) {
 	}
 	for why, told := range map[chat.Code]string{chat.CodeUnreachable: phrase.NodeMissing, chat.CodeForbidden: phrase.NodeRefuses} {
 		n.lose(chat.Errorf(why, "no"))
-		s.until(told, func() bool { return s.win.absence.Title.String() == kit.Tr(told) })
+		s.Until(told, func() bool { return s.win.absence.Title.String() == kit.Tr(told) })
 	}
 	n.lose(nil)
-	s.until("a room", func() bool { return s.win.shown.Room == "a" && !s.win.absence.Root.Visible() })
+	s.Until("a room", func() bool { return s.win.shown.Room == "a" && !s.win.absence.Root.Visible() })
 }
 
 func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
@@ -164,14 +165,14 @@ func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {
 		all[i].State, all[i].Index, all[i].Hash = chat.Final, uint64(i)+1, "one"
 	}
 	s := newStageWith(t, nil, Config{Source: n.source()})
-	s.until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
+	s.Until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
 	move := func(peer, hash string) {
 		n.Node.Mu.Lock()
 		n.State.PeerID, n.Messages["a"] = peer, slices.Clone(all)
 		n.Messages["a"][len(all)-1].Hash = hash
 		n.Node.Mu.Unlock()
 		n.lose(nil)
-		s.until("the next node", func() bool { return s.win.shown.View.PeerID == peer })
+		s.Until("the next node", func() bool { return s.win.shown.View.PeerID == peer })
 	}
 	move("peer-n2", "one")
 	if text := s.win.room.Waiting.Text.String(); text != "" {
@@ -190,16 +191,16 @@ func TestAFurtherLinkIsAddedWhileTheNodeIsSilent(t *testing.T) {
 		used = links
 		return second.source(), nil
 	}})
-	s.until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
+	s.Until("a room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })
 	first.lose(chat.Errorf(chat.CodeUnreachable, "silent"))
-	s.until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
+	s.Until("the window says so", func() bool { return strings.HasPrefix(s.connection(), "n1 does not answer.") })
 	s.win.room.Editor.Send("waiting")
-	s.until("the message is in the list", func() bool { return len(s.rowsThatSay("waiting")) == 1 })
+	s.Until("the message is in the list", func() bool { return len(s.rowsThatSay("waiting")) == 1 })
 	s.win.showSettings()
-	s.press(kit.Tr(phrase.Switch))
-	onTop[*kit.Entry](s)[0].Append(attachLink("Ana"))
-	s.press(kit.Tr(phrase.ElsewhereUse))
-	s.until("the next node has the message", func() bool {
+	s.Press(kit.Tr(phrase.Switch))
+	sheetstest.OnTop[*kit.Entry](s)[0].Append(attachLink("Ana"))
+	s.Press(kit.Tr(phrase.ElsewhereUse))
+	s.Until("the next node has the message", func() bool {
 		rows := s.rowsThatSay("waiting")
 		return len(rows) == 1 && strings.HasPrefix(rows[0].Key, "sent/")
 	})

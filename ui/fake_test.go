@@ -7,13 +7,15 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
+
+	"tertulia/ui/internal/sheetstest"
 )
 
 // stage is a window whose posts run on the test's goroutine.
 type stage struct {
-	t     *testing.T
-	win   *Window
-	posts chan func()
+	*sheetstest.Screen
+	t   *testing.T
+	win *Window
 }
 
 func newStage(t *testing.T, n Node) *stage {
@@ -42,8 +44,8 @@ func newStageWith(t *testing.T, n Node, config Config) *stage {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &stage{t: t, win: w, posts: make(chan func(), 1024)}
-	w.session.Post = func(f func()) { s.posts <- f }
+	s := &stage{t: t, win: w, Screen: sheetstest.NewScreen(t, w.win)}
+	w.session.Post = func(f func()) { s.Posts <- f }
 	w.session.nearbyEvery = 50 * time.Millisecond
 	w.Show()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -56,21 +58,6 @@ func newStageWith(t *testing.T, n Node, config Config) *stage {
 		}
 	})
 	return s
-}
-
-// until runs what the loop posts until ok.
-func (s *stage) until(what string, ok func() bool) {
-	s.t.Helper()
-	deadline := time.After(20 * time.Second)
-	for !ok() {
-		select {
-		case f := <-s.posts:
-			f()
-		case <-time.After(10 * time.Millisecond): // what is asked of the node may show nothing
-		case <-deadline:
-			s.t.Fatalf("never came: %s", what)
-		}
-	}
 }
 
 // stateNow returns what the window would keep now.

@@ -28,10 +28,10 @@ func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
 	fakenode.Lobby(n, 2000)
 	n.Details = fakenode.AboutMessage()
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
 	overlays := s.win.win.Canvas().Overlays()
 	s.win.dialogs.messages.ShowInfo(s.win.shown.Room, s.win.shown.Message("m/1990"))
-	s.until("the sheet", func() bool { return overlays.Top() != nil })
+	s.Until("the sheet", func() bool { return overlays.Top() != nil })
 	for _, b := range buttonsIn(overlays.Top()) {
 		if b.Text == phrase.Copy {
 			test.Tap(b)
@@ -50,7 +50,7 @@ func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
 		t.Fatalf("%d parents can be clicked, want 1", len(links))
 	}
 	test.Tap(links[0])
-	s.until("the parent", func() bool { return s.win.room.List.Lit == "m/0" })
+	s.Until("the parent", func() bool { return s.win.room.List.Lit == "m/0" })
 	if overlays.Top() != nil {
 		t.Error("the sheet hides what it went to")
 	}
@@ -60,8 +60,8 @@ func TestAMessageThatTheNodeDoesNotKnowIsSaid(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
-	s.until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
+	s.Until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
 	gone := fakenode.Message(77, "Bob")
 	s.win.dialogs.messages.ShowInfo(s.win.shown.Room, &gone)
-	s.until("the notice", s.win.notice.Root.Visible)
+	s.Until("the notice", s.win.notice.Root.Visible)
 }

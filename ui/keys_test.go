@@ -11,6 +11,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // sheets opens each of the window's sheets over the open room.
@@ -42,9 +43,9 @@ func TestEscapeClosesASheetWhereverTheCursorIsAndTheComposerHasItThen(t *testing
 			for i, all := 0, 1; i < all; i++ {
 				c.Unfocus()
 				open()
-				s.until("the sheet", s.sheetOpen)
+				s.Until("the sheet", s.SheetOpen)
 				var fields []fyne.Focusable
-				for _, o := range onTop[fyne.CanvasObject](s) {
+				for _, o := range sheetstest.OnTop[fyne.CanvasObject](s) {
 					if f, ok := o.(fyne.Focusable); ok {
 						fields = append(fields, f)
 					}
@@ -56,7 +57,7 @@ func TestEscapeClosesASheetWhereverTheCursorIsAndTheComposerHasItThen(t *testing
 				}
 				c.Focus(fields[i])
 				fields[i].TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
-				if s.sheetOpen() {
+				if s.SheetOpen() {
 					t.Errorf("a %T keeps Escape for itself", fields[i])
 					c.Unfocus()
 					s.closeSheets()
@@ -76,7 +77,7 @@ func TestNoShortcutActsBehindASheetOrAMenu(t *testing.T) {
 	covers["a menu"] = func() { kit.PopMenu(s.win.win.Canvas(), fyne.NewPos(400, 100), s.win.menu.items(room, true)...) }
 	for name, open := range covers {
 		open()
-		s.until(name, s.sheetOpen)
+		s.Until(name, s.SheetOpen)
 		before := len(s.win.win.Canvas().Overlays().List())
 		for _, k := range s.win.shortcuts() {
 			s.win.shortcut(&desktop.CustomShortcut{KeyName: k.key, Modifier: k.modifier})
@@ -119,7 +120,7 @@ func TestShortcutsGoToConversations(t *testing.T) {
 		{fyne.Key2, fyne.KeyModifierShortcutDefault, "b"},
 	} {
 		s.key(step.key, step.modifier)
-		s.until(fmt.Sprintf("room %s in step %d", step.want, i), func() bool { return s.win.shown.Room == step.want })
+		s.Until(fmt.Sprintf("room %s in step %d", step.want, i), func() bool { return s.win.shown.Room == step.want })
 	}
 	s.key(fyne.Key9, fyne.KeyModifierShortcutDefault) // there are five
 	if s.win.shown.Room != "b" {
@@ -132,7 +133,7 @@ func TestEveryMessageIsReachedByKeysAndHasItsMenuThere(t *testing.T) {
 	fakenode.Lobby(n, 300)
 	n.Messages["lobby"][297].Kind = chat.KindJoined
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
 	l := s.win.room.List
 	up := func() { s.key(fyne.KeyUp, fyne.KeyModifierShortcutDefault) }
 	up()
@@ -150,7 +151,7 @@ func TestEveryMessageIsReachedByKeysAndHasItsMenuThere(t *testing.T) {
 	}
 	for i := 297; i >= 0; i-- {
 		want := fmt.Sprintf("m/%d", i)
-		s.until("the message above", func() bool {
+		s.Until("the message above", func() bool {
 			if l.Lit != want {
 				up()
 			}
@@ -177,10 +178,10 @@ func TestTheMarkOfAMessageThatWasJumpedToFades(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 300)
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
 	s.win.room.GoTo("m/200")
-	s.until("the message", func() bool { return s.win.room.List.Lit == "m/200" })
-	s.until("no mark", func() bool { return s.win.room.List.Lit == "" })
+	s.Until("the message", func() bool { return s.win.room.List.Lit == "m/200" })
+	s.Until("no mark", func() bool { return s.win.room.List.Lit == "" })
 	if s.win.room.List.Stuck {
 		t.Error("the message is not in view any more")
 	}

@@ -15,14 +15,14 @@ func TestWhoLeavesAConversationSeesTheNextOneAtOnce(t *testing.T) {
 	n, s := inRooms(t)
 	n.Hold = make(chan struct{})
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
-	s.until("a question", s.sheetOpen)
-	s.press(phrase.LeaveConfirm)
-	s.until("the next one", func() bool { return len(n.Said("leaving")) == 1 && s.win.shown.Room == "b" })
-	if s.sheetOpen() || s.win.room.Closed.Root.Visible() || present.HasRoom(s.win.shown.View.Rooms, "a") {
+	s.Until("a question", s.SheetOpen)
+	s.Press(phrase.LeaveConfirm)
+	s.Until("the next one", func() bool { return len(n.Said("leaving")) == 1 && s.win.shown.Room == "b" })
+	if s.SheetOpen() || s.win.room.Closed.Root.Visible() || present.HasRoom(s.win.shown.View.Rooms, "a") {
 		t.Error("what is being left is still shown")
 	}
 	close(n.Hold)
-	s.said(n, "leave ", "leave a")
+	s.Said(n, "leave ", "leave a")
 }
 
 func TestAConversationThatCannotBeLeftComesBack(t *testing.T) {
@@ -31,8 +31,8 @@ func TestAConversationThatCannotBeLeftComesBack(t *testing.T) {
 	n.Fail = errors.New("busy")
 	n.Mu.Unlock()
 	s.win.dialogs.rooms.AskRemoveRoom(chat.Room{ID: "a"})
-	s.until("the trouble", s.win.notice.Root.Visible)
-	s.until("the conversation", func() bool { return present.HasRoom(s.win.shown.View.Rooms, "a") })
+	s.Until("the trouble", s.win.notice.Root.Visible)
+	s.Until("the conversation", func() bool { return present.HasRoom(s.win.shown.View.Rooms, "a") })
 }
 
 func TestWhoLeavesAConversationInANarrowWindowSeesTheList(t *testing.T) {
@@ -40,12 +40,12 @@ func TestWhoLeavesAConversationInANarrowWindowSeesTheList(t *testing.T) {
 	n.People = n.People[:1]
 	s.win.win.Resize(fyne.NewSize(600, 620))
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
-	s.until("a question", s.sheetOpen)
-	if !s.reads("You are the only member of “Book circle”. Nobody can let you in again, and its messages are lost.") {
-		t.Errorf("the question is %q", s.words())
+	s.Until("a question", s.SheetOpen)
+	if !s.Reads("You are the only member of “Book circle”. Nobody can let you in again, and its messages are lost.") {
+		t.Errorf("the question is %q", s.Words())
 	}
-	s.press(phrase.LeaveConfirm)
-	s.until("another room", func() bool { return s.win.shown.Room == "b" })
+	s.Press(phrase.LeaveConfirm)
+	s.Until("another room", func() bool { return s.win.shown.Room == "b" })
 	if !s.win.rooms.Root.Visible() || s.win.panes.room.Visible() || s.win.win.Canvas().Focused() != s.win.rooms.List {
 		t.Error("another conversation is open")
 	}

@@ -28,7 +28,7 @@ func (s *stage) elsewhere(n *fakenode.Node) {
 	n.State.Online = 7
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the change", func() bool { return s.win.shown.View.Online == 7 })
+	s.Until("the change", func() bool { return s.win.shown.View.Online == 7 })
 }
 
 func press(e fyne.Focusable, names ...fyne.KeyName) {
@@ -41,14 +41,14 @@ func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 2000)
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
 	s.win.room.Editor.StartReply(s.win.shown.Message("m/1990"))
 	if !s.win.room.Editor.Reply.Root.Visible() || s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
 		t.Fatal("an answer does not begin in the composer, below what is answered")
 	}
 	test.Type(s.win.room.Editor.Field, "quite so")
 	press(s.win.room.Editor.Field, fyne.KeyReturn)
-	s.until("the answer", func() bool { return s.win.shown.Messages[len(s.win.shown.Messages)-1].ReplyTo == "m/1990" })
+	s.Until("the answer", func() bool { return s.win.shown.Messages[len(s.win.shown.Messages)-1].ReplyTo == "m/1990" })
 	if s.win.room.Editor.Reply.Root.Visible() {
 		t.Error("the answer is sent, and still being written")
 	}
@@ -59,7 +59,7 @@ func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
 	n.Messages["lobby"] = append(n.Messages["lobby"], far)
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the quote", func() bool { return s.win.shown.Rows[len(s.win.shown.Rows)-1].Quote.ID == "m/77" })
+	s.Until("the quote", func() bool { return s.win.shown.Rows[len(s.win.shown.Rows)-1].Quote.ID == "m/77" })
 	l := s.win.room.List
 	last := l.Rows[len(l.Rows)-1]
 	if want := markup.VisibleLine(markup.Cut(fakenode.Message(77, "").Text, 160)); last.Quote.Text != want {
@@ -74,7 +74,7 @@ func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
 	}
 	shape := l.Shape(i)
 	l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(shape.Top.X+20, y+shape.QuoteTop(l.Metrics)+4)})
-	s.until("the origin", func() bool { return l.Lit == "m/77" })
+	s.Until("the origin", func() bool { return l.Lit == "m/77" })
 	if e := l.Reference(); l.Stuck || !slices.ContainsFunc(e, func(e messages.Edge) bool { return e.Key == "m/77" }) {
 		t.Error("the answered message is not in view")
 	}
@@ -83,14 +83,14 @@ func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
 		t.Error("the reader was taken away")
 	}
 	press(s.win.room.Editor.Field, fyne.KeyEscape, fyne.KeyEscape)
-	s.until("the newest", func() bool { return l.Stuck && l.Rows[len(l.Rows)-1].Key == far.ID })
+	s.Until("the newest", func() bool { return l.Stuck && l.Rows[len(l.Rows)-1].Key == far.ID })
 }
 
 func TestEscapeTakesBackOneThingAtATime(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
-	s.until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
+	s.Until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
 	s.win.room.Editor.StartReply(s.win.shown.Message("m/1"))
 	s.key(fyne.KeyF, fyne.KeyModifierShortcutDefault)
 	if !s.win.room.Search.InRoom.Root.Visible() {
@@ -112,24 +112,24 @@ func TestSearchFindsAsOneTypesAndGoesToTheMessage(t *testing.T) {
 	n.Messages["lobby"][120].Text = "Where is the Lighthouse keeper?"
 	n.Messages["lobby"][700].Text = "the lighthouse, again"
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
 	s.win.pages.openFinder()
 	test.Type(s.win.room.Search.InRoom.Entry, "lighth")
-	s.until("two hits", func() bool { return len(s.win.room.Search.InRoom.Items) == 2 })
+	s.Until("two hits", func() bool { return len(s.win.room.Search.InRoom.Items) == 2 })
 	if item := s.win.room.Search.InRoom.Items[1]; inBold(item) != "Lighth" || item.Text != n.Messages["lobby"][120].Text {
 		t.Errorf("hit %q in %q", inBold(item), item.Text)
 	}
 	press(s.win.room.Search.InRoom.Entry, fyne.KeyDown, fyne.KeyReturn)
-	s.until("the older hit", func() bool { return s.win.room.List.Lit == "m/120" })
+	s.Until("the older hit", func() bool { return s.win.room.List.Lit == "m/120" })
 	press(s.win.room.Search.InRoom.Entry, fyne.KeyUp, fyne.KeyReturn)
-	s.until("the newer hit", func() bool { return s.win.room.List.Lit == "m/700" })
+	s.Until("the newer hit", func() bool { return s.win.room.List.Lit == "m/700" })
 	press(s.win.room.Search.InRoom.Entry, fyne.KeyDown, fyne.KeyReturn)
-	s.until("the older hit again", func() bool { return s.win.room.List.Lit == "m/120" })
+	s.Until("the older hit again", func() bool { return s.win.room.List.Lit == "m/120" })
 	test.Type(s.win.room.Search.InRoom.Entry, "ouse")
 	press(s.win.room.Search.InRoom.Entry, fyne.KeyReturn) // before there is an answer
-	s.until("what is found first", func() bool { return s.win.room.List.Lit == "m/700" })
+	s.Until("what is found first", func() bool { return s.win.room.List.Lit == "m/700" })
 	test.Type(s.win.room.Search.InRoom.Entry, " tower")
-	s.until("nothing", func() bool {
+	s.Until("nothing", func() bool {
 		return len(s.win.room.Search.InRoom.Items) == 0 && s.win.room.Search.InRoom.None.Visible()
 	})
 }
@@ -145,14 +145,14 @@ func inBold(item kit.PickItem) (text string) {
 
 func TestKeysGoFromRoomToRoom(t *testing.T) {
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	s := newStage(t, n)
 	in := func(room string) func() bool { return func() bool { return s.win.shown.Room == room } }
-	s.until("the first room", in("a"))
+	s.Until("the first room", in("a"))
 	s.key(fyne.KeyDown, fyne.KeyModifierAlt)
-	s.until("the second room", in("b"))
+	s.Until("the second room", in("b"))
 	s.key(fyne.KeyUp, fyne.KeyModifierAlt)
-	s.until("the first room", in("a"))
+	s.Until("the first room", in("a"))
 	s.key(fyne.KeyUp, fyne.KeyModifierAlt) // there is none above
 	s.key(fyne.KeyK, fyne.KeyModifierShortcutDefault)
 	e, ok := s.win.win.Canvas().Focused().(*kit.PickerEntry)
@@ -164,18 +164,18 @@ func TestKeysGoFromRoomToRoom(t *testing.T) {
 		t.Fatalf("rooms offered for WALK: %v", e.Picker.Items)
 	}
 	press(e, fyne.KeyReturn)
-	s.until("the third room", in("c"))
+	s.Until("the third room", in("c"))
 	s.key(fyne.KeyK, fyne.KeyModifierShortcutDefault)
 	e = s.win.win.Canvas().Focused().(*kit.PickerEntry)
 	test.Type(e, "harbour")
-	s.until("what was said elsewhere", func() bool { return len(e.Picker.Items) == 1 })
+	s.Until("what was said elsewhere", func() bool { return len(e.Picker.Items) == 1 })
 	press(e, fyne.KeyReturn)
-	s.until("the message in the first room", func() bool { return s.win.shown.Room == "a" && s.win.room.List.Lit == "m/2" })
+	s.Until("the message in the first room", func() bool { return s.win.shown.Room == "a" && s.win.room.List.Lit == "m/2" })
 }
 
 func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 	n := fakenode.New()
-	furnish(n) // room b has 40 messages, 3 of them unread
+	fakenode.Furnish(n) // room b has 40 messages, 3 of them unread
 	for i := range n.Messages["b"] {
 		n.Messages["b"][i].Mine = false
 	}
@@ -193,11 +193,11 @@ func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 		n.Messages["b"] = append(n.Messages["b"], fakenode.Message(i, "Bob"))
 		n.Mu.Unlock()
 		n.Signal()
-		s.until("a message", func() bool { return s.win.shown.Message(fakenode.Message(i, "").ID) != nil })
+		s.Until("a message", func() bool { return s.win.shown.Message(fakenode.Message(i, "").ID) != nil })
 	}
-	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) == 40 })
+	s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) == 40 })
 	if got := line(); got != "m/37" {
 		t.Errorf("the line is above %q, want m/37", got)
 	}
@@ -217,21 +217,21 @@ func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 		t.Errorf("the way to the newest says %q", s.win.room.Newest.Text)
 	}
 	s.win.room.Editor.Send("seen")
-	s.until("no line", func() bool { return line() == "" && s.win.room.List.Stuck })
+	s.Until("no line", func() bool { return line() == "" && s.win.room.List.Stuck })
 }
 
 func TestReadingIsToldAgainWhenLinesSettle(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
-	s.until("the mark in the tail", func() bool { return slices.Equal(n.Said("read"), []string{"read lobby 01000000000040"}) })
+	s.Until("the mark in the tail", func() bool { return slices.Equal(n.Said("read"), []string{"read lobby 01000000000040"}) })
 	n.Mu.Lock()
 	for i := range n.Messages["lobby"] {
 		fakenode.Finalize(&n.Messages["lobby"][i], uint64(i)+1)
 	}
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the mark among the final", func() bool { return slices.Contains(n.Said("read"), "read lobby 000000000000000005") })
+	s.Until("the mark among the final", func() bool { return slices.Contains(n.Said("read"), "read lobby 000000000000000005") })
 	s.elsewhere(n)
 	if got := n.Said("read"); len(got) != 2 {
 		t.Errorf("told %q; nothing changed after the second", got)
@@ -243,7 +243,7 @@ func TestTheBannerComesAndGoes(t *testing.T) {
 	fakenode.Lobby(n, 5)
 	n.State.Rooms[0].Waiting = chat.Waiting{Reason: chat.WaitDiffers, Index: 3}
 	s := newStage(t, n)
-	s.until("the strip", s.win.room.Waiting.Root.Visible)
+	s.Until("the strip", s.win.room.Waiting.Root.Visible)
 	if got := s.win.room.Waiting.Text.String(); got != phrase.WaitDiffers {
 		t.Errorf("strip = %q", got)
 	}
@@ -251,19 +251,19 @@ func TestTheBannerComesAndGoes(t *testing.T) {
 	n.State.Rooms[0].Waiting = chat.Waiting{}
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("no strip", func() bool { return !s.win.room.Waiting.Root.Visible() })
+	s.Until("no strip", func() bool { return !s.win.room.Waiting.Root.Visible() })
 }
 
 func TestADraftIsGoneOnWithAtItsEnd(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
 	test.Type(s.win.room.Editor.Field, "half a thought")
 	s.key(fyne.KeyDown, fyne.KeyModifierAlt)
-	s.until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
 	s.key(fyne.KeyUp, fyne.KeyModifierAlt)
-	s.until("the first room again", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room again", func() bool { return s.win.shown.Room == "a" })
 	test.Type(s.win.room.Editor.Field, ", the other half")
 	if got := s.win.room.Editor.Field.Text; got != "half a thought, the other half" {
 		t.Errorf("the composer holds %q", got)
@@ -274,14 +274,14 @@ func TestTheKeyboardLeavesTheComposerAndComesBackFromASheet(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
 	c := s.win.win.Canvas()
 	if s.win.room.Editor.Field.AcceptsTab() {
 		t.Error("Tab does not lead out of the composer")
 	}
 	c.Focus(s.win.room.Header.Invite)
 	press(s.win.room.Header.Invite, fyne.KeyReturn)
-	s.until("the invite", func() bool { return c.Overlays().Top() != nil })
+	s.Until("the invite", func() bool { return c.Overlays().Top() != nil })
 	press(c.Focused(), fyne.KeyEscape)
 	if c.Overlays().Top() != nil || c.Focused() != s.win.room.Editor.Field {
 		t.Errorf("the cursor is in %T after the sheet", c.Focused())
@@ -292,10 +292,10 @@ func TestWhatIsTypedAfterAClickGoesIntoTheComposer(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
 	c := s.win.win.Canvas()
 	test.Tap(s.win.room.Header.Invite)
-	s.until("the invite", func() bool { return c.Overlays().Top() != nil })
+	s.Until("the invite", func() bool { return c.Overlays().Top() != nil })
 	c.Unfocus()
 	c.OnTypedRune()('x')
 	if s.win.room.Editor.Field.Text != "" {

@@ -20,6 +20,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // drawer keeps what the window hands over.
@@ -48,7 +49,7 @@ func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
 	n, d := fakenode.New(), &drawer{}
 	fakenode.TwoRooms(n)
 	s := newStageWith(t, n, d.config())
-	s.until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
 	s.win.win.Resize(fyne.NewSize(900, 620))
 	s.win.room.Editor.StartReply(s.win.shown.Message("m/399"))
 	s.win.room.Editor.Field.SetText("half a thought")
@@ -58,7 +59,7 @@ func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
 		t.Fatal("the list is not in the history")
 	}
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.room.List.Rows) > 0 })
 	s.win.room.Editor.Field.SetText("for the garden")
 	want := State{Width: 900, Height: 620, Room: "b", Rooms: map[string]RoomState{
 		"a": {Draft: "half a thought", ReplyTo: "m/399", Top: at.ID, Bottom: at.Bottom}, "b": {Draft: "for the garden"},
@@ -70,7 +71,7 @@ func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
 	config := (&drawer{}).config()
 	config.State = d.kept()
 	again := newStageWith(t, n, config)
-	again.until("the room that was open", func() bool { return again.win.shown.Room == "b" && len(again.win.room.List.Rows) > 0 })
+	again.Until("the room that was open", func() bool { return again.win.shown.Room == "b" && len(again.win.room.List.Rows) > 0 })
 	if size := again.win.win.Canvas().Size(); size != fyne.NewSize(900, 620) {
 		t.Errorf("the window is %v", size)
 	}
@@ -78,8 +79,8 @@ func TestARestartFindsRoomPlaceDraftAndReply(t *testing.T) {
 		t.Errorf("the composer holds %q", got)
 	}
 	again.win.openRoom("a")
-	again.until("the other room", func() bool { return again.win.shown.Room == "a" && len(again.win.room.List.Rows) > 0 })
-	again.until("what is answered", func() bool { return again.win.room.Editor.Reply.To.Name != "" })
+	again.Until("the other room", func() bool { return again.win.shown.Room == "a" && len(again.win.room.List.Rows) > 0 })
+	again.Until("what is answered", func() bool { return again.win.room.Editor.Reply.To.Name != "" })
 	if again.win.room.Editor.Field.Text != "half a thought" || again.win.room.Editor.Reply.To.ID != "m/399" {
 		t.Errorf("the composer holds %q, an answer to %q", again.win.room.Editor.Field.Text, again.win.room.Editor.Reply.To.ID)
 	}
@@ -94,7 +95,7 @@ func TestARestartWhereTheMessageAtTheTopIsGoneOpensTheEnd(t *testing.T) {
 	config := d.config()
 	config.State = State{Room: "a", Rooms: map[string]RoomState{"a": {Top: "gone"}}}
 	s := newStageWith(t, n, config)
-	s.until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
 	if !s.win.room.List.Stuck || s.win.notice.Root.Visible() {
 		t.Errorf("at the end %t, complaint %t", s.win.room.List.Stuck, s.win.notice.Root.Visible())
 	}
@@ -124,13 +125,13 @@ func TestWhatWasSentJustBeforeTheEndIsSentOrKept(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	posts := make(chan func(), 1024)
-	w.session.Post = func(f func()) { posts <- f }
+	screen := sheetstest.NewScreen(t, w.win)
+	w.session.Post = func(f func()) { screen.Posts <- f }
 	w.Show()
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error, 1)
 	go func() { done <- w.Run(ctx) }()
-	(&stage{t: t, win: w, posts: posts}).until("the room", func() bool { return w.shown.Room == "a" })
+	screen.Until("the room", func() bool { return w.shown.Room == "a" })
 	w.room.Editor.Send("first")
 	w.room.Editor.Send("refused")
 	w.room.Editor.Send("third")
@@ -168,7 +169,7 @@ func TestANarrowWindowShowsOnePaneWithAWayBack(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
 	side, room := s.win.rooms.Root, s.win.panes.room
 	visible := func(what string, rooms, open, back bool) {
 		t.Helper()
@@ -198,7 +199,7 @@ func TestANarrowWindowShowsOnePaneWithAWayBack(t *testing.T) {
 	visible("wide again", true, true, false)
 	s.win.win.Resize(fyne.NewSize(500, 600))
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
 	visible("another room", false, true, true)
 	if !s.win.shortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}) {
 		t.Error("Alt+Left does nothing")
@@ -213,17 +214,17 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 	n, d := fakenode.New(), &drawer{}
 	fakenode.TwoRooms(n)
 	s := newStageWith(t, n, d.config())
-	s.until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
 	s.win.room.Editor.Field.SetText("half written")
 	s.win.room.List.Jump(20)
 	at := s.win.room.List.Place()
 	s.win.showSettings()
 	pick := func(i int, value string) {
 		t.Helper()
-		s.selects()[i].SetSelected(value)
+		s.Selects()[i].SetSelected(value)
 	}
 	pick(0, "Português (Brasil)")
-	s.until("rows in Portuguese", func() bool {
+	s.Until("rows in Portuguese", func() bool {
 		return slices.ContainsFunc(s.win.room.List.Rows, func(r present.Row) bool { return r.Kind == present.RowDay && strings.Contains(r.Text, "novembro") })
 	})
 	if s.win.room.Editor.Field.PlaceHolder != "Escreva uma mensagem…" || s.win.room.Editor.Field.Text != "half written" || s.win.room.List.Place() != at {
@@ -251,19 +252,16 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 func TestOnesOwnNameIsChangedInTheSettings(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.showSettings()
-	if !strings.Contains(s.words(), "Ana") {
-		t.Errorf("the settings say %q", s.words())
+	if !strings.Contains(s.Words(), "Ana") {
+		t.Errorf("the settings say %q", s.Words())
 	}
-	s.press(phrase.Rename)
+	s.Press(phrase.Rename)
 	name := s.win.win.Canvas().Focused().(*kit.Entry)
 	test.Type(name, "Ana Maria")
 	press(name, fyne.KeyReturn)
-	s.said(n, "name", "name Ana Maria")
-	s.until("the name", func() bool { return !s.sheetOpen() && s.win.shown.View.Username == "Ana Maria" })
+	s.Said(n, "name", "name Ana Maria")
+	s.Until("the name", func() bool { return !s.SheetOpen() && s.win.shown.View.Username == "Ana Maria" })
 }
-
-// selects are those of the sheet that is open.
-func (s *stage) selects() []*kit.Dropdown { return onTop[*kit.Dropdown](s) }
 
 func TestTheLanguageIsTheSystemsUnlessOneIsChosen(t *testing.T) {
 	test.NewTempApp(t)
@@ -305,7 +303,7 @@ func TestDiagnosticsHaveNothingPrivate(t *testing.T) {
 		}},
 	}
 	s := newStageWith(t, n, d.config())
-	s.until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" && len(s.win.room.List.Rows) > 0 })
 	s.win.room.Editor.Field.SetText("swordfish")
 	text := ""
 	s.win.dialogs.settings.Diagnose(func(got string, err error) {
@@ -314,7 +312,7 @@ func TestDiagnosticsHaveNothingPrivate(t *testing.T) {
 		}
 		text = got
 	})
-	s.until("diagnostics", func() bool { return text != "" })
+	s.Until("diagnostics", func() bool { return text != "" })
 	for _, secret := range secrets {
 		if strings.Contains(text, secret) {
 			t.Errorf("the diagnostics have %q:\n%s", secret, text)
@@ -340,7 +338,7 @@ func TestClosingGoesToTheTrayOnlyWhereThereIsOne(t *testing.T) {
 		}
 	}
 	s := newStageWith(t, n, config)
-	s.until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
 	s.win.close()
 	s.win.Raise()
 	s.win.close()
@@ -361,7 +359,7 @@ func TestAnIconSaysWhatItDoesUnderThePointer(t *testing.T) {
 	n := fakenode.New()
 	fakenode.TwoRooms(n)
 	s := newStage(t, n)
-	s.until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
 	s.win.win.Resize(fyne.NewSize(500, 600))
 	s.win.room.Back.MouseIn(&desktop.MouseEvent{})
 	tip := s.win.room.Back.Tip
@@ -411,13 +409,13 @@ func TestSheetsOfTheProgram(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := fakenode.New()
-			furnish(n)
+			fakenode.Furnish(n)
 			config := (&drawer{}).config()
 			config.Settings, config.HasTray = c.set, func() bool { return c.tray }
 			config.Dir = "/home/ana/.local/share/tertulia"
 			s := newStageWith(t, n, config)
 			s.win.win.Resize(c.size)
-			s.until("the talk", func() bool { return len(s.win.shown.Messages) == len(talk()) })
+			s.Until("the talk", func() bool { return len(s.win.shown.Messages) == len(fakenode.Talk()) })
 			if s.win.room.Back.Visible() {
 				s.win.room.Back.MouseIn(&desktop.MouseEvent{})
 			}
@@ -449,7 +447,7 @@ func TestTheSettingsFitIntoTheirSheet(t *testing.T) {
 			for _, size := range allTextSizes {
 				s.win.choose(func(s *Settings) { s.TextSize = size })
 				s.win.showSettings()
-				for _, b := range onTop[*kit.Scroll](s) {
+				for _, b := range sheetstest.OnTop[*kit.Scroll](s) {
 					if wide := b.Content.MinSize().Width; wide > kit.SizeForm {
 						t.Errorf("with the text %s they are %.0f wide, the sheet %.0f", size, wide, kit.SizeForm)
 					}

@@ -15,7 +15,7 @@ import (
 
 func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	n.People = fakenode.ThreeMembers()
 	n.People[1].People = []chat.Person{{ID: "id-Bob", Name: "Robert"}}
 	old := fakenode.Message(0, "Bob")
@@ -23,7 +23,7 @@ func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 	answer.ReplyTo = old.ID
 	n.Messages["a"] = []chat.Message{old, answer}
 	s := newStage(t, n)
-	s.until("the messages", func() bool { return len(s.win.shown.Messages) == 2 })
+	s.Until("the messages", func() bool { return len(s.win.shown.Messages) == 2 })
 	names := []string{s.win.shown.Message(old.ID).Sender}
 	for _, r := range s.win.shown.Rows {
 		if r.Kind == present.RowMessage {
@@ -43,7 +43,7 @@ func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 
 func TestInAClassTheMessagesOfAdminsHaveAMark(t *testing.T) {
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	n.People = fakenode.ThreeMembers()
 	n.People[1].Admin, n.People[1].People = 2, []chat.Person{{ID: "id-Bob", Name: "Bob", Owner: true}, {ID: "id-Carol", Name: "Carol"}}
 	n.Messages["a"] = []chat.Message{fakenode.Message(0, "Bob"), fakenode.Message(1, "Carol")}
@@ -56,9 +56,9 @@ func TestInAClassTheMessagesOfAdminsHaveAMark(t *testing.T) {
 		}
 		return tags
 	}
-	s.until("the messages", func() bool { return slices.Equal(marks(), []string{"", ""}) })
+	s.Until("the messages", func() bool { return slices.Equal(marks(), []string{"", ""}) })
 	s.change(n, func(r *chat.Room) { r.Rules = []chat.Rule{chat.RuleClass} })
-	s.until("the mark", func() bool { return slices.Equal(marks(), []string{phrase.Admin, ""}) })
+	s.Until("the mark", func() bool { return slices.Equal(marks(), []string{phrase.Admin, ""}) })
 }
 
 func TestPeopleOfOneNameCanBeToldApartEverywhere(t *testing.T) {
@@ -83,7 +83,7 @@ func TestPeopleOfOneNameCanBeToldApartEverywhere(t *testing.T) {
 	}
 
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	s := newStage(t, n)
 	titles := func(p *kit.Picker) (titles []string) {
 		for _, i := range p.Items {

@@ -9,6 +9,7 @@ import (
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 func TestAnInviteInTheFieldOfANewConversationIsTakenForWhatItIs(t *testing.T) {
@@ -16,7 +17,7 @@ func TestAnInviteInTheFieldOfANewConversationIsTakenForWhatItIs(t *testing.T) {
 	n.State.Username = "Ana"
 	s := newStage(t, n)
 	o := s.win.onboarding
-	s.until("the room's step", o.Starting.Visible)
+	s.Until("the room's step", o.Starting.Visible)
 	link := fakenode.SomeInvite(time.Time{})
 	o.Room.Entry.SetText("Come and join us: " + link)
 	if o.Room.Entry.Text != "" || o.Invite.Link != link || o.Join.Disabled() || s.win.win.Canvas().Focused() != o.Join {
@@ -27,8 +28,8 @@ func TestAnInviteInTheFieldOfANewConversationIsTakenForWhatItIs(t *testing.T) {
 func TestAnInviteInTheSheetOfANewConversationAsksWhetherToJoin(t *testing.T) {
 	_, s := inRooms(t)
 	s.win.dialogs.rooms.AskNewRoom()
-	onTop[*kit.Entry](s)[0].SetText(fakenode.SomeInvite(time.Time{}))
-	if b := s.button(phrase.Join); b == nil || b.Disabled() {
+	sheetstest.OnTop[*kit.Entry](s)[0].SetText(fakenode.SomeInvite(time.Time{}))
+	if b := s.Button(phrase.Join); b == nil || b.Disabled() {
 		t.Error("nothing offers to join")
 	}
 }
@@ -36,7 +37,7 @@ func TestAnInviteInTheSheetOfANewConversationAsksWhetherToJoin(t *testing.T) {
 func TestAfterAWordOnAMissingNameOneCanTypeIt(t *testing.T) {
 	s := newStage(t, fakenode.New())
 	o := s.win.onboarding
-	s.until("the first step", o.Root.Visible)
+	s.Until("the first step", o.Root.Visible)
 	test.Tap(o.Next)
 	if !o.Name.Remark.Text.Visible() || s.win.win.Canvas().Focused() != o.Name.Entry {
 		t.Errorf("the cursor is in %T", s.win.win.Canvas().Focused())

@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -10,12 +9,13 @@ import (
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // underLock is a window on data that *opens opens; "" is no passphrase.
 func underLock(t *testing.T, opens *string) *stage {
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	s := newStageWith(t, n, Config{
 		HasPassphrase: func() bool { return *opens != "" },
 		SetPassphrase: func(now, next string) error {
@@ -26,7 +26,7 @@ func underLock(t *testing.T, opens *string) *stage {
 			return nil
 		},
 	})
-	s.until("a room", func() bool { return s.win.shown.Room != "" })
+	s.Until("a room", func() bool { return s.win.shown.Room != "" })
 	s.win.showSettings()
 	return s
 }
@@ -36,26 +36,26 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 	s := underLock(t, &opens)
 	enter := func(texts ...string) {
 		t.Helper()
-		for i, field := range onTop[*kit.Entry](s) {
+		for i, field := range sheetstest.OnTop[*kit.Entry](s) {
 			field.SetText(texts[i])
 		}
-		s.press(kit.Tr(phrase.Save))
+		s.Press(kit.Tr(phrase.Save))
 	}
-	s.press(kit.Tr(phrase.PassphraseSet))
+	s.Press(kit.Tr(phrase.PassphraseSet))
 	enter("first", "frist")
-	if s.button(kit.Tr(phrase.Save)) == nil || opens != "" {
+	if s.Button(kit.Tr(phrase.Save)) == nil || opens != "" {
 		t.Errorf("the data opens with %q after two that differ", opens)
 	}
 	enter("first", "first")
-	s.until("the settings say so", func() bool { return s.reads(kit.Tr(phrase.PassphraseSaved)) })
-	s.press(kit.Tr(phrase.Switch))
+	s.Until("the settings say so", func() bool { return s.Reads(kit.Tr(phrase.PassphraseSaved)) })
+	s.Press(kit.Tr(phrase.Switch))
 	enter("wrong", "second", "second")
-	s.until("the answer", func() bool { return s.reads(kit.Tr(phrase.PassphraseWrong)) })
-	if s.win.win.Canvas().Focused() != onTop[*kit.Entry](s)[0] || opens != "first" {
+	s.Until("the answer", func() bool { return s.Reads(kit.Tr(phrase.PassphraseWrong)) })
+	if s.win.win.Canvas().Focused() != sheetstest.OnTop[*kit.Entry](s)[0] || opens != "first" {
 		t.Errorf("the data opens with %q after a wrong one, or the cursor is not there", opens)
 	}
 	enter("first", "second", "second")
-	s.until("the settings say so", func() bool { return s.reads(kit.Tr(phrase.PassphraseSaved)) })
+	s.Until("the settings say so", func() bool { return s.Reads(kit.Tr(phrase.PassphraseSaved)) })
 	if opens != "second" {
 		t.Errorf("the data opens with %q", opens)
 	}
@@ -64,8 +64,8 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 func TestEnterRemovesNoPassphrase(t *testing.T) {
 	opens := "first"
 	s := underLock(t, &opens)
-	s.press(kit.Tr(phrase.Switch))
-	fields := onTop[*kit.Entry](s)
+	s.Press(kit.Tr(phrase.Switch))
+	fields := sheetstest.OnTop[*kit.Entry](s)
 	fields[0].SetText("first")
 	for i := range fields {
 		if s.win.win.Canvas().Focused() != fields[i] {
@@ -73,7 +73,7 @@ func TestEnterRemovesNoPassphrase(t *testing.T) {
 		}
 		press(fields[i], fyne.KeyReturn)
 	}
-	if !s.reads(kit.Tr(phrase.PassphraseNeeded)) || opens != "first" {
+	if !s.Reads(kit.Tr(phrase.PassphraseNeeded)) || opens != "first" {
 		t.Errorf("the data opens with %q after an empty one", opens)
 	}
 }
@@ -81,17 +81,15 @@ func TestEnterRemovesNoPassphrase(t *testing.T) {
 func TestAPassphraseIsRemovedByItsOwnButton(t *testing.T) {
 	opens := "first"
 	s := underLock(t, &opens)
-	s.press(kit.Tr(phrase.Switch))
-	s.press(kit.Tr(phrase.PassphraseRemove))
-	if !s.reads(kit.Tr(phrase.PassphraseRemoveSure)) {
+	s.Press(kit.Tr(phrase.Switch))
+	s.Press(kit.Tr(phrase.PassphraseRemove))
+	if !s.Reads(kit.Tr(phrase.PassphraseRemoveSure)) {
 		t.Error("nothing says what it means")
 	}
-	onTop[*kit.Entry](s)[0].SetText("first")
-	s.press(kit.Tr(phrase.Remove))
-	s.until("the settings say so", func() bool { return s.reads(kit.Tr(phrase.PassphraseRemoved)) })
-	if opens != "" || s.button(kit.Tr(phrase.PassphraseSet)) == nil {
+	sheetstest.OnTop[*kit.Entry](s)[0].SetText("first")
+	s.Press(kit.Tr(phrase.Remove))
+	s.Until("the settings say so", func() bool { return s.Reads(kit.Tr(phrase.PassphraseRemoved)) })
+	if opens != "" || s.Button(kit.Tr(phrase.PassphraseSet)) == nil {
 		t.Errorf("the data opens with %q", opens)
 	}
 }
-
-func (s *stage) reads(text string) bool { return strings.Contains(s.words(), text) }

@@ -38,7 +38,7 @@ func TestAPictureThatComesMovesNothing(t *testing.T) {
 		n, s := inGallery(t, 20, file, map[int]chat.File{18: coming})
 		before := edges(s.win.room.List)
 		n.SetFile(18, &aPhoto)
-		s.until("the picture, or that it is none", func() bool {
+		s.Until("the picture, or that it is none", func() bool {
 			if file[0] == 'G' {
 				return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == phrase.BadPicture })
 			}
@@ -54,7 +54,7 @@ func TestAPictureOpensLargeAndLeadsToTheOthers(t *testing.T) {
 	n, s := inGallery(t, 400, photo(t, 1400, 900), map[int]chat.File{7: aPhoto, 399: aPhoto})
 	s.clickFile("m/399")
 	v := s.win.room.Downloads.Viewer
-	shows := func(id string) { s.until(id, func() bool { return v.Shown.ID == id && v.Zoom.Sizes != nil }) }
+	shows := func(id string) { s.Until(id, func() bool { return v.Shown.ID == id && v.Zoom.Sizes != nil }) }
 	shows("m/399")
 	p, pointer := v.Zoom.Image, fyne.NewPos(400, 300)
 	under := func() float32 { return 1400 * (pointer.X - p.Position().X) / p.Size().Width }
@@ -72,7 +72,7 @@ func TestAPictureOpensLargeAndLeadsToTheOthers(t *testing.T) {
 	press(v.Zoom, fyne.KeyRight)
 	shows("m/399")
 	n.SetFile(399, nil)
-	s.until("a picture that is deleted goes", func() bool { return !s.win.covered() })
+	s.Until("a picture that is deleted goes", func() bool { return !s.win.covered() })
 }
 
 // It scrolls through the room by half a screen a frame. docs/performance.md has its figures.
@@ -104,7 +104,7 @@ func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 		frames = append(frames, 0)
 		timed(func() { l.ScrollBy(l.Size().Height / 2) })
 		for l.AskedOlder || l.Pictures.Unread() != nil { // pages and pictures that come count for this frame
-			timed(<-s.posts)
+			timed(<-s.Posts)
 		}
 		for key, v := range l.Views {
 			if v.Picture.Image != nil {
@@ -138,7 +138,7 @@ func TestAProfilePictureComesAndGoes(t *testing.T) {
 		return has
 	}
 	_ = n.SetPortrait(t.Context(), "Bob", []byte("a picture"))
-	s.until("Bob has it, and Carol has not", func() bool { return has("m/3") && listed() && !has("m/5") })
+	s.Until("Bob has it, and Carol has not", func() bool { return has("m/3") && listed() && !has("m/5") })
 	_ = n.SetPortrait(t.Context(), "Bob", nil)
-	s.until("it is gone", func() bool { return !has("m/3") && !listed() })
+	s.Until("it is gone", func() bool { return !has("m/3") && !listed() })
 }

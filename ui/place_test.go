@@ -40,7 +40,7 @@ func TestARoomOpensAtItsFirstUnreadMessage(t *testing.T) {
 	fakenode.Lobby(n, 1000)
 	n.State.Rooms[0].Unread, n.State.Rooms[0].FirstUnread = 400, "m/600"
 	s := newStage(t, n)
-	s.until("the unread line", func() bool { return s.win.room.List.Last > 0 })
+	s.Until("the unread line", func() bool { return s.win.room.List.Last > 0 })
 	l := s.win.room.List
 	if y := s.top(present.UnreadKey); !near(y, l.Size().Height/3) || l.Stuck {
 		t.Errorf("the unread line is at %.1f of %.1f", y, l.Size().Height)
@@ -56,9 +56,9 @@ func TestARoomOpensAtItsFirstUnreadMessage(t *testing.T) {
 	lowest := func() string {
 		return n.Messages["lobby"][present.IndexOf(n.Messages["lobby"], l.Rows[l.Last-1].Key)].Position
 	}
-	s.until("the mark of what is in view", func() bool { return len(n.Said("read")) > 0 && readTo() == lowest() })
+	s.Until("the mark of what is in view", func() bool { return len(n.Said("read")) > 0 && readTo() == lowest() })
 	l.ScrollBy(-400)
-	s.until("the mark of what was scrolled to", func() bool { return readTo() == lowest() })
+	s.Until("the mark of what was scrolled to", func() bool { return readTo() == lowest() })
 	told := len(n.Said("read"))
 	l.ScrollBy(400)
 	s.elsewhere(n)
@@ -76,32 +76,32 @@ func TestARoomWithoutItsFirstUnreadMessageOpensAtItsEnd(t *testing.T) {
 	fakenode.Lobby(n, 50)
 	n.State.Rooms[0].Unread, n.State.Rooms[0].FirstUnread = 4, "m/gone"
 	s := newStage(t, n)
-	s.until("the end", func() bool {
+	s.Until("the end", func() bool {
 		return s.win.room.List.Stuck && s.win.room.List.Last == len(s.win.room.List.Rows) && s.win.room.List.Last > 0
 	})
 }
 
 func TestARoomOpensWhereItWasLeft(t *testing.T) {
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	n.Messages["a"] = fakenode.Messages(1000)
 	n.State.Rooms[1].FirstUnread = ""
 	s := newStage(t, n)
 	in := func(room string) func() bool {
 		return func() bool { return s.win.shown.Room == room && len(s.win.room.List.Rows) > 0 }
 	}
-	s.until("the first room", in("a"))
+	s.Until("the first room", in("a"))
 	s.win.room.GoTo("m/300")
-	s.until("the past", func() bool { return s.win.room.List.Lit == "m/300" })
+	s.Until("the past", func() bool { return s.win.room.List.Lit == "m/300" })
 	s.win.room.List.ScrollBy(77)
 	at := s.top("m/300")
 	s.win.openRoom("b")
-	s.until("the other room", in("b"))
+	s.Until("the other room", in("b"))
 	if !s.win.room.List.Stuck {
 		t.Error("a room that was never read does not open at its end")
 	}
 	s.win.openRoom("a")
-	s.until("the first room again", in("a"))
+	s.Until("the first room again", in("a"))
 	if now := s.top("m/300"); !near(now, at) || s.win.room.List.Lit != "" {
 		t.Errorf("m/300 was left at %.1f and is at %.1f, lit %q", at, now, s.win.room.List.Lit)
 	}
@@ -111,7 +111,7 @@ func TestADayIsGoneTo(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 2000)
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
 	l := s.win.room.List
 	day := l.Rows[0].Day
 	l.Jump(0)
@@ -146,7 +146,7 @@ func TestADayIsGoneTo(t *testing.T) {
 	if chosen == day {
 		t.Fatalf("%s is the first day", day)
 	}
-	s.until("the day", func() bool { // older messages may stand above it by now
+	s.Until("the day", func() bool { // older messages may stand above it by now
 		return slices.ContainsFunc(l.Rows, func(r present.Row) bool { return r.Day == chosen }) && near(s.top("day/"+want.ID), kit.PadList)
 	})
 }
@@ -159,22 +159,22 @@ func TestKeysAndTheBarReachAllOfARoom(t *testing.T) {
 	}
 	n.State.Rooms[0].Total, n.State.Rooms[0].FinalIndex = 5000, 4990
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
 	l := s.win.room.List
 	l.TypedKey(&fyne.KeyEvent{Name: fyne.KeyHome})
-	s.until("the beginning", func() bool { return l.Anchor == 0 && l.Rows[0].Key == "day/m/0" })
+	s.Until("the beginning", func() bool { return l.Anchor == 0 && l.Rows[0].Key == "day/m/0" })
 	if at := l.Bar.Position().Y; at != 0 {
 		t.Errorf("at the beginning the bar is at %.1f", at)
 	}
 	half := fyne.NewPos(l.Size().Width-4, l.Size().Height/2)
 	l.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{Position: half}})
 	l.DragEnd()
-	s.until("the middle", func() bool { return l.Before > 2400 && l.Before < 2600 })
+	s.Until("the middle", func() bool { return l.Before > 2400 && l.Before < 2600 })
 	if d := l.Bar.Position().Y + l.Bar.Size().Height/2 - half.Y; d > 20 || d < -20 {
 		t.Errorf("in the middle the bar is off by %.1f", d)
 	}
 	l.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
-	s.until("the end", func() bool { return l.Stuck && l.Rows[len(l.Rows)-1].Key == "m/4999" })
+	s.Until("the end", func() bool { return l.Stuck && l.Rows[len(l.Rows)-1].Key == "m/4999" })
 	if end := l.Bar.Position().Y + l.Bar.Size().Height; !near(end, l.Size().Height) {
 		t.Errorf("at the end the bar ends at %.1f of %.1f", end, l.Size().Height)
 	}
@@ -184,12 +184,12 @@ func TestWritingIsToldAndCounted(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 3)
 	s := newStage(t, n)
-	s.until("three messages", func() bool { return len(s.win.shown.Messages) == 3 })
+	s.Until("three messages", func() bool { return len(s.win.shown.Messages) == 3 })
 	if len(n.Said("typing")) != 0 {
 		t.Error("nobody writes yet")
 	}
 	test.Type(s.win.room.Editor.Field, "hi")
-	s.until("the node to know", func() bool { return slices.Contains(n.Said("typing"), "typing lobby") })
+	s.Until("the node to know", func() bool { return slices.Contains(n.Said("typing"), "typing lobby") })
 	if s.win.room.Editor.Left.Root.Visible() {
 		t.Error("two letters are counted")
 	}
@@ -207,7 +207,7 @@ func TestALinkToARoomAsksWhetherToJoin(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 3)
 	s := newStage(t, n)
-	s.until("three messages", func() bool { return len(s.win.shown.Messages) == 3 })
+	s.Until("three messages", func() bool { return len(s.win.shown.Messages) == 3 })
 	s.win.room.OpenLink("Tertulia:abcdefgh")
 	if len(n.Said("join")) != 0 || len(s.win.win.Canvas().Overlays().List()) != 1 {
 		t.Fatal("a link joins without asking")
@@ -221,9 +221,9 @@ func TestWhatWasSeenOfOneRoomIsNotReadInAnother(t *testing.T) {
 	n.Messages["a"], n.Messages["b"] = fakenode.Messages(60), fakenode.Messages(60)
 	n.State.Rooms[1].Unread, n.State.Rooms[1].FirstUnread = 59, "m/1"
 	s := newStage(t, n)
-	s.until("the end of the first room", func() bool { return s.win.shown.Room == "a" && s.win.room.List.Stuck && len(s.win.room.List.Rows) > 0 })
+	s.Until("the end of the first room", func() bool { return s.win.shown.Room == "a" && s.win.room.List.Stuck && len(s.win.room.List.Rows) > 0 })
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.room.List.Rows) > 0 })
+	s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.room.List.Rows) > 0 })
 	s.elsewhere(n)
 	if last := n.Messages["b"][59].Position; slices.Contains(n.Said("read"), "read b "+last) {
 		t.Error("what is far below the view counts as read")

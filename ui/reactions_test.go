@@ -12,6 +12,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
+	"tertulia/ui/internal/sheetstest"
 )
 
 func menuLabels(items []*fyne.MenuItem) (labels []string) {
@@ -44,11 +45,11 @@ func TestAClickOnAReactionPutsOnesOwnThereAndTakesItAway(t *testing.T) {
 		l.Tapped(&fyne.PointEvent{Position: at})
 	}
 	s.win.room.Editor.React("m/2", "🎉")
-	s.until("it stands there", func() bool {
+	s.Until("it stands there", func() bool {
 		return slices.Equal(slices.Collect(l.Rows[l.Find("m/2")].Reactions.All()), []present.Reaction{{Emoji: "🎉", Count: "1", Names: "Ana", Mine: true}})
 	})
 	click("🎉")
-	s.until("it is gone", func() bool { return l.Rows[l.Find("m/2")].Reactions == present.Reactions{} })
+	s.Until("it is gone", func() bool { return l.Rows[l.Find("m/2")].Reactions == present.Reactions{} })
 	if drafts := n.SentChanges(); len(drafts) != 2 || drafts[0].Kind != chat.KindReacted || drafts[1].Kind != chat.KindUnreacted {
 		t.Errorf("sent %+v", drafts)
 	}
@@ -59,7 +60,7 @@ func TestTheKeyUpCorrectsTheLastMessage(t *testing.T) {
 	c := s.win.room.Editor.Field
 	c.Fill("see you at eihgt")
 	press(c, fyne.KeyReturn)
-	s.until("it is sent", func() bool { m := s.win.shown.Messages; return m[len(m)-1].Text == "see you at eihgt" })
+	s.Until("it is sent", func() bool { m := s.win.shown.Messages; return m[len(m)-1].Text == "see you at eihgt" })
 	id := s.win.shown.Messages[len(s.win.shown.Messages)-1].ID
 	press(c, fyne.KeyUp)
 	if c.Text != "see you at eihgt" || s.win.room.Editor.Reply.To.ID != id || !s.win.room.Editor.Reply.To.Edits {
@@ -73,7 +74,7 @@ func TestTheKeyUpCorrectsTheLastMessage(t *testing.T) {
 	s.win.room.Editor.StartEdit(s.win.shown.Message(id))
 	c.Fill("see you at eight")
 	press(c, fyne.KeyReturn)
-	s.until("it reads otherwise", func() bool { return s.win.shown.Message(id).Text == "see you at eight" })
+	s.Until("it reads otherwise", func() bool { return s.win.shown.Message(id).Text == "see you at eight" })
 	if c.Text != "half a thought" {
 		t.Errorf("what was being written before is %q", c.Text)
 	}
@@ -89,34 +90,34 @@ func TestOnlyWhoMayIsOfferedToEditAndToDelete(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.Editor.Field.Fill("mine")
 	press(s.win.room.Editor.Field, fyne.KeyReturn)
-	s.until("it is sent", func() bool { m := s.win.shown.Messages; return m[len(m)-1].Text == "mine" })
+	s.Until("it is sent", func() bool { m := s.win.shown.Messages; return m[len(m)-1].Text == "mine" })
 	mine := s.win.shown.Messages[len(s.win.shown.Messages)-1].ID
 	others := slices.IndexFunc(s.win.shown.Messages, func(m chat.Message) bool { return !m.Mine && m.Kind.Said() })
 	theirs := s.win.shown.Messages[others].ID
 	for _, admin := range []bool{false, true} {
 		s.change(n, func(r *chat.Room) { r.Admin = admin })
-		s.until("the rights", func() bool { return s.room(s.win.shown.Room).Admin == admin })
+		s.Until("the rights", func() bool { return s.room(s.win.shown.Room).Admin == admin })
 		own, other := menuLabels(s.win.room.ChangeItems(s.win.shown.Message(mine))), menuLabels(s.win.room.ChangeItems(s.win.shown.Message(theirs)))
 		if !slices.Equal(own, []string{phrase.React, phrase.Edit, phrase.Pin}) {
 			t.Errorf("admin %t: for an own message %q", admin, own)
 		}
 		s.win.room.List.Several.OnDelete([]chat.Message{*s.win.shown.Message(theirs)})
-		if offered := len(onTop[*kit.Toggle](s)) > 0; offered != admin || !s.reads(phrase.DeleteForMe) {
-			t.Errorf("admin %t: for everybody is offered %t, with %q", admin, offered, s.words())
+		if offered := len(sheetstest.OnTop[*kit.Toggle](s)) > 0; offered != admin || !s.Reads(phrase.DeleteForMe) {
+			t.Errorf("admin %t: for everybody is offered %t, with %q", admin, offered, s.Words())
 		}
-		s.press(phrase.Cancel)
+		s.Press(phrase.Cancel)
 		if !slices.Equal(other, []string{phrase.React, phrase.Pin}) {
 			t.Errorf("admin %t: for another's message %q", admin, other)
 		}
 	}
 	s.win.room.Editor.StartReply(s.win.shown.Message(mine))
 	s.win.room.List.Several.OnDelete([]chat.Message{*s.win.shown.Message(mine)})
-	s.until("the question", s.sheetOpen)
-	if !s.reads("“You: mine”") || s.reads(phrase.DeleteFiles) {
-		t.Errorf("the question does not say which message is meant: %q", s.words())
+	s.Until("the question", s.SheetOpen)
+	if !s.Reads("“You: mine”") || s.Reads(phrase.DeleteFiles) {
+		t.Errorf("the question does not say which message is meant: %q", s.Words())
 	}
-	s.press(phrase.Delete)
-	s.until("it is deleted", func() bool { m := s.win.shown.Message(mine); return m.Deleted() })
+	s.Press(phrase.Delete)
+	s.Until("it is deleted", func() bool { m := s.win.shown.Message(mine); return m.Deleted() })
 	if s.win.room.Editor.Reply.To.ID != "" {
 		t.Error("what is being written still answers it")
 	}

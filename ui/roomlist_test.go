@@ -19,12 +19,12 @@ func TestADraftIsMarkedInTheListWhileAnotherConversationIsOpen(t *testing.T) {
 	_, s := inRooms(t)
 	test.Type(s.win.room.Editor.Field, "half a thought")
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
 	if words := drawtest.WordsIn(s.win.rooms.Root); !strings.Contains(words, "Draft:  half a thought") {
 		t.Errorf("the list says %q", words)
 	}
 	s.win.openRoom("a")
-	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
 	if words := drawtest.WordsIn(s.win.rooms.Root); strings.Contains(words, "Draft:") {
 		t.Errorf("the list marks what is before the eyes: %q", words)
 	}
@@ -45,14 +45,14 @@ func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 			stageLanguage = language
 			t.Cleanup(func() { stageLanguage = LanguageEnglish })
 			n := fakenode.New()
-			furnish(n)
+			fakenode.Furnish(n)
 			n.State.Rooms[0].Name = "Choir of the old town, tenors"
 			n.State.Rooms[0].Settings.Notify = chat.NotifyNone
 			s := newStage(t, n)
 			s.win.choose(func(s *Settings) { s.TextSize = TextLargest })
 			s.win.rebuild()
 			s.win.win.Resize(fyne.NewSize(600, 600))
-			s.until("the room", func() bool { return s.win.shown.Room == "a" })
+			s.Until("the room", func() bool { return s.win.shown.Room == "a" })
 			if cut := cutIn(s.win.room.Header.Root); len(cut) > 0 {
 				t.Errorf("the header is cut after %q", cut)
 			}
@@ -110,7 +110,7 @@ func TestTheMarkInTheListStaysWithItsConversation(t *testing.T) {
 		n.State.Rooms = rooms
 		n.Mu.Unlock()
 		n.Signal()
-		s.until("the other order", func() bool { return s.win.rooms.Rooms[0].ID == rooms[0].ID })
+		s.Until("the other order", func() bool { return s.win.rooms.Rooms[0].ID == rooms[0].ID })
 	}
 	marked := func() string { return s.win.rooms.Rooms[list.Marked].ID }
 	turn()

@@ -10,7 +10,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
@@ -19,40 +18,18 @@ import (
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // inRooms is a window that shows the rooms of furnish.
 func inRooms(t *testing.T) (*fakenode.Node, *stage) {
 	t.Helper()
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	n.People = fakenode.ThreeMembers()
 	s := newStage(t, n)
-	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
 	return n, s
-}
-
-// words is what the sheet on top says.
-func (s *stage) words() string {
-	var out []string
-	for _, t := range onTop[*widget.RichText](s) {
-		out = append(out, t.String())
-	}
-	return strings.Join(out, "\n")
-}
-
-func (s *stage) press(text string) {
-	s.t.Helper()
-	b := s.button(text)
-	if b == nil || b.Disabled() {
-		s.t.Fatalf("no button %q to press", text)
-	}
-	test.Tap(b)
-}
-
-func (s *stage) said(n *fakenode.Node, prefix string, want ...string) {
-	s.t.Helper()
-	s.until(prefix, func() bool { return slices.Equal(n.Said(prefix), want) })
 }
 
 func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
@@ -71,26 +48,26 @@ func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
 				t.Errorf("menu = %q", labels)
 			}
 			s.win.dialogs.rooms.ShowRoom(room)
-			s.until("the room's sheet", s.sheetOpen)
-			s.press(phrase.Advanced)
-			if (s.button(phrase.Rename) != nil) != rules || (s.button(phrase.Switch) != nil) != rules {
-				t.Errorf("to rename: %v, to switch: %v", s.button(phrase.Rename), s.button(phrase.Switch))
+			s.Until("the room's sheet", s.SheetOpen)
+			s.Press(phrase.Advanced)
+			if (s.Button(phrase.Rename) != nil) != rules || (s.Button(phrase.Switch) != nil) != rules {
+				t.Errorf("to rename: %v, to switch: %v", s.Button(phrase.Rename), s.Button(phrase.Switch))
 			}
 			s.closeSheets()
 			s.win.dialogs.members.ShowMembers(room)
-			s.until("the members", s.sheetOpen)
+			s.Until("the members", s.SheetOpen)
 			for i, may := range []bool{false, rules, rules} { // oneself, and two others
-				test.Tap(onTop[*kit.CardButton](s)[i])
-				if (s.button(phrase.RemoveMember) != nil) != may {
+				test.Tap(sheetstest.OnTop[*kit.CardButton](s)[i])
+				if (s.Button(phrase.RemoveMember) != nil) != may {
 					t.Errorf("the %d. member can be removed: %v", i, !may)
 				}
-				s.press(phrase.Close)
+				s.Press(phrase.Close)
 			}
 			s.closeSheets()
 			s.win.dialogs.rooms.AskLeave(room)
-			s.until("the question", s.sheetOpen)
-			if strings.Contains(s.words(), "nobody can rename it") != rules {
-				t.Errorf("the sheet says %q", s.words())
+			s.Until("the question", s.SheetOpen)
+			if strings.Contains(s.Words(), "nobody can rename it") != rules {
+				t.Errorf("the sheet says %q", s.Words())
 			}
 		})
 	}
@@ -99,21 +76,21 @@ func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
 func TestTheOrderIsSwitchedAfterAnExplanation(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.dialogs.rooms.ShowRoom(*s.room("a"))
-	s.until("the room's sheet", s.sheetOpen)
-	s.press(phrase.Advanced)
-	s.press(phrase.Switch)
+	s.Until("the room's sheet", s.SheetOpen)
+	s.Press(phrase.Advanced)
+	s.Press(phrase.Switch)
 	for _, want := range []string{phrase.LeaderAbout, phrase.SwitchAbout} {
-		if !strings.Contains(s.words(), want) {
+		if !strings.Contains(s.Words(), want) {
 			t.Errorf("the sheet does not say %q", want)
 		}
 	}
-	if s.win.win.Canvas().Focused() != s.button(phrase.Cancel) {
+	if s.win.win.Canvas().Focused() != s.Button(phrase.Cancel) {
 		t.Error("Enter alone switches the order")
 	}
-	s.press(phrase.Switch)
-	s.said(n, "switch", "switch a leader")
-	s.until("the sheet's end", func() bool { return !s.sheetOpen() })
-	s.until("the other mark", func() bool { return s.win.room.Header.Room.Order == chat.Leader })
+	s.Press(phrase.Switch)
+	s.Said(n, "switch", "switch a leader")
+	s.Until("the sheet's end", func() bool { return !s.SheetOpen() })
+	s.Until("the other mark", func() bool { return s.win.room.Header.Room.Order == chat.Leader })
 }
 
 func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
@@ -125,62 +102,38 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	}
 	test.Type(name, "Evening circle")
 	press(name, fyne.KeyReturn)
-	s.said(n, "rename", "rename a Evening circle")
-	s.until("the name", func() bool { return !s.sheetOpen() && s.win.room.Header.Room.Name == "Evening circle" })
+	s.Said(n, "rename", "rename a Evening circle")
+	s.Until("the name", func() bool { return !s.SheetOpen() && s.win.room.Header.Room.Name == "Evening circle" })
 
 	s.win.dialogs.members.ShowMembers(*s.room("a"))
-	s.until("the members", s.sheetOpen)
-	test.Tap(onTop[*kit.CardButton](s)[2])
-	s.press(phrase.RemoveMember)
-	if !strings.Contains(s.words(), "n3 will no longer get messages") {
-		t.Fatalf("the sheet says %q", s.words())
+	s.Until("the members", s.SheetOpen)
+	test.Tap(sheetstest.OnTop[*kit.CardButton](s)[2])
+	s.Press(phrase.RemoveMember)
+	if !strings.Contains(s.Words(), "n3 will no longer get messages") {
+		t.Fatalf("the sheet says %q", s.Words())
 	}
-	s.press(phrase.Remove)
-	s.said(n, "remove", "remove a peer-n3")
-	s.until("two members", func() bool { return len(onTop[*kit.CardButton](s)) == 2 })
+	s.Press(phrase.Remove)
+	s.Said(n, "remove", "remove a peer-n3")
+	s.Until("two members", func() bool { return len(sheetstest.OnTop[*kit.CardButton](s)) == 2 })
 	s.closeSheets()
 
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
-	s.until("the question", s.sheetOpen)
+	s.Until("the question", s.SheetOpen)
 	s.escape()
-	if s.sheetOpen() || len(n.Said("leave")) != 0 {
+	if s.SheetOpen() || len(n.Said("leave")) != 0 {
 		t.Fatal("Escape does not leave it at that")
 	}
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
-	s.until("the question", s.sheetOpen)
-	s.press(phrase.LeaveConfirm)
-	s.said(n, "leave", "leave a")
-	s.until("another room", func() bool { return s.win.shown.Room == "b" && !s.sheetOpen() })
-}
-
-func TestMembersAreCalledByTheNamesOfThoseWhoWrite(t *testing.T) {
-	n, s := inRooms(t)
-	n.People[0].Title = "Ana"
-	n.People[1].Title, n.People[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
-	n.People[2].Title, n.People[2].Name = "Bob (~x)", "Bob" // where nobody has written yet
-	s.win.dialogs.members.ShowMembers(*s.room("a"))
-	s.until("the members", s.sheetOpen)
-	var got []string
-	for _, c := range onTop[*kit.CardButton](s) {
-		got = append(got, c.Title+", "+c.Note+", "+c.Below)
-	}
-	if want := []string{"Ana, You, admin, online", "Bob, , online", "Bob (~x), , away · perhaps not the one you know"}; !slices.Equal(got, want) {
-		t.Errorf("the members are shown as %q, want %q", got, want)
-	}
-	test.Tap(onTop[*kit.CardButton](s)[0])
-	if !strings.Contains(s.words(), n.People[0].Fingerprint) {
-		t.Errorf("of this computer it says %q", s.words())
-	}
-	s.press(phrase.CopyFingerprint)
-	if got := s.win.app.Clipboard().Content(); got != n.People[0].Fingerprint {
-		t.Errorf("copied %q", got)
-	}
+	s.Until("the question", s.SheetOpen)
+	s.Press(phrase.LeaveConfirm)
+	s.Said(n, "leave", "leave a")
+	s.Until("another room", func() bool { return s.win.shown.Room == "b" && !s.SheetOpen() })
 }
 
 func TestAClickOnAFaceShowsWhoItIs(t *testing.T) {
 	n, s := inRooms(t)
 	n.People[1].People = []chat.Person{{Name: "Bob", ID: "id-Bob"}}
-	s.until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
+	s.Until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
 	click := func(name string) {
 		t.Helper()
 		l := s.win.room.List
@@ -196,42 +149,12 @@ func TestAClickOnAFaceShowsWhoItIs(t *testing.T) {
 		t.Fatalf("no face of %s is in view", name)
 	}
 	click("Bob")
-	s.until("Bob", func() bool { return strings.Contains(s.words(), "Compare these digits with Bob") })
+	s.Until("Bob", func() bool { return strings.Contains(s.Words(), "Compare these digits with Bob") })
 	s.closeSheets()
 	click("Carla")
-	s.until("who left", s.sheetOpen)
-	if c := onTop[*kit.Card](s); len(c) != 1 || c[0].Below != phrase.NoMember {
+	s.Until("who left", s.SheetOpen)
+	if c := sheetstest.OnTop[*kit.Card](s); len(c) != 1 || c[0].Below != phrase.NoMember {
 		t.Errorf("of somebody who is no member it says %+v", c)
-	}
-}
-
-func TestAnInviteIsMadeAnewWhenItsLimitsChange(t *testing.T) {
-	n, s := inRooms(t)
-	n.Link = fakenode.SomeInvite(time.Time{})
-	s.win.dialogs.invites.ShowInvite(*s.room("a"))
-	ready := func() bool { return s.button(phrase.CopyLink) != nil && !s.button(phrase.CopyLink).Disabled() }
-	s.until("a link", ready)
-	limits := s.selects()
-	limits[0].SetSelected(phrase.Always)
-	s.until("a second link", func() bool { return len(n.Said("invite")) == 2 && ready() })
-	limits[1].SetSelected("1")
-	s.said(n, "invite", "invite a 168h0m0s 0", "invite a -1ms 0", "invite a -1ms 1")
-	s.until("a third link", ready)
-	link := onTop[*widget.Label](s)[0]
-	if link.Text != n.Link {
-		t.Errorf("the link is shown as %q", link.Text)
-	}
-	s.press(phrase.CopyLink)
-	if got := s.win.app.Clipboard().Content(); got != n.Link || s.button(phrase.Copied) == nil {
-		t.Errorf("copied %q", got)
-	}
-	n.Mu.Lock()
-	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
-	n.Mu.Unlock()
-	limits[1].SetSelected("10")
-	s.until("the refusal", func() bool { return strings.Contains(s.words(), "The disk is full.") })
-	if link.Text != "" || !s.button(phrase.CopyLink).Disabled() {
-		t.Error("a link with other limits than those that are shown can be copied")
 	}
 }
 
@@ -244,18 +167,18 @@ func TestOpenInvitesAreListedAndRevoked(t *testing.T) {
 		{ID: "2", By: "Ana", Link: n.Link, Revocable: true},
 	}
 	s.win.dialogs.invites.ShowInvite(*s.room("a"))
-	s.until("a link", func() bool { return s.button(phrase.CopyLink) != nil && !s.button(phrase.CopyLink).Disabled() })
-	s.press(phrase.Invites)
-	s.until("the list", func() bool { return s.button(phrase.Revoke) != nil })
+	s.Until("a link", func() bool { return s.Button(phrase.CopyLink) != nil && !s.Button(phrase.CopyLink).Disabled() })
+	s.Press(phrase.Invites)
+	s.Until("the list", func() bool { return s.Button(phrase.Revoke) != nil })
 	for _, want := range []string{"Expires: " + kit.Lang().Time(until, until) + " · Joined: 2 of 10", "Never expires · Joined: 0"} {
-		if !strings.Contains(s.words(), want) {
-			t.Errorf("the sheet does not say %q: %q", want, s.words())
+		if !strings.Contains(s.Words(), want) {
+			t.Errorf("the sheet does not say %q: %q", want, s.Words())
 		}
 	}
-	s.press(phrase.Revoke) // Bob's is not one's own to end
-	s.said(n, "revoke", "revoke a 2")
-	s.until("another link in place of the one that was shown", func() bool { return len(n.Said("invite")) == 2 })
-	s.until("the shorter list", func() bool { return s.button(phrase.Revoke) == nil })
+	s.Press(phrase.Revoke) // Bob's is not one's own to end
+	s.Said(n, "revoke", "revoke a 2")
+	s.Until("another link in place of the one that was shown", func() bool { return len(n.Said("invite")) == 2 })
+	s.Until("the shorter list", func() bool { return s.Button(phrase.Revoke) == nil })
 }
 
 func TestAnInviteIsReadWhileItIsTyped(t *testing.T) {
@@ -275,10 +198,10 @@ func TestAnInviteIsReadWhileItIsTyped(t *testing.T) {
 		{"Here you go: " + strings.ToUpper(fakenode.SomeInvite(time.Time{})) + " see you", "An invite to “Book circle” · Never expires", true},
 	} {
 		field.SetText(c.typed)
-		if !strings.Contains(s.words(), c.want) {
-			t.Errorf("of %.20q the sheet says %q, want %q", c.typed, s.words(), c.want)
+		if !strings.Contains(s.Words(), c.want) {
+			t.Errorf("of %.20q the sheet says %q, want %q", c.typed, s.Words(), c.want)
 		}
-		if s.button(phrase.Join).Disabled() == c.valid {
+		if s.Button(phrase.Join).Disabled() == c.valid {
 			t.Errorf("of %.20q one can join: %v", c.typed, !c.valid)
 		}
 		if !c.valid {
@@ -289,7 +212,7 @@ func TestAnInviteIsReadWhileItIsTyped(t *testing.T) {
 		}
 	}
 	press(field, fyne.KeyReturn)
-	s.said(n, "join", "join "+fakenode.SomeInvite(time.Time{}))
+	s.Said(n, "join", "join "+fakenode.SomeInvite(time.Time{}))
 }
 
 func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
@@ -297,13 +220,13 @@ func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
 	s := newStage(t, n)
 	link := fakenode.SomeInvite(time.Time{})
 	s.win.OpenInvite(link) // before anything is shown
-	s.until("the name's step", s.win.onboarding.Root.Visible)
+	s.Until("the name's step", s.win.onboarding.Root.Visible)
 	n.Hold = make(chan struct{}) // the next step may be seen before the call returns
 	test.Type(s.win.onboarding.Name.Entry, "Ana")
 	press(s.win.onboarding.Name.Entry, fyne.KeyReturn)
-	s.until("the room's step", s.win.onboarding.Starting.Visible)
+	s.Until("the room's step", s.win.onboarding.Starting.Visible)
 	close(n.Hold)
-	s.until("the answer", func() bool { return !s.win.onboarding.Busy })
+	s.Until("the answer", func() bool { return !s.win.onboarding.Busy })
 	if s.win.onboarding.Invite.Link != link || s.win.win.Canvas().Focused() != s.win.onboarding.Join {
 		t.Fatal("the invite is not there to be taken by one key")
 	}
@@ -312,31 +235,31 @@ func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
 	}
 	n.Hold = make(chan struct{}) // the room may be seen before the call returns
 	press(s.win.onboarding.Join, fyne.KeyReturn)
-	s.said(n, "join", "join "+link)
-	s.until("the room", s.win.main.Visible)
-	if s.sheetOpen() {
+	s.Said(n, "join", "join "+link)
+	s.Until("the room", s.win.main.Visible)
+	if s.SheetOpen() {
 		t.Error("an invite that was taken is offered again")
 	}
 	close(n.Hold)
-	s.until("the answer", func() bool { return !s.win.onboarding.Busy })
-	if s.sheetOpen() {
+	s.Until("the answer", func() bool { return !s.win.onboarding.Busy })
+	if s.SheetOpen() {
 		t.Error("an invite that was taken is offered after all")
 	}
 	s.win.OpenInvite(link) // while it runs
-	if !s.sheetOpen() || s.win.win.Canvas().Focused() != s.button(phrase.Join) || len(n.Said("join")) != 1 {
+	if !s.SheetOpen() || s.win.win.Canvas().Focused() != s.Button(phrase.Join) || len(n.Said("join")) != 1 {
 		t.Error("the invite is not offered in a sheet")
 	}
 }
 
 func TestALinkFromOutsideWaitsForTheRooms(t *testing.T) {
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	s := newStage(t, n)
 	s.win.OpenInvite(fakenode.SomeInvite(time.Time{}))
-	s.until("the offer", func() bool { return s.button(phrase.Join) != nil && !s.button(phrase.Join).Disabled() })
+	s.Until("the offer", func() bool { return s.Button(phrase.Join) != nil && !s.Button(phrase.Join).Disabled() })
 	s.closeSheets()
 	s.elsewhere(n)
-	if s.sheetOpen() || len(n.Said("join")) != 0 {
+	if s.SheetOpen() || len(n.Said("join")) != 0 {
 		t.Error("an invite that was waved away is back")
 	}
 }
@@ -346,82 +269,56 @@ func TestRoomsNearbyAreJoinedByOneClick(t *testing.T) {
 	n.State.Username = "Ana"
 	s := newStage(t, n)
 	o := s.win.onboarding
-	s.until("the room's step", o.Starting.Visible)
+	s.Until("the room's step", o.Starting.Visible)
 	if o.Near.Root.Visible() {
 		t.Error("a list of nothing is shown")
 	}
 	n.Mu.Lock()
 	n.Offered = []chat.Nearby{{Room: "Book\u202ecircle", RoomID: "near", By: "Bob", Invite: "tertulia:near"}}
 	n.Mu.Unlock()
-	s.until("the room nearby", func() bool { return o.Near.Root.Visible() && len(o.Near.Buttons) == 1 })
+	s.Until("the room nearby", func() bool { return o.Near.Root.Visible() && len(o.Near.Buttons) == 1 })
 	test.Tap(o.Near.Buttons[0])
-	s.said(n, "join", "join tertulia:near")
-	s.until("the room", s.win.main.Visible)
+	s.Said(n, "join", "join tertulia:near")
+	s.Until("the room", s.win.main.Visible)
 
 	n.Mu.Lock()
 	n.Offered = append(manyNearby(), chat.Nearby{Room: "ours", RoomID: "id-tertulia:near", Invite: "w"})
 	n.Mu.Unlock()
 	s.win.dialogs.invites.AskJoin("")
-	s.until("the rooms nearby", func() bool { return len(onTop[*kit.Card](s)) == 4 })
-	for _, c := range onTop[*kit.Card](s) {
+	s.Until("the rooms nearby", func() bool { return len(sheetstest.OnTop[*kit.Card](s)) == 4 })
+	for _, c := range sheetstest.OnTop[*kit.Card](s) {
 		if c.Title == "ours" {
 			t.Error("a room that one is in is offered")
 		}
 	}
-	test.Tap(slices.DeleteFunc(onTop[*kit.Button](s), func(b *kit.Button) bool { return b.Text != phrase.Join })[2])
-	s.said(n, "join", "join tertulia:near", "join y")
-	s.until("the sheet's end", func() bool { return !s.sheetOpen() })
+	test.Tap(slices.DeleteFunc(sheetstest.OnTop[*kit.Button](s), func(b *kit.Button) bool { return b.Text != phrase.Join })[2])
+	s.Said(n, "join", "join tertulia:near", "join y")
+	s.Until("the sheet's end", func() bool { return !s.SheetOpen() })
 }
 
 func TestANewConversationAsksForANameAndNothingElse(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.dialogs.rooms.AskNewRoom()
-	if len(s.selects()) != 0 || len(onTop[*kit.Toggle](s)) != 0 || len(onTop[*kit.Entry](s)) != 1 {
-		t.Errorf("it asks %q", s.words())
+	if len(s.Selects()) != 0 || len(sheetstest.OnTop[*kit.Toggle](s)) != 0 || len(sheetstest.OnTop[*kit.Entry](s)) != 1 {
+		t.Errorf("it asks %q", s.Words())
 	}
 	name := s.win.win.Canvas().Focused().(*kit.Entry)
 	press(name, fyne.KeyReturn)
-	if !strings.Contains(s.words(), phrase.NameNeeded) {
+	if !strings.Contains(s.Words(), phrase.NameNeeded) {
 		t.Error("an empty name is not told of at its field")
 	}
 	test.Type(name, "Friday")
-	if strings.Contains(s.words(), phrase.NameNeeded) {
+	if strings.Contains(s.Words(), phrase.NameNeeded) {
 		t.Error("the remark stays though the name is mended")
 	}
-	s.press(phrase.Advanced)
-	s.selects()[0].SetSelected(phrase.OrderLeader)
-	if !strings.Contains(s.words(), phrase.LeaderAbout) {
+	s.Press(phrase.Advanced)
+	s.Selects()[0].SetSelected(phrase.OrderLeader)
+	if !strings.Contains(s.Words(), phrase.LeaderAbout) {
 		t.Error("what the order means is not told")
 	}
 	press(name, fyne.KeyReturn)
-	s.said(n, "create", "create Friday leader")
-	s.until("the room", func() bool { return !s.sheetOpen() && s.win.room.Header.Room.Name == "Friday" })
-}
-
-func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
-	n, s := inRooms(t)
-	s.win.dialogs.rooms.ShowRoom(*s.room("a"))
-	s.until("the room's sheet", s.sheetOpen)
-	notify, toggles := s.selects()[0], onTop[*kit.Toggle](s)
-	press(notify, fyne.KeyRight, fyne.KeyRight) // past mentions, while that is being saved
-	test.Tap(toggles[0])
-	last := "settings a {Notify:none HideRead:true Nearby:false KeepDays:0 FetchBelow:0}"
-	s.until("the last of them", func() bool {
-		said := n.Said("settings")
-		return len(said) > 0 && said[len(said)-1] == last
-	})
-	if got := n.Said("settings"); len(got) != 2 || got[0] != "settings a {Notify:mentions HideRead:false Nearby:false KeepDays:0 FetchBelow:0}" {
-		t.Errorf("saved %q", got)
-	}
-	s.until("the settings", func() bool { return s.room("a").Settings.HideRead })
-	n.Mu.Lock()
-	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
-	n.Mu.Unlock()
-	test.Tap(toggles[1])
-	s.until("the refusal", func() bool { return strings.Contains(s.words(), "The disk is full.") })
-	if toggles[1].Checked || toggles[0].Checked || notify.Selected != phrase.None {
-		t.Error("the sheet shows what was not saved")
-	}
+	s.Said(n, "create", "create Friday leader")
+	s.Until("the room", func() bool { return !s.SheetOpen() && s.win.room.Header.Room.Name == "Friday" })
 }
 
 func TestTheMenuOfARoomMutesIt(t *testing.T) {
@@ -432,8 +329,8 @@ func TestTheMenuOfARoomMutesIt(t *testing.T) {
 		return func(m *fyne.MenuItem) bool { return m.Label == label }
 	}
 	items[slices.IndexFunc(items, labelled(phrase.Mute))].Action()
-	s.said(n, "settings", "settings b {Notify:none HideRead:false Nearby:false KeepDays:0 FetchBelow:0}")
-	s.until("the mark", func() bool { return s.room("b").Settings.Notify == chat.NotifyNone })
+	s.Said(n, "settings", "settings b {Notify:none HideRead:false Nearby:false KeepDays:0 FetchBelow:0}")
+	s.Until("the mark", func() bool { return s.room("b").Settings.Notify == chat.NotifyNone })
 	if !slices.ContainsFunc(s.win.menu.items(*s.room("b"), false), labelled(phrase.Unmute)) {
 		t.Error("the menu does not offer to end it")
 	}
@@ -473,7 +370,7 @@ func TestWhoIsWritingStandsInPlaceOfThePreview(t *testing.T) {
 	n.State.Rooms[0].Typing = []chat.Person{{Name: "Bob"}}
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the header's line", func() bool {
+	s.Until("the header's line", func() bool {
 		return slices.ContainsFunc(s.win.room.Header.Place(fyne.NewSize(600, 52)), func(o fyne.CanvasObject) bool {
 			t, ok := o.(*canvas.Text)
 			return ok && t.Text == "Bob is typing…"
@@ -501,26 +398,26 @@ func TestEscapeClosesTheSheetOnTopWhereverTheCursorIs(t *testing.T) {
 			next()
 		}
 		s.escape()
-		if s.sheetOpen() {
+		if s.SheetOpen() {
 			t.Fatalf("Escape does nothing in %T", c.Focused())
 		}
 	}
 	open()
 	c.Unfocus()
 	s.escape()
-	if s.sheetOpen() {
+	if s.SheetOpen() {
 		t.Fatal("Escape does nothing without a focus")
 	}
 	s.win.dialogs.members.ShowMembers(*s.room("a"))
-	s.until("the members", s.sheetOpen)
-	test.Tap(onTop[*kit.CardButton](s)[1])
-	s.press(phrase.RemoveMember)
+	s.Until("the members", s.SheetOpen)
+	test.Tap(sheetstest.OnTop[*kit.CardButton](s)[1])
+	s.Press(phrase.RemoveMember)
 	s.escape()
-	if !s.sheetOpen() || len(onTop[*kit.CardButton](s)) != 3 {
+	if !s.SheetOpen() || len(sheetstest.OnTop[*kit.CardButton](s)) != 3 {
 		t.Fatal("Escape closed more than the sheet on top")
 	}
 	s.escape()
-	if s.sheetOpen() || c.Focused() != s.win.room.Editor.Field {
+	if s.SheetOpen() || c.Focused() != s.win.room.Editor.Field {
 		t.Error("the cursor is not back in the composer")
 	}
 }
@@ -557,7 +454,7 @@ func TestOnlyWhatChangedIsRead(t *testing.T) {
 		change()
 		n.Mu.Unlock()
 		n.Signal()
-		s.until("the change", shown)
+		s.Until("the change", shown)
 		n.Mu.Lock()
 		defer n.Mu.Unlock()
 		return slices.Compact(slices.Sorted(slices.Values(n.Reads)))
@@ -579,63 +476,6 @@ func TestOnlyWhatChangedIsRead(t *testing.T) {
 	}
 }
 
-func TestARoomGoesOnWithoutComputersThatAreLost(t *testing.T) {
-	n, s := inRooms(t)
-	room := *s.room("a")
-	room.Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Carla"}}
-	s.win.dialogs.rooms.ShowRoom(room)
-	s.until("the room's sheet", s.sheetOpen)
-	s.press(phrase.Advanced)
-	if !strings.Contains(s.words(), "until Carla can be reached") {
-		t.Errorf("the sheet does not say for whom the room waits: %q", s.words())
-	}
-	s.press(phrase.Recover)
-	if s.win.win.Canvas().Focused() != s.button(phrase.Cancel) {
-		t.Error("Enter alone goes on without them")
-	}
-	s.press(phrase.Recover)
-	s.said(n, "recover", "recover a")
-}
-
-func TestAMemberIsMadeAdminAndThatIsTakenBack(t *testing.T) {
-	n, s := inRooms(t)
-	s.win.dialogs.members.ShowMembers(*s.room("a"))
-	s.until("the members", s.sheetOpen)
-	test.Tap(onTop[*kit.CardButton](s)[1])
-	s.press(phrase.Promote)
-	if !strings.Contains(s.words(), "n2 can then invite people and let them in") {
-		t.Fatalf("the sheet says %q", s.words())
-	}
-	s.press(phrase.Promote)
-	s.said(n, "promote", "promote a peer-n2")
-	s.closeSheets()
-	s.win.dialogs.members.ShowMembers(*s.room("a"))
-	s.until("the mark", func() bool {
-		return len(onTop[*kit.CardButton](s)) == 3 && onTop[*kit.CardButton](s)[1].Note == phrase.Admin
-	})
-	test.Tap(onTop[*kit.CardButton](s)[1])
-	s.press(phrase.Demote)
-	if !strings.Contains(s.words(), "Take back n2’s admin rights?") || len(n.Said("demote")) > 0 {
-		t.Fatalf("the sheet says %q", s.words())
-	}
-	s.press(phrase.Demote)
-	s.said(n, "demote", "demote a peer-n2")
-}
-
-func TestAnElderAdminIsNotOfferedForRemoval(t *testing.T) {
-	n, s := inRooms(t)
-	n.People[0].Creator, n.People[0].Admin, n.People[1].Creator, n.People[1].Admin = false, 2, true, 1
-	s.win.dialogs.members.ShowMembers(*s.room("a"))
-	s.until("the members", s.sheetOpen)
-	for i, may := range []bool{false, false, true} {
-		test.Tap(onTop[*kit.CardButton](s)[i])
-		if (s.button(phrase.RemoveMember) != nil) != may {
-			t.Errorf("the %d. member can be removed: %v", i, !may)
-		}
-		s.press(phrase.Close)
-	}
-}
-
 func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 	n, s := inRooms(t)
 	said := func(room string) bool {
@@ -650,16 +490,16 @@ func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 	alone := func(is bool) { change(func(r *chat.Room) { r.LoneAdmin = is }) }
 	rename := func(name string) {
 		change(func(r *chat.Room) { r.Name = name })
-		s.until("the change", func() bool { return s.win.room.Header.Room.Name == name })
+		s.Until("the change", func() bool { return s.win.room.Header.Room.Name == name })
 	}
 	alone(true)
-	s.until("the question", func() bool { return s.win.notice.Root.Visible() })
+	s.Until("the question", func() bool { return s.win.notice.Root.Visible() })
 	rename("Evening circle")
-	s.until("the question with the new name", func() bool { return said("Evening circle") })
+	s.Until("the question with the new name", func() bool { return said("Evening circle") })
 	alone(false)
-	s.until("the end of the question, as there is another one", func() bool { return !s.win.notice.Root.Visible() })
+	s.Until("the end of the question, as there is another one", func() bool { return !s.win.notice.Root.Visible() })
 	alone(true)
-	s.until("the question, as that one has gone", func() bool { return said("Evening circle") })
+	s.Until("the question, as that one has gone", func() bool { return said("Evening circle") })
 
 	s.win.notice.Dismiss()
 	if !s.stateNow().Rooms["a"].Advised {
@@ -676,7 +516,7 @@ func TestALinkAsksOnceAndOpensARoomThatOneIsIn(t *testing.T) {
 	fakenode.TwoRooms(n)
 	link := fakenode.SomeInvite(time.Time{})
 	s := newStage(t, n)
-	s.until("the room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
 	s.win.OpenInvite(link)
 	s.win.OpenInvite(link)
 	if sheets := len(s.win.win.Canvas().Overlays().List()); sheets != 1 {
@@ -685,7 +525,7 @@ func TestALinkAsksOnceAndOpensARoomThatOneIsIn(t *testing.T) {
 	to, _ := invite.Parse(link, time.Now())
 	s.win.shown.View.Rooms = append(slices.Clone(s.win.shown.View.Rooms), chat.Room{ID: to.Room.String(), State: chat.Joined})
 	s.win.OpenInvite(link)
-	if s.sheetOpen() {
+	if s.SheetOpen() {
 		t.Error("a member is asked to join")
 	}
 }

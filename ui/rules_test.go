@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // change changes the room a, and waits until the window shows it.
@@ -24,7 +25,7 @@ func (s *stage) change(n *fakenode.Node, f func(*chat.Room)) {
 	})
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the change", func() bool {
+	s.Until("the change", func() bool {
 		r := s.room("a")
 		return slices.Equal(r.Rules, want.Rules) && r.Admin == want.Admin && r.LoneAdmin == want.LoneAdmin && r.Members == want.Members
 	})
@@ -33,7 +34,7 @@ func (s *stage) change(n *fakenode.Node, f func(*chat.Room)) {
 func TestWhereOnlyAdminsInviteOthersAreToldWho(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.Rules = []chat.Rule{chat.RuleClass} })
-	s.until("no button to invite", func() bool { return !s.win.room.Header.Invite.Visible() })
+	s.Until("no button to invite", func() bool { return !s.win.room.Header.Invite.Visible() })
 	for _, i := range s.win.menu.items(*s.room("a"), false) {
 		if i.Label == phrase.Invite {
 			t.Error("the menu offers to invite")
@@ -44,19 +45,19 @@ func TestWhereOnlyAdminsInviteOthersAreToldWho(t *testing.T) {
 	admin := n.People[1].Title
 	n.Mu.Unlock()
 	s.win.dialogs.rooms.ShowRoom(*s.room("a"))
-	s.until("the sheet", s.sheetOpen)
-	if !slices.ContainsFunc(onTop[*widget.RichText](s), func(x *widget.RichText) bool {
+	s.Until("the sheet", s.SheetOpen)
+	if !slices.ContainsFunc(sheetstest.OnTop[*widget.RichText](s), func(x *widget.RichText) bool {
 		return x.String() == "Only admins invite people here: "+admin
 	}) {
 		t.Error("it does not say who invites people")
 	}
-	if slices.ContainsFunc(onTop[*kit.Toggle](s), func(x *kit.Toggle) bool { return x.Text == phrase.Offer }) {
+	if slices.ContainsFunc(sheetstest.OnTop[*kit.Toggle](s), func(x *kit.Toggle) bool { return x.Text == phrase.Offer }) {
 		t.Error("the room can be offered on the network")
 	}
-	s.press(phrase.Close)
+	s.Press(phrase.Close)
 
 	s.change(n, func(r *chat.Room) { r.Admin = true })
-	s.until("the button of an admin", s.win.room.Header.Invite.Visible)
+	s.Until("the button of an admin", s.win.room.Header.Invite.Visible)
 }
 
 func TestAdminsOfALargeRoomAreToldOnceThatNotAllNeedToInvite(t *testing.T) {
@@ -74,11 +75,11 @@ func TestAdminsOfALargeRoomAreToldOnceThatNotAllNeedToInvite(t *testing.T) {
 	}
 	s.win.notice.Dismiss()
 	s.change(n, func(r *chat.Room) { r.LoneAdmin = false })
-	s.until("the advice", advised)
+	s.Until("the advice", advised)
 	s.change(n, func(r *chat.Room) { r.Rules = []chat.Rule{chat.RuleClass} })
-	s.until("its end", func() bool { return !advised() })
+	s.Until("its end", func() bool { return !advised() })
 	s.change(n, func(r *chat.Room) { r.Rules = nil })
-	s.until("the advice again", advised)
+	s.Until("the advice again", advised)
 	s.win.notice.Dismiss()
 	s.change(n, func(r *chat.Room) { r.Members++ })
 	if advised() || s.stateNow().Rooms["a"] != (RoomState{Advised: true, AdvisedClass: true}) {

@@ -19,7 +19,7 @@ func TestASavedFileIsMarkedAndHasASafeNameWhateverTheNodeCallsIt(t *testing.T) {
 	t.Setenv("USERPROFILE", home)
 	_, s := inGallery(t, 1, []byte("at nine"), map[int]chat.File{0: {Name: `..\COM7.a:b`, State: chat.FileHere}})
 	s.clickFile("m/0")
-	s.until("it is saved", s.win.notice.Root.Visible)
+	s.Until("it is saved", s.win.notice.Root.Visible)
 	receivedtest.WantMark(t, filepath.Join(home, "_COM7.a_b"))
 }
 

@@ -21,9 +21,9 @@ func TestTheFieldAboveTheConversationsSearchesAllOfThem(t *testing.T) {
 	}
 	test.Tap(p.Entry)
 	test.Type(p.Entry, "harbour")
-	s.until("what was said in one", func() bool { return len(p.Items) == 1 && p.Root.Visible() })
+	s.Until("what was said in one", func() bool { return len(p.Items) == 1 && p.Root.Visible() })
 	p.List.Select(0)
-	s.until("the message", func() bool { return s.win.room.List.Lit == "m/2" })
+	s.Until("the message", func() bool { return s.win.room.List.Lit == "m/2" })
 	if !p.Root.Visible() {
 		t.Error("the other hits are gone")
 	}
@@ -45,14 +45,14 @@ func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	n.ChangeRoom("a", func(r *chat.Room) { r.State, r.Progress = chat.Joining, chat.Progress{Have: 1, Want: 9} })
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("no composer", s.win.room.Editor.Field.Disabled)
+	s.Until("no composer", s.win.room.Editor.Field.Disabled)
 	p := s.win.rooms.Search
 	says := func(text string) func() bool {
 		return func() bool { return p.None.Visible() && strings.TrimSpace(p.None.String()) == text }
 	}
 	s.win.pages.openSearch()
 	test.Type(p.Entry, "some words")
-	s.until("that more may come", says(phrase.HitsLoading))
+	s.Until("that more may come", says(phrase.HitsLoading))
 	s.win.pages.openFinder()
 	test.Type(s.win.room.Search.InRoom.Entry, "words")
 	n.Mu.Lock()
@@ -60,7 +60,7 @@ func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	n.ChangeRoom("a", func(r *chat.Room) { r.State = chat.Joined })
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("that there are older ones", says(phrase.HitsNewest))
+	s.Until("that there are older ones", says(phrase.HitsNewest))
 	if s.win.room.Editor.Field.Disabled() || s.win.win.Canvas().Focused() != s.win.room.Search.InRoom.Entry {
 		t.Error("the next word of the search would be a message")
 	}

@@ -64,9 +64,9 @@ func (m mouse) clicks(at fyne.Position, times int) {
 // While the messages have the focus, what is typed or pasted goes into the composer.
 func TestWritingAfterAClickOnAMessage(t *testing.T) {
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	s := newStage(t, n)
-	s.until("the talk", func() bool { return len(s.win.shown.Messages) == len(talk()) })
+	s.Until("the talk", func() bool { return len(s.win.shown.Messages) == len(fakenode.Talk()) })
 	c, l := s.win.win.Canvas(), s.win.room.List
 	clipboard := s.win.app.Clipboard()
 	clipboard.SetContent("pasted")

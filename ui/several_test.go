@@ -13,13 +13,14 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // writes sends messages, and returns their ids.
 func (s *stage) writes(texts ...string) (ids []string) {
 	for _, text := range texts {
 		s.win.room.Editor.Send(text)
-		s.until("it is sent", func() bool { m := s.win.shown.Messages; return m[len(m)-1].Text == text })
+		s.Until("it is sent", func() bool { m := s.win.shown.Messages; return m[len(m)-1].Text == text })
 		ids = append(ids, s.win.shown.Messages[len(s.win.shown.Messages)-1].ID)
 	}
 	return ids
@@ -31,15 +32,15 @@ func TestTheBarGoesThroughThePinsFromTheNewest(t *testing.T) {
 	for _, id := range ids {
 		s.win.room.PinItem(s.win.shown.Message(id)).Action()
 	}
-	s.until("both are pinned", func() bool { return len(bar.Pins) == 2 && bar.Root.Visible() })
+	s.Until("both are pinned", func() bool { return len(bar.Pins) == 2 && bar.Root.Visible() })
 	for _, want := range []string{ids[1], ids[0], ids[1]} {
 		test.Tap(bar.Line)
-		s.until("the list goes to "+want, func() bool { return s.win.shown.Aim.Key == want })
+		s.Until("the list goes to "+want, func() bool { return s.win.shown.Aim.Key == want })
 	}
 	test.Tap(bar.Unpin)
-	s.press(phrase.Unpin)
+	s.Press(phrase.Unpin)
 	s.win.room.Editor.Change(chat.Draft{Kind: chat.KindDeleted, ReplyTo: ids[1]})
-	s.until("the bar is gone", func() bool { return !bar.Root.Visible() })
+	s.Until("the bar is gone", func() bool { return !bar.Root.Visible() })
 }
 
 func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
@@ -59,7 +60,7 @@ func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
 	test.Type(field, s.room("b").Name)
 	press(field, fyne.KeyReturn)
 	field.(*kit.PickerEntry).TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyReturn, Modifier: kit.Ctrl})
-	s.until("both are there", func() bool {
+	s.Until("both are there", func() bool {
 		return s.win.shown.Room == "b" && len(l.Rows) > 1 && l.Rows[len(l.Rows)-1].Body == "third"
 	})
 	if r := l.Rows[len(l.Rows)-2]; r.Body != "first" || r.Forwarded != "Forwarded from Ana" || l.Several.Active() {
@@ -75,10 +76,10 @@ func TestAForwardGoesWithItsCommentToAllThatAreTicked(t *testing.T) {
 		test.Type(c.Focused(), name)
 		press(c.Focused(), fyne.KeyReturn)
 	}
-	test.Type(onTop[*kit.CaptionEntry](s)[0], "look")
-	s.press(phrase.Send)
+	test.Type(sheetstest.OnTop[*kit.CaptionEntry](s)[0], "look")
+	s.Press(phrase.Send)
 	for _, room := range []string{"a", "b", "with-"} {
-		s.until("it is in "+room, func() bool {
+		s.Until("it is in "+room, func() bool {
 			n.Mu.Lock()
 			defer n.Mu.Unlock()
 			m := n.Messages[room]
@@ -97,9 +98,9 @@ func TestMessagesAreSelectedByClicksAndDeletedForMe(t *testing.T) {
 	click(ids[3], kit.Shift)
 	click(ids[1], 0)
 	test.Tap(l.Several.Remove)
-	onTop[*kit.Toggle](s)[0].SetChecked(false)
-	s.press(phrase.Delete)
-	s.until("they are gone", func() bool { return s.win.shown.Message(ids[2]) == nil && !l.Several.Active() })
+	sheetstest.OnTop[*kit.Toggle](s)[0].SetChecked(false)
+	s.Press(phrase.Delete)
+	s.Until("they are gone", func() bool { return s.win.shown.Message(ids[2]) == nil && !l.Several.Active() })
 	if s.win.shown.Message(ids[1]) == nil || len(n.SentChanges()) > 0 {
 		t.Errorf("left %+v, sent %+v", s.win.shown.Messages, n.SentChanges())
 	}
@@ -114,10 +115,10 @@ func TestAnOpenInfoLosesWhatWasDeleted(t *testing.T) {
 	}
 	s.change(n, func(*chat.Room) { n.Details.Earlier = []chat.Version{{Text: "secret"}} })
 	s.win.dialogs.messages.ShowInfo("a", s.win.shown.Message(id))
-	s.until("it shows the earlier text", says)
+	s.Until("it shows the earlier text", says)
 	s.change(n, func(*chat.Room) { n.Details.Earlier = nil })
 	s.win.room.Editor.Change(chat.Draft{Kind: chat.KindDeleted, ReplyTo: id})
-	s.until("the text is gone", func() bool { return s.sheetOpen() && !says() })
+	s.Until("the text is gone", func() bool { return s.SheetOpen() && !says() })
 }
 
 func TestSelectingByKeysLastsUntilEscape(t *testing.T) {
@@ -127,8 +128,8 @@ func TestSelectingByKeysLastsUntilEscape(t *testing.T) {
 	c.Focused().TypedRune(' ')
 	press(c.Focused(), fyne.KeyDelete, fyne.KeyReturn, fyne.KeyUp)
 	c.Focused().TypedRune(' ')
-	if !selected.Has(ids[0]) || selected.Has(ids[1]) || s.sheetOpen() {
-		t.Errorf("selected: %+v; a sheet: %t", selected.Messages, s.sheetOpen())
+	if !selected.Has(ids[0]) || selected.Has(ids[1]) || s.SheetOpen() {
+		t.Errorf("selected: %+v; a sheet: %t", selected.Messages, s.SheetOpen())
 	}
 	if press(c.Focused(), fyne.KeyEscape); selected.Active() {
 		t.Error("Escape does not end it")
@@ -145,5 +146,5 @@ func TestTheMenuEndsTheAnswerThatSteppingBegan(t *testing.T) {
 			test.Tap(item.(fyne.Tappable))
 		}
 	}
-	s.until("a pin and no answer", func() bool { return len(s.win.room.Pins.Pins) == 1 && s.win.room.Editor.Reply.To.ID == "" })
+	s.Until("a pin and no answer", func() bool { return len(s.win.room.Pins.Pins) == 1 && s.win.room.Editor.Reply.To.ID == "" })
 }

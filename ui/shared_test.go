@@ -22,7 +22,7 @@ func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
 	p := s.win.pages.shared
 	lists := func(count int, first string) {
 		t.Helper()
-		s.until(first, func() bool { return len(p.Shelf.Items) == count && p.Shelf.Items[0].ID == first })
+		s.Until(first, func() bool { return len(p.Shelf.Items) == count && p.Shelf.Items[0].ID == first })
 	}
 	s.win.room.Header.OnShared()
 	lists(files.SharedAtOnce, all[len(all)-1].ID)
@@ -39,10 +39,10 @@ func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
 	test.Tap(p.Tabs[1])
 	lists(1, "m/1")
 	press(p.Shelf, fyne.KeyReturn)
-	s.said(n, "fetch file", "fetch file m/1")
+	s.Said(n, "fetch file", "fetch file m/1")
 	test.Tap(p.Tabs[2])
 	lists(2, "m/0")
 	at, size := p.Shelf.Cell(1)
 	test.TapAt(p.Shelf, at.AddXY(size.Width-5, 5))
-	s.until("the message", func() bool { return s.win.room.List.Lit == "m/0" && s.win.atRoom() && !p.Root.Visible() })
+	s.Until("the message", func() bool { return s.win.room.List.Lit == "m/0" && s.win.atRoom() && !p.Root.Visible() })
 }

@@ -12,6 +12,7 @@ import (
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // manyNearby has as much to offer as a busy network.
@@ -50,11 +51,11 @@ func TestPicturesOfRooms(t *testing.T) {
 			n.Issued = []chat.Invite{{ID: "1", By: "Bob", Expires: time.Now().Add(50 * time.Hour), Uses: 10, Used: 2}, {ID: "2", By: "Ana", Revocable: true}}
 			s := newStageWith(t, n, Config{Settings: c.set})
 			s.win.win.Resize(c.size)
-			s.until("rooms nearby", func() bool { return len(s.win.onboarding.Near.Rooms) == 4 })
+			s.Until("rooms nearby", func() bool { return len(s.win.onboarding.Near.Rooms) == 4 })
 			test.Type(s.win.onboarding.Invite.Entry, "tertulia:ab")
 			s.picture(name + "-r1-start")
 			n.Mu.Lock()
-			furnish(n)
+			fakenode.Furnish(n)
 			for i := range n.Messages["a"] {
 				m := &n.Messages["a"][i]
 				m.Verified = m.Sender == "Bob"
@@ -75,7 +76,7 @@ func TestPicturesOfRooms(t *testing.T) {
 			r[4].Settings.Notify, r[4].Unread, r[4].Typing = chat.NotifyNone, 1204, []chat.Person{{Name: "Bob"}, {Name: "Carla"}, {Name: "Dan"}}
 			n.Mu.Unlock()
 			n.Signal()
-			s.until("the talk", func() bool { return len(s.win.shown.Messages) == len(talk()) })
+			s.Until("the talk", func() bool { return len(s.win.shown.Messages) == len(fakenode.Talk()) })
 			s.picture(name + "-r2-rooms")
 			room := *s.room("a")
 			for what, open := range map[string]func(){
@@ -94,24 +95,24 @@ func TestPicturesOfRooms(t *testing.T) {
 				"re-info":     func() { s.win.dialogs.messages.ShowInfo(s.win.shown.Room, s.win.shown.Message("m/3")) },
 			} {
 				open()
-				s.until(what, s.sheetOpen)
+				s.Until(what, s.SheetOpen)
 				switch what {
 				case "r7-invite":
-					s.until("a link", func() bool { return !s.button(kit.Tr(phrase.CopyLink)).Disabled() })
-					s.press(kit.Tr(phrase.Invites))
-					s.until("the open ones", func() bool { return s.button(kit.Tr(phrase.Revoke)) != nil })
+					s.Until("a link", func() bool { return !s.Button(kit.Tr(phrase.CopyLink)).Disabled() })
+					s.Press(kit.Tr(phrase.Invites))
+					s.Until("the open ones", func() bool { return s.Button(kit.Tr(phrase.Revoke)) != nil })
 				case "rd-person":
-					s.until("the code", func() bool { return !s.button(kit.Tr(phrase.Match)).Disabled() })
+					s.Until("the code", func() bool { return !s.Button(kit.Tr(phrase.Match)).Disabled() })
 				case "r8-join":
-					s.until("rooms nearby", func() bool { return len(onTop[*kit.Card](s)) == 4 })
+					s.Until("rooms nearby", func() bool { return len(sheetstest.OnTop[*kit.Card](s)) == 4 })
 				case "r3-about", "ra-new":
-					s.press(kit.Tr(phrase.Advanced))
+					s.Press(kit.Tr(phrase.Advanced))
 				}
 				s.picture(name + "-" + what)
 				s.closeSheets()
 			}
 			s.win.pages.openNetwork()
-			s.until("the network", func() bool { return s.win.pages.network.Net != nil })
+			s.Until("the network", func() bool { return s.win.pages.network.Net != nil })
 			s.picture(name + "-rf-network")
 			s.win.pages.network.Scroll.ScrollToOffset(fyne.NewPos(0, 420))
 			s.picture(name + "-rg-network-middle")
@@ -119,7 +120,7 @@ func TestPicturesOfRooms(t *testing.T) {
 			s.picture(name + "-rh-network-end")
 			s.win.pages.closeNetwork()
 			s.win.openRoom("d")
-			s.until("why one cannot write", s.win.room.Closed.Root.Visible)
+			s.Until("why one cannot write", s.win.room.Closed.Root.Visible)
 			s.picture(name + "-ri-closed")
 		})
 	}

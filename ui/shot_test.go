@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
@@ -20,73 +19,6 @@ import (
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
 )
-
-// talk is a room as people use it.
-func talk() []chat.Message {
-	says := []struct{ who, text string }{
-		{"Bob", "Morning! Did anybody bring the second volume?"},
-		{"Bob", "I only have the first, and the shop was closed."},
-		{"Ana", "I have it here. Shall we start with the chapter about the harbour? It explains half of what comes later."},
-		{"Carla", "Yes please.\nAnd somebody has to explain the ending to me."},
-		{"Émile", strings.Repeat("It is a long story, and it is told twice; once by the captain and once by the boy. ", 4)},
-		{"Ana", "Both are right."},
-		{"Ana", "See you at eight then, the usual table."},
-		{"Bob", "👍 https://example.org/a/very/long/link/that/does/not/break/anywhere/but/has/to/fit/in/here/anyway"},
-		{"Carla", ""},
-		{"Dan", "Hello everybody"},
-		{"Ana", "Welcome, Dan!"},
-	}
-	now := time.Now().Truncate(24 * time.Hour).Add(-3 * time.Hour)
-	out := make([]chat.Message, 0, len(says)+2)
-	for i, s := range says {
-		m := fakenode.Message(i, s.who)
-		m.Text, m.Mine = s.text, s.who == "Ana"
-		m.Time = now.Add(time.Duration(i) * 100 * time.Second)
-		if i > 5 {
-			m.Time = m.Time.Add(24 * time.Hour)
-		}
-		if i < 7 {
-			fakenode.Finalize(&m, uint64(i)+1)
-			m.Epoch, m.Lamport, m.Origin = 1, uint64(20+i), "n1"
-			m.Hash = strings.Repeat("5f", 32)
-			m.Late, m.Received = i == 3, 4
-		}
-		if i == 2 {
-			m.ReplyTo = "m/0"
-		}
-		m.Unreadable = s.text == ""
-		if s.who == "Dan" && i == 9 {
-			joined := m
-			joined.Kind, joined.ID, joined.Position = chat.KindJoined, "joined", m.Position[:13]+"-"
-			joined.Change = chat.Change{Who: m.Sender}
-			out = append(out, joined)
-		}
-		out = append(out, m)
-	}
-	return out
-}
-
-func furnish(n *fakenode.Node) {
-	n.State.Username = "Ana"
-	n.State.Peers = []chat.Peer{{Name: "n2", State: chat.PeerConnected}}
-	n.State.Rooms = []chat.Room{
-		{ID: "a", Name: "Book circle", Order: chat.Lamport, State: chat.Joined, Members: 4, Online: 3},
-		{ID: "b", Name: "Garden", Order: chat.Leader, State: chat.Joined, Members: 2, Online: 1, Unread: 3, FirstUnread: "m/37"},
-		{ID: "c", Name: "Sunday walk", Order: chat.Lamport, State: chat.Joining, Progress: chat.Progress{Have: 1200, Want: 10000}},
-		{ID: "d", Name: "Old invite", Order: chat.Lamport, State: chat.Failed, Waiting: chat.Waiting{Reason: chat.WaitExpired}},
-		{ID: "e", Name: "émigrés", Order: chat.Lamport, State: chat.Joined, Members: 1, Online: 1},
-	}
-	n.Messages["a"] = talk()
-	n.Details = fakenode.AboutMessage()
-	n.Health = fakenode.AboutNetwork()
-	n.People = fakenode.Circle()
-	n.Messages["b"] = fakenode.Messages(40)
-	n.Messages["e"] = rich()
-	at := n.Messages["e"][2].Time
-	n.State.Rooms[4].Merges = []chat.Merge{{From: at.Add(-20 * time.Minute), To: at.Add(-3 * time.Minute), Before: "m/2", Count: 23}}
-	n.State.Rooms[4].Readers = []chat.Reader{{Person: chat.Person{Name: "Bob", ID: "id-Bob"}, UpTo: 3}}
-	n.State.Rooms[4].Members = 4
-}
 
 type fixedVariant struct {
 	fyne.Theme
@@ -105,15 +37,15 @@ func TestPictures(t *testing.T) {
 			n := fakenode.New()
 			s := newStage(t, n)
 			s.win.app.Settings().SetTheme(fixedVariant{kit.NewTheme("system", "teal", locale.English), variant})
-			s.until("the name's step", s.win.onboarding.Root.Visible)
+			s.Until("the name's step", s.win.onboarding.Root.Visible)
 			s.picture(name + "-1-name")
 			n.State.Username = "Ana"
 			n.Signal()
-			s.until("the room's step", s.win.onboarding.Starting.Visible)
+			s.Until("the room's step", s.win.onboarding.Starting.Visible)
 			s.picture(name + "-2-start")
-			furnish(n)
+			fakenode.Furnish(n)
 			n.Signal()
-			s.until("the talk", func() bool { return len(s.win.shown.Messages) == len(talk()) })
+			s.Until("the talk", func() bool { return len(s.win.shown.Messages) == len(fakenode.Talk()) })
 			s.picture(name + "-3-talk")
 			s.win.notice.Say("Not sent yet.", "It goes out when a peer is back.")
 			s.win.room.Editor.Field.SetText("A first line\nand a second one that somebody is still writing, so that the composer has to grow a little and wrap this text")
@@ -123,54 +55,23 @@ func TestPictures(t *testing.T) {
 			s.picture(name + "-5-new")
 			s.closeSheets()
 			s.win.dialogs.invites.ShowInvite(*s.room("a"))
-			s.until("the invite", s.sheetOpen)
+			s.Until("the invite", s.SheetOpen)
 			s.picture(name + "-6-invite")
 			s.closeSheets()
 			s.win.dialogs.members.ShowMembers(*s.room("a"))
-			s.until("the members", s.sheetOpen)
+			s.Until("the members", s.SheetOpen)
 			s.picture(name + "-7-members")
 			s.closeSheets()
 			s.win.openRoom("b")
-			s.until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) > 0 })
+			s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) > 0 })
 			s.win.room.List.ScrollBy(700)
 			s.picture(name + "-8-history")
 			s.win.openRoom("c")
-			s.until("the third room", func() bool { return s.win.shown.Room == "c" })
+			s.Until("the third room", func() bool { return s.win.shown.Room == "c" })
 			s.picture(name + "-9-joining")
 			s.pictureLooks(name)
 		})
 	}
-}
-
-// rich is a room with everything a message can hold.
-func rich() []chat.Message {
-	says := []struct{ who, text string }{
-		{"Bob", "The nightly build failed on `arm64` again, see `relay_test.go:118` and https://example.org/runs/4711 (there)."},
-		{"Bob", "This is the place:\n```go\nfunc skew(d time.Duration) error {\n    if d > maxSkew {\n        return ErrSkew\n    }\n    return nil\n}\n```\nIt compares *after* the clock moved."},
-		{"Ana", "Looking 👀 It is the clock, I think: `Tick` is told the time twice"},
-		{"Воb", "I am Bob, of course. Join here: tertulia:abcdefghijklmnopqrstuvwxyz234567"},
-		{"Weather", "It will rain at eight."},
-		{"Ana", "```\nmake run && echo a very long line of code that does not fit on one line of a bubble, however wide the window is\n```"},
-		{"Carla", strings.Repeat("A long tale. ", 500)},
-		{"Bob", "> It is the clock, I think\nNo, it is the *second* clock:\n- it starts late → `Tick` waits\n- שלום, עולם (הנה) stands in order, see example.org/x"},
-		{"Ana", "👍🏽🎉"},
-		{"Ana", "Saved, and nobody else has it."},
-		{"Ana", "Two of four have this one 🎉🎉"},
-	}
-	now := time.Now().Truncate(24 * time.Hour).Add(-3 * time.Hour)
-	out := make([]chat.Message, len(says))
-	for i, s := range says {
-		m := fakenode.Message(i, s.who)
-		m.Text, m.Mine, m.Time, m.Received = s.text, s.who == "Ana", now.Add(time.Duration(i)*time.Minute), 1
-		m.Bot = s.who == "Weather"
-		if i < 9 {
-			fakenode.Finalize(&m, uint64(i)+1)
-			m.Received = 4
-		}
-		out[i] = m
-	}
-	out[10].Received = 2
-	return out
 }
 
 // pictureLooks draws what one gets to see by looking closer.
@@ -180,27 +81,27 @@ func (s *stage) pictureLooks(name string) {
 	n.State.Rooms[0].Total, n.State.Rooms[0].Waiting = 60, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Carla", "Dan"}}
 	n.Mu.Unlock()
 	s.win.openRoom("a")
-	s.until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Messages) > 0 })
+	s.Until("the first room", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Messages) > 0 })
 	s.win.room.GoTo("m/2")
-	s.until("the message", func() bool { return s.win.room.List.Lit == "m/2" })
+	s.Until("the message", func() bool { return s.win.room.List.Lit == "m/2" })
 	s.win.room.Editor.StartReply(s.win.shown.Message("m/3"))
 	s.picture(name + "-a-reply")
 	s.win.pages.openFinder()
 	test.Type(s.win.room.Search.InRoom.Entry, "the")
-	s.until("hits", func() bool { return len(s.win.room.Search.InRoom.Items) > 2 })
+	s.Until("hits", func() bool { return len(s.win.room.Search.InRoom.Items) > 2 })
 	s.picture(name + "-b-search")
 	s.win.escape()
 	s.win.pages.openSearch()
 	test.Type(s.win.rooms.Search.Entry, "the")
-	s.until("hits", func() bool { return len(s.win.rooms.Search.Items) > 2 })
+	s.Until("hits", func() bool { return len(s.win.rooms.Search.Items) > 2 })
 	s.picture(name + "-c-switch")
 	s.win.pages.closeSearch()
 	s.win.dialogs.messages.ShowInfo(s.win.shown.Room, s.win.shown.Message("m/3"))
-	s.until("the sheet", func() bool { return len(s.win.win.Canvas().Overlays().List()) > 0 })
+	s.Until("the sheet", func() bool { return len(s.win.win.Canvas().Overlays().List()) > 0 })
 	s.picture(name + "-d-info")
 	s.closeSheets()
 	s.win.dialogs.rooms.ShowRoom(*s.room("a"))
-	s.until("the room's sheet", s.sheetOpen)
+	s.Until("the room's sheet", s.SheetOpen)
 	s.picture(name + "-e-room")
 	s.closeSheets()
 	n.Mu.Lock()
@@ -208,7 +109,7 @@ func (s *stage) pictureLooks(name string) {
 	n.Mu.Unlock()
 	s.pictureNetwork(name)
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) > 0 })
+	s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.shown.Messages) > 0 })
 	s.win.room.List.ScrollBy(60)
 	s.win.room.List.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: foot(s.win.room.List, s.win.room.List.Last-2)}})
 	if !s.win.room.List.Tip.Root.Visible() {
@@ -216,7 +117,7 @@ func (s *stage) pictureLooks(name string) {
 	}
 	s.picture(name + "-f-unread")
 	s.win.openRoom("e")
-	s.until("the last room", func() bool { return s.win.shown.Room == "e" && len(s.win.shown.Messages) > 0 })
+	s.Until("the last room", func() bool { return s.win.shown.Room == "e" && len(s.win.shown.Messages) > 0 })
 	s.picture(name + "-g-end")
 	s.win.room.List.Jump(0)
 	s.win.room.List.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: foot(s.win.room.List, 4)}})
@@ -240,7 +141,7 @@ func (s *stage) pictureNetwork(name string) {
 		n.Mu.Unlock()
 		s.win.pages.closeNetwork()
 		s.win.pages.openNetwork()
-		s.until("the network", func() bool {
+		s.Until("the network", func() bool {
 			seen := s.win.pages.network.Net
 			return seen != nil && reflect.DeepEqual(seen.Status, n.Health.Rooms[0])
 		})
@@ -274,12 +175,10 @@ func foot(l *messages.List, i int) fyne.Position {
 	return fyne.NewPos(s.Top.X+s.Bubble.Width-kit.PadBubbleSide-4, y-kit.PadBubbleTop)
 }
 
-func (s *stage) sheetOpen() bool { return s.win.win.Canvas().Overlays().Top() != nil }
-
 // closeSheets does as a person does.
 func (s *stage) closeSheets() {
 	s.t.Helper()
-	for i := 0; s.sheetOpen(); i++ {
+	for i := 0; s.SheetOpen(); i++ {
 		if i > 3 {
 			s.t.Fatal("Escape closes nothing")
 		}

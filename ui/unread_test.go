@@ -28,18 +28,18 @@ func TestUnreadMessagesAreNotSkipped(t *testing.T) {
 			n.ChangeRoom("lobby", func(r *chat.Room) { r.Unread, r.FirstUnread = c.count, "m/40" })
 			n.Mu.Unlock()
 			n.Signal()
-			s.until("the news", func() bool { return s.room("lobby").Unread > 0 && len(s.win.shown.Messages) > 40 })
+			s.Until("the news", func() bool { return s.room("lobby").Unread > 0 && len(s.win.shown.Messages) > 40 })
 			c.back(s.win)
 			if s.win.room.Stuck(s.win.room.List.Stuck); s.win.session.Followed() != "" { // as a snapshot does that was on its way
 				t.Error("the next change would lead to the end again")
 			}
-			s.until("the first of them", func() bool { return slices.Contains(s.win.session.IdsInView(), "m/40") })
+			s.Until("the first of them", func() bool { return slices.Contains(s.win.session.IdsInView(), "m/40") })
 			read := func() bool { return slices.Contains(n.Said("read"), "read lobby "+all[len(all)-1].Position) }
 			if read() {
 				t.Error("all count as read")
 			}
 			test.Tap(s.win.room.Newest)
-			s.until("the end", read)
+			s.Until("the end", read)
 		})
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 // wheelAt turns a wheel by one notch towards the user where the middle of o is, as the
@@ -32,7 +33,7 @@ func TestANotchOfTheWheelScrolls100Pixels(t *testing.T) {
 		n.State.Rooms = append(n.State.Rooms, chat.Room{ID: fmt.Sprint(i), Name: fmt.Sprint("room ", i), State: chat.Joined})
 	}
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) > 0 })
 	l := s.win.room.List
 	l.Jump(20)
 	before := s.top(l.Rows[22].Key)
@@ -46,7 +47,7 @@ func TestANotchOfTheWheelScrolls100Pixels(t *testing.T) {
 	}
 	s.win.win.Resize(fyne.NewSize(900, 420))
 	s.win.dialogs.settings.ShowShortcuts()
-	body := onTop[*kit.Scroll](s)[0]
+	body := sheetstest.OnTop[*kit.Scroll](s)[0]
 	s.wheelAt(body)
 	if moved := body.Offset.Y; !near(moved, 100) {
 		t.Errorf("a sheet moves by %.0f", moved)

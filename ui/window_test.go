@@ -19,7 +19,7 @@ func TestOnboardingAsksForNameThenRoomAndOpensIt(t *testing.T) {
 	n := fakenode.New()
 	s := newStage(t, n)
 	o := s.win.onboarding
-	s.until("the name's step", o.Root.Visible)
+	s.Until("the name's step", o.Root.Visible)
 	if !o.Naming.Visible() || o.Starting.Visible() || s.win.main.Visible() {
 		t.Fatal("a node without a name must ask for it alone")
 	}
@@ -32,14 +32,14 @@ func TestOnboardingAsksForNameThenRoomAndOpensIt(t *testing.T) {
 	}
 	test.Type(o.Name.Entry, " Ana ")
 	test.Tap(o.Next)
-	s.until("the room's step", o.Starting.Visible)
-	s.until("buttons that work again", func() bool { return !o.Create.Disabled() })
+	s.Until("the room's step", o.Starting.Visible)
+	s.Until("buttons that work again", func() bool { return !o.Create.Disabled() })
 	if s.win.win.Canvas().Focused() != o.Room.Entry {
 		t.Error("the cursor is not in the room's field")
 	}
 	test.Type(o.Room.Entry, "Friday")
 	test.Tap(o.Create)
-	s.until("the room", func() bool { return s.win.main.Visible() && s.win.room.Header.Room.Name == "Friday" })
+	s.Until("the room", func() bool { return s.win.main.Visible() && s.win.room.Header.Room.Name == "Friday" })
 	if got, want := n.Said(""), []string{"name Ana", "create Friday lamport"}; !slices.Equal(got, want) {
 		t.Errorf("calls = %q, want %q", got, want)
 	}
@@ -51,10 +51,10 @@ func TestANodeThatHasARoomAlreadyAsksForTheNameAlone(t *testing.T) {
 	n.Messages["r1"] = fakenode.Messages(3)
 	s := newStage(t, n)
 	o := s.win.onboarding
-	s.until("the name's step", o.Root.Visible)
+	s.Until("the name's step", o.Root.Visible)
 	test.Type(o.Name.Entry, "Ana")
 	test.Tap(o.Next)
-	s.until("the room", s.win.main.Visible)
+	s.Until("the room", s.win.main.Visible)
 	if s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
 		t.Error("the cursor is not in the composer")
 	}
@@ -65,17 +65,17 @@ func TestJoiningByInviteShowsProgressThenOneCanWrite(t *testing.T) {
 	n.State.Username = "Ana"
 	s := newStage(t, n)
 	o := s.win.onboarding
-	s.until("the room's step", o.Starting.Visible)
+	s.Until("the room's step", o.Starting.Visible)
 	n.Fail = chat.Errorf(chat.CodeExpired, "This invite ran out.").WithHint("Ask for another one.")
 	test.Type(o.Invite.Entry, fakenode.SomeInvite(time.Time{}))
 	test.Tap(o.Join)
-	s.until("the refusal", s.win.notice.Root.Visible)
+	s.Until("the refusal", s.win.notice.Root.Visible)
 	if got := s.win.notice.Text.String(); strings.TrimSpace(got) != "This invite ran out. Ask for another one." {
 		t.Errorf("notice = %q", got)
 	}
 	n.Fail = nil
 	test.Tap(o.Join)
-	s.until("the room", s.win.main.Visible)
+	s.Until("the room", s.win.main.Visible)
 	if got, want := present.RoomState(kit.Lang(), &s.win.room.Header.Room), "Loading messages: 1,200 of 10,000"; got != want {
 		t.Errorf("header = %q, want %q", got, want)
 	}
@@ -86,7 +86,7 @@ func TestJoiningByInviteShowsProgressThenOneCanWrite(t *testing.T) {
 	n.State.Rooms[0].State = chat.Joined
 	n.Mu.Unlock()
 	n.Signal()
-	s.until("the composer", s.win.room.Editor.Root.Visible)
+	s.Until("the composer", s.win.room.Editor.Root.Visible)
 	if s.win.win.Canvas().Focused() != s.win.room.Editor.Field {
 		t.Error("the cursor is not in the composer")
 	}
@@ -95,7 +95,7 @@ func TestJoiningByInviteShowsProgressThenOneCanWrite(t *testing.T) {
 	n.Mu.Unlock()
 	test.Type(s.win.room.Editor.Field, "hello")
 	s.win.room.Editor.Field.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	s.until("the refusal", s.win.notice.Root.Visible)
+	s.Until("the refusal", s.win.notice.Root.Visible)
 	if got := s.win.room.Editor.Field.Text; got != "hello" {
 		t.Errorf("what was not sent became %q", got)
 	}
@@ -105,31 +105,31 @@ func TestSentMessageIsShownAndReadIsMarked(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
-	s.until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
+	s.Until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
 	if got, want := present.RoomState(kit.Lang(), &s.win.room.Header.Room), "3 members, 2 online"; got != want {
 		t.Errorf("header = %q, want %q", got, want)
 	}
 	test.Type(s.win.room.Editor.Field, "hello")
 	s.win.room.Editor.Field.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	s.until("the message", func() bool { return len(s.win.shown.Messages) == 6 })
+	s.Until("the message", func() bool { return len(s.win.shown.Messages) == 6 })
 	if got, want := n.Said("send"), []string{"send hello"}; !slices.Equal(got, want) {
 		t.Errorf("calls = %q, want %q", got, want)
 	}
 	last := s.win.shown.Messages[5]
-	s.until("read mark", func() bool { return slices.Contains(n.Said("read"), "read lobby "+last.Position) })
+	s.Until("read mark", func() bool { return slices.Contains(n.Said("read"), "read lobby "+last.Position) })
 }
 
 func TestMessageThatCouldNotBeSentReturnsToItsAuthor(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
-	s.until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
+	s.Until("five messages", func() bool { return len(s.win.shown.Messages) == 5 })
 	n.Mu.Lock()
 	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.").WithHint("Free some space.")
 	n.Mu.Unlock()
 	test.Type(s.win.room.Editor.Field, "hello")
 	s.win.room.Editor.Field.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnter})
-	s.until("the refusal", s.win.notice.Root.Visible)
+	s.Until("the refusal", s.win.notice.Root.Visible)
 	if s.win.room.Editor.Field.Text != "hello" {
 		t.Errorf("composer = %q, want what was written", s.win.room.Editor.Field.Text)
 	}
@@ -137,17 +137,17 @@ func TestMessageThatCouldNotBeSentReturnsToItsAuthor(t *testing.T) {
 
 func TestWhatIsBeingWrittenStaysWithItsRoom(t *testing.T) {
 	n := fakenode.New()
-	furnish(n)
+	fakenode.Furnish(n)
 	s := newStage(t, n)
-	s.until("the first room", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
 	test.Type(s.win.room.Editor.Field, "for a")
 	s.win.openRoom("b")
-	s.until("the other room", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the other room", func() bool { return s.win.shown.Room == "b" })
 	if s.win.room.Editor.Field.Text != "" {
 		t.Errorf("room b's composer holds %q", s.win.room.Editor.Field.Text)
 	}
 	s.win.openRoom("a")
-	s.until("the first room again", func() bool { return s.win.shown.Room == "a" })
+	s.Until("the first room again", func() bool { return s.win.shown.Room == "a" })
 	if s.win.room.Editor.Field.Text != "for a" {
 		t.Errorf("room a's composer holds %q, want what was written", s.win.room.Editor.Field.Text)
 	}
@@ -157,12 +157,12 @@ func TestHistoryLoadsByPageWhileItIsRead(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 2000)
 	s := newStage(t, n)
-	s.until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
+	s.Until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
 	list := s.win.room.List
 	for list.Rows[0].Key != "day/m/0" {
 		before := s.win.shown.Messages[0].ID
 		list.Jump(0)
-		s.until("an older page", func() bool { return s.win.shown.Messages[0].ID != before })
+		s.Until("an older page", func() bool { return s.win.shown.Messages[0].ID != before })
 		if len(s.win.shown.Messages) > present.FeedMessages {
 			t.Fatalf("%d messages held, limit %d", len(s.win.shown.Messages), present.FeedMessages)
 		}
@@ -171,7 +171,7 @@ func TestHistoryLoadsByPageWhileItIsRead(t *testing.T) {
 		t.Error("no button to the newest messages")
 	}
 	test.Tap(s.win.room.Newest)
-	s.until("the newest", func() bool { return list.Stuck && list.Rows[len(list.Rows)-1].Key == "m/1999" })
+	s.Until("the newest", func() bool { return list.Stuck && list.Rows[len(list.Rows)-1].Key == "m/1999" })
 }
 
 func TestTheTitleCountsWhatIsUnread(t *testing.T) {
@@ -185,6 +185,6 @@ func TestTheTitleCountsWhatIsUnread(t *testing.T) {
 		n.ChangeRoom("b", func(r *chat.Room) { r.Unread, r.Settings.Notify = c.unread, c.notify })
 		n.Mu.Unlock()
 		n.Signal()
-		s.until(c.title, func() bool { return s.win.win.Title() == c.title })
+		s.Until(c.title, func() bool { return s.win.win.Title() == c.title })
 	}
 }

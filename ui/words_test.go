@@ -27,16 +27,16 @@ func TestWhatIsReadInTheWindowIsWhereItCanBeClicked(t *testing.T) {
 		test.TapCanvas(s.win.win.Canvas(), fyne.NewPos(float32(at.X), float32(at.Y)))
 	}
 	tap("Garden")
-	s.until("the garden", func() bool { return s.win.shown.Room == "b" })
+	s.Until("the garden", func() bool { return s.win.shown.Room == "b" })
 	tap(phrase.NewRoom) // the name of a button without words
-	if !s.sheetOpen() {
+	if !s.SheetOpen() {
 		t.Fatal("no sheet")
 	}
 	if slices.ContainsFunc(s.win.Words(), func(o Word) bool { return o.Text == "Garden" }) {
 		t.Error("what is below a sheet can be clicked")
 	}
 	tap(phrase.Cancel)
-	if s.sheetOpen() {
+	if s.SheetOpen() {
 		t.Error("the sheet is still there")
 	}
 }

@@ -189,3 +189,102 @@ func Lobby(n *Node, count int) {
 
 // DeviceCode is the answer of Node.LinkCode.
 var DeviceCode = invite.Device{Secret: "secret", Username: "Ana"}.String()
+
+// Furnish gives n a person and five rooms in different states, with messages and a network.
+func Furnish(n *Node) {
+	n.State.Username = "Ana"
+	n.State.Peers = []chat.Peer{{Name: "n2", State: chat.PeerConnected}}
+	n.State.Rooms = []chat.Room{
+		{ID: "a", Name: "Book circle", Order: chat.Lamport, State: chat.Joined, Members: 4, Online: 3},
+		{ID: "b", Name: "Garden", Order: chat.Leader, State: chat.Joined, Members: 2, Online: 1, Unread: 3, FirstUnread: "m/37"},
+		{ID: "c", Name: "Sunday walk", Order: chat.Lamport, State: chat.Joining, Progress: chat.Progress{Have: 1200, Want: 10000}},
+		{ID: "d", Name: "Old invite", Order: chat.Lamport, State: chat.Failed, Waiting: chat.Waiting{Reason: chat.WaitExpired}},
+		{ID: "e", Name: "émigrés", Order: chat.Lamport, State: chat.Joined, Members: 1, Online: 1},
+	}
+	n.Messages["a"] = Talk()
+	n.Details = AboutMessage()
+	n.Health = AboutNetwork()
+	n.People = Circle()
+	n.Messages["b"] = Messages(40)
+	n.Messages["e"] = Rich()
+	at := n.Messages["e"][2].Time
+	n.State.Rooms[4].Merges = []chat.Merge{{From: at.Add(-20 * time.Minute), To: at.Add(-3 * time.Minute), Before: "m/2", Count: 23}}
+	n.State.Rooms[4].Readers = []chat.Reader{{Person: chat.Person{Name: "Bob", ID: "id-Bob"}, UpTo: 3}}
+	n.State.Rooms[4].Members = 4
+}
+
+// Talk returns a short conversation over two days.
+func Talk() []chat.Message {
+	says := []struct{ who, text string }{
+		{"Bob", "Morning! Did anybody bring the second volume?"},
+		{"Bob", "I only have the first, and the shop was closed."},
+		{"Ana", "I have it here. Shall we start with the chapter about the harbour? It explains half of what comes later."},
+		{"Carla", "Yes please.\nAnd somebody has to explain the ending to me."},
+		{"Émile", strings.Repeat("It is a long story, and it is told twice; once by the captain and once by the boy. ", 4)},
+		{"Ana", "Both are right."},
+		{"Ana", "See you at eight then, the usual table."},
+		{"Bob", "👍 https://example.org/a/very/long/link/that/does/not/break/anywhere/but/has/to/fit/in/here/anyway"},
+		{"Carla", ""},
+		{"Dan", "Hello everybody"},
+		{"Ana", "Welcome, Dan!"},
+	}
+	now := time.Now().Truncate(24 * time.Hour).Add(-3 * time.Hour)
+	out := make([]chat.Message, 0, len(says)+2)
+	for i, s := range says {
+		m := Message(i, s.who)
+		m.Text, m.Mine = s.text, s.who == "Ana"
+		m.Time = now.Add(time.Duration(i) * 100 * time.Second)
+		if i > 5 {
+			m.Time = m.Time.Add(24 * time.Hour)
+		}
+		if i < 7 {
+			Finalize(&m, uint64(i)+1)
+			m.Epoch, m.Lamport, m.Origin = 1, uint64(20+i), "n1"
+			m.Hash = strings.Repeat("5f", 32)
+			m.Late, m.Received = i == 3, 4
+		}
+		if i == 2 {
+			m.ReplyTo = "m/0"
+		}
+		m.Unreadable = s.text == ""
+		if s.who == "Dan" && i == 9 {
+			joined := m
+			joined.Kind, joined.ID, joined.Position = chat.KindJoined, "joined", m.Position[:13]+"-"
+			joined.Change = chat.Change{Who: m.Sender}
+			out = append(out, joined)
+		}
+		out = append(out, m)
+	}
+	return out
+}
+
+// Rich returns messages with every kind of markup.
+func Rich() []chat.Message {
+	says := []struct{ who, text string }{
+		{"Bob", "The nightly build failed on `arm64` again, see `relay_test.go:118` and https://example.org/runs/4711 (there)."},
+		{"Bob", "This is the place:\n```go\nfunc skew(d time.Duration) error {\n    if d > maxSkew {\n        return ErrSkew\n    }\n    return nil\n}\n```\nIt compares *after* the clock moved."},
+		{"Ana", "Looking 👀 It is the clock, I think: `Tick` is told the time twice"},
+		{"Воb", "I am Bob, of course. Join here: tertulia:abcdefghijklmnopqrstuvwxyz234567"},
+		{"Weather", "It will rain at eight."},
+		{"Ana", "```\nmake run && echo a very long line of code that does not fit on one line of a bubble, however wide the window is\n```"},
+		{"Carla", strings.Repeat("A long tale. ", 500)},
+		{"Bob", "> It is the clock, I think\nNo, it is the *second* clock:\n- it starts late → `Tick` waits\n- שלום, עולם (הנה) stands in order, see example.org/x"},
+		{"Ana", "👍🏽🎉"},
+		{"Ana", "Saved, and nobody else has it."},
+		{"Ana", "Two of four have this one 🎉🎉"},
+	}
+	now := time.Now().Truncate(24 * time.Hour).Add(-3 * time.Hour)
+	out := make([]chat.Message, len(says))
+	for i, s := range says {
+		m := Message(i, s.who)
+		m.Text, m.Mine, m.Time, m.Received = s.text, s.who == "Ana", now.Add(time.Duration(i)*time.Minute), 1
+		m.Bot = s.who == "Weather"
+		if i < 9 {
+			Finalize(&m, uint64(i)+1)
+			m.Received = 4
+		}
+		out[i] = m
+	}
+	out[10].Received = 2
+	return out
+}

@@ -13,6 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
@@ -309,7 +310,7 @@ func checkPages(t *testing.T) {
 	for name, n := range pages {
 		for _, width := range []float32{300, 460, 500, 796, 980, 1600} {
 			s := &kit.Sketch{Width: width}
-			DrawNetwork(s, n, fakenode.Start)
+			drawNetwork(s, n, fakenode.Start)
 			var words []fyne.CanvasObject
 			for _, o := range s.Objects {
 				if drawtest.WordsIn(o) != "" {
@@ -319,4 +320,9 @@ func checkPages(t *testing.T) {
 			t.Run(fmt.Sprint(name, " ", width), func(t *testing.T) { drawtest.CheckApart(t, words, fyne.NewSize(width, s.Y)) })
 		}
 	}
+}
+
+func TestWordsOfTheNetworkPageDoNotOverlapInPortuguese(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("system", "teal", locale.Portuguese))
+	checkPages(t)
 }

@@ -47,7 +47,7 @@ func NewPage() *Page {
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil,
 			kit.Padded(5, 4, 8, 8, container.NewStack(high, container.NewBorder(nil, nil, container.NewCenter(back), nil,
 				container.NewVBox(layout.NewSpacer(), p.title, layout.NewSpacer()))))))
-	p.board = kit.NewBoard(func(s *kit.Sketch) { DrawNetwork(s, p.Net, time.Now()) })
+	p.board = kit.NewBoard(func(s *kit.Sketch) { drawNetwork(s, p.Net, time.Now()) })
 	p.Scroll = kit.NewScroll(p.board)
 	p.root = container.New(pageLayout{p.board}, kit.NewGround(theme.ColorNameBackground, 0), head, p.Scroll)
 	p.ExtendBaseWidget(p)
@@ -124,8 +124,8 @@ const (
 	padNetwork       float32 = 20
 )
 
-// DrawNetwork draws all that is known of a room's network; words come first.
-func DrawNetwork(s *kit.Sketch, n *State, now time.Time) {
+// drawNetwork draws all that is known of a room's network; words come first.
+func drawNetwork(s *kit.Sketch, n *State, now time.Time) {
 	width := min(s.Width-2*padNetwork, maxNetworkWidth)
 	x := (s.Width - width) / 2
 	s.Y = padNetwork

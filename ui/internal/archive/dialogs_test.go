@@ -1,4 +1,4 @@
-package ui
+package archive
 
 import (
 	"encoding/json"
@@ -10,14 +10,28 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
-// exporting opens the export of a room in which the last two messages are not final.
-func exporting(t *testing.T) (s *stage, home string) {
+type stage struct {
+	*sheetstest.Stage
+	dialogs *Dialogs
+}
+
+func open(t *testing.T, lang locale.Language) (*fakenode.Node, *stage) {
 	t.Helper()
-	n, s := inRooms(t)
+	s := sheetstest.New(t, lang)
+	return s.Node, &stage{s, &Dialogs{Host: s.Host, Node: s.Node}}
+}
+
+// exporting opens the export of a room in which the last two messages are not final.
+func exporting(t *testing.T, lang locale.Language) (s *stage, home string) {
+	t.Helper()
+	n, s := open(t, lang)
 	home = t.TempDir()
 	t.Setenv("HOME", home)
 	all := []chat.Message{
@@ -40,25 +54,25 @@ func exporting(t *testing.T) (s *stage, home string) {
 	n.Mu.Lock()
 	n.Messages["b"] = all
 	n.Mu.Unlock()
-	s.win.dialogs.archive.AskExport(*s.room("b"))
+	s.dialogs.AskExport(*s.Room("b"))
 	return s, home
 }
 
 // saved saves the export, and returns the file.
 func (s *stage) saved(path string) string {
-	s.t.Helper()
-	s.press(kit.Tr(phrase.Save))
-	s.until("it says where", func() bool { return s.reads(kit.Tr(phrase.ExportMade)) && s.reads(filepath.Base(path)) })
+	s.T.Helper()
+	s.Press(kit.Tr(phrase.Save))
+	s.Until("it says where", func() bool { return s.Reads(kit.Tr(phrase.ExportMade)) && s.Reads(filepath.Base(path)) })
 	b, err := os.ReadFile(path)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	return string(b)
 }
 
 func TestAnExportIsAPageWithAllThatThePersonSees(t *testing.T) {
-	s, home := exporting(t)
-	name := onTop[*kit.Entry](s)[0].Text
+	s, home := exporting(t, locale.English)
+	name := sheetstest.OnTop[*kit.Entry](s)[0].Text
 	page := s.saved(filepath.Join(home, filepath.Base(name)))
 	for _, want := range []string{
 		"<!doctype html>", "Monday, 4 May 2026", "Bob joined", `&lt;script&gt;alert(1)&lt;/script&gt; \u202e`, "edited · 👍 &lt;i&gt;Ana",
@@ -71,15 +85,14 @@ func TestAnExportIsAPageWithAllThatThePersonSees(t *testing.T) {
 	if strings.Contains(page, "<script") || strings.Contains(page, `onload="`) || strings.Contains(page, "kept from view") || strings.Count(page, "<i>") != 2 {
 		t.Errorf("something got through:\n%s", page)
 	}
-	if files, _ := filepath.Glob(filepath.Join(home, "*_files", "*")); len(files) != 1 || !s.reads("not final: 2.") {
-		t.Errorf("the files are %q, and the window says %q", files, s.words())
+	if files, _ := filepath.Glob(filepath.Join(home, "*_files", "*")); len(files) != 1 || !s.Reads("not final: 2.") {
+		t.Errorf("the files are %q, and the window says %q", files, s.Words())
 	}
 }
 
 func TestAnExportSpeaksTheLanguageOfTheWindow(t *testing.T) {
-	inPortuguese(t)
-	s, home := exporting(t)
-	onTop[*kit.Entry](s)[0].SetText("horta.txt")
+	s, home := exporting(t, locale.Portuguese)
+	sheetstest.OnTop[*kit.Entry](s)[0].SetText("horta.txt")
 	if text := s.saved(filepath.Join(home, "horta.txt")); !strings.Contains(text, "de maio de 2026") || !strings.HasSuffix(text, "see you there  (não definitiva)\n") {
 		t.Error(text)
 	}
@@ -102,10 +115,10 @@ func TestTheContentOfAnExportFitsItsEnding(t *testing.T) {
 		{"a", 3, "a.jsonl", begins(`{"index":1}`)},
 	} {
 		t.Run(c.typed+" as "+c.name, func(t *testing.T) {
-			s, home := exporting(t)
-			onTop[*kit.Entry](s)[0].SetText(c.typed)
+			s, home := exporting(t, locale.English)
+			sheetstest.OnTop[*kit.Entry](s)[0].SetText(c.typed)
 			if c.chosen >= 0 {
-				onTop[*kit.Dropdown](s)[0].SetSelectedIndex(c.chosen)
+				sheetstest.OnTop[*kit.Dropdown](s)[0].SetSelectedIndex(c.chosen)
 			}
 			if text := s.saved(filepath.Join(home, c.name)); !c.fits(text) {
 				t.Error(text)

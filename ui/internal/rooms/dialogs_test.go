@@ -1,0 +1,168 @@
+package rooms
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/members"
+	"tertulia/ui/internal/sheetstest"
+)
+
+type stage struct {
+	*sheetstest.Stage
+	dialogs *Dialogs
+}
+
+func open(t *testing.T) (*fakenode.Node, *stage) {
+	t.Helper()
+	s := sheetstest.New(t, locale.English)
+	return s.Node, &stage{s, &Dialogs{Host: s.Host, Node: s.Node, Members: &members.Dialogs{Host: s.Host, Node: s.Node}, Leave: s.Session.Leave}}
+}
+
+func TestTextsAreErasedOnlyAfterAWarning(t *testing.T) {
+	n, s := open(t)
+	s.dialogs.ShowRoom(*s.Room("a"))
+	s.Until("the sheet", s.SheetOpen)
+	keep := s.Selects()[1]
+	for _, sure := range []string{phrase.Cancel, phrase.Erase} {
+		keep.SetSelectedIndex(1)
+		if !s.Reads(kit.Tr(phrase.KeepAbout)) || len(n.Said("settings")) > 0 {
+			t.Error("nothing says what it means, or it is in force already")
+		}
+		s.Press(sure)
+		if kept := keep.Selected == phrase.KeepForever; kept != (sure == phrase.Cancel) {
+			t.Errorf("after %s it says %s", sure, keep.Selected)
+		}
+	}
+	s.Until("it is saved", func() bool { return len(n.Said("settings")) == 1 })
+	keep.SetSelectedIndex(0)
+	s.Until("it is saved without a question", func() bool { return len(n.Said("settings")) == 2 })
+}
+
+func TestAnAdminDecidesThatNewMembersNeedApproval(t *testing.T) {
+	n, s := open(t)
+	find := func() *kit.Toggle {
+		s.dialogs.ShowRoom(*s.Room("a"))
+		s.Until("the sheet", s.SheetOpen)
+		toggles := sheetstest.OnTop[*kit.Toggle](s)
+		if i := slices.IndexFunc(toggles, func(x *kit.Toggle) bool { return x.Text == phrase.Approve }); i >= 0 {
+			return toggles[i]
+		}
+		return nil
+	}
+	find().SetChecked(true)
+	s.Said(n, "rule", "rule a ask true")
+	s.Until("it has the rule", func() bool { return len(s.Room("a").Rules) == 1 })
+	s.Press(phrase.Close)
+	if x := find(); !x.Checked {
+		t.Error("it is forgotten")
+	}
+	s.Press(phrase.Close)
+
+	n.Mu.Lock()
+	n.People[0].Admin, n.People[1].Admin = 0, 1
+	n.Mu.Unlock()
+	if find() != nil {
+		t.Error("it is offered to a member that is no admin")
+	}
+}
+
+func TestAnAdminWhoEndsApprovalReadsWhoComesIn(t *testing.T) {
+	n, s := open(t)
+	n.Mu.Lock()
+	n.ChangeRoom("a", func(r *chat.Room) {
+		r.Rules, r.Newcomers = []chat.Rule{chat.RuleAsk}, []chat.Newcomer{fakenode.Ben, fakenode.Carla}
+	})
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("they wait", func() bool { return len(s.Room("a").Newcomers) == 2 })
+	s.dialogs.ShowRoom(*s.Room("a"))
+	s.Until("the sheet", s.SheetOpen)
+	toggles := sheetstest.OnTop[*kit.Toggle](s)
+	approve := toggles[slices.IndexFunc(toggles, func(x *kit.Toggle) bool { return x.Text == phrase.Approve })]
+	approve.SetChecked(false)
+	if !slices.ContainsFunc(sheetstest.OnTop[*widget.RichText](s), func(x *widget.RichText) bool { return strings.Contains(x.String(), "“Ben” and “Carla”") }) {
+		t.Error("it does not say who waits")
+	}
+	s.Press(phrase.Cancel)
+	if !approve.Checked || len(n.Said("rule")) > 0 {
+		t.Errorf("after Cancel, the toggle is %t and the node was told %q", approve.Checked, n.Said("rule"))
+	}
+	approve.SetChecked(false)
+	s.Press(phrase.LetIn)
+	s.Said(n, "rule", "rule a ask false")
+}
+
+func TestAnAdminLetsInAfterAllWhoWasRefused(t *testing.T) {
+	n, s := open(t)
+	refused := fakenode.Ben
+	refused.RefusedBy = "Marta"
+	n.Mu.Lock()
+	n.ChangeRoom("a", func(r *chat.Room) { r.Refused = []chat.Newcomer{refused} })
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("it is known", func() bool { return len(s.Room("a").Refused) == 1 })
+	s.dialogs.ShowRoom(*s.Room("a"))
+	s.Until("the sheet", s.SheetOpen)
+	if !slices.ContainsFunc(sheetstest.OnTop[*widget.RichText](s), func(x *widget.RichText) bool { return x.String() == "Marta did not let “Ben” in." }) {
+		t.Error("it does not say who was refused")
+	}
+	s.Press(phrase.LetIn)
+	s.Said(n, "accept", "accept a peer-ben")
+}
+
+func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
+	n, s := open(t)
+	s.dialogs.ShowRoom(*s.Room("a"))
+	s.Until("the room's sheet", s.SheetOpen)
+	notify, toggles := s.Selects()[0], sheetstest.OnTop[*kit.Toggle](s)
+	for range 2 { // past mentions, while that is being saved
+		notify.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
+	}
+	test.Tap(toggles[0])
+	last := "settings a {Notify:none HideRead:true Nearby:false KeepDays:0 FetchBelow:0}"
+	s.Until("the last of them", func() bool {
+		said := n.Said("settings")
+		return len(said) > 0 && said[len(said)-1] == last
+	})
+	if got := n.Said("settings"); len(got) != 2 || got[0] != "settings a {Notify:mentions HideRead:false Nearby:false KeepDays:0 FetchBelow:0}" {
+		t.Errorf("saved %q", got)
+	}
+	s.Until("the settings", func() bool { return s.Room("a").Settings.HideRead })
+	n.Mu.Lock()
+	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
+	n.Mu.Unlock()
+	test.Tap(toggles[1])
+	s.Until("the refusal", func() bool { return strings.Contains(s.Words(), "The disk is full.") })
+	if toggles[1].Checked || toggles[0].Checked || notify.Selected != phrase.None {
+		t.Error("the sheet shows what was not saved")
+	}
+}
+
+func TestARoomGoesOnWithoutComputersThatAreLost(t *testing.T) {
+	n, s := open(t)
+	room := *s.Room("a")
+	room.Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Carla"}}
+	s.dialogs.ShowRoom(room)
+	s.Until("the room's sheet", s.SheetOpen)
+	s.Press(phrase.Advanced)
+	if !strings.Contains(s.Words(), "until Carla can be reached") {
+		t.Errorf("the sheet does not say for whom the room waits: %q", s.Words())
+	}
+	s.Press(phrase.Recover)
+	if s.Host.Win.Canvas().Focused() != s.Button(phrase.Cancel) {
+		t.Error("Enter alone goes on without them")
+	}
+	s.Press(phrase.Recover)
+	s.Said(n, "recover", "recover a")
+}

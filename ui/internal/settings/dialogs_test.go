@@ -1,0 +1,58 @@
+package settings
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/rooms"
+	"tertulia/ui/internal/sheetstest"
+)
+
+type stage struct {
+	*sheetstest.Stage
+	dialogs *Dialogs
+}
+
+func open(t *testing.T) (*fakenode.Node, *stage) {
+	t.Helper()
+	s := sheetstest.New(t, locale.English)
+	return s.Node, &stage{s, &Dialogs{Host: s.Host, Node: s.Node, Shown: &s.Shown, DeleteRoom: (&rooms.Dialogs{Host: s.Host, Node: s.Node}).DeleteRoom}}
+}
+
+func TestADeviceIsRemovedAfterAQuestion(t *testing.T) {
+	n, s := open(t)
+	s.dialogs.ShowDevices()
+	s.Until("the devices", func() bool { return strings.Contains(s.Words(), "laptop") })
+	s.Press(phrase.Remove)
+	s.Until("the question", func() bool { return strings.Contains(s.Words(), phrase.DeviceRemoveSure) })
+	s.Press(phrase.Remove)
+	s.Until("the node is asked", func() bool {
+		n.Mu.Lock()
+		defer n.Mu.Unlock()
+		return slices.Contains(n.Calls, "remove device p2")
+	})
+}
+
+func TestTheStoragePageAsksBeforeTheOnlyCopyGoes(t *testing.T) {
+	n, s := open(t)
+	asks := func() bool { return s.Reads(phrase.SpaceOnly) }
+	s.dialogs.ShowSpace()
+	s.Until("the page", s.SheetOpen)
+	s.Press(phrase.SpaceClear)
+	s.Press(phrase.Cancel) // clears nothing
+	s.Press(phrase.SpaceClear)
+	s.Press(phrase.SpaceClear)
+	s.Until("a question", func() bool { return asks() && s.Reads(phrase.SpaceRest) && s.Button(phrase.SpaceKeep) != nil })
+	s.Said(n, "clear", "clear {a  false}")
+	s.Press(phrase.SpaceAnyway)
+	s.Said(n, "clear", "clear {a  false}", "clear {a  true}")
+	s.Press(phrase.Delete)
+	s.Press(phrase.Delete)
+	s.Until("a second question", asks)
+	s.Press(phrase.SpaceAnyway)
+	s.Said(n, "delete room", "delete room z")
+}

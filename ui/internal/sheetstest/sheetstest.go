@@ -1,0 +1,181 @@
+// Package sheetstest is for tests of views. It reads and presses the sheets over a window, and has a
+// stage on which a view opens its sheets without the rest of the program.
+package sheetstest
+
+import (
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// Screen is a window whose toolkit goroutine is that of the test.
+type Screen struct {
+	T     *testing.T
+	Posts chan func() // for the toolkit's goroutine; Until runs them
+
+	win fyne.Window
+}
+
+// NewScreen returns the screen of a window.
+func NewScreen(t *testing.T, win fyne.Window) *Screen {
+	return &Screen{T: t, Posts: make(chan func(), 1024), win: win}
+}
+
+// Top returns the sheet or the menu on top, or nil.
+func (s *Screen) Top() fyne.CanvasObject { return s.win.Canvas().Overlays().Top() }
+
+// Until runs what is posted until ok returns true.
+func (s *Screen) Until(what string, ok func() bool) {
+	s.T.Helper()
+	deadline := time.After(20 * time.Second)
+	for !ok() {
+		select {
+		case f := <-s.Posts:
+			f()
+		case <-time.After(10 * time.Millisecond): // what is asked of the node may show nothing
+		case <-deadline:
+			s.T.Fatalf("never came: %s", what)
+		}
+	}
+}
+
+// Press taps a button of the sheet on top.
+func (s *Screen) Press(text string) {
+	s.T.Helper()
+	b := s.Button(text)
+	if b == nil || b.Disabled() {
+		s.T.Fatalf("no button %q to press", text)
+	}
+	test.Tap(b)
+}
+
+// Said waits until the calls of n that begin with prefix are those wanted.
+func (s *Screen) Said(n *fakenode.Node, prefix string, want ...string) {
+	s.T.Helper()
+	s.Until(prefix, func() bool { return slices.Equal(n.Said(prefix), want) })
+}
+
+// Words returns the paragraphs of the sheet on top.
+func (s *Screen) Words() string {
+	var out []string
+	for _, t := range OnTop[*widget.RichText](s) {
+		out = append(out, t.String())
+	}
+	return strings.Join(out, "\n")
+}
+
+// Button returns the button with a text in the sheet on top, or nil.
+func (s *Screen) Button(text string) *kit.Button {
+	for _, b := range OnTop[*kit.Button](s) {
+		if b.Text == text {
+			return b
+		}
+	}
+	return nil
+}
+
+// SheetOpen reports whether a sheet or a menu is open.
+func (s *Screen) SheetOpen() bool { return s.Top() != nil }
+
+// Reads reports whether the sheet on top has a text.
+func (s *Screen) Reads(text string) bool { return strings.Contains(s.Words(), text) }
+
+// Selects returns the dropdowns of the sheet on top.
+func (s *Screen) Selects() []*kit.Dropdown { return OnTop[*kit.Dropdown](s) }
+
+// OnTop returns the visible objects of a type in the sheet on top.
+func OnTop[T fyne.CanvasObject](s interface{ Top() fyne.CanvasObject }) (found []T) {
+	var walk func(fyne.CanvasObject)
+	walk = func(o fyne.CanvasObject) {
+		if !o.Visible() {
+			return
+		}
+		if o, ok := o.(T); ok {
+			found = append(found, o)
+		}
+		switch o := o.(type) {
+		case *fyne.Container:
+			for _, c := range o.Objects {
+				walk(c)
+			}
+		case fyne.Widget:
+			for _, c := range test.WidgetRenderer(o).Objects() {
+				walk(c)
+			}
+		}
+	}
+	if top := s.Top(); top != nil {
+		walk(top)
+	}
+	return found
+}
+
+// Stage is an empty window, and a session with a furnished node.
+type Stage struct {
+	*Screen
+	Host    *sheets.Host
+	Node    *fakenode.Node
+	Session *present.Session
+	Shown   present.Snapshot // the last one
+	Entered []string         // the rooms that were made or joined
+}
+
+// New returns a stage whose session has opened the room "a". It runs until the test ends.
+func New(t *testing.T, lang locale.Language) *Stage {
+	t.Helper()
+	app := test.NewTempApp(t)
+	app.Settings().SetTheme(kit.NewTheme("light", "teal", lang))
+	win := app.NewWindow("")
+	win.Resize(fyne.NewSize(1100, 760))
+	s := &Stage{Screen: NewScreen(t, win), Node: fakenode.New()}
+	fakenode.Furnish(s.Node)
+	s.Node.People = fakenode.ThreeMembers()
+	s.Session = present.Open(s.Node, nil, lang, func(f func()) { s.Posts <- f })
+	s.Host = &sheets.Host{
+		App: app, Win: win, Calls: s.Session.Calls, Notice: kit.NewNotice(),
+		OnEnter: func(room string) { s.Entered = append(s.Entered, room) },
+		Rooms:   func() []chat.Room { return s.Shown.View.Rooms },
+	}
+	s.Session.OnFailure = s.Host.Notice.Fail
+	s.Session.OnSnapshot = func(now *present.Snapshot) {
+		changed := now.Looks != s.Shown.Looks
+		if s.Shown = *now; changed {
+			s.Host.MembersChanged()
+		}
+	}
+	var group sync.WaitGroup
+	group.Go(func() { s.Session.Run(t.Context()) })
+	t.Cleanup(group.Wait)
+	s.Until("the first room", func() bool { return s.Shown.Room == "a" })
+	return s
+}
+
+// Room returns a room of the last snapshot.
+func (s *Stage) Room(id string) *chat.Room {
+	s.T.Helper()
+	r, ok := present.FindRoom(s.Shown.View.Rooms, id)
+	if !ok {
+		s.T.Fatalf("no room %q is shown", id)
+	}
+	return &r
+}
+
+// CloseSheets presses Escape until no sheet is open.
+func (s *Stage) CloseSheets() {
+	for s.SheetOpen() {
+		s.win.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
+	}
+}
