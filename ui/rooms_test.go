@@ -362,7 +362,7 @@ func TestWhoIsWritingStandsInPlaceOfThePreview(t *testing.T) {
 	} {
 		r := *s.room("a")
 		r.Typing = c.people
-		if who, text, _ := rooms.RoomPreview(&r); who+text != c.want {
+		if who, text, _ := present.RoomPreview(kit.Lang(), &r); who+text != c.want {
 			t.Errorf("of %v the list says %q, want %q", c.people, who+text, c.want)
 		}
 	}

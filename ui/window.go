@@ -31,7 +31,7 @@ type Window struct {
 	win     fyne.Window
 	session *connection
 
-	next chan *connection // takes the place of loop in Run
+	next chan *connection // takes the place of session in Run
 
 	config   Config
 	settings Settings

@@ -54,7 +54,7 @@ type Passage struct {
 
 const fence = "```"
 
-// Parse finds the marks of a text, which visible has made: links, `code`,
+// Parse finds the marks of a text, which Visible has made: links, `code`,
 // ```blocks of code```, **bold**, *italic* and ~~struck~~ words, and lines that
 // begin with "> " or "- ". What is no whole mark stays as it was written.
 func Parse(text string) []Passage {

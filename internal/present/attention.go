@@ -107,56 +107,56 @@ func newsText(lang locale.Language, m *chat.Message) string {
 }
 
 // attend looks for messages to tell of, and tells.
-func (l *Session) attend(ctx context.Context) {
-	if l.OnNotify == nil {
+func (s *Session) attend(ctx context.Context) {
+	if s.OnNotify == nil {
 		return
 	}
-	now, first := l.Now(), len(l.attention.rooms) == 0
-	for i := range l.view.Rooms {
-		r := &l.view.Rooms[i]
-		n, known := l.attention.rooms[r.ID]
+	now, first := s.Now(), len(s.attention.rooms) == 0
+	for i := range s.view.Rooms {
+		r := &s.view.Rooms[i]
+		n, known := s.attention.rooms[r.ID]
 		if !known {
 			n = &news{}
-			l.attention.rooms[r.ID] = n
+			s.attention.rooms[r.ID] = n
 		}
 		synced := r.State == chat.Joined && r.Progress.Want == 0
 		if n.changed(r) {
-			l.listen(ctx, r, n, !known || !synced || !n.synced)
+			s.listen(ctx, r, n, !known || !synced || !n.synced)
 		}
-		quiet := l.watched(r.ID) || alertOf(r.Settings.Notify, l.Alert()) == chat.NotifyNone
-		if first && !l.Seen() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
-			alertOf(r.Settings.Notify, l.Alert()) == chat.NotifyAll {
+		quiet := s.watched(r.ID) || alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyNone
+		if first && !s.Seen() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
+			alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyAll {
 			n.count, n.newest = r.Unread, r.Last // the program has started in the tray, so nobody sees the list
 		}
-		if note, ok := n.begun(l.language(), r, quiet || first); ok {
-			l.OnNotify(note)
+		if note, ok := n.begun(s.language(), r, quiet || first); ok {
+			s.OnNotify(note)
 		}
 		n.synced = synced
-		if note, ok := n.knock(l.language(), r, quiet); ok {
-			l.OnNotify(note)
+		if note, ok := n.knock(s.language(), r, quiet); ok {
+			s.OnNotify(note)
 		}
-		if r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest || l.watched(r.ID) {
+		if r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest || s.watched(r.ID) {
 			if n.forget() {
-				l.OnNotify(Notification{Room: r.ID})
+				s.OnNotify(Notification{Room: r.ID})
 			}
 			continue
 		}
-		if note, ok := n.due(l.language(), r, now); ok {
-			l.OnNotify(note)
+		if note, ok := n.due(s.language(), r, now); ok {
+			s.OnNotify(note)
 		}
 	}
-	for id := range l.attention.rooms {
-		if !HasRoom(l.view.Rooms, id) {
-			delete(l.attention.rooms, id)
+	for id := range s.attention.rooms {
+		if !HasRoom(s.view.Rooms, id) {
+			delete(s.attention.rooms, id)
 		}
 	}
 }
 
 // listen reads the newest messages of a room; quiet only notes them.
-func (l *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool) {
-	newest := l.feed.Messages // of the room, if the feed has them
-	if r.ID != l.feed.room || l.feed.Newer {
-		page, err := l.node.Page(ctx, chat.PageQuery{Room: r.ID, Limit: pageNews})
+func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool) {
+	newest := s.feed.Messages // of the room, if the feed has them
+	if r.ID != s.feed.room || s.feed.Newer {
+		page, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Limit: pageNews})
 		if err != nil {
 			if ctx.Err() == nil {
 				slog.Warn("new messages not read", "room", r.ID, "err", err)
@@ -165,28 +165,28 @@ func (l *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool)
 		}
 		newest = page.Messages
 	}
-	alert := alertOf(r.Settings.Notify, l.Alert())
-	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || l.watched(r.ID), func(m *chat.Message) bool {
-		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.Mentions(m.Text, l.view.Username) || l.answersMine(ctx, r.ID, m)
+	alert := alertOf(r.Settings.Notify, s.Alert())
+	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
+		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.Mentions(m.Text, s.view.Username) || s.answersMine(ctx, r.ID, m)
 	})
 }
 
 // answersMine tells whether m answers a message of the person's own.
-func (l *Session) answersMine(ctx context.Context, room string, m *chat.Message) bool {
+func (s *Session) answersMine(ctx context.Context, room string, m *chat.Message) bool {
 	if m.ReplyTo == "" {
 		return false
 	}
-	page, err := l.node.Page(ctx, chat.PageQuery{Room: room, Around: m.ReplyTo, Limit: 1})
+	page, err := s.node.Page(ctx, chat.PageQuery{Room: room, Around: m.ReplyTo, Limit: 1})
 	return err == nil && len(page.Messages) == 1 && page.Messages[0].Mine
 }
 
 // watched tells whether the person has the room before the eyes.
-func (l *Session) watched(room string) bool { return room == l.feed.room && l.seen.Load() }
+func (s *Session) watched(room string) bool { return room == s.feed.room && s.seen.Load() }
 
 // nextNews is when something that waits is to be told, the zero time if nothing is.
-func (l *Session) nextNews() time.Time {
+func (s *Session) nextNews() time.Time {
 	var next time.Time
-	for _, n := range l.attention.rooms {
+	for _, n := range s.attention.rooms {
 		if n.count > 0 && (next.IsZero() || n.next.Before(next)) {
 			next = n.next
 		}

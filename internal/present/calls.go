@@ -2,12 +2,13 @@ package present
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"tertulia/chat"
 )
 
-// Fetch is act for a call that returns something.
+// Fetch is Do for a call that returns something.
 func Fetch[T any](c *Calls, call func(context.Context) (T, error), done func(T, error)) {
 	var got T
 	c.Do(func(ctx context.Context) (err error) {
@@ -25,4 +26,35 @@ type Calls struct {
 	Now  func() time.Time
 
 	actions chan func(context.Context)
+}
+
+// Do calls the node off the reader's goroutine. done, where it is not nil,
+// runs on that goroutine.
+func (c *Calls) Do(call func(context.Context) error, done func(error)) {
+	a := func(ctx context.Context) {
+		err := call(ctx)
+		if errors.Is(err, context.Canceled) && ctx.Err() != nil {
+			return
+		}
+		c.Post(func() { done(err) })
+	}
+	select {
+	case c.actions <- a:
+	default:
+		done(Busy())
+	}
+}
+
+// Try is Do for a call that the reader can stop. done is not called after that.
+func (c *Calls) Try(call func(context.Context) error, done func(error)) (stop func()) {
+	wanted, stop := context.WithCancel(context.Background())
+	c.Do(func(ctx context.Context) error {
+		defer context.AfterFunc(ctx, stop)()
+		return call(wanted)
+	}, func(err error) {
+		if wanted.Err() == nil {
+			done(err)
+		}
+	})
+	return stop
 }

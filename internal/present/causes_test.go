@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 func TestTheSenderOfAFileIsToldToStayOnline(t *testing.T) {
@@ -13,5 +14,33 @@ func TestTheSenderOfAFileIsToldToStayOnline(t *testing.T) {
 	v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a", File: "sun & sea.jpg"}}}
 	if banner, _ := RoomTexts(locale.English, &v, &room); !strings.Contains(banner, "sun & sea.jpg yet. Stay online") {
 		t.Errorf("the banner says %q", banner)
+	}
+}
+
+func TestAKnownCauseIsNamedInPlaceOfThoseWhoAreAway(t *testing.T) {
+	alone := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody}, Last: &chat.Message{Mine: true}}
+	together := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2}
+	joining := chat.Room{ID: "a", State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitInviters}}
+	for _, c := range []struct {
+		room                 chat.Room
+		warning              chat.Warning
+		line, banner, closed string
+	}{
+		{alone, chat.Warning{Kind: chat.WarnNoNetwork}, "This computer has no network.", "back in a network", ""},
+		{joining, chat.Warning{Kind: chat.WarnNoNetwork}, "This computer has no network.", "", "This computer has no network."},
+		{alone, chat.Warning{Kind: chat.WarnFirewall, Members: []string{"Ana"}, Port: 14001, OwnPort: 14002}, "14002 here, or 14001 there", phrase.WaitNobody, ""},
+		{joining, chat.Warning{Kind: chat.WarnFirewall, RoomID: "a", Port: 14001, OwnPort: 14002}, "", "", "14002 here, or 14001 there"},
+		{alone, chat.Warning{Kind: chat.WarnTooOld, Members: []string{"Ana"}}, "Ana", phrase.WaitNobody, ""},
+		{together, chat.Warning{Kind: chat.WarnStalled, RoomID: "a", Members: []string{"Ana"}}, "", "Ask Ana to restart", ""},
+		{together, chat.Warning{Kind: chat.WarnStalled, RoomID: "b"}, "", "", ""},
+	} {
+		v := chat.View{NodeID: "n1", Healthy: true, Rooms: []chat.Room{c.room}, Warnings: []chat.Warning{c.warning}}
+		line, _ := ConnectionText(locale.English, &v, &Link{})
+		banner, closed := RoomTexts(locale.English, &v, &c.room)
+		for _, pair := range [][2]string{{line, c.line}, {banner, c.banner}, {closed, c.closed}} {
+			if got, want := pair[0], pair[1]; !strings.Contains(got, want) || want == "" && got != "" {
+				t.Errorf("%s in a room that is %s: %q, want %q", c.warning.Kind, c.room.State, got, want)
+			}
+		}
 	}
 }

@@ -3,12 +3,16 @@ package present
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
 )
 
-// Link says how the window is connected with a node elsewhere. The zero link is that to the
+// Link says how a session is connected with a node elsewhere. The zero link is that to the
 // node in this program.
 type Link struct {
 	Elsewhere bool
@@ -19,46 +23,46 @@ type Link struct {
 }
 
 // noteLost notes why there is no connection to a node, nil if there is one, and lets the
-// window say so. It reports whether there is none.
-func (l *Session) noteLost(why error) bool {
-	if code := chat.CodeOf(why); code != l.link.Lost {
-		l.link.Lost = code
+// reader know. It reports whether there is none.
+func (s *Session) noteLost(why error) bool {
+	if code := chat.CodeOf(why); code != s.link.Lost {
+		s.link.Lost = code
 		if why != nil {
-			l.forgetPresence()
+			s.forgetPresence()
 		}
-		s := Snapshot{}
-		if was := l.latest.Load(); was != nil {
-			s = *was
+		snap := Snapshot{}
+		if was := s.latest.Load(); was != nil {
+			snap = *was
 		}
-		s.Link, s.View = l.link, l.view
-		l.deliver(&s)
+		snap.Link, snap.View = s.link, s.view
+		s.deliver(&snap)
 	}
 	return why != nil
 }
 
 // forgetPresence is for a node that does not answer: nobody knows who is online now.
-func (l *Session) forgetPresence() {
-	l.view.Rooms = slices.Clone(l.view.Rooms) // the widgets have the others
-	for i := range l.view.Rooms {
-		l.view.Rooms[i].Online, l.view.Rooms[i].Typing = 0, nil
+func (s *Session) forgetPresence() {
+	s.view.Rooms = slices.Clone(s.view.Rooms) // the reader has the others
+	for i := range s.view.Rooms {
+		s.view.Rooms[i].Online, s.view.Rooms[i].Typing = 0, nil
 	}
 }
 
 // arrive is for another node than that which had the view was. What was read there has been
 // read here, too.
-func (l *Session) arrive(ctx context.Context, was *chat.View) error {
-	l.link.Before, l.link.Since = was.NodeID, l.Now()
-	clear(l.attention.rooms)
+func (s *Session) arrive(ctx context.Context, was *chat.View) error {
+	s.link.Before, s.link.Since = was.NodeID, s.Now()
+	clear(s.attention.rooms)
 	for i := range was.Rooms {
-		position, err := l.readUpTo(ctx, &was.Rooms[i])
+		position, err := s.readUpTo(ctx, &was.Rooms[i])
 		if err == nil && position != "" {
-			err = l.node.MarkRead(ctx, was.Rooms[i].ID, position)
+			err = s.node.MarkRead(ctx, was.Rooms[i].ID, position)
 		}
 		if chat.Temporary(err) {
 			return err
 		}
 	}
-	return l.look(ctx)
+	return s.look(ctx)
 }
 
 // differ reports whether a message that is final in both lists has another order before it.
@@ -77,20 +81,55 @@ func differ(a, b []chat.Message) bool {
 
 // readUpTo returns the position of the last message that the person has read in a room, ""
 // if there is none.
-func (l *Session) readUpTo(ctx context.Context, r *chat.Room) (string, error) {
+func (s *Session) readUpTo(ctx context.Context, r *chat.Room) (string, error) {
 	if r.Last == nil {
 		return "", nil
 	}
 	if r.Unread == 0 {
 		return r.Last.Position, nil
 	}
-	first, err := l.node.Page(ctx, chat.PageQuery{Room: r.ID, Around: r.FirstUnread, Limit: 1})
+	first, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Around: r.FirstUnread, Limit: 1})
 	if err != nil || len(first.Messages) == 0 {
 		return "", err
 	}
-	before, err := l.node.Page(ctx, chat.PageQuery{Room: r.ID, Before: first.Messages[0].Position, Limit: 1})
+	before, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Before: first.Messages[0].Position, Limit: 1})
 	if err != nil || len(before.Messages) == 0 {
 		return "", err
 	}
 	return before.Messages[0].Position, nil
+}
+
+// ConnectionText says which node elsewhere is used and what is the matter with the
+// connection, and its tone; "" when there is nothing to say.
+func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) {
+	node := locale.Args{"Node": markup.VisibleLine(v.NodeID), "Before": markup.VisibleLine(l.Before), "Time": locale.Clock(l.Since.Local())}
+	switch {
+	case l.Lost == chat.CodeForbidden:
+		return lang.Tr(phrase.NodeOver, node), ToneError
+	case l.Lost != "":
+		return lang.Tr(phrase.NodeSilent, node), ToneWaiting
+	}
+	trouble, tone := troubleText(lang, v)
+	switch {
+	case !l.Elsewhere:
+		return trouble, tone
+	case l.Before != "":
+		return strings.TrimSpace(lang.Tr(phrase.NodeNext, node) + " " + trouble), tone
+	}
+	return strings.TrimSpace(lang.Tr(phrase.NodeUsed, node) + " " + trouble), tone
+}
+
+// troubleText says what is the matter with a node that answers.
+func troubleText(lang locale.Language, v *chat.View) (string, Tone) {
+	switch cause := CauseText(lang, v.Warnings, ""); {
+	case v.NodeID == "":
+		return lang.Tr(phrase.Connecting), ToneWaiting
+	case !v.Healthy:
+		return lang.Tr(phrase.DiskTrouble), ToneError
+	case cause != "":
+		return cause, ToneWaiting
+	case NobodyOnline(v.Rooms):
+		return lang.Tr(phrase.Nobody), ToneWaiting
+	}
+	return "", ToneGood
 }

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 )
 
-// Limits of what a window holds of a room.
+// Limits of what a session holds of a room.
 const (
 	PageMessages = 100 // messages in one request
 	FeedMessages = 600 // messages held; beyond, those at the far end are let go

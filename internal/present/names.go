@@ -1,7 +1,6 @@
 package present
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -54,24 +53,6 @@ func FaceKey(m *chat.Member) string {
 		return m.People[0].ID
 	}
 	return m.PeerID
-}
-
-// People returns the people of the open room: the last to write first, then the others by name.
-func (s *Snapshot) People() []chat.Person {
-	last := map[string]int{}
-	for i := range s.Messages {
-		last[s.Messages[i].SenderID] = i + 1
-	}
-	var all []chat.Person
-	for id, p := range s.Names {
-		if p.ID = id; id != "" && p.Name != "" {
-			all = append(all, p)
-		}
-	}
-	slices.SortFunc(all, func(a, b chat.Person) int {
-		return cmp.Or(last[b.ID]-last[a.ID], cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
-	})
-	return all
 }
 
 // mentionedIn returns those of the book, and me, that a text names after "@".

@@ -14,7 +14,7 @@ const (
 	againAfter = time.Second // a message that no node took is sent again
 )
 
-// outbox has the messages on their way to a node elsewhere, oldest first. The window shows
+// outbox has the messages on their way to a node elsewhere, oldest first. The reader sees
 // them below all others until the node tells of them.
 type outbox struct {
 	mu   sync.Mutex
@@ -79,35 +79,35 @@ func (o *outbox) in(room string) []outgoing {
 }
 
 // Inherit has messages sent that were written for nodes elsewhere which did not answer.
-func (l *Session) Inherit(drafts []chat.Draft) {
-	l.inherited = drafts
+func (s *Session) Inherit(drafts []chat.Draft) {
+	s.inherited = drafts
 }
 
-// keepDrafts has messages survive the window before it shows them, and hands them on to be
+// keepDrafts has messages survive the program before they are shown, and hands them on to be
 // sent.
-func (l *Session) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
+func (s *Session) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
 	keep := func(d chat.Draft) {
-		if err := l.hold(d); err != nil {
-			l.refuse(d, err)
+		if err := s.hold(d); err != nil {
+			s.refuse(d, err)
 			return
 		}
-		l.outbox.add(d)
-		l.ask(want{kind: wantAnswer})
+		s.outbox.add(d)
+		s.ask(want{kind: wantAnswer})
 		select {
 		case kept <- d:
 		case <-ctx.Done(): // it is sent after the next start
 		}
 	}
-	for _, d := range l.inherited {
+	for _, d := range s.inherited {
 		keep(d)
 	}
 	for {
 		select {
-		case d := <-l.drafts:
+		case d := <-s.drafts:
 			keep(d)
 		case <-ctx.Done():
-			for len(l.drafts) > 0 {
-				keep(<-l.drafts)
+			for len(s.drafts) > 0 {
+				keep(<-s.drafts)
 			}
 			return
 		}
@@ -115,15 +115,15 @@ func (l *Session) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
 }
 
 // refuse gives a message back to its author.
-func (l *Session) refuse(d chat.Draft, err error) {
-	l.outbox.remove(d.ClientID)
-	l.Post(func() { l.OnRefused(d, err) })
+func (s *Session) refuse(d chat.Draft, err error) {
+	s.outbox.remove(d.ClientID)
+	s.Post(func() { s.OnRefused(d, err) })
 }
 
 // sendsAgain waits, and reports whether a message is to be sent again that the node did not
 // take: one that is elsewhere will answer again.
-func (l *Session) sendsAgain(ctx context.Context, err error) bool {
-	if s := l.latest.Load(); l.hold == nil || !chat.Temporary(err) && (s == nil || s.Link.Lost == "") {
+func (s *Session) sendsAgain(ctx context.Context, err error) bool {
+	if snap := s.latest.Load(); s.hold == nil || !chat.Temporary(err) && (snap == nil || snap.Link.Lost == "") {
 		return false
 	}
 	select {
@@ -136,13 +136,13 @@ func (l *Session) sendsAgain(ctx context.Context, err error) bool {
 
 // onTheWay returns the messages to the open room that the node has not told of yet, as the
 // list shows them at its end.
-func (l *Session) onTheWay() []chat.Message {
-	held := l.feed.Messages
-	if l.feed.Newer {
+func (s *Session) onTheWay() []chat.Message {
+	held := s.feed.Messages
+	if s.feed.Newer {
 		return nil
 	}
 	var coming []chat.Message
-	for _, d := range l.outbox.in(l.feed.room) {
+	for _, d := range s.outbox.in(s.feed.room) {
 		if d.Kind.Changes() || d.Forward.ID != "" || slices.ContainsFunc(held, func(m chat.Message) bool { return m.ClientID == d.ClientID }) {
 			continue
 		}

@@ -273,3 +273,40 @@ func AwaitsApproval(r *chat.Room) bool {
 
 // MayPin reports whether the person can pin messages in a room.
 func MayPin(r *chat.Room) bool { return MayWrite(r) && r.MayPin() }
+
+// Tone says how a sentence is meant. A front end has a colour for each.
+type Tone int
+
+// The tones.
+const (
+	TonePlain Tone = iota
+	ToneGood       // all is connected
+	ToneNews       // something is happening, or asks for the reader
+	ToneWaiting
+	ToneError
+)
+
+// RoomPreview is what the list of rooms says of one, after who said it.
+func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Tone) {
+	typing := TypingText(lang, r.Typing)
+	switch {
+	case r.State == chat.Joining, r.State == chat.Archived:
+		return "", RoomState(lang, r), ToneWaiting
+	case r.Waiting.Reason == chat.WaitRequest:
+		return "", RoomState(lang, r), ToneNews
+	case DirectClosed(r), r.Private() && r.Last == nil:
+		return "", RoomState(lang, r), TonePlain
+	case !MayWrite(r):
+		return "", RoomState(lang, r), ToneError
+	case len(r.Newcomers) > 0:
+		return "", NewcomerText(lang, &r.Newcomers[0]), ToneNews
+	case typing != "":
+		return "", typing, ToneNews
+	case r.Last == nil:
+		return "", lang.Members(r.Members), TonePlain
+	}
+	if who, text = Preview(lang, r.Last); r.Kind == chat.Notes || r.Kind == chat.Direct && r.Last.SenderID == r.With.ID {
+		who = ""
+	}
+	return who, text, TonePlain
+}

@@ -54,7 +54,7 @@ type Row struct {
 	Key      string // unique in a list and stable: the message's ID
 	Kind     RowKind
 	Text     string // of a row that is no spoken message
-	Body     string // of a spoken message, as it came: shown through visible alone
+	Body     string // of a spoken message, as it came: shown through markup.Visible alone
 	Note     string // the text is about the message (unreadable, too new), not of it
 	Name     string // the author, shown above the first of a run
 	Tag      string // after the name: that a program or, in a class, an admin wrote it, and a piece of the key where another goes by such a name

@@ -9,7 +9,6 @@ package present
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"iter"
 	"log/slog"
 	"maps"
@@ -23,20 +22,17 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// Limits of the window's queues.
+// Limits of a session's queues.
 const (
-	maxWants   = 64 // what the widgets asked of the loop
+	maxWants   = 64 // requests of the reader
 	MaxDrafts  = 64 // messages on their way to the node, or to the disk until a node elsewhere answers
 	maxActions = 16 // calls to the node under way
 )
 
-// lastWait is how long messages may take to the node when the window is closed.
+// lastWait is how long messages may take to the node when the session ends.
 const lastWait = 2 * time.Second
 
-// OpenedRoom is the open room as the view has it.
-func (s *Snapshot) OpenedRoom() (chat.Room, bool) { return FindRoom(s.View.Rooms, s.Room) }
-
-// want is something the widgets ask of the loop.
+// want is something the reader asks of the session.
 type want struct {
 	kind wantKind
 	room string // wantRoom, wantMessage
@@ -60,8 +56,8 @@ const (
 	wantUnread  // go to the first unread message
 )
 
-// Session carries snapshots from the node to the widgets and calls the other way.
-// run's goroutine owns everything above wants.
+// Session carries snapshots from the node to one reader, and calls the other way.
+// Run's goroutine owns everything above wants.
 type Session struct {
 	*Calls
 
@@ -86,7 +82,7 @@ type Session struct {
 	inherited []chat.Draft                // from the source before, whose nodes did not take them
 	lang      atomic.Value                // a locale.Language
 	followed  atomic.Pointer[string]      // the room whose end the list shows and follows, "" = none
-	seen      atomic.Bool                 // the window has the focus, and the room is in it
+	seen      atomic.Bool                 // the reader looks at the open room
 	alert     atomic.Pointer[chat.Notify] // of which messages to tell
 	inView    atomic.Pointer[inView]
 	moved     atomic.Bool           // a wantRead waits
@@ -95,7 +91,7 @@ type Session struct {
 	typing    chan string // room in which the person writes
 	leaving   sync.Map    // ids of the rooms being left: they are shown no more
 
-	over context.Context // ends when the window shows another source
+	over context.Context // ends when End is called
 	End  context.CancelFunc
 
 	latest  atomic.Pointer[Snapshot]
@@ -113,7 +109,7 @@ type Session struct {
 // Open returns a session of one reader with a node. post runs a function on the reader's goroutine.
 // hold is nil for a node in this program. For a node elsewhere, it keeps messages until they are final.
 func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post func(func())) *Session {
-	l := &Session{
+	s := &Session{
 		Calls:     &Calls{actions: make(chan func(context.Context), maxActions), Post: post, Now: time.Now},
 		node:      node,
 		hold:      hold,
@@ -126,71 +122,71 @@ func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post 
 		typing:    make(chan string, 1),
 		attention: attention{rooms: map[string]*news{}},
 	}
-	l.over, l.End = context.WithCancel(context.Background())
-	l.Follow("")
-	l.seen.Store(true)
-	l.inView.Store(&inView{})
-	l.SetAlert(chat.NotifyAll)
-	l.SetLanguage(lang)
-	return l
+	s.over, s.End = context.WithCancel(context.Background())
+	s.Follow("")
+	s.seen.Store(true)
+	s.inView.Store(&inView{})
+	s.SetAlert(chat.NotifyAll)
+	s.SetLanguage(lang)
+	return s
 }
 
-// Run serves until ctx ends or the loop is over, then waits for the calls under way.
+// Run serves until ctx ends or End is called, then waits for the calls under way.
 // It returns the messages that the node did not take any more.
-func (l *Session) Run(ctx context.Context) []chat.Draft {
+func (s *Session) Run(ctx context.Context) []chat.Draft {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(l.over, cancel)()
+	defer context.AfterFunc(s.over, cancel)()
 	var (
 		group  sync.WaitGroup
 		unsent []chat.Draft
 	)
-	drafts := l.drafts
-	if l.link.Elsewhere {
+	drafts := s.drafts
+	if s.link.Elsewhere {
 		drafts = make(chan chat.Draft, maxOutbox)
-		group.Go(func() { l.keepDrafts(ctx, drafts) })
+		group.Go(func() { s.keepDrafts(ctx, drafts) })
 	}
-	group.Go(func() { unsent = l.sendDrafts(ctx, drafts) })
-	l.serveWants(ctx, &group)
+	group.Go(func() { unsent = s.sendDrafts(ctx, drafts) })
+	s.serveWants(ctx, &group)
 	group.Wait()
 	return unsent
 }
 
 // serveWants serves until ctx ends; calls of the node run in group.
-func (l *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
-	group.Go(func() { l.answerQueries(ctx) })
-	group.Go(func() { l.readNetwork(ctx) })
-	group.Go(func() { l.tellTyping(ctx) })
+func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
+	group.Go(func() { s.answerQueries(ctx) })
+	group.Go(func() { s.readNetwork(ctx) })
+	group.Go(func() { s.tellTyping(ctx) })
 	slots := make(chan struct{}, maxActions)
-	changes := l.node.Changes(ctx)
-	if !l.link.Elsewhere { // a node elsewhere says when it can be read
-		l.report(ctx, l.refresh(ctx, chat.Changes{All: true}))
+	changes := s.node.Changes(ctx)
+	if !s.link.Elsewhere { // a node elsewhere says when it can be read
+		s.report(ctx, s.refresh(ctx, chat.Changes{All: true}))
 	}
 	for {
 		var (
 			err  error
 			news <-chan time.Time
 		)
-		if next := l.nextNews(); !next.IsZero() {
-			news = time.After(next.Sub(l.Now()))
+		if next := s.nextNews(); !next.IsZero() {
+			news = time.After(next.Sub(s.Now()))
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-news:
-			l.attend(ctx)
+			s.attend(ctx)
 		case c, ok := <-changes:
 			if !ok {
 				<-ctx.Done()
 				return
 			}
-			err = l.refresh(ctx, c)
-			if l.link.Elsewhere && chat.CodeOf(err) == chat.CodeUnreachable {
+			err = s.refresh(ctx, c)
+			if s.link.Elsewhere && chat.CodeOf(err) == chat.CodeUnreachable {
 				err = nil // the next change tells of that
 			}
-		case w := <-l.wants:
-			err = l.serve(ctx, w)
-		case act := <-l.actions:
+		case w := <-s.wants:
+			err = s.serve(ctx, w)
+		case act := <-s.actions:
 			select {
 			case slots <- struct{}{}:
 				group.Go(func() {
@@ -201,30 +197,30 @@ func (l *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 				err = Busy()
 			}
 		}
-		l.report(ctx, err)
+		s.report(ctx, err)
 	}
 }
 
 // sendDrafts hands messages to the node one after the other, in the order they
 // were written, those that wait when ctx ends included. It returns what the
 // node did not take then.
-func (l *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []chat.Draft {
+func (s *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []chat.Draft {
 	last, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(lastWait, cancel) })()
 	var unsent []chat.Draft
 	send := func(d chat.Draft) {
-		_, err := l.node.Send(last, d)
-		for err != nil && l.sendsAgain(ctx, err) {
-			_, err = l.node.Send(last, d)
+		_, err := s.node.Send(last, d)
+		for err != nil && s.sendsAgain(ctx, err) {
+			_, err = s.node.Send(last, d)
 		}
 		switch {
 		case err == nil:
-			l.outbox.note(d.ClientID)
+			s.outbox.note(d.ClientID)
 		case ctx.Err() != nil:
 			unsent = append(unsent, d)
 		default:
-			l.refuse(d, err)
+			s.refuse(d, err)
 		}
 	}
 	for {
@@ -241,28 +237,28 @@ func (l *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []ch
 }
 
 // answerQueries searches, one query after the other.
-func (l *Session) answerQueries(ctx context.Context) {
+func (s *Session) answerQueries(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case q := <-l.queries:
-			hits, err := l.node.Search(ctx, q)
+		case q := <-s.queries:
+			hits, err := s.node.Search(ctx, q)
 			if ctx.Err() == nil {
-				l.Post(func() { l.OnFound(q, hits, err) })
+				s.Post(func() { s.OnFound(q, hits, err) })
 			}
 		}
 	}
 }
 
 // tellTyping tells the node that the person writes.
-func (l *Session) tellTyping(ctx context.Context) {
+func (s *Session) tellTyping(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case room := <-l.typing:
-			if err := l.node.Typing(ctx, room); err != nil && ctx.Err() == nil {
+		case room := <-s.typing:
+			if err := s.node.Typing(ctx, room); err != nil && ctx.Err() == nil {
 				slog.Debug("typing not told", "room", room, "err", err)
 			}
 		}
@@ -270,41 +266,41 @@ func (l *Session) tellTyping(ctx context.Context) {
 }
 
 // look reads the view, without the rooms being left.
-func (l *Session) look(ctx context.Context) error {
-	v, err := l.node.View(ctx)
+func (s *Session) look(ctx context.Context) error {
+	v, err := s.node.View(ctx)
 	if err != nil {
 		return err
 	}
-	l.setRooms(slices.Clone(v.Rooms))
-	v.Rooms = l.view.Rooms
-	l.view = v
-	l.looks++
-	l.feed.members = nil
+	s.setRooms(slices.Clone(v.Rooms))
+	v.Rooms = s.view.Rooms
+	s.view = v
+	s.looks++
+	s.feed.members = nil
 	return nil
 }
 
-func (l *Session) setRooms(rooms []chat.Room) {
+func (s *Session) setRooms(rooms []chat.Room) {
 	for i := range rooms {
 		if rooms[i].Kind == chat.Notes {
-			rooms[i].Name = l.language().Tr(phrase.Notes)
+			rooms[i].Name = s.language().Tr(phrase.Notes)
 		}
 	}
-	if next := SuccessorOf(l.feed.room, l.view.Rooms, rooms); next != "" {
-		l.begin = want{room: next}
+	if next := SuccessorOf(s.feed.room, s.view.Rooms, rooms); next != "" {
+		s.begin = want{room: next}
 	}
-	l.view.Rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool {
-		_, leaving := l.leaving.Load(r.ID)
+	s.view.Rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool {
+		_, leaving := s.leaving.Load(r.ID)
 		return leaving
 	})
 }
 
 // lookAt reads some rooms of the view, by ID; all of it when one of them is gone.
-func (l *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
-	rooms := slices.Clone(l.view.Rooms)
+func (s *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
+	rooms := slices.Clone(s.view.Rooms)
 	for id := range changed {
-		r, err := l.node.Room(ctx, id)
+		r, err := s.node.Room(ctx, id)
 		if chat.CodeOf(err) == chat.CodeNotFound {
-			return l.look(ctx)
+			return s.look(ctx)
 		}
 		if err != nil {
 			return err
@@ -323,131 +319,131 @@ func (l *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
 		}
 		rooms = slices.Insert(rooms, at, r)
 	}
-	l.setRooms(rooms)
+	s.setRooms(rooms)
 	return nil
 }
 
 // refresh reads what changed, and what could not be read when it was told before.
-func (l *Session) refresh(ctx context.Context, c chat.Changes) error {
-	l.watch.poke()
-	l.due = l.due.And(c)
-	if l.noteLost(l.due.Lost) {
+func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
+	s.watch.poke()
+	s.due = s.due.And(c)
+	if s.noteLost(s.due.Lost) {
 		return nil
 	}
-	was, open, held, sent := l.view, l.feed.room, l.feed.Messages, l.outbox.sent()
-	from := l.due.Rooms[open]
+	was, open, held, sent := s.view, s.feed.room, s.feed.Messages, s.outbox.sent()
+	from := s.due.Rooms[open]
 	var err error
-	if l.due.All || l.due.Node {
-		err = l.look(ctx)
+	if s.due.All || s.due.Node {
+		err = s.look(ctx)
 	} else {
-		err = l.lookAt(ctx, maps.Keys(l.due.Rooms))
+		err = s.lookAt(ctx, maps.Keys(s.due.Rooms))
 	}
-	moved := l.view.PeerID != was.PeerID && was.PeerID != ""
+	moved := s.view.PeerID != was.PeerID && was.PeerID != ""
 	if moved && err == nil {
-		err = l.arrive(ctx, &was)
+		err = s.arrive(ctx, &was)
 	}
 	if err != nil {
 		return err
 	}
-	if !l.due.All && !l.due.Node && from == "" && slices.EqualFunc(was.Rooms, l.view.Rooms, SameRoom) {
-		l.due = chat.Changes{}
+	if !s.due.All && !s.due.Node && from == "" && slices.EqualFunc(was.Rooms, s.view.Rooms, SameRoom) {
+		s.due = chat.Changes{}
 		return nil // it was read already
 	}
-	err = l.choose(ctx)
-	if l.due.All {
+	err = s.choose(ctx)
+	if s.due.All {
 		from = chat.BeforeAll
 	}
-	if err == nil && from != "" && l.feed.room == open {
-		err = l.feed.Reload(ctx, from, l.follows(), l.viewed())
-		l.goToEnd()
+	if err == nil && from != "" && s.feed.room == open {
+		err = s.feed.Reload(ctx, from, s.follows(), s.viewed())
+		s.goToEnd()
 	}
 	if err == nil {
-		l.due = chat.Changes{}
-		l.outbox.remove(sent...)
+		s.due = chat.Changes{}
+		s.outbox.remove(sent...)
 	}
-	if moved && l.feed.room == open && differ(held, l.feed.Messages) {
-		l.link.Differs = open
+	if moved && s.feed.room == open && differ(held, s.feed.Messages) {
+		s.link.Differs = open
 	}
 	if moved { // each node counts what arrives there
-		l.read.open(l.feed.Messages, l.room(l.feed.room).FirstUnread)
+		s.read.open(s.feed.Messages, s.room(s.feed.room).FirstUnread)
 	}
-	l.hand(ctx)
-	l.attend(ctx)
+	s.hand(ctx)
+	s.attend(ctx)
 	return err
 }
 
 // choose opens a room when none is open, or the open one is gone: the one that
 // is to be opened first, or the first of all.
-func (l *Session) choose(ctx context.Context) error {
-	if HasRoom(l.view.Rooms, l.feed.room) {
+func (s *Session) choose(ctx context.Context) error {
+	if HasRoom(s.view.Rooms, s.feed.room) {
 		return nil
 	}
-	if begin := l.begin; HasRoom(l.view.Rooms, begin.room) {
-		l.begin = want{}
-		return l.enter(ctx, begin.room, begin.at)
+	if begin := s.begin; HasRoom(s.view.Rooms, begin.room) {
+		s.begin = want{}
+		return s.enter(ctx, begin.room, begin.at)
 	}
 	next := ""
-	if len(l.view.Rooms) > 0 {
-		next = l.view.Rooms[0].ID
+	if len(s.view.Rooms) > 0 {
+		next = s.view.Rooms[0].ID
 	}
-	if next == l.feed.room {
+	if next == s.feed.room {
 		return nil
 	}
-	return l.enter(ctx, next, Place{})
+	return s.enter(ctx, next, Place{})
 }
 
 // room is the room id as the last view has it.
-func (l *Session) room(id string) chat.Room {
-	r, _ := FindRoom(l.view.Rooms, id)
+func (s *Session) room(id string) chat.Room {
+	r, _ := FindRoom(s.view.Rooms, id)
 	return r
 }
 
 // enter opens a room at its first unread message, else where it was left.
-func (l *Session) enter(ctx context.Context, room string, left Place) error {
-	unread := l.room(room).FirstUnread
+func (s *Session) enter(ctx context.Context, room string, left Place) error {
+	unread := s.room(room).FirstUnread
 	to := Aim{Kind: AimPlace, Key: left.ID, Bottom: left.Bottom}
 	if unread != "" {
 		to = Aim{Kind: AimUnread, Key: unread}
 	}
-	id, err := l.feed.Open(ctx, room, to.Key)
-	l.read.open(l.feed.Messages, unread)
-	l.Follow("")
+	id, err := s.feed.Open(ctx, room, to.Key)
+	s.read.open(s.feed.Messages, unread)
+	s.Follow("")
 	if id == "" {
-		l.Follow(room)
+		s.Follow(room)
 	}
-	l.goToEnd()
+	s.goToEnd()
 	if id != "" {
 		to.Key = id
-		l.goTo(to)
+		s.goTo(to)
 	}
 	return err
 }
 
-func (l *Session) goTo(to Aim) {
-	l.Follow("")
-	l.jumps++
-	l.aim = to
+func (s *Session) goTo(to Aim) {
+	s.Follow("")
+	s.jumps++
+	s.aim = to
 }
 
 // goToEnd goes to the end when the newest page was loaded.
-func (l *Session) goToEnd() {
-	if l.newest != l.feed.newest {
-		l.newest = l.feed.newest
-		l.jumps++
-		l.aim = Aim{Kind: AimEnd}
+func (s *Session) goToEnd() {
+	if s.newest != s.feed.newest {
+		s.newest = s.feed.newest
+		s.jumps++
+		s.aim = Aim{Kind: AimEnd}
 	}
 }
 
 // Follow notes whose end the list follows, and returns whose it did before. Both
-// goroutines do: what the widgets say of one room must not be taken for another.
-func (l *Session) Follow(room string) (before string) {
-	if was := l.followed.Swap(&room); was != nil {
+// goroutines do: what the reader says of one room must not be taken for another.
+func (s *Session) Follow(room string) (before string) {
+	if was := s.followed.Swap(&room); was != nil {
 		before = *was
 	}
 	return before
 }
 
-func (l *Session) follows() bool { return *l.followed.Load() == l.feed.room }
+func (s *Session) follows() bool { return *s.followed.Load() == s.feed.room }
 
 // inView is what a person sees of a room. Rooms have messages of equal IDs.
 type inView struct {
@@ -456,16 +452,16 @@ type inView struct {
 }
 
 // viewed lists the messages of the open room that are in view, topmost first.
-func (l *Session) viewed() []string {
-	if v := l.inView.Load(); v.room == l.feed.room {
+func (s *Session) viewed() []string {
+	if v := s.inView.Load(); v.room == s.feed.room {
 		return v.ids
 	}
 	return nil
 }
 
 // top is the message at the top of the view, "" when none is in it.
-func (l *Session) top() string {
-	if ids := l.viewed(); len(ids) > 0 {
+func (s *Session) top() string {
+	if ids := s.viewed(); len(ids) > 0 {
 		return ids[0]
 	}
 	return ""
@@ -473,85 +469,85 @@ func (l *Session) top() string {
 
 // lowest is the index of the message at the bottom of the view, -1 when none of those
 // held is in it.
-func (l *Session) lowest() int {
-	for _, id := range slices.Backward(l.viewed()) {
-		if i := IndexOf(l.feed.Messages, id); i >= 0 {
+func (s *Session) lowest() int {
+	for _, id := range slices.Backward(s.viewed()) {
+		if i := IndexOf(s.feed.Messages, id); i >= 0 {
 			return i
 		}
 	}
 	return -1
 }
 
-func (l *Session) serve(ctx context.Context, w want) error {
+func (s *Session) serve(ctx context.Context, w want) error {
 	var err error
 	switch w.kind {
 	case wantRoom:
-		err = l.serveRoom(ctx, w.room, w.at)
+		err = s.serveRoom(ctx, w.room, w.at)
 	case wantOlder:
-		err = l.feed.LoadOlder(ctx, l.top())
+		err = s.feed.LoadOlder(ctx, s.top())
 	case wantNewer:
-		err = l.feed.LoadNewer(ctx, l.top())
+		err = s.feed.LoadNewer(ctx, s.top())
 	case wantNewest:
-		err = l.feed.LoadNewest(ctx)
-		l.goToEnd()
+		err = s.feed.LoadNewest(ctx)
+		s.goToEnd()
 	case wantMessage:
-		err = l.serveMessage(ctx, w.room, w.id)
+		err = s.serveMessage(ctx, w.room, w.id)
 	case wantUnread:
-		err = l.enter(ctx, l.feed.room, Place{})
+		err = s.enter(ctx, s.feed.room, Place{})
 	case wantAnswer:
-		l.read.answer(l.feed.Messages)
+		s.read.answer(s.feed.Messages)
 	case wantPage:
 		var id string
-		id, err = l.feed.loadPage(ctx, w.page)
-		l.goToEnd()
+		id, err = s.feed.loadPage(ctx, w.page)
+		s.goToEnd()
 		if id != "" {
-			l.goTo(Aim{Kind: AimTop, Key: id})
+			s.goTo(Aim{Kind: AimTop, Key: id})
 		}
 	case wantLook:
-		l.attend(ctx)
+		s.attend(ctx)
 	case wantRead:
-		l.moved.Store(false)
-		l.markRead(ctx)
+		s.moved.Store(false)
+		s.markRead(ctx)
 		return nil // the node says when that changes something
 	}
-	l.hand(ctx)
+	s.hand(ctx)
 	return err
 }
 
 // serveRoom opens a room, which may be younger than the last view; "" is any.
-func (l *Session) serveRoom(ctx context.Context, room string, left Place) error {
-	if err := l.look(ctx); err != nil {
+func (s *Session) serveRoom(ctx context.Context, room string, left Place) error {
+	if err := s.look(ctx); err != nil {
 		return err
 	}
-	if room == "" || room == l.feed.room {
-		return l.choose(ctx)
+	if room == "" || room == s.feed.room {
+		return s.choose(ctx)
 	}
-	return l.enter(ctx, room, left)
+	return s.enter(ctx, room, left)
 }
 
 // serveMessage goes to a message, in another room where it must.
-func (l *Session) serveMessage(ctx context.Context, room, id string) error {
-	if room != l.feed.room {
-		if err := l.serveRoom(ctx, room, Place{}); err != nil {
+func (s *Session) serveMessage(ctx context.Context, room, id string) error {
+	if room != s.feed.room {
+		if err := s.serveRoom(ctx, room, Place{}); err != nil {
 			return err
 		}
 	}
-	target, err := l.feed.loadAround(ctx, id)
+	target, err := s.feed.loadAround(ctx, id)
 	if err != nil {
 		return err
 	}
-	l.goTo(Aim{Kind: AimMessage, Key: target})
+	s.goTo(Aim{Kind: AimMessage, Key: target})
 	return nil
 }
 
-// hand gives the widgets a snapshot.
-func (l *Session) hand(ctx context.Context) {
-	f := &l.feed
-	if l.markRead(ctx) {
-		l.report(ctx, l.lookAt(ctx, slices.Values([]string{f.room})))
+// hand gives the reader a snapshot.
+func (s *Session) hand(ctx context.Context) {
+	f := &s.feed
+	if s.markRead(ctx) {
+		s.report(ctx, s.lookAt(ctx, slices.Values([]string{f.room})))
 	}
-	room := l.room(f.room)
-	book := l.nameBook(ctx)
+	room := s.room(f.room)
+	book := s.nameBook(ctx)
 	messages, quotes := book.Of(f.Messages), f.quotes(ctx)
 	for id, m := range quotes {
 		if m != nil {
@@ -559,43 +555,43 @@ func (l *Session) hand(ctx context.Context) {
 		}
 	}
 	seen := Stretch{
-		lang:     l.language(),
-		Messages: slices.Concat(messages, l.onTheWay()), quotes: quotes, Unread: l.read.firstUnread(f.Messages), Room: room, Now: l.Now(),
-		admins: adminsOf(&room, l.feed.members), names: book, me: l.view.Username,
+		lang:     s.language(),
+		Messages: slices.Concat(messages, s.onTheWay()), quotes: quotes, Unread: s.read.firstUnread(f.Messages), Room: room, Now: s.Now(),
+		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username,
 	}
-	l.deliver(&Snapshot{
+	s.deliver(&Snapshot{
 		Pins: f.pinned(ctx), Revisions: f.revisions,
-		View: l.view, Looks: l.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: l.link,
-		Older: f.Older, Newer: f.Newer, Jumps: l.jumps, Aim: l.aim, Before: f.before(&room), Names: book,
+		View: s.view, Looks: s.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
+		Older: f.Older, Newer: f.Newer, Jumps: s.jumps, Aim: s.aim, Before: f.before(&room), Names: book,
 	})
 }
 
-// deliver gives the widgets the snapshot s. Snapshots that come faster than the window
+// deliver gives the reader a snapshot. Snapshots that come faster than the reader
 // draws replace one another: at most one post is under way.
-func (l *Session) deliver(s *Snapshot) {
-	l.latest.Store(s)
-	if l.pending.Swap(true) {
+func (s *Session) deliver(snap *Snapshot) {
+	s.latest.Store(snap)
+	if s.pending.Swap(true) {
 		return
 	}
-	l.Post(func() {
-		l.pending.Store(false)
-		l.OnSnapshot(l.latest.Load())
+	s.Post(func() {
+		s.pending.Store(false)
+		s.OnSnapshot(s.latest.Load())
 	})
 }
 
 // nameBook has the names that people in the open room have now: members as the room
 // knows them, others as in their newest message here.
-func (l *Session) nameBook(ctx context.Context) NameBook {
+func (s *Session) nameBook(ctx context.Context) NameBook {
 	now := NameBook{}
-	for i := range l.feed.Messages {
-		m := &l.feed.Messages[i]
+	for i := range s.feed.Messages {
+		m := &s.feed.Messages[i]
 		now[m.SenderID] = chat.Person{Name: m.Sender, Tag: m.Tag}
 	}
-	if l.feed.members == nil {
-		l.feed.members, _ = l.node.Members(ctx, l.feed.room) // without an answer they are asked for again
+	if s.feed.members == nil {
+		s.feed.members, _ = s.node.Members(ctx, s.feed.room) // without an answer they are asked for again
 	}
-	for i := range l.feed.members {
-		for _, p := range l.feed.members[i].People {
+	for i := range s.feed.members {
+		for _, p := range s.feed.members[i].People {
 			now[p.ID] = p
 		}
 	}
@@ -605,118 +601,87 @@ func (l *Session) nameBook(ctx context.Context) NameBook {
 // markRead tells the node what the person has before the eyes. It is told again
 // whenever a line came or moved: the node alone knows which of them it counts. It
 // reports whether the node was told.
-func (l *Session) markRead(ctx context.Context) bool {
-	f := &l.feed
-	read, looks, atEnd := f.Messages, l.Seen(), !f.Newer && l.follows()
+func (s *Session) markRead(ctx context.Context) bool {
+	f := &s.feed
+	read, looks, atEnd := f.Messages, s.Seen(), !f.Newer && s.follows()
 	if !looks || !atEnd {
-		l.read.miss(f.Messages)
+		s.read.miss(f.Messages)
 	}
 	if !atEnd {
-		read = read[:l.lowest()+1]
+		read = read[:s.lowest()+1]
 	}
-	if !looks || len(read) == 0 || !atEnd && l.room(f.room).Unread == 0 {
+	if !looks || len(read) == 0 || !atEnd && s.room(f.room).Unread == 0 {
 		return false
 	}
 	now := mark{position: read[len(read)-1].Position, arrival: newestArrival(read), final: finals(read)}
-	if !now.beyond(l.read.told) {
+	if !now.beyond(s.read.told) {
 		return false
 	}
-	if err := l.node.MarkRead(ctx, f.room, now.position); err != nil {
+	if err := s.node.MarkRead(ctx, f.room, now.position); err != nil {
 		slog.Warn("room not marked as read", "room", f.room, "err", err)
 		return false
 	}
-	l.read.told = now
+	s.read.told = now
 	if atEnd {
-		l.read.upTo = max(l.read.upTo, now.arrival)
+		s.read.upTo = max(s.read.upTo, now.arrival)
 	}
 	return true
 }
 
-func (l *Session) report(ctx context.Context, err error) {
+func (s *Session) report(ctx context.Context, err error) {
 	if err == nil || ctx.Err() != nil {
 		return
 	}
 	slog.Warn("window could not be brought up to date", "err", err)
-	l.Post(func() { l.OnFailure(err) })
+	s.Post(func() { s.OnFailure(err) })
 }
 
-// ask is for the widgets; it never blocks. A want that finds the queue full is
+// ask is for the reader; it never blocks. A want that finds the queue full is
 // dropped: the list asks again when it next moves.
-func (l *Session) ask(w want) {
+func (s *Session) ask(w want) {
 	select {
-	case l.wants <- w:
+	case s.wants <- w:
 	default:
 	}
 }
 
-// Do calls the node off the widgets' goroutine. done, where it is not nil,
-// runs on theirs.
-func (c *Calls) Do(call func(context.Context) error, done func(error)) {
-	a := func(ctx context.Context) {
-		err := call(ctx)
-		if errors.Is(err, context.Canceled) && ctx.Err() != nil {
-			return
-		}
-		c.Post(func() { done(err) })
-	}
-	select {
-	case c.actions <- a:
-	default:
-		done(Busy())
-	}
-}
-
-// Try is act for a call that the widgets can stop. done is not called after that.
-func (c *Calls) Try(call func(context.Context) error, done func(error)) (stop func()) {
-	wanted, stop := context.WithCancel(context.Background())
-	c.Do(func(ctx context.Context) error {
-		defer context.AfterFunc(ctx, stop)()
-		return call(wanted)
-	}, func(err error) {
-		if wanted.Err() == nil {
-			done(err)
-		}
-	})
-	return stop
-}
-
-// Leave leaves a room. It is gone from the window at once, and back when that fails.
-func (l *Session) Leave(room string, done func(error)) {
-	l.leaving.Store(room, true)
-	l.ask(want{kind: wantRoom})
-	l.Do(func(ctx context.Context) error { return l.node.LeaveRoom(ctx, room) }, func(err error) {
-		l.leaving.Delete(room)
-		l.ask(want{kind: wantRoom})
+// Leave leaves a room. It is gone from the snapshots at once, and back when that fails.
+func (s *Session) Leave(room string, done func(error)) {
+	s.leaving.Store(room, true)
+	s.ask(want{kind: wantRoom})
+	s.Do(func(ctx context.Context) error { return s.node.LeaveRoom(ctx, room) }, func(err error) {
+		s.leaving.Delete(room)
+		s.ask(want{kind: wantRoom})
 		done(err)
 	})
 }
 
 // Typing lets the node know that the person writes in a room; while it is
 // being told, it is not told again.
-func (l *Session) Typing(room string) {
+func (s *Session) Typing(room string) {
 	select {
-	case l.typing <- room:
+	case s.typing <- room:
 	default:
 	}
 }
 
 // Search asks for matches; a query that still waits is forgotten. It is for the
-// widgets' goroutine.
-func (l *Session) Search(q chat.SearchQuery) {
+// reader's goroutine.
+func (s *Session) Search(q chat.SearchQuery) {
 	select {
-	case <-l.queries:
+	case <-s.queries:
 	default:
 	}
-	l.queries <- q
+	s.queries <- q
 }
 
 // Send queues a message; false when the queue is full.
-func (l *Session) Send(d chat.Draft) bool {
-	if l.hold != nil {
-		d.ClientID, d.Written = rand.Text(), l.Now()
+func (s *Session) Send(d chat.Draft) bool {
+	if s.hold != nil {
+		d.ClientID, d.Written = rand.Text(), s.Now()
 	}
 	select {
-	case l.drafts <- d:
+	case s.drafts <- d:
 		return true
 	default:
 		return false
@@ -737,12 +702,4 @@ type Node interface {
 	Typing(ctx context.Context, room string) error
 	MarkRead(ctx context.Context, room, position string) error
 	LeaveRoom(ctx context.Context, room string) error
-}
-
-// Message returns a message of the open room, or nil if it is not held.
-func (s *Snapshot) Message(id string) *chat.Message {
-	if i := IndexOf(s.Messages, id); i >= 0 {
-		return &s.Messages[i]
-	}
-	return nil
 }

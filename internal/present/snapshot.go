@@ -1,6 +1,11 @@
 package present
 
-import "tertulia/chat"
+import (
+	"cmp"
+	"slices"
+
+	"tertulia/chat"
+)
 
 // Place is where the view of a room stands: the lower edge of a message below
 // the upper edge of the view. The zero place is the end of the room.
@@ -28,19 +33,48 @@ const (
 	AimEnd                    // to the newest message, and follow
 )
 
-// Snapshot is a snapshot the loop hands to the widgets; nobody changes it later.
+// Snapshot is all that a reader sees at one moment. Nobody changes it later.
 type Snapshot struct {
 	View         chat.View
-	Looks        int    // when it differs from that of the state before, members may have changed
+	Looks        int    // when it differs from that of the snapshot before, members may have changed
 	Room         string // id of the open room, "" = none
 	Rows         []Row
 	Messages     []chat.Message
 	Pins         []chat.Message
-	Revisions    int // see feed
+	Revisions    int // counts the times when any message may have changed
 	Older, Newer bool
-	Jumps        int // when it differs from that of the state before, go to aim
+	Jumps        int // when it differs from that of the snapshot before, go to Aim
 	Aim          Aim
 	Before       uint64 // messages of the room before those held
 	Names        NameBook
 	Link         Link
+}
+
+// OpenedRoom is the open room as the view has it.
+func (s *Snapshot) OpenedRoom() (chat.Room, bool) { return FindRoom(s.View.Rooms, s.Room) }
+
+// Message returns a message of the open room, or nil if it is not held.
+func (s *Snapshot) Message(id string) *chat.Message {
+	if i := IndexOf(s.Messages, id); i >= 0 {
+		return &s.Messages[i]
+	}
+	return nil
+}
+
+// People returns the people of the open room: the last to write first, then the others by name.
+func (s *Snapshot) People() []chat.Person {
+	last := map[string]int{}
+	for i := range s.Messages {
+		last[s.Messages[i].SenderID] = i + 1
+	}
+	var all []chat.Person
+	for id, p := range s.Names {
+		if p.ID = id; id != "" && p.Name != "" {
+			all = append(all, p)
+		}
+	}
+	slices.SortFunc(all, func(a, b chat.Person) int {
+		return cmp.Or(last[b.ID]-last[a.ID], cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
+	return all
 }

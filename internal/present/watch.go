@@ -44,7 +44,7 @@ func (w *watch) poke() {
 }
 
 // readNetwork answers pokes, at most one in each watchPause, until ctx ends.
-func (l *Session) readNetwork(ctx context.Context) {
+func (s *Session) readNetwork(ctx context.Context) {
 	pause := time.NewTimer(0)
 	defer pause.Stop()
 	every := time.NewTicker(watchEvery)
@@ -54,9 +54,9 @@ func (l *Session) readNetwork(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-every.C:
-			l.watch.poke()
+			s.watch.poke()
 			continue
-		case <-l.watch.again:
+		case <-s.watch.again:
 		}
 		select {
 		case <-ctx.Done():
@@ -64,13 +64,13 @@ func (l *Session) readNetwork(ctx context.Context) {
 		case <-pause.C:
 		}
 		pause.Reset(watchPause)
-		room := *l.watch.room.Load()
+		room := *s.watch.room.Load()
 		if room == "" {
 			continue
 		}
-		g, err := l.glanceAt(ctx, room)
+		g, err := s.glanceAt(ctx, room)
 		if ctx.Err() == nil {
-			l.Post(func() { l.OnNetwork(g, err) })
+			s.Post(func() { s.OnNetwork(g, err) })
 		}
 	}
 }
@@ -82,12 +82,12 @@ type NetworkStatus struct {
 	Members []chat.Member
 }
 
-func (l *Session) glanceAt(ctx context.Context, room string) (*NetworkStatus, error) {
+func (s *Session) glanceAt(ctx context.Context, room string) (*NetworkStatus, error) {
 	g := &NetworkStatus{Room: room}
 	var err error
-	if g.Status, err = l.node.Status(ctx); err != nil {
+	if g.Status, err = s.node.Status(ctx); err != nil {
 		return g, err
 	}
-	g.Members, err = l.node.Members(ctx, room)
+	g.Members, err = s.node.Members(ctx, room)
 	return g, err
 }

@@ -200,7 +200,7 @@ func (c *View) viewed(keys []string) {
 // Stuck is told whether the list follows the end.
 func (c *View) Stuck(stuck bool) {
 	room := ""
-	if stuck && !c.Seeking { // else an older snapshot would call the loop back to the end
+	if stuck && !c.Seeking { // else an older snapshot would call the session back to the end
 		room = c.Listed
 	}
 	if c.session.Follow(room) != room && stuck {

@@ -32,7 +32,7 @@ type Picker struct {
 	OnType     func(text string) // without space around it
 	OnPick     func(i int)
 	OnClose    func()
-	OnShortcut func(fyne.Shortcut) bool // as composer.OnShortcut; may be nil
+	OnShortcut func(fyne.Shortcut) bool // gets every shortcut first, and reports whether it took it; may be nil
 	OnSize     func()                   // called when it wants another height; may be nil
 	OnDown     func()                   // called for Down while there is nothing to choose; may be nil
 

@@ -11,7 +11,7 @@ import (
 )
 
 // Sheet is a small window within the window: a title, a body, buttons. What
-// goes wrong in it is said in it. Enter does what act does, Escape closes the one
+// goes wrong in it is said in it. Enter does what Action does, Escape closes the one
 // on top.
 type Sheet struct {
 	width  float32
@@ -31,7 +31,7 @@ type Sheet struct {
 	below   func(*fyne.KeyEvent) // who gets keys once the sheet is gone
 }
 
-// NewSheet makes a sheet whose dismiss button closes it. act, unless it is "",
+// NewSheet makes a sheet whose Dismiss button closes it. act, unless it is "",
 // names a second button, which calls submit. A body that is higher than the window
 // scrolls.
 func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObject, submit func()) *Sheet {
@@ -111,7 +111,7 @@ func isCtrlEnter(s fyne.Shortcut) bool {
 	return ok && (key.Key() == fyne.KeyReturn || key.Key() == fyne.KeyEnter)
 }
 
-// CtrlEnter does what act does from a field that has its own use for Enter. It reports whether that was the shortcut.
+// CtrlEnter does what Action does from a field that has its own use for Enter. It reports whether that was the shortcut.
 func (s *Sheet) CtrlEnter(shortcut fyne.Shortcut) bool {
 	ok := isCtrlEnter(shortcut)
 	if ok {
@@ -133,13 +133,13 @@ func (s *Sheet) Hide() {
 	}
 }
 
-// Offer shows act or hides it. The other button then takes its place.
+// Offer shows Action or hides it. The other button then takes its place.
 func (s *Sheet) Offer(act bool) {
 	SetVisible(s.Action, act)
 	Relayout(s.Buttons)
 }
 
-// Begin says that act may do what it is for: it is not under way yet.
+// Begin says that Action may do what it is for: it is not under way yet.
 func (s *Sheet) Begin() bool {
 	if s.Action.Disabled() {
 		return false

@@ -85,7 +85,7 @@ func (s *Sketch) Prose(text string, k Ink, x, width float32) {
 func (s *Sketch) proseAt(text string, k Ink, x, y, width float32) float32 {
 	size := k.Size
 	if k.Bold {
-		size *= 1.08 // wrap measures regular letters, which are narrower
+		size *= 1.08 // Wrap measures regular letters, which are narrower
 	}
 	lines, _ := typeset.Wrap(text, width, size)
 	for i, line := range lines {

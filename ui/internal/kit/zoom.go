@@ -35,7 +35,7 @@ type Zoom struct {
 	OnShortcut func(fyne.Shortcut)
 
 	Image  *canvas.Image
-	Sizes  []*image.RGBA // as halves returns them; none while there is no picture
+	Sizes  []*image.RGBA // as Halves returns them; none while there is no picture
 	factor float32       // 1: all of the picture is in view
 	shift  fyne.Position // of its middle from that of the view
 }

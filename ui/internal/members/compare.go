@@ -24,7 +24,7 @@ type comparison struct {
 	picture *kit.QrPicture
 	words   *widget.RichText
 	undo    *kit.Button // takes the mark back
-	sheet   *kit.Sheet  // around it; its act says that the codes match
+	sheet   *kit.Sheet  // around it; its Action says that the codes match
 	dialogs *Dialogs
 	room    string // id
 	person  chat.Person

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
@@ -24,8 +25,8 @@ func TestTheConnectionIsSilentWhileItIsWell(t *testing.T) {
 		{"nobody", chat.View{NodeID: "n1", Healthy: true, Online: 2, Rooms: []chat.Room{{State: chat.Joined, Members: 3, Online: 1}}}, phrase.Nobody, string(kit.ColorOffline)},
 		{"joining", chat.View{NodeID: "n1", Healthy: true, Rooms: []chat.Room{{State: chat.Joining}}}, "", string(kit.ColorOnline)},
 	} {
-		if got, dot := networkText(&c.view, &present.Link{}); got != c.want || string(dot) != c.dot {
-			t.Errorf("%s: %q, %s; want %q, %s", c.name, got, dot, c.want, c.dot)
+		if got, tone := present.ConnectionText(locale.English, &c.view, &present.Link{}); got != c.want || string(ColorOf(tone)) != c.dot {
+			t.Errorf("%s: %q, %s; want %q, %s", c.name, got, ColorOf(tone), c.want, c.dot)
 		}
 	}
 }

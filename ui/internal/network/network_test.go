@@ -326,3 +326,24 @@ func TestWordsOfTheNetworkPageDoNotOverlapInPortuguese(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("system", "teal", locale.Portuguese))
 	checkPages(t)
 }
+
+func TestTheNetworkPageSaysFirstWhatIsTheMatter(t *testing.T) {
+	for _, c := range []struct {
+		member     chat.PeerState
+		peer       chat.Peer
+		warning    chat.WarningKind
+		how, means string
+	}{
+		{chat.PeerLeft, chat.Peer{State: chat.PeerLeft}, chat.WarnFirewall, phrase.FirewallHead, "TCP port"},
+		{chat.PeerLeft, chat.Peer{State: chat.PeerLeft}, chat.WarnNoNetwork, phrase.NoNetwork, phrase.NoNetworkWait},
+		{chat.PeerConnected, chat.Peer{State: chat.PeerSuspected}, "", phrase.BothConnected, phrase.ReachAll},
+		{chat.PeerConnected, chat.Peer{State: chat.PeerConnected, RTT: 3 * slowRTT}, "", phrase.BothConnected, phrase.ReachSlow},
+	} {
+		c.peer.Name = "n2"
+		status := chat.Status{Peers: []chat.Peer{c.peer}, Warnings: []chat.Warning{{Kind: c.warning}}}
+		n := NewState(&chat.Room{ID: "a", State: chat.Joined}, &status, []chat.Member{{Name: "n1", Self: true}, {Name: "n2", State: c.member}})
+		if how, means, _ := n.words(); how != c.how || !strings.Contains(means, c.means) {
+			t.Errorf("%q, %q; want %q, %q", how, means, c.how, c.means)
+		}
+	}
+}

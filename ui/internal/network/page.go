@@ -25,7 +25,7 @@ import (
 type Page struct {
 	widget.BaseWidget
 	OnClose    func()
-	OnShortcut func(fyne.Shortcut) bool // as composer.OnShortcut
+	OnShortcut func(fyne.Shortcut) bool // gets every shortcut
 
 	root   *fyne.Container
 	title  *widget.RichText

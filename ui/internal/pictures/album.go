@@ -20,7 +20,7 @@ const readWait = time.Minute
 // Album keeps the pictures that were asked for last. It reads one at a time, the last first: that one is in view.
 // The toolkit's goroutine owns it.
 type Album[K comparable] struct {
-	// OnRead is called when get has another answer for a key.
+	// OnRead is called when Get has another answer for a key.
 	OnRead func(K)
 
 	Calls *present.Calls
@@ -75,7 +75,7 @@ func (a *Album[K]) readNext() {
 	}, func(p image.Image, err error) {
 		a.busyUntil = time.Time{}
 		defer a.readNext()
-		if err != nil && !IsNoPicture(err) { // the next get tries again
+		if err != nil && !IsNoPicture(err) { // the next Get tries again
 			slog.Debug("picture not read", "err", err)
 			a.Slots = slices.DeleteFunc(a.Slots, func(other *Slot[K]) bool { return other == s })
 			return

@@ -187,7 +187,8 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	if r.Mentioned { // in colour also where the room is muted
 		room -= s.Badge("@", false, left+room+gap/2, lower) + gap/2
 	}
-	who, text, color := RoomPreview(r)
+	who, text, tone := present.RoomPreview(kit.Lang(), r)
+	color := network.ColorOf(tone)
 	x := float32(left)
 	if c.draft != "" && r.Unread == 0 {
 		who, text, color = "", markup.VisibleLine(c.draft), kit.ColorMuted
@@ -198,34 +199,9 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// RoomPreview is what a room's cell says of it, after who said it.
-func RoomPreview(r *chat.Room) (who, text string, color fyne.ThemeColorName) {
-	typing := present.TypingText(kit.Lang(), r.Typing)
-	switch {
-	case r.State == chat.Joining, r.State == chat.Archived:
-		return "", present.RoomState(kit.Lang(), r), kit.ColorOffline
-	case r.Waiting.Reason == chat.WaitRequest:
-		return "", present.RoomState(kit.Lang(), r), theme.ColorNamePrimary
-	case present.DirectClosed(r), r.Private() && r.Last == nil:
-		return "", present.RoomState(kit.Lang(), r), kit.ColorMuted
-	case !present.MayWrite(r):
-		return "", present.RoomState(kit.Lang(), r), theme.ColorNameError
-	case len(r.Newcomers) > 0:
-		return "", present.NewcomerText(kit.Lang(), &r.Newcomers[0]), theme.ColorNamePrimary
-	case typing != "":
-		return "", typing, theme.ColorNamePrimary
-	case r.Last == nil:
-		return "", kit.Lang().Members(r.Members), kit.ColorMuted
-	}
-	if who, text = present.Preview(kit.Lang(), r.Last); r.Kind == chat.Notes || r.Kind == chat.Direct && r.Last.SenderID == r.With.ID {
-		who = ""
-	}
-	return who, text, kit.ColorMuted
-}
-
 // RoomItem returns a room as an item of a picker.
 func RoomItem(r *chat.Room) kit.PickItem {
-	who, text, _ := RoomPreview(r)
+	who, text, _ := present.RoomPreview(kit.Lang(), r)
 	item := kit.PickItem{Title: markup.VisibleLine(r.Name), By: who, Text: text, Who: r.ID}
 	if r.Unread > 0 {
 		item.When = kit.Lang().NewMessages(r.Unread)

@@ -15,7 +15,7 @@ func (l level) Right() bool { return l%2 == 1 }
 
 // levelsOf finds the level of each byte of a paragraph, and that of the
 // paragraph itself, by Unicode's annex 9. The rules for characters that set a
-// direction are left out: visible leaves none in a text. Levels is nil where all
+// direction are left out: markup.Visible leaves none in a text. Levels is nil where all
 // is read from the left.
 func levelsOf(text string) (levels []level, paragraph level) {
 	classes, right := classesOf(text)
