@@ -2,7 +2,7 @@ package ui
 
 import (
 	"strings"
-	_ "unsafe"
+	_ "unsafe" // for go:linkname
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"

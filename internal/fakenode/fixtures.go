@@ -164,8 +164,11 @@ func Crowd(n int) (chat.Status, []chat.Member) {
 	return s, members
 }
 
-// Ben and Carla wait to be let in.
-var Ben, Carla = chat.Newcomer{Name: "Ben", PeerID: "peer-ben", InvitedBy: "Ana"}, chat.Newcomer{Name: "Carla", PeerID: "peer-carla"}
+// People who wait to be let in.
+var (
+	Ben   = chat.Newcomer{Name: "Ben", PeerID: "peer-ben", InvitedBy: "Ana"}
+	Carla = chat.Newcomer{Name: "Carla", PeerID: "peer-carla"}
+)
 
 // LongInvite is as long as links from a house with several networks are.
 func LongInvite() string {
