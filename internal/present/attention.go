@@ -167,16 +167,16 @@ func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool)
 	}
 	alert := alertOf(r.Settings.Notify, s.Alert())
 	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
-		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.Mentions(m.Text, s.view.Username) || s.answersMine(ctx, r.ID, m)
+		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.Mentions(m.Text, s.view.Username) || answersMine(ctx, s.node, r.ID, m)
 	})
 }
 
 // answersMine tells whether m answers a message of the person's own.
-func (s *Session) answersMine(ctx context.Context, room string, m *chat.Message) bool {
+func answersMine(ctx context.Context, node Node, room string, m *chat.Message) bool {
 	if m.ReplyTo == "" {
 		return false
 	}
-	page, err := s.node.Page(ctx, chat.PageQuery{Room: room, Around: m.ReplyTo, Limit: 1})
+	page, err := node.Page(ctx, chat.PageQuery{Room: room, Around: m.ReplyTo, Limit: 1})
 	return err == nil && len(page.Messages) == 1 && page.Messages[0].Mine
 }
 

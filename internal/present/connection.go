@@ -54,7 +54,7 @@ func (s *Session) arrive(ctx context.Context, was *chat.View) error {
 	s.link.Before, s.link.Since = was.NodeID, s.Now()
 	clear(s.attention.rooms)
 	for i := range was.Rooms {
-		position, err := s.readUpTo(ctx, &was.Rooms[i])
+		position, err := readUpTo(ctx, s.node, &was.Rooms[i])
 		if err == nil && position != "" {
 			err = s.node.MarkRead(ctx, was.Rooms[i].ID, position)
 		}
@@ -81,18 +81,18 @@ func differ(a, b []chat.Message) bool {
 
 // readUpTo returns the position of the last message that the person has read in a room, ""
 // if there is none.
-func (s *Session) readUpTo(ctx context.Context, r *chat.Room) (string, error) {
+func readUpTo(ctx context.Context, node Node, r *chat.Room) (string, error) {
 	if r.Last == nil {
 		return "", nil
 	}
 	if r.Unread == 0 {
 		return r.Last.Position, nil
 	}
-	first, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Around: r.FirstUnread, Limit: 1})
+	first, err := node.Page(ctx, chat.PageQuery{Room: r.ID, Around: r.FirstUnread, Limit: 1})
 	if err != nil || len(first.Messages) == 0 {
 		return "", err
 	}
-	before, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Before: first.Messages[0].Position, Limit: 1})
+	before, err := node.Page(ctx, chat.PageQuery{Room: r.ID, Before: first.Messages[0].Position, Limit: 1})
 	if err != nil || len(before.Messages) == 0 {
 		return "", err
 	}

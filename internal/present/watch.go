@@ -68,7 +68,7 @@ func (s *Session) readNetwork(ctx context.Context) {
 		if room == "" {
 			continue
 		}
-		g, err := s.glanceAt(ctx, room)
+		g, err := networkStatus(ctx, s.node, room)
 		if ctx.Err() == nil {
 			s.Post(func() { s.OnNetwork(g, err) })
 		}
@@ -82,12 +82,12 @@ type NetworkStatus struct {
 	Members []chat.Member
 }
 
-func (s *Session) glanceAt(ctx context.Context, room string) (*NetworkStatus, error) {
+func networkStatus(ctx context.Context, node Node, room string) (*NetworkStatus, error) {
 	g := &NetworkStatus{Room: room}
 	var err error
-	if g.Status, err = s.node.Status(ctx); err != nil {
+	if g.Status, err = node.Status(ctx); err != nil {
 		return g, err
 	}
-	g.Members, err = s.node.Members(ctx, room)
+	g.Members, err = node.Members(ctx, room)
 	return g, err
 }
