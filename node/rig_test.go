@@ -234,6 +234,9 @@ func (r *rig) untilShown(id string) chat.Message {
 		}
 		return i >= 0
 	})
+	for _, room := range r.rooms.All() { // a line is on the disk before the view that knows its author is published
+		room.Refresh(r.t.Context())
+	}
 	return found
 }
 

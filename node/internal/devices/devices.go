@@ -28,7 +28,7 @@ import (
 )
 
 // One person on several devices. All have the person's key, and each is a member of its own in the
-// person's rooms. This file links and removes them, devicesync.go keeps them alike, and devicerooms.go
+// person's rooms. This file links and removes them, sync.go keeps them alike, and rooms.go
 // has what rooms see of them.
 
 // Devices are those of this node's person.

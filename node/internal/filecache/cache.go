@@ -1,5 +1,8 @@
 // Package filecache keeps the files that come with messages: it adds, fetches, serves and clears them. It does not know how a
 // message reads.
+//
+// A message has the key and the id of its file; the file itself comes from any member that has it. Small ones are fetched at
+// once, others when somebody asks for them. fetch.go gives each its turns, and pull.go moves the pieces.
 package filecache
 
 import (
@@ -180,10 +183,6 @@ func (c *Cache) decline(r *replica.Room, id files.ID) error {
 func (c *Cache) tell(r *replica.Room) {
 	c.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): chat.BeforeAll}})
 }
-
-// Files that come with messages. The message has the key and the id; the file itself comes from any member that has
-// it. Small ones are fetched at once, others when somebody asks for them. This file and addfile.go have the calls,
-// cabinet.go decides which files are kept, filefetch.go gives each its turns, and pull.go moves the pieces.
 
 // FileFrom returns the file of a draft, nil if it has none.
 func (c *Cache) FileFrom(d *chat.Draft) (*ordering.File, error) {

@@ -196,7 +196,7 @@ func (s *Tracker) Keep(done *Merge) {
 	s.Merges = s.Merges[max(0, len(s.Merges)-chat.MaxMerges):]
 }
 
-// saved is how seams are kept on disk.
+// saved is how a Tracker is kept on disk.
 type saved struct {
 	Merges []chat.Merge
 	Away   map[string]int64 // by device key in hex: Unix time in milliseconds

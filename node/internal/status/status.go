@@ -4,6 +4,7 @@ package status
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -257,4 +258,23 @@ func (rp *Reporter) links(v *roomview.View) []chat.Link {
 	}
 	slices.SortFunc(list, func(a, b chat.Link) int { return cmp.Or(strings.Compare(a.A, b.A), strings.Compare(a.B, b.B)) })
 	return list
+}
+
+// InWords is an error as people read it.
+func InWords(err error) string {
+	if e, ok := errors.AsType[*chat.Error](err); ok {
+		return strings.TrimSpace(e.Message + " " + e.Hint)
+	}
+	return err.Error()
+}
+
+// Online counts the members of our rooms that are connected: whoever else is
+// connected is no company.
+func (rp *Reporter) Online() (count int) {
+	for _, p := range rp.host.Net.Peers() {
+		if p.Member && (p.State == p2p.Connected || p.State == p2p.Suspected && rp.host.Connections.SeemsOnline(p.Device)) {
+			count++
+		}
+	}
+	return count
 }
