@@ -83,10 +83,10 @@ test: ## install what tests lack; test every package, 300 worlds of the simulato
 check: test ## test, then what is long: lint, other systems, the promises, all end-to-end tests, races, 5,000 worlds
 	@.ci/beside 'compat other-e2e race' 'lint generated race-build cross long-tests'
 
-# Storage comes first: what its tests do to the disk looks like a fault to a node.
+# Storage comes first: what its tests do to the disk looks like a fault to a node. The tests of nodes mostly wait.
 short-tests:
 	$(UNIT) -short ./storage/... ./p2p/...
-	$(UNIT) -short $$(.ci/list others)
+	$(UNIT) -short -parallel 4 $$(.ci/list others)
 
 pure-tests:
 	$(UNIT) -short $$(.ci/list pure)

@@ -16,7 +16,7 @@ import (
 // could be one, since members may write many that delete nothing.
 func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 	noted, allFinal := r.Deletes.Load(), true
-	for after, more := uint64(0), noted > 0; more; {
+	for after, more := uint64(0), noted > r.Erased.Load(); more; {
 		page, err := x.host.Store.Deletions(ctx, r.ID, after, chat.MaxPage)
 		if err != nil {
 			return err
@@ -31,7 +31,7 @@ func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 		}
 	}
 	if allFinal {
-		r.Deletes.CompareAndSwap(noted, 0) // unless more have come meanwhile
+		r.Erased.Store(noted) // more may have come meanwhile
 	}
 	return nil
 }

@@ -18,7 +18,7 @@ func (r *shared) noteDeletions(w *storage.Write) {
 	if len(w.Opened) > 0 || slices.ContainsFunc(w.Entries, deletes) {
 		r.Deletes.Add(1)
 	}
-	if r.Deletes.Load() > 0 && (len(w.Finals) > 0 || len(w.Opened) > 0 || w.Install != nil) {
+	if r.Deletes.Load() > r.Erased.Load() && (len(w.Finals) > 0 || len(w.Opened) > 0 || w.Install != nil) {
 		r.OnDeletion()
 	}
 }

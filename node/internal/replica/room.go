@@ -69,7 +69,8 @@ type shared struct {
 	done  chan struct{} // closed when run returned
 	view  atomic.Pointer[roomview.View]
 
-	Deletes atomic.Uint64 // commits that deleted or corrected something which may still be on the disk (release.go)
+	Deletes atomic.Uint64 // counts the commits that deleted or corrected something (release.go)
+	Erased  atomic.Uint64 // how many of them have left no text on the disk
 
 	// The room's goroutine alone touches what follows.
 	ctx      context.Context // of run: ends what the room started
