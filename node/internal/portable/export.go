@@ -73,23 +73,23 @@ func NewExporter(s *storage.Store, room storage.Room, ring *roomkey.Ring, name f
 	return &Exporter{store: s, room: room, ring: ring, name: name, chains: make(map[ordering.Origin]*exportedChain)}
 }
 
-// exportedLine is a line of the history and the record of it.
-type exportedLine struct {
+// Line is a line of the history and the record of it.
+type Line struct {
 	archive.Record
 	row  storage.Row
 	said *storage.Line // how the signed entry reads
 }
 
 // lines yields the final lines up to an index.
-func (x *Exporter) lines(ctx context.Context, last uint64) iter.Seq2[exportedLine, error] {
-	return func(yield func(exportedLine, error) bool) {
+func (x *Exporter) lines(ctx context.Context, last uint64) iter.Seq2[Line, error] {
+	return func(yield func(Line, error) bool) {
 		for after := uint64(0); after < last; {
 			rows, err := x.store.Finals(ctx, x.room.ID, after, int(min(chat.MaxPage, last-after)))
 			if err == nil && len(rows) == 0 {
 				err = fmt.Errorf("node: export %s: nothing after message %d", x.room.ID, after)
 			}
 			if err != nil {
-				yield(exportedLine{}, err)
+				yield(Line{}, err)
 				return
 			}
 			for _, row := range rows {
@@ -104,8 +104,8 @@ func (x *Exporter) lines(ctx context.Context, last uint64) iter.Seq2[exportedLin
 }
 
 // withTail yields the final lines, and then those that are not final.
-func (x *Exporter) withTail(ctx context.Context, finals iter.Seq2[exportedLine, error]) iter.Seq2[exportedLine, error] {
-	return func(yield func(exportedLine, error) bool) {
+func (x *Exporter) withTail(ctx context.Context, finals iter.Seq2[Line, error]) iter.Seq2[Line, error] {
+	return func(yield func(Line, error) bool) {
 		last := storage.FinalPlace(0)
 		for line, err := range finals {
 			if !yield(line, err) || err != nil {
@@ -115,7 +115,7 @@ func (x *Exporter) withTail(ctx context.Context, finals iter.Seq2[exportedLine, 
 		}
 		rows, err := x.store.LinesAfter(ctx, x.room.ID, last)
 		if err != nil {
-			yield(exportedLine{}, err)
+			yield(Line{}, err)
 			return
 		}
 		for _, row := range rows {
@@ -154,7 +154,7 @@ func (x *Exporter) rest(ctx context.Context) iter.Seq2[ordering.Run, error] {
 }
 
 // Line returns the record of a row, with the runs that its author wrote since the last one.
-func (x *Exporter) Line(ctx context.Context, row storage.Row) (exportedLine, error) {
+func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 	c := x.chains[row.ID.Origin]
 	if c == nil {
 		c = &exportedChain{}
@@ -162,10 +162,10 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (exportedLine, err
 	}
 	runs, err := c.upTo(ctx, x, row)
 	if err != nil {
-		return exportedLine{}, err
+		return Line{}, err
 	}
 	e := c.take(row.Hash)
-	line := exportedLine{row: row, Record: archive.Record{
+	line := Line{row: row, Record: archive.Record{
 		Type: typeOf(e), Timestamp: archive.Seconds(e.WallMS), ID: e.ID().String(), Lamport: e.TS, Node: x.name(e.Origin),
 		Room: x.room.Name, Tentative: row.Index == 0, Index: row.Index, Epoch: row.Epoch, Late: row.Late, Runs: runs,
 	}}
