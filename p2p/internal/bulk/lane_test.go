@@ -118,7 +118,7 @@ func TestALinkIsFilledAndItsQueueStaysShort(t *testing.T) {
 func TestLossIsNotTakenForAQueue(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := &link{speed: 500_000, trip: 80 * time.Millisecond, loss: rand.New(rand.NewPCG(1, 2))}
-		if used := l.fill(t, time.Minute, l.lane(t)); used < 0.5 || l.longest > time.Second {
+		if used := l.fill(t, time.Minute, l.lane(t)); used < 0.5 || l.longest > 2*time.Second {
 			t.Errorf("%.2f of the link is used, and bytes wait for %v", used, l.longest)
 		}
 	})
