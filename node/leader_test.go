@@ -116,6 +116,20 @@ func (r *rig) untilFinal(id string) (m chat.Message) {
 // sameFinals waits until as many messages are final at all nodes, and nothing is
 // tentative; it compares the lists and returns one.
 func sameFinals(texts int, nodes ...*rig) []chat.Message {
+	nodes[0].t.Helper()
+	for end := time.Now().Add(patience); ; time.Sleep(10 * time.Millisecond) { // a line such as "joined" may come meanwhile
+		list, unsettled := finalsNow(texts, nodes)
+		if unsettled == "" {
+			return list
+		}
+		if time.Now().After(end) {
+			nodes[0].t.Fatal(unsettled)
+		}
+	}
+}
+
+// finalsNow is one try of sameFinals. It says why the lists may still change.
+func finalsNow(texts int, nodes []*rig) (_ []chat.Message, unsettled string) {
 	lists := make([][]chat.Message, len(nodes))
 	for i, r := range nodes {
 		r.t.Helper()
@@ -148,13 +162,13 @@ func sameFinals(texts int, nodes ...*rig) []chat.Message {
 			}
 		}
 		if len(lists[i]) != len(lists[0]) {
-			first.t.Fatalf("%s has %d final lines, %s has %d", r.NodeID(), len(lists[i]), first.NodeID(), len(lists[0]))
+			return nil, fmt.Sprintf("%s has %d final lines, %s has %d", r.NodeID(), len(lists[i]), first.NodeID(), len(lists[0]))
 		}
 		if shown := r.lines(); !slices.EqualFunc(shown, lists[i], func(a, b chat.Message) bool { return a.ID == b.ID }) {
-			first.t.Fatalf("%s shows %d lines, of which %d are final", r.NodeID(), len(shown), len(lists[i]))
+			return nil, fmt.Sprintf("%s shows %d lines, of which %d are final", r.NodeID(), len(shown), len(lists[i]))
 		}
 	}
-	return lists[0]
+	return lists[0], ""
 }
 
 // reading follows the finals of a node.

@@ -67,7 +67,7 @@ func (h heckler) hears() bool {
 }
 
 // eventually repeats try until it succeeds.
-func eventually(t *testing.T, what string, try func() bool) {
+func eventually(t testing.TB, what string, try func() bool) {
 	t.Helper()
 	for end := time.Now().Add(patience); !try(); time.Sleep(time.Millisecond) { // a loop without a pause starves the nodes
 		if time.Now().After(end) {

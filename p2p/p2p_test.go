@@ -270,6 +270,10 @@ func pair(t testing.TB, change ...func(*Config)) (a, b *node) {
 	befriend(a, b)
 	a.await(t, "up", b.Self())
 	b.await(t, "up", a.Self())
+	// Both dial, and the slower dial is given up. A request on its connection would fail.
+	eventually(t, "both have the same connections", func() bool {
+		return len(a.host.Network().ConnsToPeer(b.host.ID())) == len(b.host.Network().ConnsToPeer(a.host.ID()))
+	})
 	return a, b
 }
 
@@ -875,12 +879,12 @@ func TestFetchEndsWithItsContextAndWithItsConsumer(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	_, err := b.Fetch(ctx, a.Self(), wire.FetchRequest{}, func(ordering.Run) error { cancel(); return nil })
 	if !errors.Is(err, context.Canceled) {
-		t.Errorf("fetch ends with %v, want cancelled", err)
+		t.Fatalf("fetch ends with %v, want cancelled", err)
 	}
 	<-ended
 	full := errors.New("disk full")
 	if _, err := b.Fetch(context.Background(), a.Self(), wire.FetchRequest{}, func(ordering.Run) error { return full }); !errors.Is(err, full) {
-		t.Errorf("fetch ends with %v, want the consumer's error", err)
+		t.Fatalf("fetch ends with %v, want the consumer's error", err)
 	}
 	<-ended
 }
