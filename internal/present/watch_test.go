@@ -2,6 +2,7 @@ package present
 
 import (
 	"context"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -16,9 +17,19 @@ func TestTheNetworkIsReadTwiceASecondAtMostAndOnlyWhileLookedAt(t *testing.T) {
 		n := fakenode.New()
 		fakenode.Lobby(n, 1)
 		l := Open(n, nil, locale.English, func(f func()) { f() })
-		var seen []time.Time
+		var mu sync.Mutex
+		var reads []time.Time
+		seen := func() []time.Time {
+			mu.Lock()
+			defer mu.Unlock()
+			return reads
+		}
 		l.OnSnapshot, l.OnFailure = func(*Snapshot) {}, func(error) {}
-		l.OnNetwork = func(*NetworkStatus, error) { seen = append(seen, time.Now()) }
+		l.OnNetwork = func(*NetworkStatus, error) {
+			mu.Lock()
+			defer mu.Unlock()
+			reads = append(reads, time.Now())
+		}
 		ctx, cancel := context.WithCancel(t.Context())
 		done := make(chan []chat.Draft, 1)
 		go func() { done <- l.Run(ctx) }()
@@ -36,24 +47,24 @@ func TestTheNetworkIsReadTwiceASecondAtMostAndOnlyWhileLookedAt(t *testing.T) {
 		l.WatchNetwork("lobby")
 		change(300) // three seconds
 		synctest.Wait()
-		if got := len(seen); got < 5 || got > 7 {
+		if got := len(seen()); got < 5 || got > 7 {
 			t.Errorf("read %d times in three seconds of changes, want about six", got)
 		}
-		for i := 1; i < len(seen); i++ {
-			if d := seen[i].Sub(seen[i-1]); d < watchPause {
+		for i := 1; i < len(seen()); i++ {
+			if d := seen()[i].Sub(seen()[i-1]); d < watchPause {
 				t.Errorf("read again after %v", d)
 			}
 		}
-		before := len(seen)
+		before := len(seen())
 		time.Sleep(4 * watchEvery)
 		synctest.Wait()
-		if got := len(seen) - before; got < 3 || got > 5 {
+		if got := len(seen()) - before; got < 3 || got > 5 {
 			t.Errorf("read %d times in %v without changes, want about four", got, 4*watchEvery)
 		}
 		l.WatchNetwork("")
-		before = len(seen)
+		before = len(seen())
 		change(300)
-		if len(seen) != before {
+		if len(seen()) != before {
 			t.Error("the network is read though nobody looks any more")
 		}
 		cancel()
