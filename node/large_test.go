@@ -88,6 +88,7 @@ func (r *rig) fill(n int) {
 	r.t.Helper()
 	r.say("hello")
 	key := must(r.people.ClientKey(r.t.Context(), person))(r.t)
+	other := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)) // own messages are never unread
 	chance := rand.New(rand.NewPCG(1, 2))
 	frequent := rand.NewZipf(chance, 1.07, 1, uint64(len(vocabulary)-1))
 	text := func() string {
@@ -102,6 +103,9 @@ func (r *rig) fill(n int) {
 		answers := make(chan error, count)
 		said := make([]*replica.Saying, count)
 		for i := range said {
+			if at+i == n-unreadLast {
+				key = other
+			}
 			said[i] = r.message(key, strconv.Itoa(at+i), text())
 			said[i].Reply = func(_ ordering.Ref, _ bool, err error) { answers <- err }
 		}
