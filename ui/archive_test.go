@@ -26,12 +26,12 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	s.win.dialogs.archive.AskExport(*s.room("a"))
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText(path)
 	s.Press(phrase.Save)
-	s.Until("a refusal", func() bool { return s.Reads(phrase.FileThere) })
+	s.Until("a refusal", func() bool { return s.Reads("There is already a file ~/book.jsonl. Take another name.") })
 	s.closeSheets()
 
 	s.win.showSettings()
 	s.Press(phrase.Import)
-	for name, told := range map[string]string{"none.jsonl": phrase.FileNoHistory, ".": "Line 1 is no message."} {
+	for name, told := range map[string]string{"none.jsonl": "There is no file or directory ~/none.jsonl.", ".": "Line 1 is no message."} {
 		sheetstest.OnTop[*kit.Entry](s)[0].SetText(home + "/" + name)
 		s.Press(phrase.ImportDo)
 		s.Until("a refusal", func() bool { return s.Reads(told) })

@@ -82,7 +82,7 @@ func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
 	test.Type(s.win.room.Editor.Field, "look")
 	s.win.uploads.Dropped(fyne.Position{}, []fyne.URI{storage.NewFileURI(tempFile(t, "a.txt")), storage.NewFileURI(t.TempDir()), storage.NewFileURI(tempFile(t, "b.txt"))})
 	sheet := s.untilAttached(2)
-	if !strings.Contains(s.Words(), phrase.FileIsFolder) || sheet.Metadata.Visible() {
+	if !strings.Contains(s.Words(), "is not a file. To send a folder") || sheet.Metadata.Visible() {
 		t.Errorf("the sheet says %q", s.Words())
 	}
 	copied := photo(t, 90, 60)
@@ -114,7 +114,7 @@ func TestAFileThatFailsStaysInTheSheetAndCancelSendsNothing(t *testing.T) {
 	sheet := s.untilAttached(2)
 	os.Remove(gone)
 	s.Press(phrase.Send)
-	s.Until("the reason", func() bool { return strings.Contains(s.Words(), phrase.FileUnread) })
+	s.Until("the reason", func() bool { return strings.Contains(s.Words(), "There is no file or directory") })
 	sheet.Remove(sheet.Files[0])
 	s.Press(phrase.Send)
 	s.Until("the progress", func() bool { return sheet.Progress.Value == 1 })

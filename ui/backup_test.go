@@ -28,7 +28,7 @@ func TestABackupIsMadeInTheSettings(t *testing.T) {
 	s := newStageWith(t, n, Config{Backup: func(_ context.Context, file, passphrase string) error {
 		if there {
 			there = false
-			return chat.Errorf(chat.CodeConflict, "there is one")
+			return chat.Errorf(chat.CodeConflict, "There is already a file %s.", "b.age")
 		}
 		asked = []string{file, passphrase}
 		return nil
@@ -45,7 +45,7 @@ func TestABackupIsMadeInTheSettings(t *testing.T) {
 	}
 	fields[2].SetText("first")
 	s.Press(kit.Tr(phrase.Save))
-	s.Until("the answer", func() bool { return s.Reads(kit.Tr(phrase.FileThere)) })
+	s.Until("the answer", func() bool { return s.Reads("There is already a file b.age.") })
 	s.Press(kit.Tr(phrase.Save))
 	s.Until("it says so", func() bool { return s.Reads(kit.Tr(phrase.BackupMade)) })
 	if len(asked) != 2 || filepath.Dir(asked[0]) != home || !strings.HasSuffix(asked[0], ".age") || asked[0] == kit.FromHome(taken) || asked[1] != "first" {
@@ -57,7 +57,7 @@ func TestABackupIsMadeInTheSettings(t *testing.T) {
 }
 
 func TestAFreshWindowRestoresABackup(t *testing.T) {
-	answers := []error{chat.Errorf(chat.CodeNotFound, "The backup %s cannot be read.", "/backup.age"), chat.Errorf(chat.CodeForbidden, "wrong"), nil}
+	answers := []error{chat.Errorf(chat.CodeNotFound, "The backup %s cannot be read.", "/backup.age"), chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup."), nil}
 	var asked []string
 	s := newStageWith(t, fakenode.New(), Config{Restore: func(_ context.Context, file, passphrase string) error {
 		asked = append(asked, file+" "+passphrase)
@@ -68,7 +68,7 @@ func TestAFreshWindowRestoresABackup(t *testing.T) {
 	s.Until("the first step", func() bool { return s.win.onboarding.Root.Visible() })
 	s.win.onboarding.Restore.OnTapped()
 	fields := sheetstest.OnTop[*kit.Entry](s)
-	for i, told := range []string{"The backup /backup.age cannot be read.", kit.Tr(phrase.PassphraseWrong), ""} {
+	for i, told := range []string{"The backup /backup.age cannot be read.", "This is not the passphrase of the backup.", ""} {
 		fields[0].SetText("/backup.age")
 		fields[1].SetText("secret")
 		s.Press(kit.Tr(phrase.RestoreDo))

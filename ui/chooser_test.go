@@ -57,7 +57,7 @@ func TestSelectedFilesAreFetchedSavedAndCounted(t *testing.T) {
 	t.Setenv("USERPROFILE", home)
 	s.win.room.Downloads.SaveFiles(s.win.shown.Room, s.win.shown.Messages)
 	s.Until("the count", func() bool { return strings.Contains(s.win.notice.Text.String(), "2 of 3") })
-	if files, _ := os.ReadDir(home); len(files) != 2 || !strings.Contains(s.win.notice.Text.String(), phrase.FileNotWritten) {
+	if files, _ := os.ReadDir(home); len(files) != 2 || !strings.Contains(s.win.notice.Text.String(), "unwritable cannot be written.") {
 		t.Errorf("saved: %v; the notice says %q", files, s.win.notice.Text.String())
 	}
 }

@@ -17,7 +17,7 @@ func TestANewDeviceTakesOnlyAWholeLinkCode(t *testing.T) {
 	code := sheetstest.OnTop[*kit.Entry](s)[0]
 	code.SetText(fakenode.DeviceCode[:len(fakenode.DeviceCode)-4])
 	s.Press(phrase.DeviceJoin)
-	if !strings.Contains(s.Words(), phrase.DeviceCodeWrong) {
+	if !strings.Contains(s.Words(), "This link code is mistyped or incomplete.") {
 		t.Errorf("half a code: %s", s.Words())
 	}
 	code.SetText(fakenode.DeviceCode)

@@ -69,7 +69,7 @@ func (s *stage) rowsThatSay(text string) (found []present.Row) {
 
 func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 	n, own := newAbroad(), fakenode.New()
-	answers := []error{chat.Errorf(chat.CodeForbidden, "a guest's"), chat.Errorf(chat.CodeExpired, "revoked"), chat.Errorf(chat.CodeUnreachable, "silent"), nil}
+	answers := []error{chat.Errorf(chat.CodeForbidden, "The link is a guest's."), chat.Errorf(chat.CodeExpired, "The link was revoked."), chat.Errorf(chat.CodeUnreachable, "The node is silent."), nil}
 	s := newStageWith(t, own, Config{Use: func(_ context.Context, links string) (Source, error) {
 		if links == "" {
 			return Source{Node: own}, nil
@@ -82,18 +82,19 @@ func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 	s.win.onboarding.Source.OnTapped()
 	field := sheetstest.OnTop[*kit.Entry](s)[0]
 	for text, told := range map[string]string{
-		"hello": phrase.LinksWrong, attachLink("Ana") + " " + attachLink("Bob"): phrase.LinksDiffer, fakenode.SomeInvite(fakenode.Start): phrase.LinksInvite,
+		"hello": "This is not an attach link.", attachLink("Ana") + " " + attachLink("Bob"): "for different people: Ana and Bob.",
+		fakenode.SomeInvite(fakenode.Start): "This is an invite to a conversation, not an attach link.",
 	} {
 		field.SetText(text)
 		s.Press(kit.Tr(phrase.ElsewhereUse))
-		if !s.Reads(kit.Tr(told)) {
+		if !s.Reads(told) {
 			t.Errorf("%.30q is not refused with %q", text, told)
 		}
 	}
 	field.SetText(attachLink("Ana") + "\n" + attachLink("Ana"))
-	for _, told := range []string{phrase.LinksGuest, phrase.LinksOver, phrase.LinksSilent} {
+	for _, told := range []string{"The link is a guest's.", "The link was revoked.", "The node is silent."} {
 		s.Press(kit.Tr(phrase.ElsewhereUse))
-		s.Until(told, func() bool { return s.Reads(kit.Tr(told)) })
+		s.Until(told, func() bool { return s.Reads(told) })
 	}
 	s.Press(kit.Tr(phrase.ElsewhereUse))
 	s.Until("the conversations elsewhere", func() bool { return s.win.shown.Room == "a" && len(s.win.shown.Rows) > 0 })

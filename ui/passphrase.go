@@ -27,7 +27,7 @@ func AskPassphrase(app fyne.App, set Settings, open func(passphrase string) erro
 			fyne.Do(func() {
 				s.Action.Enable()
 				if err != nil {
-					field.Refuse(kit.Tr(phrase.PassphraseWrong))
+					field.Refuse(kit.Explain(err))
 					return
 				}
 				passphrase = entered

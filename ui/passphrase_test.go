@@ -20,7 +20,7 @@ func underLock(t *testing.T, opens *string) *stage {
 		HasPassphrase: func() bool { return *opens != "" },
 		SetPassphrase: func(now, next string) error {
 			if now != *opens {
-				return chat.Errorf(chat.CodeForbidden, "wrong")
+				return chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the data in %s.", "/data")
 			}
 			*opens = next
 			return nil
@@ -50,7 +50,7 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 	s.Until("the settings say so", func() bool { return s.Reads(kit.Tr(phrase.PassphraseSaved)) })
 	s.Press(kit.Tr(phrase.Switch))
 	enter("wrong", "second", "second")
-	s.Until("the answer", func() bool { return s.Reads(kit.Tr(phrase.PassphraseWrong)) })
+	s.Until("the answer", func() bool { return s.Reads("This is not the passphrase of the data in /data.") })
 	if s.win.win.Canvas().Focused() != sheetstest.OnTop[*kit.Entry](s)[0] || opens != "first" {
 		t.Errorf("the data opens with %q after a wrong one, or the cursor is not there", opens)
 	}

@@ -191,9 +191,10 @@ func TestAnInviteIsReadWhileItIsTyped(t *testing.T) {
 		typed, want string
 		valid       bool
 	}{
-		{"nonsense", phrase.InviteWrong, false},
-		{fakenode.SomeInvite(time.Time{})[:60], phrase.InviteWrong, false},
-		{fakenode.SomeInvite(now.Add(-400 * 24 * time.Hour)), "has expired", false},
+		{"nonsense", "This is not an invite.", false},
+		{fakenode.SomeInvite(time.Time{})[:60], "This invite is mistyped or incomplete.", false},
+		{attachLink("Ana"), "This is an attach link, not an invite", false},
+		{fakenode.SomeInvite(now.Add(-400 * 24 * time.Hour)), "This invite expired on", false},
 		{fakenode.SomeInvite(until), "Expires: " + kit.Lang().Time(until, now), true},
 		{"Here you go: " + strings.ToUpper(fakenode.SomeInvite(time.Time{})) + " see you", "An invite to “Book circle” · Never expires", true},
 	} {

@@ -4,9 +4,7 @@ package archive
 
 import (
 	"context"
-	"errors"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -20,10 +18,7 @@ import (
 // AskImport asks for a file with a history, and shows it as an archive.
 func (d *Dialogs) AskImport() {
 	trouble := func(err error) string {
-		if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
-			return kit.Tr(phrase.FileNoHistory)
-		}
-		if chat.CodeOf(err) == chat.CodeInvalid {
+		if err = sheets.ReadError(err); chat.CodeOf(err) == chat.CodeInvalid {
 			return kit.Explain(err)
 		}
 		return ""

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -22,6 +21,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/internal/transcript"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
 )
 
 // formatNames has the formats of an export, as a person chooses among them.
@@ -40,7 +40,7 @@ func (d *Dialogs) AskExport(room chat.Room) {
 	format := transcript.Page
 	name := kit.FreeName(kit.Tr(phrase.AppName)+" "+plain, d.Calls.Now(), "."+string(format))
 	formats := func(file *kit.FileField) fyne.CanvasObject { return formatField(file, &format) }
-	d.AskFileBelow(formats, kit.Tr(phrase.Export), kit.Tr(phrase.ExportAbout), kit.Tr(phrase.Save), name, exportTrouble, func(path string, done func(error)) {
+	d.AskFileBelow(formats, kit.Tr(phrase.Export), kit.Tr(phrase.ExportAbout), kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
 		x := export{lang: kit.Lang(), room: room, format: format, path: withEnding(path, format)}
 		d.Calls.Do(func(ctx context.Context) error { return x.run(ctx, d.Node) }, func(err error) {
 			done(err)
@@ -79,16 +79,6 @@ func withEnding(name string, f transcript.Format) string {
 		name = strings.TrimSuffix(name, filepath.Ext(name))
 	}
 	return name + "." + string(f)
-}
-
-func exportTrouble(err error) string {
-	if _, ofFile := errors.AsType[*fs.PathError](err); !ofFile {
-		return ""
-	}
-	if errors.Is(err, fs.ErrExist) {
-		return kit.Tr(phrase.FileThere)
-	}
-	return kit.Tr(phrase.FileNotWritten)
 }
 
 // export is the history of a room on its way to a file.

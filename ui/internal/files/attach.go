@@ -106,14 +106,14 @@ func (a *Uploads) attach(files []*Upload, refused error) {
 		return
 	}
 	if a.Sending == nil && len(files) == 0 {
-		FailUpload(a.Notice, refused)
+		a.Notice.Fail(sheets.ReadError(refused))
 		return
 	}
 	if a.Sending == nil {
 		a.beginSending()
 	}
 	a.Sending.add(files)
-	FailUpload(a.Sending.Notice, refused)
+	a.Sending.Notice.Fail(sheets.ReadError(refused))
 }
 
 // beginSending opens the sheet.

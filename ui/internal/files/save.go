@@ -20,6 +20,7 @@ import (
 	"tertulia/internal/received"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/sheets"
 )
 
 const savedNoticeTime = 6 * time.Second
@@ -45,7 +46,7 @@ func (d *Downloads) saveFile(f pictures.FileRef, name string, n *kit.Notice, don
 	}
 	create := func() (*os.File, error) { return newDownload(received.Name(name)) } // a node elsewhere could give any name
 	d.writeFile(f, create, n, func(err error) {
-		if words := saveTrouble(err); words != "" {
+		if words := sheets.WriteTrouble(err); words != "" {
 			n.Say(words, "")
 		} else {
 			n.Fail(err)
@@ -78,7 +79,7 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 				saved++
 			} else {
 				words, _ := kit.Lang().Explain(err)
-				trouble = markup.VisibleLine(name) + ": " + cmp.Or(saveTrouble(err), words)
+				trouble = markup.VisibleLine(name) + ": " + cmp.Or(sheets.WriteTrouble(err), words)
 			}
 			if i+1 < len(all) {
 				save(i + 1)
@@ -93,7 +94,7 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 }
 
 func (d *Downloads) saveFileAs(f pictures.FileRef, name string) {
-	d.AskFile(kit.Tr(phrase.FileSaveAs), kit.Tr(phrase.FileCareful), kit.Tr(phrase.Save), filepath.Join("~", received.Name(name)), saveTrouble, func(path string, done func(error)) {
+	d.AskFile(kit.Tr(phrase.FileSaveAs), kit.Tr(phrase.FileCareful), kit.Tr(phrase.Save), filepath.Join("~", received.Name(name)), sheets.WriteTrouble, func(path string, done func(error)) {
 		d.writeFile(f, func() (*os.File, error) { return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) }, d.Notice, done)
 	})
 }
@@ -117,16 +118,6 @@ func (d *Downloads) writeFile(f pictures.FileRef, create func() (*os.File, error
 		}
 		done(err)
 	})
-}
-
-func saveTrouble(err error) string {
-	if errors.Is(err, os.ErrExist) {
-		return kit.Tr(phrase.FileThere)
-	}
-	if _, ofFile := errors.AsType[*os.PathError](err); ofFile {
-		return kit.Tr(phrase.FileNotWritten)
-	}
-	return ""
 }
 
 func (d *Downloads) tellSaved(f pictures.FileRef, n *kit.Notice) {

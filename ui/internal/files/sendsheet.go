@@ -18,6 +18,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/sheets"
 )
 
 // SendSheet shows files before they are sent. Each becomes a message, the first with the caption. A file leaves
@@ -148,7 +149,7 @@ func (s *SendSheet) sendFirst() {
 			u.Telling = u.Telling || telling
 			s.Progress.Hide()
 			if s.update(); !telling {
-				FailUpload(s.Notice, err)
+				s.Notice.Fail(sheets.ReadError(err))
 			}
 			return
 		}

@@ -14,9 +14,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 )
 
@@ -26,11 +23,7 @@ const (
 	progressEvery = 100 * time.Millisecond
 )
 
-var (
-	errNoFile   = errors.New("a folder or a device")
-	errTooLarge = errors.New("too large")
-	errTelling  = errors.New("not cleaned, and the person was not warned")
-)
+var errTelling = errors.New("not cleaned, and the person was not warned")
 
 // Upload is a file that is about to be sent.
 type Upload struct {
@@ -40,16 +33,16 @@ type Upload struct {
 	open    func() (io.ReadCloser, error)
 }
 
-// fileUpload looks at a file. Its errors are *os.PathError.
+// fileUpload looks at a file.
 func fileUpload(path string) (*Upload, error) {
 	info, err := os.Stat(path)
 	switch {
 	case err != nil:
 		return nil, err
 	case !info.Mode().IsRegular():
-		return nil, &os.PathError{Op: "send", Path: path, Err: errNoFile}
+		return nil, chat.Errorf(chat.CodeInvalid, "%s is not a file.", filepath.Base(path)).WithHint("To send a folder, send the files in it.")
 	case info.Size() > maxFile:
-		return nil, &os.PathError{Op: "send", Path: path, Err: errTooLarge}
+		return nil, chat.Errorf(chat.CodeInvalid, "%s is too large: a file may have 1 GiB.", filepath.Base(path)).WithHint("Send it in parts.")
 	}
 	u := &Upload{File: chat.File{Name: filepath.Base(path), Size: info.Size()}, open: func() (io.ReadCloser, error) { return os.Open(path) }}
 	head, err := u.read(picture.HeadBytes)
@@ -135,20 +128,4 @@ func (m *meter) Read(p []byte) (int, error) {
 		m.tell(m.bytes)
 	}
 	return n, err
-}
-
-// FailUpload says why a file is not sent, if there is an error.
-func FailUpload(n *kit.Notice, err error) {
-	file, ofFile := errors.AsType[*os.PathError](err)
-	if _, ofNode := errors.AsType[*chat.Error](err); ofNode || !ofFile {
-		n.Fail(err)
-		return
-	}
-	text := phrase.FileUnread
-	if errors.Is(file, errTooLarge) {
-		text = phrase.FileTooLarge
-	} else if errors.Is(file, errNoFile) {
-		text = phrase.FileIsFolder
-	}
-	n.Say(kit.Tr(text), markup.VisibleLine(filepath.Base(file.Path)))
 }

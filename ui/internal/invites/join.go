@@ -140,13 +140,10 @@ func (f *Field) read(text string) (words string, wrong bool) {
 		return "", false
 	}
 	link, err := invite.Parse(text, f.now())
-	about := locale.Args{"Room": markup.VisibleLine(string([]rune(link.Name)[:min(utf8.RuneCountInString(link.Name), chat.MaxNameRunes)]))}
-	switch {
-	case chat.CodeOf(err) == chat.CodeExpired:
-		return kit.Tr(phrase.InviteOver, about), true
-	case err != nil:
-		return kit.Tr(phrase.InviteWrong), true
+	if err != nil {
+		return kit.Explain(err), true
 	}
+	about := locale.Args{"Room": markup.VisibleLine(string([]rune(link.Name)[:min(utf8.RuneCountInString(link.Name), chat.MaxNameRunes)]))}
 	f.Link = link.String()
 	return kit.Tr(phrase.InviteGood, about) + " · " + kit.Lang().Expiry(link.Expires, f.now()), false
 }

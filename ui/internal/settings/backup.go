@@ -26,14 +26,10 @@ func (d *Dialogs) AskBackup() {
 			path, passphrase := file.Path(), next.Entry.Text
 			d.Calls.Do(func(ctx context.Context) error { return d.Backup(ctx, path, passphrase) }, func(err error) {
 				again.Remark.Say("", false)
-				switch chat.CodeOf(err) { //nolint:exhaustive // the sheet tells the others
-				case chat.CodeConflict:
+				if code := chat.CodeOf(err); code == chat.CodeConflict || code == chat.CodeDisk {
 					s.Action.Enable()
-					file.Refuse(kit.Tr(phrase.FileThere))
-				case chat.CodeDisk:
-					s.Action.Enable()
-					file.Refuse(kit.Tr(phrase.FileNotWritten))
-				default:
+					file.Refuse(kit.Explain(err))
+				} else {
 					s.Done(err)
 				}
 				if err == nil {
@@ -74,7 +70,7 @@ func (d *Dialogs) AskRestore() {
 				switch chat.CodeOf(err) { //nolint:exhaustive // the sheet tells the others
 				case chat.CodeForbidden:
 					s.Action.Enable()
-					secret.Refuse(kit.Tr(phrase.PassphraseWrong))
+					secret.Refuse(kit.Explain(err))
 				case chat.CodeInvalid, chat.CodeNotFound:
 					s.Action.Enable()
 					file.Refuse(kit.Explain(err))

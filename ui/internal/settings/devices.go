@@ -107,9 +107,6 @@ func (d *Dialogs) showLinkCode() {
 	})
 }
 
-// linkRefusals say why this device was not linked.
-var linkRefusals = map[chat.Code]string{chat.CodeExpired: phrase.DeviceCodeOver, chat.CodeNotFound: phrase.DeviceSilent}
-
 // AskLinkCode asks for the code from a device that the person has already.
 func (d *Dialogs) AskLinkCode() {
 	var s *kit.Sheet
@@ -117,7 +114,7 @@ func (d *Dialogs) AskLinkCode() {
 	check := func(text string) (good bool) {
 		c, err := invite.ParseDevice(text)
 		if err != nil {
-			remark.Say(kit.Tr(phrase.DeviceCodeWrong), strings.TrimSpace(text) != "")
+			remark.Say(kit.Explain(err), strings.TrimSpace(text) != "")
 		} else {
 			remark.Say(kit.Tr(phrase.DeviceCodeGood, locale.Args{"Name": markup.VisibleLine(c.Username)}), false)
 		}
@@ -130,9 +127,9 @@ func (d *Dialogs) AskLinkCode() {
 		}
 		remark.Say(kit.Tr(phrase.DeviceSeeking), false)
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.LinkDevice(ctx, text) }, func(err error) {
-			if why, known := linkRefusals[chat.CodeOf(err)]; known {
+			if c := chat.CodeOf(err); c == chat.CodeExpired || c == chat.CodeNotFound {
 				s.Action.Enable()
-				remark.Say(kit.Tr(why), true)
+				remark.Say(kit.Explain(err), true)
 				return
 			}
 			remark.Say("", false)

@@ -1,13 +1,16 @@
 package settings
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
 
+	"tertulia/chat"
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheetstest"
 )
@@ -55,4 +58,38 @@ func TestTheStoragePageAsksBeforeTheOnlyCopyGoes(t *testing.T) {
 	s.Until("a second question", asks)
 	s.Press(phrase.SpaceAnyway)
 	s.Said(n, "delete room", "delete room z")
+}
+
+// refusing is a node that links no device.
+type refusing struct {
+	Node
+	err error
+}
+
+func (n refusing) LinkDevice(context.Context, string) error { return n.err }
+
+func TestSheetsSayTheSentenceOfAnErrorInBothLanguages(t *testing.T) {
+	for _, lang := range []locale.Language{locale.English, locale.Portuguese} {
+		for _, c := range []struct {
+			open          func(*Dialogs)
+			typed, action string
+			err           error
+		}{
+			{(*Dialogs).AskLinkCode, fakenode.DeviceCode, phrase.DeviceJoin, chat.Errorf(chat.CodeExpired, "This link code was used already, or is too old.")},
+			{(*Dialogs).AskBackup, "x", phrase.Save, chat.Errorf(chat.CodeDisk, "The disk is full, so there is no backup in %s.", "x")},
+			{(*Dialogs).AskRestore, "x", phrase.RestoreDo, chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup.")},
+		} {
+			t.Run(string(lang)+" "+c.action, func(t *testing.T) {
+				s := sheetstest.New(t, lang)
+				fail := func(context.Context, string, string) error { return c.err }
+				c.open(&Dialogs{Host: s.Host, Node: refusing{s.Node, c.err}, Backup: fail, Restore: fail})
+				for _, field := range sheetstest.OnTop[*kit.Entry](s) {
+					field.SetText(c.typed)
+				}
+				s.Press(lang.Tr(c.action))
+				want, _ := lang.Explain(c.err)
+				s.Until(want, func() bool { return s.Reads(want) })
+			})
+		}
+	}
 }

@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -10,7 +9,6 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
-	"tertulia/internal/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 )
@@ -21,8 +19,8 @@ func (d *Dialogs) AskElsewhere() {
 	wanted, cancel := context.WithCancel(context.Background())
 	links, remark := kit.NewEntry(kit.Tr(phrase.LinksHint)), kit.NewRemark()
 	submit := func() {
-		if words, wrong := aboutLinks(links.Text); wrong || words == "" {
-			remark.Say(cmp.Or(words, kit.Tr(phrase.LinksWrong)), true)
+		if words, wrong := aboutLinks(links.Text); wrong {
+			remark.Say(words, true)
 			kit.Focus(links)
 			return
 		}
@@ -31,16 +29,22 @@ func (d *Dialogs) AskElsewhere() {
 		}
 		remark.Say(kit.Tr(phrase.NodeSeeking), false)
 		d.UseLinks(wanted, links.Text, func(err error) {
-			if why := linksRefused(err); why != "" {
+			if code := chat.CodeOf(err); code == chat.CodeExpired || code == chat.CodeForbidden || code == chat.CodeUnreachable {
 				s.Action.Enable()
-				remark.Say(kit.Tr(why), true)
+				remark.Say(kit.Explain(err), true)
 				kit.Focus(links)
 				return
 			}
 			s.Done(err)
 		})
 	}
-	links.OnChanged = func(text string) { remark.Say(aboutLinks(text)) }
+	links.OnChanged = func(text string) {
+		if strings.TrimSpace(text) == "" {
+			remark.Say("", false)
+		} else {
+			remark.Say(aboutLinks(text))
+		}
+	}
 	links.OnSubmitted = func(string) { submit() }
 	about := kit.Column(0, kit.Small(kit.Tr(phrase.ElsewhereAbout)), kit.Small(kit.Tr(phrase.ElsewhereNext)))
 	if len(d.Shown.View.Rooms) > 0 {
@@ -57,34 +61,11 @@ func (d *Dialogs) AskElsewhere() {
 	s.Show()
 }
 
-// aboutLinks says what was entered where attach links are asked for, and whether that is
-// wrong.
+// aboutLinks says whose attach links are in text, or what is wrong with them.
 func aboutLinks(text string) (words string, wrong bool) {
-	if strings.TrimSpace(text) == "" {
-		return "", false
-	}
 	links, err := invite.ParseAttachLinks(text, time.Time{}) // the node knows whether they have expired
-	switch {
-	case err == nil:
-		return kit.Tr(phrase.LinksGood, locale.Args{"Name": markup.VisibleLine(links[0].Username)}), false
-	case chat.CodeOf(err) == chat.CodeConflict:
-		return kit.Tr(phrase.LinksDiffer), true
-	case present.IsInvite(strings.TrimSpace(text)):
-		return kit.Tr(phrase.LinksInvite), true
+	if err != nil {
+		return kit.Explain(err), true
 	}
-	return kit.Tr(phrase.LinksWrong), true
-}
-
-// linksRefused returns the text that says why the nodes of attach links cannot be used, ""
-// for other errors.
-func linksRefused(err error) string {
-	switch chat.CodeOf(err) { //nolint:exhaustive // the sheet tells the others
-	case chat.CodeExpired:
-		return phrase.LinksOver
-	case chat.CodeForbidden:
-		return phrase.LinksGuest
-	case chat.CodeUnreachable:
-		return phrase.LinksSilent
-	}
-	return ""
+	return kit.Tr(phrase.LinksGood, locale.Args{"Name": markup.VisibleLine(links[0].Username)}), false
 }

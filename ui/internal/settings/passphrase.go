@@ -93,7 +93,7 @@ func (d *Dialogs) setPassphrase(s *kit.Sheet, now *kit.SecretField, next string,
 	d.Calls.Do(func(context.Context) error { return d.SetPassphrase(old, next) }, func(err error) {
 		if code := chat.CodeOf(err); code == chat.CodeForbidden || code == chat.CodeInvalid { // wrong, or none
 			s.Action.Enable()
-			now.Refuse(kit.Tr(phrase.PassphraseWrong))
+			now.Refuse(kit.Explain(err))
 			return
 		}
 		s.Done(err)

@@ -12,9 +12,9 @@ import (
 
 	"tertulia/chat/picture"
 	"tertulia/internal/locale/phrase"
-	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/sheets"
 )
 
 // PortraitSetting shows the person's picture, and offers to choose or remove it. The notice tells what fails.
@@ -33,7 +33,7 @@ func (d *Dialogs) PortraitSetting(notice func() *kit.Notice) fyne.CanvasObject {
 			case pictures.IsNoPicture(err):
 				notice().Say(kit.Tr(phrase.BadPicture), kit.Tr(phrase.PortraitHint))
 			case err != nil:
-				files.FailUpload(notice(), err)
+				notice().Fail(sheets.ReadError(err))
 			default:
 				notice().Hide()
 				kit.SetEnabled(remove, path != "")

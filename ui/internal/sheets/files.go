@@ -1,12 +1,15 @@
 package sheets
 
 import (
+	"errors"
+	"io/fs"
 	"net/url"
 	"path/filepath"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
 
+	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/ui/internal/kit"
@@ -59,4 +62,38 @@ func (d *Host) ShowSaved(title, path, about string) {
 		}
 	})
 	s.Show()
+}
+
+// pathError returns the error of a file of this computer, or nil if err is none or has a sentence already.
+func pathError(err error) *fs.PathError {
+	if _, told := errors.AsType[*chat.Error](err); told {
+		return nil
+	}
+	file, _ := errors.AsType[*fs.PathError](err)
+	return file
+}
+
+// ReadError gives a sentence to the error of a file that cannot be read. It returns other errors unchanged.
+func ReadError(err error) error {
+	switch file := pathError(err); {
+	case file == nil:
+		return err
+	case errors.Is(err, fs.ErrNotExist):
+		return chat.Errorf(chat.CodeInvalid, "There is no file or directory %s.", kit.ToHome(file.Path)).WithCause(err)
+	default:
+		return chat.Errorf(chat.CodeInvalid, "%s cannot be read.", kit.ToHome(file.Path)).WithCause(err)
+	}
+}
+
+// WriteTrouble says why a file cannot be written, and what to do. It returns "" for other errors.
+func WriteTrouble(err error) string {
+	switch file := pathError(err); {
+	case file == nil:
+		return ""
+	case errors.Is(err, fs.ErrExist):
+		return kit.Explain(chat.Errorf(chat.CodeConflict, "There is already a file %s.", kit.ToHome(file.Path)).WithHint("Take another name."))
+	default:
+		return kit.Explain(chat.Errorf(chat.CodeDisk, "%s cannot be written.", kit.ToHome(file.Path)).
+			WithHint("Look at the directory, its permissions and the space on the disk."))
+	}
 }
