@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -14,14 +13,6 @@ import (
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )
-
-func factNamed(facts []kit.Fact, label string) string {
-	i := slices.IndexFunc(facts, func(f kit.Fact) bool { return f.Label == label })
-	if i < 0 {
-		return ""
-	}
-	return facts[i].Value
-}
 
 func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
 	n := fakenode.New()

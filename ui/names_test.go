@@ -10,7 +10,6 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/messages"
 )
 
 func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
@@ -66,21 +65,6 @@ func TestPeopleOfOneNameCanBeToldApartEverywhere(t *testing.T) {
 	one := fakenode.Message(0, "Clara")
 	other := fakenode.Message(1, "Clara")
 	other.Tag = "4b41 61c9"
-	clara := chat.Person{Name: "Clara", ID: "00ff", Tag: other.Tag}
-
-	who, _ := present.Preview(kit.Lang(), &other)
-	info := chat.Info{Message: other, Readers: []chat.Person{{Name: "Clara", ID: "1"}, clara}}
-	for what, c := range map[string][2]string{
-		"the list of conversations": {who, tagged + ": "},
-		"the answer":                {present.QuoteOf(kit.Lang(), other.ID, &other).Name, tagged},
-		"who is writing":            {present.TypingText(kit.Lang(), []chat.Person{clara}), tagged + " is typing…"},
-		"who read it":               {factNamed(messages.InfoFacts(&info, fakenode.Start), "Read by"), "Clara, " + tagged},
-		"who wrote it":              {factNamed(messages.InfoFacts(&info, fakenode.Start), "From"), tagged},
-	} {
-		if c[0] != c[1] {
-			t.Errorf("%s: %q, want %q", what, c[0], c[1])
-		}
-	}
 
 	n := fakenode.New()
 	fakenode.Furnish(n)

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/netview"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/files"
@@ -98,11 +99,7 @@ func (p *pages) seen(g *present.NetworkStatus, err error) {
 	case err != nil:
 		p.Notice.Fail(err)
 	default:
-		n := network.NewState(&room, &g.Status, g.Members)
-		for i := range n.Members {
-			n.Members[i].Remote = n.Members[i].Self && p.shown.Link.Elsewhere
-		}
-		p.network.Set(room.Name, n)
+		p.network.Set(room.Name, netview.New(kit.Lang(), &room, &g.Status, g.Members, p.shown.Link.Elsewhere))
 	}
 }
 

@@ -2,13 +2,11 @@ package present
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"tertulia/chat"
-	"tertulia/chat/picture"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
@@ -402,28 +400,10 @@ func CanRead(m *chat.Message) bool { return m.Kind.Said() && !m.Unreadable && !m
 // ownDeviceTexts are the lines that tell what a person did with another device of theirs.
 var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: phrase.DeviceLinked, chat.KindRemoved: phrase.DeviceRemoved}
 
-// HasFile reports whether m has a file.
-func HasFile(m chat.Message) bool { return m.File != nil }
-
-// HasFileHere reports whether m has a file that the node holds.
-func HasFileHere(m chat.Message) bool { return HasFile(m) && m.File.State == chat.FileHere }
-
 // Signed is a text of the row below who wrote it, and when.
 func (r *Row) Signed(text string) string {
 	return WithTag(r.Name, r.Tag) + ", [" + time.Unix(r.at, 0).Format("2006-01-02 15:04") + "]\n" + text
 }
 
-// RowFile is the file of a row. The zero value is none.
-type RowFile struct {
-	chat.File
-	Room  string
-	Alone bool // the message has no text
-}
-
 // HasContent reports whether a message has something to copy or to forward.
 func HasContent(m chat.Message) bool { return CanRead(&m) && !m.Forgotten() }
-
-// IsPicture reports whether a file is shown in the list.
-func IsPicture(f *chat.File) bool {
-	return f != nil && f.Size <= picture.MaxBytes && slices.Contains([]string{"image/jpeg", "image/png", "image/gif", "image/webp"}, f.Type)
-}

@@ -218,7 +218,7 @@ func (f *Shelf) drawPicture(s *kit.Sketch, m *chat.Message, at fyne.Position, si
 	}
 	drawDeed(s, m.File, at.AddXY(size.Width/2, size.Height/2))
 	s.Word(markup.VisibleLine(m.File.Name), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}, at.X+pad, at.Y+pad, size.Width-2*pad)
-	s.Word(FileStatus(m.File), small, at.X+pad, at.Y+pad+small.Height(), size.Width-2*pad)
+	s.Word(present.FileStatus(kit.Lang(), m.File), small, at.X+pad, at.Y+pad+small.Height(), size.Width-2*pad)
 }
 
 func (item shelfItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size) {
@@ -229,7 +229,7 @@ func (item shelfItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size) {
 	switch {
 	case item.link == "":
 		drawDeed(s, item.File, at.AddXY(pad+SizeFileSign/2, size.Height/2))
-		x, width, more = x+SizeFileSign+pad, width-SizeFileSign-pad, FileStatus(item.File)
+		x, width, more = x+SizeFileSign+pad, width-SizeFileSign-pad, present.FileStatus(kit.Lang(), item.File)
 		s.Line(kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}.Text(FitFileName(item.File.Name, width)), x, y)
 	case present.IsInvite(item.link) && present.InviteName(kit.Lang(), item.link) != "":
 		s.Word(present.InviteName(kit.Lang(), item.link), large, x, y, width)

@@ -34,24 +34,6 @@ var FileDeeds = map[chat.FileState]struct {
 	chat.FileHere:      {theme.IconNameFile, phrase.FileSave},
 }
 
-// FileStatus says how large a file is, how much of it has come, or why it has not.
-func FileStatus(f *chat.File) string {
-	size := kit.Lang().FileSize(f.Size)
-	switch {
-	case f.State == chat.FileComing && f.Here == 0 && !f.Arriving:
-		return size + " · " + kit.Tr(phrase.FileAwaited)
-	case f.State == chat.FileComing:
-		return kit.Lang().FileSize(f.Here) + " / " + size
-	case f.State != chat.FileFailed:
-		return size
-	case f.Failure == chat.FileDiskFull:
-		return kit.Tr(phrase.FileDiskFull)
-	case f.Failure == chat.FileInvalid:
-		return kit.Tr(phrase.FileInvalid)
-	}
-	return kit.Tr(phrase.FileDisk)
-}
-
 // FitFileName cuts a name to a width in bold letters. Its ending stays, since that says what opening the file does.
 func FitFileName(name string, width float32) string {
 	name = markup.VisibleLine(name)

@@ -11,6 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 )
 
@@ -23,7 +24,7 @@ func (d *Dialogs) OpenDirect(person string, done func(error)) {
 
 // offerContact adds below the card in the sheet s what one can do with the person of a member.
 func (d *Dialogs) offerContact(s *kit.Sheet, body *fyne.Container, room *chat.Room, m *chat.Member) {
-	p := personOf(m)
+	p := present.PersonOf(m)
 	if p == nil || m.Self {
 		return
 	}

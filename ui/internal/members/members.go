@@ -5,7 +5,6 @@ package members
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -30,11 +29,6 @@ func (d *Dialogs) WithMembers(room string, use func([]chat.Member)) {
 		}
 		use(chat.ByPerson(members))
 	})
-}
-
-// mayDecide says whether this computer may remove a member and change its rights.
-func mayDecide(members []chat.Member, about *chat.Member) bool {
-	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Self && m.Outranks(about) })
 }
 
 // Follow hands over the members of a room whenever they may have changed, until the
@@ -88,70 +82,13 @@ func (d *Dialogs) KeepMembers(s *kit.Sheet, title *widget.RichText, list *fyne.C
 	d.Follow(s, room.ID, fill)
 }
 
-// memberWords are the name that people know a member by, and whether it is there.
 func memberWords(m *chat.Member) kit.CardWords {
-	c := kit.CardWords{Who: present.FaceKey(m), Title: markup.VisibleLine(m.Title), Below: kit.Tr(phrase.Away)}
-	if m.Self || m.State == chat.PeerConnected {
-		c.Below, c.Dot = kit.Tr(phrase.Present), kit.ColorOnline
+	c := present.MemberCard(kit.Lang(), m)
+	words := kit.CardWords{Who: c.Who, Title: c.Title, Verified: c.Verified, Note: c.Note, Below: c.Below}
+	if c.Online {
+		words.Dot = kit.ColorOnline
 	}
-	if p := personOf(m); p != nil && !m.Self {
-		c.Verified = p.Verified
-		if p.Blocked {
-			c.Below += " · " + kit.Tr(phrase.Blocked)
-		}
-	}
-	var notes []string
-	if m.Self {
-		notes = append(notes, kit.Tr(phrase.You))
-	}
-	if m.Admin > 0 {
-		notes = append(notes, kit.Tr(phrase.Admin))
-	}
-	c.Note = strings.Join(notes, ", ")
-	if doubt := shortDoubt(m.Namesake()); doubt != "" && !m.Self {
-		c.Below += " · " + doubt
-	}
-	if names := aliasesOf(m); len(names) > 0 {
-		c.Below += " · " + kit.Tr(phrase.AlsoAs, locale.Args{"Names": kit.Lang().Names(names)})
-	}
-	if others := othersAt(m); len(others) > 0 {
-		c.Below += " · " + kit.Lang().Names(others)
-	}
-	return c
-}
-
-// shortDoubt says what is to be known of the name of a member, "" when that is nothing.
-func shortDoubt(n chat.Namesake) string {
-	switch n {
-	case chat.NamesakeOwn:
-		return kit.Tr(phrase.NamesakeOwnShort)
-	case chat.NamesakeKnown, chat.NamesakeVerified:
-		return kit.Tr(phrase.NamesakeShort)
-	}
-	return ""
-}
-
-// aliasesOf are the names under which the owner of a member wrote, apart from the first.
-func aliasesOf(m *chat.Member) (names []string) {
-	for _, p := range m.People {
-		if p.Owner && p.ID != present.FaceKey(m) {
-			names = append(names, p.Name)
-		}
-	}
-	return names
-}
-
-// othersAt are the guests and programs that write at a member, with the mark of programs.
-func othersAt(m *chat.Member) (names []string) {
-	for _, p := range m.People {
-		switch {
-		case p.Bot:
-			names = append(names, present.WithTag(p.Called(), kit.Tr(phrase.Bot)))
-		case !p.Owner && p.Called() != m.Title:
-			names = append(names, p.Called())
-		}
-	}
-	return names
+	return words
 }
 
 // ShowAuthor shows who wrote a message of a room, and at whose computer. A guest and a program have a code of
@@ -190,13 +127,13 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	if remark != "" {
 		body.Add(kit.Paragraph(remark, theme.SizeNameText, theme.ColorNameForeground, false))
 	}
-	if p := personOf(m); p != nil && !m.Self {
+	if p := present.PersonOf(m); p != nil && !m.Self {
 		s = d.newCodeSheet(room.ID, *p, body)
 	} else {
 		s = d.newFingerprintSheet(m, body)
 	}
 	d.offerContact(s, body, &room, m)
-	if mayDecide(members, m) && !m.Self && present.MayWrite(&room) {
+	if present.MayDecide(members, m) && !m.Self && present.MayWrite(&room) {
 		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may be a guest there
 		offer := func(label string, icon fyne.Resource, ask func(chat.Room, *chat.Member)) {
 			body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(label), icon, func() {
@@ -246,14 +183,6 @@ func (d *Dialogs) newFingerprintSheet(m *chat.Member, head *fyne.Container) *kit
 	return s
 }
 
-// personOf is who gives a member its name, nil where nobody writes.
-func personOf(m *chat.Member) *chat.Person {
-	if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == present.FaceKey(m) }); i >= 0 {
-		return &m.People[i]
-	}
-	return nil
-}
-
 // askPromote says what an admin may do before it makes somebody one.
 func (d *Dialogs) askPromote(room chat.Room, m *chat.Member) {
 	var s *kit.Sheet
@@ -283,8 +212,8 @@ func (d *Dialogs) askDemote(room chat.Room, m *chat.Member) {
 func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 	about := locale.Args{"Name": markup.VisibleLine(m.Title), "Room": markup.VisibleLine(room.Name)}
 	title := about
-	if names := aliasesOf(m); len(names) > 0 {
-		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), kit.Tr(phrase.AlsoAs, locale.Args{"Names": kit.Lang().Names(names)}))}
+	if also := present.AliasText(kit.Lang(), m); also != "" {
+		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), also)}
 	}
 	d.AskSure(kit.Tr(phrase.RemoveTitle, title), kit.Tr(phrase.RemoveSure, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
 		s.Action.Disable()

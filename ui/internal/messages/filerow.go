@@ -44,7 +44,7 @@ func (v *rowView) bindFile(s *Shape, m Metrics) {
 	}
 	f, at := &s.row.File.File, s.FileCorner(m)
 	if !present.IsPicture(f) {
-		v.bindCard(f, files.FileStatus(f), at, s.file, m)
+		v.bindCard(f, present.FileStatus(kit.Lang(), f), at, s.file, m)
 		return
 	}
 	const inset, radius = 10, 8
@@ -53,7 +53,7 @@ func (v *rowView) bindFile(s *Shape, m Metrics) {
 		v.bindCard(f, status, at.AddXY(inset, 0), s.file.SubtractWidthHeight(2*inset, 0), m)
 	}
 	if f.State != chat.FileHere {
-		card(files.FileStatus(f))
+		card(present.FileStatus(kit.Lang(), f))
 	} else if p, broken := v.pictures.Get(pictures.FileRef{Room: s.row.File.Room, ID: s.row.Key}); broken {
 		card(kit.Tr(phrase.BadPicture))
 	} else if p != nil {

@@ -9,8 +9,8 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/netview"
 	"tertulia/ui/internal/kit"
 )
 
@@ -94,9 +94,9 @@ func seats(n int, width float32) []seat {
 }
 
 // fits says that a card of this width has room for the graph: no member covers another.
-func (n *State) fits(width float32) bool {
+func fits(n *netview.State, width float32) bool {
 	const pad = 28 // of the card
-	at := seats(len(n.drawn()), width-pad)
+	at := seats(len(drawn(n)), width-pad)
 	for i := range at {
 		for j := range i {
 			if at[i].box.touches(at[j].box) {
@@ -167,26 +167,26 @@ func dashes(a, b fyne.Position, piece, gap float32) [][2]fyne.Position {
 }
 
 // drawn is the members that the graph shows.
-func (n *State) drawn() []Member { return n.Members[:min(len(n.Members), maxGraph)] }
+func drawn(n *netview.State) []netview.Member { return n.Members[:min(len(n.Members), maxGraph)] }
 
-// ties are the links between members that the graph shows.
-func (n *State) ties() []tie {
+// tiesOf returns the links between members that the graph shows.
+func tiesOf(n *netview.State) []tie {
 	place := make(map[string]int)
-	members := n.drawn()
+	members := drawn(n)
 	for i := range members {
-		place[members[i].name] = i
+		place[members[i].Name] = i
 	}
 	var ties []tie
-	for _, l := range n.links {
+	for _, l := range n.Links {
 		from, ok := place[l.A]
 		to, found := place[l.B]
 		if !ok || !found || from == to {
 			continue
 		}
-		t := tie{from: from, to: to, relayed: l.Relayed, steady: members[from].present() && members[to].present()}
+		t := tie{from: from, to: to, relayed: l.Relayed, steady: members[from].Online() && members[to].Online()}
 		t.faint = len(members) > fewMembers && !members[from].Self && !members[to].Self
 		if l.RTT > 0 && !t.faint {
-			t.label = textOfRTT(l.RTT)
+			t.label = netview.RoundTrip(kit.Lang(), l.RTT)
 		}
 		ties = append(ties, t)
 	}
@@ -194,8 +194,8 @@ func (n *State) ties() []tie {
 }
 
 // drawGraph draws who is connected to whom at x, below what is there.
-func drawGraph(s *kit.Sketch, n *State, x, width float32) {
-	members, ties := n.drawn(), n.ties()
+func drawGraph(s *kit.Sketch, n *netview.State, x, width float32) {
+	members, ties := drawn(n), tiesOf(n)
 	if len(members) == 0 {
 		return
 	}
@@ -203,7 +203,7 @@ func drawGraph(s *kit.Sketch, n *State, x, width float32) {
 	var g kit.Sketch
 	sizes := make([]fyne.Size, len(ties))
 	small := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
-	slices.SortStableFunc(ties, func(a, b tie) int { // what is faint lies below
+	slices.SortStableFunc(ties, func(a, b tie) int { // faint lines are drawn first
 		switch {
 		case a.faint == b.faint:
 			return 0
@@ -263,71 +263,58 @@ func faded(c color.Color) color.Color {
 }
 
 // drawMember draws a circle with an initial, a dot that tells whether it can be
-// reached, a crown on who leads, and words.
-func drawMember(s *kit.Sketch, m *Member, at seat, scale graphScale) {
+// reached, a crown on the leader, and words.
+func drawMember(s *kit.Sketch, m *netview.Member, at seat, scale graphScale) {
 	half := scale.face / 2
 	x, y := at.face.X-half, at.face.Y-half
 	ground := theme.Color(kit.ColorBubble)
-	face, letter := canvas.NewCircle(kit.AvatarColor(m.id)), kit.OnAvatar
+	face, letter := canvas.NewCircle(kit.AvatarColor(m.Face)), kit.OnAvatar
 	face.StrokeColor, face.StrokeWidth = ground, 3
 	switch {
 	case m.Self:
 		face.StrokeColor = theme.Color(theme.ColorNamePrimary)
-	case !m.present():
+	case !m.Online():
 		face.FillColor = theme.Color(kit.ColorDay)
 		face.StrokeColor, face.StrokeWidth = theme.Color(kit.ColorMuted), 1.5
 	}
 	s.Add(face, x, y, scale.face, scale.face)
-	text := kit.SetText(kit.NewText(scale.face*0.38), kit.Initials(m.who), letter)
-	if !m.present() {
+	text := kit.SetText(kit.NewText(scale.face*0.38), kit.Initials(m.Title), letter)
+	if !m.Online() {
 		text.Color = theme.Color(kit.ColorDayText)
 	}
 	text.TextStyle.Bold = true
 	z := text.MinSize()
 	s.Add(text, at.face.X-z.Width/2, at.face.Y-z.Height/2, z.Width, z.Height)
-	if inner := scale.face - 2*face.StrokeWidth; m.present() {
-		if p := kit.PortraitOf(m.id, inner); p != nil {
+	if inner := scale.face - 2*face.StrokeWidth; m.Online() {
+		if p := kit.PortraitOf(m.Face, inner); p != nil {
 			s.Add(p, at.face.X-inner/2, at.face.Y-inner/2, inner, inner)
 		}
 	}
 
 	mark := max(scale.face*0.28, 9)
-	state := kit.Dot(theme.Color(presenceColor(m)), m.present())
+	state := kit.Dot(theme.Color(presenceColor(m)), m.Online())
 	hole := canvas.NewCircle(ground)
 	s.Add(hole, x+scale.face-mark-1, y+scale.face-mark-1, mark+4, mark+4)
 	s.Add(state, x+scale.face-mark+1, y+scale.face-mark+1, mark, mark)
-	if m.leader {
+	if m.Leader {
 		badge := max(scale.face*0.42, 15)
 		hole := canvas.NewCircle(ground)
 		s.Add(hole, x+scale.face-badge*0.7, y-badge*0.3, badge, badge)
 		s.Add(crown(), x+scale.face-badge*0.7+2.5, y-badge*0.3+3, badge-5, badge-6.5)
 	}
 
-	name := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground, Bold: m.Self || m.leader}
+	name := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground, Bold: m.Self || m.Leader}
 	if scale.lines == 1 {
 		name.Size = kit.TextSizeTiny
 	}
-	s.Centred(markup.VisibleLine(m.who), name, at.words.X, at.words.Y, scale.box.Width-2)
+	s.Centred(markup.VisibleLine(m.Title), name, at.words.X, at.words.Y, scale.box.Width-2)
 	if scale.lines > 1 {
-		s.Centred(m.graphWords(), kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}, at.words.X, at.words.Y+name.Height(), scale.box.Width-2)
+		s.Centred(m.Caption(), kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}, at.words.X, at.words.Y+name.Height(), scale.box.Width-2)
 	}
 }
 
-// graphWords are few: the lines of the graph say the rest.
-func (m *Member) graphWords() string {
-	switch {
-	case m.Self:
-		return kit.Tr(phrase.You)
-	case m.present() && m.relayed:
-		return m.way()
-	case m.present():
-		return kit.Tr(phrase.Direct)
-	}
-	return m.connection()
-}
-
-func presenceColor(m *Member) fyne.ThemeColorName {
-	if m.present() {
+func presenceColor(m *netview.Member) fyne.ThemeColorName {
+	if m.Online() {
 		return kit.ColorOnline
 	}
 	return kit.ColorOffline

@@ -1,3 +1,5 @@
+// Package network draws a room's connections and replicas as a page, and the state of the node as a line.
+// Its sentences come from netview and present. It calls no node.
 package network
 
 import (
@@ -16,6 +18,8 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/netview"
+	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -31,7 +35,7 @@ type Page struct {
 	title  *widget.RichText
 	board  *kit.Board
 	Scroll *kit.Scroll
-	Net    *State // nil until the node answered
+	Net    *netview.State // nil until the node answered
 }
 
 // NewPage returns a page without a network.
@@ -55,7 +59,7 @@ func NewPage() *Page {
 }
 
 // Set shows n, or that it is being asked for.
-func (p *Page) Set(room string, n *State) {
+func (p *Page) Set(room string, n *netview.State) {
 	kit.SetParagraph(p.title, kit.Tr(phrase.Network)+" · "+markup.VisibleLine(room))
 	p.Net = n
 	p.board.Refresh()
@@ -125,7 +129,7 @@ const (
 )
 
 // drawNetwork draws all that is known of a room's network; words come first.
-func drawNetwork(s *kit.Sketch, n *State, now time.Time) {
+func drawNetwork(s *kit.Sketch, n *netview.State, now time.Time) {
 	width := min(s.Width-2*padNetwork, maxNetworkWidth)
 	x := (s.Width - width) / 2
 	s.Y = padNetwork
@@ -133,35 +137,34 @@ func drawNetwork(s *kit.Sketch, n *State, now time.Time) {
 		s.Prose(kit.Tr(phrase.NotKnownYet), kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorMuted}, x, width)
 		return
 	}
-	how, means, tone := n.words()
+	how, means, tone := n.Summary()
 	const mark = 12
 	head := kit.Ink{Size: kit.TextSizeHeading + 3, Color: theme.ColorNameForeground, Bold: true}
-	s.Add(kit.Dot(theme.Color(tone), tone == kit.ColorOnline), x, s.Y+(head.Height()-mark)/2+1, mark, mark)
+	s.Add(kit.Dot(theme.Color(ColorOf(tone)), tone == present.ToneGood), x, s.Y+(head.Height()-mark)/2+1, mark, mark)
 	s.Prose(how, head, x+mark+12, width-mark-12)
 	s.Y += 2
 	s.Prose(means, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorTentative}, x+mark+12, width-mark-12)
 	s.Y += 16
-	a := n.agreement()
-	if alarm := a.alarm(); alarm != "" {
+	if alarm := n.Alarm(); alarm != "" {
 		s.Card(kit.ColorAlarm, x, width, func(x, width float32) {
 			s.Prose(alarm, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorAlarmText, Bold: true}, x, width)
 			s.Prose(kit.Tr(phrase.Report), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorAlarmText}, x, width)
 		})
 		s.Y += 12
 	}
-	if len(n.wrong) > 0 {
+	if wrong := n.WrongPieces(); wrong != "" {
 		s.Card(kit.ColorAlarm, x, width, func(x, width float32) {
-			s.Prose(kit.Tr(phrase.WrongPieces, locale.Args{"Names": kit.Lang().Names(n.wrong)}), kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorAlarmText}, x, width)
+			s.Prose(wrong, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorAlarmText}, x, width)
 		})
 		s.Y += 12
 	}
 	const gap = 12
 	graph := func(x, width float32) { drawGraphCard(s, n, x, width) }
-	facts := func(x, width float32) { drawOrderFacts(s, n, &a, x, width) }
+	facts := func(x, width float32) { drawOrderFacts(s, n, x, width) }
 	switch left := (width - gap) * 0.58; {
-	case width >= wideNetworkWidth && n.fits(left):
+	case width >= wideNetworkWidth && fits(n, left):
 		drawBeside(s, x, left, gap, width-gap-left, graph, facts)
-	case n.fits(width):
+	case fits(n, width):
 		s.Card(kit.ColorBubble, x, width, graph)
 		s.Y += gap
 		s.Card(kit.ColorBubble, x, width, facts)
@@ -171,7 +174,7 @@ func drawNetwork(s *kit.Sketch, n *State, now time.Time) {
 	s.Y += 12
 	s.Card(kit.ColorBubble, x, width, func(x, width float32) {
 		drawMemberTable(s, n, x, width)
-		if apart := n.apart(); apart != "" {
+		if apart := n.Apart(); apart != "" {
 			s.Y += 12
 			s.Prose(apart, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorTentative}, x, width)
 		}
@@ -197,7 +200,7 @@ func drawBeside(s *kit.Sketch, x, left, gap, right float32, first, second func(x
 }
 
 // drawGraphCard draws the members and what its lines mean.
-func drawGraphCard(s *kit.Sketch, n *State, x, width float32) {
+func drawGraphCard(s *kit.Sketch, n *netview.State, x, width float32) {
 	drawGraph(s, n, x, width)
 	small := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
 	if more := len(n.Members); more > maxGraph {
@@ -206,7 +209,7 @@ func drawGraphCard(s *kit.Sketch, n *State, x, width float32) {
 		s.Y += small.Height()
 	}
 	var shown []legend
-	for _, t := range n.ties() {
+	for _, t := range tiesOf(n) {
 		l := legend{t, phrase.Direct}
 		if t.relayed {
 			l.text = phrase.Relayed
@@ -233,96 +236,57 @@ type legend struct {
 	text string
 }
 
-// drawOrderFacts says whether all have the same order, who leads, and what waits.
-func drawOrderFacts(s *kit.Sketch, n *State, a *agreement, x, width float32) {
-	const hashDigits = 16
-	label := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
-	value := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground}
-	tell := func(what, words string, k kit.Ink) {
-		s.Prose(what, label, x, width)
-		s.Prose(words, k, x, width)
+// drawOrderFacts draws the facts about the order. The first one stands out.
+func drawOrderFacts(s *kit.Sketch, n *netview.State, x, width float32) {
+	for i, f := range n.Facts() {
+		value := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground, Bold: i == 0}
+		if i == 0 && n.Alarm() != "" {
+			value.Color = theme.ColorNameError
+		}
+		s.Prose(f.Label, kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}, x, width)
+		s.Prose(f.Value, value, x, width)
 		s.Y += 12
 	}
-	agreed := value
-	agreed.Bold = true
-	if a.at > 0 {
-		agreed.Color = theme.ColorNameError
-	}
-	tell(kit.Tr(phrase.EveryOrder), a.text(), agreed)
-	tell(kit.Tr(phrase.FinalList), kit.Tr(phrase.FinalUpTo, locale.Args{"Index": kit.Lang().Number(n.Status.FinalIndex), "Hash": markup.Cut(n.Status.OrderHash, hashDigits)}), value)
-	tell(kit.Tr(phrase.Leader), n.leads(), value)
-	epoch := kit.Lang().Number(n.Status.Epoch) + ": " + kit.Lang().OrderName(n.Status.Order)
-	if len(n.Status.View) > 0 {
-		epoch += " · " + kit.Lang().Names(n.titles(n.Status.View))
-	}
-	tell(kit.Tr(phrase.InfoEpoch), epoch, value)
-	tell(kit.Tr(phrase.HeldBack), n.held(), value)
 	s.Y -= 12
 }
 
-// tableColumn is a column of the table of members; its figures end at the right.
-type tableColumn struct {
-	title string
-	width float32
-	right bool
-	text  func(m *Member) string
-}
-
-// columns is all but the first column, which has the names.
-func (n *State) columns() []tableColumn {
-	figures, state := 8*kit.TextSizeSmall, 17*kit.TextSizeSmall
-	return []tableColumn{
-		{kit.Tr(phrase.Connection), state, false, (*Member).connection},
-		{kit.Tr(phrase.Clock), figures, true, func(m *Member) string { return kit.Lang().Number(m.clock) }},
-		{kit.Tr(phrase.FinalColumn), figures, true, (*Member).final},
-		{kit.Tr(phrase.OrderColumn), state, false, func(m *Member) string {
-			text := n.standing(m).text()
-			if m.replica != nil {
-				text += ", " + markup.Cut(m.replica.OrderHash, 8)
-			}
-			return text
-		}},
+func columnWidth(c *netview.Column) float32 {
+	if c.Figures {
+		return 8 * kit.TextSizeSmall
 	}
-}
-
-// final is how many messages are final at the member.
-func (m *Member) final() string {
-	if m.replica == nil {
-		return "–"
-	}
-	return kit.Lang().Number(m.replica.FinalIndex)
+	return 17 * kit.TextSizeSmall
 }
 
 // drawMemberTable draws what is known of each member: in columns, or where these have no
 // room, in words below the name.
-func drawMemberTable(s *kit.Sketch, n *State, x, width float32) {
+func drawMemberTable(s *kit.Sketch, n *netview.State, x, width float32) {
 	const gap = 12
-	columns := n.columns()
+	columns := n.Columns()
 	name := width
 	for i := range columns {
-		name -= columns[i].width
+		name -= columnWidth(&columns[i])
 	}
 	if name < 11*kit.TextSizeSmall {
 		drawMemberList(s, n, x, width)
 		return
 	}
-	cells := func(text func(c *tableColumn) (string, kit.Ink), y float32) {
+	cells := func(text func(c *netview.Column) (string, kit.Ink), y float32) {
 		at := x + name
 		for i := range columns {
 			c := &columns[i]
 			words, k := text(c)
-			room, shift := c.width-gap, float32(0)
+			room, shift := columnWidth(c)-gap, float32(0)
 			words = typeset.FitLine(words, room, k.Size, k.Bold)
-			if c.right {
+			if c.Figures {
 				shift = room - typeset.TextWidth(words, k.Size, fyne.TextStyle{Bold: k.Bold})
 			}
 			s.Word(words, k, at+shift, y, room+1)
-			at += c.width
+			at += columnWidth(c)
 		}
 	}
 	title := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
 	s.Word(kit.Tr(phrase.Member), title, x, s.Y, name-gap)
-	cells(func(c *tableColumn) (string, kit.Ink) { return c.title, title }, s.Y)
+	cells(func(c *netview.Column) (string, kit.Ink) { return c.Title, title }, s.Y)
 	s.Y += title.Height() + 4
 	k := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}
 	high := k.Height() + 14
@@ -330,11 +294,11 @@ func drawMemberTable(s *kit.Sketch, n *State, x, width float32) {
 		m := &n.Members[i]
 		s.Add(canvas.NewRectangle(theme.Color(theme.ColorNameSeparator)), x, s.Y, width, 1)
 		drawMemberName(s, m, x, s.Y+(high-k.Height())/2, name-gap)
-		cells(func(c *tableColumn) (string, kit.Ink) {
-			if c.title == kit.Tr(phrase.OrderColumn) && n.standing(m) == standsApart {
-				return c.text(m), kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError, Bold: true}
+		cells(func(c *netview.Column) (string, kit.Ink) {
+			if c == &columns[len(columns)-1] && n.Differs(m) {
+				return c.Text(m), kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError, Bold: true}
 			}
-			return c.text(m), k
+			return c.Text(m), k
 		}, s.Y+(high-k.Height())/2)
 		s.Y += high
 	}
@@ -342,7 +306,7 @@ func drawMemberTable(s *kit.Sketch, n *State, x, width float32) {
 }
 
 // drawMemberList is the table without columns.
-func drawMemberList(s *kit.Sketch, n *State, x, width float32) {
+func drawMemberList(s *kit.Sketch, n *netview.State, x, width float32) {
 	const indent, gap = 17, 10
 	for i := range n.Members {
 		m := &n.Members[i]
@@ -352,35 +316,31 @@ func drawMemberList(s *kit.Sketch, n *State, x, width float32) {
 		}
 		drawMemberName(s, m, x, s.Y, width)
 		s.Y += kit.TextHeight(kit.TextSizeSmall)
-		words := m.connection()
-		for _, c := range n.columns()[1:] {
-			words += " · " + c.title + ": " + c.text(m)
-		}
 		k := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
-		if n.standing(m) == standsApart {
+		if n.Differs(m) {
 			k.Color = theme.ColorNameError
 		}
-		s.Prose(words, k, x+indent, width-indent)
+		s.Prose(n.Row(m), k, x+indent, width-indent)
 		s.Y += gap
 	}
 	s.Y -= gap
 }
 
 // drawMemberName draws a dot, the leader's crown and the name.
-func drawMemberName(s *kit.Sketch, m *Member, x, y, width float32) {
+func drawMemberName(s *kit.Sketch, m *netview.Member, x, y, width float32) {
 	const mark = 9
 	k := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground, Bold: m.Self}
-	s.Add(kit.Dot(theme.Color(presenceColor(m)), m.present()), x, y+(k.Height()-mark)/2+0.5, mark, mark)
+	s.Add(kit.Dot(theme.Color(presenceColor(m)), m.Online()), x, y+(k.Height()-mark)/2+0.5, mark, mark)
 	left, room := x+mark+8, width-mark-8
-	if m.leader {
+	if m.Leader {
 		s.Add(crown(), left, y+(k.Height()-10)/2, 14, 10)
 		left, room = left+19, room-19
 	}
-	s.Word(markup.VisibleLine(m.who), k, left, y, room)
+	s.Word(markup.VisibleLine(m.Title), k, left, y, room)
 }
 
 // drawTurns draws elections and epochs on a line of time, the newest first.
-func drawTurns(s *kit.Sketch, n *State, now time.Time, x, width float32) {
+func drawTurns(s *kit.Sketch, n *netview.State, now time.Time, x, width float32) {
 	turns := n.Status.Turns
 	const mark, gap = 9, 10
 	k, muted := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
@@ -406,11 +366,11 @@ func drawTurns(s *kit.Sketch, n *State, now time.Time, x, width float32) {
 		}
 		s.Add(bead, left, s.Y+(k.Height()-mark)/2, mark, mark)
 		if above {
-			s.Prose(textOfTurn(t.Time, now), muted, words, x+width-words)
+			s.Prose(netview.TurnTime(t.Time, now), muted, words, x+width-words)
 		} else {
-			s.Word(textOfTurn(t.Time, now), muted, x, s.Y, clock-gap)
+			s.Word(netview.TurnTime(t.Time, now), muted, x, s.Y, clock-gap)
 		}
-		s.Prose(n.turnText(&t), k, words, x+width-words)
+		s.Prose(n.TurnText(&t), k, words, x+width-words)
 		s.Y += 8
 		if i > 0 {
 			kit.Put(thread, left+mark/2, top+k.Height()/2, 1, s.Y-top)

@@ -29,7 +29,7 @@ func (d *Dialogs) ShowAbout() {
 	words := kit.Paragraph(kit.Tr(phrase.AboutWords), theme.SizeNameText, theme.ColorNameForeground, false)
 	said := kit.Small(kit.Tr(phrase.DiagnosticsAbout))
 	facts := kit.NewBoard(func(k *kit.Sketch) {
-		kit.DrawFacts(k, "", []kit.Fact{
+		kit.DrawFacts(k, "", []markup.Fact{
 			{Label: kit.Tr(phrase.Version), Value: markup.VisibleLine(d.versionLine())},
 			{Label: kit.Tr(phrase.BuiltWith), Value: builtWith()},
 			{Label: kit.Tr(phrase.InfoDevice), Value: markup.VisibleLine(d.Shown.View.NodeID)},

@@ -1,9 +1,10 @@
-package members
+package present
 
 import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 )
 
 func TestAMemberAtWhichAProgramWritesHasTheMark(t *testing.T) {
@@ -12,7 +13,7 @@ func TestAMemberAtWhichAProgramWritesHasTheMark(t *testing.T) {
 	for want, people := range map[string][]chat.Person{
 		"away": {ana}, "away · Cron (bot)": {ana, cron}, "away · Bea and Cron (bot)": {ana, bea, cron}, "away · also wrote as Eva · Bea": {ana, bea, other},
 	} {
-		if got := memberWords(&chat.Member{Title: "Ana", People: people}).Below; got != want {
+		if got := MemberCard(locale.English, &chat.Member{Title: "Ana", People: people}).Below; got != want {
 			t.Errorf("below %v it says %q, want %q", people, got, want)
 		}
 	}

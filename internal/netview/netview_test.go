@@ -1,4 +1,4 @@
-package network
+package netview
 
 import (
 	"fmt"
@@ -7,16 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/test"
-	"fyne.io/fyne/v2/theme"
-
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/ui/internal/drawtest"
-	"tertulia/ui/internal/kit"
+	"tertulia/internal/present"
 )
 
 func networkOf(change func(*chat.Room, *chat.Status)) *State {
@@ -25,13 +20,13 @@ func networkOf(change func(*chat.Room, *chat.Status)) *State {
 	if change != nil {
 		change(&r, &s)
 	}
-	return NewState(&r, &s, fakenode.Circle())
+	return New(locale.English, &r, &s, fakenode.Circle(), false)
 }
 
 func TestNobodyWearsACrownWhereNobodyLeads(t *testing.T) {
 	for order, want := range map[chat.Order]bool{chat.Leader: true, chat.Lamport: false} {
 		n := networkOf(func(_ *chat.Room, s *chat.Status) { s.Rooms[0].Order = order })
-		if got := slices.ContainsFunc(n.Members, func(m Member) bool { return m.leader }); got != want {
+		if got := slices.ContainsFunc(n.Members, func(m Member) bool { return m.Leader }); got != want {
 			t.Errorf("%s: somebody leads: %v", order, got)
 		}
 	}
@@ -42,12 +37,12 @@ func TestTheNetworkCallsMembersByWhoWrites(t *testing.T) {
 	s.Rooms[0].Titles = map[string]string{"bob-tower": "Bruno"}
 	members := fakenode.Circle()
 	members[1].Title = "Bruno"
-	n := NewState(&r, &s, members)
+	n := New(locale.English, &r, &s, members, false)
 	if got := n.leads(); !strings.Contains(got, "Bruno") || strings.Contains(got, "bob-tower") {
 		t.Errorf("who leads is told as %q", got)
 	}
-	if m := n.Members[1]; m.who != "Bruno" {
-		t.Errorf("the leader is called %q", m.who)
+	if m := n.Members[1]; m.Title != "Bruno" {
+		t.Errorf("the leader is called %q", m.Title)
 	}
 }
 
@@ -63,7 +58,7 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 				s.Peers = append(s.Peers, chat.Peer{Name: fmt.Sprint("n", i+1), State: state})
 			}
 		}
-		return NewState(r, s, list)
+		return New(locale.English, r, s, list, false)
 	}
 	led := small(2, chat.PeerConnected)
 	led.Status.Order = chat.Leader
@@ -79,24 +74,24 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 		name       string
 		net        *State
 		how, means string
-		tone       fyne.ThemeColorName
+		tone       present.Tone
 	}{
-		{"alone", small(1), phrase.NobodyElse, phrase.InviteSomebody, kit.ColorOffline},
-		{"two", small(2, chat.PeerConnected), phrase.BothConnected, phrase.ReachAll, kit.ColorOnline},
-		{"three", small(3, chat.PeerConnected, chat.PeerConnected), "All 3 of you are online.", phrase.ReachAll, kit.ColorOnline},
-		{"one away", small(3, chat.PeerConnected, chat.PeerLeft), "2 of 3 are online.", phrase.ReachSome, kit.ColorOnline},
-		{"all away", away, phrase.Nobody, phrase.ReachNobody, kit.ColorOffline},
+		{"alone", small(1), phrase.NobodyElse, phrase.InviteSomebody, present.ToneWaiting},
+		{"two", small(2, chat.PeerConnected), phrase.BothConnected, phrase.ReachAll, present.ToneGood},
+		{"three", small(3, chat.PeerConnected, chat.PeerConnected), "All 3 of you are online.", phrase.ReachAll, present.ToneGood},
+		{"one away", small(3, chat.PeerConnected, chat.PeerLeft), "2 of 3 are online.", phrase.ReachSome, present.ToneGood},
+		{"all away", away, phrase.Nobody, phrase.ReachNobody, present.ToneWaiting},
 		{
 			"held back", held, "2 of 3 are online.",
-			phrase.ReachSome + " Until n2 is heard, the newest messages may change places.", kit.ColorOnline,
+			phrase.ReachSome + " Until n2 is heard, the newest messages may change places.", present.ToneGood,
 		},
-		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, kit.ColorOffline},
-		{"joining", joining, "Loading messages: 5 of 10", phrase.WaitMoment, kit.ColorOffline},
-		{"other orders", apart, phrase.BothConnected, phrase.WaitDiffers, theme.ColorNameError},
+		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, present.ToneWaiting},
+		{"joining", joining, "Loading messages: 5 of 10", phrase.WaitMoment, present.ToneWaiting},
+		{"other orders", apart, phrase.BothConnected, phrase.WaitDiffers, present.ToneError},
 	} {
-		how, means, tone := c.net.words()
+		how, means, tone := c.net.Summary()
 		if how != c.how || means != c.means || tone != c.tone {
-			t.Errorf("%s: %q, %q, %s; want %q, %q, %s", c.name, how, means, tone, c.how, c.means, c.tone)
+			t.Errorf("%s: %q, %q, %d; want %q, %q, %d", c.name, how, means, tone, c.how, c.means, c.tone)
 		}
 	}
 }
@@ -173,7 +168,7 @@ func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
 		"Nobody coordinates for now, term 4": {Type: chat.EventLeader, Order: chat.Lamport, Term: 4},
 		"Epoch 2: No leader · a and b":       {Type: chat.EventEpoch, Epoch: 2, Order: chat.Lamport, View: []string{"a", "b"}},
 	} {
-		if got := (&State{}).turnText(&turn); got != want {
+		if got := (&State{}).TurnText(&turn); got != want {
 			t.Errorf("turn = %q, want %q", got, want)
 		}
 	}
@@ -183,7 +178,7 @@ func TestAMemberIsBehindOrAheadOrHasTheSameList(t *testing.T) {
 	n := networkOf(func(_ *chat.Room, s *chat.Status) { s.Rooms[0].Replicas[2].FinalIndex = 1235 })
 	var got []string
 	for i := range n.Members {
-		got = append(got, n.standing(&n.Members[i]).text())
+		got = append(got, n.standing(&n.Members[i]).text(locale.English))
 	}
 	if want := []string{"same", "same", "ahead", "behind", "–"}; !slices.Equal(got, want) {
 		t.Errorf("standings = %q, want %q", got, want)
@@ -194,12 +189,12 @@ func TestMembersStandWithThisOneFirstAndTheLeaderNext(t *testing.T) {
 	n := networkOf(nil)
 	var names []string
 	for _, m := range n.Members {
-		names = append(names, m.name)
+		names = append(names, m.Name)
 	}
 	if want := []string{"ana-laptop", "bob-tower", "emile-pi", "carla-desk", "dan~7k3qv2mx"}; !slices.Equal(names, want) {
 		t.Errorf("members = %q, want %q", names, want)
 	}
-	if !n.Members[1].leader || !n.Members[2].relayed || n.Members[2].rtt != 48*time.Millisecond {
+	if !n.Members[1].Leader || !n.Members[2].relayed || n.Members[2].rtt != 48*time.Millisecond {
 		t.Errorf("members = %+v", n.Members)
 	}
 }
@@ -210,121 +205,9 @@ func TestOwnLinksAreThereBeforeOthersWereHeardOf(t *testing.T) {
 		{A: "ana-laptop", B: "bob-tower", RTT: 12 * time.Millisecond},
 		{A: "ana-laptop", B: "emile-pi", RTT: 48 * time.Millisecond, Relayed: true},
 	}
-	if !slices.Equal(n.links, want) {
-		t.Errorf("links = %v, want %v", n.links, want)
+	if !slices.Equal(n.Links, want) {
+		t.Errorf("links = %v, want %v", n.Links, want)
 	}
-}
-
-func TestMembersOfTheGraphDoNotOverlap(t *testing.T) {
-	test.NewTempApp(t)
-	for n := 1; n <= maxGraph; n++ {
-		for _, width := range []float32{390, 430, 500, 700, 1000} {
-			at, s := seats(n, width), scaleOf(n)
-			if len(at) != n {
-				t.Fatalf("%d places for %d members", len(at), n)
-			}
-			for i, a := range at {
-				if b := a.box; b.x < 0 || b.y < -drawtest.Slack || b.x+b.w > width || b.y+b.h > s.height+drawtest.Slack {
-					t.Errorf("%d members at %v: %d is at %v, outside", n, width, i, b)
-				}
-				if a.face.Y-s.face/2 < a.box.y-drawtest.Slack || a.words.Y < a.box.y-drawtest.Slack || a.face.Y+s.face/2 > a.box.y+a.box.h+drawtest.Slack {
-					t.Errorf("%d members: %d leaves its box: %+v", n, i, a)
-				}
-				for j, b := range at[:i] {
-					if a.box.touches(b.box) {
-						t.Errorf("%d members at %v: %d and %d overlap", n, width, i, j)
-					}
-				}
-			}
-		}
-	}
-}
-
-func TestRoundTripsTouchNeitherMembersNorEachOther(t *testing.T) {
-	test.NewTempApp(t)
-	for n := 2; n <= maxGraph; n++ {
-		at := seats(n, 560)
-		var ties []tie
-		for i := range n {
-			for j := range i {
-				ties = append(ties, tie{from: j, to: i, label: "12 ms"})
-			}
-		}
-		sizes := slices.Repeat([]fyne.Size{{Width: 42, Height: 15}}, len(ties))
-		var taken []rect
-		for _, a := range at {
-			taken = append(taken, a.box)
-		}
-		placed := 0
-		for i, p := range labelPlaces(ties, at, sizes) {
-			if p.X != p.X {
-				continue
-			}
-			placed++
-			r := rect{p.X - sizes[i].Width/2, p.Y - sizes[i].Height/2, sizes[i].Width, sizes[i].Height}
-			if touchesAny(r, taken) {
-				t.Errorf("%d members: a round trip at %v covers something", n, r)
-			}
-			taken = append(taken, r)
-		}
-		if n <= 5 && placed != len(ties) {
-			t.Errorf("%d members: only %d of %d round trips are shown", n, placed, len(ties))
-		}
-	}
-}
-
-func TestDashesCoverALineInPieces(t *testing.T) {
-	got := dashes(fyne.NewPos(0, 0), fyne.NewPos(0, 20), 7, 5)
-	want := [][2]fyne.Position{{{X: 0, Y: 0}, {X: 0, Y: 7}}, {{X: 0, Y: 12}, {X: 0, Y: 19}}}
-	if len(got) != len(want) {
-		t.Fatalf("dashes = %v, want %v", got, want)
-	}
-	for i := range want {
-		for k := range 2 {
-			if d := got[i][k].Subtract(want[i][k]); d.X*d.X+d.Y*d.Y > 1e-6 {
-				t.Errorf("dashes = %v, want %v", got, want)
-			}
-		}
-	}
-	if got := dashes(fyne.Position{}, fyne.Position{}, 7, 5); got != nil {
-		t.Errorf("a line of no length has the dashes %v", got)
-	}
-}
-
-func TestWordsOfTheNetworkPageDoNotOverlap(t *testing.T) {
-	test.NewTempApp(t)
-	checkPages(t)
-}
-
-func checkPages(t *testing.T) {
-	t.Helper()
-	long := fakenode.Circle()
-	long[1].Name = strings.Repeat("a long name ", 5)
-	status := fakenode.AboutNetwork()
-	pages := map[string]*State{"asked": nil, "as it is": networkOf(nil)}
-	room := chat.Room{ID: "a", State: chat.Joined, Members: 5, Online: 3}
-	pages["long names"] = NewState(&room, &status, long)
-	many, members := fakenode.Crowd(40)
-	pages["a crowd"] = NewState(&room, &many, members)
-	pages["an alarm"] = networkOf(func(_ *chat.Room, s *chat.Status) { s.Rooms[0].Diverged = 7 })
-	for name, n := range pages {
-		for _, width := range []float32{300, 460, 500, 796, 980, 1600} {
-			s := &kit.Sketch{Width: width}
-			drawNetwork(s, n, fakenode.Start)
-			var words []fyne.CanvasObject
-			for _, o := range s.Objects {
-				if drawtest.WordsIn(o) != "" {
-					words = append(words, o)
-				}
-			}
-			t.Run(fmt.Sprint(name, " ", width), func(t *testing.T) { drawtest.CheckApart(t, words, fyne.NewSize(width, s.Y)) })
-		}
-	}
-}
-
-func TestWordsOfTheNetworkPageDoNotOverlapInPortuguese(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("system", "teal", locale.Portuguese))
-	checkPages(t)
 }
 
 func TestTheNetworkPageSaysFirstWhatIsTheMatter(t *testing.T) {
@@ -341,9 +224,20 @@ func TestTheNetworkPageSaysFirstWhatIsTheMatter(t *testing.T) {
 	} {
 		c.peer.Name = "n2"
 		status := chat.Status{Peers: []chat.Peer{c.peer}, Warnings: []chat.Warning{{Kind: c.warning}}}
-		n := NewState(&chat.Room{ID: "a", State: chat.Joined}, &status, []chat.Member{{Name: "n1", Self: true}, {Name: "n2", State: c.member}})
-		if how, means, _ := n.words(); how != c.how || !strings.Contains(means, c.means) {
+		n := New(locale.English, &chat.Room{ID: "a", State: chat.Joined}, &status, []chat.Member{{Name: "n1", Self: true}, {Name: "n2", State: c.member}}, false)
+		if how, means, _ := n.Summary(); how != c.how || !strings.Contains(means, c.means) {
 			t.Errorf("%q, %q; want %q, %q", how, means, c.how, c.means)
 		}
+	}
+}
+
+func TestEachReaderHasTheNetworkInTheirLanguage(t *testing.T) {
+	s, r := fakenode.AboutNetwork(), chat.Room{ID: "a", State: chat.Joined}
+	n := New(locale.Portuguese, &r, &s, fakenode.Circle(), true)
+	if got := n.Row(&n.Members[0]); !strings.HasPrefix(got, locale.Portuguese.Tr(phrase.YourNode)) {
+		t.Errorf("the node elsewhere has the row %q", got)
+	}
+	if got := n.Facts()[0].Value; got == networkOf(nil).Facts()[0].Value {
+		t.Errorf("the agreement is in English: %q", got)
 	}
 }

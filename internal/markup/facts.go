@@ -1,0 +1,27 @@
+package markup
+
+import "strings"
+
+// Fact is a labelled line in a list of details. The zero Fact separates groups.
+type Fact struct {
+	Label, Value string
+	Jump         string // ID of the message that a click on the value goes to, "" = none
+}
+
+// FactsText is words and facts as text, to be sent to somebody.
+func FactsText(words string, facts []Fact) string {
+	var b strings.Builder
+	b.WriteString(words)
+	b.WriteString("\n\n")
+	for _, f := range facts {
+		switch {
+		case f == Fact{}:
+		case f.Label == "":
+			b.WriteString("  " + f.Value)
+		default:
+			b.WriteString(f.Label + ": " + f.Value)
+		}
+		b.WriteString("\n")
+	}
+	return b.String()
+}

@@ -1,0 +1,100 @@
+package present
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+)
+
+// InfoText says whether the place of a message is final, and which members lack the message.
+func InfoText(lang locale.Language, info *chat.Info) string {
+	place := phrase.InfoMoves
+	switch {
+	case info.Message.Late:
+		place = phrase.InfoLate
+	case info.Message.State == chat.Final:
+		place = phrase.InfoStays
+	}
+	words := lang.Tr(place)
+	if n := len(info.Missing); n > 0 {
+		words = lang.Plural(phrase.PluralInfoMissing, n, locale.Args{"Names": lang.Names(info.Missing)}) + " " + words
+	}
+	return words
+}
+
+// InfoFacts returns the details of a message: its delivery, its origin, and then its place in the order.
+func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fact {
+	m := &info.Message
+	var facts []markup.Fact
+	add := func(label, value string) {
+		if value != "" {
+			facts = append(facts, markup.Fact{Label: lang.Tr(label), Value: markup.VisibleLine(value)})
+		}
+	}
+	gap := func() { facts = append(facts, markup.Fact{}) }
+
+	add(phrase.InfoRead, strings.Join(chat.NamesOf(info.Readers), ", "))
+	held := strings.Join(info.Holders, ", ")
+	if n := len(info.Holders); n > 0 {
+		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + held
+	}
+	add(phrase.InfoHolders, held)
+	add(phrase.InfoMissing, strings.Join(info.Missing, ", "))
+	gap()
+
+	add(phrase.InfoAuthor, m.Author())
+	add(phrase.InfoSent, lang.Time(m.Time, now))
+	if !info.Arrived.IsZero() {
+		add(phrase.InfoArrived, lang.Time(info.Arrived, now))
+	}
+	for _, v := range info.Earlier {
+		add(phrase.Earlier, lang.Time(v.Time, now)+": "+v.Text)
+	}
+	for i, f := range parentFacts(lang, info.Parents) {
+		if i == 0 {
+			f.Label = lang.Tr(phrase.InfoParents)
+		}
+		facts = append(facts, f)
+	}
+	gap()
+
+	number := func(label string, n uint64) {
+		if n > 0 {
+			add(label, lang.Number(n))
+		}
+	}
+	number(phrase.InfoPosition, m.Index)
+	number(phrase.InfoEpoch, m.Epoch)
+	add(phrase.Leader, m.Leader)
+	number(phrase.InfoTerm, info.Term)
+	number(phrase.InfoClock, m.Lamport)
+	number(phrase.InfoSeq, info.Seq)
+	add(phrase.InfoPerson, m.SenderID)
+	add(phrase.InfoDevice, cmp.Or(info.Author.Name, m.Origin))
+	add(phrase.Fingerprint, info.Author.Fingerprint)
+	signature := phrase.No
+	if info.Signed {
+		signature = phrase.Yes
+	}
+	add(phrase.InfoSigned, lang.Tr(signature))
+	add(phrase.InfoHash, m.Hash)
+	add(phrase.Message, m.ID)
+	return facts
+}
+
+// parentFacts lists the last entries that a message's author had seen. Those that are messages have a Jump.
+func parentFacts(lang locale.Language, parents []chat.Parent) []markup.Fact {
+	facts := make([]markup.Fact, len(parents))
+	for i, p := range parents {
+		facts[i].Value = strings.TrimPrefix(markup.VisibleLine(p.Name+", "+p.ID), ", ")
+		if p.Text != "" {
+			facts[i] = markup.Fact{Value: markup.VisibleLine(p.Name) + ": " + OneLine(lang, p.Text), Jump: p.ID}
+		}
+	}
+	return facts
+}

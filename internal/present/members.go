@@ -1,0 +1,104 @@
+package present
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+)
+
+// Card describes a member in a list of members.
+type Card struct {
+	Who      string // the colour of the face derives from it
+	Title    string
+	Note     string // follows the title: "you", "admin"
+	Below    string // presence, and the other names that write there
+	Verified bool
+	Online   bool
+}
+
+// MemberCard returns the card of a member.
+func MemberCard(lang locale.Language, m *chat.Member) Card {
+	c := Card{Who: FaceKey(m), Title: markup.VisibleLine(m.Title), Below: lang.Tr(phrase.Away)}
+	if m.Self || m.State == chat.PeerConnected {
+		c.Below, c.Online = lang.Tr(phrase.Present), true
+	}
+	if p := PersonOf(m); p != nil && !m.Self {
+		c.Verified = p.Verified
+		if p.Blocked {
+			c.Below += " · " + lang.Tr(phrase.Blocked)
+		}
+	}
+	var notes []string
+	if m.Self {
+		notes = append(notes, lang.Tr(phrase.You))
+	}
+	if m.Admin > 0 {
+		notes = append(notes, lang.Tr(phrase.Admin))
+	}
+	c.Note = strings.Join(notes, ", ")
+	if doubt := shortDoubt(lang, m.Namesake()); doubt != "" && !m.Self {
+		c.Below += " · " + doubt
+	}
+	if also := AliasText(lang, m); also != "" {
+		c.Below += " · " + also
+	}
+	if others := othersAt(lang, m); len(others) > 0 {
+		c.Below += " · " + lang.Names(others)
+	}
+	return c
+}
+
+// shortDoubt warns that a member has the name of another person, or returns "".
+func shortDoubt(lang locale.Language, n chat.Namesake) string {
+	switch n {
+	case chat.NamesakeOwn:
+		return lang.Tr(phrase.NamesakeOwnShort)
+	case chat.NamesakeKnown, chat.NamesakeVerified:
+		return lang.Tr(phrase.NamesakeShort)
+	}
+	return ""
+}
+
+// AliasText lists the other names under which the owner of a member wrote, or returns "".
+func AliasText(lang locale.Language, m *chat.Member) string {
+	var names []string
+	for _, p := range m.People {
+		if p.Owner && p.ID != FaceKey(m) {
+			names = append(names, p.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return lang.Tr(phrase.AlsoAs, locale.Args{"Names": lang.Names(names)})
+}
+
+// othersAt are the guests and programs that write at a member, with the mark of programs.
+func othersAt(lang locale.Language, m *chat.Member) (names []string) {
+	for _, p := range m.People {
+		switch {
+		case p.Bot:
+			names = append(names, WithTag(p.Called(), lang.Tr(phrase.Bot)))
+		case !p.Owner && p.Called() != m.Title:
+			names = append(names, p.Called())
+		}
+	}
+	return names
+}
+
+// PersonOf returns the person that gives a member its name, or nil if nobody writes there.
+func PersonOf(m *chat.Member) *chat.Person {
+	if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == FaceKey(m) }); i >= 0 {
+		return &m.People[i]
+	}
+	return nil
+}
+
+// MayDecide says whether this computer may remove a member and change its rights.
+func MayDecide(members []chat.Member, about *chat.Member) bool {
+	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Self && m.Outranks(about) })
+}
