@@ -3,63 +3,15 @@ package ui
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"tertulia/internal/fakenode"
-	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/messages"
 )
-
-// mouse is a hand on the mouse, over a list.
-type mouse struct {
-	t    *testing.T
-	list *messages.List
-}
-
-// over is where a text is drawn: its first letter's left edge, or behind the text.
-func (m mouse) over(text string, behind bool) fyne.Position {
-	m.t.Helper()
-	l := m.list
-	y := l.Offset
-	for i := l.Anchor; i < l.Last; i++ {
-		s := l.Shape(i)
-		for n := range s.Lines {
-			for j := range s.Lines[n].Runs {
-				r := &s.Lines[n].Runs[j]
-				if from := strings.Index(r.Text, text); from >= 0 {
-					if behind {
-						from += len(text)
-					}
-					return fyne.NewPos(s.Top.X+kit.PadBubbleSide+r.X+r.Edge(from, s.Size), y+s.TextTop(l.Metrics)+s.Lines[n].Y+5)
-				}
-			}
-		}
-		y += s.Height
-	}
-	m.t.Fatalf("%q is not in view", text)
-	return fyne.Position{}
-}
-
-func (m mouse) down(at fyne.Position, with fyne.KeyModifier) {
-	m.list.MouseDown(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: at}, Button: desktop.MouseButtonPrimary, Modifier: with})
-}
-
-func (m mouse) up() { m.list.MouseUp(&desktop.MouseEvent{Button: desktop.MouseButtonPrimary}) }
-
-// later makes the next click no double click.
-func (m mouse) later() { m.list.Selection.Clicked = time.Time{} }
-
-func (m mouse) clicks(at fyne.Position, times int) {
-	m.later()
-	for range times {
-		m.down(at, 0)
-		m.up()
-		m.list.Tapped(&fyne.PointEvent{Position: at})
-	}
-}
 
 // While the messages have the focus, what is typed or pasted goes into the composer.
 func TestWritingAfterAClickOnAMessage(t *testing.T) {
@@ -77,7 +29,20 @@ func TestWritingAfterAClickOnAMessage(t *testing.T) {
 	if s.win.room.Editor.Field.Text != "pasted!" || c.Focused() != s.win.room.Editor.Field {
 		t.Errorf("the composer has %q", s.win.room.Editor.Field.Text)
 	}
-	mouse{t, l}.clicks(mouse{t, l}.over("Hello everybody", false), 2)
+	var at fyne.Position
+	drawtest.Each(l, func(o fyne.CanvasObject) {
+		if text, ok := o.(*canvas.Text); ok && strings.HasPrefix(text.Text, "Hello everybody") {
+			where := s.win.app.Driver().AbsolutePositionForObject
+			at = where(text).Subtract(where(l)).AddXY(1, 5)
+		}
+	})
+	l.MouseDown(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: at}, Button: desktop.MouseButtonPrimary})
+	l.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{Position: at.AddXY(40, 0)}})
+	l.MouseUp(&desktop.MouseEvent{Button: desktop.MouseButtonPrimary})
+	l.DragEnd()
+	if l.SelectedText() == "" {
+		t.Fatal("dragging selects nothing")
+	}
 	s.escape()
 	if l.SelectedText() != "" {
 		t.Error("Escape leaves the selection")

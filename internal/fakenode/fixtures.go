@@ -209,7 +209,7 @@ func Furnish(n *Node) {
 	n.Health = AboutNetwork()
 	n.People = Circle()
 	n.Messages["b"] = Messages(40)
-	n.Messages["e"] = Rich()
+	n.Messages["e"] = rich()
 	at := n.Messages["e"][2].Time
 	n.State.Rooms[4].Merges = []chat.Merge{{From: at.Add(-20 * time.Minute), To: at.Add(-3 * time.Minute), Before: "m/2", Count: 23}}
 	n.State.Rooms[4].Readers = []chat.Reader{{Person: chat.Person{Name: "Bob", ID: "id-Bob"}, UpTo: 3}}
@@ -261,8 +261,8 @@ func Talk() []chat.Message {
 	return out
 }
 
-// Rich returns messages with every kind of markup.
-func Rich() []chat.Message {
+// rich returns messages with every kind of markup.
+func rich() []chat.Message {
 	says := []struct{ who, text string }{
 		{"Bob", "The nightly build failed on `arm64` again, see `relay_test.go:118` and https://example.org/runs/4711 (there)."},
 		{"Bob", "This is the place:\n```go\nfunc skew(d time.Duration) error {\n    if d > maxSkew {\n        return ErrSkew\n    }\n    return nil\n}\n```\nIt compares *after* the clock moved."},

@@ -128,7 +128,7 @@ func troubleText(lang locale.Language, v *chat.View) (string, Tone) {
 		return lang.Tr(phrase.DiskTrouble), ToneError
 	case cause != "":
 		return cause, ToneWaiting
-	case NobodyOnline(v.Rooms):
+	case nobodyOnline(v.Rooms):
 		return lang.Tr(phrase.Nobody), ToneWaiting
 	}
 	return "", ToneGood

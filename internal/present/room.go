@@ -100,8 +100,8 @@ var closedTexts = map[chat.WaitReason]string{
 	chat.WaitDisk:      phrase.WaitDisk,
 }
 
-// NobodyOnline says that there are others in some rooms, and none of them is online.
-func NobodyOnline(rooms []chat.Room) bool {
+// nobodyOnline says that there are others in some rooms, and none of them is online.
+func nobodyOnline(rooms []chat.Room) bool {
 	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return MayWrite(&r) && !r.Private() && r.Members > 1 })
 	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Online > 1 })
 }

@@ -54,8 +54,8 @@ type Field struct {
 	Completion *completion
 }
 
-// NewField returns an empty field.
-func NewField() *Field {
+// newField returns an empty field.
+func newField() *Field {
 	c := &Field{modifiers: kit.CurrentModifiers, rows: 1}
 	c.MultiLine = true
 	c.Wrapping = fyne.TextWrapWord

@@ -12,7 +12,7 @@ import (
 
 func TestKeysEmphasizeWhatIsSelected(t *testing.T) {
 	test.NewTempApp(t)
-	c := NewField()
+	c := newField()
 	test.NewTempWindow(t, c).Resize(fyne.NewSize(400, 200))
 	c.OnShortcut = func(fyne.Shortcut) bool { return false }
 	key := func(name fyne.KeyName) {
@@ -49,7 +49,7 @@ func TestKeysEmphasizeWhatIsSelected(t *testing.T) {
 
 func TestCopyTakesWhatIsSelectedInTheList(t *testing.T) {
 	test.NewTempApp(t)
-	c := NewField()
+	c := newField()
 	test.NewTempWindow(t, c).Resize(fyne.NewSize(400, 200))
 	c.OnShortcut = func(fyne.Shortcut) bool { return false }
 	asked := 0
@@ -66,7 +66,7 @@ func TestCopyTakesWhatIsSelectedInTheList(t *testing.T) {
 
 func TestComposerSendsOnEnterAndBreaksOnShiftEnter(t *testing.T) {
 	test.NewTempApp(t)
-	c := NewField()
+	c := newField()
 	var sent []string
 	tooLong := 0
 	c.OnSend = func(s string) { sent = append(sent, s) }

@@ -163,7 +163,7 @@ type Node interface {
 
 // New returns an editor for the open room of shown. Its callbacks are yet to be set.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool, work *UnsentWork) *Editor {
-	e := &Editor{Host: h, UnsentWork: work, node: node, shown: shown, say: say, Field: NewField(), Reply: newReplyBar(), Left: newCounter()}
+	e := &Editor{Host: h, UnsentWork: work, node: node, shown: shown, say: say, Field: newField(), Reply: newReplyBar(), Left: newCounter()}
 	send := kit.NewIconButton(kit.Tr(phrase.Send), theme.MailSendIcon(), e.Field.send)
 	send.Importance = widget.HighImportance
 	e.Clip = kit.NewIconButton(kit.Tr(phrase.SendFile), theme.MailAttachmentIcon(), nil)

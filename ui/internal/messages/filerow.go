@@ -29,7 +29,7 @@ func (s *Shape) layFile(room float32, m Metrics) float32 {
 
 // FileCorner is where the file begins in the row.
 func (s *Shape) FileCorner(m Metrics) fyne.Position {
-	return fyne.NewPos(s.Top.X+kit.PadBubbleSide, s.TextTop(m)-s.filed+files.FileGap)
+	return fyne.NewPos(s.Top.X+kit.PadBubbleSide, s.textTop(m)-s.filed+files.FileGap)
 }
 
 // onFile reports whether the file is at a place in the row.

@@ -246,8 +246,8 @@ func (l *List) Jump(i int) {
 	l.tellStuck()
 }
 
-// Spotlight lights the message key up, a third down the view.
-func (l *List) Spotlight(key string) {
+// spotlight lights the message key up, a third down the view.
+func (l *List) spotlight(key string) {
 	if l.put(key, func(int) float32 { return l.Size().Height / 3 }) {
 		l.Lit = key
 		l.settle()
@@ -290,7 +290,7 @@ func (l *List) Place() present.Place {
 func (l *List) GoTo(a present.Aim) {
 	switch a.Kind {
 	case present.AimMessage:
-		l.Spotlight(a.Key)
+		l.spotlight(a.Key)
 	case present.AimUnread:
 		l.put(present.UnreadKey, func(int) float32 { return l.Size().Height / 3 })
 	case present.AimTop:
@@ -362,7 +362,7 @@ func (l *List) Shape(i int) Shape {
 	if len(l.shapes) >= maxShapes {
 		clear(l.shapes)
 	}
-	s = ShapeOf(r, l.Size().Width, l.Metrics, l.unfolded[r.Key])
+	s = shapeOf(r, l.Size().Width, l.Metrics, l.unfolded[r.Key])
 	l.shapes[r.Key] = s
 	return s
 }
@@ -379,7 +379,7 @@ func (l *List) settle() {
 		return
 	}
 	if l.Metrics == (Metrics{}) {
-		l.Metrics = MeasureMetrics()
+		l.Metrics = measureMetrics()
 	}
 	l.Anchor = min(max(l.Anchor, 0), n-1)
 	if l.Stuck {
@@ -651,7 +651,7 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 	if c := s.chipAt(in, l.Metrics); c != nil {
 		return SpotReaction, c.Emoji, i, y
 	}
-	quote, text := s.QuoteTop(l.Metrics), s.TextTop(l.Metrics)
+	quote, text := s.QuoteTop(l.Metrics), s.textTop(l.Metrics)
 	switch {
 	case s.onFile(in, l.Metrics):
 		what = SpotFile

@@ -57,7 +57,7 @@ func check(t *testing.T, l *List, after string) {
 		if d := o.Position().Y - y; d > drawtest.Slack || d < -drawtest.Slack {
 			t.Fatalf("%s: row %d is at %.1f, the one before ends at %.1f", after, l.Anchor+i, o.Position().Y, y)
 		}
-		fresh := ShapeOf(l.Rows[l.Anchor+i], l.Size().Width, l.Metrics, l.unfolded[l.Rows[l.Anchor+i].Key]).Height
+		fresh := shapeOf(l.Rows[l.Anchor+i], l.Size().Width, l.Metrics, l.unfolded[l.Rows[l.Anchor+i].Key]).Height
 		if d := o.Size().Height - fresh; d > drawtest.Slack || d < -drawtest.Slack {
 			t.Fatalf("%s: row %d is %.1f high, should be %.1f", after, l.Anchor+i, o.Size().Height, fresh)
 		}
@@ -296,7 +296,7 @@ func roam(t *testing.T, seed uint64, kinds map[present.RowKind]bool) {
 			folds += len(l.unfolded)
 		default:
 			after += " show"
-			l.Spotlight(l.Rows[r.IntN(len(l.Rows))].Key)
+			l.spotlight(l.Rows[r.IntN(len(l.Rows))].Key)
 		}
 		if err != nil {
 			t.Fatal(err)

@@ -126,7 +126,7 @@ func TestALongMessageUnfoldsInPlace(t *testing.T) {
 	ms := fakenode.Messages(30)
 	ms[20].Text = strings.Repeat("a line\n", 80)
 	l.SetRows(rowsOf(ms), false, false)
-	l.Spotlight("m/20")
+	l.spotlight("m/20")
 	i, _ := l.rowAt(l.Size().Height/3 + 20)
 	s := l.Shape(i)
 	if s.row.Key != "m/20" || len(s.Lines) != foldShown || s.Fold != "Show all (1 KB)" {
@@ -134,7 +134,7 @@ func TestALongMessageUnfoldsInPlace(t *testing.T) {
 	}
 	l.ScrollBy(-s.Height + 200)
 	i, y := l.rowAt(20)
-	at := fyne.NewPos(s.Top.X+kit.PadBubbleSide+4, y+s.TextTop(l.Metrics)+s.text+8)
+	at := fyne.NewPos(s.Top.X+kit.PadBubbleSide+4, y+s.textTop(l.Metrics)+s.text+8)
 	l.Tapped(&fyne.PointEvent{Position: at})
 	if s = l.Shape(i); len(s.Lines) != 81 || s.Fold != "Show less" || l.Stuck {
 		t.Fatalf("unfolded: %d lines, %q", len(s.Lines), s.Fold)
@@ -168,7 +168,7 @@ func TestALinkIsClickedAndCopied(t *testing.T) {
 	s := l.Shape(i)
 	link := "https://a.example/" + strings.Repeat("path/", 40)
 	for n := 1; n < 3; n++ { // it goes over several lines
-		at := fyne.NewPos(s.Top.X+kit.PadBubbleSide+8, y+s.TextTop(l.Metrics)+s.Lines[n].Y+6)
+		at := fyne.NewPos(s.Top.X+kit.PadBubbleSide+8, y+s.textTop(l.Metrics)+s.Lines[n].Y+6)
 		clicked, copied = "", ""
 		test.TapAt(l, at)
 		l.TappedSecondary(&fyne.PointEvent{Position: at})
@@ -177,7 +177,7 @@ func TestALinkIsClickedAndCopied(t *testing.T) {
 		}
 	}
 	clicked = ""
-	test.TapAt(l, fyne.NewPos(s.Top.X+kit.PadBubbleSide+8, y+s.TextTop(l.Metrics)+6))
+	test.TapAt(l, fyne.NewPos(s.Top.X+kit.PadBubbleSide+8, y+s.textTop(l.Metrics)+6))
 	if clicked != "" {
 		t.Errorf("words open %q", clicked)
 	}
@@ -187,7 +187,7 @@ func TestAMessageOfABlockedPersonIsFolded(t *testing.T) {
 	newListWindow(t)
 	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Arrival: 1}
 	for open, want := range map[bool]string{false: phrase.BlockedMessage, true: "rude"} {
-		if s := ShapeOf(present.RowOf(kit.Lang(), &m), 600, MeasureMetrics(), open); s.Whole != want || s.Fold == "" {
+		if s := shapeOf(present.RowOf(kit.Lang(), &m), 600, measureMetrics(), open); s.Whole != want || s.Fold == "" {
 			t.Errorf("unfolded %t: %q, %q", open, s.Whole, s.Fold)
 		}
 	}

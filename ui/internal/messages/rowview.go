@@ -62,8 +62,8 @@ type Metrics struct {
 	rule                    *typeset.Ruler
 }
 
-// MeasureMetrics measures the sizes of text that are set now.
-func MeasureMetrics() Metrics {
+// measureMetrics measures the sizes of text that are set now.
+func measureMetrics() Metrics {
 	h := func(size float32) float32 { return fyne.MeasureText("Ég", size, fyne.TextStyle{}).Height }
 	m := Metrics{body: h(kit.TextSizeBody), small: h(kit.TextSizeSmall), tiny: h(kit.TextSizeTiny), rule: typeset.NewRuler(kit.TextSizeBody)}
 	_, m.base = fyne.CurrentApp().Driver().RenderedTextSize("Ég", kit.TextSizeBody, fyne.TextStyle{}, nil)
@@ -81,8 +81,8 @@ const (
 	BubbleLeft         = kit.PadEdge + kit.SizeAvatar + 8
 )
 
-// ShapeOf measures r in a list of the given width; open unfolds it.
-func ShapeOf(r present.Row, width float32, m Metrics, open bool) Shape {
+// shapeOf measures r in a list of the given width; open unfolds it.
+func shapeOf(r present.Row, width float32, m Metrics, open bool) Shape {
 	s := Shape{row: r}
 	switch r.Kind {
 	case present.RowDay, present.RowUnread:
@@ -285,8 +285,8 @@ func (s *Shape) QuoteTop(m Metrics) float32 {
 	return y
 }
 
-// TextTop is where the lines of a message begin, below the upper edge of the row.
-func (s *Shape) TextTop(m Metrics) float32 {
+// textTop is where the lines of a message begin, below the upper edge of the row.
+func (s *Shape) textTop(m Metrics) float32 {
 	y := s.QuoteTop(m)
 	if s.quote > 0 {
 		y += s.quote + 4
@@ -311,7 +311,7 @@ func (s *Shape) lineHeight(l *typeset.Line, m Metrics) float32 {
 
 // hasText says that there is text of a message at a place in the row.
 func (s Shape) hasText(at fyne.Position, m Metrics) bool {
-	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.TextTop(m)
+	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.textTop(m)
 	return s.row.Kind == present.RowMessage && y >= 0 && y < s.text && x >= 0 && x < s.Bubble.Width-2*kit.PadBubbleSide
 }
 
@@ -336,7 +336,7 @@ func (s *Shape) nameWidth() float32 {
 
 // linkAt is the address at a place in the row, "" when there is none.
 func (s *Shape) linkAt(at fyne.Position, m Metrics) string {
-	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.TextTop(m)
+	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.textTop(m)
 	if s.row.Kind != present.RowMessage || y < 0 || y >= s.text {
 		return ""
 	}
@@ -440,7 +440,7 @@ func (v *rowView) bind(s Shape, width float32, m Metrics, view area) {
 		v.show(v.ground, s.Top.X, s.Top.Y, s.Bubble.Width, s.Bubble.Height)
 		v.bindWords(s, width, s.Top.Y+6, m, ink)
 	case present.RowMessage:
-		text := s.TextTop(m)
+		text := s.textTop(m)
 		v.from, v.to = s.linesBetween(view.top-text, view.bottom-text)
 		v.from, v.to = max(v.from-spareLines, 0), min(v.to+spareLines, len(s.Lines))
 		v.bindMessage(s, m)
@@ -452,7 +452,7 @@ func (v *rowView) shows(s *Shape, m Metrics, view area) bool {
 	if s.row.Kind != present.RowMessage {
 		return true
 	}
-	text := s.TextTop(m)
+	text := s.textTop(m)
 	from, to := s.linesBetween(view.top-text, view.bottom-text)
 	return from >= v.from && to <= v.to
 }
@@ -513,7 +513,7 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	if s.quote > 0 {
 		v.bindQuote(s, x, s.QuoteTop(m), m)
 	}
-	y = s.TextTop(m)
+	y = s.textTop(m)
 	v.bindGrounds(s, x, y)
 	for i := v.from; i < v.to; i++ {
 		v.bindLine(&s, i, x, y, m, theme.Color(ink))

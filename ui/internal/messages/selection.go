@@ -221,7 +221,7 @@ func (l *List) drawSelection() {
 	for i := l.Anchor; ok && i < l.Last; i++ {
 		m := l.Shape(i)
 		if begin, end := l.selectedOf(i, from, to); begin < end {
-			top := y + m.TextTop(l.Metrics)
+			top := y + m.textTop(l.Metrics)
 			first, last := m.linesBetween(-top, l.Size().Height-top)
 			for n := first; n < last; n++ {
 				line := &m.Lines[n]
@@ -259,7 +259,7 @@ func (l *List) caretAt(at fyne.Position) (caret, bool) {
 	i, y := l.rowAt(min(max(at.Y, 0), l.Size().Height-1))
 	if i >= 0 && l.Rows[i].Kind == present.RowMessage {
 		s := l.Shape(i)
-		return caret{s.row.Key, s.nearest(at.SubtractXY(s.Top.X+kit.PadBubbleSide, y+s.TextTop(l.Metrics)))}, true
+		return caret{s.row.Key, s.nearest(at.SubtractXY(s.Top.X+kit.PadBubbleSide, y+s.textTop(l.Metrics)))}, true
 	}
 	if i < 0 {
 		i = l.Anchor

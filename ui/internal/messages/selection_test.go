@@ -33,7 +33,7 @@ func (m mouse) over(text string, behind bool) fyne.Position {
 					if behind {
 						from += len(text)
 					}
-					return fyne.NewPos(s.Top.X+kit.PadBubbleSide+r.X+r.Edge(from, s.Size), y+s.TextTop(l.Metrics)+s.Lines[n].Y+5)
+					return fyne.NewPos(s.Top.X+kit.PadBubbleSide+r.X+r.Edge(from, s.Size), y+s.textTop(l.Metrics)+s.Lines[n].Y+5)
 				}
 			}
 		}
@@ -180,7 +180,7 @@ func TestDraggingBeyondTheEdgeScrolls(t *testing.T) {
 	l.later = func(_ time.Duration, f func()) { then = f }
 	i, y := l.rowAt(250)
 	s := l.Shape(i)
-	at := fyne.NewPos(s.Top.X+20, y+s.TextTop(l.Metrics)+4)
+	at := fyne.NewPos(s.Top.X+20, y+s.textTop(l.Metrics)+4)
 	m.down(at, 0)
 	m.drag(fyne.NewPos(at.X, -60))
 	top := l.Anchor

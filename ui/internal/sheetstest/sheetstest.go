@@ -130,7 +130,7 @@ type Stage struct {
 	Node    *fakenode.Node
 	Session *present.Session
 	Shown   present.Snapshot // the last one
-	Entered []string         // the rooms that were made or joined
+	entered []string         // the rooms that were made or joined
 }
 
 // New returns a stage whose session has opened the room "a". It runs until the test ends.
@@ -146,7 +146,7 @@ func New(t *testing.T, lang locale.Language) *Stage {
 	s.Session = present.Open(s.Node, nil, lang, func(f func()) { s.Posts <- f })
 	s.Host = &sheets.Host{
 		App: app, Win: win, Calls: s.Session.Calls, Notice: kit.NewNotice(),
-		OnEnter: func(room string) { s.Entered = append(s.Entered, room) },
+		OnEnter: func(room string) { s.entered = append(s.entered, room) },
 		Rooms:   func() []chat.Room { return s.Shown.View.Rooms },
 	}
 	s.Session.OnFailure = s.Host.Notice.Fail
