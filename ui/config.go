@@ -21,7 +21,7 @@ const (
 type Config struct {
 	Source   // what the window shows first
 	Settings Settings
-	Trouble  error // what to tell first: Settings or State were not understood
+	Trouble  error // shown at the start: Settings or State could not be read
 
 	KeepSettings func(Settings)
 	Notify       func(Notification)
@@ -64,7 +64,7 @@ type Notification struct {
 	Room  string // id
 	Title string
 	Text  string // "" takes the room's notification away
-	Open  string // what the action is called that opens the room
+	Open  string // the label of the action that opens the room
 }
 
 // Look is light, dark, or as the system is.
@@ -88,7 +88,7 @@ const (
 	TextLargest TextSize = "largest"
 )
 
-// Accent is the colour of what can be pressed, and of the own messages.
+// Accent is the colour of buttons and of the person's own messages.
 type Accent string
 
 // The accents.
@@ -140,7 +140,7 @@ type Settings struct {
 	ToldOfTray  bool     `toml:"told_of_tray,omitempty"` // the person knows that closing does not end the program
 }
 
-// DefaultSettings are those of who chose nothing.
+// DefaultSettings returns the settings of a new installation.
 func DefaultSettings() Settings {
 	return Settings{
 		Language: LanguageSystem, Look: LookSystem, TextSize: TextNormal,
@@ -178,10 +178,10 @@ type State struct {
 
 // RoomState is how a room was left.
 type RoomState struct {
-	Draft   string  `toml:"draft"`    // what was being written
+	Draft   string  `toml:"draft"`    // the text in the composer
 	ReplyTo string  `toml:"reply_to"` // ID of the message it answers
 	Edits   bool    `toml:"edits"`    // or corrects
-	Before  string  `toml:"before"`   // what was being written before that
+	Before  string  `toml:"before"`   // the draft from before the edit began
 	Top     string  `toml:"top"`      // ID of the message at the top of the view, "" at the end
 	Bottom  float32 `toml:"bottom"`   // of its lower edge below the upper edge of the view, in pixels
 	Advised bool    `toml:"advised"`  // the person was asked to name a second admin

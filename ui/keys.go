@@ -98,7 +98,7 @@ func (w *Window) typedKey(e *fyne.KeyEvent) {
 	}
 }
 
-// typedRune is the same of what is written: it is meant for the open room.
+// typedRune passes a typed character to the composer of the open room.
 func (w *Window) typedRune(r rune) {
 	if w.atRoom() && !w.room.Editor.Field.Disabled() {
 		w.win.Canvas().Focus(w.room.Editor.Field)
@@ -106,8 +106,7 @@ func (w *Window) typedRune(r rune) {
 	}
 }
 
-// typedShortcut gets the shortcuts that the messages have no use for: what is
-// pasted is meant for the open room, too.
+// typedShortcut gets the shortcuts that the list of messages does not use. Pasted text goes to the composer.
 func (w *Window) typedShortcut(s fyne.Shortcut) {
 	if w.shortcut(s) || !w.atRoom() || w.room.Editor.Field.Disabled() {
 		return
@@ -124,8 +123,7 @@ func (w *Window) atRoom() bool {
 	return w.main.Visible() && w.room.Root.Visible() && !(w.panes.narrow && w.panes.rooms) && !w.covered()
 }
 
-// escape leaves the topmost of what is open or was begun, and the cursor is where
-// people write again.
+// escape closes or cancels the topmost thing that is open, and puts the cursor back into the composer.
 func (w *Window) escape() {
 	switch {
 	case !w.main.Visible() || w.covered() || w.panes.narrow && w.panes.rooms:

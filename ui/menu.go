@@ -24,7 +24,7 @@ func (m *roomMenus) showForOpen(at fyne.Position) {
 	}
 }
 
-// show offers what can be done with a room; what only an admin can do, only to admins.
+// show opens the menu of a room. Only admins see the actions that need an admin.
 func (m *roomMenus) show(room chat.Room, at fyne.Position) {
 	m.dialogs.members.WithMembers(room.ID, func(members []chat.Member) {
 		kit.PopMenu(m.dialogs.Win.Canvas(), at, m.items(room, present.IsAdmin(members))...)

@@ -78,7 +78,7 @@ func (w *Window) setFront(front bool) {
 	w.look()
 }
 
-// look tells the session whether the person has the open room before the eyes.
+// look tells the session whether the person is looking at the open room.
 func (w *Window) look() {
 	seen := w.front && !w.hidden && !w.pages.shared.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
 	if seen && !w.looking {

@@ -26,7 +26,7 @@ func TestADraftIsMarkedInTheListWhileAnotherConversationIsOpen(t *testing.T) {
 	s.win.openRoom("a")
 	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
 	if words := drawtest.WordsIn(s.win.rooms.Root); strings.Contains(words, "Draft:") {
-		t.Errorf("the list marks what is before the eyes: %q", words)
+		t.Errorf("the list marks the draft of the open room: %q", words)
 	}
 }
 

@@ -38,7 +38,7 @@ type Window struct {
 	front    bool // the window has the focus
 	hidden   bool // it is in the tray
 	unopened bool // it has been there since the start
-	looking  bool // the person has the open room before the eyes
+	looking  bool // the person is looking at the open room
 
 	memory     *memory
 	room       *conversation.View
@@ -283,7 +283,7 @@ func (w *Window) openRoom(room string) {
 	w.session.OpenRoom(room, w.memory.places[room])
 }
 
-// home puts the cursor where people write, or into what stands in that place.
+// home puts the cursor into the composer, or into the view that replaces it.
 func (w *Window) home() {
 	var to fyne.Focusable = w.room.Editor.Field
 	switch {

@@ -17,7 +17,7 @@ type Word struct {
 	X, Y int // its middle, in pixels of the window
 }
 
-// Words lists what can be read in the window, what was drawn first first. While a
+// Words lists the texts in the window, in the order of drawing. While a
 // menu or a sheet is open, only its words are there. Tests that use the window with
 // a mouse find by them where to click.
 func (w *Window) Words() []Word {

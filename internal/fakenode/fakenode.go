@@ -60,7 +60,7 @@ type Node struct {
 	State    chat.View
 	Messages map[string][]chat.Message // by room id, in order
 	Calls    []string
-	edits    []chat.Draft // what was sent to change messages
+	edits    []chat.Draft // the edits, deletions and reactions that were sent
 	Reads    []string     // which rooms and pages it was asked for, and the view
 	Changed  chan chat.Changes
 	told     toldState
@@ -106,7 +106,7 @@ type toldState struct {
 	messages map[string][]chat.Message
 }
 
-// Signal tells of just what changed since it was called last.
+// Signal reports only the changes since its last call.
 func (n *Node) Signal() {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
@@ -357,7 +357,7 @@ func (n *Node) Hide(_ context.Context, room string, ids []string) error {
 	})
 }
 
-// SentChanges returns what was sent to change messages.
+// SentChanges returns the drafts that were sent to change messages.
 func (n *Node) SentChanges() []chat.Draft {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()

@@ -20,7 +20,7 @@ func Hebrew(s string) string {
 	}, s)
 }
 
-// AboutMessage is what a node tells of a message besides the message.
+// AboutMessage returns the details of a message, without the message itself.
 func AboutMessage() chat.Info {
 	return chat.Info{
 		Author: chat.Member{Name: "n2", Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567"},

@@ -71,8 +71,7 @@ func (l Language) BytesLeft(bytes int) string {
 	return l.Plural(phrase.PluralLeft, bytes, Args{"Count": l.Number(uint64(bytes))})
 }
 
-// Merge tells of a separation that ended, with days where they are not the
-// one under which it is told.
+// Merge describes a separation that ended. A time has its date unless it is on the given day.
 func (l Language) Merge(m *chat.Merge, day string, now time.Time) string {
 	from, to := m.From.Local(), m.To.Local()
 	begin, end := Clock(from), Clock(to)

@@ -102,7 +102,7 @@ func (l Language) OrderName(o chat.Order) string {
 	return string(o)
 }
 
-// NotifyName names a choice of the messages that a person is told of.
+// NotifyName names a choice of which messages cause a notification.
 func (l Language) NotifyName(n chat.Notify) string {
 	switch n {
 	case chat.NotifyAll:

@@ -47,7 +47,7 @@ type Passage struct {
 	Text   string // without what makes it a quote or an item of a list
 	At     int    // where text begins in the message
 	Quoted bool
-	Item   Span // what begins an item of a list: "-", "12."
+	Item   Span // the marker of a list item: "-", "12."
 	Block  bool
 	Spans  []Span
 }
@@ -136,8 +136,7 @@ func appendLines(out []Passage, text string, at int) []Passage {
 	return out
 }
 
-// itemMark is the length of what makes line an item of a list, without the space
-// after it; 0 when it is none.
+// itemMark returns the length of the list marker that begins line, without the space after it, or 0.
 func itemMark(line string) int {
 	const deepest, digits = 8, 3
 	mark := strings.TrimLeft(line, " ")
@@ -330,7 +329,7 @@ func mayPrecedeMark(r rune) bool {
 	return !unicode.IsLetter(r) && !unicode.IsDigit(r) || unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana)
 }
 
-// mayFollowMark is the same of what stands behind a mark that closes.
+// mayFollowMark reports whether a character may stand after a closing mark.
 func mayFollowMark(r rune) bool {
 	return mayPrecedeMark(r) && !strings.ContainsRune("([{<", r) || strings.ContainsRune(")]}.!?", r)
 }

@@ -18,26 +18,26 @@ const (
 	maxNewsTextBytes = 200             // of a notification
 )
 
-// attention tells a person who looks elsewhere of new messages: at most one
-// notification in noticePause for each room, of those that came meanwhile.
+// attention notifies a person who is not looking of new messages. Each room has at most one notification per
+// noticePause, which counts the messages of that time.
 type attention struct {
 	rooms map[string]*news // by id
 }
 
-// news is what came to a room.
+// news is the state of one room's notifications.
 type news struct {
 	last    string // ID of the newest message when it was looked at
 	unread  int
-	arrival uint64 // of the last message heard of
+	arrival uint64 // of the last message that was considered
 	synced  bool   // the room had been fetched when it was looked at
-	count   int    // of messages to tell of
+	count   int    // of messages for the next notification
 	newest  *chat.Message
 	told    bool            // there is a notification
-	waiting []chat.Newcomer // who waited to be let in when it was looked at
-	next    time.Time       // no other before
+	waiting []chat.Newcomer // the newcomers that were waiting at the last check
+	next    time.Time       // the earliest time for the next notification
 }
 
-// changed tells whether a room may have messages not heard of.
+// changed reports whether a room may have messages that were not considered yet.
 func (n *news) changed(r *chat.Room) bool {
 	last := ""
 	if r.Last != nil {
@@ -48,8 +48,8 @@ func (n *news) changed(r *chat.Room) bool {
 	return last != was.last || r.Unread > was.unread || !was.synced
 }
 
-// hear takes the newest messages of a room. quiet ones are not to be told of;
-// worth chooses among the others.
+// hear takes the newest messages of a room. If quiet is set, they cause no notification. Otherwise worth selects
+// those that do.
 func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Message) bool) {
 	known := n.arrival
 	for i := range messages {
@@ -62,7 +62,7 @@ func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Messag
 	}
 }
 
-// due takes out what is to be shown of a room now.
+// due returns the notification of a room that is due now, and resets its count.
 func (n *news) due(lang locale.Language, r *chat.Room, now time.Time) (Notification, bool) {
 	if n.count == 0 || now.Before(n.next) {
 		return Notification{}, false
@@ -87,7 +87,7 @@ func (n *news) knock(lang locale.Language, r *chat.Room, quiet bool) (note Notif
 	return note, ok
 }
 
-// forget drops what waits, and tells whether a notification is to be taken away.
+// forget drops the pending messages, and reports whether a notification must be withdrawn.
 func (n *news) forget() bool {
 	was := n.told
 	n.count, n.newest, n.told = 0, nil, false
@@ -106,7 +106,7 @@ func newsText(lang locale.Language, m *chat.Message) string {
 	return markup.VisibleLine(m.Author()) + ": " + text
 }
 
-// attend looks for messages to tell of, and tells.
+// attend looks for new messages, and sends the notifications that are due.
 func (s *Session) attend(ctx context.Context) {
 	if s.OnNotify == nil {
 		return
@@ -180,10 +180,10 @@ func answersMine(ctx context.Context, node Node, room string, m *chat.Message) b
 	return err == nil && len(page.Messages) == 1 && page.Messages[0].Mine
 }
 
-// watched tells whether the person has the room before the eyes.
+// watched reports whether the person is looking at the room.
 func (s *Session) watched(room string) bool { return room == s.feed.room && s.seen.Load() }
 
-// nextNews is when something that waits is to be told, the zero time if nothing is.
+// nextNews returns the time of the next pending notification, or the zero time.
 func (s *Session) nextNews() time.Time {
 	var next time.Time
 	for _, n := range s.attention.rooms {

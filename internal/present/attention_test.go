@@ -56,7 +56,7 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 	n.Arrive("a", "Bob", "in the open room", "")
 	n.Arrive("b", "Ana", "said by oneself", "")
 	if got := look(); len(got) > 0 {
-		t.Fatalf("told of what is before the eyes or said by oneself: %v", got)
+		t.Fatalf("a visible or own message caused a notification: %v", got)
 	}
 	n.Arrive("b", "Bob", "hello\nthere", "")
 	if got := look(); len(got) != 1 || got[0] != (Notification{"b", "Garden", "Bob: hello there", "Open"}) {
@@ -103,7 +103,7 @@ func TestARoomThatWantsMentionsTellsOfNamesAndAnswersAlone(t *testing.T) {
 	n.Arrive("b", "Bob", "nothing for anybody", "")
 	n.Arrive("b", "Bob", "an answer to Bob", "m/3")
 	if look() != 0 {
-		t.Errorf("told of what is no mention: %v", *notes)
+		t.Errorf("a message without a mention caused a notification: %v", *notes)
 	}
 	n.Arrive("b", "Bob", "Did ana see it?", "")
 	if look() != 1 {

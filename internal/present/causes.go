@@ -27,7 +27,7 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 	return lang.Tr(text, locale.Args{"Names": lang.Names(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": markup.VisibleLine(w.File)})
 }
 
-// CauseOf returns the warning that CauseText tells of, or the zero one.
+// CauseOf returns the warning that CauseText describes, or the zero Warning.
 func CauseOf(warnings []chat.Warning, room string) chat.Warning {
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool { return w.RoomID == room && causeTexts[w.Kind] != "" })
 	if i < 0 {

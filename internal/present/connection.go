@@ -48,8 +48,8 @@ func (s *Session) forgetPresence() {
 	}
 }
 
-// arrive is for another node than that which had the view was. What was read there has been
-// read here, too.
+// arrive is called when another node has taken over. was is the last view of the previous node. Its read
+// positions are copied to the new node.
 func (s *Session) arrive(ctx context.Context, was *chat.View) error {
 	s.link.Before, s.link.Since = was.NodeID, s.Now()
 	clear(s.attention.rooms)

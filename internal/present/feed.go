@@ -51,7 +51,7 @@ func (f *Feed) Open(ctx context.Context, room, around string) (string, error) {
 	return "", f.LoadNewest(ctx)
 }
 
-// LoadNewest drops what is held for the newest page.
+// LoadNewest replaces the held messages with the newest page.
 func (f *Feed) LoadNewest(ctx context.Context) error {
 	p, err := f.page(ctx, chat.PageQuery{Limit: PageMessages})
 	if err != nil {
@@ -62,10 +62,9 @@ func (f *Feed) LoadNewest(ctx context.Context) error {
 	return nil
 }
 
-// LoadOlder adds a page before what is held. The message at, which is at the
-// top of the view, and a page after it are never let go. A first message that
-// became final since it was read has moved: the reload that this change brings
-// about mends what then is missing or twice there.
+// LoadOlder adds a page before the held messages. It keeps the message at, which is at the top of the view, and
+// one page after it. If the first message has become final and moved since it was read, a message may be missing
+// or repeated until the next Reload.
 func (f *Feed) LoadOlder(ctx context.Context, at string) error {
 	if !f.Older || len(f.Messages) == 0 || f.index(at)+2*PageMessages > chat.MaxPage {
 		return nil
@@ -80,8 +79,7 @@ func (f *Feed) LoadOlder(ctx context.Context, at string) error {
 	return nil
 }
 
-// LoadNewer adds a page after what is held. The message at and those after it
-// are never let go.
+// LoadNewer adds a page after the held messages. It keeps the message at and all later ones.
 func (f *Feed) LoadNewer(ctx context.Context, at string) error {
 	if !f.Newer || len(f.Messages) == 0 {
 		return nil
@@ -96,10 +94,9 @@ func (f *Feed) LoadNewer(ctx context.Context, at string) error {
 	return nil
 }
 
-// Reload reads again what changed of the held stretch, given the position from which
-// on messages did, and the IDs of those in view, topmost first. The final ones before
-// that position stay; all others are read in one go, so that none is missing or there
-// twice that moves meanwhile.
+// Reload reads the changed part of the held messages again. It gets the position of the first change, and the IDs
+// of the messages in view, topmost first. Final messages before that position stay. All others are read in one
+// call, so that a message that moves meanwhile is neither lost nor repeated.
 func (f *Feed) Reload(ctx context.Context, from string, following bool, view []string) error {
 	if from <= FinalPosition(0) {
 		f.revisions++
@@ -115,7 +112,7 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 	case kept == 0 || following && f.Newer:
 		return f.reloadAll(ctx, following, view)
 	case f.Newer && kept == len(f.Messages):
-		return nil // what changed is not held
+		return nil // the change is outside the held messages
 	}
 	p, err := f.page(ctx, chat.PageQuery{After: f.Messages[kept-1].Position, Limit: min(len(f.Messages)-kept+PageMessages, chat.MaxPage)})
 	if err != nil {
@@ -197,9 +194,8 @@ func (f *Feed) steadiest(view []string) []string {
 	return append(final, tentative...)
 }
 
-// around reads as many messages on both sides of one of ids as are held now.
-// The one is the first that is where it was; when all moved, the first that
-// is still shown. The page is empty when none is.
+// around reads the messages on both sides of an anchor, as many as are held now. The anchor is the first of ids
+// that has not moved or, if all have moved, the first that is still shown. The page is empty if none is shown.
 func (f *Feed) around(ctx context.Context, ids []string) (chat.Page, error) {
 	const tries = 3
 	if len(ids) > tries {

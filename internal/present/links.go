@@ -24,7 +24,7 @@ func IsInvite(link string) bool {
 // is shown then. They keep their address.
 func NameInvites(lang locale.Language, text string, passages []markup.Passage) string {
 	var b strings.Builder
-	done, shift := 0, 0 // of text, what is in b; how much further later words stand
+	done, shift := 0, 0 // bytes of text copied to b; bytes by which the replacements have moved later passages
 	for i := range passages {
 		p := &passages[i]
 		p.At += shift

@@ -10,7 +10,7 @@ import (
 	"tertulia/internal/markup"
 )
 
-// tagOf is what stands after the name of m's author.
+// tagOf returns the tag that follows the name of m's author.
 func tagOf(lang locale.Language, m *chat.Message) string {
 	if m.Bot {
 		return strings.TrimSpace(lang.Tr(phrase.Bot) + " " + m.Tag)
@@ -29,8 +29,8 @@ func WithTag(name, tag string) string {
 // NameBook has people as they are called now, by their keys.
 type NameBook map[string]chat.Person
 
-// Of are the messages as if their authors had always had these names. Where somebody took the
-// name of another, it stays, and so does what a system line tells.
+// Of returns the messages with their authors' current names. System lines keep their names, and so do the messages
+// of somebody who took the name of another person.
 func (b NameBook) Of(messages []chat.Message) []chat.Message {
 	out := slices.Clone(messages)
 	for i := range out {
@@ -41,8 +41,8 @@ func (b NameBook) Of(messages []chat.Message) []chat.Message {
 	return out
 }
 
-// FaceKey is what the colour of a member's face derives from: the key of who writes
-// there, as beside that person's messages.
+// FaceKey returns the key that the colour of a member's face derives from. It is the key of the person who writes
+// there, so the face matches that person's messages.
 func FaceKey(m *chat.Member) string {
 	for _, p := range m.People {
 		if p.Owner {
@@ -55,7 +55,7 @@ func FaceKey(m *chat.Member) string {
 	return m.PeerID
 }
 
-// mentionedIn returns those of the book, and me, that a text names after "@".
+// mentionedIn returns the names that a text mentions after "@". It knows the names in the book, and me.
 func (b NameBook) mentionedIn(text, me string) markup.Mentions {
 	if !strings.Contains(text, "@") {
 		return markup.Mentions{}

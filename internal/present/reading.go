@@ -2,30 +2,29 @@ package present
 
 import "tertulia/chat"
 
-// reading knows of the open room what the person has read: everything that
-// arrived here up to some message, whatever place it has.
+// reading tracks how far the person has read in the open room. All messages that arrived up to a certain one count
+// as read, whatever their place in the order.
 type reading struct {
 	upTo uint64 // arrival of the newest message read
-	told mark   // what the node was last told
+	told mark   // the mark that the node got last
 
 	line   bool   // the unread line is shown,
 	lineID string // above this message while it is held, else
 	lineAt uint64 // above the first message of another that arrived after this one
 }
 
-// mark is what the node is told, and what makes telling it again worth while.
+// mark is a read position, with the counters that decide whether the node needs a new one.
 type mark struct {
 	position       string
 	arrival, final uint64 // the newest arrival, and the newest index
 }
 
-// beyond says that something was read that was not when other was told.
+// beyond reports whether more was read than at the mark other.
 func (m mark) beyond(other mark) bool {
 	return m.position > other.position || m.arrival > other.arrival || m.final > other.final
 }
 
-// open begins with a room of which these messages are held; unread is the ID of
-// the first that is new, "" when none is.
+// open starts on a room with these held messages. unread is the ID of the first unread message, or "".
 func (r *reading) open(messages []chat.Message, unread string) {
 	*r = reading{upTo: newestArrival(messages)}
 	i := IndexOf(messages, unread)
@@ -36,8 +35,8 @@ func (r *reading) open(messages []chat.Message, unread string) {
 	r.line, r.lineID, r.lineAt = true, unread, r.upTo
 }
 
-// miss notes what came while nobody looked. The line moves once there is
-// something that was not there when the person last looked.
+// miss notes the messages that came while the person was not looking. The unread line moves if any of them is new
+// since the person last looked.
 func (r *reading) miss(messages []chat.Message) {
 	for i := range messages {
 		if m := &messages[i]; m.Arrival > r.upTo && !Own(m) {
@@ -49,7 +48,7 @@ func (r *reading) miss(messages []chat.Message) {
 	}
 }
 
-// answer is for a person who said something: what is held has been read.
+// answer marks all held messages as read, because the person has written one.
 func (r *reading) answer(messages []chat.Message) {
 	r.line, r.upTo = false, max(r.upTo, newestArrival(messages))
 }

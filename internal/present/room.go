@@ -11,7 +11,7 @@ import (
 	"tertulia/internal/markup"
 )
 
-// LeaveLabel is what it is called to take a room off the list.
+// LeaveLabel returns the label of the action that takes a room off the list.
 func LeaveLabel(lang locale.Language, r *chat.Room) string {
 	switch {
 	case r.State == chat.Archived:
@@ -24,9 +24,8 @@ func LeaveLabel(lang locale.Language, r *chat.Room) string {
 	return lang.Tr(phrase.RemoveRoom)
 }
 
-// waitingText says what is the matter with a room for somebody who writes in it, and
-// what to do; "" when nothing is. That others are away is nothing: they get what was
-// said when they are back.
+// waitingText says why messages of a room wait, and what to do, or returns "". Members that are away are no
+// reason: they get the messages when they return.
 func waitingText(lang locale.Language, r *chat.Room) string {
 	switch {
 	case len(r.Outsiders) > 0:
@@ -34,7 +33,7 @@ func waitingText(lang locale.Language, r *chat.Room) string {
 	case r.With.Namesake != "":
 		return namesakeText(lang, r.With.Namesake, r.With.Name)
 	case !MayWrite(r):
-		return "" // what stands in place of the composer says it
+		return "" // the text in place of the composer explains it
 	case r.Waiting.Reason == chat.WaitDiffers:
 		return lang.Tr(phrase.WaitDiffers)
 	case len(r.Forked) > 0:
@@ -127,7 +126,8 @@ func privateState(lang locale.Language, r *chat.Room) string {
 	return lang.Tr(phrase.Away)
 }
 
-// RoomFace is what the face of a room derives from: a direct conversation has that of the other person.
+// RoomFace returns the key that a room's face derives from. A direct conversation has the face of the other
+// person.
 func RoomFace(r *chat.Room) string { return cmp.Or(r.With.ID, r.ID) }
 
 // SuccessorOf returns the id of the room that has taken the place of one that is gone, "" if there is none.
@@ -219,8 +219,8 @@ func IsAdmin(members []chat.Member) bool {
 	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && m.Self })
 }
 
-// adminsOf are the keys of the admins of a room in which only these invite people: there, others may take their
-// names. Elsewhere nobody needs to know who is one.
+// adminsOf returns the keys of the admins of a room in which only admins invite people. Their messages get a mark
+// there, because others may take their names. Other rooms need no mark.
 func adminsOf(r *chat.Room, members []chat.Member) map[string]bool {
 	if !slices.Contains(r.Rules, chat.RuleClass) {
 		return nil
@@ -286,7 +286,7 @@ const (
 	ToneError
 )
 
-// RoomPreview is what the list of rooms says of one, after who said it.
+// RoomPreview returns the line below a room's name in the list: an author, if any, and a text.
 func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Tone) {
 	typing := TypingText(lang, r.Typing)
 	switch {

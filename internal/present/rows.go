@@ -75,7 +75,7 @@ type Row struct {
 	File      RowFile
 	Reactions Reactions
 	Forwarded string // says whose message it was
-	// Who read an own message.
+	// The readers of an own message.
 	Readers string
 }
 
@@ -85,7 +85,7 @@ func (r *Row) IsMessage() bool { return r.Kind == RowMessage || r.Kind == RowSys
 // runGap ends a run of one author's messages.
 const runGap = 10 * time.Minute
 
-// Stretch is what rows are made of.
+// Stretch is a range of messages, with all that Rows needs to lay them out.
 type Stretch struct {
 	lang     locale.Language
 	Messages []chat.Message // oldest first
@@ -95,7 +95,7 @@ type Stretch struct {
 	Now      time.Time
 	names    NameBook
 	me       string          // the name of the person who reads
-	admins   map[string]bool // keys of those whose messages have a mark for that
+	admins   map[string]bool // keys of the people whose messages have the admin mark
 }
 
 // Rows lays the messages out, with a row before the first of each day, before
@@ -143,7 +143,7 @@ func namesakeRow(lang locale.Language, m *chat.Message) Row {
 	}
 }
 
-// namesakeText says what is to be known of somebody's name, "" when that is nothing.
+// namesakeText warns that somebody has the name of another person, or returns "".
 func namesakeText(lang locale.Language, n chat.Namesake, name string) string {
 	switch about := (locale.Args{"Name": markup.VisibleLine(name)}); n {
 	case chat.NamesakeVerified:
@@ -159,7 +159,7 @@ func namesakeText(lang locale.Language, n chat.Namesake, name string) string {
 // UnreadKey is the key of the row above the first unread message.
 const UnreadKey = "unread"
 
-// merges are those of the room, by the message before which each is told.
+// merges returns the room's merges, by the message above which each is shown.
 func (l Stretch) merges() map[string][]chat.Merge {
 	out := make(map[string][]chat.Merge, len(l.Room.Merges))
 	for _, m := range l.Room.Merges {
@@ -207,7 +207,7 @@ func (l Stretch) sameRun(i int, merges map[string][]chat.Merge) bool {
 	return l.Messages[i].Namesake == "" && next.ID != l.Unread && merges[next.ID] == nil && sameRun(&l.Messages[i], next)
 }
 
-// QuoteOf is what to show of m, the message id, which may be nil.
+// QuoteOf returns the quote of the message id. m is that message, or nil if it is not here.
 func QuoteOf(lang locale.Language, id string, m *chat.Message) Quote {
 	if id == "" {
 		return Quote{}
@@ -286,7 +286,7 @@ func TipOf(lang locale.Language, r *Row) string {
 	return tip
 }
 
-// changeText says what a line that nobody spoke tells.
+// changeText returns the text of a system line.
 func changeText(lang locale.Language, m *chat.Message) string {
 	c := &m.Change
 	author := markup.VisibleLine(chat.Called(c.Who, m.Tag))

@@ -83,7 +83,7 @@ type Session struct {
 	lang      atomic.Value                // a locale.Language
 	followed  atomic.Pointer[string]      // the room whose end the list shows and follows, "" = none
 	seen      atomic.Bool                 // the reader looks at the open room
-	alert     atomic.Pointer[chat.Notify] // of which messages to tell
+	alert     atomic.Pointer[chat.Notify] // which messages cause a notification
 	inView    atomic.Pointer[inView]
 	moved     atomic.Bool           // a wantRead waits
 	queries   chan chat.SearchQuery // the one to be answered next
@@ -323,7 +323,7 @@ func (s *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
 	return nil
 }
 
-// refresh reads what changed, and what could not be read when it was told before.
+// refresh reads the new changes, and retries the earlier ones that could not be read.
 func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	s.watch.poke()
 	s.due = s.due.And(c)
@@ -434,8 +434,8 @@ func (s *Session) goToEnd() {
 	}
 }
 
-// Follow notes whose end the list follows, and returns whose it did before. Both
-// goroutines do: what the reader says of one room must not be taken for another.
+// Follow sets the room whose end the list follows, and returns the previous one. Both goroutines call it. It
+// stores a room and not a flag, so that a report about one room never applies to another.
 func (s *Session) Follow(room string) (before string) {
 	if was := s.followed.Swap(&room); was != nil {
 		before = *was
@@ -445,7 +445,7 @@ func (s *Session) Follow(room string) (before string) {
 
 func (s *Session) follows() bool { return *s.followed.Load() == s.feed.room }
 
-// inView is what a person sees of a room. Rooms have messages of equal IDs.
+// inView lists the visible messages of a room. It names the room, because IDs repeat across rooms.
 type inView struct {
 	room string
 	ids  []string // of messages, topmost first
@@ -598,9 +598,8 @@ func (s *Session) nameBook(ctx context.Context) NameBook {
 	return now
 }
 
-// markRead tells the node what the person has before the eyes. It is told again
-// whenever a line came or moved: the node alone knows which of them it counts. It
-// reports whether the node was told.
+// markRead tells the node how far the person has read. It does so again whenever a line came or moved, because
+// only the node knows which lines count. It reports whether the node was told.
 func (s *Session) markRead(ctx context.Context) bool {
 	f := &s.feed
 	read, looks, atEnd := f.Messages, s.Seen(), !f.Newer && s.follows()
@@ -636,8 +635,8 @@ func (s *Session) report(ctx context.Context, err error) {
 	s.Post(func() { s.OnFailure(err) })
 }
 
-// ask is for the reader; it never blocks. A want that finds the queue full is
-// dropped: the list asks again when it next moves.
+// ask queues a request of the reader, and never blocks. If the queue is full, the request is dropped: the list
+// asks again when it next moves.
 func (s *Session) ask(w want) {
 	select {
 	case s.wants <- w:

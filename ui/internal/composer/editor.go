@@ -24,7 +24,7 @@ import (
 type Draft struct {
 	Text   string
 	Reply  present.Quote
-	Before string // what was being written before an own message was to be corrected
+	Before string // the draft from before an edit began
 }
 
 // SwapDraft keeps what is being written with the room it is meant for.

@@ -21,7 +21,7 @@ const (
 
 // suggestion is a person or an emoji that may take the place of the word being typed.
 type suggestion struct {
-	text        string // what is written
+	text        string // the text in the composer
 	title, note string
 	who         string // id of the person; "" for an emoji
 }

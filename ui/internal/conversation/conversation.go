@@ -150,7 +150,7 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 func (c *View) ShowHint(r *chat.Room, empty bool) {
 	text := ""
 	switch {
-	case !empty, !present.MayWrite(r): // what stands in place of the composer says why
+	case !empty, !present.MayWrite(r): // the text in place of the composer says why
 	case r.Kind == chat.Notes:
 		text = kit.Tr(phrase.NotesHint)
 	case r.Members <= 1 && !r.Private():

@@ -100,7 +100,7 @@ func (a *Uploads) AttachPaths(paths []string) {
 
 func (a *Uploads) takesFiles() bool { return a.Sending != nil || a.Accepts() }
 
-// attach adds files to those that are about to be sent, and tells of others that were refused.
+// attach adds files to those that are about to be sent, and shows why others were refused.
 func (a *Uploads) attach(files []*Upload, refused error) {
 	if !a.takesFiles() {
 		return

@@ -24,7 +24,7 @@ type filters struct {
 
 	root                  *fyne.Container
 	person, date, content *kit.Button
-	Query                 chat.SearchQuery // what is chosen
+	Query                 chat.SearchQuery // the chosen filters
 	name                  string           // of query.From
 }
 

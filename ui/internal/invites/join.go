@@ -133,7 +133,7 @@ func (f *Field) check(text string) {
 	}
 }
 
-// read finds the invite within what was typed and says what to tell of it.
+// read finds the invite in text, and returns the remark about it.
 func (f *Field) read(text string) (words string, wrong bool) {
 	f.Link = ""
 	if strings.TrimSpace(text) == "" {

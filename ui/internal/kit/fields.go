@@ -12,9 +12,8 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// What is typed into, pressed and chosen in sheets. The toolkit gives a key to
-// what has the focus and to nothing else; these hand on to the window what they
-// have no use for, so that Enter and Escape do the same wherever the cursor is.
+// The fields and buttons of sheets. The toolkit gives a key only to the focused widget. These widgets pass unused
+// keys on to the window, so that Enter and Escape work wherever the cursor is.
 
 // PassOn hands a key to the window of a widget.
 func PassOn(from fyne.CanvasObject, e *fyne.KeyEvent) {
@@ -47,8 +46,8 @@ func (e *Entry) TypedKey(k *fyne.KeyEvent) {
 	e.Entry.TypedKey(k)
 }
 
-// Remark is a line below a field: what is wrong with what was typed there, or what it
-// means. Without words it takes no place.
+// Remark is a line below a field that explains its text, or says what is wrong with it. An empty remark takes no
+// space.
 type Remark struct {
 	OnSize func() // called when it comes, goes or has other words; may be nil
 

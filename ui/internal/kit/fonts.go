@@ -14,9 +14,8 @@ var (
 	fontBold = fyne.NewStaticResource("text-bold.ttf", assets.BoldFont)
 )
 
-// What a font lacks, the toolkit takes from one of emoji and one of symbols.
-// Nobody is asked which these are, so their contents are replaced, before the
-// toolkit reads them.
+// The toolkit takes missing characters from an emoji font and a symbol font. It has no setting for these fonts, so
+// their contents are replaced before it reads them.
 func init() {
 	theme.DefaultEmojiFont().(*fyne.StaticResource).StaticContent = assets.EmojiFont
 	theme.DefaultSymbolFont().(*fyne.StaticResource).StaticContent = assets.TextFont

@@ -17,13 +17,13 @@ import (
 type PickItem struct {
 	Title string
 	When  string
-	By    string // who said text, and a colon; may be ""
+	By    string // the author of the text, and a colon; may be ""
 	Text  string
 	Query string // the words that were searched for
 	Who   string // what the mark's colour derives from
 
 	Icon             fyne.ThemeIconName // in place of the mark, "" = none
-	Tickable, Ticked bool               // what can be ticked has an icon or a face, and a circle for the tick
+	Tickable, Ticked bool               // a tickable item has an icon or a face, and a circle for the tick
 }
 
 // Picker is a field and, below it, what matches what is typed there. Up, Down
@@ -46,7 +46,7 @@ type Picker struct {
 	Items  []PickItem
 	chosen int
 	Most   int  // items in sight at once
-	stale  bool // what matches is not known yet
+	stale  bool // the matches are not known yet
 	eager  bool // Enter was pressed meanwhile: the first that comes is picked
 }
 

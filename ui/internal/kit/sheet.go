@@ -10,9 +10,8 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// Sheet is a small window within the window: a title, a body, buttons. What
-// goes wrong in it is said in it. Enter does what Action does, Escape closes the one
-// on top.
+// Sheet is a small window within the window: a title, a body and buttons. It shows its own errors. Enter presses
+// Action, and Escape closes the topmost sheet.
 type Sheet struct {
 	width  float32
 	OnHide func() // called when the sheet is gone; may be nil
@@ -28,7 +27,7 @@ type Sheet struct {
 	Dismiss *Button
 	Buttons *fyne.Container
 	Canvas  fyne.Canvas
-	below   func(*fyne.KeyEvent) // who gets keys once the sheet is gone
+	below   func(*fyne.KeyEvent) // gets the focus when the sheet closes
 }
 
 // NewSheet makes a sheet whose Dismiss button closes it. act, unless it is "",
@@ -148,7 +147,7 @@ func (s *Sheet) Begin() bool {
 	return true
 }
 
-// Done is what to do with the answer to what the sheet asked for.
+// Done handles the result of the sheet's action: it shows the error, or closes the sheet.
 func (s *Sheet) Done(err error) {
 	s.Action.Enable()
 	if err != nil {

@@ -64,8 +64,7 @@ func (s *Sketch) Ending(text string, k Ink, right, y float32) float32 {
 	return s.Line(t, right-t.MinSize().Width, y)
 }
 
-// Said draws one line of what somebody said, after who that was. The words that a query
-// finds stand out.
+// Said draws an author and one line of a message. The words that a query finds stand out.
 func (s *Sketch) Said(who, text, query string, k Ink, x, y, width float32) {
 	for _, part := range typeset.InParts(who, typeset.CutLine(who+text, width, k.Size, false), query) {
 		t := k.Text(part.Shown())
@@ -108,7 +107,7 @@ func (s *Sketch) Card(name fyne.ThemeColorName, x, width float32, draw func(x, w
 	Put(ground, x, top, width, s.Y-top)
 }
 
-// Dot is a filled circle for what is there, a ring for what is not.
+// Dot is a filled circle for somebody who is online, and a ring otherwise.
 func Dot(c color.Color, filled bool) *canvas.Circle {
 	circle := canvas.NewCircle(color.Transparent)
 	circle.StrokeColor, circle.StrokeWidth = c, 2

@@ -31,8 +31,8 @@ const (
 	ColorOnline         fyne.ThemeColorName = "tertuliaOnline"
 	ColorOffline        fyne.ThemeColorName = "tertuliaOffline"
 	ColorShade          fyne.ThemeColorName = "tertuliaShade"
-	ColorCrown          fyne.ThemeColorName = "tertuliaCrown" // of who leads
-	ColorAlarm          fyne.ThemeColorName = "tertuliaAlarm" // what should never be
+	ColorCrown          fyne.ThemeColorName = "tertuliaCrown" // of the leader
+	ColorAlarm          fyne.ThemeColorName = "tertuliaAlarm" // for faults that should never happen
 	ColorAlarmText      fyne.ThemeColorName = "tertuliaAlarmText"
 )
 

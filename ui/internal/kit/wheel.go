@@ -34,7 +34,7 @@ func (n *Notches) Rows(e *fyne.ScrollEvent, height float32) int {
 	return whole
 }
 
-// Scroll shows a part of what is higher than it.
+// Scroll shows a part of an object that is higher than the view.
 type Scroll struct{ container.Scroll }
 
 // NewScroll returns a view that scrolls content up and down.

@@ -25,7 +25,7 @@ import (
 type Paint struct {
 	widget.BaseWidget
 
-	Self  fyne.Widget // what embeds this
+	Self  fyne.Widget // the widget that embeds this one
 	Min   fyne.Size
 	Place func(size fyne.Size) []fyne.CanvasObject
 }

@@ -84,7 +84,7 @@ func (z *Zoom) draw(view fyne.Size) []fyne.CanvasObject {
 	return []fyne.CanvasObject{Put(z.Image, (view.Width-w)/2+z.shift.X, (view.Height-h)/2+z.shift.Y, w, h)}
 }
 
-// enlarge multiplies the factor. What is at a distance from the middle of the view stays there.
+// enlarge multiplies the factor. The point at the given distance from the middle of the view stays in place.
 func (z *Zoom) enlarge(by float32, at fyne.Position) {
 	if z.Sizes == nil {
 		return

@@ -12,7 +12,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// BlockName is the text of what ToggleBlock does.
+// BlockName returns the label of the action ToggleBlock.
 func BlockName(p *chat.Person) string {
 	if p.Blocked {
 		return phrase.Unblock

@@ -308,9 +308,8 @@ func (l *List) GoTo(a present.Aim) {
 	}
 }
 
-// unfold shows the long message in row i, whose upper edge is at y, in full or
-// folded. What is above the text that comes or goes stays; on folding, what is
-// below it.
+// unfold shows the long message in row i, whose upper edge is at y, in full or folded. On unfolding, the rows
+// above stay in place. On folding, the rows below do.
 func (l *List) unfold(i int, y float32) {
 	key := l.Rows[i].Key
 	bottom := y + l.Height(i)
@@ -874,7 +873,7 @@ func (r *listRenderer) Layout(size fyne.Size) {
 		}
 	}
 	if r.size.Height > 0 {
-		l.Offset += size.Height - r.size.Height // what is at the bottom stays there
+		l.Offset += size.Height - r.size.Height // the bottom row stays in place
 	}
 	r.size = size
 	l.settle()

@@ -14,7 +14,7 @@ import (
 // click puts one's own there, or takes it away.
 
 const (
-	chipPad float32 = 7 // the ground of a reaction to what it shows
+	chipPad float32 = 7 // between the edge of a reaction and its content
 	chipGap float32 = 4 // from one to the next
 )
 

@@ -31,14 +31,14 @@ type Shape struct {
 	row    present.Row
 	open   bool           // the message is long, and unfolded
 	words  []string       // lines of a row that is no spoken message
-	Whole  string         // what a message shows; its lines were cut from this
+	Whole  string         // the shown text of a message; its lines were cut from this
 	Lines  []typeset.Line // of a message
 	Size   float32        // of its letters
 	line   float32        // height of a line of words
 	text   float32        // height of the lines
 	blocks []area         // upper and lower edges of the blocks of code, in the text
-	quoted []area         // the same of the lines that are quoted
-	Fold   string         // what unfolds the message or folds it, "" = it is short
+	quoted []area         // likewise for quoted lines
+	Fold   string         // the label that unfolds or folds the message; "" for a short one
 	Height float32
 	Bubble fyne.Size     // of a message; of a merge, of its ground
 	Top    fyne.Position // of the bubble

@@ -38,13 +38,12 @@ const (
 	unitMessage
 )
 
-// marking is the text that is marked with the mouse: from what was pressed to
-// what the pointer reached.
+// marking is the text that is selected with the mouse, from the press to the pointer.
 type marking struct {
 	pressed, reached extent
 	unit             unit
 	dragging         bool   // the button is down
-	text             string // what was selected when the button was let go
+	text             string // the selected text when the button was released
 
 	Clicked time.Time // for the last time
 	where   fyne.Position
@@ -98,8 +97,7 @@ func (l *List) reach(at fyne.Position) {
 	}
 }
 
-// release ends the dragging. What is selected then can be copied also when its
-// messages are no longer loaded.
+// release ends the drag. The selected text can be copied even after its messages are unloaded.
 func (l *List) release() {
 	if l.Selection.dragging {
 		l.Selection.dragging = false
@@ -160,7 +158,7 @@ func (l *List) selected() (from, to point, ok bool) {
 	return from, to, from != to
 }
 
-// selectedOf is what of row i is selected, in bytes of what it shows.
+// selectedOf returns the selected range of row i, in bytes of its shown text.
 func (l *List) selectedOf(i int, from, to point) (begin, end int) {
 	if i < from.row || i > to.row || l.Rows[i].Kind != present.RowMessage {
 		return 0, 0

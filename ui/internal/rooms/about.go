@@ -20,7 +20,7 @@ import (
 // notifies are the choices of Notify.
 var notifies = []chat.Notify{chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone}
 
-// ShowRoom tells of a room, and holds what can be set for it.
+// ShowRoom shows the details and the settings of a room.
 func (d *Dialogs) ShowRoom(room chat.Room) {
 	if room.State == chat.Archived {
 		card := kit.NewCard(kit.CardWords{Who: room.ID, Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})

@@ -42,7 +42,7 @@ type Node interface {
 // allOrders are the orders of a room, the usual one first.
 var allOrders = []chat.Order{chat.Lamport, chat.Leader}
 
-// AskNewRoom asks for a name. What few people need waits in a fold.
+// AskNewRoom asks for a name. The rarely needed choices are folded away.
 func (d *Dialogs) AskNewRoom() {
 	var s *kit.Sheet
 	order, about := chat.Lamport, kit.Small(present.OrderAbout(kit.Lang(), chat.Lamport))

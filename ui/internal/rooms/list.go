@@ -68,7 +68,7 @@ func NewList() *List {
 	p := l.Search
 	p.Root = container.NewBorder(p.None, nil, nil, nil, p.Box)
 	field := container.NewBorder(nil, nil, nil, p.Shut, p.Entry)
-	p.OnSize = func() { // what is found takes the place of the rooms
+	p.OnSize = func() { // the results take the place of the rooms
 		searching := p.Entry.Text != ""
 		kit.SetVisible(p.Root, searching)
 		kit.SetVisible(rooms, !searching)
@@ -121,7 +121,7 @@ type RoomCell struct {
 	list  *List
 	Room  chat.Room
 	open  bool
-	draft string // what is being written there while another is open
+	draft string // the room's draft, while another room is open
 	when  string // of the last message: it changes with the day
 	faces int    // portraits.redraws when it was drawn
 }

@@ -94,9 +94,8 @@ func (d *Dialogs) Diagnose(use func(string, error)) {
 	present.Fetch(d.Calls, d.Node.Status, func(status chat.Status, err error) { use(d.diagnostics(&status), err) })
 }
 
-// diagnostics tells how the program does, in figures alone: what a person
-// wrote, whom they know and what keeps it secret is none of it. It is in
-// English, for whoever mends the program.
+// diagnostics describes the state of the program in figures only. It has no messages, names or keys. It is in
+// English, for developers.
 func (d *Dialogs) diagnostics(s *chat.Status) string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }

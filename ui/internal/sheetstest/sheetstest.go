@@ -45,7 +45,7 @@ func (s *Screen) Until(what string, ok func() bool) {
 		select {
 		case f := <-s.Posts:
 			f()
-		case <-time.After(10 * time.Millisecond): // what is asked of the node may show nothing
+		case <-time.After(10 * time.Millisecond): // a call to the node may cause no snapshot
 		case <-deadline:
 			s.T.Fatalf("never came: %s", what)
 		}

@@ -22,7 +22,7 @@ const (
 	BlockPad  float32 = 7  // the same, of a block
 	BlockGap  float32 = 3  // block to the text around it
 	quotedPad float32 = 10 // a quoted line to the edge, where a bar stands
-	itemGap   float32 = 6  // what begins an item of a list to its words
+	itemGap   float32 = 6  // between a list marker and its text
 	minFlow   float32 = 40 // of words, however far they are moved in
 	maxRuled          = 4096
 	wideSlack float32 = 1 // by which a line may exceed its room: kerning

@@ -140,7 +140,7 @@ func (o *Page) Set(s *present.Snapshot) {
 	o.Root.Refresh()
 }
 
-// Focus goes to what comes next: an invite that is filled in needs a click alone.
+// Focus goes to the next step: an invite that is filled in needs only a click.
 func (o *Page) Focus() {
 	switch {
 	case o.Invite.Link != "":
