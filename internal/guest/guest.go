@@ -1,6 +1,6 @@
 // Package guest decides what a client on another machine may do with a node. A front end
-// calls [Limit] and uses only the node that it returns. The package knows no transport, and
-// not how a guest was recognized.
+// calls [Limit] and uses only the node that it returns; if it shows messages, it also calls
+// [MarkOwn]. The package knows no transport, and not how a guest was recognized.
 package guest
 
 import (
@@ -33,6 +33,11 @@ type unlimited struct{ chat.Node }
 // Limit returns n as g may use it. A nil g is a client on this machine, and gets n. With an
 // owner's link all methods are open; those that other guests lack act as g only if their
 // context comes from [chat.WithGuest].
+//
+// Limit leaves Mine as the node has set it: true for all people who write there. The API promises
+// that meaning, and an owner's link may write under several names. So a front end that shows
+// messages to one guest must call [MarkOwn] for those of Page, Pins and Search, and for Last in
+// the rooms of View and Room. Else the guest sees the host's messages as its own.
 func Limit(n chat.Node, g *chat.Guest) chat.Node {
 	switch {
 	case g == nil:
