@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 	"sync"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/client/journal"
 	"tertulia/internal/guest"
+	"tertulia/internal/sending"
 )
 
 // unsent are the messages of a person that are not known to be final. If a node dies for
@@ -38,12 +38,7 @@ func (c *Client) Keep(j *journal.Journal, person string) {
 
 // handOver has the node take what is unsent, even if its person says nothing more.
 func (c *Client) handOver(ctx context.Context) {
-	for pause := minRedial; ctx.Err() == nil && chat.Temporary(c.handIn(ctx)); pause = min(2*pause, maxRedial) {
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-		}
-	}
+	sending.Retry(ctx, minRedial, maxRedial, func() bool { return ctx.Err() == nil && chat.Temporary(c.handIn(ctx)) })
 }
 
 // handIn sends what is unsent, and forgets what is final already: no stream may bring it.
@@ -65,19 +60,12 @@ func (c *Client) handIn(ctx context.Context) error {
 		if o.Err != nil {
 			continue
 		}
-		page, err := c.Page(ctx, chat.PageQuery{Room: d.Room, Around: o.ID, Limit: near})
-		if d.Kind.Changes() || chat.CodeOf(err) == chat.CodeNotFound { // pages have no changes, and nothing hidden
-			info, err := c.Info(ctx, d.Room, o.ID)
-			if err != nil {
-				return err
-			}
-			c.unsent.came(info.Message)
-			continue
-		}
+		messages, err := sending.Around(ctx, c, d, o.ID, near)
 		if err != nil {
 			return err
 		}
-		for _, m := range page.Messages {
+		for _, m := range messages {
+			c.unsent.came(m)
 			seen[m.RoomID+m.ClientID] = true
 		}
 	}
@@ -129,7 +117,7 @@ func (u *unsent) handTo(ctx context.Context, node *Client) error {
 		return nil
 	}
 	for drafts := j.Drafts(); len(drafts) > 0; {
-		batch := together(drafts)
+		batch := sending.Batch(drafts)
 		drafts = drafts[len(batch):]
 		for _, o := range node.sendAll(ctx, batch) {
 			if chat.Temporary(o.Err) {
@@ -138,20 +126,4 @@ func (u *unsent) handTo(ctx context.Context, node *Client) error {
 		}
 	}
 	return nil
-}
-
-const (
-	maxBatch      = 500       // messages in one call
-	maxBatchBytes = 256 << 10 // of text in one call
-)
-
-// together returns the first drafts, as many as one call takes.
-func together(drafts []chat.Draft) []chat.Draft {
-	size := 0
-	for i, d := range drafts {
-		if size += len(d.Text); i > 0 && (d.Room != drafts[0].Room || i == maxBatch || size > maxBatchBytes) {
-			return drafts[:i]
-		}
-	}
-	return drafts
 }

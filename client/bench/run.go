@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
+	"tertulia/internal/sending"
 )
 
 // The time of a run in which the leader dies.
@@ -96,7 +97,7 @@ func (g *group) write(ctx context.Context, run int, l load, writers []*user) (d 
 // killLeader kills the leader after a while, and starts it again later. A room in the
 // order lamport has a member that moves it from epoch to epoch: then that one dies.
 func (g *group) killLeader(ctx context.Context) (*death, error) {
-	if !pause(ctx, steadyTime) {
+	if !sending.Wait(ctx, steadyTime) {
 		return nil, ctx.Err()
 	}
 	rooms, err := g.rooms(ctx)
@@ -109,14 +110,14 @@ func (g *group) killLeader(ctx context.Context) (*death, error) {
 	}
 	d := &death{node: g.nodes[i], at: time.Now()}
 	d.node.kill()
-	if !pause(ctx, deadTime) {
+	if !sending.Wait(ctx, deadTime) {
 		return nil, ctx.Err()
 	}
 	if _, err := g.start(ctx, d.node); err != nil {
 		return nil, err
 	}
 	d.back = time.Now()
-	pause(ctx, steadyTime)
+	sending.Wait(ctx, steadyTime)
 	return d, ctx.Err()
 }
 

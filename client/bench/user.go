@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/internal/sending"
 )
 
 const (
@@ -60,7 +61,7 @@ func (u *user) listen(ctx context.Context) error {
 		u.stream.Close()
 		err := u.stream.Err()
 		for err != nil {
-			if !chat.Temporary(err) || !pause(ctx, retryPause) {
+			if !chat.Temporary(err) || !sending.Wait(ctx, retryPause) {
 				return err
 			}
 			err = u.attach(ctx)
@@ -115,18 +116,8 @@ func (u *user) send(ctx context.Context, text string) error {
 	defer cancel()
 	for {
 		_, err := u.node.client.Send(ctx, chat.Draft{Room: chat.DefaultRoom, Username: u.name, Text: text, ClientID: text})
-		if err == nil || !chat.Temporary(err) || !pause(ctx, retryPause) {
+		if !chat.Temporary(err) || !sending.Wait(ctx, retryPause) {
 			return cause(ctx, err)
 		}
-	}
-}
-
-// pause waits for d. It returns false when ctx has ended.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return ctx.Err() == nil
-	case <-ctx.Done():
-		return false
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/sending"
 )
 
 const (
@@ -120,18 +121,15 @@ func (s *Session) refuse(d chat.Draft, err error) {
 	s.Post(func() { s.OnRefused(d, err) })
 }
 
-// sendsAgain waits, and reports whether a message is to be sent again that the node did not
-// take: one that is elsewhere will answer again.
-func (s *Session) sendsAgain(ctx context.Context, err error) bool {
-	if snap := s.latest.Load(); s.hold == nil || !chat.Temporary(err) && (snap == nil || snap.Link.Lost == "") {
-		return false
-	}
-	select {
-	case <-time.After(againAfter):
-		return true
-	case <-ctx.Done():
-		return false
-	}
+// handIn hands a message to the node within last. While ctx lasts, it tries again if the node is
+// elsewhere and will answer again.
+func (s *Session) handIn(ctx, last context.Context, d chat.Draft) (err error) {
+	sending.Retry(ctx, againAfter, againAfter, func() bool {
+		_, err = s.node.Send(last, d)
+		snap := s.latest.Load()
+		return err != nil && s.hold != nil && (chat.Temporary(err) || snap != nil && snap.Link.Lost != "")
+	})
+	return err
 }
 
 // onTheWay returns the messages to the open room that the node has not told of yet, as the
@@ -146,10 +144,8 @@ func (s *Session) onTheWay() []chat.Message {
 		if d.Kind.Changes() || d.Forward.ID != "" || slices.ContainsFunc(held, func(m chat.Message) bool { return m.ClientID == d.ClientID }) {
 			continue
 		}
-		m := chat.Message{
-			ID: d.ClientID, Kind: chat.KindText, State: chat.Tentative, Mine: true,
-			Sender: d.Username, Text: d.Text, ReplyTo: d.ReplyTo, Time: d.Written,
-		}
+		m := sending.Tentative(d.Draft)
+		m.ID = d.ClientID
 		if i := slices.IndexFunc(held, func(m chat.Message) bool { return Own(&m) }); i >= 0 {
 			m.SenderID = held[i].SenderID
 		}

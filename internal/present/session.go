@@ -210,11 +210,7 @@ func (s *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []ch
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(lastWait, cancel) })()
 	var unsent []chat.Draft
 	send := func(d chat.Draft) {
-		_, err := s.node.Send(last, d)
-		for err != nil && s.sendsAgain(ctx, err) {
-			_, err = s.node.Send(last, d)
-		}
-		switch {
+		switch err := s.handIn(ctx, last, d); {
 		case err == nil:
 			s.outbox.note(d.ClientID)
 		case ctx.Err() != nil:
