@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/sending"
 )
 
 // goBeside finishes a line while later lines go on. work must not touch the state of s; the function that it
@@ -18,6 +19,12 @@ func (s *session) goBeside(in input, work func() (show func(), err error)) {
 			s.done(in, show, err)
 		})
 	})
+}
+
+// get has a file saved, beside all else.
+func (s *session) get(in input) {
+	room := s.listener.room
+	s.goBeside(in, func() (show func(), err error) { return s.transfers.get(in, room) })
 }
 
 // done shows the outcome of a command.
@@ -40,12 +47,10 @@ func (s *session) commandSent(in input, d chat.Draft, sent chat.Sent) {
 	}
 	in.transfer, d.ClientID = nil, sent.ClientID
 	s.goBeside(in, func() (show func(), err error) {
-		for pause := minPause; s.ctx.Err() == nil; pause = min(2*pause, roomPoll) {
-			if id, _ := s.finalID(d, sent.ID); id != "" { // after an error it asks again
-				break
-			}
-			wait(s.ctx, pause)
-		}
+		sending.Retry(s.ctx, minPause, roomPoll, func() bool {
+			id, _ := s.finalID(d, sent.ID) // after an error it asks again
+			return id == ""
+		})
 		return func() {}, nil
 	})
 }

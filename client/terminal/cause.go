@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/client"
+	"tertulia/internal/sending"
 )
 
 // CauseWords says in one line why a room does not get on, and what to do. warnings are those of a chat.View. It is ""
@@ -22,6 +24,11 @@ func CauseWords(room chat.Room, warnings []chat.Warning) string {
 
 // stuck finds out why no other member gets the messages that a person types.
 type stuck struct {
+	*loop
+	node  *client.Client
+	print *Printer
+
+	room   string // its id
 	newest *item  // that was typed in this room and sent to the node
 	asking bool   // the node will be asked
 	again  bool   // something has changed since then
@@ -29,54 +36,52 @@ type stuck struct {
 }
 
 // explainLater says why the newest own message waits, if it still does after stallAfter. It is called after each change.
-func (s *session) explainLater() {
-	k := &s.stuck
+func (k *stuck) explainLater() {
 	if k.newest == nil || k.newest.progress != ownStored {
-		s.unstuck()
+		k.unstuck()
 		return
 	}
 	if k.again = k.asking; k.asking {
 		return
 	}
 	k.asking = true
-	waits, id := k.newest, s.room.ID
-	s.spawn(func() {
-		wait(s.ctx, stallAfter)
-		cause := s.askCause(id)
-		s.post(s.ctx, func() {
+	waits, id := k.newest, k.room
+	k.spawn(func() {
+		sending.Wait(k.ctx, stallAfter)
+		cause := k.askCause(id)
+		k.post(k.ctx, func() {
 			k.asking = false
 			switch {
-			case waits.progress != ownStored || id != s.room.ID:
-				s.unstuck()
+			case waits.progress != ownStored || id != k.room:
+				k.unstuck()
 			case cause != "" && cause != k.told:
 				k.told = cause
-				s.print.status(cause)
+				k.print.status(cause)
 			}
 			if k.again {
-				s.explainLater()
+				k.explainLater()
 			}
 		})
 	})
 }
 
 // unstuck takes back the cause that was said.
-func (s *session) unstuck() {
-	k := &s.stuck
+func (k *stuck) unstuck() {
 	if k.told != "" && k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead) {
-		s.print.status("Your messages arrive again.")
+		k.print.status("Your messages arrive again.")
 	}
 	k.told = ""
 }
 
 // askCause returns why nobody gets the messages of a room, "" if the node does not know or does not answer.
-func (s *session) askCause(id string) string {
-	ctx, cancel := context.WithTimeout(s.ctx, stallAfter)
+func (k *stuck) askCause(id string) string {
+	ctx, cancel := context.WithTimeout(k.ctx, stallAfter)
 	defer cancel()
-	room, err := s.node.Room(ctx, id)
+	room, err := k.node.Room(ctx, id)
 	if err != nil || room.Kind == chat.Notes {
 		return ""
 	}
-	view, _ := s.node.View(ctx)
+	view, _ := k.node.View(ctx)
 	cause := CauseWords(room, view.Warnings)
 	switch reason := room.Waiting.Reason; {
 	case reason == chat.WaitAlone, cause == "" && reason == chat.WaitNobody:

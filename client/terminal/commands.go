@@ -1,13 +1,14 @@
 package terminal
 
 import (
+	"context"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/chat/search"
+	"tertulia/client"
 )
 
 const (
@@ -46,76 +47,76 @@ var commandHelp = [...]struct{ usage, what string }{
 	{"/quit", "leave when everything is sent"},
 }
 
-// command asks the node what a command needs, without touching the state of s. The
-// function that it returns shows the answer, and is for run.
-func (s *session) command(in input, room chat.Room) (show func(), err error) {
+// commands carries out the commands that send no message and move no file.
+type commands struct {
+	ctx      context.Context
+	node     *client.Client
+	print    *Printer
+	username string
+	enter    func(chat.Room) // goes on in another room
+}
+
+// do asks the node what a command needs, on any goroutine. The function that it returns
+// shows the answer, and is for run.
+func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 	switch in.command {
 	case "/help":
-		return s.print.replyHelp, nil
+		return c.print.replyHelp, nil
 	case "/history":
-		return s.history(in.argument, room)
+		return c.history(in.argument, room)
 	case "/search":
 		if in.argument == "" {
 			return nil, chat.Errorf(chat.CodeInvalid, "/search needs the words to look for.").
 				WithHint("Filters work, too: from:NAME, has:file, has:picture, has:link, on:today, since:2026-03-01, until:yesterday")
 		}
-		return s.search(in.argument, room)
+		return c.search(in.argument, room)
 	case "/who", "/members":
-		members, err := s.node.Members(s.ctx, room.ID)
-		return func() { s.print.replyWho(room, members) }, err
+		members, err := c.node.Members(c.ctx, room.ID)
+		return func() { c.print.replyWho(room, members) }, err
 	case "/rooms":
-		rooms, err := s.node.Rooms(s.ctx)
-		return func() { s.print.replyRooms(rooms) }, err
+		rooms, err := c.node.Rooms(c.ctx)
+		return func() { c.print.replyRooms(rooms) }, err
 	case "/room", "/direct", "/notes":
-		return s.changeRoom(in, room)
+		return c.changeRoom(in, room)
 	case "/msg", "/dm", "/query":
 		return nil, chat.Errorf(chat.CodeInvalid, "There is no command %s; the line was not sent.", in.command).
 			WithHint("/direct NAME goes to the conversation with one person; then write there.")
 	case "/block", "/unblock":
-		return s.block(in, room)
+		return c.block(in, room)
 	case "/read":
-		return s.read(in.argument, room)
+		return c.read(in.argument, room)
 	case "/pins":
-		return s.pins(room)
+		return c.pins(room)
 	case "/hide":
-		return s.hide(in.argument, room)
-	case "/forward":
-		return s.forward(in, room)
+		return c.hide(in.argument, room)
 	case "/confirmations":
-		list, err := s.node.Confirmations(s.ctx, room.ID, s.cfg.Username, in.argument)
-		return func() { s.print.replyConfirmations(room, list) }, err
+		list, err := c.node.Confirmations(c.ctx, room.ID, c.username, in.argument)
+		return func() { c.print.replyConfirmations(room, list) }, err
 	case "/accept", "/refuse":
-		return s.answer(in, room)
-	case "/file", "/original":
-		if in.argument == "" {
-			return nil, chat.Errorf(chat.CodeInvalid, "%s needs the file to send.", in.command)
-		}
-		return s.sendFile(in, room)
-	case "/cancel":
-		return s.cancelFile(strings.TrimSpace(in.argument), room)
+		return c.answer(in, room)
 	}
 	return nil, chat.Errorf(chat.CodeInvalid, "There is no command %s; the line was not sent.", Escape(in.command)).
 		WithHint("/help lists the commands; // begins a message with a slash.")
 }
 
 // answerNewcomer tells somebody who asks to join the room whether that is so.
-func (s *session) answerNewcomer(in input, room chat.Room) (show func(), err error) {
+func (c *commands) answerNewcomer(in input, room chat.Room) (show func(), err error) {
 	if in.argument == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the name of somebody who asks.", in.command)
 	}
 	if in.command == "/accept" {
-		return func() { s.print.replyDone("accept", room, in.argument+" may come in") }, s.node.AcceptNewcomer(s.ctx, room.ID, in.argument)
+		return func() { c.print.replyDone("accept", room, in.argument+" may come in") }, c.node.AcceptNewcomer(c.ctx, room.ID, in.argument)
 	}
-	return func() { s.print.replyDone("refuse", room, in.argument+" was refused") }, s.node.RefuseNewcomer(s.ctx, room.ID, in.argument)
+	return func() { c.print.replyDone("refuse", room, in.argument+" was refused") }, c.node.RefuseNewcomer(c.ctx, room.ID, in.argument)
 }
 
 // read tells the room that the person has read up to a message, named by its id or its index.
-func (s *session) read(id string, room chat.Room) (show func(), err error) {
+func (c *commands) read(id string, room chat.Room) (show func(), err error) {
 	if id == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id or the index of a message.").WithHint("chat --json shows both.")
 	}
 	if index, err := strconv.ParseUint(id, 10, 63); err == nil && index > 0 {
-		found, err := s.node.Finals(s.ctx, room.ID, index-1, 1)
+		found, err := c.node.Finals(c.ctx, room.ID, index-1, 1)
 		if err != nil {
 			return nil, err
 		}
@@ -124,38 +125,38 @@ func (s *session) read(id string, room chat.Room) (show func(), err error) {
 		}
 		id = found[0].ID
 	}
-	return func() { s.print.replyRead(room, id) }, s.node.ConfirmRead(s.ctx, room.ID, s.cfg.Username, id)
+	return func() { c.print.replyRead(room, id) }, c.node.ConfirmRead(c.ctx, room.ID, c.username, id)
 }
 
-func (s *session) pins(room chat.Room) (show func(), err error) {
-	pins, err := s.node.Pins(s.ctx, room.ID)
+func (c *commands) pins(room chat.Room) (show func(), err error) {
+	pins, err := c.node.Pins(c.ctx, room.ID)
 	return func() {
-		s.print.replyMessages("pins", room, pins, false, nil, count(uint64(len(pins)), "pinned message"))
+		c.print.replyMessages("pins", room, pins, false, nil, count(uint64(len(pins)), "pinned message"))
 	}, err
 }
 
-func (s *session) history(argument string, room chat.Room) (show func(), err error) {
+func (c *commands) history(argument string, room chat.Room) (show func(), err error) {
 	lines := historyLines
 	if argument != "" {
 		if lines, err = strconv.Atoi(argument); err != nil || lines < 1 || lines > chat.MaxPage {
 			return nil, chat.Errorf(chat.CodeInvalid, "/history takes a number from 1 to %d.", chat.MaxPage)
 		}
 	}
-	page, err := s.node.Page(s.ctx, chat.PageQuery{Room: room.ID, Limit: lines})
+	page, err := c.node.Page(c.ctx, chat.PageQuery{Room: room.ID, Limit: lines})
 	if err != nil {
 		return nil, err
 	}
-	readers, err := s.node.Readers(s.ctx, room.ID)
-	return func() { s.print.replyHistory(room, page, readers) }, err
+	readers, err := c.node.Readers(c.ctx, room.ID)
+	return func() { c.print.replyHistory(room, page, readers) }, err
 }
 
 // search finds the newest messages by the words and filters in a text.
-func (s *session) search(text string, room chat.Room) (show func(), err error) {
+func (c *commands) search(text string, room chat.Room) (show func(), err error) {
 	q := chat.SearchQuery{Room: room.ID, Limit: searchLines + 1}
 	if err := search.Parse(&q, text, time.Now()); err != nil {
 		return nil, err
 	}
-	found, err := s.node.Search(s.ctx, q)
+	found, err := c.node.Search(c.ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -164,6 +165,6 @@ func (s *session) search(text string, room chat.Room) (show func(), err error) {
 		found = found[:searchLines]
 	}
 	slices.Reverse(found) // the newest last, as everywhere
-	readers, err := s.node.Readers(s.ctx, room.ID)
-	return func() { s.print.replySearch(room, text, found, more, readers) }, err
+	readers, err := c.node.Readers(c.ctx, room.ID)
+	return func() { c.print.replySearch(room, text, found, more, readers) }, err
 }

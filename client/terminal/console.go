@@ -10,6 +10,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji/catalog"
+	"tertulia/client"
+	"tertulia/internal/sending"
 	"tertulia/internal/words"
 )
 
@@ -31,14 +33,20 @@ type Console struct {
 	Resized <-chan os.Signal
 }
 
-// interactive is what a session has only for a person at a terminal; else pane is nil.
-type interactive struct {
+// console keeps the screen of a person up to date: ticks, what was read, and news of other rooms.
+type console struct {
+	*loop
+	node     *client.Client
+	print    *Printer
 	pane     *pane
-	keyboard keyboard
-	stuck    stuck
-	readTo   uint64   // index up to which the others know that the person has read
-	people   []string // names of people and rooms, for Tab
-	rooms    []string
+	username string
+
+	room   chat.Room
+	shown  bool // its earlier messages are on the screen
+	stuck  stuck
+	readTo uint64   // index up to which the others know that the person has read
+	people []string // names of people and rooms, for Tab
+	rooms  []string
 
 	refreshing bool // the node is being asked how far messages have come
 	stale      bool // something has changed since it was asked
@@ -48,105 +56,44 @@ type interactive struct {
 	unread  map[string]int // by room id, as the person was told
 }
 
-// openConsole takes the terminal for the person, until s.restore is called.
-func (s *session) openConsole(c *Console) error {
-	restore, err := c.Raw()
-	if err != nil {
-		return &chat.Error{Code: chat.CodeInternal, Message: "The terminal does not send single keys.", Hint: "Try: TERM=dumb tertulia chat", Err: err}
-	}
-	screen := &screen{out: &s.print}
-	screen.columns, screen.rows = c.Size()
-	screen.editor.complete = s.complete
-	s.pane = &pane{screen: screen, print: &s.print, name: s.own.name}
-	s.unread = make(map[string]int)
-	s.print.pane = s.pane
-	s.print.write("\x1b[?2004h") // mark what is pasted
-	s.restore = func() {
-		s.print.write(upwards(screen.above) + "\r\x1b[J\x1b[?2004l")
-		restore()
-	}
-	each(s, c.Resized, func(os.Signal) { screen.resize(c.Size()) })
-	each(s, s.node.Changes(s.ctx), func(c chat.Changes) {
-		if _, here := c.Rooms[s.room.ID]; here || c.All {
-			s.refreshTicks()
-		}
-		s.explainLater()
-		if len(c.Rooms) > 0 || c.All {
-			s.scheduleNews()
-		}
-	})
-	each(s, s.node.Events(s.ctx), s.eventCame)
-	go s.restoring(s.readKeys) // nothing can interrupt its read, so nobody waits for it
-	return nil
+// enter clears the screen for another room.
+func (c *console) enter(room chat.Room) {
+	c.pane.clear()
+	c.room, c.shown, c.readTo = room, false, 0
+	c.stuck.room, c.stuck.newest, c.stuck.told = room.ID, nil, ""
+	c.pane.room, c.pane.screen.prompt = room.ID, prompt(room)
 }
 
-// readKeys posts what the terminal sends until its end.
-func (s *session) readKeys() {
-	for {
-		b := make([]byte, 4096)
-		n, err := s.cfg.In.Read(b)
-		if n > 0 && !s.post(s.ctx, func() { s.press(b[:n]) }) {
-			return
-		}
-		if err != nil {
-			s.post(s.ctx, func() { s.end(true) })
-			return
-		}
+// changed asks the node for what its changes may have touched.
+func (c *console) changed(changes chat.Changes) {
+	if _, here := changes.Rooms[c.room.ID]; here || changes.All {
+		c.refreshTicks()
+	}
+	c.stuck.explainLater()
+	if len(changes.Rooms) > 0 || changes.All {
+		c.scheduleNews()
 	}
 }
 
-// press handles the bytes that some keys have sent.
-func (s *session) press(typed []byte) {
-	screen := s.pane.screen
-	for _, k := range s.keyboard.keys(typed) {
-		empty := len(screen.editor.text) == 0
-		switch {
-		case k.press == pressInterrupt && (empty || s.ended):
-			s.over = true
-			return
-		case s.ended:
-		case k.press == pressClose && empty:
-			s.end(true)
-		case k.press == pressRedraw:
-			screen.redraw()
-		default:
-			if line, entered := screen.editor.press(k); entered {
-				s.enterLine(line)
-			}
-		}
-	}
-	screen.draw(len(screen.blocks))
-	s.confirmRead()
-}
-
-// enterLine takes a line that the person entered.
-func (s *session) enterLine(line string) {
-	in, ok := parse(strings.Trim(line, "\n"), false)
-	switch {
-	case !ok:
-	case s.full():
-		s.print.problem(chat.Errorf(chat.CodeBusy, "%d messages wait for the node already; this one was not taken.", maxQueue).
-			WithHint("The arrow up brings it back."), "")
-	case in.quits():
-		s.end(true)
-	case in.command == "/help": // also while the node does not answer
-		s.print.replyHelp()
-	default:
-		s.take(in)
-	}
+// sent shows the node's answer for a message that was typed.
+func (c *console) sent(clientID string, o chat.Outcome) {
+	c.pane.sent(clientID, o)
+	c.refreshTicks()
+	c.stuck.newest = c.pane.typed(clientID)
+	c.stuck.explainLater()
 }
 
 // confirmRead tells the room that the person has read what is on the screen: somebody
 // who types looks at it.
-func (s *session) confirmRead() {
-	read := s.pane.last(func(i *item) bool { return i.State == chat.Final && i.progress == notOwn })
-	if read == nil || read.Index <= s.readTo || s.room.Settings.HideRead {
+func (c *console) confirmRead() {
+	read := c.pane.last(func(i *item) bool { return i.State == chat.Final && i.progress == notOwn })
+	if read == nil || read.Index <= c.readTo || c.room.Settings.HideRead {
 		return
 	}
-	s.readTo = read.Index
-	room, id := s.room.ID, read.ID
-	s.spawn(func() {
-		s.node.ConfirmRead(s.ctx, room, s.cfg.Username, id) //nolint:errcheck // the next message that is read says it again
+	c.readTo = read.Index
+	room, id := c.room.ID, read.ID
+	c.spawn(func() {
+		c.node.ConfirmRead(c.ctx, room, c.username, id) //nolint:errcheck // the next message that is read says it again
 	})
 }
 
@@ -160,16 +107,16 @@ type recent struct {
 }
 
 // readRecent asks the node for the newest messages and for the names that Tab completes.
-func (s *session) readRecent(ctx context.Context, room chat.Room) (r recent, err error) {
-	page, err := s.node.Page(ctx, chat.PageQuery{Room: room.ID, Limit: recentLines})
+func (c *console) readRecent(ctx context.Context, room chat.Room) (r recent, err error) {
+	page, err := c.node.Page(ctx, chat.PageQuery{Room: room.ID, Limit: recentLines})
 	if err != nil {
 		return r, err
 	}
 	r.messages = page.Messages
-	if r.readers, err = s.node.Readers(ctx, room.ID); err != nil {
+	if r.readers, err = c.node.Readers(ctx, room.ID); err != nil {
 		return r, err
 	}
-	members, err := s.node.Members(ctx, room.ID)
+	members, err := c.node.Members(ctx, room.ID)
 	if err != nil {
 		return r, err
 	}
@@ -178,7 +125,7 @@ func (s *session) readRecent(ctx context.Context, room chat.Room) (r recent, err
 			r.people = append(r.people, p.Name)
 		}
 	}
-	rooms, err := s.node.Rooms(ctx)
+	rooms, err := c.node.Rooms(ctx)
 	for _, other := range rooms {
 		r.rooms = append(r.rooms, other.Name)
 		if other.ID == room.ID {
@@ -188,144 +135,144 @@ func (s *session) readRecent(ctx context.Context, room chat.Room) (r recent, err
 	return r, err
 }
 
-func (s *session) showRecent(r recent) {
-	s.people, s.rooms = r.people, r.rooms
-	if s.caughtUp {
+func (c *console) showRecent(r recent) {
+	c.people, c.rooms = r.people, r.rooms
+	if c.shown {
 		return // connected again: the stream brings what is new
 	}
 	if more := r.unread - len(r.messages); more > 0 {
-		s.print.status(fmt.Sprintf("%d more unread messages: /history %d", more, min(r.unread, chat.MaxPage)))
+		c.print.status(fmt.Sprintf("%d more unread messages: /history %d", more, min(r.unread, chat.MaxPage)))
 	}
-	early := slices.Clone(s.pane.items) // typed before the messages of the room were here
+	early := slices.Clone(c.pane.items) // typed before the messages of the room were here
 	for _, m := range r.messages {
-		s.pane.update(m, false)
+		c.pane.update(m, false)
 	}
 	for _, i := range early {
-		s.pane.lower(i)
+		c.pane.lower(i)
 	}
-	s.pane.refresh(r.messages, r.readers)
+	c.pane.refresh(r.messages, r.readers)
 }
 
 // warn says why messages reach nobody, or never become final. It does not mention
 // members that are away.
-func (s *session) warn() {
+func (c *console) warn() {
 	grave := []chat.WaitReason{chat.WaitAlone, chat.WaitNobody, chat.WaitDiffers, chat.WaitRemoved, chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked}
-	if slices.Contains(grave, s.room.Waiting.Reason) {
-		s.print.status(WaitingWords(s.room.ID, s.room.Waiting))
+	if slices.Contains(grave, c.room.Waiting.Reason) {
+		c.print.status(WaitingWords(c.room.ID, c.room.Waiting))
 	}
-	if len(s.room.Outsiders) > 0 {
-		s.print.status(outsiderWords(s.room.Outsiders))
+	if len(c.room.Outsiders) > 0 {
+		c.print.status(outsiderWords(c.room.Outsiders))
 	}
-	for _, n := range s.room.Newcomers {
-		s.tellNewcomer(s.room.Name, s.room.ID, n.Name, n.RemovedBy)
+	for _, n := range c.room.Newcomers {
+		c.tellNewcomer(c.room.Name, c.room.ID, n.Name, n.RemovedBy)
 	}
 }
 
 // tellNewcomer tells the person of somebody who asks to join a room, and who removed them before.
-func (s *session) tellNewcomer(room, id, name, remover string) {
+func (c *console) tellNewcomer(room, id, name, remover string) {
 	message := quoted(name) + " would like to join " + room + "." + removedBefore(remover) + " "
-	if id != s.room.ID {
+	if id != c.room.ID {
 		message += "/room " + room + ", then "
 	}
-	s.print.status(message + "/accept NAME or /refuse NAME")
+	c.print.status(message + "/accept NAME or /refuse NAME")
 }
 
 // eventCame tells the person that this device was removed from the room, or runs twice, and that
 // somebody wants to join.
-func (s *session) eventCame(e chat.Event) {
+func (c *console) eventCame(e chat.Event) {
 	if e.Type == chat.EventNewcomer {
-		s.tellNewcomer(e.Room, e.RoomID, e.Title, e.RemovedBy)
+		c.tellNewcomer(e.Room, e.RoomID, e.Title, e.RemovedBy)
 	}
 	if e.Type == chat.EventRequest {
-		s.print.status(fmt.Sprintf("%s would like to write with you. /accept %.12s or /refuse %.12[2]s", quoted(e.Title), e.RoomID))
+		c.print.status(fmt.Sprintf("%s would like to write with you. /accept %.12s or /refuse %.12[2]s", quoted(e.Title), e.RoomID))
 	}
 	if e.Type == chat.EventTwin {
 		message, hint := WarningWords(chat.Warning{Kind: chat.WarnTwin})
-		s.print.status(message + " " + hint)
+		c.print.status(message + " " + hint)
 	}
-	if e.Type == chat.EventRoom && e.RoomID == s.room.ID && e.State == chat.StateRemoved {
-		s.print.status(e.Room + ": " + WaitingWords(e.RoomID, e.Waiting))
+	if e.Type == chat.EventRoom && e.RoomID == c.room.ID && e.State == chat.StateRemoved {
+		c.print.status(e.Room + ": " + WaitingWords(e.RoomID, e.Waiting))
 	}
 }
 
 // refreshTicks asks the node how far the person's messages have come, and draws the
 // ticks. It makes one request at a time.
-func (s *session) refreshTicks() {
-	s.stale = true
-	if s.refreshing || !s.pane.unsettled() {
+func (c *console) refreshTicks() {
+	c.stale = true
+	if c.refreshing || !c.pane.unsettled() {
 		return
 	}
-	s.refreshing, s.stale = true, false
-	room := s.room.ID
-	s.spawn(func() {
-		wait(s.ctx, tickPause)                                                      // one request for all changes of this time
-		page, _ := s.node.Page(s.ctx, chat.PageQuery{Room: room, Limit: tickLines}) // after an error the next change asks again
-		readers, _ := s.node.Readers(s.ctx, room)
-		s.post(s.ctx, func() {
-			s.refreshing = false
-			s.pane.refresh(page.Messages, readers)
-			s.explainLater()
-			if s.stale {
-				s.refreshTicks()
+	c.refreshing, c.stale = true, false
+	room := c.room.ID
+	c.spawn(func() {
+		sending.Wait(c.ctx, tickPause)                                              // one request for all changes of this time
+		page, _ := c.node.Page(c.ctx, chat.PageQuery{Room: room, Limit: tickLines}) // after an error the next change asks again
+		readers, _ := c.node.Readers(c.ctx, room)
+		c.post(c.ctx, func() {
+			c.refreshing = false
+			c.pane.refresh(page.Messages, readers)
+			c.stuck.explainLater()
+			if c.stale {
+				c.refreshTicks()
 			}
 		})
 	})
 }
 
 // scheduleNews looks at the other rooms soon, once the present one is shown.
-func (s *session) scheduleNews() {
-	if s.pane == nil || !s.caughtUp || s.newsDue {
+func (c *console) scheduleNews() {
+	if !c.shown || c.newsDue {
 		return
 	}
-	s.newsDue = true
-	s.after(time.Until(s.newsAt.Add(newsPause)), func() {
-		s.newsDue, s.newsAt = false, time.Now()
-		s.spawn(func() {
-			if rooms, err := s.node.Rooms(s.ctx); err == nil {
-				s.post(s.ctx, func() { s.showNews(rooms) })
+	c.newsDue = true
+	c.after(time.Until(c.newsAt.Add(newsPause)), func() {
+		c.newsDue, c.newsAt = false, time.Now()
+		c.spawn(func() {
+			if rooms, err := c.node.Rooms(c.ctx); err == nil {
+				c.post(c.ctx, func() { c.showNews(rooms) })
 			}
 		})
 	})
 }
 
 // showNews says how many messages other rooms have that the person was not told of.
-func (s *session) showNews(rooms []chat.Room) {
+func (c *console) showNews(rooms []chat.Room) {
 	var news []string
 	for _, r := range rooms {
-		if more := r.Unread - s.unread[r.ID]; more > 0 && r.ID != s.room.ID && r.Settings.Notify == chat.NotifyAll {
+		if more := r.Unread - c.unread[r.ID]; more > 0 && r.ID != c.room.ID && r.Settings.Notify == chat.NotifyAll {
 			news = append(news, fmt.Sprintf("%d new in %s", more, r.Name))
 		}
-		s.unread[r.ID] = r.Unread
+		c.unread[r.ID] = r.Unread
 	}
 	if len(news) > 0 {
-		s.print.status(words.List(news))
+		c.print.status(words.List(news))
 	}
 }
 
 // complete returns what a word may become: a command, a room, or somebody's name.
-func (s *session) complete(before, word string) []string {
+func (c *console) complete(before, word string) []string {
 	var all []string
 	switch {
 	case before == "" && strings.HasPrefix(word, "/"):
-		for _, c := range commandHelp {
-			name, _, _ := strings.Cut(c.usage, " ")
+		for _, command := range commandHelp {
+			name, _, _ := strings.Cut(command.usage, " ")
 			all = append(all, name)
 		}
 	case before == "/room ", strings.HasPrefix(before, "/forward ") && len(strings.Fields(before)) == 2:
-		all = s.rooms
+		all = c.rooms
 	case strings.HasPrefix(word, ":"):
 		for _, e := range catalog.Complete(word) {
 			all = append(all, e.Text+" ")
 		}
 		return all
 	case strings.HasPrefix(word, "@"):
-		for _, name := range s.complete("@", word[1:]) {
+		for _, name := range c.complete("@", word[1:]) {
 			all = append(all, "@"+name)
 		}
 		return all
 	default:
-		all = slices.Clone(s.people)
-		for _, i := range slices.Backward(s.pane.items) {
+		all = slices.Clone(c.people)
+		for _, i := range slices.Backward(c.pane.items) {
 			all = append(all, i.Sender)
 		}
 	}

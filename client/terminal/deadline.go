@@ -1,7 +1,6 @@
 package terminal
 
 import (
-	"cmp"
 	"sync/atomic"
 	"time"
 )
@@ -37,9 +36,7 @@ type meter struct {
 	bytes   int64
 }
 
-func (s *session) meter(in input) *meter {
-	return &meter{transfer: in.transfer, silence: max(s.cfg.Wait, cmp.Or(s.cfg.silence, transferSilence))}
-}
+func (t *transfers) meter(in input) *meter { return &meter{transfer: in.transfer, silence: t.silence} }
 
 // Write implements io.Writer.
 func (m *meter) Write(b []byte) (int, error) {

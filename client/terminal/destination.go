@@ -14,8 +14,8 @@ func (in input) moves() bool {
 }
 
 // changeRoom goes where a line leads. An error says who will read the next line.
-func (s *session) changeRoom(in input, from chat.Room) (show func(), err error) {
-	next, err := s.destination(in, from)
+func (c *commands) changeRoom(in input, from chat.Room) (show func(), err error) {
+	next, err := c.destination(in, from)
 	if err == nil && next.State != chat.Joined && next.State != chat.Archived {
 		err = chat.Errorf(chat.CodeUnreachable, "The room %s is not joined yet.", next.Name).WithHint("Try again when /rooms shows it joined.")
 	}
@@ -23,36 +23,36 @@ func (s *session) changeRoom(in input, from chat.Room) (show func(), err error) 
 		return nil, chat.Errorf(e.Code, "%s You still write in %s.", e.Message, quoted(from.Name)).WithHint("%s", e.Hint)
 	}
 	return func() {
-		s.print.replyRoom(next)
-		s.enter(next)
+		c.print.replyRoom(next)
+		c.enter(next)
 	}, err
 }
 
-func (s *session) destination(in input, from chat.Room) (next chat.Room, err error) {
+func (c *commands) destination(in input, from chat.Room) (next chat.Room, err error) {
 	switch {
 	case in.command == "/direct":
 		err = withPerson(in, from, func(where string) (err error) {
-			next, err = s.node.OpenDirect(s.ctx, where, s.cfg.Username, in.argument)
+			next, err = c.node.OpenDirect(c.ctx, where, c.username, in.argument)
 			return err
 		})
 		return next, err
 	case in.command == "/notes" && in.argument != "":
 		return next, chat.Errorf(chat.CodeInvalid, "/notes takes no text.").WithHint("It goes to your notes; then write there.")
 	case in.command == "/notes":
-		return s.node.OpenDirect(s.ctx, "", s.cfg.Username, "")
+		return c.node.OpenDirect(c.ctx, "", c.username, "")
 	case in.argument == "":
 		return next, chat.Errorf(chat.CodeInvalid, "/room needs the name of a room.").WithHint("/rooms lists them.")
 	}
-	return s.roomCalled(in.argument)
+	return c.roomCalled(in.argument)
 }
 
 // roomCalled finds a room by its name or id. Case counts only where names differ by nothing else.
-func (s *session) roomCalled(ref string) (chat.Room, error) {
-	room, err := s.node.Room(s.ctx, ref)
+func (c *commands) roomCalled(ref string) (chat.Room, error) {
+	room, err := c.node.Room(c.ctx, ref)
 	if chat.CodeOf(err) != chat.CodeNotFound {
 		return room, err
 	}
-	rooms, _ := s.node.Rooms(s.ctx) // without them the first error stands
+	rooms, _ := c.node.Rooms(c.ctx) // without them the first error stands
 	rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool { return !strings.EqualFold(r.Name, ref) })
 	switch {
 	case len(rooms) == 0:
@@ -60,5 +60,5 @@ func (s *session) roomCalled(ref string) (chat.Room, error) {
 	case slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Name != rooms[0].Name }):
 		return room, chat.Errorf(chat.CodeAmbiguous, "%s stands for %d rooms.", quoted(ref), len(rooms)).WithHint("Write the name as /rooms does.")
 	}
-	return s.node.Room(s.ctx, rooms[0].Name)
+	return c.node.Room(c.ctx, rooms[0].Name)
 }

@@ -19,6 +19,7 @@ import (
 	"tertulia/chat/picture"
 	"tertulia/client"
 	"tertulia/internal/received"
+	"tertulia/internal/sending"
 )
 
 // fileLine says where the file of a message is now.
@@ -32,41 +33,52 @@ type fileLine struct {
 	Reason string `json:"reason,omitempty"` // with failed: a chat.FileFailure; with loading: no-source
 }
 
-// sendFile sends a file of this computer.
-func (s *session) sendFile(in input, room chat.Room) (show func(), err error) {
+// transfers moves files between this computer and the node.
+type transfers struct {
+	*loop
+	node     *client.Client
+	print    *Printer
+	silence  time.Duration // for which a file that has begun to move may pause
+	watching bool          // watchUploads is at work, or nobody wants it
+}
+
+// send sends d with a file of this computer. show hands the node's answer to done.
+func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, chat.Sent)) (show func(), err error) {
+	if in.argument == "" {
+		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the file to send.", in.command)
+	}
 	path := fromHome(in.argument)
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, unreadable(path, err)
 	}
 	defer file.Close()
-	content := bufio.NewReader(io.TeeReader(file, s.meter(in)))
+	content := bufio.NewReader(io.TeeReader(file, t.meter(in)))
 	var uncleaned chat.Uncleaned
 	o := chat.FileOptions{KeepMetadata: in.command == "/original", Uncleaned: new(chat.Uncleaned)}
 	head, _ := content.Peek(picture.HeadBytes)       // an error comes again when it is read
 	if picture.KeepsPlace(head) && !o.KeepMetadata { // a person need not wait for the upload, and an older node does not say it
 		uncleaned = chat.UncleanedFormat
 	}
-	if uncleaned != "" && !s.cfg.JSON {
+	if uncleaned != "" && !t.print.JSON {
 		return nil, notCleaned(path, uncleaned)
 	}
-	name, err := s.node.AddFile(s.ctx, filepath.Base(path), content, o)
+	name, err := t.node.AddFile(t.ctx, filepath.Base(path), content, o)
 	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
 		return nil, unreadable(path, err)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if uncleaned = cmp.Or(*o.Uncleaned, uncleaned); uncleaned != "" && !s.cfg.JSON {
+	if uncleaned = cmp.Or(*o.Uncleaned, uncleaned); uncleaned != "" && !t.print.JSON {
 		return nil, notCleaned(path, uncleaned)
 	}
-	d := s.draft(in, room)
 	d.File = name
-	sent, err := s.node.Send(s.ctx, d)
+	sent, err := t.node.Send(t.ctx, d)
 	return func() {
-		s.print.sentFile(sent, uncleaned)
-		s.watchUploads()
-		s.commandSent(in, d, sent)
+		t.print.sentFile(sent, uncleaned)
+		t.watchUploads()
+		done(in, d, sent)
 	}, err
 }
 
@@ -98,36 +110,31 @@ func unreadable(path string, err error) error {
 	return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf("The file %s cannot be read.", path), Err: err}
 }
 
-// get has a file saved, beside all else.
-func (s *session) get(in input, room chat.Room) {
+// get saves the file of a message, however long the node is away.
+func (t *transfers) get(in input, room chat.Room) (show func(), err error) {
 	begun := sync.OnceFunc(func() {
-		s.post(s.ctx, func() {
-			if s.pane != nil {
-				s.print.status("the file is saved as soon as it is here")
-			}
-		})
-	})
-	s.goBeside(in, func() (show func(), err error) {
-		if now, _ := s.node.Room(s.ctx, room.ID); now.Online > 1 { // the first piece may be on its way
-			in.transfer.expect(s.meter(in).silence)
+		if t.print.pane != nil {
+			t.post(t.ctx, func() { t.print.status("the file is saved as soon as it is here") })
 		}
-		show, err = s.saveFile(in, room, begun)
-		for pause := minPause; chat.Temporary(err) && !errors.Is(err, client.ErrOver) && s.ctx.Err() == nil; pause = min(2*pause, maxPause) {
-			wait(s.ctx, pause)
-			show, err = s.saveFile(in, room, begun)
-		}
-		return show, err
 	})
+	if now, _ := t.node.Room(t.ctx, room.ID); now.Online > 1 { // the first piece may be on its way
+		in.transfer.expect(t.silence)
+	}
+	sending.Retry(t.ctx, minPause, maxPause, func() bool {
+		show, err = t.saveFile(in, room, begun)
+		return chat.Temporary(err) && !errors.Is(err, client.ErrOver)
+	})
+	return show, err
 }
 
 // saveFile waits for the file of a message, and writes it under a new name. It calls begun once nothing
 // speaks against that.
-func (s *session) saveFile(in input, room chat.Room, begun func()) (show func(), err error) {
+func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(), err error) {
 	id, path, _ := strings.Cut(in.argument, " ")
 	if id == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "/get needs the message that the file comes with.")
 	}
-	info, err := s.node.Info(s.ctx, room.ID, id)
+	info, err := t.node.Info(t.ctx, room.ID, id)
 	if err != nil {
 		return nil, err
 	}
@@ -153,9 +160,9 @@ func (s *session) saveFile(in input, room chat.Room, begun func()) (show func(),
 		return nil, &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("The file %s cannot be written.", path), Err: err}
 	}
 	begun()
-	stop := s.followFile(room.ID, id, f.Here, s.meter(in))
+	stop := t.followFile(room.ID, id, f.Here, t.meter(in))
 	err = received.Write(to, func(w io.Writer) error {
-		return s.node.ReadFile(s.ctx, room.ID, id, io.MultiWriter(w, s.meter(in)))
+		return t.node.ReadFile(t.ctx, room.ID, id, io.MultiWriter(w, t.meter(in)))
 	})
 	stop()
 	if err == nil {
@@ -168,7 +175,7 @@ func (s *session) saveFile(in input, room chat.Room, begun func()) (show func(),
 	if whole, err := filepath.Abs(path); err == nil {
 		path = whole
 	}
-	return func() { s.print.saved(id, f, path) }, nil
+	return func() { t.print.saved(id, f, path) }, nil
 }
 
 // vacant returns an error if there is a file at path. message is how the /get has named its message.
@@ -197,11 +204,11 @@ const fileSilence = 3 * time.Second
 
 // followFile tells a program how far a file is, and everybody when no member sends it, until stop is called. Saving it
 // tells that it is here. A member that sends it keeps the transfer alive, as does each growth beyond here bytes.
-func (s *session) followFile(room, id string, here int64, m *meter) (stop func()) {
+func (t *transfers) followFile(room, id string, here int64, m *meter) (stop func()) {
 	var told fileLine
 	silence := time.NewTimer(fileSilence)
 	look := func(silent bool) {
-		info, err := s.node.Info(s.ctx, room, id)
+		info, err := t.node.Info(t.ctx, room, id)
 		f := info.Message.File
 		if err != nil || f == nil || f.State == chat.FileHere {
 			return
@@ -215,20 +222,20 @@ func (s *session) followFile(room, id string, here int64, m *meter) (stop func()
 		case line != told:
 			told = line
 			silence.Reset(fileSilence)
-			if s.cfg.JSON {
-				s.post(s.ctx, func() { s.print.json(line) })
+			if t.print.JSON {
+				t.post(t.ctx, func() { t.print.json(line) })
 			}
 		case silent && f.Arriving:
 			silence.Reset(fileSilence)
 		case silent:
-			s.post(s.ctx, func() { s.print.stalled(line, f) })
+			t.post(t.ctx, func() { t.print.stalled(line, f) })
 		}
 	}
-	_ = s.node.FetchFile(s.ctx, room, id) // so that an earlier failure is not told; reading the file has the same errors
-	ctx, cancel := context.WithCancel(s.ctx)
+	_ = t.node.FetchFile(t.ctx, room, id) // so that an earlier failure is not told; reading the file has the same errors
+	ctx, cancel := context.WithCancel(t.ctx)
 	var following sync.WaitGroup
 	following.Go(func() {
-		for changes := s.node.Changes(ctx); ; {
+		for changes := t.node.Changes(ctx); ; {
 			select {
 			case <-silence.C:
 				look(true)
@@ -249,15 +256,15 @@ func (s *session) followFile(room, id string, here int64, m *meter) (stop func()
 }
 
 // cancelFile ends the fetch of a file. A /get that waits for it fails.
-func (s *session) cancelFile(id string, room chat.Room) (show func(), err error) {
+func (t *transfers) cancelFile(id string, room chat.Room) (show func(), err error) {
 	if id == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "/cancel needs the message that the file comes with.")
 	}
 	return func() {
-		if !s.print.JSON {
-			s.print.status("the file is not being fetched any more")
+		if !t.print.JSON {
+			t.print.status("the file is not being fetched any more")
 		}
-	}, s.node.CancelFile(s.ctx, room.ID, id)
+	}, t.node.CancelFile(t.ctx, room.ID, id)
 }
 
 func (p *Printer) sentFile(s chat.Sent, uncleaned chat.Uncleaned) {

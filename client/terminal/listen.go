@@ -3,21 +3,28 @@ package terminal
 import (
 	"context"
 	"errors"
-	"slices"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/internal/sending"
 )
 
-const maxReaders = 10_000 // entries of attachment.readers
+const maxReaders = 10_000 // entries of listener.readers
 
-// attachment is the room in which a session listens, and what it remembers of others.
-type attachment struct {
+// listener follows one room at a time, and prints what happens there.
+type listener struct {
+	*loop
+	node      *client.Client
+	print     *Printer
+	cfg       Config
+	console   *console // nil unless a person types
+	stall     *stall   // nil unless a person reads without a console
+	onMessage func(chat.Message)
+
 	room      chat.Room
 	successor *chat.Room                // has taken its place, and is not entered yet
 	leave     func()                    // stops listening
-	came      uint64                    // counts messages
+	fatal     error                     // why it cannot go on
 	attached  bool                      // the node answers
 	caughtUp  bool                      // everything from before is printed
 	cursors   map[string]*client.Cursor // by room id
@@ -26,104 +33,89 @@ type attachment struct {
 
 type readerKey struct{ roomID, person string }
 
-// enter leaves the present room and listens in another.
-func (s *session) enter(room chat.Room) { s.enterFrom(room, s.cfg.Replay, s.cfg.From) }
-
-// enterFrom is enter. With replay, the final messages from an index on come first.
-func (s *session) enterFrom(room chat.Room, replay bool, from uint64) {
-	if s.leave != nil {
-		if room.ID == s.room.ID {
-			return
-		}
-		s.leave()
+// enter leaves the present room and listens in another. With replay, the final messages from an index on
+// come first.
+func (l *listener) enter(room chat.Room, replay bool, from uint64) {
+	if l.leave != nil {
+		l.leave()
 	}
-	s.room, s.attached, s.caughtUp, s.awaited = room, false, false, ""
-	s.stall, s.successor = stall{checking: s.checking}, nil
-	if s.pane != nil {
-		s.pane.clear()
-		s.stuck.newest, s.stuck.told = nil, ""
-		s.pane.room, s.readTo = room.ID, 0
-		s.pane.screen.prompt = prompt(room)
+	l.room, l.successor, l.attached, l.caughtUp = room, nil, false, false
+	if l.stall != nil {
+		l.stall.enter(room.ID)
 	}
-	cursor := s.cursors[room.ID]
+	if l.console != nil {
+		l.console.enter(room)
+	}
+	cursor := l.cursors[room.ID]
 	if cursor == nil {
 		cursor = new(client.Cursor)
-		if len(s.cursors) < maxRemembered {
-			s.cursors[room.ID] = cursor
+		if len(l.cursors) < maxRemembered {
+			l.cursors[room.ID] = cursor
 		}
 	}
-	ctx, cancel := context.WithCancel(s.ctx)
+	ctx, cancel := context.WithCancel(l.ctx)
 	if room.Waiting.Reason == chat.WaitConsent {
-		s.spawn(func() { s.awaitSuccessor(ctx, room) })
+		l.spawn(func() { l.awaitSuccessor(ctx, room) })
 	}
 	left := make(chan struct{})
-	s.leave = func() {
+	l.leave = func() {
 		cancel()
 		<-left
 	}
-	s.spawn(func() {
+	l.spawn(func() {
 		defer close(left)
-		s.listen(ctx, room, client.Attach{Room: room.ID, Replay: replay, From: from, Readers: s.cfg.JSON, Resume: cursor})
+		l.listen(ctx, room, client.Attach{Room: room.ID, Replay: replay, From: from, Readers: l.cfg.JSON, Resume: cursor})
 	})
 }
 
-// returnToUnfinal enters a room in which an own message is not final, unless there is
-// one in the present room.
-func (s *session) returnToUnfinal() {
-	open := s.own.inOrder()
-	if !slices.ContainsFunc(open, func(l *ownLine) bool { return l.room.ID == s.room.ID }) {
-		s.enter(open[0].room)
-	}
-}
-
 // listen keeps a stream of the room open until ctx ends.
-func (s *session) listen(ctx context.Context, room chat.Room, a client.Attach) {
+func (l *listener) listen(ctx context.Context, room chat.Room, a client.Attach) {
 	everAttached := false
 	for pause := minPause; ; pause = min(2*pause, maxPause) {
-		attached, err := s.listenOnce(ctx, room, a, !everAttached)
+		attached, err := l.listenOnce(ctx, room, a, !everAttached)
 		if attached {
 			everAttached, pause = true, minPause
 		}
-		lost := func() { s.detached(err) }
+		lost := func() { l.detached(err) }
 		switch {
 		case errors.Is(err, client.ErrOver), !everAttached && !chat.Temporary(err):
-			lost = func() { s.fatal = err } // trying again will not help
+			lost = func() { l.fatal = err } // trying again will not help
 		case !chat.Temporary(err):
-			s.node.Move() // another node may have the room
+			l.node.Move() // another node may have the room
 		}
-		if !s.post(ctx, lost) {
+		if !l.post(ctx, lost) {
 			return
 		}
-		wait(ctx, pause)
+		sending.Wait(ctx, pause)
 	}
 }
 
 // listenOnce opens a stream and posts its events until it breaks. With join, the person
 // first joins the room.
-func (s *session) listenOnce(ctx context.Context, room chat.Room, a client.Attach, join bool) (attached bool, err error) {
+func (l *listener) listenOnce(ctx context.Context, room chat.Room, a client.Attach, join bool) (attached bool, err error) {
 	if join {
 		// With a full disk nobody can join, but everybody can read.
-		if err := s.node.JoinUser(ctx, room.ID, s.cfg.Username); err != nil && chat.CodeOf(err) != chat.CodeDisk {
+		if err := l.node.JoinUser(ctx, room.ID, l.cfg.Username); err != nil && chat.CodeOf(err) != chat.CodeDisk {
 			return false, err
 		}
 	}
-	stream, err := s.node.Attach(ctx, a)
+	stream, err := l.node.Attach(ctx, a)
 	if err != nil {
 		return false, err
 	}
 	defer stream.Close()
 	index := a.Resume.Index()
-	if !s.post(ctx, func() { s.nowAttached(stream.Attached, index) }) {
+	if !l.post(ctx, func() { l.nowAttached(stream.Attached, index) }) {
 		return true, ctx.Err()
 	}
-	if s.pane != nil && !s.cfg.Replay {
-		recent, err := s.readRecent(ctx, room)
-		if err != nil || !s.post(ctx, func() { s.showRecent(recent) }) {
+	if l.console != nil && !l.cfg.Replay {
+		recent, err := l.console.readRecent(ctx, room)
+		if err != nil || !l.post(ctx, func() { l.console.showRecent(recent) }) {
 			return true, err
 		}
 	}
 	for stream.Next() {
-		if !s.post(ctx, s.event(ctx, stream)) {
+		if !l.post(ctx, l.event(ctx, stream)) {
 			return true, ctx.Err()
 		}
 	}
@@ -131,86 +123,85 @@ func (s *session) listenOnce(ctx context.Context, room chat.Room, a client.Attac
 }
 
 // event returns the function with which run handles the stream's newest event.
-func (s *session) event(ctx context.Context, stream *client.Stream) func() {
+func (l *listener) event(ctx context.Context, stream *client.Stream) func() {
 	switch {
 	case stream.CaughtUp:
-		return s.nowCaughtUp
+		return l.nowCaughtUp
 	case stream.Reader != nil:
 		r := *stream.Reader
-		return func() { s.readerCame(r) }
+		return func() { l.readerCame(r) }
 	}
 	m, known, tentative := stream.Message, stream.Known, stream.Tentative()
 	var about *chat.Message
-	if m.ReplyTo != "" && !known && s.pane == nil && !s.cfg.JSON && !s.cfg.Quiet {
-		if info, err := s.node.Info(ctx, m.RoomID, m.ReplyTo); err == nil {
+	if m.ReplyTo != "" && !known && l.console == nil && !l.cfg.JSON && !l.cfg.Quiet {
+		if info, err := l.node.Info(ctx, m.RoomID, m.ReplyTo); err == nil {
 			about = &info.Message
 		}
 	}
-	return func() { s.messageCame(m, about, known, tentative) }
+	return func() { l.messageCame(m, about, known, tentative) }
 }
 
-func (s *session) nowAttached(a client.Attached, index uint64) {
-	s.attached = true
-	if s.pane != nil && s.pane.welcomed {
-		s.print.status("connected again")
+func (l *listener) nowAttached(a client.Attached, index uint64) {
+	l.attached = true
+	if l.console != nil && l.console.pane.welcomed {
+		l.print.status("connected again")
 		return
 	}
-	if !s.cfg.Quiet {
-		s.print.attached(a, index)
+	if !l.cfg.Quiet {
+		l.print.attached(a, index)
 	}
-	if s.pane != nil {
-		s.pane.welcomed = true
-		s.warn()
+	if l.console != nil {
+		l.console.pane.welcomed = true
+		l.console.warn()
 	}
 }
 
-func (s *session) detached(why error) {
-	if s.attached {
+func (l *listener) detached(why error) {
+	if l.attached {
 		reason, _ := Words(why)
-		s.print.detached(reason)
+		l.print.detached(reason)
 	}
-	s.attached = false
+	l.attached = false
 }
 
-func (s *session) nowCaughtUp() {
-	s.caughtUp = true
-	s.scheduleNews()
+func (l *listener) nowCaughtUp() {
+	l.caughtUp = true
+	if l.console != nil {
+		l.console.shown = true
+		l.console.scheduleNews()
+	}
 }
 
 // messageCame takes a message from the stream. If known, it came as tentative before and
 // is final now. tentative is how many messages are not final. about is for Printer.live.
-func (s *session) messageCame(m chat.Message, about *chat.Message, known bool, tentative int) {
-	s.came++
+func (l *listener) messageCame(m chat.Message, about *chat.Message, known bool, tentative int) {
 	switch {
-	case s.pane != nil:
-		if !s.caughtUp && !s.cfg.Replay {
+	case l.console != nil:
+		if !l.caughtUp && !l.cfg.Replay {
 			break // showRecent had it
 		}
-		s.pane.update(m, known)
-		if s.caughtUp && !known && s.room.Settings.Notify != chat.NotifyNone && s.pane.toMe(m) {
-			s.print.write("\a")
+		l.console.pane.update(m, known)
+		if l.caughtUp && !known && l.room.Settings.Notify != chat.NotifyNone && l.console.pane.toMe(m) {
+			l.print.write("\a")
 		}
-	case s.cfg.Quiet:
-	case s.cfg.JSON:
-		s.print.Message(m)
+	case l.cfg.Quiet:
+	case l.cfg.JSON:
+		l.print.Message(m)
 	case !known && !silent(&m): // people read a message once; programs want to know that it is final
-		s.print.live(m, about)
+		l.print.live(m, about)
 	}
-	if !s.caughtUp {
-		s.waitFrom = time.Now()
+	l.onMessage(m)
+	if l.stall != nil {
+		l.stall.noteProgress(tentative, m.State == chat.Final)
 	}
-	if s.own.came(m) {
-		s.cameBack(m.ClientID)
-	}
-	s.noteProgress(tentative, m.State == chat.Final)
 }
 
 // readerCame prints how far a person has read. The node repeats that after each
 // reconnection, so only higher indexes are printed.
-func (s *session) readerCame(r chat.Reader) {
-	key := readerKey{s.room.ID, r.ID}
-	if before := s.readers[key]; r.UpTo > before && (before > 0 || len(s.readers) < maxReaders) {
-		s.readers[key] = r.UpTo
-		s.print.read(s.room, r)
+func (l *listener) readerCame(r chat.Reader) {
+	key := readerKey{l.room.ID, r.ID}
+	if before := l.readers[key]; r.UpTo > before && (before > 0 || len(l.readers) < maxReaders) {
+		l.readers[key] = r.UpTo
+		l.print.read(l.room, r)
 	}
 }

@@ -22,18 +22,18 @@ func withPerson(in input, room chat.Room, f func(where string) error) error {
 	return f("")
 }
 
-func (s *session) block(in input, room chat.Room) (show func(), err error) {
+func (c *commands) block(in input, room chat.Room) (show func(), err error) {
 	blocked, words := in.command == "/block", " is not blocked any more"
 	if blocked {
 		words = " is blocked; /unblock ends that"
 	}
-	err = withPerson(in, room, func(where string) error { return s.node.SetBlocked(s.ctx, where, in.argument, blocked) })
-	return func() { s.print.replyDone(in.command[1:], room, in.argument+words) }, err
+	err = withPerson(in, room, func(where string) error { return c.node.SetBlocked(c.ctx, where, in.argument, blocked) })
+	return func() { c.print.replyDone(in.command[1:], room, in.argument+words) }, err
 }
 
 // answer says yes or no to somebody who asks for a direct conversation, or to join the room.
-func (s *session) answer(in input, room chat.Room) (show func(), err error) {
-	rooms, err := s.node.Rooms(s.ctx)
+func (c *commands) answer(in input, room chat.Room) (show func(), err error) {
+	rooms, err := c.node.Rooms(c.ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -54,18 +54,18 @@ func (s *session) answer(in input, room chat.Room) (show func(), err error) {
 	}
 	switch {
 	case len(requests) == 0:
-		return s.answerNewcomer(in, room)
+		return c.answerNewcomer(in, room)
 	case len(requests) > 1 || knocks:
 		return nil, chat.Errorf(chat.CodeAmbiguous, "Several who ask are called %s.", quoted(in.argument)).
 			WithHint("Name a direct conversation by its id in /rooms. Answer a newcomer with `tertulia members %s`.", in.command[1:])
 	}
-	return s.answerRequest(requests[0], in.command == "/accept", requests[0].ID == room.ID)
+	return c.answerRequest(requests[0], in.command == "/accept", requests[0].ID == room.ID)
 }
 
 // answerRequest answers for a direct conversation. If that is the open one and is refused, the chat goes on
 // in the notes, where nobody else reads the next line.
-func (s *session) answerRequest(request chat.Room, accept, open bool) (show func(), err error) {
-	if err := s.node.AnswerRequest(s.ctx, request.ID, accept); err != nil {
+func (c *commands) answerRequest(request chat.Room, accept, open bool) (show func(), err error) {
+	if err := c.node.AnswerRequest(c.ctx, request.ID, accept); err != nil {
 		return nil, err
 	}
 	to, words, move := "refuse", " was refused", func() {}
@@ -75,10 +75,10 @@ func (s *session) answerRequest(request chat.Room, accept, open bool) (show func
 	case accept:
 		to, words = "accept", " is accepted; to write there: /room "+request.ID[:min(12, len(request.ID))]
 	case open:
-		move, err = s.changeRoom(input{command: "/notes"}, request)
+		move, err = c.changeRoom(input{command: "/notes"}, request)
 	}
 	return func() {
-		s.print.replyDone(to, request, request.Name+words)
+		c.print.replyDone(to, request, request.Name+words)
 		move()
 	}, err
 }

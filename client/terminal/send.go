@@ -1,7 +1,6 @@
 package terminal
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -11,15 +10,14 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/internal/sending"
 )
 
 const (
-	maxQueue      = 1000                  // lines that wait for the node; then In is not read further
-	maxUnfinal    = 100_000               // with UntilFinal, own messages that are not final; then In is not read further
-	maxBatch      = 500                   // messages in one call
-	maxBatchBytes = 256 << 10             // of text in one call
-	minPause      = 50 * time.Millisecond // before trying again; doubles
-	maxPause      = 2 * time.Second       // longest such pause
+	maxQueue   = 1000                  // lines that wait for the node; then In is not read further
+	maxUnfinal = 100_000               // with UntilFinal, own messages that are not final; then In is not read further
+	minPause   = 50 * time.Millisecond // before trying again; doubles
+	maxPause   = 2 * time.Second       // longest such pause
 )
 
 // sendQueue has the lines that are not sent yet.
@@ -39,7 +37,7 @@ func (s *session) full() bool {
 // take puts a line into the queue.
 func (s *session) take(in input) {
 	if in.problem == nil {
-		in.problem = s.resolve(&in)
+		in.problem = in.resolve(s.print.pane)
 	}
 	if in.problem != nil {
 		s.refuse(in, in.problem)
@@ -53,26 +51,22 @@ func (s *session) take(in input) {
 		in.transfer = new(transfer)
 	}
 	if in.command == "/get" && !s.moving() {
-		s.get(in, s.room)
+		s.get(in)
 		return
 	}
-	if err := s.hold(in); err != nil {
-		s.refuse(in, err)
-		return
+	d := s.draft(in, s.listener.room)
+	if in.command == "" && !s.moving() { // behind a /room, its room is not known yet: it is kept when it is sent
+		if err := s.node.Hold(d); err != nil {
+			s.refuse(in, err)
+			return
+		}
 	}
-	if in.command == "" && in.kind == "" && s.pane != nil {
-		s.pane.add(chat.Message{Kind: chat.KindText, Sender: s.own.name, SenderID: s.own.personID, Text: in.text, ReplyTo: in.replyTo, ClientID: in.clientID, Bot: s.cfg.Bot, Time: in.written, Mine: true})
+	if in.command == "" && in.kind == "" && s.console != nil {
+		m := sending.Tentative(d)
+		m.Sender, m.SenderID = s.own.name, s.own.personID
+		s.print.pane.add(m)
 	}
 	s.queue = append(s.queue, in)
-}
-
-// hold keeps a message on the disk, if the client does that. Behind a /room it is not known
-// yet for which room the message is; then it is kept when it is sent.
-func (s *session) hold(in input) error {
-	if in.command != "" || s.moving() {
-		return nil
-	}
-	return s.node.Hold(s.draft(in, s.room))
 }
 
 // moving reports whether a line that is not done yet leads to another room.
@@ -82,74 +76,6 @@ func (s *session) moving() bool {
 
 func (s *session) draft(in input, room chat.Room) chat.Draft {
 	return chat.Draft{Room: room.ID, Username: s.cfg.Username, Kind: in.kind, Text: in.text, ReplyTo: in.replyTo, ClientID: in.clientID, Bot: s.cfg.Bot, Written: in.written}
-}
-
-// resolve finds the message that a command names: a person names it by its number on
-// the screen, a program by its id. It turns /reply into a message.
-func (s *session) resolve(in *input) (problem *chat.Error) {
-	switch in.command {
-	case "/read", "/confirmations":
-		if s.pane != nil && (in.argument != "" || in.command == "/read") {
-			in.argument, problem = s.pane.idOf(in.argument)
-		}
-	case "/reply":
-		name, text, _ := strings.Cut(in.argument, " ")
-		if text = strings.TrimSpace(text); text == "" {
-			return chat.Errorf(chat.CodeInvalid, "/reply needs a message and your answer to it.").WithHint("As in: /reply 12 I agree.")
-		}
-		*in = input{text: text, replyTo: name}
-	case "/get", "/cancel":
-		if s.pane != nil {
-			name, path, _ := strings.Cut(in.argument, " ")
-			in.number = name
-			name, problem = s.pane.idOf(name)
-			in.argument = name + " " + path
-		}
-		return problem
-	case "/hide", "/forward":
-		if s.pane != nil {
-			in.argument, problem = s.pane.withIDs(in.argument)
-		}
-	case "/edit", "/delete", "/react", "/pin", "/unpin":
-		if problem = in.change(); problem != nil {
-			return problem
-		}
-	default:
-		return problem
-	}
-	if s.pane == nil || in.command != "" {
-		return problem
-	}
-	if in.replyTo, problem = s.pane.idOf(in.replyTo); problem == nil && in.kind == chat.KindReacted && s.pane.reacted(in.replyTo, in.text) {
-		in.kind = chat.KindUnreacted
-	}
-	return problem
-}
-
-// wordless has the commands that change a message and take no text.
-var wordless = map[string]chat.Kind{"/delete": chat.KindDeleted, "/pin": chat.KindPinned, "/unpin": chat.KindUnpinned}
-
-// change turns a command that changes a message into a line that does so.
-func (in *input) change() *chat.Error {
-	name, text, _ := strings.Cut(in.argument, " ")
-	text = strings.TrimSpace(text)
-	changed := input{replyTo: name, text: text}
-	switch {
-	case in.command == "/edit" && text != "":
-		changed.kind = chat.KindEdited
-	case wordless[in.command] != "" && name != "" && text == "":
-		changed.kind = wordless[in.command]
-	case in.command == "/react" && name != "":
-		changed.kind, changed.text = chat.KindReacted, cmp.Or(text, "👍")
-	case in.command == "/edit":
-		return chat.Errorf(chat.CodeInvalid, "/edit needs a message and what it says from now on.").WithHint("As in: /edit 12 See you at eight.")
-	case wordless[in.command] != "":
-		return chat.Errorf(chat.CodeInvalid, "%s needs one message.", in.command).WithHint("As in: %s 12", in.command)
-	default:
-		return chat.Errorf(chat.CodeInvalid, "/react needs a message.").WithHint("As in: /react 12 👍")
-	}
-	*in = changed
-	return nil
 }
 
 // refuse tells why a line was not taken.
@@ -164,85 +90,78 @@ func (s *session) refuse(in input, why error) {
 // leaves a room only when the last message that was sent there has come back.
 func (s *session) sendNext() {
 	for len(s.sending) == 0 && len(s.queue) > 0 && s.queue[0].command == "/get" { // it has waited for its room
-		s.get(s.queue[0], s.room)
+		s.get(s.queue[0])
 		s.queue = s.queue[1:]
 	}
-	if !s.attached || len(s.sending) > 0 || len(s.queue) == 0 || s.queue[0].moves() && s.awaited != "" {
+	if !s.listener.attached || len(s.sending) > 0 || len(s.queue) == 0 || s.queue[0].moves() && s.awaited != "" {
 		return
 	}
-	lines, room := batch(s.queue), s.room
-	s.sending, s.queue = lines, s.queue[len(lines):]
-	if lines[0].command != "" {
+	first, room := s.queue[0], s.listener.room
+	if first.command != "" {
+		s.sending, s.queue = s.queue[:1], s.queue[1:]
 		s.spawn(func() {
-			show, err := s.command(lines[0], room)
+			show, err := s.command(first, room)
 			s.post(s.ctx, func() {
 				s.sending = nil
-				s.done(lines[0], show, err)
+				s.done(first, show, err)
 			})
 		})
 		return
 	}
-	for _, in := range lines {
+	var drafts []chat.Draft
+	for i := 0; i < len(s.queue) && s.queue[i].command == ""; i++ {
+		drafts = append(drafts, s.draft(s.queue[i], room))
+	}
+	drafts = sending.Batch(drafts)
+	s.sending, s.queue = s.queue[:len(drafts)], s.queue[len(drafts):]
+	for _, in := range s.sending {
 		s.awaited = in.clientID
 		s.own.add(in, room)
 	}
 	s.spawn(func() {
-		for pause := minPause; s.ctx.Err() == nil; pause = min(2*pause, maxPause) {
-			if lines = lines[s.send(lines, room):]; len(lines) == 0 {
-				return
-			}
-			wait(s.ctx, pause)
-		}
+		sending.Retry(s.ctx, minPause, maxPause, func() bool {
+			drafts = drafts[s.send(drafts, room):]
+			return len(drafts) > 0
+		})
 	})
 }
 
-// batch returns the first lines of a queue that go to the node together: one command,
-// or some messages.
-func batch(queue []input) []input {
-	if queue[0].command != "" {
-		return queue[:1]
+// command has a command carried out, on any goroutine. The function that it returns is for run.
+func (s *session) command(in input, room chat.Room) (show func(), err error) {
+	switch in.command {
+	case "/forward":
+		return s.forward(in, room)
+	case "/file", "/original":
+		return s.transfers.send(in, s.draft(in, room), s.commandSent)
+	case "/cancel":
+		return s.transfers.cancelFile(strings.TrimSpace(in.argument), room)
 	}
-	size := 0
-	for i, in := range queue {
-		if size += len(in.text); in.command != "" || i == maxBatch || i > 0 && size > maxBatchBytes {
-			return queue[:i]
-		}
-	}
-	return queue
+	return s.commands.do(in, room)
 }
 
 // send gives messages to the node. It returns how many were sent or refused; the others
 // may be sent later.
-func (s *session) send(lines []input, room chat.Room) int {
-	drafts := make([]chat.Draft, len(lines))
-	for i, in := range lines {
-		drafts[i] = s.draft(in, room)
-	}
+func (s *session) send(drafts []chat.Draft, room chat.Room) int {
 	for i, o := range s.node.SendAll(s.ctx, drafts) {
 		finalID := ""
 		if o.Err == nil && o.Duplicate && s.cfg.UntilFinal {
 			finalID, o.Err = s.finalID(drafts[i], o.ID)
 		}
-		if chat.Temporary(o.Err) || errors.Is(o.Err, client.ErrOver) || !s.post(s.ctx, func() { s.sent(lines[i], room, o, finalID) }) {
+		if chat.Temporary(o.Err) || errors.Is(o.Err, client.ErrOver) || !s.post(s.ctx, func() { s.sent(room, o, finalID) }) {
 			return i
 		}
 	}
-	return len(lines)
+	return len(drafts)
 }
 
 // finalID returns the id under which d is final already, or "". Its final line may have
 // been printed long before this conversation.
 func (s *session) finalID(d chat.Draft, id string) (string, error) {
-	page, err := s.node.Page(s.ctx, chat.PageQuery{Room: d.Room, Around: id, Limit: 3})
-	if d.Kind.Changes() || chat.CodeOf(err) == chat.CodeNotFound { // pages have no changes, and nothing hidden
-		var info chat.Info
-		info, err = s.node.Info(s.ctx, d.Room, id)
-		page.Messages = []chat.Message{info.Message}
-	}
+	near, err := sending.Around(s.ctx, s.node, d, id, 3)
 	if chat.Temporary(err) {
 		return "", err
 	}
-	for _, m := range page.Messages { // after an error there are none, and the stream tells when d is final
+	for _, m := range near { // after an error there are none, and the stream tells when d is final
 		repeat := m.ClientID == d.ClientID && m.Text == d.Text && m.Mine
 		if m.State == chat.Final && (m.ID == id || repeat) {
 			return m.ID, nil
@@ -251,8 +170,9 @@ func (s *session) finalID(d chat.Draft, id string) (string, error) {
 	return "", nil
 }
 
-// sent handles the node's answer for one message.
-func (s *session) sent(in input, room chat.Room, o chat.Outcome, finalID string) {
+// sent handles the node's answer for the oldest message that it was given.
+func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
+	in := s.sending[0]
 	s.sending = s.sending[1:]
 	if o.Err != nil {
 		s.refuse(in, o.Err)
@@ -261,20 +181,21 @@ func (s *session) sent(in input, room chat.Room, o chat.Outcome, finalID string)
 		s.print.sent(o.Sent)
 		s.own.sent(in, room, o.ID, finalID)
 	}
-	if s.pane != nil {
-		s.pane.sent(in.clientID, o)
-		s.refreshTicks()
-		s.stuck.newest = s.pane.typed(in.clientID)
-		s.explainLater()
+	if s.console != nil {
+		s.console.sent(in.clientID, o)
 	}
-	if o.Err != nil || o.Duplicate { // it does not come back
-		s.cameBack(in.clientID)
+	if (o.Err != nil || o.Duplicate) && s.awaited == in.clientID { // it does not come back
+		s.awaited = ""
 	}
 }
 
-// cameBack notes that the stream brought a message, or will not.
-func (s *session) cameBack(clientID string) {
-	if s.awaited == clientID {
+// messageCame takes a message of the room after it was printed.
+func (s *session) messageCame(m chat.Message) {
+	s.came++
+	if !s.listener.caughtUp {
+		s.waitFrom = time.Now()
+	}
+	if s.own.came(m) && s.awaited == m.ClientID {
 		s.awaited = ""
 	}
 }

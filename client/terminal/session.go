@@ -1,9 +1,10 @@
 package terminal
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"golang.org/x/text/unicode/norm"
@@ -14,53 +15,66 @@ import (
 
 const showWait = 1 * time.Second // at the end, for the next message to come from the node
 
-// session is the state of a conversation. Only the goroutine of run uses it; the others
-// read only what never changes, and post functions that change the rest.
+// session is a conversation: it takes lines, hands them to the node or to its parts, and decides
+// when all are done. Only the goroutine of run uses it and its parts; the others read only
+// what never changes, and post functions that change the rest.
 type session struct {
-	ctx   context.Context // ends with the conversation
+	*loop
 	node  *client.Client
 	cfg   Config
-	print Printer
+	print *Printer
 
-	wg      sync.WaitGroup
-	posted  chan func()
-	lines   chan input // from In; a person's lines come from the console
-	restore func()     // gives the terminal back; nil if it was not taken
+	listener  listener
+	commands  commands
+	transfers transfers
+	console   *console // nil unless a person types
+	keyboard  keyboard
+	lines     chan input // from In; a person's lines come from the keyboard
 
+	sendQueue
+	own      ownLines
 	beside   []*input  // commands that are not done yet, and that later lines do not wait for
 	waitFrom time.Time // Config.Wait counts from then on
-	watching bool      // watchUploads is at work
+	came     uint64    // counts the room's messages
 
-	ended    bool  // there will be no more lines
-	follow   bool  // go on nevertheless
-	lastWait bool  // then only the last message is awaited
-	over     bool  // the conversation has ended
-	expired  bool  // because its time was over
-	fatal    error // why it must end
-
-	attachment
-	sendQueue
-	own ownLines
-	stall
-	interactive
+	ended    bool // there will be no more lines
+	follow   bool // go on nevertheless
+	lastWait bool // then only the last message is awaited
+	over     bool // the conversation has ended
+	expired  bool // because its time was over
 }
 
-func newSession(ctx context.Context, c *client.Client, cfg Config, print Printer) *session {
-	s := &session{
-		ctx: ctx, node: c, cfg: cfg, print: print,
-		posted: make(chan func()),
-		lines:  make(chan input),
-		follow: cfg.Follow,
-	}
-	s.cursors = make(map[string]*client.Cursor)
-	s.readers = make(map[readerKey]uint64)
+func newSession(ctx context.Context, c *client.Client, cfg Config, print *Printer) (*session, error) {
+	l := &loop{ctx: ctx, posted: make(chan func())}
+	s := &session{loop: l, node: c, cfg: cfg, print: print, lines: make(chan input), follow: cfg.Follow}
 	s.own = ownLines{
 		name:     strings.TrimSpace(norm.NFC.String(cfg.Username)), // as nodes write it
 		keepAll:  cfg.UntilFinal,
 		lines:    make(map[ownKey]*ownLine),
-		replaced: s.print.replaced,
+		replaced: print.replaced,
 	}
-	return s
+	s.commands = commands{ctx: ctx, node: c, print: print, username: cfg.Username, enter: s.enter}
+	s.transfers = transfers{loop: l, node: c, print: print, silence: max(cfg.Wait, cmp.Or(cfg.silence, transferSilence)), watching: cfg.JSON || cfg.Quiet}
+	s.listener = listener{
+		loop: l, node: c, print: print, cfg: cfg, onMessage: s.messageCame,
+		cursors: make(map[string]*client.Cursor), readers: make(map[readerKey]uint64),
+	}
+	if cfg.Console != nil {
+		return s, s.openConsole(cfg.Console)
+	}
+	if !cfg.JSON && !cfg.Quiet && cfg.Width != 0 {
+		s.listener.stall = &stall{loop: l, node: c, print: print}
+	}
+	go readLines(ctx, cfg.In, cfg.JSON, s.lines) // nothing can interrupt its read, so nobody waits for it
+	return s, nil
+}
+
+// enter goes on in a room.
+func (s *session) enter(room chat.Room) {
+	if room.ID != s.listener.room.ID {
+		s.awaited = ""
+		s.listener.enter(room, s.cfg.Replay, s.cfg.From)
+	}
 }
 
 // run is the goroutine that owns s.
@@ -83,8 +97,8 @@ func (s *session) run() error {
 			f()
 		}
 		switch {
-		case s.fatal != nil:
-			return s.cutShort(s.fatal)
+		case s.listener.fatal != nil:
+			return s.cutShort(s.listener.fatal)
 		case s.print.Err != nil:
 			return s.cutShort(&chat.Error{Code: chat.CodeInternal, Message: "The output is closed.", Err: s.print.Err})
 		case !s.over:
@@ -94,70 +108,6 @@ func (s *session) run() error {
 		}
 	}
 	return s.verdict()
-}
-
-// spawn runs f on a goroutine that Run waits for.
-func (s *session) spawn(f func()) { s.wg.Go(func() { s.restoring(f) }) }
-
-// restoring runs f. A panic on a goroutine ends the process without the deferred calls
-// of Run, so it gives the terminal back first.
-func (s *session) restoring(f func()) {
-	done := false
-	defer func() {
-		if !done && s.restore != nil {
-			s.restore()
-		}
-	}()
-	f()
-	done = true
-}
-
-// post makes run call f, and reports whether it will. It will not once ctx has ended: an
-// error that only the end of ctx has caused must not be printed.
-func (s *session) post(ctx context.Context, f func()) bool {
-	if ctx.Err() != nil {
-		return false
-	}
-	select {
-	case s.posted <- f:
-		return true
-	case <-ctx.Done():
-		return false
-	}
-}
-
-// after makes run call f after d.
-func (s *session) after(d time.Duration, f func()) {
-	s.spawn(func() {
-		wait(s.ctx, d)
-		s.post(s.ctx, f)
-	})
-}
-
-// each makes run call f with every value of a channel.
-func each[T any](s *session, values <-chan T, f func(T)) {
-	s.spawn(func() {
-		for {
-			select {
-			case v, open := <-values:
-				if !open || !s.post(s.ctx, func() { f(v) }) {
-					return
-				}
-			case <-s.ctx.Done():
-				return
-			}
-		}
-	})
-}
-
-// wait returns after d, or when ctx ends.
-func wait(ctx context.Context, d time.Duration) {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-ctx.Done():
-	}
 }
 
 // end notes that there will be no more lines: In has ended or, with quit, somebody asked
@@ -172,14 +122,14 @@ func (s *session) end(quit bool) {
 		s.waitFrom = time.Now()
 		s.after(s.cfg.Wait, s.expire)
 	}
-	if s.pane != nil {
+	if s.console != nil {
 		s.after(slowWait, func() { s.print.status("leaving as soon as everything is sent; Ctrl-C leaves now") })
 	}
 }
 
 // finish ends the conversation if nothing is left to wait for.
 func (s *session) finish() {
-	if !s.ended || s.follow || len(s.sending)+len(s.queue)+len(s.beside) > 0 || !s.caughtUp {
+	if !s.ended || s.follow || len(s.sending)+len(s.queue)+len(s.beside) > 0 || !s.listener.caughtUp {
 		return
 	}
 	switch {
@@ -194,5 +144,14 @@ func (s *session) finish() {
 			s.lastWait = false
 			s.over = s.came == before
 		})
+	}
+}
+
+// returnToUnfinal enters a room in which an own message is not final, unless there is
+// one in the present room.
+func (s *session) returnToUnfinal() {
+	open := s.own.inOrder()
+	if !slices.ContainsFunc(open, func(l *ownLine) bool { return l.room.ID == s.listener.room.ID }) {
+		s.enter(open[0].room)
 	}
 }

@@ -27,21 +27,21 @@ func several(argument string) (messages []string, rest string) {
 }
 
 // hide deletes messages on the node alone.
-func (s *session) hide(argument string, room chat.Room) (show func(), err error) {
+func (c *commands) hide(argument string, room chat.Room) (show func(), err error) {
 	ids, rest := several(argument)
 	if len(ids) == 0 || rest != "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "/hide needs messages, with only commas between them.").WithHint("As in: /hide 12,14")
 	}
 	return func() {
-		if s.pane != nil {
-			s.pane.hide(ids)
+		if c.print.pane != nil {
+			c.print.pane.hide(ids)
 		}
-		if s.cfg.JSON {
-			s.print.reply("hide", room, reply{ID: strings.Join(ids, ",")})
+		if c.print.JSON {
+			c.print.reply("hide", room, reply{ID: strings.Join(ids, ",")})
 		} else {
-			s.print.status(count(uint64(len(ids)), "message") + " deleted on this node alone")
+			c.print.status(count(uint64(len(ids)), "message") + " deleted on this node alone")
 		}
-	}, s.node.Hide(s.ctx, room.ID, ids)
+	}, c.node.Hide(c.ctx, room.ID, ids)
 }
 
 func (p *pane) hide(ids []string) {

@@ -9,24 +9,29 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/client"
 )
 
 const stallAfter = 3 * time.Second // without a new final message, people are told what the room waits for
 
 // stall notices that messages do not become final. It serves people who see no ticks.
 type stall struct {
+	*loop
+	node  *client.Client
+	print *Printer
+
+	room      string    // its id
 	tentative int       // messages that are not final
 	progress  time.Time // when one became final last, or the first of these came
 	checking  bool      // checkStall will be called
 	waitsFor  string    // what people were told last
 }
 
+func (s *stall) enter(room string) { s.room, s.tentative, s.waitsFor = room, 0, "" }
+
 // noteProgress takes how many messages are not final now. final says that one has just
 // become final.
-func (s *session) noteProgress(tentative int, final bool) {
-	if s.cfg.JSON || s.cfg.Quiet || s.cfg.Width == 0 || s.pane != nil {
-		return
-	}
+func (s *stall) noteProgress(tentative int, final bool) {
 	if final || s.tentative == 0 {
 		s.progress = time.Now()
 	}
@@ -39,7 +44,7 @@ func (s *session) noteProgress(tentative int, final bool) {
 	}
 }
 
-func (s *session) checkLater(d time.Duration) {
+func (s *stall) checkLater(d time.Duration) {
 	if !s.checking {
 		s.checking = true
 		s.after(d, s.checkStall)
@@ -47,7 +52,7 @@ func (s *session) checkLater(d time.Duration) {
 }
 
 // checkStall asks the node for which members the room waits.
-func (s *session) checkStall() {
+func (s *stall) checkStall() {
 	s.checking = false
 	if s.tentative == 0 {
 		return
@@ -57,7 +62,7 @@ func (s *session) checkStall() {
 		return
 	}
 	s.checkLater(stallAfter)
-	room := s.room.ID
+	room := s.room
 	s.spawn(func() {
 		ctx, cancel := context.WithTimeout(s.ctx, stallAfter)
 		defer cancel()
@@ -69,13 +74,13 @@ func (s *session) checkStall() {
 	})
 }
 
-func (s *session) tellStall(r chat.RoomStatus) {
+func (s *stall) tellStall(r chat.RoomStatus) {
 	names := make([]string, len(r.WaitingFor))
 	for i, node := range r.WaitingFor {
 		names[i] = cmp.Or(r.Titles[node], node)
 	}
 	waitsFor := strings.Join(names, ", ")
-	if waitsFor == "" || waitsFor == s.waitsFor || s.tentative == 0 || r.ID != s.room.ID {
+	if waitsFor == "" || waitsFor == s.waitsFor || s.tentative == 0 || r.ID != s.room {
 		return
 	}
 	s.waitsFor = waitsFor

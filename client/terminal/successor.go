@@ -9,12 +9,12 @@ import (
 // When two people ask each other at once, the node gives up one of the two rooms, and says its messages in the other.
 
 // awaitSuccessor notes the room that takes the place of a direct one, if that happens before the other person answers.
-func (s *session) awaitSuccessor(ctx context.Context, room chat.Room) {
+func (l *listener) awaitSuccessor(ctx context.Context, room chat.Room) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	changes := s.node.Changes(ctx)
+	changes := l.node.Changes(ctx)
 	for open := true; open; _, open = <-changes {
-		rooms, _ := s.node.Rooms(ctx) // after an error the next change asks again
+		rooms, _ := l.node.Rooms(ctx) // after an error the next change asks again
 		var next *chat.Room
 		gone := true
 		for _, r := range rooms {
@@ -28,9 +28,9 @@ func (s *session) awaitSuccessor(ctx context.Context, room chat.Room) {
 			}
 		}
 		if gone && next != nil {
-			s.post(ctx, func() {
-				if s.room.ID == room.ID {
-					s.successor = next
+			l.post(ctx, func() {
+				if l.room.ID == room.ID {
+					l.successor = next
 				}
 			})
 			return
@@ -40,15 +40,16 @@ func (s *session) awaitSuccessor(ctx context.Context, room chat.Room) {
 
 // moveOn enters the successor, once the node has answered for all lines that it was given.
 func (s *session) moveOn() {
-	if s.successor == nil || len(s.sending) > 0 {
+	if s.listener.successor == nil || len(s.sending) > 0 {
 		return
 	}
 	for _, l := range s.own.inOrder() {
-		if l.room.ID == s.room.ID {
+		if l.room.ID == s.listener.room.ID {
 			delete(s.own.lines, ownKey{l.room.ID, l.clientID})
-			l.room = *s.successor
+			l.room = *s.listener.successor
 			s.own.lines[ownKey{l.room.ID, l.clientID}] = l
 		}
 	}
-	s.enterFrom(*s.successor, s.pane == nil || s.cfg.Replay, 1) // all of it is new; a pane shows it anyway
+	s.awaited = ""
+	s.listener.enter(*s.listener.successor, s.console == nil || s.cfg.Replay, 1) // all of it is new; a pane shows it anyway
 }

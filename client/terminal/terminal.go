@@ -3,8 +3,9 @@
 // print rooms, members and invites.
 //
 // One goroutine, in Run, owns all state and writes all output. The others talk to the
-// node, and post functions for it to run (session.go). While the node does not answer,
-// lines wait in a queue.
+// node, and post functions for it to run (loop.go). While the node does not answer,
+// lines wait in a queue (send.go). A listener follows the room, transfers move files, and
+// commands does the rest.
 //
 // A person at a terminal gets a line editor, and above it messages that have numbers and
 // ticks (console.go).
@@ -73,16 +74,15 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 			WithHint("Wait longer with --wait.")
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	s := newSession(ctx, c, cfg, print)
+	s, err := newSession(ctx, c, cfg, &print)
+	if err != nil {
+		cancel()
+		return err
+	}
 	defer s.wg.Wait()
 	defer cancel()
-	if cfg.Console != nil {
-		if err := s.openConsole(cfg.Console); err != nil {
-			return err
-		}
+	if s.restore != nil {
 		defer s.restore()
-	} else {
-		go readLines(ctx, cfg.In, cfg.JSON, s.lines) // nothing can interrupt its read, so nobody waits for it
 	}
 	s.enter(room)
 	return s.run()

@@ -12,18 +12,18 @@ func uploadWarning(file string) (message, hint string) {
 }
 
 // watchUploads tells a person from now on of the files that need this computer to stay online.
-func (s *session) watchUploads() {
-	if s.watching || s.cfg.JSON || s.cfg.Quiet {
+func (t *transfers) watchUploads() {
+	if t.watching {
 		return
 	}
-	s.watching = true
-	s.spawn(func() {
+	t.watching = true
+	t.spawn(func() {
 		var told []string
-		for changed := range s.node.Changes(s.ctx) {
+		for changed := range t.node.Changes(t.ctx) {
 			if !changed.All && !changed.Node {
 				continue
 			}
-			view, err := s.node.View(s.ctx)
+			view, err := t.node.View(t.ctx)
 			if err != nil {
 				continue
 			}
@@ -35,7 +35,7 @@ func (s *session) watchUploads() {
 			}
 			before := told
 			told = now
-			s.post(s.ctx, func() { s.print.uploads(before, now) })
+			t.post(t.ctx, func() { t.print.uploads(before, now) })
 		}
 	})
 }

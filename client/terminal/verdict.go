@@ -38,7 +38,7 @@ func (s *session) undone() error {
 	if len(commands) > 0 {
 		undone = append(undone, "Not known to be done: "+s.names(commands)+".")
 	}
-	if s.expired && s.cfg.Replay && !s.caughtUp && s.pane == nil {
+	if s.expired && s.cfg.Replay && !s.listener.caughtUp && s.console == nil {
 		undone = append(undone, "Not all earlier messages were printed.")
 	}
 	if len(undone) == 0 {
@@ -79,7 +79,7 @@ func (s *session) undoneMessages() error {
 	switch {
 	case len(open) > 0:
 		return s.unsent(open, refused)
-	case s.refusals == 0 || s.pane != nil:
+	case s.refusals == 0 || s.console != nil:
 		return nil
 	case s.cfg.JSON:
 		return chat.Errorf(chat.CodeForbidden, "%s", refused)
@@ -102,10 +102,10 @@ func (s *session) unsent(lines []input, refused string) error {
 	case s.cfg.UntilFinal:
 		goal = "final"
 		hint = "A message on the node becomes final when enough members can be reached; see: tertulia status. " + hint
-	case s.pane != nil:
+	case s.console != nil:
 		hint = "See what arrived with: tertulia history --tentative --last 20"
 	}
-	if !s.ended && s.full() && s.pane == nil {
+	if !s.ended && s.full() && s.console == nil {
 		refused += fmt.Sprintf(" The input after %s was not read.", s.named(lines[len(lines)-1]))
 	}
 	text := fmt.Sprintf("%s not known to be %s: %s. %s", count, goal, s.names(lines), strings.TrimSpace(refused))
@@ -136,7 +136,7 @@ func (s *session) named(in input) string {
 		text = strings.TrimSpace(fmt.Sprintf("%s %.*s", in.command, maxArgumentRunes, in.argument))
 	}
 	name := fmt.Sprintf("“%s”", Escape(text))
-	if s.pane == nil && in.clientID != "" {
+	if s.console == nil && in.clientID != "" {
 		name += fmt.Sprintf(" (%s)", Escape(in.clientID))
 	}
 	return name

@@ -1,0 +1,90 @@
+package terminal
+
+import (
+	"os"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// openConsole takes the terminal for the person, until s.restore is called.
+func (s *session) openConsole(c *Console) error {
+	restore, err := c.Raw()
+	if err != nil {
+		return &chat.Error{Code: chat.CodeInternal, Message: "The terminal does not send single keys.", Hint: "Try: TERM=dumb tertulia chat", Err: err}
+	}
+	screen := &screen{out: s.print}
+	screen.columns, screen.rows = c.Size()
+	s.print.pane = &pane{screen: screen, print: s.print, name: s.own.name}
+	s.console = &console{
+		loop: s.loop, node: s.node, print: s.print, pane: s.print.pane, username: s.cfg.Username,
+		stuck: stuck{loop: s.loop, node: s.node, print: s.print}, unread: make(map[string]int),
+	}
+	s.listener.console, screen.editor.complete = s.console, s.console.complete
+	s.print.write("\x1b[?2004h") // mark what is pasted
+	s.restore = func() {
+		s.print.write(upwards(screen.above) + "\r\x1b[J\x1b[?2004l")
+		restore()
+	}
+	each(s.loop, c.Resized, func(os.Signal) { screen.resize(c.Size()) })
+	each(s.loop, s.node.Changes(s.ctx), s.console.changed)
+	each(s.loop, s.node.Events(s.ctx), s.console.eventCame)
+	go s.restoring(s.readKeys) // nothing can interrupt its read, so nobody waits for it
+	return nil
+}
+
+// readKeys posts what the terminal sends until its end.
+func (s *session) readKeys() {
+	for {
+		b := make([]byte, 4096)
+		n, err := s.cfg.In.Read(b)
+		if n > 0 && !s.post(s.ctx, func() { s.press(b[:n]) }) {
+			return
+		}
+		if err != nil {
+			s.post(s.ctx, func() { s.end(true) })
+			return
+		}
+	}
+}
+
+// press handles the bytes that some keys have sent.
+func (s *session) press(typed []byte) {
+	screen := s.print.pane.screen
+	for _, k := range s.keyboard.keys(typed) {
+		empty := len(screen.editor.text) == 0
+		switch {
+		case k.press == pressInterrupt && (empty || s.ended):
+			s.over = true
+			return
+		case s.ended:
+		case k.press == pressClose && empty:
+			s.end(true)
+		case k.press == pressRedraw:
+			screen.redraw()
+		default:
+			if line, entered := screen.editor.press(k); entered {
+				s.enterLine(line)
+			}
+		}
+	}
+	screen.draw(len(screen.blocks))
+	s.console.confirmRead()
+}
+
+// enterLine takes a line that the person entered.
+func (s *session) enterLine(line string) {
+	in, ok := parse(strings.Trim(line, "\n"), false)
+	switch {
+	case !ok:
+	case s.full():
+		s.print.problem(chat.Errorf(chat.CodeBusy, "%d messages wait for the node already; this one was not taken.", maxQueue).
+			WithHint("The arrow up brings it back."), "")
+	case in.quits():
+		s.end(true)
+	case in.command == "/help": // also while the node does not answer
+		s.print.replyHelp()
+	default:
+		s.take(in)
+	}
+}
