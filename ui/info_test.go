@@ -4,14 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
-	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
 )
 
 func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
@@ -23,20 +22,11 @@ func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
 	overlays := s.win.win.Canvas().Overlays()
 	s.win.dialogs.messages.ShowInfo(s.win.shown.Room, s.win.shown.Message("m/1990"))
 	s.Until("the sheet", func() bool { return overlays.Top() != nil })
-	for _, b := range buttonsIn(overlays.Top()) {
-		if b.Text == phrase.Copy {
-			test.Tap(b)
-		}
-	}
+	s.Press(phrase.Copy)
 	if got := s.win.app.Clipboard().Content(); !strings.Contains(got, "Delivered to: 3 of 4: n1, n2, n3\n") || !strings.HasPrefix(got, "n4 does not have it yet. "+phrase.InfoMoves) {
 		t.Errorf("copied %q", got)
 	}
-	var links []*kit.Tappable
-	drawtest.Each(overlays.Top(), func(o fyne.CanvasObject) {
-		if link, ok := o.(*kit.Tappable); ok {
-			links = append(links, link)
-		}
-	})
+	links := sheetstest.OnTop[*kit.Tappable](s)
 	if len(links) != 1 {
 		t.Fatalf("%d parents can be clicked, want 1", len(links))
 	}

@@ -13,9 +13,9 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
+	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"
-	"tertulia/ui/internal/typeset"
 )
 
 func (s *stage) key(name fyne.KeyName, modifier fyne.KeyModifier) {
@@ -116,8 +116,8 @@ func TestSearchFindsAsOneTypesAndGoesToTheMessage(t *testing.T) {
 	s.win.pages.openFinder()
 	test.Type(s.win.room.Search.InRoom.Entry, "lighth")
 	s.Until("two hits", func() bool { return len(s.win.room.Search.InRoom.Items) == 2 })
-	if item := s.win.room.Search.InRoom.Items[1]; inBold(item) != "Lighth" || item.Text != n.Messages["lobby"][120].Text {
-		t.Errorf("hit %q in %q", inBold(item), item.Text)
+	if item := s.win.room.Search.InRoom.Items[1]; drawtest.InBold(item.Text, item.Query) != "Lighth" || item.Text != n.Messages["lobby"][120].Text {
+		t.Errorf("hit %q in %q", drawtest.InBold(item.Text, item.Query), item.Text)
 	}
 	press(s.win.room.Search.InRoom.Entry, fyne.KeyDown, fyne.KeyReturn)
 	s.Until("the older hit", func() bool { return s.win.room.List.Lit == "m/120" })
@@ -132,15 +132,6 @@ func TestSearchFindsAsOneTypesAndGoesToTheMessage(t *testing.T) {
 	s.Until("nothing", func() bool {
 		return len(s.win.room.Search.InRoom.Items) == 0 && s.win.room.Search.InRoom.None.Visible()
 	})
-}
-
-func inBold(item kit.PickItem) (text string) {
-	for _, r := range typeset.InParts("", item.Text, item.Query) {
-		if r.Emphasis == markup.Bold {
-			text += r.Text
-		}
-	}
-	return text
 }
 
 func TestKeysGoFromRoomToRoom(t *testing.T) {

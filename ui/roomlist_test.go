@@ -30,11 +30,9 @@ func TestADraftIsMarkedInTheListWhileAnotherConversationIsOpen(t *testing.T) {
 	}
 }
 
-// cut lists what is cut short in o.
-func cutIn(o fyne.CanvasObject) (found []string) {
-	for text := range strings.SplitSeq(drawtest.WordsIn(o), "…") {
-		found = append(found, text)
-	}
+// cutIn lists the texts in o that are cut short.
+func cutIn(o fyne.CanvasObject) []string {
+	found := strings.Split(drawtest.WordsIn(o), "…")
 	return found[:len(found)-1]
 }
 

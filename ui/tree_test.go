@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
@@ -32,18 +31,6 @@ func known(t *testing.T, o fyne.CanvasObject) (painted int) {
 	return painted
 }
 
-func buttonsIn(o fyne.CanvasObject) (buttons []*widget.Button) {
-	drawtest.Each(o, func(o fyne.CanvasObject) {
-		switch b := o.(type) {
-		case *widget.Button:
-			buttons = append(buttons, b)
-		case *kit.Button:
-			buttons = append(buttons, &b.Button)
-		}
-	})
-	return buttons
-}
-
 // swallowers lists the objects in o that take a kind of click and so keep the plain
 // one from what is around them: the toolkit asks the topmost object that takes any.
 func swallowers(o fyne.CanvasObject) (all []string) {
@@ -61,15 +48,8 @@ func swallowers(o fyne.CanvasObject) (all []string) {
 		if taps {
 			in = tap
 		}
-		switch o := o.(type) {
-		case *fyne.Container:
-			for _, c := range o.Objects {
-				walk(c, in)
-			}
-		case fyne.Widget:
-			for _, c := range test.WidgetRenderer(o).Objects() {
-				walk(c, in)
-			}
+		for _, c := range drawtest.Children(o) {
+			walk(c, in)
 		}
 	}
 	walk(o, nil)

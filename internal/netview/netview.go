@@ -146,7 +146,6 @@ func (n *State) allLinks() []chat.Link {
 
 // agreement is the result of comparing the final lists of all members.
 type agreement struct {
-	lang    locale.Language
 	same    int      // members with our list at our position, this one included
 	all     int      // members
 	differs []string // members whose list is another
@@ -156,7 +155,7 @@ type agreement struct {
 
 // agreement compares order hashes; lists of different lengths cannot be compared.
 func (n *State) agreement() agreement {
-	a := agreement{lang: n.lang, all: len(n.Members), at: n.Status.Diverged}
+	a := agreement{all: len(n.Members), at: n.Status.Diverged}
 	for i := range n.Members {
 		m := &n.Members[i]
 		switch n.standing(m) {
@@ -201,28 +200,31 @@ func (n *State) standing(m *Member) listStanding {
 	return standsSame
 }
 
-func (a *agreement) text() string {
-	text := a.lang.Tr(phrase.SameOn, locale.Args{"Some": a.lang.Number(uint64(a.same)), "All": a.lang.Number(uint64(a.all))})
-	if n := len(a.differs); n > 0 {
-		text += "; " + a.lang.Plural(phrase.PluralDiffer, n, locale.Args{"Count": a.lang.Number(uint64(n))})
+// agreed says on how many members the order is the same.
+func (n *State) agreed() string {
+	a := n.agreement()
+	text := n.lang.Tr(phrase.SameOn, locale.Args{"Some": n.lang.Number(uint64(a.same)), "All": n.lang.Number(uint64(a.all))})
+	if count := len(a.differs); count > 0 {
+		text += "; " + n.lang.Plural(phrase.PluralDiffer, count, locale.Args{"Count": n.lang.Number(uint64(count))})
 	}
 	if rest := a.all - a.same - len(a.differs); rest > 0 {
-		text += "; " + a.lang.Plural(phrase.PluralUncompared, rest, locale.Args{"Count": a.lang.Number(uint64(rest))})
+		text += "; " + n.lang.Plural(phrase.PluralUncompared, rest, locale.Args{"Count": n.lang.Number(uint64(rest))})
 	}
 	return text
 }
 
-// alarm says that lists differ, and where; "" when none does.
-func (a *agreement) alarm() string {
+// Alarm says where the members' orders differ, or returns "" if they agree.
+func (n *State) Alarm() string {
+	a := n.agreement()
 	if a.at == 0 {
 		return ""
 	}
-	text := a.lang.Tr(phrase.DiffersFrom, locale.Args{"Index": a.lang.Number(a.at)})
+	text := n.lang.Tr(phrase.DiffersFrom, locale.Args{"Index": n.lang.Number(a.at)})
 	if a.atMost {
-		text = a.lang.Tr(phrase.DiffersAt, locale.Args{"Index": a.lang.Number(a.at)})
+		text = n.lang.Tr(phrase.DiffersAt, locale.Args{"Index": n.lang.Number(a.at)})
 	}
 	if len(a.differs) > 0 {
-		text += " " + a.lang.Tr(phrase.DiffersOn, locale.Args{"Names": a.lang.Names(a.differs)})
+		text += " " + n.lang.Tr(phrase.DiffersOn, locale.Args{"Names": n.lang.Names(a.differs)})
 	}
 	return text
 }
@@ -440,12 +442,6 @@ func RoundTrip(lang locale.Language, d time.Duration) string {
 	return lang.Number(uint64(d.Round(time.Millisecond)/time.Millisecond)) + " ms"
 }
 
-// Alarm says where the members' orders differ, or "" if they agree.
-func (n *State) Alarm() string {
-	a := n.agreement()
-	return a.alarm()
-}
-
 // Differs reports whether a member has another order than this node.
 func (n *State) Differs(m *Member) bool { return n.standing(m) == standsApart }
 
@@ -460,13 +456,13 @@ func (n *State) WrongPieces() string {
 // Facts describe the room's order. The first fact says whether all members agree on it.
 func (n *State) Facts() []markup.Fact {
 	const hashDigits = 16
-	l, s, a := n.lang, &n.Status, n.agreement()
+	l, s := n.lang, &n.Status
 	epoch := l.Number(s.Epoch) + ": " + l.OrderName(s.Order)
 	if len(s.View) > 0 {
 		epoch += " · " + l.Names(n.titles(s.View))
 	}
 	return []markup.Fact{
-		{Label: l.Tr(phrase.EveryOrder), Value: a.text()},
+		{Label: l.Tr(phrase.EveryOrder), Value: n.agreed()},
 		{Label: l.Tr(phrase.FinalList), Value: l.Tr(phrase.FinalUpTo, locale.Args{"Index": l.Number(s.FinalIndex), "Hash": markup.Cut(s.OrderHash, hashDigits)})},
 		{Label: l.Tr(phrase.Leader), Value: n.leads()},
 		{Label: l.Tr(phrase.InfoEpoch), Value: epoch},

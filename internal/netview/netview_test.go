@@ -120,11 +120,10 @@ func TestHashesAgreeOrAnAlarmNamesThePosition(t *testing.T) {
 		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs from position 1,017 on. It is another one at bob-tower."},
 	} {
 		n := networkOf(c.change)
-		a := n.agreement()
-		if got := a.text(); got != c.text {
+		if got := n.agreed(); got != c.text {
 			t.Errorf("%s: %q, want %q", c.name, got, c.text)
 		}
-		if got := a.alarm(); got != c.alarm {
+		if got := n.Alarm(); got != c.alarm {
 			t.Errorf("%s: alarm %q, want %q", c.name, got, c.alarm)
 		}
 	}

@@ -11,6 +11,9 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
+
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/typeset"
 )
 
 // CheckApart fails where two objects overlap, or one is not within size.
@@ -53,21 +56,6 @@ func SavePicture(t *testing.T, name string, img image.Image) {
 	}
 }
 
-// Each visits o and all that is drawn within it.
-func Each(o fyne.CanvasObject, visit func(fyne.CanvasObject)) {
-	visit(o)
-	switch o := o.(type) {
-	case *fyne.Container:
-		for _, c := range o.Objects {
-			Each(c, visit)
-		}
-	case fyne.Widget:
-		for _, c := range test.WidgetRenderer(o).Objects() {
-			Each(c, visit)
-		}
-	}
-}
-
 // WordsIn is what o says, its lines parted by spaces.
 func WordsIn(o fyne.CanvasObject) string {
 	words := ""
@@ -77,4 +65,33 @@ func WordsIn(o fyne.CanvasObject) string {
 		}
 	})
 	return words
+}
+
+// Children returns the objects that a container or a widget draws.
+func Children(o fyne.CanvasObject) []fyne.CanvasObject {
+	switch o := o.(type) {
+	case *fyne.Container:
+		return o.Objects
+	case fyne.Widget:
+		return test.WidgetRenderer(o).Objects()
+	}
+	return nil
+}
+
+// Each visits o and all that is drawn within it.
+func Each(o fyne.CanvasObject, visit func(fyne.CanvasObject)) {
+	visit(o)
+	for _, c := range Children(o) {
+		Each(c, visit)
+	}
+}
+
+// InBold returns the parts of a text that are drawn in bold because a query finds them.
+func InBold(text, query string) (bold string) {
+	for _, r := range typeset.InParts("", text, query) {
+		if r.Emphasis == markup.Bold {
+			bold += r.Text
+		}
+	}
+	return bold
 }

@@ -10,7 +10,7 @@ import (
 
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
-	"tertulia/internal/markup"
+	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -32,23 +32,14 @@ func TestASearchResultStandsInOrder(t *testing.T) {
 	}
 }
 
-func inBold(item kit.PickItem) (text string) {
-	for _, r := range typeset.InParts("", item.Text, item.Query) {
-		if r.Emphasis == markup.Bold {
-			text += r.Text
-		}
-	}
-	return text
-}
-
 func TestAFoundWordStandsInItsSurroundings(t *testing.T) {
 	m := fakenode.Message(1, "Bob")
 	m.Text = strings.Repeat("before ", 20) + "ÁRVORE\nand after"
 	item := hitItem(&m, "aft arv ore", "Bob", fakenode.Start)
-	if inBold(item) != "ÁRVaft" || !strings.HasPrefix(item.Text, "…") || !strings.Contains(item.Text, "before ÁRVORE and after") {
-		t.Errorf("hit %q in %q", inBold(item), item.Text)
+	if drawtest.InBold(item.Text, item.Query) != "ÁRVaft" || !strings.HasPrefix(item.Text, "…") || !strings.Contains(item.Text, "before ÁRVORE and after") {
+		t.Errorf("hit %q in %q", drawtest.InBold(item.Text, item.Query), item.Text)
 	}
-	if item := hitItem(&m, "nowhere", "Bob", fakenode.Start); inBold(item) != "" || !strings.HasPrefix(item.Text, "before") {
-		t.Errorf("no hit is shown as %q in %q", inBold(item), item.Text)
+	if item := hitItem(&m, "nowhere", "Bob", fakenode.Start); drawtest.InBold(item.Text, item.Query) != "" || !strings.HasPrefix(item.Text, "before") {
+		t.Errorf("no hit is shown as %q in %q", drawtest.InBold(item.Text, item.Query), item.Text)
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
 	"tertulia/internal/present"
+	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -106,15 +107,8 @@ func OnTop[T fyne.CanvasObject](s interface{ Top() fyne.CanvasObject }) (found [
 		if o, ok := o.(T); ok {
 			found = append(found, o)
 		}
-		switch o := o.(type) {
-		case *fyne.Container:
-			for _, c := range o.Objects {
-				walk(c)
-			}
-		case fyne.Widget:
-			for _, c := range test.WidgetRenderer(o).Objects() {
-				walk(c)
-			}
+		for _, c := range drawtest.Children(o) {
+			walk(c)
 		}
 	}
 	if top := s.Top(); top != nil {
