@@ -22,12 +22,8 @@ func inviteCommand(env command.Env) *cobra.Command {
 	roomArgument(cmd, &o.Room)
 	cmd.Flags().Var((*lifetime)(&o.Expires), "expires", "`TIME` the invite is good for, as 24h or 30d; 0 = for ever")
 	cmd.Flags().Uint64Var(&uses, "uses", 0, "how many devices may use it; 0 = any `NUMBER`")
-	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
-		var err error
-		o.Uses = int(uses)
-		if o.Room, err = roomID(ctx, env, c, o.Room); err != nil {
-			return err
-		}
+	cmd.RunE = inRoom(env, flags, &o.Room, func(ctx context.Context, c *client.Client, id string, _ []string) error {
+		o.Room, o.Uses = id, int(uses)
 		invite, err := c.Invite(ctx, o)
 		if err != nil {
 			return err
@@ -47,11 +43,7 @@ func inviteListCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "list", Short: "List the invites by which somebody can come into a room now"}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &room)
-	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
-		id, err := roomID(ctx, env, c, room)
-		if err != nil {
-			return err
-		}
+	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, _ []string) error {
 		invites, err := c.Invites(ctx, id)
 		if err != nil {
 			return err
@@ -66,11 +58,7 @@ func inviteRevokeCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "revoke ID", Short: "End an invite: nobody comes in by it any more"}
 	flags := addClientFlags(cmd)
 	roomFlag(cmd, &room)
-	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
-		id, err := roomID(ctx, env, c, room)
-		if err != nil {
-			return err
-		}
+	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, args []string) error {
 		return c.RevokeInvite(ctx, id, args[0])
 	})
 	return cmd

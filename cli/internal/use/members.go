@@ -20,11 +20,7 @@ func membersCommand(env command.Env) *cobra.Command {
 	flags.add(cmd)
 	roomArgument(cmd, &room)
 	list := &cobra.Command{Use: "list", Short: cmd.Short}
-	cmd.RunE = withClient(env, &flags, func(ctx context.Context, c *client.Client, _ []string) error {
-		id, err := roomID(ctx, env, c, room)
-		if err != nil {
-			return err
-		}
+	cmd.RunE = inRoom(env, &flags, &room, func(ctx context.Context, c *client.Client, id string, _ []string) error {
 		members, err := c.Members(ctx, id)
 		if err != nil {
 			return err
@@ -75,11 +71,7 @@ func requestsCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "requests", Short: "List who asks to join a room, then who was refused; only administrators know"}
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &room)
-	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
-		id, err := roomID(ctx, env, c, room)
-		if err != nil {
-			return err
-		}
+	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, _ []string) error {
 		room, err := c.Room(ctx, id)
 		if err != nil {
 			return err

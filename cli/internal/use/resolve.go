@@ -38,6 +38,17 @@ func roomArgument(cmd *cobra.Command, ref *string) {
 	}
 }
 
+// inRoom returns an action that concerns the room that the flag ref names. do gets its id.
+func inRoom(env command.Env, f *clientFlags, ref *string, do func(ctx context.Context, c *client.Client, id string, args []string) error) func(*cobra.Command, []string) error {
+	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
+		id, err := roomID(ctx, env, c, *ref)
+		if err != nil {
+			return err
+		}
+		return do(ctx, c, id, args)
+	})
+}
+
 // withRoom returns an action that concerns the room that the first argument names. do
 // gets the other arguments.
 func withRoom(env command.Env, f *clientFlags, do func(ctx context.Context, c *client.Client, room string, args []string) error) func(*cobra.Command, []string) error {
