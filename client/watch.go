@@ -10,6 +10,7 @@ import (
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
+	"tertulia/internal/sending"
 )
 
 const (
@@ -69,10 +70,7 @@ func follow[Req, Resp any](ctx context.Context, open func(context.Context, *conn
 			stream.Close()
 		}
 		broken(failure(ctx, err))
-		select {
-		case <-ctx.Done():
-		case <-time.After(pause):
-		}
+		sending.Wait(ctx, pause)
 		pause = min(2*pause, maxRedial)
 	}
 }

@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"fmt"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
@@ -22,26 +23,16 @@ type GrantLine struct {
 func GrantLines(all []chat.Grant) []GrantLine {
 	lines := make([]GrantLine, len(all))
 	for i, g := range all {
-		lines[i] = GrantLine{ID: g.ID, Username: g.Username, Room: g.Room, Owner: g.Owner}
-		if !g.Expires.IsZero() {
-			lines[i].Expires = jsonline.Time(g.Expires)
-		}
-		if !g.Used.IsZero() {
-			lines[i].Used = jsonline.Time(g.Used)
-		}
+		lines[i] = GrantLine{ID: g.ID, Username: g.Username, Room: g.Room, Owner: g.Owner, Expires: timeOrNone(g.Expires), Used: timeOrNone(g.Used)}
 	}
 	return lines
 }
 
 // GrantWords describes a grant.
 func GrantWords(g chat.Grant) string {
-	const day = "2 January 2006 at 15:04"
-	used, ends, what := "not used yet", "never ends", ""
+	used, what := "not used yet", ""
 	if !g.Used.IsZero() {
-		used = "used on " + g.Used.Local().Format(day)
-	}
-	if !g.Expires.IsZero() {
-		ends = "ends on " + g.Expires.Local().Format(day)
+		used = "used on " + g.Used.Local().Format(minuteLayout)
 	}
 	if g.Owner {
 		what = ", an owner"
@@ -49,5 +40,23 @@ func GrantWords(g chat.Grant) string {
 	if g.Room != "" {
 		what = " in " + Escape(g.Room)
 	}
-	return fmt.Sprintf("%s  for %s%s, %s, %s", g.ID, Escape(g.Username), what, used, ends)
+	return fmt.Sprintf("%s  for %s%s, %s, %s", g.ID, Escape(g.Username), what, used, endWords(g.Expires))
+}
+
+const minuteLayout = "2 January 2006 at 15:04"
+
+// endWords says when a grant or an invite ends; the zero time is never.
+func endWords(t time.Time) string {
+	if t.IsZero() {
+		return "never ends"
+	}
+	return "ends on " + t.Local().Format(minuteLayout)
+}
+
+// timeOrNone returns a time for JSON, and "" for the zero time.
+func timeOrNone(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return jsonline.Time(t)
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/chat/jsonline"
 )
 
 // Rooms, members and invites as JSON (…Line) and on one line for people (…Words), for
@@ -248,20 +247,13 @@ type InviteLine struct {
 func InviteLines(all []chat.Invite) []InviteLine {
 	lines := make([]InviteLine, len(all))
 	for i, v := range all {
-		lines[i] = InviteLine{ID: v.ID, By: v.By, Uses: v.Uses, Used: v.Used, Invite: v.Link, Revocable: v.Revocable}
-		if !v.Expires.IsZero() {
-			lines[i].Expires = jsonline.Time(v.Expires)
-		}
+		lines[i] = InviteLine{ID: v.ID, By: v.By, Expires: timeOrNone(v.Expires), Uses: v.Uses, Used: v.Used, Invite: v.Link, Revocable: v.Revocable}
 	}
 	return lines
 }
 
 // InviteWords describes an invite.
 func InviteWords(i chat.Invite) string {
-	ends := "never ends"
-	if !i.Expires.IsZero() {
-		ends = "ends on " + i.Expires.Local().Format("2 January 2006 at 15:04")
-	}
 	used := fmt.Sprintf("used %d times", i.Used)
 	switch {
 	case i.Uses > 0:
@@ -271,5 +263,5 @@ func InviteWords(i chat.Invite) string {
 	case i.Used == 1:
 		used = "used once"
 	}
-	return fmt.Sprintf("%s  by %s, %s, %s", i.ID, Escape(i.By), used, ends)
+	return fmt.Sprintf("%s  by %s, %s, %s", i.ID, Escape(i.By), used, endWords(i.Expires))
 }
