@@ -7,6 +7,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/control"
+	"tertulia/storage/internal/query"
 )
 
 // keepBacklog stores the records of a round. Those of a room are stored together, so that a line that is
@@ -15,7 +16,7 @@ func (t *writer) keepBacklog(r *round) {
 	if r.upTo == t.journaled {
 		return
 	}
-	t.exec(`UPDATE journaled SET up_to = ?`, number(r.upTo))
+	t.Exec(`UPDATE journaled SET up_to = ?`, query.Number(r.upTo))
 	byRoom := make(map[int64][]*record)
 	for _, x := range r.records {
 		room := t.room(x.Room)
@@ -23,7 +24,7 @@ func (t *writer) keepBacklog(r *round) {
 	}
 	for room, records := range byRoom {
 		t.keepLog(room, records)
-		for len(records) > 0 && t.err == nil {
+		for len(records) > 0 && t.Err == nil {
 			x := t.emission(room)
 			if bytes.Equal(x.readTail, tailBegins) && len(t.asidesOf(records[0].Room, room)) == 0 {
 				x.keepRecords(records)
@@ -45,7 +46,7 @@ func (t *writer) keepLog(room int64, records []*record) {
 			d := *r.Control
 			appended.Apply(d)
 			if len(d.Append) > 0 && len(appended.Log) == len(d.Append) {
-				t.exec(cutLog, room, number(d.Append[0].Index)) // also if a later record drops these again
+				t.Exec(cutLog, room, query.Number(d.Append[0].Index)) // also if a later record drops these again
 			}
 			d.Append = nil
 			sum = sum.Then(d)
@@ -84,11 +85,11 @@ func (x *emission) keepRecords(records []*record) {
 	}
 	for i := range rows {
 		if x.insert(x.room, &rows[i]) == 0 {
-			x.fail(errPlaceTaken)
+			x.Fail(errPlaceTaken)
 		}
 		if l := rows[i].Line; l != nil {
 			x.shown++
-			x.unindexed += l.indexedBytes()
+			x.words.unindexed += l.indexedBytes()
 		}
 	}
 	if slices.ContainsFunc(records, func(r *record) bool { return len(r.Finals) > 0 }) {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"tertulia/storage/datakey"
+	"tertulia/storage/internal/dbfile"
 )
 
 // The floor below Commit: the rows alone, an entry's bytes, its place in the order
@@ -18,7 +19,7 @@ CREATE VIRTUAL TABLE words USING fts5 (text, tokenize = 'unicode61 remove_diacri
 var benchKey = datakey.Key{1}.Database()
 
 func benchBare(b *testing.B, size int) {
-	db, err := database{filepath.Join(diskDir(b), DatabaseFile), benchKey}.openWriter()
+	db, err := dbfile.File{Path: filepath.Join(diskDir(b), DatabaseFile), Key: benchKey}.OpenWriter()
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -69,5 +70,6 @@ func benchBare(b *testing.B, size int) {
 	b.ReportMetric(float64(b.N*size)/b.Elapsed().Seconds(), "rows/s")
 }
 
-func BenchmarkBare1(b *testing.B)  { benchBare(b, 1) }
+func BenchmarkBare1(b *testing.B) { benchBare(b, 1) }
+
 func BenchmarkBare64(b *testing.B) { benchBare(b, 64) }

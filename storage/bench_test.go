@@ -64,7 +64,8 @@ func benchCommit(b *testing.B, size int) {
 	b.ReportMetric(float64(b.N*size)/b.Elapsed().Seconds(), "rows/s")
 }
 
-func BenchmarkCommit1(b *testing.B)  { benchCommit(b, 1) }
+func BenchmarkCommit1(b *testing.B) { benchCommit(b, 1) }
+
 func BenchmarkCommit64(b *testing.B) { benchCommit(b, 64) }
 
 // filled returns a store whose room has n messages of four authors.
@@ -200,7 +201,8 @@ func benchFinal(b *testing.B, size int) {
 	b.ReportMetric(float64(b.N*size)/b.Elapsed().Seconds(), "rows/s")
 }
 
-func BenchmarkFinal1(b *testing.B)  { benchFinal(b, 1) }
+func BenchmarkFinal1(b *testing.B) { benchFinal(b, 1) }
+
 func BenchmarkFinal64(b *testing.B) { benchFinal(b, 64) }
 
 // filledFinal returns a store whose room has n finals.

@@ -6,30 +6,31 @@ import (
 	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/ordering/control"
+	"tertulia/storage/internal/query"
 )
 
 // Copies returns the entry of a line, named by Row.Arrival, and those that repeat it; at most chat.MaxPage.
 func (s *Store) Copies(ctx context.Context, arrival uint64) ([]*ordering.Entry, error) {
-	return query(ctx, s.stmts, "copies", `SELECT bytes FROM entries WHERE num = ?1 UNION ALL
+	return query.All(ctx, s.stmts, "copies", `SELECT bytes FROM entries WHERE num = ?1 UNION ALL
 		SELECT e.bytes FROM entries t CROSS JOIN entries e INDEXED BY lines_twins ON e.room = t.room AND e.stamp = t.stamp AND e.payload = t.payload
 		WHERE t.num = ?1 AND e.num <> ?1 AND e.hidden = 1 AND e.stamp IS NOT NULL LIMIT ?2`,
-		args{number(arrival), chat.MaxPage}, func(e **ordering.Entry) []any { return []any{scanEntry(e)} })
+		args{query.Number(arrival), chat.MaxPage}, func(e **ordering.Entry) []any { return []any{query.Entry(e)} })
 }
 
 // EraseBodies puts entries that have a release in the place of those with their bodies, in the control log, too.
 // FinishForgetting removes the last traces.
 func (s *Store) EraseBodies(ctx context.Context, room ordering.RoomID, released ordering.Released) error {
 	return s.do(ctx, "erase bodies", func(t *writer) {
-		t.exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
+		t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
 		for _, e := range released {
-			t.exec(`UPDATE entries SET bytes = ?5 `+ofOrigin+`AND seq = ?3 AND substr(bytes, 1, length(?4)) = ?4 AND length(bytes) > length(?5)`,
-				room[:], e.Origin.Bytes(), number(e.Seq), e.Head(), e.Bytes())
+			t.Exec(`UPDATE entries SET bytes = ?5 `+ofOrigin+`AND seq = ?3 AND substr(bytes, 1, length(?4)) = ?4 AND length(bytes) > length(?5)`,
+				room[:], e.Origin.Bytes(), query.Number(e.Seq), e.Head(), e.Bytes())
 		}
-		records := findAll(t, `SELECT idx, data FROM control_log WHERE room = `+roomNum+` AND kind = ?2`,
+		records := query.FindAll(t.Writer, `SELECT idx, data FROM control_log WHERE room = `+roomNum+` AND kind = ?2`,
 			args{room[:], int(control.KindNormal)}, func(r *control.Record) []any { return []any{&r.Index, &r.Data} })
 		for _, r := range records {
 			if data, changed := released.In(r.Data); changed {
-				t.exec(`UPDATE control_log SET data = ?3 WHERE room = `+roomNum+` AND idx = ?2`, room[:], number(r.Index), data)
+				t.Exec(`UPDATE control_log SET data = ?3 WHERE room = `+roomNum+` AND idx = ?2`, room[:], query.Number(r.Index), data)
 			}
 		}
 	})

@@ -8,6 +8,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 // An origin that forks has several entries with one seq. Branch 0 is its chain; the
@@ -27,8 +28,8 @@ type stored struct {
 
 // at returns the entries of an origin with one seq, the chain's first.
 func (x *emission) at(origin int64, seq uint64) []stored {
-	return findAll(x.writer, `SELECT num, place, hidden, was_read, stamp, payload, final, branch, about IS NULL
-		FROM entries WHERE room = ? AND origin = ? AND seq = ? ORDER BY branch`, args{x.room, origin, number(seq)}, func(e *stored) []any {
+	return query.FindAll(x.Writer, `SELECT num, place, hidden, was_read, stamp, payload, final, branch, about IS NULL
+		FROM entries WHERE room = ? AND origin = ? AND seq = ? ORDER BY branch`, args{x.room, origin, query.Number(seq)}, func(e *stored) []any {
 		return []any{&e.num, &e.place, &e.hidden, &e.read, &e.stamp.client, &e.stamp.payload, &e.final, &e.branch, &e.lines}
 	})
 }
@@ -36,7 +37,7 @@ func (x *emission) at(origin int64, seq uint64) []stored {
 // entry reads an entry; when that fails, it is an empty one.
 func (x *emission) entry(num int64) *ordering.Entry {
 	e := &ordering.Entry{}
-	x.find(`SELECT bytes FROM entries WHERE num = ?`, args{num}, scanEntry(&e))
+	x.Find(`SELECT bytes FROM entries WHERE num = ?`, args{num}, query.Entry(&e))
 	return e
 }
 
@@ -52,7 +53,7 @@ func (x *emission) choose(f *linear.Final) *stored {
 	}
 	i := slices.IndexFunc(all, func(e stored) bool { return x.entry(e.num).Hash() == f.Hash })
 	if i < 0 {
-		x.fail(errors.New("its entry is not here"))
+		x.Fail(errors.New("its entry is not here"))
 		return nil
 	}
 	if f.Fate != linear.Lost {
@@ -74,18 +75,18 @@ func (x *emission) toChain(all []stored, i int) {
 		return
 	}
 	x.now.others = true
-	x.exec(setBranch, -1, named.num) // no two have the same branch at any time
+	x.Exec(setBranch, -1, named.num) // no two have the same branch at any time
 	if first.branch == 0 {
-		x.exec(setBranch, named.branch, first.num)
+		x.Exec(setBranch, named.branch, first.num)
 	}
-	x.exec(setBranch, 0, named.num)
+	x.Exec(setBranch, 0, named.num)
 }
 
 // follow makes the branch that leads to an entry the chain.
 func (x *emission) follow(origin int64, tip ordering.Ref) {
 	var first uint64 // 0: the origin has no branches
-	x.find(`SELECT min(seq) FROM entries INDEXED BY entries_beside WHERE room = ? AND origin = ? AND branch > 0`,
-		args{x.room, origin}, (*unsigned)(&first))
+	x.Find(`SELECT min(seq) FROM entries INDEXED BY entries_beside WHERE room = ? AND origin = ? AND branch > 0`,
+		args{x.room, origin}, (*query.Unsigned)(&first))
 	want := tip.Hash
 	for seq := tip.Seq; first > 0 && seq >= first; seq-- {
 		all := x.at(origin, seq)
@@ -98,7 +99,7 @@ func (x *emission) follow(origin int64, tip ordering.Ref) {
 			return true
 		})
 		if i < 0 {
-			x.fail(fmt.Errorf("entry %d is not here", seq))
+			x.Fail(fmt.Errorf("entry %d is not here", seq))
 			return
 		}
 		x.toChain(all, i)

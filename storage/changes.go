@@ -8,21 +8,22 @@ import (
 
 	"tertulia/chat"
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // Deletions returns up to limit (at most chat.MaxPage) lines that may delete another one of which there is still
 // a text, or of what has changed it: those behind a Row.Arrival, in the order they came.
 func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
-	return query(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
+	return query.All(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL
 			AND EXISTS (SELECT 1 FROM entries t WHERE t.room = e.room AND (t.text <> '' OR t.file IS NOT NULL) AND (t.origin = e.about AND t.seq = e.about_seq
-				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), number(after)}, (*Row).columns)
+				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
 }
 
 // RepeatsOfErased returns up to limit (at most chat.MaxPage) hidden lines that still say what was erased of the line
 // that they repeat.
 func (s *Store) RepeatsOfErased(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
-	return query(ctx, s.stmts, "repeats", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_twins
+	return query.All(ctx, s.stmts, "repeats", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_twins
 		WHERE room = `+roomNum+` AND hidden = 1 AND stamp IS NOT NULL AND (text <> '' OR file IS NOT NULL)
 			AND EXISTS (SELECT 1 FROM entries t INDEXED BY lines_stamp WHERE t.room = e.room AND t.stamp = e.stamp AND t.payload = e.payload
 				AND t.hidden = 0 AND t.text = '' AND t.file IS NULL) LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
@@ -34,17 +35,17 @@ const maxChanges = 4096
 // Changes returns what changes a line, in the order of the room. If there is too much of it, decisions of
 // administrators count first, then what its own author wrote, and then the last of the rest.
 func (s *Store) Changes(ctx context.Context, room ordering.RoomID, id ordering.EntryID, author [32]byte) ([]Row, error) {
-	rows, err := query(ctx, s.stmts, "changes", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
+	rows, err := query.All(ctx, s.stmts, "changes", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about = `+originNum+` AND about_seq = ?3 AND about IS NOT NULL AND hidden = 0
-		ORDER BY sender_key IS NULL DESC, sender_key = ?4 DESC, place DESC LIMIT ?5`, args{room[:], id.Origin.Bytes(), number(id.Seq), author[:], maxChanges}, (*Row).columns)
+		ORDER BY sender_key IS NULL DESC, sender_key = ?4 DESC, place DESC LIMIT ?5`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq), author[:], maxChanges}, (*Row).columns)
 	slices.SortFunc(rows, func(a, b Row) int { return bytes.Compare(a.Place(), b.Place()) })
 	return rows, err
 }
 
 // FilesNamed returns the ids of all files that come with a line.
 func (s *Store) FilesNamed(ctx context.Context) (map[ordering.Hash]bool, error) {
-	lines, err := query(ctx, s.stmts, "files", `SELECT file FROM entries INDEXED BY lines_files WHERE file IS NOT NULL UNION ALL SELECT file FROM previews WHERE file IS NOT NULL`,
-		nil, func(l *Line) []any { return []any{blob(l.scanFile)} })
+	lines, err := query.All(ctx, s.stmts, "files", `SELECT file FROM entries INDEXED BY lines_files WHERE file IS NOT NULL UNION ALL SELECT file FROM previews WHERE file IS NOT NULL`,
+		nil, func(l *Line) []any { return []any{query.Blob(l.scanFile)} })
 	named := make(map[ordering.Hash]bool)
 	for _, l := range lines {
 		named[l.File.ID] = true
@@ -54,7 +55,7 @@ func (s *Store) FilesNamed(ctx context.Context) (map[ordering.Hash]bool, error) 
 
 // Files returns up to limit (at most chat.MaxPage) of the newest lines that have a file.
 func (s *Store) Files(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
-	return query(ctx, s.stmts, "files", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_files
+	return query.All(ctx, s.stmts, "files", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_files
 		WHERE room = `+roomNum+` AND file IS NOT NULL AND hidden = 0 ORDER BY num DESC LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
 }
 
@@ -62,8 +63,8 @@ func (s *Store) Files(ctx context.Context, room ordering.RoomID, limit int) ([]R
 func (s *Store) AllFiles(ctx context.Context, room ordering.RoomID) iter.Seq2[Row, error] {
 	return func(yield func(Row, error) bool) {
 		for after, more := uint64(0), true; more; {
-			rows, err := query(ctx, s.stmts, "files", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_files
-				WHERE room = `+roomNum+` AND file IS NOT NULL AND num > ?2 ORDER BY num LIMIT ?3`, args{room[:], number(after), chat.MaxPage}, (*Row).columns)
+			rows, err := query.All(ctx, s.stmts, "files", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_files
+				WHERE room = `+roomNum+` AND file IS NOT NULL AND num > ?2 ORDER BY num LIMIT ?3`, args{room[:], query.Number(after), chat.MaxPage}, (*Row).columns)
 			if err != nil {
 				yield(Row{}, err)
 				return

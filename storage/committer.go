@@ -6,6 +6,10 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"tertulia/ordering"
+	"tertulia/storage/internal/datadir"
+	"tertulia/storage/internal/journal"
 )
 
 // When the database catches up with the journal, if no reader asks earlier.
@@ -18,7 +22,7 @@ const (
 )
 
 // minFreeBytes is the free space below which the journal is not used: the database must be able to follow.
-const minFreeBytes = 16 * maxJournalBytes
+const minFreeBytes = 16 * journal.MaxBytes
 
 // committer makes jobs durable. Routine writes (routine.go) go to the journal, and the database catches up
 // with many of them at once, on a goroutine of its own. All other jobs go to the database, after the
@@ -26,7 +30,7 @@ const minFreeBytes = 16 * maxJournalBytes
 type committer struct {
 	*Store
 	w        *writer // while the database catches up, that goroutine has it
-	journal  *journal
+	journal  *journal.File
 	forecast *forecast
 	direct   bool // the database has failed, so the journal takes nothing more
 
@@ -50,14 +54,14 @@ type round struct {
 
 // recover gives the database the records that a killed process has left in the journal.
 func (c *committer) recover() (err error) {
-	c.journal.last = c.w.journaled
-	if c.backlog, err = c.journal.read(); err != nil {
+	c.journal.Last = c.w.journaled
+	if c.backlog, err = readRecords(c.journal); err != nil {
 		return err
 	}
 	if err := c.toDatabase(nil); err != nil {
 		return err
 	}
-	return c.journal.remove()
+	return c.journal.Remove()
 }
 
 // Run commits what waits until ctx ends, then what still waits, and returns nil.
@@ -77,7 +81,7 @@ func (s *Store) Run(ctx context.Context) error {
 			s.refuseMore()
 			c.commitWaiting()
 			if c.toDatabase(nil) == nil {
-				_ = c.journal.remove() // the next start does what fails here
+				_ = c.journal.Remove() // the next start does what fails here
 			}
 			return nil
 		}
@@ -141,11 +145,11 @@ func (c *committer) toJournal(group []*job) bool {
 		c.bytes += j.bytes
 		sync = sync || !j.write.Follows
 	}
-	if c.journal.append(records, sync) != nil {
+	if c.journal.Append(len(records), func(i int, e *ordering.Encoder) { records[i].encode(e) }, sync) != nil {
 		return false
 	}
 	c.backlog = append(c.backlog, records...)
-	c.journaled.Store(c.journal.last)
+	c.journaled.Store(c.journal.Last)
 	for i, r := range records {
 		c.newest.take(r.Room, told[i])
 	}
@@ -153,7 +157,7 @@ func (c *committer) toJournal(group []*job) bool {
 }
 
 func (c *committer) hasSpace() bool {
-	free, err := freeSpace(c.dir)
+	free, err := datadir.FreeSpace(c.dir)
 	return err == nil && free >= minFreeBytes
 }
 
@@ -187,7 +191,7 @@ func (c *committer) plan() {
 	case c.tidyDue || len(c.readers) > 0 || c.bytes >= maxBacklogBytes:
 		r := c.newRound(c.tidyDue)
 		if c.tidyDue {
-			r.chores = append(r.chores, newJob("index words", 0, (*writer).index))
+			r.chores = append(r.chores, newJob("index words", 0, indexWords))
 		}
 		if c.tidyDue && len(r.records) < busyRecords {
 			r.chores = append(r.chores, newJob("make an outline", 0, (*writer).outlineSome))
@@ -195,7 +199,7 @@ func (c *committer) plan() {
 		c.round, c.tidyDue = r, false
 		go func() { c.ended <- c.w.commit(r, r.chores) }()
 	case c.tidyAt != nil:
-	case c.journal.end > 0 || c.w.unindexed > 0 || c.w.scrub:
+	case c.journal.End > 0 || c.w.words.unindexed > 0 || c.w.scrub:
 		c.tidyAt = time.After(tidyPause)
 	case len(c.w.grown) > 0:
 		c.tidyAt = time.After(outlinePause)
@@ -203,7 +207,7 @@ func (c *committer) plan() {
 }
 
 func (c *committer) newRound(synced bool) *round {
-	r := &round{records: c.backlog, upTo: c.journal.last, readers: c.readers, synced: synced}
+	r := &round{records: c.backlog, upTo: c.journal.Last, readers: c.readers, synced: synced}
 	c.bytes, c.readers = 0, nil
 	return r
 }
@@ -218,9 +222,9 @@ func (c *committer) endRound(err error) {
 
 // caughtUp takes the outcome of a transaction, and returns it in words.
 func (c *committer) caughtUp(r *round, err error) error {
-	c.unindexed.Store(c.w.unindexed > 0)
+	c.unindexed.Store(c.w.words.unindexed > 0)
 	if err != nil {
-		c.direct, err = true, diskError(c.dir, err)
+		c.direct, err = true, datadir.Explain(c.dir, err)
 		answer(r.readers, err)
 		return err
 	}
@@ -228,9 +232,9 @@ func (c *committer) caughtUp(r *round, err error) error {
 	c.applied.Store(r.upTo)
 	answer(r.readers, nil)
 	if r.synced && len(c.backlog) == 0 {
-		c.journal.rewind()
+		c.journal.Rewind()
 		c.direct = false
-		if c.w.scrub && c.journal.remove() == nil {
+		if c.w.scrub && c.journal.Remove() == nil {
 			c.w.scrubLog()
 		}
 	}

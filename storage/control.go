@@ -8,6 +8,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 const cutLog = `DELETE FROM control_log WHERE room = ? AND idx >= ?`
@@ -19,18 +20,18 @@ func (t *writer) keepControl(room int64, d *control.Save, mark []byte) {
 		d = &control.Save{}
 	}
 	if d.CompactTo > 0 {
-		t.exec(`DELETE FROM control_log WHERE room = ? AND idx <= ?`, room, number(d.CompactTo))
+		t.Exec(`DELETE FROM control_log WHERE room = ? AND idx <= ?`, room, query.Number(d.CompactTo))
 	}
 	if len(d.Append) > 0 {
-		t.exec(cutLog, room, number(d.Append[0].Index))
+		t.Exec(cutLog, room, query.Number(d.Append[0].Index))
 	}
 	for _, r := range d.Append {
-		t.exec(`INSERT INTO control_log (room, idx, term, kind, data) VALUES (?, ?, ?, ?, ?)`,
-			room, number(r.Index), int64(r.Term), int(r.Kind), r.Data)
+		t.Exec(`INSERT INTO control_log (room, idx, term, kind, data) VALUES (?, ?, ?, ?, ?)`,
+			room, query.Number(r.Index), int64(r.Term), int(r.Kind), r.Data)
 	}
 	if s := d.Snapshot; s != nil {
-		t.exec(`INSERT OR REPLACE INTO control_snapshots (room, idx, term, conf, state) VALUES (?, ?, ?, ?, ?)`,
-			room, number(s.Index), int64(s.Term), s.Conf, s.State)
+		t.Exec(`INSERT OR REPLACE INTO control_snapshots (room, idx, term, conf, state) VALUES (?, ?, ?, ?, ?)`,
+			room, query.Number(s.Index), int64(s.Term), s.Conf, s.State)
 	}
 	var term, vote, committed, applied any // nil: unchanged
 	if h := d.Hard; h != nil {
@@ -40,7 +41,7 @@ func (t *writer) keepControl(room int64, d *control.Save, mark []byte) {
 		applied = int64(d.RaftApplied)
 	}
 	if term != nil || applied != nil || d.Conf != nil || mark != nil {
-		t.exec(`INSERT INTO control (room, term, vote, committed, raft_applied, conf, mark) VALUES (?, ?, ?, ?, ?, ?, ?)
+		t.Exec(`INSERT INTO control (room, term, vote, committed, raft_applied, conf, mark) VALUES (?, ?, ?, ?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET term = coalesce(excluded.term, term), vote = coalesce(excluded.vote, vote),
 			committed = coalesce(excluded.committed, committed), raft_applied = coalesce(excluded.raft_applied, raft_applied),
 			conf = coalesce(excluded.conf, conf), mark = coalesce(excluded.mark, mark)`,
@@ -55,7 +56,7 @@ func (s *Store) Control(ctx context.Context, room ordering.RoomID) (saved contro
 	if err := s.catchUp(ctx); err != nil { // a replica must not go on from less than it has promised
 		return saved, nil, err
 	}
-	now, end, err := s.snapshot(ctx) // so that the parts belong together
+	now, end, err := s.stmts.Snapshot(ctx) // so that the parts belong together
 	if err != nil {
 		return saved, nil, err
 	}
@@ -64,22 +65,22 @@ func (s *Store) Control(ctx context.Context, room ordering.RoomID) (saved contro
 		control.Saved
 		mark []byte
 	}
-	at, err := first(ctx, now, "control log", `SELECT term, vote, committed, raft_applied, conf, mark FROM control WHERE room = `+roomNum,
+	at, err := query.First(ctx, now, "control log", `SELECT term, vote, committed, raft_applied, conf, mark FROM control WHERE room = `+roomNum,
 		args{room[:]}, func(r *row) []any {
 			h := &r.Hard
-			return []any{(*unsigned)(&h.Term), (*unsigned)(&h.Vote), (*unsigned)(&h.Commit), (*unsigned)(&r.RaftApplied), &r.Conf, &r.mark}
+			return []any{(*query.Unsigned)(&h.Term), (*query.Unsigned)(&h.Vote), (*query.Unsigned)(&h.Commit), (*query.Unsigned)(&r.RaftApplied), &r.Conf, &r.mark}
 		})
 	if err != nil {
 		return saved, nil, err
 	}
 	saved, mark = at.Saved, at.mark
-	saved.Snapshot, err = first(ctx, now, "control snapshot", `SELECT idx, term, conf, state FROM control_snapshots WHERE room = `+roomNum,
-		args{room[:]}, func(s *control.Snapshot) []any { return []any{&s.Index, (*unsigned)(&s.Term), &s.Conf, &s.State} })
+	saved.Snapshot, err = query.First(ctx, now, "control snapshot", `SELECT idx, term, conf, state FROM control_snapshots WHERE room = `+roomNum,
+		args{room[:]}, func(s *control.Snapshot) []any { return []any{&s.Index, (*query.Unsigned)(&s.Term), &s.Conf, &s.State} })
 	if err != nil {
 		return saved, nil, err
 	}
-	saved.Log, err = query(ctx, now, "control records", `SELECT idx, term, kind, data FROM control_log WHERE room = `+roomNum+` ORDER BY idx`,
-		args{room[:]}, func(r *control.Record) []any { return []any{&r.Index, (*unsigned)(&r.Term), &r.Kind, &r.Data} })
+	saved.Log, err = query.All(ctx, now, "control records", `SELECT idx, term, kind, data FROM control_log WHERE room = `+roomNum+` ORDER BY idx`,
+		args{room[:]}, func(r *control.Record) []any { return []any{&r.Index, (*query.Unsigned)(&r.Term), &r.Kind, &r.Data} })
 	if err == nil && mark != nil {
 		saved.LinApplied, err = linApplied(mark, &saved.Snapshot)
 	}
@@ -100,9 +101,9 @@ func linApplied(mark []byte, at *control.Snapshot) (uint64, error) {
 
 // Seen returns what other replicas showed of themselves, by origin.
 func (s *Store) Seen(ctx context.Context, room ordering.RoomID) ([]ordering.Seen, error) {
-	return query(ctx, s.stmts, "what was seen", `SELECT o.origin, s.seq, s.pledge FROM seen s JOIN origins o ON o.num = s.origin
+	return query.All(ctx, s.stmts, "what was seen", `SELECT o.origin, s.seq, s.pledge FROM seen s JOIN origins o ON o.num = s.origin
 		WHERE s.room = `+roomNum+` ORDER BY o.origin LIMIT ?2`, args{room[:], ordering.MaxOrigins}, func(x *ordering.Seen) []any {
-		return []any{scanOrigin(&x.Origin), (*unsigned)(&x.Seq), blob(func(b []byte) (err error) {
+		return []any{query.Origin(&x.Origin), (*query.Unsigned)(&x.Seq), query.Blob(func(b []byte) (err error) {
 			x.Pledge, err = ordering.DecodePledge(b)
 			return err
 		})}

@@ -3,12 +3,12 @@ package storage
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"tertulia/chat"
+	"tertulia/storage/internal/datadir"
+	"tertulia/storage/internal/dbfile"
 )
 
 // copyName is the file of a copy, beside the database. It is there while it is in use.
@@ -25,21 +25,21 @@ func (s *Store) WithCopy(ctx context.Context, without []string, use func(name st
 	if err := s.catchUp(ctx); err != nil {
 		return err
 	}
-	from := database{path: filepath.Join(s.dir, DatabaseFile), key: s.Key.Database()}
-	to := database{path: filepath.Join(s.dir, copyName), key: from.key}
-	if err := to.remove(); err != nil { // of a process that was killed
-		return diskError(s.dir, err)
+	from := dbfile.File{Path: filepath.Join(s.dir, DatabaseFile), Key: s.Key.Database()}
+	to := dbfile.File{Path: filepath.Join(s.dir, copyName), Key: from.Key}
+	if err := to.Remove(); err != nil { // of a process that was killed
+		return datadir.Explain(s.dir, err)
 	}
-	defer to.remove() //nolint:errcheck // the next copy tries again
-	if err := createPrivate(to.path); err != nil {
-		return diskError(s.dir, err)
+	defer to.Remove() //nolint:errcheck // the next copy tries again
+	if err := datadir.CreatePrivate(to.Path); err != nil {
+		return datadir.Explain(s.dir, err)
 	}
-	err := from.copyTo(ctx, to)
+	err := from.CopyTo(ctx, to)
 	if err == nil {
-		err = to.use(ctx, func(conn *sql.Conn) error {
+		err = to.Use(ctx, func(conn *sql.Conn) error {
 			for _, key := range without {
 				if _, err := conn.ExecContext(ctx, `DELETE FROM settings WHERE key = ?`, key); err != nil {
-					return fmt.Errorf("storage: change a copy of %s: %w", from.path, err)
+					return fmt.Errorf("storage: change a copy of %s: %w", from.Path, err)
 				}
 			}
 			return nil
@@ -53,17 +53,7 @@ func (s *Store) WithCopy(ctx context.Context, without []string, use func(name st
 			WithHint("For a moment, a backup needs as much free space there as the database has.")
 	}
 	if err != nil {
-		return diskError(s.dir, err)
+		return datadir.Explain(s.dir, err)
 	}
-	return use(to.path)
-}
-
-// remove deletes the database with all that belongs to it, if it is there.
-func (d database) remove() error {
-	for _, end := range []string{"", "-journal", "-wal", "-shm"} {
-		if err := os.Remove(d.path + end); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return err
-		}
-	}
-	return nil
+	return use(to.Path)
 }

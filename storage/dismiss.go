@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 const isDismissed = `EXISTS (SELECT 1 FROM dismissed d
@@ -14,9 +15,9 @@ const isDismissed = `EXISTS (SELECT 1 FROM dismissed d
 func (s *Store) Dismiss(ctx context.Context, room ordering.RoomID, lines []ordering.EntryID) error {
 	return s.do(ctx, "dismiss lines", func(t *writer) {
 		for _, id := range lines {
-			line := args{t.room(room), t.origin(id.Origin), number(id.Seq)}
-			t.exec(`INSERT OR IGNORE INTO dismissed (room, origin, seq) VALUES (?, ?, ?)`, line...)
-			t.exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND origin = ? AND seq = ?`, line...)
+			line := args{t.room(room), t.origin(id.Origin), query.Number(id.Seq)}
+			t.Exec(`INSERT OR IGNORE INTO dismissed (room, origin, seq) VALUES (?, ?, ?)`, line...)
+			t.Exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND origin = ? AND seq = ?`, line...)
 		}
 	})
 }

@@ -2,9 +2,7 @@ package storage
 
 import (
 	"bytes"
-	"context"
 	"database/sql"
-	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +11,7 @@ import (
 	"time"
 
 	"tertulia/storage/datakey"
+	"tertulia/storage/internal/dbfile"
 )
 
 // plainDir returns a directory as a version before encryption left it when it was
@@ -28,7 +27,7 @@ func plainDir(t *testing.T, last []byte) string {
 	if err := os.WriteFile(path, raw, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	db, err := database{path: path}.openWriter()
+	db, err := dbfile.File{Path: path}.OpenWriter()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,30 +117,15 @@ func TestEncryptingOutlastsAKill(t *testing.T) {
 }
 
 func TestErrorsDoNotTellTheKey(t *testing.T) {
-	plain := database{path: filepath.Join(plainDir(t, []byte("goodbye all")), DatabaseFile)}
-	nowhere := database{path: filepath.Join(t.TempDir(), "no such", "place"), key: datakey.Key{1}.Database()}
+	plain := dbfile.File{Path: filepath.Join(plainDir(t, []byte("goodbye all")), DatabaseFile)}
+	nowhere := dbfile.File{Path: filepath.Join(t.TempDir(), "no such", "place"), Key: datakey.Key{1}.Database()}
 	for what, err := range map[string]error{
-		"copy": plain.copyTo(t.Context(), nowhere),
-		"open": nowhere.use(t.Context(), func(*sql.Conn) error { return nil }),
+		"copy": plain.CopyTo(t.Context(), nowhere),
+		"open": nowhere.Use(t.Context(), func(*sql.Conn) error { return nil }),
 	} {
-		if err == nil || strings.Contains(err.Error(), nowhere.key[:8]) {
+		if err == nil || strings.Contains(err.Error(), nowhere.Key[:8]) {
 			t.Errorf("%s: %v", what, err)
 		}
-	}
-}
-
-func TestAnInterruptedReadFailsAsItsContextDid(t *testing.T) {
-	s := open(t, t.TempDir())
-	const endless = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n`
-	if err := s.stmts.makeReady(t.Context(), endless); err != nil {
-		t.Fatal(err)
-	}
-	for range 20 { // the driver and database/sql race to notice
-		ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
-		if _, err := query(ctx, s.stmts, "numbers without end", endless, nil, itself[int64]); !errors.Is(err, context.DeadlineExceeded) {
-			t.Errorf("the read failed with %v", err)
-		}
-		cancel()
 	}
 }
 
@@ -154,8 +138,8 @@ func TestAnotherKeyOpensNothing(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	db := database{filepath.Join(dir, DatabaseFile), datakey.Key{1}.Database()}
-	if err := db.check(t.Context()); err == nil {
+	db := dbfile.File{Path: filepath.Join(dir, DatabaseFile), Key: datakey.Key{1}.Database()}
+	if err := db.Check(t.Context()); err == nil {
 		t.Error("the database opened")
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 const (
@@ -25,13 +26,13 @@ func (t *writer) keepEntries(room int64, w *Write) {
 	for i := range w.Entries {
 		x := &w.Entries[i]
 		if x.Entry.Room != w.Room && x.Entry.Kind != ordering.KindGenesis {
-			t.fail(errors.New("it is of another room"))
+			t.Fail(errors.New("it is of another room"))
 		}
 		if x.Run == 0 && !runGoesOn(w.Entries[i:]) {
-			t.fail(errors.New("its run is cut"))
+			t.Fail(errors.New("its run is cut"))
 		}
 		num, more := t.keepEntry(w.Room, room, x)
-		if t.failed("keep entry %s", x.Entry.ID()) {
+		if t.Failed("keep entry %s", x.Entry.ID()) {
 			return
 		}
 		if num == 0 {
@@ -46,7 +47,7 @@ func (t *writer) keepEntries(room int64, w *Write) {
 		}
 		shown += more
 	}
-	t.unindexed += text
+	t.words.unindexed += text
 	if first > 0 {
 		t.readAgain(w.Room, room, first, last)
 	}
@@ -56,7 +57,7 @@ func (t *writer) keepEntries(room int64, w *Write) {
 // count adds to the room's count of shown lines.
 func (t *writer) count(room int64, shown int) {
 	if shown != 0 {
-		t.exec(addTotal, shown, room)
+		t.Exec(addTotal, shown, room)
 	}
 }
 
@@ -121,7 +122,7 @@ func (t *writer) insert(room int64, r *newRow) int64 {
 	about, aboutSeq := t.about(r.Line)
 	values := append(make(args, 0, 34), r.num, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, e.Bytes(), r.place, r.stamp.client, r.stamp.payload,
 		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq, pinOf(e.Kind))
-	_, num := t.exec(`INSERT OR IGNORE INTO entries (num, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
+	_, num := t.Exec(`INSERT OR IGNORE INTO entries (num, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
 			record, about, about_seq, pin, `+lineColumns+`, `+finalColumns+`)
 		VALUES (nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
 		t.appendFinal(append(values, lineValues(r.Line)...), r.emitted)...)
@@ -141,11 +142,11 @@ func runGoesOn(rest []Entry) bool {
 // checkRun fails unless all entries of a run are here.
 func (t *writer) checkRun(room, origin int64, last uint64, length int) {
 	if length > ordering.MaxRunEntries || uint64(length) > last {
-		t.fail(errors.New("its run is too long"))
+		t.Fail(errors.New("its run is too long"))
 	}
 	var n int
-	if t.find(countRun, args{room, origin, int64(last) - int64(length) + 1, int64(last)}, &n) && n != length {
-		t.fail(errors.New("its run has gaps"))
+	if t.Find(countRun, args{room, origin, int64(last) - int64(length) + 1, int64(last)}, &n) && n != length {
+		t.Fail(errors.New("its run has gaps"))
 	}
 }
 
@@ -155,13 +156,13 @@ func (t *writer) checkRun(room, origin int64, last uint64, length int) {
 // than the one that was held first.
 func (t *writer) freeBranch(room, origin int64, x *Entry) int64 {
 	var same, last, final int64
-	t.find(`SELECT count(*) FILTER (WHERE substr(bytes, 1, length(?4)) = ?4), coalesce(max(branch), 0), count(final)
+	t.Find(`SELECT count(*) FILTER (WHERE substr(bytes, 1, length(?4)) = ?4), coalesce(max(branch), 0), count(final)
 		FROM entries WHERE room = ?1 AND origin = ?2 AND seq = ?3`, args{room, origin, int64(x.Entry.Seq), x.Entry.Head()}, &same, &last, &final)
 	if same > 0 {
 		return 0
 	}
 	if !x.Beside && final == 0 {
-		t.fail(errPlaceTaken)
+		t.Fail(errPlaceTaken)
 	}
 	return last + 1
 }
@@ -173,20 +174,20 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	var place []byte
 	var hidden, readable bool
 	var e *ordering.Entry
-	if !t.find(`SELECT num, place, hidden, readable, bytes FROM entries WHERE room = ? AND origin = ? AND seq = ? AND branch = 0 AND place IS NOT NULL`,
-		args{room, t.origin(o.ID.Origin), int64(o.ID.Seq)}, &num, &place, &hidden, &readable, scanEntry(&e)) {
-		t.fail(ErrNotFound)
+	if !t.Find(`SELECT num, place, hidden, readable, bytes FROM entries WHERE room = ? AND origin = ? AND seq = ? AND branch = 0 AND place IS NOT NULL`,
+		args{room, t.origin(o.ID.Origin), int64(o.ID.Seq)}, &num, &place, &hidden, &readable, query.Entry(&e)) {
+		t.Fail(ErrNotFound)
 	}
-	if t.failed("open line %s", o.ID) || readable {
+	if t.Failed("open line %s", o.ID) || readable {
 		return
 	}
 	st := stampOf(e.Client, &o.Line)
 	t.stamps.add(id, st)
 	t.keepPortrait(room, o.ID.Origin.Device, o.Line.Portrait)
-	t.index()
+	t.words.catchUp()
 	t.now.others = true
 	about, aboutSeq := t.about(&o.Line)
-	t.exec(`UPDATE entries SET (stamp, payload, about, about_seq, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
+	t.Exec(`UPDATE entries SET (stamp, payload, about, about_seq, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
 		append(append(args{st.client, st.payload, about, aboutSeq}, lineValues(&o.Line)...), num)...)
 	if !hidden {
 		if fewer := t.settle(room, num, place, st); !o.Line.Changes {
@@ -194,7 +195,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 		}
 	}
 	t.dropPreviewsOf(room, place, st)
-	t.addToIndex(`num = ?`, num)
+	t.words.add(`num = ?`, num)
 }
 
 // about returns which line another one changes, as its columns say it.
@@ -205,7 +206,7 @@ func (t *writer) about(l *Line) (origin, seq any) {
 	case l.ReplyTo == nil:
 		return 0, nil
 	}
-	return t.origin(l.ReplyTo.Origin), number(l.ReplyTo.Seq)
+	return t.origin(l.ReplyTo.Origin), query.Number(l.ReplyTo.Seq)
 }
 
 // lineValues returns the values of lineColumns; nil stands for no line.
@@ -254,14 +255,14 @@ func (t *writer) settle(room, num int64, place []byte, st stamp) (shown int) {
 
 func (t *writer) hide(num int64, hidden bool) {
 	t.now.others = true
-	t.exec(`UPDATE entries SET hidden = ? WHERE num = ?`, hidden, num)
+	t.Exec(`UPDATE entries SET hidden = ? WHERE num = ?`, hidden, num)
 }
 
 // shownTwin returns the last shown line with the stamp other than num, 0 when there is
 // none. It is a tentative one only where no final one is.
 func (t *writer) shownTwin(room, num int64, st stamp) (twin int64, place []byte) {
 	if st.client != nil {
-		t.find(`SELECT num, place FROM entries INDEXED BY lines_stamp
+		t.Find(`SELECT num, place FROM entries INDEXED BY lines_stamp
 			WHERE room = ? AND stamp = ? AND payload = ? AND hidden = 0 AND num <> ? ORDER BY place DESC LIMIT 1`,
 			args{room, st.client, st.payload, num}, &twin, &place)
 	}

@@ -7,6 +7,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"tertulia/storage/internal/datadir"
+	"tertulia/storage/internal/dbfile"
+	"tertulia/storage/internal/journal"
 )
 
 // What was erased is in no page of the database, not even in a free one, and not in its log.
@@ -33,11 +37,11 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 	}
 	whole := func() []byte {
 		t.Helper()
-		plain := database{path: filepath.Join(t.TempDir(), "plain.db")}
-		if err := (database{filepath.Join(dir, DatabaseFile), s.Key.Database()}).copyTo(t.Context(), plain); err != nil {
+		plain := dbfile.File{Path: filepath.Join(t.TempDir(), "plain.db")}
+		if err := (dbfile.File{Path: filepath.Join(dir, DatabaseFile), Key: s.Key.Database()}).CopyTo(t.Context(), plain); err != nil {
 			t.Fatal(err)
 		}
-		b, err := os.ReadFile(plain.path) // with its free pages
+		b, err := os.ReadFile(plain.Path) // with its free pages
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -49,8 +53,8 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 	if err := s.Forget(t.Context(), erase); err != nil {
 		t.Fatal(err)
 	}
-	for _, log := range []string{DatabaseFile + "-wal", journalFile} {
-		if n, err := size(filepath.Join(dir, log)); err != nil || n > 0 {
+	for _, log := range []string{DatabaseFile + "-wal", journal.Name} {
+		if n, err := datadir.Size(filepath.Join(dir, log)); err != nil || n > 0 {
 			t.Errorf("%s still has %d bytes, %v", log, n, err)
 		}
 	}

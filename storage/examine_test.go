@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"tertulia/storage/datakey"
+	"tertulia/storage/internal/journal"
+	"tertulia/storage/internal/query"
 )
 
 func TestExamineReadsTheJournalOfAKilledProcess(t *testing.T) {
@@ -18,13 +20,13 @@ func TestExamineReadsTheJournalOfAKilledProcess(t *testing.T) {
 	for _, broken := range []bool{false, true} {
 		dir := t.TempDir()
 		if broken {
-			m.synced[journalFile][100] ^= 1
+			m.synced[journal.Name][100] ^= 1
 		}
 		for name, b := range m.synced {
 			check(t, os.WriteFile(filepath.Join(dir, name), b, 0o600))
 		}
 		_, err := Examine(t.Context(), dir, datakey.Access{})
-		if broken != (err != nil) || broken && !strings.Contains(err.Error(), journalFile+" is damaged") {
+		if broken != (err != nil) || broken && !strings.Contains(err.Error(), journal.Name+" is damaged") {
 			t.Errorf("broken %t: %v", broken, err)
 		}
 		for _, f := range must(os.ReadDir(dir))(t) {
@@ -40,10 +42,11 @@ func TestExamineFindsDamageInEveryPage(t *testing.T) {
 	m, a := openMortal(t, t.TempDir()), newAuthor(1, testRoom(1))
 	check(t, m.put(&Write{Room: a.room, Entries: []Entry{a.say(1, strings.Repeat("long ", 2000))}}))
 	check(t, m.follow(true))
-	free := must(first(t.Context(), m.asIs, "free pages", `SELECT * FROM pragma_freelist_count`, nil, itself[int]))(t)
+	free := must(query.First(t.Context(), m.asIs, "free pages", `SELECT * FROM pragma_freelist_count`, nil, query.Itself[int]))(t)
 	check(t, m.Close())
+	const pageBytes = 4096
 	whole, passed := m.file(DatabaseFile), 0
-	for at := 100; at < len(whole); at += walBlock {
+	for at := 100; at < len(whole); at += pageBytes {
 		broken := bytes.Clone(whole)
 		broken[at] ^= 1
 		check(t, os.WriteFile(filepath.Join(m.dir, DatabaseFile), broken, 0o600))

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 // Limits of one reading of the final list.
@@ -26,9 +27,9 @@ const (
 	newestFinals = fromFinals + ` ORDER BY place DESC LIMIT ?2`
 )
 
-// head returns the newest index of a room.
-func (q statements) head(ctx context.Context, room ordering.RoomID) (uint64, error) {
-	return first(ctx, q, "end of the final list", `SELECT final`+newestFinals, args{room[:], 1}, itself[uint64])
+// newestIndex returns the newest index of a room.
+func newestIndex(ctx context.Context, q query.Reader, room ordering.RoomID) (uint64, error) {
+	return query.First(ctx, q, "end of the final list", `SELECT final`+newestFinals, args{room[:], 1}, query.Itself[uint64])
 }
 
 // Finals returns up to limit (at most chat.MaxPage) lines of the final list after
@@ -37,43 +38,43 @@ func (s *Store) Finals(ctx context.Context, room ordering.RoomID, after uint64, 
 	if rows, known := s.newest.finals(room, after, bound(limit)); known {
 		return rows, nil
 	}
-	return query(ctx, s.stmts, "finals", `SELECT `+rowColumns+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, (*Row).columns)
+	return query.All(ctx, s.stmts, "finals", `SELECT `+rowColumns+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, (*Row).columns)
 }
 
 // LinesAfter returns all lines behind a place as of one moment, so that none of them is missed by becoming final.
 // Unlike a page, it has those that change another line. It is meant for the end of a room.
 func (s *Store) LinesAfter(ctx context.Context, room ordering.RoomID, place []byte) ([]Row, error) {
-	return query(ctx, s.stmts, "last lines", `SELECT `+rowColumns+fromShown+` AND place > ?2 ORDER BY place`, args{room[:], place}, (*Row).columns)
+	return query.All(ctx, s.stmts, "last lines", `SELECT `+rowColumns+fromShown+` AND place > ?2 ORDER BY place`, args{room[:], place}, (*Row).columns)
 }
 
 // Records returns the objects that up to limit (at most chat.MaxPage) lines of an archive
 // came from, after an index.
 func (s *Store) Records(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([][]byte, error) {
-	return query(ctx, s.stmts, "records", `SELECT record`+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, itself[[]byte])
+	return query.All(ctx, s.stmts, "records", `SELECT record`+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, query.Itself[[]byte])
 }
 
 // Listed returns up to limit (at most MaxListed) places of the final list after an
 // index.
 func (s *Store) Listed(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]ordering.Listed, error) {
-	return query(ctx, s.stmts, "final list", `SELECT `+originBytes+`, seq, epoch, term, `+leaderBytes+`, late`+nextFinals,
+	return query.All(ctx, s.stmts, "final list", `SELECT `+originBytes+`, seq, epoch, term, `+leaderBytes+`, late`+nextFinals,
 		args{room[:], FinalPlace(after), max(1, min(limit, MaxListed))}, func(l *ordering.Listed) []any {
-			return append(idColumns(&l.EntryID), &l.Epoch, (*unsigned)(&l.Term), scanOrigin(&l.Leader), &l.Late)
+			return append(query.IDColumns(&l.EntryID), &l.Epoch, (*query.Unsigned)(&l.Term), query.Origin(&l.Leader), &l.Late)
 		})
 }
 
 // Emitted returns how far each chain was emitted, by origin.
 func (s *Store) Emitted(ctx context.Context, room ordering.RoomID) ([]ordering.Ref, error) {
-	return query(ctx, s.stmts, "emitted chains", `SELECT o.origin, e.seq, e.hash FROM emitted e JOIN origins o ON o.num = e.origin
+	return query.All(ctx, s.stmts, "emitted chains", `SELECT o.origin, e.seq, e.hash FROM emitted e JOIN origins o ON o.num = e.origin
 		WHERE e.room = `+roomNum+` ORDER BY o.origin LIMIT ?2`, args{room[:], ordering.MaxOrigins}, func(e *ordering.Ref) []any {
-		return append(idColumns(&e.EntryID), scanArray(e.Hash[:]))
+		return append(query.IDColumns(&e.EntryID), query.Array(e.Hash[:]))
 	})
 }
 
 // Recent returns the newest linear.Window finals, ascending.
 func (s *Store) Recent(ctx context.Context, room ordering.RoomID) ([]linear.Recent, error) {
-	all, err := query(ctx, s.stmts, "recent finals", `SELECT final, order_hash, bytes`+newestFinals,
+	all, err := query.All(ctx, s.stmts, "recent finals", `SELECT final, order_hash, bytes`+newestFinals,
 		args{room[:], linear.Window}, func(r *linear.Recent) []any {
-			return []any{&r.Index, scanArray(r.OrderHash[:]), blob(func(b []byte) error {
+			return []any{&r.Index, query.Array(r.OrderHash[:]), query.Blob(func(b []byte) error {
 				e, err := ordering.DecodeEntry(b)
 				if err == nil {
 					r.ID, r.Stamp = e.ID(), linear.DigestOf(e.Client)
@@ -87,8 +88,8 @@ func (s *Store) Recent(ctx context.Context, room ordering.RoomID) ([]linear.Rece
 
 // Kept returns the order hashes at multiples of ordering.CheckpointEvery, ascending.
 func (s *Store) Kept(ctx context.Context, room ordering.RoomID) ([]ordering.Checkpoint, error) {
-	return query(ctx, s.stmts, "order hashes", `SELECT final, order_hash FROM entries INDEXED BY finals_kept
+	return query.All(ctx, s.stmts, "order hashes", `SELECT final, order_hash FROM entries INDEXED BY finals_kept
 		WHERE room = `+roomNum+` AND final > 0 AND final % 256 = 0 ORDER BY final LIMIT ?2`, args{room[:], maxKept}, func(k *ordering.Checkpoint) []any {
-		return []any{&k.Index, scanArray(k.Hash[:])}
+		return []any{&k.Index, query.Array(k.Hash[:])}
 	})
 }

@@ -4,6 +4,9 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"tertulia/storage/internal/dbfile"
+	"tertulia/storage/internal/query"
 )
 
 // Forget erases the texts of lines and the keys of their files, named by Row.Arrival, and the words by which they are
@@ -11,12 +14,12 @@ import (
 // members may still fetch them from here. With nothing left to read, they count as read.
 func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 	err := s.do(ctx, fmt.Sprintf("forget %d texts", len(arrivals)), func(t *writer) {
-		t.exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
-		t.index()
-		t.exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // else the index keeps the words until it is merged
+		t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
+		t.words.catchUp()
+		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // else the index keeps the words until it is merged
 		for _, num := range arrivals {
-			t.removeFromIndex(`num = ?`, number(num))
-			t.exec(`UPDATE entries SET text = '', file = NULL, forwarded = '', was_read = 1 WHERE num = ?`, number(num))
+			t.words.remove(`num = ?`, query.Number(num))
+			t.Exec(`UPDATE entries SET text = '', file = NULL, forwarded = '', was_read = 1 WHERE num = ?`, query.Number(num))
 		}
 	})
 	if err != nil {
@@ -38,7 +41,7 @@ func (s *Store) FinishForgetting(ctx context.Context) error {
 	// that messages need not wait.
 	for pages, more := -pagesMerged, true; more; pages = pagesMerged { // negative: all parts of the index
 		err := s.do(ctx, "write the index anew", func(t *writer) {
-			changed, _ := t.exec(`INSERT INTO words (words, rank) VALUES ('merge', ?)`, pages)
+			changed, _ := t.Exec(`INSERT INTO words (words, rank) VALUES ('merge', ?)`, pages)
 			more = changed >= 2 // SQLite counts its own bookkeeping
 		})
 		if err != nil {
@@ -46,7 +49,7 @@ func (s *Store) FinishForgetting(ctx context.Context) error {
 		}
 	}
 	return s.do(ctx, "empty the log", func(t *writer) {
-		t.exec(`DELETE FROM settings WHERE key = ?`, settingForgetting)
+		t.Exec(`DELETE FROM settings WHERE key = ?`, settingForgetting)
 		t.scrub = true
 	})
 }
@@ -66,10 +69,10 @@ func (t *writer) scrubLog() {
 	}
 	t.scrubAt = time.Now().Add(scrubAgain)
 	var busy, pages, written int
-	t.exec(fmt.Sprintf(`PRAGMA busy_timeout = %d`, scrubWait.Milliseconds()))
-	t.scrub = !t.find(`PRAGMA wal_checkpoint(TRUNCATE)`, nil, &busy, &pages, &written) || busy > 0
-	t.exec(fmt.Sprintf(`PRAGMA busy_timeout = %d`, busyTimeoutMS))
-	t.err = nil
+	t.Exec(fmt.Sprintf(`PRAGMA busy_timeout = %d`, scrubWait.Milliseconds()))
+	t.scrub = !t.Find(`PRAGMA wal_checkpoint(TRUNCATE)`, nil, &busy, &pages, &written) || busy > 0
+	t.Exec(fmt.Sprintf(`PRAGMA busy_timeout = %d`, dbfile.BusyTimeoutMS))
+	t.Err = nil
 	if !t.scrub {
 		t.scrubAt = time.Time{}
 	}

@@ -17,6 +17,8 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/storage/datakey"
+	"tertulia/storage/internal/journal"
+	"tertulia/storage/internal/query"
 )
 
 func check(t testing.TB, err error) {
@@ -38,15 +40,15 @@ func openMortal(t *testing.T, dir string) *mortal {
 	check(t, err)
 	t.Cleanup(func() { s.Close() })
 	m := &mortal{s.committer, t, map[string][]byte{}}
-	check(t, m.journal.create())
-	m.journal.file = watchedDisk{m.journal.file, func() error { m.note(journalFile); return nil }}
-	m.note(datakey.FileName, journalFile)
+	check(t, m.journal.Create())
+	m.journal.Disk = watchedDisk{m.journal.Disk, func() error { m.note(journal.Name); return nil }}
+	m.note(datakey.FileName, journal.Name)
 	m.noteDatabase()
 	return m
 }
 
 type watchedDisk struct {
-	journalDisk
+	journal.Disk
 	sync func() error
 }
 
@@ -65,7 +67,7 @@ func (m *mortal) note(names ...string) {
 }
 
 func (m *mortal) noteDatabase() {
-	if m.w.log.synced {
+	if m.w.log.Synced {
 		m.note(DatabaseFile, DatabaseFile+"-wal")
 	}
 }
@@ -91,14 +93,14 @@ func (m *mortal) die(dice *rand.Rand) *mortal {
 	if dice == nil || chance(dice, 50) {
 		m.note(DatabaseFile, DatabaseFile+"-wal")
 	}
-	now := m.file(journalFile)
-	before := slices.Concat(m.synced[journalFile], make([]byte, len(now)))
+	now := m.file(journal.Name)
+	before := slices.Concat(m.synced[journal.Name], make([]byte, len(now)))
 	for at := 0; dice != nil && at < len(now); at += sector {
 		if chance(dice, 30) {
 			copy(now[at:], before[at:at+sector])
 		}
 	}
-	m.synced[journalFile] = now
+	m.synced[journal.Name] = now
 	dir := filepath.Join(m.t.TempDir(), "data")
 	check(m.t, os.Mkdir(dir, 0o700))
 	for name, b := range m.synced {
@@ -127,7 +129,7 @@ func (s *Store) dump(t *testing.T) (all []string) {
 			}
 			row += ` || ' ' || quote(` + c + `)`
 		}
-		rows, err := query(t.Context(), s.asIs, table, `SELECT `+row+` FROM `+table+` e`, nil, itself[string])
+		rows, err := query.All(t.Context(), s.asIs, table, `SELECT `+row+` FROM `+table+` e`, nil, query.Itself[string])
 		check(t, err)
 		all = append(all, rows...)
 	}
@@ -187,7 +189,7 @@ func TestTheJournalKeepsWhatTransactionsWouldThroughKillsAndPowerCuts(t *testing
 				continue
 			}
 			var kept int
-			if m.w.find(`SELECT mark FROM control`, nil, &kept); kept < promised {
+			if m.w.Find(`SELECT mark FROM control`, nil, &kept); kept < promised {
 				t.Fatalf("seed %d: %d writes are kept, and %d were promised", seed, kept, promised)
 			}
 			for _, again := range writes[kept:] {
@@ -229,7 +231,7 @@ func TestFollowersNeedNotWaitForTheDatabaseAndTheJournalShowsNoText(t *testing.T
 	x.Line.Bot, x.Line.ReplyTo = true, &ordering.EntryID{Origin: a.origin, Seq: 9}
 	check(t, m.put(&Write{Room: a.room, Entries: []Entry{x}}))
 	rows, known := m.newest.since(a.room, 0, 9)
-	if !known || len(m.backlog) != 1 || bytes.Contains(m.file(journalFile), []byte("secret")) {
+	if !known || len(m.backlog) != 1 || bytes.Contains(m.file(journal.Name), []byte("secret")) {
 		t.Fatalf("known %t, %d records, or the text is plain", known, len(m.backlog))
 	}
 	if again, err := m.die(nil).Since(t.Context(), a.room, 0, 9); err != nil || len(rows) != 1 || !reflect.DeepEqual(rows, again) {
@@ -241,12 +243,12 @@ func TestTheDatabaseTakesWhatTheJournalDoesNot(t *testing.T) {
 	m, a := openMortal(t, t.TempDir()), newAuthor(1, testRoom(1))
 	say := func(text string) { check(t, m.put(&Write{Room: a.room, Entries: []Entry{a.say(1, text)}})) }
 	say("one")
-	sound := m.journal.file
-	m.journal.file = watchedDisk{sound, func() error { return os.ErrInvalid }}
+	sound := m.journal.Disk
+	m.journal.Disk = watchedDisk{sound, func() error { return os.ErrInvalid }}
 	say("not synced")
-	m.journal.file = sound
+	m.journal.Disk = sound
 	say("three")
-	m.journal.end = maxJournalBytes
+	m.journal.End = journal.MaxBytes
 	say("no place")
 	say("five")
 	rows, err := page(t, m.die(rand.New(rand.NewPCG(1, 1))).Store, a.room)
@@ -257,7 +259,7 @@ func TestADiskThatIsSuddenlyFullLosesNothingThatTheJournalTook(t *testing.T) {
 	m, a := openMortal(t, t.TempDir()), newAuthor(1, testRoom(1))
 	long := strings.Repeat("word ", 12_000)
 	check(t, m.put(&Write{Room: a.room, Entries: []Entry{a.say(1, long)}}))
-	check(t, m.w.conn.Exec(`PRAGMA max_page_count = 1`))
+	check(t, m.w.Conn.Exec(`PRAGMA max_page_count = 1`))
 	next := &Write{Room: a.room, Entries: []Entry{a.say(2, "next")}}
 	for _, err := range []error{m.follow(false), m.put(next)} {
 		if chat.CodeOf(err) != chat.CodeDisk {
@@ -268,7 +270,7 @@ func TestADiskThatIsSuddenlyFullLosesNothingThatTheJournalTook(t *testing.T) {
 	if _, _, err := m.Control(t.Context(), a.room); err == nil {
 		t.Error("a replica could go on from less than it has promised")
 	}
-	check(t, m.w.conn.Exec(`PRAGMA max_page_count = 1000000`))
+	check(t, m.w.Conn.Exec(`PRAGMA max_page_count = 1000000`))
 	check(t, m.put(next))
 	rows, err := page(t, m.die(nil).Store, a.room)
 	wantTexts(t, "page", rows, err, long, "next")
@@ -281,13 +283,13 @@ func TestADamagedJournalIsRefusedAndLeftAlone(t *testing.T) {
 	}
 	m.Close()
 	for part, at := range map[string]int{"mark": 0, "length": 6, "text": 100} {
-		broken := bytes.Clone(m.synced[journalFile])
+		broken := bytes.Clone(m.synced[journal.Name])
 		broken[at] ^= 1
-		check(t, os.WriteFile(m.journal.path, broken, 0o600))
-		if _, err := Open(m.dir, datakey.Access{}); err == nil || !strings.Contains(err.Error(), journalFile+" is damaged") || !bytes.Equal(m.file(journalFile), broken) {
+		check(t, os.WriteFile(m.journal.Path, broken, 0o600))
+		if _, err := Open(m.dir, datakey.Access{}); err == nil || !strings.Contains(err.Error(), journal.Name+" is damaged") || !bytes.Equal(m.file(journal.Name), broken) {
 			t.Fatalf("with a wrong %s: %v", part, err)
 		}
 	}
-	check(t, os.Remove(m.journal.path))
+	check(t, os.Remove(m.journal.Path))
 	open(t, m.dir)
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,6 +18,7 @@ import (
 	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/storage/datakey"
+	"tertulia/storage/internal/dbfile"
 )
 
 const (
@@ -105,8 +105,8 @@ func TestAKillBeforeTheFirstTableIsNoDamage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := database{path: filepath.Join(dir, DatabaseFile), key: key.Database()}
-	db, err := d.open("", "journal_mode(DELETE)", "synchronous(OFF)")
+	d := dbfile.File{Path: filepath.Join(dir, DatabaseFile), Key: key.Database()}
+	db, err := d.Open("", "journal_mode(DELETE)", "synchronous(OFF)")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -117,14 +117,14 @@ func TestAKillBeforeTheFirstTableIsNoDamage(t *testing.T) {
 	if _, err := begun.ExecContext(t.Context(), "CREATE TABLE first (x)"); err != nil {
 		t.Fatal(err)
 	}
-	journal, err := os.ReadFile(d.path + "-journal")
+	journal, err := os.ReadFile(d.Path + "-journal")
 	if err != nil || len(journal) == 0 {
 		t.Fatal(len(journal), err)
 	}
 	if err := errors.Join(begun.Rollback(), db.Close()); err != nil {
 		t.Fatal(err)
 	}
-	for name, text := range map[string][]byte{d.path: make([]byte, 4096), d.path + "-journal": journal} {
+	for name, text := range map[string][]byte{d.Path: make([]byte, 4096), d.Path + "-journal": journal} {
 		if err := os.WriteFile(name, text, 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -157,12 +157,12 @@ func TestADirectoryIsPrivate(t *testing.T) {
 
 func TestShortKeyIDsAndRoomsBeingJoinedMoveToVersionSeven(t *testing.T) {
 	dir, room, short := t.TempDir(), testRoom(1), ordering.KeyID{1, 2, 3, 4, 5, 6, 7, 8}
-	old, err := database{path: filepath.Join(dir, DatabaseFile)}.openWriter()
+	old, err := dbfile.File{Path: filepath.Join(dir, DatabaseFile)}.OpenWriter()
 	if err != nil {
 		t.Fatal(err)
 	}
 	conn := must(old.Conn(t.Context()))(t)
-	if err := migrate(t.Context(), conn, migrations[:6]); err != nil {
+	if err := dbfile.Migrate(t.Context(), conn, dbfile.Migrations[:6]); err != nil {
 		t.Fatal(err)
 	}
 	a := newAuthor(1, room)
@@ -205,13 +205,13 @@ func TestAFailedMigrationLeavesTheVersionBefore(t *testing.T) {
 	}
 	defer s.Close()
 	good, bad := "CREATE TABLE extra (x);", "CREATE TABLE more (x); INSERT INTO missing VALUES (1);"
-	if err := migrate(t.Context(), s.conn, append(slices.Clone(migrations), good, bad)); err == nil {
+	if err := dbfile.Migrate(t.Context(), s.conn, append(slices.Clone(dbfile.Migrations), good, bad)); err == nil {
 		t.Fatal("the bad step went through")
 	}
 	var version, tables int
 	err = s.conn.QueryRowContext(t.Context(), `SELECT (SELECT user_version FROM pragma_user_version),
 		(SELECT count(*) FROM sqlite_schema WHERE name IN ('extra', 'more'))`).Scan(&version, &tables)
-	if err != nil || version != len(migrations)+1 || tables != 1 {
+	if err != nil || version != len(dbfile.Migrations)+1 || tables != 1 {
 		t.Errorf("version %d, %d tables, %v; want the good step alone", version, tables, err)
 	}
 }
@@ -236,7 +236,7 @@ func TestAStrangeDatabaseIsRefusedAndLeftAlone(t *testing.T) {
 	}
 	good := "PRAGMA user_version"
 	for _, c := range []struct {
-		name, wal string
+		name, log string
 		bytes     func(t *testing.T, dir string) []byte
 		code      chat.Code
 		hint      string
@@ -260,7 +260,7 @@ func TestAStrangeDatabaseIsRefusedAndLeftAlone(t *testing.T) {
 			return b
 		}, chat.CodeDisk, "tertulia restore"},
 		{"gone, with its log left", "log", func(*testing.T, string) []byte { return nil }, chat.CodeDisk, "tertulia restore"},
-		{"plain, and broken", "", func(*testing.T, string) []byte { return append([]byte(plainMagic), "broken"...) }, chat.CodeDisk, "tertulia restore"},
+		{"plain, and broken", "", func(*testing.T, string) []byte { return append([]byte(dbfile.PlainMagic), "broken"...) }, chat.CodeDisk, "tertulia restore"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -269,8 +269,8 @@ func TestAStrangeDatabaseIsRefusedAndLeftAlone(t *testing.T) {
 			if err := os.WriteFile(path, before, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			if c.wal != "" {
-				if err := os.WriteFile(path+"-wal", []byte(c.wal), 0o600); err != nil {
+			if c.log != "" {
+				if err := os.WriteFile(path+"-wal", []byte(c.log), 0o600); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -378,11 +378,5 @@ func TestAddressesOfEarlierTimesStayBehindTheNewest(t *testing.T) {
 	}
 	if got := save("/z"); len(got) != MaxPeerAddrs || got[0] != "/z" || got[1] != fmt.Sprint("/", 2*MaxPeerAddrs-1) {
 		t.Errorf("kept %v", got)
-	}
-}
-
-func TestAPathWithADriveGetsNoSlashBeforeIt(t *testing.T) {
-	if uri := (database{path: "C:/Users/Ana #1/tertulia.db"}).uri(url.Values{}); !strings.HasPrefix(uri, "file:C:/Users/Ana%20%231/tertulia.db?") {
-		t.Error(uri)
 	}
 }

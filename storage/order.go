@@ -9,6 +9,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 // emission gives entries their place in a room's final list.
@@ -32,11 +33,11 @@ type emission struct {
 func (t *writer) emission(room int64) *emission {
 	x := &emission{writer: t, room: room, emitted: map[ordering.Origin]ordering.Ref{}}
 	var place []byte
-	if t.find(`SELECT place FROM entries INDEXED BY lines_shown
+	if t.Find(`SELECT place FROM entries INDEXED BY lines_shown
 		WHERE room = ? AND hidden = 0 AND place < x'01' ORDER BY place DESC LIMIT 1`, args{room}, &place) {
 		x.head = indexAt(place)
 	}
-	t.find(`SELECT read_final, read_tail FROM rooms WHERE num = ?`, args{room}, &x.readFinal, &x.readTail)
+	t.Find(`SELECT read_final, read_tail FROM rooms WHERE num = ?`, args{room}, &x.readFinal, &x.readTail)
 	return x
 }
 
@@ -53,7 +54,7 @@ func (x *emission) emitAll(finals []linear.Final) {
 	for i := range finals {
 		f := &finals[i]
 		x.emit(f)
-		if x.err != nil && x.failed("keep final %s", f.ID) {
+		if x.Err != nil && x.Failed("keep final %s", f.ID) {
 			return
 		}
 		if f.Fate != linear.Lost {
@@ -73,13 +74,13 @@ func (x *emission) emit(f *linear.Final) {
 	case e == nil: // it failed
 	case e.final.Valid && uint64(e.final.Int64) == f.Index:
 	case e.final.Valid:
-		x.fail(errors.New("it is emitted already, and otherwise"))
+		x.Fail(errors.New("it is emitted already, and otherwise"))
 	case f.Index == 0:
 		x.consume(f, e)
 	case e.place == nil:
-		x.fail(errors.New("it takes no line, and so no index"))
+		x.Fail(errors.New("it takes no line, and so no index"))
 	case f.Index != x.head+1:
-		x.fail(fmt.Errorf("its index is %d after %d", f.Index, x.head))
+		x.Fail(fmt.Errorf("its index is %d after %d", f.Index, x.head))
 	default:
 		x.show(f, e)
 	}
@@ -118,7 +119,7 @@ func (x *emission) consume(f *linear.Final, e *stored) {
 	}
 	x.shown -= e.lines
 	twin, _ := x.shownTwin(x.room, e.num, e.stamp)
-	if twin == 0 && e.stamp.client != nil && x.find(`SELECT num FROM entries INDEXED BY lines_repeated
+	if twin == 0 && e.stamp.client != nil && x.Find(`SELECT num FROM entries INDEXED BY lines_repeated
 			WHERE room = ? AND stamp = ? AND payload = ? AND hidden = 1 AND final IS NULL ORDER BY place LIMIT 1`,
 		args{x.room, e.stamp.client, e.stamp.payload}, &twin) {
 		x.hide(twin, false)
@@ -131,7 +132,7 @@ func (x *emission) put(f *linear.Final, e *stored, place []byte, hidden, read bo
 		r.emitted, r.place, r.hidden, r.read = f, place, hidden, read
 		return
 	}
-	x.exec(`UPDATE entries SET (place, was_read, `+finalColumns+`) = (?2, ?3, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?1`,
+	x.Exec(`UPDATE entries SET (place, was_read, `+finalColumns+`) = (?2, ?3, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?1`,
 		x.appendFinal(append(make(args, 0, 10), e.num, place, read), f)...)
 	if hidden != e.hidden { // by itself, since SQLite rewrites every index that names a column which is set
 		x.hide(e.num, hidden)
@@ -162,7 +163,7 @@ func (t *writer) appendFinal(values args, f *linear.Final) args {
 func (x *emission) end() {
 	x.grown[x.room] = true
 	for _, e := range x.emitted {
-		x.exec(`INSERT INTO emitted (room, origin, seq, hash) VALUES (?, ?, ?, ?)
+		x.Exec(`INSERT INTO emitted (room, origin, seq, hash) VALUES (?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET seq = excluded.seq, hash = excluded.hash WHERE excluded.seq > seq`,
 			x.room, x.origin(e.Origin), int64(e.Seq), e.Hash[:])
 	}
@@ -176,12 +177,12 @@ func (x *emission) end() {
 func (x *emission) keepReading(upTo []byte) {
 	tail := tailBegins
 	if !bytes.Equal(upTo, tailBegins) {
-		x.find(`SELECT coalesce((SELECT place FROM entries INDEXED BY lines_shown
+		x.Find(`SELECT coalesce((SELECT place FROM entries INDEXED BY lines_shown
 			WHERE room = ? AND hidden = 0 AND place > x'01' AND place <= ? ORDER BY place DESC LIMIT 1), x'01')`,
 			args{x.room, upTo}, &tail)
 	}
 	if x.moved || !bytes.Equal(tail, x.readTail) {
-		x.exec(`UPDATE rooms SET read_final = ?, read_tail = ? WHERE num = ?`, x.readFinal, tail, x.room)
+		x.Exec(`UPDATE rooms SET read_final = ?, read_tail = ? WHERE num = ?`, x.readFinal, tail, x.room)
 	}
 }
 
@@ -189,7 +190,7 @@ func (x *emission) keepReading(upTo []byte) {
 // have another by now.
 func (t *writer) markRead(room int64, to []byte) {
 	if !IsPlace(to) {
-		t.fail(errors.New("not a place"))
+		t.Fail(errors.New("not a place"))
 		return
 	}
 	x := t.emission(room)
@@ -214,8 +215,8 @@ func (t *writer) markRead(room int64, to []byte) {
 // it this is the head.
 func (x *emission) indexOf(id ordering.EntryID) uint64 {
 	var final sql.NullInt64
-	x.find(`SELECT final FROM entries WHERE room = ? AND origin = (`+findOrigin+`) AND seq = ? ORDER BY branch`,
-		args{x.room, id.Origin.Bytes(), number(id.Seq)}, &final)
+	x.Find(`SELECT final FROM entries WHERE room = ? AND origin = (`+findOrigin+`) AND seq = ? ORDER BY branch`,
+		args{x.room, id.Origin.Bytes(), query.Number(id.Seq)}, &final)
 	if !final.Valid {
 		return x.head
 	}
@@ -227,10 +228,10 @@ const installEntries = 64 // of a chain read at a time by install; at most 5 MiB
 // install takes over a snapshot with the final list up to it.
 func (t *writer) install(room int64, in *control.Install) {
 	if len(in.Order) != len(in.Hashes) || len(in.Order) != len(in.Entries) {
-		t.fail(errors.New("its order and its hashes differ in length"))
+		t.Fail(errors.New("its order and its hashes differ in length"))
 		return
 	}
-	t.exec(`DELETE FROM control WHERE room = ?`, room)
+	t.Exec(`DELETE FROM control WHERE room = ?`, room)
 	replace := in.Saved.Replace()
 	t.keepControl(room, &replace, in.Mark)
 	x := t.emission(room)
@@ -238,13 +239,13 @@ func (t *writer) install(room int64, in *control.Install) {
 		x.emit(&linear.Final{
 			ID: l.EntryID, Hash: in.Entries[i], Fate: linear.Shown, Index: in.First + uint64(i), OrderHash: in.Hashes[i], Source: l.Source,
 		})
-		if t.failed("keep final %s", l.EntryID) {
+		if t.Failed("keep final %s", l.EntryID) {
 			return
 		}
 	}
 	for _, e := range in.Emitted {
 		x.consumeChain(e)
-		if t.failed("emit chain %s up to %d", ordering.OriginTag(e.Origin), e.Seq) {
+		if t.Failed("emit chain %s up to %d", ordering.OriginTag(e.Origin), e.Seq) {
 			return
 		}
 	}
@@ -256,12 +257,12 @@ func (x *emission) consumeChain(tip ordering.Ref) {
 	origin := x.origin(tip.Origin)
 	x.follow(origin, tip)
 	var done uint64
-	x.find(`SELECT seq FROM emitted WHERE room = ? AND origin = ?`, args{x.room, origin}, &done)
+	x.Find(`SELECT seq FROM emitted WHERE room = ? AND origin = ?`, args{x.room, origin}, &done)
 	for done < tip.Seq {
-		entries := findAll(x.writer, `SELECT bytes FROM entries WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ?`,
-			args{x.room, origin, number(done + 1), number(tip.Seq), installEntries}, oneEntry)
+		entries := query.FindAll(x.Writer, `SELECT bytes FROM entries WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ?`,
+			args{x.room, origin, query.Number(done + 1), query.Number(tip.Seq), installEntries}, query.OneEntry)
 		if len(entries) == 0 || entries[0].Seq != done+1 {
-			x.fail(fmt.Errorf("entry %d is not here", done+1))
+			x.Fail(fmt.Errorf("entry %d is not here", done+1))
 			return
 		}
 		for _, e := range entries {

@@ -8,6 +8,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 // Limits of one outline.
@@ -31,9 +32,9 @@ func (s *Store) Outlines(ctx context.Context, room ordering.RoomID) iter.Seq2[Ou
 	return func(yield func(Outline, error) bool) {
 		old, err := s.beforeRecent(ctx, room)
 		for o := (Outline{}); err == nil; {
-			o, err = first(ctx, s.asIs, "outline", `SELECT up_to, graph, finals FROM outlines JOIN rooms r ON r.num = room
-				WHERE r.id = ? AND up_to > ? AND `+noFork+` ORDER BY up_to LIMIT 1`, args{room[:], number(o.UpTo)}, func(o *Outline) []any {
-				return []any{&o.UpTo, &o.Graph, blob(func(b []byte) error { return o.decodeRecent(b, old) })}
+			o, err = query.First(ctx, s.asIs, "outline", `SELECT up_to, graph, finals FROM outlines JOIN rooms r ON r.num = room
+				WHERE r.id = ? AND up_to > ? AND `+noFork+` ORDER BY up_to LIMIT 1`, args{room[:], query.Number(o.UpTo)}, func(o *Outline) []any {
+				return []any{&o.UpTo, &o.Graph, query.Blob(func(b []byte) error { return o.decodeRecent(b, old) })}
 			})
 			if err == nil && (o.UpTo == 0 || !yield(o, nil)) {
 				return
@@ -48,7 +49,7 @@ func (s *Store) beforeRecent(ctx context.Context, room ordering.RoomID) (uint64,
 	if err := s.catchUp(ctx); err != nil {
 		return 0, err
 	}
-	head, err := s.asIs.head(ctx, room)
+	head, err := newestIndex(ctx, s.asIs, room)
 	return head - min(head, linear.Window), err
 }
 
@@ -85,8 +86,8 @@ func (t *writer) outline(room int64) bool {
 	const following = ` FROM entries INDEXED BY entries_room WHERE room = ? AND num > ? ORDER BY num LIMIT `
 	var upTo, lastFinal int64
 	var final sql.NullInt64
-	if !t.find(`SELECT (SELECT max(up_to) FROM outlines WHERE room = r.num) FROM rooms r WHERE num = ? AND `+noFork, args{room}, &upTo) ||
-		!t.find(`SELECT final`+following+`1 OFFSET ?`, args{room, upTo, outlineEntries - 1}, &final) || !final.Valid {
+	if !t.Find(`SELECT (SELECT max(up_to) FROM outlines WHERE room = r.num) FROM rooms r WHERE num = ? AND `+noFork, args{room}, &upTo) ||
+		!t.Find(`SELECT final`+following+`1 OFFSET ?`, args{room, upTo, outlineEntries - 1}, &final) || !final.Valid {
 		return false
 	}
 	var entries []*ordering.Entry
@@ -94,7 +95,7 @@ func (t *writer) outline(room int64) bool {
 	var order ordering.Hash
 	var finals ordering.Encoder
 	size := 0
-	for range t.each(`SELECT num, final, order_hash, bytes`+following+`?`, args{room, upTo, outlineEntries}, &upTo, &final, scanArray(order[:]), scanEntry(&e)) {
+	for range t.Each(`SELECT num, final, order_hash, bytes`+following+`?`, args{room, upTo, outlineEntries}, &upTo, &final, query.Array(order[:]), query.Entry(&e)) {
 		if !final.Valid {
 			return false
 		}
@@ -106,7 +107,7 @@ func (t *writer) outline(room int64) bool {
 			break
 		}
 	}
-	t.exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals) VALUES (?, ?, ?, ?, ?)`, room, upTo, lastFinal, dag.Outline(entries), finals.B)
-	t.exec(`UPDATE outlines SET finals = NULL WHERE room = ? AND last_final <= ? AND finals IS NOT NULL`, room, number(t.emission(room).head)-linear.Window)
-	return t.err == nil
+	t.Exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals) VALUES (?, ?, ?, ?, ?)`, room, upTo, lastFinal, dag.Outline(entries), finals.B)
+	t.Exec(`UPDATE outlines SET finals = NULL WHERE room = ? AND last_final <= ? AND finals IS NOT NULL`, room, query.Number(t.emission(room).head)-linear.Window)
+	return t.Err == nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // Query asks for a stretch of a room's lines. At most one of Before, After (places,
@@ -27,12 +28,12 @@ type Query struct {
 // before and after it. The final list comes first, then the tail in predicted order;
 // hidden and dismissed lines are left out. The error is ErrNotFound when q.Around is not here.
 func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows []Row, older, newer bool, err error) {
-	now, end, err := s.snapshot(ctx) // a line may become final, and move, between two reads
+	now, end, err := s.stmts.Snapshot(ctx) // a line may become final, and move, between two reads
 	if err != nil {
 		return nil, false, false, err
 	}
 	defer end()
-	previews, err := first(ctx, now, "previews", `SELECT EXISTS (SELECT 1 FROM previews WHERE room = `+roomNum+`)`, args{room[:]}, itself[bool])
+	previews, err := query.First(ctx, now, "previews", `SELECT EXISTS (SELECT 1 FROM previews WHERE room = `+roomNum+`)`, args{room[:]}, query.Itself[bool])
 	if err != nil {
 		return nil, false, false, err
 	}
@@ -41,7 +42,7 @@ func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows [
 
 // pager reads the pages of a room from one snapshot.
 type pager struct {
-	now      statements
+	now      query.Reader
 	room     ordering.RoomID
 	previews bool // there are some
 }
@@ -50,7 +51,7 @@ func (p *pager) page(ctx context.Context, q Query) (rows []Row, older, newer boo
 	limit := bound(q.Limit)
 	switch {
 	case q.Around != nil:
-		at, err := p.now.line(ctx, p.room, ordering.OriginTag(q.Around.Origin), q.Around.Seq)
+		at, err := readLine(ctx, p.now, p.room, ordering.OriginTag(q.Around.Origin), q.Around.Seq)
 		if err != nil {
 			return nil, false, false, err
 		}
@@ -104,7 +105,7 @@ func (p *pager) around(ctx context.Context, place []byte, limit int) (rows []Row
 // writtenAt returns the place before a page of Query.At. It is found by halving:
 // some 30 reads, however long the room is.
 func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
-	last, err := p.now.head(ctx, p.room)
+	last, err := newestIndex(ctx, p.now, p.room)
 	if err != nil {
 		return nil, err
 	}
@@ -182,7 +183,7 @@ func (p *pager) read(ctx context.Context, s side, place []byte, limit int) ([]Ro
 	if p.previews {
 		text = s.withPreviews
 	}
-	rows, err := query(ctx, p.now, "page", text, args{p.room[:], place, limit + 1}, (*Row).columns)
+	rows, err := query.All(ctx, p.now, "page", text, args{p.room[:], place, limit + 1}, (*Row).columns)
 	return rows[:min(len(rows), limit)], len(rows) > limit, err
 }
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"sync"
 	"testing"
-	"time"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 func TestPagesAreCutFromThePredictedOrder(t *testing.T) {
@@ -265,7 +265,7 @@ func TestAStoredLineReplacesItsPreview(t *testing.T) {
 	for _, e := range []Entry{same, b.handed(5, seed(50), "id", "same words")} {
 		commit(t, s, room, e)
 	}
-	left, err := query(t.Context(), s.stmts, "previews", `SELECT text FROM previews`, nil, itself[string])
+	left, err := query.All(t.Context(), s.stmts, "previews", `SELECT text FROM previews`, nil, query.Itself[string])
 	if err != nil || !slices.Equal(left, []string{"preview"}) {
 		t.Errorf("previews: %q, %v", left, err)
 	}
@@ -296,20 +296,4 @@ func TestReadersGoOnBesideCommits(t *testing.T) {
 	readers.Wait()
 	rows, err := page(t, s, room)
 	wantTexts(t, "page", rows, err, numbered(1, 200)...)
-}
-
-func TestASnapshotNeedsNoSecondConnection(t *testing.T) {
-	s := open(t, t.TempDir())
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	for range readConns {
-		now, end, err := s.snapshot(ctx)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer end()
-		if n, err := first(ctx, now, "a number", `SELECT 7`, nil, itself[int]); n != 7 || err != nil {
-			t.Errorf("read %d, %v", n, err)
-		}
-	}
 }

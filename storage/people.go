@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // Limits of what is kept or returned of people and their devices.
@@ -66,17 +67,17 @@ func (a Author) IsOwner() bool { return a.Marks&AuthorAtHome != 0 && !a.IsBot() 
 
 // Authors returns who writes in the room, in the order of their first lines.
 func (s *Store) Authors(ctx context.Context, room ordering.RoomID) ([]Author, error) {
-	return query(ctx, s.stmts, "authors", `SELECT device, person, name, marks, namesake, namesake_line, namesake_ms FROM authors WHERE room = `+roomNum+` ORDER BY num LIMIT ?2`,
+	return query.All(ctx, s.stmts, "authors", `SELECT device, person, name, marks, namesake, namesake_line, namesake_ms FROM authors WHERE room = `+roomNum+` ORDER BY num LIMIT ?2`,
 		args{room[:], MaxAuthors}, func(a *Author) []any {
-			return []any{scanArray(a.Device[:]), scanArray(a.Person[:]), &a.Name, &a.Marks, scanArray(a.Namesake.Of[:]), &a.Namesake.Line, &a.Namesake.SeenMS}
+			return []any{query.Array(a.Device[:]), query.Array(a.Person[:]), &a.Name, &a.Marks, query.Array(a.Namesake.Of[:]), &a.Namesake.Line, &a.Namesake.SeenMS}
 		})
 }
 
 // Receipts returns how far persons have read the room, as it was committed.
 func (s *Store) Receipts(ctx context.Context, room ordering.RoomID) ([]ordering.Receipt, error) {
-	return query(ctx, s.stmts, "receipts", `SELECT device, person, name, up_to, signed, sig FROM receipts
+	return query.All(ctx, s.stmts, "receipts", `SELECT device, person, name, up_to, signed, sig FROM receipts
 		WHERE room = `+roomNum+` ORDER BY device, person LIMIT ?2`, args{room[:], MaxReceipts}, func(r *ordering.Receipt) []any {
-		return []any{scanArray(r.Device[:]), scanArray(r.Person[:]), &r.Name, &r.UpTo, scanArray(r.Signed[:]), scanArray(r.Sig[:])}
+		return []any{query.Array(r.Device[:]), query.Array(r.Person[:]), &r.Name, &r.UpTo, query.Array(r.Signed[:]), query.Array(r.Sig[:])}
 	})
 }
 
@@ -93,11 +94,11 @@ type Peer struct {
 func (s *Store) SavePeer(ctx context.Context, device ordering.DeviceKey, name string, addrs []string, seenMS int64) error {
 	return s.do(ctx, "keep peer "+name, func(t *writer) {
 		var earlier string
-		t.find(`SELECT addrs FROM peers WHERE device = ?`, args{device[:]}, &earlier)
-		t.exec(`INSERT INTO peers (device, name, addrs, seen_ms) VALUES (?, ?, ?, ?)
+		t.Find(`SELECT addrs FROM peers WHERE device = ?`, args{device[:]}, &earlier)
+		t.Exec(`INSERT INTO peers (device, name, addrs, seen_ms) VALUES (?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET name = excluded.name, addrs = excluded.addrs, seen_ms = excluded.seen_ms`,
 			device[:], name, recentAddrs(addrs, strings.Fields(earlier)), seenMS)
-		t.exec(`DELETE FROM peers WHERE device IN (SELECT device FROM peers ORDER BY seen_ms DESC LIMIT -1 OFFSET ?)`, MaxPeers)
+		t.Exec(`DELETE FROM peers WHERE device IN (SELECT device FROM peers ORDER BY seen_ms DESC LIMIT -1 OFFSET ?)`, MaxPeers)
 	})
 }
 
@@ -114,8 +115,8 @@ func recentAddrs(now, earlier []string) string {
 
 // Peers returns the peers kept, the last seen first.
 func (s *Store) Peers(ctx context.Context) ([]Peer, error) {
-	return query(ctx, s.stmts, "peers", `SELECT device, name, addrs, seen_ms FROM peers ORDER BY seen_ms DESC`, nil, func(p *Peer) []any {
-		return []any{scanArray(p.Device[:]), &p.Name, (*fields)(&p.Addrs), &p.SeenMS}
+	return query.All(ctx, s.stmts, "peers", `SELECT device, name, addrs, seen_ms FROM peers ORDER BY seen_ms DESC`, nil, func(p *Peer) []any {
+		return []any{query.Array(p.Device[:]), &p.Name, (*fields)(&p.Addrs), &p.SeenMS}
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // pinOf returns the value of the column pin.
@@ -22,7 +23,7 @@ func (s *Store) Pinned(ctx context.Context, room ordering.RoomID, by []ordering.
 	for _, d := range by {
 		devices = fmt.Appendf(devices, "%X ", d[:])
 	}
-	return query(ctx, s.stmts, "pins", `SELECT `+rowColumns+` FROM (
+	return query.All(ctx, s.stmts, "pins", `SELECT `+rowColumns+` FROM (
 			SELECT room, about, about_seq, pin, max(place) AS latest FROM entries e INDEXED BY lines_pinning
 			WHERE room = `+roomNum+` AND pin IS NOT NULL AND hidden = 0 AND (?2 = '' OR instr(?2, hex(substr(`+originBytes+`, 1, 32))))
 			GROUP BY about, about_seq) p

@@ -8,15 +8,16 @@ import (
 	"testing"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/dbfile"
 )
 
 func TestPinsThatAnEarlierVersionKeptCountAfterAnUpdate(t *testing.T) {
 	dir, room := t.TempDir(), testRoom(1)
-	old := must(database{path: filepath.Join(dir, DatabaseFile)}.openWriter())(t)
+	old := must(dbfile.File{Path: filepath.Join(dir, DatabaseFile)}.OpenWriter())(t)
 	conn := must(old.Conn(t.Context()))(t)
 	exec := func(sql string, args ...any) { must(conn.ExecContext(t.Context(), sql, args...))(t) }
-	before := slices.IndexFunc(migrations, func(m string) bool { return strings.Contains(m, "lines_pinning") })
-	must(0, migrate(t.Context(), conn, migrations[:before]))(t)
+	before := slices.IndexFunc(dbfile.Migrations, func(m string) bool { return strings.Contains(m, "lines_pinning") })
+	must(0, dbfile.Migrate(t.Context(), conn, dbfile.Migrations[:before]))(t)
 	a := newAuthor(1, room)
 	exec(`INSERT INTO rooms (num, id, listed, total) VALUES (1, ?, 1, 5)`, room[:])
 	exec(`INSERT INTO origins VALUES (1, ?, '')`, a.origin.Bytes())

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // maxPortraitsDevice is of how many persons a device can show profile pictures in a room.
@@ -26,7 +27,7 @@ func (t *writer) keepPortrait(room int64, by ordering.DeviceKey, p *Portrait) {
 	if p == nil {
 		return
 	}
-	t.exec(`INSERT INTO portraits (room, device, person, version, picture) SELECT ?1, ?2, ?3, ?4, nullif(?5, x'')
+	t.Exec(`INSERT INTO portraits (room, device, person, version, picture) SELECT ?1, ?2, ?3, ?4, nullif(?5, x'')
 		WHERE ?1 = 0 OR (SELECT count(*) FROM portraits WHERE room = ?1 AND device = ?2 AND person <> ?3) < ?6
 		ON CONFLICT DO UPDATE SET version = excluded.version, picture = excluded.picture WHERE excluded.version > version`,
 		room, by[:], p.Person[:], p.Version, p.Picture, maxPortraitsDevice)
@@ -34,7 +35,7 @@ func (t *writer) keepPortrait(room int64, by ordering.DeviceKey, p *Portrait) {
 
 // Portrait returns the newest choice of a person. Its version is 0 if there is none.
 func (s *Store) Portrait(ctx context.Context, person ordering.PersonKey) (Portrait, error) {
-	p, err := first(ctx, s.stmts, "profile picture", `SELECT version, picture FROM portraits WHERE person = ? ORDER BY version DESC LIMIT 1`,
+	p, err := query.First(ctx, s.stmts, "profile picture", `SELECT version, picture FROM portraits WHERE person = ? ORDER BY version DESC LIMIT 1`,
 		args{person[:]}, func(p *Portrait) []any { return []any{&p.Version, &p.Picture} })
 	p.Person = person
 	return p, err
@@ -42,7 +43,7 @@ func (s *Store) Portrait(ctx context.Context, person ordering.PersonKey) (Portra
 
 // Portraits lists the persons that have a picture now, without the pictures.
 func (s *Store) Portraits(ctx context.Context) ([]Portrait, error) {
-	return query(ctx, s.stmts, "profile pictures", `SELECT person, newest
+	return query.All(ctx, s.stmts, "profile pictures", `SELECT person, newest
 		FROM (SELECT person, max(version) AS newest, length(picture) AS size FROM portraits GROUP BY person) WHERE size > 0 ORDER BY person`,
-		nil, func(p *Portrait) []any { return []any{scanArray(p.Person[:]), &p.Version} })
+		nil, func(p *Portrait) []any { return []any{query.Array(p.Person[:]), &p.Version} })
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // MaxPreviews is how many lines of a room are kept for display while it is being
@@ -22,7 +23,7 @@ func (s *Store) Preview(ctx context.Context, room ordering.RoomID, entries []Ent
 			}
 		}
 		t.previewed = nil
-		t.exec(`DELETE FROM previews WHERE room = ?1 AND place <
+		t.Exec(`DELETE FROM previews WHERE room = ?1 AND place <
 			(SELECT place FROM previews WHERE room = ?1 ORDER BY place DESC LIMIT 1 OFFSET ?2)`, num, MaxPreviews-1)
 	})
 }
@@ -31,7 +32,7 @@ func (s *Store) Preview(ctx context.Context, room ordering.RoomID, entries []Ent
 func (s *Store) ClearPreview(ctx context.Context, room ordering.RoomID) error {
 	return s.do(ctx, "clear preview of room "+room.String(), func(t *writer) {
 		t.previewed = nil
-		t.exec(`DELETE FROM previews WHERE room = (SELECT num FROM rooms WHERE id = ?)`, room[:])
+		t.Exec(`DELETE FROM previews WHERE room = (SELECT num FROM rooms WHERE id = ?)`, room[:])
 	})
 }
 
@@ -40,7 +41,7 @@ func (t *writer) preview(room int64, x *Entry) {
 	e := x.Entry
 	origin := t.origin(e.Origin)
 	var n int
-	if t.find(countRun, args{room, origin, int64(e.Seq), int64(e.Seq)}, &n); n > 0 {
+	if t.Find(countRun, args{room, origin, int64(e.Seq), int64(e.Seq)}, &n); n > 0 {
 		return
 	}
 	place := tailPlace(e.Key())
@@ -50,14 +51,14 @@ func (t *writer) preview(room int64, x *Entry) {
 			return
 		}
 		var earlier bool
-		t.find(`SELECT EXISTS (SELECT 1 FROM previews WHERE room = ? AND stamp = ? AND payload = ? AND place < ?)`,
+		t.Find(`SELECT EXISTS (SELECT 1 FROM previews WHERE room = ? AND stamp = ? AND payload = ? AND place < ?)`,
 			args{room, st.client, st.payload, place}, &earlier)
 		if earlier {
 			return
 		}
-		t.exec(dropSamePreview, room, st.client, st.payload)
+		t.Exec(dropSamePreview, room, st.client, st.payload)
 	}
-	t.exec(`INSERT OR REPLACE INTO previews (room, origin, seq, place, stamp, payload, bytes, `+lineColumns+`) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+	t.Exec(`INSERT OR REPLACE INTO previews (room, origin, seq, place, stamp, payload, bytes, `+lineColumns+`) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
 		append(args{room, origin, int64(e.Seq), place, st.client, st.payload, e.Bytes()}, lineValues(x.Line)...)...)
 }
 
@@ -79,7 +80,7 @@ func (t *writer) dropPreviewsOf(room int64, place []byte, st stamp) {
 			place []byte
 			stamp stamp
 		}
-		for _, p := range findAll(t, `SELECT room, place, stamp, payload FROM previews`, nil, func(p *preview) []any {
+		for _, p := range query.FindAll(t.Writer, `SELECT room, place, stamp, payload FROM previews`, nil, func(p *preview) []any {
 			return []any{&p.room, &p.place, &p.stamp.client, &p.stamp.payload}
 		}) {
 			t.previewed[previewOf{room: p.room, place: string(p.place)}] = true
@@ -87,9 +88,9 @@ func (t *writer) dropPreviewsOf(room int64, place []byte, st stamp) {
 		}
 	}
 	if t.previewed[previewOf{room: room, place: string(place)}] {
-		t.exec(`DELETE FROM previews WHERE room = ? AND place = ?`, room, place)
+		t.Exec(`DELETE FROM previews WHERE room = ? AND place = ?`, room, place)
 	}
 	if st.client != nil && t.previewed[previewOf{room: room, stamp: st}] {
-		t.exec(dropSamePreview, room, st.client, st.payload)
+		t.Exec(dropSamePreview, room, st.client, st.payload)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // Limits of what is returned.
@@ -19,9 +20,9 @@ const originNum = `(SELECT num FROM origins WHERE origin = ?2)`
 
 // Rooms returns the rooms that were committed with Meta, in the order of their first mention.
 func (s *Store) Rooms(ctx context.Context) ([]Room, error) {
-	return query(ctx, s.stmts, "rooms", `SELECT id, name, state, reason, invite, via, target, mode FROM rooms WHERE listed = 1 ORDER BY num`,
+	return query.All(ctx, s.stmts, "rooms", `SELECT id, name, state, reason, invite, via, target, mode FROM rooms WHERE listed = 1 ORDER BY num`,
 		nil, func(r *Room) []any {
-			return []any{scanArray(r.ID[:]), &r.Name, &r.State, &r.Reason, &r.Invite, scanArray(r.Via[:]), blob(func(b []byte) error {
+			return []any{query.Array(r.ID[:]), &r.Name, &r.State, &r.Reason, &r.Invite, query.Array(r.Via[:]), query.Blob(func(b []byte) error {
 				if len(b) == 0 {
 					return nil
 				}
@@ -34,7 +35,7 @@ func (s *Store) Rooms(ctx context.Context) ([]Room, error) {
 
 // Get returns a setting, nil when there is none.
 func (s *Store) Get(ctx context.Context, key string) ([]byte, error) {
-	return first(ctx, s.asIs, "setting "+key, `SELECT value FROM settings WHERE key = ?`, args{key}, itself[[]byte])
+	return query.First(ctx, s.asIs, "setting "+key, `SELECT value FROM settings WHERE key = ?`, args{key}, query.Itself[[]byte])
 }
 
 // Settings returns the settings whose key begins with prefix, at most
@@ -44,7 +45,7 @@ func (s *Store) Settings(ctx context.Context, prefix string) (map[string][]byte,
 		key   string
 		value []byte
 	}
-	list, err := query(ctx, s.asIs, "settings", `SELECT key, value FROM settings WHERE substr(key, 1, length(?1)) = ?1 ORDER BY key LIMIT ?2`,
+	list, err := query.All(ctx, s.asIs, "settings", `SELECT key, value FROM settings WHERE substr(key, 1, length(?1)) = ?1 ORDER BY key LIMIT ?2`,
 		args{prefix, MaxSettings}, func(x *setting) []any { return []any{&x.key, &x.value} })
 	found := make(map[string][]byte, len(list))
 	for _, x := range list {
@@ -60,13 +61,13 @@ func (s *Store) Put(ctx context.Context, key string, value []byte) error {
 
 // Keys returns the room's keys, oldest first.
 func (s *Store) Keys(ctx context.Context, room ordering.RoomID) ([]ordering.RoomKey, error) {
-	return query(ctx, s.stmts, "room keys", `SELECT key FROM room_keys WHERE room = `+roomNum+` ORDER BY num`,
-		args{room[:]}, func(k *ordering.RoomKey) []any { return []any{scanArray(k[:])} })
+	return query.All(ctx, s.stmts, "room keys", `SELECT key FROM room_keys WHERE room = `+roomNum+` ORDER BY num`,
+		args{room[:]}, func(k *ordering.RoomKey) []any { return []any{query.Array(k[:])} })
 }
 
 // Size returns how many bytes the entries of a room have. It reads all of them.
 func (s *Store) Size(ctx context.Context, room ordering.RoomID) (int, error) {
-	return first(ctx, s.stmts, "size", `SELECT coalesce(sum(length(bytes)), 0) FROM entries WHERE room = `+roomNum, args{room[:]}, itself[int])
+	return query.First(ctx, s.stmts, "size", `SELECT coalesce(sum(length(bytes)), 0) FROM entries WHERE room = `+roomNum, args{room[:]}, query.Itself[int])
 }
 
 // Since returns up to limit (at most chat.MaxPage) lines stored after the one of
@@ -76,9 +77,9 @@ func (s *Store) Since(ctx context.Context, room ordering.RoomID, arrival uint64,
 	if rows, known := s.newest.since(room, arrival, bound(limit)); known {
 		return rows, nil
 	}
-	return query(ctx, s.stmts, "new lines", `SELECT `+rowColumns+` FROM entries e INDEXED BY entries_room
+	return query.All(ctx, s.stmts, "new lines", `SELECT `+rowColumns+` FROM entries e INDEXED BY entries_room
 		WHERE room = `+roomNum+` AND num > ?2 AND place IS NOT NULL AND hidden = 0 ORDER BY num LIMIT ?3`,
-		args{room[:], number(arrival), bound(limit)}, (*Row).columns)
+		args{room[:], query.Number(arrival), bound(limit)}, (*Row).columns)
 }
 
 // Find returns the line, or the preview, that an id's string names, a hidden one too.
@@ -87,13 +88,13 @@ func (s *Store) Find(ctx context.Context, room ordering.RoomID, originTag string
 	if row, known := s.newest.line(room, originTag, seq); known {
 		return row, nil
 	}
-	return s.stmts.line(ctx, room, originTag, seq)
+	return readLine(ctx, s.stmts, room, originTag, seq)
 }
 
-func (q statements) line(ctx context.Context, room ordering.RoomID, originTag string, seq uint64) (Row, error) {
+func readLine(ctx context.Context, q query.Reader, room ordering.RoomID, originTag string, seq uint64) (Row, error) {
 	const named = ` WHERE room = ` + roomNum + ` AND origin IN (SELECT num FROM origins WHERE tag = ?2) AND seq = ?3`
-	r, err := first(ctx, q, "line", `SELECT `+rowColumns+` FROM entries e`+named+` AND branch = 0 AND place IS NOT NULL
-		UNION ALL SELECT `+previewColumns+` FROM previews`+named+` LIMIT 1`, args{room[:], originTag, number(seq)}, (*Row).columns)
+	r, err := query.First(ctx, q, "line", `SELECT `+rowColumns+` FROM entries e`+named+` AND branch = 0 AND place IS NOT NULL
+		UNION ALL SELECT `+previewColumns+` FROM previews`+named+` LIMIT 1`, args{room[:], originTag, query.Number(seq)}, (*Row).columns)
 	if err == nil && r.ID == (ordering.EntryID{}) {
 		err = ErrNotFound
 	}
@@ -106,7 +107,7 @@ func (s *Store) Client(ctx context.Context, room ordering.RoomID, key [32]byte, 
 	if isNew, _ := s.stamps.isNew(room, clientNumber(key, id)); isNew {
 		return Row{}, false, nil
 	}
-	rows, err := query(ctx, s.stmts, "client line", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_stamp
+	rows, err := query.All(ctx, s.stmts, "client line", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_stamp
 		WHERE room = `+roomNum+` AND stamp = ?2 AND hidden = 0 ORDER BY place`, args{room[:], clientNumber(key, id)}, (*Row).columns)
 	for _, r := range rows {
 		if r.ClientKey == key && r.ClientID == id {
@@ -123,8 +124,8 @@ func (s *Store) Entry(ctx context.Context, room ordering.RoomID, id ordering.Ent
 		ms    uint64 // 0: not noted
 		entry *ordering.Entry
 	}
-	found, err := first(ctx, s.stmts, "entry", `SELECT arrived_ms, bytes FROM entries `+ofOrigin+`AND seq = ?3 AND branch = 0`, args{room[:], id.Origin.Bytes(), number(id.Seq)},
-		func(x *stored) []any { return []any{(*unsigned)(&x.ms), scanEntry(&x.entry)} })
+	found, err := query.First(ctx, s.stmts, "entry", `SELECT arrived_ms, bytes FROM entries `+ofOrigin+`AND seq = ?3 AND branch = 0`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq)},
+		func(x *stored) []any { return []any{(*query.Unsigned)(&x.ms), query.Entry(&x.entry)} })
 	if err == nil && found.entry == nil {
 		err = ErrNotFound
 	}
@@ -136,10 +137,10 @@ func (s *Store) Entry(ctx context.Context, room ordering.RoomID, id ordering.Ent
 
 // Writers returns whose lines were stored since a time, of the last 10,000.
 func (s *Store) Writers(ctx context.Context, room ordering.RoomID, since time.Time) ([]ordering.Origin, error) {
-	return query(ctx, s.stmts, "writers", `SELECT DISTINCT `+originBytes+` FROM (
+	return query.All(ctx, s.stmts, "writers", `SELECT DISTINCT `+originBytes+` FROM (
 			SELECT origin, arrived_ms FROM entries INDEXED BY entries_room
 				WHERE room = `+roomNum+` AND place IS NOT NULL ORDER BY num DESC LIMIT ?3) e
-		WHERE arrived_ms >= ?2`, args{room[:], since.UnixMilli(), maxLookBack}, oneOrigin)
+		WHERE arrived_ms >= ?2`, args{room[:], since.UnixMilli(), maxLookBack}, query.OneOrigin)
 }
 
 // unread selects up to limit unread lines: of the final list, then of the tail.
@@ -159,19 +160,19 @@ var (
 // Counts returns the number of shown lines in the room and of those not read,
 // which is counted up to MaxUnread.
 func (s *Store) Counts(ctx context.Context, room ordering.RoomID) (total, unread uint64, err error) {
-	n, err := first(ctx, s.stmts, "counts", countLines, args{room[:], MaxUnread}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
+	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], MaxUnread}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
 	return n[0], n[1], err
 }
 
 // Tentative returns how many lines of a room stand behind a final index, those that change others included.
 func (s *Store) Tentative(ctx context.Context, room ordering.RoomID, final uint64) (uint64, error) {
-	return first(ctx, s.stmts, "tentative lines", `SELECT count(*)`+fromShown+` AND place > ?2`, args{room[:], FinalPlace(final)}, itself[uint64])
+	return query.First(ctx, s.stmts, "tentative lines", `SELECT count(*)`+fromShown+` AND place > ?2`, args{room[:], FinalPlace(final)}, query.Itself[uint64])
 }
 
 // FirstUnread returns the first of the lines that Counts counts as unread. The
 // error is ErrNotFound when there is none.
 func (s *Store) FirstUnread(ctx context.Context, room ordering.RoomID) (ordering.EntryID, error) {
-	id, err := first(ctx, s.stmts, "first unread line", firstUnread, args{room[:]}, idColumns)
+	id, err := query.First(ctx, s.stmts, "first unread line", firstUnread, args{room[:]}, query.IDColumns)
 	if err == nil && id == (ordering.EntryID{}) {
 		err = ErrNotFound
 	}
@@ -181,7 +182,7 @@ func (s *Store) FirstUnread(ctx context.Context, room ordering.RoomID) (ordering
 // ReadUpTo returns the index up to which the final list was read without a gap, 0
 // for none of it.
 func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, error) {
-	place, err := first(ctx, s.stmts, "how far a room was read", `SELECT read_final FROM rooms WHERE id = ?`, args{room[:]}, itself[[]byte])
+	place, err := query.First(ctx, s.stmts, "how far a room was read", `SELECT read_final FROM rooms WHERE id = ?`, args{room[:]}, query.Itself[[]byte])
 	if len(place) != finalPlaceSize {
 		return 0, err
 	}
@@ -191,8 +192,8 @@ func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, err
 // Unreadable returns up to limit (at most chat.MaxPage) entries, in the order of storing, whose lines
 // are not readable and were sealed by the key.
 func (s *Store) Unreadable(ctx context.Context, room ordering.RoomID, key ordering.KeyID, limit int) ([]*ordering.Entry, error) {
-	return query(ctx, s.stmts, "unreadable lines", `SELECT bytes FROM entries INDEXED BY lines_sealed
-		WHERE room = `+roomNum+` AND sealed_by = ?2 AND readable = 0 AND branch = 0 ORDER BY num LIMIT ?3`, args{room[:], key[:], bound(limit)}, oneEntry)
+	return query.All(ctx, s.stmts, "unreadable lines", `SELECT bytes FROM entries INDEXED BY lines_sealed
+		WHERE room = `+roomNum+` AND sealed_by = ?2 AND readable = 0 AND branch = 0 ORDER BY num LIMIT ?3`, args{room[:], key[:], bound(limit)}, query.OneEntry)
 }
 
 // sealedText goes from each key id to the next: as many steps as there are keys,
@@ -208,6 +209,6 @@ const sealedText = `WITH RECURSIVE steps (id) AS (
 // Sealed returns the ids of the room keys that sealed the room's unreadable lines,
 // each once, at most MaxSealed of them.
 func (s *Store) Sealed(ctx context.Context, room ordering.RoomID) ([]ordering.KeyID, error) {
-	return query(ctx, s.stmts, "keys of unreadable lines", sealedText, args{room[:], MaxSealed},
-		func(id *ordering.KeyID) []any { return []any{scanArray(id[:])} })
+	return query.All(ctx, s.stmts, "keys of unreadable lines", sealedText, args{room[:], MaxSealed},
+		func(id *ordering.KeyID) []any { return []any{query.Array(id[:])} })
 }

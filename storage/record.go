@@ -4,6 +4,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/journal"
 )
 
 // record is a routine write as the journal has it. A later version must still read this encoding: a
@@ -27,6 +28,14 @@ func (w *Write) size() int {
 		}
 	}
 	return n
+}
+
+// readRecords returns the records of a journal after the number j.Last.
+func readRecords(j *journal.File) (records []*record, _ error) {
+	if err := j.Read(func(d *ordering.Decoder) { records = append(records, decodeRecord(d)) }); err != nil {
+		return nil, err
+	}
+	return records, nil
 }
 
 func (r *record) encode(e *ordering.Encoder) {
@@ -86,7 +95,7 @@ func decodeEntry(d *ordering.Decoder) Entry {
 	if !d.Flag() {
 		return x
 	}
-	x.Line = &Line{Sender: d.Str(maxJournalBytes), SenderKey: d.Hash(), Text: d.Str(maxJournalBytes), Bot: d.Flag(), Readable: d.Flag()}
+	x.Line = &Line{Sender: d.Str(journal.MaxBytes), SenderKey: d.Hash(), Text: d.Str(journal.MaxBytes), Bot: d.Flag(), Readable: d.Flag()}
 	d.Fill(x.Line.KeyID[:])
 	if d.Flag() {
 		x.Line.ReplyTo = new(d.ID())

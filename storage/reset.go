@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // A room whose copy here is older than what others hold of it begins anew. What
@@ -47,14 +48,14 @@ func (s *Store) SetAside(ctx context.Context, w *Write) error {
 func (t *writer) setAside(id ordering.RoomID) {
 	old := t.room(id)
 	as := t.freeAside(id)
-	t.index()
+	t.words.catchUp()
 	t.forget() // the id names another row from here on
-	t.removeFromIndex(`room = ?`, old)
-	t.exec(`DELETE FROM previews WHERE room = ?`, old)
-	t.exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
-	t.exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
+	t.words.remove(`room = ?`, old)
+	t.Exec(`DELETE FROM previews WHERE room = ?`, old)
+	t.Exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
+	t.Exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
 	for _, table := range []string{"room_keys", "receipts", "authors", "dismissed"} {
-		t.exec(`UPDATE `+table+` SET room = (SELECT num FROM rooms WHERE id = ?) WHERE room = ?`, id[:], old)
+		t.Exec(`UPDATE `+table+` SET room = (SELECT num FROM rooms WHERE id = ?) WHERE room = ?`, id[:], old)
 	}
 }
 
@@ -64,7 +65,7 @@ func (t *writer) asidesOf(id ordering.RoomID, room int64) []int64 {
 	if !known {
 		for n := range maxAside {
 			as, num := asideID(id, n+1), int64(0)
-			if t.find(`SELECT num FROM rooms WHERE id = ?`, args{as[:]}, &num) {
+			if t.Find(`SELECT num FROM rooms WHERE id = ?`, args{as[:]}, &num) {
 				asides = append(asides, num)
 			}
 		}
@@ -77,7 +78,7 @@ func (t *writer) asidesOf(id ordering.RoomID, room int64) []int64 {
 // copy of it that is set aside.
 func (t *writer) readAgain(id ordering.RoomID, room, first, last int64) {
 	for _, aside := range t.asidesOf(id, room) {
-		t.exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND num BETWEEN ? AND ? AND EXISTS (
+		t.Exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND num BETWEEN ? AND ? AND EXISTS (
 			SELECT 1 FROM entries old JOIN rooms r ON r.num = old.room
 				WHERE old.room = ? AND old.origin = entries.origin AND old.seq = entries.seq
 				AND (old.was_read = 1 OR old.place <= CASE WHEN old.place < x'01' THEN r.read_final ELSE r.read_tail END))`, room, first, last, aside)
@@ -89,7 +90,7 @@ func (t *writer) freeAside(room ordering.RoomID) (id ordering.RoomID) {
 	for n := range maxAside {
 		id = asideID(room, n+1)
 		var num int64
-		if !t.find(`SELECT num FROM rooms WHERE id = ?`, args{id[:]}, &num) {
+		if !t.Find(`SELECT num FROM rooms WHERE id = ?`, args{id[:]}, &num) {
 			return id
 		}
 	}
@@ -103,7 +104,7 @@ func (s *Store) Asides(ctx context.Context, room ordering.RoomID) ([]Aside, erro
 	var all []Aside
 	for n := range maxAside {
 		a := Aside{ID: asideID(room, n+1)}
-		num, err := first(ctx, s.stmts, "what is set aside", `SELECT num FROM rooms WHERE id = ?`, args{a.ID[:]}, itself[int64])
+		num, err := query.First(ctx, s.stmts, "what is set aside", `SELECT num FROM rooms WHERE id = ?`, args{a.ID[:]}, query.Itself[int64])
 		if err != nil {
 			return nil, err
 		}
@@ -136,27 +137,27 @@ func (s *Store) Drop(ctx context.Context, id ordering.RoomID) error {
 func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 	var num int64
 	var listed int
-	if !t.find(`SELECT num, listed FROM rooms WHERE id = ? AND (listed = 0 OR state = ?)`, args{id[:], StateDropped}, &num, &listed) {
+	if !t.Find(`SELECT num, listed FROM rooms WHERE id = ? AND (listed = 0 OR state = ?)`, args{id[:], StateDropped}, &num, &listed) {
 		return false
 	}
-	t.index()
+	t.words.catchUp()
 	t.forget()
 	const some = `num IN (SELECT num FROM entries INDEXED BY entries_room WHERE room = ? ORDER BY num LIMIT ?)`
 	if listed == 1 { // the words of a copy that was set aside are gone already
-		t.exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 0)`) // too slow for so many; Shrink erases them
-		t.removeFromIndex(some, num, maxDrops)
+		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 0)`) // too slow for so many; Shrink erases them
+		t.words.remove(some, num, maxDrops)
 	}
-	if dropped, _ := t.exec(`DELETE FROM entries WHERE `+some, num, maxDrops); dropped > 0 {
-		t.exec(setSearchable) // numbers may be given again
+	if dropped, _ := t.Exec(`DELETE FROM entries WHERE `+some, num, maxDrops); dropped > 0 {
+		t.Exec(setSearchable) // numbers may be given again
 		return true
 	}
 	t.stamps.forget(id)
 	delete(t.grown, num)
-	t.exec(`DELETE FROM settings WHERE instr(key, ?) > 0`, "/"+id.String())
-	for _, table := range findAll(t, `SELECT m.name FROM sqlite_schema m, pragma_table_info(m.name) c
-		WHERE m.type = 'table' AND m.name <> 'words' AND c.name = 'room'`, nil, itself[string]) {
-		t.exec(`DELETE FROM `+table+` WHERE room = ?`, num)
+	t.Exec(`DELETE FROM settings WHERE instr(key, ?) > 0`, "/"+id.String())
+	for _, table := range query.FindAll(t.Writer, `SELECT m.name FROM sqlite_schema m, pragma_table_info(m.name) c
+		WHERE m.type = 'table' AND m.name <> 'words' AND c.name = 'room'`, nil, query.Itself[string]) {
+		t.Exec(`DELETE FROM `+table+` WHERE room = ?`, num)
 	}
-	t.exec(`DELETE FROM rooms WHERE num = ?`, num)
+	t.Exec(`DELETE FROM rooms WHERE num = ?`, num)
 	return false
 }

@@ -10,6 +10,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/storage/datakey"
+	"tertulia/storage/internal/dbfile"
 )
 
 // wantAside fails the test unless as many copies of a room are set aside, and
@@ -217,7 +218,7 @@ func TestWordsOfVersionFourAreFoundByRoom(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	db, err := database{filepath.Join(dir, DatabaseFile), s.Key.Database()}.openWriter()
+	db, err := dbfile.File{Path: filepath.Join(dir, DatabaseFile), Key: s.Key.Database()}.OpenWriter()
 	if err != nil {
 		t.Fatal(err)
 	}

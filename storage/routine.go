@@ -6,6 +6,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 // A write is routine if it only continues chains, the final list and the control log: it has no fork, no
@@ -18,7 +19,7 @@ const maxLookups = 512
 // forecast knows where the rooms end once the database has the whole journal. It reads each fact when a write
 // first needs it; until then, no record has changed that fact. A write that is not routine ends the forecast.
 type forecast struct {
-	db     statements
+	db     query.Reader
 	stamps *stamps
 	last   int64 // the highest number of an entry; 0: not read yet
 	rooms  map[ordering.RoomID]*roomEnd
@@ -45,7 +46,7 @@ type tentative struct {
 	line bool
 }
 
-func newForecast(db statements, s *stamps) *forecast {
+func newForecast(db query.Reader, s *stamps) *forecast {
 	return &forecast{db: db, stamps: s, rooms: make(map[ordering.RoomID]*roomEnd)}
 }
 
@@ -123,13 +124,13 @@ func (f *forecast) room(id ordering.RoomID) (_ *roomEnd, err error) {
 		return r, nil
 	}
 	if f.last == 0 {
-		f.last, err = first(context.Background(), f.db, "newest entry", `SELECT coalesce(max(num), 0) FROM entries`, nil, itself[int64])
+		f.last, err = query.First(context.Background(), f.db, "newest entry", `SELECT coalesce(max(num), 0) FROM entries`, nil, query.Itself[int64])
 		if err != nil {
 			return nil, err
 		}
 	}
 	r := &roomEnd{id: id, chains: make(map[ordering.Origin]*chainEnd)}
-	r.head, err = f.db.head(context.Background(), id)
+	r.head, err = newestIndex(context.Background(), f.db, id)
 	f.rooms[id] = r
 	return r, err
 }
@@ -139,9 +140,9 @@ func (f *forecast) chain(room *roomEnd, o ordering.Origin) *chainEnd {
 	if c := room.chains[o]; c != nil {
 		return c
 	}
-	c, err := first(context.Background(), f.db, "end of a chain", `SELECT (SELECT max(seq) FROM entries `+ofOrigin+`),
+	c, err := query.First(context.Background(), f.db, "end of a chain", `SELECT (SELECT max(seq) FROM entries `+ofOrigin+`),
 		EXISTS (SELECT 1 FROM entries INDEXED BY entries_beside `+ofOrigin+`AND branch > 0)`,
-		args{room.id[:], o.Bytes()}, func(c *chainEnd) []any { return []any{(*unsigned)(&c.last), &c.forked} })
+		args{room.id[:], o.Bytes()}, func(c *chainEnd) []any { return []any{(*query.Unsigned)(&c.last), &c.forked} })
 	if err != nil || c.forked {
 		return nil
 	}
@@ -152,8 +153,8 @@ func (f *forecast) chain(room *roomEnd, o ordering.Origin) *chainEnd {
 // lookUp returns an entry that is neither emitted nor hidden, and changes no line. Otherwise, and after an
 // error, it returns zero.
 func (f *forecast) lookUp(room ordering.RoomID, id ordering.EntryID) tentative {
-	e, _ := first(context.Background(), f.db, "entry", `SELECT num, place IS NOT NULL FROM entries `+ofOrigin+
+	e, _ := query.First(context.Background(), f.db, "entry", `SELECT num, place IS NOT NULL FROM entries `+ofOrigin+
 		`AND seq = ?3 AND final IS NULL AND hidden = 0 AND about IS NULL`,
-		args{room[:], id.Origin.Bytes(), number(id.Seq)}, func(e *tentative) []any { return []any{&e.num, &e.line} })
+		args{room[:], id.Origin.Bytes(), query.Number(id.Seq)}, func(e *tentative) []any { return []any{&e.num, &e.line} })
 	return e
 }

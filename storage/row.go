@@ -5,6 +5,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 // Row is a line of a room's history with what its entry says.
@@ -53,10 +54,10 @@ const (
 
 func (r *Row) columns() []any {
 	return []any{
-		&r.Arrival, &r.Hidden, (*unsigned)(&r.Index), &r.Fate, scanArray(r.OrderHash[:]),
-		(*unsigned)(&r.Epoch), (*unsigned)(&r.Term), scanOrigin(&r.Leader), &r.Late,
-		&r.Line.Readable, scanArray(r.Line.KeyID[:]), scanArray(r.Line.SenderKey[:]), blob(r.Line.scanReply),
-		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, blob(r.Line.scanFile), &r.Line.Forwarded, &r.Line.Changes, &r.Changed, &r.Dismissed, blob(r.scanEntry),
+		&r.Arrival, &r.Hidden, (*query.Unsigned)(&r.Index), &r.Fate, query.Array(r.OrderHash[:]),
+		(*query.Unsigned)(&r.Epoch), (*query.Unsigned)(&r.Term), query.Origin(&r.Leader), &r.Late,
+		&r.Line.Readable, query.Array(r.Line.KeyID[:]), query.Array(r.Line.SenderKey[:]), query.Blob(r.Line.scanReply),
+		&r.Line.Sender, &r.Line.Text, &r.Line.Bot, query.Blob(r.Line.scanFile), &r.Line.Forwarded, &r.Line.Changes, &r.Changed, &r.Dismissed, query.Blob(r.scanEntry),
 	}
 }
 

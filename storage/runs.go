@@ -13,6 +13,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/query"
 )
 
 const (
@@ -47,7 +48,7 @@ func (s *Store) Restore(ctx context.Context, room ordering.RoomID, after uint64)
 	return func(yield func(Restored, error) bool) {
 		reading, stop := context.WithCancel(ctx)
 		parts := make(chan chan restoredPart, min(runtime.GOMAXPROCS(0), readConns-1)) // each is read while those before are used
-		go s.restore(reading, room, number(after), parts)
+		go s.restore(reading, room, query.Number(after), parts)
 		defer func() {
 			stop()
 			for part := range parts { // until all readers have ended
@@ -82,9 +83,9 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 	for {
 		var upTo int64
 		if err == nil {
-			upTo, err = first(ctx, s.asIs, "numbers of entries", `SELECT coalesce(max(num), 0) FROM
+			upTo, err = query.First(ctx, s.asIs, "numbers of entries", `SELECT coalesce(max(num), 0) FROM
 				(SELECT num FROM entries INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 ORDER BY num LIMIT ?3)`,
-				args{room[:], after, restoreEntries}, itself[int64])
+				args{room[:], after, restoreEntries}, query.Itself[int64])
 		}
 		if err == nil && upTo == 0 {
 			return
@@ -96,9 +97,9 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 			return
 		}
 		go func(after int64) {
-			entries, err := query(ctx, s.asIs, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), bytes
+			entries, err := query.All(ctx, s.asIs, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), bytes
 				FROM entries INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 AND num <= ?3 ORDER BY num`,
-				args{room[:], after, upTo, number(old)}, (*Restored).columns)
+				args{room[:], after, upTo, query.Number(old)}, (*Restored).columns)
 			part <- restoredPart{entries, err}
 		}(after)
 		after = upTo
@@ -106,8 +107,8 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 }
 
 func (r *Restored) columns() []any {
-	return []any{&r.Run, &r.Beside, (*unsigned)(&r.Recent.Index), scanArray(r.Recent.OrderHash[:]), blob(func(b []byte) error {
-		err := scanEntry(&r.Entry)(b)
+	return []any{&r.Run, &r.Beside, (*query.Unsigned)(&r.Recent.Index), query.Array(r.Recent.OrderHash[:]), query.Blob(func(b []byte) error {
+		err := query.Entry(&r.Entry)(b)
 		if err == nil && r.Recent.Index > 0 {
 			r.Recent.ID, r.Recent.Stamp = r.Entry.ID(), linear.DigestOf(r.Entry.Client)
 		}
@@ -117,9 +118,9 @@ func (r *Restored) columns() []any {
 
 // Origins returns whose entries the room has.
 func (s *Store) Origins(ctx context.Context, room ordering.RoomID) ([]ordering.Origin, error) {
-	return query(ctx, s.stmts, "authors of entries", `SELECT origin FROM origins WHERE num IN
+	return query.All(ctx, s.stmts, "authors of entries", `SELECT origin FROM origins WHERE num IN
 		(SELECT DISTINCT origin FROM entries INDEXED BY entries_place WHERE room = `+roomNum+`)
-		ORDER BY origin LIMIT ?2`, args{room[:], ordering.MaxOrigins}, oneOrigin)
+		ORDER BY origin LIMIT ?2`, args{room[:], ordering.MaxOrigins}, query.OneOrigin)
 }
 
 // runEnd is the last entry of a stored run.
@@ -139,8 +140,8 @@ const (
 
 // runEnds runs a statement of selectEnds and ofOrigin; values are its parameters from ?3 on.
 func (s *Store) runEnds(ctx context.Context, room ordering.RoomID, o ordering.Origin, text string, values ...any) ([]runEnd, error) {
-	ends, err := query(ctx, s.asIs, "ends of runs", text, append(args{room[:], o.Bytes()}, values...), func(e *runEnd) []any {
-		return []any{&e.num, &e.seq, &e.length, scanArray(e.sig[:]), scanEntry(&e.only)}
+	ends, err := query.All(ctx, s.asIs, "ends of runs", text, append(args{room[:], o.Bytes()}, values...), func(e *runEnd) []any {
+		return []any{&e.num, &e.seq, &e.length, query.Array(e.sig[:]), query.Entry(&e.only)}
 	})
 	for i := range ends {
 		ends[i].origin = o
@@ -159,7 +160,7 @@ type cursor struct {
 // beside walks the runs of an origin that are beside its chain. There are few.
 func (s *Store) beside(ctx context.Context, room ordering.RoomID, w ordering.Want, high int64) (*cursor, error) {
 	ahead, err := s.runEnds(ctx, room, w.Origin, selectEnds+`INDEXED BY entries_beside `+ofOrigin+
-		`AND branch > 0 AND seq > ?3 AND run > 0 AND num <= ?4 ORDER BY num LIMIT ?5`, number(w.After), high, maxBeside)
+		`AND branch > 0 AND seq > ?3 AND run > 0 AND num <= ?4 ORDER BY num LIMIT ?5`, query.Number(w.After), high, maxBeside)
 	return &cursor{ahead: ahead}, err
 }
 
@@ -167,7 +168,7 @@ func (s *Store) beside(ctx context.Context, room ordering.RoomID, w ordering.Wan
 func (s *Store) holding(ctx context.Context, room ordering.RoomID, w ordering.Want) (*cursor, error) {
 	seq := w.After + 1
 	ends, err := s.runEnds(ctx, room, w.Origin, selectEnds+ofOrigin+`AND seq BETWEEN ?3 AND ?4 AND run > seq - ?3 ORDER BY seq LIMIT ?5`,
-		number(seq), number(seq+ordering.MaxRunEntries-1), maxBeside)
+		query.Number(seq), query.Number(seq+ordering.MaxRunEntries-1), maxBeside)
 	if err != nil {
 		return nil, err
 	}
@@ -187,7 +188,7 @@ func (s *Store) holding(ctx context.Context, room ordering.RoomID, w ordering.Wa
 func (c *cursor) fill(ctx context.Context, s *Store, room ordering.RoomID, after uint64, high int64) (err error) {
 	c.chunk = min(max(1, 2*c.chunk), maxAhead)
 	c.ahead, err = s.runEnds(ctx, room, c.origin, selectEnds+ofOrigin+`AND seq > ?3 AND branch = 0 AND run > 0 AND num <= ?4 ORDER BY seq LIMIT ?5`,
-		number(after), high, c.chunk)
+		query.Number(after), high, c.chunk)
 	c.full = len(c.ahead) == c.chunk
 	return err
 }
@@ -195,10 +196,14 @@ func (c *cursor) fill(ctx context.Context, s *Store, room ordering.RoomID, after
 // cursors is a heap; the run that was accepted first is on top.
 type cursors []*cursor
 
-func (c cursors) Len() int           { return len(c) }
+func (c cursors) Len() int { return len(c) }
+
 func (c cursors) Less(i, j int) bool { return c[i].ahead[0].num < c[j].ahead[0].num }
-func (c cursors) Swap(i, j int)      { c[i], c[j] = c[j], c[i] }
-func (c *cursors) Push(x any)        { *c = append(*c, x.(*cursor)) }
+
+func (c cursors) Swap(i, j int) { c[i], c[j] = c[j], c[i] }
+
+func (c *cursors) Push(x any) { *c = append(*c, x.(*cursor)) }
+
 func (c *cursors) Pop() any {
 	old := *c
 	last := old[len(old)-1]
@@ -224,7 +229,7 @@ func (s *Store) Runs(ctx context.Context, room ordering.RoomID, wants []ordering
 }
 
 func (s *Store) runs(ctx context.Context, room ordering.RoomID, wants []ordering.Want, limitBytes int, yield func(ordering.Run, error) bool) error {
-	high, err := first(ctx, s.stmts, "newest entry", `SELECT coalesce(max(num), 0) FROM entries WHERE room = `+roomNum, args{room[:]}, itself[int64])
+	high, err := query.First(ctx, s.stmts, "newest entry", `SELECT coalesce(max(num), 0) FROM entries WHERE room = `+roomNum, args{room[:]}, query.Itself[int64])
 	if err != nil {
 		return err
 	}
@@ -285,9 +290,9 @@ func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (orderi
 	if e.only != nil {
 		return ordering.Run{Entries: []*ordering.Entry{e.only}, Sig: e.sig}, nil
 	}
-	all, err := query(ctx, s.asIs, "run", `SELECT num, bytes FROM entries `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
-		args{room[:], e.origin.Bytes(), number(e.seq - uint64(e.length) + 1), number(e.seq)},
-		func(n *accepted) []any { return []any{&n.num, scanEntry(&n.Entry.Entry)} })
+	all, err := query.All(ctx, s.asIs, "run", `SELECT num, bytes FROM entries `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
+		args{room[:], e.origin.Bytes(), query.Number(e.seq - uint64(e.length) + 1), query.Number(e.seq)},
+		func(n *accepted) []any { return []any{&n.num, query.Entry(&n.Entry.Entry)} })
 	if err != nil {
 		return ordering.Run{}, err
 	}
@@ -307,8 +312,8 @@ func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (orderi
 // Newest returns the runs that hold the last n lines (at most chat.MaxPage) of
 // the room, in acceptance order.
 func (s *Store) Newest(ctx context.Context, room ordering.RoomID, n int) ([]ordering.Run, error) {
-	ids, err := query(ctx, s.stmts, "newest lines", `SELECT `+originBytes+`, seq`+fromShown+` ORDER BY place DESC LIMIT ?2`,
-		args{room[:], bound(n)}, idColumns)
+	ids, err := query.All(ctx, s.stmts, "newest lines", `SELECT `+originBytes+`, seq`+fromShown+` ORDER BY place DESC LIMIT ?2`,
+		args{room[:], bound(n)}, query.IDColumns)
 	if err != nil {
 		return nil, err
 	}

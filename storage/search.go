@@ -12,6 +12,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/ordering"
+	"tertulia/storage/internal/dbfile"
+	"tertulia/storage/internal/query"
 )
 
 // Limits of the text searched for.
@@ -66,7 +68,7 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 	}
 	var room int64
 	if f.Room != nil {
-		if room, err = first(ctx, now, "room", `SELECT num FROM rooms WHERE id = ?`, args{f.Room[:]}, itself[int64]); room == 0 {
+		if room, err = query.First(ctx, now, "room", `SELECT num FROM rooms WHERE id = ?`, args{f.Room[:]}, query.Itself[int64]); room == 0 {
 			return nil, err
 		}
 		match += fmt.Sprintf(` AND room : "%d"`, room)
@@ -78,8 +80,8 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 	case traits == nil:
 		text = searchWords
 	}
-	return query(ctx, now, "search", text, append(args{bound(limit), number(cmp.Or(f.Before, math.MaxInt64)), among}, traits...), func(h *Hit) []any {
-		return append([]any{scanArray(h.Room[:])}, h.columns()...)
+	return query.All(ctx, now, "search", text, append(args{bound(limit), query.Number(cmp.Or(f.Before, math.MaxInt64)), among}, traits...), func(h *Hit) []any {
+		return append([]any{query.Array(h.Room[:])}, h.columns()...)
 	})
 }
 
@@ -90,15 +92,15 @@ func (s *Store) Senders(ctx context.Context, room ordering.RoomID) ([]Author, er
 	if err != nil {
 		return nil, err
 	}
-	return query(ctx, now, "senders", `SELECT sender_key, sender FROM entries WHERE num IN (SELECT max(num) FROM traits WHERE room = `+roomNum+` GROUP BY person)
-		LIMIT ?2`, args{room[:], MaxAuthors}, func(a *Author) []any { return []any{scanArray(a.Person[:]), &a.Name} })
+	return query.All(ctx, now, "senders", `SELECT sender_key, sender FROM entries WHERE num IN (SELECT max(num) FROM traits WHERE room = `+roomNum+` GROUP BY person)
+		LIMIT ?2`, args{room[:], MaxAuthors}, func(a *Author) []any { return []any{query.Array(a.Person[:]), &a.Name} })
 }
 
 // indexed returns statements that find all lines in the index. On a full disk, the newest are missing.
-func (s *Store) indexed(ctx context.Context) (statements, error) {
-	now := s.stmts.current(ctx)
+func (s *Store) indexed(ctx context.Context) (query.Reader, error) {
+	now := s.stmts.Current(ctx)
 	if s.unindexed.Load() {
-		if err := s.do(ctx, "index words", (*writer).index); err != nil && chat.CodeOf(err) != chat.CodeDisk {
+		if err := s.do(ctx, "index words", indexWords); err != nil && chat.CodeOf(err) != chat.CodeDisk {
 			return now, err
 		}
 	}
@@ -106,7 +108,7 @@ func (s *Store) indexed(ctx context.Context) (statements, error) {
 }
 
 var contentBits = map[chat.Content]int{
-	chat.HasFile: contentPicture | contentDocument, chat.HasPicture: contentPicture, chat.HasDocument: contentDocument, chat.HasLink: contentLink,
+	chat.HasFile: dbfile.ContentPicture | dbfile.ContentDocument, chat.HasPicture: dbfile.ContentPicture, chat.HasDocument: dbfile.ContentDocument, chat.HasLink: dbfile.ContentLink,
 }
 
 // traits returns the values of hasTraits, nil if f asks for none.
@@ -123,7 +125,7 @@ func (f *Filter) traits() args {
 		until = f.Until.UnixMilli()
 	}
 	content, corrections := contentBits[f.Has], f.Text != "" || f.Has == chat.HasLink
-	return args{persons, f.Since.UnixMilli(), until, content, corrections, content & contentLink}
+	return args{persons, f.Since.UnixMilli(), until, content, corrections, content & dbfile.ContentLink}
 }
 
 // quoteWords quotes a person's words for FTS5: each a phrase whose last word is a prefix. Words

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/ordering"
+	"tertulia/storage/internal/dbfile"
 )
 
 func found(t *testing.T, s *Store, text string) (all []string) {
@@ -63,8 +64,8 @@ func TestFilesFromBeforeTheirIndexAreFoundUntilTheyAreForgotten(t *testing.T) {
 	e.Line.File = &ordering.File{Name: "plan.pdf"}
 	keep(t, s, &Write{Room: room, Meta: &Room{ID: room, State: "joined"}, Entries: []Entry{e}})
 	err := s.do(t.Context(), "migrate again", func(w *writer) {
-		w.index()
-		w.fail(w.conn.Exec(`DROP TABLE traits; INSERT INTO words (words) VALUES ('rebuild');` + mustRead("migrations/0019.sql")))
+		w.words.catchUp()
+		w.Fail(w.Conn.Exec(`DROP TABLE traits; INSERT INTO words (words) VALUES ('rebuild');` + dbfile.Migrations[18]))
 	})
 	for _, want := range []int{1, 0} {
 		if err != nil {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"tertulia/storage/datakey"
+	"tertulia/storage/internal/datadir"
 )
 
 func TestADatabaseOfAnEarlierVersionShrinksWhenItIsOpened(t *testing.T) {
@@ -19,12 +20,12 @@ func TestADatabaseOfAnEarlierVersionShrinksWhenItIsOpened(t *testing.T) {
 	if err := errors.Join(err, s.Close()); err != nil {
 		t.Fatal(err)
 	}
-	before, _ := size(filepath.Join(dir, DatabaseFile))
+	before, _ := datadir.Size(filepath.Join(dir, DatabaseFile))
 	if s, err = Open(dir, datakey.Access{}); err != nil {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	after, _ := size(filepath.Join(dir, DatabaseFile))
+	after, _ := datadir.Size(filepath.Join(dir, DatabaseFile))
 	if small, err := s.Get(t.Context(), "small"); err != nil || len(small) != 1 || after > before/4 {
 		t.Errorf("%d bytes became %d, with %v, %v", before, after, small, err)
 	}

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/datadir"
+	"tertulia/storage/internal/query"
 )
 
 // Space returns how many bytes the files in the data directory dir take, and how many more
@@ -28,7 +30,7 @@ func Space(dir string) (used, free uint64, err error) {
 		return err
 	})
 	if err == nil {
-		free, err = freeSpace(dir)
+		free, err = datadir.FreeSpace(dir)
 	}
 	if err != nil {
 		return 0, 0, fmt.Errorf("storage: measure %s: %w", dir, err)
@@ -38,7 +40,7 @@ func Space(dir string) (used, free uint64, err error) {
 
 // Fits reports whether the disk of dir has so many bytes free, or does not tell.
 func Fits(dir string, bytes uint64) bool {
-	free, err := freeSpace(dir)
+	free, err := datadir.FreeSpace(dir)
 	return err != nil || free >= bytes
 }
 
@@ -50,7 +52,7 @@ const (
 // Estimate returns about how many bytes a room takes in the database, without reading all of it.
 func (s *Store) Estimate(ctx context.Context, room ordering.RoomID) (int64, error) {
 	const ofRoom = ` FROM entries INDEXED BY entries_room WHERE room = ` + roomNum
-	return first(ctx, s.stmts, "size", `SELECT CAST((SELECT count(*)`+ofRoom+`) * (?3 + coalesce(avg(size), 0)) AS INTEGER)
+	return query.First(ctx, s.stmts, "size", `SELECT CAST((SELECT count(*)`+ofRoom+`) * (?3 + coalesce(avg(size), 0)) AS INTEGER)
 		FROM (SELECT length(bytes) + 2 * length(text) + coalesce(length(record), 0) AS size`+ofRoom+` ORDER BY num DESC LIMIT ?2)`,
-		args{room[:], sampledEntries, rowBytes}, itself[int64])
+		args{room[:], sampledEntries, rowBytes}, query.Itself[int64])
 }

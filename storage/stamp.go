@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/query"
 )
 
 // stamp tells repeats: a client's key, id and payload hash as two indexed numbers.
@@ -71,7 +72,7 @@ func (s *stamps) add(room ordering.RoomID, st stamp) {
 }
 
 // addNew is add for a line on its way to the journal. It reports whether the line is certainly no repeat.
-func (s *stamps) addNew(db statements, room *roomEnd, st stamp) bool {
+func (s *stamps) addNew(db query.Reader, room *roomEnd, st stamp) bool {
 	if st.client == nil {
 		return true
 	}
@@ -88,14 +89,14 @@ func (s *stamps) addNew(db statements, room *roomEnd, st stamp) bool {
 const maxStampsAwaited = 4096
 
 // begin has the stamps of a room read. Until that has succeeded, its lines go to the database.
-func (s *stamps) begin(db statements, room *roomEnd) {
+func (s *stamps) begin(db query.Reader, room *roomEnd) {
 	id, r := room.id, &roomStamps{added: make(map[int32]bool)}
 	s.mu.Lock()
 	s.rooms[id] = r
 	s.mu.Unlock()
 	load := func() {
-		stored, err := query(context.Background(), db, "stamps", `SELECT stamp >> 32 FROM entries INDEXED BY lines_stamp
-			WHERE room = `+roomNum+` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`, args{id[:]}, itself[int32])
+		stored, err := query.All(context.Background(), db, "stamps", `SELECT stamp >> 32 FROM entries INDEXED BY lines_stamp
+			WHERE room = `+roomNum+` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`, args{id[:]}, query.Itself[int32])
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if err == nil {

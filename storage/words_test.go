@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/storage/internal/datadir"
 )
 
 func TestAFileThatOneMayNotUseIsNamed(t *testing.T) {
@@ -18,7 +19,7 @@ func TestAFileThatOneMayNotUseIsNamed(t *testing.T) {
 }
 
 func TestAStartOnAFullDiskSaysToStartAgain(t *testing.T) {
-	err := StartError("/data", diskError("/data", syscall.ENOSPC))
+	err := StartError("/data", datadir.Explain("/data", syscall.ENOSPC))
 	if e, ok := errors.AsType[*chat.Error](err); !ok || e.Hint != "Free some space and start again." {
 		t.Errorf("%v", err)
 	}

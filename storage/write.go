@@ -6,23 +6,26 @@ import (
 	"reflect"
 	"time"
 
-	"github.com/ncruces/go-sqlite3"
 	"github.com/ncruces/go-sqlite3/driver"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/datadir"
+	"tertulia/storage/internal/dbfile"
+	"tertulia/storage/internal/query"
 )
+
+// args are the values of a statement.
+type args = []any
 
 // writer makes the changes of jobs. One goroutine at a time has it.
 //
-// The first error of a job stays in err. From then on no statement runs, those that
-// read find nothing, and commit undoes the job. So the methods need not check each step.
+// The first error of a job stays in Err, and commit undoes the job. So the methods need not check each step.
 type writer struct {
-	conn      *sqlite3.Conn
-	prepared  map[string]*sqlite3.Stmt // by text
-	log       *wal
+	*query.Writer
+	words     wordIndex
+	log       *dbfile.Log
 	stamps    *stamps
 	journaled uint64 // the number of the newest record that the database has
-	err       error
 
 	rooms     map[ordering.RoomID]int64
 	origins   map[ordering.Origin]int64
@@ -34,23 +37,23 @@ type writer struct {
 	grown     map[int64]bool            // rooms that may have enough entries for another outline
 	scrub     bool                      // the log has texts that were erased
 	scrubAt   time.Time                 // not to be tried before
-	unindexed int                       // bytes of text whose words are not indexed, at most
 }
 
 // newWriter takes a connection that nobody else uses until close.
 func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
-	t := &writer{prepared: make(map[string]*sqlite3.Stmt), stamps: s, grown: make(map[int64]bool)}
+	t := &writer{Writer: &query.Writer{}, stamps: s, grown: make(map[int64]bool)}
+	t.words.db = t.Writer
 	t.forget()
-	t.err = conn.Raw(func(c any) (err error) {
-		t.conn = c.(driver.Conn).Raw()
-		t.log, err = walOf(t.conn)
+	t.Err = conn.Raw(func(c any) (err error) {
+		t.Conn = c.(driver.Conn).Raw()
+		t.log, err = dbfile.LogOf(t.Conn)
 		return err
 	})
-	t.find(`SELECT up_to FROM journaled`, nil, &t.journaled)
-	for _, room := range findAll(t, `SELECT room FROM control`, nil, itself[int64]) {
+	t.Find(`SELECT up_to FROM journaled`, nil, &t.journaled)
+	for _, room := range query.FindAll(t.Writer, `SELECT room FROM control`, nil, query.Itself[int64]) {
 		t.grown[room] = true
 	}
-	return t, t.err
+	return t, t.Err
 }
 
 // forget drops what may not have become durable.
@@ -59,54 +62,38 @@ func (t *writer) forget() {
 	t.origins = map[ordering.Origin]int64{}
 	t.previewed = nil
 	t.asides = map[int64][]int64{}
-	t.unindexed++ // perhaps
-}
-
-// fail sets err, unless it is set.
-func (t *writer) fail(err error) {
-	if t.err == nil {
-		t.err = err
-	}
-}
-
-// failed reports whether the job has failed; if so, it adds to err what was being done.
-func (t *writer) failed(format string, args ...any) bool {
-	if t.err == nil {
-		return false
-	}
-	t.err = fmt.Errorf("%s: %w", fmt.Sprintf(format, args...), t.err)
-	return true
+	t.words.unindexed++ // perhaps
 }
 
 // commit applies the records of a round and then the jobs, in one transaction. A job that fails by itself
 // gets its error in job.err and leaves no trace; the error returned is the disk's, and then nothing is kept.
 func (t *writer) commit(r *round, group []*job) error {
-	t.err = nil
+	t.Err = nil
 	t.news, t.now = make(map[ordering.RoomID]*news), &news{} // those of records were told already
-	t.exec(`BEGIN IMMEDIATE`)
+	t.Exec(`BEGIN IMMEDIATE`)
 	t.keepBacklog(r)
 	for _, j := range group {
 		t.run(j, len(group) == 1 && r.upTo == t.journaled)
 	}
-	if t.unindexed > maxUnindexed {
-		t.index()
+	if t.words.unindexed > maxUnindexed {
+		t.words.catchUp()
 	}
-	t.log.lazy = !r.synced
-	t.exec(`COMMIT`)
-	t.log.lazy = false
-	if t.err == nil {
+	t.log.Lazy = !r.synced
+	t.Exec(`COMMIT`)
+	t.log.Lazy = false
+	if t.Err == nil {
 		t.journaled = r.upTo
 	}
-	if t.err == nil && r.synced {
-		t.err = t.log.syncEarlier()
+	if t.Err == nil && r.synced {
+		t.Err = t.log.SyncEarlier()
 	}
-	if !t.failed("storage: commit") {
+	if !t.Failed("storage: commit") {
 		return nil
 	}
-	err := t.err
+	err := t.Err
 	t.forget()
-	t.err = nil
-	t.exec(`ROLLBACK`) // fails where SQLite has done it already
+	t.Err = nil
+	t.Exec(`ROLLBACK`) // fails where SQLite has done it already
 	return err
 }
 
@@ -114,27 +101,27 @@ func (t *writer) commit(r *round, group []*job) error {
 // savepoint: the transaction is one.
 func (t *writer) run(j *job, alone bool) {
 	if !alone {
-		t.exec(`SAVEPOINT job`)
+		t.Exec(`SAVEPOINT job`)
 	}
-	if t.err != nil {
+	if t.Err != nil {
 		return
 	}
 	j.apply(t)
-	if t.err != nil {
-		if isDisk(t.err) {
+	if t.Err != nil {
+		if datadir.IsDisk(t.Err) {
 			return
 		}
-		j.err, t.err = fmt.Errorf("storage: %s: %w", j.task, t.err), nil
+		j.err, t.Err = fmt.Errorf("storage: %s: %w", j.task, t.Err), nil
 		t.forget()
 		if alone {
-			t.exec(`ROLLBACK`)
-			t.exec(`BEGIN IMMEDIATE`) // so that there is one to commit
+			t.Exec(`ROLLBACK`)
+			t.Exec(`BEGIN IMMEDIATE`) // so that there is one to commit
 		} else {
-			t.exec(`ROLLBACK TO job`)
+			t.Exec(`ROLLBACK TO job`)
 		}
 	}
 	if !alone {
-		t.exec(`RELEASE job`)
+		t.Exec(`RELEASE job`)
 	}
 }
 
@@ -142,9 +129,9 @@ func (t *writer) run(j *job, alone bool) {
 func (t *writer) apply(w *Write) {
 	for key, value := range w.Put {
 		if value == nil {
-			t.exec(`DELETE FROM settings WHERE key = ?`, key)
+			t.Exec(`DELETE FROM settings WHERE key = ?`, key)
 		} else {
-			t.exec(`INSERT INTO settings (key, value) VALUES (?, ?) ON CONFLICT DO UPDATE SET value = excluded.value`, key, value)
+			t.Exec(`INSERT INTO settings (key, value) VALUES (?, ?) ON CONFLICT DO UPDATE SET value = excluded.value`, key, value)
 		}
 	}
 	if reflect.DeepEqual(w, &Write{Room: w.Room, Put: w.Put}) {
@@ -161,16 +148,16 @@ func (t *writer) apply(w *Write) {
 		t.keepRoom(room, w.Meta)
 	}
 	for _, k := range w.Keys {
-		t.exec(`INSERT INTO room_keys (room, key) VALUES (?, ?) ON CONFLICT DO NOTHING`, room, k[:])
+		t.Exec(`INSERT INTO room_keys (room, key) VALUES (?, ?) ON CONFLICT DO NOTHING`, room, k[:])
 	}
 	for i := range w.Read {
 		r := &w.Read[i]
-		t.exec(`INSERT INTO receipts (room, device, person, name, up_to, signed, sig) VALUES (?, ?, ?, ?, ?, ?, ?)
+		t.Exec(`INSERT INTO receipts (room, device, person, name, up_to, signed, sig) VALUES (?, ?, ?, ?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET name = excluded.name, up_to = excluded.up_to, signed = excluded.signed, sig = excluded.sig
-			WHERE excluded.up_to > up_to`, room, r.Device[:], r.Person[:], r.Name, number(r.UpTo), r.Signed[:], r.Sig[:])
+			WHERE excluded.up_to > up_to`, room, r.Device[:], r.Person[:], r.Name, query.Number(r.UpTo), r.Signed[:], r.Sig[:])
 	}
 	for _, a := range w.Authors {
-		t.exec(`INSERT INTO authors (room, device, person, name, marks, namesake, namesake_line, namesake_ms) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+		t.Exec(`INSERT INTO authors (room, device, person, name, marks, namesake, namesake_line, namesake_ms) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
 			ON CONFLICT DO UPDATE SET name = excluded.name, marks = marks | excluded.marks,
 				namesake = excluded.namesake, namesake_line = excluded.namesake_line, namesake_ms = excluded.namesake_ms`,
 			room, a.Device[:], a.Person[:], a.Name, a.Marks, a.Namesake.Of[:], a.Namesake.Line, a.Namesake.SeenMS)
@@ -192,7 +179,7 @@ func (t *writer) apply(w *Write) {
 
 func (t *writer) keepSeen(room int64, seen []ordering.Seen) {
 	for _, s := range seen {
-		t.exec(`INSERT OR REPLACE INTO seen (room, origin, seq, pledge) VALUES (?, ?, ?, ?)`,
+		t.Exec(`INSERT OR REPLACE INTO seen (room, origin, seq, pledge) VALUES (?, ?, ?, ?)`,
 			room, t.origin(s.Origin), int64(s.Seq), ordering.EncodePledge(s.Pledge))
 	}
 }
@@ -202,7 +189,7 @@ func (t *writer) keepRoom(num int64, r *Room) {
 	if len(r.Target) > 0 {
 		target.Vector(r.Target)
 	}
-	t.exec(`UPDATE rooms SET listed = 1, name = ?, state = ?, reason = ?, invite = ?, via = ?, target = ?, mode = ? WHERE num = ?`,
+	t.Exec(`UPDATE rooms SET listed = 1, name = ?, state = ?, reason = ?, invite = ?, via = ?, target = ?, mode = ? WHERE num = ?`,
 		r.Name, r.State, r.Reason, r.Invite, r.Via[:], target.B, int(r.Mode), num)
 }
 
@@ -210,8 +197,8 @@ func (t *writer) keepRoom(num int64, r *Room) {
 func (t *writer) room(id ordering.RoomID) int64 {
 	num, ok := t.rooms[id]
 	if !ok {
-		if !t.find(`SELECT num FROM rooms WHERE id = ?`, args{id[:]}, &num) {
-			_, num = t.exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
+		if !t.Find(`SELECT num FROM rooms WHERE id = ?`, args{id[:]}, &num) {
+			_, num = t.Exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
 		}
 		t.rooms[id] = num
 	}
@@ -224,8 +211,8 @@ const findOrigin = `SELECT num FROM origins WHERE origin = ?`
 func (t *writer) origin(o ordering.Origin) int64 {
 	num, ok := t.origins[o]
 	if !ok {
-		if !t.find(findOrigin, args{o.Bytes()}, &num) {
-			_, num = t.exec(`INSERT INTO origins (origin, tag) VALUES (?, ?)`, o.Bytes(), ordering.OriginTag(o))
+		if !t.Find(findOrigin, args{o.Bytes()}, &num) {
+			_, num = t.Exec(`INSERT INTO origins (origin, tag) VALUES (?, ?)`, o.Bytes(), ordering.OriginTag(o))
 		}
 		t.origins[o] = num
 	}

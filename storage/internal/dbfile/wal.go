@@ -1,4 +1,4 @@
-package storage
+package dbfile
 
 import (
 	"fmt"
@@ -30,33 +30,33 @@ type encrypted struct{ vfs.VFS }
 func (e encrypted) OpenFilename(name *vfs.Filename, flags vfs.OpenFlag) (vfs.File, vfs.OpenFlag, error) {
 	f, flags, err := vfsutil.WrapOpenFilename(e.VFS, name, flags)
 	if err == nil && flags&vfs.OPEN_WAL != 0 {
-		f = &wal{File: f}
+		f = &Log{File: f}
 	}
 	return f, flags, err
 }
 
-// wal is a write-ahead log. The frames of a commit get to the file when SQLite syncs it, which it does
+// Log is a write-ahead log. The frames of a commit get to the file when SQLite syncs it, which it does
 // before it tells other connections of them (synchronous = FULL). It may write the end of the last frame
 // after that, so only what begins with a frame waits.
-type wal struct {
+type Log struct {
 	vfs.File
 	pieces []byte
 	at     int64 // where the pieces belong
-	lazy   bool  // the commit under way may be lost with the power, but not before those that follow it
-	synced bool  // no commit may be lost; a killed process may have left one
+	Lazy   bool  // the commit under way may be lost with the power, but not before those that follow it
+	Synced bool  // no commit may be lost; a killed process may have left one
 
 	sole   bool   // nobody else writes the file, so blocks that were read stay as they are
 	read   []byte // the blocks that were read last
 	readAt int64
 }
 
-// walOf returns the log of the connection that writes.
-func walOf(conn *sqlite3.Conn) (*wal, error) {
+// LogOf returns the log of the connection that writes.
+func LogOf(conn *sqlite3.Conn) (*Log, error) {
 	file, err := conn.FileControl("main", sqlite3.FCNTL_JOURNAL_POINTER)
 	if err != nil {
 		return nil, err
 	}
-	w, ok := file.(*wal)
+	w, ok := file.(*Log)
 	if !ok {
 		return nil, fmt.Errorf("storage: the log is a %T", file)
 	}
@@ -64,7 +64,8 @@ func walOf(conn *sqlite3.Conn) (*wal, error) {
 	return w, nil
 }
 
-func (w *wal) WriteAt(p []byte, at int64) (int, error) {
+// WriteAt implements vfs.File.
+func (w *Log) WriteAt(p []byte, at int64) (int, error) {
 	w.read = w.read[:0]
 	if at != w.at+int64(len(w.pieces)) || len(w.pieces)+len(p) > walPieces {
 		if err := w.flush(); err != nil {
@@ -79,7 +80,7 @@ func (w *wal) WriteAt(p []byte, at int64) (int, error) {
 	return len(p), nil
 }
 
-func (w *wal) flush() error {
+func (w *Log) flush() error {
 	if len(w.pieces) == 0 {
 		return nil
 	}
@@ -88,7 +89,8 @@ func (w *wal) flush() error {
 	return err
 }
 
-func (w *wal) ReadAt(p []byte, at int64) (int, error) {
+// ReadAt implements vfs.File.
+func (w *Log) ReadAt(p []byte, at int64) (int, error) {
 	if err := w.flush(); err != nil {
 		return 0, err
 	}
@@ -100,7 +102,7 @@ func (w *wal) ReadAt(p []byte, at int64) (int, error) {
 
 // readBlocks reads the two blocks over which a page lies. Whole blocks need no lock, and the first one was
 // mostly decrypted for the page before.
-func (w *wal) readBlocks(at int64) bool {
+func (w *Log) readBlocks(at int64) bool {
 	kept := 0
 	if len(w.read) > 0 && at == w.readAt+walBlock {
 		kept = copy(w.read, w.read[walBlock:])
@@ -112,26 +114,28 @@ func (w *wal) readBlocks(at int64) bool {
 	return len(w.read) > 0
 }
 
-func (w *wal) Sync(flags vfs.SyncFlag) error {
+// Sync implements vfs.File.
+func (w *Log) Sync(flags vfs.SyncFlag) error {
 	commits := len(w.pieces) > 0 // else it is the head of a new log, or a checkpoint
-	w.synced = false
-	if err := w.flush(); err != nil || commits && w.lazy {
+	w.Synced = false
+	if err := w.flush(); err != nil || commits && w.Lazy {
 		return err
 	}
 	err := w.File.Sync(flags)
-	w.synced = err == nil
+	w.Synced = err == nil
 	return err
 }
 
-// syncEarlier syncs lazy commits. A later commit does so only if it changes something.
-func (w *wal) syncEarlier() error {
-	if w.synced {
+// SyncEarlier syncs lazy commits. A later commit does so only if it changes something.
+func (w *Log) SyncEarlier() error {
+	if w.Synced {
 		return nil
 	}
-	return w.Sync(vfs.SYNC_FULL) // as SQLite does, see database.uri
+	return w.Sync(vfs.SYNC_FULL) // as SQLite does, see File.uri
 }
 
-func (w *wal) Truncate(size int64) error {
+// Truncate implements vfs.File.
+func (w *Log) Truncate(size int64) error {
 	w.read = w.read[:0]
 	if err := w.flush(); err != nil {
 		return err
@@ -139,14 +143,16 @@ func (w *wal) Truncate(size int64) error {
 	return w.File.Truncate(size)
 }
 
-func (w *wal) Size() (int64, error) {
+// Size implements vfs.File.
+func (w *Log) Size() (int64, error) {
 	if err := w.flush(); err != nil {
 		return 0, err
 	}
 	return w.File.Size()
 }
 
-func (w *wal) Close() error {
+// Close implements vfs.File.
+func (w *Log) Close() error {
 	err := w.flush()
 	if closeErr := w.File.Close(); err == nil {
 		err = closeErr

@@ -1,4 +1,4 @@
-package storage
+package dbfile
 
 import (
 	"testing"
@@ -24,7 +24,7 @@ func (f *countedFile) Sync(vfs.SyncFlag) error {
 
 func TestOnlyTheFramesOfALazyCommitAreNotSynced(t *testing.T) {
 	f := &countedFile{}
-	w := &wal{File: f, lazy: true}
+	w := &Log{File: f, Lazy: true}
 	for _, step := range []struct {
 		what          string
 		at            int64

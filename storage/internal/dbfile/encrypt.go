@@ -1,4 +1,4 @@
-package storage
+package dbfile
 
 import (
 	"context"
@@ -12,16 +12,18 @@ import (
 
 	"github.com/ncruces/go-sqlite3"
 	"github.com/ncruces/go-sqlite3/driver"
+
+	"tertulia/storage/internal/datadir"
 )
 
-// plainMagic begins a database that a version before encryption wrote.
-const plainMagic = "SQLite format 3\x00"
+// PlainMagic begins a database that a version before encryption wrote.
+const PlainMagic = "SQLite format 3\x00"
 
 const copyPagesAtOnce = 1024 // of 4 KiB; between them, a copy can be interrupted
 
-// readHead returns as many of a file's first bytes as plainMagic has, fewer when
+// ReadHead returns as many of a file's first bytes as PlainMagic has, fewer when
 // there are no more.
-func readHead(path string) ([]byte, error) {
+func ReadHead(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
@@ -30,50 +32,50 @@ func readHead(path string) ([]byte, error) {
 		return nil, fmt.Errorf("storage: open %s: %w", path, err)
 	}
 	defer f.Close()
-	return io.ReadAll(io.LimitReader(f, int64(len(plainMagic))))
+	return io.ReadAll(io.LimitReader(f, int64(len(PlainMagic))))
 }
 
-// encrypt puts an encrypted copy of the plain database at d.path in its place.
+// Encrypt puts an encrypted copy of the plain database at d.path in its place.
 // Interrupted, it is done again by the next start: the plain database is whole
 // until the last step, and the encrypted one from then on.
-func (d database) encrypt(ctx context.Context) error {
-	plain, copied := database{path: d.path}, database{path: d.path + ".new", key: d.key}
-	if err := copied.remove(); err != nil { // of a start that was interrupted
+func (d File) Encrypt(ctx context.Context) error {
+	plain, copied := File{Path: d.Path}, File{Path: d.Path + ".new", Key: d.Key}
+	if err := copied.Remove(); err != nil { // of a start that was interrupted
 		return err
 	}
-	if err := createPrivate(copied.path); err != nil {
+	if err := datadir.CreatePrivate(copied.Path); err != nil {
 		return err
 	}
-	if err := plain.copyTo(ctx, copied); err != nil {
+	if err := plain.CopyTo(ctx, copied); err != nil {
 		return err
 	}
 	// SQLite takes the log into a database that it closes. One that was left would
 	// pass for that of the encrypted database.
-	if n, err := size(plain.path + "-wal"); err != nil || n > 0 {
-		return errors.Join(err, fmt.Errorf("storage: %s-wal is in the way", plain.path))
+	if n, err := datadir.Size(plain.Path + "-wal"); err != nil || n > 0 {
+		return errors.Join(err, fmt.Errorf("storage: %s-wal is in the way", plain.Path))
 	}
-	if err := os.Rename(copied.path, d.path); err != nil {
+	if err := os.Rename(copied.Path, d.Path); err != nil {
 		return err
 	}
-	return syncDir(filepath.Dir(d.path))
+	return datadir.SyncDir(filepath.Dir(d.Path))
 }
 
-// copyTo makes a copy that would survive a power cut, and reads all of it.
-func (d database) copyTo(ctx context.Context, to database) error {
+// CopyTo makes a copy that would survive a power cut, and reads all of it.
+func (d File) CopyTo(ctx context.Context, to File) error {
 	// Not VACUUM INTO: its errors name the URI, and with it the key.
-	err := d.use(ctx, func(conn *sql.Conn) error {
+	err := d.Use(ctx, func(conn *sql.Conn) error {
 		return conn.Raw(func(c any) error { return copyPages(ctx, c.(driver.Conn).Raw(), to.uri(url.Values{})) })
 	})
 	if err != nil {
-		return fmt.Errorf("storage: copy %s: %w", d.path, err)
+		return fmt.Errorf("storage: copy %s: %w", d.Path, err)
 	}
 	var found string
-	err = to.use(ctx, func(conn *sql.Conn) error { return conn.QueryRowContext(ctx, "PRAGMA quick_check(1)").Scan(&found) })
+	err = to.Use(ctx, func(conn *sql.Conn) error { return conn.QueryRowContext(ctx, "PRAGMA quick_check(1)").Scan(&found) })
 	if err == nil && found != "ok" {
 		err = errors.New(found)
 	}
 	if err != nil {
-		return fmt.Errorf("storage: read the copy of %s: %w", d.path, err)
+		return fmt.Errorf("storage: read the copy of %s: %w", d.Path, err)
 	}
 	return nil
 }
@@ -97,9 +99,9 @@ func copyPages(ctx context.Context, from *sqlite3.Conn, to string) error {
 	return errors.Join(err, b.Close())
 }
 
-// use calls do with a connection that writes.
-func (d database) use(ctx context.Context, do func(*sql.Conn) error) error {
-	db, err := d.openWriter()
+// Use calls do with a connection that writes.
+func (d File) Use(ctx context.Context, do func(*sql.Conn) error) error {
+	db, err := d.OpenWriter()
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,6 @@
 //go:build unix
 
-package storage
+package datadir
 
 import (
 	"errors"
@@ -9,8 +9,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// freeSpace returns how many bytes this user can still write to the disk of dir.
-func freeSpace(dir string) (uint64, error) {
+// FreeSpace returns how many bytes this user can still write to the disk of dir.
+func FreeSpace(dir string) (uint64, error) {
 	var s unix.Statfs_t
 	err := unix.Statfs(dir, &s)
 	return s.Bavail * uint64(s.Bsize), err

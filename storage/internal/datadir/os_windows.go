@@ -1,4 +1,4 @@
-package storage
+package datadir
 
 import (
 	"errors"
@@ -6,8 +6,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// freeSpace returns how many bytes this user can still write to the disk of dir.
-func freeSpace(dir string) (free uint64, err error) {
+// FreeSpace returns how many bytes this user can still write to the disk of dir.
+func FreeSpace(dir string) (free uint64, err error) {
 	name, err := windows.UTF16PtrFromString(dir)
 	if err != nil {
 		return 0, err

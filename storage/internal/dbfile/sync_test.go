@@ -1,4 +1,4 @@
-package storage
+package dbfile
 
 import (
 	"database/sql"
@@ -54,8 +54,8 @@ func TestEverySyncOfTheDatabaseEmptiesTheCacheOfTheDrive(t *testing.T) {
 		clear(synced)
 	}
 	dir, key := t.TempDir(), strings.Repeat("ab", 32)
-	d := database{filepath.Join(dir, "a"), key}
-	err := d.use(t.Context(), func(conn *sql.Conn) error {
+	d := File{filepath.Join(dir, "a"), key}
+	err := d.Use(t.Context(), func(conn *sql.Conn) error {
 		clear(synced)
 		_, err := conn.ExecContext(t.Context(), "CREATE TABLE t (x)")
 		want("a commit", "a-wal", err)
@@ -63,19 +63,19 @@ func TestEverySyncOfTheDatabaseEmptiesTheCacheOfTheDrive(t *testing.T) {
 		want("a checkpoint", "a", err)
 		return conn.Raw(func(c any) error {
 			raw := c.(driver.Conn).Raw()
-			log, err := walOf(raw)
+			log, err := LogOf(raw)
 			if err != nil {
 				return err
 			}
-			log.lazy = true
+			log.Lazy = true
 			if err := raw.Exec("INSERT INTO t VALUES (1)"); err != nil {
 				return err
 			}
 			clear(synced)
-			want("the end of a lazy commit", "a-wal", log.syncEarlier())
+			want("the end of a lazy commit", "a-wal", log.SyncEarlier())
 			return nil
 		})
 	})
 	want("closing", "a", err)
-	want("a copy", "b", d.copyTo(t.Context(), database{filepath.Join(dir, "b"), key}))
+	want("a copy", "b", d.CopyTo(t.Context(), File{filepath.Join(dir, "b"), key}))
 }

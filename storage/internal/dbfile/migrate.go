@@ -1,4 +1,4 @@
-package storage
+package dbfile
 
 import (
 	"context"
@@ -13,9 +13,9 @@ const applicationID = 0x54657274
 //go:embed migrations/*.sql
 var migrationFiles embed.FS
 
-// migrations lead from an empty database to the newest version, one each. What
+// Migrations lead from an empty database to the newest version, one each. What
 // was released is never changed.
-var migrations = []string{
+var Migrations = []string{
 	mustRead("migrations/0001.sql"),
 	mustRead("migrations/0002.sql"),
 	mustRead("migrations/0003.sql"),
@@ -45,8 +45,8 @@ func mustRead(name string) string {
 	return string(b)
 }
 
-// migrate brings the database to version len(steps). A step is one transaction.
-func migrate(ctx context.Context, conn *sql.Conn, steps []string) error {
+// Migrate brings the database to version len(steps). A step is one transaction.
+func Migrate(ctx context.Context, conn *sql.Conn, steps []string) error {
 	var version int
 	if err := conn.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
 		return fmt.Errorf("storage: read version: %w", err)
@@ -67,4 +67,19 @@ func migrateOne(ctx context.Context, conn *sql.Conn, step string, version int) e
 		return err
 	}
 	return nil
+}
+
+const leastWaste = 256 // free pages from which on an old database may be written anew
+
+// ShrinkOld writes a database of an earlier version anew if a tenth of it is free. Only then can it shrink while it
+// is in use. After an error, as on a full disk, the database is as it was and the next start tries again.
+func ShrinkOld(ctx context.Context, conn *sql.Conn) {
+	var worth bool
+	err := conn.QueryRowContext(ctx, `SELECT auto_vacuum = 0 AND freelist_count >= max(?, page_count / 10)
+		FROM pragma_auto_vacuum, pragma_freelist_count, pragma_page_count`, leastWaste).Scan(&worth)
+	if err == nil && worth {
+		// The copy may not fit into memory. Temporary files are encrypted, too.
+		_, _ = conn.ExecContext(ctx, `PRAGMA temp_store = FILE; PRAGMA auto_vacuum = INCREMENTAL; VACUUM`)
+		_, _ = conn.ExecContext(ctx, `PRAGMA temp_store = MEMORY; PRAGMA wal_checkpoint(TRUNCATE)`)
+	}
 }

@@ -1,0 +1,50 @@
+package datadir
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/storage/filelock"
+)
+
+const (
+	lockName  = "lock"
+	lockPause = 50 * time.Millisecond // before a second try
+)
+
+// InUse reports whether a program has the lock of dir.
+func InUse(dir string) bool {
+	f, err := os.OpenFile(filepath.Join(dir, lockName), os.O_RDWR, 0)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	return errors.Is(filelock.Lock(f), filelock.ErrLocked)
+}
+
+// Lock locks dir until the file is closed. It refuses a directory in use (chat.CodeBusy).
+func Lock(dir string) (*os.File, error) {
+	path := filepath.Join(dir, lockName)
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+	if err != nil {
+		return nil, Explain(dir, fmt.Errorf("storage: open %s: %w", path, err))
+	}
+	err = filelock.Lock(f)
+	if errors.Is(err, filelock.ErrLocked) { // perhaps by InUse, which has it for a moment
+		time.Sleep(lockPause)
+		err = filelock.Lock(f)
+	}
+	if err == nil {
+		return f, nil
+	}
+	f.Close()
+	if errors.Is(err, filelock.ErrLocked) {
+		return nil, chat.Errorf(chat.CodeBusy, "Another Tertulia runs on %s.", dir).
+			WithHint("Use its window, end it first, or choose another directory with --data.")
+	}
+	return nil, Explain(dir, fmt.Errorf("storage: lock %s: %w", path, err))
+}

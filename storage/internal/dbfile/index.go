@@ -1,0 +1,53 @@
+package dbfile
+
+import (
+	"errors"
+
+	"github.com/ncruces/go-sqlite3"
+
+	"tertulia/chat/search"
+	"tertulia/chat/weblink"
+	"tertulia/ordering"
+)
+
+// The bits of traits.content.
+const (
+	ContentPicture = 1 << iota
+	ContentDocument
+	ContentLink
+)
+
+// registerIndexFunctions lets SQL look into entries and files.
+func registerIndexFunctions(c *sqlite3.Conn) error {
+	return errors.Join(
+		c.CreateFunction("file_name", 1, sqlite3.DETERMINISTIC, sqlFileName),
+		c.CreateFunction("written_ms", 1, sqlite3.DETERMINISTIC, sqlWrittenMS),
+		c.CreateFunction("content_of", 2, sqlite3.DETERMINISTIC, sqlContentOf))
+}
+
+func sqlFileName(ctx sqlite3.Context, arg ...sqlite3.Value) {
+	if f, err := ordering.DecodeFile(arg[0].RawBlob()); err == nil {
+		ctx.ResultText(f.Name)
+	}
+}
+
+// sqlWrittenMS is NULL for all but messages and corrections, which keeps the others out of traits.
+func sqlWrittenMS(ctx sqlite3.Context, arg ...sqlite3.Value) {
+	if e, err := ordering.DecodeEntry(arg[0].RawBlob()); err == nil && (e.Kind.Said() || e.Kind == ordering.LineEdited) {
+		ctx.ResultInt64(e.WallMS)
+	}
+}
+
+func sqlContentOf(ctx sqlite3.Context, arg ...sqlite3.Value) {
+	content := 0
+	if file := arg[1].RawBlob(); len(file) > 0 {
+		content = ContentDocument
+		if f, err := ordering.DecodeFile(file); err == nil && search.IsPicture(f.Type) {
+			content = ContentPicture
+		}
+	}
+	if weblink.In(arg[0].Text()) != nil {
+		content |= ContentLink
+	}
+	ctx.ResultInt(content)
+}
