@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"net/netip"
 	"slices"
 
@@ -17,6 +16,8 @@ import (
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/linklocal"
+	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/netwatch"
 )
 
 // PeerIDOf returns a device key as libp2p writes it.
@@ -83,7 +84,7 @@ func ReachOf(addr string) Reach {
 	ip, _ := a.ValueForProtocol(ma.P_IP4) // "" for others, which are in no bridge
 	v4, _ := netip.ParseAddr(ip)
 	switch {
-	case isRelayed(a):
+	case netaddr.IsRelayed(a):
 		return ReachRelay
 	case manet.IsIPLoopback(a):
 		return ReachMachine
@@ -95,34 +96,12 @@ func ReachOf(addr string) Reach {
 	return ReachWorld
 }
 
-func isRelayed(a ma.Multiaddr) bool {
-	_, err := a.ValueForProtocol(ma.P_CIRCUIT)
-	return err == nil
-}
-
 // relayOf returns the device by which an address goes, or the zero value.
 func relayOf(a ma.Multiaddr) (d ordering.DeviceKey) {
 	for _, relay := range discovery.Relays([]peer.AddrInfo{{Addrs: []ma.Multiaddr{a}}}) {
 		d, _ = deviceOf(relay.ID) // the zero value for keys of other kinds
 	}
 	return d
-}
-
-// isNear reports whether an address is a direct one of this machine or of a network that it is in.
-// Home networks, too, may have public addresses.
-func isNear(a ma.Multiaddr) bool {
-	if isRelayed(a) || manet.IsPrivateAddr(a) {
-		return !isRelayed(a)
-	}
-	ip, err := manet.ToIP(a)
-	if err != nil {
-		return false
-	}
-	own, err := net.InterfaceAddrs()
-	return err == nil && slices.ContainsFunc(own, func(n net.Addr) bool {
-		network, ok := n.(*net.IPNet)
-		return ok && network.Contains(ip)
-	})
 }
 
 // infos reads full multiaddrs and leaves out those that it cannot take.
@@ -137,7 +116,7 @@ func (b *base) infos(addrs []string) []peer.AddrInfo {
 // Addrs returns the full multiaddrs under which this node may be reached, those of the
 // default route first and those of the loopback interface last.
 func (b *base) Addrs() []string {
-	return discovery.Full(peer.AddrInfo{ID: b.host.ID(), Addrs: b.own.sort(b.host.Addrs())})
+	return discovery.Full(peer.AddrInfo{ID: b.host.ID(), Addrs: b.own.Sort(b.host.Addrs())})
 }
 
 // AddrsOf returns the addresses that a device signed last or, if there are none, all that
@@ -149,7 +128,7 @@ func (b *base) AddrsOf(d ordering.DeviceKey) []string {
 	for _, a := range info.Addrs {
 		switch {
 		case linklocal.Is(a):
-		case slices.ContainsFunc(conns, func(c network.Conn) bool { return ipOf(c.RemoteMultiaddr()) == ipOf(a) }):
+		case slices.ContainsFunc(conns, func(c network.Conn) bool { return netaddr.IP(c.RemoteMultiaddr()) == netaddr.IP(a) }):
 			used = append(used, a)
 		default:
 			others = append(others, a)
@@ -166,4 +145,16 @@ func (b *base) Provide(ctx context.Context, room ordering.RoomID) error {
 		return errNoDHT
 	}
 	return b.dht.Provide(ctx, room)
+}
+
+// NetworkAddrs returns the addresses that this computer has in networks, the most useful first. It has none
+// if it is in no network.
+func NetworkAddrs() (addrs []netip.Addr) {
+	state := netwatch.Read()
+	for _, a := range state {
+		if state.Online() && a.Running && a.Kind <= netwatch.Tunnel {
+			addrs = append(addrs, a.Addr())
+		}
+	}
+	return addrs
 }

@@ -6,6 +6,8 @@ import (
 
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
+
+	"tertulia/p2p/internal/netaddr"
 )
 
 // TestAllOfAnOwnNetworkAreNear includes networks whose addresses are not private.
@@ -19,12 +21,12 @@ func TestAllOfAnOwnNetworkAreNear(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !isNear(a) {
+		if !netaddr.IsNear(a) {
 			t.Errorf("%s is not near", a)
 		}
 	}
 	for _, far := range []string{"/ip4/198.51.100.7/tcp/1", "/ip6/2001:db8::7/tcp/1", "/dns/example.org/tcp/1"} {
-		if isNear(ma.StringCast(far)) {
+		if netaddr.IsNear(ma.StringCast(far)) {
 			t.Errorf("%s is near", far)
 		}
 	}

@@ -18,6 +18,8 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
+	"tertulia/p2p/internal/nat"
+	"tertulia/p2p/internal/transports"
 	"tertulia/p2p/wire"
 )
 
@@ -46,13 +48,15 @@ func (c *clientConn) Close() error {
 	return err
 }
 
-func (c *clientConn) LocalAddr() net.Addr  { return peerAddr(c.Conn().LocalPeer()) }
+func (c *clientConn) LocalAddr() net.Addr { return peerAddr(c.Conn().LocalPeer()) }
+
 func (c *clientConn) RemoteAddr() net.Addr { return peerAddr(c.Conn().RemotePeer()) }
 
 // peerAddr is a peer as a net.Addr.
 type peerAddr peer.ID
 
-func (peerAddr) Network() string  { return "libp2p" }
+func (peerAddr) Network() string { return "libp2p" }
+
 func (a peerAddr) String() string { return peer.ID(a).String() }
 
 // attach admits a client. It holds its place among strangers until it is admitted.
@@ -94,7 +98,7 @@ const clientDialWait = 10 * time.Second // for a connection to a node, through N
 // NewDialer returns a dialer for nodes with these addresses. The caller closes it.
 func NewDialer(addrs []string, log *slog.Logger) (*Dialer, error) {
 	gologshim.SetDefaultHandler(quietHandler{log.Handler()})
-	opts := append(connections(), libp2p.EnableRelay(), libp2p.EnableHolePunching(holepunch.DirectDialTimeout(punchWait)))
+	opts := append(transports.Options(writeWait), libp2p.EnableRelay(), libp2p.EnableHolePunching(holepunch.DirectDialTimeout(nat.PunchWait)))
 	if slices.ContainsFunc(addrs, func(a string) bool { return ReachOf(a) == ReachRelay }) { // a hole can only be punched to a port that listens
 		opts = append(opts, libp2p.ListenAddrStrings(listenAddrs(Config{})...))
 	} else {

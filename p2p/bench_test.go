@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/outbox"
 )
 
 // BenchmarkPushRoundTrip measures a push to another node and one back, from
@@ -57,7 +58,7 @@ func BenchmarkSignalAmongPushes(b *testing.B) {
 			befriend(x, y)
 			x.await(b, "up", y.Self())
 			y.await(b, "up", x.Self())
-			for range maxQueuedBytes / push.Run.Size() {
+			for range outbox.MaxQueuedBytes / push.Run.Size() {
 				x.Send(y.Self(), testRoom, push)
 			}
 			signal := &ordering.Raft{Data: make([]byte, 1<<10)}

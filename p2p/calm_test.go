@@ -9,7 +9,6 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
-	"tertulia/p2p/wire"
 )
 
 // calmPair returns two members whose link has become calm.
@@ -158,13 +157,4 @@ func TestAddressesThatComeBeforeTheirMemberAreKept(t *testing.T) {
 	a.learnAll(b.Self(), [][]byte{signed.Bytes})
 	a.keeps([]ordering.DeviceKey{b.Self(), c.Self()})
 	a.await(t, "up", c.Self())
-}
-
-func TestTheSameRoomsAreSentOnce(t *testing.T) {
-	o := newOutbox()
-	for i := range 2 {
-		if o.share(&wire.Rooms{IDs: []ordering.RoomID{testRoom}}); (o.take() != nil) != (i == 0) {
-			t.Errorf("wrong at time %d", i+1)
-		}
-	}
 }

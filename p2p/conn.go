@@ -11,12 +11,13 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/track"
 	"tertulia/p2p/wire"
 )
 
 // conn is a stream of frames. It is broken off when its context ends.
 type conn struct {
-	*track
+	*track.Track
 	r    *wire.Reader
 	w    *wire.Writer
 	wait time.Duration // for the peer to take any written bytes
@@ -26,7 +27,7 @@ type conn struct {
 }
 
 func newConn(ctx context.Context, s network.Stream, wait time.Duration) *conn {
-	c := &conn{track: &track{in: s, out: s}, wait: wait}
+	c := &conn{Track: track.New(s), wait: wait}
 	c.r, c.w = wire.NewReader(c), wire.NewWriter(c)
 	c.stop = context.AfterFunc(ctx, func() { _ = c.Reset() })
 	return c
@@ -35,7 +36,7 @@ func newConn(ctx context.Context, s network.Stream, wait time.Duration) *conn {
 // Read implements io.Reader.
 func (c *conn) Read(b []byte) (int, error) {
 	began := time.Now()
-	n, err := c.track.Read(b)
+	n, err := c.Track.Read(b)
 	if c.came != nil {
 		c.came(n, time.Since(began))
 	}
@@ -45,7 +46,7 @@ func (c *conn) Read(b []byte) (int, error) {
 // Write fails if the peer takes nothing of b for too long.
 func (c *conn) Write(b []byte) (written int, err error) {
 	for {
-		n, err := c.write(b[written:], time.Now().Add(c.wait))
+		n, err := c.WriteBy(b[written:], time.Now().Add(c.wait))
 		written += n
 		if late, ok := errors.AsType[net.Error](err); n == 0 || !ok || !late.Timeout() {
 			return written, err

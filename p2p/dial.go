@@ -18,6 +18,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/transports"
 )
 
 const (
@@ -109,10 +110,10 @@ func (d *dialling) interrupt(id peer.ID) {
 	}
 }
 
-// rank is rankDials with the addresses first that neighbours announce. libp2p dials eight addresses of a peer
+// rank is RankDials with the addresses first that neighbours announce. libp2p dials eight addresses of a peer
 // at a time, and those of its earlier networks hang.
 func (b *base) rank(addrs []ma.Multiaddr) []network.AddrDelay {
-	ranked := rankDials(addrs)
+	ranked := transports.RankDials(addrs)
 	for i, r := range ranked {
 		if !b.mdns.Announced(r.Addr) {
 			ranked[i].Delay += staleHandicap

@@ -7,6 +7,7 @@ import (
 
 	"tertulia/election"
 	"tertulia/ordering"
+	"tertulia/p2p/internal/outbox"
 	"tertulia/p2p/wire"
 )
 
@@ -62,7 +63,7 @@ func (s *session) sent(f *wire.Room) {
 	if traffic(f) {
 		s.note((*election.Detector).Said)
 	}
-	if bytes := bulkBytes(f); bytes > 0 {
+	if bytes := outbox.BulkBytes(f); bytes > 0 {
 		s.sentBulk(bytes)
 	}
 	if push, ok := f.Msg.(*ordering.Push); !ok || push.Run.Origin().Device != s.k.self || !push.Run.Last().Kind.IsLine() {
@@ -72,7 +73,7 @@ func (s *session) sent(f *wire.Room) {
 	defer s.mu.Unlock()
 	if s.detector.Ask(time.Now()) {
 		s.asks.Store(true)
-		s.look.wake()
+		s.look.Wake()
 	}
 }
 
@@ -149,7 +150,7 @@ func (s *session) beaten(f *wire.Heartbeat) {
 		s.asked.Store(true)
 	}
 	if f.Ask || confirmed {
-		s.out.ready.wake()
+		s.out.Ready.Wake()
 	}
 	if f.Twin {
 		s.hearOfTwin()
@@ -167,8 +168,8 @@ func (s *session) beaten(f *wire.Heartbeat) {
 func (s *session) calm(now time.Time, own bool) {
 	rate := s.detector.Interval()
 	if s.detector.Calm(now, own && s.peerCalm); s.detector.Interval() != rate {
-		s.out.ready.wake()
-		s.look.wake()
+		s.out.Ready.Wake()
+		s.look.Wake()
 	}
 }
 
@@ -189,8 +190,8 @@ func (s *session) note(event func(*election.Detector, time.Time)) {
 	defer s.mu.Unlock()
 	rate := s.detector.Interval()
 	if event(s.detector, time.Now()); s.detector.Interval() != rate {
-		s.out.ready.wake()
-		s.look.wake()
+		s.out.Ready.Wake()
+		s.look.Wake()
 	}
 }
 

@@ -6,24 +6,23 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"net/netip"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/libp2p/go-libp2p"
 	"github.com/libp2p/go-libp2p/core/crypto"
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/gologshim"
-	rcmgr "github.com/libp2p/go-libp2p/p2p/host/resource-manager"
+	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
 	"github.com/libp2p/go-libp2p/p2p/net/connmgr"
 	"github.com/libp2p/go-libp2p/p2p/net/swarm"
-	"github.com/libp2p/go-libp2p/x/rate"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
 	"tertulia/p2p/internal/linklocal"
+	"tertulia/p2p/internal/nat"
+	"tertulia/p2p/internal/transports"
 )
 
 // The protocols, all our own, so that no public network mixes with ours. Programs
@@ -44,19 +43,10 @@ const (
 	protocolAttach = "/tertulia/attach/1" // for clients, which may have another version
 )
 
-// Limits of the host. libp2p's own allow 8 connections per address and one new
-// one in 5 s, which shuts out an office behind one router.
+// Limits of the host's connections.
 const (
-	connsLow          = 96 // connections that are kept
-	connsHigh         = 128
-	connsPerAddress   = 256 // per IPv4 address or IPv6 /56
-	connsPerLoopback  = 1024
-	newConnsPerSecond = 20 // per IPv4 address or IPv6 /56
-	newConnsAtOnce    = 256
-	quicHandicap      = 200 * time.Millisecond // on private networks
-	linkHandicap      = 100 * time.Millisecond // of link-local addresses
-	relayHandicap     = 250 * time.Millisecond // after direct addresses
-	punchWait         = 3 * time.Second        // for both routers to let a direct connection in
+	connsLow  = 96 // that are kept
+	connsHigh = 128
 )
 
 // newHost returns a host with the options of a node, and more.
@@ -66,7 +56,7 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	if err != nil {
 		return nil, fmt.Errorf("p2p: read the device key: %w", err)
 	}
-	resources, err := newResources()
+	resources, err := transports.NewResources()
 	if err != nil {
 		return nil, fmt.Errorf("p2p: set limits: %w", err)
 	}
@@ -74,7 +64,7 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	if err != nil {
 		return nil, fmt.Errorf("p2p: set limits: %w", errors.Join(err, resources.Close()))
 	}
-	opts := append(connections(),
+	opts := append(transports.Options(writeWait),
 		libp2p.Identity(key),
 		libp2p.UserAgent("tertulia"),
 		libp2p.ListenAddrStrings(listenAddrs(cfg)...),
@@ -166,68 +156,6 @@ func tryListen(addr string) error {
 	return l.Close()
 }
 
-func onlyLoopback(listen []string) bool {
-	for _, l := range listen {
-		if a, err := ma.NewMultiaddr(l); err != nil || !manet.IsIPLoopback(a) {
-			return false
-		}
-	}
-	return len(listen) > 0
-}
-
-func newResources() (network.ResourceManager, error) {
-	limits := rcmgr.DefaultLimits
-	libp2p.SetDefaultServiceLimits(&limits)
-	loopback4, loopback6 := netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")
-	some := rate.Limit{RPS: newConnsPerSecond, Burst: newConnsAtOnce}
-	return rcmgr.NewResourceManager(rcmgr.NewFixedLimiter(limits.AutoScale()),
-		rcmgr.WithMetricsDisabled(),
-		rcmgr.WithNetworkPrefixLimit(
-			[]rcmgr.NetworkPrefixLimit{{Network: loopback4, ConnCount: connsPerLoopback}},
-			[]rcmgr.NetworkPrefixLimit{{Network: loopback6, ConnCount: connsPerLoopback}}),
-		rcmgr.WithLimitPerSubnet(
-			[]rcmgr.ConnLimitPerSubnet{{PrefixLength: 32, ConnCount: connsPerAddress}},
-			[]rcmgr.ConnLimitPerSubnet{{PrefixLength: 56, ConnCount: connsPerAddress}}),
-		rcmgr.WithConnRateLimiters(&rate.Limiter{
-			NetworkPrefixLimits: []rate.PrefixLimit{{Prefix: loopback4}, {Prefix: loopback6}}, // no limit
-			SubnetRateLimiter: rate.SubnetLimiter{
-				IPv4SubnetLimits: []rate.SubnetLimit{{PrefixLength: 32, Limit: some}},
-				IPv6SubnetLimits: []rate.SubnetLimit{{PrefixLength: 56, Limit: some}},
-				GracePeriod:      time.Minute,
-			},
-		}))
-}
-
-// rankDials prefers TCP on private networks: the kernel of a killed peer closes
-// its TCP connections at once, while QUIC finds out by a time-out. Across the
-// internet libp2p's own ranking holds, which prefers QUIC for its hole punching. Relays come
-// last, and of them those first that this node is connected with (approach): libp2p dials
-// one relay after the other, and waits long for one that is gone.
-func rankDials(addrs []ma.Multiaddr) []network.AddrDelay {
-	var ranked []network.AddrDelay
-	var public []ma.Multiaddr
-	for _, a := range addrs {
-		_, udpErr := a.ValueForProtocol(ma.P_UDP)
-		switch {
-		case isRelayed(a):
-			after := relayHandicap
-			if _, err := manet.ToIP(a); err == nil {
-				after *= 2
-			}
-			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: after})
-		case linklocal.Is(a): // an address that a router gave outlasts more
-			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: linkHandicap})
-		case !isNear(a):
-			public = append(public, a)
-		case udpErr == nil:
-			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: quicHandicap})
-		default:
-			ranked = append(ranked, network.AddrDelay{Addr: a})
-		}
-	}
-	return append(ranked, swarm.DefaultDialRanker(public)...)
-}
-
 // quietHandler logs libp2p's errors, and its warnings only when everything is logged: most
 // of them are about networks that come and go, which is normal for a desktop program.
 type quietHandler struct{ slog.Handler }
@@ -242,4 +170,10 @@ func (q quietHandler) WithAttrs(a []slog.Attr) slog.Handler {
 
 func (q quietHandler) WithGroup(name string) slog.Handler {
 	return quietHandler{q.Handler.WithGroup(name)}
+}
+
+// mapPorts is the constructor of the host's manager.
+func (b *base) mapPorts(n network.Network) basichost.NATManager {
+	b.ports = nat.NewPortMap(func() basichost.NATManager { return basichost.NewNATManager(n) })
+	return b.ports
 }

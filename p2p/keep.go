@@ -80,7 +80,7 @@ func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
 			l.member, l.near = false, false
 			l.setQuick(l.bootstrap)
 			k.host.ConnManager().Unprotect(l.id, memberTag)
-			l.retry.wake()
+			l.retry.Wake()
 			k.peers.forget(l)
 		}
 	}
@@ -99,7 +99,7 @@ func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
 			joined = append(joined, d)
 		}
 		l.member, l.near = true, tie != Distant
-		if l.retry.wake(); l.near {
+		if l.retry.Wake(); l.near {
 			k.start(l)
 		} else {
 			k.spawn(func() { k.part(l) })
@@ -134,7 +134,7 @@ func (k *keeper) seek(infos []peer.AddrInfo) {
 			if l.bootstrap = true; !l.member {
 				l.setQuick(true) // it may be a relay, and dials hang at one that is gone
 			}
-			l.retry.wake()
+			l.retry.Wake()
 			k.start(l)
 		}
 	}
@@ -180,7 +180,7 @@ func (k *keeper) SetHealth(diskOK, draining bool) {
 	}
 	k.health.Store(&h)
 	for _, s := range k.peers.sessions() {
-		s.out.ready.wake()
+		s.out.Ready.Wake()
 	}
 }
 
@@ -196,7 +196,7 @@ func (k *keeper) helloTo(d ordering.DeviceKey) *wire.Hello {
 // setQuick says whether the failure of a peer has to be noticed at once. peers.mu is held.
 func (l *link) setQuick(quick bool) {
 	if l.quick.Swap(quick) != quick && l.cur != nil {
-		l.cur.out.ready.wake()
+		l.cur.out.Ready.Wake()
 	}
 }
 
@@ -211,7 +211,7 @@ func (k *keeper) part(l *link) {
 	k.peers.mu.Lock()
 	defer k.peers.mu.Unlock()
 	if s := l.session(); s != nil && l.member && !l.wanted() {
-		s.parting.wake()
+		s.parting.Wake()
 	}
 }
 
@@ -433,7 +433,7 @@ func (k *keeper) claim(s *session, hello *wire.Hello) bool {
 	}
 	l.cur, l.began = s, time.Now()
 	if !s.opened {
-		l.retry.wake()
+		l.retry.Wake()
 		if l.abort != nil {
 			l.abort()
 		}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/outbox"
 )
 
 // TestMain runs a node instead of the tests in the processes that
@@ -167,7 +168,7 @@ func TestAProcessJudgesSilenceAlsoWhileItsWriterWaits(t *testing.T) {
 	a := start(t, 1)
 	fake, d, _ := mute(t, a)
 	defer fake.Close()
-	for i := range uint64(maxQueuedHints) {
+	for i := range uint64(outbox.MaxQueuedHints) {
 		a.Send(d, testRoom, &ordering.Push{Run: testRun(1, i+1, 10_000)})
 	}
 	began := time.Now()

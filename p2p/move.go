@@ -4,14 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"sync"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/nat"
+	"tertulia/p2p/internal/netaddr"
 	"tertulia/p2p/wire"
 )
 
@@ -27,128 +27,9 @@ const (
 	relayLeft   = time.Minute      // after a move, the connection at the relay is closed
 )
 
-var errMoves = errors.New("p2p: the session moves already")
-
-// track carries bytes over one stream, and then over the next.
-type track struct {
-	mu              sync.Mutex
-	in, out         network.Stream // the same, except during a move
-	nextIn, nextOut network.Stream // nil: there is none
-
-	moved func() // called by Read
-}
-
-// offer has the track go on over another stream when the peer does.
-func (t *track) offer(next network.Stream) error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.nextIn != nil || !isRelayed(t.in.Conn().RemoteMultiaddr()) {
-		return errMoves
-	}
-	t.nextIn = next
-	return nil
-}
-
-// accept has the track go on over a stream that the peer offers.
-func (t *track) accept(next network.Stream) error {
-	if err := t.offer(next); err != nil {
-		return err
-	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.nextOut = next
-	return nil
-}
-
-// Read implements io.Reader.
-func (t *track) Read(b []byte) (int, error) {
-	t.mu.Lock()
-	in := t.in
-	t.mu.Unlock()
-	n, err := in.Read(b)
-	if !errors.Is(err, io.EOF) {
-		return n, err
-	}
-	t.mu.Lock()
-	next := t.nextIn
-	if next != nil {
-		t.in, t.nextIn = next, nil
-		if t.out != next {
-			t.nextOut = next
-		}
-	}
-	t.mu.Unlock()
-	if next == nil {
-		return n, err
-	}
-	t.moved()
-	if n > 0 {
-		return n, nil
-	}
-	return t.Read(b)
-}
-
-// write fails if the peer has not taken b at the deadline.
-func (t *track) write(b []byte, deadline time.Time) (int, error) {
-	t.mu.Lock()
-	old := t.out
-	if t.nextOut != nil {
-		t.out, t.nextOut = t.nextOut, nil
-	}
-	out := t.out
-	t.mu.Unlock()
-	if out != old {
-		if err := old.CloseWrite(); err != nil {
-			return 0, err
-		}
-	}
-	if err := out.SetWriteDeadline(deadline); err != nil {
-		return 0, err
-	}
-	return out.Write(b)
-}
-
-// Conn returns the connection that the track reads from.
-func (t *track) Conn() network.Conn {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.in.Conn()
-}
-
-// SetReadDeadline holds for the present stream.
-func (t *track) SetReadDeadline(at time.Time) error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.in.SetReadDeadline(at)
-}
-
-// CloseWrite tells the peer that nothing more comes.
-func (t *track) CloseWrite() error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.out.CloseWrite()
-}
-
-// Close implements io.Closer.
-func (t *track) Close() error { return t.each(network.Stream.Close) }
-
-// Reset breaks the track off.
-func (t *track) Reset() error { return t.each(network.Stream.Reset) }
-
-func (t *track) each(do func(network.Stream) error) (err error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	for i, s := range []network.Stream{t.in, t.out, t.nextIn} {
-		if s != nil && (i == 0 || s != t.in) {
-			err = errors.Join(err, do(s))
-		}
-	}
-	return err
-}
-
 // straighten moves a session to a direct connection, if there is one.
 func (k *keeper) straighten(s *session) {
-	if s == nil || k.self.Compare(s.device) > 0 || !isRelayed(s.Conn().RemoteMultiaddr()) || !k.isDirect(idOf(s.device)) {
+	if s == nil || k.self.Compare(s.device) > 0 || !netaddr.IsRelayed(s.Conn().RemoteMultiaddr()) || !k.isDirect(idOf(s.device)) {
 		return
 	}
 	k.spawn(func() {
@@ -165,7 +46,7 @@ func (k *keeper) move(s *session) error {
 	if err != nil {
 		return fmt.Errorf("p2p: open a direct stream: %w", err)
 	}
-	if err = s.offer(next); err == nil {
+	if err = s.Offer(next); err == nil {
 		err = errors.Join(next.SetWriteDeadline(time.Now().Add(writeWait)), wire.NewWriter(next).Send(k.helloTo(s.device)))
 	}
 	if err != nil {
@@ -182,11 +63,11 @@ func (k *keeper) takeOver(next network.Stream, d ordering.DeviceKey, wait time.D
 	hello, err := expect[*wire.Hello](c, min(wait, helloWait))
 	c.stop()
 	s := k.peers.session(d)
-	if err != nil || s == nil || s.status().hello.BootID != hello.BootID || next.SetReadDeadline(time.Time{}) != nil || s.accept(next) != nil {
+	if err != nil || s == nil || s.status().hello.BootID != hello.BootID || next.SetReadDeadline(time.Time{}) != nil || s.Accept(next) != nil {
 		_ = next.Reset()
 		return
 	}
-	s.out.ready.wake()
+	s.out.Ready.Wake()
 	k.leaveRelay(s)
 }
 
@@ -201,7 +82,7 @@ func (k *keeper) leaveRelay(s *session) {
 			return
 		}
 		for _, c := range k.host.Network().ConnsToPeer(idOf(s.device)) {
-			if isRelayed(c.RemoteMultiaddr()) && k.isDirect(idOf(s.device)) {
+			if netaddr.IsRelayed(c.RemoteMultiaddr()) && k.isDirect(idOf(s.device)) {
 				_ = c.Close() // it may be closed already
 			}
 		}
@@ -210,7 +91,7 @@ func (k *keeper) leaveRelay(s *session) {
 
 func (b *base) isDirect(id peer.ID) bool {
 	for _, c := range b.host.Network().ConnsToPeer(id) {
-		if !isRelayed(c.RemoteMultiaddr()) {
+		if !netaddr.IsRelayed(c.RemoteMultiaddr()) {
 			return true
 		}
 	}
@@ -221,11 +102,11 @@ func (b *base) isDirect(id peer.ID) bool {
 func (k *keeper) dialDirect(id peer.ID) {
 	ctx, cancel := context.WithTimeout(k.ctx, directWait)
 	defer cancel()
-	dial, stop := context.WithTimeout(network.WithForceDirectDial(ctx, "direct"), punchWait)
+	dial, stop := context.WithTimeout(network.WithForceDirectDial(ctx, "direct"), nat.PunchWait)
 	defer stop()
 	err := k.host.Connect(dial, peer.AddrInfo{ID: id})
 	if err != nil {
-		err = k.punch.connect(ctx, id)
+		err = k.punch.Connect(ctx, id)
 	}
 	if err != nil {
 		k.log.Debug("no direct way yet", "peer", id, "err", err)
@@ -241,8 +122,8 @@ func (k *keeper) watchDirect() {
 			return
 		}
 		if s := k.peers.session(d); s != nil {
-			s.look.wake()
-			if !isRelayed(c.RemoteMultiaddr()) {
+			s.look.Wake()
+			if !netaddr.IsRelayed(c.RemoteMultiaddr()) {
 				k.straighten(s)
 			}
 		}

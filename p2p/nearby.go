@@ -11,6 +11,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
+	"tertulia/p2p/internal/netaddr"
 	"tertulia/p2p/wire"
 )
 
@@ -63,7 +64,7 @@ func (k *keeper) foundNearby(found discovery.Neighbour) {
 	switch l := p.links[d]; {
 	case l != nil && l.wanted():
 		if !found.Calls || found.Arrived { // or two that cannot reach each other would call without a pause
-			l.retry.wake()
+			l.retry.Wake()
 		}
 	case l != nil && (l.member && !found.Calls || l.cur != nil || l.greeting):
 	case p.count(func(l *link) bool { return l.greeting || l.nearby && l.cur != nil && !l.wanted() }) < most:
@@ -114,7 +115,7 @@ func (p *peers) neighbours() []ordering.DeviceKey {
 	defer p.mu.Unlock()
 	near := maps.Clone(p.found)
 	for d, l := range p.links {
-		if s := l.session(); s != nil && isNear(s.Conn().RemoteMultiaddr()) && len(near) < maxFound {
+		if s := l.session(); s != nil && netaddr.IsNear(s.Conn().RemoteMultiaddr()) && len(near) < maxFound {
 			near[d] = time.Time{}
 		}
 	}

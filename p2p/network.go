@@ -18,6 +18,9 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
+	"tertulia/p2p/internal/nat"
+	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 
@@ -50,7 +53,7 @@ func New(cfg Config) (*Network, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	b := &base{cfg: cfg, log: cfg.Log, own: newOwnAddrs(), started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
+	b := &base{cfg: cfg, log: cfg.Log, own: netaddr.NewOwn(), started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
 	copy(b.self[:], cfg.Key.Public().(ed25519.PublicKey))
 	b.ctx, b.cancel = context.WithCancel(context.Background())
 	bootstraps := b.infos(cfg.BootstrapAddrs)
@@ -67,25 +70,25 @@ func New(cfg Config) (*Network, error) {
 // listen makes the host and everything that listens on it.
 func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	b.mdns = discovery.NewMDNS(idOf(b.self), func(found discovery.Neighbour) { n.heardNearby(found) })
-	roaming := []libp2p.Option{libp2p.AddrsFactory(b.own.renew), libp2p.SwarmOpts(swarm.WithDialRanker(b.rank))}
-	if !onlyLoopback(b.cfg.Listen) {
+	roaming := []libp2p.Option{libp2p.AddrsFactory(b.own.Renew), libp2p.SwarmOpts(swarm.WithDialRanker(b.rank))}
+	if !netaddr.OnlyLoopback(b.cfg.Listen) {
 		roaming = append(roaming, libp2p.NATManager(b.mapPorts))
 	}
 	if b.host, err = newHost(b.cfg, roaming...); err != nil {
 		return nil, err
 	}
-	b.own.listensOn(b.host.Network().ListenAddresses())
+	b.own.ListensOn(b.host.Network().ListenAddresses())
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, b.host.Close())
 		}
 	}()
-	if b.punch, err = newPuncher(b.host); err != nil {
+	if b.punch, err = nat.NewPuncher(b.host); err != nil {
 		return nil, err
 	}
 	defer func() {
 		if err != nil {
-			err = errors.Join(err, b.punch.service.Close())
+			err = errors.Join(err, b.punch.Close())
 		}
 	}()
 	discovery.Remember(b.host, bootstraps...)
@@ -99,7 +102,7 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 		}
 	}
 	p := newPeers(b)
-	r := &records{base: b, peers: p, changed: newWaker(), signed: map[ordering.DeviceKey]discovery.Signed{}}
+	r := &records{base: b, peers: p, changed: wake.New(), signed: map[ordering.DeviceKey]discovery.Signed{}}
 	hello := wire.Hello{BootID: rand.Uint64(), Instance: b.cfg.Instance, Name: b.cfg.Name, Version: b.cfg.Version}
 	held, err := newPlaces(b)
 	if err != nil {
@@ -117,7 +120,7 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	if err != nil {
 		return nil, err
 	}
-	roam := &roamer{base: b, peers: p, places: held, announce: newWaker()}
+	roam := &roamer{base: b, peers: p, places: held, announce: wake.New()}
 	return &Network{b, p, k, r, &client{base: b, peers: p, slowest: fetchWindow}, s, g, held, relay, roam}, nil
 }
 
@@ -130,7 +133,7 @@ func (n *Network) Run(ctx context.Context) error {
 	if !n.cfg.NoMDNS {
 		n.spawn(n.keepAnnouncing)
 	}
-	if !onlyLoopback(n.cfg.Listen) {
+	if !netaddr.OnlyLoopback(n.cfg.Listen) {
 		n.spawn(func() { n.own.Run(n.ctx, n.follow) })
 	}
 	if !n.cfg.NoDHT {
@@ -157,7 +160,7 @@ func (n *Network) Run(ctx context.Context) error {
 	if !n.cfg.NoDHT {
 		err = n.dht.Close()
 	}
-	err = errors.Join(err, n.service.Close(), n.punch.service.Close(), n.host.Close())
+	err = errors.Join(err, n.service.Close(), n.punch.Close(), n.host.Close())
 	n.tasks.Wait()
 	if err != nil {
 		return fmt.Errorf("p2p: close the host: %w", err)
@@ -185,10 +188,10 @@ type base struct {
 	host host.Host
 	dht  discovery.Rendezvous // unless NoDHT
 
-	own   *ownAddrs
+	own   *netaddr.Own
 	mdns  *discovery.MDNS // it hears nobody with NoMDNS
-	ports *portMap        // nil on loopback
-	punch *puncher
+	ports *nat.PortMap    // nil on loopback
+	punch *nat.Puncher
 
 	bulkAnswers atomic.Int32 // under way, to all peers
 
@@ -257,17 +260,4 @@ func (b *base) refused(d ordering.DeviceKey, reason ordering.Reason, err error) 
 	b.mu.Unlock()
 	b.log.Log(b.ctx, level, "refused what a peer sent", "peer", PeerIDOf(d), "reason", string(reason), "err", err)
 	b.cfg.Handler.Refused(d, reason)
-}
-
-// waker wakes the goroutine that receives from it. If that one is busy, it sees one wake
-// later.
-type waker chan struct{}
-
-func newWaker() waker { return make(waker, 1) }
-
-func (w waker) wake() {
-	select {
-	case w <- struct{}{}:
-	default:
-	}
 }

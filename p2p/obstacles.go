@@ -37,7 +37,7 @@ type failure struct {
 
 // Obstacles returns the known reasons why devices that were dialled of late are not reached.
 func (b *base) Obstacles() map[ordering.DeviceKey]Obstacle {
-	return b.obstacles.list(time.Now(), b.own.port())
+	return b.obstacles.list(time.Now(), b.own.Port())
 }
 
 func (o *obstacles) list(now time.Time, ownPort int) map[ordering.DeviceKey]Obstacle {

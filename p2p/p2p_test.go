@@ -31,6 +31,7 @@ import (
 	"tertulia/internal/testenv"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
+	"tertulia/p2p/internal/gate"
 	"tertulia/p2p/wire"
 )
 
@@ -73,20 +74,29 @@ func get[F any](s *scribe, f *F) F {
 func newScribe() *scribe { return &scribe{calls: make(chan said, 100_000)} }
 
 func (s *scribe) PeerUp(d ordering.DeviceKey, h wire.Hello) { s.calls <- said{"up", d, h} }
+
 func (s *scribe) PeerDown(d ordering.DeviceKey, r DownReason) {
 	s.calls <- said{"down", d, r}
 }
+
 func (s *scribe) PeerSuspected(d ordering.DeviceKey, b bool) { s.calls <- said{"suspected", d, b} }
+
 func (s *scribe) PeerHears(d ordering.DeviceKey, h []ordering.DeviceKey) {
 	s.calls <- said{"hears", d, h}
 }
-func (s *scribe) PeerMoved(d ordering.DeviceKey)            { s.calls <- said{"moved", d, nil} }
-func (s *scribe) TwinFound()                                { s.calls <- said{"twin", ordering.DeviceKey{}, nil} }
-func (s *scribe) PeerAddrs(d ordering.DeviceKey)            { s.calls <- said{"addrs", d, nil} }
+
+func (s *scribe) PeerMoved(d ordering.DeviceKey) { s.calls <- said{"moved", d, nil} }
+
+func (s *scribe) TwinFound() { s.calls <- said{"twin", ordering.DeviceKey{}, nil} }
+
+func (s *scribe) PeerAddrs(d ordering.DeviceKey) { s.calls <- said{"addrs", d, nil} }
+
 func (s *scribe) PeerHealth(d ordering.DeviceKey, h Health) { s.calls <- said{"health", d, h} }
+
 func (s *scribe) SharedRooms(d ordering.DeviceKey, r []ordering.RoomID, _ string) {
 	s.calls <- said{"shared", d, r}
 }
+
 func (s *scribe) Message(d ordering.DeviceKey, room ordering.RoomID, m ordering.Message) {
 	if f := get(s, &s.message); f != nil {
 		f(d, room, m)
@@ -94,12 +104,15 @@ func (s *scribe) Message(d ordering.DeviceKey, room ordering.RoomID, m ordering.
 	}
 	s.calls <- said{"message", d, m}
 }
+
 func (s *scribe) Gossip(d ordering.DeviceKey, _ ordering.RoomID, v ordering.Verified) {
 	s.calls <- said{"gossip", d, v.Run()}
 }
+
 func (s *scribe) AdmitJoin(_ context.Context, d ordering.DeviceKey, req wire.JoinRequest) wire.JoinReply {
 	return get(s, &s.admit)(d, req)
 }
+
 func (s *scribe) ServeDevices(context.Context, ordering.DeviceKey, wire.DevicesRequest) wire.DevicesReply {
 	return wire.DevicesReply{Refused: wire.RefusedLink}
 }
@@ -107,9 +120,11 @@ func (s *scribe) ServeDevices(context.Context, ordering.DeviceKey, wire.DevicesR
 func (s *scribe) ServeFetch(ctx context.Context, _ ordering.DeviceKey, req wire.FetchRequest, send func(ordering.Run) error) (bool, error) {
 	return get(s, &s.answer)(ctx, req, send)
 }
+
 func (s *scribe) ServeFinals(_ context.Context, _ ordering.DeviceKey, req wire.FinalsRequest, send func(uint64, []ordering.Listed) error) error {
 	return get(s, &s.finals)(req, send)
 }
+
 func (s *scribe) ServeFile(_ context.Context, _ ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error {
 	if f := get(s, &s.file); f != nil {
 		return f(req, send)
@@ -128,6 +143,7 @@ func (s *scribe) ServeKeys(_ context.Context, _ ordering.DeviceKey, req wire.Key
 	}
 	return r
 }
+
 func (s *scribe) AdmitClient(_ context.Context, req wire.AttachRequest) (wire.AttachReply, func(net.Conn)) {
 	if req.Secret != "open" {
 		return wire.AttachReply{Refused: wire.RefusedLink}, nil
@@ -143,6 +159,7 @@ func (s *scribe) AdmitClient(_ context.Context, req wire.AttachRequest) (wire.At
 func (s *scribe) ServeNearby(_ context.Context, d ordering.DeviceKey) wire.NearbyReply {
 	return wire.NearbyReply{Offers: []wire.Offer{{Room: testRoom, Name: "for " + PeerIDOf(d), Invite: "tertulia:"}}}
 }
+
 func (s *scribe) Refused(d ordering.DeviceKey, r ordering.Reason) { s.calls <- said{"refused", d, r} }
 
 // await returns the next call of a kind about a device and forgets those before.
@@ -385,58 +402,6 @@ func TestRoundTripIsMeasured(t *testing.T) {
 	}
 }
 
-func TestFullQueueDropsTheOldestPushAndKeepsControl(t *testing.T) {
-	o := newOutbox()
-	have := &wire.Room{Room: testRoom, Msg: &ordering.Have{Vector: ordering.Vector{{}: 1}, Answer: true}}
-	digest := &wire.Room{Room: testRoom, Msg: &ordering.Digest{Count: 1}}
-	o.put(have)
-	o.put(digest)
-	dropped := 0
-	for i := range uint64(maxQueuedHints + 3) {
-		dropped += o.put(&wire.Room{Room: testRoom, Msg: &ordering.Push{Run: testRun(1, i+1, 1)}}).hints
-	}
-	if dropped != 3 {
-		t.Errorf("dropped %d, want 3", dropped)
-	}
-	if o.take() != wire.Frame(have) || o.take() != wire.Frame(digest) {
-		t.Error("a Have or Digest was dropped")
-	}
-	for want := uint64(4); want <= maxQueuedHints+3; want++ {
-		f := o.take().(*wire.Room)
-		if got := f.Msg.(*ordering.Push).Run.First().Seq; got != want {
-			t.Fatalf("push %d is next, want %d", got, want)
-		}
-	}
-	if o.take() != nil || o.bytes != 0 || len(o.control) != 0 {
-		t.Error("the emptied queue is not empty")
-	}
-}
-
-func TestQueueIsBoundedInBytes(t *testing.T) {
-	o := newOutbox()
-	dropped := 0
-	for i := range uint64(200) {
-		dropped += o.put(&wire.Room{Room: testRoom, Msg: &ordering.Push{Run: testRun(1, i+1, ordering.MaxBody)}}).hints
-	}
-	if o.bytes > maxQueuedBytes || dropped == 0 || o.hints.Len()+dropped != 200 {
-		t.Errorf("%d bytes wait, %d dropped, %d kept", o.bytes, dropped, o.hints.Len())
-	}
-}
-
-func TestLaterHaveReplacesTheEarlierAndKeepsItsQuestion(t *testing.T) {
-	o := newOutbox()
-	v := ordering.Vector{{}: 2}
-	o.put(&wire.Room{Room: testRoom, Msg: &ordering.Have{Vector: ordering.Vector{{}: 1}, Answer: true}})
-	o.put(&wire.Room{Room: testRoom, Msg: &ordering.Have{Vector: v}})
-	got := o.take().(*wire.Room).Msg
-	if want := (&ordering.Have{Vector: v, Answer: true}); !reflect.DeepEqual(got, want) {
-		t.Errorf("have = %+v, want %+v", got, want)
-	}
-	if o.take() != nil {
-		t.Error("two Haves of a room wait")
-	}
-}
-
 func TestSlowPeerLosesHintsAndNobodyElseDoes(t *testing.T) {
 	hold := make(chan struct{})
 	a, slow, quick := start(t, 1), start(t, 2), start(t, 3)
@@ -459,7 +424,7 @@ func TestSlowPeerLosesHintsAndNobodyElseDoes(t *testing.T) {
 	next := &wire.Room{Room: testRoom, Msg: &ordering.Push{Run: testRun(1, count+1, ordering.MaxBody)}}
 	// On a busy machine the session may have ended meanwhile, and another begins.
 	for deadline := time.Now().Add(patience); ; time.Sleep(time.Millisecond) {
-		if s := a.session(slow.Self()); s != nil && s.out.put(next).hints > 0 {
+		if s := a.session(slow.Self()); s != nil && s.out.Put(next).Hints > 0 {
 			return
 		}
 		if time.Now().After(deadline) {
@@ -722,11 +687,11 @@ func TestJoinBringsARefusal(t *testing.T) {
 		}
 		return n
 	}
-	if tries(joinsInWindow) == joinsInWindow {
+	if tries(gate.JoinsInWindow) == gate.JoinsInWindow {
 		t.Error("a stranger may ask without end")
 	}
 	a.keeps([]ordering.DeviceKey{b.Self()}) // it may ask for others
-	if n := tries(2 * joinsInWindow); n < 2*joinsInWindow {
+	if n := tries(2 * gate.JoinsInWindow); n < 2*gate.JoinsInWindow {
 		t.Errorf("a member may ask %d times", n)
 	}
 }
@@ -1133,29 +1098,6 @@ func TestNeighboursTellWhatTheyOffer(t *testing.T) {
 	}
 }
 
-func TestWhatIsToldOfPeopleGoesLastAndIsBounded(t *testing.T) {
-	o := newOutbox()
-	for i := range maxQueuedEphemera + 2 {
-		gone := o.put(&wire.Room{Room: testRoom, Msg: &ordering.Ephemeral{Typing: &ordering.Typing{Name: fmt.Sprint(i)}}})
-		if want := max(0, i-maxQueuedEphemera+1); gone.hints != min(want, 1) {
-			t.Errorf("the %dth drops %d", i, gone.hints)
-		}
-	}
-	o.put(&wire.Room{Room: testRoom, Msg: &ordering.Push{Run: testRun(1, 1, 1)}})
-	if _, push := o.take().(*wire.Room).Msg.(*ordering.Push); !push {
-		t.Error("a push waits behind what is told of people")
-	}
-	for i := range maxQueuedEphemera {
-		m, ok := o.take().(*wire.Room).Msg.(*ordering.Ephemeral)
-		if !ok || m.Typing.Name != fmt.Sprint(i+2) {
-			t.Fatalf("the %dth is %+v", i, m)
-		}
-	}
-	if f := o.take(); f != nil {
-		t.Errorf("%T is left", f)
-	}
-}
-
 func TestUnreadableBootstrapAddressesAreLeftOut(t *testing.T) {
 	var log bytes.Buffer
 	addrs := []string{"nonsense", "", "/ip4/127.0.0.1/tcp/1"}
@@ -1285,15 +1227,6 @@ func TestLoopbackAddressesComeLast(t *testing.T) {
 	for _, a := range addrs[first:] {
 		if !isLoopback(a) {
 			t.Errorf("%s comes after a loopback address", a)
-		}
-	}
-}
-
-func TestTCPIsDialledFirstOnPrivateNetworks(t *testing.T) {
-	q, tcp := ma.StringCast("/ip4/192.168.1.2/udp/1/quic-v1"), ma.StringCast("/ip4/192.168.1.2/tcp/1")
-	for _, r := range rankDials([]ma.Multiaddr{q, tcp}) {
-		if want := map[string]time.Duration{q.String(): quicHandicap, tcp.String(): 0}[r.Addr.String()]; r.Delay != want {
-			t.Errorf("%s is dialled after %v, want %v", r.Addr, r.Delay, want)
 		}
 	}
 }

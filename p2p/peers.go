@@ -10,6 +10,8 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/outbox"
+	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 
@@ -21,17 +23,17 @@ type link struct {
 	near      bool        // a member with whom this node stays connected
 	quick     atomic.Bool // its failure has to be noticed at once
 	bootstrap bool
-	nearby    bool       // a stranger on the local network that this node dialled
-	greeting  bool       // keeper.greetNearby runs for it
-	kept      bool       // keeper.keep runs for it
-	cur       *session   // the one stream; the peer may not have said hello yet
-	began     time.Time  // when cur became the one
-	last      wire.Hello // the latest
-	replaced  uint64     // boot id of the program whose stream a later one took over
-	returns   int        // how often that program came back
-	twins     sighting   // that it did so again and again: two run with one identity
-	abort     func()     // gives up the last dial; nil before the first
-	retry     waker      // the keeper is to dial at once
+	nearby    bool        // a stranger on the local network that this node dialled
+	greeting  bool        // keeper.greetNearby runs for it
+	kept      bool        // keeper.keep runs for it
+	cur       *session    // the one stream; the peer may not have said hello yet
+	began     time.Time   // when cur became the one
+	last      wire.Hello  // the latest
+	replaced  uint64      // boot id of the program whose stream a later one took over
+	returns   int         // how often that program came back
+	twins     sighting    // that it did so again and again: two run with one identity
+	abort     func()      // gives up the last dial; nil before the first
+	retry     wake.Signal // the keeper is to dial at once
 
 	// deliver is held while the Handler is told something of this peer, so that it hears
 	// it in order.
@@ -77,7 +79,7 @@ func newPeers(b *base) *peers {
 func (p *peers) link(d ordering.DeviceKey) *link {
 	l := p.links[d]
 	if l == nil {
-		l = &link{device: d, id: idOf(d), retry: newWaker()}
+		l = &link{device: d, id: idOf(d), retry: wake.New()}
 		p.links[d] = l
 	}
 	return l
@@ -154,7 +156,7 @@ func (p *peers) retry(d ordering.DeviceKey) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if l := p.links[d]; l != nil {
-		l.retry.wake()
+		l.retry.Wake()
 	}
 }
 
@@ -163,7 +165,7 @@ func (p *peers) retryAll() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, l := range p.links {
-		l.retry.wake()
+		l.retry.Wake()
 	}
 }
 
@@ -174,7 +176,7 @@ func (p *peers) retryMissing(devices []ordering.DeviceKey) {
 	defer p.mu.Unlock()
 	for _, d := range devices {
 		if l := p.links[d]; l != nil && l.cur == nil {
-			l.retry.wake()
+			l.retry.Wake()
 		}
 	}
 }
@@ -216,7 +218,7 @@ func (p *peers) renewHears() {
 	p.hears.Store(&hears)
 	for _, l := range p.links {
 		if l.cur != nil {
-			l.cur.out.ready.wake()
+			l.cur.out.Ready.Wake()
 		}
 	}
 }
@@ -227,8 +229,8 @@ func (p *peers) renewHears() {
 // are dropped, a Raft or Standing before others.
 func (p *peers) Send(to ordering.DeviceKey, room ordering.RoomID, m ordering.Message) {
 	if s := p.session(to); s != nil {
-		if gone := s.out.put(&wire.Room{Room: room, Msg: m}); gone != (dropped{}) {
-			p.log.Debug("peer is too slow for all messages", "peer", s.link.id, "dropped_pushes", gone.hints, "dropped_signals", gone.signals)
+		if gone := s.out.Put(&wire.Room{Room: room, Msg: m}); gone != (outbox.Dropped{}) {
+			p.log.Debug("peer is too slow for all messages", "peer", s.link.id, "dropped_pushes", gone.Hints, "dropped_signals", gone.Signals)
 		}
 	}
 }

@@ -16,6 +16,8 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/util"
 	ma "github.com/multiformats/go-multiaddr"
+
+	"tertulia/p2p/internal/netaddr"
 )
 
 const maxPlaceReply = 4 << 10 // bytes
@@ -105,7 +107,7 @@ func (p *places) AwaitRelay(ctx context.Context) bool {
 		return false
 	}
 	defer changes.Close()
-	for !slices.ContainsFunc(p.host.Addrs(), isRelayed) {
+	for !slices.ContainsFunc(p.host.Addrs(), netaddr.IsRelayed) {
 		select {
 		case <-changes.Out():
 		case <-ctx.Done():

@@ -12,6 +12,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
+	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 
@@ -27,7 +28,7 @@ const (
 type records struct {
 	*base
 	peers   *peers
-	changed waker // Run is to call spread
+	changed wake.Signal // Run is to call spread
 
 	mu     sync.Mutex
 	signed map[ordering.DeviceKey]discovery.Signed
@@ -46,11 +47,11 @@ func (r *records) Share(with ordering.DeviceKey, rooms []ordering.RoomID) {
 		p.shares[with] = rooms
 	}
 	if s := p.links[with].session(); s != nil {
-		s.out.share(p.shared(rooms))
+		s.out.Share(p.shared(rooms))
 	}
 	if changed {
 		p.renewHears()
-		r.changed.wake()
+		r.changed.Wake()
 	}
 	p.mu.Unlock()
 }
@@ -70,7 +71,7 @@ func (r *records) watchIdentified() {
 				return
 			case e := <-sub.Out():
 				done := e.(event.EvtPeerIdentificationCompleted)
-				r.punch.see(done.ObservedAddr)
+				r.punch.See(done.ObservedAddr)
 				if d, err := deviceOf(done.Peer); err == nil && done.SignedPeerRecord != nil {
 					if rec, err := discovery.Pack(done.SignedPeerRecord); err == nil {
 						r.learn(d, rec)
@@ -96,7 +97,7 @@ func (r *records) learn(d ordering.DeviceKey, rec discovery.Signed) {
 	r.mu.Unlock()
 	r.peers.mu.Unlock()
 	if isNew {
-		r.changed.wake()
+		r.changed.Wake()
 		if r.peers.isMember(d) {
 			r.hold(d)
 		}
@@ -232,7 +233,7 @@ func (s *session) tellRecords(due map[ordering.DeviceKey]discovery.Signed) (agai
 		again = min(again, t.pause-now.Sub(t.at))
 	}
 	for part := range slices.Chunk(envelopes, wire.MaxPeerRecords) {
-		s.out.tell(&wire.PeerRecords{Envelopes: part})
+		s.out.Tell(&wire.PeerRecords{Envelopes: part})
 	}
 	return again
 }

@@ -15,6 +15,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/netaddr"
 )
 
 // Relaying. Routers keep two members apart that both reach a third one. That one passes on
@@ -72,13 +73,20 @@ func newRelay(b *base, p *peers) (r *relay, err error) {
 // tally counts what a relay does. It implements relayv2.MetricsTracer.
 type tally struct{ *relay }
 
-func (tally) RelayStatus(bool)                    {}
-func (t tally) ConnectionOpened()                 { t.open.Add(1) }
-func (t tally) ConnectionClosed(time.Duration)    { t.open.Add(-1) }
-func (tally) ConnectionRequestHandled(pb.Status)  {}
-func (t tally) ReservationClosed(count int)       { t.kept.Add(-int64(count)) }
+func (tally) RelayStatus(bool) {}
+
+func (t tally) ConnectionOpened() { t.open.Add(1) }
+
+func (t tally) ConnectionClosed(time.Duration) { t.open.Add(-1) }
+
+func (tally) ConnectionRequestHandled(pb.Status) {}
+
+func (t tally) ReservationClosed(count int) { t.kept.Add(-int64(count)) }
+
 func (tally) ReservationRequestHandled(pb.Status) {}
-func (t tally) BytesTransferred(count int)        { t.carried.Add(int64(count)) }
+
+func (t tally) BytesTransferred(count int) { t.carried.Add(int64(count)) }
+
 func (t tally) ReservationAllowed(renewed bool) {
 	if !renewed {
 		t.kept.Add(1)
@@ -120,7 +128,7 @@ func (p *peers) between(d ordering.DeviceKey) (ids []peer.ID) {
 	defer p.mu.Unlock()
 	for _, l := range p.links {
 		if s := l.session(); s != nil && l.member && len(ids) < maxBetween &&
-			!isRelayed(s.Conn().RemoteMultiaddr()) && slices.Contains(s.status().hears, d) {
+			!netaddr.IsRelayed(s.Conn().RemoteMultiaddr()) && slices.Contains(s.status().hears, d) {
 			ids = append(ids, l.id)
 		}
 	}
@@ -134,7 +142,7 @@ func (k *keeper) attend(l *link, s *session) {
 	for pause, again := directFirst, placeWait; ; {
 		k.peers.mu.Lock()
 		addr := s.Conn().RemoteMultiaddr()
-		serves := l.bootstrap && l.session() == s && !isNear(addr) && !isRelayed(addr)
+		serves := l.bootstrap && l.session() == s && !netaddr.IsNear(addr) && !netaddr.IsRelayed(addr)
 		k.peers.mu.Unlock()
 		var renew, direct <-chan time.Time
 		if serves {
@@ -145,7 +153,7 @@ func (k *keeper) attend(l *link, s *session) {
 				renew = time.After(placeRenewed / 2)
 			}
 		}
-		if isRelayed(addr) && s.Conn().Stat().Direction == network.DirInbound { // libp2p answers the called side alone
+		if netaddr.IsRelayed(addr) && s.Conn().Stat().Direction == network.DirInbound { // libp2p answers the called side alone
 			direct = time.After(pause)
 		}
 		select {

@@ -11,7 +11,9 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/protocol/ping"
 	"github.com/multiformats/go-multistream"
 
+	"tertulia/p2p/internal/netaddr"
 	"tertulia/p2p/internal/netwatch"
+	"tertulia/p2p/internal/wake"
 )
 
 const (
@@ -26,27 +28,29 @@ type roamer struct {
 	peers  *peers
 	places *places
 
-	announce waker    // mDNS is to start again
-	probing  sync.Map // of network.Conn
+	announce wake.Signal // mDNS is to start again
+	probing  sync.Map    // of network.Conn
 }
 
 // Woke says that the computer slept, or that the program was stopped for a while.
 func (r *roamer) Woke() { r.own.Woke() }
 
 // Offline reports whether the computer is in no network. It is false for a node that listens on loopback alone.
-func (r *roamer) Offline() bool { return !onlyLoopback(r.cfg.Listen) && !r.own.State().Online() }
+func (r *roamer) Offline() bool {
+	return !netaddr.OnlyLoopback(r.cfg.Listen) && !r.own.State().Online()
+}
 
 // follow starts again all that depends on the network. old is nil after a sleep.
 func (r *roamer) follow(old, now netwatch.State) {
 	r.log.Info("the network changed", "online", now.Online(), "slept", old == nil)
 	r.places.tellAddrs()
-	r.announce.wake()
+	r.announce.Wake()
 	if r.ports != nil && (old == nil || !slices.Equal(old.Routes(), now.Routes())) {
-		r.ports.again.wake()
-		r.punch.forget()
+		r.ports.Renew()
+		r.punch.Forget()
 	}
 	for _, c := range r.host.Network().Conns() {
-		switch ip := ipOf(c.LocalMultiaddr()); {
+		switch ip := netaddr.IP(c.LocalMultiaddr()); {
 		case ip.IsLoopback() || !now.Online(): // a network that is gone for a moment comes back with its connections
 		case old.Index(ip) >= 0 && now.Index(ip) < 0:
 			r.spawn(func() { _ = c.Close() }) // nothing can be sent on it any more
@@ -67,7 +71,7 @@ func (r *roamer) keepAnnouncing() {
 	defer r.mdns.Stop()
 	for pause := mdnsFirst; ; {
 		var again <-chan time.Time
-		if err := r.mdns.Start(r.own.announced()); err != nil { // a network without multicast is no failure
+		if err := r.mdns.Start(r.own.Announced()); err != nil { // a network without multicast is no failure
 			r.log.Debug("mdns does not start", "err", err)
 			again, pause = time.After(pause), min(2*pause, mdnsMost)
 		}
@@ -113,12 +117,7 @@ func answers(ctx context.Context, c network.Conn) bool {
 func (r *roamer) heardOn(c network.Conn) bool {
 	d, _ := deviceOf(c.RemotePeer()) // the zero value has no session
 	s := r.peers.session(d)
-	if s == nil || s.Conn() != c {
-		return false
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.detector.Silence(time.Now()) < probeWait/2
+	return s != nil && s.Conn() == c && time.Since(s.heardAt()) < probeWait/2
 }
 
 // news tells waiters that a dial that failed may succeed now.

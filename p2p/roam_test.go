@@ -5,18 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/netip"
 	"slices"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/core/protocol"
 	"github.com/libp2p/go-libp2p/core/transport"
-	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
 	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/pb"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
@@ -26,6 +23,8 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
+	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 
@@ -147,9 +146,12 @@ type nowhere struct{ transport.Transport }
 func (nowhere) Dial(context.Context, ma.Multiaddr, peer.ID) (transport.CapableConn, error) {
 	return nil, errors.New("it is off")
 }
+
 func (nowhere) CanDial(a ma.Multiaddr) bool { return a[len(a)-1].Code() == ma.P_UTP }
-func (nowhere) Protocols() []int            { return []int{ma.P_UTP} }
-func (nowhere) Proxy() bool                 { return false }
+
+func (nowhere) Protocols() []int { return []int{ma.P_UTP} }
+
+func (nowhere) Proxy() bool { return false }
 
 func TestMembersThatAreOffDoNotEndIPv6AndQUIC(t *testing.T) {
 	a, off := start(t, 1), ordering.DeviceKey(testKey(2)[32:])
@@ -191,14 +193,14 @@ func TestAWrongClockDoesNotCostThePlaceAtARelay(t *testing.T) {
 		if err := a.reserve(t.Context(), relay.ID()); err != nil || asked.Load() != 2 {
 			t.Errorf("%v off: asked %d times, want once and for one renewal: %v", off, asked.Load(), err)
 		}
-		eventually(t, "it is found at the relay", func() bool { return slices.ContainsFunc(a.host.Addrs(), isRelayed) })
+		eventually(t, "it is found at the relay", func() bool { return slices.ContainsFunc(a.host.Addrs(), netaddr.IsRelayed) })
 	}
 }
 
 func TestAMemberWithAnotherVersionIsAnObstacle(t *testing.T) {
 	for version, want := range map[int]error{1: ErrOlder, 3: ErrNewer} {
-		told := newWaker()
-		a := start(t, 1, func(c *Config) { c.CausesChanged = told.wake })
+		told := wake.New()
+		a := start(t, 1, func(c *Config) { c.CausesChanged = told.Wake })
 		other, err := newHost(Config{Key: testKey(2), Listen: onTCP, Log: a.log})
 		if err != nil {
 			t.Fatal(err)
@@ -236,47 +238,5 @@ func TestAFirewallIsNamedOnlyForANodeThatIsStillHeard(t *testing.T) {
 	}
 	if !o.reached(walled, false) || len(o.list(now, 4003)) > 0 {
 		t.Error("the obstacle outlasts a connection")
-	}
-}
-
-// router is the port mapping of one search for a router.
-type router struct {
-	basichost.NATManager
-	found bool
-	open  *atomic.Int32
-}
-
-func (r router) HasDiscoveredNAT() bool { return r.found }
-func (r router) Close() error           { r.open.Add(-1); return nil }
-
-func TestTheRouterIsLookedForUntilItAnswersAndInEachNetwork(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var searches, open atomic.Int32
-		p := newPortMap(func() basichost.NATManager {
-			open.Add(1)
-			return router{found: searches.Add(1) >= 3, open: &open}
-		})
-		time.Sleep(24 * time.Hour)
-		if !p.HasDiscoveredNAT() || searches.Load() != 3 {
-			t.Errorf("%d searches for a router that answers the third", searches.Load())
-		}
-		p.again.wake()
-		if synctest.Wait(); searches.Load() != 4 || open.Load() != 1 {
-			t.Errorf("in another network: %d searches, %d open", searches.Load(), open.Load())
-		}
-		if p.Close(); open.Load() != 0 {
-			t.Error("a mapping stays")
-		}
-	})
-}
-
-func TestAnAddressThatIsGoneLeavesTheHostsListAtOnce(t *testing.T) {
-	o := newOwnAddrs()
-	o.listensOn([]ma.Multiaddr{ma.StringCast("/ip4/0.0.0.0/tcp/4001")})
-	o.had[netip.MustParseAddr("192.0.2.7")] = time.Now()
-	gone, mapped := ma.StringCast("/ip4/192.0.2.7/tcp/4001"), ma.StringCast("/ip4/198.51.100.7/tcp/4001")
-	got := o.renew([]ma.Multiaddr{gone, mapped})
-	if ma.Contains(got, gone) || !ma.Contains(got, mapped) || !ma.Contains(got, ma.StringCast("/ip4/127.0.0.1/tcp/4001")) {
-		t.Errorf("addresses: %v", got)
 	}
 }

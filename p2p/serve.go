@@ -3,110 +3,35 @@ package p2p
 import (
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/protocol"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/gate"
+	"tertulia/p2p/internal/netaddr"
 	"tertulia/p2p/wire"
 )
 
-// Limits of the streams that other nodes open.
-const (
-	perPeerStreams     = 8               // of one protocol, served at a time
-	totalStreams       = 64              // the same for all peers together
-	perStrangerStreams = 2               // the same for a stranger, which is a peer that is not known
-	strangerStreams    = 32              // the same for all strangers
-	strangerWait       = 2 * time.Second // for the whole request or hello of a stranger
-	joinWindow         = 10 * time.Second
-	joinsInWindow      = 5  // of one stranger
-	memberJoins        = 64 // the same for a member, which may pass on what newcomers ask
-)
-
-// gate bounds how many streams of a protocol are served at a time. Strangers get only a
-// part of the places. The first stream of a known peer is always served: there are only as
-// many of them as there are members.
-type gate struct {
-	seldom bool // each stranger may come joinsInWindow times in joinWindow, each member memberJoins times
-
-	mu        sync.Mutex
-	in        map[ordering.DeviceKey]int
-	total     int
-	strangers int // of total
-	since     time.Time
-	came      map[ordering.DeviceKey]int // how often, since then
-}
-
-func newGate() *gate { return &gate{in: map[ordering.DeviceKey]int{}} }
-
-// enter reports whether a stream of a peer may be served. Then release is to be called.
-func (g *gate) enter(d ordering.DeviceKey, known bool) (release func(), ok bool) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if !g.hasPlace(d, known) || g.seldom && !g.hasTurn(d, known, time.Now()) {
-		return nil, false
-	}
-	stranger := 0
-	if !known {
-		stranger = 1
-	}
-	g.in[d]++
-	g.total++
-	g.strangers += stranger
-	return func() {
-		g.mu.Lock()
-		defer g.mu.Unlock()
-		g.total--
-		g.strangers -= stranger
-		if g.in[d]--; g.in[d] == 0 {
-			delete(g.in, d)
-		}
-	}, true
-}
-
-// hasPlace is called with mu held.
-func (g *gate) hasPlace(d ordering.DeviceKey, known bool) bool {
-	if !known {
-		return g.in[d] < perStrangerStreams && g.strangers < strangerStreams && g.total < totalStreams
-	}
-	return g.in[d] == 0 || g.in[d] < perPeerStreams && g.total < totalStreams
-}
-
-// hasTurn takes one of a peer's turns. The number of strangers that have some is bounded
-// too. mu is held.
-func (g *gate) hasTurn(d ordering.DeviceKey, known bool, now time.Time) bool {
-	if now.Sub(g.since) > joinWindow {
-		g.since, g.came = now, map[ordering.DeviceKey]int{}
-	}
-	turns := joinsInWindow
-	if known {
-		turns = memberJoins
-	}
-	if g.came[d] >= turns || !known && g.came[d] == 0 && len(g.came) >= maxRemembered {
-		return false
-	}
-	g.came[d]++
-	return true
-}
+const strangerWait = 2 * time.Second // for the whole request or hello of a stranger
 
 // server takes in the streams of other nodes and answers their requests.
 type server struct {
 	*base
 	peers *peers
-	gates map[protocol.ID]*gate
+	gates map[protocol.ID]*gate.Gate
 	idle  time.Duration // strangerWait, except in tests
 	lanes lanes
 }
 
 func newServer(b *base, p *peers) *server {
-	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate{}, lanes: lanes{of: map[network.Conn]*lane{}}}
+	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate.Gate{}, lanes: lanes{of: map[network.Conn]*lane{}}}
 	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolNearby, protocolAttach} {
-		s.gates[id] = newGate()
+		s.gates[id] = gate.New()
 	}
-	s.gates[protocolJoin].seldom, s.gates[protocolNearby].seldom = true, true
-	s.gates[protocolDevice].seldom, s.gates[protocolDirect].seldom = true, true
+	s.gates[protocolJoin].Seldom, s.gates[protocolNearby].Seldom = true, true
+	s.gates[protocolDevice].Seldom, s.gates[protocolDirect].Seldom = true, true
 	return s
 }
 
@@ -116,7 +41,7 @@ type rule func(network.Stream, ordering.DeviceKey) bool
 func anybody(network.Stream, ordering.DeviceKey) bool { return true }
 
 func neighbours(s network.Stream, _ ordering.DeviceKey) bool {
-	return isNear(s.Conn().RemoteMultiaddr())
+	return netaddr.IsNear(s.Conn().RemoteMultiaddr())
 }
 
 func (v *server) members(s network.Stream, d ordering.DeviceKey) bool {
@@ -137,7 +62,7 @@ func (v *server) handle(id protocol.ID, may rule, f func(s network.Stream, d ord
 			wait = v.idle
 		}
 		if may(s, d) {
-			if release, ok := v.gates[id].enter(d, known); ok {
+			if release, ok := v.gates[id].Enter(d, known); ok {
 				f(s, d, wait, release)
 				return
 			}

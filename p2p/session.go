@@ -15,6 +15,9 @@ import (
 	"tertulia/election"
 	"tertulia/ordering"
 	"tertulia/p2p/internal/bulk"
+	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/outbox"
+	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 
@@ -34,13 +37,13 @@ type session struct {
 	device  ordering.DeviceKey
 	link    *link // once it is claimed
 	opened  bool  // by this side
-	out     *outbox
+	out     *outbox.Queue
 	ctx     context.Context
 	cancel  context.CancelFunc
 	up      chan struct{} // closed when both have said hello
 	ended   chan struct{} // closed when all is over
-	look    waker         // the watch is to judge at once
-	parting waker         // the writer is to say goodbye
+	look    wake.Signal   // the watch is to judge at once
+	parting wake.Signal   // the writer is to say goodbye
 	busy    atomic.Bool   // the reader waits for the Handler
 	asked   atomic.Bool   // the peer waits for a heartbeat
 	asks    atomic.Bool   // the next heartbeat asks for one
@@ -78,8 +81,8 @@ func (k *keeper) newSession(d ordering.DeviceKey, stream network.Stream, opened 
 	// Its context is no child of Run's: a session outlives that one by its goodbye.
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &session{
-		conn: newConn(ctx, stream, writeWait), k: k, device: d, opened: opened, out: newOutbox(), ctx: ctx, cancel: cancel,
-		up: make(chan struct{}), ended: make(chan struct{}), look: newWaker(), parting: newWaker(),
+		conn: newConn(ctx, stream, writeWait), k: k, device: d, opened: opened, out: outbox.New(), ctx: ctx, cancel: cancel,
+		up: make(chan struct{}), ended: make(chan struct{}), look: wake.New(), parting: wake.New(),
 		state: status{health: Health{DiskOK: true}, down: Lost}, detector: election.NewDetector(time.Now()),
 		told: map[ordering.DeviceKey]telling{}, window: bulk.Window{Least: freeBytes},
 	}
@@ -89,7 +92,7 @@ func (k *keeper) newSession(d ordering.DeviceKey, stream network.Stream, opened 
 			s.note((*election.Detector).Alive)
 		}
 	}
-	s.moved = func() { s.tell(func(h Handler) { h.PeerMoved(d) }) }
+	s.Moved = func() { s.tell(func(h Handler) { h.PeerMoved(d) }) }
 	return s
 }
 
@@ -126,7 +129,7 @@ func (s *session) describe(p *Peer) {
 	p.RTT, p.DiskOK, p.Draining, p.Hears = now.rtt, now.health.DiskOK, now.health.Draining, now.hears
 	p.Ahead = now.ahead
 	a := s.Conn().RemoteMultiaddr()
-	p.Addr, p.Near, p.Relayed, p.Via = a.String(), isNear(a), isRelayed(a), relayOf(a)
+	p.Addr, p.Near, p.Relayed, p.Via = a.String(), netaddr.IsNear(a), netaddr.IsRelayed(a), relayOf(a)
 }
 
 // serve reads and writes until the stream ends. hello is nil if the peer has not said it yet.
@@ -191,7 +194,7 @@ func (s *session) greet(hello *wire.Hello) {
 	defer p.mu.Unlock()
 	s.link.last = *hello
 	if rooms := p.shares[s.device]; len(rooms) > 0 {
-		s.out.share(p.shared(rooms))
+		s.out.Share(p.shared(rooms))
 	}
 	p.renewHears()
 }
@@ -223,8 +226,8 @@ func (s *session) announce(hello *wire.Hello) {
 	}
 	l.deliver.Unlock()
 	close(s.up)
-	s.link.retry.wake()
-	s.k.records.changed.wake()
+	s.link.retry.Wake()
+	s.k.records.changed.Wake()
 	s.k.straighten(s)
 }
 
@@ -306,7 +309,7 @@ func (s *session) write() error {
 			return s.sayGoodbye()
 		case <-s.parting:
 			return s.sayGoodbye()
-		case <-s.out.ready:
+		case <-s.out.Ready:
 		case <-timer.C:
 		}
 	}
@@ -351,16 +354,16 @@ func (s *session) next() wire.Frame {
 		if s.unasked { // the window may have shrunk since, and the next heartbeat may be far
 			s.asks.Store(true)
 		}
-		return s.out.takeUrgent()
+		return s.out.TakeUrgent()
 	}
-	return s.out.take()
+	return s.out.Take()
 }
 
 // sayGoodbye sends what waits and Leaving, and lets the peer close the stream.
 func (s *session) sayGoodbye() error {
 	s.wait = stopGrace
 	defer time.AfterFunc(2*stopGrace, s.cancel).Stop() // on a slow link, bytes might move for minutes
-	for f := s.out.take(); f != nil && s.status().hello != nil; f = s.out.take() {
+	for f := s.out.Take(); f != nil && s.status().hello != nil; f = s.out.Take() {
 		if err := s.w.Write(f); err != nil {
 			return err
 		}

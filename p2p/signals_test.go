@@ -12,6 +12,7 @@ import (
 
 	"tertulia/election"
 	"tertulia/ordering"
+	"tertulia/p2p/internal/outbox"
 	"tertulia/p2p/wire"
 )
 
@@ -32,70 +33,6 @@ func TestSignalsAndRelaysArriveAsTheyWereSaid(t *testing.T) {
 	}
 }
 
-func TestSignalsOvertakeWhatWaitsInTheirOwnOrder(t *testing.T) {
-	o := newOutbox()
-	push, have := room(&ordering.Push{Run: testRun(1, 1, 1)}), room(&ordering.Have{})
-	raft, bully := room(&ordering.Raft{}), room(&ordering.Bully{})
-	standing, relay := room(&ordering.Standing{}), room(testRelay(&ordering.Raft{}))
-	records := &wire.PeerRecords{}
-	o.tell(records)
-	for _, f := range []*wire.Room{push, raft, have, bully, standing, relay} {
-		o.put(f)
-	}
-	o.share(&wire.Rooms{IDs: []ordering.RoomID{testRoom}})
-	if _, ok := o.take().(*wire.Rooms); !ok {
-		t.Error("the room is not shared before it is spoken of")
-	}
-	for i, want := range []wire.Frame{raft, bully, standing, relay, records, push, have, nil} {
-		if got := o.take(); got != want {
-			t.Errorf("number %d is %+v, want %+v", i, got, want)
-		}
-	}
-}
-
-func TestFullLaneDropsTheOldestRaftOrStandingFirst(t *testing.T) {
-	o := newOutbox()
-	bully, standing := room(&ordering.Bully{Kind: ordering.OK}), room(&ordering.Standing{})
-	o.put(bully)
-	o.put(standing)
-	for range maxQueuedSignals - 2 {
-		o.put(room(&ordering.Raft{Data: []byte{1}}))
-	}
-	last := room(&ordering.Raft{Data: []byte{2}})
-	if gone := o.put(last); gone != (dropped{signals: 1}) {
-		t.Errorf("dropped %+v, want one signal", gone)
-	}
-	var left []wire.Frame
-	for f := o.take(); f != nil; f = o.take() {
-		left = append(left, f)
-	}
-	if len(left) != maxQueuedSignals || left[0] != wire.Frame(bully) || slices.Contains(left, wire.Frame(standing)) || left[len(left)-1] != wire.Frame(last) {
-		t.Errorf("%d signals are left, first %+v", len(left), left[0])
-	}
-	if o.carried != 0 {
-		t.Errorf("the emptied lane carries %d bytes", o.carried)
-	}
-}
-
-func TestLaneIsBoundedWhateverFillsIt(t *testing.T) {
-	o := newOutbox()
-	big := make([]byte, ordering.MaxRaft)
-	gone := 0
-	for range 100 {
-		gone += o.put(room(&ordering.Raft{Data: big})).signals
-		gone += o.put(room(testRelay(&ordering.Raft{Data: big}))).signals
-	}
-	if o.carried > maxQueuedSignalBytes || gone+o.signals.Len() != 200 {
-		t.Errorf("%d bytes wait in %d signals, %d dropped", o.carried, o.signals.Len(), gone)
-	}
-	for range 2 * maxQueuedSignals {
-		gone += o.put(room(&ordering.Bully{Kind: ordering.OK})).signals
-	}
-	if o.signals.Len() != maxQueuedSignals || gone+o.signals.Len() != 200+2*maxQueuedSignals {
-		t.Errorf("%d signals wait, %d dropped", o.signals.Len(), gone)
-	}
-}
-
 // TestSignalOvertakesPushesToASlowPeer fills the queue of a peer that takes its
 // time for each push. The signal waits for what is on the wire alone.
 func TestSignalOvertakesPushesToASlowPeer(t *testing.T) {
@@ -104,7 +41,7 @@ func TestSignalOvertakesPushesToASlowPeer(t *testing.T) {
 			on := func(c *Config) { c.Listen = listen }
 			a, b := start(t, 1, on), start(t, 2, on)
 			const body = 32 << 10
-			const count = maxQueuedBytes / (body + 1<<10)
+			const count = outbox.MaxQueuedBytes / (body + 1<<10)
 			hold, came := make(chan struct{}), make(chan time.Time, 1)
 			before, total, all := 0, 0, make(chan struct{})
 			put(b.scribe, &b.scribe.message, func(_ ordering.DeviceKey, _ ordering.RoomID, m ordering.Message) {

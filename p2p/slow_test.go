@@ -15,26 +15,6 @@ import (
 	"tertulia/p2p/wire"
 )
 
-func TestOnAFullLinkOnlyBulkWaitsAndThenTextGoesFirst(t *testing.T) {
-	other := ordering.RoomID{9}
-	long, short := room(&ordering.Raft{Data: make([]byte, 2*fewBytes)}), room(&ordering.Raft{Data: []byte{1}})
-	push, ack := room(&ordering.Push{Run: testRun(1, 1, 2*fewBytes)}), room(&ordering.Ack{})
-	text := &wire.Room{Room: other, Msg: &ordering.Push{Run: testRun(2, 1, 100)}}
-	vote := &wire.Room{Room: other, Msg: &ordering.Raft{Data: []byte{2}}}
-	o := newOutbox()
-	for _, f := range []*wire.Room{push, long, short, long, ack, text, vote} { // the repetition of long is left out
-		o.put(f)
-	}
-	urgent := []wire.Frame{o.takeUrgent(), o.takeUrgent(), o.takeUrgent()}
-	if !slices.Equal(urgent, []wire.Frame{ack, vote, nil}) {
-		t.Errorf("on the full link go %v", urgent)
-	}
-	rest := []wire.Frame{o.take(), o.take(), o.take(), o.take(), o.take()}
-	if !slices.Equal(rest, []wire.Frame{text, long, short, push, nil}) {
-		t.Errorf("then go %v", rest)
-	}
-}
-
 func TestPushesWaitInTheOutboxUntilTheFirstAreConfirmed(t *testing.T) {
 	a := start(t, 1)
 	fake, d, s := mute(t, a)

@@ -21,6 +21,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
+	"tertulia/p2p/internal/gate"
 	"tertulia/p2p/wire"
 )
 
@@ -59,16 +60,10 @@ func idle(t *testing.T, h host.Host, to *node, id protocol.ID) network.Stream {
 	return s
 }
 
-func (g *gate) busy() int {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return g.total
-}
-
 // crowd has strangers take all the places of a gate that they can get, for good.
-func crowd(t *testing.T, a *node, id protocol.ID, g *gate) {
+func crowd(t *testing.T, a *node, id protocol.ID, g *gate.Gate) {
 	t.Helper()
-	const peers, each = 16, joinsInWindow // more streams than there are places
+	const peers, each = 16, gate.JoinsInWindow // more streams than there are places
 	var refused atomic.Int64
 	for seed := range byte(peers) {
 		h, _ := stranger(t, 100+seed, a)
@@ -81,10 +76,10 @@ func crowd(t *testing.T, a *node, id protocol.ID, g *gate) {
 		}
 	}
 	deadline := time.After(patience)
-	for g.busy()+int(refused.Load()) < peers*each {
+	for g.Serving()+int(refused.Load()) < peers*each {
 		select {
 		case <-deadline:
-			t.Fatalf("%d streams are served, %d refused", g.busy(), refused.Load())
+			t.Fatalf("%d streams are served, %d refused", g.Serving(), refused.Load())
 		case <-time.After(time.Millisecond):
 		}
 	}
@@ -113,42 +108,6 @@ func TestStrangersLeavePlacesForMembersWhoConnect(t *testing.T) {
 	crowd(t, a, protocolPeer, a.gates[protocolPeer])
 	fake, _, _ := mute(t, a) // has one try
 	fake.Close()
-}
-
-func TestGateKeepsAPlaceForEachMember(t *testing.T) {
-	g := newGate()
-	who := func(i int) (d ordering.DeviceKey) {
-		binary.BigEndian.PutUint32(d[:], uint32(i))
-		return d
-	}
-	fill := func(from, peers int, known bool) (served int, release []func()) {
-		for i := range peers {
-			for range totalStreams {
-				if r, ok := g.enter(who(from+i), known); ok {
-					served++
-					release = append(release, r)
-				}
-			}
-		}
-		return served, release
-	}
-	strangers, out := fill(0, 100, false)
-	if strangers != strangerStreams {
-		t.Errorf("%d streams of strangers are served, want %d", strangers, strangerStreams)
-	}
-	if one, _ := fill(1000, 1, true); one != perPeerStreams {
-		t.Errorf("%d streams of one member are served, want %d", one, perPeerStreams)
-	}
-	fill(2000, 20, true)
-	if late, _ := fill(3000, 1, true); late != 1 {
-		t.Errorf("%d streams of a member that comes last are served, want its one", late)
-	}
-	for _, r := range out {
-		r()
-	}
-	if g.strangers != 0 || len(g.in) != 22 {
-		t.Errorf("%d strangers, %d peers after all strangers are gone", g.strangers, len(g.in))
-	}
 }
 
 func TestStrangersRequestsAreNotRead(t *testing.T) {

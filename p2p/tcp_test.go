@@ -17,8 +17,8 @@ func TestANeighbourIsDialledFromANewPort(t *testing.T) {
 	a.Meet(b.Addrs())
 	a.await(t, "up", b.Self())
 	from, err := manet.ToNetAddr(a.session(b.Self()).Conn().LocalMultiaddr())
-	if err != nil || from.(*net.TCPAddr).Port == a.own.port() {
-		t.Errorf("it is dialled from %v, and the node listens on %d: %v", from, a.own.port(), err)
+	if err != nil || from.(*net.TCPAddr).Port == a.own.Port() {
+		t.Errorf("it is dialled from %v, and the node listens on %d: %v", from, a.own.Port(), err)
 	}
 }
 

@@ -22,7 +22,8 @@ var errTwin = errors.New("p2p: the peer is connected with another program of thi
 // sighting is the last time that something was seen.
 type sighting struct{ unixNS atomic.Int64 }
 
-func (s *sighting) note()        { s.unixNS.Store(time.Now().UnixNano()) }
+func (s *sighting) note() { s.unixNS.Store(time.Now().UnixNano()) }
+
 func (s *sighting) recent() bool { return time.Since(time.Unix(0, s.unixNS.Load())) < twinLasts }
 
 // HasTwin reports whether another program runs with this node's identity, as members say.

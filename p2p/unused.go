@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
+
+	"tertulia/p2p/internal/netaddr"
 )
 
 // unusedAfter is the age from which a connection is closed if it serves nothing. libp2p would keep it, and
@@ -48,7 +50,7 @@ func (k *keeper) isSpare(c network.Conn) bool {
 	case l.cur == nil:
 		return !l.wanted()
 	default:
-		return l.cur.Conn() != c && !isRelayed(l.cur.Conn().RemoteMultiaddr())
+		return l.cur.Conn() != c && !netaddr.IsRelayed(l.cur.Conn().RemoteMultiaddr())
 	}
 }
 

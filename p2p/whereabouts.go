@@ -34,7 +34,7 @@ func (w *whereabouts) hasLeft(now time.Time) bool {
 		}
 		w.doubted = now
 		s.asks.Store(true)
-		s.out.ready.wake()
+		s.out.Ready.Wake()
 	}
 	return state.suspected || now.Sub(w.doubted) > doubtWait+2*state.rtt
 }

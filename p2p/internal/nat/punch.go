@@ -1,4 +1,4 @@
-package p2p
+package nat
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/peer"
@@ -13,23 +14,29 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/protocol/identify"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
+
+	"tertulia/p2p/internal/netaddr"
 )
+
+// PunchWait is the time for both routers to let a direct connection in.
+const PunchWait = 3 * time.Second
 
 // maxObserved is how many of its own public addresses a node keeps, as others saw them.
 const maxObserved = 8
 
-// puncher gets direct connections through two routers: both nodes dial at the same moment, and each
+// Puncher gets direct connections through two routers: both nodes dial at the same moment, and each
 // router takes the other side's packets for answers. libp2p does this once, when two nodes meet at a
 // relay. A node that has just started may not know its public address by then. So this one can do it
 // again.
-type puncher struct {
+type Puncher struct {
 	service *holepunch.Service
 
 	mu       sync.Mutex
 	observed []ma.Multiaddr // newest last
 }
 
-func newPuncher(h host.Host) (*puncher, error) {
+// NewPuncher returns the puncher of a host. The caller closes it.
+func NewPuncher(h host.Host) (*Puncher, error) {
 	identified, ok := h.(interface {
 		IDService() identify.IDService
 		AllAddrs() []ma.Multiaddr
@@ -37,18 +44,18 @@ func newPuncher(h host.Host) (*puncher, error) {
 	if !ok {
 		return nil, errors.New("p2p: the host tells no addresses")
 	}
-	p := &puncher{}
+	p := &Puncher{}
 	var err error
-	p.service, err = holepunch.NewService(h, identified.IDService(), func() []ma.Multiaddr { return p.public(identified.AllAddrs()) }, holepunch.DirectDialTimeout(punchWait))
+	p.service, err = holepunch.NewService(h, identified.IDService(), func() []ma.Multiaddr { return p.public(identified.AllAddrs()) }, holepunch.DirectDialTimeout(PunchWait))
 	if err != nil {
 		return nil, fmt.Errorf("p2p: prepare to pass routers: %w", err)
 	}
 	return p, nil
 }
 
-// see notes under which address another node sees this one.
-func (p *puncher) see(own ma.Multiaddr) {
-	if own == nil || !manet.IsPublicAddr(own) || isRelayed(own) {
+// See notes under which address another node sees this one.
+func (p *Puncher) See(own ma.Multiaddr) {
+	if own == nil || !manet.IsPublicAddr(own) || netaddr.IsRelayed(own) {
 		return
 	}
 	p.mu.Lock()
@@ -57,24 +64,24 @@ func (p *puncher) see(own ma.Multiaddr) {
 	p.observed = p.observed[max(0, len(p.observed)-maxObserved):]
 }
 
-// forget drops the addresses that this node had behind another router.
-func (p *puncher) forget() {
+// Forget drops the addresses that this node had behind another router.
+func (p *Puncher) Forget() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.observed = nil
 }
 
 // public returns the addresses at which a router may let another node in.
-func (p *puncher) public(all []ma.Multiaddr) []ma.Multiaddr {
+func (p *Puncher) public(all []ma.Multiaddr) []ma.Multiaddr {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	all = ma.Unique(slices.Concat(all, p.observed))
 	return slices.DeleteFunc(all, func(a ma.Multiaddr) bool { return !manet.IsPublicAddr(a) })
 }
 
-// connect looks for a direct way to a node that is connected through a relay. It waits until this one
+// Connect looks for a direct way to a node that is connected through a relay. It waits until this one
 // knows a public address of its own, or until ctx ends.
-func (p *puncher) connect(ctx context.Context, id peer.ID) error {
+func (p *Puncher) Connect(ctx context.Context, id peer.ID) error {
 	done := make(chan error, 1)
 	go func() { done <- p.service.DirectConnect(id) }()
 	select {
@@ -84,3 +91,6 @@ func (p *puncher) connect(ctx context.Context, id peer.ID) error {
 		return ctx.Err()
 	}
 }
+
+// Close ends the service.
+func (p *Puncher) Close() error { return p.service.Close() }

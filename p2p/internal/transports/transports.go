@@ -1,4 +1,6 @@
-package p2p
+// Package transports says how hosts connect: over which transports, in which order, and within which limits. It knows none of
+// the protocols that run over the connections.
+package transports
 
 import (
 	"crypto/x509"
@@ -21,8 +23,9 @@ import (
 // is still fetched at 5 MB/s over a round trip of 100 ms.
 const streamWindow = 512 << 10
 
-// connections are the options for how hosts connect, those of nodes and of clients.
-func connections() []libp2p.Option {
+// Options are the options for how hosts connect, those of nodes and of clients.
+// A write fails if the peer takes nothing for writeWait.
+func Options(writeWait time.Duration) []libp2p.Option {
 	return []libp2p.Option{
 		libp2p.Transport(newTCP),
 		libp2p.Transport(quic.NewTransport, quic.WithTLSIdentityOption(libp2ptls.WithCertTemplate(timeless()))),
@@ -31,8 +34,8 @@ func connections() []libp2p.Option {
 		// Dials to members that are off would make libp2p take UDP and IPv6 for broken, and dial nobody by them.
 		libp2p.UDPBlackHoleSuccessCounter(nil),
 		libp2p.IPv6BlackHoleSuccessCounter(nil),
-		libp2p.Muxer(yamux.ID, newYamux()),
-		libp2p.SwarmOpts(swarm.WithDialRanker(rankDials)),
+		libp2p.Muxer(yamux.ID, newYamux(writeWait)),
+		libp2p.SwarmOpts(swarm.WithDialRanker(RankDials)),
 		libp2p.DisableMetrics(),
 	}
 }
@@ -47,7 +50,7 @@ func timeless() *x509.Certificate {
 }
 
 // newYamux returns the multiplexer of TCP connections.
-func newYamux() network.Multiplexer {
+func newYamux(writeWait time.Duration) network.Multiplexer {
 	t := *yamux.DefaultTransport
 	t.MaxStreamWindowSize = streamWindow
 	t.MeasureRTTInterval = 10 * time.Minute  // its pings would be two fifths of all packets of a calm link

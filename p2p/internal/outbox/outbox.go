@@ -1,4 +1,6 @@
-package p2p
+// Package outbox queues the frames for one peer: it decides which goes next, and which is dropped if there are too many. It
+// knows neither the stream nor the time.
+package outbox
 
 import (
 	"bytes"
@@ -8,6 +10,7 @@ import (
 	"sync"
 
 	"tertulia/ordering"
+	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 
@@ -15,23 +18,27 @@ import (
 const (
 	maxQueuedSignals     = 1024    // signals and relays
 	maxQueuedSignalBytes = 4 << 20 // bytes that they carry
-	maxQueuedHints       = 4096    // pushes
-	maxQueuedBytes       = 8 << 20 // bytes of their runs
 	maxQueuedRooms       = 4096    // rooms with a Digest or Have waiting
 	maxRecordLists       = 16      // PeerRecords frames
 	maxQueuedEphemera    = 256     // Ephemerals, of all rooms
 )
 
+// Limits of the pushes that wait for one peer.
+const (
+	MaxQueuedHints = 4096
+	MaxQueuedBytes = 8 << 20 // of their runs
+)
+
 // fewBytes is the size up to which a Raft message, or all pushes of a room, go before longer ones.
 const fewBytes = 2 << 10
 
-// outbox is the queue of frames to one peer. Rooms come first, then signals and relays in
+// Queue is the queue of frames to one peer. Rooms come first, then signals and relays in
 // their order, then signed addresses, then the other messages in their order, and Ephemerals
 // last. Of a room's Digests and of its Haves, only the last is kept. If there are too many
 // messages of a kind, the oldest is dropped; of signals, the oldest that is repeated anyway.
 // A line of text in a quiet room overtakes the bulk of other rooms, and long Raft messages.
-type outbox struct {
-	ready waker // there is something to take
+type Queue struct {
+	Ready wake.Signal // there is something to take
 
 	mu       sync.Mutex
 	rooms    *wire.Rooms
@@ -48,20 +55,21 @@ type outbox struct {
 	ephemera list.List // of *wire.Room; they go last, and beyond the limit the oldest is dropped
 }
 
-// dropped counts the messages that were dropped for others.
-type dropped struct{ hints, signals int }
+// Dropped counts the messages that were dropped for others.
+type Dropped struct{ Hints, Signals int }
 
 type controlKey struct {
 	room   ordering.RoomID
 	digest bool // a Digest, else a Have
 }
 
-func newOutbox() *outbox {
-	return &outbox{ready: newWaker(), bytesOf: map[ordering.RoomID]int{}, control: map[controlKey]*list.Element{}}
+// New returns an empty queue.
+func New() *Queue {
+	return &Queue{Ready: wake.New(), bytesOf: map[ordering.RoomID]int{}, control: map[controlKey]*list.Element{}}
 }
 
-// put appends a message.
-func (o *outbox) put(f *wire.Room) (gone dropped) {
+// Put appends a message.
+func (o *Queue) Put(f *wire.Room) (gone Dropped) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	switch m := f.Msg.(type) {
@@ -69,9 +77,9 @@ func (o *outbox) put(f *wire.Room) (gone dropped) {
 		o.hints.PushBack(o.queue.PushBack(f))
 		o.bytes += m.Run.Size()
 		o.bytesOf[f.Room] += m.Run.Size()
-		for o.hints.Len() > maxQueuedHints || o.bytes > maxQueuedBytes && o.hints.Len() > 1 {
+		for o.hints.Len() > MaxQueuedHints || o.bytes > MaxQueuedBytes && o.hints.Len() > 1 {
 			o.drop(o.hints.Front())
-			gone.hints++
+			gone.Hints++
 		}
 	case *ordering.Digest:
 		o.replace(controlKey{f.Room, true}, f)
@@ -85,28 +93,28 @@ func (o *outbox) put(f *wire.Room) (gone dropped) {
 		o.ephemera.PushBack(f)
 		if o.ephemera.Len() > maxQueuedEphemera {
 			o.ephemera.Remove(o.ephemera.Front())
-			gone.hints++
+			gone.Hints++
 		}
 	default:
 		if o.isOnItsWay(f) {
-			return dropped{signals: 1}
+			return Dropped{Signals: 1}
 		}
 		o.signals.PushBack(f)
 		o.carried += carries(f)
 		for o.signals.Len() > maxQueuedSignals || o.carried > maxQueuedSignalBytes {
 			o.dropSignal(o.leastMissed())
-			gone.signals++
+			gone.Signals++
 		}
 	}
-	o.ready.wake()
+	o.Ready.Wake()
 	return gone
 }
 
 // isOnItsWay reports whether a long Raft message is the same as one that waits or is being sent. Its sender
 // repeats it sooner than a slow link carries it.
-func (o *outbox) isOnItsWay(f *wire.Room) bool {
+func (o *Queue) isOnItsWay(f *wire.Room) bool {
 	raft, ok := f.Msg.(*ordering.Raft)
-	if !ok || bulkBytes(f) == 0 {
+	if !ok || BulkBytes(f) == 0 {
 		return false
 	}
 	same := func(other *wire.Room) bool {
@@ -135,7 +143,7 @@ func carries(f *wire.Room) int {
 
 // leastMissed returns the oldest signal that its sender repeats, or if there is none the
 // oldest of all. signals is not empty.
-func (o *outbox) leastMissed() *list.Element {
+func (o *Queue) leastMissed() *list.Element {
 	for e := o.signals.Front(); e != nil; e = e.Next() {
 		switch e.Value.(*wire.Room).Msg.(type) {
 		case *ordering.Raft, *ordering.Standing, *ordering.Ack:
@@ -145,13 +153,13 @@ func (o *outbox) leastMissed() *list.Element {
 	return o.signals.Front()
 }
 
-func (o *outbox) dropSignal(e *list.Element) *wire.Room {
+func (o *Queue) dropSignal(e *list.Element) *wire.Room {
 	f := o.signals.Remove(e).(*wire.Room)
 	o.carried -= carries(f)
 	return f
 }
 
-func (o *outbox) replace(key controlKey, f *wire.Room) {
+func (o *Queue) replace(key controlKey, f *wire.Room) {
 	if old, ok := o.control[key]; ok {
 		o.queue.Remove(old)
 	} else if len(o.control) >= maxQueuedRooms {
@@ -161,9 +169,9 @@ func (o *outbox) replace(key controlKey, f *wire.Room) {
 }
 
 // drop removes one of the hints, and returns its push.
-func (o *outbox) drop(hint *list.Element) *wire.Room {
+func (o *Queue) drop(hint *list.Element) *wire.Room {
 	f := o.queue.Remove(o.hints.Remove(hint).(*list.Element)).(*wire.Room)
-	size := bulkBytes(f)
+	size := BulkBytes(f)
 	o.bytes -= size
 	if o.bytesOf[f.Room] -= size; o.bytesOf[f.Room] == 0 {
 		delete(o.bytesOf, f.Room)
@@ -171,29 +179,29 @@ func (o *outbox) drop(hint *list.Element) *wire.Room {
 	return f
 }
 
-// share replaces the Rooms that wait, unless the peer was told the same.
-func (o *outbox) share(rooms *wire.Rooms) {
+// Share replaces the Rooms that wait, unless the peer was told the same.
+func (o *Queue) Share(rooms *wire.Rooms) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.shared != nil && slices.Equal(o.shared.IDs, rooms.IDs) {
 		return
 	}
 	o.rooms, o.shared = rooms, rooms
-	o.ready.wake()
+	o.Ready.Wake()
 }
 
-// tell appends signed addresses. Beyond the limit they are left out.
-func (o *outbox) tell(r *wire.PeerRecords) {
+// Tell appends signed addresses. Beyond the limit they are left out.
+func (o *Queue) Tell(r *wire.PeerRecords) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if len(o.records) < maxRecordLists {
 		o.records = append(o.records, r)
-		o.ready.wake()
+		o.Ready.Wake()
 	}
 }
 
-// bulkBytes returns the bytes of a message that count as bulk: those of a push, or of a long Raft message.
-func bulkBytes(f *wire.Room) int {
+// BulkBytes returns the bytes of a message that count as bulk: those of a push, or of a long Raft message.
+func BulkBytes(f *wire.Room) int {
 	switch m := f.Msg.(type) {
 	case *ordering.Push:
 		return m.Run.Size()
@@ -205,13 +213,13 @@ func bulkBytes(f *wire.Room) int {
 	return 0
 }
 
-// take removes the next frame, or returns nil.
-func (o *outbox) take() wire.Frame { return o.next(true) }
+// Take removes the next frame, or returns nil.
+func (o *Queue) Take() wire.Frame { return o.next(true) }
 
-// takeUrgent is take for a full link. It leaves the bulk, and the messages that must not overtake it.
-func (o *outbox) takeUrgent() wire.Frame { return o.next(false) }
+// TakeUrgent is Take for a full link. It leaves the bulk, and the messages that must not overtake it.
+func (o *Queue) TakeUrgent() wire.Frame { return o.next(false) }
 
-func (o *outbox) next(withBulk bool) wire.Frame {
+func (o *Queue) next(withBulk bool) wire.Frame {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if withBulk {
@@ -238,7 +246,7 @@ func (o *outbox) next(withBulk bool) wire.Frame {
 	}
 	if e := o.queue.Front(); e != nil {
 		f := e.Value.(*wire.Room)
-		if bulkBytes(f) == 0 {
+		if BulkBytes(f) == 0 {
 			_, digest := f.Msg.(*ordering.Digest)
 			delete(o.control, controlKey{f.Room, digest})
 			return o.queue.Remove(e).(*wire.Room)
@@ -254,14 +262,14 @@ func (o *outbox) next(withBulk bool) wire.Frame {
 }
 
 // urgentSignal returns the first signal that is no bulk, or nil. The Raft messages of a room keep their order.
-func (o *outbox) urgentSignal() *list.Element {
+func (o *Queue) urgentSignal() *list.Element {
 	var held []ordering.RoomID
 	for e := o.signals.Front(); e != nil; e = e.Next() {
 		f := e.Value.(*wire.Room)
 		_, raft := f.Msg.(*ordering.Raft)
 		switch {
 		case raft && slices.Contains(held, f.Room):
-		case bulkBytes(f) > 0:
+		case BulkBytes(f) > 0:
 			held = append(held, f.Room)
 		default:
 			return e
@@ -271,7 +279,7 @@ func (o *outbox) urgentSignal() *list.Element {
 }
 
 // lightPush returns the first of the hints of a room in which only a little waits, or nil.
-func (o *outbox) lightPush() *list.Element {
+func (o *Queue) lightPush() *list.Element {
 	for _, size := range o.bytesOf {
 		if size <= fewBytes {
 			e := o.hints.Front()

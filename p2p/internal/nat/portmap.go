@@ -1,13 +1,16 @@
-package p2p
+// Package nat gets connections through routers: it asks the router for a port, and punches holes. It does not know who is a
+// member, nor when to try.
+package nat
 
 import (
 	"context"
 	"sync/atomic"
 	"time"
 
-	"github.com/libp2p/go-libp2p/core/network"
 	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
 	ma "github.com/multiformats/go-multiaddr"
+
+	"tertulia/p2p/internal/wake"
 )
 
 // A router that did not answer is looked for again, after a pause that doubles.
@@ -16,19 +19,19 @@ const (
 	routerMost  = time.Hour
 )
 
-// portMap asks the router to let connections in. libp2p's own manager looks for a router once, so this one
+// PortMap asks the router to let connections in. libp2p's own manager looks for a router once, so this one
 // replaces that manager when the router changes or was not found. It implements basichost.NATManager.
-type portMap struct {
-	again  waker // the router may be another one
+type PortMap struct {
+	again  wake.Signal // the router may be another one
 	now    atomic.Pointer[basichost.NATManager]
 	cancel context.CancelFunc
 	done   chan struct{}
 }
 
-// newPortMap starts with a first manager that start makes.
-func newPortMap(start func() basichost.NATManager) *portMap {
+// NewPortMap starts with a first manager that start makes.
+func NewPortMap(start func() basichost.NATManager) *PortMap {
 	ctx, cancel := context.WithCancel(context.Background())
-	p := &portMap{again: newWaker(), cancel: cancel, done: make(chan struct{})}
+	p := &PortMap{again: wake.New(), cancel: cancel, done: make(chan struct{})}
 	go func() {
 		defer close(p.done)
 		for pause := routerFirst; ctx.Err() == nil; {
@@ -43,7 +46,7 @@ func newPortMap(start func() basichost.NATManager) *portMap {
 }
 
 // wait returns when m is to be replaced, with the pause for the next one.
-func (p *portMap) wait(ctx context.Context, m basichost.NATManager, pause time.Duration) time.Duration {
+func (p *PortMap) wait(ctx context.Context, m basichost.NATManager, pause time.Duration) time.Duration {
 	for missed := time.After(pause); ; {
 		select {
 		case <-ctx.Done():
@@ -58,14 +61,11 @@ func (p *portMap) wait(ctx context.Context, m basichost.NATManager, pause time.D
 	}
 }
 
-// mapPorts is the constructor of the host's manager.
-func (b *base) mapPorts(n network.Network) basichost.NATManager {
-	b.ports = newPortMap(func() basichost.NATManager { return basichost.NewNATManager(n) })
-	return b.ports
-}
+// Renew has the router looked for again: it may be another one.
+func (p *PortMap) Renew() { p.again.Wake() }
 
 // GetMapping returns the address under which the router passes connections on to a, or nil.
-func (p *portMap) GetMapping(a ma.Multiaddr) ma.Multiaddr {
+func (p *PortMap) GetMapping(a ma.Multiaddr) ma.Multiaddr {
 	if m := p.now.Load(); m != nil {
 		return (*m).GetMapping(a)
 	}
@@ -73,13 +73,13 @@ func (p *portMap) GetMapping(a ma.Multiaddr) ma.Multiaddr {
 }
 
 // HasDiscoveredNAT reports whether a router has answered.
-func (p *portMap) HasDiscoveredNAT() bool {
+func (p *PortMap) HasDiscoveredNAT() bool {
 	m := p.now.Load()
 	return m != nil && (*m).HasDiscoveredNAT()
 }
 
 // Close gives the ports back.
-func (p *portMap) Close() error {
+func (p *PortMap) Close() error {
 	p.cancel()
 	<-p.done
 	return nil

@@ -1,4 +1,4 @@
-package p2p
+package netaddr
 
 import (
 	"cmp"
@@ -19,8 +19,8 @@ import (
 // interfaces once a minute.
 const formerLasts = 2 * time.Minute
 
-// ownAddrs makes the addresses of this node from the interfaces as they are now.
-type ownAddrs struct {
+// Own makes the addresses of this node from the interfaces as they are now.
+type Own struct {
 	*netwatch.Watcher
 
 	mu     sync.Mutex
@@ -28,19 +28,21 @@ type ownAddrs struct {
 	had    map[netip.Addr]time.Time // the addresses of interfaces, and when each was seen last
 }
 
-func newOwnAddrs() *ownAddrs {
-	return &ownAddrs{Watcher: netwatch.New(), had: map[netip.Addr]time.Time{}}
+// NewOwn returns the addresses of a node that does not listen yet.
+func NewOwn() *Own {
+	return &Own{Watcher: netwatch.New(), had: map[netip.Addr]time.Time{}}
 }
 
-func (o *ownAddrs) listensOn(addrs []ma.Multiaddr) {
+// ListensOn notes where the host listens.
+func (o *Own) ListensOn(addrs []ma.Multiaddr) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.listen = slices.DeleteFunc(addrs, isRelayed)
+	o.listen = slices.DeleteFunc(addrs, IsRelayed)
 	slices.SortFunc(o.listen, ma.Multiaddr.Compare)
 }
 
-// port returns the TCP port on which the node listens, or 0.
-func (o *ownAddrs) port() int {
+// Port returns the TCP port on which the node listens, or 0.
+func (o *Own) Port() int {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	for _, l := range o.listen {
@@ -54,7 +56,7 @@ func (o *ownAddrs) port() int {
 
 // local returns the addresses at which the node listens on interfaces, the most useful first. IPv6 link-local
 // ones mean nothing without the reader's zone, and are left out.
-func (o *ownAddrs) local() (addrs []ma.Multiaddr) {
+func (o *Own) local() (addrs []ma.Multiaddr) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	for _, a := range o.State() {
@@ -63,7 +65,7 @@ func (o *ownAddrs) local() (addrs []ma.Multiaddr) {
 			continue
 		}
 		for _, l := range o.listen {
-			if ip := ipOf(l); ip == a.Addr() || ip.IsUnspecified() && ip.Is4() == a.Addr().Is4() {
+			if ip := IP(l); ip == a.Addr() || ip.IsUnspecified() && ip.Is4() == a.Addr().Is4() {
 				addrs = append(addrs, at.Encapsulate(l[1:]))
 			}
 		}
@@ -71,25 +73,25 @@ func (o *ownAddrs) local() (addrs []ma.Multiaddr) {
 	return addrs
 }
 
-// announced returns the addresses for mDNS. One on the IPv6 loopback comes early: a node with no other IPv6
+// Announced returns the addresses for mDNS. One on the IPv6 loopback comes early: a node with no other IPv6
 // address tells by it that it listens on its link-local ones.
-func (o *ownAddrs) announced() []ma.Multiaddr {
+func (o *Own) Announced() []ma.Multiaddr {
 	addrs := o.local()
-	if i := slices.IndexFunc(addrs, func(a ma.Multiaddr) bool { return ipOf(a) == netip.IPv6Loopback() && a[1].Code() == ma.P_TCP }); i > 0 {
+	if i := slices.IndexFunc(addrs, func(a ma.Multiaddr) bool { return IP(a) == netip.IPv6Loopback() && a[1].Code() == ma.P_TCP }); i > 0 {
 		return slices.Concat(addrs[i:i+1], addrs[:i], addrs[i+1:])
 	}
 	return addrs
 }
 
-// renew is the host's address factory. It replaces the addresses of interfaces in libp2p's list by the present
+// Renew is the host's address factory. It replaces the addresses of interfaces in libp2p's list by the present
 // ones. Those for containers are left out if there is a better one: elsewhere they lead to the dialler itself.
-func (o *ownAddrs) renew(addrs []ma.Multiaddr) []ma.Multiaddr {
+func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 	state, now := o.State(), time.Now()
 	local := o.local()
 	if len(local) == 0 {
 		return addrs
 	}
-	kindOf := func(a ma.Multiaddr) netwatch.Kind { return state[max(0, state.Index(ipOf(a)))].Kind }
+	kindOf := func(a ma.Multiaddr) netwatch.Kind { return state[max(0, state.Index(IP(a)))].Kind }
 	if len(state) > 0 && kindOf(local[0]) < netwatch.Guests {
 		local = slices.DeleteFunc(local, func(a ma.Multiaddr) bool { return kindOf(a) == netwatch.Guests })
 	}
@@ -100,41 +102,22 @@ func (o *ownAddrs) renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 	}
 	maps.DeleteFunc(o.had, func(_ netip.Addr, at time.Time) bool { return now.Sub(at) > formerLasts })
 	return append(local, slices.DeleteFunc(slices.Clone(addrs), func(a ma.Multiaddr) bool {
-		_, had := o.had[ipOf(a)]
-		return had && !isRelayed(a)
+		_, had := o.had[IP(a)]
+		return had && !IsRelayed(a)
 	})...)
 }
 
-// sort puts the most useful of this node's addresses first: those of the default routes, then those at routers
+// Sort puts the most useful of this node's addresses first: those of the default routes, then those at routers
 // and relays, then those of other interfaces.
-func (o *ownAddrs) sort(addrs []ma.Multiaddr) []ma.Multiaddr {
+func (o *Own) Sort(addrs []ma.Multiaddr) []ma.Multiaddr {
 	state := o.State()
 	routes := len(state.Routes())
 	rank := func(a ma.Multiaddr) int {
-		if i := state.Index(ipOf(a)); i >= 0 && !isRelayed(a) {
+		if i := state.Index(IP(a)); i >= 0 && !IsRelayed(a) {
 			return 2*i + 1
 		}
 		return 2 * routes
 	}
 	slices.SortStableFunc(addrs, func(a, b ma.Multiaddr) int { return cmp.Compare(rank(a), rank(b)) })
-	return addrs
-}
-
-// ipOf returns the IP address with which a multiaddr begins, or the zero value.
-func ipOf(a ma.Multiaddr) netip.Addr {
-	raw, _ := manet.ToIP(a) // nil for a name
-	ip, _ := netip.AddrFromSlice(raw)
-	return ip.Unmap()
-}
-
-// NetworkAddrs returns the addresses that this computer has in networks, the most useful first. It has none
-// if it is in no network.
-func NetworkAddrs() (addrs []netip.Addr) {
-	state := netwatch.Read()
-	for _, a := range state {
-		if state.Online() && a.Running && a.Kind <= netwatch.Tunnel {
-			addrs = append(addrs, a.Addr())
-		}
-	}
 	return addrs
 }

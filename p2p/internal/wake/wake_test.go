@@ -1,0 +1,12 @@
+package wake
+
+import "testing"
+
+func TestABusyGoroutineSeesOneWakeForMany(t *testing.T) {
+	s := New()
+	s.Wake()
+	s.Wake()
+	if len(s) != 1 {
+		t.Errorf("%d wakes wait", len(s))
+	}
+}
