@@ -1,0 +1,179 @@
+// Package slack turns what is written for Slack into the text of a message: mrkdwn, blocks and
+// attachments. It knows neither where that comes from nor how long a message may be.
+package slack
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+	"sync"
+	"unicode"
+	"unicode/utf8"
+
+	"tertulia/chat/emoji/catalog"
+)
+
+// Names has the names of people, channels and groups by their ids. It may be nil.
+type Names map[string]string
+
+var (
+	// unescape undoes Slack's three escapes. It has no others: "&copy=2" is part of an address.
+	unescape = strings.NewReplacer("&amp;", "&", "&lt;", "<", "&gt;", ">").Replace
+
+	// literal matches what has no emphasis inside: code, <references> and addresses.
+	literal   = regexp.MustCompile("(?s)```.+?```|`[^`\n]+`|" + `<[^<>\n]+>|https?://[^\s<>]*[^\s<>*_~]`)
+	reference = regexp.MustCompile(`<([@#!][^<>|\n]+|(?:[a-zA-Z][a-zA-Z0-9+.-]*://|mailto:|tel:)[^<>|\s]+|\|)(?:\|?([^<>\n]*))>`)
+	codes     = regexp.MustCompile(`(?::[a-z0-9_+-]+:)+`)
+
+	emphasis = map[byte]string{'*': "**", '_': "*", '~': "~~"} // our mark for each of Slack's
+)
+
+// Text returns mrkdwn in our markup.
+func (n Names) Text(mrkdwn string) string {
+	marks := emphasized(mrkdwn)
+	var b strings.Builder
+	for i := range len(mrkdwn) {
+		if marks[i] {
+			b.WriteString(emphasis[mrkdwn[i]])
+		} else {
+			b.WriteByte(mrkdwn[i])
+		}
+	}
+	return n.plain(b.String())
+}
+
+// plain returns a text that has references, emoji codes and escapes, but no emphasis.
+func (n Names) plain(text string) string {
+	return unescape(reference.ReplaceAllStringFunc(outside(literal, text, withEmoji), n.resolve))
+}
+
+// outside changes the parts of text that skip does not match.
+func outside(skip *regexp.Regexp, text string, change func(string) string) string {
+	var b strings.Builder
+	done := 0
+	for _, at := range skip.FindAllStringIndex(text, -1) {
+		b.WriteString(change(text[done:at[0]]) + text[at[0]:at[1]])
+		done = at[1]
+	}
+	return b.String() + change(text[done:])
+}
+
+// emphasized tells for each byte of text whether it is one of a pair of marks. A pair
+// stands in one line, around whole words. Doubled marks are Markdown's, which are ours.
+func emphasized(text string) []bool {
+	marks := make([]bool, len(text))
+	text = literal.ReplaceAllStringFunc(text, func(s string) string { return strings.Repeat(".", len(s)) })
+	open := map[rune]int{}
+	for i, r := range text {
+		if r == '\n' {
+			clear(open)
+		}
+		if !strings.ContainsRune("*_~", r) {
+			continue
+		}
+		before, after := around(text, i, i+1)
+		switch from, opened := open[r]; {
+		case before == r || after == r:
+		case opened && !unicode.IsSpace(before) && !inWord(after):
+			marks[from], marks[i] = true, true
+			delete(open, r)
+		case !inWord(before) && before != '/' && !unicode.IsSpace(after):
+			open[r] = i
+		}
+	}
+	return marks
+}
+
+// around returns the characters before and after a part of text; a space at its ends.
+func around(text string, from, to int) (before, after rune) {
+	before, _ = utf8.DecodeLastRuneInString(cmp.Or(text[:from], " "))
+	after, _ = utf8.DecodeRuneInString(cmp.Or(text[to:], " "))
+	return before, after
+}
+
+func inWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// resolve returns a reference such as <@U123>, <!here> or <https://example.org|label> as people read it.
+func (n Names) resolve(ref string) string {
+	target, label, _ := strings.Cut(ref[1:len(ref)-1], "|")
+	label = withEmoji(label)
+	if target == "" {
+		return label
+	}
+	kind, rest, _ := strings.Cut(target, "^")
+	switch sign := target[:1]; {
+	case sign == "@" || sign == "#":
+		return n.mention(sign, target[1:], label)
+	case kind == "!subteam":
+		return n.mention("@", rest, label)
+	case kind == "!date":
+		seconds, _, _ := strings.Cut(rest, "^")
+		return cmp.Or(label, date(seconds))
+	case kind == "!here" || kind == "!channel" || kind == "!everyone":
+		return "@" + kind[1:]
+	case sign == "!":
+		return cmp.Or(label, ref)
+	}
+	return link(label, target)
+}
+
+func (n Names) mention(sign, id, label string) string {
+	return sign + cmp.Or(n[id], strings.TrimPrefix(label, sign), id)
+}
+
+// link returns a label and its address. Our markup hides no address behind a label.
+func link(label, address string) string {
+	scheme, bare, _ := strings.Cut(address, ":")
+	switch {
+	case label == bare && (scheme == "mailto" || scheme == "tel"):
+		return label
+	case label == address || "//"+label == bare:
+		return address
+	}
+	return strings.TrimSpace(label + " " + address)
+}
+
+var emojiByCode = sync.OnceValue(func() map[string]string {
+	all := map[string]string{"large_green_circle": "🟢", "large_yellow_circle": "🟡", "large_orange_circle": "🟠"}
+	for i := range rune(5) {
+		all["skin-tone-"+string('2'+i)] = string(0x1f3fb + i)
+	}
+	for _, group := range catalog.Groups() {
+		for _, e := range group {
+			for _, code := range e.Codes {
+				all[code] = e.Text
+			}
+		}
+	}
+	return all
+})
+
+// withEmoji replaces the codes that it knows, such as :fire:, unless they are part of a word.
+func withEmoji(text string) string {
+	var b strings.Builder
+	done := 0
+	for _, at := range codes.FindAllStringIndex(text, -1) {
+		if before, after := around(text, at[0], at[1]); inWord(before) || inWord(after) {
+			continue
+		}
+		b.WriteString(text[done:at[0]])
+		for code := range strings.SplitSeq(text[at[0]+1:at[1]-1], "::") {
+			b.WriteString(cmp.Or(emojiByCode()[code], ":"+code+":"))
+		}
+		done = at[1]
+	}
+	return b.String() + text[done:]
+}
+
+var (
+	code         = regexp.MustCompile("(?s)```.+?```|`[^`\n]+`")
+	markdownLink = regexp.MustCompile(`!?\[([^\[\]\n]*)\]\(([^\s()]+)\)`)
+	heading      = regexp.MustCompile(`(?m)^#{1,6} +(.+)$`)
+)
+
+// markdown returns Markdown in our markup, which lacks its links and headings.
+func markdown(text string) string {
+	return outside(code, text, func(s string) string {
+		return heading.ReplaceAllString(markdownLink.ReplaceAllString(s, "$1 $2"), "**$1**")
+	})
+}
