@@ -1,0 +1,232 @@
+// Package charset reads the text that people write, however their programs saved it. It owns
+// the encodings, the byte order marks and the ends of lines. It does not know what the text
+// means, nor where it comes from.
+//
+// The result is always UTF-8 without a mark, and each line ends with \n. Input that is not
+// Unicode is a [*chat.Error] with [chat.CodeInvalid]; nothing is replaced.
+package charset
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"io"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"tertulia/chat"
+)
+
+// bufferBytes is the most that one read asks of the source.
+const bufferBytes = 16 << 10
+
+// NewReader returns the text of r, which is UTF-8 or UTF-16 of either order, with or without a
+// mark. A mark at the beginning of a later line begins another file.
+//
+// All text before a bad place is delivered, and then the error, for good. The reader reads
+// ahead as far as r has bytes ready, but it never waits for a byte beyond the end of a line.
+func NewReader(r io.Reader) io.Reader { return &reader{decoder: newDecoder(r)} }
+
+// Decode returns the text of b, as [NewReader] reads it, or "" and an error.
+func Decode(b []byte) (string, error) {
+	d := &decoder{raw: b, ended: io.EOF, line: 1, atStart: true}
+	text, err := io.ReadAll(&reader{decoder: d})
+	if err != nil {
+		return "", err
+	}
+	return string(text), nil
+}
+
+type reader struct {
+	*decoder
+	text []byte // decoded and not yet delivered
+	err  error
+}
+
+func (r *reader) Read(p []byte) (int, error) {
+	if len(r.text) == 0 && r.err == nil && len(p) > 0 {
+		r.text, r.err = r.next()
+	}
+	if len(r.text) == 0 {
+		return 0, r.err
+	}
+	n := copy(p, r.text)
+	r.text = r.text[n:]
+	return n, nil
+}
+
+// decoder turns the bytes of a source into pieces of text. It can go on after a bad place.
+type decoder struct {
+	source io.Reader
+	buffer []byte
+	raw    []byte // read and not yet decoded
+	ended  error  // of the source
+	piece  []byte // the memory of next's result
+
+	encoding encoding
+	line     int  // counted from 1
+	atStart  bool // of a line
+	afterCR  bool
+}
+
+func newDecoder(r io.Reader) *decoder {
+	return &decoder{source: r, buffer: make([]byte, bufferBytes), line: 1, atStart: true}
+}
+
+// fill waits for more bytes, and reports whether the source had any.
+func (d *decoder) fill() bool {
+	for d.ended == nil {
+		kept := copy(d.buffer, d.raw)
+		var n int
+		n, d.ended = d.source.Read(d.buffer[kept:])
+		if d.raw = d.buffer[:kept+n]; n > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// next returns some text, which is valid until the next call, and perhaps the error that
+// follows it. The text ends with the first end of a line, if not before.
+func (d *decoder) next() ([]byte, error) {
+	d.piece = d.piece[:0]
+	for len(d.piece) < bufferBytes {
+		if d.atStart {
+			d.begin()
+		} else if d.encoding == utf8Text && d.copyASCII() {
+			continue
+		}
+		r, size, err := d.peek()
+		if size == 0 && len(d.piece) > 0 {
+			break
+		}
+		if size == 0 && d.fill() {
+			continue
+		}
+		if size == 0 {
+			return nil, d.end()
+		}
+		d.raw = d.raw[size:]
+		if r == '\n' && d.afterCR {
+			d.afterCR = false
+			continue
+		}
+		d.afterCR, d.atStart = r == '\r', r == '\r' || r == '\n'
+		if err != nil {
+			return d.piece, err
+		}
+		if d.atStart {
+			d.line++
+			return append(d.piece, '\n'), nil
+		}
+		d.piece = utf8.AppendRune(d.piece, r)
+	}
+	return d.piece, nil
+}
+
+// copyASCII takes the printable ASCII that comes next, and reports whether there was any.
+func (d *decoder) copyASCII() bool {
+	n := 0
+	for n < min(len(d.raw), bufferBytes) && d.raw[n] >= ' ' && d.raw[n] < utf8.RuneSelf {
+		n++
+	}
+	d.piece, d.raw = append(d.piece, d.raw[:n]...), d.raw[n:]
+	return n > 0
+}
+
+// begin takes the marks at the beginning of a line, and settles the encoding at the first.
+func (d *decoder) begin() {
+	for {
+		e, size, undecided := mark(d.raw)
+		if undecided && d.fill() {
+			continue
+		}
+		if size == 0 {
+			break
+		}
+		d.encoding, d.raw = e, d.raw[size:]
+	}
+	if d.encoding == unknown {
+		for len(d.raw) < sampleBytes && !bytes.ContainsAny(d.raw, "\r\n") && d.fill() {
+		}
+		d.encoding = guess(d.raw[:min(len(d.raw), sampleBytes)])
+	}
+}
+
+// peek returns the next character, or what is wrong in its place, and its number of bytes.
+// That is 0 if they have not all arrived.
+func (d *decoder) peek() (r rune, size int, err error) {
+	switch d.encoding {
+	case utf8Text, unknown:
+		if !utf8.FullRune(d.raw) {
+			return 0, 0, nil
+		}
+		if r, size = utf8.DecodeRune(d.raw); r == utf8.RuneError && size == 1 {
+			return r, size, notUTF8(d.line)
+		}
+	case utf16LE:
+		r, size = peekUTF16(d.raw, binary.LittleEndian)
+	case utf16BE:
+		r, size = peekUTF16(d.raw, binary.BigEndian)
+	case utf32Text:
+		d.raw, d.ended = nil, io.EOF
+		return 0, 0, nil
+	}
+	switch {
+	case utf16.IsSurrogate(r):
+		err = halfCharacter(d.line)
+	case r == 0 && size > 0:
+		err = chat.Errorf(chat.CodeInvalid, "Line %d has a NUL byte, so it is not text.", d.line).WithHint(saveHint)
+	}
+	return r, size, err
+}
+
+// peekUTF16 returns a surrogate if it has no partner.
+func peekUTF16(b []byte, order binary.ByteOrder) (r rune, size int) {
+	if len(b) < 2 {
+		return 0, 0
+	}
+	if r = rune(order.Uint16(b)); !isHighSurrogate(r) {
+		return r, 2
+	}
+	if len(b) < 4 {
+		return 0, 0
+	}
+	if pair := utf16.DecodeRune(r, rune(order.Uint16(b[2:]))); pair != utf8.RuneError {
+		return pair, 4
+	}
+	return r, 2
+}
+
+func isHighSurrogate(r rune) bool { return r >= 0xd800 && r < 0xdc00 }
+
+// end returns the error of the source, or first that of a character which its end cuts off.
+func (d *decoder) end() error {
+	e, rest := d.encoding, len(d.raw)
+	d.encoding, d.raw = utf8Text, nil
+	switch {
+	case e == utf32Text:
+		return chat.Errorf(chat.CodeInvalid, "Line %d is UTF-32, which cannot be read.", d.line).WithHint(saveHint)
+	case rest == 0 || !errors.Is(d.ended, io.EOF):
+		return d.ended
+	case e == utf8Text:
+		return notUTF8(d.line)
+	case rest%2 == 1:
+		return chat.Errorf(chat.CodeInvalid, "Line %d is UTF-16 with an odd number of bytes.", d.line).WithHint(damagedHint)
+	}
+	return halfCharacter(d.line)
+}
+
+const (
+	saveHint    = "Save or send the text as UTF-8."
+	damagedHint = "The text was cut or damaged. Write that place again."
+)
+
+func notUTF8(line int) error {
+	return chat.Errorf(chat.CodeInvalid, "Line %d is not UTF-8.", line).
+		WithHint("It may be in an older encoding, such as Windows-1252 (ANSI). Save or send the text as UTF-8.")
+}
+
+func halfCharacter(line int) error {
+	return chat.Errorf(chat.CodeInvalid, "Line %d has half of a character (a lone surrogate).", line).WithHint(damagedHint)
+}
