@@ -10,10 +10,15 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+
+	"tertulia/chat"
 )
 
 // Chat is the Type of a message that a person wrote. Any other line has its chat.Kind.
 const Chat = "chat"
+
+// System is the Type of a line that another program wrote itself. Message is the whole sentence.
+const System = "system"
 
 // Record is one line of a history, as an object of a file.
 type Record struct {
@@ -38,6 +43,11 @@ type Record struct {
 	Epoch      uint64 `json:"epoch,omitempty"`
 	Late       bool   `json:"late,omitempty"`
 
+	// Only conversations of other programs have the fields below. Their Node is the program.
+	Conversation string `json:"conversation_key,omitempty"` // the same in every export of it
+	SenderID     string `json:"person,omitempty"`           // tells two senders of one name apart
+	File         string `json:"file_name,omitempty"`        // the name of the file that came with the message
+
 	// Signed is what the author signed of an encrypted line, without the text: that is in
 	// Message alone, so that a person who deletes it there has deleted it.
 	Signed []byte `json:"signed,omitempty"`
@@ -45,6 +55,15 @@ type Record struct {
 	Runs [][]byte `json:"runs,omitempty"`
 	// Digest is the SHA-256 of all other fields. It covers those that nobody signs.
 	Digest string `json:"digest,omitempty"`
+}
+
+// CheckLimits refuses a record whose text is longer than that of a message may be. number is its place in the file.
+func (r *Record) CheckLimits(number int) error {
+	if len(r.Message) > chat.MaxTextBytes {
+		return chat.Errorf(chat.CodeInvalid, "Message %d has %d bytes of text. A message may have %d.", number, len(r.Message), chat.MaxTextBytes).
+			WithHint("It begins with “%.40s”. Shorten it in the file.", r.Message)
+	}
+	return nil
 }
 
 // Seconds returns a time in milliseconds as Record.Timestamp has it.
