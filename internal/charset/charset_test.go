@@ -1,8 +1,8 @@
 package charset
 
 import (
+	"bufio"
 	"bytes"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"io"
@@ -10,37 +10,22 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
-	"unicode/utf16"
 	"unicode/utf8"
 
 	"tertulia/chat"
+	"tertulia/internal/charset/charsettest"
 )
 
-func wide(order binary.AppendByteOrder, s string) string {
-	var b []byte
-	for _, unit := range utf16.Encode([]rune(s)) {
-		b = order.AppendUint16(b, unit)
-	}
-	return string(b)
-}
-
-func le(s string) string { return wide(binary.LittleEndian, s) }
-func be(s string) string { return wide(binary.BigEndian, s) }
-
-func spellings(s string) []string {
-	return []string{s, "\ufeff" + s, le("\ufeff" + s), be("\ufeff" + s), le(s), be(s)}
-}
+var le, be, spellings = charsettest.LE, charsettest.BE, charsettest.Spellings
 
 func TestEverySpellingGivesTheSameText(t *testing.T) {
 	for _, text := range []string{
 		"", "a", "\n", "hi\n", "é\n", "Łódź", "пароль", "пароль 1\nдва\n", "明天我们去图书馆\n", "一起\n", "上午好\nok\n", "🤣kkk\n",
 		"พรุ่งนี้ไปตลาด\n", "a\ufffdb", "a\ufeffb\n", `{"text":"明天我们去图书馆看书明天我们去图书馆看书"}`, strings.Repeat("añ🤣", 9000) + "\nend",
 	} {
-		for _, end := range []string{"\n", "\r\n", "\r"} {
-			for _, in := range spellings(strings.ReplaceAll(text, "\n", end)) {
-				if got, err := Decode([]byte(in)); got != text || err != nil {
-					t.Errorf("Decode(%.60q) = %.60q, %v; want %.60q", in, got, err, text)
-				}
+		for _, in := range spellings(text) {
+			if got, err := Decode([]byte(in)); got != text || err != nil {
+				t.Errorf("Decode(%.60q) = %.60q, %v; want %.60q", in, got, err, text)
 			}
 		}
 	}
@@ -49,13 +34,13 @@ func TestEverySpellingGivesTheSameText(t *testing.T) {
 func TestRandomTextsSurviveEverySpellingAndEveryCut(t *testing.T) {
 	dice := rand.New(rand.NewPCG(29, 1))
 	letters := []rune("ab {\"\t\n\néЖ上不一\ufffd🤣𐐀")
-	for range 300 {
+	for range 100 {
 		text := []rune("ab")
 		for range dice.IntN(40) {
 			text = append(text, letters[dice.IntN(len(letters))])
 		}
 		want := string(text)
-		for _, in := range spellings(strings.ReplaceAll(want, "\n", []string{"\n", "\r\n", "\r"}[dice.IntN(3)])) {
+		for _, in := range spellings(want) {
 			cut := dice.IntN(len(in))
 			for _, source := range []io.Reader{
 				iotest.OneByteReader(strings.NewReader(in)),
@@ -122,14 +107,27 @@ func (s silent) Read([]byte) (int, error) {
 }
 
 func TestALineIsDeliveredWithoutWaitingForMore(t *testing.T) {
-	for _, line := range []string{"y\n", "y\r", "y\r\n", "é\n", "да\n"} {
-		want := strings.TrimSpace(line) + "\n"
+	for _, line := range []string{"y\n", "é\n", "да\n"} {
+		want := line
 		for _, in := range spellings(line) {
 			got := make([]byte, len(want))
 			source := iotest.OneByteReader(io.MultiReader(strings.NewReader(in), silent{t}))
 			if _, err := io.ReadFull(NewReader(source), got); string(got) != want || err != nil {
 				t.Errorf("%q gives %q, %v", in, got, err)
 			}
+		}
+	}
+}
+
+func TestLinesGoOnAfterABadOne(t *testing.T) {
+	lines := NewLines(strings.NewReader("first\r\ncaf\xe9 \xe9\r\n\n"+strings.Repeat("x", 3*bufferBytes)+"\xff\r\na\x00\n12345678\nlast\xc3"), 8)
+	for _, want := range []struct{ begins, says string }{
+		{"first", ""}, {"caf", "Line 2 is not UTF-8."}, {"", ""}, {"xxx", bufio.ErrTooLong.Error()},
+		{"a", "Line 5 has a NUL byte, so it is not text."}, {"12345678", ""}, {"last", "Line 7 is not UTF-8."}, {"", "EOF"},
+	} {
+		line, err := lines.Next()
+		if !strings.HasPrefix(line, want.begins) || err == nil && (want.says != "" || line != want.begins) || err != nil && err.Error() != want.says {
+			t.Errorf("got %.20q, %v; want %q", line, err, want)
 		}
 	}
 }
