@@ -38,9 +38,7 @@ func Examine(ctx context.Context, dir string, access datakey.Access, settings ..
 		return x, err
 	}
 	if place, err := datakey.Where(dir); err != nil || place != "" || encrypted {
-		if place != datakey.Passphrase {
-			access.Passphrase = "" // Open would lock the data with it
-		}
+		access.ReadOnly = true
 		if x.Key, err = access.Open(dir, false); err != nil {
 			return x, fmt.Errorf("%w: %w", ErrKey, err)
 		}

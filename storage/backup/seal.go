@@ -13,6 +13,7 @@ import (
 	"filippo.io/age"
 
 	"tertulia/chat"
+	"tertulia/internal/charset"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 )
@@ -25,7 +26,7 @@ const secretKey = "AGE-SECRET-KEY-"
 
 // Lock says what opens a backup: a passphrase, or the secret key of a recipient.
 type Lock struct {
-	Passphrase string
+	Passphrase string   // as typed, or the bytes of its file
 	Recipients []string // public keys: age1…
 
 	work int // log2 of the rounds between a passphrase and its key; 0: about a second's worth
@@ -53,6 +54,9 @@ func (l Lock) recipients() ([]age.Recipient, error) {
 		if err != nil {
 			return nil, &chat.Error{Code: chat.CodeInvalid, Message: "A backup needs a passphrase.", Err: err}
 		}
+		if err := datakey.CheckPassphrase(l.Passphrase); err != nil {
+			return nil, err
+		}
 		if l.work > 0 {
 			r.SetWorkFactor(l.work)
 		}
@@ -60,7 +64,7 @@ func (l Lock) recipients() ([]age.Recipient, error) {
 	}
 	var all []age.Recipient
 	for _, text := range l.Recipients {
-		found, err := age.ParseRecipients(strings.NewReader(text))
+		found, err := age.ParseRecipients(charset.NewReader(strings.NewReader(text)))
 		if err != nil {
 			return nil, chat.Errorf(chat.CodeInvalid, "%q is not the public key of a recipient.", text).WithCause(err).
 				WithHint("age-keygen makes a pair of keys. The public one begins with age1.")
@@ -163,27 +167,28 @@ func open(r *bufio.Reader, secret string) (io.Reader, error) {
 		return nil, err
 	}
 	var identities []age.Identity
-	switch isKey := strings.Contains(secret, secretKey); {
+	switch isKey := strings.Contains(datakey.Typed(secret), secretKey); {
 	case byKey && !isKey:
 		return nil, chat.Errorf(chat.CodeInvalid, "This backup opens with a secret key, not with a passphrase.").
 			WithHint("The key begins with %s. Name the file that has it with --identity FILE.", secretKey)
 	case !byKey && isKey:
 		return nil, chat.Errorf(chat.CodeInvalid, "This backup opens with a passphrase, not with a secret key.")
 	case byKey:
-		identities, err = age.ParseIdentities(strings.NewReader(secret))
+		identities, err = age.ParseIdentities(strings.NewReader(datakey.Typed(secret)))
 	default:
-		var one *age.ScryptIdentity
-		one, err = age.NewScryptIdentity(datakey.Typed(secret))
-		identities = []age.Identity{one}
+		for _, spelling := range datakey.Spellings(secret) {
+			one, _ := age.NewScryptIdentity(spelling) // it refuses only an empty one
+			identities = append(identities, one)
+		}
 	}
-	if err != nil {
+	if err != nil || len(identities) == 0 {
 		return nil, &chat.Error{Code: chat.CodeInvalid, Message: "This is no secret that opens a backup.", Err: err}
 	}
 	archive, err := age.Decrypt(r, identities...)
 	if _, wrong := errors.AsType[*age.NoIdentityMatchError](err); wrong && byKey {
 		return nil, chat.Errorf(chat.CodeForbidden, "This is not the key of the backup.")
 	} else if wrong {
-		return nil, chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup.")
+		return nil, datakey.Refusal(chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the backup."), secret)
 	}
 	if err != nil {
 		return nil, damaged(err)

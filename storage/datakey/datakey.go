@@ -19,9 +19,7 @@ import (
 	"strings"
 
 	"github.com/natefinch/atomic"
-	"golang.org/x/crypto/argon2"
 	"golang.org/x/crypto/chacha20poly1305"
-	"golang.org/x/text/unicode/norm"
 
 	"tertulia/chat"
 )
@@ -96,12 +94,16 @@ type slot struct {
 	Salt    []byte `json:"salt"`             // of the passphrase; names the secret in the keyring
 	Secret  []byte `json:"secret,omitempty"` // InFile alone
 	Key     []byte `json:"sealed_key"`
+
+	// Retyped is the key sealed with the text of a passphrase, if Key is sealed with the bytes of its file.
+	Retyped []byte `json:"sealed_key_retyped,omitempty"`
 }
 
 // Access is what there is to open a key with.
 type Access struct {
 	Keyring    bool   // the system may have a keyring
-	Passphrase string // "": none
+	Passphrase string // as typed, or the bytes of its file; "": none
+	ReadOnly   bool   // Open does not change a key file that is there
 }
 
 // Where returns where the secret to the data in dir is, "" when there is no key yet.
@@ -127,19 +129,30 @@ func (a Access) Open(dir string, fresh bool) (Key, error) {
 		rand.Read(k[:])
 		return k, a.keep(dir, k)
 	}
+	if s.Place == Passphrase {
+		return a.openByPassphrase(dir, s)
+	}
 	secret, err := a.secret(dir, s)
 	if err != nil {
 		return Key{}, err
 	}
-	b, err := secret.Open(s.Key)
-	if err != nil || len(b) != len(Key{}) {
+	k, ok := secret.openKey(s.Key)
+	if !ok {
 		return Key{}, wrongSecret(dir, s.Place)
 	}
-	k := Key(b)
-	if a.Passphrase != "" && s.Place != Passphrase {
+	if a.Passphrase != "" && !a.ReadOnly {
 		return k, a.keep(dir, k)
 	}
 	return k, nil
+}
+
+// openKey returns the key that k has sealed.
+func (k Key) openKey(sealed []byte) (Key, bool) {
+	b, err := k.Open(sealed)
+	if err != nil || len(b) != len(Key{}) {
+		return Key{}, false
+	}
+	return Key(b), true
 }
 
 // SetPassphrase has the key to the data in dir need another passphrase from now
@@ -149,7 +162,9 @@ func (a Access) SetPassphrase(dir, next string) error {
 	if err != nil {
 		return err
 	}
-	a.Passphrase = strings.TrimSpace(next)
+	if a.Passphrase = next; strings.TrimSpace(next) == "" {
+		a.Passphrase = ""
+	}
 	return a.keep(dir, k)
 }
 
@@ -162,23 +177,30 @@ func (a Access) keep(dir string, k Key) error {
 	rand.Read(secret[:])
 	switch {
 	case a.Passphrase != "":
-		s.Place, secret = Passphrase, derive(a.Passphrase, s.Salt)
+		if err := CheckPassphrase(a.Passphrase); err != nil {
+			return err
+		}
+		s.Place, secret = Passphrase, derive(Typed(a.Passphrase), s.Salt)
 	case a.Keyring && putInKeyring(s.Salt, secret) == nil:
 		s.Place = InKeyring
 	default:
 		s.Place, s.Secret = InFile, secret[:]
 	}
+	s.Key = secret.Seal(k[:])
+	return s.write(dir)
+}
+
+func (s slot) write(dir string) error {
 	name := filepath.Join(dir, FileName)
-	if err := atomic.WriteFile(name, bytes.NewReader(s.text(k, secret))); err != nil {
+	if err := atomic.WriteFile(name, bytes.NewReader(s.text())); err != nil {
 		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err).
 			WithHint("Look at the space on the disk, and at who may write there.")
 	}
 	return nil
 }
 
-// text returns key.json for a key that is sealed with a secret.
-func (s slot) text(k, secret Key) []byte {
-	s.Key = secret.Seal(k[:])
+// text returns key.json.
+func (s slot) text() []byte {
 	text, err := json.MarshalIndent(s, "", "  ")
 	if err != nil {
 		panic(err) // there is nothing in it that JSON does not have
@@ -191,7 +213,7 @@ func (s slot) text(k, secret Key) []byte {
 func (k Key) Portable() []byte {
 	var secret Key
 	rand.Read(secret[:])
-	return slot{Version: version, Place: InFile, Secret: secret[:]}.text(k, secret)
+	return slot{Version: version, Place: InFile, Secret: secret[:], Key: secret.Seal(k[:])}.text()
 }
 
 // secret fetches what opens the key of s.
@@ -203,23 +225,14 @@ func (a Access) secret(dir string, s slot) (Key, error) {
 		}
 	case InKeyring:
 		return a.fromKeyring(dir, s.Salt)
-	case Passphrase:
-		if a.Passphrase != "" {
-			return derive(a.Passphrase, s.Salt), nil
-		}
-		return Key{}, chat.Errorf(chat.CodeInvalid, "The data in %s needs its passphrase.", dir).
-			WithHint("Name the file that has it with --passphrase-file FILE.")
+	case Passphrase: // it may have several spellings
 	}
 	return Key{}, wrongSecret(dir, s.Place)
 }
 
 func wrongSecret(dir string, p Place) error {
-	switch p {
-	case Passphrase:
-		return chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the data in %s.", dir)
-	case InKeyring:
+	if p == InKeyring {
 		return keyringFailed(dir, errors.New("datakey: the keyring has another secret"))
-	case InFile:
 	}
 	return chat.Errorf(chat.CodeDisk, "%s is damaged.", filepath.Join(dir, FileName)).
 		WithHint("Restore the file from a backup. Nobody can read the data without it.")
@@ -229,15 +242,6 @@ func wrongSecret(dir string, p Place) error {
 func Foreign(dir string) error {
 	return chat.Errorf(chat.CodeDisk, "%s does not belong to the data beside it.", filepath.Join(dir, FileName)).
 		WithHint("Restore the %s that was saved with this data. Do not delete the data: that key opens it.", FileName)
-}
-
-// Typed returns a passphrase as every keyboard and file has it: keyboards compose letters
-// differently, and files end in a new line.
-func Typed(passphrase string) string { return norm.NFC.String(strings.TrimSpace(passphrase)) }
-
-// derive takes what RFC 9106 recommends where memory is scarce: 64 MiB, three passes.
-func derive(passphrase string, salt []byte) Key {
-	return Key(argon2.IDKey([]byte(Typed(passphrase)), salt, 3, 64<<10, 4, uint32(len(Key{}))))
 }
 
 // read returns the zero slot when there is no file.
