@@ -1,9 +1,11 @@
 package node
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 	"time"
+	"unicode"
 
 	"tertulia/chat"
 	"tertulia/node/internal/naming"
@@ -41,14 +43,22 @@ func checkFirst(cfg Config) error {
 	return nil
 }
 
-// readRelays returns the full multiaddrs in texts, each of which may have several.
-func readRelays(texts []string) ([]string, error) {
-	relays := strings.Fields(strings.Join(texts, " "))
-	for _, addr := range relays {
+// readRelays returns the full multiaddrs in texts, each of which may have several. It drops
+// invisible characters, and punctuation around an address.
+func readRelays(texts []string) (relays []string, err error) {
+	visible := func(r rune) rune {
+		if unicode.Is(unicode.Cf, r) || r == '>' { // also the marks of a quoted mail
+			return -1
+		}
+		return r
+	}
+	for word := range strings.FieldsSeq(strings.Map(visible, strings.Join(texts, " "))) {
+		addr := cmp.Or(strings.Trim(word, "<()\"'`“”‘’«».,;"), word)
 		if !p2p.IsFullAddr(addr) {
 			return nil, chat.Errorf(chat.CodeInvalid, "%q is not the address of a relay.", addr).
 				WithHint("Copy the address that the relay prints when it starts, such as /ip4/203.0.113.5/tcp/4001/p2p/12D3KooW….")
 		}
+		relays = append(relays, addr)
 	}
 	return relays, nil
 }

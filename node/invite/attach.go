@@ -1,6 +1,8 @@
 package invite
 
 import (
+	"slices"
+	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -53,21 +55,24 @@ func ParseAttach(s string, now time.Time) (Attach, error) {
 // ParseAttachLinks reads all attach links in s, as ParseAttach reads one. There is at least
 // one, and all are for the same person; else the code of the error is chat.CodeConflict.
 func ParseAttachLinks(s string, now time.Time) ([]Attach, error) {
-	starts := begins(attachScheme).FindAllStringIndex(s, -1)
-	if len(starts) == 0 {
+	texts := after(attachScheme, s)
+	if len(texts) == 0 {
 		_, err := ParseAttach(s, now)
 		return nil, err
 	}
-	if len(starts) > maxAttachLinks {
-		return nil, chat.Errorf(chat.CodeInvalid, "These are %d attach links.", len(starts)).WithHint("Use at most %d.", maxAttachLinks)
+	if len(texts) > maxAttachLinks {
+		return nil, chat.Errorf(chat.CodeInvalid, "These are %d attach links.", len(texts)).WithHint("Use at most %d.", maxAttachLinks)
 	}
-	links := make([]Attach, len(starts))
-	for end, i := len(s), len(starts)-1; i >= 0; end, i = starts[i][0], i-1 {
-		link, err := ParseAttach(s[starts[i][0]:end], now)
-		if err != nil {
+	var links []Attach
+	for _, text := range texts {
+		link, err := ParseAttach(attachScheme+text, now)
+		switch {
+		case err != nil && isShortened(text, texts):
+		case err != nil:
 			return nil, err
+		case !slices.ContainsFunc(links, func(l Attach) bool { return l.String() == link.String() }): // a page names a link as text and as target
+			links = append(links, link)
 		}
-		links[i] = link
 	}
 	for _, l := range links {
 		if l.Username != links[0].Username {
@@ -76,6 +81,16 @@ func ParseAttachLinks(s string, now time.Time) ([]Attach, error) {
 		}
 	}
 	return links, nil
+}
+
+// isShortened reports whether text, up to an ellipsis, is the beginning of a whole link among all.
+func isShortened(text string, all []string) bool {
+	text, _, _ = strings.Cut(text, "...")
+	return slices.ContainsFunc(all, func(other string) bool {
+		link, err := ParseAttach(attachScheme+other, time.Time{})
+		whole := strings.TrimPrefix(link.String(), attachScheme)
+		return err == nil && len(text) < len(whole) && strings.HasPrefix(whole, text)
+	})
 }
 
 func readAttach(b []byte) (a Attach, rest []byte, ok bool) {

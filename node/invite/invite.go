@@ -64,7 +64,7 @@ func (l Link) String() string {
 	return write(scheme, e)
 }
 
-// Parse reads the first invite in s, however it was wrapped or capitalised and
+// Parse reads the first invite in s, however it was wrapped, quoted or escaped and
 // whatever was written around it. The error is a *chat.Error that tells a typo
 // (CodeInvalid) from an expired invite (CodeExpired); with the latter the link is
 // returned as well.
@@ -73,11 +73,11 @@ func Parse(s string, now time.Time) (Link, error) {
 		scheme: scheme, version: version, name: "invite", read: read,
 		none: "An invite begins with %q. Ask a member for one.",
 	})
-	if err != nil && begins(attachScheme).MatchString(s) {
+	if err != nil && len(after(attachScheme, s)) > 0 {
 		return l, chat.Errorf(chat.CodeInvalid, "This is an attach link, not an invite: it lets a client use a node on another computer.").
 			WithHint("Use it with: tertulia chat --connect LINK")
 	}
-	if err != nil && begins(deviceScheme).MatchString(s) {
+	if err != nil && len(after(deviceScheme, s)) > 0 {
 		return l, chat.Errorf(chat.CodeInvalid, "This is a link code, not an invite: it links a new device to one that you have.").
 			WithHint("Use it with: tertulia devices join CODE")
 	}

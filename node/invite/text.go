@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/base32"
-	"regexp"
 	"strings"
 	"time"
 	"unicode"
@@ -99,38 +98,41 @@ type form[T any] struct {
 func find[T any](s string, f form[T]) (link T, err error) {
 	err = chat.Errorf(chat.CodeInvalid, "This is not %s %s.", cmp.Or(f.article, "an"), f.name).WithHint(f.none, f.scheme)
 	const most = 8 // mentions of the scheme that are looked at
-	for _, at := range begins(f.scheme).FindAllStringIndex(s, most) {
-		if link, err = parse(s[at[1]:], f); err == nil {
+	texts := after(f.scheme, s)
+	for _, text := range texts[:min(len(texts), most)] {
+		if link, err = parse(text, f); err == nil {
 			return link, nil
 		}
 	}
 	return link, err
 }
 
-func begins(scheme string) *regexp.Regexp { return regexp.MustCompile(`(?i)` + scheme + `(//)?`) }
+// after returns the cleaned text behind each mention of a scheme in s, up to the next mention.
+func after(scheme, s string) []string { return strings.Split(clean(s), scheme)[1:] }
 
-// parse reads what follows the scheme; the link itself says where it ends.
+// parse reads the cleaned text that follows the scheme. The link itself says where it ends, so
+// punctuation is skipped: it may be left of a wrapped line.
 func parse[T any](s string, f form[T]) (link T, err error) {
 	var letters []byte
-	for _, r := range s {
-		if unicode.IsSpace(r) {
+	for _, r := range strings.ToUpper(s) {
+		if !isAlphanumeric(r) {
 			continue
 		}
-		if r = unicode.ToUpper(r); !strings.ContainsRune(alphabet, r) || len(letters) == maxLink {
+		if !strings.ContainsRune(alphabet, r) || len(letters) == maxLink {
 			break
 		}
 		letters = append(letters, byte(r))
 	}
-	b, err := encoding.DecodeString(string(letters))
-	if err != nil { // a letter too many for the last byte
-		b, err = encoding.DecodeString(string(letters[:len(letters)-1]))
+	if len(letters)*5%8 >= 5 { // a letter too many for the last byte
+		letters = letters[:len(letters)-1]
 	}
+	b, err := encoding.DecodeString(string(letters))
 	mistyped := chat.Errorf(chat.CodeInvalid, "This %s is mistyped or incomplete.", f.name).
 		WithHint("Copy the whole text that begins with %q and paste it again.", f.scheme)
 	if err != nil || len(b) < checksize {
 		return link, mistyped
 	}
-	if all := len(b) - checksize; b[0] != f.version && checks(b[:all], b[all:]) {
+	if b[0] != f.version && hasChecksum(b) {
 		return link, chat.Errorf(chat.CodeInvalid, "This %s was made by a newer version.", f.name).
 			WithHint("Update Tertulia and try again.")
 	}
@@ -139,6 +141,19 @@ func parse[T any](s string, f form[T]) (link T, err error) {
 		return link, mistyped
 	}
 	return read, nil
+}
+
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
+// hasChecksum reports whether some beginning of b is followed by its checksum.
+func hasChecksum(b []byte) bool {
+	hash := sha256.New()
+	for i := range len(b) - checksize {
+		if hash.Write(b[i : i+1]); bytes.HasPrefix(b[i+1:], hash.Sum(nil)[:checksize]) {
+			return true
+		}
+	}
+	return false
 }
 
 // checks says that rest begins with the checksum of b.

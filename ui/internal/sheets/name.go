@@ -29,7 +29,7 @@ func NewNameField(label, hint string) *NameField {
 	f := &NameField{Entry: kit.NewEntry(hint), Remark: kit.NewRemark()}
 	f.Entry.OnChanged = func(text string) {
 		f.Remark.Say("", false)
-		if f.OnInvite != nil && strings.Contains(text, present.InviteScheme) {
+		if f.OnInvite != nil && (strings.Contains(text, present.InviteScheme) || present.InviteName(kit.Lang(), text) != "") {
 			f.Entry.SetText("")
 			f.OnInvite(text)
 		}
