@@ -10,10 +10,12 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"unicode"
 
 	"tertulia/chat"
+	"tertulia/internal/charset"
 )
 
 const maxAddrBytes = 4096 // of the file DIR/api
@@ -54,6 +56,9 @@ func Local(dir string) (*Client, error) {
 	token, err := os.ReadFile(tokenFile)
 	if err != nil {
 		return nil, chat.Errorf(chat.CodeForbidden, "The node's token cannot be read.").WithCause(err).WithHint("Its file is %s.", tokenFile)
+	}
+	if text, err := charset.Decode(token); err == nil && slices.Contains(token, 0) { // UTF-16; nodes of every version take other bytes as they are
+		token = []byte(text)
 	}
 	return newClient(dial, strings.TrimSpace(string(token)), localPatience), nil
 }

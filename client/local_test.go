@@ -1,15 +1,22 @@
 package client_test
 
 import (
+	"context"
 	"errors"
+	"log/slog"
+	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync/atomic"
 	"testing"
 
+	"tertulia/api"
 	"tertulia/api/apitest"
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/internal/charset/charsettest"
 )
 
 func TestLocalFindsTheNodeOfADirectory(t *testing.T) {
@@ -100,5 +107,37 @@ func TestTheLastMessagesComeOldestFirst(t *testing.T) {
 		if err != nil || len(ids) != test.count || ids[0] != test.first || ids[len(ids)-1] != test.last {
 			t.Errorf("%+v: %d messages, %v", test, len(ids), err)
 		}
+	}
+}
+
+func TestLocalSendsTheTokenOfAFileFromNotepad(t *testing.T) {
+	dir := t.TempDir()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var sent atomic.Value
+	ctx, stop := context.WithCancel(t.Context())
+	done, calls := make(chan error), api.NewHandler(apitest.New(), slog.New(slog.DiscardHandler))
+	go func() {
+		done <- api.Serve(ctx, l, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			sent.Store(r.Header.Get("Authorization"))
+			calls.ServeHTTP(w, r)
+		}))
+	}()
+	defer func() { stop(); <-done }()
+	token := filepath.Join(dir, "token")
+	for content, want := range map[string]string{charsettest.LE("\ufeffsecret\r\n"): "secret", "\ufeffsecret\r\n": "\ufeffsecret"} { // the latter as nodes of 0.2.0 need it
+		if err := errors.Join(os.WriteFile(token, []byte(content), 0o600), os.WriteFile(filepath.Join(dir, "api"), []byte(l.Addr().String()+"\n"+token), 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		c, err := client.Local(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := c.View(t.Context()); err != nil || sent.Load() != "Bearer "+want {
+			t.Errorf("%q is sent as %q, %v", content, sent.Load(), err)
+		}
+		c.Close()
 	}
 }

@@ -26,6 +26,8 @@ type Env struct {
 	Args     []string // without the name
 	// Commands returns a new root command with all commands below it.
 	Commands func(Env) *cobra.Command
+
+	answers *answers // of In, whose first line gives the encoding of the others
 }
 
 // Build describes how the program was built.
@@ -62,6 +64,7 @@ const (
 
 // Run runs the command that the arguments name and returns the exit status.
 func (env Env) Run(ctx context.Context) int {
+	env.answers = newAnswers(env.In)
 	root := Tree(env)
 	root.SetArgs(env.Args)
 	root.SetIn(env.In)
@@ -114,6 +117,9 @@ func (env Env) Tell(message, hint string) {
 func (env Env) Action(do func(ctx context.Context, args []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		if err := applySettings(cmd.Flags(), env.Getenv, nil); err != nil {
+			return err
+		}
+		if err := checkArguments(cmd, args); err != nil {
 			return err
 		}
 		return do(cmd.Context(), args)

@@ -15,6 +15,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/cli/systemd"
+	"tertulia/internal/charset"
 	"tertulia/storage"
 )
 
@@ -109,12 +110,19 @@ func OpenFile(name string) (*os.File, error) {
 	}
 	if info, err := f.Stat(); err == nil && info.IsDir() {
 		f.Close()
-		return nil, chat.Errorf(chat.CodeInvalid, "%s is a directory.", name).WithHint("Name a file in it.")
+		return nil, chat.Errorf(chat.CodeInvalid, "%s is a folder, not a file.", name).WithHint("Name a file in it.")
 	}
 	return f, nil
 }
 
-// ReadSecret returns the token or passphrase that a file has.
+// ReadKey returns the text of a file with a key.
+func ReadKey(name string) (string, error) {
+	key, err := readText("key", name, maxSecretBytes)
+	return strings.TrimSpace(key), err
+}
+
+// ReadSecret returns the bytes of a file with a token or a passphrase. They are not decoded, because
+// locks and clients of version 0.2.0 use them as they are.
 func ReadSecret(what, name string) (string, error) { return readSmall(what, name, maxSecretBytes) }
 
 // ReadLink returns arg, or what is in the file that @FILE names.
@@ -127,12 +135,31 @@ func ReadLink(arg string) (string, error) {
 }
 
 // ReadLinkFile returns the invite or the attach links that a file has.
-func ReadLinkFile(name string) (string, error) { return readSmall("link", name, maxLinkBytes) }
+func ReadLinkFile(name string) (string, error) {
+	links, err := readText("link", name, maxLinkBytes)
+	return strings.TrimSpace(links), err
+}
 
-// readSmall returns what a file of at most so many bytes has, without space around it.
+// readText returns the text of a file of at most so many bytes.
+func readText(what, name string, most int64) (string, error) {
+	raw, err := readSmall(what, name, most)
+	if err != nil {
+		return "", err
+	}
+	text, err := charset.Decode([]byte(raw))
+	if e, ok := errors.AsType[*chat.Error](err); ok {
+		return "", chat.Errorf(chat.CodeInvalid, "The %s cannot be read from %s. %s", what, name, e.Message).WithHint("%s", e.Hint)
+	}
+	return text, err
+}
+
+// readSmall returns the bytes of a file that has at most so many.
 func readSmall(what, name string, most int64) (string, error) {
 	wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The %s cannot be read from %s.", what, name)}
 	info, err := os.Stat(name)
+	if err == nil && info.IsDir() {
+		return "", wrong.WithHint("It is a folder. Name a file in it.")
+	}
 	if err == nil && info.Size() > most {
 		return "", wrong.WithHint("The file has more than %d bytes, so it is another one.", most)
 	}
@@ -143,7 +170,7 @@ func readSmall(what, name string, most int64) (string, error) {
 	if wrong.Err = err; err != nil {
 		return "", wrong.WithHint("%s", ReadHint(err))
 	}
-	return strings.TrimSpace(string(text)), nil
+	return string(text), nil
 }
 
 // ReadHint says why a file could not be read.

@@ -2,6 +2,7 @@ package command
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -13,6 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"tertulia/chat"
+	"tertulia/internal/charset"
 	"tertulia/storage/datakey"
 )
 
@@ -50,10 +52,11 @@ func (env Env) Unlock(ctx context.Context, dir string, access *datakey.Access) (
 	return err == nil && ctx.Err() == nil, err
 }
 
-// ReadPassphraseFile returns the passphrase that a file has. An empty one is an error.
+// ReadPassphraseFile returns the bytes of a file with a passphrase, for package datakey. An empty
+// one is an error.
 func ReadPassphraseFile(name string) (string, error) {
 	passphrase, err := ReadSecret("passphrase", name)
-	if err == nil && passphrase == "" {
+	if err == nil && strings.TrimSpace(passphrase) == "" {
 		err = chat.Errorf(chat.CodeInvalid, "There is no passphrase in %s.", name)
 	}
 	return passphrase, err
@@ -72,9 +75,9 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 		term.Restore(fd, shown) //nolint:errcheck // there is nothing left to try
 		fmt.Fprintln(env.Err)
 	} else {
-		text, err = ReadLine(ctx, env.In)
+		text, err = readUntilDone(ctx, cmp.Or(env.answers, newAnswers(env.In)).passphrase)
 	}
-	if errors.Is(err, bufio.ErrTooLong) || len(text) >= maxSecretBytes { // with the end of its line, a file could not have it
+	if errors.Is(err, bufio.ErrTooLong) || len(datakey.Typed(text)) >= maxSecretBytes { // with the end of its line, a file could not have it
 		return "", chat.Errorf(chat.CodeInvalid, "A passphrase is shorter than %d bytes.", maxSecretBytes).WithHint("Nothing was changed.")
 	}
 	if errors.Is(err, io.EOF) || err == nil && strings.TrimSpace(text) == "" {
@@ -85,13 +88,37 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 
 // ReadLine reads one line and no byte more: the conversation reads the rest.
 func ReadLine(ctx context.Context, in io.Reader) (string, error) {
-	return readUntilDone(ctx, func() (string, error) {
-		lines := bufio.NewScanner(oneByteReader{in})
-		if !lines.Scan() {
-			return "", cmp.Or(lines.Err(), io.EOF)
-		}
-		return strings.TrimSpace(lines.Text()), nil
-	})
+	return readUntilDone(ctx, newAnswers(in).line)
+}
+
+// answers are the lines that prompts read, one after the other.
+type answers struct {
+	lines *charset.Lines
+	raw   bytes.Buffer // of the last line
+}
+
+func newAnswers(in io.Reader) *answers {
+	a := new(answers)
+	a.lines = charset.NewLines(io.TeeReader(oneByteReader{in}, &a.raw), maxSecretBytes)
+	return a
+}
+
+func (a *answers) line() (string, error) {
+	a.raw.Reset()
+	line, err := a.lines.Next()
+	a.lines.Finish()
+	return strings.TrimSpace(line), err
+}
+
+// passphrase returns the next line as its bytes, like ReadPassphraseFile. If these alone would be
+// decoded to something else, it returns the text.
+func (a *answers) passphrase() (string, error) {
+	line, err := a.line()
+	alone, wrong := charset.Decode(a.raw.Bytes())
+	if err == nil && wrong == nil && strings.TrimSpace(alone) == line || chat.CodeOf(err) == chat.CodeInvalid && wrong != nil {
+		return a.raw.String(), nil
+	}
+	return line, err
 }
 
 // readUntilDone returns what read does, or the error of ctx if that ends first. A read

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -36,8 +37,12 @@ func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error
 	if info.Size() > maxConfigBytes {
 		return chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", name, maxConfigBytes)
 	}
+	text, err := readText("settings", name, maxConfigBytes)
+	if err != nil {
+		return err
+	}
 	var file map[string]any
-	if _, err := toml.DecodeFile(name, &file); err != nil {
+	if _, err := toml.Decode(text, &file); err != nil {
 		wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The file %s is not TOML.", name), Err: err}
 		if at, ok := errors.AsType[toml.ParseError](err); ok {
 			return wrong.WithHint("Line %d: %s.", at.Position.Line, at.Message)
@@ -80,7 +85,7 @@ func applySettings(flags *pflag.FlagSet, getenv func(string) (string, bool), fil
 			first = err
 		}
 	})
-	return first
+	return cmp.Or(first, checkFlags(flags))
 }
 
 // fileValues returns a TOML value as the texts that the flag is set to.

@@ -5,19 +5,23 @@ import (
 	"crypto/subtle"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/netip"
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/natefinch/atomic"
 
 	"tertulia/api"
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
+	"tertulia/internal/charset"
 )
 
 const (
@@ -151,8 +155,8 @@ func (s *socket) remove() {
 // guard decides who may call the API over TCP. A unix socket needs no guard: the mode
 // of its file protects it.
 type guard struct {
-	tcp   bool
-	token string
+	tcp    bool
+	tokens []string // any of them opens the API; nil: none is needed
 }
 
 // newGuard returns an error for an address that other machines can reach when there is
@@ -173,15 +177,44 @@ func newGuard(address, tokenFile string) (guard, error) {
 		}
 		return guard{tcp: true}, nil
 	}
-	token, err := command.ReadSecret("token", tokenFile)
+	tokens, err := readTokens(tokenFile)
+	return guard{tcp: true, tokens: tokens}, err
+}
+
+// readTokens returns the token in a file, and also its bytes if a client can send them: a script
+// may put the file into the header as it is.
+func readTokens(file string) (tokens []string, err error) {
+	raw, err := command.ReadSecret("token", file)
 	if err != nil {
-		return guard{}, err
+		return nil, err
 	}
-	if len(token) < minTokenBytes {
-		return guard{}, chat.Errorf(chat.CodeInvalid, "The token in %s is shorter than %d bytes.", tokenFile, minTokenBytes).
-			WithHint("Make one with: head -c 32 /dev/urandom | base64")
+	text, wrong := charset.Decode([]byte(raw))
+	if wrong == nil {
+		tokens = append(tokens, strings.TrimSpace(text))
 	}
-	return guard{tcp: true, token: token}, nil
+	if raw = strings.TrimSpace(raw); !strings.ContainsFunc(raw, unicode.IsControl) {
+		tokens = append(tokens, raw)
+	}
+	if e, ok := errors.AsType[*chat.Error](wrong); ok && len(tokens) == 0 {
+		return nil, chat.Errorf(chat.CodeInvalid, "The token cannot be read from %s. %s", file, e.Message).WithHint(tokenHint)
+	} else if ok {
+		slog.Warn("token file is not UTF-8, so clients must send its exact bytes", "file", file)
+	}
+	if tokens[0] == "" || len(tokens[len(tokens)-1]) < minTokenBytes {
+		return nil, chat.Errorf(chat.CodeInvalid, "The token in %s is shorter than %d bytes.", file, minTokenBytes).WithHint(tokenHint)
+	}
+	return tokens, nil
+}
+
+const tokenHint = "Make one with: head -c 32 /dev/urandom | base64"
+
+// knows reports whether the header Authorization has one of the tokens.
+func (g guard) knows(header string) bool {
+	got := sha256.Sum256([]byte(header))
+	return slices.ContainsFunc(g.tokens, func(token string) bool {
+		want := sha256.Sum256([]byte("Bearer " + token))
+		return subtle.ConstantTimeCompare(got[:], want[:]) == 1
+	})
 }
 
 // wrap passes on to next the requests that the guard allows. On a loopback address
@@ -191,16 +224,14 @@ func (g guard) wrap(next http.Handler) http.Handler {
 		return next
 	}
 	pages := http.NewCrossOriginProtection()
-	want := sha256.Sum256([]byte("Bearer " + g.token))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		got := sha256.Sum256([]byte(r.Header.Get("Authorization")))
 		asPost := r.WithContext(r.Context())
 		asPost.Method = http.MethodPost // Check lets every GET pass
 		switch {
-		case g.token != "" && subtle.ConstantTimeCompare(got[:], want[:]) != 1:
+		case g.tokens != nil && !g.knows(r.Header.Get("Authorization")):
 			w.Header().Set("WWW-Authenticate", "Bearer")
 			api.WriteError(w, http.StatusUnauthorized, chat.Errorf(chat.CodeForbidden, "The API wants a token.").WithHint("Send the header: Authorization: Bearer TOKEN"))
-		case g.token == "" && !toLocalhost(r):
+		case g.tokens == nil && !toLocalhost(r):
 			api.WriteError(w, http.StatusForbidden, chat.Errorf(chat.CodeForbidden, "Without a token, the API answers to localhost only.").WithHint("Start the node with --api-token-file FILE."))
 		case pages.Check(asPost) != nil:
 			api.WriteError(w, http.StatusForbidden, chat.Errorf(chat.CodeForbidden, "The API does not answer to pages of other origins."))

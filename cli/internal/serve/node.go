@@ -18,6 +18,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/node"
+	"tertulia/node/invite"
 	"tertulia/storage"
 	"tertulia/storage/backup"
 	"tertulia/storage/datakey"
@@ -91,7 +92,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 		if err := command.ApplyConfig(cmd.Flags(), env.Getenv); err != nil {
 			return err
 		}
-		return runNode(cmd.Context(), env, desktop, f, strings.Join(args, ""))
+		return runNode(cmd.Context(), env, desktop, f, inviteIn(strings.Join(args, "")))
 	}
 	cmd.AddCommand(unlockCommand(env, desktop))
 	return cmd
@@ -100,10 +101,22 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 // linkOrNothing accepts an invite as the only argument. A desktop starts the program
 // so when somebody clicks on a link.
 func linkOrNothing(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 || len(args) == 1 && strings.HasPrefix(args[0], "tertulia:") {
+	if len(args) == 0 || len(args) == 1 && inviteIn(args[0]) != "" {
 		return nil
 	}
 	return command.Unknown(cmd, args[0])
+}
+
+// inviteIn returns the invite that an argument has, or "". A damaged one is returned too, so that
+// the window says what is wrong with it.
+func inviteIn(arg string) string {
+	if link, err := invite.Parse(arg, time.Time{}); err == nil {
+		return link.String()
+	}
+	if scheme, rest, ok := strings.Cut(arg, ":"); ok && strings.EqualFold(scheme, "tertulia") {
+		return "tertulia:" + rest
+	}
+	return ""
 }
 
 // runNode opens the node and runs it until ctx ends or its window is closed. The
@@ -202,11 +215,11 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 	}
 	var invites []string
 	for _, arg := range f.join {
-		invite, err := command.ReadLink(arg)
+		link, err := command.ReadLink(arg)
 		if err != nil {
 			return node.Config{}, err
 		}
-		invites = append(invites, invite)
+		invites = append(invites, link)
 	}
 	return node.Config{
 		Dir:       dir,
@@ -269,7 +282,7 @@ func unlock(ctx context.Context, env command.Env, cfg *node.Config, headless boo
 func unlockCommand(env command.Env, desktop Desktop) *cobra.Command {
 	var data string
 	cmd := &cobra.Command{Use: "unlock", Hidden: true}
-	cmd.Flags().StringVar(&data, "data", "", "")
+	command.PathFlag(cmd, &data, "data", "", "")
 	cmd.RunE = env.Action(func(context.Context, []string) error {
 		if err := desktop.mayOpenWindow(); err != nil {
 			return err

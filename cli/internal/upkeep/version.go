@@ -120,7 +120,7 @@ func releaseKey(given string) (string, error) {
 		return release.Key, nil
 	}
 	if _, err := os.Stat(given); err == nil {
-		return command.ReadSecret("key", given)
+		return command.ReadKey(given)
 	}
 	return given, nil
 }
