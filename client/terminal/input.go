@@ -2,7 +2,6 @@ package terminal
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -14,6 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/charset"
 )
 
 // maxLineBytes limits a line of input. A message of chat.MaxTextBytes fits as JSON,
@@ -65,6 +65,11 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line that begins with { is not JSON and was not sent.").
 				WithHint(`Write {"text":"…","client_id":"…"}, or begin the message with another character.`)}, true
 		}
+		if bad, ok := errors.AsType[*chat.Error](charset.CheckJSON([]byte(line))); ok {
+			in = notText(line, bad)
+			in.clientID = said.ClientID
+			return in, true
+		}
 		actions := []string{said.Hide, said.Forward, said.File, said.Cancel, said.Get, said.Edit, said.Delete, said.React, said.Pin}
 		switch {
 		case len(slices.DeleteFunc(actions, func(id string) bool { return id == "" })) > 1:
@@ -98,22 +103,22 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 // ctx only between two lines: nothing can interrupt a read of stdin.
 func readLines(ctx context.Context, r io.Reader, jsonMode bool, lines chan<- input) {
 	defer close(lines)
-	buffer := bufio.NewReaderSize(r, maxLineBytes)
-	for {
-		line, err := buffer.ReadSlice('\n')
+	text := charset.NewLines(r, maxLineBytes)
+	for more := true; more; {
+		line, err := text.Next()
 		var in input
 		ok := true
-		if errors.Is(err, bufio.ErrBufferFull) {
-			in.text = quote(string(line[:maxQuotedRunes*utf8.UTFMax]))
-			in.problem = chat.Errorf(chat.CodeInvalid, "A line longer than %d bytes was not sent.", maxLineBytes)
-			for errors.Is(err, bufio.ErrBufferFull) {
-				_, err = buffer.ReadSlice('\n')
-			}
-		} else {
-			in, ok = parse(strings.TrimSuffix(string(line), "\n"), jsonMode)
-		}
-		if err != nil && !errors.Is(err, io.EOF) { // the line may be cut short
-			in, ok = input{text: cmp.Or(in.text, "…"), problem: chat.Errorf(chat.CodeDisk, "The rest of the input cannot be read: %v.", err)}, true
+		switch bad, isBad := errors.AsType[*chat.Error](err); {
+		case err == nil:
+			in, ok = parse(line, jsonMode)
+		case errors.Is(err, io.EOF):
+			return
+		case errors.Is(err, bufio.ErrTooLong):
+			in = input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line longer than %d bytes was not sent.", maxLineBytes)}
+		case isBad:
+			in = notText(line+"…", bad)
+		default: // the line may be cut short
+			in, more = input{text: "…", problem: chat.Errorf(chat.CodeDisk, "The rest of the input cannot be read: %v.", err)}, false
 		}
 		if ok {
 			select {
@@ -122,8 +127,10 @@ func readLines(ctx context.Context, r io.Reader, jsonMode bool, lines chan<- inp
 				return
 			}
 		}
-		if err != nil {
-			return
-		}
 	}
+}
+
+// notText returns the problem of a line that is not Unicode.
+func notText(line string, why *chat.Error) input {
+	return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "%s The line was not sent.", why.Message).WithHint("%s", why.Hint)}
 }
