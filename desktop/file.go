@@ -16,6 +16,7 @@ import (
 	"github.com/natefinch/atomic"
 
 	"tertulia/chat"
+	"tertulia/internal/charset"
 	"tertulia/storage/datakey"
 )
 
@@ -51,7 +52,7 @@ func Load[T any](name string, key *datakey.Key, start T, mend func(*T) bool) (T,
 		}
 	}
 	v := start
-	meta, err := toml.Decode(string(text), &v)
+	meta, err := toml.NewDecoder(charset.NewReader(bytes.NewReader(text))).Decode(&v)
 	if err != nil {
 		return start, setAside(name, fmt.Errorf("desktop: read %s: %w", name, err))
 	}
@@ -74,8 +75,11 @@ func setAside(name string, why error) error {
 	if err := os.Rename(name, aside); err != nil {
 		return unreadable(name, errors.Join(why, err))
 	}
-	return chat.Errorf(chat.CodeInvalid, "%s was not understood.", name).WithCause(why).
-		WithHint("The file is now called %s. What could not be read is as in a new window.", aside)
+	e := chat.Errorf(chat.CodeInvalid, "%s was not understood.", name)
+	if chat.CodeOf(why) == chat.CodeInvalid { // of package charset
+		e = chat.Errorf(chat.CodeInvalid, "%s is not UTF-8 or UTF-16 text.", name)
+	}
+	return e.WithCause(why).WithHint("The file is now called %s. What could not be read is as in a new window.", aside)
 }
 
 // save writes v as TOML to the file name, which only its owner can read, and encrypts

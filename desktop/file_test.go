@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/charset/charsettest"
 	"tertulia/storage/datakey"
 )
 
@@ -118,5 +119,23 @@ func TestTheLastValueIsKeptWhenTheProgramEnds(t *testing.T) {
 	f.Close()
 	if got, err := Load(name, nil, fresh, mend); err != nil || got.Size != 999 {
 		t.Errorf("kept %+v, %v", got, err)
+	}
+}
+
+func TestAFileFromNotepadIsLoaded(t *testing.T) {
+	name := filepath.Join(t.TempDir(), "f.toml")
+	load := func(content string) (liking, error) {
+		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		return Load(name, nil, fresh, mend)
+	}
+	for _, content := range charsettest.Spellings("# café\ncolour = \"blue\"\n") {
+		if got, err := load(content); err != nil || got.Colour != "blue" {
+			t.Errorf("%q: %+v, %v", content, got, err)
+		}
+	}
+	if _, err := load("# caf\xe9\n"); err == nil || !strings.Contains(err.Error(), "f.toml is not UTF-8") {
+		t.Errorf("Windows-1252: %v", err)
 	}
 }
