@@ -41,10 +41,10 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	mux := http.NewServeMux()
 	path, calls := tertuliav1connect.NewChatServiceHandler(s, connect.WithReadMaxBytes(maxRequestBytes),
 		connect.WithCompressMinBytes(minCompressed), connect.WithInterceptors(errorFilter{log}))
-	mux.Handle(path, calls)
+	mux.Handle(path, textCalls(calls))
 	mux.Handle(tertuliav1connect.ChatServiceMessagesProcedure, batched(calls))
 	s.handlePlain(mux)
-	return guestGate(mux)
+	return guestGate(textAddresses(mux))
 }
 
 // service implements the calls; its errors go through errorFilter.

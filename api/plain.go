@@ -167,7 +167,7 @@ func readBody(r *http.Request) ([]byte, error) {
 	} else if err != nil {
 		return nil, &chat.Error{Code: chat.CodeInvalid, Message: "The request ended too early.", Err: err}
 	}
-	return bytes.TrimRight(body, "\r\n"), nil
+	return decodeBody(r, body)
 }
 
 func notJSON(err error) error {

@@ -1,0 +1,96 @@
+package api
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"mime"
+	"net/http"
+	"net/url"
+	"strings"
+	"unicode/utf8"
+
+	"connectrpc.com/connect"
+
+	"tertulia/api/schema"
+	"tertulia/chat"
+	"tertulia/internal/charset"
+)
+
+// The text of requests becomes UTF-8 here, or is refused. Files and binary protobuf are no text.
+
+// decodeBody returns the body of a request as UTF-8, without line breaks at its end. It refuses
+// escapes of JSON and of forms that do not stand for Unicode.
+func decodeBody(r *http.Request, raw []byte) ([]byte, error) {
+	kind := mediaType(r)
+	if strings.HasPrefix(kind, "multipart/") {
+		return raw, nil
+	}
+	text, err := charset.Decode(raw)
+	if err != nil {
+		return nil, err
+	}
+	body := []byte(strings.TrimRight(text, "\n"))
+	isForm := kind == "application/x-www-form-urlencoded"
+	if kind == "application/json" || isForm && json.Valid(body) {
+		return body, charset.CheckJSON(body)
+	}
+	form, _ := url.ParseQuery(text) // a body that is no form is plain text
+	if form.Has("payload") || isForm && form.Has("text") {
+		if err := checkFields(form); err != nil {
+			return nil, err
+		}
+	}
+	return body, charset.CheckJSON([]byte(form.Get("payload")))
+}
+
+func mediaType(r *http.Request) string {
+	kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	return kind
+}
+
+// checkFields returns an error unless the values of a form or a query are UTF-8.
+func checkFields(fields url.Values) error {
+	for name, values := range fields {
+		if !utf8.ValidString(strings.Join(values, " ")) {
+			return chat.Errorf(chat.CodeInvalid, "The value of %q is not UTF-8.", name).WithHint("Encode the text as UTF-8 before it is percent-encoded.")
+		}
+	}
+	return nil
+}
+
+// textAddresses refuses requests whose path or query is not UTF-8.
+func textAddresses(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		fields := r.URL.Query()
+		fields.Add("path", r.URL.Path)
+		if err := checkFields(fields); err != nil {
+			WriteError(w, http.StatusBadRequest, err)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// textCalls decodes the calls that Connect gets as plain JSON. In compressed calls and in streams,
+// Connect takes only UTF-8.
+func textCalls(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if mediaType(r) != "application/json" || r.Header.Get("Content-Encoding") != "" || r.ContentLength > maxRequestBytes {
+			next.ServeHTTP(w, r)
+			return
+		}
+		body, err := io.ReadAll(io.LimitReader(r.Body, maxRequestBytes+1))
+		if err == nil && len(body) <= maxRequestBytes { // Connect refuses a longer one
+			body, err = decodeBody(r, body)
+		}
+		if err != nil {
+			_ = connect.NewErrorWriter().Write(w, r, schema.Error(err)) // the client is gone if this fails
+			return
+		}
+		decoded := r.Clone(r.Context())
+		decoded.Body, decoded.ContentLength = io.NopCloser(io.MultiReader(bytes.NewReader(body), r.Body)), -1
+		decoded.Header.Set("Content-Type", "application/json") // without the charset that it had
+		next.ServeHTTP(w, decoded)
+	})
+}
