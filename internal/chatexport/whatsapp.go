@@ -1,0 +1,366 @@
+package chatexport
+
+import (
+	"bufio"
+	"cmp"
+	"errors"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"tertulia/chat"
+	"tertulia/internal/charset"
+	"tertulia/internal/feed"
+)
+
+// A message of WhatsApp is a line with a stamp, and the lines without one that follow it.
+//
+//	14/11/2023, 22:13 - Ana: Good morning     (Android)
+//	[14/11/2023, 22:13:20] Ana: Good morning  (iOS)
+//
+// Android's system lines have no sender. On iOS, a mark of direction stands before all words
+// that are WhatsApp's own, and before the stamp of a message with a file.
+const (
+	directionMarks = "\u200e\u200f"
+	maxTitleLines  = 3 // that somebody has put above the first message
+)
+
+// whatsApp is the text export of one chat.
+type whatsApp struct {
+	source *source
+	file   string
+
+	dates survey
+	order Order
+	doubt *Doubt
+
+	group   string    // the sender of iOS's system lines, if that is no person
+	openers []opening // of the first two people
+	someone string    // the first sender
+}
+
+// opening is the first plain text of a person. Openings tell a chat from others, since the export has no id.
+type opening struct {
+	stamp        stamp
+	sender, text string
+}
+
+func beginsLikeWhatsApp(sample string) bool {
+	titles := 0
+	for line := range strings.Lines(sample) {
+		if _, _, found := cutStamp(line); found {
+			return true
+		}
+		if strings.TrimSpace(line) != "" {
+			titles++
+		}
+		if titles > maxTitleLines || strings.HasPrefix(strings.TrimLeft(line, "[ \t"), "{") {
+			break
+		}
+	}
+	return false
+}
+
+func openWhatsApp(s *source, file string) (*whatsApp, error) {
+	w := &whatsApp{source: s, file: file}
+	err := w.lines(func(number int, line string, at *stamp, rest string) error {
+		if at != nil && w.dates.add(at, number) {
+			w.note(line, at, rest)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	if w.someone == "" {
+		return nil, errUnknown
+	}
+	w.order, w.doubt = w.dates.result()
+	return w, nil
+}
+
+// lines calls each for every line. at is nil unless the line begins with a stamp in the style of the first.
+func (w *whatsApp) lines(each func(number int, line string, at *stamp, rest string) error) error {
+	f, err := w.source.open(w.file)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	lines := bufio.NewScanner(charset.NewReader(f))
+	lines.Buffer(nil, maxRowBytes)
+	var first style
+	number := 1
+	for ; lines.Scan(); number++ {
+		line := lines.Text()
+		s, rest, found := cutStamp(line)
+		var at *stamp
+		if found {
+			if first = cmp.Or(first, s.style); s.style == first {
+				at = &s
+			}
+		}
+		if err := each(number, line, at, rest); err != nil {
+			return err
+		}
+	}
+	if errors.Is(lines.Err(), bufio.ErrTooLong) {
+		return rowTooLarge(w.file, number)
+	}
+	return lines.Err()
+}
+
+// note learns from the first line of a message who is in the chat.
+func (w *whatsApp) note(line string, at *stamp, rest string) {
+	sender, text := cutSender(rest)
+	if sender == "" {
+		return
+	}
+	if w.someone == "" && isMarked(text) && !isMarked(line) {
+		w.group = sender
+	}
+	w.someone = cmp.Or(w.someone, sender)
+	if sender == w.group && (!isMarked(text) || isMarked(line)) {
+		w.group = ""
+	}
+	if len(w.openers) == 2 || len(w.openers) == 1 && w.openers[0].sender == sender {
+		return
+	}
+	text = withoutEdited(text)
+	if file, _ := w.cutFile(text); file == "" && !isMarked(text) && !isOmitted(line, text) {
+		w.openers = append(w.openers, opening{*at, sender, strings.TrimSpace(text)})
+	}
+}
+
+func (w *whatsApp) conversations(order Order, take func(feed.Conversation, messages) error) error {
+	if order == "" || w.dates.first.date[0] > 99 { // a whole year comes first
+		order = w.order
+	}
+	if err := w.dates.refute(order); err != nil {
+		return err
+	}
+	key := w.key(order)
+	if w.doubt != nil && order != w.order && key == w.key(w.order) {
+		key += string(order) // the chat begins on a day such as 3/3
+	}
+	c := feed.Conversation{Source: "whatsapp", Key: key, Name: w.name()}
+	return take(c, func(emit func(feed.Message) error) error { return w.messages(order, emit) })
+}
+
+// key is the same for later exports of the chat, with media or without.
+func (w *whatsApp) key(order Order) (key string) {
+	for _, o := range w.openers {
+		key += join("\n", o.stamp.wall(order).Format(time.DateTime), o.sender, o.text) + "\n"
+	}
+	if len(w.openers) < 2 { // one person may have sent the same to many
+		key += w.dates.first.wall(order).Format(time.DateTime) + w.nameOfFile()
+	}
+	return key
+}
+
+// chatFile matches the name that WhatsApp gives to an export, in the usual languages.
+var chatFile = regexp.MustCompile(`(?i)^(?:(?:\pL+ ){0,2}WhatsApp(?:[ -]\pL+)?(?: -| (?:with|mit|con|com|avec|met|med|dengan|с|з|z|s|مع|עם)) (.+?)|(.+?) ile WhatsApp Sohbeti|[与與](.+?)的 ?WhatsApp.*?|(.+?)との ?WhatsApp.*?)(?: ?\(\d+\))?$`)
+
+// chatIn returns the chat that the name of a file or a folder tells, or "".
+func chatIn(name string) string {
+	m := chatFile.FindStringSubmatch(strings.ReplaceAll(plainName(name), "_", " "))
+	if m == nil {
+		return ""
+	}
+	return cmp.Or(m[1:]...)
+}
+
+func (w *whatsApp) nameOfFile() string {
+	return cmp.Or(chatIn(stem(w.file)), chatIn(w.source.folderName(path.Dir(w.file))))
+}
+
+// anyChat matches the names of files that say nothing of the chat.
+var anyChat = regexp.MustCompile(`(?i)^_?chat[ (\d)-]*$`)
+
+func (w *whatsApp) name() string {
+	var file, people string
+	if !anyChat.MatchString(stem(w.file)) {
+		file = stem(w.file)
+	}
+	for _, o := range w.openers {
+		people = join(", ", people, o.sender)
+	}
+	return cmp.Or(w.nameOfFile(), w.group, file, people, w.someone)
+}
+
+func (w *whatsApp) messages(order Order, emit func(feed.Message) error) error {
+	var (
+		first  string // line of the message
+		begins = 1    // its number
+		wall   time.Time
+		text   strings.Builder
+	)
+	flush := func() error {
+		defer text.Reset()
+		m := feed.Message{System: true, Text: strings.TrimSpace(text.String())} // a title
+		if first != "" {
+			m = w.message(first, text.String())
+		} else if m.Text == "" {
+			return nil
+		}
+		m.Time = local(wall)
+		return emit(m)
+	}
+	err := w.lines(func(number int, line string, at *stamp, rest string) error {
+		if at != nil {
+			if next := at.wall(order); !next.IsZero() {
+				wall = cmp.Or(wall, next)
+				err := flush()
+				first, begins, wall = line, number, next
+				text.WriteString(rest)
+				return err
+			}
+			w.source.report.Undated++
+		}
+		if text.Len()+len(line) > maxRowBytes {
+			return rowTooLarge(w.file, begins)
+		}
+		text.WriteString("\n" + line)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return flush()
+}
+
+// message reads all that follows a stamp. line is the whole first line.
+func (w *whatsApp) message(line, all string) feed.Message {
+	sender, text := cutSender(all)
+	text = withoutEdited(text)
+	if sender == "" || isMarked(text) && !isMarked(line) && (sender == w.group || isAbout(text, sender)) {
+		return feed.Message{System: true, Text: withoutMarks(text)}
+	}
+	m := feed.Message{Sender: sender, Text: strings.TrimRightFunc(text, unicode.IsSpace)}
+	if file, caption := w.cutFile(text); file != "" {
+		m.Text, m.File = withoutMarks(caption), w.source.attach(counter.ReplaceAllString(file, "$1"), below(path.Dir(w.file), file))
+	} else if isOmitted(line, m.Text) {
+		w.source.report.Missing++
+		m.Text = withoutMarks(text)
+	} else if isMarked(text) {
+		m.Text = withoutMarks(text)
+	}
+	return m
+}
+
+// isAbout reports whether a text of WhatsApp's own names its sender, as in "Ana: Ana left", or says that the chat is encrypted.
+func isAbout(text, sender string) bool {
+	text = plainName(text)
+	return strings.HasPrefix(strings.TrimPrefix(text, "~ "), sender+" ") || strings.HasSuffix(text, " "+sender) || encrypted.MatchString(text)
+}
+
+var encrypted = regexp.MustCompile(`end-to-end|Ende-zu-Ende|ponta a ponta|extremo a extremo|bout en bout|сквозным`)
+
+// cutSender returns the sender and the text, or "" and a system line. A colon between quotation
+// marks is part of a system line, such as the new name of a group.
+func cutSender(all string) (sender, text string) {
+	line, _, _ := strings.Cut(all, "\n")
+	name, _, found := strings.Cut(line+" ", ": ")
+	quotes := 0
+	for _, r := range name {
+		if strings.ContainsRune(`"“”„«»`, r) {
+			quotes++
+		}
+	}
+	sender = strings.TrimPrefix(plainName(name), "~ ") // a person who is not among the contacts
+	if !found || quotes%2 == 1 || sender == "" || utf8.RuneCountInString(sender) > 2*chat.MaxNameRunes {
+		return "", all
+	}
+	return sender, strings.TrimPrefix(all[len(name)+1:], " ")
+}
+
+// plainName returns a name without the marks of direction around it, and with ordinary spaces and hyphens.
+func plainName(name string) string {
+	return strings.TrimSpace(strings.Map(func(r rune) rune {
+		switch {
+		case r < utf8.RuneSelf:
+		case unicode.Is(unicode.Bidi_Control, r):
+			return -1
+		case unicode.Is(unicode.Zs, r):
+			return ' '
+		case r == '\u2011':
+			return '-'
+		}
+		return r
+	}, name))
+}
+
+func isMarked(text string) bool { return strings.TrimLeft(text, directionMarks) != text }
+
+var marks = strings.NewReplacer("\u200e", "", "\u200f", "")
+
+func withoutMarks(text string) string { return strings.TrimSpace(marks.Replace(text)) }
+
+// WhatsApp's own words, in the usual languages.
+var (
+	editedWords = []string{
+		"This message was edited", "Mensagem editada", "Esta mensagem foi editada", "Se editó este mensaje.", "Diese Nachricht wurde bearbeitet.",
+		"Diese Nachricht wurde bearbeitet", "Ce message a été modifié", "Questo messaggio è stato modificato", "Dit bericht is bewerkt", "Сообщение изменено",
+	}
+	omittedWords = []string{
+		"<Media omitted>", "<Mídia oculta>", "<Arquivo de mídia oculto>", "<Ficheiro não revelado>", "<Multimedia omitido>", "<Medien ausgeschlossen>",
+		"<Médias omis>", "<Media omessi>", "<Media weggelaten>", "<Без медиафайлов>", "<Medya dahil edilmedi>", "<Media tidak disertakan>",
+	}
+	attachedWords = []string{
+		"attached", "anexado", "anexo", "adjunto", "Anhang", "angehängt", "pièce jointe", "allegato", "bijgevoegd", "прикреплено",
+		"file attached", "arquivo anexado", "ficheiro anexado", "archivo adjunto", "Datei angehängt", "fichier joint", "file allegato", "bestand bijgevoegd", "файл добавлен",
+	}
+)
+
+// withoutEdited takes away the note at the end of a message that was edited.
+func withoutEdited(text string) string {
+	body, closed := strings.CutSuffix(strings.TrimRightFunc(text, unicode.IsSpace), ">")
+	if i := strings.LastIndexByte(body, '<'); closed && i >= 0 && slices.Contains(editedWords, body[i+1:]) {
+		return strings.TrimRight(body[:i], " "+directionMarks)
+	}
+	return text
+}
+
+// isOmitted reports whether a message without a file stands for one that was not exported.
+func isOmitted(line, text string) bool {
+	first, _, _ := strings.Cut(text, "\n")
+	return slices.Contains(omittedWords, strings.Trim(first, " "+directionMarks)) || strings.HasPrefix(line, "\u200e[") && strings.Contains(text, "\u200e")
+}
+
+var (
+	iosFile     = regexp.MustCompile(`([\x{200e}\x{200f}]?)< ?([^<>:：\n]{1,30}?)\p{Zs}?[:：] ?([^<>\n]+\.\w{1,8}) ?>`)
+	androidFile = regexp.MustCompile(`^[\x{200e}\x{200f}]*([^\n]+\.\w{0,8}) \(([^()\n]{1,30})\)(?:\n|$)`)
+	mediaName   = regexp.MustCompile(`^[A-Z]{3}-\d{8}-WA\d{4}`)
+	counter     = regexp.MustCompile(`^\d{8}-(.+)`) // iOS numbers the files
+)
+
+// cutFile returns the file that a text names, and the caption. In a language that is not known,
+// a file is told by the mark before it, by its name, or by lying beside the export.
+func (w *whatsApp) cutFile(text string) (file, caption string) {
+	named := func(file, words string) bool {
+		return slices.Contains(attachedWords, plainName(words)) || mediaName.MatchString(file) || w.source.has(below(path.Dir(w.file), file))
+	}
+	if strings.Contains(text, ">") {
+		if m := iosFile.FindStringSubmatch(text); m != nil && (m[1] != "" || named(withoutMarks(m[3]), m[2])) {
+			before, after, _ := strings.Cut(text, m[0])
+			file = withoutMarks(m[3])
+			if title, _, _ := strings.Cut(withoutMarks(before), " • "); title == counter.ReplaceAllString(file, "$1") {
+				before = "" // the name again, and the number of pages
+			}
+			return file, before + after
+		}
+	}
+	if strings.Contains(text, " (") {
+		if m := androidFile.FindStringSubmatch(text); m != nil && named(m[1], m[2]) {
+			caption = strings.TrimSpace(text[len(m[0]):])
+			if title, rest, _ := strings.Cut(caption, "\n"); title == m[1] {
+				caption = rest
+			}
+			return m[1], caption
+		}
+	}
+	return "", text
+}

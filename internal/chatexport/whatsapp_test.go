@@ -1,0 +1,234 @@
+package chatexport
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+func readChat(t *testing.T, text string) result {
+	t.Helper()
+	return tree{"_chat.txt": text}.read(t, "_chat.txt")
+}
+
+func at(year int, month time.Month, day, hour, minute, second int) time.Time {
+	return time.Date(year, month, day, hour, minute, second, 0, time.Local)
+}
+
+func TestWhatsAppFromIOSHasNamesTimesAndTexts(t *testing.T) {
+	r := readChat(t, "[14/11/2023, 22:13:20] Ana: Good morning\r\n[14/11/2023, 22:14:20] Bob: Hello\r\n")
+	r.has(t, 0, "Ana, Bob", "Ana: Good morning", "Bob: Hello")
+	if !slices.Equal(r.times, []time.Time{at(2023, 11, 14, 22, 13, 20), at(2023, 11, 14, 22, 14, 20)}) || r.doubt != nil {
+		t.Error(r.times, r.doubt)
+	}
+}
+
+// spellings has 14 November 2023 at 00:05, 12:05 and 22:05.
+var spellings = [][3]string{
+	{"14/11/2023, 00:05 - ", "14/11/2023, 12:05 - ", "14/11/2023, 22:05 - "},
+	{"14/11/23 0:05 - ", "14/11/23 12:05 - ", "14/11/23 22:05 - "},
+	{"11/14/23, 12:05\u202fAM - ", "11/14/23, 12:05\u202fPM - ", "11/14/23, 10:05\u202fPM - "},
+	{"[11/14/23, 12:05:00 AM] ", "[11/14/23, 12:05:00 PM] ", "[11/14/23, 10:05:00PM] "},
+	{"14/11/2023, 12:05 am - ", "14/11/2023, 12:05 pm - ", "14/11/2023, 10:05 pm - "},
+	{"14/11/2023 12:05 a.\u00a0m. - ", "14/11/2023 12:05 p. m. - ", "14/11/2023 10:05\u202fp.\u00a0m. - "},
+	{"2023-11-14, 12:05 a.m. - ", "2023-11-14, 12:05 p.m. - ", "2023-11-14, 10:05 p.m. - "},
+	{"14.11.23, 00:05 - ", "14.11.23, 12:05 - ", "14.11.23, 22:05 - "},
+	{"14.11.23, 12:05 nachts - ", "14.11.23, 12:05 mittags - ", "14.11.23, 10:05 nachts - "},
+	{"[14-11-2023 00:05:00] ", "[14-11-2023 12:05:00] ", "[14-11-2023 22:05:00] "},
+	{"14.11.2023 klo 0.05 – ", "14.11.2023 klo 12.05 – ", "14.11.2023 klo 22.05 – "},
+	{"14. 11. 2023. 00:05 - ", "14. 11. 2023. 12:05 - ", "14. 11. 2023. 22:05 - "},
+	{"[14.11.23 г., 0:05:00 ч.] ", "[14.11.23 г., 12:05:00 ч.] ", "[14.11.23 г., 22:05:00 ч.] "},
+	{"14/11/2023 à 00:05 - ", "14/11/2023 à 12:05 - ", "14/11/2023 à 22:05 - "},
+	{"2023-11-14 00 h 05 - ", "2023-11-14 12 h 05 - ", "2023-11-14 22 h 05 - "},
+	{"14/11/2023 12:05 da madrugada - ", "14/11/2023 12:05 da tarde - ", "14/11/2023 10:05 da noite - "},
+	{"14/11/23, 00:05:00: ", "14/11/23, 12:05:00: ", "14/11/23, 22:05:00: "},
+	{"00:05, 14/11/2023 - ", "12:05, 14/11/2023 - ", "22:05, 14/11/2023 - "},
+	{"[2023/11/14 上午12:05:00] ", "[2023/11/14 下午12:05:00] ", "[2023/11/14 下午10:05:00] "},
+	{"2023/11/14 凌晨12:05 - ", "2023/11/14 中午12:05 - ", "2023/11/14 晚上10:05 - "},
+	{"2023年11月14日 午前0:05 - ", "2023年11月14日 午後0:05 - ", "2023年11月14日 午後10:05 - "},
+	{"23. 11. 14. 오전 12:05 - ", "23. 11. 14. 오후 12:05 - ", "23. 11. 14. 오후 10:05 - "},
+	{"\u200f١٤\u200f/١١\u200f/٢٠٢٣، ١٢:٠٥ ص - ", "١٤\u200f/١١\u200f/٢٠٢٣، ١٢:٠٥ م - ", "١٤\u200f/١١\u200f/٢٠٢٣، ١٠:٠٥ م - "},
+	{"१४/११/२३, ००:०५ - ", "१४/११/२३, १२:०५ - ", "१४/११/२३, २२:०५ - "},
+	{"14/11/66 00:05 - ", "14/11/66 12:05 - ", "14/11/2566 22:05 - "},
+	{"\u200e[14/11/2023, 00:05:00] ", "[14/11/2023, 12:05:00] ", "\u200e[14/11/2023, 22:05:00] "},
+}
+
+func TestEverySpellingOfDatesGivesTheSameConversation(t *testing.T) {
+	var want string
+	for _, s := range spellings {
+		r := readChat(t, s[0]+"Ana: one\ntwo\n"+s[1]+"Bob: three\n"+s[2]+"Ana: four\n")
+		r.has(t, 0, "Ana, Bob", "Ana: one\ntwo", "Bob: three", "Ana: four")
+		if want == "" {
+			want = r.String()
+		}
+		if !slices.Equal(r.times, []time.Time{at(2023, 11, 14, 0, 5, 0), at(2023, 11, 14, 12, 5, 0), at(2023, 11, 14, 22, 5, 0)}) || r.doubt != nil || r.String() != want {
+			t.Errorf("%q: %v, %v", s, r, r.doubt)
+		}
+	}
+}
+
+func onDays(suffix string, days ...string) (text string) {
+	for i, day := range days {
+		text += day + ", 10:00" + suffix + " - " + []string{"Ana", "Bob"}[i%2] + ": hi\n"
+	}
+	return text
+}
+
+func TestTheWholeFileDecidesBetweenDayAndMonth(t *testing.T) {
+	for _, c := range []struct {
+		name, text string
+		first      string
+		other      Order // of the doubt
+	}{
+		{"a late day over 12", onDays("", "3/4/23", "3/5/23", "3/13/23"), "2023-03-04", ""},
+		{"a day over 12 outweighs the spelling", onDays(" AM", "3/4/23", "13/4/23"), "2023-04-03", ""},
+		{"time runs forward", onDays("", "1/12/2023", "2/1/2023"), "2023-01-12", ""},
+		{"time runs forward the other way", onDays(" AM", "12/1/2023", "1/2/2023"), "2023-01-12", ""},
+		{"the order makes no difference", onDays("", "3/3/2023", "4/4/2023"), "2023-03-03", ""},
+		{"a doubt", onDays("", "3/4/2023", "3/5/2023"), "2023-04-03", MonthFirst},
+		{"a doubt in the spelling of the United States", onDays(" AM", "3/4/23", "3/5/23"), "2023-03-04", DayFirst},
+		{"a short year first", onDays("", "23/11/30", "23/12/01"), "2023-11-30", ""},
+		{"a short year first, or one day of each year", onDays("", "23/11/14", "23/11/15", "23/11/16"), "2023-11-14", DayFirst},
+	} {
+		r := readChat(t, c.text)
+		var other Order
+		if r.doubt != nil {
+			other = r.doubt.Readings[1].Order
+		}
+		if got := r.times[0].Format(time.DateOnly); got != c.first || other != c.other {
+			t.Errorf("%s: the first day is %s, and the other order %q", c.name, got, other)
+		}
+	}
+}
+
+func TestTheOtherReadingOfTheDatesIsAnotherArchive(t *testing.T) {
+	for _, days := range [][]string{{"3/4/2023", "3/5/2023"}, {"3/3/2023", "3/3/2023", "3/5/2023"}} {
+		path := tree{"_chat.txt": onDays("", days...)}.write(t, "")
+		guessed, _ := tryRead(t, path, "")
+		same, _ := tryRead(t, path, DayFirst)
+		other, err := tryRead(t, path, MonthFirst)
+		if err != nil || guessed.String() != same.String() || other.chats[0].Key == guessed.chats[0].Key || !other.times[len(days)-1].Equal(at(2023, 3, 5, 10, 0, 0)) {
+			t.Errorf("%v, then %v, %v", guessed, other, err)
+		}
+	}
+	_, err := tryRead(t, tree{"_chat.txt": onDays("", "3/4/2023", "14/4/2023")}.write(t, ""), MonthFirst)
+	refuses(t, "an order that the dates deny", err, "Line 2", "14/4/2023")
+}
+
+func TestALongerExportIsTheSameChatAndAnotherChatIsNot(t *testing.T) {
+	const (
+		notice = "14/11/2023, 22:12 - Messages and calls are end-to-end encrypted.\n"
+		ana    = "14/11/2023, 22:13 - Ana: Happy new year\n"
+		bob    = "14/11/2023, 22:14 - Bob: Thanks\n"
+	)
+	key := func(text string) string { return readChat(t, text).chats[0].Key }
+	first := key(notice + "14/11/2023, 22:12 - Ana: <Media omitted>\n" + ana + bob)
+	if later := key(notice + "14/11/2023, 22:12 - Ana: a.jpg (file attached)\n" + ana + bob + "15/11/2023, 08:00 - Eva: Hi\n"); later != first {
+		t.Errorf("%q became %q", first, later)
+	}
+	if key(notice+ana+"14/11/2023, 22:14 - Eva: Thanks\n") == first || key(notice+ana) == key(notice+bob) {
+		t.Error("two chats have one key")
+	}
+}
+
+const android = `Our garden
+14/11/2023, 22:00 - Messages and calls are end-to-end encrypted. Tap to learn more.
+14/11/2023, 22:01 - Ana changed the subject from "Garden" to "Garden: 2024"
+14/11/2023, 22:02 - Ana: Plan: dig
+
+14/11/2023
+15/11/2023 10:00
+[14/11/2023, 21:00:00] Eva: pasted from another chat
+[21:00, 14/11/2023] Eva: and from the web
+31/02/2023, 10:00 - no such day
+Bob: not a sender
+14/11/2023, 22:03 - Bob: IMG-20231114-WA0001.jpg (file attached)
+The roses
+14/11/2023, 22:04 - Bob: Plan (new).pdf (arquivo anexado)
+Plan (new).pdf
+14/11/2023, 22:05 - Bob: lista.txt (fișier atașat)
+14/11/2023, 22:06 - Bob: PTT-20231114-WA0002.opus (Datei angehängt)
+14/11/2023, 22:07 - Bob: see example.com (the shop)
+14/11/2023, 22:08 - Bob: <Media omitted>
+14/11/2023, 22:09 - Ana "Nana" Silva: at nine <This message was edited>
+14/11/2023, 22:10 - +55 11 5550-0100: This message was deleted
+14/11/2023, 22:11 - Bob:
+`
+
+func TestWhatsAppFromAndroidHasSystemLinesFilesAndLongMessages(t *testing.T) {
+	files := tree{"WhatsApp Chat with Garden.txt": android, "IMG-20231114-WA0001.jpg": "roses", "Plan (new).pdf": "plan", "lista.txt": samples["_chat.txt"][:30]}
+	for _, r := range []result{files.read(t, "WhatsApp Chat with Garden.txt"), files.read(t, ""), tree{"a.zip": files.zipped()}.read(t, "a.zip")} {
+		r.has(t, 0, "Garden",
+			"* Our garden",
+			"* Messages and calls are end-to-end encrypted. Tap to learn more.",
+			`* Ana changed the subject from "Garden" to "Garden: 2024"`,
+			"Ana: Plan: dig\n\n14/11/2023\n15/11/2023 10:00\n[14/11/2023, 21:00:00] Eva: pasted from another chat\n[21:00, 14/11/2023] Eva: and from the web\n"+
+				"31/02/2023, 10:00 - no such day\nBob: not a sender",
+			"Bob: The roses [IMG-20231114-WA0001.jpg = roses]",
+			"Bob: [Plan (new).pdf = plan]",
+			"Bob: [lista.txt = "+files["lista.txt"]+"]",
+			"Bob: [PTT-20231114-WA0002.opus is missing]",
+			"Bob: see example.com (the shop)",
+			"Bob: <Media omitted>",
+			`Ana "Nana" Silva: at nine`,
+			"+55 11 5550-0100: This message was deleted",
+			"Bob:")
+		if r.report.Missing != 2 || r.report.Undated != 1 {
+			t.Error(r.report)
+		}
+	}
+}
+
+// In ios, ^ stands for the mark of direction.
+var ios = strings.ReplaceAll(`[14.11.23, 22:00:00] Garden: ^Messages and calls are end-to-end encrypted.
+[14.11.23, 22:00:01] Ana: ^Ana created this group
+[14.11.23, 22:00:02] Garden: ^Ana added you
+^[14.11.23, 22:01:00] Ana: ^<attached: 00000002-PHOTO-2023-11-14.jpg>
+^[14.11.23, 22:02:00] Ana: Plan.pdf • ^3 pages ^<Anhang: 00000003-Plan.pdf>
+^[14.11.23, 22:03:00] Ana: The roses ^<pièce jointe : 00000004-PHOTO.jpg>
+^[14.11.23, 22:04:00] Ana: ^image omitted
+[14.11.23, 22:05:00] Ana: ^This message was deleted.
+[14.11.23, 22:06:00] ~`+"\u202f"+`Bob: at nine ^<This message was edited>
+[14.11.23, 22:07:00] `+"\u202a+55\u00a011\u00a05550\u20110100\u202c"+`: write <b: a.b>
+`, "^", "\u200e")
+
+func TestWhatsAppFromIOSHasSystemLinesAndFiles(t *testing.T) {
+	r := tree{"_chat.txt": ios, "00000002-PHOTO-2023-11-14.jpg": "photo", "00000003-Plan.pdf": "plan"}.read(t, "")
+	r.has(t, 0, "Garden",
+		"* Messages and calls are end-to-end encrypted.", "* Ana created this group", "* Ana added you",
+		"Ana: [PHOTO-2023-11-14.jpg = photo]", "Ana: [Plan.pdf = plan]", "Ana: The roses [PHOTO.jpg is missing]",
+		"Ana: image omitted", "Ana: This message was deleted.", "Bob: at nine", "+55 11 5550-0100: write <b: a.b>")
+	if r.report.Missing != 2 {
+		t.Error(r.report)
+	}
+	readChat(t, "[14.11.23, 22:00:00] Bob: \u200eMessages and calls are end-to-end encrypted.\n[14.11.23, 22:01:00] Bob: \u200eMissed voice call\n[14.11.23, 22:02:00] Bob: hi").
+		has(t, 0, "Bob", "* Messages and calls are end-to-end encrypted.", "Bob: Missed voice call", "Bob: hi")
+}
+
+func TestAnArchiveOfWhatsAppHasTheNameOfItsChat(t *testing.T) {
+	text := samples["_chat.txt"]
+	for name, want := range map[string]string{
+		"WhatsApp Chat with Tea with milk.txt": "Tea with milk", "Conversa do WhatsApp com Família (2).txt": "Família", "WhatsApp-Chat mit Eva.txt": "Eva",
+		"Chat_de_WhatsApp_con_Eva.txt": "Eva", "Чат WhatsApp с Ева.txt": "Ева", "Eva ile WhatsApp Sohbeti.txt": "Eva", "与小明的 WhatsApp 聊天.txt": "小明",
+		"WhatsApp Chat - Choir/_chat.txt": "Choir", "Choir.txt": "Choir", "_chat 2.txt": "Zoë, Bob",
+	} {
+		if got := (tree{name: text}).read(t, name).chats[0].Name; got != want {
+			t.Errorf("%s is called %q", name, got)
+		}
+	}
+	tree{"WhatsApp Chat - Choir.zip": tree{"_chat.txt": text}.zipped()}.read(t, "WhatsApp Chat - Choir.zip").has(t, 0, "Choir", "Zoë: Olá 🌱\nand more", "Bob: 你好")
+}
+
+func TestAMessageOfEndlessLinesIsRefused(t *testing.T) {
+	_, err := tryRead(t, tree{"_chat.txt": samples["_chat.txt"] + strings.Repeat(strings.Repeat("a", 999)+"\n", 2000)}.write(t, ""), "")
+	refuses(t, "2 MB in short lines", err, "more than 1 MB in line 3")
+}
+
+func FuzzWhatsApp(f *testing.F) {
+	seeds := []string{android, ios}
+	for _, s := range spellings {
+		seeds = append(seeds, s[0]+"Ana: a\n"+s[2]+"Bob: b")
+	}
+	fuzz(f, "_chat.txt", seeds...)
+}
