@@ -156,38 +156,3 @@ func writeTo(env command.Env, name string, write func(io.Writer) error) error {
 func cannotWrite(name string, err error) error {
 	return &chat.Error{Code: chat.CodeDisk, Message: fmt.Sprintf("%s cannot be written.", name), Hint: "Look at the directory, its permissions and the space on the disk.", Err: err}
 }
-
-func importCommand(env command.Env) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "import FILE",
-		Short: "Show the history in a file as an archive",
-		Long: `Makes a room of the history in a file, which you can read and search but not write in. The file
-is one that tertulia export has written as json or jsonl, or the JSON history of an earlier program.
-Nobody else sees the archive. To delete it: tertulia rooms leave ID`,
-	}
-	flags := addClientFlags(cmd)
-	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
-		file, err := command.OpenFile(args[0])
-		if err != nil {
-			return err
-		}
-		defer file.Close()
-		c, err := flags.open(ctx)
-		if err != nil {
-			return err
-		}
-		defer c.Close()
-		base := filepath.Base(args[0])
-		room, added, err := c.Import(ctx, strings.TrimSuffix(base, filepath.Ext(base)), file)
-		if err != nil {
-			return command.InFile(err)
-		}
-		if added == 0 {
-			env.Tell(fmt.Sprintf("The archive %s has all of this already.", room.Name), "")
-		} else if added > room.Total && !flags.json {
-			env.Tell(fmt.Sprintf("Read %d messages. The archive counts %d: edits, reactions and the like have no line of their own.", added, room.Total), "")
-		}
-		return printRooms(env, flags.json, room)
-	})
-	return cmd
-}

@@ -1,0 +1,143 @@
+package use
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client/terminal"
+	"tertulia/internal/chatexport"
+)
+
+// importedDay is how a day is written that must not be misread.
+const importedDay = "2 January 2006"
+
+func importCommand(env command.Env) *cobra.Command {
+	var dates string
+	cmd := &cobra.Command{
+		Use:   "import FILE",
+		Short: "Show the history of another chat, or of an export, as an archive",
+		Long: `Makes an archive of each conversation in FILE: a room that you can read and search, but not
+write in. FILE is a file, a folder, a zip, or - for stdin. These are read, with the files beside them:
+
+  WhatsApp          the text of "Export chat", from Android or iOS
+  Telegram Desktop  result.json, of one chat or of the account
+  Slack             the export, the folder of a channel, or one day
+  Tertulia          an export as json or jsonl
+  older programs    the JSON history
+
+Importing again adds what is new. Nobody else sees an archive. To delete it: tertulia rooms leave ID`,
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&dates, "date-order", "", "`ORDER` of day, month and year in WhatsApp's dates: dmy, mdy or ymd; empty = as the dates show")
+	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		order := chatexport.Order(strings.ToLower(dates))
+		if order != "" && !slices.Contains(chatexport.Orders(), order) {
+			return chat.Errorf(chat.CodeInvalid, "--date-order is `dmy`, `mdy` or `ymd`, not `%s`.", dates)
+		}
+		x, err := openExport(ctx, env, args[0])
+		if err != nil {
+			return err
+		}
+		defer x.Close()
+		c, err := flags.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		if order == "" && x.Doubt != nil && args[0] != "-" && command.IsTerminal(env.In) {
+			if order, err = askOrder(ctx, env, x.Doubt); err != nil {
+				return err
+			}
+		}
+		report, err := x.Import(ctx, c, order)
+		if len(report.Archives) == 0 {
+			return command.InFile(err)
+		}
+		if order == "" && x.Doubt != nil {
+			tellDoubt(env, x.Doubt, report.Archives[0].Room)
+		}
+		printed := printImport(env, flags.json, report)
+		if err != nil {
+			env.Tell(fmt.Sprintf("The import stopped after %s.", command.Count(len(report.Archives), "conversation")), "")
+			return command.InFile(err)
+		}
+		return printed
+	})
+	return cmd
+}
+
+func openExport(ctx context.Context, env command.Env, name string) (x *chatexport.Export, err error) {
+	if name == "-" {
+		x, err = chatexport.OpenStream(ctx, env.In)
+	} else {
+		x, err = chatexport.Open(ctx, name)
+	}
+	_, told := errors.AsType[*chat.Error](err)
+	switch {
+	case err == nil:
+		return x, nil
+	case told || ctx.Err() != nil:
+		return nil, command.InFile(err)
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, chat.Errorf(chat.CodeNotFound, "There is no file %s.", name)
+	}
+	return nil, &chat.Error{Code: chat.CodeForbidden, Message: fmt.Sprintf("%s cannot be read.", name), Hint: command.ReadHint(err), Err: err}
+}
+
+// askOrder asks until the answer is one of the two readings.
+func askOrder(ctx context.Context, env command.Env, d *chatexport.Doubt) (chatexport.Order, error) {
+	for {
+		fmt.Fprintf(env.Err, "Is %s (1) %s or (2) %s? ", terminal.Escape(d.Written), d.Readings[0].Day.Format(importedDay), d.Readings[1].Day.Format(importedDay))
+		answer, err := command.ReadLine(ctx, env.In)
+		if errors.Is(err, io.EOF) {
+			return "", chat.Errorf(chat.CodeInvalid, "Nothing was imported.").WithHint("Answer 1 or 2, or give --date-order.")
+		}
+		if err != nil {
+			return "", err
+		}
+		if i := slices.Index([]string{"1", "2"}, answer); i >= 0 {
+			return d.Readings[i].Order, nil
+		}
+	}
+}
+
+func tellDoubt(env command.Env, d *chatexport.Doubt, room chat.Room) {
+	taken, other := d.Readings[0], d.Readings[1]
+	env.Tell(fmt.Sprintf("The dates are ambiguous: they do not show which is the day and which the month. %s was read as %s.", d.Written, taken.Day.Format(importedDay)),
+		fmt.Sprintf("If it is %s, import again with --date-order %s, and delete this archive: tertulia rooms leave %.12s", other.Day.Format(importedDay), other.Order, room.ID))
+}
+
+// printImport prints the archives, and tells what a person would miss in them.
+func printImport(env command.Env, json bool, report chatexport.Report) error {
+	var rooms []chat.Room
+	for _, a := range report.Archives {
+		rooms = append(rooms, a.Room)
+		if a.Added == 0 {
+			env.Tell(fmt.Sprintf("The archive %s has all of this already.", a.Room.Name), "")
+		} else if a.Added > a.Room.Total && !json {
+			env.Tell(fmt.Sprintf("Read %d messages. The archive counts %d: edits, reactions and the like have no line of their own.", a.Added, a.Room.Total), "")
+		} else if a.Added < a.Room.Total && !json {
+			env.Tell(fmt.Sprintf("Added %s to the archive %s.", command.Count(int(a.Added), "message"), a.Room.Name), "")
+		}
+	}
+	if report.Missing > 0 {
+		env.Tell(fmt.Sprintf("The export lacks %s that its messages name.", command.Count(report.Missing, "file")),
+			"Files are taken if they lie beside the export or in its zip. Nothing is downloaded.")
+	}
+	if report.TooLarge > 0 {
+		env.Tell(fmt.Sprintf("Left out %s of more than 1 GiB.", command.Count(report.TooLarge, "file")), "")
+	}
+	if report.Undated > 0 {
+		env.Tell(fmt.Sprintf("Found %s with a date that cannot be read. Each such line is kept as a part of the message before it.", command.Count(report.Undated, "line")), "")
+	}
+	return printRooms(env, json, rooms...)
+}
