@@ -31,13 +31,16 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 
 	s.win.showSettings()
 	s.Press(phrase.Import)
-	for name, told := range map[string]string{"none.jsonl": "There is no file or directory ~/none.jsonl.", ".": "Line 1 is no message."} {
+	if err := os.WriteFile(home+"/other.json", []byte(`[{"msg_id": "a"}]`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for name, told := range map[string]string{"none.jsonl": "There is no file or directory ~/none.jsonl.", "other.json": "Line 1 is no message."} {
 		sheetstest.OnTop[*kit.Entry](s)[0].SetText(home + "/" + name)
 		s.Press(phrase.ImportDo)
 		s.Until("a refusal", func() bool { return s.Reads(told) })
 	}
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText("book.jsonl")
 	s.Press(phrase.ImportDo)
-	s.Until("the archive", func() bool { return s.win.shown.Room == "archive" && !s.SheetOpen() })
+	s.Until("the archive", func() bool { return s.win.shown.Room == "archive" && s.Reads(phrase.ImportMade) })
 	s.Said(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
 }

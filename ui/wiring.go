@@ -75,7 +75,7 @@ func (w *Window) buildChat() {
 		Accepts: func() bool { return w.atRoom() && !e.Field.Disabled() },
 	}
 	e.Clip.OnTapped, e.Field.OnPaste = w.uploads.ChooseFile, w.uploads.Paste
-	w.win.SetOnDropped(w.uploads.Dropped)
+	w.win.SetOnDropped(d.archive.OnDropped(w.uploads.Dropped))
 
 	c.Back.OnTapped = w.panes.showRooms
 	c.Header.OnInvite, c.Header.OnAbout = w.forOpen(d.invites.ShowInvite), w.forOpen(d.rooms.ShowRoom)
