@@ -174,16 +174,28 @@ func nonceOf(piece int) []byte {
 // Add seals and keeps all that r has.
 func (s *Store) Add(r io.Reader) (id ID, key Key, size int64, err error) {
 	rand.Read(key[:])
+	id, size, err = s.seal(r, key, nil)
+	return id, key, size, err
+}
+
+// Restore keeps a file of which the id and the key are known. The error is ErrWrong if r has another one.
+func (s *Store) Restore(r io.Reader, id ID, key Key) error {
+	_, _, err := s.seal(r, key, &id)
+	return err
+}
+
+// seal keeps all that r has, unless its id is another than a wanted one.
+func (s *Store) seal(r io.Reader, key Key, wanted *ID) (id ID, size int64, err error) {
 	aead, err := chacha20poly1305.New(key[:])
 	if err != nil {
-		return id, key, 0, err
+		return id, 0, err
 	}
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {
-		return id, key, 0, err
+		return id, 0, err
 	}
 	f, err := os.CreateTemp(s.dir, "*"+begun)
 	if err != nil {
-		return id, key, 0, err
+		return id, 0, err
 	}
 	defer func() {
 		if f.Close(); err != nil {
@@ -197,29 +209,31 @@ func (s *Store) Add(r io.Reader) (id ID, key Key, size int64, err error) {
 		n, err := io.ReadFull(r, plain)
 		end = errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
 		if err != nil && !end {
-			return id, key, 0, err
+			return id, 0, err
 		}
 		if n == 0 {
 			break
 		}
 		if size += int64(n); size > MaxSize {
-			return id, key, 0, ErrTooLarge
+			return id, 0, ErrTooLarge
 		}
 		sealed = aead.Seal(sealed[:0], nonceOf(len(hashes)/sha256.Size), plain[:n], nil)
 		hash := sha256.Sum256(sealed)
 		hashes = append(hashes, hash[:]...)
 		if _, err := f.Write(sealed); err != nil {
-			return id, key, 0, err
+			return id, 0, err
 		}
 	}
 	if _, err = f.Write(hashes); err != nil {
-		return id, key, 0, err
+		return id, 0, err
 	}
-	id = IDOf(hashes)
+	if id = IDOf(hashes); wanted != nil && id != *wanted {
+		return id, 0, ErrWrong
+	}
 	if err = errors.Join(f.Sync(), f.Close()); err == nil {
 		err = os.Rename(f.Name(), s.path(id))
 	}
-	return id, key, size, err
+	return id, size, err
 }
 
 // File is a file, or what there is of it.
