@@ -29,6 +29,7 @@ const (
 	KindRevoked  Kind = "revoked"  // an administrator ended an invite
 	KindRule     Kind = "rule"     // the room has another Rule, or has lost one
 	KindPortrait Kind = "picture"  // a person chose or removed a profile picture; on no page
+	KindNotice   Kind = "notice"   // a system line of another program, in an archive; Text is its sentence
 	KindUnknown  Kind = "unknown"
 )
 
@@ -62,7 +63,7 @@ type Message struct {
 	Origin     string   // node that wrote it, NAME or NAME~TAG
 	Sender     string   // name of the person
 	SenderID   string   // 16 hex digits of the person's key
-	Text       string   // of a KindText, as it was last corrected, and of what changes another message, else ""; see Forgotten
+	Text       string   // of a KindText, as it was last corrected, of a KindNotice, and of what changes another message, else ""; see Forgotten
 	Change     Change   // of any other Kind
 	ReplyTo    string   // ID of the message that this one answers or changes, or ""
 	Bot        bool     // a program wrote it

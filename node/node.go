@@ -168,7 +168,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnCommit: n.cache.Came, OnDeletion: n.eraser.LookAtTexts,
 		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
 	}
-	n.archives = portable.NewArchives(n.env, rooms, n.eraser.Erase)
+	n.archives = portable.NewArchives(n.env, rooms, n.cache, n.eraser.Erase)
 	return errors.Join(err, n.grants.LoadGrants(ctx, n.store))
 }
 
@@ -183,7 +183,7 @@ func (n *Node) load(ctx context.Context) error {
 			continue
 		}
 		if m.State == string(chat.Archived) {
-			r, err := replica.OpenArchive(ctx, n.env, m)
+			r, err := portable.Open(ctx, n.env, m)
 			if err != nil {
 				return err
 			}

@@ -539,7 +539,7 @@ func ChatTime(ms int64) time.Time {
 // kindOf returns the kind that a node tells. A newer one may know others.
 func kindOf(name string) chat.Kind {
 	switch k := chat.Kind(name); k {
-	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindUnknown,
+	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice, chat.KindUnknown,
 		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
 		return k
 	}

@@ -225,6 +225,8 @@ func changed(m *chat.Message) string {
 		return by + " made " + c.Who + " an administrator"
 	case chat.KindDemoted:
 		return by + " withdrew the rights of " + c.Who + " as an administrator"
+	case chat.KindNotice:
+		return m.Text
 	case chat.KindRevoked:
 		return by + " revoked an invite"
 	case chat.KindRule:

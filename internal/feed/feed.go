@@ -6,11 +6,12 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
-	"fmt"
 	"io"
 	"iter"
+	"strconv"
 	"time"
 
 	"tertulia/chat"
@@ -56,7 +57,8 @@ func Import(ctx context.Context, n Node, c Conversation, messages iter.Seq2[Mess
 
 func (c Conversation) write(w *writer, messages iter.Seq2[Message, error]) error {
 	var ids namer
-	key, number := shortHash(c.Source, c.Key), 0
+	hash := sha256.Sum256([]byte(c.Source + "\x00" + c.Key))
+	key, number := hex.EncodeToString(hash[:12]), 0
 	for m, err := range messages {
 		if err != nil {
 			return err
@@ -88,22 +90,24 @@ func (c Conversation) write(w *writer, messages iter.Seq2[Message, error]) error
 	return nil
 }
 
-// namer makes ids for messages that have none: of the time, the sender, and how many of that
-// sender came before at that time. An edit or a missing file does not change them.
+// namer makes ids for messages that have none, of all that they say. So no message is taken for another, and
+// one that was edited counts as new. The ids are numbers that rise with the time, which a node stores fastest.
 type namer struct {
 	time   time.Time
-	counts map[string]int // by sender, at that time
+	counts map[[sha256.Size]byte]int // of equal messages at that time
 }
 
 func (n *namer) next(m *Message) string {
-	if n.counts == nil || !m.Time.Equal(n.time) {
-		n.time, n.counts = m.Time, make(map[string]int)
+	const hashBits = 28
+	if n.counts == nil || !m.Time.Equal(n.time) || len(n.counts) == maxAtOneTime {
+		n.time, n.counts = m.Time, make(map[[sha256.Size]byte]int)
 	}
-	n.counts[m.Sender]++
-	return shortHash(m.Time.Format(time.DateTime), m.Sender, n.counts[m.Sender])
+	said := sha256.Sum256([]byte(m.Sender + "\x00" + m.Text))
+	n.counts[said]++
+	_, offset := m.Time.Zone()                                                                                            // the export has the time on the wall, which is the same in whatever zone it is read
+	wall := uint64(uint32(m.Time.Unix() + int64(offset)))                                                                 //nolint:gosec // it may wrap
+	return strconv.FormatUint(wall<<hashBits|(binary.BigEndian.Uint64(said[:])+uint64(n.counts[said]))%(1<<hashBits), 10) //nolint:gosec // a count
 }
 
-func shortHash(parts ...any) string {
-	h := sha256.Sum256(fmt.Appendf(nil, "%#v", parts))
-	return hex.EncodeToString(h[:12])
-}
+// maxAtOneTime is how many different messages of one time a namer remembers.
+const maxAtOneTime = 4096

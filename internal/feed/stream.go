@@ -19,6 +19,11 @@ const (
 	partBytes = 64 << 10
 )
 
+// refusal is what version 0.2.0 answers to a stream.
+const refusal = "This is not the history of a room."
+
+var errOldNode = chat.Errorf(chat.CodeInvalid, "The node is too old to import this.").WithHint("Update Tertulia there, and start it again.")
+
 // send calls Import with the stream that write makes.
 func send(ctx context.Context, n Node, name string, write func(*writer) error) (room chat.Room, added uint64, err error) {
 	r, pipe := io.Pipe()
@@ -38,6 +43,9 @@ func send(ctx context.Context, n Node, name string, write func(*writer) error) (
 	r.Close()
 	if own := <-written; own != nil && !errors.Is(own, io.ErrClosedPipe) {
 		return chat.Room{}, 0, own
+	}
+	if told, ok := errors.AsType[*chat.Error](err); ok && told.Message == refusal {
+		err = errOldNode
 	}
 	return room, added, err
 }

@@ -266,7 +266,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		if m.Blocked && r.Note == "" {
 			return foldBlocked(lang, &r)
 		}
-	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait:
+	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice:
 		if r.Kind, r.Text = RowSystem, changeText(lang, m); m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
@@ -317,6 +317,8 @@ func changeText(lang locale.Language, m *chat.Message) string {
 		return lang.Tr(phrase.Promoted, who)
 	case chat.KindDemoted:
 		return lang.Tr(phrase.Demoted, who)
+	case chat.KindNotice:
+		return markup.VisibleLine(m.Text)
 	case chat.KindRevoked:
 		return lang.Tr(phrase.RevokedLine, who)
 	case chat.KindRule:

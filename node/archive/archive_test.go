@@ -1,7 +1,9 @@
 package archive
 
 import (
+	"bytes"
 	"errors"
+	"io"
 	"strings"
 	"testing"
 
@@ -63,11 +65,15 @@ func TestAMistakeIsNamedWithItsLine(t *testing.T) {
 		{"", "The file is empty."},
 		{"hello", "not the history of a room"},
 		{strings.Replace(earlier, `1734567891`, `"noon"`, 1), `Message 2 (line 3) has a string as its "timestamp"`},
-		{strings.Replace(earlier, `"José"`, "\"Jos\xe9\"", 1), "Message 2 (line 3) has characters that are not UTF-8"},
+		{strings.Replace(earlier, `"José"`, "\"Jos\xe9\"", 1), "Line 3 is not UTF-8"},
+		{strings.Replace(earlier, `José`, `Jos\ud83d`, 1), "Message 2 (line 3) has half of a character"},
 		{strings.Replace(earlier, `"msg_id": "b-1"`, `"msg_id" "b-1"`, 1), "Line 3 is not JSON"},
 		{earlier[:len(earlier)-3], "ends in the middle, after message 2 (line 3)"},
 		{earlier[:250], "ends in the middle, after message 1 (line 2)"},
-		{`[1]`, "Message 1 (line 1) is not a message"},
+		{strings.Replace(earlier, "}\n]", "},\n1]", 1), "Message 3 (line 4) is not a message"},
+		{strings.Replace(earlier, "}\n]", "},\n{}]", 1), "Message 3 (line 4) is not a message"},
+		{`{"type":"CHAT","message":"a"}]`, "Line 1 is not JSON"},
+		{`{"type":"CHAT","message":"a"}` + "\n\xe9", "Line 2 is not UTF-8"},
 		{earlier + earlier, "goes on after the end"},
 	} {
 		_, err := read(k.file)
@@ -95,4 +101,54 @@ func TestADigestStaysWhenAFileIsWrittenInAnotherLayout(t *testing.T) {
 	if got, err := DigestOf([]byte(strings.Replace(other, "true", "false", 1))); err != nil || got == all[0].Digest {
 		t.Errorf("another object has the same digest (%v)", err)
 	}
+}
+
+func TestWhatIsNoHistoryIsRefusedWithTheFormats(t *testing.T) {
+	for _, file := range []string{
+		`{"name":"shopping"}`, `{}`, `[1]`, `[null]`, `[[]]`, `{"type":"module","name":"app"}`, `{"type":"error","message":"no"}`,
+		`{"message":{"a":1}}`, `{"name":"Family","type":"private_group","id":7,"messages":[{"id":1`,
+		`[{"type":"message","user":"U1","text":"hi","ts":"1699999999.000200"}]`,
+		"[14/11/23, 09:15:02] Ana: hi", "[Intro]\nla la", "PK\x03\x04\x00", "\xff\xd8\xff\xe0",
+	} {
+		_, err := read(file)
+		if told, ok := errors.AsType[*chat.Error](err); !ok || told.Code != chat.CodeInvalid || !strings.Contains(told.Hint, "WhatsApp") {
+			t.Errorf("%q: %v", file, err)
+		}
+	}
+}
+
+func TestAHugeRowIsRefusedBeforeItIsRead(t *testing.T) {
+	text := strings.NewReader(strings.Repeat(`a\"`, 7<<20))
+	var last error
+	for _, last = range Read(io.MultiReader(strings.NewReader(strings.TrimSuffix(earlier, "\n]\n")+",\n"+`{"type":"CHAT","message":"`), text)) {
+	}
+	if last == nil || !strings.Contains(last.Error(), "Message 3 (after line 3) has more than 1 MB") || text.Len() < 19<<20 {
+		t.Errorf("%v, with %d bytes left", last, text.Len())
+	}
+	longest := `{"type":"CHAT","message":"` + strings.Repeat(`\u0001`, chat.MaxTextBytes-1) + `\\","runs":["` + strings.Repeat(strings.Repeat("AAAA", 90_000)+`","`, 4) + `"]}`
+	if all, err := read(longest); err != nil || all[0].CheckLimits(1) != nil {
+		t.Errorf("the longest text, with large runs: %v", err)
+	}
+}
+
+func FuzzRead(f *testing.F) {
+	f.Add([]byte(earlier))
+	f.Add([]byte("\xff\xfe[\x00]\x00"))
+	f.Add([]byte(`{"type":"chat","timestamp":1,"msg_id":"0","conversation_key":"k","file_name":"a","signed":"AAAA"} {"type":"JOIN"}`))
+	f.Fuzz(func(t *testing.T, file []byte) {
+		for line, err := range Read(bytes.NewReader(file)) {
+			if err != nil {
+				if chat.CodeOf(err) != chat.CodeInvalid {
+					t.Fatalf("an error that is not for people: %v", err)
+				}
+				return
+			}
+			if again, err := Decode(line.Object); err != nil || again.Message != line.Message || bytes.Contains(line.Object, []byte("\n")) {
+				t.Fatalf("%q does not read the same again: %v", line.Object, err)
+			}
+			if line.FileIn(); line.EntryOf(line.ID).Seq == 0 {
+				t.Fatalf("%q has no number", line.ID)
+			}
+		}
+	})
 }

@@ -8,15 +8,18 @@ import (
 	"fmt"
 	"io"
 	"iter"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/unicode"
+	"regexp"
 
 	"tertulia/chat"
+	"tertulia/internal/charset"
 )
 
-// maxObject limits an object of a file, in bytes.
-const maxObject = 32 << 20
+// Limits of a file, in bytes. The longest text, with every byte escaped, and the largest run are far below maxString.
+// An object can have many runs.
+const (
+	maxObject = 32 << 20
+	maxString = 1 << 20
+)
 
 // Line is a record and the object that it was read from.
 type Line struct {
@@ -56,26 +59,29 @@ type reader struct {
 	read    int // objects
 }
 
+// wrapped finds the beginning of an object that has all messages in it, as Telegram and others write it.
+var wrapped = regexp.MustCompile(`"(messages|chats)"\s*:\s*[\[{]`)
+
 func newReader(file io.Reader) (*reader, error) {
-	text, err := asUTF8(bufio.NewReader(file))
-	if err != nil {
-		return nil, fmt.Errorf("archive: read: %w", err)
-	}
-	r := &reader{text: &lineCounter{from: text}}
+	r := &reader{text: &lineCounter{from: charset.NewReader(file)}}
 	buffer := bufio.NewReader(r.text)
 	r.objects = json.NewDecoder(buffer)
 	begin, err := buffer.Peek(buffer.Size())
-	if err != nil && !errors.Is(err, io.EOF) {
+	if errors.Is(err, io.EOF) {
+		err = nil
+	}
+	if err != nil && chat.CodeOf(err) != chat.CodeInvalid { // an error of the text comes again at its place
 		return nil, fmt.Errorf("archive: read: %w", err)
 	}
 	begin = bytes.TrimLeft(begin, " \t\r\n")
 	r.array = bytes.HasPrefix(begin, []byte("["))
 	switch {
-	case len(begin) == 0:
+	case len(begin) == 0 && err == nil:
 		return nil, chat.Errorf(chat.CodeInvalid, "The file is empty.")
-	case !r.array && begin[0] != '{':
-		return nil, chat.Errorf(chat.CodeInvalid, "This is not the history of a room.").
-			WithHint("It is a file that `tertulia export` made, or the JSON history of an earlier program.")
+	case len(begin) == 0:
+		return nil, withFormats(err)
+	case !r.array && (begin[0] != '{' || wrapped.Match(begin)):
+		return nil, errNoHistory
 	}
 	if r.array {
 		if _, err := r.objects.Token(); err != nil {
@@ -85,29 +91,21 @@ func newReader(file io.Reader) (*reader, error) {
 	return r, nil
 }
 
-// asUTF8 returns what a file says as UTF-8, without its byte-order mark.
-func asUTF8(file *bufio.Reader) (io.Reader, error) {
-	begin, err := file.Peek(3)
-	if err != nil && !errors.Is(err, io.EOF) {
-		return nil, err
+var errNoHistory = withFormats(chat.Errorf(chat.CodeInvalid, "This is not the history of a room."))
+
+// withFormats gives an error the list of what is read as its hint.
+func withFormats(err error) error {
+	told, ok := errors.AsType[*chat.Error](err)
+	if !ok {
+		return err
 	}
-	switch {
-	case bytes.Equal(begin, []byte("\xef\xbb\xbf")):
-		_, err = file.Discard(len(begin))
-		return file, err
-	case bytes.HasPrefix(begin, []byte("\xff\xfe")), bytes.HasPrefix(begin, []byte("\xfe\xff")):
-		return unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM).NewDecoder().Reader(file), nil
-	case len(begin) > 1 && begin[1] == 0: // a bracket as UTF-16
-		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder().Reader(file), nil
-	case len(begin) > 1 && begin[0] == 0:
-		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder().Reader(file), nil
-	}
-	return file, nil
+	return told.WithHint("Tertulia reads its own json and jsonl exports, the JSON histories of the two older programs, WhatsApp’s text export, Telegram’s result.json and Slack’s export. For the last three, use the window or the import command; the API does not read them.")
 }
 
 // next returns the next line, or io.EOF when there is none.
 func (r *reader) next() (Line, error) {
 	r.text.limit = r.objects.InputOffset() + maxObject
+	r.line() // forgets the line breaks that were passed
 	if !r.objects.More() {
 		return Line{}, r.end()
 	}
@@ -116,8 +114,8 @@ func (r *reader) next() (Line, error) {
 		return Line{}, r.mistake(err)
 	}
 	r.read++
-	if !utf8.Valid(object) {
-		return Line{}, r.wrong("has characters that are not UTF-8", "Save the file as UTF-8.")
+	if charset.CheckJSON(object) != nil {
+		return Line{}, r.wrong("has half of a character", "The text was cut or damaged. Write that place again.")
 	}
 	var compact bytes.Buffer
 	err := json.Compact(&compact, object)
@@ -125,13 +123,16 @@ func (r *reader) next() (Line, error) {
 		return Line{}, r.mistake(err)
 	}
 	line, err := Decode(compact.Bytes())
-	if err != nil {
-		if bad, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && bad.Field != "" {
-			return Line{}, chat.Errorf(chat.CodeInvalid, "Message %d (line %d) has a %s as its %q.", r.read, r.line(), bad.Value, bad.Field)
-		}
-		return Line{}, r.wrong("is not a message", "A message is a JSON object with type, sender, message, timestamp and msg_id.")
+	bad, ok := errors.AsType[*json.UnmarshalTypeError](err)
+	switch known := line.isOfAHistory(r.read == 1); {
+	case known && err == nil:
+		return line, nil
+	case !known && r.read == 1:
+		return Line{}, errNoHistory
+	case ok && bad.Field != "":
+		return Line{}, chat.Errorf(chat.CodeInvalid, "Message %d (line %d) has a %s as its %q.", r.read, r.line(), bad.Value, bad.Field)
 	}
-	return line, nil
+	return Line{}, r.wrong("is not a message", "A message is a JSON object with type, sender, message, timestamp and msg_id.")
 }
 
 // end checks that nothing is missing at the end of the file.
@@ -145,6 +146,9 @@ func (r *reader) end() error {
 			return r.wrong("is not the last thing in the file", "The file goes on after the end of its array.")
 		}
 	}
+	if _, err := r.objects.Token(); !errors.Is(err, io.EOF) { // More hides errors, and a stray bracket
+		return r.mistake(err)
+	}
 	return io.EOF
 }
 
@@ -157,39 +161,62 @@ func (r *reader) wrong(what, hint string) error {
 
 // mistake says where the file cannot be read.
 func (r *reader) mistake(err error) error {
-	if errors.Is(err, errObject) {
-		return chat.Errorf(chat.CodeInvalid, "Message %d (after line %d) has more than %d MB.", r.read+1, r.line(), maxObject>>20)
+	if limit, ok := errors.AsType[tooLarge](err); ok {
+		return chat.Errorf(chat.CodeInvalid, "Message %d (after line %d) has more than %d MB.", r.read+1, r.line(), int(limit>>20)).
+			WithHint("A message may have %d bytes of text. Shorten it in the file.", chat.MaxTextBytes)
+	}
+	if told, ok := errors.AsType[*chat.Error](err); ok {
+		return told
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return chat.Errorf(chat.CodeInvalid, "The file ends in the middle, after message %d (line %d).", r.read, r.line()).
 			WithHint("It was not copied whole. Copy or export it again.")
 	}
 	if bad, ok := errors.AsType[*json.SyntaxError](err); ok {
-		return chat.Errorf(chat.CodeInvalid, "Line %d is not JSON: %s.", r.text.at(max(bad.Offset, r.objects.InputOffset())), bad)
+		err := chat.Errorf(chat.CodeInvalid, "Line %d is not JSON: %s.", r.text.at(max(bad.Offset, r.objects.InputOffset())), bad)
+		if r.read == 0 {
+			return withFormats(err)
+		}
+		return err
 	}
 	return fmt.Errorf("archive: read: %w", err)
 }
 
-var errObject = errors.New("archive: an object is too large")
+// tooLarge is the limit that an object or a string has passed, in bytes.
+type tooLarge int
 
-// lineCounter finds the line of an offset, and ends a file whose objects are too large.
+func (tooLarge) Error() string { return "archive: a part of the file is too large" }
+
+// lineCounter finds the line of an offset, and ends a file whose objects or strings are too large.
 type lineCounter struct {
 	from  io.Reader
 	read  int64
 	limit int64   // 0: none yet
 	ends  []int64 // offsets of line breaks that were read and not passed
 	line  int     // of those that were passed
+
+	quoted  int  // bytes of the string that is being read, with its quote; 0 outside of strings
+	escaped bool // the last byte was a backslash that escapes the next
 }
 
 func (c *lineCounter) Read(b []byte) (int, error) {
 	if c.limit > 0 && c.read > c.limit {
-		return 0, errObject
+		return 0, tooLarge(maxObject)
+	}
+	if c.quoted > maxString {
+		return 0, tooLarge(maxString)
 	}
 	n, err := c.from.Read(b)
 	for i, sign := range b[:n] {
-		if sign == '\n' {
+		switch {
+		case sign == '\n':
 			c.ends = append(c.ends, c.read+int64(i))
+		case sign == '"' && !c.escaped && c.quoted > 0:
+			c.quoted = 0
+		case sign == '"' || c.quoted > 0:
+			c.quoted++
 		}
+		c.escaped = sign == '\\' && !c.escaped
 	}
 	c.read += int64(n)
 	return n, err

@@ -2,7 +2,7 @@
 // of JSON objects, or one object a line.
 //
 // The two programs that Tertulia replaces wrote the first fields of a Record. Their files are
-// read too, and their readers can read ours.
+// read too. Their readers need other types than ours: see package transcript.
 package archive
 
 import (
@@ -10,6 +10,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"strings"
 
 	"tertulia/chat"
 )
@@ -17,8 +18,11 @@ import (
 // Chat is the Type of a message that a person wrote. Any other line has its chat.Kind.
 const Chat = "chat"
 
-// System is the Type of a line that another program wrote itself. Message is the whole sentence.
-const System = "system"
+// Types of other programs. The earlier programs wrote these, and Chat, in capitals.
+const (
+	System      = "system"       // the program wrote the line itself; Message is the whole sentence
+	ReadConfirm = "read_confirm" // somebody has read a message
+)
 
 // Record is one line of a history, as an object of a file.
 type Record struct {
@@ -55,6 +59,20 @@ type Record struct {
 	Runs [][]byte `json:"runs,omitempty"`
 	// Digest is the SHA-256 of all other fields. It covers those that nobody signs.
 	Digest string `json:"digest,omitempty"`
+}
+
+// isOfAHistory reports whether an object is a record, and not any JSON. After the first, a type is enough.
+func (r *Record) isOfAHistory(first bool) bool {
+	switch strings.ToLower(r.Type) {
+	case Chat, System, ReadConfirm, "join", "leave":
+		return !first || r.Message != "" || r.Timestamp != 0
+	case "":
+	default:
+		if !first || r.ID != "" && r.Timestamp != 0 {
+			return true
+		}
+	}
+	return r.Digest != "" || r.Timestamp != 0 && r.Sender != "" && r.Message != ""
 }
 
 // CheckLimits refuses a record whose text is longer than that of a message may be. number is its place in the file.

@@ -179,7 +179,7 @@ type Message struct {
 	Room   string `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
 	RoomId string `protobuf:"bytes,3,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
 	// text, joined, left, renamed, removed, ordering, title, promoted, demoted, revoked,
-	// rule, unknown. Those that change the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned.
+	// rule, notice, unknown. Those that change the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned.
 	Kind string `protobuf:"bytes,4,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The node that wrote it.
 	Origin string `protobuf:"bytes,5,opt,name=origin,proto3" json:"origin,omitempty"`

@@ -102,7 +102,7 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 			return chat.Change{New: rule}
 		}
 		return chat.Change{Old: strings.TrimSuffix(l.Text, ruleOff)}
-	case chat.KindText, chat.KindRevoked, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
+	case chat.KindText, chat.KindRevoked, chat.KindNotice, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
 	}
 	return chat.Change{}
 }

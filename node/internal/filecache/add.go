@@ -17,6 +17,24 @@ import (
 
 // AddFile keeps a file, and returns what a chat.Draft names it by.
 func (c *Cache) AddFile(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (string, error) {
+	f, err := c.Keep(ctx, name, r, o)
+	if err != nil {
+		return "", err
+	}
+	return base64.RawURLEncoding.EncodeToString(f.Encode()), nil
+}
+
+// Restore keeps the file of a message. The error is files.ErrWrong if r has another one.
+func (c *Cache) Restore(ctx context.Context, f *ordering.File, r io.Reader) error {
+	err := c.Store.Restore(wholeReader{ctx, r}, files.ID(f.ID), f.Key)
+	if errors.Is(err, files.ErrWrong) || errors.Is(err, files.ErrTooLarge) {
+		return files.ErrWrong
+	}
+	return storage.FileError(c.host.Dir, err)
+}
+
+// Keep keeps a new file, and returns what a line says of it.
+func (c *Cache) Keep(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (*ordering.File, error) {
 	f := addedFile{store: c.Store}
 	err := f.add(ctx, r)
 	if err == nil {
@@ -24,12 +42,12 @@ func (c *Cache) AddFile(ctx context.Context, name string, r io.Reader, o chat.Fi
 	}
 	switch {
 	case errors.Is(err, files.ErrTooLarge):
-		return "", chat.Errorf(chat.CodeInvalid, "%s is too large: a file may have 1 GiB.", naming.OfFile(name)).WithHint("Send it in parts.")
+		return nil, chat.Errorf(chat.CodeInvalid, "%s is too large: a file may have 1 GiB.", naming.OfFile(name)).WithHint("Send it in parts.")
 	case err != nil:
-		return "", storage.FileError(c.host.Dir, err)
+		return nil, storage.FileError(c.host.Dir, err)
 	}
 	f.Name = naming.OfFile(name)
-	return base64.RawURLEncoding.EncodeToString(f.Encode()), nil
+	return &f.File, nil
 }
 
 // addedFile is a file on its way into the store. A photo is stored as it comes, and then once more without its

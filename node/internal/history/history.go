@@ -161,6 +161,8 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	switch {
 	case m.Kind.Changes():
 		h.asChange(ctx, r, &m, &row)
+	case row.IsNotice() && r.IsArchive():
+		m.Kind = chat.KindNotice
 	case !m.Kind.Said():
 		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
 		m.Change.OwnDevice = entrytext.IsAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender

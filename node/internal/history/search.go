@@ -109,9 +109,9 @@ func (s *sieve) read(ctx context.Context, of messageIn) *corrected {
 	return &corrected{now, isFindable(&now) && search.Matches(s.query, &now) && !search.Matches(s.query, &first)}
 }
 
-// isFindable reports whether a person who is not blocked said m, and something of it can still be read.
+// isFindable reports whether a person who is not blocked said m, or m is a notice, and something of it can still be read.
 func isFindable(m *chat.Message) bool {
-	return m.Kind.Said() && !m.Blocked && (m.Text != "" || m.File != nil)
+	return (m.Kind.Said() || m.Kind == chat.KindNotice) && !m.Blocked && (m.Text != "" || m.File != nil)
 }
 
 // personsCalled returns the person with an id, else those with a name, else those whose names begin so.

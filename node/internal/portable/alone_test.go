@@ -15,11 +15,11 @@ func TestAnExportBecomesAnArchiveUnlessAWordWasChanged(t *testing.T) {
 	from, to := New(t), New(t)
 	from.Say(from.Found(ordering.Genesis{Name: "lobby"}), ordering.LineMessage, ordering.Payload{Text: "yes"})
 	var file strings.Builder
-	Check(t, portable.NewArchives(from.Env, from.Rooms, from.Host.Store.Drop).Export(t.Context(), "lobby", false, func(object []byte) error {
+	Check(t, portable.NewArchives(from.Env, from.Rooms, from.Cache, from.Host.Store.Drop).Export(t.Context(), "lobby", false, func(object []byte) error {
 		_, err := fmt.Fprintf(&file, "%s\n", object)
 		return err
 	}))
-	archives := portable.NewArchives(to.Env, to.Rooms, to.Host.Store.Drop)
+	archives := portable.NewArchives(to.Env, to.Rooms, to.Cache, to.Host.Store.Drop)
 	if r, added, err := archives.ImportFile(t.Context(), "", strings.NewReader(file.String())); err != nil || added != 2 || !r.IsArchive() {
 		t.Fatalf("%d messages are imported: %v", added, err)
 	}

@@ -2,12 +2,18 @@ package portable
 
 import (
 	"context"
+	"slices"
+	"strings"
 	"sync"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -26,14 +32,48 @@ type Archives struct {
 	host  *host.Host
 	rooms *registry.Registry
 	env   *replica.Env
+	cache *filecache.Cache
 	erase func(context.Context, ordering.RoomID) error
 
 	importing sync.Mutex // held while an archive is made or removed
 }
 
 // NewArchives returns the archives among rooms. erase deletes all that the disk has of a room.
-func NewArchives(e *replica.Env, rooms *registry.Registry, erase func(context.Context, ordering.RoomID) error) *Archives {
-	return &Archives{host: e.Host, rooms: rooms, env: e, erase: erase}
+func NewArchives(e *replica.Env, rooms *registry.Registry, cache *filecache.Cache, erase func(context.Context, ordering.RoomID) error) *Archives {
+	return &Archives{host: e.Host, rooms: rooms, env: e, cache: cache, erase: erase}
+}
+
+// Open reads what the disk has of an archive, without its lines.
+func Open(ctx context.Context, e *replica.Env, meta storage.Room) (*replica.Room, error) {
+	authors, err := e.Host.Store.Authors(ctx, meta.ID)
+	if err != nil {
+		return nil, err
+	}
+	receipts, err := e.Host.Store.Receipts(ctx, meta.ID)
+	if err != nil {
+		return nil, err
+	}
+	total, _, err := e.Host.Store.Counts(ctx, meta.ID)
+	if err != nil {
+		return nil, err
+	}
+	v := &roomview.View{Meta: meta, Names: make(map[ordering.DeviceKey]string), NameOwners: make(roomview.NameOwners)}
+	for _, a := range slices.Backward(authors) { // of two people with one name, the first has it without a tag
+		if a.Device != (ordering.DeviceKey{}) {
+			v.Names[a.Device] = a.Name
+		} else {
+			v.NameOwners[naming.Outline(a.Name)] = a.Person
+		}
+	}
+	for _, r := range receipts {
+		v.Readers = append(v.Readers, roomview.Reader{Key: r.Person, Reader: chat.Reader{Person: v.PersonOf(r.Person, r.Name), UpTo: r.UpTo}})
+	}
+	slices.SortFunc(v.Readers, func(a, b roomview.Reader) int { return strings.Compare(a.Name, b.Name) })
+	v.Order.FinalIndex = total
+	v.Room = chat.Room{
+		ID: meta.ID.String(), Name: meta.Name, Order: entrytext.OrderOf(meta.Mode), State: chat.Archived, FinalIndex: total, Waiting: v.Waiting(),
+	}
+	return replica.NewArchive(e, v), nil
 }
 
 // IsHidden reports whether a room of the disk is an archive that nobody sees.
@@ -59,12 +99,17 @@ func (as *Archives) discard(ctx context.Context, meta storage.Room) error {
 	if err := as.host.Store.Commit(ctx, &storage.Write{Room: meta.ID, Meta: &meta}); err != nil {
 		return err
 	}
+	as.eraseLater(meta.ID)
+	return nil
+}
+
+// eraseLater deletes a room in storage.StateDropped, and its files, in the background.
+func (as *Archives) eraseLater(id ordering.RoomID) {
 	as.host.Go(func(ctx context.Context) {
-		if err := as.erase(ctx, meta.ID); err != nil && ctx.Err() == nil {
-			as.host.Log.Warn("could not delete a room", "room", meta.ID.String(), "err", err)
+		if err := as.erase(ctx, id); err != nil && ctx.Err() == nil {
+			as.host.Log.Warn("could not delete a room", "room", id.String(), "err", err)
 		}
 	})
-	return nil
 }
 
 // DiscardHidden deletes what the last run has left of archives and deleted rooms.

@@ -4,44 +4,30 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/hex"
+	"errors"
 	"io"
-	"iter"
-	"math"
-	"strconv"
+	"slices"
 
 	"tertulia/chat"
-	"tertulia/node/archive"
+	"tertulia/internal/feed"
 	"tertulia/node/internal/entrytext"
-	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
-	"tertulia/ordering/linear"
 	"tertulia/storage"
+	"tertulia/storage/files"
 )
-
-// ImportedAtOnce is how many lines go into one commit.
-const ImportedAtOnce = 500
 
 var errImporting = chat.Errorf(chat.CodeBusy, "The node is importing another file.").WithHint("Wait until that is done, then try again.")
 
 // ImportFile makes an archive of the history in a file, or adds to it. It returns how many messages were new.
+// After an error, the archives are as they were.
 func (as *Archives) ImportFile(ctx context.Context, name string, file io.Reader) (*replica.Room, uint64, error) {
 	if !as.importing.TryLock() {
 		return nil, 0, errImporting
 	}
 	defer as.importing.Unlock()
-	i := &importer{Archives: as, name: name}
-	for line, err := range Check(archive.Read(file)) {
-		if err == nil {
-			err = i.take(ctx, &line)
-		}
-		if err != nil {
-			i.giveUp()
-			return nil, 0, err
-		}
-	}
-	r, err := i.finish(ctx)
+	i := &importer{Archives: as, name: name, in: feed.NewReader(file)}
+	r, err := i.run(ctx)
 	if err != nil {
 		i.giveUp()
 		return nil, 0, err
@@ -49,163 +35,302 @@ func (as *Archives) ImportFile(ctx context.Context, name string, file io.Reader)
 	return r, i.added, nil
 }
 
-// importer writes the lines of a file into an archive.
+// importer merges the lines of a file with those of the archive that an earlier import has made.
+// It writes nothing while the file says what that archive has. From the first difference on it writes
+// a draft, which takes the archive's place when it is whole. It holds a bounded number of lines.
 type importer struct {
 	*Archives
-	name  string
-	meta  storage.Room
-	write storage.Write // of the lines since the last commit
-	order ordering.Hash // after the last line
-	added uint64
+	in   *feed.Reader
+	name string
 
-	old    *replica.Room                // the archive that an earlier import has made, or nil
-	stored func() ([]byte, error, bool) // the next line there
-	close  func()
+	id      ordering.RoomID // of the archive, if it is a new one
+	olds    []*oldArchive   // those that the file may be another export of
+	count   uint64          // lines of the result so far
+	added   uint64          // those of them that are new
+	draft   *draft          // nil while the result is the beginning of olds[0]
+	loose   []files.ID      // files that were added since the last commit
+	reading reading
 }
 
-// take adds a line to the archive, unless it is there.
-func (i *importer) take(ctx context.Context, l *SavedLine) error {
-	if l.Index == 1 {
-		if err := i.begin(ctx, l); err != nil {
-			return err
+func (i *importer) run(ctx context.Context) (*replica.Room, error) {
+	var take func(context.Context, *SavedLine) error
+	for l, err := range Check(i.in.Lines) {
+		if err == nil && l.Entry == nil {
+			err = l.CheckLimits(int(l.Index)) //nolint:gosec // it counts the lines of a file
+		}
+		if err != nil {
+			return nil, err
+		}
+		if l.Entry == nil && formOf(&l.Record) == noLine {
+			i.reading.note(&l.Line)
+			continue
+		}
+		if take == nil {
+			if take, err = i.begin(ctx, &l); err != nil {
+				return nil, err
+			}
+		}
+		if err := take(ctx, &l); err != nil {
+			return nil, err
 		}
 	}
-	e, line := i.entry(l)
-	i.order = ordering.NextOrderHash(i.order, e.Hash())
-	if known, err := i.known(l); known || err != nil {
+	if take == nil {
+		return nil, chat.Errorf(chat.CodeInvalid, "There are no messages in the file.")
+	}
+	return i.finish(ctx)
+}
+
+// begin finds the archives of earlier imports by the first line. It returns what takes each line.
+func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Context, *SavedLine) error, error) {
+	key, take := "", i.follow
+	switch {
+	case first.Entry != nil:
+		key = entrytext.RoomOf(first.Entry).String()
+	case first.Conversation != "":
+		key, take = "\x00"+first.Conversation, i.merge
+	}
+	i.name = cmp.Or(first.Room, i.name)
+	i.id = sha256.Sum256([]byte("tertulia archive v1\x00" + cmp.Or(key, first.ID+first.Sender+first.Message)))
+	for _, r := range i.rooms.Archives() {
+		if key != "" && r.ID != i.id {
+			continue
+		}
+		old := &oldArchive{Room: r, store: i.host.Store}
+		l, err := old.peek(ctx)
+		if err != nil {
+			return nil, err
+		}
+		// A file of the earlier programs does not say which conversation it is.
+		if key != "" || l != nil && !old.signed && l.Conversation == "" && SameLine(&l.Record, &first.Record) {
+			i.olds = append(i.olds, old)
+		}
+	}
+	return take, nil
+}
+
+// follow takes a line of a history that only grows at its end.
+func (i *importer) follow(ctx context.Context, l *SavedLine) error {
+	defer func() { i.reading.saw(l, i.count) }()
+	var same, ended []*oldArchive
+	for _, old := range i.olds {
+		was, err := old.peek(ctx)
+		switch {
+		case err != nil:
+			return err
+		case was == nil:
+			ended = append(ended, old)
+		case SameLine(&was.Record, &l.Record):
+			same = append(same, old)
+		case l.Entry != nil:
+			return chat.Errorf(chat.CodeConflict, "Message %d (%s) is another one in the archive %s, which is here already.", l.Index, quote(&l.Record), old.View().Meta.Name).
+				WithHint("To replace the archive, remove it first: tertulia rooms leave %.12s", old.ID)
+		}
+	}
+	if same != nil {
+		for _, old := range same[1:] {
+			old.pop()
+		}
+		i.olds = same
+		return i.match(ctx, l)
+	}
+	err := i.add(ctx, l)
+	if i.olds = ended; ended == nil { // it is another conversation that begins alike
+		i.added = i.count
+	}
+	return err
+}
+
+// merge takes a line of another program's conversation, whose exports may each lack some messages.
+// A new message stands behind all known ones that are not later.
+func (i *importer) merge(ctx context.Context, l *SavedLine) error {
+	if i.olds == nil {
+		return i.add(ctx, l)
+	}
+	old := i.olds[0]
+	if was, err := old.peek(ctx); err != nil {
+		return err
+	} else if was != nil && was.ID == l.ID {
+		return i.match(ctx, l)
+	}
+	id := l.EntryOf(l.ID)
+	row, err := i.host.Store.Find(ctx, old.ID, ordering.OriginTag(id.Origin), id.Seq)
+	if errors.Is(err, storage.ErrNotFound) {
+		if _, err := i.keepWhile(ctx, func(was *oldLine) bool { return was.Timestamp <= l.Timestamp }); err != nil {
+			return err
+		}
+		return i.add(ctx, l)
+	}
+	if err != nil {
 		return err
 	}
-	f := linear.Final{
-		ID: e.ID(), Hash: e.Hash(), Fate: linear.Shown, Index: l.Index, OrderHash: i.order,
-		Source: ordering.Source{Epoch: l.Epoch, Late: l.Late},
+	was, err := i.keepWhile(ctx, func(was *oldLine) bool { return was.row.Index < row.Index })
+	if was == nil || was.row.Index > row.Index { // it is in the result already
+		return err
 	}
-	if b, err := hex.DecodeString(l.OrderHash); err == nil && len(b) == ordering.HashSize {
-		f.OrderHash = ordering.Hash(b)
+	return i.match(ctx, l)
+}
+
+// keepWhile puts the next lines of the old archive into the result. It returns the first that it
+// leaves, nil at the end.
+func (i *importer) keepWhile(ctx context.Context, wanted func(*oldLine) bool) (*oldLine, error) {
+	for {
+		was, err := i.olds[0].peek(ctx)
+		if was == nil || !wanted(was) {
+			return was, err
+		}
+		if err := i.keep(ctx, i.olds[0].pop()); err != nil {
+			return nil, err
+		}
 	}
-	if l.Leader != "" {
-		f.Leader = ordering.Origin{Device: deviceCalled(l.Leader)}
-		i.write.Authors = append(i.write.Authors, storage.Author{Device: f.Leader.Device, Name: l.Leader, Marks: storage.AuthorAtHome})
+}
+
+// keep puts a line of the old archive into the result.
+func (i *importer) keep(ctx context.Context, was *oldLine) error {
+	if i.count++; i.draft == nil {
+		return nil
 	}
-	i.write.Authors = append(i.write.Authors, storage.Author{Device: e.Origin.Device, Name: cmp.Or(l.Node, e.Origin.Tag()), Marks: storage.AuthorAtHome})
-	i.write.Entries = append(i.write.Entries, storage.Entry{Entry: e, Run: 1, Line: line, Quiet: true, Record: l.Object})
-	i.write.Finals = append(i.write.Finals, f)
+	return i.draft.copy(ctx, i.olds[0], was)
+}
+
+// match takes a line that is the next one of the old archive. That stays, unless the file has more of it.
+func (i *importer) match(ctx context.Context, l *SavedLine) error {
+	was := i.olds[0].pop()
+	had := was.row.Line.File
+	lacksFile := i.in.File() != nil && (had == nil || !i.cache.Store.Has(files.ID(had.ID)))
+	if lacksFile || was.Tentative && !l.Tentative {
+		return i.write(ctx, l)
+	}
+	return i.keep(ctx, was)
+}
+
+// add puts a new line into the result.
+func (i *importer) add(ctx context.Context, l *SavedLine) error {
 	i.added++
-	if len(i.write.Entries) == ImportedAtOnce {
-		return i.commit(ctx)
+	return i.write(ctx, l)
+}
+
+// write puts a line of the file into the result, with its file.
+func (i *importer) write(ctx context.Context, l *SavedLine) error {
+	if err := i.beginDraft(ctx); err != nil {
+		return err
+	}
+	file, err := i.keepFile(ctx, l)
+	if err != nil {
+		return err
+	}
+	i.count++
+	if err := i.draft.add(ctx, l, file); err != nil {
+		return err
+	}
+	if i.draft.isCommitted() {
+		i.loose = nil
 	}
 	return nil
 }
 
-// begin finds the archive of an earlier import, or makes one.
-func (i *importer) begin(ctx context.Context, first *SavedLine) error {
-	source := first.ID + first.Sender + first.Message
-	if first.Entry != nil {
-		source = entrytext.RoomOf(first.Entry).String()
-	}
-	id := ordering.RoomID(sha256.Sum256([]byte("tertulia archive v1\x00" + source)))
-	i.order, i.write.Room = ordering.Hash(id), id
-	for _, r := range i.rooms.Archives() {
-		if r.ID == id {
-			i.old, i.meta = r, r.View().Meta
-			i.stored, i.close = iter.Pull2(records(ctx, i.host.Store, id))
-			return nil
+// keepFile stores the file that comes with a line, and returns nil if there is none.
+func (i *importer) keepFile(ctx context.Context, l *SavedLine) (f *ordering.File, err error) {
+	content := i.in.File()
+	switch {
+	case content == nil:
+	case l.Entry == nil && l.File != "" && formOf(&l.Record) == message:
+		f, err = i.cache.Keep(ctx, l.File, content, chat.FileOptions{})
+	case l.payload != nil && l.payload.File != nil:
+		f = l.payload.File
+		if err = i.cache.Restore(ctx, f, content); errors.Is(err, files.ErrWrong) {
+			err = changed(&l.Record, "its file is not the one that was signed")
 		}
 	}
-	if len(i.rooms.Archives()) >= maxArchives {
-		return chat.Errorf(chat.CodeBusy, "This node keeps %d archives already.", maxArchives).WithHint("Remove one first: tertulia rooms leave NAME")
+	if f != nil && err == nil {
+		i.loose = append(i.loose, files.ID(f.ID))
 	}
-	if err := i.host.Store.Drop(ctx, id); err != nil { // the archive may have been removed just now
-		return err
-	}
-	i.meta = storage.Room{ID: id, Name: naming.OfRoom(cmp.Or(first.Room, i.name), id), State: stateImporting, Mode: ordering.Lamport}
-	return i.host.Store.Commit(ctx, &storage.Write{Room: id, Meta: &i.meta})
+	return f, err
 }
 
-// known reports whether a line is in the archive already. It fails if another is in its place.
-func (i *importer) known(l *SavedLine) (bool, error) {
-	if i.old == nil {
-		return false, nil
+// beginDraft makes the draft, if there is none, with the lines of the result so far.
+func (i *importer) beginDraft(ctx context.Context) error {
+	if i.draft != nil {
+		return nil
 	}
-	object, err, more := i.stored()
-	if !more || err != nil {
-		return false, err
+	i.draft = newDraft(i.host.Store, i.id)
+	if i.count == 0 {
+		return nil
 	}
-	was, err := archive.Decode(object)
-	if err == nil && !SameLine(&was.Record, &l.Record) {
-		err = chat.Errorf(chat.CodeConflict, "Message %d (%s) is another one in the archive %s, which is here already.", l.Index, quote(&l.Record), i.meta.Name).
-			WithHint("To replace the archive, remove it first: tertulia rooms leave %.12s", i.meta.ID)
-	}
-	return true, err
-}
-
-// entry returns the entry that stands for a line in the archive, and how it reads. It has the id,
-// the times and the person of the original, and no links.
-func (i *importer) entry(l *SavedLine) (*ordering.Entry, *storage.Line) {
-	if s := l.Entry; s != nil {
-		line := entrytext.LineOf(s, l.payload)
-		if l.Unreadable && l.Sender != "" { // its text was erased
-			line.Sender, line.Readable = naming.Shown(l.Sender, s.Origin.Tag()), true
+	old := &oldArchive{Room: i.olds[0].Room, store: i.host.Store}
+	for range i.count {
+		if _, err := old.peek(ctx); err != nil {
+			return err
 		}
-		e := ordering.Entry{Room: i.meta.ID, Origin: s.Origin, Seq: s.Seq, TS: s.TS, WallMS: s.WallMS, Kind: s.Kind, Client: s.Client}
-		if s.Kind == ordering.LineDecision { // it says what kind of line this is
-			e.Body = s.Body
+		if err := i.draft.copy(ctx, old, old.pop()); err != nil {
+			return err
 		}
-		return ordering.Seal(e), line
 	}
-	// The earlier programs knew people by their names alone.
-	person := &ordering.Stamp{Key: sha256.Sum256([]byte(l.Sender)), ID: l.ID, Hash: sha256.Sum256([]byte(l.Message))}
-	if l.ID == "" || len(l.ID) > ordering.MaxClientID {
-		person.ID = strconv.FormatUint(l.Index, 10)
-	}
-	e := ordering.Seal(ordering.Entry{
-		Room: i.meta.ID, Origin: ordering.Origin{Device: deviceCalled(l.Node)}, Seq: l.Index, TS: cmp.Or(l.Lamport, l.Index),
-		WallMS: int64(math.Round(l.Timestamp * 1000)), Kind: ordering.LineMessage, Client: person,
-	})
-	return e, &storage.Line{Sender: naming.Shown(l.Sender, "?"), SenderKey: person.Key, Text: cmp.Or(l.Message, "("+l.Type+")"), Readable: true}
+	return nil
 }
 
-// deviceCalled returns the key that stands for a node of which only the name is known.
-func deviceCalled(node string) ordering.DeviceKey {
-	return sha256.Sum256([]byte("tertulia node v1\x00" + node))
-}
-
-func (i *importer) commit(ctx context.Context) error {
-	err := i.host.Store.Commit(ctx, &i.write)
-	i.write = storage.Write{Room: i.meta.ID}
-	return err
-}
-
-// finish makes the archive one that people see.
+// finish makes the result an archive that people see.
 func (i *importer) finish(ctx context.Context) (*replica.Room, error) {
-	if i.order == (ordering.Hash{}) {
-		return nil, chat.Errorf(chat.CodeInvalid, "There are no messages in the file.")
-	}
-	meta := i.meta
-	meta.State = string(chat.Archived)
-	i.write.Meta = &meta
-	if err := i.commit(ctx); err != nil {
-		return nil, err
-	}
-	r, err := replica.OpenArchive(ctx, i.env, meta)
+	meta, err := i.complete(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if i.old != nil {
-		i.close()
+	ctx = context.WithoutCancel(ctx) // the list must follow the disk
+	if i.draft != nil {
+		replaced, err := i.host.Store.Replace(ctx, i.draft.meta.ID, meta)
+		if err != nil {
+			return nil, err
+		}
+		if replaced {
+			i.eraseLater(i.draft.meta.ID)
+		}
 	}
-	i.rooms.PutArchive(r)
-	i.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): chat.BeforeAll}})
-	return r, nil
+	err = i.host.Store.Commit(ctx, &storage.Write{Room: meta.ID, Read: i.reading.receipts()})
+	r, failed := Open(ctx, i.env, meta)
+	if failed == nil {
+		i.rooms.PutArchive(r)
+		i.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): chat.BeforeAll}})
+	}
+	return r, errors.Join(err, failed)
 }
 
-// giveUp deletes a new archive that could not be finished. An old one keeps what it has.
-func (i *importer) giveUp() {
-	switch {
-	case i.old != nil:
-		i.close()
-	case i.meta.State == stateImporting:
-		if err := i.discard(context.Background(), i.meta); err != nil {
-			i.host.Log.Warn("could not delete an archive", "room", i.meta.ID.String(), "err", err) // the next start does
+// complete commits the rest of the draft, and returns the archive that it is to become.
+func (i *importer) complete(ctx context.Context) (meta storage.Room, err error) {
+	if i.olds == nil {
+		if meta, err = i.newArchive(); err != nil {
+			return meta, err
 		}
+		return meta, i.draft.commit(ctx)
+	}
+	if meta = i.olds[0].View().Meta; i.draft == nil && !i.olds[0].misread {
+		return meta, nil
+	}
+	if err := i.beginDraft(ctx); err != nil {
+		return meta, err
+	}
+	if _, err := i.keepWhile(ctx, func(*oldLine) bool { return true }); err != nil {
+		return meta, err
+	}
+	return meta, i.draft.commit(ctx)
+}
+
+func (i *importer) newArchive() (storage.Room, error) {
+	all, id := i.rooms.Archives(), i.id
+	if len(all) >= maxArchives {
+		return storage.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d archives already.", maxArchives).WithHint("Remove one first: tertulia rooms leave NAME")
+	}
+	for slices.ContainsFunc(all, func(r *replica.Room) bool { return r.ID == id }) {
+		id = sha256.Sum256(id[:])
+	}
+	return storage.Room{ID: id, Name: shown(i.name, id.String()[:12]), State: string(chat.Archived), Mode: ordering.Lamport}, nil
+}
+
+// giveUp deletes the draft and its files. The next start does what fails here.
+func (i *importer) giveUp() {
+	if i.draft == nil {
+		return
+	}
+	ctx := context.Background()
+	if err := errors.Join(i.discard(ctx, i.draft.meta), i.cache.Drop(ctx, i.loose)); err != nil {
+		i.host.Log.Warn("could not delete an archive", "room", i.draft.meta.ID.String(), "err", err)
 	}
 }

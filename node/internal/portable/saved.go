@@ -34,6 +34,11 @@ func SameLine(a, b *archive.Record) bool {
 	return a.ID == b.ID && a.Sender == b.Sender && a.Message == b.Message && a.Timestamp == b.Timestamp
 }
 
+// isSigned reports whether the first record of a file is that of a room's export.
+func isSigned(first *archive.Record) bool {
+	return len(first.Runs) > 0 || first.Digest != "" || first.OrderHash != ""
+}
+
 // FileLines yields the lines of an exported file.
 func FileLines(path string) iter.Seq2[archive.Line, error] {
 	return func(yield func(archive.Line, error) bool) {
@@ -71,7 +76,7 @@ func Check(lines iter.Seq2[archive.Line, error]) iter.Seq2[SavedLine, error] {
 		for line, err := range lines {
 			index++
 			if index == 1 {
-				signed = len(line.Runs) > 0 || line.Digest != "" || line.OrderHash != ""
+				signed = isSigned(&line.Record)
 			}
 			l := SavedLine{Line: line}
 			switch {

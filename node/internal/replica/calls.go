@@ -7,13 +7,11 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
-	"tertulia/storage"
 )
 
 // The calls by which other goroutines hand a room work, and ask what its view does not say.
@@ -180,28 +178,12 @@ func (r *Room) KeepDays(ctx context.Context) (int, error) {
 // IsArchive reports whether the room was imported.
 func (r *shared) IsArchive() bool { return r.View().Meta.State == string(chat.Archived) }
 
-// OpenArchive reads what the disk has of an archive.
-func OpenArchive(ctx context.Context, e *Env, meta storage.Room) (*Room, error) {
-	nodes, err := e.Host.Store.Authors(ctx, meta.ID)
-	if err != nil {
-		return nil, err
-	}
-	total, _, err := e.Host.Store.Counts(ctx, meta.ID)
-	if err != nil {
-		return nil, err
-	}
-	v := &roomview.View{Meta: meta, Names: make(map[ordering.DeviceKey]string)}
-	v.Order.FinalIndex = total
-	v.Room = chat.Room{
-		ID: meta.ID.String(), Name: meta.Name, Order: entrytext.OrderOf(meta.Mode), State: chat.Archived, FinalIndex: total, Waiting: v.Waiting(),
-	}
-	for _, a := range nodes {
-		v.Names[a.Device] = a.Name
-	}
-	r := New(e, meta)
+// NewArchive returns the room of an archive, which has a view and nothing else.
+func NewArchive(e *Env, v *roomview.View) *Room {
+	r := New(e, v.Meta)
 	r.view.Store(v)
 	close(r.done) // nobody reads its inbox
-	return r, nil
+	return r
 }
 
 // RefusedInvites returns the invites by which a newcomer was refused.

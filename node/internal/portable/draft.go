@@ -1,0 +1,117 @@
+package portable
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/hex"
+
+	"tertulia/node/archive"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/naming"
+	"tertulia/ordering"
+	"tertulia/ordering/linear"
+	"tertulia/storage"
+)
+
+// One commit has at most ImportedAtOnce lines, and ends with the line that passes bytesAtOnce.
+const (
+	ImportedAtOnce = 1000
+	bytesAtOnce    = 1 << 20 // of their records
+)
+
+// draft writes the lines of an archive into a room that nobody sees.
+type draft struct {
+	store *storage.Store
+	meta  storage.Room
+	room  ordering.RoomID // that the entries name
+	index uint64          // of the last line
+	order ordering.Hash   // at that index
+
+	write   storage.Write // of the lines since the last commit
+	bytes   int
+	authors map[storage.Author]bool // in write
+}
+
+func newDraft(s *storage.Store, room ordering.RoomID) *draft {
+	d := &draft{store: s, room: room, order: ordering.Hash(room), meta: storage.Room{State: stateImporting}, authors: make(map[storage.Author]bool)}
+	rand.Read(d.meta.ID[:])
+	return d
+}
+
+// add adds a line of a file. The entry that stands for a signed line has the id, the times and the person of the
+// original, and no links.
+func (d *draft) add(ctx context.Context, l *SavedLine, file *ordering.File) error {
+	s := l.Entry
+	if s == nil {
+		e, line := unsigned(&l.Record, d.index+1, file)
+		return d.put(ctx, &l.Line, e, line)
+	}
+	line := entrytext.LineOf(s, l.payload)
+	if l.Unreadable && l.Sender != "" { // its text was erased
+		line.Sender, line.Readable = naming.Shown(l.Sender, s.Origin.Tag()), true
+	}
+	e := ordering.Entry{Origin: s.Origin, Seq: s.Seq, TS: s.TS, WallMS: s.WallMS, Kind: s.Kind, Client: s.Client}
+	if s.Kind == ordering.LineDecision { // it says what kind of line this is
+		e.Body = s.Body
+	}
+	return d.put(ctx, &l.Line, e, line)
+}
+
+// copy adds a line of another archive.
+func (d *draft) copy(ctx context.Context, from *oldArchive, l *oldLine) error {
+	if !from.signed {
+		return d.add(ctx, &SavedLine{Line: l.Line}, l.row.Line.File)
+	}
+	e, _, err := d.store.Entry(ctx, from.ID, l.row.ID)
+	if err != nil {
+		return err
+	}
+	return d.put(ctx, &l.Line, *e, &l.row.Line)
+}
+
+func (d *draft) put(ctx context.Context, l *archive.Line, entry ordering.Entry, line *storage.Line) error {
+	entry.Room = d.room
+	e := ordering.Seal(entry)
+	d.index++
+	d.order = ordering.NextOrderHash(d.order, e.Hash())
+	f := linear.Final{
+		ID: e.ID(), Hash: e.Hash(), Fate: linear.Shown, Index: d.index, OrderHash: d.order,
+		Source: ordering.Source{Epoch: l.Epoch, Late: l.Late},
+	}
+	if b, err := hex.DecodeString(l.OrderHash); err == nil && len(b) == ordering.HashSize {
+		f.OrderHash = ordering.Hash(b)
+	}
+	if l.Leader != "" {
+		f.Leader = ordering.Origin{Device: archive.DeviceCalled(l.Leader)}
+		d.name(storage.Author{Device: f.Leader.Device, Name: shown(l.Leader, "?"), Marks: storage.AuthorAtHome})
+	}
+	d.name(storage.Author{Device: e.Origin.Device, Name: cmp.Or(shown(l.Node, ""), e.Origin.Tag()), Marks: storage.AuthorAtHome})
+	if l.SenderID != "" && line.Sender != "" {
+		d.name(storage.Author{Person: line.SenderKey, Name: line.Sender})
+	}
+	d.write.Entries = append(d.write.Entries, storage.Entry{Entry: e, Run: 1, Line: line, Record: l.Object})
+	d.write.Finals = append(d.write.Finals, f)
+	if d.bytes += len(l.Object); len(d.write.Entries) == ImportedAtOnce || d.bytes >= bytesAtOnce {
+		return d.commit(ctx)
+	}
+	return nil
+}
+
+// name notes the name of a node, or of a person.
+func (d *draft) name(a storage.Author) {
+	if !d.authors[a] {
+		d.authors[a], d.write.Authors = true, append(d.write.Authors, a)
+	}
+}
+
+// isCommitted reports whether the disk has all lines.
+func (d *draft) isCommitted() bool { return len(d.write.Entries) == 0 }
+
+func (d *draft) commit(ctx context.Context) error {
+	w := d.write
+	w.Room, w.Meta = d.meta.ID, &d.meta
+	d.write, d.bytes = storage.Write{}, 0
+	clear(d.authors)
+	return d.store.AppendArchived(ctx, &w)
+}

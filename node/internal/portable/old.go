@@ -1,0 +1,82 @@
+package portable
+
+import (
+	"context"
+
+	"tertulia/node/archive"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// oldAtOnce is the most lines of an old archive that are read at once. The first reads are shorter.
+const oldAtOnce = 128
+
+// oldArchive reads the archive of an earlier import, line by line.
+type oldArchive struct {
+	*replica.Room
+	store *storage.Store
+
+	signed  bool // it came from an export of a room
+	misread bool // so far, it shows as a message what is none, as version 0.2.0 did
+
+	read  uint64 // lines
+	ended bool
+	ahead []oldLine
+}
+
+// oldLine is a line as it is stored, and the record that it came from.
+type oldLine struct {
+	archive.Line
+	row storage.Row
+}
+
+// peek returns the next line, nil at the end and after an error.
+func (a *oldArchive) peek(ctx context.Context) (*oldLine, error) {
+	for len(a.ahead) == 0 {
+		if a.ended {
+			return nil, nil
+		}
+		if err := a.fill(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return &a.ahead[0], nil
+}
+
+// pop passes the line that peek has returned.
+func (a *oldArchive) pop() *oldLine {
+	l := &a.ahead[0]
+	a.ahead = a.ahead[1:]
+	return l
+}
+
+func (a *oldArchive) fill(ctx context.Context) error {
+	limit := int(min(a.read+1, oldAtOnce))
+	rows, err := a.store.Finals(ctx, a.ID, a.read, limit)
+	if err != nil {
+		return err
+	}
+	objects, err := a.store.Records(ctx, a.ID, a.read, limit)
+	if err != nil {
+		return err
+	}
+	a.ended = len(objects) < limit
+	for i, object := range objects {
+		l, err := archive.Decode(object)
+		if err != nil {
+			return err
+		}
+		if a.read++; a.read == 1 {
+			a.signed = isSigned(&l.Record)
+		}
+		if form := formOf(&l.Record); !a.signed && form != message {
+			a.misread = a.misread || rows[i].Kind == ordering.LineMessage && !rows[i].IsNotice()
+			if form == noLine {
+				continue
+			}
+		}
+		a.ahead = append(a.ahead, oldLine{l, rows[i]})
+	}
+	return nil
+}
