@@ -21,7 +21,10 @@ const (
 	JSONLines Format = "jsonl" // the same objects, each on its own line
 )
 
-// Formats returns all formats, those for people first.
+// History is the JSON of the two older programs. It has no ending of its own, and is not among Formats.
+const History Format = "history"
+
+// Formats returns the formats, those for people first.
 func Formats() []Format { return []Format{Page, Text, JSON, JSONLines} }
 
 // FormatOf returns the format that the ending of a file's name stands for, if any.

@@ -73,7 +73,7 @@ func NewWriter(out io.Writer, f Format, title string, words Words) (*Writer, err
 
 // Add writes the next message.
 func (w *Writer) Add(m chat.Message) error {
-	if m.Kind.Changes() || m.Implied || m.Hidden || m.Kind == chat.KindPortrait { // no line to read
+	if !isLine(&m) {
 		return nil
 	}
 	if day := w.words.Day(m.Time.Local()) + " (" + zoneOf(m.Time.Local()) + ")"; day != w.day {
@@ -94,6 +94,11 @@ func (w *Writer) Add(m chat.Message) error {
 	w.last = m
 	w.remember(&l)
 	return w.write("message", l, l.text(w.words.Escape))
+}
+
+// isLine reports whether people read a message in a line of its own.
+func isLine(m *chat.Message) bool {
+	return !m.Kind.Changes() && !m.Implied && !m.Hidden && m.Kind != chat.KindPortrait
 }
 
 // zoneOf names the time zone of t, as "JST, UTC+09:00". Each day's heading has it, since summer time changes it.

@@ -32,18 +32,18 @@ func exportCommand(env command.Env) *cobra.Command {
 		Short: "Write the history of a room to a file",
 		Long: `Writes the final messages of a room, with what shows that nobody changed them. The formats
 json and jsonl (an object a line) are for programs, and for tertulia import and verify. The
-formats txt and html are for people. With --output, the files that this node has go into
-a folder beside it.`,
+formats txt and html are for people. The format history is the JSON of the two older programs,
+without signatures. With --output, the files that this node has go into a folder beside it.`,
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&format, "format", "", "`FORMAT`: json, jsonl, txt or html; empty = by the ending of --output, else json")
+	cmd.Flags().StringVar(&format, "format", "", "`FORMAT`: json, jsonl, txt, html or history; empty = by the ending of --output, else json")
 	command.PathFlag(cmd, &output, "output", "", "write to this `FILE`, all or nothing; empty = to stdout")
 	cmd.Flags().BoolVar(&tentative, "tentative", false, "append what is not final yet")
 	cmd.Flags().BoolVar(&noFiles, "no-files", false, "leave out the files that came with messages")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		f := transcript.Format(cmp.Or(format, formatOf(output)))
-		if !slices.Contains(transcript.Formats(), f) {
-			return chat.Errorf(chat.CodeInvalid, "--format is `json`, `jsonl`, `txt` or `html`, not `%s`.", format)
+		if !slices.Contains(transcript.Formats(), f) && f != transcript.History {
+			return chat.Errorf(chat.CodeInvalid, "--format is `json`, `jsonl`, `txt`, `html` or `history`, not `%s`.", format)
 		}
 		c, err := flags.open(ctx)
 		if err != nil {
@@ -111,14 +111,21 @@ func (x export) write(ctx context.Context, f transcript.Format, out io.Writer) e
 	if f.ForPeople() {
 		return transcribe(ctx, x, out, f == transcript.Page)
 	}
+	if f == transcript.History {
+		return transcript.WriteHistory(out, x.room, func(each func(chat.Message) error) error { return x.read(ctx, each) })
+	}
 	return transcript.WriteObjects(out, f, func(each func([]byte) error) error { return x.node.Export(ctx, x.room.ID, x.tentative, each) })
+}
+
+func (x export) read(ctx context.Context, each func(chat.Message) error) error {
+	return x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, each)
 }
 
 func transcribe(ctx context.Context, x export, out io.Writer, page bool) error {
 	t, err := terminal.NewTranscript(out, x.room.Name, page)
 	if err == nil {
 		_, t.Folder = filepath.Split(x.folder)
-		err = x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, t.Add)
+		err = x.read(ctx, t.Add)
 	}
 	if err == nil {
 		err = t.End()

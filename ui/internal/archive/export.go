@@ -150,7 +150,7 @@ func (x *export) words() string {
 		words = x.lang.Tr(phrase.ExportPage)
 	case transcript.Text:
 		words = x.lang.Tr(phrase.ExportText)
-	case transcript.JSON, transcript.JSONLines:
+	case transcript.JSON, transcript.JSONLines, transcript.History:
 	}
 	if x.tentative > 0 {
 		words += " " + x.lang.Tr(phrase.ExportNotFinal, locale.Args{"Count": x.lang.Number(uint64(x.tentative))})

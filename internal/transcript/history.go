@@ -1,0 +1,78 @@
+package transcript
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+)
+
+// row is an object of the format History. One of the older programs reads lamport_ts and origin_node, the other
+// seq_number and leader_id, so every row has all four.
+type row struct {
+	Type      string  `json:"type"`
+	Sender    string  `json:"sender,omitempty"`
+	Message   string  `json:"message"`
+	Timestamp float64 `json:"timestamp"`
+	ID        string  `json:"msg_id"`
+	Lamport   uint64  `json:"lamport_ts"`
+	Node      string  `json:"origin_node"`
+	SeqNumber uint64  `json:"seq_number"` // counts the rows, since their readers wait at a gap
+	Leader    string  `json:"leader_id"`
+}
+
+// WriteHistory writes the messages that read hands over in the format History. It leaves out those that have no words.
+func WriteHistory(out io.Writer, room chat.Room, read func(each func(chat.Message) error) error) error {
+	var rows uint64
+	return WriteObjects(out, JSON, func(each func([]byte) error) error {
+		return read(func(m chat.Message) error {
+			if !isLine(&m) || m.Unreadable || m.Deleted() || m.Forgotten() {
+				return nil
+			}
+			rows++
+			r := row{"SYSTEM", "", jsonline.ChangeWords(&m), float64(m.Time.UnixMilli()) / 1000, m.ID, m.Lamport, m.Origin, rows, m.Leader}
+			if m.Kind.Said() {
+				r.Type, r.Sender, r.Message = "CHAT", m.Author(), withFile(&m)
+			}
+			if room.State == chat.Archived && m.ClientID != "" { // the id that it came with
+				r.ID = m.ClientID
+			}
+			object, err := json.Marshal(r)
+			if err != nil {
+				return err
+			}
+			return each(inASCII(object))
+		})
+	})
+}
+
+// withFile returns the text of a message, behind the name of its file if that fits.
+func withFile(m *chat.Message) string {
+	if m.File != nil {
+		if text := strings.TrimSpace("[" + m.File.Name + "] " + m.Text); len(text) <= chat.MaxTextBytes {
+			return text
+		}
+	}
+	return m.Text
+}
+
+// inASCII escapes all other characters of an object, as the older programs did. They read a file in the system's encoding.
+func inASCII(object []byte) []byte {
+	var b bytes.Buffer
+	for _, r := range string(object) {
+		if r < utf8.RuneSelf {
+			b.WriteRune(r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			fmt.Fprintf(&b, `\u%04x`, unit)
+		}
+	}
+	return b.Bytes()
+}
