@@ -66,6 +66,7 @@ type result struct {
 	chats  []feed.Conversation
 	rows   [][]string  // of each chat, without the times
 	times  []time.Time // of all rows
+	ids    []string    // of all rows
 	report Report
 	doubt  *Doubt
 }
@@ -107,6 +108,9 @@ func (x *Export) collect(order Order) (r result, err error) {
 	err = x.format.conversations(order, func(c feed.Conversation, all messages) error {
 		var rows []string
 		err := all(func(m feed.Message) error {
+			if r.ids = append(r.ids, m.ID); c.Source == "whatsapp" {
+				m.ID = ""
+			}
 			text, err := row(&m)
 			rows, r.times = append(rows, text), append(r.times, m.Time)
 			return err
@@ -340,6 +344,13 @@ func TestNoNameLeadsOutOfTheExport(t *testing.T) {
 		}
 		r.has(t, 0, "Garden", append(slices.Repeat([]string{"Ana: [f is missing]"}, 7), "Ana: [f = fine]")...)
 	}
+}
+
+func TestWhatsAppAndSlackNameOnlyFilesRightBesideThem(t *testing.T) {
+	tree{"_chat.txt": "14/11/2023, 22:13 - Ana: taxes/a.pdf (file attached)\n", "taxes/a.pdf": "secret"}.read(t, "").has(t, 0, "Ana", "Ana: [taxes/a.pdf is missing]")
+	const day = `[{"ts": "1700000000", "user": "U1", "files": [{"id": "..", "name": "a"}, {"id": "F", "name": "../../a"}]}]`
+	tree{"users.json": "[]", "general/2023-11-14.json": day, "a": "secret"}.read(t, "general").
+		has(t, 0, "general", "1700000000 U1: [a is missing]", "1700000000/2 U1: [../../a is missing]")
 }
 
 func TestAFileThatNoNodeTakesIsLeftOutAndCounted(t *testing.T) {

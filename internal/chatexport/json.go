@@ -7,6 +7,8 @@ import (
 	"io"
 	"strings"
 
+	"golang.org/x/text/transform"
+
 	"tertulia/chat"
 	"tertulia/internal/charset"
 )
@@ -35,7 +37,7 @@ func (s *source) readJSON(name string, read func(*jsonReader) error) error {
 		return err
 	}
 	defer f.Close()
-	j := &jsonReader{name: name, text: charset.NewReader(f)}
+	j := &jsonReader{name: name, text: transform.NewReader(charset.NewReader(f), hexEscapes{})}
 	j.decoder = json.NewDecoder(j)
 	j.decoder.UseNumber()
 	if err := read(j); err != nil {
@@ -200,6 +202,30 @@ func (j *jsonReader) notJSON(line int) error {
 
 func (j *jsonReader) notMessage() error {
 	return chat.Errorf(chat.CodeInvalid, "%s has something that is not a message with a time, up to line %d.", j.name, j.line()).WithHint(formatsHint)
+}
+
+// hexEscapes makes \u0001 of \x01. Telegram writes control characters so, although JSON has no such escape.
+type hexEscapes struct{ transform.NopResetter }
+
+func (hexEscapes) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+	for read < len(src) {
+		from, _, _ := bytes.Cut(src[read:], []byte(`\`))
+		if from = from[:min(len(from), len(dst)-written)]; len(from) == 0 {
+			from = src[read:min(read+2, len(src))] // an escape
+		}
+		to := from
+		if string(from) == `\x` {
+			to = []byte(`\u00`)
+		}
+		switch {
+		case len(to) > len(dst)-written:
+			return written, read, transform.ErrShortDst
+		case string(from) == `\` && !atEOF:
+			return written, read, transform.ErrShortSrc
+		}
+		written, read = written+copy(dst[written:], to), read+len(from)
+	}
+	return written, read, nil
 }
 
 // scalar is a JSON string or number as text. Exports of different years have either for one field.

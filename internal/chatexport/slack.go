@@ -359,5 +359,9 @@ func (x *slackExport) file(f slackFile, dir string) *feed.File {
 	if name == "" {
 		return x.source.attach(string(cmp.Or(f.Title, "file")))
 	}
-	return x.source.attach(name, below(x.root, "__uploads/"+id+"/"+name), below(dir, "attachments/"+id+"-"+name), below(dir, id+"-"+name), below(dir, name))
+	places := []string{within(path.Join(dir, "attachments"), id+"-"+name), within(dir, id+"-"+name), within(dir, name)}
+	if uploads := within(path.Join(x.root, "__uploads"), id); uploads != "" {
+		places = slices.Insert(places, 0, within(uploads, name))
+	}
+	return x.source.attach(name, places...)
 }

@@ -302,6 +302,14 @@ func below(dir, name string) string {
 	return path.Join(dir, name)
 }
 
+// within returns the path of a file that lies right in a folder, or "" if name is more than the name of a file.
+func within(dir, name string) string {
+	if strings.ContainsAny(name, `/\`) {
+		return ""
+	}
+	return below(dir, name)
+}
+
 // folderName returns what a folder of the source is called.
 func (s *source) folderName(dir string) string {
 	if dir == "." {

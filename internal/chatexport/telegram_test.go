@@ -65,4 +65,10 @@ func TestEachChatOfATelegramAccountIsAnArchive(t *testing.T) {
 	}
 }
 
+func TestTelegramsOwnEscapesOfControlCharactersAreRead(t *testing.T) {
+	const times = 3000 // so that each escape meets the end of a buffer
+	export := `{"name": "Garden", "messages": [{"date_unixtime": "1700000000", "from": "Ana", "text": "` + strings.Repeat(`a\x0C\\x0C\"é`, times) + `"}]}`
+	tree{"result.json": export}.read(t, "").has(t, 0, "Garden", "Ana: "+strings.Repeat("a\f\\x0C\"é", times))
+}
+
 func FuzzTelegram(f *testing.F) { fuzz(f, "result.json", telegramChatSample, telegramAccount) }

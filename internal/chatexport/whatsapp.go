@@ -4,6 +4,8 @@ import (
 	"bufio"
 	"cmp"
 	"errors"
+	"fmt"
+	"hash/fnv"
 	"path"
 	"regexp"
 	"slices"
@@ -197,12 +199,16 @@ func (w *whatsApp) messages(order Order, emit func(feed.Message) error) error {
 		begins = 1    // its number
 		wall   time.Time
 		text   strings.Builder
+		ids    = mediaIDs{}
 	)
 	flush := func() error {
 		defer text.Reset()
 		m := feed.Message{System: true, Text: strings.TrimSpace(text.String())} // a title
 		if first != "" {
-			m = w.message(first, text.String())
+			var media bool
+			if m, media = w.message(first, text.String()); media {
+				m.ID = ids.next(m.Sender, wall)
+			}
 		} else if m.Text == "" {
 			return nil
 		}
@@ -232,23 +238,47 @@ func (w *whatsApp) messages(order Order, emit func(feed.Message) error) error {
 	return flush()
 }
 
-// message reads all that follows a stamp. line is the whole first line.
-func (w *whatsApp) message(line, all string) feed.Message {
+// mediaIDs names the messages with media by their sender and time, so that an export with media
+// brings the files to an archive that was made without. It has the last of each sender.
+type mediaIDs map[uint64]struct {
+	wall  time.Time
+	count int
+}
+
+func (ids mediaIDs) next(sender string, wall time.Time) string {
+	const maxSenders = 4096
+	hash := fnv.New64a()
+	hash.Write([]byte(sender))
+	last := ids[hash.Sum64()]
+	if !last.wall.Equal(wall) {
+		last.wall, last.count = wall, 0
+	}
+	if len(ids) == maxSenders {
+		clear(ids)
+	}
+	last.count++
+	ids[hash.Sum64()] = last
+	return fmt.Sprintf("%d-%x-%d", wall.Unix(), hash.Sum64(), last.count)
+}
+
+// message reads all that follows a stamp. line is the whole first line. media reports whether
+// the message came with a file, which the export may have omitted.
+func (w *whatsApp) message(line, all string) (m feed.Message, media bool) {
 	sender, text := cutSender(all)
 	text = withoutEdited(text)
 	if sender == "" || isMarked(text) && !isMarked(line) && (sender == w.group || isAbout(text, sender)) {
-		return feed.Message{System: true, Text: withoutMarks(text)}
+		return feed.Message{System: true, Text: withoutMarks(text)}, false
 	}
-	m := feed.Message{Sender: sender, Text: strings.TrimRightFunc(text, unicode.IsSpace)}
+	m = feed.Message{Sender: sender, Text: strings.TrimRightFunc(text, unicode.IsSpace)}
 	if file, caption := w.cutFile(text); file != "" {
-		m.Text, m.File = withoutMarks(caption), w.source.attach(counter.ReplaceAllString(file, "$1"), below(path.Dir(w.file), file))
+		m.Text, m.File = withoutMarks(caption), w.source.attach(counter.ReplaceAllString(file, "$1"), within(path.Dir(w.file), file))
 	} else if isOmitted(line, m.Text) {
 		w.source.report.Missing++
-		m.Text = withoutMarks(text)
+		m.Text, media = withoutMarks(text), true
 	} else if isMarked(text) {
 		m.Text = withoutMarks(text)
 	}
-	return m
+	return m, media || m.File != nil
 }
 
 // isAbout reports whether a text of WhatsApp's own names its sender, as in "Ana: Ana left", or says that the chat is encrypted.
@@ -341,7 +371,7 @@ var (
 // a file is told by the mark before it, by its name, or by lying beside the export.
 func (w *whatsApp) cutFile(text string) (file, caption string) {
 	named := func(file, words string) bool {
-		return slices.Contains(attachedWords, plainName(words)) || mediaName.MatchString(file) || w.source.has(below(path.Dir(w.file), file))
+		return slices.Contains(attachedWords, plainName(words)) || mediaName.MatchString(file) || w.source.has(within(path.Dir(w.file), file))
 	}
 	if strings.Contains(text, ">") {
 		if m := iosFile.FindStringSubmatch(text); m != nil && (m[1] != "" || named(withoutMarks(m[3]), m[2])) {

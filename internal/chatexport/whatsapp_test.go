@@ -132,6 +132,14 @@ func TestALongerExportIsTheSameChatAndAnotherChatIsNot(t *testing.T) {
 	}
 }
 
+func TestAnExportWithMediaHasTheIDsOfOneWithout(t *testing.T) {
+	const lines = "14/11/2023, 22:13 - Ana: FILE\n14/11/2023, 22:14 - Bob: FILE\n14/11/2023, 22:13 - Ana: FILE\n14/11/2023, 22:14 - Ana: FILE\n"
+	with, without := readChat(t, strings.ReplaceAll(lines, "FILE", "a.jpg (file attached)\nroses")), readChat(t, strings.ReplaceAll(lines, "FILE", "<Media omitted>"))
+	if !slices.Equal(with.ids, without.ids) || len(slices.Compact(slices.Sorted(slices.Values(with.ids)))) != 4 {
+		t.Error(with.ids, without.ids)
+	}
+}
+
 const android = `Our garden
 14/11/2023, 22:00 - Messages and calls are end-to-end encrypted. Tap to learn more.
 14/11/2023, 22:01 - Ana changed the subject from "Garden" to "Garden: 2024"
