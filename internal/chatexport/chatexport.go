@@ -122,7 +122,7 @@ func (x *Export) Import(ctx context.Context, node feed.Node, order Order) (Repor
 	}
 	var err error
 	if x.format == nil {
-		err = note(s.importHistory(node, x.file))
+		err = note(feed.ImportFile(ctx, node, s, x.file))
 	} else {
 		err = x.format.conversations(order, func(c feed.Conversation, all messages) error {
 			return note(feed.Import(ctx, node, c, all.sequence()))
@@ -132,15 +132,6 @@ func (x *Export) Import(ctx context.Context, node feed.Node, order Order) (Repor
 		err = errNoMessages
 	}
 	return s.report, err
-}
-
-func (s *source) importHistory(node feed.Node, name string) (chat.Room, uint64, error) {
-	f, err := s.open(name)
-	if err != nil {
-		return chat.Room{}, 0, err
-	}
-	defer f.Close()
-	return node.Import(s.ctx, stem(name), f)
 }
 
 // errEnough ends a reading early.

@@ -405,6 +405,16 @@ func TestOurOwnAndOlderHistoriesGoToTheNodeAsTheyAre(t *testing.T) {
 	}
 }
 
+func TestOurOwnExportBringsTheFolderBesideIt(t *testing.T) {
+	files := tree{"lobby.jsonl": `{"type":"chat","sender":"Ana","message":"hi","timestamp":1700000000,"msg_id":"a"}`, "lobby_files/other.jpg": "x"}
+	for _, path := range []string{files.write(t, ""), tree{"a.zip": files.zipped()}.write(t, "a.zip")} {
+		var n node
+		if _, err := importInto(t, &n, path); err != nil || len(n.got) != 1 || !strings.HasPrefix(n.got[0], "tertulia feed") {
+			t.Errorf("the node got %q, %v; want the stream that can carry files", n.got, err)
+		}
+	}
+}
+
 func TestAnImportThatFailsReportsWhatWasComplete(t *testing.T) {
 	day := samples["2023-11-14.json"]
 	report, err := importInto(t, new(node), tree{"a/2023-11-14.json": day, "full/2023-11-14.json": day, "z/2023-11-14.json": day}.write(t, ""))

@@ -113,7 +113,7 @@ func (s *source) exportsAmong(files []string) (exports []string, refusal error) 
 
 // kindOf tells the kind of a file by its content.
 func (s *source) kindOf(name string) (kind, error) {
-	f, err := s.open(name)
+	f, err := s.Open(name)
 	if err != nil {
 		return kindUnknown, err
 	}

@@ -32,7 +32,7 @@ var errRow = errors.New("chatexport: a value is too large")
 
 // readJSON has read take the one value of a file.
 func (s *source) readJSON(name string, read func(*jsonReader) error) error {
-	f, err := s.open(name)
+	f, err := s.Open(name)
 	if err != nil {
 		return err
 	}

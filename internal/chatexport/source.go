@@ -225,9 +225,9 @@ func unreadable(name string, cause error) error {
 	return chat.Errorf(chat.CodeInvalid, "%s is damaged or not complete.", name).WithHint("It was not copied whole. Copy or export it again.")
 }
 
-// stat returns the size of an ordinary file, and whether there is one of this name.
-func (s *source) stat(name string) (size int64, found bool) {
-	info, err := fs.Stat(s.files, name)
+// size returns the size of an ordinary file, and whether there is one of this name.
+func (s *source) size(name string) (size int64, found bool) {
+	info, err := s.Stat(name)
 	if err != nil || !info.Mode().IsRegular() {
 		return 0, false
 	}
@@ -235,12 +235,21 @@ func (s *source) stat(name string) (size int64, found bool) {
 }
 
 func (s *source) has(name string) bool {
-	_, found := s.stat(name)
+	_, found := s.size(name)
 	return found
 }
 
-// open returns a file whose errors are sentences.
-func (s *source) open(name string) (io.ReadCloser, error) {
+// Stat implements [fs.StatFS].
+func (s *source) Stat(name string) (fs.FileInfo, error) {
+	info, err := fs.Stat(s.files, name)
+	if err != nil { // also a link that leads outside
+		return nil, fs.ErrNotExist
+	}
+	return info, nil
+}
+
+// Open returns a file whose errors are sentences.
+func (s *source) Open(name string) (fs.File, error) {
 	f, err := s.files.Open(name)
 	if err != nil {
 		return nil, unreadable(name, err)
@@ -270,10 +279,10 @@ func (f *sourceFile) Read(b []byte) (int, error) {
 func (s *source) attach(name string, places ...string) *feed.File {
 	file := &feed.File{Name: name}
 	for _, place := range places {
-		size, found := s.stat(place)
+		size, found := s.size(place)
 		if !found {
 			place = norm.NFC.String(place)
-			size, found = s.stat(place)
+			size, found = s.size(place)
 		}
 		switch {
 		case !found:
@@ -286,7 +295,7 @@ func (s *source) attach(name string, places ...string) *feed.File {
 			if s.attachedBytes += size; s.attachedBytes > s.maxAttachedBytes {
 				return nil, tooMuchUnpacked(s.maxAttachedBytes)
 			}
-			return s.open(place)
+			return s.Open(place)
 		}
 		return file
 	}

@@ -87,7 +87,7 @@ func openWhatsApp(s *source, file string) (*whatsApp, error) {
 
 // lines calls each for every line. at is nil unless the line begins with a stamp in the style of the first.
 func (w *whatsApp) lines(each func(number int, line string, at *stamp, rest string) error) error {
-	f, err := w.source.open(w.file)
+	f, err := w.source.Open(w.file)
 	if err != nil {
 		return err
 	}
