@@ -116,7 +116,7 @@ func (a *answers) passphrase() (string, error) {
 	line, err := a.line()
 	alone, wrong := charset.Decode(a.raw.Bytes())
 	if err == nil && wrong == nil && strings.TrimSpace(alone) == line || chat.CodeOf(err) == chat.CodeInvalid && wrong != nil {
-		return a.raw.String(), nil
+		return a.raw.String(), nil //nolint:nilerr // bytes that are no text may open an old lock; datakey refuses them for a new one
 	}
 	return line, err
 }
