@@ -34,6 +34,16 @@ func TestAnInviteInTheSheetOfANewConversationAsksWhetherToJoin(t *testing.T) {
 	}
 }
 
+func TestAnInviteFromAQuotedMailAsksWhetherToJoin(t *testing.T) {
+	_, s := inRooms(t)
+	s.win.dialogs.rooms.AskNewRoom()
+	link := fakenode.SomeInvite(time.Time{})
+	sheetstest.OnTop[*kit.Entry](s)[0].SetText("> T" + link[1:40] + " > " + link[40:50] + "\u200b" + link[50:])
+	if b := s.Button(phrase.Join); b == nil || b.Disabled() {
+		t.Error("nothing offers to join")
+	}
+}
+
 func TestAfterAWordOnAMissingNameOneCanTypeIt(t *testing.T) {
 	s := newStage(t, fakenode.New())
 	o := s.win.onboarding
