@@ -98,7 +98,7 @@ var closed = []struct {
 	{"chat/emoji", nil, nil},
 	{"chat/emoji/catalog", []string{"chat/search"}, nil},
 	{"chat/weblink", nil, nil},
-	{"chat/search", []string{"chat", "chat/weblink"}, []string{"golang.org/x/text"}},
+	{"chat/search", []string{"chat", "internal/typed", "chat/weblink"}, []string{"golang.org/x/text"}},
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
 	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image"}},
 	{"chat/jsonline", []string{"chat"}, nil},

@@ -3,22 +3,50 @@ package search
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/typed"
+)
+
+var (
+	filter   = regexp.MustCompile(`(?:^|\s)(from|has|since|until|on):("[^"]+"?|\S+)`)
+	nextWord = regexp.MustCompile(`\S+`)
 )
 
 // Parse adds a typed line to q. The line has words, and filters such as has:file or from:"Ana Maria".
 func Parse(q *chat.SearchQuery, line string, now time.Time) error {
-	filter := regexp.MustCompile(`(?:^|\s)(from|has|since|until|on):("[^"]+"?|\S+)`)
-	for _, found := range filter.FindAllStringSubmatch(line, -1) {
-		if err := Filter(q, found[1], strings.Trim(found[2], `"`), now); err != nil {
+	var words strings.Builder
+	for {
+		at := filter.FindStringSubmatchIndex(line)
+		if at == nil {
+			q.Text = strings.TrimSpace(words.String() + line)
+			return nil
+		}
+		name, end := line[at[2]:at[3]], at[1]
+		if name != "from" && name != "has" {
+			end = dayEnd(line, at[4], end, now)
+		}
+		if err := Filter(q, name, strings.Trim(line[at[4]:end], `"`), now); err != nil {
 			return err
 		}
+		words.WriteString(line[:at[0]])
+		line = line[end:]
 	}
-	q.Text = strings.TrimSpace(filter.ReplaceAllString(line, ""))
-	return nil
+}
+
+// dayEnd returns where the value of a filter ends that is line[from:to] so far. A day may have more
+// words, as in on:14 de novembro de 2023.
+func dayEnd(line string, from, to int, now time.Time) int {
+	const moreWords = 4
+	for _, word := range slices.Backward(nextWord.FindAllStringIndex(line[to:], moreWords)) {
+		if _, err := typed.Day(line[from:to+word[1]], now); err == nil {
+			return to + word[1]
+		}
+	}
+	return to
 }
 
 // Filter sets one of the filters from, has, since, until and on. The last three name a day in the
@@ -32,21 +60,15 @@ func Filter(q *chat.SearchQuery, name, value string, now time.Time) error {
 		q.Has = chat.Content(value)
 		return q.Has.Check()
 	}
-	switch value {
-	case "today":
-		value = now.Format(time.DateOnly)
-	case "yesterday":
-		value = now.AddDate(0, 0, -1).Format(time.DateOnly)
-	}
-	day, err := time.ParseInLocation(time.DateOnly, value, now.Location())
+	day, err := typed.Day(value, now)
 	if err != nil {
-		return chat.Errorf(chat.CodeInvalid, "%q is not a day.", value).WithHint("Write %s, today or yesterday.", now.Format(time.DateOnly))
+		return err
 	}
 	if name != "until" {
 		q.Since = day
 	}
 	if name != "since" {
-		q.Until = day.AddDate(0, 0, 1)
+		q.Until = typed.NextDay(day)
 	}
 	return nil
 }

@@ -16,6 +16,9 @@ func TestFiltersStandAmongTheWords(t *testing.T) {
 		`soup from:"Ana Maria" hot has:link`: {Text: "soup hot", From: "Ana Maria", Has: chat.HasLink},
 		`from:@Bob on:yesterday`:             {From: "Bob", Since: day(9), Until: day(10)},
 		`since:2026-03-01 until:today`:       {Since: day(1), Until: day(11)},
+		`a since:Mar 1 2026 until:Hoje b`:    {Text: "a b", Since: day(1), Until: day(11)},
+		`on:2 de março de 2026 3 soups`:      {Text: "3 soups", Since: day(2), Until: day(3)},
+		`since:7 days`:                       {Since: day(3)},
 		`reason:x from: 12:30`:               {Text: "reason:x from: 12:30"},
 	} {
 		var q chat.SearchQuery
@@ -23,7 +26,7 @@ func TestFiltersStandAmongTheWords(t *testing.T) {
 			t.Errorf("%s: %+v, %v", line, q, err)
 		}
 	}
-	for _, line := range []string{"has:soup", "on:2026-02-30"} {
+	for _, line := range []string{"has:soup", "on:2026-02-30", "on:01/02/2026"} {
 		if err := Parse(&chat.SearchQuery{}, line, now); chat.CodeOf(err) != chat.CodeInvalid {
 			t.Errorf("%s: %v", line, err)
 		}

@@ -3,6 +3,7 @@
 package finder
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
+	"tertulia/internal/typed"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheets"
@@ -38,8 +40,11 @@ func (s *Search) SearchRoom(text string) {
 }
 
 // ask searches for q and what is typed; use gets what is found, unless another search was begun since.
-func (s *Search) ask(q chat.SearchQuery, typed string, use func([]chat.Message)) {
-	if search.Parse(&q, typed, s.Calls.Now()) != nil { // a filter that is half typed finds nothing
+func (s *Search) ask(q chat.SearchQuery, line string, use func([]chat.Message)) {
+	if err := search.Parse(&q, line, s.Calls.Now()); err != nil { // a filter that is half typed finds nothing
+		if _, two := errors.AsType[typed.AmbiguousError](err); two {
+			s.Notice.Fail(err)
+		}
 		q = chat.SearchQuery{}
 	}
 	q.Limit = MaxHits
