@@ -7,6 +7,7 @@ import (
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
+	"tertulia/internal/userfile"
 )
 
 // Export calls each for every final message of a room, oldest first, with its JSON object, until
@@ -34,6 +35,9 @@ func (c *Client) Import(ctx context.Context, name string, file io.Reader) (room 
 
 // AddFile gives the node a file. A chat.Draft names it by what this returns.
 func (c *Client) AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error) {
+	if err := userfile.MaySendFrom(name, file); err != nil {
+		return "", err
+	}
 	resp, err := upload(ctx, c.service.AddFile, file, func(part []byte) *pb.AddFileRequest {
 		return &pb.AddFileRequest{Name: name, Data: part, KeepMetadata: o.KeepMetadata}
 	})

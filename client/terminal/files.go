@@ -20,6 +20,7 @@ import (
 	"tertulia/client"
 	"tertulia/internal/received"
 	"tertulia/internal/sending"
+	"tertulia/internal/userfile"
 )
 
 // fileLine says where the file of a message is now.
@@ -53,6 +54,9 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 		return nil, unreadable(path, err)
 	}
 	defer file.Close()
+	if err := userfile.MaySendFrom(path, file); err != nil {
+		return nil, err
+	}
 	content := bufio.NewReader(io.TeeReader(file, t.meter(in)))
 	var uncleaned chat.Uncleaned
 	o := chat.FileOptions{KeepMetadata: in.command == "/original", Uncleaned: new(chat.Uncleaned)}

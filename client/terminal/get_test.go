@@ -2,6 +2,8 @@ package terminal_test
 
 import (
 	"context"
+	"errors"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -58,4 +60,18 @@ func TestAPersonIsToldToStayOnlineForAFile(t *testing.T) {
 	p.until("lobby> ▮")
 	p.press("/file a.txt" + enter)
 	p.until("No member has all of a.txt yet. Stay online")
+}
+
+func TestAFolderAndAFileThatIsTooLargeAreNamedAndNotRead(t *testing.T) {
+	inFolder(t)
+	if err := errors.Join(os.Mkdir("holiday", 0o700), os.Truncate("a.txt", 1<<30+1)); err != nil {
+		t.Fatal(err)
+	}
+	v := talk(t, apitest.Serve(t, apitest.New()), terminal.Config{JSON: true})
+	for path, want := range map[string]string{"holiday": "holiday is a folder, not a file.", "a.txt": "a.txt is too large: a file may have 1 GiB."} {
+		v.say(`{"file":"` + path + `"}`)
+		if e := v.until("error"); e["message"] != want || e["hint"] == nil {
+			t.Errorf("%s: %v", path, e)
+		}
+	}
 }

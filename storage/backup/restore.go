@@ -13,6 +13,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/userfile"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 	"tertulia/storage/files"
@@ -81,6 +82,9 @@ func Unpack(ctx context.Context, dir string, r io.Reader, secret string, access 
 
 // UnpackFile is Unpack for the backup in the file name.
 func UnpackFile(ctx context.Context, dir, name, secret string, access datakey.Access) error {
+	if err := userfile.NoFolder(name); err != nil {
+		return err
+	}
 	f, err := os.Open(name)
 	if err != nil {
 		return chat.Errorf(chat.CodeNotFound, "The backup %s cannot be read.", name).WithCause(err)

@@ -77,7 +77,7 @@ func (l Lock) recipients() ([]age.Recipient, error) {
 // MaySave returns an error if something is in the way of a backup in the file name.
 func MaySave(name string, replace bool) error {
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
-		return chat.Errorf(chat.CodeConflict, "%s is a directory.", name).WithHint("Name a file in it, such as %s.", filepath.Join(name, "tertulia.age"))
+		return chat.Errorf(chat.CodeConflict, "%s is a folder, not a file.", name).WithHint("Name a file in it, such as %s.", filepath.Join(name, "tertulia.age"))
 	}
 	if _, err := os.Lstat(name); err == nil && !replace {
 		return chat.Errorf(chat.CodeConflict, "There is already a file %s.", name).WithHint("Take another name, or write over it with --replace.")

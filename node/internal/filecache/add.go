@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
+	"tertulia/internal/userfile"
 	"tertulia/node/internal/naming"
 	"tertulia/node/photo"
 	"tertulia/ordering"
@@ -35,6 +36,9 @@ func (c *Cache) Restore(ctx context.Context, f *ordering.File, r io.Reader) erro
 
 // Keep keeps a new file, and returns what a line says of it.
 func (c *Cache) Keep(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (*ordering.File, error) {
+	if err := userfile.MaySendFrom(naming.OfFile(name), r); err != nil {
+		return nil, err
+	}
 	f := addedFile{store: c.Store}
 	err := f.add(ctx, r)
 	if err == nil {
@@ -42,7 +46,7 @@ func (c *Cache) Keep(ctx context.Context, name string, r io.Reader, o chat.FileO
 	}
 	switch {
 	case errors.Is(err, files.ErrTooLarge):
-		return nil, chat.Errorf(chat.CodeInvalid, "%s is too large: a file may have 1 GiB.", naming.OfFile(name)).WithHint("Send it in parts.")
+		return nil, userfile.TooLarge(naming.OfFile(name))
 	case err != nil:
 		return nil, storage.FileError(c.host.Dir, err)
 	}

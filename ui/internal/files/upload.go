@@ -14,12 +14,12 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
+	"tertulia/internal/userfile"
 	"tertulia/ui/internal/pictures"
 )
 
 const (
-	maxFile       = 1 << 30 // bytes
-	maxUploads    = 50      // files in one sheet
+	maxUploads    = 50 // files in one sheet
 	progressEvery = 100 * time.Millisecond
 )
 
@@ -36,13 +36,14 @@ type Upload struct {
 // fileUpload looks at a file.
 func fileUpload(path string) (*Upload, error) {
 	info, err := os.Stat(path)
+	if err == nil {
+		err = userfile.MaySend(filepath.Base(path), info)
+	}
 	switch {
 	case err != nil:
 		return nil, err
 	case !info.Mode().IsRegular():
-		return nil, chat.Errorf(chat.CodeInvalid, "%s is not a file.", filepath.Base(path)).WithHint("To send a folder, send the files in it.")
-	case info.Size() > maxFile:
-		return nil, chat.Errorf(chat.CodeInvalid, "%s is too large: a file may have 1 GiB.", filepath.Base(path)).WithHint("Send it in parts.")
+		return nil, chat.Errorf(chat.CodeInvalid, "%s is not a file.", filepath.Base(path))
 	}
 	u := &Upload{File: chat.File{Name: filepath.Base(path), Size: info.Size()}, open: func() (io.ReadCloser, error) { return os.Open(path) }}
 	head, err := u.read(picture.HeadBytes)

@@ -12,6 +12,7 @@ import (
 
 	"tertulia/chat/picture"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/userfile"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheets"
@@ -54,6 +55,9 @@ func (d *Dialogs) PortraitSetting(notice func() *kit.Notice) fyne.CanvasObject {
 func portraitFrom(path string) ([]byte, error) {
 	if path == "" {
 		return nil, nil
+	}
+	if err := userfile.NoFolder(path); err != nil {
+		return nil, err
 	}
 	file, err := os.Open(path)
 	if err != nil {
