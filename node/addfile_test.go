@@ -58,3 +58,32 @@ func TestAnUploadThatEndsEarlyIsNoFile(t *testing.T) {
 		t.Errorf("it ended with %v", err)
 	}
 }
+
+func TestARepeatedUploadIsADuplicate(t *testing.T) {
+	t.Parallel()
+	a := start(t, loopback(t, "n1"))
+	a.create(lobby)
+	send := func(id, data string) (chat.Sent, error) {
+		file := must(a.AddFile(t.Context(), "f", strings.NewReader(data), chat.FileOptions{}))(t)
+		return a.Send(t.Context(), chat.Draft{Room: lobby, File: file, ClientID: id})
+	}
+	all := map[string]string{"long": strings.Repeat("x", 600_000), "photo": "\xff\xd8\xff\xfe\x00\x08GPS 12\xff\xd9", "empty": ""}
+	first := map[string]string{}
+	for id, data := range all {
+		first[id] = must(send(id, data))(t).ID
+	}
+	for range 2 {
+		for id, data := range all {
+			if again, err := send(id, data); !again.Duplicate || again.ID != first[id] {
+				t.Errorf("%s again: %+v, %v", id, again, err)
+			}
+		}
+		if _, err := send("long", all["long"][1:]+"y"); chat.CodeOf(err) != chat.CodeConflict {
+			t.Errorf("another file: %v", err)
+		}
+		if err := os.RemoveAll(filepath.Join(a.cfg.Dir, files.Dir)); err != nil { // the first one need not be here
+			t.Fatal(err)
+		}
+		a = a.restart()
+	}
+}

@@ -85,6 +85,11 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 	if err != nil {
 		return replica.Message{}, err
 	}
+	if file != nil && d.ClientID != "" {
+		if p.File, err = s.firstUpload(ctx, r, people.PersonKey(key), d.ClientID, file); err != nil {
+			return replica.Message{}, err
+		}
+	}
 	kind := ordering.LineMessage
 	if d.Kind.Changes() {
 		if kind, err = s.mayChange(ctx, r, &d, about, people.PersonKey(key)); err != nil {
@@ -113,6 +118,17 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 		m.WallMS = d.Written.UnixMilli()
 	}
 	return m, nil
+}
+
+// firstUpload returns the file that was sent under a client id, if f repeats it, and else f. The
+// room knows a repeated message by its hash, which covers the file's key.
+func (s *Sender) firstUpload(ctx context.Context, r *replica.Room, by ordering.PersonKey, id string, f *ordering.File) (*ordering.File, error) {
+	row, _, _ := s.host.Store.Client(ctx, r.ID, by, id) // the room reads it again, and tells an error
+	same, err := s.cache.Repeats(f, row.Line.File)
+	if same {
+		return row.Line.File, nil
+	}
+	return f, err
 }
 
 // checkDraft returns an error if a draft cannot be sent anywhere.

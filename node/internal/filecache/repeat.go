@@ -1,0 +1,20 @@
+package filecache
+
+import (
+	"tertulia/ordering"
+	"tertulia/storage"
+	"tertulia/storage/files"
+)
+
+// Repeats reports whether f, which is here, is the file earlier that was added once more. Each has
+// its own key, and so its own id.
+func (c *Cache) Repeats(f, earlier *ordering.File) (bool, error) {
+	if earlier == nil || *f == *earlier || f.Name != earlier.Name || f.Size != earlier.Size {
+		return false, nil
+	}
+	same, err := c.Store.Same(files.ID(f.ID), f.Key, files.ID(earlier.ID), earlier.Key)
+	if err != nil {
+		return false, storage.FileError(c.host.Dir, err)
+	}
+	return same, nil
+}
