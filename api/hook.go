@@ -1,17 +1,18 @@
 package api
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
-	"html"
 	"log/slog"
 	"net/http"
-	"net/url"
-	"regexp"
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/charset"
+	"tertulia/internal/slack"
 )
 
 // HookPath is where an incoming webhook is served: its token follows.
@@ -51,89 +52,44 @@ func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 	return mux
 }
 
-// hookDraft reads a message as text, as JSON, or as a form with JSON in `payload`. In JSON
-// it understands what programs send to Slack.
+// slackFields are the fields of a form for Slack. The first three say something; most others are not used.
+var slackFields = strings.Fields(`text blocks attachments client_id mrkdwn
+	username channel token icon_emoji icon_url link_names parse unfurl_links unfurl_media thread_ts as_user`)
+
+// hookDraft reads a message as text, or as programs send it to Slack: JSON, a form, or a form with
+// JSON in `payload`.
 func hookDraft(r *http.Request) (chat.Draft, error) {
 	body, err := readBody(r)
 	if err != nil {
 		return chat.Draft{}, err
 	}
-	if form, err := url.ParseQuery(string(body)); err == nil && form.Has("payload") {
-		body = []byte(form.Get("payload"))
+	f, err := readPairs(body, "payload") // whatever the request calls its body
+	if f == nil && err == nil {
+		f, err = readForm(r, body, slackFields[:3]...)
 	}
-	if !isJSON(r, body) {
+	payload, packed := f["payload"]
+	switch unescaped := bytes.TrimPrefix(body, []byte("payload=")); {
+	case err != nil:
+	case packed && !strings.HasPrefix(strings.TrimSpace(payload), "{"):
+		return chat.Draft{Text: payload}, nil
+	case packed && !json.Valid([]byte(payload)): // curl -d leaves an & as it is
+		body = unescaped
+	case packed:
+		body = []byte(payload)
+	case f != nil:
+		body, err = f.asJSON(slackFields...)
+	case !isJSON(r, body):
 		return chat.Draft{Text: string(body)}, nil
 	}
+	if err = cmp.Or(err, charset.CheckJSON(body)); err != nil {
+		return chat.Draft{}, err
+	}
 	var said struct {
-		slackMessage
+		slack.Message
 		ClientID string `json:"client_id"`
 	}
 	if err := json.Unmarshal(body, &said); err != nil {
 		return chat.Draft{}, notJSON(err)
 	}
-	return chat.Draft{Text: said.words(), ClientID: said.ClientID}, nil
-}
-
-// slackMessage is the part of a message for Slack that has words.
-type slackMessage struct {
-	Text        string       `json:"text"`
-	Blocks      []slackBlock `json:"blocks"`
-	Attachments []struct {
-		Fallback string       `json:"fallback"`
-		Pretext  string       `json:"pretext"`
-		Title    string       `json:"title"`
-		Link     string       `json:"title_link"`
-		Text     string       `json:"text"`
-		Blocks   []slackBlock `json:"blocks"`
-		Fields   []struct {
-			Title string `json:"title"`
-			Value any    `json:"value"`
-		} `json:"fields"`
-	} `json:"attachments"`
-}
-
-type slackBlock struct {
-	Text struct {
-		Text string `json:"text"`
-	} `json:"text"`
-}
-
-// slackLink matches <https://example.org|a name> and <https://example.org>.
-var slackLink = regexp.MustCompile(`<((?:https?://|mailto:)[^|>\s]+)(?:\|([^>]*))?>`)
-
-// words returns the message as plain text.
-func (m *slackMessage) words() string {
-	var parts []string
-	add := func(texts ...string) {
-		for _, text := range texts {
-			if strings.TrimSpace(text) != "" {
-				parts = append(parts, text)
-			}
-		}
-	}
-	blocks := func(all []slackBlock) {
-		for _, b := range all {
-			add(b.Text.Text)
-		}
-	}
-	add(m.Text)
-	if m.Text == "" { // else it says the same as the blocks
-		blocks(m.Blocks)
-	}
-	for _, a := range m.Attachments {
-		before := len(parts)
-		add(a.Pretext, strings.TrimSpace(a.Title+" "+a.Link), a.Text)
-		for _, f := range a.Fields {
-			add(fmt.Sprintf("%s: %v", f.Title, f.Value))
-		}
-		blocks(a.Blocks)
-		if len(parts) == before {
-			add(a.Fallback)
-		}
-	}
-	text := slackLink.ReplaceAllStringFunc(strings.Join(parts, "\n"), func(link string) string {
-		part := slackLink.FindStringSubmatch(link)
-		return strings.TrimSpace(part[2] + " " + part[1])
-	})
-	return html.UnescapeString(text)
+	return chat.Draft{Text: slack.Names{}.Words(said.Message), ClientID: said.ClientID}, nil
 }

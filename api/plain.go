@@ -125,8 +125,8 @@ func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft
 	return jsonline.Write(w, line)
 }
 
-// plainDraft reads the message that a request has: its body is the text, or JSON. What
-// JSON does not say may stand in the query.
+// plainDraft reads the message that a request has: its body is the text, JSON or a form. What
+// the body does not say may stand in the query.
 func plainDraft(r *http.Request) (chat.Draft, error) {
 	q, err := query(r, "username", "reply_to", "client_id", "until")
 	if err != nil {
@@ -141,7 +141,15 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 		*jsonline.Said
 		Until string `json:"until"`
 	}{&said, q.Get("until")}
-	if isJSON(r, body) {
+	saying := []string{"text", "edit", "delete", "react", "pin", "forward"}
+	f, err := readForm(r, body, saying...)
+	if err == nil && f != nil {
+		body, err = f.asJSON(append(saying, "username", "reply_to", "client_id", "until", "emoji", "on", "to")...)
+	}
+	if err != nil {
+		return chat.Draft{}, err
+	}
+	if f != nil || isJSON(r, body) {
 		said.Text = ""
 		if err := json.Unmarshal(body, &asked); err != nil {
 			return chat.Draft{}, notJSON(err)
@@ -161,7 +169,11 @@ func botDraft(said jsonline.Said, until string) (chat.Draft, error) {
 
 // readBody returns the body of a request without line breaks at its end.
 func readBody(r *http.Request) ([]byte, error) {
-	body, err := io.ReadAll(http.MaxBytesReader(nil, r.Body, maxRequestBytes))
+	var body []byte
+	var err error = &http.MaxBytesError{}
+	if r.ContentLength <= maxRequestBytes || r.Header.Get("Expect") == "" { // a client that is sending would miss an early answer
+		body, err = io.ReadAll(http.MaxBytesReader(nil, r.Body, maxRequestBytes))
+	}
 	if _, long := errors.AsType[*http.MaxBytesError](err); long {
 		return nil, chat.Errorf(chat.CodeInvalid, "The request is longer than %d bytes.", maxRequestBytes).WithHint("Send the text in parts.")
 	} else if err != nil {
@@ -178,7 +190,7 @@ func notJSON(err error) error {
 // unless it is told otherwise.
 func isJSON(r *http.Request, body []byte) bool {
 	kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
-	return kind == "application/json" || kind == "application/x-www-form-urlencoded" && bytes.HasPrefix(body, []byte("{")) && json.Valid(body)
+	return kind == "application/json" || kind == urlencoded && bytes.HasPrefix(body, []byte("{")) && json.Valid(body)
 }
 
 // query returns the parameters of a request, and refuses those that are not known: with a

@@ -7,6 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/userfile"
 )
 
 // addPlain sends a file: the body of the request.
@@ -17,6 +18,12 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 	}
 	if q.Get("name") == "" {
 		return chat.Errorf(chat.CodeInvalid, "The file has no name.").WithHint("Name it in the address: files?name=plan.pdf")
+	}
+	if r.ContentLength > userfile.MaxBytes { // a client that waits for "100 Continue" sends nothing
+		return userfile.TooLarge(q.Get("name"))
+	}
+	if kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); kind == formData {
+		return chat.Errorf(chat.CodeInvalid, "The file is the body of the request, not a part of a form.").WithHint("Use curl --data-binary @FILE instead of -F.")
 	}
 	release, err := s.open()
 	if err != nil {

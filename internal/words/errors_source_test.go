@@ -17,7 +17,7 @@ import (
 var (
 	reachWindow = []string{"api", "chat", "cli/internal/attach", "cli/internal/serve/api.go", "client", "desktop", "gui.go", "internal", "node", "storage", "ui"}
 	// But these speak only to programs or to the terminal.
-	neverInWindow = []string{"api/apitest", "api/hook.go", "api/plain.go", "api/plainfile.go", "api/tertulia", "client/bench", "client/terminal", "internal/fakenode"}
+	neverInWindow = []string{"api/apitest", "api/form.go", "api/hook.go", "api/plain.go", "api/plainfile.go", "api/tertulia", "client/bench", "client/terminal", "internal/fakenode"}
 )
 
 // usage is a place in the source that gives an error its message or its hint.
