@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/spf13/cobra"
 
 	"tertulia/cli/internal/command"
 	"tertulia/client"
@@ -50,6 +53,12 @@ func TestMistakesAreAnsweredWithASentenceThatHelps(t *testing.T) {
 		{"--headless --log error --listen 0.0.0.0:4001 --data " + dir + "/new", `The node cannot listen on "0.0.0.0:4001": that is no address.`, "An address is written as /ip4/0.0.0.0/tcp/4001 or /ip4/0.0.0.0/udp/4001/quic-v1."},
 		{"--headless --leader-hold soon", `--leader-hold cannot be "soon".`, "It takes a time, as 90s, 30m or 24h."},
 		{"--headless --join @nowhere", "The link cannot be read from nowhere.", "There is no such file."},
+		{"invite --expires 6M", `"6M" can mean 6min or 6months.`, "Write the one that you mean."},
+		{"search --since 01/02/2024", `"01/02/2024" can mean 2024-02-01 or 2024-01-02.`, "Write the one that you mean."},
+		{"chat --wait 1min --until x", "--until is `sent` or `final`, not `x`.", ""},
+		{"bench --interval 0,1sec --csv " + dir, dir + " is a folder, not a file.", "Name a file in it."},
+		{"--headless --api 8081", `--api has no address "8081".`, "An address is host and port, as 127.0.0.1:8080."},
+		{"--headless --metrics 9465", `--metrics has no address "9465".`, "An address is host and port, as 127.0.0.1:8080."},
 		{"--json", "--json needs --headless.", ""},
 	} {
 		code, out, told := commands.Run(t, strings.Fields(c.args)...)
@@ -91,6 +100,7 @@ func TestCommandsToCopyAskTheSameNode(t *testing.T) {
 		{"chat --data /x", "If it was not you at another computer, see who it was: tertulia members 0f", "If it was not you at another computer, see who it was: tertulia members --data /x 0f"},
 		{"status --data /x", "Compare: tertulia verify FILE OTHER", "Compare: tertulia verify FILE OTHER"},
 		{"status --data /x", "See: tertulia --help", "See: tertulia --help"},
+		{"status --config c", "See: tertulia status", "See: tertulia status --config c"},
 		{"status --connect @link", "See: tertulia status", "See: tertulia status --connect @link"},
 		{"status --connect tertulia-attach:secret", "See: tertulia status", "See: tertulia status --connect @FILE"},
 	} {
@@ -101,5 +111,61 @@ func TestCommandsToCopyAskTheSameNode(t *testing.T) {
 	env := command.Env{Name: "tertulia", Args: []string{"chat", "--data", "my data", "--", "--data", "x"}, Commands: commands}
 	if got, want := env.Adapt("tertulia status"), "tertulia status --data "+client.ShellWord("my data"); got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestEveryCommandWithDataTakesItFromTheSettings(t *testing.T) {
+	config := filepath.Join(t.TempDir(), "config.toml")
+	if err := os.WriteFile(config, []byte("data = '"+config+"'\njson = true\nheadless = true\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	var walk func(cmd *cobra.Command)
+	walk = func(cmd *cobra.Command) {
+		for _, sub := range cmd.Commands() {
+			walk(sub)
+		}
+		if cmd.Flags().Lookup("data") == nil {
+			return
+		}
+		if cmd.Flags().Lookup("config") == nil {
+			t.Fatalf("%s has no --config", cmd.CommandPath())
+		}
+		if cmd.Name() == "install" { // it hands the file to the service
+			return
+		}
+		env := command.Env{Getenv: func(name string) (string, bool) { return config, name == "TERTULIA_CONFIG" }}
+		err := env.Action(func(context.Context, []string) error { return nil })(cmd, nil)
+		if json := cmd.Flag("json"); cmd.HasParent() && (err != nil || cmd.Flag("data").Value.String() != config || json != nil && json.Changed) {
+			t.Errorf("%s has the data in %s: %v", cmd.CommandPath(), cmd.Flag("data").Value, err)
+		}
+	}
+	walk(Commands())
+	other := filepath.Join(config, "other")
+	for dir, args := range map[string][]string{config: {"status"}, other: {"rooms", "list", "--data", other}} {
+		if _, _, told := commands.Run(t, append(args, "--config", config)...); !strings.HasPrefix(told, dir+" is not a directory.") {
+			t.Errorf("%s tells %s", args, told)
+		}
+	}
+}
+
+func TestFlagsOfTheOlderProgramsAreAnsweredWithOurCommands(t *testing.T) {
+	for args, want := range map[string][]string{
+		"--id 2 --port=50052 --peers 1:localhost:50051": {
+			": tertulia --headless --data node-2 --node-id 2 --port 50052 --bootstrap --ordering leader\n",
+			": tertulia --headless --data node-2 --node-id 2 --port 50052 --join INVITE\n",
+		},
+		"--peers a b": {"--peers is a flag of an older chat program.", " --data node-1 --join INVITE\n"},
+		"chat --bootstrap --node-port=5001 --node-id a;b --username Ana --data d": {
+			": tertulia --headless --data d --node-id " + client.ShellWord("a;b") + " --port 5001 --bootstrap\n", ": tertulia chat --data d --username Ana\n",
+		},
+		"chat --servers a:1,b:2 --username Ana": {": tertulia attach-link --username Ana\n", ": tertulia chat --connect LINK,LINK\n"},
+		"status --id 1":                         {"has no flag --id."},
+	} {
+		code, out, told := commands.Run(t, strings.Fields(args)...)
+		for _, line := range want {
+			if code != command.ExitUsage || out != "" || !strings.Contains(told, line) {
+				t.Errorf("%s exits %d, and tells\n%swithout %q", args, code, told, line)
+			}
+		}
 	}
 }

@@ -53,7 +53,7 @@ func asksNode(cmd *cobra.Command, text string) (words string, ok bool) {
 	}
 	arguments, _, _ := strings.Cut(rest, "\n")
 	arguments, _, _ = strings.Cut(arguments, "`")
-	named := strings.Contains(arguments, " --data") || strings.Contains(arguments, " --connect")
+	named := strings.Contains(arguments, " --data") || strings.Contains(arguments, " --connect") || strings.Contains(arguments, " --config")
 	return text[:len(text)-len(rest)], cmd.HasParent() && cmd.Flags().Lookup("data") != nil && !named
 }
 
@@ -69,8 +69,8 @@ func nodeIn(args []string) (flag string) {
 		}
 		switch {
 		case value == "":
-		case name == "--data":
-			flag = " --data " + client.ShellWord(value)
+		case name == "--data", name == "--config" && flag == "":
+			flag = " " + name + " " + client.ShellWord(value)
 		case name == "--connect" && strings.HasPrefix(value, "@"):
 			return " --connect " + client.ShellWord(value)
 		case name == "--connect":

@@ -42,7 +42,8 @@ func (b Build) String() string {
 	return fmt.Sprintf("tertulia %s, commit %s, %s build", b.Version, b.Commit, b.Kind)
 }
 
-// Tree returns the commands of env with help, --version and explanations of wrong usage.
+// Tree returns the commands of env with help, --version and explanations of wrong usage. The root
+// may have its own answer to wrong flags, which goes first.
 func Tree(env Env) *cobra.Command {
 	root := env.Commands(env)
 	root.SilenceErrors, root.SilenceUsage = true, true
@@ -50,6 +51,14 @@ func Tree(env Env) *cobra.Command {
 	root.SetVersionTemplate("{{.Version}}\n")
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetHelpCommand(helpCommand())
+	first := root.FlagErrorFunc()
+	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { // for all commands
+		if answer, ok := errors.AsType[*chat.Error](first(cmd, err)); ok && !errors.Is(err, answer) {
+			return answer
+		}
+		return flagMistake(cmd, err)
+	})
+	addConfig(root)
 	explainUsage(root)
 	return root
 }
@@ -113,13 +122,16 @@ func (env Env) Tell(message, hint string) {
 }
 
 // Action returns do as a command runs it: flags that were not given take their values
-// from the environment first.
+// from the environment first, and then from the file of --config.
 func (env Env) Action(do func(ctx context.Context, args []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		if err := applySettings(cmd.Flags(), env.Getenv, nil); err != nil {
 			return err
 		}
 		if err := checkArguments(cmd, args); err != nil {
+			return err
+		}
+		if err := applyShared(cmd); err != nil {
 			return err
 		}
 		return do(cmd.Context(), args)

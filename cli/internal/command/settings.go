@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"tertulia/chat"
+	"tertulia/internal/typed"
 )
 
 // maxConfigBytes limits the file of --config.
@@ -109,6 +110,9 @@ func fileValues(flag *pflag.Flag, value any) ([]string, error) {
 func set(flags *pflag.FlagSet, name, source string, values []string) error {
 	for _, value := range values {
 		if err := flags.Set(name, value); err != nil {
+			if two, ok := errors.AsType[typed.AmbiguousError](err); ok {
+				return two
+			}
 			return &chat.Error{
 				Code:    chat.CodeInvalid,
 				Message: fmt.Sprintf("The %s cannot be %q.", source, value),

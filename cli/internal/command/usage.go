@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"tertulia/chat"
+	"tertulia/internal/typed"
 )
 
 // Wrong usage is answered with a sentence that names the mistake, and a hint that says
@@ -19,7 +20,6 @@ const nearEnough = 2
 // explainUsage makes cmd and all commands below it check their arguments against their
 // Use line and explain mistakes.
 func explainUsage(cmd *cobra.Command) {
-	cmd.SetFlagErrorFunc(flagMistake)
 	if cmd.HasParent() && !cmd.DisableFlagParsing {
 		cmd.Args = takesArguments
 	}
@@ -100,6 +100,9 @@ func flagMistake(cmd *cobra.Command, err error) error {
 			WithHint("Write: --%s %s", bare.GetFlag().Name, name)
 	}
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		if two, ok := errors.AsType[typed.AmbiguousError](err); ok {
+			return two
+		}
 		return chat.Errorf(chat.CodeInvalid, "--%s cannot be %q.", bad.GetFlag().Name, bad.GetValue()).
 			WithHint("It takes %s.", valuesOf(bad.GetFlag()))
 	}

@@ -29,6 +29,8 @@ const (
 	minTokenBytes      = 16  // of an API token
 )
 
+const addressHint = "An address is host and port, as 127.0.0.1:8080."
+
 // socket is a listener, of the API or of the window, with the files that belong to it.
 type socket struct {
 	listener net.Listener
@@ -167,8 +169,7 @@ func newGuard(address, tokenFile string) (guard, error) {
 	}
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return guard{}, chat.Errorf(chat.CodeInvalid, "--api has no address %q.", address).WithCause(err).
-			WithHint("An address is host and port, as 127.0.0.1:8080.")
+		return guard{}, chat.Errorf(chat.CodeInvalid, "--api has no address %q.", address).WithCause(err).WithHint(addressHint)
 	}
 	if tokenFile == "" {
 		if !loopback(host) {

@@ -28,6 +28,9 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		Addrs:  command.OrEmpty(s.node.Addrs()),
 		API:    address,
 	}
+	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 {
+		ready.NoRoom = !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State != chat.Archived })
+	}
 	out, ok := s.env.Out.(*os.File)
 	logged := ok && systemd.IsJournal(out) // whoever reads the log should not get in
 	if lobby := s.node.Lobby(); lobby != "" && !logged {
@@ -46,10 +49,13 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		if ready.Invite != "" {
 			s.say("Invite others: " + ready.Invite)
 		}
-		if s.flags.relay {
+		switch data := " --data " + client.ShellWord(s.dir); {
+		case s.flags.relay:
 			s.say(relayWords(ready.Addrs)...)
-		} else {
-			s.say("Talk here: " + s.env.Name + " chat --data " + client.ShellWord(s.dir))
+		case ready.NoRoom:
+			s.say("It is in no room yet.", "Join one: tertulia rooms join"+data+" INVITE", "Or make one: tertulia rooms create"+data+" NAME")
+		default:
+			s.say("Talk here: " + s.env.Name + " chat" + data)
 		}
 	}
 	if s.flags.json {
@@ -109,6 +115,7 @@ type readyLine struct {
 	Addrs  []string `json:"addrs"`
 	Invite string   `json:"invite,omitempty"`
 	API    string   `json:"api"`
+	NoRoom bool     `json:"no_room,omitempty"`
 }
 
 // eventLine returns the value that is written for e as JSON. Each type of event has its

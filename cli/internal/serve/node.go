@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -68,7 +69,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.BoolVar(&f.headless, "headless", false, "run a node without a window")
 	flags.BoolVar(&f.tray, "tray", false, "start with the window closed into the tray; without a tray it opens")
 	flags.BoolVar(&f.json, "json", false, "with --headless: events as JSON lines on stdout")
-	flags.StringVar(&f.config, "config", "", "read settings from this TOML `FILE`")
+	command.PathFlag(cmd, &f.config, "config", "", "read settings from this TOML `FILE`")
 	command.PathFlag(cmd, &f.data, "data", command.DefaultData(), "keep everything in this `DIR`")
 	flags.StringVar(&f.nodeID, "node-id", "", "the node's `NAME`, fixed at the first start; empty = the host's name")
 	flags.IntVar(&f.priority, "priority", 0, "rank in elections; the highest leads, and among equals the highest node id")
@@ -78,8 +79,8 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.BoolVar(&f.relay, "relay", false, "with --headless: only connect others that their routers keep apart; be in no room")
 	flags.StringArrayVar(&f.useRelay, "use-relay", nil, "be found through the relay with this `ADDR`, which it prints; kept for later starts, until you give an empty one; may be repeated")
 	flags.StringVar(&f.ordering, "ordering", string(chat.Lamport), "order of the lobby when it is created: lamport or leader")
-	flags.DurationVar(&f.stability, "leader-stability", 10*time.Second, "how long a member is up without a break before it may vote in rooms ordered by a leader")
-	flags.DurationVar(&f.hold, "leader-hold", 10*time.Second, "how long a member of higher rank is up before it takes over from the leader; doubles when it flaps")
+	command.DurationFlag(cmd, &f.stability, "leader-stability", 10*time.Second, "how long a member is up without a break before it may vote in rooms ordered by a leader")
+	command.DurationFlag(cmd, &f.hold, "leader-hold", 10*time.Second, "how long a member of higher rank is up before it takes over from the leader; doubles when it flaps")
 	flags.StringArrayVar(&f.join, "join", nil, "join by this `INVITE`, or by the one in @FILE; may be repeated")
 	flags.BoolVar(&f.noMDNS, "no-mdns", false, "do not look for peers on the local network")
 	flags.BoolVar(&f.noDHT, "no-dht", false, "do not look for peers in the distributed hash table")
@@ -190,6 +191,9 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 	}
 	if f.stability < time.Millisecond || f.hold < time.Millisecond {
 		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--leader-stability and --leader-hold are at least 1ms.")
+	}
+	if _, _, err := net.SplitHostPort(f.metrics); f.metrics != "" && err != nil {
+		return node.Config{}, chat.Errorf(chat.CodeInvalid, "--metrics has no address %q.", f.metrics).WithCause(err).WithHint(addressHint)
 	}
 	if err := checkRelay(f); err != nil {
 		return node.Config{}, err

@@ -1,7 +1,9 @@
 package serve
 
 import (
+	"context"
 	"errors"
+	"io"
 	"net"
 	"os"
 	"path/filepath"
@@ -150,6 +152,35 @@ func TestATildeIsTheHomeDirectory(t *testing.T) {
 			if got := flags.Lookup("data").Value.String(); got != filepath.FromSlash(want) {
 				t.Errorf("%s is %s", path, got)
 			}
+		}
+	}
+}
+
+// stopAt is a stdout that ends the node once it has a text.
+type stopAt struct {
+	said strings.Builder
+	text string
+	stop func()
+}
+
+func (s *stopAt) Write(b []byte) (int, error) {
+	if s.said.Write(b); strings.Contains(s.said.String(), s.text) {
+		s.stop()
+	}
+	return len(b), nil
+}
+
+func TestANodeInNoRoomSaysHowToGetIntoOne(t *testing.T) {
+	for _, c := range []struct{ flag, last, want string }{
+		{"--log=error", " --data ", "It is in no room yet."}, {"--json", "ready", `"no_room":true`}, {"--bootstrap", " --data ", "Talk here"},
+	} {
+		ctx, stop := context.WithCancel(t.Context())
+		out := &stopAt{text: c.last, stop: stop}
+		commands.RunIn(ctx, command.Env{In: strings.NewReader(""), Out: out, Err: io.Discard, Args: []string{
+			c.flag, "--headless", "--no-mdns", "--no-dht", "--listen", "/ip4/127.0.0.1/tcp/0", "--data", filepath.Join(t.TempDir(), "data"),
+		}})
+		if stop(); !strings.Contains(out.said.String(), c.want) {
+			t.Errorf("with %s it says %s", c.flag, &out.said)
 		}
 	}
 }

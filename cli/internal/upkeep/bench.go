@@ -2,6 +2,7 @@ package upkeep
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -15,6 +16,7 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/cli/internal/command"
 	"tertulia/client/bench"
+	"tertulia/internal/userfile"
 )
 
 // benchFlags are the flags of `tertulia bench`.
@@ -38,7 +40,7 @@ func benchCommand(env command.Env) *cobra.Command {
 	flags.IntVar(&f.Nodes, "nodes", 3, "how many nodes the room has")
 	flags.IntSliceVar(&f.Clients, "clients", []int{1, 5, 10}, "how many clients write at once; one measurement for each `NUMBER`")
 	flags.IntVar(&f.Messages, "messages", 100, "how many messages each client writes")
-	flags.DurationSliceVar(&f.Intervals, "interval", []time.Duration{0, 10 * time.Millisecond}, "`TIME` from one message of a client to the next; 0 = no pause")
+	command.DurationsFlag(cmd, &f.Intervals, "interval", []time.Duration{0, 10 * time.Millisecond}, "`TIME` from one message of a client to the next; 0 = no pause")
 	flags.StringVar(&f.ordering, "ordering", "both", "the order of the room: lamport, leader or both")
 	flags.BoolVar(&f.KillLeader, "kill-leader", true, "then kill the leader while clients write; needs 3 nodes")
 	command.PathFlag(cmd, &f.csv, "csv", "", "write the results to this `FILE`, for a spreadsheet")
@@ -56,6 +58,9 @@ func benchCommand(env command.Env) *cobra.Command {
 // check completes the flags, or says what is wrong with them. killAsked says whether
 // --kill-leader was given.
 func (f *benchFlags) check(killAsked bool) error {
+	if err := cmp.Or(userfile.NoFolder(f.csv), userfile.NoFolder(f.svg)); err != nil {
+		return err
+	}
 	f.Orders = []chat.Order{chat.Lamport, chat.Leader}
 	if f.ordering != "both" {
 		order := chat.Order(f.ordering)

@@ -21,6 +21,7 @@ import (
 	"tertulia/cli/internal/reach"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/userfile"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 )
@@ -63,6 +64,7 @@ func doctorCommand(env command.Env, m machine) *cobra.Command {
 	command.NodeFlags(cmd, &data, &json)
 	command.PathFlag(cmd, &bundle, "bundle", "", "write a report to this `FILE`, without names, texts, addresses or secrets")
 	command.PathFlag(cmd, &phrase, "passphrase-file", "", "look into the data with the passphrase in this `FILE`")
+	command.ShareSetting(cmd, "passphrase-file")
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		if err := command.CheckData(data); err != nil {
 			return err
@@ -344,6 +346,9 @@ func portsOf(addrs []string) (ports []string) {
 func writeBundle(env command.Env, name string, x *examination) error {
 	name, err := filepath.Abs(name)
 	if err != nil {
+		return err
+	}
+	if err := userfile.NoFolder(name); err != nil {
 		return err
 	}
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)

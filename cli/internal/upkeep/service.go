@@ -19,6 +19,7 @@ import (
 	"tertulia/cli/systemd"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/userfile"
 )
 
 // serviceFlags say which unit is meant, and what it starts.
@@ -182,6 +183,9 @@ func (s service) unit() (systemd.Unit, error) {
 		if _, err := os.Stat(*path); err != nil && path != &s.data {
 			return u, &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("%s cannot be read.", *path), Hint: command.ReadHint(err), Err: err}
 		}
+	}
+	if err := cmp.Or(userfile.NoFolder(s.config), userfile.NoFolder(s.phrase)); err != nil {
+		return u, err
 	}
 	phrase := s.phrase
 	switch {

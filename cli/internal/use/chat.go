@@ -32,7 +32,7 @@ func chatCommand(env command.Env) *cobra.Command {
 	cmd.Flags().StringVar(&cfg.Username, "username", "", "the `NAME` to talk under; empty = that of the node's person, else the system's")
 	cmd.Flags().BoolVar(&cfg.Bot, "bot", false, "a program writes: others see a mark beside its name")
 	cmd.Flags().BoolVar(&cfg.Quiet, "quiet", false, "print only what goes wrong, as for cron")
-	cmd.Flags().DurationVar(&cfg.Wait, "wait", defaultWait, "`TIME` to wait at the end for what is not done or not final, apart from files that move; programs also wait that long for a room that is being joined")
+	command.DurationFlag(cmd, &cfg.Wait, "wait", defaultWait, "`TIME` to wait at the end for what is not done or not final, apart from files that move; programs also wait that long for a room that is being joined")
 	cmd.Flags().StringVar(&until, "until", "sent", "what every line waits for at the end: sent or final")
 	cmd.Flags().BoolVar(&cfg.Follow, "follow", false, "go on listening after the end of stdin")
 	cmd.Flags().Uint64Var(&cfg.From, "from", 0, "first show the final messages from this `INDEX` on")

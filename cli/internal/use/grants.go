@@ -57,6 +57,7 @@ func attachLinkCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, line)
 		}
 		_, err = fmt.Fprintln(env.Out, link)
+		tellEnd(env, "link", granted.Expires, o.Expires)
 		return err
 	})
 	cmd.AddCommand(
@@ -99,12 +100,14 @@ func webhookCommand(env command.Env) *cobra.Command {
 		url, socket := hookURL(served, token)
 		if flags.json {
 			return jsonline.Write(env.Out, struct {
-				ID     string `json:"id"`
-				URL    string `json:"url"`
-				Socket string `json:"socket,omitempty"` // where url is served, if that is no port
-			}{granted.ID, url, socket})
+				ID      string `json:"id"`
+				URL     string `json:"url"`
+				Socket  string `json:"socket,omitempty"` // where url is served, if that is no port
+				Expires string `json:"expires,omitempty"`
+			}{granted.ID, url, socket, terminal.GrantLines([]chat.Grant{granted})[0].Expires})
 		}
 		fmt.Fprintln(env.Out, url)
+		tellEnd(env, "address", granted.Expires, o.Expires)
 		if socket == "" {
 			env.Tell("The address is shown only now. Try it: curl -d 'It works.' "+url, "")
 		} else {

@@ -82,7 +82,7 @@ const defaultFound = 50 // messages that `search` prints
 var searchFilters = []struct{ name, usage string }{
 	{"from", "only messages of the person with this `NAME`"},
 	{"has", "only messages with this `CONTENT`: file, picture, document or link"},
-	{"on", "only messages of this `DAY`: 2026-03-01, today or yesterday"},
+	{"on", "only messages of this `DAY`: 2026-03-01, 1 Mar 2026, today or 7 days ago"},
 	{"since", "only messages of this `DAY` or later"},
 	{"until", "only messages of this `DAY` or earlier"},
 }

@@ -1,8 +1,10 @@
 package use
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -12,6 +14,8 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/typed"
+	"tertulia/internal/zone"
 )
 
 func inviteCommand(env command.Env) *cobra.Command {
@@ -28,10 +32,17 @@ func inviteCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		line := map[string]string{"invite": invite}
+		var end time.Time
+		if o.Expires > 0 {
+			end = time.Now().Add(o.Expires)
+			line["expires"] = jsonline.Time(end)
+		}
 		if flags.json {
-			return jsonline.Write(env.Out, map[string]string{"invite": invite})
+			return jsonline.Write(env.Out, line)
 		}
 		_, err = fmt.Fprintln(env.Out, invite)
+		tellEnd(env, "invite", end, o.Expires)
 		return err
 	})
 	cmd.AddCommand(inviteListCommand(env), inviteRevokeCommand(env))
@@ -64,15 +75,40 @@ func inviteRevokeCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
+// tellEnd says when something ends that was just made; the zero time is never. Scripts read
+// stdout, so this goes to stderr.
+func tellEnd(env command.Env, what string, end time.Time, life time.Duration) {
+	if end.IsZero() {
+		env.Tell(fmt.Sprintf("The %s is good until it is revoked.", what), "")
+		return
+	}
+	env.Tell(fmt.Sprintf("The %s ends in %s, on %s.", what, lengthWords(life), zone.Local(end).Format("2 January 2006 at 15:04")), "")
+}
+
+// lengthWords returns d as "1 hour 30 minutes".
+func lengthWords(d time.Duration) string {
+	var words []string
+	for _, unit := range []struct {
+		name   string
+		length time.Duration
+	}{{"day", typed.DayLength}, {"hour", time.Hour}, {"minute", time.Minute}, {"second", time.Second}} {
+		if n := int(d / unit.length); n > 0 {
+			words = append(words, command.Count(n, unit.name))
+		}
+		d %= unit.length
+	}
+	return cmp.Or(strings.Join(words, " "), "less than a second")
+}
+
 // lifetime is the value of --expires: a duration, which may be in days, weeks or years.
 type lifetime time.Duration
 
 // Set parses s. 0 means that the invite never expires.
 func (l *lifetime) Set(s string) error {
-	d, err := time.ParseDuration(s)
-	if days, ok := daysIn(s); ok {
-		d, err = time.Duration(days)*24*time.Hour, nil
+	if typed.Forever(s) {
+		s = "0"
 	}
+	d, err := typed.Duration(s)
 	switch {
 	case err != nil:
 		return err

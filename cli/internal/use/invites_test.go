@@ -1,15 +1,18 @@
 package use
 
 import (
+	"context"
+	"strings"
 	"testing"
 	"time"
 
+	"tertulia/api/apitest"
 	"tertulia/chat"
 	"tertulia/client/terminal"
 )
 
 func TestAnInvitesLifeIsReadInDaysToo(t *testing.T) {
-	for text, want := range map[string]time.Duration{"90s": 90 * time.Second, "36h": 36 * time.Hour, "7d": chat.InviteLife, "1w": chat.InviteLife, "0": chat.NeverExpires, "0d": chat.NeverExpires} {
+	for text, want := range map[string]time.Duration{"90s": 90 * time.Second, "36h": 36 * time.Hour, "7d": chat.InviteLife, "1w": chat.InviteLife, "7 Days": chat.InviteLife, "never": chat.NeverExpires, "0": chat.NeverExpires, "0d": chat.NeverExpires} {
 		var l lifetime
 		if err := l.Set(text); err != nil || time.Duration(l) != want {
 			t.Errorf("%s: %s, %v", text, time.Duration(l), err)
@@ -38,4 +41,22 @@ func TestAnInviteIsToldInWords(t *testing.T) {
 			t.Errorf("told %q, want %q", got, want)
 		}
 	}
+}
+
+func TestWhatIsMadeSaysWhenItEnds(t *testing.T) {
+	for args, want := range map[string]string{
+		"invite --expires 6m": "The invite ends in 6 minutes, on ", "invite --expires 0": "The invite is good until it is revoked.",
+		"attach-link --expires 36h": "The link ends in 1 day 12 hours, on ", "webhook --expires 1w": "The address ends in 7 days, on ",
+	} {
+		if _, out, told := commands.Ask(t, granting{apitest.New()}, strings.Fields(args)...); !strings.HasPrefix(told, want) || strings.Count(out, "\n") != 1 {
+			t.Errorf("%s prints %q, and tells %q", args, out, told)
+		}
+	}
+}
+
+// granting is a node whose grants end as they are asked to.
+type granting struct{ *apitest.Node }
+
+func (granting) Grant(_ context.Context, o chat.GrantOptions) (chat.Grant, string, error) {
+	return chat.Grant{Expires: apitest.Start.Add(o.Expires)}, "secret", nil
 }

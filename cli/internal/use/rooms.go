@@ -85,7 +85,7 @@ func roomJoinCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "join INVITE", Short: "Join a room by an invite, or by @FILE that has one"}
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&username, "username", "", "the `NAME` of the person who joins, for those who let you in; empty = the one whom the node knows")
-	cmd.Flags().DurationVar(&wait, "wait", defaultWait, "`TIME` to wait for the outcome; joining goes on after it")
+	command.DurationFlag(cmd, &wait, "wait", defaultWait, "`TIME` to wait for the outcome; joining goes on after it")
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		invite, err := command.ReadLink(args[0])
 		if err != nil {

@@ -3,8 +3,8 @@ package use
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 	"text/tabwriter"
 
@@ -15,6 +15,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/typed"
 )
 
 func spaceCommand(env command.Env) *cobra.Command {
@@ -114,7 +115,7 @@ it has sent, and those that no member that is online has.`,
 		if l.Days, err = parseKeep(args[0]); err != nil {
 			return err
 		}
-		if l.Bytes, err = parseSize(args[1]); err != nil {
+		if l.Bytes, err = typed.Size(args[1]); err != nil {
 			return err
 		}
 		cleared, err := c.SetFileLimits(ctx, l)
@@ -174,29 +175,23 @@ their texts.`,
 	return cmd
 }
 
-// parseKeep reads a time in days, weeks or years. 0 stands for ever.
+// parseKeep reads a time in whole days. 0 stands for ever.
 func parseKeep(text string) (days int, err error) {
-	if text == "forever" {
+	if typed.Forever(text) {
 		return 0, nil
 	}
-	if days, ok := daysIn(text); ok && days > 0 {
-		return days, nil
+	const hint = "Write 90d, 6w, 6 months, 1y or forever."
+	d, err := typed.Duration(text)
+	if _, two := errors.AsType[typed.AmbiguousError](err); two {
+		return 0, err
 	}
-	return 0, chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text).WithHint("Write 90d, 6w, 1y or forever.")
-}
-
-const maxDays = 100 * 365 // of a time that somebody writes
-
-// daysIn reads a number of days, weeks or years.
-func daysIn(text string) (days int, ok bool) {
-	for unit, length := range map[string]int{"d": 1, "w": 7, "y": 365} {
-		if number, found := strings.CutSuffix(text, unit); found {
-			n, err := strconv.ParseUint(number, 10, 16)
-			days = int(n) * length
-			return days, err == nil && days <= maxDays
-		}
+	switch {
+	case d <= 0:
+		return 0, chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text).WithHint(hint)
+	case d%typed.DayLength != 0:
+		return 0, chat.Errorf(chat.CodeInvalid, "%q is %s, but this counts in whole days.", text, lengthWords(d)).WithHint(hint)
 	}
-	return 0, false
+	return int(d / typed.DayLength), nil
 }
 
 func roomFetchCommand(env command.Env) *cobra.Command {
@@ -214,7 +209,7 @@ command says what it is now.`,
 			return err
 		}
 		if len(args) > 0 {
-			size, err := parseSize(args[0])
+			size, err := typed.Size(args[0])
 			if err != nil {
 				return err
 			}
@@ -234,20 +229,4 @@ command says what it is now.`,
 		return nil
 	})
 	return cmd
-}
-
-const maxSize = 1e15 // bytes that somebody may write
-
-// parseSize reads a number of bytes with its unit. 0 stands for none.
-func parseSize(text string) (int64, error) {
-	if text == "none" {
-		return 0, nil
-	}
-	for unit, bytes := range map[string]float64{"kb": 1e3, "mb": 1e6, "gb": 1e9, "tb": 1e12, "kib": 1 << 10, "mib": 1 << 20, "gib": 1 << 30} {
-		number, found := strings.CutSuffix(strings.ToLower(text), unit)
-		if n, err := strconv.ParseFloat(strings.TrimSpace(number), 64); found && err == nil && n*bytes >= 1 && n*bytes <= maxSize {
-			return int64(n * bytes), nil
-		}
-	}
-	return 0, chat.Errorf(chat.CodeInvalid, "%q is no size.", text).WithHint("Write 500kB, 50MB, 2GB or none.")
 }

@@ -1,0 +1,50 @@
+package command
+
+import (
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// ofNode marks a flag that means the same as the node's flag of that name.
+const ofNode = "of the node"
+
+// ShareSetting lets a flag of cmd take its value from the node's file of settings.
+func ShareSetting(cmd *cobra.Command, name string) {
+	cmd.Flags().Lookup(name).Annotations = map[string][]string{ofNode: nil}
+}
+
+// addConfig gives --config to cmd and the commands below it, if they have --data.
+func addConfig(cmd *cobra.Command) {
+	if cmd.Flags().Lookup("data") != nil && cmd.Flags().Lookup("config") == nil {
+		PathFlag(cmd, new(string), "config", "", "take --data from this TOML `FILE` with the node's settings")
+		ShareSetting(cmd, "data")
+	}
+	for _, sub := range cmd.Commands() {
+		addConfig(sub)
+	}
+}
+
+// applyShared sets the shared flags of cmd that have no value yet from the file of --config. The
+// node's other settings are checked, but not used: its --json or --ordering is not that of cmd.
+func applyShared(cmd *cobra.Command) error {
+	own, node := cmd.Flags(), cmd.Root().Flags()
+	var shared []string
+	own.VisitAll(func(f *pflag.Flag) {
+		if _, ok := f.Annotations[ofNode]; ok {
+			shared = append(shared, f.Name)
+		}
+	})
+	if len(shared) == 0 || !own.Changed("config") {
+		return nil
+	}
+	err := node.Set("config", own.Lookup("config").Value.String())
+	if err == nil {
+		err = ApplyConfig(node, func(string) (string, bool) { return "", false })
+	}
+	for _, name := range shared {
+		if err == nil && node.Changed(name) && !own.Changed(name) {
+			err = own.Set(name, node.Lookup(name).Value.String())
+		}
+	}
+	return err
+}

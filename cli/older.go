@@ -1,0 +1,69 @@
+package cli
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+)
+
+// olderFlags are flags of the two programs that Tertulia replaces.
+var olderFlags = []string{"--servers", "--node-port", "--id", "--peers"}
+
+// answerOlder tells the commands that do what a command line of those programs did. It returns
+// nil if env has none of their flags.
+func answerOlder(env command.Env, cmd *cobra.Command) error {
+	given := flagValues(env.Args)
+	i := slices.IndexFunc(olderFlags, func(name string) bool { _, ok := given[name]; return ok })
+	if i < 0 || cmd.HasParent() && cmd.Name() != "chat" {
+		return nil
+	}
+	with := func(flag, value string) string {
+		if value == "" {
+			return ""
+		}
+		return " " + flag + " " + client.ShellWord(value)
+	}
+	name := with("--username", cmp.Or(given["--username"], given["--name"]))
+	env.Tell(olderFlags[i]+" is a flag of an older chat program.", "")
+	if olderFlags[i] == "--servers" {
+		links := strings.Repeat(",LINK", strings.Count(given["--servers"], ",")+1)[1:]
+		env.Tell("A link takes the place of a server's address. Make one at each server: tertulia attach-link"+name, "")
+		return chat.Errorf(chat.CodeInvalid, "Then talk: tertulia chat --connect %s", links).
+			WithHint("On the server's own computer, this is enough: tertulia chat%s%s", with("--data", cmp.Or(given["--data"], "DIR")), name)
+	}
+	id, port := cmp.Or(given["--id"], given["--node-id"]), cmp.Or(given["--node-port"], given["--port"])
+	if _, err := strconv.ParseUint(port, 10, 16); err != nil {
+		port = ""
+	}
+	data := with("--data", cmp.Or(given["--data"], "node-"+cmp.Or(id, port, "1")))
+	node, order := "tertulia --headless"+data+with("--node-id", id)+with("--port", port), ""
+	if olderFlags[i] != "--node-port" { // the program whose servers elect a leader
+		order = " --ordering leader"
+	}
+	env.Tell("Start the first node: "+node+" --bootstrap"+order, "")
+	return chat.Errorf(chat.CodeInvalid, "It prints an invite, which takes the place of addresses. Start each other node: %s --join INVITE", node).
+		WithHint("Then talk: tertulia chat%s%s", data, name)
+}
+
+// flagValues returns the flags in args, each with what follows it.
+func flagValues(args []string) map[string]string {
+	values := map[string]string{}
+	for i, arg := range args {
+		if arg == "--" {
+			break
+		}
+		name, value, whole := strings.Cut(arg, "=")
+		if !whole && i+1 < len(args) && !strings.HasPrefix(args[i+1], "--") {
+			value = args[i+1]
+		}
+		values[name] = value
+	}
+	return values
+}
