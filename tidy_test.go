@@ -105,7 +105,7 @@ var closed = []struct {
 	{"internal/transcript", []string{"chat", "chat/folder", "chat/jsonline"}, nil},
 	{"chat/folder", []string{"chat", "internal/received"}, nil},
 	{"internal/markup", []string{"chat", "chat/emoji", "chat/weblink"}, nil},
-	{"ui/internal/kit", []string{"assets", "chat/emoji", "chat/picture", "internal/locale/...", "internal/markup", "ui/internal/typeset"}, []string{"fyne.io/", "rsc.io/qr"}},
+	{"ui/internal/kit", []string{"assets", "chat/emoji", "chat/picture", "internal/locale/...", "internal/markup", "internal/zone", "ui/internal/typeset"}, []string{"fyne.io/", "rsc.io/qr"}},
 	{"ordering", nil, nil},
 	{"ordering/control", []string{"ordering/..."}, []string{"go.etcd.io/raft"}},
 	{"ordering/room", []string{"ordering/...", "election"}, nil},

@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 	"strconv"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/chat/search"
 	"tertulia/client"
+	"tertulia/internal/zone"
 )
 
 const (
@@ -153,7 +153,7 @@ func (c *commands) history(argument string, room chat.Room) (show func(), err er
 // search finds the newest messages by the words and filters in a text.
 func (c *commands) search(text string, room chat.Room) (show func(), err error) {
 	q := chat.SearchQuery{Room: room.ID, Limit: searchLines + 1}
-	if err := search.Parse(&q, text, time.Now()); err != nil {
+	if err := search.Parse(&q, text, zone.Now()); err != nil {
 		return nil, err
 	}
 	found, err := c.node.Search(c.ctx, q)

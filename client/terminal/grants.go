@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/zone"
 )
 
 // GrantLine is an attach link or a token as JSON.
@@ -32,7 +33,7 @@ func GrantLines(all []chat.Grant) []GrantLine {
 func GrantWords(g chat.Grant) string {
 	used, what := "not used yet", ""
 	if !g.Used.IsZero() {
-		used = "used on " + g.Used.Local().Format(minuteLayout)
+		used = "used on " + zone.Local(g.Used).Format(minuteLayout)
 	}
 	if g.Owner {
 		what = ", an owner"
@@ -50,7 +51,7 @@ func endWords(t time.Time) string {
 	if t.IsZero() {
 		return "never ends"
 	}
-	return "ends on " + t.Local().Format(minuteLayout)
+	return "ends on " + zone.Local(t).Format(minuteLayout)
 }
 
 // timeOrNone returns a time for JSON, and "" for the zero time.

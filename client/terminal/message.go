@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/zone"
 )
 
 // Message writes one line of a room's history.
@@ -47,7 +48,7 @@ func (p *Printer) live(m chat.Message, about *chat.Message) {
 		f.tail = tailOf(&m)
 	}
 	if about != nil {
-		f.about = escapeName(about.Author()) + "’s message of " + about.Time.Local().Format("15:04")
+		f.about = escapeName(about.Author()) + "’s message of " + zone.Local(about.Time).Format("15:04")
 		if about.Text != "" && m.Kind != chat.KindEdited {
 			f.about += " “" + Escape(strings.ReplaceAll(quote(about.Text), "”", `"`)) + "”" // a text cannot end its quote
 		}
@@ -65,7 +66,7 @@ func (p *Printer) line(m chat.Message, f frame) {
 func (p *Printer) Found(messages []chat.Message) {
 	place := ""
 	for _, m := range messages {
-		if at := m.Room + ", " + m.Time.Local().Format(dayLayout); !p.JSON && at != place {
+		if at := m.Room + ", " + zone.Local(m.Time).Format(dayLayout); !p.JSON && at != place {
 			place = at
 			p.status(at)
 		}
@@ -150,7 +151,7 @@ func textOf(m *chat.Message) string {
 func (p *Printer) rows(m chat.Message, f frame, width int) []string {
 	lead := "--:--"
 	if !m.Time.IsZero() {
-		lead = m.Time.Local().Format("15:04")
+		lead = zone.Local(m.Time).Format("15:04")
 	}
 	lead += f.lead
 	indent := strings.Repeat(" ", len(lead)+1)

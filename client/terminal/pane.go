@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/zone"
 )
 
 // lastNumber is the highest number of a message; the next one has 1 again.
@@ -115,9 +116,9 @@ func (p *pane) newDay(t time.Time) {
 		return
 	}
 	if p.day == "" {
-		p.day = time.Now().Format(dayLayout)
+		p.day = zone.Now().Format(dayLayout)
 	}
-	if day := t.Local().Format(dayLayout); day != p.day {
+	if day := zone.Local(t).Format(dayLayout); day != p.day {
 		p.day = day
 		p.print.status(day)
 	}

@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/zone"
 )
 
 // maxNamed is how many persons a sentence names; it counts the others.
@@ -73,7 +74,7 @@ func (l Language) BytesLeft(bytes int) string {
 
 // Merge describes a separation that ended. A time has its date unless it is on the given day.
 func (l Language) Merge(m *chat.Merge, day string, now time.Time) string {
-	from, to := m.From.Local(), m.To.Local()
+	from, to := zone.Local(m.From), zone.Local(m.To)
 	begin, end := Clock(from), Clock(to)
 	if DayOf(from) != day {
 		begin = l.Day(from, now) + ", " + begin
@@ -113,7 +114,7 @@ func (l Language) Day(t, now time.Time) string {
 	switch DayOf(t) {
 	case DayOf(now):
 		return l.Tr(phrase.Today)
-	case DayOf(now.AddDate(0, 0, -1)):
+	case DayOf(zone.Local(now).AddDate(0, 0, -1)):
 		return l.Tr(phrase.Yesterday)
 	}
 	return l.Date(t, now)
@@ -122,15 +123,15 @@ func (l Language) Day(t, now time.Time) string {
 // Time is a moment to be kept or missed: the clock today, else with its day.
 func (l Language) Time(t, now time.Time) string {
 	if DayOf(t) == DayOf(now) {
-		return Clock(t.Local())
+		return Clock(zone.Local(t))
 	}
-	return l.Date(t.Local(), now) + ", " + Clock(t.Local())
+	return l.Date(zone.Local(t), now) + ", " + Clock(zone.Local(t))
 }
 
 // Date names the day of t, with its year unless that is the year of now.
 func (l Language) Date(t, now time.Time) string {
 	parts := Args{"Weekday": l.Tr(t.Weekday().String()), "Day": t.Day(), "Month": l.Tr(t.Month().String()), "Year": t.Year()}
-	if t.Year() != now.Year() {
+	if t.Year() != zone.Local(now).Year() {
 		return l.Tr(phrase.DayOfYear, parts)
 	}
 	return l.Tr(phrase.Day, parts)
@@ -138,7 +139,7 @@ func (l Language) Date(t, now time.Time) string {
 
 // FullTime is a moment in full, to the second.
 func (l Language) FullTime(t time.Time) string {
-	return l.Date(t.Local(), time.Time{}) + ", " + t.Local().Format("15:04:05")
+	return l.Date(zone.Local(t), time.Time{}) + ", " + zone.Local(t).Format("15:04:05")
 }
 
 // Moment is short: the clock today, the weekday within a week, else the date.
@@ -155,7 +156,7 @@ func (l Language) Moment(t, now time.Time) string {
 }
 
 // DayOf is the local calendar day of t, as a key that sorts.
-func DayOf(t time.Time) string { return t.Local().Format("2006-01-02") }
+func DayOf(t time.Time) string { return zone.Local(t).Format("2006-01-02") }
 
 // Days counts days.
 func (l Language) Days(n int) string {

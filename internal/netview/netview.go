@@ -12,6 +12,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
+	"tertulia/internal/zone"
 )
 
 // slowRTT is the round trip from which on messages do not seem to arrive at once.
@@ -408,9 +409,9 @@ func (n *State) TurnText(t *chat.Turn) string {
 // TurnTime writes the time of a turn, with its date unless that is today.
 func TurnTime(t, now time.Time) string {
 	if locale.DayOf(t) == locale.DayOf(now) {
-		return t.Local().Format("15:04:05")
+		return zone.Local(t).Format("15:04:05")
 	}
-	return t.Local().Format("02/01 15:04:05")
+	return zone.Local(t).Format("02/01 15:04:05")
 }
 
 // Caption says in a word or two how the member is connected.

@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/zone"
 )
 
 // Link says how a session is connected with a node elsewhere. The zero link is that to the
@@ -102,7 +103,7 @@ func readUpTo(ctx context.Context, node Node, r *chat.Room) (string, error) {
 // ConnectionText says which node elsewhere is used and what is the matter with the
 // connection, and its tone; "" when there is nothing to say.
 func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) {
-	node := locale.Args{"Node": markup.VisibleLine(v.NodeID), "Before": markup.VisibleLine(l.Before), "Time": locale.Clock(l.Since.Local())}
+	node := locale.Args{"Node": markup.VisibleLine(v.NodeID), "Before": markup.VisibleLine(l.Before), "Time": locale.Clock(zone.Local(l.Since))}
 	switch {
 	case l.Lost == chat.CodeForbidden:
 		return lang.Tr(phrase.NodeOver, node), ToneError

@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/zone"
 )
 
 // RowKind tells what a row of the message list shows.
@@ -108,7 +109,7 @@ func (l Stretch) Rows() []Row {
 		m := &l.Messages[i]
 		if d := locale.DayOf(m.Time); d != day {
 			day = d
-			rows = append(rows, Row{Key: "day/" + m.ID, Kind: RowDay, Text: l.lang.Day(m.Time.Local(), l.Now), Day: d})
+			rows = append(rows, Row{Key: "day/" + m.ID, Kind: RowDay, Text: l.lang.Day(zone.Local(m.Time), l.Now), Day: d})
 		}
 		for j := range merges[m.ID] {
 			merge := &merges[m.ID][j]
@@ -230,7 +231,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		Key:      m.ID,
 		Name:     markup.VisibleLine(m.Sender),
 		Who:      m.SenderID,
-		Clock:    locale.Clock(m.Time.Local()),
+		Clock:    locale.Clock(zone.Local(m.Time)),
 		Mine:     Own(m),
 		Verified: m.Verified,
 		Doubted:  !m.Verified && (m.Tag != "" || m.Namesake != ""),
@@ -404,7 +405,7 @@ var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: phrase.DeviceLinked, 
 
 // Signed is a text of the row below who wrote it, and when.
 func (r *Row) Signed(text string) string {
-	return WithTag(r.Name, r.Tag) + ", [" + time.Unix(r.at, 0).Format("2006-01-02 15:04") + "]\n" + text
+	return WithTag(r.Name, r.Tag) + ", [" + zone.Local(time.Unix(r.at, 0)).Format("2006-01-02 15:04") + "]\n" + text
 }
 
 // HasContent reports whether a message has something to copy or to forward.

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"tertulia/chat"
+	"tertulia/internal/zone"
 	"tertulia/ordering"
 )
 
@@ -167,6 +168,6 @@ func expired(name string, end, now time.Time) error {
 	if end.IsZero() || now.Before(end) {
 		return nil
 	}
-	return chat.Errorf(chat.CodeExpired, "This %s expired on %s.", name, end.Local().Format("2 January 2006 at 15:04")).
+	return chat.Errorf(chat.CodeExpired, "This %s expired on %s.", name, zone.Local(end).Format("2 January 2006 at 15:04")).
 		WithHint("Ask an administrator for a new one.")
 }

@@ -13,6 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/cli/systemd"
+	"tertulia/internal/zone"
 )
 
 // newLogger returns a logger of human text. spec is a level, or a list of
@@ -45,14 +46,19 @@ func newLogger(w io.Writer, spec string) (*slog.Logger, error) {
 // stdout look alike.
 func newLines(w io.Writer) slog.Handler {
 	o := &tint.Options{Level: slog.Level(-1 << 10), TimeFormat: time.DateTime, NoColor: !command.IsTerminal(w) || os.Getenv("NO_COLOR") != ""}
-	if f, ok := w.(*os.File); ok && systemd.IsJournal(f) {
+	f, ok := w.(*os.File)
+	journal := ok && systemd.IsJournal(f)
+	if journal {
 		w = systemd.Journal(w)
-		o.ReplaceAttr = func(_ []string, a slog.Attr) slog.Attr {
-			if a.Key == slog.TimeKey {
-				return slog.Attr{} // the journal has it
-			}
-			return a
+	}
+	o.ReplaceAttr = func(_ []string, a slog.Attr) slog.Attr {
+		switch {
+		case journal && a.Key == slog.TimeKey:
+			return slog.Attr{} // the journal has it
+		case a.Value.Kind() == slog.KindTime:
+			return slog.Time(a.Key, zone.Local(a.Value.Time()))
 		}
+		return a
 	}
 	return tint.NewTextHandler(w, o)
 }

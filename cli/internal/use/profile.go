@@ -13,6 +13,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/zone"
 )
 
 func devicesCommand(env command.Env) *cobra.Command {
@@ -90,7 +91,7 @@ func deviceWords(d chat.Device) string {
 		state = "online"
 	}
 	if !d.Linked.IsZero() {
-		state += ", linked on " + d.Linked.Local().Format(time.DateOnly)
+		state += ", linked on " + zone.Local(d.Linked).Format(time.DateOnly)
 	}
 	return fmt.Sprintf("%-18s %s", terminal.Escape(d.Name), state)
 }

@@ -16,6 +16,7 @@ import (
 	"tertulia/chat/weblink"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
+	"tertulia/internal/zone"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/finder"
@@ -282,7 +283,7 @@ func (c *View) MayAnswer(m *chat.Message) bool {
 // AskDay asks for a day, beginning with the month of one as DayOf writes it,
 // and goes to the first message of it or later.
 func (c *View) AskDay(day string) {
-	at, err := time.ParseInLocation(time.DateOnly, day, time.Local)
+	at, err := time.ParseInLocation(time.DateOnly, day, zone.Here())
 	if err != nil {
 		at = c.session.Now()
 	}

@@ -14,6 +14,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
+	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 )
@@ -246,5 +247,5 @@ func drawDeed(s *kit.Sketch, f *chat.File, middle fyne.Position) {
 }
 
 func byWhom(m *chat.Message) string {
-	return kit.Lang().Moment(m.Time.Local(), time.Now()) + " · " + markup.VisibleLine(m.Author())
+	return kit.Lang().Moment(zone.Local(m.Time), time.Now()) + " · " + markup.VisibleLine(m.Author())
 }

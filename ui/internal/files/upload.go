@@ -15,6 +15,7 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/picture"
 	"tertulia/internal/userfile"
+	"tertulia/internal/zone"
 	"tertulia/ui/internal/pictures"
 )
 
@@ -56,7 +57,7 @@ func fileUpload(path string) (*Upload, error) {
 // pastedUpload makes a file of a picture from the clipboard.
 func pastedUpload(data []byte, now time.Time) *Upload {
 	kind := picture.MediaType(data)
-	name := now.Format("2006-01-02 15.04.05") + ".png"
+	name := zone.Local(now).Format("2006-01-02 15.04.05") + ".png"
 	if kind == "image/jpeg" {
 		name = strings.TrimSuffix(name, "png") + "jpg"
 	}

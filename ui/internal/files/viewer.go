@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
+	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 )
@@ -92,7 +93,7 @@ func (v *viewer) show(m *chat.Message) {
 		who = ""
 	}
 	v.title.Set(kit.CardWords{
-		Who: who, Title: markup.VisibleLine(m.Author()), Note: kit.Lang().Moment(m.Time.Local(), v.from.Calls.Now()),
+		Who: who, Title: markup.VisibleLine(m.Author()), Note: kit.Lang().Moment(zone.Local(m.Time), v.from.Calls.Now()),
 		Below: strings.TrimPrefix(strings.Join(about, " · "), " · "),
 	})
 	v.previous.Enable()

@@ -11,6 +11,7 @@ import (
 	"tertulia/chat/search"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
 )
 
@@ -37,5 +38,5 @@ func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
 			whole = "…" + string(before[len(before)-lead:]) + whole[hits[0].From:]
 		}
 	}
-	return kit.PickItem{Title: title, Who: m.SenderID, When: kit.Lang().Moment(m.Time.Local(), now), Text: markup.Cut(whole, most), Query: text}
+	return kit.PickItem{Title: title, Who: m.SenderID, When: kit.Lang().Moment(zone.Local(m.Time), now), Text: markup.Cut(whole, most), Query: text}
 }

@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
 	"tertulia/internal/typed"
+	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheets"
@@ -41,7 +42,7 @@ func (s *Search) SearchRoom(text string) {
 
 // ask searches for q and what is typed; use gets what is found, unless another search was begun since.
 func (s *Search) ask(q chat.SearchQuery, line string, use func([]chat.Message)) {
-	if err := search.Parse(&q, line, s.Calls.Now()); err != nil { // a filter that is half typed finds nothing
+	if err := search.Parse(&q, line, zone.Local(s.Calls.Now())); err != nil { // a filter that is half typed finds nothing
 		if _, two := errors.AsType[typed.AmbiguousError](err); two {
 			s.Notice.Fail(err)
 		}

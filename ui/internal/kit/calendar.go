@@ -35,7 +35,7 @@ func NewCalendar(marked, today time.Time, choose func(time.Time)) *Calendar {
 	}
 	head := container.NewBorder(nil, nil, turn(theme.NavigateBackIcon(), -1), turn(theme.NavigateNextIcon(), 1), container.NewCenter(c.title))
 	c.Root = Column(4, head, c.Days)
-	c.turn(time.Date(marked.Year(), marked.Month(), 1, 0, 0, 0, 0, time.Local))
+	c.turn(time.Date(marked.Year(), marked.Month(), 1, 0, 0, 0, 0, marked.Location()))
 	return c
 }
 

@@ -14,6 +14,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/zone"
 )
 
 // Files are chosen by the clip beside the composer, dropped on the window, or pasted. All three lead to a SendSheet.
@@ -85,7 +86,7 @@ func ToHome(path string) string {
 
 // FreeName is a name with a day in the home directory that no file has yet.
 func FreeName(what string, day time.Time, extension string) string {
-	stem := filepath.Join("~", what+" "+day.Format(time.DateOnly))
+	stem := filepath.Join("~", what+" "+zone.Local(day).Format(time.DateOnly))
 	name := stem + extension
 	for n := 2; ; n++ {
 		if _, err := os.Stat(FromHome(name)); err != nil {

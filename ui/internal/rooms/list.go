@@ -17,6 +17,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
+	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/network"
 	"tertulia/ui/internal/pictures"
@@ -138,7 +139,7 @@ func NewRoomCell(list *List) *RoomCell {
 func (c *RoomCell) set(r chat.Room, open bool, draft string) {
 	when := ""
 	if r.Last != nil {
-		when = kit.Lang().Moment(r.Last.Time.Local(), time.Now())
+		when = kit.Lang().Moment(zone.Local(r.Last.Time), time.Now())
 	}
 	if c.open == open && c.draft == draft && c.when == when && c.faces == pictures.Portraits.Redraws && c.Room.Equal(&r) {
 		return

@@ -14,6 +14,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
+	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
 )
 
@@ -78,7 +79,7 @@ func (d *Host) Enter(call func(context.Context) (chat.Room, error), done func(er
 // ChooseDay opens a calendar at a day.
 func (d *Host) ChooseDay(title string, at time.Time, use func(time.Time)) {
 	var s *kit.Sheet
-	c := kit.NewCalendar(at, d.Calls.Now(), func(t time.Time) {
+	c := kit.NewCalendar(zone.Local(at), zone.Local(d.Calls.Now()), func(t time.Time) {
 		s.Hide()
 		use(t)
 	})
