@@ -30,10 +30,10 @@ func send(ctx context.Context, n Node, name string, write func(*writer) error) (
 	written := make(chan error, 1)
 	go func() {
 		w := &writer{out: bufio.NewWriterSize(pipe, partBytes), part: make([]byte, partBytes)}
-		w.out.WriteString(magic)
+		_, _ = w.out.WriteString(magic)
 		err := write(w)
 		if err == nil {
-			w.out.WriteString(end)
+			_, _ = w.out.WriteString(end)
 			err = w.out.Flush()
 		}
 		pipe.CloseWithError(err)
@@ -58,7 +58,7 @@ type writer struct {
 
 // add writes a record, and its file unless open is nil.
 func (w *writer) add(object []byte, open func() (io.ReadCloser, error)) error {
-	w.out.Write(object)
+	_, _ = w.out.Write(object)
 	if err := w.out.WriteByte('\n'); err != nil || open == nil {
 		return err
 	}
