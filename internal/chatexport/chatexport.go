@@ -42,6 +42,7 @@ type messages func(emit func(feed.Message) error) error
 // Report says what an import has done.
 type Report struct {
 	Archives []Archive
+	Files    int // that came with messages of WhatsApp, Telegram or Slack
 	Missing  int // files that messages name and the export lacks
 	TooLarge int // files that were left out for their size
 	Undated  int // lines that begin like a message, with a date that cannot be read; each continues the message before

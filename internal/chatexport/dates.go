@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"tertulia/chat"
+	"tertulia/internal/zone"
 )
 
 // Order is the order of day, month and year in a date.
@@ -184,7 +185,7 @@ func (s *stamp) wall(order Order) time.Time {
 
 // local returns the time at which the clocks here show the same as wall.
 func local(wall time.Time) time.Time {
-	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, time.Local)
+	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone.Here())
 }
 
 // survey finds the order of the dates in an export.

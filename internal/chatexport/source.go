@@ -291,6 +291,7 @@ func (s *source) attach(name string, places ...string) *feed.File {
 			s.report.TooLarge++
 			return file
 		}
+		s.report.Files++
 		file.Open = func() (io.ReadCloser, error) {
 			if s.attachedBytes += size; s.attachedBytes > s.maxAttachedBytes {
 				return nil, tooMuchUnpacked(s.maxAttachedBytes)

@@ -11,6 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/feed"
+	"tertulia/internal/zone"
 )
 
 // maxChats limits the conversations of one export.
@@ -162,7 +163,7 @@ func (h *telegramHead) time() time.Time {
 	if t, err := time.Parse(time.RFC3339, string(h.Date)); err == nil {
 		return t
 	}
-	t, _ := time.ParseInLocation("2006-01-02T15:04:05", strings.Replace(string(h.Date), " ", "T", 1), time.Local)
+	t, _ := time.ParseInLocation("2006-01-02T15:04:05", strings.Replace(string(h.Date), " ", "T", 1), zone.Here())
 	return t
 }
 

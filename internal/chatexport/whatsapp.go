@@ -289,11 +289,17 @@ func isAbout(text, sender string) bool {
 
 var encrypted = regexp.MustCompile(`end-to-end|Ende-zu-Ende|ponta a ponta|extremo a extremo|bout en bout|сквозным`)
 
+var afterSender = regexp.MustCompile(`:(\p{Zs}|$)`)
+
 // cutSender returns the sender and the text, or "" and a system line. A colon between quotation
 // marks is part of a system line, such as the new name of a group.
 func cutSender(all string) (sender, text string) {
 	line, _, _ := strings.Cut(all, "\n")
-	name, _, found := strings.Cut(line+" ", ": ")
+	colon := afterSender.FindStringIndex(line)
+	if colon == nil {
+		return "", all
+	}
+	name, text := line[:colon[0]], all[colon[1]:]
 	quotes := 0
 	for _, r := range name {
 		if strings.ContainsRune(`"“”„«»`, r) {
@@ -301,10 +307,10 @@ func cutSender(all string) (sender, text string) {
 		}
 	}
 	sender = strings.TrimPrefix(plainName(name), "~ ") // a person who is not among the contacts
-	if !found || quotes%2 == 1 || sender == "" || utf8.RuneCountInString(sender) > 2*chat.MaxNameRunes {
+	if quotes%2 == 1 || sender == "" || utf8.RuneCountInString(sender) > 2*chat.MaxNameRunes {
 		return "", all
 	}
-	return sender, strings.TrimPrefix(all[len(name)+1:], " ")
+	return sender, text
 }
 
 // plainName returns a name without the marks of direction around it, and with ordinary spaces and hyphens.
@@ -333,7 +339,7 @@ func withoutMarks(text string) string { return strings.TrimSpace(marks.Replace(t
 var (
 	editedWords = []string{
 		"This message was edited", "Mensagem editada", "Esta mensagem foi editada", "Se editó este mensaje.", "Diese Nachricht wurde bearbeitet.",
-		"Diese Nachricht wurde bearbeitet", "Ce message a été modifié", "Questo messaggio è stato modificato", "Dit bericht is bewerkt", "Сообщение изменено",
+		"Diese Nachricht wurde bearbeitet", "Ce message a été modifié", "Questo messaggio è stato modificato", "Dit bericht is bewerkt", "Сообщение изменено", //nolint:misspell // Italian
 	}
 	omittedWords = []string{
 		"<Media omitted>", "<Mídia oculta>", "<Arquivo de mídia oculto>", "<Ficheiro não revelado>", "<Multimedia omitido>", "<Medien ausgeschlossen>",

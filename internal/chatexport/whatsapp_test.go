@@ -24,6 +24,10 @@ func TestWhatsAppFromIOSHasNamesTimesAndTexts(t *testing.T) {
 	}
 }
 
+func TestSpacesThatDoNotBreakAreSpacesAroundASender(t *testing.T) {
+	readChat(t, strings.ReplaceAll("14/11/2023, 22:13 - Ana Silva: hi", " ", "\u00a0")).has(t, 0, "Ana Silva", "Ana Silva: hi")
+}
+
 // spellings has 14 November 2023 at 00:05, 12:05 and 22:05.
 var spellings = [][3]string{
 	{"14/11/2023, 00:05 - ", "14/11/2023, 12:05 - ", "14/11/2023, 22:05 - "},
@@ -182,7 +186,7 @@ func TestWhatsAppFromAndroidHasSystemLinesFilesAndLongMessages(t *testing.T) {
 			`Ana "Nana" Silva: at nine`,
 			"+55 11 5550-0100: This message was deleted",
 			"Bob:")
-		if r.report.Missing != 2 || r.report.Undated != 1 {
+		if r.report.Files != 3 || r.report.Missing != 2 || r.report.Undated != 1 {
 			t.Error(r.report)
 		}
 	}

@@ -121,7 +121,9 @@ func printImport(env command.Env, json bool, report chatexport.Report) error {
 	var rooms []chat.Room
 	for _, a := range report.Archives {
 		rooms = append(rooms, a.Room)
-		if a.Added == 0 {
+		if a.Added == 0 && report.Files > 0 {
+			env.Tell(fmt.Sprintf("The archive %s has all of these messages already. Any files that it lacked were added.", a.Room.Name), "")
+		} else if a.Added == 0 {
 			env.Tell(fmt.Sprintf("The archive %s has all of this already.", a.Room.Name), "")
 		} else if a.Added > a.Room.Total && !json {
 			env.Tell(fmt.Sprintf("Read %d messages. The archive counts %d: edits, reactions and the like have no line of their own.", a.Added, a.Room.Total), "")
