@@ -102,7 +102,7 @@ var closed = []struct {
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
 	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image"}},
 	{"chat/jsonline", []string{"chat"}, nil},
-	{"internal/transcript", []string{"chat", "chat/folder", "chat/jsonline"}, nil},
+	{"internal/transcript", []string{"chat", "chat/folder", "chat/jsonline", "internal/zone"}, nil},
 	{"chat/folder", []string{"chat", "internal/received"}, nil},
 	{"internal/markup", []string{"chat", "chat/emoji", "chat/weblink"}, nil},
 	{"ui/internal/kit", []string{"assets", "chat/emoji", "chat/picture", "internal/locale/...", "internal/markup", "internal/zone", "ui/internal/typeset"}, []string{"fyne.io/", "rsc.io/qr"}},

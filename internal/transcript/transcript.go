@@ -15,6 +15,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/folder"
+	"tertulia/internal/zone"
 )
 
 const (
@@ -76,7 +77,7 @@ func (w *Writer) Add(m chat.Message) error {
 	if !isLine(&m) {
 		return nil
 	}
-	if day := w.words.Day(m.Time.Local()) + " (" + zoneOf(m.Time.Local()) + ")"; day != w.day {
+	if day := w.words.Day(zone.Local(m.Time)) + " (" + zoneOf(zone.Local(m.Time)) + ")"; day != w.day {
 		w.day, w.last = day, chat.Message{}
 		if err := w.write("day", day, "\n"+day+"\n"); err != nil {
 			return err
@@ -143,7 +144,7 @@ func (w *Writer) line(m *chat.Message) line {
 	hash := fnv.New32a()
 	hash.Write([]byte(m.SenderID))
 	l := line{
-		Told: w.words.Tell(m), ID: m.ID, Time: m.Time.Local().Format("15:04"), Hue: hash.Sum32() % 360, System: !m.Kind.Said(),
+		Told: w.words.Tell(m), ID: m.ID, Time: zone.Local(m.Time).Format("15:04"), Hue: hash.Sum32() % 360, System: !m.Kind.Said(),
 		ReplyTo: m.ReplyTo, Quote: w.said[m.ReplyTo],
 	}
 	if m.Bot {
