@@ -22,7 +22,7 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 	if r.ContentLength > userfile.MaxBytes { // a client that waits for "100 Continue" sends nothing
 		return userfile.TooLarge(q.Get("name"))
 	}
-	if kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); kind == formData {
+	if mediaType(r) == formData {
 		return chat.Errorf(chat.CodeInvalid, "The file is the body of the request, not a part of a form.").WithHint("Use curl --data-binary @FILE instead of -F.")
 	}
 	release, err := s.open()

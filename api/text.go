@@ -31,7 +31,7 @@ func decodeBody(r *http.Request, raw []byte) ([]byte, error) {
 		return nil, err
 	}
 	body := []byte(strings.TrimRight(text, "\n"))
-	isForm := kind == "application/x-www-form-urlencoded"
+	isForm := kind == urlencoded
 	if kind == "application/json" || isForm && json.Valid(body) {
 		return body, charset.CheckJSON(body)
 	}
