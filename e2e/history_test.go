@@ -16,10 +16,10 @@ import (
 const reader = `
 import json, sys
 from datetime import datetime
-messages = json.load(open(sys.argv[1], encoding="utf-8"))
+messages = json.load(open(sys.argv[1], encoding="ascii"))
 for m in sorted(messages, key=lambda m: (m["lamport_ts"], m["origin_node"])):
     datetime.fromtimestamp(m["timestamp"])
-    if m["type"] == "chat":
+    if m["type"] == "CHAT":
         print(m["sender"] + ": " + m["message"])
 `
 
@@ -49,9 +49,11 @@ func TestAHistoryGoesWithItsPeopleAndAnyChangeIsFound(t *testing.T) {
 	if sound, words := verify(t, files...); !sound {
 		t.Errorf("the exports of two members: %s", words)
 	}
+	older := filepath.Join(dir, "older.json")
+	members[0].command("export", "lobby", "--format", "history", "--output", older)
 	if python, err := exec.LookPath("python3"); err != nil {
 		t.Log("there is no python3: nobody else reads the export")
-	} else if out, err := exec.Command(python, "-c", reader, files[0]).CombinedOutput(); err != nil ||
+	} else if out, err := exec.Command(python, "-c", reader, older).CombinedOutput(); err != nil ||
 		string(out) != "Ana: who waters the tomatoes? 0\nAna: who waters the tomatoes? 1\nBob: I do ☔ 0\nBob: I do ☔ 1\n" {
 		t.Errorf("a reader of the old files: %v\n%s", err, out)
 	}
