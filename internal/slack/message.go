@@ -104,7 +104,7 @@ func (n Names) block(b Value, depth int) string {
 		return n.Text(b.String())
 	}
 	part := func(name string) string { return n.block(b.field(name), depth+1) }
-	parts := func(name, between string) string { return n.blocks(b.field(name), between, depth) }
+	parts := func(name string) string { return n.blocks(b.field(name), "\n", depth) }
 	switch b.text("type") {
 	case "plain_text", "raw_text":
 		return n.plain(b.text("text"))
@@ -135,8 +135,8 @@ func (n Names) block(b Value, depth int) string {
 		return n.list(b)
 	}
 	// A section, actions, rich text, and the kinds that Slack adds.
-	return join("\n", part("title"), part("subtitle"), part("text"), part("body"), parts("fields", "\n"),
-		parts("elements", "\n"), parts("child_blocks", "\n"), parts("actions", "\n"), n.block(withoutIcon(b.field("accessory")), depth+1))
+	return join("\n", part("title"), part("subtitle"), part("text"), part("body"), parts("fields"),
+		parts("elements"), parts("child_blocks"), parts("actions"), n.block(withoutIcon(b.field("accessory")), depth+1))
 }
 
 // withoutIcon returns e unless it is an image: beside a text, that is an ornament.

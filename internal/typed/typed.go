@@ -30,8 +30,8 @@ var (
 // its like can be both: then n is the fraction, and grouped the other reading. 1.500 is a fraction.
 func number(text string) (n, grouped float64, ok bool) {
 	read := func(s string) (float64, bool) {
-		n, err := strconv.ParseFloat(s, 64)
-		return n, err == nil && n >= 0
+		f, err := strconv.ParseFloat(s, 64)
+		return f, err == nil && f >= 0
 	}
 	n, ok = read(strings.Replace(text, ",", ".", 1))
 	switch {
