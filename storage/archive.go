@@ -25,7 +25,7 @@ func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
 				e.Seq = seq
 				x.Entry = ordering.Seal(e)
 			}
-			if t.words.unindexed += x.Line.indexedBytes(); !x.Line.Changes {
+			if t.words.Unindexed += x.Line.indexedBytes(); !x.Line.Changes {
 				shown++
 			}
 		}

@@ -89,7 +89,7 @@ func (x *emission) keepRecords(records []*record) {
 		}
 		if l := rows[i].Line; l != nil {
 			x.shown++
-			x.words.unindexed += l.indexedBytes()
+			x.words.Unindexed += l.indexedBytes()
 		}
 	}
 	if slices.ContainsFunc(records, func(r *record) bool { return len(r.Finals) > 0 }) {

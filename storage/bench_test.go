@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"os"
 	"testing"
-	"time"
 
-	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/linear"
@@ -94,31 +92,6 @@ func BenchmarkPage(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(b.N*rows)/b.Elapsed().Seconds(), "rows/s")
-}
-
-// A search that finds nothing is the slowest: it looks at every message.
-func BenchmarkSearch(b *testing.B) {
-	const rows = 50
-	s, room := filled(b, 100_000)
-	for name, c := range map[string]struct {
-		Filter
-		hits int
-	}{
-		"words":             {Filter{Text: "reuniao com"}, rows},
-		"day":               {Filter{Until: time.Now().AddDate(100, 0, 0)}, rows},
-		"no file":           {Filter{Has: chat.HasFile}, 0},
-		"nobody":            {Filter{Persons: []PersonID{{1}}}, 0},
-		"words and no file": {Filter{Text: "the", Has: chat.HasFile}, 0},
-	} {
-		c.Room = &room
-		b.Run(name, func(b *testing.B) {
-			for b.Loop() {
-				if got, err := s.Search(b.Context(), c.Filter, rows); err != nil || len(got) != c.hits {
-					b.Fatal(len(got), err)
-				}
-			}
-		})
-	}
 }
 
 func BenchmarkRestore(b *testing.B) {

@@ -17,8 +17,8 @@ const (
 	maxBacklogBytes = 2 << 20
 	tidyPause       = time.Second           // after a write; then its words are indexed, too
 	tidyAgain       = time.Minute           // after the disk did not take that
-	outlinePause    = 20 * time.Millisecond // between two outlines while nobody writes
-	busyRecords     = 32                    // in the backlog; then outlines wait
+	chorePause      = 20 * time.Millisecond // between two outlines while nobody writes, or two steps of renewing the index
+	busyRecords     = 32                    // in the backlog; then those wait
 )
 
 // minFreeBytes is the free space below which the journal is not used: the database must be able to follow.
@@ -196,15 +196,23 @@ func (c *committer) plan() {
 		if c.tidyDue && len(r.records) < busyRecords {
 			r.chores = append(r.chores, newJob("make an outline", 0, (*writer).outlineSome))
 		}
+		if c.tidyDue && len(r.records) < busyRecords && c.mayRenew() {
+			r.chores = append(r.chores, newJob("renew the index", 0, func(t *writer) { t.words.Renewing = t.words.Renew() }))
+		}
 		c.round, c.tidyDue = r, false
 		go func() { c.ended <- c.w.commit(r, r.chores) }()
 	case c.tidyAt != nil:
-	case c.journal.End > 0 || c.w.words.unindexed > 0 || c.w.scrub:
+	case c.mayRenew():
+		c.tidyAt = time.After(chorePause)
+	case c.journal.End > 0 || c.w.words.Unindexed > 0 || c.w.scrub:
 		c.tidyAt = time.After(tidyPause)
 	case len(c.w.grown) > 0:
-		c.tidyAt = time.After(outlinePause)
+		c.tidyAt = time.After(chorePause)
 	}
 }
+
+// mayRenew reports whether the index is being made anew, and the disk has space for that. No round may be under way.
+func (c *committer) mayRenew() bool { return c.w.words.Renewing && c.hasSpace() }
 
 func (c *committer) newRound(synced bool) *round {
 	r := &round{records: c.backlog, upTo: c.journal.Last, readers: c.readers, synced: synced}
@@ -222,7 +230,7 @@ func (c *committer) endRound(err error) {
 
 // caughtUp takes the outcome of a transaction, and returns it in words.
 func (c *committer) caughtUp(r *round, err error) error {
-	c.unindexed.Store(c.w.words.unindexed > 0)
+	c.unindexed.Store(c.w.words.Unindexed > 0)
 	if err != nil {
 		c.direct, err = true, datadir.Explain(c.dir, err)
 		answer(r.readers, err)

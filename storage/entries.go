@@ -47,7 +47,7 @@ func (t *writer) keepEntries(room int64, w *Write) {
 		}
 		shown += more
 	}
-	t.words.unindexed += text
+	t.words.Unindexed += text
 	if first > 0 {
 		t.readAgain(w.Room, room, first, last)
 	}
@@ -184,7 +184,6 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	st := stampOf(e.Client, &o.Line)
 	t.stamps.add(id, st)
 	t.keepPortrait(room, o.ID.Origin.Device, o.Line.Portrait)
-	t.words.catchUp()
 	t.now.others = true
 	about, aboutSeq := t.about(&o.Line)
 	t.Exec(`UPDATE entries SET (stamp, payload, about, about_seq, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
@@ -195,7 +194,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 		}
 	}
 	t.dropPreviewsOf(room, place, st)
-	t.words.add(`num = ?`, num)
+	t.words.Opened(num)
 }
 
 // about returns which line another one changes, as its columns say it.
@@ -207,6 +206,14 @@ func (t *writer) about(l *Line) (origin, seq any) {
 		return 0, nil
 	}
 	return t.origin(l.ReplyTo.Origin), query.Number(l.ReplyTo.Seq)
+}
+
+// indexedBytes returns how much text the index gets for l.
+func (l *Line) indexedBytes() int {
+	if l.File != nil {
+		return len(l.Text) + len(" ") + len(l.File.Name)
+	}
+	return len(l.Text)
 }
 
 // lineValues returns the values of lineColumns; nil stands for no line.

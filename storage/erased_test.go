@@ -13,6 +13,14 @@ import (
 	"tertulia/storage/internal/journal"
 )
 
+// plainBytes returns the database without its encryption, and with its free pages.
+func plainBytes(t *testing.T, s *Store) []byte {
+	t.Helper()
+	plain := dbfile.File{Path: filepath.Join(t.TempDir(), "plain.db")}
+	must(0, fileOf(s).CopyTo(t.Context(), plain))(t)
+	return must(os.ReadFile(plain.Path))(t)
+}
+
 // What was erased is in no page of the database, not even in a free one, and not in its log.
 func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 	dir := t.TempDir()
@@ -35,19 +43,7 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 	if _, err := s.Search(t.Context(), Filter{Room: &room, Text: "xyzzy"}, 1); err != nil { // has them indexed
 		t.Fatal(err)
 	}
-	whole := func() []byte {
-		t.Helper()
-		plain := dbfile.File{Path: filepath.Join(t.TempDir(), "plain.db")}
-		if err := (dbfile.File{Path: filepath.Join(dir, DatabaseFile), Key: s.Key.Database()}).CopyTo(t.Context(), plain); err != nil {
-			t.Fatal(err)
-		}
-		b, err := os.ReadFile(plain.Path) // with its free pages
-		if err != nil {
-			t.Fatal(err)
-		}
-		return b
-	}
-	if !bytes.Contains(whole(), []byte("xyzzy")) {
+	if !bytes.Contains(plainBytes(t, s), []byte("xyzzy")) {
 		t.Fatal("the test looks in the wrong place")
 	}
 	if err := s.Forget(t.Context(), erase); err != nil {
@@ -58,7 +54,7 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 			t.Errorf("%s still has %d bytes, %v", log, n, err)
 		}
 	}
-	b := whole()
+	b := plainBytes(t, s)
 	if i := bytes.Index(b, []byte("xyzzy")); i >= 0 {
 		t.Errorf("%d places have an erased text, the first %q", bytes.Count(b, []byte("xyzzy")), b[max(0, i-40):i+60])
 	}

@@ -15,10 +15,10 @@ import (
 func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 	err := s.do(ctx, fmt.Sprintf("forget %d texts", len(arrivals)), func(t *writer) {
 		t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
-		t.words.catchUp()
+		t.words.CatchUp()
 		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // else the index keeps the words until it is merged
 		for _, num := range arrivals {
-			t.words.remove(`num = ?`, query.Number(num))
+			t.words.Remove(`num = ?`, query.Number(num))
 			t.Exec(`UPDATE entries SET text = '', file = NULL, forwarded = '', was_read = 1 WHERE num = ?`, query.Number(num))
 		}
 	})
@@ -36,6 +36,11 @@ func (s *Store) FinishForgetting(ctx context.Context) error {
 	due, err := s.Get(ctx, settingForgetting)
 	if due == nil {
 		return err
+	}
+	for more := true; more; { // words of another folding go only with their whole table
+		if err := s.do(ctx, "renew the index", func(t *writer) { more = t.words.Renew() }); err != nil {
+			return err
+		}
 	}
 	// A page of the index may still begin with an erased word. Writing the index anew drops it, a little at a time, so
 	// that messages need not wait.

@@ -48,9 +48,9 @@ func (s *Store) SetAside(ctx context.Context, w *Write) error {
 func (t *writer) setAside(id ordering.RoomID) {
 	old := t.room(id)
 	as := t.freeAside(id)
-	t.words.catchUp()
+	t.words.CatchUp()
 	t.forget() // the id names another row from here on
-	t.words.remove(`room = ?`, old)
+	t.words.Remove(`room = ?`, old)
 	t.Exec(`DELETE FROM previews WHERE room = ?`, old)
 	t.Exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
 	t.Exec(`INSERT INTO rooms (id) VALUES (?)`, id[:])
@@ -136,26 +136,23 @@ func (s *Store) Drop(ctx context.Context, id ordering.RoomID) error {
 // rest. It reports whether there is more to delete.
 func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 	var num int64
-	var listed int
-	if !t.Find(`SELECT num, listed FROM rooms WHERE id = ? AND (listed = 0 OR state = ?)`, args{id[:], StateDropped}, &num, &listed) {
+	if !t.Find(`SELECT num FROM rooms WHERE id = ? AND (listed = 0 OR state = ?)`, args{id[:], StateDropped}, &num) {
 		return false
 	}
-	t.words.catchUp()
+	t.words.CatchUp()
 	t.forget()
 	const some = `num IN (SELECT num FROM entries INDEXED BY entries_room WHERE room = ? ORDER BY num LIMIT ?)`
-	if listed == 1 { // the words of a copy that was set aside are gone already
-		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 0)`) // too slow for so many; Shrink erases them
-		t.words.remove(some, num, maxDrops)
-	}
+	t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 0)`) // too slow for so many; Shrink erases them
+	t.words.Remove(some, num, maxDrops)
 	if dropped, _ := t.Exec(`DELETE FROM entries WHERE `+some, num, maxDrops); dropped > 0 {
-		t.Exec(setSearchable) // numbers may be given again
+		t.words.Rewind()
 		return true
 	}
 	t.stamps.forget(id)
 	delete(t.grown, num)
 	t.Exec(`DELETE FROM settings WHERE instr(key, ?) > 0`, "/"+id.String())
 	for _, table := range query.FindAll(t.Writer, `SELECT m.name FROM sqlite_schema m, pragma_table_info(m.name) c
-		WHERE m.type = 'table' AND m.name <> 'words' AND c.name = 'room'`, nil, query.Itself[string]) {
+		WHERE m.type = 'table' AND m.name <> 'old_words' AND c.name = 'room'`, nil, query.Itself[string]) {
 		t.Exec(`DELETE FROM `+table+` WHERE room = ?`, num)
 	}
 	t.Exec(`DELETE FROM rooms WHERE num = ?`, num)

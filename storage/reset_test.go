@@ -173,7 +173,7 @@ func TestWhatIsSetAsideIsDroppedInParts(t *testing.T) {
 const wordsOfVersionFour = `DROP TABLE dismissed; DROP INDEX lines_pinning; DROP INDEX lines_twins; ALTER TABLE entries DROP COLUMN pin;
 	ALTER TABLE entries DROP COLUMN forwarded; ALTER TABLE previews DROP COLUMN forwarded;
 	DROP TABLE journaled; DROP TABLE portraits; DROP TABLE outlines;
-DROP TABLE words;
+	DROP TABLE words; DROP TABLE old_words;
 	CREATE VIRTUAL TABLE words USING fts5 (
 		text, content = 'entries', content_rowid = 'num', columnsize = 0, tokenize = 'unicode61 remove_diacritics 2'
 	);

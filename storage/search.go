@@ -3,23 +3,15 @@ package storage
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"math"
-	"slices"
-	"strings"
 	"time"
-	"unicode"
 
 	"tertulia/chat"
+	"tertulia/internal/fold"
 	"tertulia/ordering"
 	"tertulia/storage/internal/dbfile"
 	"tertulia/storage/internal/query"
-)
-
-// Limits of the text searched for.
-const (
-	maxSearchBytes = 1024
-	maxSearchWords = 32
+	"tertulia/storage/internal/wordindex"
 )
 
 // Hit is a row found by Search.
@@ -34,53 +26,54 @@ type PersonID [8]byte
 // Filter says which lines Search finds, as chat.SearchQuery does. A zero field asks for nothing.
 type Filter struct {
 	Room         *ordering.RoomID
-	Text         string     // case and diacritics do not matter
+	Text         string     // as of search.HasWords
 	Persons      []PersonID // one of them
 	Since, Until time.Time
 	Has          chat.Content
 	Before       uint64 // a Row.Arrival
 }
 
-// The searches take the limit, the arrival to stay below, the words or the room, and then Filter.traits.
+// The searches take the limit, the arrival to stay below, the room, Filter.traits, and the queries for words and old_words.
 const (
 	hitColumns = `SELECT r.id, ` + rowColumns
-	joinHit    = ` AND e.hidden = 0 AND NOT ` + isDismissed + ` CROSS JOIN rooms r ON r.num = e.room WHERE `
-	byWords    = ` CROSS JOIN entries e ON e.num = w.rowid` + joinHit + `words MATCH ?3 AND w.rowid < ?2`
-	hasTraits  = ` AND CASE WHEN t.corrects THEN ?8 AND t.content & ?9 = ?9 ELSE t.written_ms >= ?5 AND t.written_ms < ?6 AND (?7 = 0 OR t.content & ?7) END
-		AND (?4 IS NULL OR instr(?4, t.person))`
+	joinHit    = ` CROSS JOIN entries e ON e.num = t.num AND e.hidden = 0 AND NOT ` + isDismissed + ` CROSS JOIN rooms r ON r.num = e.room
+		WHERE (?3 = 0 OR t.room = ?3) AND (?4 IS NULL OR instr(?4, t.person))
+		AND CASE WHEN t.corrects THEN ?8 AND t.content & ?9 = ?9 ELSE t.written_ms >= ?5 AND t.written_ms < ?6 AND (?7 = 0 OR t.content & ?7) END AND `
+	byWords = ` w CROSS JOIN traits t ON t.num = w.rowid` + joinHit
+	oldUpTo = `(SELECT old_up_to FROM searchable)`
 
-	searchWords  = hitColumns + ` FROM words w` + byWords + ` ORDER BY w.rowid DESC LIMIT ?1`
-	searchBoth   = hitColumns + ` FROM words w CROSS JOIN traits t ON t.num = w.rowid` + byWords + hasTraits + ` ORDER BY w.rowid DESC LIMIT ?1`
-	searchTraits = hitColumns + ` FROM traits t CROSS JOIN entries e ON e.num = t.num` + joinHit + `t.num < ?2 AND (?3 = 0 OR t.room = ?3)` +
-		hasTraits + ` ORDER BY t.num DESC LIMIT ?1`
+	searchTraits = hitColumns + ` FROM traits t` + joinHit + `t.num < ?2 ORDER BY t.num DESC LIMIT ?1`
+	// One statement asks both tables, since entries pass from one to the other meanwhile.
+	searchWords = `SELECT * FROM (` + hitColumns + ` FROM words` + byWords + `words MATCH ?10 AND w.rowid < ?2 ORDER BY w.rowid DESC LIMIT ?1)
+		UNION ALL SELECT * FROM (` + hitColumns + ` FROM old_words` + byWords + oldUpTo + ` > 0 AND old_words MATCH ?11
+			AND w.rowid < min(?2, ` + oldUpTo + ` + 1) ORDER BY w.rowid DESC LIMIT ?1) LIMIT ?1`
 )
 
 // Search returns up to limit (at most chat.MaxPage) lines, the last stored first. A correction is found by
 // its author, words and links: the caller checks the time and the file of its message.
 func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) {
-	match, traits := quoteWords(f.Text), f.traits()
-	if match == "" && (f.Text != "" || traits == nil) {
+	words := fold.ParseQuery(f.Text)
+	if words == nil && (f.Text != "" || f.Persons == nil && f.Since.IsZero() && f.Until.IsZero() && f.Has == "") {
 		return nil, nil
 	}
 	now, err := s.indexed(ctx)
 	if err != nil {
 		return nil, err
 	}
-	var room int64
+	type numbers struct{ num, inMatch int64 }
+	var room numbers // the index is slower with the token of a room that has most lines
 	if f.Room != nil {
-		if room, err = query.First(ctx, now, "room", `SELECT num FROM rooms WHERE id = ?`, args{f.Room[:]}, query.Itself[int64]); room == 0 {
+		room, err = query.First(ctx, now, "room", `SELECT num, iif(2 * total > (SELECT sum(total) FROM rooms), 0, num) FROM rooms WHERE id = ?`, args{f.Room[:]},
+			func(r *numbers) []any { return []any{&r.num, &r.inMatch} })
+		if room.num == 0 {
 			return nil, err
 		}
-		match += fmt.Sprintf(` AND room : "%d"`, room)
 	}
-	text, among := searchBoth, any(match)
-	switch {
-	case f.Text == "":
-		text, among = searchTraits, room
-	case traits == nil:
-		text = searchWords
+	text, values := searchTraits, append(args{bound(limit), query.Number(cmp.Or(f.Before, math.MaxInt64)), room.num}, f.traits()...)
+	if words != nil {
+		text, values = searchWords, append(values, wordindex.Match(words, room.inMatch), wordindex.MatchOld(words))
 	}
-	return query.All(ctx, now, "search", text, append(args{bound(limit), query.Number(cmp.Or(f.Before, math.MaxInt64)), among}, traits...), func(h *Hit) []any {
+	return query.All(ctx, now, "search", text, values, func(h *Hit) []any {
 		return append([]any{query.Array(h.Room[:])}, h.columns()...)
 	})
 }
@@ -107,41 +100,26 @@ func (s *Store) indexed(ctx context.Context) (query.Reader, error) {
 	return now, nil
 }
 
+// indexWords is the job that has all lines found.
+func indexWords(t *writer) { t.words.CatchUp() }
+
 var contentBits = map[chat.Content]int{
 	chat.HasFile: dbfile.ContentPicture | dbfile.ContentDocument, chat.HasPicture: dbfile.ContentPicture, chat.HasDocument: dbfile.ContentDocument, chat.HasLink: dbfile.ContentLink,
 }
 
-// traits returns the values of hasTraits, nil if f asks for none.
+// traits returns the values ?4 to ?9 of joinHit.
 func (f *Filter) traits() args {
-	if f.Persons == nil && f.Since.IsZero() && f.Until.IsZero() && f.Has == "" {
-		return nil
-	}
 	var persons []byte
 	for _, p := range f.Persons {
 		persons = append(persons, p[:]...)
 	}
-	until := int64(math.MaxInt64)
+	since, until := int64(math.MinInt64), int64(math.MaxInt64)
+	if !f.Since.IsZero() {
+		since = f.Since.UnixMilli()
+	}
 	if !f.Until.IsZero() {
 		until = f.Until.UnixMilli()
 	}
 	content, corrections := contentBits[f.Has], f.Text != "" || f.Has == chat.HasLink
-	return args{persons, f.Since.UnixMilli(), until, content, corrections, content & dbfile.ContentLink}
-}
-
-// quoteWords quotes a person's words for FTS5: each a phrase whose last word is a prefix. Words
-// without a letter or digit are left out, since they match nothing.
-func quoteWords(text string) string {
-	text = strings.ToValidUTF8(text[:min(len(text), maxSearchBytes)], " ")
-	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) })
-	words = slices.DeleteFunc(words, func(w string) bool {
-		return !strings.ContainsFunc(w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) })
-	})
-	if len(words) == 0 {
-		return ""
-	}
-	words = words[:min(len(words), maxSearchWords)]
-	for i, w := range words {
-		words[i] = `"` + strings.ReplaceAll(w, `"`, `""`) + `"*`
-	}
-	return "text : (" + strings.Join(words, " ") + ")"
+	return args{persons, since, until, content, corrections, content & dbfile.ContentLink}
 }

@@ -12,7 +12,10 @@ import (
 	"tertulia/storage/internal/datadir"
 	"tertulia/storage/internal/dbfile"
 	"tertulia/storage/internal/query"
+	"tertulia/storage/internal/wordindex"
 )
+
+const maxUnindexed = 512 << 10 // bytes of text whose words are not indexed yet
 
 // args are the values of a statement.
 type args = []any
@@ -22,7 +25,7 @@ type args = []any
 // The first error of a job stays in Err, and commit undoes the job. So the methods need not check each step.
 type writer struct {
 	*query.Writer
-	words     wordIndex
+	words     wordindex.Index
 	log       *dbfile.Log
 	stamps    *stamps
 	journaled uint64 // the number of the newest record that the database has
@@ -42,7 +45,7 @@ type writer struct {
 // newWriter takes a connection that nobody else uses until close.
 func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
 	t := &writer{Writer: &query.Writer{}, stamps: s, grown: make(map[int64]bool)}
-	t.words.db = t.Writer
+	t.words.DB = t.Writer
 	t.forget()
 	t.Err = conn.Raw(func(c any) (err error) {
 		t.Conn = c.(driver.Conn).Raw()
@@ -50,6 +53,7 @@ func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
 		return err
 	})
 	t.Find(`SELECT up_to FROM journaled`, nil, &t.journaled)
+	t.words.Load()
 	for _, room := range query.FindAll(t.Writer, `SELECT room FROM control`, nil, query.Itself[int64]) {
 		t.grown[room] = true
 	}
@@ -62,7 +66,7 @@ func (t *writer) forget() {
 	t.origins = map[ordering.Origin]int64{}
 	t.previewed = nil
 	t.asides = map[int64][]int64{}
-	t.words.unindexed++ // perhaps
+	t.words.Unindexed++ // perhaps
 }
 
 // commit applies the records of a round and then the jobs, in one transaction. A job that fails by itself
@@ -75,8 +79,8 @@ func (t *writer) commit(r *round, group []*job) error {
 	for _, j := range group {
 		t.run(j, len(group) == 1 && r.upTo == t.journaled)
 	}
-	if t.words.unindexed > maxUnindexed {
-		t.words.catchUp()
+	if t.words.Unindexed > maxUnindexed {
+		t.words.CatchUp()
 	}
 	t.log.Lazy = !r.synced
 	t.Exec(`COMMIT`)

@@ -3,13 +3,10 @@ package search
 import (
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
-
-	"golang.org/x/text/unicode/norm"
 
 	"tertulia/chat"
 	"tertulia/chat/weblink"
+	"tertulia/internal/fold"
 )
 
 // Matches reports whether m has the words, the time and the content that q asks for.
@@ -18,7 +15,9 @@ func Matches(q *chat.SearchQuery, m *chat.Message) bool {
 	if m.File != nil {
 		text += " " + m.File.Name
 	}
-	return !m.Time.Before(q.Since) && (q.Until.IsZero() || m.Time.Before(q.Until)) && has(m, q.Has) && HasWords(text, q.Text)
+	words := fold.ParseQuery(q.Text)
+	return !m.Time.Before(q.Since) && (q.Until.IsZero() || m.Time.Before(q.Until)) && has(m, q.Has) &&
+		(q.Text == "" || words != nil && words.In(text))
 }
 
 func has(m *chat.Message, c chat.Content) bool {
@@ -36,76 +35,30 @@ func has(m *chat.Message, c chat.Content) bool {
 // IsPicture reports whether a file of a media type counts as a picture.
 func IsPicture(mediaType string) bool { return strings.HasPrefix(mediaType, "image/") }
 
-// HasWords reports whether each word of query begins a word of text.
-func HasWords(text, query string) bool { return Begin(Words(text), Words(query)) }
+// HasWords reports whether each word of query begins a word of text, or is in a text without spaces, such as Chinese.
+// Words that query joins by a sign, as in "12:30", must follow each other.
+func HasWords(text, query string) bool { return fold.ParseQuery(query).In(text) }
 
-// Begin reports whether each of beginnings begins one of words.
+// Begin reports whether each of beginnings begins one of words, or is in a word of a script without spaces.
 func Begin(words, beginnings []string) bool {
 	for _, b := range beginnings {
-		if !slices.ContainsFunc(words, func(w string) bool { return strings.HasPrefix(w, b) }) {
+		if !slices.ContainsFunc(words, func(w string) bool { return fold.Finds(b, w) }) {
 			return false
 		}
 	}
 	return true
 }
 
-// Words returns the words of a text in small letters and without accents, as the index has them.
-func Words(text string) []string {
-	return strings.FieldsFunc(strings.Map(fold, text), func(r rune) bool { return !inWord(r) })
-}
+// Words returns the words of a text in small letters and without the marks and forms that do not matter to a search.
+func Words(text string) []string { return fold.Words(text) }
 
 // Hit is a part of a text, in bytes.
 type Hit struct{ From, To int }
 
-// Hits returns the beginnings of words in text that query asks for, in their order.
+// Hits returns the parts of text that query asks for, in their order.
 func Hits(text, query string) (hits []Hit) {
-	wanted, within := Words(query), false
-	for at, r := range text {
-		begins := !within
-		if within = inWord(r); !within || !begins {
-			continue
-		}
-		longest := 0
-		for _, w := range wanted {
-			longest = max(longest, prefix(text[at:], w))
-		}
-		if longest > 0 {
-			hits = append(hits, Hit{at, at + longest})
-		}
+	for _, h := range fold.ParseQuery(query).Hits(text) {
+		hits = append(hits, Hit(h))
 	}
 	return hits
-}
-
-// prefix returns how many bytes at the beginning of text fold to word, 0 if it begins otherwise.
-func prefix(text, word string) int {
-	for at, r := range text {
-		if r = fold(r); r < 0 {
-			continue
-		}
-		if word == "" {
-			return at
-		}
-		var same bool
-		if word, same = strings.CutPrefix(word, string(r)); !same {
-			return 0
-		}
-	}
-	if word != "" {
-		return 0
-	}
-	return len(text)
-}
-
-func inWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) || unicode.IsMark(r) }
-
-// fold returns the small letter without its accent, and -1 for an accent alone.
-func fold(r rune) rune {
-	switch {
-	case r < utf8.RuneSelf:
-	case unicode.Is(unicode.Mn, r):
-		return -1
-	case unicode.Is(unicode.Latin, r):
-		r, _ = utf8.DecodeRuneInString(norm.NFD.String(string(r)))
-	}
-	return unicode.ToLower(r)
 }

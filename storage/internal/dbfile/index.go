@@ -2,11 +2,13 @@ package dbfile
 
 import (
 	"errors"
+	"strings"
 
 	"github.com/ncruces/go-sqlite3"
 
 	"tertulia/chat/search"
 	"tertulia/chat/weblink"
+	"tertulia/internal/fold"
 	"tertulia/ordering"
 )
 
@@ -21,6 +23,8 @@ const (
 func registerIndexFunctions(c *sqlite3.Conn) error {
 	return errors.Join(
 		c.CreateFunction("file_name", 1, sqlite3.DETERMINISTIC, sqlFileName),
+		c.CreateFunction("tokens", 2, sqlite3.DETERMINISTIC, sqlTokens),
+		c.CreateFunction("folding", 0, sqlite3.DETERMINISTIC, func(ctx sqlite3.Context, _ ...sqlite3.Value) { ctx.ResultText(fold.Version) }),
 		c.CreateFunction("written_ms", 1, sqlite3.DETERMINISTIC, sqlWrittenMS),
 		c.CreateFunction("content_of", 2, sqlite3.DETERMINISTIC, sqlContentOf))
 }
@@ -29,6 +33,17 @@ func sqlFileName(ctx sqlite3.Context, arg ...sqlite3.Value) {
 	if f, err := ordering.DecodeFile(arg[0].RawBlob()); err == nil {
 		ctx.ResultText(f.Name)
 	}
+}
+
+// sqlTokens returns the tokens of a text and of its file's name, with spaces between them.
+func sqlTokens(ctx sqlite3.Context, arg ...sqlite3.Value) {
+	text := arg[0].Text()
+	if file := arg[1].RawBlob(); len(file) > 0 {
+		if f, err := ordering.DecodeFile(file); err == nil {
+			text += " " + f.Name
+		}
+	}
+	ctx.ResultText(strings.Join(fold.Tokens(text), " "))
 }
 
 // sqlWrittenMS is NULL for all but messages and corrections, which keeps the others out of traits.

@@ -35,6 +35,7 @@ var Migrations = []string{
 	mustRead("migrations/0017.sql"),
 	mustRead("migrations/0018.sql"),
 	mustRead("migrations/0019.sql"),
+	mustRead("migrations/0020.sql"),
 }
 
 func mustRead(name string) string {

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
+	"tertulia/internal/fold"
 	"tertulia/internal/locale/phrase"
 )
 
@@ -232,10 +233,10 @@ func (c *PickCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// Matches says whether every word of text is in name, regardless of case.
+// Matches says whether every word of text is in name, regardless of case and accents.
 func Matches(name, text string) bool {
-	name = strings.ToLower(name)
-	for word := range strings.FieldsSeq(strings.ToLower(text)) {
+	name = fold.String(name)
+	for word := range strings.FieldsSeq(fold.String(text)) {
 		if !strings.Contains(name, word) {
 			return false
 		}

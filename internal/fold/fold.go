@@ -1,0 +1,121 @@
+// Package fold reduces text to what matters when people search it, and cuts it into words. Texts and queries take the same
+// way through it, so an index, a filter and the marks on a result agree. It knows no message and no database.
+package fold
+
+import (
+	"iter"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/cases"
+	"golang.org/x/text/unicode/norm"
+	"golang.org/x/text/width"
+)
+
+// Version names the rules of this package and the Unicode tables under them. An index of another version is made anew.
+// Raise the number with each change to what Tokens returns.
+const Version = "1 " + unicode.Version + " " + norm.Version + " " + cases.UnicodeVersion + " " + width.UnicodeVersion
+
+// String returns text with its letters and digits folded. Spaces, signs and emoji stay.
+func String(text string) string {
+	var b strings.Builder
+	for r := range folded(text) {
+		b.WriteRune(r)
+	}
+	return b.String()
+}
+
+// Span is a part of a text, in bytes.
+type Span struct{ From, To int }
+
+// folded yields the runes of the folded text, each with the character of text that it comes from.
+func folded(text string) iter.Seq2[rune, Span] {
+	return func(yield func(rune, Span) bool) {
+		for at := 0; at < len(text); {
+			r, size := utf8.DecodeRuneInString(text[at:])
+			from := Span{at, at + size}
+			letters := ""
+			switch {
+			case isInvisible(r):
+			case isFoldable(r):
+				from.To += lengthOfMarks(text[from.To:])
+				letters = foldCharacter(text[at:from.To])
+			case r == utf8.RuneError || r < utf8.RuneSelf:
+				letters = text[at:from.To]
+			default:
+				letters = width.Fold.String(text[at:from.To])
+			}
+			for _, r := range letters {
+				if !yield(r, from) {
+					return
+				}
+			}
+			at = from.To
+		}
+	}
+}
+
+// lengthOfMarks returns how many bytes at the beginning of text belong to the letter before it.
+func lengthOfMarks(text string) (length int) {
+	for at, r := range text {
+		if r < utf8.RuneSelf {
+			break
+		}
+		if isInvisible(r) {
+			continue
+		}
+		first := r
+		if parts := norm.NFKD.PropertiesString(text[at:]).Decomposition(); parts != nil {
+			first, _ = utf8.DecodeRune(parts)
+		}
+		if !isFoldable(r) || !unicode.IsMark(first) && !unicode.Is(syllableEnds, first) {
+			break
+		}
+		length = at + utf8.RuneLen(r)
+	}
+	return length
+}
+
+var caseFolder = cases.Fold() // it has no state
+
+// foldCharacter folds one letter or digit with its marks.
+func foldCharacter(character string) string {
+	if len(character) == 1 {
+		return strings.ToLower(character)
+	}
+	var plain []byte
+	var base rune
+	for _, r := range norm.NFKD.String(character) {
+		switch {
+		case isInvisible(r):
+			continue
+		case !unicode.IsMark(r):
+			base = unicode.ToLower(r)
+		case !markMatters(base, r):
+			continue
+		}
+		plain = utf8.AppendRune(plain, r)
+	}
+	var b strings.Builder
+	for _, r := range norm.NFC.String(caseFolder.String(string(plain))) {
+		r = unicode.ToLower(r) // Cherokee does not fold to its small letters
+		if usual, ok := variants[r]; ok {
+			b.WriteString(usual)
+		} else if unicode.IsDigit(r) {
+			b.WriteRune(asciiDigit(r))
+		} else if !isInvisible(r) { // norm parts long rows of marks with an invisible one
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
+
+// asciiDigit returns the digit of the same value. Unicode has digits in rows from 0 to 9.
+func asciiDigit(r rune) rune {
+	zero := r
+	for unicode.IsDigit(zero - 1) {
+		zero--
+	}
+	return '0' + (r-zero)%10
+}
