@@ -166,5 +166,5 @@ func (c *commands) search(text string, room chat.Room) (show func(), err error) 
 	}
 	slices.Reverse(found) // the newest last, as everywhere
 	readers, err := c.node.Readers(c.ctx, room.ID)
-	return func() { c.print.replySearch(room, text, found, more, readers) }, err
+	return func() { c.print.replySearch(room, text, q.Text, found, more, readers) }, err
 }

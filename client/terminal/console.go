@@ -11,6 +11,7 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/emoji/catalog"
 	"tertulia/client"
+	"tertulia/internal/fold"
 	"tertulia/internal/sending"
 	"tertulia/internal/words"
 )
@@ -278,7 +279,7 @@ func (c *console) complete(before, word string) []string {
 	}
 	var found []string
 	for _, name := range all {
-		fits := len(name) >= len(word) && strings.EqualFold(name[:len(word)], word)
+		fits := strings.HasPrefix(fold.String(name), fold.String(word))
 		if name += " "; fits && (word != "" || before != "") && !slices.Contains(found, name) {
 			found = append(found, name)
 		}

@@ -22,7 +22,7 @@ func (p *Printer) Message(m chat.Message) {
 		p.pane.add(m)
 		return
 	}
-	p.line(m, frame{tail: tailOf(&m)})
+	p.line(m, frame{tail: tailOf(&m), query: p.Query})
 }
 
 // silent reports whether a line is only for programs.
@@ -100,6 +100,7 @@ type frame struct {
 	to          string // after the name
 	about       string // names the message that it changes
 	tail        string // at the end
+	query       string // what it finds in the text is underlined
 	own         bool
 	highlighted bool
 }
@@ -171,6 +172,9 @@ func (p *Printer) rows(m chat.Message, f frame, width int) []string {
 			f.to = botMark + f.to
 		}
 		rows = wrap(name+f.to+": "+text, width)
+		if p.Colour {
+			underlineHits(rows, name+f.to+": ", text, f.query)
+		}
 		if after, ok := strings.CutPrefix(rows[0], name); ok && !f.highlighted {
 			rows[0] = p.personName(name, m.SenderID, f.own) + after
 		}

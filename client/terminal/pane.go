@@ -49,7 +49,8 @@ type item struct {
 	number   int
 	answers  int // number of the message that it answers; 0 = not on the screen
 	progress progress
-	toMe     bool // see pane.toMe
+	toMe     bool   // see pane.toMe
+	query    string // that found it
 	block    *block
 }
 
@@ -65,7 +66,7 @@ func (p *pane) add(m chat.Message) {
 	}
 	p.items = append(slices.DeleteFunc(p.items, func(o *item) bool { return o == i }), i)
 	p.items = p.items[max(0, len(p.items)-lastNumber):]
-	i.Message = m
+	i.Message, i.query = m, p.print.Query
 	if to := p.withID(m.ReplyTo); to != nil {
 		i.answers = to.number
 	}
@@ -274,7 +275,7 @@ func (p *pane) idOf(number string) (string, *chat.Error) {
 
 // rows returns an item as rows of the screen.
 func (p *pane) rows(i *item, width int) []string {
-	f := frame{lead: fmt.Sprintf(" %3d", i.number), tail: ticks[i.progress], own: i.progress != notOwn, highlighted: i.toMe}
+	f := frame{lead: fmt.Sprintf(" %3d", i.number), tail: ticks[i.progress], own: i.progress != notOwn, highlighted: i.toMe, query: i.query}
 	if i.number == 0 {
 		f.lead = strings.Repeat(" ", len(f.lead))
 	}

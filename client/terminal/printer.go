@@ -20,6 +20,7 @@ type Printer struct {
 	Width  int                 // columns of the terminal; 0 = not a terminal
 	Err    error               // of the first write that failed
 	Advice func(string) string // returns a text with the commands in it as they work here; nil = as they are
+	Query  string              // with Colour, what it finds in the messages that are written now is underlined
 	pane   *pane               // shows the words instead of Out; nil = there is none
 }
 

@@ -34,11 +34,13 @@ func (p *Printer) replyHistory(room chat.Room, page chat.Page, readers []chat.Re
 	p.replyMessages("history", room, page.Messages, false, readers, fmt.Sprintf("%d of %d messages in %s", len(page.Messages), page.Total, room.Name))
 }
 
-func (p *Printer) replySearch(room chat.Room, text string, found []chat.Message, more bool, readers []chat.Reader) {
+func (p *Printer) replySearch(room chat.Room, text, words string, found []chat.Message, more bool, readers []chat.Reader) {
 	last := fmt.Sprintf("%d found with “%s”", len(found), text)
 	if more {
 		last = fmt.Sprintf("the newest %d with “%s”; there are more", len(found), text)
 	}
+	p.Query = words
+	defer func() { p.Query = "" }()
 	p.replyMessages("search", room, found, more, readers, last)
 }
 

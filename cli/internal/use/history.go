@@ -121,7 +121,7 @@ func searchCommand(env command.Env) *cobra.Command {
 		}
 		slices.Reverse(found)
 		width := terminalWidth(env.Out)
-		print := terminal.Printer{Out: env.Out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt}
+		print := terminal.Printer{Out: env.Out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt, Query: q.Text}
 		print.Found(found)
 		switch {
 		case print.Err != nil || flags.json:
