@@ -8,11 +8,11 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
-	"tertulia/chat/search"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
 )
 
 // newFinder makes a picker that lies across a room.
@@ -33,7 +33,7 @@ func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
 	if m.File != nil {
 		whole = "📎 " + markup.VisibleLine(m.File.Name) + "  " + whole
 	}
-	if hits := search.Hits(whole, text); len(hits) > 0 {
+	if hits := typeset.Hits(whole, text); len(hits) > 0 {
 		if before := []rune(whole[:hits[0].From]); len(before) > lead {
 			whole = "…" + string(before[len(before)-lead:]) + whole[hits[0].From:]
 		}

@@ -12,7 +12,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat/emoji"
-	"tertulia/chat/search"
 	"tertulia/internal/markup"
 )
 
@@ -394,7 +393,7 @@ func arranged(runs []Run, at int, levels []level) []Run {
 // follows who wrote it has a direction of its own, and the words that a query finds there are bold.
 func InParts(who, line, query string) []Run {
 	text, whole := strings.CutPrefix(line, who)
-	hits := search.Hits(text, query)
+	hits := Hits(text, query)
 	levels, _ := levelsOf(text)
 	if !whole || levels == nil && hits == nil {
 		return []Run{{Span: markup.Span{Text: line}}}
