@@ -51,6 +51,7 @@ func fillWithCopies(b *testing.B, s *Store, texts [5]string) {
 			w.words.CatchUp()
 		})
 	}
+	do(func(w *writer) { w.Exec(`UPDATE rooms SET total = ?`, *searched) })
 }
 
 // processorTime returns what the process has used. Other work on the machine hardly changes it.
