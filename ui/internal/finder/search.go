@@ -118,7 +118,7 @@ func (s *Search) buildSearch() {
 			if room, ok := present.FindRoom(s.shown.View.Rooms, m.RoomID); ok && room.State == chat.Archived {
 				where = present.WithTag(where, kit.Tr(phrase.Archive)) // which often has the name of the room that it came from
 			}
-			items = append(items, hitItem(m, s.Query.Text, markup.VisibleLine(m.Author())+", "+where, s.Calls.Now()))
+			items = append(items, hitItem(m, s.Query.Text, strings.TrimPrefix(markup.VisibleLine(m.Author())+", "+where, ", "), s.Calls.Now()))
 			all = append(all, found{m.RoomID, m.ID})
 		}
 		p.Limit = s.whyMore(hits)
