@@ -12,8 +12,8 @@ import (
 )
 
 var (
-	filter   = regexp.MustCompile(`(?:^|\s)(from|has|since|until|on):("[^"]+"?|\S+)`)
-	nextWord = regexp.MustCompile(`\S+`)
+	filter   = regexp.MustCompile(`(?:^|[\s\p{Z}])(from|has|since|until|on):("[^"]+"?|[^\s\p{Z}]+)`)
+	nextWord = regexp.MustCompile(`[^\s\p{Z}]+`)
 )
 
 // Parse adds a typed line to q. The line has words, and filters such as has:file or from:"Ana Maria".

@@ -19,6 +19,7 @@ func TestFiltersStandAmongTheWords(t *testing.T) {
 		`a since:Mar 1 2026 until:Hoje b`:    {Text: "a b", Since: day(1), Until: day(11)},
 		`on:2 de março de 2026 3 soups`:      {Text: "3 soups", Since: day(2), Until: day(3)},
 		`since:7 days`:                       {Since: day(3)},
+		"a\u3000from:Ana\u3000has:link":      {Text: "a", From: "Ana", Has: chat.HasLink},
 		`reason:x from: 12:30`:               {Text: "reason:x from: 12:30"},
 	} {
 		var q chat.SearchQuery
