@@ -28,7 +28,7 @@ var variants = map[rune]string{
 	'\u0671': "\u0627",                     // alef wasla
 	'\u0649': "\u064a", '\u06cc': "\u064a", // alef maksura and the Persian yeh
 	'\u06a9': "\u0643",                     // the Persian kaf
-	'\u0629': "\u0647", '\u06d5': "\u0647", // teh marbuta, and the Persian heh under a hamza
+	'\u0629': "\u0647", '\u06d5': "\u0647", // ta marbuta, and the Persian heh under a hamza
 	'\u05da': "\u05db", '\u05dd': "\u05de", '\u05df': "\u05e0", '\u05e3': "\u05e4", '\u05e5': "\u05e6", // Hebrew letters at the end of a word
 	'\u0901': "\u0902", // the two nasal signs of Devanagari
 }
