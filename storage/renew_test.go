@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/storage/datakey"
 	"tertulia/storage/internal/dbfile"
@@ -75,12 +76,12 @@ func wantFound(t *testing.T, s *Store, text string, want ...string) {
 	}
 }
 
-// longRoom returns texts that take some steps to index. Every 200th has "ёлка".
+// longRoom returns texts that take some steps to index. Every 200th has "ёлка" and a link.
 func longRoom() (all, trees []string) {
 	for i := range 1100 {
 		text := fmt.Sprint("filler ", i)
 		if i%200 == 0 {
-			text = fmt.Sprint("ёлка 去图书馆看书 ", i)
+			text = fmt.Sprint("ёлка 去图书馆看书 https://example.org/", i)
 			trees = slices.Insert(trees, 0, text)
 		}
 		all = append(all, text)
@@ -99,6 +100,19 @@ func TestOldRoomsAreIndexedAgainInTheBackground(t *testing.T) {
 	wantFound(t, s, "елка", trees...)
 }
 
+// pageByPage returns the texts that a search finds, four at a time.
+func pageByPage(t *testing.T, s *Store, f Filter) (texts []string) {
+	for {
+		hits := must(s.Search(t.Context(), f, 4))(t)
+		for _, h := range hits {
+			texts, f.Before = append(texts, h.Line.Text), h.Arrival
+		}
+		if len(hits) < 4 {
+			return texts
+		}
+	}
+}
+
 func TestRenewingGoesOnAfterEachStopAndLosesNoHit(t *testing.T) {
 	all, trees := longRoom()
 	for name, script := range earlierIndexes {
@@ -109,18 +123,11 @@ func TestRenewingGoesOnAfterEachStopAndLosesNoHit(t *testing.T) {
 				s, end := openHeld(t, dir)
 				more = renewOnce(t, s)
 				wantSound(t, s)
-				var got []string
-				for f := (Filter{Room: &room, Text: "ёлка"}); ; { // page by page
-					hits := must(s.Search(t.Context(), f, 4))(t)
-					for _, h := range hits {
-						got, f.Before = append(got, h.Line.Text), h.Arrival
+				for _, f := range []Filter{{Text: "ёлка"}, {Has: chat.HasLink}, {Text: "ёлка", Has: chat.HasLink}} {
+					f.Room = &room
+					if got := pageByPage(t, s, f); !slices.Equal(got, trees) {
+						t.Errorf("step %d finds %q by %+v", steps, got, f)
 					}
-					if len(hits) < 4 {
-						break
-					}
-				}
-				if !slices.Equal(got, trees) {
-					t.Errorf("step %d finds %q", steps, got)
 				}
 				end()
 			}

@@ -37,16 +37,18 @@ type Filter struct {
 const (
 	hitColumns = `SELECT r.id, ` + rowColumns
 	joinHit    = ` CROSS JOIN entries e ON e.num = t.num AND e.hidden = 0 AND NOT ` + isDismissed + ` CROSS JOIN rooms r ON r.num = e.room
-		WHERE (?3 = 0 OR t.room = ?3) AND (?4 IS NULL OR instr(?4, t.person))
+		WHERE (?4 IS NULL OR instr(?4, t.person)) AND (?3 = 0 OR t.room = ?3)
 		AND CASE WHEN t.corrects THEN ?8 AND t.content & ?9 = ?9 ELSE t.written_ms >= ?5 AND t.written_ms < ?6 AND (?7 = 0 OR t.content & ?7) END AND `
 	byWords = ` w CROSS JOIN traits t ON t.num = w.rowid` + joinHit
 	oldUpTo = `(SELECT old_up_to FROM searchable)`
 
 	searchTraits = hitColumns + ` FROM traits t` + joinHit + `t.num < ?2 ORDER BY t.num DESC LIMIT ?1`
 	// One statement asks both tables, since entries pass from one to the other meanwhile.
-	searchWords = `SELECT * FROM (` + hitColumns + ` FROM words` + byWords + `words MATCH ?10 AND w.rowid < ?2 ORDER BY w.rowid DESC LIMIT ?1)
-		UNION ALL SELECT * FROM (` + hitColumns + ` FROM old_words` + byWords + oldUpTo + ` > 0 AND old_words MATCH ?11
-			AND w.rowid < min(?2, ` + oldUpTo + ` + 1) ORDER BY w.rowid DESC LIMIT ?1) LIMIT ?1`
+	inWords = `SELECT * FROM (` + hitColumns + ` FROM words` + byWords + `words MATCH ?10 AND w.rowid < ?2 ORDER BY w.rowid DESC LIMIT ?1)
+		UNION ALL SELECT * FROM (` + hitColumns
+	searchWords = inWords + ` FROM old_words` + byWords + oldUpTo + ` > 0 AND old_words MATCH ?11
+		AND w.rowid < min(?2, ` + oldUpTo + ` + 1) ORDER BY w.rowid DESC LIMIT ?1) LIMIT ?1`
+	searchContent = inWords + ` FROM traits t` + joinHit + `t.num < min(?2, ` + oldUpTo + ` + 1) ORDER BY t.num DESC LIMIT ?1) LIMIT ?1`
 )
 
 // Search returns up to limit (at most chat.MaxPage) lines, the last stored first. A correction is found by
@@ -70,8 +72,11 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 		}
 	}
 	text, values := searchTraits, append(args{bound(limit), query.Number(cmp.Or(f.Before, math.MaxInt64)), room.num}, f.traits()...)
-	if words != nil {
-		text, values = searchWords, append(values, wordindex.Match(words, room.inMatch), wordindex.MatchOld(words))
+	switch match := wordindex.Match(words, room.inMatch, f.Has != ""); {
+	case words != nil:
+		text, values = searchWords, append(values, match, wordindex.MatchOld(words))
+	case f.Has != "":
+		text, values = searchContent, append(values, match)
 	}
 	return query.All(ctx, now, "search", text, values, func(h *Hit) []any {
 		return append([]any{query.Array(h.Room[:])}, h.columns()...)

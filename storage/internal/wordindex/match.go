@@ -7,12 +7,19 @@ import (
 	"tertulia/internal/fold"
 )
 
-// roomMark begins the last token of each row, which has the number of its room. No word has this control character.
-const roomMark = "\u0080"
+// Tokens that are no words begin with a control character.
+const (
+	roomMark    = "\u0080" // and the number of the row's room
+	contentMark = "\u0081" // of the few rows that have a file or a link, or correct a message
+)
 
-// Match returns the FTS5 query for the rows of words that have q, in a room or, for 0, in any.
-func Match(q fold.Query, room int64) string {
+// Match returns the FTS5 query for the rows of words that have q, in a room or, for 0, in any. With content, it leaves
+// out the messages that have neither a file nor a link.
+func Match(q fold.Query, room int64, content bool) string {
 	var all []string
+	if content {
+		all = append(all, `"`+contentMark+`"`)
+	}
 	for _, p := range q {
 		all = append(all, phrase(p))
 	}

@@ -10,7 +10,8 @@ const (
 	oldUpTo = `(SELECT old_up_to FROM searchable)`
 
 	// wordsOf selects the number and the tokens of the entries that have traits and meet the condition that follows.
-	wordsOf = `num, tokens(text, file) || ' ` + roomMark + `' || room FROM entries e
+	wordsOf = `num, tokens(text, file) || ' ` + roomMark + `' || room ||
+		(SELECT iif(content OR corrects, ' ` + contentMark + `', '') FROM traits WHERE num = e.num) FROM entries e
 		WHERE EXISTS (SELECT 1 FROM traits WHERE num = e.num) AND `
 )
 
