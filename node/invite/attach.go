@@ -55,7 +55,14 @@ func ParseAttach(s string, now time.Time) (Attach, error) {
 // ParseAttachLinks reads all attach links in s, as ParseAttach reads one. There is at least
 // one, and all are for the same person; else the code of the error is chat.CodeConflict.
 func ParseAttachLinks(s string, now time.Time) ([]Attach, error) {
+	return orWithoutInitials(s, func(s string) ([]Attach, error) { return parseAttachLinks(s, now) })
+}
+
+func parseAttachLinks(s string, now time.Time) ([]Attach, error) {
 	texts := after(attachScheme, s)
+	if len(texts) == 0 { // initials may stand within the scheme
+		texts = after(attachScheme, initials.ReplaceAllString(s, "\n"))
+	}
 	if len(texts) == 0 {
 		_, err := ParseAttach(s, now)
 		return nil, err

@@ -8,6 +8,8 @@ import (
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+
+	"tertulia/chat"
 )
 
 // maxEscapings is how often a text may have been escaped: once by each service that it passed.
@@ -16,6 +18,7 @@ const maxEscapings = 4
 var (
 	breaks        = regexp.MustCompile(`(?i)=\s|\\[nrt\s]|</?(w?br|p|div|span)( [^<>]*)?/?>`) // of quoted-printable, JSON, shells and HTML
 	quotedByte    = regexp.MustCompile(`=[0-9A-F]{2}`)
+	initials      = regexp.MustCompile(`(^|\s)([>\pL]{1,16}>[ \t]+)+`)
 	percentedByte = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 )
 
@@ -33,6 +36,16 @@ func clean(s string) string {
 		}
 	}
 	return strings.Map(plain, s)
+}
+
+// orWithoutInitials reads s. If that fails, it reads s without quote marks such as "AB> ". They do not
+// go at once, because the end of a wrapped link in angle brackets looks the same.
+func orWithoutInitials[T any](s string, read func(string) (T, error)) (T, error) {
+	link, err := read(s)
+	if chat.CodeOf(err) == chat.CodeInvalid && initials.MatchString(s) {
+		return read(initials.ReplaceAllString(s, "\n"))
+	}
+	return link, err
 }
 
 // unescapeByte returns the byte of an escape such as %3A.

@@ -40,6 +40,9 @@ func redirected(link string) string {
 var mistreatments = map[string]func(string) string{
 	"quoted":                      broken(60, "\r\n> "),
 	"quoted twice":                broken(7, "\n> > "),
+	"quoted with initials":        broken(60, "\r\nAB> "),
+	"quoted with names, twice":    broken(7, "\n > José> cd>> "),
+	"brackets, a short last line": func(s string) string { return "<" + s[:len(s)-3] + "\n> " + s[len(s)-3:] + "> ok" },
 	"quoted with bars":            broken(60, "\n| "),
 	"quoted, pasted into a field": broken(60, " >> "),
 	"quoted in HTML":              broken(60, "<br>\n&gt;&nbsp;"),

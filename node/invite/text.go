@@ -96,7 +96,11 @@ type form[T any] struct {
 }
 
 // find reads the first link of a form in s.
-func find[T any](s string, f form[T]) (link T, err error) {
+func find[T any](s string, f form[T]) (T, error) {
+	return orWithoutInitials(s, f.first)
+}
+
+func (f form[T]) first(s string) (link T, err error) {
 	err = chat.Errorf(chat.CodeInvalid, "This is not %s %s.", cmp.Or(f.article, "an"), f.name).WithHint(f.none, f.scheme)
 	const most = 8 // mentions of the scheme that are looked at
 	texts := after(f.scheme, s)
