@@ -1,6 +1,8 @@
 package typed
 
 import (
+	"math"
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -18,6 +20,9 @@ var sizeUnits = byName(map[string]float64{
 	"ki kib":                             1 << 10, "mi mib": 1 << 20, "gi gib": 1 << 30, "ti tib": 1 << 40,
 })
 
+// roundThousands matches 5.000 and 1.500: few people write a fraction so.
+var roundThousands = regexp.MustCompile(`^[1-9]\d{0,2}\.\d00 ?$`)
+
 // Size reads a number of bytes with its unit, as 5G, 1,5 GB or 500MiB. The word none is 0.
 func Size(text string) (int64, error) {
 	s := spaced(text)
@@ -28,6 +33,9 @@ func Size(text string) (int64, error) {
 	unit := s[len(digits):]
 	n, grouped, ok := number(strings.TrimSpace(digits))
 	bytes := n * sizeUnits[strings.ToLower(unit)]
+	if roundThousands.MatchString(digits) && bytes*1000 <= maxSize {
+		grouped = math.Round(n * 1000)
+	}
 	switch {
 	case !ok || !(bytes >= 1 && bytes <= maxSize):
 		return 0, chat.Errorf(chat.CodeInvalid, "%q is no size.", text).WithHint("Write 500kB, 50MB, 2GB or none.")

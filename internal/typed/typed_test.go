@@ -64,11 +64,13 @@ func TestADayBeginsAlsoWhereItsMidnightIsSkipped(t *testing.T) {
 func TestSizesAreReadInTheirUsualSpellings(t *testing.T) {
 	check(t, Size, map[string]string{
 		"5000000000":       "5G|5 gb|5GB|5\u00a0Gigabytes|5e3mb",
-		"1500000000":       "1,5GB|1.5 GB|1.500GB|1,500,000 kB|1.500.000kB|1,500.0MB|1.500,0MB",
+		"1500000000":       "1,5GB|1.5 GB|1.50GB|1,500,000 kB|1.500.000kB|1,500.0MB|1.500,0MB",
 		"1610612736":       "1.5 GiB|1,5Gi",
-		"500":              "500 bytes|0,500kB|.5k",
+		"500":              "500 bytes|0,500kB|0.500kB|.5k",
 		"0":                "none|None",
-		"1.5MB or 1500MB.": "1,500MB",
+		"1.5MB or 1500MB.": "1,500MB|1.500MB",
+		"5MB or 5000MB.":   "5.000MB|5.000 MB",
+		"1125000":          "1.125MB",
 		"refused":          "|5|GB|0MB|-5GB|5 bits|1,5,5GB|9999TB|nan gb|inf gb",
 	})
 }
