@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 
@@ -125,13 +126,19 @@ func ReadKey(name string) (string, error) {
 // locks and clients of version 0.2.0 use them as they are.
 func ReadSecret(what, name string) (string, error) { return readSmall(what, name, maxSecretBytes) }
 
+// linkScheme matches a link. A shell makes a file of that name when a quoted link is pasted into it.
+var linkScheme = regexp.MustCompile(`tertulia[a-z-]*:`)
+
 // ReadLink returns arg, or what is in the file that @FILE names.
 func ReadLink(arg string) (string, error) {
 	name, ok := strings.CutPrefix(arg, "@")
-	if !ok {
-		return arg, nil
+	if ok {
+		return ReadLinkFile(name)
 	}
-	return ReadLinkFile(name)
+	if info, err := os.Stat(arg); err == nil && !info.IsDir() && !linkScheme.MatchString(arg) {
+		return "", chat.Errorf(chat.CodeInvalid, "%s is a file, not an invite or a link.", arg).WithHint("To read the file, write: @%s", arg)
+	}
+	return arg, nil
 }
 
 // ReadLinkFile returns the invite or the attach links that a file has.

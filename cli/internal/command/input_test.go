@@ -112,3 +112,27 @@ func TestOnlyNamesOfFilesNeedNotBeUTF8(t *testing.T) {
 		}
 	}
 }
+
+func TestAPathOfWindowsInDoubleQuotesGetsAHint(t *testing.T) {
+	for line, refused := range map[string]bool{
+		`data = "C:\Users\ana"`: true, `data = "D:\chat"`: true, `data = "C:\temp\new"`: true, `join = ["@C:\temp"]`: true,
+		`data = 'C:\temp\new'`: false, `data = "C:\\temp"`: false, `join = ["tertulia:a\nb"]`: false,
+	} {
+		cmd := new(cobra.Command)
+		cmd.Flags().String("config", fileWith(t, line), "")
+		cmd.Flags().StringArray("join", nil, "")
+		PathFlag(cmd, new(string), "data", "", "")
+		err := ApplyConfig(cmd.Flags(), func(string) (string, bool) { return "", false })
+		if e, ok := errors.AsType[*chat.Error](err); ok != refused || ok && !strings.Contains(e.Hint, backslashHint) {
+			t.Errorf("%s: %#v", line, err)
+		}
+	}
+}
+
+func TestAFileInPlaceOfALinkGetsAHint(t *testing.T) {
+	name := fileWith(t, "tertulia:abc")
+	_, err := ReadLink(name)
+	if e, ok := errors.AsType[*chat.Error](err); !ok || !strings.HasSuffix(e.Hint, "@"+name) {
+		t.Errorf("got %v", err)
+	}
+}

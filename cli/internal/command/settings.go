@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/BurntSushi/toml"
 	"github.com/spf13/cobra"
@@ -20,6 +21,9 @@ import (
 
 // maxConfigBytes limits the file of --config.
 const maxConfigBytes = 1 << 20
+
+// backslashHint is for a path of Windows in double quotes, where TOML reads a backslash as an escape.
+const backslashHint = "Put a path with backslashes in single quotes, or write / for each backslash."
 
 // ApplyConfig sets the flags that were not given: from the environment, else from the
 // file that --config or TERTULIA_CONFIG names.
@@ -46,7 +50,11 @@ func ApplyConfig(flags *pflag.FlagSet, getenv func(string) (string, bool)) error
 	if _, err := toml.Decode(text, &file); err != nil {
 		wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The file %s is not TOML.", name), Err: err}
 		if at, ok := errors.AsType[toml.ParseError](err); ok {
-			return wrong.WithHint("Line %d: %s.", at.Position.Line, at.Message)
+			hint := fmt.Sprintf("Line %d: %s.", at.Position.Line, at.Message)
+			if strings.Contains(at.Message, `'\`) {
+				hint += " " + backslashHint
+			}
+			return wrong.WithHint("%s", hint)
 		}
 		return wrong
 	}
@@ -81,6 +89,9 @@ func applySettings(flags *pflag.FlagSet, getenv func(string) (string, bool), fil
 		if value, ok := file[flag.Name]; ok {
 			values, err := fileValues(flag, value)
 			if err == nil {
+				err = checkPaths(flag, values)
+			}
+			if err == nil {
 				err = set(flags, flag.Name, "setting "+flag.Name, values)
 			}
 			first = err
@@ -105,6 +116,17 @@ func fileValues(flag *pflag.Flag, value any) ([]string, error) {
 	}
 	return nil, chat.Errorf(chat.CodeInvalid, "The setting %s cannot have such a value.", flag.Name).
 		WithHint("It takes %s.", valuesOf(flag))
+}
+
+// checkPaths refuses a path in which TOML has turned \t, \n or their like into a control character.
+func checkPaths(flag *pflag.Flag, values []string) error {
+	_, isPath := flag.Value.(*pathValue)
+	for _, value := range values {
+		if (isPath || strings.HasPrefix(value, "@")) && strings.ContainsFunc(value, unicode.IsControl) {
+			return chat.Errorf(chat.CodeInvalid, "The path in the setting %s has a tab, a line break or another control character.", flag.Name).WithHint(backslashHint)
+		}
+	}
+	return nil
 }
 
 func set(flags *pflag.FlagSet, name, source string, values []string) error {
