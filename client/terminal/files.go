@@ -48,7 +48,7 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	if in.argument == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the file to send.", in.command)
 	}
-	path := fromHome(in.argument)
+	path := in.path(in.argument)
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, unreadable(path, err)
@@ -101,16 +101,18 @@ func notCleaned(path string, why chat.Uncleaned) error {
 		WithHint("/original PATH sends it as it is.")
 }
 
-// fromHome returns a path that may begin with ~, as people know it from the shell.
-func fromHome(path string) string {
-	home, err := os.UserHomeDir()
-	if rest, ok := strings.CutPrefix(path, "~"); err == nil && ok && (rest == "" || os.IsPathSeparator(rest[0])) {
-		return home + rest
+// path returns the file that a text in the line names.
+func (in input) path(text string) string {
+	if in.exact {
+		return userfile.FromHome(text)
 	}
-	return path
+	return userfile.Typed(text)
 }
 
 func unreadable(path string, err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return chat.Errorf(chat.CodeNotFound, "There is no file %s.", path)
+	}
 	return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf("The file %s cannot be read.", path), Err: err}
 }
 
@@ -149,7 +151,7 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 	if f == nil {
 		return nil, chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
 	}
-	if path = fromHome(strings.TrimSpace(path)); path == "" {
+	if path = in.path(strings.TrimSpace(path)); path == "" {
 		path = received.Name(f.Name)
 	}
 	if there, err := os.Stat(path); err == nil && there.IsDir() {

@@ -75,3 +75,25 @@ func TestAFolderAndAFileThatIsTooLargeAreNamedAndNotRead(t *testing.T) {
 		}
 	}
 }
+
+func TestATypedPathMayHaveQuotes(t *testing.T) {
+	inFolder(t)
+	v := talk(t, apitest.Serve(t, newFileNode(func(context.Context) {})), terminal.Config{JSON: true})
+	v.say(`/get n2/1 "b c.txt"`)
+	for v.until("file")["state"] != "here" {
+	}
+	if _, err := os.Stat("b c.txt"); err != nil {
+		t.Fatal(err)
+	}
+	v = talk(t, apitest.Serve(t, apitest.New()), terminal.Config{JSON: true})
+	for _, line := range []string{`/file "b c.txt"`, `/original 'b c.txt'`} {
+		v.say(line)
+		v.until("sent")
+	}
+	for line, want := range map[string]string{`/file "no.txt"`: "There is no file no.txt.", `{"file":"'a.txt'"}`: "There is no file 'a.txt'."} {
+		v.say(line)
+		if e := v.until("error"); e["message"] != want {
+			t.Errorf("%s: %v", line, e)
+		}
+	}
+}

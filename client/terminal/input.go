@@ -32,6 +32,7 @@ type input struct {
 	argument string
 	problem  *chat.Error
 	transfer *transfer // of a command that moves a file
+	exact    bool      // the path in argument is from JSON, and so has no quotes
 	number   string    // by which a person has named the message of a /get
 }
 
@@ -84,11 +85,11 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			if said.KeepMetadata {
 				command = "/original"
 			}
-			return input{command: command, argument: said.File, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
+			return input{command: command, argument: said.File, exact: true, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
 		case said.Cancel != "":
 			return input{command: "/cancel", argument: said.Cancel, clientID: said.ClientID}, true
 		case said.Get != "":
-			return input{command: "/get", argument: strings.TrimSpace(said.Get + " " + said.To), clientID: said.ClientID}, true
+			return input{command: "/get", argument: strings.TrimSpace(said.Get + " " + said.To), exact: true, clientID: said.ClientID}, true
 		}
 		d := said.Draft()
 		if strings.TrimSpace(d.Text) == "" && d.Kind != chat.KindDeleted && !d.Kind.Pins() {
@@ -104,28 +105,27 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 func readLines(ctx context.Context, r io.Reader, jsonMode bool, lines chan<- input) {
 	defer close(lines)
 	text := charset.NewLines(r, maxLineBytes)
-	for more := true; more; {
-		line, err := text.Next()
-		var in input
-		ok := true
+	o := objects{jsonMode: jsonMode, send: func(in input) {
+		select {
+		case lines <- in:
+		case <-ctx.Done():
+		}
+	}}
+	defer o.flush()
+	for ctx.Err() == nil {
+		line, err := o.next(text)
 		switch bad, isBad := errors.AsType[*chat.Error](err); {
 		case err == nil:
-			in, ok = parse(line, jsonMode)
+			o.add(line, nil)
 		case errors.Is(err, io.EOF):
 			return
 		case errors.Is(err, bufio.ErrTooLong):
-			in = input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line longer than %d bytes was not sent.", maxLineBytes)}
+			o.add(line, &input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A line longer than %d bytes was not sent.", maxLineBytes)})
 		case isBad:
-			in = notText(line+"…", bad)
+			o.add(line, new(notText(line+"…", bad)))
 		default: // the line may be cut short
-			in, more = input{text: "…", problem: chat.Errorf(chat.CodeDisk, "The rest of the input cannot be read: %v.", err)}, false
-		}
-		if ok {
-			select {
-			case lines <- in:
-			case <-ctx.Done():
-				return
-			}
+			o.add("", &input{text: "…", problem: chat.Errorf(chat.CodeDisk, "The rest of the input cannot be read: %v.", err)})
+			return
 		}
 	}
 }

@@ -1,9 +1,12 @@
 package terminal
 
 import (
+	"io"
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"tertulia/internal/charset/charsettest"
 )
@@ -42,5 +45,44 @@ func TestALineThatIsNotUnicodeIsNamedAndTheOthersGoOut(t *testing.T) {
 	}
 	if got := linesOf(t, in, true); !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestAnObjectOnSeveralLinesIsSentWholeOrNotAtAll(t *testing.T) {
+	const broken, rest = "! A line that begins with { is not JSON and was not sent.", "! A line belongs to a refused JSON object and was not sent."
+	long := `"a":"` + strings.Repeat("x", maxLineBytes/2) + `",` + "\n"
+	for in, want := range map[string][]string{
+		"{\r\n    \"text\":  \"pretty\"\r\n}\r\n{\n\"text\": \"a } \\\" {\"\n}\n \"plain\"": {"pretty", `a } " {`, ` "plain"`},
+		"{\n \"x\": [\n  {\n  },\n  1\n ],\n\n \"text\": \"deep\" }\n}":                     {"deep", "}"},
+		"{\n  text: 'a'\n  \"b\" 1\n}\nnext":                                                {broken, "next"},
+		"{\"text\": \"a\",\n \"client_id\": \"b\"\n}\nnext":                                 {broken, rest, rest, "next"},
+		"{\"text\":\n{\"text\":\"good\"}\n{broken\n  \"Hi\", she said":                      {broken, "good", broken, `  "Hi", she said`},
+		"{\n{\"text\":\"good\"}\n{\nplain\n{":                                               {broken, "good", broken, "plain", broken},
+		"{\n\"text\": \"caf\xe9\"\n}\nnext":                                                 {"! Line 2 is not UTF-8. The line was not sent.", rest, "next"},
+		"{\n" + long + long + "\"text\":\"a\"}\nnext":                                       {broken, rest, rest, "next"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			if got := linesOf(t, in, true); !slices.Equal(got, want) {
+				t.Errorf("%.80q gives %.80q", in, got)
+			}
+		})
+	}
+	if got := linesOf(t, "{\n}", false); !slices.Equal(got, []string{"{", "}"}) {
+		t.Errorf("without JSON it gives %q", got)
+	}
+}
+
+func TestABrokenLineIsRefusedWhileTheInputStaysOpen(t *testing.T) {
+	for line, wait := range map[string]time.Duration{`{"text":"a"`: 0, `{"text":`: 0, "{": objectPause} {
+		synctest.Test(t, func(t *testing.T) {
+			r, w := io.Pipe()
+			defer w.Close()
+			lines, begun := make(chan input), time.Now()
+			go readLines(t.Context(), r, true, lines)
+			io.WriteString(w, line+"\n")
+			if in := <-lines; in.problem == nil || time.Since(begun) != wait {
+				t.Errorf("%s gives %v after %s", line, in, time.Since(begun))
+			}
+		})
 	}
 }

@@ -22,6 +22,10 @@ func (p *Printer) Message(m chat.Message) {
 		p.pane.add(m)
 		return
 	}
+	if day := zone.Local(m.Time).Format(dayLayout); p.Days && day != p.day && !m.Time.IsZero() {
+		p.day = day
+		p.status(day)
+	}
 	p.line(m, frame{tail: tailOf(&m), query: p.Query})
 }
 
@@ -50,12 +54,15 @@ func (p *Printer) live(m chat.Message, about *chat.Message) {
 	if about != nil {
 		f.about = escapeName(about.Author()) + "’s message of " + zone.Local(about.Time).Format("15:04")
 		if about.Text != "" && m.Kind != chat.KindEdited {
-			f.about += " “" + Escape(strings.ReplaceAll(quote(about.Text), "”", `"`)) + "”" // a text cannot end its quote
+			f.about += " “" + Escape(strings.ReplaceAll(excerpt(about.Text), "”", `"`)) + "”" // a text cannot end its quote
 		}
 		f.to = ", to " + f.about
 	}
 	p.line(m, f)
 }
+
+// excerpt returns the beginning of a message as one line.
+func excerpt(text string) string { return quote(strings.Join(strings.Fields(text), " ")) }
 
 func (p *Printer) line(m chat.Message, f frame) {
 	p.show(func(width int) []string { return p.rows(m, f, width) })

@@ -21,6 +21,8 @@ type Printer struct {
 	Err    error               // of the first write that failed
 	Advice func(string) string // returns a text with the commands in it as they work here; nil = as they are
 	Query  string              // with Colour, what it finds in the messages that are written now is underlined
+	Days   bool                // Message writes a line before the first message of each day
+	day    string              // of the last such line
 	pane   *pane               // shows the words instead of Out; nil = there is none
 }
 

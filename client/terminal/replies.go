@@ -154,7 +154,7 @@ func (p *Printer) replyConfirmations(room chat.Room, list []chat.Confirmation) {
 	}
 	for _, c := range list {
 		readers := cmp.Or(strings.Join(chat.NamesOf(c.Readers), ", "), "nobody yet")
-		p.status(fmt.Sprintf("“%s”: %s", quote(c.Message.Text), readers))
+		p.status(fmt.Sprintf("“%s”: %s", excerpt(c.Message.Text), readers))
 	}
 	if len(list) == 0 {
 		p.status("nobody has read your messages here yet")

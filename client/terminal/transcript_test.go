@@ -66,3 +66,14 @@ func TestAPageShowsWhatWasSaidAndRunsNothing(t *testing.T) {
 		t.Errorf("something got through:\n%s", page)
 	}
 }
+
+func TestAQuoteHasSpacesForItsLineBreaks(t *testing.T) {
+	asked := chat.Message{ID: "x/1", Kind: chat.KindText, Sender: "Ana", Text: "one\r\ntwo"}
+	answer := chat.Message{ID: "y/1", Kind: chat.KindText, Sender: "Bob", Text: "yes", ReplyTo: asked.ID}
+	var b strings.Builder
+	(&Printer{Out: &b}).live(answer, &asked)
+	tr, _ := NewTranscript(&b, "a", false)
+	if tr.Add(asked) != nil || tr.Add(answer) != nil || !strings.Contains(b.String(), "“one two”") || !strings.Contains(b.String(), "> Ana: one two\n") {
+		t.Error(b.String())
+	}
+}

@@ -170,7 +170,7 @@ func (w *Writer) remember(l *line) {
 	if l.System {
 		return
 	}
-	text := []rune(l.Text)
+	text := []rune(strings.Join(strings.Fields(l.Text), " "))
 	if len(text) > quoteRunes {
 		text = append(text[:quoteRunes], '…')
 	}

@@ -1,4 +1,4 @@
-// Package userfile checks a file that a person names, before any of it is read: that it is no
+// Package userfile finds a file that a person names, and checks it before any of it is read: that it is no
 // folder, and not too large to send. It does not know what is in the file.
 package userfile
 
