@@ -113,6 +113,34 @@ func TestChatInATerminalGivesItBack(t *testing.T) {
 	}
 }
 
+func TestATerminalGetsDaysAndHintsThatAPipeDoesNot(t *testing.T) {
+	n, dir := apitest.New(), t.TempDir()
+	n.Put("lobby", chat.Message{Kind: chat.KindText, Sender: "Ana", Text: "birthday"})
+	n.Put("lobby", chat.Message{Kind: chat.KindText, Sender: "Bob", Text: "cake"})
+	if err := os.WriteFile(filepath.Join(dir, "api"), []byte(apitest.Serve(t, n).Address()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	tertulia := func(args string) *exec.Cmd {
+		return exec.Command("tertulia", append(strings.Fields(args), "--data", dir)...)
+	}
+	day := apitest.Start.Local().Format("-- Monday, 2 January 2006")
+	for args, want := range map[string]string{"history --tentative": day, "search day": "by their beginnings"} {
+		person, program := pseudoTerminal(t)
+		cmd := tertulia(args)
+		cmd.Stdout, cmd.Stderr = program, program
+		if err := cmd.Run(); err != nil {
+			t.Fatal(err)
+		}
+		expect(t, person, want)
+		if out, err := tertulia(args).CombinedOutput(); err != nil || strings.Contains(string(out), want) {
+			t.Errorf("%s in a pipe: %s, %v", args, out, err)
+		}
+	}
+	if out, err := tertulia("history --tentative --days").Output(); err != nil || strings.Count(string(out), day) != 1 {
+		t.Errorf("with --days: %s, %v", out, err)
+	}
+}
+
 // received has another member receive what is said first in the lobby.
 func received(t *testing.T, n *apitest.Node) {
 	t.Helper()

@@ -22,6 +22,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/internal/transcript"
+	"tertulia/internal/userfile"
 )
 
 func exportCommand(env command.Env) *cobra.Command {
@@ -45,6 +46,10 @@ without signatures. With --output, the files that this node has go into a folder
 		if !slices.Contains(transcript.Formats(), f) && f != transcript.History {
 			return chat.Errorf(chat.CodeInvalid, "--format is `json`, `jsonl`, `txt`, `html` or `history`, not `%s`.", format)
 		}
+		if err, ok := errors.AsType[*chat.Error](userfile.NoFolder(output)); ok {
+			err.Code = chat.CodeDisk // as for every output that cannot be written
+			return err
+		}
 		c, err := flags.open(ctx)
 		if err != nil {
 			return err
@@ -64,6 +69,9 @@ without signatures. With --output, the files that this node has go into a folder
 		}
 		if err := writeTo(env, output, func(out io.Writer) error { return x.write(ctx, f, out) }); err != nil {
 			return err
+		}
+		if _, known := transcript.FormatOf(output); !known && output != "" && format == "" {
+			env.Tell(fmt.Sprintf("The format is JSON, because the ending of %s is not known.", output), "For people, end the name with .txt or .html. --format also chooses.")
 		}
 		if !tentative {
 			tellTentative(ctx, env, c, id)

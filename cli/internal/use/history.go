@@ -21,6 +21,7 @@ import (
 func historyCommand(env command.Env) *cobra.Command {
 	var q client.HistoryQuery
 	var last uint64
+	var days bool
 	cmd := &cobra.Command{
 		Use:   "history",
 		Short: "Print the final messages of a room",
@@ -31,6 +32,7 @@ func historyCommand(env command.Env) *cobra.Command {
 	cmd.Flags().Uint64Var(&q.Limit, "limit", 0, "this many indexes; 0 = all")
 	cmd.Flags().Uint64Var(&last, "last", 0, "only the last so many")
 	cmd.Flags().BoolVar(&q.Tentative, "tentative", false, "append what is not final yet, in the order it would take now")
+	cmd.Flags().BoolVar(&days, "days", false, "a line with the date before each day; a terminal has it anyway")
 	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
 		if last > 0 && (cmd.Flags().Changed("from") || cmd.Flags().Changed("limit")) {
 			return chat.Errorf(chat.CodeInvalid, "--last goes without --from and --limit.")
@@ -45,7 +47,7 @@ func historyCommand(env command.Env) *cobra.Command {
 		}
 		out := bufio.NewWriter(env.Out)
 		width := terminalWidth(env.Out)
-		print := terminal.Printer{Out: out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt}
+		print := terminal.Printer{Out: out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt, Days: days || command.IsTerminal(env.Out)}
 		tell := func(m chat.Message) error {
 			print.Message(m)
 			return print.Err
@@ -124,15 +126,28 @@ func searchCommand(env command.Env) *cobra.Command {
 		print := terminal.Printer{Out: env.Out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt, Query: q.Text}
 		print.Found(found)
 		switch {
+		case !q.Until.IsZero() && !q.Since.Before(q.Until):
+			env.Tell("No message can be found: --since is later than --until.", "Swap the two days.")
 		case print.Err != nil || flags.json:
 		case len(found) == 0:
-			env.Tell("No message was found.", "")
+			env.Tell("No message was found.", searchHint(q.Text, command.IsTerminal(env.Out)))
 		case len(found) == q.Limit && q.Limit < chat.MaxPage:
 			env.Tell("There may be older ones.", fmt.Sprintf("To see more, add: --limit %d", chat.MaxPage))
 		}
 		return print.Err
 	})
 	return cmd
+}
+
+// searchHint says why a text may have found nothing.
+func searchHint(text string, atTerminal bool) string {
+	switch {
+	case text != "" && len(search.Words(text)) == 0:
+		return "Only words and numbers are searched, not emoji or signs."
+	case text != "" && atTerminal:
+		return `Words are found by their beginnings: "birth" finds "birthday", but "day" does not.`
+	}
+	return ""
 }
 
 // readQuery adds the words and the filters of a command line to q.

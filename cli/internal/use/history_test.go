@@ -1,6 +1,7 @@
 package use
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -49,6 +50,8 @@ func TestASearchFindsMessagesOfAllRooms(t *testing.T) {
 		{"search tomato --until 2001-01-01", "", "No message was found.\n"},
 		{"search tomato --since 2201-01-01", "", "No message was found.\n"},
 		{"search tomato has:link", "", "No message was found.\n"},
+		{"search 🎉 €", "", "No message was found.\nhint: Only words and numbers are searched, not emoji or signs.\n"},
+		{"search --since 2001-01-02 --until 2001-01-01", "", "No message can be found: --since is later than --until.\nhint: Swap the two days.\n"},
 		{"search onion", "", "No message was found.\n"},
 	} {
 		code, out, told := commands.Ask(t, n, strings.Fields(c.args)...)
@@ -75,5 +78,19 @@ func TestAnExportHasTheFormatThatItsEndingSays(t *testing.T) {
 		if got := formatOf(name); got != want {
 			t.Errorf("%q: %s", name, got)
 		}
+	}
+}
+
+func TestAnExportSaysWhatIsWrongWithItsOutput(t *testing.T) {
+	n, dir := apitest.New(), t.TempDir()
+	csv := filepath.Join(dir, "a.csv")
+	if code, _, told := commands.Ask(t, n, "export", "--output", csv); code != command.ExitDone || !strings.Contains(told, "The format is JSON") {
+		t.Errorf("an unknown ending: exits %d, tells %q", code, told)
+	}
+	if _, _, told := commands.Ask(t, n, "export", "--output", csv, "--format", "txt"); told != "" {
+		t.Errorf("with a format it tells %q", told)
+	}
+	if code, _, told := commands.Run(t, "export", "--output", dir, "--data", dir); code != command.ExitFailed || !strings.Contains(told, "is a folder") {
+		t.Errorf("a folder: exits %d, tells %q", code, told)
 	}
 }
