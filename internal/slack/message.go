@@ -65,16 +65,26 @@ func (v Value) each(text func(Value) string) (texts []string) {
 	return texts
 }
 
-// Words returns what Slack would show of m, in our markup. Beside blocks, the text is only
-// for notifications.
+// Words returns what Slack would show of m, in our markup. Beside blocks that say something,
+// the text is only for notifications.
 func (n Names) Words(m Message) string {
-	text := n.blocks(m.Blocks, "\n", 0)
-	if text == "" && m.Mrkdwn.String() == "false" {
-		text = n.plain(m.Text.String())
-	} else if text == "" {
-		text = n.Text(m.Text.String())
+	text := n.Text
+	if m.Mrkdwn.String() == "false" {
+		text = n.plain
 	}
-	return join("\n", text, join("\n", m.Attachments.each(n.attachment)...))
+	return join("\n", n.blocksOr(text(m.Text.String()), m.Blocks), join("\n", m.Attachments.each(n.attachment)...))
+}
+
+// blocksOr returns the text of blocks. The summary comes first if they have only buttons and pictures.
+func (n Names) blocksOr(summary string, blocks Value) string {
+	texts := blocks.each(func(b Value) string {
+		text := n.block(b, 1)
+		if strings.TrimSpace(text) != "" && !slices.Contains([]string{"actions", "button", "image", "video"}, b.text("type")) {
+			summary = ""
+		}
+		return text
+	})
+	return join("\n", summary, join("\n", texts...))
 }
 
 // join joins the texts that are not blank.
@@ -85,12 +95,12 @@ func join(between string, texts ...string) string {
 func (n Names) attachment(a Value) string {
 	linked := func(label, address string) string { return link(n.plain(a.text(label)), a.text(address)) }
 	field := func(f Value) string { return join(": ", n.plain(f.text("title")), n.Text(f.text("value"))) }
-	body := join("\n", linked("title", "title_link"), n.Text(a.text("text")),
-		join("\n", a.field("fields").each(field)...), n.blocks(a.field("blocks"), "\n", 0))
+	body := join("\n", linked("title", "title_link"), n.Text(a.text("text")), join("\n", a.field("fields").each(field)...))
+	fallback := ""
 	if body == "" && a.text("pretext") == "" {
-		body = n.plain(a.text("fallback"))
+		fallback = n.plain(a.text("fallback"))
 	}
-	return join("\n", n.Text(a.text("pretext")), linked("author_name", "author_link"), body,
+	return join("\n", n.Text(a.text("pretext")), linked("author_name", "author_link"), body, n.blocksOr(fallback, a.field("blocks")),
 		a.text("image_url"), n.blocks(a.field("actions"), "\n", 0), n.plain(a.text("footer")))
 }
 

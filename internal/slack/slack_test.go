@@ -46,6 +46,10 @@ var messages = []struct{ name, json, want string }{
 		{"type":"table","rows":[[{"type":"raw_text","text":"a"},{"type":"raw_text","text":"b"}]]}]}`,
 		"**Disk 🔥**\n**Host**\nn1\n_9_ < 10\nby @Ana\ngraph https://example.org/g.png\n**Next**\n**See** this https://example.org\na | b"},
 	{"blocks without words", `{"text":"*a*","mrkdwn":false,"blocks":[{"type":"divider"},{"type":"new"},null],"attachments":""}`, "*a*"},
+	{"only a button", `{"text":"Build failed","blocks":[{"type":"divider"},{"type":"actions","elements":[{"type":"button","text":{"type":"plain_text","text":"Open"},"url":"https://e.org"}]}]}`,
+		"Build failed\nOpen https://e.org"},
+	{"only a picture", `{"attachments":[{"fallback":"Load is high","blocks":[{"type":"image","alt_text":"graph","image_url":"https://e.org/g.png"}]}]}`,
+		"Load is high\ngraph https://e.org/g.png"},
 	{"rich text", `{"blocks":[{"type":"rich_text","elements":[
 		{"type":"rich_text_section","elements":[{"type":"text","text":"Hi &amp; ","style":{"bold":true}},{"type":"user","user_id":"U1"},{"type":"emoji","name":"x","unicode":"1f44d-1f3fb"},{"type":"text","text":" "},{"type":"link","url":"https://example.org"},{"type":"text","text":"\n"}]},
 		{"type":"rich_text_list","style":"ordered","indent":1,"offset":2,"elements":[{"type":"rich_text_section","elements":[{"type":"broadcast","range":"here"}]}]},
