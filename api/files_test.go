@@ -41,9 +41,13 @@ func (u untouched) Read([]byte) (int, error) {
 
 func TestARequestThatIsTooLargeIsRefusedUnread(t *testing.T) {
 	h := api.NewHandler(apitest.New(), slog.New(slog.DiscardHandler))
-	for path, want := range map[string]string{"files?name=big.bin": "big.bin is too large", "messages": "is longer than"} {
+	for path, want := range map[string]string{"files?name=big.bin": "big.bin is too large", "files": "The file is too large", "messages": "is longer than"} {
 		w, r := httptest.NewRecorder(), httptest.NewRequest("POST", "/v1/rooms/lobby/"+path, untouched{t})
 		r.ContentLength = 1<<30 + 1
+		if path == "files" { // a form may be longer by its fields
+			r.Header.Set("Content-Type", multipart)
+			r.ContentLength += 1 << 20
+		}
 		r.Header.Set("Expect", "100-continue")
 		if h.ServeHTTP(w, r); w.Code != 400 || !strings.Contains(w.Body.String(), want) {
 			t.Errorf("%s: %d %s", path, w.Code, w.Body)

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"io"
 	"maps"
 	"mime"
@@ -26,39 +25,55 @@ const (
 
 var (
 	firstField = regexp.MustCompile(`^[\w-]+=`)
-	escape     = regexp.MustCompile(`\+|%[0-9A-Fa-f]{2}`)
+	laterField = regexp.MustCompile(`&[\w-]+=`)
+	escape     = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 )
+
+var errForm = chat.Errorf(chat.CodeInvalid, "The form cannot be read.")
 
 // form has the fields of a form by their names.
 type form map[string]string
 
-// readForm returns the form that body is, or nil. curl says that everything is a form, so an
-// urlencoded body is one only if it has one of the fields that say something.
-func readForm(r *http.Request, body []byte, saying ...string) (form, error) {
-	kind, params, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
-	if kind == formData {
-		return readParts(multipart.NewReader(bytes.NewReader(body), params["boundary"]))
+// readForm returns the form that body is, or nil. It refuses a form that has none of the fields that
+// say something. curl says that everything is a form, so an urlencoded body is one only if it has
+// such a field, or several fields of which one is plainly ours.
+func readForm(r *http.Request, body []byte, saying ...string) (f form, err error) {
+	switch kind := mediaType(r); {
+	case kind == formData:
+		f = form{}
+		var file *multipart.Part
+		if file, err = f.readUntilFile(partsOf(r, bytes.NewReader(body)), saying); file != nil {
+			err = errFile
+		}
+	case kind == urlencoded && laterField.Match(body):
+		f, err = readPairs(body, append([]string{"username", "client_id", "reply_to"}, saying...)...)
+	case kind == urlencoded:
+		f, err = readPairs(body, saying...)
 	}
-	if kind != urlencoded {
-		return nil, nil
+	if err == nil && f != nil && !slices.ContainsFunc(saying, f.has) {
+		err = errEmpty
 	}
-	return readPairs(body, saying...)
+	return f, err
 }
 
-// readPairs is readForm for an urlencoded body. A % that begins no escape stays, as in browsers.
-func readPairs(body []byte, saying ...string) (form, error) {
-	unescape := func(s []byte) []byte {
-		return escape.ReplaceAllFunc(s, func(e []byte) []byte {
-			if b, _ := hex.AppendDecode(nil, e[1:]); len(b) > 0 {
-				return b
-			}
-			return []byte(" ")
-		})
+// unescape decodes a name or a value. A % that begins no escape stays, as in browsers. White space
+// shows that s was not encoded, so a + stays then.
+func unescape(s []byte) []byte {
+	if !bytes.ContainsAny(s, " \t\n") {
+		s = bytes.ReplaceAll(s, []byte("+"), []byte(" "))
 	}
+	return escape.ReplaceAllFunc(s, func(e []byte) []byte {
+		b, _ := hex.AppendDecode(nil, e[1:])
+		return b
+	})
+}
+
+// readPairs returns the fields of an urlencoded body if one of them has one of the names, or else nil.
+func readPairs(body []byte, names ...string) (form, error) {
 	says := func(name string) bool {
 		return bytes.HasPrefix(body, []byte(name+"=")) || bytes.Contains(body, []byte("&"+name+"="))
 	}
-	if !firstField.Match(body) || !slices.ContainsFunc(saying, says) {
+	if !firstField.Match(body) || !slices.ContainsFunc(names, says) {
 		return nil, nil
 	}
 	f := form{}
@@ -71,30 +86,45 @@ func readPairs(body []byte, saying ...string) (form, error) {
 	return f, nil
 }
 
-func readParts(parts *multipart.Reader) (form, error) {
-	for f := (form{}); ; {
+func partsOf(r *http.Request, body io.Reader) *multipart.Reader {
+	_, params, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
+	return multipart.NewReader(body, params["boundary"])
+}
+
+// readUntilFile adds parts to f, and returns the next file unread, or nil at the end. A part with
+// one of the names in fields is no file, even if its value comes from one.
+func (f form) readUntilFile(parts *multipart.Reader, fields []string) (*multipart.Part, error) {
+	for left := int64(maxRequestBytes); left > 0; {
 		part, err := parts.NextPart()
 		if err == io.EOF { //nolint:errorlint // a form that breaks off wraps it
-			return f, nil
+			return nil, nil
+		} else if err != nil {
+			return nil, errForm.WithCause(err)
 		}
-		var value []byte
-		if err == nil {
-			value, err = io.ReadAll(part)
+		name := part.FormName()
+		if name == "file" || part.FileName() != "" && !slices.Contains(fields, name) {
+			return part, nil
 		}
+		value, err := io.ReadAll(io.LimitReader(part, left))
 		if err != nil {
-			return nil, chat.Errorf(chat.CodeInvalid, "The form cannot be read.").WithCause(err)
+			return nil, errForm.WithCause(err)
 		}
-		if err := f.add(part.FormName(), value); err != nil {
-			if e, ok := errors.AsType[*chat.Error](err); ok && part.FileName() != "" {
-				return nil, e.WithHint("A file is the body of: POST /v1/rooms/ROOM/files?name=NAME")
+		if left -= int64(len(name) + len(value)); left > 0 {
+			if err := f.add(name, value); err != nil {
+				return nil, err
 			}
-			return nil, err
 		}
 	}
+	return nil, chat.Errorf(chat.CodeInvalid, "The fields of the form are longer than %d bytes.", maxRequestBytes)
+}
+
+func (f form) has(name string) bool {
+	_, ok := f[name]
+	return ok
 }
 
 func (f form) add(name string, value []byte) (err error) {
-	if _, twice := f[name]; twice {
+	if f.has(name) {
 		return chat.Errorf(chat.CodeInvalid, "The form has the field %q twice.", name)
 	}
 	f[name], err = charset.Decode(value)
@@ -106,6 +136,9 @@ func (f form) add(name string, value []byte) (err error) {
 func (f form) asJSON(known ...string) ([]byte, error) {
 	object := map[string]any{}
 	for _, name := range slices.Sorted(maps.Keys(f)) {
+		if name == "file" {
+			return nil, errFile
+		}
 		if !slices.Contains(known, name) {
 			return nil, chat.Errorf(chat.CodeInvalid, "There is no field %q.", name).
 				WithHint("There are: %s. An & in a text is written %%26, as by curl --data-urlencode.", strings.Join(known, ", "))

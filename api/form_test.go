@@ -32,7 +32,11 @@ func posted(t *testing.T, path, kind, body string) string {
 	w, r := httptest.NewRecorder(), httptest.NewRequest("POST", path, strings.NewReader(body))
 	r.Header.Set("Content-Type", kind)
 	h.ServeHTTP(w, r)
-	for _, m := range must(n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 1}))(t).Messages {
+	if last := must(n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 1}))(t).Messages; len(last) > 0 {
+		m := last[0]
+		if m.File != nil {
+			m.Text += " " + m.File.Name
+		}
 		return m.Sender + ": " + m.Text
 	}
 	return w.Result().Status + w.Body.String()
@@ -53,7 +57,15 @@ func TestAFormIsAFormAndOtherWordsAreText(t *testing.T) {
 		{messages, urlencoded, "text=caf%E9", refused},
 		{messages, multipart, parts("text", "caf\xe9"), refused},
 		{messages, multipart, strings.TrimSuffix(parts("text", "cut"), "\r\n--b--\r\n"), refused},
-		{"/v1/rooms/lobby/files?name=a", multipart, parts("file", "a"), refused},
+		{messages, multipart, parts(`text"; filename="a.txt`, "from a file"), "bot: from a file"},
+		{messages, urlencoded, "text=C++ rocks", "bot: C++ rocks"},
+		{messages, urlencoded, "text=a+b&username=C++ bot", "C++ bot: a b"},
+		{messages, urlencoded, "on=1&to=2", "bot: on=1&to=2"},
+		{messages, urlencoded, `{"status":500} came back`, `bot: {"status":500} came back`},
+		{messages, urlencoded, "{ \"text\": \"a\", \"file\": null, \"other\": 1 }", "bot: a"},
+		{messages, "text/plain", `{"text":"a "b""}`, `bot: {"text":"a "b""}`},
+		{hook, "text/plain", "message=a&username=b", "Builds: message=a&username=b"},
+		{hook, urlencoded, `payload={"text":"C++ build"}`, "Builds: C++ build"},
 		{hook, urlencoded, "channel=x&text=*a*+b", "Builds: **a** b"},
 		{hook, urlencoded, `payload={"text":"a & b"}`, "Builds: a & b"},
 		{hook, multipart, parts("payload", `{"text":"a"}`), "Builds: a"},
@@ -63,6 +75,59 @@ func TestAFormIsAFormAndOtherWordsAreText(t *testing.T) {
 	} {
 		if got := posted(t, c.path, c.kind, c.body); got != c.want && (c.want != refused || !strings.HasPrefix(got, refused)) {
 			t.Errorf("%s, %q: got %q, want %q", c.path, c.body, got, c.want)
+		}
+	}
+}
+
+// pdf is the name of a part that is a file.
+const pdf, filesPath = `file"; filename="plan.pdf`, "/v1/rooms/lobby/files"
+
+func TestAFileComesInAForm(t *testing.T) {
+	for _, c := range []struct{ query, body, want string }{
+		{"", parts(pdf, "\xff\r\n\x00"), "bot:  plan.pdf:4"},
+		{"?name=a", parts("file", "a"), "bot:  a:1"},
+		{"?name=a.pdf&text=look", parts(pdf, "123"), "bot: look a.pdf:3"},
+		{"", parts("name", "b.pdf", "username", "Ana", pdf, "123", "text", "é + &", "client_id", "c"), "Ana: é + & b.pdf:3"},
+		{"", parts(`upload"; filename="big`, strings.Repeat("x", 2<<20)), "bot:  big:2097152"},
+	} {
+		if got := posted(t, filesPath+c.query, multipart, c.body); got != c.want {
+			t.Errorf("%s, %.200q: got %q, want %q", c.query, c.body, got, c.want)
+		}
+	}
+}
+
+func TestARefusalNamesTheMistake(t *testing.T) {
+	both, messages, files := []string{plainPath, hookPath}, []string{plainPath}, []string{filesPath}
+	for _, c := range []struct {
+		paths            []string
+		kind, body, says string
+	}{
+		{both, urlencoded, `{"text":"broken "q" x"}`, "'q' after object key:value pair, at byte 18"},
+		{both, urlencoded, "{\n \"text\":\"a\nb\"}", "in string literal"},
+		{both, urlencoded, `{"text":"a"}}`, "after top-level value"},
+		{both, urlencoded, `{"text":"a","client_id":7}`, ": client_id cannot be a JSON number"},
+		{both, urlencoded, `{"message":"x"}`, "field text"},
+		{both, urlencoded, "message=hello&username=Ana", "field text"},
+		{both, multipart, parts("content", "x"), "field text"},
+		{both, multipart, parts("text", "a", pdf, "a"), "/files"},
+		{both, multipart, parts(pdf, strings.Repeat("x", 1<<20)), "/files"},
+		{messages, urlencoded, `{"text":"f","file":"plan.pdf"}`, "/files"},
+		{messages, urlencoded, "text=f&file=plan.pdf", "/files"},
+		{files, multipart, parts("text", "a"), "no file"},
+		{files, multipart, parts("file", "a"), "no name"},
+		{files, multipart, parts("file\"; filename=\"caf\xe9", "a"), "not UTF-8"},
+		{files, multipart, parts(pdf, "a", pdf, "b"), "more than one file"},
+		{files, multipart, parts(pdf, "a", "keep_metadata", "true"), "before the file"},
+		{files, multipart, parts("text", "a", pdf, "a", "text", "b"), "twice"},
+		{files, multipart, parts(pdf, "a", "caption", "b"), "no field"},
+		{files, multipart, parts(pdf, "a", "until", "read"), "sent or final"},
+		{files, multipart, parts("text", strings.Repeat("x", 1<<20), pdf, "a"), "longer than"},
+		{files, multipart, strings.TrimSuffix(parts(pdf, "a", "text", "cut"), "\r\n--b--\r\n"), "cannot be read"},
+	} {
+		for _, path := range c.paths {
+			if got := posted(t, path, c.kind, c.body); !strings.HasPrefix(got, "400") || !strings.Contains(got, c.says) {
+				t.Errorf("%s, %.200q: got %q, want %q", path, c.body, got, c.says)
+			}
 		}
 	}
 }

@@ -39,6 +39,9 @@ func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 		if err != nil {
 			return err
 		}
+		if strings.TrimSpace(d.Text) == "" {
+			return errEmpty
+		}
 		d.Room, d.Username, d.Bot = grant.Room, grant.Username, true
 		if _, err := n.Send(r.Context(), d); err != nil {
 			return err
@@ -52,7 +55,7 @@ func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 	return mux
 }
 
-// slackFields are the fields of a form for Slack. The first three say something; most others are not used.
+// slackFields are the fields of a form for Slack. Most are not used.
 var slackFields = strings.Fields(`text blocks attachments client_id mrkdwn
 	username channel token icon_emoji icon_url link_names parse unfurl_links unfurl_media thread_ts as_user`)
 
@@ -65,7 +68,7 @@ func hookDraft(r *http.Request) (chat.Draft, error) {
 	}
 	f, err := readPairs(body, "payload") // whatever the request calls its body
 	if f == nil && err == nil {
-		f, err = readForm(r, body, slackFields[:3]...)
+		f, err = readForm(r, body, "payload", "text", "blocks", "attachments")
 	}
 	payload, packed := f["payload"]
 	switch unescaped := bytes.TrimPrefix(body, []byte("payload=")); {
@@ -78,7 +81,7 @@ func hookDraft(r *http.Request) (chat.Draft, error) {
 		body = []byte(payload)
 	case f != nil:
 		body, err = f.asJSON(slackFields...)
-	case !isJSON(r, body):
+	case !isJSON(r, body, slackFields):
 		return chat.Draft{Text: string(body)}, nil
 	}
 	if err = cmp.Or(err, charset.CheckJSON(body)); err != nil {

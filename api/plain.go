@@ -8,9 +8,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"mime"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,7 +27,7 @@ import (
 //
 //	GET  /v1/rooms/ROOM/messages   the room's messages as they become final
 //	POST /v1/rooms/ROOM/messages   sends one
-//	POST /v1/rooms/ROOM/files      sends a file
+//	POST /v1/rooms/ROOM/files      sends a file; so does PUT, also to files/NAME
 //	GET  /v1/rooms/ROOM/files/ID   the file of a message
 //
 // docs/bots.md explains it to people.
@@ -37,14 +37,25 @@ const (
 	plainName = "bot"            // of a sender that gives no name
 )
 
+const filesHint = "A file goes to /v1/rooms/ROOM/files, as by curl -F file=@plan.pdf."
+
+var (
+	errEmpty = chat.Errorf(chat.CodeInvalid, "The message is empty.").WithHint(`Its words go in the field text: {"text":"…"} or text=…`)
+	errFile  = chat.Errorf(chat.CodeInvalid, "This address takes no file.").WithHint(filesHint)
+
+	jsonStart = regexp.MustCompile(`^\s*\{\s*"`)
+)
+
 func (s *service) handlePlain(mux *http.ServeMux) {
 	mux.HandleFunc("GET /v1/rooms/{room}/messages", s.plain(s.streamPlain))
 	mux.HandleFunc("POST /v1/rooms/{room}/messages", s.plain(s.sendPlain))
 	mux.HandleFunc("POST /v1/rooms/{room}/files", s.plain(s.addPlain))
+	mux.HandleFunc("PUT /v1/rooms/{room}/files", s.plain(s.addPlain))
+	mux.HandleFunc("PUT /v1/rooms/{room}/files/{name}", s.plain(s.addPlain)) // curl -T adds the name to files/
 	mux.HandleFunc("GET /v1/rooms/{room}/files/{id...}", s.plain(s.readPlain))
 	mux.HandleFunc("/v1/", s.plain(func(_ http.ResponseWriter, r *http.Request) error {
 		return chat.Errorf(chat.CodeNotFound, "There is nothing at %s %s.", r.Method, r.URL.Path).
-			WithHint("GET /v1/rooms/ROOM/messages reads, and POST sends.")
+			WithHint("GET /v1/rooms/ROOM/messages reads, and POST sends. " + filesHint)
 	}))
 }
 
@@ -100,6 +111,8 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	switch room := r.PathValue("room"); {
+	case d.Forward.ID == "" && (d.Kind == "" || d.Kind == chat.KindEdited) && strings.TrimSpace(d.Text) == "":
+		return errEmpty
 	case d.Forward.ID == "":
 		d.Room = room
 	case d.Room == "":
@@ -140,7 +153,8 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 	asked := struct {
 		*jsonline.Said
 		Until string `json:"until"`
-	}{&said, q.Get("until")}
+		File  any    `json:"file"` // as chat --json takes it
+	}{Said: &said, Until: q.Get("until")}
 	saying := []string{"text", "edit", "delete", "react", "pin", "forward"}
 	f, err := readForm(r, body, saying...)
 	if err == nil && f != nil {
@@ -149,11 +163,14 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 	if err != nil {
 		return chat.Draft{}, err
 	}
-	if f != nil || isJSON(r, body) {
+	if f != nil || isJSON(r, body, saying) {
 		said.Text = ""
 		if err := json.Unmarshal(body, &asked); err != nil {
 			return chat.Draft{}, notJSON(err)
 		}
+	}
+	if asked.File != nil && asked.File != "" {
+		return chat.Draft{}, errFile
 	}
 	return botDraft(said, asked.Until)
 }
@@ -175,22 +192,37 @@ func readBody(r *http.Request) ([]byte, error) {
 		body, err = io.ReadAll(http.MaxBytesReader(nil, r.Body, maxRequestBytes))
 	}
 	if _, long := errors.AsType[*http.MaxBytesError](err); long {
-		return nil, chat.Errorf(chat.CodeInvalid, "The request is longer than %d bytes.", maxRequestBytes).WithHint("Send the text in parts.")
+		return nil, chat.Errorf(chat.CodeInvalid, "The request is longer than %d bytes.", maxRequestBytes).WithHint("Send a text in parts. " + filesHint)
 	} else if err != nil {
 		return nil, &chat.Error{Code: chat.CodeInvalid, Message: "The request ended too early.", Err: err}
 	}
 	return decodeBody(r, body)
 }
 
+// notJSON returns the error for a body that json.Unmarshal refused. It names the mistake.
 func notJSON(err error) error {
-	return &chat.Error{Code: chat.CodeInvalid, Message: "The request is not JSON as it should be.", Hint: `Send {"text":"…"}, or plain text with Content-Type: text/plain.`, Err: err}
+	mistake := err.Error()
+	if e, ok := errors.AsType[*json.SyntaxError](err); ok {
+		mistake = fmt.Sprintf("%v, at byte %d", e, e.Offset)
+	} else if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		mistake = fmt.Sprintf("%s cannot be a JSON %s", cmp.Or(strings.TrimPrefix(e.Field, "Said."), "the body"), e.Value)
+	}
+	return chat.Errorf(chat.CodeInvalid, "The request is not JSON as it should be: %s.", mistake).
+		WithHint(`Send {"text":"…"} with \" for a quote and \n for a line break, or plain text with Content-Type: text/plain.`)
 }
 
-// isJSON reports whether a body is meant as JSON. curl says that everything is a form,
-// unless it is told otherwise.
-func isJSON(r *http.Request, body []byte) bool {
-	kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
-	return kind == "application/json" || kind == urlencoded && bytes.HasPrefix(body, []byte("{")) && json.Valid(body)
+// isJSON reports whether a body is meant as JSON, even if it is broken. curl says that everything is
+// a form, unless it is told otherwise. A text may begin with a whole object that has none of our fields.
+func isJSON(r *http.Request, body []byte, ours []string) bool {
+	if kind := mediaType(r); kind != urlencoded {
+		return kind == "application/json"
+	}
+	if bytes.HasPrefix(body, []byte("{")) && json.Valid(body) {
+		return true
+	}
+	var first map[string]any
+	return jsonStart.Match(body) && (json.NewDecoder(bytes.NewReader(body)).Decode(&first) != nil ||
+		slices.ContainsFunc(ours, func(name string) bool { return first[name] != nil }))
 }
 
 // query returns the parameters of a request, and refuses those that are not known: with a

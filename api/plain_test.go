@@ -147,6 +147,8 @@ func TestABotSendsInTheFormItLikes(t *testing.T) {
 		{"GET", "lobby/messages?form=1", "", "", 400, "invalid"},
 		{"PUT", "lobby/messages", "", "", 404, "not_found"},
 		{"POST", "lobby/files?name=a.png&text=look", "", "12345", 200, "bot: look a.png:5"},
+		{"PUT", "lobby/files?name=t.pdf&text=put", "", "123", 200, "bot: put t.pdf:3"},
+		{"PUT", "lobby/files/my%20plan.pdf?text=put", "", "123", 200, "bot: put my plan.pdf:3"},
 		{"POST", "lobby/files", "", "12345", 400, "invalid"},
 		{"POST", "nowhere/files?name=a.png", "", "12345", 404, "not_found"},
 		{"GET", "lobby/files/n1/1", "", "", 404, "not_found"},

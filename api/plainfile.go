@@ -1,30 +1,26 @@
 package api
 
 import (
+	"cmp"
+	"io"
 	"mime"
+	"mime/multipart"
 	"net/http"
+	"net/url"
+	"slices"
 	"strconv"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
 	"tertulia/internal/userfile"
 )
 
-// addPlain sends a file: the body of the request.
+// fileFields may come with a file, in the query or in its form.
+var fileFields = []string{"name", "text", "username", "reply_to", "client_id", "until", "keep_metadata"}
+
+// addPlain sends a file: the body of the request, or the one file in its form.
 func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
-	q, err := query(r, "name", "text", "username", "reply_to", "client_id", "until", "keep_metadata")
-	if err != nil {
-		return err
-	}
-	if q.Get("name") == "" {
-		return chat.Errorf(chat.CodeInvalid, "The file has no name.").WithHint("Name it in the address: files?name=plan.pdf")
-	}
-	if r.ContentLength > userfile.MaxBytes { // a client that waits for "100 Continue" sends nothing
-		return userfile.TooLarge(q.Get("name"))
-	}
-	if mediaType(r) == formData {
-		return chat.Errorf(chat.CodeInvalid, "The file is the body of the request, not a part of a form.").WithHint("Use curl --data-binary @FILE instead of -F.")
-	}
 	release, err := s.open()
 	if err != nil {
 		return err
@@ -34,17 +30,98 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	said := jsonline.Said{Text: q.Get("text"), Username: q.Get("username"), ReplyTo: q.Get("reply_to"), ClientID: q.Get("client_id")}
-	d, err := botDraft(said, q.Get("until"))
+	p, err := openPostedFile(r)
 	if err != nil {
 		return err
 	}
-	d.Room = room.ID
-	o := chat.FileOptions{KeepMetadata: q.Get("keep_metadata") == "true", Uncleaned: new(chat.Uncleaned)}
-	if d.File, err = s.node(r.Context()).AddFile(r.Context(), q.Get("name"), r.Body, o); err != nil {
+	if _, err := p.draft(); err != nil { // before the file is read
 		return err
 	}
+	o := chat.FileOptions{KeepMetadata: p.fields.Get("keep_metadata") == "true", Uncleaned: new(chat.Uncleaned)}
+	file, err := s.node(r.Context()).AddFile(r.Context(), p.name, p.file, o)
+	if err != nil {
+		return err
+	}
+	if err := p.finish(); err != nil {
+		return err
+	}
+	d, err := p.draft()
+	if err != nil {
+		return err
+	}
+	d.Room, d.File = room.ID, file
 	return s.sendDraft(w, r, d, *o.Uncleaned)
+}
+
+// postedFile is a request with a file, which is streamed.
+type postedFile struct {
+	name   string
+	file   io.Reader
+	fields url.Values // of the query, and of the form as far as it is read
+	form   form
+	parts  *multipart.Reader // nil unless the body is a form
+}
+
+// openPostedFile reads a request up to the start of its file.
+func openPostedFile(r *http.Request) (*postedFile, error) {
+	q, err := query(r, fileFields...)
+	if err != nil {
+		return nil, err
+	}
+	p, limit := &postedFile{name: r.PathValue("name"), file: r.Body, fields: q, form: form{}}, int64(userfile.MaxBytes)
+	if mediaType(r) == formData {
+		p.parts, limit = partsOf(r, r.Body), limit+maxRequestBytes
+	}
+	if r.ContentLength > limit { // a client that waits for "100 Continue" sends nothing
+		return nil, userfile.TooLarge(cmp.Or(q.Get("name"), p.name, "The file"))
+	}
+	if p.parts != nil {
+		file, err := p.readFields()
+		if err != nil {
+			return nil, err
+		}
+		if file == nil {
+			return nil, chat.Errorf(chat.CodeInvalid, "The form has no file.").WithHint(filesHint)
+		}
+		p.file, p.name = file, cmp.Or(p.name, file.FileName())
+	}
+	if p.name = cmp.Or(p.fields.Get("name"), p.name); p.name == "" {
+		return nil, chat.Errorf(chat.CodeInvalid, "The file has no name.").WithHint("Name it in the address: files?name=plan.pdf")
+	}
+	return p, checkFields(url.Values{"name": {p.name}})
+}
+
+// readFields reads the form up to its next file, and returns that file or nil.
+func (p *postedFile) readFields() (*multipart.Part, error) {
+	file, err := p.form.readUntilFile(p.parts, fileFields)
+	for name, value := range p.form {
+		if err == nil && !slices.Contains(fileFields, name) {
+			err = chat.Errorf(chat.CodeInvalid, "There is no field %q.", name).WithHint("There are: file, %s", strings.Join(fileFields, ", "))
+		}
+		p.fields.Set(name, strings.TrimRight(value, "\n"))
+	}
+	return file, err
+}
+
+// finish reads the fields behind the file.
+func (p *postedFile) finish() error {
+	if p.parts == nil {
+		return nil
+	}
+	name, keep := p.fields.Get("name"), p.fields.Get("keep_metadata")
+	file, err := p.readFields()
+	switch {
+	case file != nil:
+		return chat.Errorf(chat.CodeInvalid, "The form has more than one file.").WithHint("Send each in a request of its own.")
+	case name != p.fields.Get("name") || keep != p.fields.Get("keep_metadata"):
+		return chat.Errorf(chat.CodeInvalid, "name and keep_metadata must come before the file.").WithHint("Put the file last in the form.")
+	}
+	return err
+}
+
+func (p *postedFile) draft() (chat.Draft, error) {
+	get := p.fields.Get
+	return botDraft(jsonline.Said{Text: get("text"), Username: get("username"), ReplyTo: get("reply_to"), ClientID: get("client_id")}, get("until"))
 }
 
 // readPlain writes the file of a message, once it is here.
