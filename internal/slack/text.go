@@ -29,7 +29,13 @@ var (
 )
 
 // Text returns mrkdwn in our markup.
-func (n Names) Text(mrkdwn string) string {
+func (n Names) Text(mrkdwn string) string { return n.plain(Emphasis(mrkdwn)) }
+
+// Emphasis returns a text with our marks in the place of *bold*, _italic_ and ~struck~, and changes nothing else.
+func Emphasis(mrkdwn string) string {
+	if !strings.ContainsAny(mrkdwn, "*_~") {
+		return mrkdwn
+	}
 	marks := emphasized(mrkdwn)
 	var b strings.Builder
 	for i := range len(mrkdwn) {
@@ -39,7 +45,7 @@ func (n Names) Text(mrkdwn string) string {
 			b.WriteByte(mrkdwn[i])
 		}
 	}
-	return n.plain(b.String())
+	return b.String()
 }
 
 // plain returns a text that has references, emoji codes and escapes, but no emphasis.
