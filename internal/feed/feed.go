@@ -18,6 +18,10 @@ import (
 	"tertulia/node/archive"
 )
 
+// WhatsApp is the Source whose exports do not say which conversation they are. Two conversations
+// that begin alike have one Key, and a node tells them apart by their messages.
+const WhatsApp = "whatsapp"
+
 // Conversation says whose messages follow.
 type Conversation struct {
 	Source string // the program, in small letters: "whatsapp"

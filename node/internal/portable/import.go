@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/feed"
+	"tertulia/node/archive"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -87,12 +88,15 @@ func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Co
 	case first.Entry != nil:
 		key = entrytext.RoomOf(first.Entry).String()
 	case first.Conversation != "":
-		key, take = "\x00"+first.Conversation, i.merge
+		if key = "\x00" + first.Conversation; first.Node != feed.WhatsApp {
+			take = i.merge
+		}
 	}
 	i.name = cmp.Or(first.Room, i.name)
 	i.id = sha256.Sum256([]byte("tertulia archive v1\x00" + cmp.Or(key, first.ID+first.Sender+first.Message)))
+	byKey := key != "" && first.Node != feed.WhatsApp || first.Entry != nil
 	for _, r := range i.rooms.Archives() {
-		if key != "" && r.ID != i.id {
+		if byKey && r.ID != i.id {
 			continue
 		}
 		old := &oldArchive{Room: r, store: i.host.Store}
@@ -100,12 +104,21 @@ func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Co
 		if err != nil {
 			return nil, err
 		}
-		// A file of the earlier programs does not say which conversation it is.
-		if key != "" || l != nil && !old.signed && l.Conversation == "" && SameLine(&l.Record, &first.Record) {
+		// A file of WhatsApp or of the earlier programs does not say which conversation it is.
+		if byKey || l != nil && !old.signed && l.Conversation == first.Conversation && isAgain(&l.Record, &first.Record) {
 			i.olds = append(i.olds, old)
 		}
 	}
 	return take, nil
+}
+
+// isAgain reports whether a line of a file is one that an archive has. The id of another program's
+// message is the same in every time zone, and with its file or without.
+func isAgain(was, l *archive.Record) bool {
+	if l.Conversation == "" {
+		return SameLine(was, l)
+	}
+	return was.ID == l.ID && (was.File == l.File || was.File == "" || l.File == "")
 }
 
 // follow takes a line of a history that only grows at its end.
@@ -119,7 +132,7 @@ func (i *importer) follow(ctx context.Context, l *SavedLine) error {
 			return err
 		case was == nil:
 			ended = append(ended, old)
-		case SameLine(&was.Record, &l.Record):
+		case isAgain(&was.Record, &l.Record):
 			same = append(same, old)
 		case l.Entry != nil:
 			return chat.Errorf(chat.CodeConflict, "Message %d (%s) is another one in the archive %s, which is here already.", l.Index, quote(&l.Record), old.View().Meta.Name).
