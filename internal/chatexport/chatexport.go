@@ -75,7 +75,7 @@ func OpenStream(ctx context.Context, r io.Reader) (*Export, error) {
 
 func examine(s *source, name string) (*Export, error) {
 	x := &Export{source: s}
-	k, name, err := s.find(name, 0)
+	k, name, err := s.find(name)
 	if err == nil {
 		err = x.check(k, name)
 	}

@@ -23,6 +23,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/feed"
+	"tertulia/internal/transcript"
 )
 
 // tree is the content of files by their names.
@@ -232,16 +233,27 @@ func TestTheCopyOfAPipeIsRemoved(t *testing.T) {
 }
 
 func TestAnythingElseIsRefusedWithTheListOfFormats(t *testing.T) {
+	written := func(f transcript.Format) string {
+		var b strings.Builder
+		w, err := transcript.NewWriter(&b, f, "Lobby", transcript.Words{
+			Day: time.Time.String, Escape: strings.TrimSpace, Tell: func(*chat.Message) transcript.Told { return transcript.Told{Name: "Bob", Text: "hi"} },
+		})
+		if err != nil || w.Add(chat.Message{Time: time.Unix(1700000000, 0)}) != nil {
+			t.Fatal("no transcript", err)
+		}
+		return b.String()
+	}
 	files := tree{
 		"object.json": `{"name":"not a chat"}`, "numbers.json": "[1, 2]", "people.json": `[{"id": "U1", "name": "ana"}]`, "word.json": `"chat"`,
 		"messenger.json": `{"participants": [], "messages": [{"sender_name": "Ana", "timestamp_ms": 1700000000000}]}`, "chats.json": `{"chats": 3}`,
 		"photo.jpg": "\xff\xd8\xff\xe0\x00\x10JFIF", "table.csv": "a,b\n1,2\n", "server.log": "2023-11-14 10:00:00 - started\n",
+		"app.log": "2023-11-14 15:05:01 - main: started\n", "site.log": "[2023-11-14 15:05:01] INFO: started\n[2023-11-14 15:05:02] site.ERROR: failed\n",
 		"photos.zip": tree{"a.jpg": "x", "b.txt": "y"}.zipped(), "empty.zip": tree{}.zipped(), "holiday/a.jpg": "x",
-		"lobby.txt": "Lobby\n\nMonday, 4 May 2026\n09:00 Bob: hi\n", "lobby.html": "<!doctype html><title>Lobby</title>",
+		"lobby.txt": written(transcript.Text), "lobby.html": written(transcript.Page), "list.txt": "milk\neggs\n", "shop.html": "<!doctype html><title>Shop</title>",
 		"pages/messages.html": `<!DOCTYPE html><body><div class="page_wrap">`,
 	}
 	dir := files.write(t, "")
-	advice := map[string]string{"lobby.txt": "as json", "lobby.html": "as json", "pages": "with JSON as the format", "pages/messages.html": "with JSON as the format"}
+	advice := map[string]string{"lobby.txt": "as json", "lobby.html": "as json", "list.txt": "not an export", "shop.html": "not an export", "pages": "with JSON as the format", "pages/messages.html": "with JSON as the format"}
 	for _, name := range append(slices.Collect(maps.Keys(files)), "holiday", "pages") {
 		_, err := Open(t.Context(), filepath.Join(dir, name))
 		refuses(t, name, err, "WhatsApp", "Telegram", "Slack", "jsonl", advice[name])
@@ -273,8 +285,43 @@ func TestADamagedExportIsRefusedBeforeAnythingIsImported(t *testing.T) {
 		_, err := Open(t.Context(), tree{"export": c.content}.write(t, "export"))
 		refuses(t, c.content[:min(len(c.content), 100)], err, c.want)
 	}
-	_, err := Open(t.Context(), tree{"a.txt": samples["_chat.txt"], "b.json": samples["result.json"]}.write(t, ""))
-	refuses(t, "two exports", err, "a.txt and b.json")
+}
+
+func TestSeveralExportsAreNamed(t *testing.T) {
+	whatsApp, telegram, day := samples["_chat.txt"], samples["result.json"], samples["2023-11-14.json"]
+	for want, files := range map[string]tree{
+		"a.txt, b.json": {"a.txt": whatsApp, "b.json": telegram},
+		"WhatsApp Chat - B.zip, WhatsApp Chat with A.txt, result.json": {"result.json": telegram, "WhatsApp Chat with A.txt": whatsApp, "WhatsApp Chat - B.zip": tree{"_chat.txt": whatsApp}.zipped()},
+		"a/result.json, b/result.json":                                 {"a/result.json": telegram, "b/result.json": telegram},
+		"_chat.txt, work":                                              {"_chat.txt": whatsApp, "work/general/2023-11-14.json": day},
+		"work, work/result.json":                                       {"work/result.json": telegram, "work/general/2023-11-14.json": day},
+	} {
+		for _, path := range []string{files.write(t, ""), tree{"a.zip": files.zipped()}.write(t, "a.zip")} {
+			_, err := Open(t.Context(), path)
+			refuses(t, want, err, "There are several exports here: "+want+".")
+		}
+	}
+	_, err := Open(t.Context(), tree{"a.zip": tree{"result.json": telegram}.zipped(), "b.txt": whatsApp, "photos.zip": tree{"a.jpg": "x"}.zipped()}.write(t, ""))
+	refuses(t, "zips of any name", err, ": a.zip, b.txt.")
+}
+
+func TestAnExportThatWasSentInAChatIsNoSecondExport(t *testing.T) {
+	whatsApp, telegram, day := samples["_chat.txt"], samples["result.json"], samples["2023-11-14.json"]
+	sending := whatsApp
+	for _, name := range []string{"result.json", "WhatsApp Chat with A.txt", "WhatsApp Chat - B.zip", "_chat.txt"} {
+		sending += "[14/11/2023, 22:15:00] Bob: <attached: " + name + ">\n"
+	}
+	for want, files := range map[string]tree{
+		"Zoë, Bob": {"_chat.txt": sending, "result.json": telegram, "WhatsApp Chat with A.txt": whatsApp, "WhatsApp Chat - B.zip": samples.zipped()},
+		"Garden":   {"result.json": telegram, "files/_chat.txt": whatsApp, "chats/chat_1/files/a.json": telegram},
+		"general":  {"channels.json": `[{"id": "C1", "name": "general"}]`, "general/2023-11-14.json": day, "general/a.txt": whatsApp, "__uploads/F1/result.json": telegram},
+	} {
+		for _, r := range []result{files.read(t, ""), tree{"a.zip": files.zipped()}.read(t, "a.zip"), tree{"a.zip": files.zipped()}.read(t, "")} {
+			if len(r.chats) != 1 || r.chats[0].Name != want {
+				t.Errorf("got %v, want %s", r.chats, want)
+			}
+		}
+	}
 }
 
 // claiming returns a zip whose entries have the content, and claim the sizes.
@@ -406,7 +453,7 @@ func TestOurOwnAndOlderHistoriesGoToTheNodeAsTheyAre(t *testing.T) {
 }
 
 func TestOurOwnExportBringsTheFolderBesideIt(t *testing.T) {
-	files := tree{"lobby.jsonl": `{"type":"chat","sender":"Ana","message":"hi","timestamp":1700000000,"msg_id":"a"}`, "lobby_files/other.jpg": "x"}
+	files := tree{"lobby.jsonl": `{"type":"chat","sender":"Ana","message":"hi","timestamp":1700000000,"msg_id":"a"}`, "lobby_files/other.json": samples["result.json"]}
 	for _, path := range []string{files.write(t, ""), tree{"a.zip": files.zipped()}.write(t, "a.zip")} {
 		var n node
 		if _, err := importInto(t, &n, path); err != nil || len(n.got) != 1 || !strings.HasPrefix(n.got[0], "tertulia feed") {

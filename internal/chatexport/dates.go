@@ -44,6 +44,7 @@ type stamp struct {
 	date    [3]int
 	clock   [3]int // hour, minute and second; the hour is -1 if a word beside it is not known
 	likely  Order  // by the spelling
+	logged  bool   // it has seconds right before a dash, as logs have and phones do not
 }
 
 // style is what all stamps of one export share. A line in another style was pasted into a message.
@@ -54,17 +55,18 @@ type style struct {
 
 // Parts of a stamp. The words around its numbers are looked up in dayParts.
 const (
-	datePattern  = `((\p{Nd}{1,4})\p{Cf}*([./年-])[ \p{Cf}]*(\p{Nd}{1,2})\p{Cf}*[./月-][ \p{Cf}]*(\p{Nd}{1,4}))日?`
-	clockPattern = `(\p{Nd}{1,2})(?:[:.]| ?h ?)(\p{Nd}\p{Nd})(?:[:.](\p{Nd}\p{Nd}))?`
-	wordsPattern = `([^\p{Nd}\]:–-]*)`
-	endPattern   = `(\]\p{Zs}?|[–:-]\p{Zs})`
+	datePattern    = `((\p{Nd}{1,4})\p{Cf}*([./年-])[ \p{Cf}]*(\p{Nd}{1,2})\p{Cf}*[./月-][ \p{Cf}]*(\p{Nd}{1,4}))日?`
+	clockPattern   = `(\p{Nd}{1,2})(?:[:.]| ?h ?)(\p{Nd}\p{Nd})(?:[:.](\p{Nd}\p{Nd}))?`
+	wordsPattern   = `((?:[^\p{Nd}\]:–-]|-\pL)*)`
+	betweenPattern = `((?:[^\p{Nd}\]:–-]|-\pL)+)`
+	endPattern     = `(\]\p{Zs}?|[–:-]\p{Zs})`
 
 	maxStampBytes = 100
 )
 
 var (
-	dateThenClock = regexp.MustCompile(`^[\p{Cf}\[]*` + datePattern + `([^\p{Nd}\]:–-]+)` + clockPattern + wordsPattern + endPattern)
-	clockThenDate = regexp.MustCompile(`^[\p{Cf}\[]*` + clockPattern + `([^\p{Nd}\]:–-]+)` + datePattern + wordsPattern + endPattern)
+	dateThenClock = regexp.MustCompile(`^[\p{Cf}\[]*` + datePattern + betweenPattern + clockPattern + wordsPattern + endPattern)
+	clockThenDate = regexp.MustCompile(`^[\p{Cf}\[]*` + clockPattern + betweenPattern + datePattern + wordsPattern + endPattern)
 )
 
 // dayPart is what the words beside a time say of its hour.
@@ -75,7 +77,7 @@ const (
 	wholeDay            // the hours go to 23
 	morning
 	afternoon
-	noon  // 11 to 2 o'clock
+	noon  // 11 to 4 o'clock
 	night // 6 in the evening to 5 in the morning
 )
 
@@ -83,11 +85,11 @@ const (
 var dayParts = func() map[string]dayPart {
 	parts := map[string]dayPart{"": wholeDay}
 	for part, words := range map[dayPart]string{
-		wholeDay:  "at à às alle um om uhr klo kl h hs г гч р ч น",
-		morning:   "am 上午 早上 清晨 凌晨 午前 오전 ص πμ öö sa pg vorm morgens vormittags inthemorning damanhã damadrugada delamañana delamadrugada",
-		afternoon: "pm 下午 傍晚 午後 오후 م μμ ös ch ptg nachm nachmittags abends intheafternoon intheevening datarde delatarde",
-		noon:      "中午 noon mittags meiodia delmediodía",
-		night:     "晚上 午夜 半夜 midnight nachts atnight danoite meianoite delanoche",
+		wholeDay:  "at à às alle um om uhr klo kl h hs г р ч น be พศ",
+		morning:   "am 上午 早上 清晨 凌晨 午前 오전 ص πμ öö sa pg vorm morgens vormittags inthemorning damanhã damadrugada delamañana delamadrugada fm dop ap सुबह पूर्वाह्न",
+		afternoon: "pm 下午 傍晚 午後 오후 م μμ ös ch ptg nachm nachmittags abends intheafternoon intheevening datarde delatarde em odp ip du शाम अपराह्न",
+		noon:      "中午 noon mittags meiodia delmediodía दोपहर",
+		night:     "晚上 午夜 半夜 midnight nachts atnight danoite meianoite delanoche रात",
 	} {
 		for word := range strings.FieldsSeq(words) {
 			parts[word] = part
@@ -95,6 +97,16 @@ var dayParts = func() map[string]dayPart {
 	}
 	return parts
 }()
+
+// letters returns words without signs or spaces.
+func letters(words string) string {
+	return strings.Map(func(r rune) rune {
+		if !unicode.IsLetter(r) && !unicode.IsMark(r) {
+			return -1
+		}
+		return r
+	}, words)
+}
 
 // hour returns the hour of the day, or -1.
 func (p dayPart) hour(h int) int {
@@ -113,24 +125,23 @@ func (p dayPart) hour(h int) int {
 func cutStamp(line string) (s stamp, rest string, found bool) {
 	begin := line[:min(len(line), maxStampBytes)]
 	var date, clock []string
-	var words string
+	var between, after string
 	m := dateThenClock.FindStringSubmatch(begin)
 	if m != nil {
-		date, clock, words = m[1:6], m[7:10], m[6]+m[10]
+		date, clock, between, after = m[1:6], m[7:10], letters(m[6]), letters(m[10])
 	} else if m = clockThenDate.FindStringSubmatch(begin); m != nil {
-		date, clock, words, s.style.timeFirst = m[5:10], m[1:4], m[4]+m[10], true
+		date, clock, between, after, s.style.timeFirst = m[5:10], m[1:4], letters(m[4]), letters(m[10]), true
 	} else {
 		return s, line, false
 	}
 	s.style.between, s.style.end = date[2], strings.Replace(strings.TrimSpace(m[11]), "–", "-", 1)
 	s.written, s.date = date[0], [3]int{number(date[1]), number(date[3]), number(date[4])}
-	words = strings.Map(func(r rune) rune {
-		if !unicode.IsLetter(r) {
-			return -1
-		}
-		return r
-	}, words)
-	s.clock = [3]int{dayParts[strings.ToLower(words)].hour(number(clock[0])), number(clock[1]), number(clock[2])}
+	words, part := between+after, dayParts[strings.ToLower(between)]
+	if second := dayParts[strings.ToLower(after)]; part == wholeDay || second == unknownPart {
+		part = second
+	}
+	s.clock = [3]int{part.hour(number(clock[0])), number(clock[1]), number(clock[2])}
+	s.logged = clock[2] != "" && words == "" && s.style.end == "-"
 	switch {
 	case (words == "AM" || words == "PM") && s.style.between == "/":
 		s.likely = MonthFirst

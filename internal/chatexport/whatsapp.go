@@ -17,6 +17,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/charset"
 	"tertulia/internal/feed"
+	"tertulia/internal/slack"
 )
 
 // A message of WhatsApp is a line with a stamp, and the lines without one that follow it.
@@ -28,7 +29,8 @@ import (
 // that are WhatsApp's own, and before the stamp of a message with a file.
 const (
 	directionMarks = "\u200e\u200f"
-	maxTitleLines  = 3 // that somebody has put above the first message
+	maxTitleLines  = 3    // that somebody has put above the first message
+	maxSenders     = 4096 // that are remembered
 )
 
 // whatsApp is the text export of one chat.
@@ -45,7 +47,7 @@ type whatsApp struct {
 	someone string    // the first sender
 }
 
-// opening is the first plain text of a person. Openings tell a chat from others, since the export has no id.
+// opening is the first plain text of a person. Openings tell most chats apart, since the export has no id.
 type opening struct {
 	stamp        stamp
 	sender, text string
@@ -69,20 +71,40 @@ func beginsLikeWhatsApp(sample string) bool {
 
 func openWhatsApp(s *source, file string) (*whatsApp, error) {
 	w := &whatsApp{source: s, file: file}
+	undated, isLog := 0, w.nameOfFile() == ""
 	err := w.lines(func(number int, line string, at *stamp, rest string) error {
-		if at != nil && w.dates.add(at, number) {
-			w.note(line, at, rest)
+		if at == nil {
+			return nil
 		}
+		sender, text := cutSender(rest)
+		if dated := w.dates.add(at, number); sender == "" {
+			return nil
+		} else if dated {
+			w.note(line, at, sender, text)
+		} else {
+			undated = cmp.Or(undated, number)
+		}
+		isLog = isLog && (at.logged || logLevel.MatchString(sender))
 		return nil
 	})
-	if err != nil {
+	switch {
+	case err != nil:
 		return nil, err
-	}
-	if w.someone == "" {
+	case isLog || w.someone == "" && undated == 0:
 		return nil, errUnknown
+	case w.someone == "":
+		return nil, unknownDate(undated)
 	}
 	w.order, w.doubt = w.dates.result()
 	return w, nil
+}
+
+// logLevel matches what a program's log has in the place of a sender.
+var logLevel = regexp.MustCompile(`(^|\.)(TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|FATAL|CRITICAL)$`)
+
+func unknownDate(line int) error {
+	return chat.Errorf(chat.CodeInvalid, "The date in line %d cannot be read.", line).
+		WithHint("Set the phone to English, the Gregorian calendar and 24 hours, and export the chat again.")
 }
 
 // lines calls each for every line. at is nil unless the line begins with a stamp in the style of the first.
@@ -116,16 +138,11 @@ func (w *whatsApp) lines(each func(number int, line string, at *stamp, rest stri
 }
 
 // note learns from the first line of a message who is in the chat.
-func (w *whatsApp) note(line string, at *stamp, rest string) {
-	sender, text := cutSender(rest)
-	if sender == "" {
-		return
+func (w *whatsApp) note(line string, at *stamp, sender, text string) {
+	if w.someone == "" {
+		w.someone, w.group = sender, sender
 	}
-	if w.someone == "" && isMarked(text) && !isMarked(line) {
-		w.group = sender
-	}
-	w.someone = cmp.Or(w.someone, sender)
-	if sender == w.group && (!isMarked(text) || isMarked(line)) {
+	if sender == w.group && !w.isNotice(line, text) {
 		w.group = ""
 	}
 	if len(w.openers) == 2 || len(w.openers) == 1 && w.openers[0].sender == sender {
@@ -135,6 +152,15 @@ func (w *whatsApp) note(line string, at *stamp, rest string) {
 	if file, _ := w.cutFile(text); file == "" && !isMarked(text) && !isOmitted(line, text) {
 		w.openers = append(w.openers, opening{*at, sender, strings.TrimSpace(text)})
 	}
+}
+
+// isNotice reports whether a text has the form that iOS gives to system lines.
+func (w *whatsApp) isNotice(line, text string) bool {
+	if w.dates.first.style.end == "-" || !isMarked(text) || isMarked(line) {
+		return false
+	}
+	file, _ := w.cutFile(text)
+	return file == ""
 }
 
 func (w *whatsApp) conversations(order Order, take func(feed.Conversation, messages) error) error {
@@ -148,7 +174,7 @@ func (w *whatsApp) conversations(order Order, take func(feed.Conversation, messa
 	if w.doubt != nil && order != w.order && key == w.key(w.order) {
 		key += string(order) // the chat begins on a day such as 3/3
 	}
-	c := feed.Conversation{Source: "whatsapp", Key: key, Name: w.name()}
+	c := feed.Conversation{Source: feed.WhatsApp, Key: key, Name: w.name()}
 	return take(c, func(emit func(feed.Message) error) error { return w.messages(order, emit) })
 }
 
@@ -215,21 +241,18 @@ func (w *whatsApp) messages(order Order, emit func(feed.Message) error) error {
 		m.Time = local(wall)
 		return emit(m)
 	}
-	err := w.lines(func(number int, line string, at *stamp, rest string) error {
-		if at != nil {
-			if next := at.wall(order); !next.IsZero() {
-				wall = cmp.Or(wall, next)
-				err := flush()
-				first, begins, wall = line, number, next
-				text.WriteString(rest)
-				return err
-			}
-			w.source.report.Undated++
+	err := w.datedLines(order, func(l datedLine) error {
+		if !l.wall.IsZero() {
+			wall = cmp.Or(wall, l.wall)
+			err := flush()
+			first, begins, wall = l.text, l.number, l.wall
+			text.WriteString(l.rest)
+			return err
 		}
-		if text.Len()+len(line) > maxRowBytes {
+		if text.Len()+len(l.text) > maxRowBytes {
 			return rowTooLarge(w.file, begins)
 		}
-		text.WriteString("\n" + line)
+		text.WriteString("\n" + l.text)
 		return nil
 	})
 	if err != nil {
@@ -246,7 +269,6 @@ type mediaIDs map[uint64]struct {
 }
 
 func (ids mediaIDs) next(sender string, wall time.Time) string {
-	const maxSenders = 4096
 	hash := fnv.New64a()
 	hash.Write([]byte(sender))
 	last := ids[hash.Sum64()]
@@ -266,7 +288,7 @@ func (ids mediaIDs) next(sender string, wall time.Time) string {
 func (w *whatsApp) message(line, all string) (m feed.Message, media bool) {
 	sender, text := cutSender(all)
 	text = withoutEdited(text)
-	if sender == "" || isMarked(text) && !isMarked(line) && (sender == w.group || isAbout(text, sender)) {
+	if sender == "" || w.isNotice(line, text) && (sender == w.group || isAbout(text, sender)) {
 		return feed.Message{System: true, Text: withoutMarks(text)}, false
 	}
 	m = feed.Message{Sender: sender, Text: strings.TrimRightFunc(text, unicode.IsSpace)}
@@ -278,6 +300,7 @@ func (w *whatsApp) message(line, all string) (m feed.Message, media bool) {
 	} else if isMarked(text) {
 		m.Text = withoutMarks(text)
 	}
+	m.Text = slack.Emphasis(m.Text) // WhatsApp has the same marks
 	return m, media || m.File != nil
 }
 
@@ -364,6 +387,17 @@ func withoutEdited(text string) string {
 func isOmitted(line, text string) bool {
 	first, _, _ := strings.Cut(text, "\n")
 	return slices.Contains(omittedWords, strings.Trim(first, " "+directionMarks)) || strings.HasPrefix(line, "\u200e[") && strings.Contains(text, "\u200e")
+}
+
+// sentFiles calls each with the path of every file that the chat names.
+func (w *whatsApp) sentFiles(each func(file string)) error {
+	return w.lines(func(_ int, _ string, at *stamp, rest string) error {
+		_, text := cutSender(rest)
+		if file, _ := w.cutFile(text); at != nil && file != "" {
+			each(within(path.Dir(w.file), file))
+		}
+		return nil
+	})
 }
 
 var (

@@ -54,6 +54,12 @@ var spellings = [][3]string{
 	{"23. 11. 14. 오전 12:05 - ", "23. 11. 14. 오후 12:05 - ", "23. 11. 14. 오후 10:05 - "},
 	{"\u200f١٤\u200f/١١\u200f/٢٠٢٣، ١٢:٠٥ ص - ", "١٤\u200f/١١\u200f/٢٠٢٣، ١٢:٠٥ م - ", "١٤\u200f/١١\u200f/٢٠٢٣، ١٠:٠٥ م - "},
 	{"१४/११/२३, ००:०५ - ", "१४/११/२३, १२:०५ - ", "१४/११/२३, २२:०५ - "},
+	{"14/11/23, 12:05 meia-noite - ", "14/11/23, 12:05 meio-dia - ", "14/11/23, 10:05 da noite - "},
+	{"14/11/23, रात 12:05 - ", "14/11/23, दोपहर 12:05 - ", "14/11/23, शाम 10:05 - "},
+	{"2023-11-14 12:05 fm - ", "2023-11-14 12:05 em - ", "2023-11-14 10:05 em - "},
+	{"14. 11. 2023 12:05 dop. - ", "14. 11. 2023 12:05 odp. - ", "14. 11. 2023 10:05 odp. - "},
+	{"14.11.2023 klo 12.05.00 ap. - ", "14.11.2023 klo 12.05.00 ip. - ", "14.11.2023 klo 22.05.00 - "},
+	{"[14/11/2566 BE, 00:05:00] ", "[14/11/2566 BE, 12:05:00] ", "[14/11/2566 BE, 10:05:00 PM] "},
 	{"14/11/66 00:05 - ", "14/11/66 12:05 - ", "14/11/2566 22:05 - "},
 	{"\u200e[14/11/2023, 00:05:00] ", "[14/11/2023, 12:05:00] ", "\u200e[14/11/2023, 22:05:00] "},
 }
@@ -70,6 +76,40 @@ func TestEverySpellingOfDatesGivesTheSameConversation(t *testing.T) {
 			t.Errorf("%q: %v, %v", s, r, r.doubt)
 		}
 	}
+}
+
+func TestADateThatCannotBeReadIsNamed(t *testing.T) {
+	const name = "WhatsApp Chat with Ana.txt"
+	for _, date := range []string{"۱۴۰۲/۸/۲۳،\u200f ۱۵:۰۵", "14/11/23, 3:05 tea-time", "14 Nov 2023, 15:05"} {
+		for _, path := range []string{name, ""} {
+			_, err := tryRead(t, tree{name: date + " - Ana: hi\n"}.write(t, path), "")
+			refuses(t, date, err, "The date in line 1 cannot be read", "24 hours")
+		}
+	}
+}
+
+func TestAFileInTheFirstLineHasItsSender(t *testing.T) {
+	for _, text := range []string{
+		"14.11.23, 15:05 - Uwe: \u200ea.png (Datei angehängt)\n14.11.23, 15:06 - Ina: hi",
+		"[14.11.23, 15:05:00] Uwe: \u200e<Anhang: a.png>\n[14.11.23, 15:06:00] Ina: hi",
+	} {
+		tree{"_chat.txt": text, "a.png": "photo"}.read(t, "").has(t, 0, "Ina", "Uwe: [a.png = photo]", "Ina: hi")
+	}
+	readChat(t, "14.11.23, 15:05 - Uwe: \u200e<Medien ausgeschlossen>").has(t, 0, "Uwe", "Uwe: <Medien ausgeschlossen>")
+}
+
+func TestDatesThatJumpThereAndBackArePartOfAMessage(t *testing.T) {
+	const agenda = "Ana: Agenda\n01/11/2023, 18:00 - Last meeting\n20/11/2023, 18:00 - General meeting\nin the hall\n21/11/2023, 19:00 - Dinner: pizza"
+	for _, day := range []string{"14", "16"} {
+		tree{"Board.txt": "14/11/2023, 09:02 - " + agenda + "\n" + day + "/11/2023, 09:03 - Bob: ok"}.read(t, "").has(t, 0, "Board", agenda, "Bob: ok")
+	}
+	readChat(t, "14/11/2023, 09:00 - Ana: a\n17/11/2023, 09:00 - Bob joined\n17/11/2023, 08:00 - Bob: b\n25/11/2023, 09:00 - Ana: c\n18/11/2023, 09:00 - Bob: late\n30/11/2023, 09:00 - Bob left").
+		has(t, 0, "Ana, Bob", "Ana: a", "* Bob joined", "Bob: b", "Ana: c", "Bob: late", "* Bob left")
+}
+
+func TestTheMarksOfWhatsAppBecomeOurs(t *testing.T) {
+	const same = " 2*3*4 snake_case_name https://example.org/_a_/~b~/c `*d*` &amp; :smile: <@U1>"
+	readChat(t, "14/11/2023, 09:02 - Ana: *negrito* _itálico_ ~riscado~"+same).has(t, 0, "Ana", "Ana: **negrito** *itálico* ~~riscado~~"+same)
 }
 
 func onDays(suffix string, days ...string) (text string) {
