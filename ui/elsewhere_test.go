@@ -201,7 +201,7 @@ func TestAFurtherLinkIsAddedWhileTheNodeIsSilent(t *testing.T) {
 	s.Until("the message is in the list", func() bool { return len(s.rowsThatSay("waiting")) == 1 })
 	s.win.showSettings()
 	s.Press(kit.Tr(phrase.Switch))
-	sheetstest.OnTop[*kit.Entry](s)[0].Append(attachLink("Ana"))
+	sheetstest.OnTop[*kit.Entry](s)[0].Append(invite.Attach{Secret: "another", Username: "Ana"}.String())
 	s.Press(kit.Tr(phrase.ElsewhereUse))
 	s.Until("the next node has the message", func() bool {
 		rows := s.rowsThatSay("waiting")
