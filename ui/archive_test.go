@@ -4,6 +4,9 @@ import (
 	"os"
 	"testing"
 
+	"fyne.io/fyne/v2/test"
+
+	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
@@ -43,4 +46,28 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	s.Press(phrase.ImportDo)
 	s.Until("the archive", func() bool { return s.win.shown.Room == "archive" && s.Reads(phrase.ImportMade) })
 	s.Said(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
+}
+
+func TestANewcomerImportsFromTheFirstScreenAndUnderThePlus(t *testing.T) {
+	n := fakenode.New()
+	n.State.Username = "Ana"
+	s := newStage(t, n)
+	path := t.TempDir() + "/book.jsonl"
+	if err := os.WriteFile(path, []byte(`{"index":1}`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.Until("the room's step", s.win.onboarding.Starting.Visible)
+	test.Tap(s.win.onboarding.Import)
+	sheetstest.OnTop[*kit.Entry](s)[0].SetText(path)
+	s.Press(phrase.ImportDo)
+	s.Until("the archive", func() bool {
+		return s.win.shown.Room == "archive" && s.win.main.Visible() && s.Reads(phrase.ImportMade)
+	})
+	s.closeSheets()
+
+	s.win.rooms.OnNew()
+	s.Press(phrase.Import)
+	if !s.Reads(phrase.ImportAbout) || len(s.win.win.Canvas().Overlays().List()) != 1 {
+		t.Errorf("the window says %q", s.Words())
+	}
 }

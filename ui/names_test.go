@@ -83,7 +83,7 @@ func TestPeopleOfOneNameCanBeToldApartEverywhere(t *testing.T) {
 	}
 	s.win.rooms.Search.OnType("xyz")
 	s.win.room.Search.OnFound(hits)
-	if got := titles(s.win.rooms.Search); len(got) != 2 || !strings.HasPrefix(got[1], tagged+", ") {
+	if got := titles(s.win.rooms.Search); len(got) != 2 || !strings.HasPrefix(got[0], tagged+", ") {
 		t.Errorf("the search in all rooms finds %q", got)
 	}
 }

@@ -383,7 +383,7 @@ func TestEscapeClosesTheSheetOnTopWhereverTheCursorIs(t *testing.T) {
 	_, s := inRooms(t)
 	c := s.win.win.Canvas()
 	open := func() { s.win.dialogs.rooms.AskNewRoom() }
-	const fields = 4 // name, advanced, cancel, create
+	const fields = 5 // name, advanced, import, cancel, create
 	next := c.(interface{ FocusNext() }).FocusNext
 	open()
 	first := c.Focused()

@@ -3,6 +3,7 @@ package ui
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
@@ -63,5 +64,23 @@ func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	s.Until("that there are older ones", says(phrase.HitsNewest))
 	if s.win.room.Editor.Field.Disabled() || s.win.win.Canvas().Focused() != s.win.room.Search.InRoom.Entry {
 		t.Error("the next word of the search would be a message")
+	}
+}
+
+func TestHitsOfAllConversationsStandNewestFirst(t *testing.T) {
+	n, s := inRooms(t)
+	n.Mu.Lock()
+	n.Messages["a"] = fakenode.Messages(3)
+	for i, year := range []string{"2024", "2020", "2022"} {
+		m := &n.Messages["a"][i]
+		m.Text = "zebra " + year
+		m.Time, _ = time.Parse("2006", year)
+	}
+	n.Mu.Unlock()
+	p := s.win.rooms.Search
+	p.Entry.SetText("zebra")
+	s.Until("the hits", func() bool { return len(p.Items) == 3 })
+	if got := p.Items[0].Text + p.Items[1].Text + p.Items[2].Text; got != "zebra 2024zebra 2022zebra 2020" {
+		t.Error(got)
 	}
 }

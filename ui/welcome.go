@@ -78,6 +78,7 @@ func (w *Window) buildOnboarding() {
 		})
 	}
 	o.OnLink = func() { w.dialogs.settings.AskLinkCode() }
+	o.OnImport = w.dialogs.archive.AskImport
 	o.OnFocus = w.win.Canvas().Focus
 	if w.config.Restore != nil && !w.elsewhere() {
 		o.OnRestore = w.dialogs.settings.AskRestore

@@ -39,11 +39,11 @@ func newDialogs(w *Window) *dialogs {
 	d := &dialogs{Host: h}
 	d.invites = &invites.Dialogs{Host: h, Node: node, NearbyEvery: func() time.Duration { return l.nearbyEvery }}
 	d.members = &members.Dialogs{Host: h, Node: node, OnInvite: d.invites.ShowInvite}
+	d.archive = &archive.Dialogs{Host: h, Node: node}
 	d.rooms = &rooms.Dialogs{
-		Host: h, Node: node, Members: d.members,
+		Host: h, Node: node, Members: d.members, OnImport: d.archive.AskImport,
 		Leave: l.Leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
 	}
-	d.archive = &archive.Dialogs{Host: h, Node: node}
 	d.messages = &messages.Dialogs{Host: h, Node: node, Say: l.Send}
 	d.settings = &settings.Dialogs{
 		Host: h, Node: node, Shown: &w.shown, Version: c.Version, Commit: c.Commit, Dir: c.Dir,

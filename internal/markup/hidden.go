@@ -6,6 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/clipperhouse/uax29/v2/graphemes"
+
 	"tertulia/chat/emoji"
 )
 
@@ -60,11 +62,27 @@ func IsHidden(r rune) bool {
 		unicode.Is(unicode.Cf, r) && !unicode.Is(unicode.Prepended_Concatenation_Mark, r)
 }
 
+// Characters returns the offsets at which the characters of s begin. A letter with its marks is one
+// character, and so is an emoji of several parts.
+func Characters(s string) (starts []int) {
+	for c := graphemes.FromString(s); c.Next(); {
+		starts = append(starts, c.Start())
+	}
+	return starts
+}
+
 // Cut returns the longest prefix of s of at most limit bytes that splits no
-// character.
+// character. A first character that is longer is cut between its code points.
 func Cut(s string, limitBytes int) string {
 	if len(s) <= limitBytes {
 		return s
+	}
+	end := 0
+	for c := graphemes.FromString(s); c.Next() && c.End() <= limitBytes; {
+		end = c.End()
+	}
+	if end > 0 {
+		return s[:end]
 	}
 	for limitBytes > 0 && !utf8.RuneStart(s[limitBytes]) {
 		limitBytes--

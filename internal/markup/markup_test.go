@@ -140,3 +140,11 @@ func TestAnAddressNeedsNoScheme(t *testing.T) {
 		}
 	}
 }
+
+func TestACutSplitsNoCharacter(t *testing.T) {
+	for text, want := range map[string]string{"ab👨‍👩‍👧": "ab", "abcdefge\u0301": "abcdefg", "👨‍👩‍👧": "👨\u200d", "abcdefghi": "abcdefgh"} {
+		if got := Cut(text, 8); got != want {
+			t.Errorf("%q is cut to %q, want %q", text, got, want)
+		}
+	}
+}

@@ -12,9 +12,12 @@ import (
 )
 
 // InfoText says whether the place of a message is final, and which members lack the message.
+// Only an imported message can be without a signature.
 func InfoText(lang locale.Language, info *chat.Info) string {
 	place := phrase.InfoMoves
 	switch {
+	case !info.Signed:
+		place = phrase.InfoImported
 	case info.Message.Late:
 		place = phrase.InfoLate
 	case info.Message.State == chat.Final:
@@ -28,6 +31,7 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 }
 
 // InfoFacts returns the details of a message: its delivery, its origin, and then its place in the order.
+// A message that nobody signed has only what its export says.
 func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fact {
 	m := &info.Message
 	var facts []markup.Fact
@@ -39,6 +43,11 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fa
 	gap := func() { facts = append(facts, markup.Fact{}) }
 
 	add(phrase.InfoRead, strings.Join(chat.NamesOf(info.Readers), ", "))
+	if !info.Signed {
+		add(phrase.InfoAuthor, m.Author())
+		add(phrase.InfoSent, lang.Time(m.Time, now))
+		return facts
+	}
 	held := strings.Join(info.Holders, ", ")
 	if n := len(info.Holders); n > 0 {
 		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + held
@@ -77,11 +86,7 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fa
 	add(phrase.InfoPerson, m.SenderID)
 	add(phrase.InfoDevice, cmp.Or(info.Author.Name, m.Origin))
 	add(phrase.Fingerprint, info.Author.Fingerprint)
-	signature := phrase.No
-	if info.Signed {
-		signature = phrase.Yes
-	}
-	add(phrase.InfoSigned, lang.Tr(signature))
+	add(phrase.InfoSigned, lang.Tr(phrase.Yes))
 	add(phrase.InfoHash, m.Hash)
 	add(phrase.Message, m.ID)
 	return facts

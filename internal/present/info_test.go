@@ -21,7 +21,7 @@ func factNamed(facts []markup.Fact, label string) string {
 }
 
 func TestAMessageIsToldOfInWordsFirst(t *testing.T) {
-	info := chat.Info{Message: fakenode.Message(7, "Bob")}
+	info := chat.Info{Message: fakenode.Message(7, "Bob"), Signed: true}
 	if got := InfoText(locale.English, &info); got != phrase.InfoMoves {
 		t.Errorf("in the tail: %q", got)
 	}
@@ -63,9 +63,9 @@ func TestAMessageIsToldOfInFigures(t *testing.T) {
 		t.Errorf("jumps = %q, want %q: only messages can be shown", jumps, want)
 	}
 	m.State, m.Index, m.Epoch, m.Leader, m.Hash, info.Term = chat.Tentative, 0, 0, "", "", 0
-	info.Readers, info.Signed = nil, false
+	info.Readers = nil
 	facts = InfoFacts(locale.English, &info, fakenode.Start)
-	for label, want := range map[string]string{"Position": "", "Term": "", "Leader": "", "Epoch": "", "Signature checked": "no", "Read by": ""} {
+	for label, want := range map[string]string{"Position": "", "Term": "", "Leader": "", "Epoch": "", "Read by": ""} {
 		if got := factNamed(facts, label); got != want {
 			t.Errorf("in the tail: %s = %q, want %q", label, got, want)
 		}
@@ -89,6 +89,18 @@ func TestPeopleOfOneNameHaveTheirTagInEveryText(t *testing.T) {
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: %q, want %q", what, c[0], c[1])
+		}
+	}
+}
+
+func TestNothingVouchesForAMessageThatNobodySigned(t *testing.T) {
+	info := fakenode.AboutMessage()
+	info.Message, info.Signed, info.Readers, info.Missing = fakenode.Message(7, "Bob"), false, nil, nil
+	fakenode.Finalize(&info.Message, 3)
+	for lang, want := range map[locale.Language]string{locale.English: "sender is not verified", locale.Portuguese: "não foi verificado"} {
+		words, facts := InfoText(lang, &info), InfoFacts(lang, &info, fakenode.Start)
+		if !strings.Contains(words, want) || len(facts) != 2 || facts[0].Value != "Bob" || facts[1].Label != lang.Tr(phrase.InfoSent) {
+			t.Error(markup.FactsText(words, facts))
 		}
 	}
 }

@@ -372,8 +372,13 @@ func Preview(lang locale.Language, m *chat.Message) (who, text string) {
 // OneLine is the beginning of a message without its marks, for a preview.
 func OneLine(lang locale.Language, text string) string {
 	const most = 160 // bytes
+	return PlainLine(lang, markup.Cut(text, most))
+}
+
+// PlainLine returns all the words of a text on one line, without their marks.
+func PlainLine(lang locale.Language, text string) string {
 	var words []string
-	for _, p := range markup.Parse(markup.Visible(markup.Cut(text, most))) {
+	for _, p := range markup.Parse(markup.Visible(text)) {
 		if p.Item.Text != "" {
 			words = append(words, p.Item.Text)
 		}

@@ -246,6 +246,9 @@ func (h *History) FileIn(ctx context.Context, ref, id string) (*replica.Room, st
 // Parents tells what the author of an entry had seen last: what it names, then
 // what it wrote itself before.
 func (h *History) Parents(ctx context.Context, r *replica.Room, e *ordering.Entry) ([]chat.Parent, error) {
+	if IsUnsigned(r, e) { // its export does not say what the author had seen
+		return nil, nil
+	}
 	var ids []ordering.EntryID
 	for _, d := range e.Deps {
 		ids = append(ids, d.EntryID)
@@ -266,4 +269,9 @@ func (h *History) Parents(ctx context.Context, r *replica.Room, e *ordering.Entr
 		list = append(list, p)
 	}
 	return list, nil
+}
+
+// IsUnsigned reports whether e stands for a line that was imported from another program.
+func IsUnsigned(r *replica.Room, e *ordering.Entry) bool {
+	return r.IsArchive() && e.Client != nil && e.Client.Sig == ordering.Stamp{}.Sig
 }

@@ -6,7 +6,6 @@ package archive
 import (
 	"context"
 	"io"
-	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -19,6 +18,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -46,6 +46,7 @@ type importSheet struct {
 	dialogs *Dialogs
 	file    *kit.FileField
 	stop    func() // ends the import that runs
+	asking  bool   // the question about the dates stands in its place
 }
 
 // AskImport asks for a file, a folder or a zip with conversations, and shows each as an archive.
@@ -72,6 +73,7 @@ func (d *Dialogs) AskImport() {
 func (d *Dialogs) OnDropped(otherwise func(fyne.Position, []fyne.URI)) func(fyne.Position, []fyne.URI) {
 	return func(at fyne.Position, files []fyne.URI) {
 		switch s := d.importing; {
+		case s != nil && s.asking: // an export must not be sent to the open room
 		case s == nil || !s.Popup.Visible():
 			otherwise(at, files)
 		case len(files) != 1:
@@ -134,7 +136,7 @@ func (s *importSheet) end(doubt *chatexport.Doubt, report chatexport.Report, err
 	}
 }
 
-// askOrder asks which day a date means.
+// askOrder asks which day a date means, in place of the sheet.
 func (s *importSheet) askOrder(doubt *chatexport.Doubt) {
 	chosen := doubt.Readings[0]
 	days := kit.Selection(doubt.Readings[:], chosen, func(r chatexport.Reading) string { return kit.Lang().Date(r.Day, time.Time{}) },
@@ -146,34 +148,22 @@ func (s *importSheet) askOrder(doubt *chatexport.Doubt) {
 			ask.Hide()
 			s.begin(chosen.Order)
 		})
+	ask.OnHide = func() {
+		s.asking = false
+		s.Show()
+	}
+	s.Hide()
+	s.asking = true
 	ask.Show()
 }
 
 // showImported says what an import has brought and what it has left out. err ended it early, unless it is nil.
 func (d *Dialogs) showImported(report chatexport.Report, err error) {
-	var added uint64
-	for _, a := range report.Archives {
-		added += a.Added
-	}
-	var lines []string
-	count := func(words string, n uint64) {
-		lines = append(lines, kit.Tr(words, locale.Args{"Count": kit.Lang().Number(n)}))
-	}
-	count(phrase.ImportArchives, uint64(len(report.Archives)))
-	count(phrase.ImportAdded, added)
-	for _, left := range []struct {
-		words string
-		n     int
-	}{{phrase.ImportMissing, report.Missing}, {phrase.ImportTooLarge, report.TooLarge}, {phrase.ImportUndated, report.Undated}} {
-		if left.n > 0 {
-			count(left.words, uint64(left.n))
-		}
-	}
 	title := phrase.ImportMade
 	if err != nil {
 		title = phrase.ImportPart
 	}
-	s := kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", kit.Paragraph(strings.Join(lines, "\n"), theme.SizeNameText, theme.ColorNameForeground, false), nil)
+	s := kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", kit.Paragraph(present.ImportText(kit.Lang(), &report), theme.SizeNameText, theme.ColorNameForeground, false), nil)
 	s.Show()
 	s.Fail(err)
 }

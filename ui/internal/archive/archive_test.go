@@ -61,12 +61,15 @@ func dropping(t *testing.T, lang locale.Language, files map[string]string) (s *s
 
 func TestAnImportAsksWhichIsTheDayAndSaysWhatItLacks(t *testing.T) {
 	for lang, want := range map[locale.Language][3]string{
-		locale.English:    {"Which day is 03/04/2023?", "4 March 2023", "Files that the export lacks: 1"},
-		locale.Portuguese: {"Que dia é 03/04/2023?", "4 de março de 2023", "Arquivos que faltam na exportação: 1"},
+		locale.English:    {"Which day is 03/04/2023?", "4 March 2023", "1 conversation was imported. 2 messages are new. 1 file is missing from the export."},
+		locale.Portuguese: {"Que dia é 03/04/2023?", "4 de março de 2023", "1 conversa foi importada. 2 mensagens são novas. Falta 1 arquivo na exportação."},
 	} {
 		t.Run(string(lang), func(t *testing.T) {
 			s, streams := dropping(t, lang, map[string]string{"_chat.txt": "03/04/2023, 10:00 - Ana: hi\n03/04/2023, 10:01 - Bob: <Media omitted>\n"})
 			s.Until("the question", func() bool { return s.Reads(want[0]) })
+			if n := len(s.Host.Win.Canvas().Overlays().List()); n != 1 {
+				t.Errorf("%d sheets lie on each other", n)
+			}
 			days := s.Selects()[0]
 			if days.SetSelectedIndex(1); !strings.HasSuffix(days.Selected, want[1]) || len(streams) > 0 {
 				t.Fatalf("the second answer is %q, and %d imports came before it", days.Selected, len(streams))
@@ -89,7 +92,7 @@ func TestAnImportSaysWhyItRefusesOrStops(t *testing.T) {
 	t.Run("a full disk", func(t *testing.T) {
 		s, _ := dropping(t, locale.English, map[string]string{"a/2023-11-14.json": day, "full/2023-11-14.json": day})
 		s.Until("the part", func() bool {
-			return s.Reads(phrase.ImportPart) && s.Reads("Conversations: 1") && s.Reads("The disk is full.")
+			return s.Reads(phrase.ImportPart) && s.Reads("1 conversation was imported.") && s.Reads("The disk is full.")
 		})
 	})
 }

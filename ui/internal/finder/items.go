@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/present"
 	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
@@ -27,16 +28,9 @@ func newFinder(filters fyne.CanvasObject) *kit.Picker {
 // hitItem shows a message that was found by a text, in the words around the
 // first of it.
 func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
-	const lead = 24  // characters before what was found
-	const most = 400 // bytes
-	whole := markup.VisibleLine(m.Text)
+	whole := present.PlainLine(kit.Lang(), m.Text)
 	if m.File != nil {
 		whole = "📎 " + markup.VisibleLine(m.File.Name) + "  " + whole
 	}
-	if hits := typeset.Hits(whole, text); len(hits) > 0 {
-		if before := []rune(whole[:hits[0].From]); len(before) > lead {
-			whole = "…" + string(before[len(before)-lead:]) + whole[hits[0].From:]
-		}
-	}
-	return kit.PickItem{Title: title, Who: m.SenderID, When: kit.Lang().Moment(zone.Local(m.Time), now), Text: markup.Cut(whole, most), Query: text}
+	return kit.PickItem{Title: title, Who: m.SenderID, When: kit.Lang().Moment(zone.Local(m.Time), now), Text: typeset.Around(whole, text), Query: text}
 }

@@ -34,12 +34,36 @@ func TestASearchResultStandsInOrder(t *testing.T) {
 
 func TestAFoundWordStandsInItsSurroundings(t *testing.T) {
 	m := fakenode.Message(1, "Bob")
-	m.Text = strings.Repeat("before ", 20) + "ÁRVORE\nand after"
+	m.Text = strings.Repeat("before ", 200) + "ÁRVORE\nand after"
 	item := hitItem(&m, "aft arv ore", "Bob", fakenode.Start)
-	if drawtest.InBold(item.Text, item.Query) != "ÁRVaft" || !strings.HasPrefix(item.Text, "…") || !strings.Contains(item.Text, "before ÁRVORE and after") {
+	if drawtest.InBold(item.Text, item.Query) != "ÁRVaft" || !strings.HasPrefix(item.Text, "…before ") || !strings.Contains(item.Text, "before ÁRVORE and after") {
 		t.Errorf("hit %q in %q", drawtest.InBold(item.Text, item.Query), item.Text)
 	}
 	if item := hitItem(&m, "nowhere", "Bob", fakenode.Start); drawtest.InBold(item.Text, item.Query) != "" || !strings.HasPrefix(item.Text, "before") {
 		t.Errorf("no hit is shown as %q in %q", drawtest.InBold(item.Text, item.Query), item.Text)
+	}
+}
+
+func TestAnExcerptHasPlainAndWholeWordsAndCharacters(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("system", "teal", locale.English))
+	const family, marked = "👨‍👩‍👧", "بًا"
+	m := fakenode.Message(1, "Bob")
+	m.Text = "Reunião no café e outro café\nsegunda linha *negrito* **itálico**"
+	if got := typeset.Excerpt(hitItem(&m, "italico", "", fakenode.Start).Text, "italico", 600, 12); got != "Reunião no café e outro café segunda linha negrito itálico" {
+		t.Errorf("with room for all: %q", got)
+	}
+	for _, unit := range []string{"segunda ", marked + " ", family, "é\u0323"} {
+		m.Text = strings.Repeat(unit, 150) + " zoom " + strings.Repeat(unit, 150)
+		line := hitItem(&m, "zoom", "", fakenode.Start).Text
+		for width := float32(60); width < 400; width += 37 {
+			got := typeset.Excerpt(line, "zoom", width, 12)
+			rest := strings.NewReplacer(strings.TrimSpace(unit), "", " ", "").Replace(got)
+			if rest != "…zoom…" || typeset.TextWidth(got, 12, fyne.TextStyle{}) > width {
+				t.Errorf("in %v points: %q", width, got)
+			}
+		}
+		if got := typeset.CutLine(m.Text, 100, 12, false); unit == family && strings.ReplaceAll(got, unit, "") != "…" {
+			t.Errorf("a line is cut to %q", got)
+		}
 	}
 }

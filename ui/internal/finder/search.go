@@ -107,6 +107,8 @@ func (s *Search) buildSearch() {
 	fill := func(text string, hits []chat.Message, searched bool) {
 		var items []kit.PickItem
 		all = all[:0]
+		// The node lists hits as they arrived, and an import brings old messages late.
+		hits = slices.SortedStableFunc(slices.Values(hits), func(a, b chat.Message) int { return b.Time.Compare(a.Time) })
 		for i := range s.shown.View.Rooms {
 			if r := &s.shown.View.Rooms[i]; text != "" && kit.Matches(r.Name, text) {
 				items = append(items, rooms.RoomItem(r))

@@ -110,3 +110,19 @@ func TestAnEmojiIsOnePictureInColour(t *testing.T) {
 		}
 	}
 }
+
+func TestALineKeepsTheDotsBelowItsLetters(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
+	for _, bold := range []bool{false, true} {
+		words := Ink{TextSizeSmall, ColorText, bold}.Text("فِي يٍ")
+		words.Color = color.Black
+		win := test.NewTempWindow(t, Bare(Put(canvas.NewRectangle(color.White), 0, 0, 80, 60), Put(words, 0, 0, 80, 0)))
+		win.SetPadded(false)
+		win.Resize(fyne.NewSize(80, 60))
+		whole, _ := inked(win.Canvas().Capture(), 0)
+		words.FontSource = nil
+		if clipped, _ := inked(win.Canvas().Capture(), 0); whole <= clipped {
+			t.Errorf("bold %t: %d dots are drawn, and %d within the usual height", bold, whole, clipped)
+		}
+	}
+}

@@ -30,7 +30,7 @@ type Ink struct {
 // Text returns s as a line in this ink.
 func (k Ink) Text(s string) *canvas.Text {
 	t := SetText(NewText(k.Size), s, theme.Color(k.Color))
-	t.TextStyle.Bold = k.Bold
+	t.TextStyle.Bold, t.FontSource = k.Bold, deepFontFor(s, k.Bold)
 	return t
 }
 
@@ -66,12 +66,18 @@ func (s *Sketch) Ending(text string, k Ink, right, y float32) float32 {
 
 // Said draws an author and one line of a message. The words that a query finds stand out.
 func (s *Sketch) Said(who, text, query string, k Ink, x, y, width float32) {
-	for _, part := range typeset.InParts(who, typeset.CutLine(who+text, width, k.Size, false), query) {
-		t := k.Text(part.Shown())
+	var line string
+	if query == "" {
+		line = typeset.CutLine(who+text, width, k.Size, false)
+	} else {
+		line = typeset.Excerpt(who+text, query, width, k.Size)
+	}
+	for _, part := range typeset.InParts(who, line, query) {
+		ink := k
 		if part.Emphasis == markup.Bold {
-			t.TextStyle.Bold, t.Color = true, theme.Color(theme.ColorNamePrimary)
+			ink.Bold, ink.Color = true, theme.ColorNamePrimary
 		}
-		x += s.Line(t, x, y)
+		x += s.Line(ink.Text(part.Shown()), x, y)
 	}
 }
 

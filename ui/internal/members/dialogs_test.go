@@ -128,3 +128,13 @@ func TestAnElderAdminIsNotOfferedForRemoval(t *testing.T) {
 		s.Press(phrase.Close)
 	}
 }
+
+func TestASenderInAnArchiveIsOnlyAName(t *testing.T) {
+	n, s := open(t)
+	n.People[1].People = []chat.Person{{Name: "Tim", ID: "id-Tim", Owner: true}}
+	s.dialogs.ShowAuthor(chat.Room{ID: "a", State: chat.Archived}, "id-Tim", "Tim")
+	s.Until("the sheet", s.SheetOpen)
+	if card := sheetstest.OnTop[*kit.Card](s)[0]; card.Below != phrase.NameImported || s.Reads(phrase.Member) || len(sheetstest.OnTop[*kit.Button](s)) != 1 {
+		t.Errorf("the card says %q, in %q", card.Below, s.Words())
+	}
+}

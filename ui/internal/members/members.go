@@ -94,6 +94,13 @@ func memberWords(m *chat.Member) kit.CardWords {
 // ShowAuthor shows who wrote a message of a room, and at whose computer. A guest and a program have a code of
 // their own; all names of the owner are one person's.
 func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
+	alone := func(title, below string) {
+		kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", kit.NewCard(kit.CardWords{Who: id, Title: name, Below: kit.Tr(below)}), nil).Show()
+	}
+	if room.State == chat.Archived {
+		alone(phrase.Sender, phrase.NameImported)
+		return
+	}
 	d.WithMembers(room.ID, func(members []chat.Member) {
 		for i := range members {
 			m, remark := members[i], ""
@@ -110,8 +117,7 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 			d.ShowPerson(room, members, &m, remark)
 			return
 		}
-		gone := kit.NewCard(kit.CardWords{Who: id, Title: name, Below: kit.Tr(phrase.NoMember)})
-		kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", gone, nil).Show()
+		alone(phrase.Member, phrase.NoMember)
 	})
 }
 

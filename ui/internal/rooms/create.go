@@ -3,6 +3,8 @@ package rooms
 import (
 	"context"
 
+	"fyne.io/fyne/v2/container"
+
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
@@ -23,6 +25,8 @@ type Dialogs struct {
 	OnLeave func()
 	// OnJoin is called with an invite that was pasted in place of a name.
 	OnJoin func(invite string)
+	// OnImport is called to import a history in place of a new room.
+	OnImport func()
 }
 
 // Node is what the sheets of a room need of a node.
@@ -53,7 +57,11 @@ func (d *Dialogs) AskNewRoom() {
 	})
 	more := kit.NewFold(kit.Tr(phrase.Advanced), kit.Column(2, kit.Labelled(kit.Tr(phrase.OrderLabel), orders), about))
 	name := sheets.NewNameField(kit.Tr(phrase.RoomName), kit.Tr(phrase.RoomNameHint))
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, more.Root), name.Submit)
+	bring := kit.NewButton(kit.Tr(phrase.Import), nil, func() {
+		s.Hide()
+		d.OnImport()
+	})
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, more.Root, container.NewHBox(bring)), name.Submit)
 	name.Remark.OnSize, more.OnSize = s.Fit, s.Fit
 	name.OnSubmit = func(name string) {
 		if s.Begin() {

@@ -466,10 +466,7 @@ func CutLine(s string, width, size float32, bold bool) string {
 	if s == "" || TextWidth(s, size, style) <= width {
 		return s
 	}
-	ends := make([]int, 0, len(s))
-	for i := range s {
-		ends = append(ends, i)
-	}
+	ends := markup.Characters(s)
 	n := sort.Search(len(ends), func(i int) bool { return TextWidth(s[:ends[i]]+"…", size, style) > width })
 	return strings.TrimRight(s[:ends[max(n-1, 0)]], " ") + "…"
 }

@@ -30,6 +30,7 @@ type Page struct {
 	OnFocus  func(fyne.Focusable) // the field to be typed into now
 	// OnRestore has the person choose a backup instead of a name; nil: there can be none.
 	OnRestore func()
+	OnImport  func() // has the person choose the export of another chat
 	OnLink    func() // has the person link this device to another one
 	OnSource  func() // has the person choose another node for the conversations
 
@@ -47,6 +48,7 @@ type Page struct {
 	Create   *kit.Button
 	Invite   *invites.Field
 	Join     *kit.Button
+	Import   *kit.Button
 	network  *network.Line
 	Busy     bool
 }
@@ -108,11 +110,13 @@ func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
 	o.Invite.OnValid = func(bool) { o.allow() }
 	o.Join = kit.NewButton(kit.Tr(phrase.Join), nil, o.submitInvite)
 	o.Join.Disable()
+	o.Import = kit.NewButton(kit.Tr(phrase.Import), nil, func() { o.OnImport() })
 	for _, r := range []*kit.Remark{o.Name.Remark, o.Room.Remark, o.Invite.Remark} {
 		r.OnSize = func() { o.Root.Refresh() }
 	}
 	return kit.Column(6, o.greeting, about, o.Near.Root,
-		kit.Asking(kit.Tr(phrase.NewRoom), o.Room.Entry, o.Create, o.Room.Remark), kit.Asking(kit.Tr(phrase.JoinRoom), o.Invite.Entry, o.Join, o.Invite.Remark))
+		kit.Asking(kit.Tr(phrase.NewRoom), o.Room.Entry, o.Create, o.Room.Remark), kit.Asking(kit.Tr(phrase.JoinRoom), o.Invite.Entry, o.Join, o.Invite.Remark),
+		kit.Padded(8, 0, 0, 0, o.Import))
 }
 
 // Set shows the step that v calls for, with the cursor in its first field.
