@@ -219,7 +219,7 @@ type Info struct {
 	Missing []string  // the other members
 	Readers []Person  // people who are known to have read it
 	Earlier []Version // what it said before its author corrected it, the first first
-	Signed  bool      // the author's signature covers it; true of every message that is shown
+	Signed  bool      // the author's signature covers it; false only if it was imported from another program
 	Seq     uint64    // number among the author's entries
 	Term    uint64    // of the leader that sequenced it; 0 in leaderless epochs and while tentative
 }

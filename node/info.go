@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/node/internal/history"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -43,6 +44,9 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	case errors.Is(err, storage.ErrNotFound): // a preview: the room is being joined
 	case err != nil:
 		return info, err
+	case history.IsUnsigned(r, e):
+		return chat.Info{Message: info.Message, Author: chat.Member{Name: info.Author.Name, Title: info.Author.Title, State: chat.PeerLeft},
+			Arrived: arrived, Readers: roomview.ReadersOf(v, info.Message)}, nil
 	default:
 		info.Arrived = arrived
 		if info.Parents, err = n.history.Parents(ctx, r, e); err != nil {
