@@ -34,7 +34,7 @@ type Console struct {
 	Resized <-chan os.Signal
 }
 
-// console keeps the screen of a person up to date: ticks, what was read, and news of other rooms.
+// console keeps the screen of a person up to date: ticks, read marks, and news of other rooms.
 type console struct {
 	*loop
 	node     *client.Client

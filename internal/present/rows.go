@@ -44,7 +44,7 @@ type Quote struct {
 	Who  string
 	Text string
 
-	Edits bool // what is written takes the place of that message
+	Edits bool // the draft replaces the text of that message
 }
 
 // Row is one line of the message list. Rows compare with ==: equal rows look
