@@ -52,6 +52,9 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 	case strings.HasPrefix(line, "/"):
 		name, argument, _ := strings.Cut(line[1:], " ")
 		return input{command: "/" + name, argument: strings.TrimSpace(argument)}, true
+	case jsonMode && array.MatchString(line):
+		return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A JSON array was not sent.").
+			WithHint("Write each of its objects on a line, as jq -c '.[]' does.")}, true
 	case jsonMode && strings.HasPrefix(line, "{"):
 		var said struct {
 			jsonline.Said

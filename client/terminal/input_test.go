@@ -50,10 +50,12 @@ func TestALineThatIsNotUnicodeIsNamedAndTheOthersGoOut(t *testing.T) {
 
 func TestAnObjectOnSeveralLinesIsSentWholeOrNotAtAll(t *testing.T) {
 	const broken, rest = "! A line that begins with { is not JSON and was not sent.", "! A line belongs to a refused JSON object and was not sent."
+	const list = "! A JSON array was not sent."
 	long := `"a":"` + strings.Repeat("x", maxLineBytes/2) + `",` + "\n"
 	for in, want := range map[string][]string{
 		"{\r\n    \"text\":  \"pretty\"\r\n}\r\n{\n\"text\": \"a } \\\" {\"\n}\n \"plain\"": {"pretty", `a } " {`, ` "plain"`},
 		"{\n \"x\": [\n  {\n  },\n  1\n ],\n\n \"text\": \"deep\" }\n}":                     {"deep", "}"},
+		"[\r\n  {\r\n    \"text\": \"a\"\r\n  }\r\n]\r\n[{\"text\":\"b\"}]\n[ci] ok\n[":     {list, list, "[ci] ok", "["},
 		"{\n  text: 'a'\n  \"b\" 1\n}\nnext":                                                {broken, "next"},
 		"{\"text\": \"a\",\n \"client_id\": \"b\"\n}\nnext":                                 {broken, rest, rest, "next"},
 		"{\"text\":\n{\"text\":\"good\"}\n{broken\n  \"Hi\", she said":                      {broken, "good", broken, `  "Hi", she said`},

@@ -16,17 +16,20 @@ const objectPause = time.Second
 var (
 	jsonString = regexp.MustCompile(`"(\\.|[^"\\])*("|$)`)
 	objectRest = regexp.MustCompile(`^\s*("[^"]*"\s*:|,\s*"|".*[,}]\s*$|[]}][]},\s]*$)`) // a field, a last value, or an end
+	opening    = regexp.MustCompile(`^[{[][ \t]*$`)
+	array      = regexp.MustCompile(`^\[\s*\{\s*"`) // of objects
 	indented   = regexp.MustCompile(`^([\s"]|$)`)
 )
 
-// objects turns lines into inputs. It joins the lines of a JSON object whose first line is only a {.
+// objects turns lines into inputs. It joins the lines of a JSON object whose first line is only a {, and
+// those of an array, which parse refuses.
 // Another object that is left open is refused at once, and so are the lines that look like its rest.
 type objects struct {
 	jsonMode bool
 	send     func(input)
 
-	depth  int    // braces that are open
-	pretty bool   // the open object began with a { alone
+	depth  int    // braces and brackets that are open
+	pretty bool   // the open object began with a { or [ alone
 	held   []byte // its lines; nil once it is refused
 }
 
@@ -49,11 +52,14 @@ func (o *objects) add(line string, problem *input) {
 	inside := o.depth > 0 && (objectRest.MatchString(line) || o.pretty && indented.MatchString(line))
 	if !inside {
 		o.flush()
-		o.depth, o.pretty = 0, o.jsonMode && strings.TrimRight(line, " \t") == "{"
+		o.depth, o.pretty = 0, o.jsonMode && opening.MatchString(line)
 	}
-	if inside || o.jsonMode && strings.HasPrefix(line, "{") && !json.Valid([]byte(line)) {
+	if inside || o.pretty || o.jsonMode && strings.HasPrefix(line, "{") && !json.Valid([]byte(line)) {
 		bare := jsonString.ReplaceAllString(line, "")
 		o.depth += strings.Count(bare, "{") - strings.Count(bare, "}")
+		if o.pretty {
+			o.depth += strings.Count(bare, "[") - strings.Count(bare, "]")
+		}
 	}
 	switch {
 	case problem != nil:
@@ -74,7 +80,7 @@ func (o *objects) add(line string, problem *input) {
 
 // flush sends the lines that are held. They are refused unless they are a whole object.
 func (o *objects) flush() {
-	o.parse(string(o.held))
+	o.parse(strings.TrimSuffix(string(o.held), "\n"))
 	o.held = nil
 }
 
