@@ -79,6 +79,16 @@ func TestAFormIsAFormAndOtherWordsAreText(t *testing.T) {
 	}
 }
 
+func TestJSONMaySpellIDsAsConnectDoes(t *testing.T) {
+	n := apitest.New()
+	r := httptest.NewRequest("POST", plainPath, strings.NewReader(`{"text":"a","clientId":"k","replyTo":"n1/1"}`))
+	r.Header.Set("Content-Type", "application/json")
+	api.NewHandler(n, slog.New(slog.DiscardHandler)).ServeHTTP(httptest.NewRecorder(), r)
+	if got := must(n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 1}))(t).Messages; len(got) != 1 || got[0].ClientID != "k" || got[0].ReplyTo != "n1/1" {
+		t.Errorf("%+v", got)
+	}
+}
+
 // pdf is the name of a part that is a file.
 const pdf, filesPath = `file"; filename="plan.pdf`, "/v1/rooms/lobby/files"
 
@@ -104,6 +114,8 @@ func TestARefusalNamesTheMistake(t *testing.T) {
 	}{
 		{both, urlencoded, `{"text":"broken "q" x"}`, "'q' after object key:value pair, at byte 18"},
 		{both, urlencoded, "{\n \"text\":\"a\nb\"}", "in string literal"},
+		{both, urlencoded, `{text:a shell took the quotes}`, "not JSON"},
+		{both, urlencoded, `'{text:hi}'`, "not JSON"},
 		{both, urlencoded, `{"text":"a"}}`, "after top-level value"},
 		{both, urlencoded, `{"text":"a","client_id":7}`, ": client_id cannot be a JSON number"},
 		{both, urlencoded, `{"message":"x"}`, "field text"},

@@ -43,7 +43,7 @@ var (
 	errEmpty = chat.Errorf(chat.CodeInvalid, "The message is empty.").WithHint(`Its words go in the field text: {"text":"…"} or text=…`)
 	errFile  = chat.Errorf(chat.CodeInvalid, "This address takes no file.").WithHint(filesHint)
 
-	jsonStart = regexp.MustCompile(`^\s*\{\s*"`)
+	jsonStart = regexp.MustCompile(`^\s*'?\{\s*("|text\s*:)`) // also as the shells of Windows mangle it
 )
 
 func (s *service) handlePlain(mux *http.ServeMux) {
@@ -154,6 +154,9 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 		*jsonline.Said
 		Until string `json:"until"`
 		File  any    `json:"file"` // as chat --json takes it
+
+		ClientID string `json:"clientId"` // as Connect spells them
+		ReplyTo  string `json:"replyTo"`
 	}{Said: &said, Until: q.Get("until")}
 	saying := []string{"text", "edit", "delete", "react", "pin", "forward"}
 	f, err := readForm(r, body, saying...)
@@ -172,6 +175,7 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 	if asked.File != nil && asked.File != "" {
 		return chat.Draft{}, errFile
 	}
+	said.ClientID, said.ReplyTo = cmp.Or(said.ClientID, asked.ClientID), cmp.Or(said.ReplyTo, asked.ReplyTo)
 	return botDraft(said, asked.Until)
 }
 
