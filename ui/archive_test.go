@@ -42,7 +42,7 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 		s.Press(phrase.ImportDo)
 		s.Until("a refusal", func() bool { return s.Reads(told) })
 	}
-	sheetstest.OnTop[*kit.Entry](s)[0].SetText("book.jsonl")
+	sheetstest.OnTop[*kit.Entry](s)[0].SetText(`"book.jsonl"`)
 	s.Press(phrase.ImportDo)
 	s.Until("the archive", func() bool { return s.win.shown.Room == "archive" && s.Reads(phrase.ImportMade) })
 	s.Said(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
