@@ -134,7 +134,7 @@ func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
 	if s.Client == nil {
 		return false
 	}
-	conflict := chat.Errorf(chat.CodeConflict, "The client id %q was used with another text.", s.Client.ID).
+	conflict := chat.Errorf(chat.CodeConflict, "The client id %q was used with another text or file.", s.Client.ID).
 		WithHint("Take a new id for a new message.")
 	key := string(s.Client.Key[:]) + s.Client.ID
 	if p, ok := pending[key]; ok {
