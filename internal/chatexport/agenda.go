@@ -51,6 +51,8 @@ func (w *whatsApp) datedLines(order Order, each func(datedLine) error) error {
 			l.sender, _ = cutSender(rest)
 			if l.wall = at.wall(order); l.wall.IsZero() {
 				w.source.report.Undated++
+			} else if l.wall.Before(last) && w.isPasted(l) {
+				l.wall = time.Time{}
 			} else {
 				wait = !last.IsZero() && !senders[l.sender] && l.wall.Sub(last).Abs() > maxJump
 			}
@@ -64,6 +66,17 @@ func (w *whatsApp) datedLines(order Order, each func(datedLine) error) error {
 		return err
 	}
 	return release()
+}
+
+// isPasted reports whether a line that goes back in time belongs to the message before it:
+// its sender has no other line, and it has neither a file nor WhatsApp's own words.
+func (w *whatsApp) isPasted(l datedLine) bool {
+	if w.written[l.sender] != 1 || len(w.written) == maxSenders {
+		return false
+	}
+	_, text := cutSender(l.rest)
+	file, _ := w.cutFile(text)
+	return file == "" && !isMarked(text) && !isOmitted(l.text, text)
 }
 
 // dropJumps takes the time from the lines that lie far ahead of the next message, and from system lines far before the last.

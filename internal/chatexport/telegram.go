@@ -11,6 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/feed"
+	"tertulia/internal/slack"
 	"tertulia/internal/zone"
 )
 
@@ -348,9 +349,19 @@ func marked(text any) string {
 		return strconv.FormatFloat(v, 'f', -1, 64)
 	case []any:
 		var b strings.Builder
+		texts := make([]string, len(v))
+		for i, part := range v {
+			texts[i] = ownText(part)
+		}
+		splits := slack.SplitWords(texts)
 		for i, part := range v {
 			s := marked(part)
-			if entity, _ := part.(map[string]any); entity["type"] == "pre" || entity["type"] == "blockquote" { // these have lines of their own
+			switch entity, _ := part.(map[string]any); entity["type"] {
+			case "bold", "italic", "strikethrough":
+				if splits[i] && texts[i] != "" {
+					s = texts[i]
+				}
+			case "pre", "blockquote": // these have lines of their own
 				if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n") {
 					b.WriteByte('\n')
 				}
@@ -367,6 +378,18 @@ func marked(text any) string {
 		return entity(kind, marked(v["text"]), address)
 	}
 	return ""
+}
+
+// ownText returns the text of a part without marks. It is "" for nested parts, and a line break for a part with lines of its own.
+func ownText(part any) string {
+	if entity, ok := part.(map[string]any); ok {
+		if entity["type"] == "pre" || entity["type"] == "blockquote" {
+			return "\n"
+		}
+		part = entity["text"]
+	}
+	s, _ := part.(string)
+	return s
 }
 
 // beginsLine reports whether a part of a text is empty or begins with the end of a line.

@@ -71,4 +71,10 @@ func TestTelegramsOwnEscapesOfControlCharactersAreRead(t *testing.T) {
 	tree{"result.json": export}.read(t, "").has(t, 0, "Garden", "Ana: "+strings.Repeat("a\f\\x0C\"é", times))
 }
 
+func TestEmphasisInsideAWordLeavesTheWordWhole(t *testing.T) {
+	const export = `{"name": "Garden", "messages": [{"date_unixtime": "1700000000", "from": "Ana", "text": [{"type": "bold", "text": "Н"}, "", "овости un",
+		{"type": "italic", "text": "tied"}, " ", {"type": "bold", "text": "whole"}, ", 很", {"type": "bold", "text": "重要"}]}]}`
+	tree{"result.json": export}.read(t, "").has(t, 0, "Garden", "Ana: Новости untied **whole**, 很**重要**")
+}
+
 func FuzzTelegram(f *testing.F) { fuzz(f, "result.json", telegramChatSample, telegramAccount) }

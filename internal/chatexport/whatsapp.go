@@ -45,6 +45,8 @@ type whatsApp struct {
 	group   string    // the sender of iOS's system lines, if that is no person
 	openers []opening // of the first two people
 	someone string    // the first sender
+
+	written map[string]int // the number of lines with a stamp, by sender
 }
 
 // opening is the first plain text of a person. Openings tell most chats apart, since the export has no id.
@@ -70,7 +72,7 @@ func beginsLikeWhatsApp(sample string) bool {
 }
 
 func openWhatsApp(s *source, file string) (*whatsApp, error) {
-	w := &whatsApp{source: s, file: file}
+	w := &whatsApp{source: s, file: file, written: map[string]int{}}
 	undated, isLog := 0, w.nameOfFile() == ""
 	err := w.lines(func(number int, line string, at *stamp, rest string) error {
 		if at == nil {
@@ -139,6 +141,9 @@ func (w *whatsApp) lines(each func(number int, line string, at *stamp, rest stri
 
 // note learns from the first line of a message who is in the chat.
 func (w *whatsApp) note(line string, at *stamp, sender, text string) {
+	if len(w.written) < maxSenders {
+		w.written[strings.Clone(sender)]++
+	}
 	if w.someone == "" {
 		w.someone, w.group = sender, sender
 	}
@@ -287,7 +292,7 @@ func (ids mediaIDs) next(sender string, wall time.Time) string {
 // the message came with a file, which the export may have omitted.
 func (w *whatsApp) message(line, all string) (m feed.Message, media bool) {
 	sender, text := cutSender(all)
-	text = withoutEdited(text)
+	text = mention.ReplaceAllStringFunc(withoutEdited(text), plainName)
 	if sender == "" || w.isNotice(line, text) && (sender == w.group || isAbout(text, sender)) {
 		return feed.Message{System: true, Text: withoutMarks(text)}, false
 	}
@@ -303,6 +308,9 @@ func (w *whatsApp) message(line, all string) (m feed.Message, media bool) {
 	m.Text = slack.Emphasis(m.Text) // WhatsApp has the same marks
 	return m, media || m.File != nil
 }
+
+// mention matches a name that WhatsApp has put between marks of direction.
+var mention = regexp.MustCompile(`@\x{2068}[^\x{2068}\x{2069}\n]*\x{2069}`)
 
 // isAbout reports whether a text of WhatsApp's own names its sender, as in "Ana: Ana left", or says that the chat is encrypted.
 func isAbout(text, sender string) bool {

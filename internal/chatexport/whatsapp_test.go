@@ -112,6 +112,16 @@ func TestTheMarksOfWhatsAppBecomeOurs(t *testing.T) {
 	readChat(t, "14/11/2023, 09:02 - Ana: *negrito* _itálico_ ~riscado~"+same).has(t, 0, "Ana", "Ana: **negrito** *itálico* ~~riscado~~"+same)
 }
 
+func TestAMentionHasNoMarksOfDirection(t *testing.T) {
+	readChat(t, "14/11/2023, 09:02 - Bob: @\u2068Ana\u2069 and \u2068mine\u2069").has(t, 0, "Bob", "Bob: @Ana and \u2068mine\u2069")
+}
+
+func TestAnEarlierLineOfAStrangerIsPartOfAMessage(t *testing.T) {
+	const pasted = "Ana: Look\n[13/01/2024, 09:59:00] Chef: you are fired"
+	tree{"Work.txt": "[13/01/2024, 10:01:00] " + pasted + "\n[13/01/2024, 10:00:00] Bob: late\n[13/01/2024, 10:02:00] Bob: oh\n[13/01/2024, 10:02:00] Eva: once"}.
+		read(t, "").has(t, 0, "Work", pasted, "Bob: late", "Bob: oh", "Eva: once")
+}
+
 func onDays(suffix string, days ...string) (text string) {
 	for i, day := range days {
 		text += day + ", 10:00" + suffix + " - " + []string{"Ana", "Bob"}[i%2] + ": hi\n"

@@ -100,9 +100,15 @@ func (n Names) attachment(a Value) string {
 	if body == "" && a.text("pretext") == "" {
 		fallback = n.plain(a.text("fallback"))
 	}
-	return join("\n", n.Text(a.text("pretext")), linked("author_name", "author_link"), body, n.blocksOr(fallback, a.field("blocks")),
+	text := join("\n", n.Text(a.text("pretext")), linked("author_name", "author_link"), body, n.blocksOr(fallback, a.field("blocks")),
 		a.text("image_url"), n.blocks(a.field("actions"), "\n", 0), n.plain(a.text("footer")))
+	if text != "" && (a.text("is_share") == "true" || a.text("is_msg_unfurl") == "true") {
+		return quoted(text) // another message
+	}
+	return text
 }
+
+func quoted(text string) string { return "> " + strings.ReplaceAll(text, "\n", "\n> ") }
 
 func (n Names) blocks(list Value, between string, depth int) string {
 	return join(between, list.each(func(b Value) string { return n.block(b, depth+1) })...)
@@ -138,7 +144,7 @@ func (n Names) block(b Value, depth int) string {
 	case "rich_text_section":
 		return n.inline(b)
 	case "rich_text_quote":
-		return "> " + strings.ReplaceAll(n.inline(b), "\n", "\n> ")
+		return quoted(n.inline(b))
 	case "rich_text_preformatted":
 		return "```\n" + n.inline(b) + "\n```"
 	case "rich_text_list":
@@ -172,10 +178,13 @@ func (n Names) list(b Value) string {
 
 // inline returns the elements of a passage of rich text. These have no escapes.
 func (n Names) inline(b Value) string {
+	texts := b.field("elements").each(n.element)
+	splits, i := SplitWords(texts), -1
 	return strings.TrimRight(strings.Join(b.field("elements").each(func(e Value) string {
-		text := n.element(e)
+		i++
+		text := texts[i]
 		for _, s := range [][2]string{{"code", "`"}, {"italic", "*"}, {"bold", "**"}, {"strike", "~~"}} {
-			if e.field("style").text(s[0]) == "true" {
+			if e.field("style").text(s[0]) == "true" && (s[0] == "code" || !splits[i]) {
 				text = marked(s[1], text)
 			}
 		}

@@ -64,6 +64,8 @@ var messages = []struct{ name, json, want string }{
 		"*CI*\nAna (ana)\nPipeline #7 has failed\nBranch: main https://example.org/b\nJob: 12345678901234567890"},
 	{"Uptime Kuma", `{"text":"[web] [🔴 Down]","attachments":[{"color":"#e01e5a","blocks":[{"type":"section","fields":[{"type":"mrkdwn","text":"*Message*\ntimeout"}]},{"type":"actions","elements":[{"type":"button","text":{"type":"plain_text","text":"Visit"},"url":"https://example.org"}]}]}]}`,
 		"[web] [🔴 Down]\n**Message**\ntimeout\nVisit https://example.org"},
+	{"emphasis inside a word", `{"blocks":[{"type":"rich_text_section","elements":[{"text":"N","style":{"bold":true}},{"text":"ews "},{"text":"id","style":{"code":true}},{"text":"s"}]}]}`, "News `id`s"},
+	{"shared messages", `{"text":"Look","attachments":[{"is_share":true,"author_name":"Bo","text":"a\nb"},{"is_msg_unfurl":true,"text":"c"},{"is_share":true}]}`, "Look\n> Bo\n> a\n> b\n> c"},
 	{"a list in a string", `{"blocks":"[{\"type\":\"section\",\"text\":\"a\"}]"}`, "a"},
 	{"too deep", `{"text":"a","blocks":` + strings.Repeat(`[{"elements":`, 50) + `["b"]` + strings.Repeat(`}]`, 50) + `}`, "a"},
 }

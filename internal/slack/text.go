@@ -99,6 +99,25 @@ func around(text string, from, to int) (before, after rune) {
 
 func inWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
+// SplitWords tells for each part of a text whether it begins or ends inside a word. Marks of
+// emphasis there would hide the word from a search. Scripts without spaces have no such places.
+func SplitWords(parts []string) []bool {
+	spaced := func(r rune) bool {
+		return (inWord(r) || unicode.IsMark(r) && !unicode.Is(unicode.Variation_Selector, r)) &&
+			!unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar)
+	}
+	text, at, splits := strings.Join(parts, ""), 0, make([]bool, len(parts))
+	inside := func(i int) bool {
+		before, after := around(text, i, i)
+		return spaced(before) && spaced(after)
+	}
+	for i, part := range parts {
+		splits[i] = inside(at) || inside(at+len(part))
+		at += len(part)
+	}
+	return splits
+}
+
 // resolve returns a reference such as <@U123>, <!here> or <https://example.org|label> as people read it.
 func (n Names) resolve(ref string) string {
 	target, label, _ := strings.Cut(ref[1:len(ref)-1], "|")
