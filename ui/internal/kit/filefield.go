@@ -121,7 +121,9 @@ func (f *FileField) chooseFile(win fyne.Window, next func()) {
 }
 
 // Path is the file as entered, without the quotes that Windows copies. Without a folder it is in the home directory.
-func (f *FileField) Path() string { return FromHome(strings.Trim(strings.TrimSpace(f.Entry.Text), `"`)) }
+func (f *FileField) Path() string {
+	return FromHome(strings.Trim(strings.TrimSpace(f.Entry.Text), `"`))
+}
 
 // Refuse says what is wrong with the name, and puts the cursor into the field.
 func (f *FileField) Refuse(words string) {
