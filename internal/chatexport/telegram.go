@@ -404,13 +404,13 @@ func beginsLine(part any) bool {
 func entity(kind, text, address string) string {
 	switch kind {
 	case "bold":
-		return around("**", text)
+		return slack.Marked("**", text)
 	case "italic":
-		return around("*", text)
+		return slack.Marked("*", text)
 	case "strikethrough":
-		return around("~~", text)
+		return slack.Marked("~~", text)
 	case "code":
-		return around("`", text)
+		return slack.Marked("`", text)
 	case "pre":
 		return "```\n" + strings.Trim(text, "\n") + "\n```"
 	case "blockquote":
@@ -421,17 +421,6 @@ func entity(kind, text, address string) string {
 		}
 	}
 	return text
-}
-
-// around puts a mark around the words of each line, since our marks neither span lines nor touch spaces.
-func around(mark, text string) string {
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		if words := strings.TrimSpace(line); words != "" {
-			lines[i] = strings.Replace(line, words, mark+words+mark, 1)
-		}
-	}
-	return strings.Join(lines, "\n")
 }
 
 // richText returns the words of a message that is made of blocks, a line for each.

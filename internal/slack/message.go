@@ -127,7 +127,7 @@ func (n Names) block(b Value, depth int) string {
 	case "markdown":
 		return markdown(b.text("text"))
 	case "header":
-		return marked("**", part("text"))
+		return Marked("**", part("text"))
 	case "divider":
 		return "" // lines are apart anyway
 	case "context":
@@ -185,7 +185,7 @@ func (n Names) inline(b Value) string {
 		text := texts[i]
 		for _, s := range [][2]string{{"code", "`"}, {"italic", "*"}, {"bold", "**"}, {"strike", "~~"}} {
 			if e.field("style").text(s[0]) == "true" && (s[0] == "code" || !splits[i]) {
-				text = marked(s[1], text)
+				text = Marked(s[1], text)
 			}
 		}
 		return text
@@ -210,8 +210,8 @@ func (n Names) element(e Value) string {
 	return cmp.Or(e.text("text"), e.text("value"), e.text("url"))
 }
 
-// marked puts mark around the words of each line of text.
-func marked(mark, text string) string {
+// Marked puts mark around the words of each line, because our marks neither span lines nor touch spaces.
+func Marked(mark, text string) string {
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
 		if words := strings.TrimSpace(line); words != "" {
