@@ -93,7 +93,7 @@ func newReader(file io.Reader) (*reader, error) {
 
 var errNoHistory = withFormats(chat.Errorf(chat.CodeInvalid, "This is not the history of a room."))
 
-// withFormats gives an error the list of what is read as its hint.
+// withFormats gives an error a hint that lists the formats that can be imported.
 func withFormats(err error) error {
 	told, ok := errors.AsType[*chat.Error](err)
 	if !ok {

@@ -95,7 +95,7 @@ func (ds *Conversations) sayIn(ctx context.Context, r, to *replica.Room, row *st
 	return to.SayAndWait(ctx, s)
 }
 
-// copyTo brings one line to another room, and notes it in copies. What is hidden here is hidden there.
+// copyTo brings one line to another room, and notes it in copies. The copy of a hidden line is hidden too.
 func (ds *Conversations) copyTo(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
 	failed := ds.sayIn(ctx, r, to, row, copies)
 	if !row.Kind.Said() && failed == nil {

@@ -39,7 +39,7 @@ func (h *History) Portraits(ctx context.Context) (list []chat.Portrait, err erro
 }
 
 // shownPortraits lists the profile pictures that people may see. Anybody can copy a picture, so a person
-// who has the name of another in any room has none until verified.
+// with another's name in any room shows no picture until verified.
 func (h *History) shownPortraits(ctx context.Context) ([]storage.Portrait, error) {
 	all, err := h.host.Store.Portraits(ctx)
 	if len(all) == 0 {

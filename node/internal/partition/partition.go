@@ -15,11 +15,11 @@ import (
 
 // Waits by which a separation is known.
 const (
-	apartLeast  = 5 * time.Second // what comes later than that below what was shown came from apart
+	apartLeast  = 5 * time.Second // an entry that belongs before a line of this age was written apart
 	apartSilent = time.Second     // a member that is silent for so long was away, though its connection held
-	MergeQuiet  = time.Second     // without more of it, after which a merge is told of
+	MergeQuiet  = time.Second     // a merge is reported after so long without a further entry
 	apartRecent = time.Minute     // connected again for so long, a member is no longer taken to have been away
-	seamSamples = 32              // of what was shown, within apartLeast
+	mostSamples = 32              // samples of the newest line that are kept within apartLeast
 )
 
 // Tracker are the places of a room where parts that had talked separately came
@@ -65,7 +65,7 @@ func (s *Tracker) Has(e *ordering.Entry) {
 // Restored ends what has added: all of it was shown long ago.
 func (s *Tracker) Restored() { s.old = max(s.old, s.top) }
 
-// Forget begins anew: what was held is to be brought again.
+// Forget resets the tracker, because all entries will be fetched again.
 func (s *Tracker) Forget() { s.top, s.old, s.recent, s.Open = 0, 0, nil, nil }
 
 // Heard notes whether a connected member is heard.
@@ -130,7 +130,7 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 		last = s.recent[n-1].top
 	}
 	if s.top > max(last, s.old) {
-		if len(s.recent) > 0 && (len(s.recent) == seamSamples || now.Sub(s.recent[len(s.recent)-1].at) < apartLeast/seamSamples) {
+		if len(s.recent) > 0 && (len(s.recent) == mostSamples || now.Sub(s.recent[len(s.recent)-1].at) < apartLeast/mostSamples) {
 			s.recent[len(s.recent)-1] = sample{now, s.top} // a little younger than it is
 			return
 		}
