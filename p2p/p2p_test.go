@@ -482,6 +482,11 @@ func TestTwoProgramsOfOneDeviceDoNotTakeTurns(t *testing.T) {
 	restored := start(t, 2)
 	befriend(a, restored)
 	a.await(t, "up", restored.Self())
+	original.await(t, "twin", ordering.DeviceKey{})
+	restored.await(t, "twin", ordering.DeviceKey{})
+	for len(a.calls) > 0 { // while the first dials cross, the original may get in for a moment
+		<-a.calls
+	}
 	ups := 1
 	for timeout := time.After(2 * time.Second); ; {
 		select {
@@ -497,8 +502,6 @@ func TestTwoProgramsOfOneDeviceDoNotTakeTurns(t *testing.T) {
 	if ups > 2 {
 		t.Errorf("the device came %d times in two seconds", ups)
 	}
-	original.await(t, "twin", ordering.DeviceKey{})
-	restored.await(t, "twin", ordering.DeviceKey{})
 	if err := restored.stop(); err != nil {
 		t.Error(err)
 	}
