@@ -273,11 +273,18 @@ func befriend(nodes ...*node) {
 		var others []ordering.DeviceKey
 		for j, y := range nodes {
 			if i != j {
-				x.Remember(y.Self(), y.Addrs())
 				others = append(others, y.Self())
 			}
 		}
 		x.keeps(others)
+	}
+	// The addresses come last: a node that is dialled before it knows the member does not say its name.
+	for _, x := range nodes {
+		for _, y := range nodes {
+			if x != y {
+				x.Remember(y.Self(), y.Addrs())
+			}
+		}
 	}
 }
 
