@@ -36,6 +36,7 @@ type Person struct {
 	Verified bool   // the person here has compared the code with this one: see Comparison
 	Blocked  bool   // the person here does not want to hear from this one
 	Namesake Namesake
+	Phone    bool // the person writes on a page that the device serves; known of a Member's people
 }
 
 // Called returns how people are told of p.

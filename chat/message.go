@@ -136,6 +136,7 @@ type Change struct {
 	Overruled bool
 	// OwnDevice: Who has linked a further device, made it an administrator, or removed it.
 	OwnDevice bool
+	Phone     bool // Who is a person on a phone
 }
 
 // Draft is a message that a person wants to send.

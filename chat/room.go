@@ -24,6 +24,8 @@ type Room struct {
 	Progress    Progress
 	Members     int // devices that may write; the linked ones of a person count once
 	Online      int // of these, connected now, this node included
+	Phones      int // people on phones, at all members; Members does not count them
+	PhonesHere  int // of these, those whose page is open at this node
 	Unread      int
 	Mentioned   bool     // an unread message names the person, or answers them
 	Last        *Message // newest in predicted order, nil if there is none; a KindRenamed only after a run of them

@@ -33,7 +33,7 @@ func (r *Room) HasTentative() bool { return r.Last != nil && r.Last.State == Ten
 // Equal reports whether two rooms read the same.
 func (r *Room) Equal(o *Room) bool {
 	return r.ID == o.ID && r.Name == o.Name && r.Order == o.Order && r.State == o.State && r.Progress == o.Progress &&
-		r.Members == o.Members && r.Online == o.Online && r.Unread == o.Unread && r.Mentioned == o.Mentioned && r.Total == o.Total &&
+		r.Members == o.Members && r.Online == o.Online && r.Phones == o.Phones && r.PhonesHere == o.PhonesHere && r.Unread == o.Unread && r.Mentioned == o.Mentioned && r.Total == o.Total &&
 		r.FinalIndex == o.FinalIndex && r.FirstUnread == o.FirstUnread && r.Settings == o.Settings &&
 		reflect.DeepEqual(r.Last, o.Last) &&
 		r.Kind == o.Kind && r.With == o.With && slices.Equal(r.Outsiders, o.Outsiders) &&

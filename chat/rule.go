@@ -28,4 +28,5 @@ type Newcomer struct {
 	Namesake  Namesake
 	RemovedBy string // who removed it from the room before; "" if nobody did
 	RefusedBy string // of Room.Refused: who did not let it in
+	Phone     bool   // a person on a phone. PeerID is then the person's id, and InvitedBy the member that serves the page.
 }
