@@ -10,19 +10,39 @@ import (
 	"tertulia/internal/markup"
 )
 
-// Card describes a member in a list of members.
+// Card describes a member, or a person on a phone, in a list of members.
 type Card struct {
+	ID       string // as RemoveMember takes it
 	Who      string // the colour of the face derives from it
 	Title    string
 	Note     string // follows the title: "you", "admin"
 	Below    string // presence, and the other names that write there
 	Verified bool
 	Online   bool
+	Phone    bool // a person on a phone
+}
+
+// Cards returns a card for each member, with the devices of a person as one, and then for each person on a phone.
+func Cards(lang locale.Language, members []chat.Member) []Card {
+	members = chat.ByPerson(members)
+	var cards []Card
+	for i := range members {
+		cards = append(cards, MemberCard(lang, &members[i]))
+	}
+	below := map[*chat.Member]string{} // hundreds of people may have the same host
+	for _, p := range OnPhones(members) {
+		if below[p.Host] == "" {
+			below[p.Host] = throughText(lang, p.Host)
+		}
+		cards = append(cards, p.card(lang, below[p.Host]))
+	}
+	return cards
 }
 
 // MemberCard returns the card of a member.
 func MemberCard(lang locale.Language, m *chat.Member) Card {
-	c := Card{Who: FaceKey(m), Title: markup.VisibleLine(m.Title), Below: lang.Tr(phrase.Away)}
+	m = WithoutPhones(m)
+	c := Card{ID: m.PeerID, Who: FaceKey(m), Title: markup.VisibleLine(m.Title), Below: lang.Tr(phrase.Away)}
 	if m.Self || m.State == chat.PeerConnected {
 		c.Below, c.Online = lang.Tr(phrase.Present), true
 	}

@@ -38,7 +38,7 @@ func waitingText(lang locale.Language, r *chat.Room) string {
 		return lang.Tr(phrase.WaitDiffers)
 	case len(r.Forked) > 0:
 		return lang.Tr(phrase.Forked, locale.Args{"Names": lang.Names(r.Forked)})
-	case r.Waiting.Reason == chat.WaitNobody && r.Last != nil && r.Last.Mine && r.Last.Received <= 1:
+	case r.Waiting.Reason == chat.WaitNobody && r.Last != nil && r.Last.Mine && r.Last.Received <= 1 && r.PhonesHere == 0:
 		return lang.Tr(phrase.WaitNobody)
 	}
 	return ""
@@ -102,8 +102,11 @@ var closedTexts = map[chat.WaitReason]string{
 // nobodyOnline says that there are others in some rooms, and none of them is online.
 func nobodyOnline(rooms []chat.Room) bool {
 	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return MayWrite(&r) && !r.Private() && r.Members > 1 })
-	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Online > 1 })
+	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return OthersOnline(&r) })
 }
+
+// OthersOnline reports whether another member of a room is online, or a person on a phone that this node serves.
+func OthersOnline(r *chat.Room) bool { return r.Online > 1 || r.PhonesHere > 0 }
 
 // directStates say why one cannot write in a direct conversation.
 var directStates = map[chat.WaitReason]string{chat.WaitRequest: phrase.Request, chat.WaitBlocked: phrase.Blocked, chat.WaitOver: phrase.NoMember}
@@ -179,10 +182,10 @@ func RoomState(lang locale.Language, r *chat.Room) string {
 		return privateState(lang, r)
 	case !MayWrite(r):
 		return lang.Tr(phrase.Removed)
-	case r.Online > 1:
-		return lang.Members(r.Members) + ", " + lang.Tr(phrase.Online, locale.Args{"Count": lang.Number(uint64(r.Online))})
+	case OthersOnline(r):
+		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(phrase.Online, locale.Args{"Count": lang.Number(uint64(r.Online + r.PhonesHere))})
 	}
-	return lang.Members(r.Members)
+	return lang.Members(r.Members + r.Phones)
 }
 
 // OrderAbout is the trade-off of an order, in one sentence.
@@ -242,7 +245,12 @@ func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
 	if n.Namesake != "" {
 		words["Name"] = WithTag(QuotedName(n.Name), lang.Tr(phrase.NamesakeShort))
 	}
-	if n.InvitedBy == "" {
+	switch {
+	case n.Phone && n.InvitedBy == "":
+		text = phrase.WouldJoinPhone
+	case n.Phone:
+		text = phrase.WouldJoinPhoneAt
+	case n.InvitedBy == "":
 		text = phrase.WouldJoin
 	}
 	if n.RemovedBy == "" {
@@ -303,7 +311,7 @@ func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Ton
 	case typing != "":
 		return "", typing, ToneNews
 	case r.Last == nil:
-		return "", lang.Members(r.Members), TonePlain
+		return "", lang.Members(r.Members + r.Phones), TonePlain
 	}
 	if who, text = Preview(lang, r.Last); r.Kind == chat.Notes || r.Kind == chat.Direct && r.Last.SenderID == r.With.ID {
 		who = ""

@@ -297,10 +297,7 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	}
 	switch m.Kind {
 	case chat.KindJoined:
-		if c.At != "" {
-			return lang.Tr(phrase.WritesAt, locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
-		}
-		return lang.Tr(phrase.JoinedRoom, locale.Args{"Name": author})
+		return lang.Tr(joinedText(c), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
 	case chat.KindLeft:
 		return lang.Tr(phrase.LeftRoom, locale.Args{"Name": author})
 	case chat.KindPortrait: // only an earlier version stores it as a line
@@ -330,6 +327,19 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
 	}
 	return ""
+}
+
+// joinedText chooses the line that says how somebody came.
+func joinedText(c *chat.Change) string {
+	switch {
+	case c.Phone && c.At != "":
+		return phrase.JoinedPhoneAt
+	case c.Phone:
+		return phrase.JoinedPhone
+	case c.At != "":
+		return phrase.WritesAt
+	}
+	return phrase.JoinedRoom
 }
 
 // ruleTexts say that an admin has turned a rule on or off.

@@ -676,3 +676,13 @@ const (
 	Stalled         = "New messages are not getting their final place, though enough people are online. Nothing is lost. Ask {{.Names}} to restart Tertulia."
 	StalledHere     = "New messages are not getting their final place, though enough people are online. Nothing is lost. Restart Tertulia."
 )
+
+// People on phones, and the addresses by which they come.
+const (
+	OnPhone          = "on a phone"
+	OnPhoneAt        = "on a phone, through the computer of {{.Owner}}"
+	JoinedPhone      = "{{.Name}} joined on a phone"
+	JoinedPhoneAt    = "{{.Name}} joined on a phone, through the computer of {{.Owner}}"
+	WouldJoinPhone   = "{{.Name}} would like to join on a phone."
+	WouldJoinPhoneAt = "{{.Name}} would like to join on a phone, through the computer of {{.By}}."
+)

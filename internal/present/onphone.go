@@ -1,0 +1,68 @@
+package present
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+)
+
+// OnPhone is a person on a phone, with the member that serves the page.
+type OnPhone struct {
+	chat.Person
+	Host *chat.Member
+}
+
+// OnPhones lists each person on a phone once. The Host of a person who wrote through several members is this node,
+// else one that is online.
+func OnPhones(members []chat.Member) []OnPhone {
+	var list []OnPhone
+	at := map[string]int{}
+	for i := range members {
+		m := &members[i]
+		for _, p := range m.People {
+			j, known := at[p.ID]
+			switch {
+			case !p.Phone:
+			case !known:
+				at[p.ID] = len(list)
+				list = append(list, OnPhone{p, m})
+			case m.Self, m.State == chat.PeerConnected && !list[j].Host.Self:
+				list[j].Host = m
+			}
+		}
+	}
+	return list
+}
+
+// Card returns the card of the person.
+func (p *OnPhone) Card(lang locale.Language) Card { return p.card(lang, throughText(lang, p.Host)) }
+
+func (p *OnPhone) card(lang locale.Language, below string) Card {
+	if p.Blocked {
+		below += " · " + lang.Tr(phrase.Blocked)
+	}
+	if doubt := shortDoubt(lang, p.Namesake); doubt != "" {
+		below = doubt + " · " + below // first, because a long line is cut
+	}
+	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Phone: true}
+}
+
+// MayRemove reports whether this computer may remove the person: as an administrator, or because it serves the page.
+func (p *OnPhone) MayRemove(members []chat.Member) bool { return p.Host.Self || IsAdmin(members) }
+
+func throughText(lang locale.Language, host *chat.Member) string {
+	if host.Title == "" {
+		return lang.Tr(phrase.OnPhone)
+	}
+	return lang.Tr(phrase.OnPhoneAt, locale.Args{"Owner": markup.VisibleLine(host.Title)})
+}
+
+// WithoutPhones returns a copy of a member that has no people on phones.
+func WithoutPhones(m *chat.Member) *chat.Member {
+	own := *m
+	own.People = slices.DeleteFunc(slices.Clone(m.People), func(p chat.Person) bool { return p.Phone })
+	return &own
+}

@@ -1,0 +1,57 @@
+package present
+
+import (
+	"slices"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+)
+
+func TestPeopleOnPhonesHaveACardEachAfterTheMembers(t *testing.T) {
+	kim, leo := chat.Person{Name: "Kim", ID: "k", Phone: true}, chat.Person{Name: "Leo", ID: "l", Tag: "1a2b", Phone: true}
+	got := Cards(locale.English, []chat.Member{
+		{Title: "Bea", PeerID: "B", People: []chat.Person{{Name: "Bea", ID: "b", Owner: true}, kim}},
+		{Name: "server", Title: "server", PeerID: "S", State: chat.PeerConnected, People: []chat.Person{kim, leo}},
+		{Title: "Bea", PeerID: "B2", LinkedTo: "B"},
+	})
+	want := []Card{
+		{ID: "B", Who: "b", Title: "Bea", Below: "away"},
+		{ID: "S", Who: "S", Title: "server", Below: "online", Online: true},
+		{ID: "k", Who: "k", Title: "Kim", Below: "on a phone, through the computer of server", Phone: true},
+		{ID: "l", Who: "l", Title: "Leo (1a2b)", Below: "on a phone, through the computer of server", Phone: true},
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got  %+v\nwant %+v", got, want)
+	}
+}
+
+func TestLinesSayThatSomebodyIsOnAPhone(t *testing.T) {
+	joined := func(at string) string {
+		return RowOf(locale.English, &chat.Message{Kind: chat.KindJoined, Change: chat.Change{Who: "Kim", At: at, Phone: true}}).Text
+	}
+	for want, got := range map[string]string{
+		"Kim joined on a phone, through the computer of Ana":                joined("Ana"),
+		"Kim joined on a phone":                                             joined(""),
+		"“Kim” would like to join on a phone, through the computer of Ana.": NewcomerText(locale.English, &chat.Newcomer{Name: "Kim", InvitedBy: "Ana", Phone: true}),
+		"“Kim” would like to join on a phone.":                              NewcomerText(locale.English, &chat.Newcomer{Name: "Kim", Phone: true}),
+	} {
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestWithPhonesHereNobodyIsAlone(t *testing.T) {
+	r := chat.Room{State: chat.Joined, Members: 2, Online: 1, Phones: 30, PhonesHere: 12, Waiting: chat.Waiting{Reason: chat.WaitNobody}}
+	if _, text, _ := RoomPreview(locale.English, &r); text != "32 members" {
+		t.Errorf("the preview is %q", text)
+	}
+	if got := RoomState(locale.English, &r); got != "32 members, 13 online" {
+		t.Errorf("the state is %q", got)
+	}
+	r.Last = &chat.Message{Mine: true, Received: 1}
+	if got := waitingText(locale.English, &r); got != "" || nobodyOnline([]chat.Room{r}) {
+		t.Errorf("the banner says %q; nobody is online: %t", got, nobodyOnline([]chat.Room{r}))
+	}
+}
