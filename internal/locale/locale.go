@@ -5,6 +5,7 @@ package locale
 
 import (
 	"embed"
+	"io/fs"
 	"strings"
 	"sync"
 
@@ -36,7 +37,7 @@ func Match(tag string) Language {
 //go:embed translations
 var translations embed.FS
 
-// Catalog returns all texts of the language, as a message file of go-i18n.
+// Catalog returns the window's texts in the language, as a message file of go-i18n.
 func (l Language) Catalog() []byte {
 	name := "translations/en.json"
 	if l == Portuguese {
@@ -58,6 +59,12 @@ var localizers = map[Language]func() *i18n.Localizer{
 func (l Language) load() *i18n.Localizer {
 	bundle := i18n.NewBundle(language.Make(string(l)))
 	bundle.MustParseMessageFileBytes(l.Catalog(), string(l)+".json")
+	parts, _ := fs.Glob(translations, "translations/*."+string(l)+".json") // the pattern is valid
+	for _, name := range parts {
+		if _, err := bundle.LoadMessageFileFS(translations, name); err != nil {
+			panic(err) // the file is part of the program
+		}
+	}
 	return i18n.NewLocalizer(bundle, string(l))
 }
 
