@@ -57,10 +57,10 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	n := apitest.New()
 	peers := []chat.Peer{{Name: "n2", PeerID: "12D3b", State: chat.PeerSuspected, RTT: 1234567, Addr: "/ip4/127.0.0.1", Relayed: true, Title: "Bob", Near: true, Via: "Eve", HeardBy: []string{"Ana"}}}
 	last := chat.Message{ID: "n2/1", Room: "x", RoomID: "ab", Origin: "n2", Sender: "Bob", Text: "hi", Lamport: 8, ClientID: "c", Mine: true, Kind: chat.KindRenamed, State: chat.Final, Index: 3, Hash: "aa", Epoch: 4, Leader: "n3", Late: true, Bot: true, Verified: true, Namesake: chat.NamesakeKnown, Tag: "00ff", Unreadable: true, SenderID: "00ff", ReplyTo: "n1/1", Time: apitest.Start, Position: "\x00\xff", Arrival: 9, Received: 2, Change: chat.Change{Who: "Bob", Old: "Rob", New: "Bob", By: "Eve", Overruled: true, At: "Eve"}}
-	ana, at := chat.Person{Name: "Ana", ID: "00ff", Bot: true, Owner: true, Blocked: true, Verified: true, Namesake: chat.NamesakeVerified, Tag: "00ff"}, apitest.Start
+	ana, at := chat.Person{Name: "Ana", ID: "00ff", Bot: true, Owner: true, Blocked: true, Verified: true, Namesake: chat.NamesakeVerified, Tag: "00ff", Phone: true}, apitest.Start
 	last.Edited, last.DeletedBy, last.Reactions = true, ana, []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}, Mine: true}}
 	last.Pinned, last.PinnedBy, last.Forwarded, last.Hidden = true, ana, "Eve", true
-	last.Blocked, last.Implied, last.Change.OwnDevice = true, true, true
+	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone = true, true, true, true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true}
 	n.Answers.Space = chat.Space{
 		Used: 1, Free: 2, Rooms: []chat.RoomSpace{{ID: "ab", Name: "lobby", Left: true, Messages: 3, Files: 4}},
@@ -72,9 +72,9 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Username:  "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Blocked: []chat.Person{ana}, Peers: peers,
 		Warnings: []chat.Warning{{Kind: chat.WarnDisk, Room: "x", RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf"}},
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true, Unlinked: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true,
-			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
+			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Phone: true, Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Phone: true, Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
 			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9},
-			Mentioned: true, Kind: chat.Direct, With: ana, Outsiders: []string{"Eve"}, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
+			Phones: 3, PhonesHere: 2, Mentioned: true, Kind: chat.Direct, With: ana, Outsiders: []string{"Eve"}, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
 	}
 	n.Answers.Status = chat.Status{
 		NodeID: "n1", PeerID: "12D3a", Version: "v", Uptime: 90 * time.Second, Addrs: []string{"/ip4"}, Peers: peers, Refused: map[string]uint64{"fork": 2}, Relay: chat.Relaying{Places: 1, Connections: 2, Bytes: 3}, Disk: "ok",

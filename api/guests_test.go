@@ -27,11 +27,14 @@ func TestAGuestIsRefusedEveryOtherRequestBeforeItIsRead(t *testing.T) {
 		handler.ServeHTTP(w, r)
 		return w.Code == http.StatusForbidden
 	}
-	service := pb.File_tertulia_v1_tertulia_proto.Services().Get(0)
-	for i := range service.Methods().Len() {
-		call := string(service.Methods().Get(i).Name())
-		if got := refused("/" + string(service.FullName()) + "/" + call); got == slices.Contains(guestCalls, call) {
-			t.Errorf("%s is refused: %t", call, got)
+	services := pb.File_tertulia_v1_tertulia_proto.Services()
+	for s := range services.Len() {
+		service := services.Get(s)
+		for i := range service.Methods().Len() {
+			call := string(service.Methods().Get(i).Name())
+			if got := refused("/" + string(service.FullName()) + "/" + call); got == slices.Contains(guestCalls, call) {
+				t.Errorf("%s is refused: %t", call, got)
+			}
 		}
 	}
 	if !refused("/v1/rooms/lobby/messages") {

@@ -33,16 +33,19 @@ type Node interface {
 	chat.Node
 }
 
-// NewHandler returns the service of n. It logs the errors that are the node's own
-// fault.
+// NewHandler returns the service of n, which includes the calls of [chat.Phones] if n has them.
+// It logs the errors that are the node's own fault.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
 	s := &service{node: limited, log: log, streams: make(chan struct{}, maxStreams)}
 	mux := http.NewServeMux()
-	path, calls := tertuliav1connect.NewChatServiceHandler(s, connect.WithReadMaxBytes(maxRequestBytes),
+	options := connect.WithHandlerOptions(connect.WithReadMaxBytes(maxRequestBytes),
 		connect.WithCompressMinBytes(minCompressed), connect.WithInterceptors(errorFilter{log}))
+	path, calls := tertuliav1connect.NewChatServiceHandler(s, options)
 	mux.Handle(path, textCalls(calls))
 	mux.Handle(tertuliav1connect.ChatServiceMessagesProcedure, batched(calls))
+	path, calls = tertuliav1connect.NewPhoneServiceHandler(newPhoneService(n), options)
+	mux.Handle(path, textCalls(calls))
 	s.handlePlain(mux)
 	return guestGate(textAddresses(mux))
 }

@@ -31,6 +31,7 @@ var localPatience = patience{15 * time.Second, 15 * time.Second}
 type Client struct {
 	service   tertuliav1connect.ChatServiceClient
 	files     tertuliav1connect.ChatServiceClient // the same without compression: most files are compressed
+	phones    tertuliav1connect.PhoneServiceClient
 	transport *http.Transport
 	unsent    unsent
 	mover     *mover  // nil for a client of one node
@@ -56,13 +57,15 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 	if token != "" {
 		round = bearer{token, transport}
 	}
+	const base = "http://localhost" // only a form: dial decides where calls go
+	calls, limit := &http.Client{Transport: round}, connect.WithReadMaxBytes(maxResponseBytes)
 	service := func(o ...connect.ClientOption) tertuliav1connect.ChatServiceClient {
-		// The URL is only a form: dial decides where calls go.
-		return tertuliav1connect.NewChatServiceClient(&http.Client{Transport: round}, "http://localhost", append(o, connect.WithReadMaxBytes(maxResponseBytes))...)
+		return tertuliav1connect.NewChatServiceClient(calls, base, append(o, limit)...)
 	}
 	return &Client{
 		service:   service(),
 		files:     service(connect.WithAcceptCompression("gzip", nil, nil)),
+		phones:    tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
 		transport: transport,
 	}
 }

@@ -22,11 +22,11 @@ func Readers(rs []chat.Reader) []*pb.Reader { return each(rs, Reader) }
 func ChatReaders(rs []*pb.Reader) []chat.Reader { return each(rs, ChatReader) }
 
 func person(p chat.Person) *pb.Person {
-	return &pb.Person{Name: p.Name, Id: p.ID, Bot: p.Bot, Owner: p.Owner, Verified: p.Verified, Blocked: p.Blocked, Namesake: string(p.Namesake), Tag: p.Tag}
+	return &pb.Person{Name: p.Name, Id: p.ID, Bot: p.Bot, Owner: p.Owner, Verified: p.Verified, Blocked: p.Blocked, Namesake: string(p.Namesake), Tag: p.Tag, Phone: p.Phone}
 }
 
 func chatPerson(p *pb.Person) chat.Person {
-	return chat.Person{Name: p.GetName(), ID: p.GetId(), Bot: p.GetBot(), Owner: p.GetOwner(), Verified: p.GetVerified(), Blocked: p.GetBlocked(), Namesake: chat.Namesake(p.GetNamesake()), Tag: p.GetTag()}
+	return chat.Person{Name: p.GetName(), ID: p.GetId(), Bot: p.GetBot(), Owner: p.GetOwner(), Verified: p.GetVerified(), Blocked: p.GetBlocked(), Namesake: chat.Namesake(p.GetNamesake()), Tag: p.GetTag(), Phone: p.GetPhone()}
 }
 
 func portrait(p chat.Portrait) *pb.PortraitInfo {
@@ -158,9 +158,9 @@ func ChatNearby(rs []*pb.NearbyRoom) []chat.Nearby {
 }
 
 func newcomer(n chat.Newcomer) *pb.Newcomer {
-	return &pb.Newcomer{Name: n.Name, NodeId: n.NodeID, PeerId: n.PeerID, InvitedBy: n.InvitedBy, Namesake: string(n.Namesake), RemovedBy: n.RemovedBy, RefusedBy: n.RefusedBy}
+	return &pb.Newcomer{Name: n.Name, NodeId: n.NodeID, PeerId: n.PeerID, InvitedBy: n.InvitedBy, Namesake: string(n.Namesake), RemovedBy: n.RemovedBy, RefusedBy: n.RefusedBy, Phone: n.Phone}
 }
 
 func chatNewcomer(n *pb.Newcomer) chat.Newcomer {
-	return chat.Newcomer{Name: n.GetName(), NodeID: n.GetNodeId(), PeerID: n.GetPeerId(), InvitedBy: n.GetInvitedBy(), Namesake: chat.Namesake(n.GetNamesake()), RemovedBy: n.GetRemovedBy(), RefusedBy: n.GetRefusedBy()}
+	return chat.Newcomer{Name: n.GetName(), NodeID: n.GetNodeId(), PeerID: n.GetPeerId(), InvitedBy: n.GetInvitedBy(), Namesake: chat.Namesake(n.GetNamesake()), RemovedBy: n.GetRemovedBy(), RefusedBy: n.GetRefusedBy(), Phone: n.GetPhone()}
 }

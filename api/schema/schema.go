@@ -97,7 +97,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Position:   string(m.GetPosition()),
 		Arrival:    m.GetArrival(),
 		Received:   int(m.GetReceived()),
-		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt(), OwnDevice: m.GetChange().GetOwnDevice()},
+		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt(), OwnDevice: m.GetChange().GetOwnDevice(), Phone: m.GetChange().GetPhone()},
 		Bot:        m.GetBot(),
 		Verified:   m.GetVerified(),
 		Blocked:    m.GetBlocked(),
@@ -132,6 +132,8 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Progress:   &pb.Progress{Have: r.Progress.Have, Want: r.Progress.Want},
 		Members:    int64(r.Members),
 		Online:     int64(r.Online),
+		Phones:     int64(r.Phones),
+		PhonesHere: int64(r.PhonesHere),
 		Unread:     int64(r.Unread),
 		Mentioned:  r.Mentioned,
 		Total:      r.Total,
@@ -180,6 +182,8 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		Progress:   chat.Progress{Have: r.GetProgress().GetHave(), Want: r.GetProgress().GetWant()},
 		Members:    int(r.GetMembers()),
 		Online:     int(r.GetOnline()),
+		Phones:     int(r.GetPhones()),
+		PhonesHere: int(r.GetPhonesHere()),
 		Unread:     int(r.GetUnread()),
 		Mentioned:  r.GetMentioned(),
 		Total:      r.GetTotal(),
@@ -494,7 +498,7 @@ func change(c chat.Change) *pb.Change {
 	if c == (chat.Change{}) {
 		return nil
 	}
-	return &pb.Change{Who: c.Who, Old: c.Old, New: c.New, By: c.By, Overruled: c.Overruled, At: c.At, OwnDevice: c.OwnDevice}
+	return &pb.Change{Who: c.Who, Old: c.Old, New: c.New, By: c.By, Overruled: c.Overruled, At: c.At, OwnDevice: c.OwnDevice, Phone: c.Phone}
 }
 
 func waiting(w chat.Waiting) *pb.Waiting {

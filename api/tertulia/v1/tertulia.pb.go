@@ -1848,7 +1848,9 @@ type Change struct {
 	// Of a person that joined: whose computer they write at; empty if it is their own.
 	At string `protobuf:"bytes,6,opt,name=at,proto3" json:"at,omitempty"`
 	// The person has linked a further device, made it an administrator, or removed it.
-	OwnDevice     bool `protobuf:"varint,7,opt,name=own_device,json=ownDevice,proto3" json:"own_device,omitempty"`
+	OwnDevice bool `protobuf:"varint,7,opt,name=own_device,json=ownDevice,proto3" json:"own_device,omitempty"`
+	// who is a person on a phone.
+	Phone         bool `protobuf:"varint,8,opt,name=phone,proto3" json:"phone,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1928,6 +1930,13 @@ func (x *Change) GetAt() string {
 func (x *Change) GetOwnDevice() bool {
 	if x != nil {
 		return x.OwnDevice
+	}
+	return false
+}
+
+func (x *Change) GetPhone() bool {
+	if x != nil {
+		return x.Phone
 	}
 	return false
 }
@@ -2128,7 +2137,11 @@ type RoomInfo struct {
 	// Members of a direct conversation or of notes that belong to neither of its persons.
 	Outsiders []string `protobuf:"bytes,28,rep,name=outsiders,proto3" json:"outsiders,omitempty"`
 	// An unread message names the person, or answers them.
-	Mentioned     bool `protobuf:"varint,29,opt,name=mentioned,proto3" json:"mentioned,omitempty"`
+	Mentioned bool `protobuf:"varint,29,opt,name=mentioned,proto3" json:"mentioned,omitempty"`
+	// People on phones, at all members. `members` does not count them.
+	Phones int64 `protobuf:"varint,30,opt,name=phones,proto3" json:"phones,omitempty"`
+	// Of these, those whose page is open at this node.
+	PhonesHere    int64 `protobuf:"varint,31,opt,name=phones_here,json=phonesHere,proto3" json:"phones_here,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2366,6 +2379,20 @@ func (x *RoomInfo) GetMentioned() bool {
 	return false
 }
 
+func (x *RoomInfo) GetPhones() int64 {
+	if x != nil {
+		return x.Phones
+	}
+	return 0
+}
+
+func (x *RoomInfo) GetPhonesHere() int64 {
+	if x != nil {
+		return x.PhonesHere
+	}
+	return 0
+}
+
 type Newcomer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Of the person, else the node id.
@@ -2379,7 +2406,10 @@ type Newcomer struct {
 	// Who removed it from the room before; may be empty.
 	RemovedBy string `protobuf:"bytes,6,opt,name=removed_by,json=removedBy,proto3" json:"removed_by,omitempty"`
 	// Of RoomInfo.refused: who did not let it in.
-	RefusedBy     string `protobuf:"bytes,7,opt,name=refused_by,json=refusedBy,proto3" json:"refused_by,omitempty"`
+	RefusedBy string `protobuf:"bytes,7,opt,name=refused_by,json=refusedBy,proto3" json:"refused_by,omitempty"`
+	// A person on a phone. peer_id is then the person's id, and invited_by the member that
+	// serves the page.
+	Phone         bool `protobuf:"varint,8,opt,name=phone,proto3" json:"phone,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2463,6 +2493,13 @@ func (x *Newcomer) GetRefusedBy() string {
 	return ""
 }
 
+func (x *Newcomer) GetPhone() bool {
+	if x != nil {
+		return x.Phone
+	}
+	return false
+}
+
 type Person struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -2481,7 +2518,9 @@ type Person struct {
 	// As Message.tag.
 	Tag string `protobuf:"bytes,7,opt,name=tag,proto3" json:"tag,omitempty"`
 	// The owner of the node has blocked them. Guests are not told.
-	Blocked       bool `protobuf:"varint,8,opt,name=blocked,proto3" json:"blocked,omitempty"`
+	Blocked bool `protobuf:"varint,8,opt,name=blocked,proto3" json:"blocked,omitempty"`
+	// Of the people of a member: they write on a page that the device serves.
+	Phone         bool `protobuf:"varint,9,opt,name=phone,proto3" json:"phone,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2568,6 +2607,13 @@ func (x *Person) GetTag() string {
 func (x *Person) GetBlocked() bool {
 	if x != nil {
 		return x.Blocked
+	}
+	return false
+}
+
+func (x *Person) GetPhone() bool {
+	if x != nil {
+		return x.Phone
 	}
 	return false
 }
@@ -10732,6 +10778,568 @@ func (x *BackupResponse) GetData() []byte {
 	return nil
 }
 
+// PhoneAddress is an address at which the node serves its page.
+type PhoneAddress struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	// Its fragment is the secret. Empty while the computer has no network.
+	Url string `protobuf:"bytes,2,opt,name=url,proto3" json:"url,omitempty"`
+	// The same on the computer's other networks.
+	Others []string `protobuf:"bytes,3,rep,name=others,proto3" json:"others,omitempty"`
+	// Name and id of the room; empty with mine.
+	Room   string `protobuf:"bytes,4,opt,name=room,proto3" json:"room,omitempty"`
+	RoomId string `protobuf:"bytes,5,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
+	// As in OpenPhonesRequest.
+	Mine  bool `protobuf:"varint,6,opt,name=mine,proto3" json:"mine,omitempty"`
+	Local bool `protobuf:"varint,7,opt,name=local,proto3" json:"local,omitempty"`
+	// 0 = never expires.
+	ExpiresUnixMs int64 `protobuf:"varint,8,opt,name=expires_unix_ms,json=expiresUnixMs,proto3" json:"expires_unix_ms,omitempty"`
+	// Who came by it, the first one first.
+	People []*Visitor `protobuf:"bytes,9,rep,name=people,proto3" json:"people,omitempty"`
+	// The folder of OfferInstallers; may be empty.
+	Installers    string `protobuf:"bytes,10,opt,name=installers,proto3" json:"installers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PhoneAddress) Reset() {
+	*x = PhoneAddress{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PhoneAddress) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PhoneAddress) ProtoMessage() {}
+
+func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PhoneAddress.ProtoReflect.Descriptor instead.
+func (*PhoneAddress) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
+}
+
+func (x *PhoneAddress) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *PhoneAddress) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *PhoneAddress) GetOthers() []string {
+	if x != nil {
+		return x.Others
+	}
+	return nil
+}
+
+func (x *PhoneAddress) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *PhoneAddress) GetRoomId() string {
+	if x != nil {
+		return x.RoomId
+	}
+	return ""
+}
+
+func (x *PhoneAddress) GetMine() bool {
+	if x != nil {
+		return x.Mine
+	}
+	return false
+}
+
+func (x *PhoneAddress) GetLocal() bool {
+	if x != nil {
+		return x.Local
+	}
+	return false
+}
+
+func (x *PhoneAddress) GetExpiresUnixMs() int64 {
+	if x != nil {
+		return x.ExpiresUnixMs
+	}
+	return 0
+}
+
+func (x *PhoneAddress) GetPeople() []*Visitor {
+	if x != nil {
+		return x.People
+	}
+	return nil
+}
+
+func (x *PhoneAddress) GetInstallers() string {
+	if x != nil {
+		return x.Installers
+	}
+	return ""
+}
+
+// Visitor is a person who came by a PhoneAddress. With mine, it is one browser.
+type Visitor struct {
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Person     *Person                `protobuf:"bytes,1,opt,name=person,proto3" json:"person,omitempty"`
+	CameUnixMs int64                  `protobuf:"varint,2,opt,name=came_unix_ms,json=cameUnixMs,proto3" json:"came_unix_ms,omitempty"`
+	// The page is open now.
+	Online bool `protobuf:"varint,3,opt,name=online,proto3" json:"online,omitempty"`
+	// An administrator has not let the person in yet.
+	Waiting       bool `protobuf:"varint,4,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Visitor) Reset() {
+	*x = Visitor{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Visitor) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Visitor) ProtoMessage() {}
+
+func (x *Visitor) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
+func (*Visitor) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
+}
+
+func (x *Visitor) GetPerson() *Person {
+	if x != nil {
+		return x.Person
+	}
+	return nil
+}
+
+func (x *Visitor) GetCameUnixMs() int64 {
+	if x != nil {
+		return x.CameUnixMs
+	}
+	return 0
+}
+
+func (x *Visitor) GetOnline() bool {
+	if x != nil {
+		return x.Online
+	}
+	return false
+}
+
+func (x *Visitor) GetWaiting() bool {
+	if x != nil {
+		return x.Waiting
+	}
+	return false
+}
+
+type OpenPhonesRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty with mine.
+	Room string `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// The address opens all conversations, as the node's own person.
+	Mine bool `protobuf:"varint,2,opt,name=mine,proto3" json:"mine,omitempty"`
+	// With mine: it lets one browser on the node's computer in. Only a client on that
+	// computer may ask for it.
+	Local bool `protobuf:"varint,3,opt,name=local,proto3" json:"local,omitempty"`
+	// Milliseconds; 0 = 7 days for a room and never for mine, below 0 = never expires.
+	ExpiresMs     int64 `protobuf:"varint,4,opt,name=expires_ms,json=expiresMs,proto3" json:"expires_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenPhonesRequest) Reset() {
+	*x = OpenPhonesRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenPhonesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenPhonesRequest) ProtoMessage() {}
+
+func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenPhonesRequest.ProtoReflect.Descriptor instead.
+func (*OpenPhonesRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
+}
+
+func (x *OpenPhonesRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *OpenPhonesRequest) GetMine() bool {
+	if x != nil {
+		return x.Mine
+	}
+	return false
+}
+
+func (x *OpenPhonesRequest) GetLocal() bool {
+	if x != nil {
+		return x.Local
+	}
+	return false
+}
+
+func (x *OpenPhonesRequest) GetExpiresMs() int64 {
+	if x != nil {
+		return x.ExpiresMs
+	}
+	return 0
+}
+
+type OpenPhonesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Address       *PhoneAddress          `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenPhonesResponse) Reset() {
+	*x = OpenPhonesResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenPhonesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenPhonesResponse) ProtoMessage() {}
+
+func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenPhonesResponse.ProtoReflect.Descriptor instead.
+func (*OpenPhonesResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
+}
+
+func (x *OpenPhonesResponse) GetAddress() *PhoneAddress {
+	if x != nil {
+		return x.Address
+	}
+	return nil
+}
+
+type ListPhoneAddressesRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListPhoneAddressesRequest) Reset() {
+	*x = ListPhoneAddressesRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListPhoneAddressesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListPhoneAddressesRequest) ProtoMessage() {}
+
+func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListPhoneAddressesRequest.ProtoReflect.Descriptor instead.
+func (*ListPhoneAddressesRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
+}
+
+type ListPhoneAddressesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Addresses     []*PhoneAddress        `protobuf:"bytes,1,rep,name=addresses,proto3" json:"addresses,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListPhoneAddressesResponse) Reset() {
+	*x = ListPhoneAddressesResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListPhoneAddressesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListPhoneAddressesResponse) ProtoMessage() {}
+
+func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListPhoneAddressesResponse.ProtoReflect.Descriptor instead.
+func (*ListPhoneAddressesResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
+}
+
+func (x *ListPhoneAddressesResponse) GetAddresses() []*PhoneAddress {
+	if x != nil {
+		return x.Addresses
+	}
+	return nil
+}
+
+type RevokePhonesRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RevokePhonesRequest) Reset() {
+	*x = RevokePhonesRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RevokePhonesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RevokePhonesRequest) ProtoMessage() {}
+
+func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RevokePhonesRequest.ProtoReflect.Descriptor instead.
+func (*RevokePhonesRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
+}
+
+func (x *RevokePhonesRequest) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+type RevokePhonesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RevokePhonesResponse) Reset() {
+	*x = RevokePhonesResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RevokePhonesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RevokePhonesResponse) ProtoMessage() {}
+
+func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RevokePhonesResponse.ProtoReflect.Descriptor instead.
+func (*RevokePhonesResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
+}
+
+type OfferInstallersRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// An absolute path; empty = offer none any more.
+	Folder        string `protobuf:"bytes,1,opt,name=folder,proto3" json:"folder,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OfferInstallersRequest) Reset() {
+	*x = OfferInstallersRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OfferInstallersRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OfferInstallersRequest) ProtoMessage() {}
+
+func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OfferInstallersRequest.ProtoReflect.Descriptor instead.
+func (*OfferInstallersRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
+}
+
+func (x *OfferInstallersRequest) GetFolder() string {
+	if x != nil {
+		return x.Folder
+	}
+	return ""
+}
+
+type OfferInstallersResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Of the files that are offered.
+	Names         []string `protobuf:"bytes,1,rep,name=names,proto3" json:"names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OfferInstallersResponse) Reset() {
+	*x = OfferInstallersResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OfferInstallersResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OfferInstallersResponse) ProtoMessage() {}
+
+func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OfferInstallersResponse.ProtoReflect.Descriptor instead.
+func (*OfferInstallersResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
+}
+
+func (x *OfferInstallersResponse) GetNames() []string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
 
 const file_tertulia_v1_tertulia_proto_rawDesc = "" +
@@ -10870,7 +11478,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aVersion\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12 \n" +
 	"\ftime_unix_ms\x18\x02 \x01(\x03R\n" +
-	"timeUnixMs\"\x9b\x01\n" +
+	"timeUnixMs\"\xb1\x01\n" +
 	"\x06Change\x12\x10\n" +
 	"\x03who\x18\x01 \x01(\tR\x03who\x12\x10\n" +
 	"\x03old\x18\x02 \x01(\tR\x03old\x12\x10\n" +
@@ -10879,7 +11487,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\toverruled\x18\x05 \x01(\bR\toverruled\x12\x0e\n" +
 	"\x02at\x18\x06 \x01(\tR\x02at\x12\x1d\n" +
 	"\n" +
-	"own_device\x18\a \x01(\bR\townDevice\"\x99\x01\n" +
+	"own_device\x18\a \x01(\bR\townDevice\x12\x14\n" +
+	"\x05phone\x18\b \x01(\bR\x05phone\"\x99\x01\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
@@ -10889,7 +11498,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xc7\a\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\x80\b\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -10922,7 +11531,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04kind\x18\x1a \x01(\tR\x04kind\x12'\n" +
 	"\x04with\x18\x1b \x01(\v2\x13.tertulia.v1.PersonR\x04with\x12\x1c\n" +
 	"\toutsiders\x18\x1c \x03(\tR\toutsiders\x12\x1c\n" +
-	"\tmentioned\x18\x1d \x01(\bR\tmentioned\"\xc9\x01\n" +
+	"\tmentioned\x18\x1d \x01(\bR\tmentioned\x12\x16\n" +
+	"\x06phones\x18\x1e \x01(\x03R\x06phones\x12\x1f\n" +
+	"\vphones_here\x18\x1f \x01(\x03R\n" +
+	"phonesHere\"\xdf\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -10933,7 +11545,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"removed_by\x18\x06 \x01(\tR\tremovedBy\x12\x1d\n" +
 	"\n" +
-	"refused_by\x18\a \x01(\tR\trefusedBy\"\xb8\x01\n" +
+	"refused_by\x18\a \x01(\tR\trefusedBy\x12\x14\n" +
+	"\x05phone\x18\b \x01(\bR\x05phone\"\xce\x01\n" +
 	"\x06Person\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x10\n" +
@@ -10942,7 +11555,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bverified\x18\x05 \x01(\bR\bverified\x12\x1a\n" +
 	"\bnamesake\x18\x06 \x01(\tR\bnamesake\x12\x10\n" +
 	"\x03tag\x18\a \x01(\tR\x03tag\x12\x18\n" +
-	"\ablocked\x18\b \x01(\bR\ablocked\"J\n" +
+	"\ablocked\x18\b \x01(\bR\ablocked\x12\x14\n" +
+	"\x05phone\x18\t \x01(\bR\x05phone\"J\n" +
 	"\x06Reader\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
 	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\x99\x01\n" +
@@ -11484,7 +12098,45 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data2\xff'\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\"\x95\x02\n" +
+	"\fPhoneAddress\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
+	"\x03url\x18\x02 \x01(\tR\x03url\x12\x16\n" +
+	"\x06others\x18\x03 \x03(\tR\x06others\x12\x12\n" +
+	"\x04room\x18\x04 \x01(\tR\x04room\x12\x17\n" +
+	"\aroom_id\x18\x05 \x01(\tR\x06roomId\x12\x12\n" +
+	"\x04mine\x18\x06 \x01(\bR\x04mine\x12\x14\n" +
+	"\x05local\x18\a \x01(\bR\x05local\x12&\n" +
+	"\x0fexpires_unix_ms\x18\b \x01(\x03R\rexpiresUnixMs\x12,\n" +
+	"\x06people\x18\t \x03(\v2\x14.tertulia.v1.VisitorR\x06people\x12\x1e\n" +
+	"\n" +
+	"installers\x18\n" +
+	" \x01(\tR\n" +
+	"installers\"\x8a\x01\n" +
+	"\aVisitor\x12+\n" +
+	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12 \n" +
+	"\fcame_unix_ms\x18\x02 \x01(\x03R\n" +
+	"cameUnixMs\x12\x16\n" +
+	"\x06online\x18\x03 \x01(\bR\x06online\x12\x18\n" +
+	"\awaiting\x18\x04 \x01(\bR\awaiting\"p\n" +
+	"\x11OpenPhonesRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x12\n" +
+	"\x04mine\x18\x02 \x01(\bR\x04mine\x12\x14\n" +
+	"\x05local\x18\x03 \x01(\bR\x05local\x12\x1d\n" +
+	"\n" +
+	"expires_ms\x18\x04 \x01(\x03R\texpiresMs\"I\n" +
+	"\x12OpenPhonesResponse\x123\n" +
+	"\aaddress\x18\x01 \x01(\v2\x19.tertulia.v1.PhoneAddressR\aaddress\"\x1b\n" +
+	"\x19ListPhoneAddressesRequest\"U\n" +
+	"\x1aListPhoneAddressesResponse\x127\n" +
+	"\taddresses\x18\x01 \x03(\v2\x19.tertulia.v1.PhoneAddressR\taddresses\"%\n" +
+	"\x13RevokePhonesRequest\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\"\x16\n" +
+	"\x14RevokePhonesResponse\"0\n" +
+	"\x16OfferInstallersRequest\x12\x16\n" +
+	"\x06folder\x18\x01 \x01(\tR\x06folder\"/\n" +
+	"\x17OfferInstallersResponse\x12\x14\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names2\xff'\n" +
 	"\vChatService\x12G\n" +
 	"\bJoinUser\x12\x1c.tertulia.v1.JoinUserRequest\x1a\x1d.tertulia.v1.JoinUserResponse\x12P\n" +
 	"\vSendMessage\x12\x1f.tertulia.v1.SendMessageRequest\x1a .tertulia.v1.SendMessageResponse\x12S\n" +
@@ -11563,7 +12215,13 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06Backup\x12\x1a.tertulia.v1.BackupRequest\x1a\x1b.tertulia.v1.BackupResponse0\x01\x12C\n" +
 	"\x06Export\x12\x1a.tertulia.v1.ExportRequest\x1a\x1b.tertulia.v1.ExportResponse0\x01\x12C\n" +
 	"\x06Import\x12\x1a.tertulia.v1.ImportRequest\x1a\x1b.tertulia.v1.ImportResponse(\x01\x12C\n" +
-	"\x06Events\x12\x1a.tertulia.v1.EventsRequest\x1a\x1b.tertulia.v1.EventsResponse0\x01B%Z#tertulia/api/tertulia/v1;tertuliav1b\x06proto3"
+	"\x06Events\x12\x1a.tertulia.v1.EventsRequest\x1a\x1b.tertulia.v1.EventsResponse0\x012\xf7\x02\n" +
+	"\fPhoneService\x12M\n" +
+	"\n" +
+	"OpenPhones\x12\x1e.tertulia.v1.OpenPhonesRequest\x1a\x1f.tertulia.v1.OpenPhonesResponse\x12e\n" +
+	"\x12ListPhoneAddresses\x12&.tertulia.v1.ListPhoneAddressesRequest\x1a'.tertulia.v1.ListPhoneAddressesResponse\x12S\n" +
+	"\fRevokePhones\x12 .tertulia.v1.RevokePhonesRequest\x1a!.tertulia.v1.RevokePhonesResponse\x12\\\n" +
+	"\x0fOfferInstallers\x12#.tertulia.v1.OfferInstallersRequest\x1a$.tertulia.v1.OfferInstallersResponseB%Z#tertulia/api/tertulia/v1;tertuliav1b\x06proto3"
 
 var (
 	file_tertulia_v1_tertulia_proto_rawDescOnce sync.Once
@@ -11577,186 +12235,196 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 178)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 188)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
-	(*Error)(nil),                   // 0: tertulia.v1.Error
-	(*Phrase)(nil),                  // 1: tertulia.v1.Phrase
-	(*Message)(nil),                 // 2: tertulia.v1.Message
-	(*File)(nil),                    // 3: tertulia.v1.File
-	(*AddFileRequest)(nil),          // 4: tertulia.v1.AddFileRequest
-	(*AddFileResponse)(nil),         // 5: tertulia.v1.AddFileResponse
-	(*FetchFileRequest)(nil),        // 6: tertulia.v1.FetchFileRequest
-	(*FetchFileResponse)(nil),       // 7: tertulia.v1.FetchFileResponse
-	(*CancelFileRequest)(nil),       // 8: tertulia.v1.CancelFileRequest
-	(*CancelFileResponse)(nil),      // 9: tertulia.v1.CancelFileResponse
-	(*DeleteRoomRequest)(nil),       // 10: tertulia.v1.DeleteRoomRequest
-	(*DeleteRoomResponse)(nil),      // 11: tertulia.v1.DeleteRoomResponse
-	(*SpaceRequest)(nil),            // 12: tertulia.v1.SpaceRequest
-	(*SpaceResponse)(nil),           // 13: tertulia.v1.SpaceResponse
-	(*RoomSpace)(nil),               // 14: tertulia.v1.RoomSpace
-	(*KeptFile)(nil),                // 15: tertulia.v1.KeptFile
-	(*FileLimits)(nil),              // 16: tertulia.v1.FileLimits
-	(*Cleared)(nil),                 // 17: tertulia.v1.Cleared
-	(*ClearFilesRequest)(nil),       // 18: tertulia.v1.ClearFilesRequest
-	(*ClearFilesResponse)(nil),      // 19: tertulia.v1.ClearFilesResponse
-	(*SetFileLimitsRequest)(nil),    // 20: tertulia.v1.SetFileLimitsRequest
-	(*SetFileLimitsResponse)(nil),   // 21: tertulia.v1.SetFileLimitsResponse
-	(*ReadFileRequest)(nil),         // 22: tertulia.v1.ReadFileRequest
-	(*ReadFileResponse)(nil),        // 23: tertulia.v1.ReadFileResponse
-	(*Reaction)(nil),                // 24: tertulia.v1.Reaction
-	(*Version)(nil),                 // 25: tertulia.v1.Version
-	(*Change)(nil),                  // 26: tertulia.v1.Change
-	(*Waiting)(nil),                 // 27: tertulia.v1.Waiting
-	(*Progress)(nil),                // 28: tertulia.v1.Progress
-	(*RoomInfo)(nil),                // 29: tertulia.v1.RoomInfo
-	(*Newcomer)(nil),                // 30: tertulia.v1.Newcomer
-	(*Person)(nil),                  // 31: tertulia.v1.Person
-	(*Reader)(nil),                  // 32: tertulia.v1.Reader
-	(*RoomSettings)(nil),            // 33: tertulia.v1.RoomSettings
-	(*Merge)(nil),                   // 34: tertulia.v1.Merge
-	(*Link)(nil),                    // 35: tertulia.v1.Link
-	(*Turn)(nil),                    // 36: tertulia.v1.Turn
-	(*Member)(nil),                  // 37: tertulia.v1.Member
-	(*Peer)(nil),                    // 38: tertulia.v1.Peer
-	(*Relaying)(nil),                // 39: tertulia.v1.Relaying
-	(*Replica)(nil),                 // 40: tertulia.v1.Replica
-	(*RoomStatus)(nil),              // 41: tertulia.v1.RoomStatus
-	(*JoinUserRequest)(nil),         // 42: tertulia.v1.JoinUserRequest
-	(*JoinUserResponse)(nil),        // 43: tertulia.v1.JoinUserResponse
-	(*SendMessageRequest)(nil),      // 44: tertulia.v1.SendMessageRequest
-	(*SendMessageResponse)(nil),     // 45: tertulia.v1.SendMessageResponse
-	(*SendMessagesRequest)(nil),     // 46: tertulia.v1.SendMessagesRequest
-	(*SendMessagesResponse)(nil),    // 47: tertulia.v1.SendMessagesResponse
-	(*Outcome)(nil),                 // 48: tertulia.v1.Outcome
-	(*Cursor)(nil),                  // 49: tertulia.v1.Cursor
-	(*MessagesRequest)(nil),         // 50: tertulia.v1.MessagesRequest
-	(*Attached)(nil),                // 51: tertulia.v1.Attached
-	(*CaughtUp)(nil),                // 52: tertulia.v1.CaughtUp
-	(*MessagesResponse)(nil),        // 53: tertulia.v1.MessagesResponse
-	(*ConfirmReadRequest)(nil),      // 54: tertulia.v1.ConfirmReadRequest
-	(*ConfirmReadResponse)(nil),     // 55: tertulia.v1.ConfirmReadResponse
-	(*LeaveUserRequest)(nil),        // 56: tertulia.v1.LeaveUserRequest
-	(*LeaveUserResponse)(nil),       // 57: tertulia.v1.LeaveUserResponse
-	(*HistoryRequest)(nil),          // 58: tertulia.v1.HistoryRequest
-	(*HistoryResponse)(nil),         // 59: tertulia.v1.HistoryResponse
-	(*ConfirmationsRequest)(nil),    // 60: tertulia.v1.ConfirmationsRequest
-	(*Confirmation)(nil),            // 61: tertulia.v1.Confirmation
-	(*ConfirmationsResponse)(nil),   // 62: tertulia.v1.ConfirmationsResponse
-	(*ReadersRequest)(nil),          // 63: tertulia.v1.ReadersRequest
-	(*ReadersResponse)(nil),         // 64: tertulia.v1.ReadersResponse
-	(*Parent)(nil),                  // 65: tertulia.v1.Parent
-	(*PinsRequest)(nil),             // 66: tertulia.v1.PinsRequest
-	(*PinsResponse)(nil),            // 67: tertulia.v1.PinsResponse
-	(*HideRequest)(nil),             // 68: tertulia.v1.HideRequest
-	(*HideResponse)(nil),            // 69: tertulia.v1.HideResponse
-	(*InfoRequest)(nil),             // 70: tertulia.v1.InfoRequest
-	(*InfoResponse)(nil),            // 71: tertulia.v1.InfoResponse
-	(*RenameRoomRequest)(nil),       // 72: tertulia.v1.RenameRoomRequest
-	(*RenameRoomResponse)(nil),      // 73: tertulia.v1.RenameRoomResponse
-	(*SetRoomSettingsRequest)(nil),  // 74: tertulia.v1.SetRoomSettingsRequest
-	(*SetRoomSettingsResponse)(nil), // 75: tertulia.v1.SetRoomSettingsResponse
-	(*TypingRequest)(nil),           // 76: tertulia.v1.TypingRequest
-	(*TypingResponse)(nil),          // 77: tertulia.v1.TypingResponse
-	(*NearbyRoom)(nil),              // 78: tertulia.v1.NearbyRoom
-	(*NearbyRequest)(nil),           // 79: tertulia.v1.NearbyRequest
-	(*NearbyResponse)(nil),          // 80: tertulia.v1.NearbyResponse
-	(*SearchRequest)(nil),           // 81: tertulia.v1.SearchRequest
-	(*SearchResponse)(nil),          // 82: tertulia.v1.SearchResponse
-	(*CompareRequest)(nil),          // 83: tertulia.v1.CompareRequest
-	(*CompareResponse)(nil),         // 84: tertulia.v1.CompareResponse
-	(*SetBlockedRequest)(nil),       // 85: tertulia.v1.SetBlockedRequest
-	(*SetBlockedResponse)(nil),      // 86: tertulia.v1.SetBlockedResponse
-	(*OpenDirectRequest)(nil),       // 87: tertulia.v1.OpenDirectRequest
-	(*OpenDirectResponse)(nil),      // 88: tertulia.v1.OpenDirectResponse
-	(*AnswerRequestRequest)(nil),    // 89: tertulia.v1.AnswerRequestRequest
-	(*AnswerRequestResponse)(nil),   // 90: tertulia.v1.AnswerRequestResponse
-	(*SetVerifiedRequest)(nil),      // 91: tertulia.v1.SetVerifiedRequest
-	(*SetVerifiedResponse)(nil),     // 92: tertulia.v1.SetVerifiedResponse
-	(*MembersRequest)(nil),          // 93: tertulia.v1.MembersRequest
-	(*MembersResponse)(nil),         // 94: tertulia.v1.MembersResponse
-	(*RoomsRequest)(nil),            // 95: tertulia.v1.RoomsRequest
-	(*RoomsResponse)(nil),           // 96: tertulia.v1.RoomsResponse
-	(*RoomRequest)(nil),             // 97: tertulia.v1.RoomRequest
-	(*RoomResponse)(nil),            // 98: tertulia.v1.RoomResponse
-	(*CreateRoomRequest)(nil),       // 99: tertulia.v1.CreateRoomRequest
-	(*CreateRoomResponse)(nil),      // 100: tertulia.v1.CreateRoomResponse
-	(*JoinRoomRequest)(nil),         // 101: tertulia.v1.JoinRoomRequest
-	(*JoinRoomResponse)(nil),        // 102: tertulia.v1.JoinRoomResponse
-	(*LeaveRoomRequest)(nil),        // 103: tertulia.v1.LeaveRoomRequest
-	(*LeaveRoomResponse)(nil),       // 104: tertulia.v1.LeaveRoomResponse
-	(*RemoveMemberRequest)(nil),     // 105: tertulia.v1.RemoveMemberRequest
-	(*RemoveMemberResponse)(nil),    // 106: tertulia.v1.RemoveMemberResponse
-	(*PromoteMemberRequest)(nil),    // 107: tertulia.v1.PromoteMemberRequest
-	(*PromoteMemberResponse)(nil),   // 108: tertulia.v1.PromoteMemberResponse
-	(*DemoteMemberRequest)(nil),     // 109: tertulia.v1.DemoteMemberRequest
-	(*DemoteMemberResponse)(nil),    // 110: tertulia.v1.DemoteMemberResponse
-	(*AcceptNewcomerRequest)(nil),   // 111: tertulia.v1.AcceptNewcomerRequest
-	(*AcceptNewcomerResponse)(nil),  // 112: tertulia.v1.AcceptNewcomerResponse
-	(*RefuseNewcomerRequest)(nil),   // 113: tertulia.v1.RefuseNewcomerRequest
-	(*RefuseNewcomerResponse)(nil),  // 114: tertulia.v1.RefuseNewcomerResponse
-	(*SetRuleRequest)(nil),          // 115: tertulia.v1.SetRuleRequest
-	(*SetRuleResponse)(nil),         // 116: tertulia.v1.SetRuleResponse
-	(*SwitchRoomRequest)(nil),       // 117: tertulia.v1.SwitchRoomRequest
-	(*SwitchRoomResponse)(nil),      // 118: tertulia.v1.SwitchRoomResponse
-	(*RecoverRoomRequest)(nil),      // 119: tertulia.v1.RecoverRoomRequest
-	(*RecoverRoomResponse)(nil),     // 120: tertulia.v1.RecoverRoomResponse
-	(*InviteRequest)(nil),           // 121: tertulia.v1.InviteRequest
-	(*InviteResponse)(nil),          // 122: tertulia.v1.InviteResponse
-	(*OpenInvite)(nil),              // 123: tertulia.v1.OpenInvite
-	(*ListInvitesRequest)(nil),      // 124: tertulia.v1.ListInvitesRequest
-	(*ListInvitesResponse)(nil),     // 125: tertulia.v1.ListInvitesResponse
-	(*RevokeInviteRequest)(nil),     // 126: tertulia.v1.RevokeInviteRequest
-	(*RevokeInviteResponse)(nil),    // 127: tertulia.v1.RevokeInviteResponse
-	(*Device)(nil),                  // 128: tertulia.v1.Device
-	(*DevicesRequest)(nil),          // 129: tertulia.v1.DevicesRequest
-	(*DevicesResponse)(nil),         // 130: tertulia.v1.DevicesResponse
-	(*LinkCodeRequest)(nil),         // 131: tertulia.v1.LinkCodeRequest
-	(*LinkCodeResponse)(nil),        // 132: tertulia.v1.LinkCodeResponse
-	(*LinkDeviceRequest)(nil),       // 133: tertulia.v1.LinkDeviceRequest
-	(*LinkDeviceResponse)(nil),      // 134: tertulia.v1.LinkDeviceResponse
-	(*RemoveDeviceRequest)(nil),     // 135: tertulia.v1.RemoveDeviceRequest
-	(*RemoveDeviceResponse)(nil),    // 136: tertulia.v1.RemoveDeviceResponse
-	(*OpenGrant)(nil),               // 137: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),            // 138: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),           // 139: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),       // 140: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),      // 141: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),      // 142: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),     // 143: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),           // 144: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),          // 145: tertulia.v1.StatusResponse
-	(*Warning)(nil),                 // 146: tertulia.v1.Warning
-	(*ViewRequest)(nil),             // 147: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),            // 148: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),          // 149: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),         // 150: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),             // 151: tertulia.v1.PageRequest
-	(*PageResponse)(nil),            // 152: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),            // 153: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),           // 154: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),           // 155: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),          // 156: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),      // 157: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),     // 158: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),      // 159: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),     // 160: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),         // 161: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),        // 162: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),            // 163: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),         // 164: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),        // 165: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),           // 166: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),          // 167: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),           // 168: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),          // 169: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),           // 170: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),          // 171: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),           // 172: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),          // 173: tertulia.v1.BackupResponse
-	nil,                             // 174: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                             // 175: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                             // 176: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                             // 177: tertulia.v1.ChangesResponse.RoomsEntry
+	(*Error)(nil),                      // 0: tertulia.v1.Error
+	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
+	(*Message)(nil),                    // 2: tertulia.v1.Message
+	(*File)(nil),                       // 3: tertulia.v1.File
+	(*AddFileRequest)(nil),             // 4: tertulia.v1.AddFileRequest
+	(*AddFileResponse)(nil),            // 5: tertulia.v1.AddFileResponse
+	(*FetchFileRequest)(nil),           // 6: tertulia.v1.FetchFileRequest
+	(*FetchFileResponse)(nil),          // 7: tertulia.v1.FetchFileResponse
+	(*CancelFileRequest)(nil),          // 8: tertulia.v1.CancelFileRequest
+	(*CancelFileResponse)(nil),         // 9: tertulia.v1.CancelFileResponse
+	(*DeleteRoomRequest)(nil),          // 10: tertulia.v1.DeleteRoomRequest
+	(*DeleteRoomResponse)(nil),         // 11: tertulia.v1.DeleteRoomResponse
+	(*SpaceRequest)(nil),               // 12: tertulia.v1.SpaceRequest
+	(*SpaceResponse)(nil),              // 13: tertulia.v1.SpaceResponse
+	(*RoomSpace)(nil),                  // 14: tertulia.v1.RoomSpace
+	(*KeptFile)(nil),                   // 15: tertulia.v1.KeptFile
+	(*FileLimits)(nil),                 // 16: tertulia.v1.FileLimits
+	(*Cleared)(nil),                    // 17: tertulia.v1.Cleared
+	(*ClearFilesRequest)(nil),          // 18: tertulia.v1.ClearFilesRequest
+	(*ClearFilesResponse)(nil),         // 19: tertulia.v1.ClearFilesResponse
+	(*SetFileLimitsRequest)(nil),       // 20: tertulia.v1.SetFileLimitsRequest
+	(*SetFileLimitsResponse)(nil),      // 21: tertulia.v1.SetFileLimitsResponse
+	(*ReadFileRequest)(nil),            // 22: tertulia.v1.ReadFileRequest
+	(*ReadFileResponse)(nil),           // 23: tertulia.v1.ReadFileResponse
+	(*Reaction)(nil),                   // 24: tertulia.v1.Reaction
+	(*Version)(nil),                    // 25: tertulia.v1.Version
+	(*Change)(nil),                     // 26: tertulia.v1.Change
+	(*Waiting)(nil),                    // 27: tertulia.v1.Waiting
+	(*Progress)(nil),                   // 28: tertulia.v1.Progress
+	(*RoomInfo)(nil),                   // 29: tertulia.v1.RoomInfo
+	(*Newcomer)(nil),                   // 30: tertulia.v1.Newcomer
+	(*Person)(nil),                     // 31: tertulia.v1.Person
+	(*Reader)(nil),                     // 32: tertulia.v1.Reader
+	(*RoomSettings)(nil),               // 33: tertulia.v1.RoomSettings
+	(*Merge)(nil),                      // 34: tertulia.v1.Merge
+	(*Link)(nil),                       // 35: tertulia.v1.Link
+	(*Turn)(nil),                       // 36: tertulia.v1.Turn
+	(*Member)(nil),                     // 37: tertulia.v1.Member
+	(*Peer)(nil),                       // 38: tertulia.v1.Peer
+	(*Relaying)(nil),                   // 39: tertulia.v1.Relaying
+	(*Replica)(nil),                    // 40: tertulia.v1.Replica
+	(*RoomStatus)(nil),                 // 41: tertulia.v1.RoomStatus
+	(*JoinUserRequest)(nil),            // 42: tertulia.v1.JoinUserRequest
+	(*JoinUserResponse)(nil),           // 43: tertulia.v1.JoinUserResponse
+	(*SendMessageRequest)(nil),         // 44: tertulia.v1.SendMessageRequest
+	(*SendMessageResponse)(nil),        // 45: tertulia.v1.SendMessageResponse
+	(*SendMessagesRequest)(nil),        // 46: tertulia.v1.SendMessagesRequest
+	(*SendMessagesResponse)(nil),       // 47: tertulia.v1.SendMessagesResponse
+	(*Outcome)(nil),                    // 48: tertulia.v1.Outcome
+	(*Cursor)(nil),                     // 49: tertulia.v1.Cursor
+	(*MessagesRequest)(nil),            // 50: tertulia.v1.MessagesRequest
+	(*Attached)(nil),                   // 51: tertulia.v1.Attached
+	(*CaughtUp)(nil),                   // 52: tertulia.v1.CaughtUp
+	(*MessagesResponse)(nil),           // 53: tertulia.v1.MessagesResponse
+	(*ConfirmReadRequest)(nil),         // 54: tertulia.v1.ConfirmReadRequest
+	(*ConfirmReadResponse)(nil),        // 55: tertulia.v1.ConfirmReadResponse
+	(*LeaveUserRequest)(nil),           // 56: tertulia.v1.LeaveUserRequest
+	(*LeaveUserResponse)(nil),          // 57: tertulia.v1.LeaveUserResponse
+	(*HistoryRequest)(nil),             // 58: tertulia.v1.HistoryRequest
+	(*HistoryResponse)(nil),            // 59: tertulia.v1.HistoryResponse
+	(*ConfirmationsRequest)(nil),       // 60: tertulia.v1.ConfirmationsRequest
+	(*Confirmation)(nil),               // 61: tertulia.v1.Confirmation
+	(*ConfirmationsResponse)(nil),      // 62: tertulia.v1.ConfirmationsResponse
+	(*ReadersRequest)(nil),             // 63: tertulia.v1.ReadersRequest
+	(*ReadersResponse)(nil),            // 64: tertulia.v1.ReadersResponse
+	(*Parent)(nil),                     // 65: tertulia.v1.Parent
+	(*PinsRequest)(nil),                // 66: tertulia.v1.PinsRequest
+	(*PinsResponse)(nil),               // 67: tertulia.v1.PinsResponse
+	(*HideRequest)(nil),                // 68: tertulia.v1.HideRequest
+	(*HideResponse)(nil),               // 69: tertulia.v1.HideResponse
+	(*InfoRequest)(nil),                // 70: tertulia.v1.InfoRequest
+	(*InfoResponse)(nil),               // 71: tertulia.v1.InfoResponse
+	(*RenameRoomRequest)(nil),          // 72: tertulia.v1.RenameRoomRequest
+	(*RenameRoomResponse)(nil),         // 73: tertulia.v1.RenameRoomResponse
+	(*SetRoomSettingsRequest)(nil),     // 74: tertulia.v1.SetRoomSettingsRequest
+	(*SetRoomSettingsResponse)(nil),    // 75: tertulia.v1.SetRoomSettingsResponse
+	(*TypingRequest)(nil),              // 76: tertulia.v1.TypingRequest
+	(*TypingResponse)(nil),             // 77: tertulia.v1.TypingResponse
+	(*NearbyRoom)(nil),                 // 78: tertulia.v1.NearbyRoom
+	(*NearbyRequest)(nil),              // 79: tertulia.v1.NearbyRequest
+	(*NearbyResponse)(nil),             // 80: tertulia.v1.NearbyResponse
+	(*SearchRequest)(nil),              // 81: tertulia.v1.SearchRequest
+	(*SearchResponse)(nil),             // 82: tertulia.v1.SearchResponse
+	(*CompareRequest)(nil),             // 83: tertulia.v1.CompareRequest
+	(*CompareResponse)(nil),            // 84: tertulia.v1.CompareResponse
+	(*SetBlockedRequest)(nil),          // 85: tertulia.v1.SetBlockedRequest
+	(*SetBlockedResponse)(nil),         // 86: tertulia.v1.SetBlockedResponse
+	(*OpenDirectRequest)(nil),          // 87: tertulia.v1.OpenDirectRequest
+	(*OpenDirectResponse)(nil),         // 88: tertulia.v1.OpenDirectResponse
+	(*AnswerRequestRequest)(nil),       // 89: tertulia.v1.AnswerRequestRequest
+	(*AnswerRequestResponse)(nil),      // 90: tertulia.v1.AnswerRequestResponse
+	(*SetVerifiedRequest)(nil),         // 91: tertulia.v1.SetVerifiedRequest
+	(*SetVerifiedResponse)(nil),        // 92: tertulia.v1.SetVerifiedResponse
+	(*MembersRequest)(nil),             // 93: tertulia.v1.MembersRequest
+	(*MembersResponse)(nil),            // 94: tertulia.v1.MembersResponse
+	(*RoomsRequest)(nil),               // 95: tertulia.v1.RoomsRequest
+	(*RoomsResponse)(nil),              // 96: tertulia.v1.RoomsResponse
+	(*RoomRequest)(nil),                // 97: tertulia.v1.RoomRequest
+	(*RoomResponse)(nil),               // 98: tertulia.v1.RoomResponse
+	(*CreateRoomRequest)(nil),          // 99: tertulia.v1.CreateRoomRequest
+	(*CreateRoomResponse)(nil),         // 100: tertulia.v1.CreateRoomResponse
+	(*JoinRoomRequest)(nil),            // 101: tertulia.v1.JoinRoomRequest
+	(*JoinRoomResponse)(nil),           // 102: tertulia.v1.JoinRoomResponse
+	(*LeaveRoomRequest)(nil),           // 103: tertulia.v1.LeaveRoomRequest
+	(*LeaveRoomResponse)(nil),          // 104: tertulia.v1.LeaveRoomResponse
+	(*RemoveMemberRequest)(nil),        // 105: tertulia.v1.RemoveMemberRequest
+	(*RemoveMemberResponse)(nil),       // 106: tertulia.v1.RemoveMemberResponse
+	(*PromoteMemberRequest)(nil),       // 107: tertulia.v1.PromoteMemberRequest
+	(*PromoteMemberResponse)(nil),      // 108: tertulia.v1.PromoteMemberResponse
+	(*DemoteMemberRequest)(nil),        // 109: tertulia.v1.DemoteMemberRequest
+	(*DemoteMemberResponse)(nil),       // 110: tertulia.v1.DemoteMemberResponse
+	(*AcceptNewcomerRequest)(nil),      // 111: tertulia.v1.AcceptNewcomerRequest
+	(*AcceptNewcomerResponse)(nil),     // 112: tertulia.v1.AcceptNewcomerResponse
+	(*RefuseNewcomerRequest)(nil),      // 113: tertulia.v1.RefuseNewcomerRequest
+	(*RefuseNewcomerResponse)(nil),     // 114: tertulia.v1.RefuseNewcomerResponse
+	(*SetRuleRequest)(nil),             // 115: tertulia.v1.SetRuleRequest
+	(*SetRuleResponse)(nil),            // 116: tertulia.v1.SetRuleResponse
+	(*SwitchRoomRequest)(nil),          // 117: tertulia.v1.SwitchRoomRequest
+	(*SwitchRoomResponse)(nil),         // 118: tertulia.v1.SwitchRoomResponse
+	(*RecoverRoomRequest)(nil),         // 119: tertulia.v1.RecoverRoomRequest
+	(*RecoverRoomResponse)(nil),        // 120: tertulia.v1.RecoverRoomResponse
+	(*InviteRequest)(nil),              // 121: tertulia.v1.InviteRequest
+	(*InviteResponse)(nil),             // 122: tertulia.v1.InviteResponse
+	(*OpenInvite)(nil),                 // 123: tertulia.v1.OpenInvite
+	(*ListInvitesRequest)(nil),         // 124: tertulia.v1.ListInvitesRequest
+	(*ListInvitesResponse)(nil),        // 125: tertulia.v1.ListInvitesResponse
+	(*RevokeInviteRequest)(nil),        // 126: tertulia.v1.RevokeInviteRequest
+	(*RevokeInviteResponse)(nil),       // 127: tertulia.v1.RevokeInviteResponse
+	(*Device)(nil),                     // 128: tertulia.v1.Device
+	(*DevicesRequest)(nil),             // 129: tertulia.v1.DevicesRequest
+	(*DevicesResponse)(nil),            // 130: tertulia.v1.DevicesResponse
+	(*LinkCodeRequest)(nil),            // 131: tertulia.v1.LinkCodeRequest
+	(*LinkCodeResponse)(nil),           // 132: tertulia.v1.LinkCodeResponse
+	(*LinkDeviceRequest)(nil),          // 133: tertulia.v1.LinkDeviceRequest
+	(*LinkDeviceResponse)(nil),         // 134: tertulia.v1.LinkDeviceResponse
+	(*RemoveDeviceRequest)(nil),        // 135: tertulia.v1.RemoveDeviceRequest
+	(*RemoveDeviceResponse)(nil),       // 136: tertulia.v1.RemoveDeviceResponse
+	(*OpenGrant)(nil),                  // 137: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),               // 138: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),              // 139: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),          // 140: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),         // 141: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),         // 142: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),        // 143: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),              // 144: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),             // 145: tertulia.v1.StatusResponse
+	(*Warning)(nil),                    // 146: tertulia.v1.Warning
+	(*ViewRequest)(nil),                // 147: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),               // 148: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),             // 149: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),            // 150: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),                // 151: tertulia.v1.PageRequest
+	(*PageResponse)(nil),               // 152: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),               // 153: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),              // 154: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),              // 155: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),             // 156: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),         // 157: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),        // 158: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),         // 159: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),        // 160: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),            // 161: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),           // 162: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),               // 163: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),            // 164: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),           // 165: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),              // 166: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),             // 167: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),              // 168: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),             // 169: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),              // 170: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),             // 171: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),              // 172: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),             // 173: tertulia.v1.BackupResponse
+	(*PhoneAddress)(nil),               // 174: tertulia.v1.PhoneAddress
+	(*Visitor)(nil),                    // 175: tertulia.v1.Visitor
+	(*OpenPhonesRequest)(nil),          // 176: tertulia.v1.OpenPhonesRequest
+	(*OpenPhonesResponse)(nil),         // 177: tertulia.v1.OpenPhonesResponse
+	(*ListPhoneAddressesRequest)(nil),  // 178: tertulia.v1.ListPhoneAddressesRequest
+	(*ListPhoneAddressesResponse)(nil), // 179: tertulia.v1.ListPhoneAddressesResponse
+	(*RevokePhonesRequest)(nil),        // 180: tertulia.v1.RevokePhonesRequest
+	(*RevokePhonesResponse)(nil),       // 181: tertulia.v1.RevokePhonesResponse
+	(*OfferInstallersRequest)(nil),     // 182: tertulia.v1.OfferInstallersRequest
+	(*OfferInstallersResponse)(nil),    // 183: tertulia.v1.OfferInstallersResponse
+	nil,                                // 184: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 185: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 186: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 187: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -11785,11 +12453,11 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	31,  // 23: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
 	31,  // 24: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	31,  // 25: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	174, // 26: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	184, // 26: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	40,  // 27: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	35,  // 28: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	36,  // 29: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	175, // 30: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	185, // 30: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
 	44,  // 31: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
 	48,  // 32: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
 	45,  // 33: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
@@ -11826,7 +12494,7 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	137, // 64: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
 	38,  // 65: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
 	41,  // 66: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	176, // 67: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	186, // 67: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
 	39,  // 68: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
 	146, // 69: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
 	29,  // 70: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
@@ -11834,153 +12502,165 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	163, // 72: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
 	31,  // 73: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
 	146, // 74: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	177, // 75: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	187, // 75: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
 	2,   // 76: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
 	2,   // 77: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
 	2,   // 78: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
 	29,  // 79: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
 	27,  // 80: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	42,  // 81: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	44,  // 82: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	46,  // 83: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	4,   // 84: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	6,   // 85: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	8,   // 86: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	22,  // 87: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	50,  // 88: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	54,  // 89: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	56,  // 90: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	58,  // 91: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	60,  // 92: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	63,  // 93: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	81,  // 94: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	93,  // 95: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	83,  // 96: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	91,  // 97: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	85,  // 98: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	87,  // 99: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	89,  // 100: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	95,  // 101: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	97,  // 102: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	99,  // 103: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	101, // 104: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	103, // 105: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	10,  // 106: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	12,  // 107: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	18,  // 108: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	20,  // 109: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	105, // 110: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	107, // 111: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	109, // 112: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	111, // 113: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	113, // 114: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	115, // 115: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	117, // 116: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	119, // 117: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	121, // 118: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	124, // 119: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	126, // 120: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	129, // 121: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	131, // 122: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	133, // 123: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	135, // 124: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	138, // 125: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	140, // 126: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	142, // 127: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	144, // 128: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	147, // 129: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	149, // 130: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	151, // 131: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	153, // 132: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	155, // 133: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	157, // 134: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	159, // 135: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	161, // 136: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	164, // 137: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	70,  // 138: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	66,  // 139: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	68,  // 140: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	72,  // 141: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	74,  // 142: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	76,  // 143: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	79,  // 144: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	172, // 145: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	166, // 146: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	168, // 147: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	170, // 148: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	43,  // 149: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	45,  // 150: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	47,  // 151: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	5,   // 152: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	7,   // 153: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	9,   // 154: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	23,  // 155: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	53,  // 156: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	55,  // 157: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	57,  // 158: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	59,  // 159: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	62,  // 160: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	64,  // 161: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	82,  // 162: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	94,  // 163: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	84,  // 164: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	92,  // 165: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	86,  // 166: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	88,  // 167: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	90,  // 168: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	96,  // 169: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	98,  // 170: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	100, // 171: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	102, // 172: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	104, // 173: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	11,  // 174: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	13,  // 175: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	19,  // 176: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	21,  // 177: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	106, // 178: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	108, // 179: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	110, // 180: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	112, // 181: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	114, // 182: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	116, // 183: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	118, // 184: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	120, // 185: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	122, // 186: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	125, // 187: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	127, // 188: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	130, // 189: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	132, // 190: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	134, // 191: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	136, // 192: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	139, // 193: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	141, // 194: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	143, // 195: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	145, // 196: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	148, // 197: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	150, // 198: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	152, // 199: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	154, // 200: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	156, // 201: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	158, // 202: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	160, // 203: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	162, // 204: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	165, // 205: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	71,  // 206: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	67,  // 207: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	69,  // 208: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	73,  // 209: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	75,  // 210: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	77,  // 211: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	80,  // 212: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	173, // 213: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	167, // 214: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	169, // 215: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	171, // 216: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	149, // [149:217] is the sub-list for method output_type
-	81,  // [81:149] is the sub-list for method input_type
-	81,  // [81:81] is the sub-list for extension type_name
-	81,  // [81:81] is the sub-list for extension extendee
-	0,   // [0:81] is the sub-list for field type_name
+	175, // 81: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	31,  // 82: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	174, // 83: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	174, // 84: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	42,  // 85: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	44,  // 86: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	46,  // 87: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	4,   // 88: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	6,   // 89: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	8,   // 90: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	22,  // 91: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	50,  // 92: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	54,  // 93: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	56,  // 94: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	58,  // 95: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	60,  // 96: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	63,  // 97: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	81,  // 98: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	93,  // 99: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	83,  // 100: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	91,  // 101: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	85,  // 102: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	87,  // 103: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	89,  // 104: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	95,  // 105: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	97,  // 106: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	99,  // 107: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	101, // 108: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	103, // 109: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	10,  // 110: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	12,  // 111: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	18,  // 112: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	20,  // 113: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	105, // 114: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	107, // 115: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	109, // 116: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	111, // 117: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	113, // 118: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	115, // 119: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	117, // 120: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	119, // 121: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	121, // 122: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	124, // 123: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	126, // 124: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	129, // 125: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	131, // 126: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	133, // 127: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	135, // 128: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	138, // 129: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	140, // 130: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	142, // 131: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	144, // 132: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	147, // 133: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	149, // 134: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	151, // 135: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	153, // 136: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	155, // 137: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	157, // 138: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	159, // 139: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	161, // 140: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	164, // 141: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	70,  // 142: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	66,  // 143: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	68,  // 144: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	72,  // 145: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	74,  // 146: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	76,  // 147: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	79,  // 148: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	172, // 149: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	166, // 150: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	168, // 151: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	170, // 152: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	176, // 153: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	178, // 154: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	180, // 155: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	182, // 156: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	43,  // 157: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	45,  // 158: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	47,  // 159: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	5,   // 160: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	7,   // 161: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	9,   // 162: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	23,  // 163: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	53,  // 164: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	55,  // 165: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	57,  // 166: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	59,  // 167: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	62,  // 168: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	64,  // 169: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	82,  // 170: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	94,  // 171: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	84,  // 172: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	92,  // 173: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	86,  // 174: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	88,  // 175: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	90,  // 176: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	96,  // 177: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	98,  // 178: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	100, // 179: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	102, // 180: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	104, // 181: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	11,  // 182: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	13,  // 183: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	19,  // 184: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	21,  // 185: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	106, // 186: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	108, // 187: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	110, // 188: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	112, // 189: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	114, // 190: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	116, // 191: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	118, // 192: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	120, // 193: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	122, // 194: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	125, // 195: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	127, // 196: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	130, // 197: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	132, // 198: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	134, // 199: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	136, // 200: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	139, // 201: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	141, // 202: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	143, // 203: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	145, // 204: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	148, // 205: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	150, // 206: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	152, // 207: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	154, // 208: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	156, // 209: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	158, // 210: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	160, // 211: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	162, // 212: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	165, // 213: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	71,  // 214: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	67,  // 215: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	69,  // 216: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	73,  // 217: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	75,  // 218: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	77,  // 219: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	80,  // 220: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	173, // 221: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	167, // 222: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	169, // 223: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	171, // 224: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	177, // 225: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	179, // 226: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	181, // 227: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	183, // 228: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	157, // [157:229] is the sub-list for method output_type
+	85,  // [85:157] is the sub-list for method input_type
+	85,  // [85:85] is the sub-list for extension type_name
+	85,  // [85:85] is the sub-list for extension extendee
+	0,   // [0:85] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -12001,9 +12681,9 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   178,
+			NumMessages:   188,
 			NumExtensions: 0,
-			NumServices:   1,
+			NumServices:   2,
 		},
 		GoTypes:           file_tertulia_v1_tertulia_proto_goTypes,
 		DependencyIndexes: file_tertulia_v1_tertulia_proto_depIdxs,

@@ -35,6 +35,8 @@ const _ = connect.IsAtLeastVersion1_13_0
 const (
 	// ChatServiceName is the fully-qualified name of the ChatService service.
 	ChatServiceName = "tertulia.v1.ChatService"
+	// PhoneServiceName is the fully-qualified name of the PhoneService service.
+	PhoneServiceName = "tertulia.v1.PhoneService"
 )
 
 // These constants are the fully-qualified names of the RPCs defined in this package. They're
@@ -193,6 +195,17 @@ const (
 	ChatServiceImportProcedure = "/tertulia.v1.ChatService/Import"
 	// ChatServiceEventsProcedure is the fully-qualified name of the ChatService's Events RPC.
 	ChatServiceEventsProcedure = "/tertulia.v1.ChatService/Events"
+	// PhoneServiceOpenPhonesProcedure is the fully-qualified name of the PhoneService's OpenPhones RPC.
+	PhoneServiceOpenPhonesProcedure = "/tertulia.v1.PhoneService/OpenPhones"
+	// PhoneServiceListPhoneAddressesProcedure is the fully-qualified name of the PhoneService's
+	// ListPhoneAddresses RPC.
+	PhoneServiceListPhoneAddressesProcedure = "/tertulia.v1.PhoneService/ListPhoneAddresses"
+	// PhoneServiceRevokePhonesProcedure is the fully-qualified name of the PhoneService's RevokePhones
+	// RPC.
+	PhoneServiceRevokePhonesProcedure = "/tertulia.v1.PhoneService/RevokePhones"
+	// PhoneServiceOfferInstallersProcedure is the fully-qualified name of the PhoneService's
+	// OfferInstallers RPC.
+	PhoneServiceOfferInstallersProcedure = "/tertulia.v1.PhoneService/OfferInstallers"
 )
 
 // ChatServiceClient is a client for the tertulia.v1.ChatService service.
@@ -2183,4 +2196,164 @@ func (UnimplementedChatServiceHandler) Import(context.Context, *connect.ClientSt
 
 func (UnimplementedChatServiceHandler) Events(context.Context, *connect.Request[v1.EventsRequest], *connect.ServerStream[v1.EventsResponse]) error {
 	return connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ChatService.Events is not implemented"))
+}
+
+// PhoneServiceClient is a client for the tertulia.v1.PhoneService service.
+type PhoneServiceClient interface {
+	// OpenPhones returns an address once the node listens there. Without expires_ms, that is
+	// the newest valid address for the same purpose, if there is one.
+	OpenPhones(context.Context, *connect.Request[v1.OpenPhonesRequest]) (*connect.Response[v1.OpenPhonesResponse], error)
+	// ListPhoneAddresses lists the valid addresses of this node, oldest first.
+	ListPhoneAddresses(context.Context, *connect.Request[v1.ListPhoneAddressesRequest]) (*connect.Response[v1.ListPhoneAddressesResponse], error)
+	// RevokePhones ends an address, and the pages that came by it.
+	RevokePhones(context.Context, *connect.Request[v1.RevokePhonesRequest]) (*connect.Response[v1.RevokePhonesResponse], error)
+	// OfferInstallers has the page offer the installers in a folder of the node's computer.
+	// Only a client on that computer may call it.
+	OfferInstallers(context.Context, *connect.Request[v1.OfferInstallersRequest]) (*connect.Response[v1.OfferInstallersResponse], error)
+}
+
+// NewPhoneServiceClient constructs a client for the tertulia.v1.PhoneService service. By default,
+// it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses, and
+// sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the connect.WithGRPC()
+// or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewPhoneServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) PhoneServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	phoneServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("PhoneService").Methods()
+	return &phoneServiceClient{
+		openPhones: connect.NewClient[v1.OpenPhonesRequest, v1.OpenPhonesResponse](
+			httpClient,
+			baseURL+PhoneServiceOpenPhonesProcedure,
+			connect.WithSchema(phoneServiceMethods.ByName("OpenPhones")),
+			connect.WithClientOptions(opts...),
+		),
+		listPhoneAddresses: connect.NewClient[v1.ListPhoneAddressesRequest, v1.ListPhoneAddressesResponse](
+			httpClient,
+			baseURL+PhoneServiceListPhoneAddressesProcedure,
+			connect.WithSchema(phoneServiceMethods.ByName("ListPhoneAddresses")),
+			connect.WithClientOptions(opts...),
+		),
+		revokePhones: connect.NewClient[v1.RevokePhonesRequest, v1.RevokePhonesResponse](
+			httpClient,
+			baseURL+PhoneServiceRevokePhonesProcedure,
+			connect.WithSchema(phoneServiceMethods.ByName("RevokePhones")),
+			connect.WithClientOptions(opts...),
+		),
+		offerInstallers: connect.NewClient[v1.OfferInstallersRequest, v1.OfferInstallersResponse](
+			httpClient,
+			baseURL+PhoneServiceOfferInstallersProcedure,
+			connect.WithSchema(phoneServiceMethods.ByName("OfferInstallers")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// phoneServiceClient implements PhoneServiceClient.
+type phoneServiceClient struct {
+	openPhones         *connect.Client[v1.OpenPhonesRequest, v1.OpenPhonesResponse]
+	listPhoneAddresses *connect.Client[v1.ListPhoneAddressesRequest, v1.ListPhoneAddressesResponse]
+	revokePhones       *connect.Client[v1.RevokePhonesRequest, v1.RevokePhonesResponse]
+	offerInstallers    *connect.Client[v1.OfferInstallersRequest, v1.OfferInstallersResponse]
+}
+
+// OpenPhones calls tertulia.v1.PhoneService.OpenPhones.
+func (c *phoneServiceClient) OpenPhones(ctx context.Context, req *connect.Request[v1.OpenPhonesRequest]) (*connect.Response[v1.OpenPhonesResponse], error) {
+	return c.openPhones.CallUnary(ctx, req)
+}
+
+// ListPhoneAddresses calls tertulia.v1.PhoneService.ListPhoneAddresses.
+func (c *phoneServiceClient) ListPhoneAddresses(ctx context.Context, req *connect.Request[v1.ListPhoneAddressesRequest]) (*connect.Response[v1.ListPhoneAddressesResponse], error) {
+	return c.listPhoneAddresses.CallUnary(ctx, req)
+}
+
+// RevokePhones calls tertulia.v1.PhoneService.RevokePhones.
+func (c *phoneServiceClient) RevokePhones(ctx context.Context, req *connect.Request[v1.RevokePhonesRequest]) (*connect.Response[v1.RevokePhonesResponse], error) {
+	return c.revokePhones.CallUnary(ctx, req)
+}
+
+// OfferInstallers calls tertulia.v1.PhoneService.OfferInstallers.
+func (c *phoneServiceClient) OfferInstallers(ctx context.Context, req *connect.Request[v1.OfferInstallersRequest]) (*connect.Response[v1.OfferInstallersResponse], error) {
+	return c.offerInstallers.CallUnary(ctx, req)
+}
+
+// PhoneServiceHandler is an implementation of the tertulia.v1.PhoneService service.
+type PhoneServiceHandler interface {
+	// OpenPhones returns an address once the node listens there. Without expires_ms, that is
+	// the newest valid address for the same purpose, if there is one.
+	OpenPhones(context.Context, *connect.Request[v1.OpenPhonesRequest]) (*connect.Response[v1.OpenPhonesResponse], error)
+	// ListPhoneAddresses lists the valid addresses of this node, oldest first.
+	ListPhoneAddresses(context.Context, *connect.Request[v1.ListPhoneAddressesRequest]) (*connect.Response[v1.ListPhoneAddressesResponse], error)
+	// RevokePhones ends an address, and the pages that came by it.
+	RevokePhones(context.Context, *connect.Request[v1.RevokePhonesRequest]) (*connect.Response[v1.RevokePhonesResponse], error)
+	// OfferInstallers has the page offer the installers in a folder of the node's computer.
+	// Only a client on that computer may call it.
+	OfferInstallers(context.Context, *connect.Request[v1.OfferInstallersRequest]) (*connect.Response[v1.OfferInstallersResponse], error)
+}
+
+// NewPhoneServiceHandler builds an HTTP handler from the service implementation. It returns the
+// path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewPhoneServiceHandler(svc PhoneServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	phoneServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("PhoneService").Methods()
+	phoneServiceOpenPhonesHandler := connect.NewUnaryHandler(
+		PhoneServiceOpenPhonesProcedure,
+		svc.OpenPhones,
+		connect.WithSchema(phoneServiceMethods.ByName("OpenPhones")),
+		connect.WithHandlerOptions(opts...),
+	)
+	phoneServiceListPhoneAddressesHandler := connect.NewUnaryHandler(
+		PhoneServiceListPhoneAddressesProcedure,
+		svc.ListPhoneAddresses,
+		connect.WithSchema(phoneServiceMethods.ByName("ListPhoneAddresses")),
+		connect.WithHandlerOptions(opts...),
+	)
+	phoneServiceRevokePhonesHandler := connect.NewUnaryHandler(
+		PhoneServiceRevokePhonesProcedure,
+		svc.RevokePhones,
+		connect.WithSchema(phoneServiceMethods.ByName("RevokePhones")),
+		connect.WithHandlerOptions(opts...),
+	)
+	phoneServiceOfferInstallersHandler := connect.NewUnaryHandler(
+		PhoneServiceOfferInstallersProcedure,
+		svc.OfferInstallers,
+		connect.WithSchema(phoneServiceMethods.ByName("OfferInstallers")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.PhoneService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case PhoneServiceOpenPhonesProcedure:
+			phoneServiceOpenPhonesHandler.ServeHTTP(w, r)
+		case PhoneServiceListPhoneAddressesProcedure:
+			phoneServiceListPhoneAddressesHandler.ServeHTTP(w, r)
+		case PhoneServiceRevokePhonesProcedure:
+			phoneServiceRevokePhonesHandler.ServeHTTP(w, r)
+		case PhoneServiceOfferInstallersProcedure:
+			phoneServiceOfferInstallersHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedPhoneServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedPhoneServiceHandler struct{}
+
+func (UnimplementedPhoneServiceHandler) OpenPhones(context.Context, *connect.Request[v1.OpenPhonesRequest]) (*connect.Response[v1.OpenPhonesResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.PhoneService.OpenPhones is not implemented"))
+}
+
+func (UnimplementedPhoneServiceHandler) ListPhoneAddresses(context.Context, *connect.Request[v1.ListPhoneAddressesRequest]) (*connect.Response[v1.ListPhoneAddressesResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.PhoneService.ListPhoneAddresses is not implemented"))
+}
+
+func (UnimplementedPhoneServiceHandler) RevokePhones(context.Context, *connect.Request[v1.RevokePhonesRequest]) (*connect.Response[v1.RevokePhonesResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.PhoneService.RevokePhones is not implemented"))
+}
+
+func (UnimplementedPhoneServiceHandler) OfferInstallers(context.Context, *connect.Request[v1.OfferInstallersRequest]) (*connect.Response[v1.OfferInstallersResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.PhoneService.OfferInstallers is not implemented"))
 }

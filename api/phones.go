@@ -1,0 +1,85 @@
+package api
+
+import (
+	"context"
+	"net"
+	"net/http"
+	"net/netip"
+	"time"
+
+	"connectrpc.com/connect"
+
+	"tertulia/api/schema"
+	pb "tertulia/api/tertulia/v1"
+	"tertulia/chat"
+)
+
+var errElsewhere = chat.Errorf(chat.CodeForbidden, "This can only be done on the node's own computer.")
+
+// phoneService implements the calls for phones. guestGate keeps out guests without an owner's link.
+type phoneService struct {
+	node chat.Phones // nil if the node lacks these calls
+}
+
+func newPhoneService(n Node) phoneService {
+	phones, _ := n.(chat.Phones)
+	return phoneService{phones}
+}
+
+func (s phoneService) OpenPhones(ctx context.Context, req *connect.Request[pb.OpenPhonesRequest]) (*connect.Response[pb.OpenPhonesResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrNoPhones
+	}
+	o := chat.PhoneOptions{
+		Room: req.Msg.GetRoom(), Mine: req.Msg.GetMine(), Local: req.Msg.GetLocal(),
+		Expires: time.Duration(req.Msg.GetExpiresMs()) * time.Millisecond,
+	}
+	if o.Local && !isHere(ctx, req.Peer().Addr) {
+		return nil, errElsewhere
+	}
+	if !o.Mine {
+		o.Room = roomRef(o.Room)
+	}
+	address, err := s.node.OpenPhones(ctx, o)
+	return connect.NewResponse(&pb.OpenPhonesResponse{Address: schema.PhoneAddress(address)}), err
+}
+
+func (s phoneService) ListPhoneAddresses(ctx context.Context, _ *connect.Request[pb.ListPhoneAddressesRequest]) (*connect.Response[pb.ListPhoneAddressesResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrNoPhones
+	}
+	addresses, err := s.node.PhoneAddresses(ctx)
+	return connect.NewResponse(&pb.ListPhoneAddressesResponse{Addresses: schema.PhoneAddresses(addresses)}), err
+}
+
+func (s phoneService) RevokePhones(ctx context.Context, req *connect.Request[pb.RevokePhonesRequest]) (*connect.Response[pb.RevokePhonesResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrNoPhones
+	}
+	return connect.NewResponse(&pb.RevokePhonesResponse{}), s.node.RevokePhones(ctx, req.Msg.GetId())
+}
+
+func (s phoneService) OfferInstallers(ctx context.Context, req *connect.Request[pb.OfferInstallersRequest]) (*connect.Response[pb.OfferInstallersResponse], error) {
+	if s.node == nil {
+		return nil, schema.ErrNoPhones
+	}
+	if !isHere(ctx, req.Peer().Addr) {
+		return nil, errElsewhere
+	}
+	names, err := s.node.OfferInstallers(ctx, req.Msg.GetFolder())
+	return connect.NewResponse(&pb.OfferInstallersResponse{Names: schema.FileNames(names)}), err
+}
+
+// isHere reports whether the caller with the address peer is on the node's computer. A guest is not, nor is
+// a client that reaches the API's port from another host.
+func isHere(ctx context.Context, peer string) bool {
+	if chat.GuestOf(ctx) != nil {
+		return false
+	}
+	own, overTCP := ctx.Value(http.LocalAddrContextKey).(*net.TCPAddr)
+	if !overTCP {
+		return true
+	}
+	from, err := netip.ParseAddrPort(peer)
+	return err == nil && (from.Addr().IsLoopback() || from.Addr() == own.AddrPort().Addr().Unmap())
+}

@@ -1,0 +1,46 @@
+package schema
+
+import (
+	"strings"
+
+	pb "tertulia/api/tertulia/v1"
+	"tertulia/chat"
+)
+
+// ErrNoPhones is the error of a node that lacks the calls of [chat.Phones].
+var ErrNoPhones error = chat.Errorf(chat.CodeLater, "The node that runs cannot serve phones.").
+	WithHint("Install a newer version on its computer, and start it again.")
+
+// PhoneAddress returns a as the service sends it.
+func PhoneAddress(a chat.PhoneAddress) *pb.PhoneAddress {
+	return &pb.PhoneAddress{
+		Id: a.ID, Url: a.URL, Others: a.Others, Room: a.Room, RoomId: a.RoomID, Mine: a.Mine, Local: a.Local,
+		ExpiresUnixMs: UnixMS(a.Expires), Installers: fileName(a.Installers),
+		People: each(a.People, func(v chat.Visitor) *pb.Visitor {
+			return &pb.Visitor{Person: person(v.Person), CameUnixMs: UnixMS(v.Came), Online: v.Online, Waiting: v.Waiting}
+		}),
+	}
+}
+
+// ChatPhoneAddress is the inverse of PhoneAddress.
+func ChatPhoneAddress(a *pb.PhoneAddress) chat.PhoneAddress {
+	return chat.PhoneAddress{
+		ID: a.GetId(), URL: a.GetUrl(), Others: a.GetOthers(), Room: a.GetRoom(), RoomID: a.GetRoomId(), Mine: a.GetMine(), Local: a.GetLocal(),
+		Expires: ChatTime(a.GetExpiresUnixMs()), Installers: a.GetInstallers(),
+		People: each(a.GetPeople(), func(v *pb.Visitor) chat.Visitor {
+			return chat.Visitor{Person: chatPerson(v.GetPerson()), Came: ChatTime(v.GetCameUnixMs()), Online: v.GetOnline(), Waiting: v.GetWaiting()}
+		}),
+	}
+}
+
+// PhoneAddresses returns addresses as the service sends them.
+func PhoneAddresses(as []chat.PhoneAddress) []*pb.PhoneAddress { return each(as, PhoneAddress) }
+
+// ChatPhoneAddresses is the inverse of PhoneAddresses.
+func ChatPhoneAddresses(as []*pb.PhoneAddress) []chat.PhoneAddress { return each(as, ChatPhoneAddress) }
+
+// FileNames returns the names of files as the service sends them.
+func FileNames(names []string) []string { return each(names, fileName) }
+
+// fileName returns a name as UTF-8. A disk allows other bytes, and protobuf does not.
+func fileName(name string) string { return strings.ToValidUTF8(name, "\uFFFD") }
