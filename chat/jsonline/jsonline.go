@@ -87,6 +87,7 @@ type Message struct {
 	Verified   bool    `json:"verified,omitempty"` // see chat.Message
 	Namesake   string  `json:"namesake,omitempty"` // the same
 	Blocked    bool    `json:"blocked,omitempty"`  // the same
+	Phone      bool    `json:"phone,omitempty"`    // the system line is about a person on a phone
 	Tag        string  `json:"sender_tag,omitempty"`
 	State      string  `json:"state"`
 	Lamport    uint64  `json:"lamport_ts"`
@@ -158,7 +159,7 @@ func MessageOf(m chat.Message) Message {
 		if m.Tag = ""; m.Change.At != "" { // how people are called depends on who reads
 			m.Change.At = m.Origin
 		}
-		l.Event, l.Kind, l.Text = "system", string(m.Kind), ChangeWords(&m)
+		l.Event, l.Kind, l.Text, l.Phone = "system", string(m.Kind), ChangeWords(&m), m.Change.Phone
 	}
 	if m.State == chat.Final {
 		l.Index, l.OrderHash, l.Epoch, l.Late = &m.Index, m.Hash, &m.Epoch, &m.Late
@@ -205,7 +206,12 @@ func changed(m *chat.Message) string {
 	}
 	switch m.Kind {
 	case chat.KindJoined:
-		if c.At != "" {
+		switch {
+		case c.Phone && c.At != "":
+			return who + " joined on a phone, through the computer of " + c.At
+		case c.Phone:
+			return who + " joined on a phone"
+		case c.At != "":
 			return who + " now writes at the computer of " + c.At
 		}
 		return who + " joined"

@@ -15,6 +15,8 @@ func TestALineTellsPeopleOfOneNameApart(t *testing.T) {
 	}{
 		{chat.KindJoined, chat.Change{Who: "Ana"}, "Ana (00ff 1234) joined"},
 		{chat.KindJoined, chat.Change{Who: "Ana", At: "Bob"}, "Ana (00ff 1234) now writes at the computer of Bob"},
+		{chat.KindJoined, chat.Change{Who: "Ana", At: "Bob", Phone: true}, "Ana (00ff 1234) joined on a phone, through the computer of Bob"},
+		{chat.KindJoined, chat.Change{Who: "Ana", Phone: true}, "Ana (00ff 1234) joined on a phone"},
 		{chat.KindLeft, chat.Change{Who: "Ana"}, "Ana (00ff 1234) left"},
 		{chat.KindPromoted, chat.Change{Who: "Eva", By: "Ana"}, "Ana (00ff 1234) made Eva an administrator"},
 		{chat.KindRenamed, chat.Change{Who: "Ana", Old: "Eva", New: "Ana"}, "Eva is now Ana (00ff 1234)"},
@@ -25,7 +27,7 @@ func TestALineTellsPeopleOfOneNameApart(t *testing.T) {
 		}
 		// Programs compare the lines of several nodes, which know people under different names.
 		l := MessageOf(m)
-		if same := strings.NewReplacer(" (00ff 1234)", "", "computer of Bob", "computer of n2").Replace(c.want); l.Text != same || l.Sender != "Ana" || l.Tag != "00ff 1234" {
+		if same := strings.NewReplacer(" (00ff 1234)", "", "computer of Bob", "computer of n2").Replace(c.want); l.Text != same || l.Sender != "Ana" || l.Tag != "00ff 1234" || l.Phone != c.change.Phone {
 			t.Errorf("%s: %+v, want %q", c.kind, l, c.want)
 		}
 	}

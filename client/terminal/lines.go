@@ -35,6 +35,7 @@ type PersonLine struct {
 	Namesake string `json:"namesake,omitempty"` // see chat.Namesake
 	Tag      string `json:"sender_tag,omitempty"`
 	Blocked  bool   `json:"blocked,omitempty"`
+	Phone    bool   `json:"phone,omitempty"` // writes on a page that the device serves
 }
 
 // MemberLines returns members as JSON values.
@@ -47,7 +48,7 @@ func MemberLines(ms []chat.Member) []MemberLine {
 }
 
 // MemberWords describes a member: its owners, whether it is here, the node id that other
-// commands take, and who else writes there.
+// commands take, and who else writes there. Each person on a phone gets a line below.
 func MemberWords(m chat.Member) string {
 	text := fmt.Sprintf("%-18s %-7s %s  %s", Escape(m.Title), StateWords(m.State), m.Fingerprint, Escape(m.Name))
 	if names := verifiedAt(m); len(names) > 0 {
@@ -74,8 +75,13 @@ func MemberWords(m chat.Member) string {
 	if m.LetInBy != "" {
 		text += ", let in by " + Escape(m.LetInBy)
 	}
-	if guests := guestsOf(m); len(guests) > 0 {
+	if guests := guestsOf(m, false); len(guests) > 0 {
 		text += ", also used by " + Escape(strings.Join(guests, ", "))
+	}
+	for _, p := range m.People {
+		if p.Phone {
+			text += "\n  " + PersonWords(p) + ", on a phone"
+		}
 	}
 	return text
 }
@@ -89,13 +95,14 @@ type NewcomerLine struct {
 	Namesake  string `json:"namesake,omitempty"` // see chat.Namesake
 	RemovedBy string `json:"removed_by,omitempty"`
 	RefusedBy string `json:"refused_by,omitempty"` // then it does not ask any more, and can still be accepted
+	Phone     bool   `json:"phone,omitempty"`      // see chat.Newcomer
 }
 
 // NewcomerLines returns newcomers as JSON values.
 func NewcomerLines(ns []chat.Newcomer) []NewcomerLine {
 	lines := make([]NewcomerLine, len(ns))
 	for i, n := range ns {
-		lines[i] = NewcomerLine{n.Name, n.NodeID, n.PeerID, n.InvitedBy, string(n.Namesake), n.RemovedBy, n.RefusedBy}
+		lines[i] = NewcomerLine{n.Name, n.NodeID, n.PeerID, n.InvitedBy, string(n.Namesake), n.RemovedBy, n.RefusedBy, n.Phone}
 	}
 	return lines
 }
@@ -103,7 +110,9 @@ func NewcomerLines(ns []chat.Newcomer) []NewcomerLine {
 // NewcomerWords describes somebody who asks to join.
 func NewcomerWords(n chat.Newcomer) string {
 	text := fmt.Sprintf("%-16s %s", quoted(n.Name), Escape(n.NodeID))
-	if n.InvitedBy != "" {
+	if n.Phone {
+		text = fmt.Sprintf("%-16s %s, on a phone, through the computer of %s", quoted(n.Name), Escape(n.PeerID), Escape(n.InvitedBy))
+	} else if n.InvitedBy != "" {
 		text += ", invited by " + Escape(n.InvitedBy)
 	}
 	if n.Namesake != "" {
@@ -139,10 +148,13 @@ func verifiedAt(m chat.Member) (names []string) {
 	return names
 }
 
-// guestsOf names those who write at a member that is not theirs, with a mark for programs.
-func guestsOf(m chat.Member) (names []string) {
+// guestsOf names those who write at a member that is not theirs, with a mark for programs and phones.
+func guestsOf(m chat.Member, withPhones bool) (names []string) {
 	for _, p := range m.People {
 		switch {
+		case p.Phone && withPhones:
+			names = append(names, p.Called()+" (phone)")
+		case p.Phone:
 		case p.Bot:
 			names = append(names, p.Called()+botMark)
 		case !p.Owner:
@@ -182,6 +194,9 @@ type RoomLine struct {
 
 	Rules []chat.Rule `json:"rules,omitempty"` // ask, class
 
+	Phones     int `json:"phones,omitempty"`      // people on phones, at all members
+	PhonesHere int `json:"phones_here,omitempty"` // of these, those whose page is open at this node
+
 	Kind      chat.RoomKind `json:"kind,omitempty"`      // direct, notes
 	WithID    string        `json:"with_id,omitempty"`   // the sender_id of the other person
 	Request   bool          `json:"request,omitempty"`   // it waits for `rooms accept` or `rooms refuse`
@@ -194,6 +209,7 @@ func RoomLines(rs []chat.Room) []RoomLine {
 	for i, r := range rs {
 		lines[i] = RoomLine{Room: r.Name, RoomID: r.ID, Ordering: string(r.Order), State: string(r.State), Members: r.Members, Online: r.Online, Unread: r.Unread, Total: r.Total, FinalIndex: r.FinalIndex, Rules: r.Rules}
 		lines[i].Kind, lines[i].WithID, lines[i].Request, lines[i].Outsiders = r.Kind, r.With.ID, r.Waiting.Reason == chat.WaitRequest, r.Outsiders
+		lines[i].Phones, lines[i].PhonesHere = r.Phones, r.PhonesHere
 		if r.State != chat.Archived {
 			lines[i].Waiting = WaitingWords(r.ID, r.Waiting)
 		}
@@ -210,6 +226,9 @@ func RoomWords(r chat.Room) string {
 		return fmt.Sprintf("%-20s %s  archive, %s", Escape(r.Name), r.ID[:min(len(r.ID), 12)], count(r.Total, "message"))
 	}
 	about := fmt.Sprintf("%-7s  %d of %d online", r.Order, r.Online, r.Members)
+	if r.Phones > 0 {
+		about += ", " + count(uint64(r.Phones), "phone")
+	}
 	if r.State != chat.Joined { // its members are not known yet
 		about = string(r.Order)
 	}

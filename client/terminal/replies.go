@@ -84,7 +84,7 @@ func whoWords(members []chat.Member) string {
 		if p := verifiedAt(m); slices.Contains(p, m.Title) {
 			name += " (verified)"
 		}
-		if guests := guestsOf(m); len(guests) > 0 {
+		if guests := guestsOf(m, true); len(guests) > 0 {
 			name += " with " + strings.Join(guests, " and ")
 		}
 		if m.Self || m.State == chat.PeerConnected {

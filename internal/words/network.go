@@ -18,6 +18,8 @@ func Network(v chat.View) string {
 		return "Connected with one other member."
 	case v.Online > 1:
 		return fmt.Sprintf("Connected with %d other members.", v.Online)
+	case slices.ContainsFunc(v.Rooms, func(r chat.Room) bool { return r.PhonesHere > 0 }):
+		return "Connected with people on phones, and with no other member."
 	case slices.ContainsFunc(v.Rooms, func(r chat.Room) bool { return r.Members > 1 || r.State == chat.Joining }):
 		return "Nobody can be reached. Your messages are saved, and sent when somebody can. To see why: tertulia status"
 	}

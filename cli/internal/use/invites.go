@@ -75,6 +75,8 @@ func inviteRevokeCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
+const minuteLayout = "2 January 2006 at 15:04"
+
 // tellEnd says when something ends that was just made; the zero time is never. Scripts read
 // stdout, so this goes to stderr.
 func tellEnd(env command.Env, what string, end time.Time, life time.Duration) {
@@ -82,7 +84,7 @@ func tellEnd(env command.Env, what string, end time.Time, life time.Duration) {
 		env.Tell(fmt.Sprintf("The %s is good until it is revoked.", what), "")
 		return
 	}
-	env.Tell(fmt.Sprintf("The %s ends in %s, on %s.", what, lengthWords(life), zone.Local(end).Format("2 January 2006 at 15:04")), "")
+	env.Tell(fmt.Sprintf("The %s ends in %s, on %s.", what, lengthWords(life), zone.Local(end).Format(minuteLayout)), "")
 }
 
 // lengthWords returns d as "1 hour 30 minutes".

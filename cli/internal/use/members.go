@@ -3,6 +3,8 @@ package use
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -32,7 +34,7 @@ func membersCommand(env command.Env) *cobra.Command {
 	list.RunE = cmd.RunE
 	cmd.AddCommand(
 		list,
-		memberCommand(env, "remove ROOM NODE", "Remove a member; all open invites end with it", "Removed %s (node id %s). Open invites ended with it; to make a new one: tertulia invite\n", (*client.Client).RemoveMember),
+		removeCommand(env),
 		memberCommand(env, "promote ROOM NODE", "Make a member an administrator, who may do all that you may", "%s (node id %s) is an administrator now.\n", (*client.Client).PromoteMember),
 		memberCommand(env, "demote ROOM NODE", "Withdraw the rights of an administrator", "%s (node id %s) is no administrator any more.\n", (*client.Client).DemoteMember),
 		memberVerifyCommand(env), requestsCommand(env),
@@ -64,6 +66,70 @@ func memberCommand(env command.Env, use, short, done string, decide func(c *clie
 		return nil
 	})
 	return cmd
+}
+
+func removeCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "remove ROOM NODE", Short: "Remove a member, with all open invites, or a person on a phone"}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+		members, err := c.Members(ctx, room)
+		if err != nil {
+			return err
+		}
+		id, done, err := toRemove(members, args[0])
+		if err != nil {
+			return err
+		}
+		if err := c.RemoveMember(ctx, room, id); err != nil || flags.json || done == "" {
+			return err
+		}
+		fmt.Fprintln(env.Out, terminal.Escape(env.Adapt(done)))
+		return nil
+	})
+	return cmd
+}
+
+// toRemove returns the id of the member or the person on a phone that name means, and the words for the removal.
+// A name that means nobody, or several members, comes back as it is: the node says what is wrong with it.
+func toRemove(members []chat.Member, name string) (id, done string, err error) {
+	devices := chat.MembersCalled(members, name)
+	var phones []chat.Person
+	if len(devices) != 1 || devices[0].PeerID != name {
+		phones = phonesCalled(members, name)
+	}
+	switch {
+	case len(phones) == 0 && len(devices) == 1:
+		m := devices[0]
+		return m.PeerID, fmt.Sprintf("Removed %s (node id %s). Open invites ended with it; to make a new one: tertulia invite", m.Title, m.Name), nil
+	case len(phones) == 0:
+		return name, "", nil
+	case len(phones) == 1 && (len(devices) == 0 || phones[0].ID == name):
+		return phones[0].ID, "Removed " + phones[0].Called() + ", who was on a phone.", nil
+	}
+	var ids []string
+	for _, m := range devices {
+		ids = append(ids, m.PeerID+" (a computer)")
+	}
+	for _, p := range phones {
+		ids = append(ids, p.ID+" (on a phone)")
+	}
+	return "", "", chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(ids), name, strings.Join(ids, ", ")).WithHint("Name one by its id.")
+}
+
+// phonesCalled returns the people on phones that name may mean, each once. An id means one person only.
+func phonesCalled(members []chat.Member, name string) (called []chat.Person) {
+	for _, m := range members {
+		for _, p := range m.People {
+			switch {
+			case !p.Phone || slices.ContainsFunc(called, func(c chat.Person) bool { return c.ID == p.ID }):
+			case p.ID == name:
+				return []chat.Person{p}
+			case p.Name == name || p.HasKey(name):
+				called = append(called, p)
+			}
+		}
+	}
+	return called
 }
 
 func requestsCommand(env command.Env) *cobra.Command {

@@ -195,12 +195,12 @@ func speaker(ctx context.Context, c *client.Client, username string) (string, er
 	return command.SystemUsername(), err
 }
 
-// humansHere returns the names of those who write in a room on this node, without bots.
+// humansHere returns the names of those who write in a room on this node, without bots and people on phones.
 func humansHere(ctx context.Context, c *client.Client, room string) (names []string, err error) {
 	members, err := c.Members(ctx, room)
 	for _, m := range members {
 		for _, p := range m.People {
-			if m.Self && !p.Bot {
+			if m.Self && !p.Bot && !p.Phone {
 				names = append(names, p.Name)
 			}
 		}

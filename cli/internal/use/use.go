@@ -5,31 +5,23 @@ package use
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/spf13/cobra"
 
-	"tertulia/chat"
 	"tertulia/chat/jsonline"
 	"tertulia/cli/internal/attach"
 	"tertulia/cli/internal/command"
 	"tertulia/client"
-	"tertulia/storage"
 )
 
 // Commands returns the commands that use a node.
 func Commands(env command.Env) []*cobra.Command {
 	return []*cobra.Command{
 		chatCommand(env), statusCommand(env), historyCommand(env), searchCommand(env), exportCommand(env), importCommand(env),
-		roomsCommand(env), membersCommand(env), inviteCommand(env), devicesCommand(env), pictureCommand(env),
+		roomsCommand(env), membersCommand(env), inviteCommand(env), phonesCommand(env), devicesCommand(env), pictureCommand(env),
 		attachLinkCommand(env), webhookCommand(env), spaceCommand(env),
 	}
 }
-
-const (
-	startWait = 10 * time.Second       // for a node that is starting
-	startPoll = 100 * time.Millisecond // between two tries to reach it
-)
 
 // clientFlags are the flags of every command that talks to a running node.
 type clientFlags struct {
@@ -66,32 +58,12 @@ func (f *clientFlags) open(ctx context.Context) (*client.Client, error) {
 		return nil, err
 	}
 	if links == "" && !f.given("connect") {
-		return awaitLocal(ctx, f.data)
+		return command.AwaitLocal(ctx, f.data)
 	}
 	if f.remote, err = attach.Open(links, f.data); err != nil {
 		return nil, err
 	}
 	return f.remote.Client, nil
-}
-
-// awaitLocal returns the client of the node that runs on dir. It waits for one that is starting.
-func awaitLocal(ctx context.Context, dir string) (*client.Client, error) {
-	for limit := time.Now().Add(startWait); ; {
-		c, err := client.Local(dir)
-		if chat.CodeOf(err) != chat.CodeUnreachable {
-			return c, err
-		}
-		if !storage.InUse(dir) {
-			return nil, command.WithServiceHint(ctx, err, dir)
-		}
-		if time.Now().After(limit) {
-			return nil, chat.Errorf(chat.CodeUnreachable, "A program uses %s, but does not answer yet.", dir).
-				WithHint("If it is a node that starts, try again in a moment.")
-		}
-		if !command.WaitFor(ctx, nil, startPoll) {
-			return nil, ctx.Err()
-		}
-	}
 }
 
 // withClient returns an action that talks to the node that f names.

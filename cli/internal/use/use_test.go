@@ -27,7 +27,7 @@ func TestACommandWaitsForANodeThatStarts(t *testing.T) {
 	}
 	defer store.Close()
 	address := apitest.Serve(t, apitest.New()).Address() + "\n"
-	answers := time.AfterFunc(2*startPoll, func() { _ = os.WriteFile(filepath.Join(dir, "api"), []byte(address), 0o600) })
+	answers := time.AfterFunc(200*time.Millisecond, func() { _ = os.WriteFile(filepath.Join(dir, "api"), []byte(address), 0o600) })
 	defer answers.Stop()
 	if status, _, stderr := commands.Run(t, "status", "--data", dir); status != command.ExitDone {
 		t.Errorf("exits %d, tells %s", status, stderr)

@@ -1,0 +1,247 @@
+package use
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+	"tertulia/internal/zone"
+)
+
+const wifiAdvice = "Scan it with a phone on the same Wi-Fi. If that has no internet, stay connected and turn mobile data off."
+
+func phonesCommand(env command.Env) *cobra.Command {
+	var o chat.PhoneOptions
+	var folder string
+	expires := lifetime(chat.InviteLife)
+	cmd := &cobra.Command{
+		Use:   "phones",
+		Short: "Print an address and a QR code by which phones come into a room; list and revoke them",
+		Long: "Print an address and a QR code by which phones, and other browsers, come into a room. This node serves the page.\n" +
+			"Without --expires it is the same address as before, while that is valid.\n" +
+			"For a room that is called list or revoke, use --room.",
+	}
+	flags := addClientFlags(cmd)
+	roomArgument(cmd, &o.Room)
+	cmd.Flags().Var(&expires, "expires", "`TIME` a new address is good for, as 2h or 30d; 0 = for ever, which is the default of --mine")
+	cmd.Flags().BoolVar(&o.Mine, "mine", false, "for your own phone: the address opens all your conversations, as you")
+	command.PathFlag(cmd, &folder, "installers", "", "the page offers the installers in this `DIR`; empty = none any more; without a room, no address is made")
+	var named bool // the command line has a room; that of the environment is only a default
+	takeRoom := cmd.PreRunE
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		named = len(args) > 0 || flags.given("room")
+		return takeRoom(cmd, args)
+	}
+	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
+		if o.Mine && named {
+			return chat.Errorf(chat.CodeInvalid, "--mine opens all your conversations, not only %s.", o.Room).WithHint("Leave out the room, or else --mine.")
+		}
+		if flags.given("expires") {
+			o.Expires = time.Duration(expires)
+		}
+		c, err := flags.open(ctx)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		onlyOffer := flags.given("installers") && !named && !o.Mine && !flags.given("expires")
+		if o.Mine {
+			o.Room = ""
+		} else if !onlyOffer {
+			if o.Room, err = roomID(ctx, env, c, o.Room); err != nil {
+				return err
+			}
+		}
+		if flags.given("installers") {
+			if err := offerInstallers(ctx, env, c, folder, flags.json && onlyOffer); err != nil || onlyOffer {
+				return err
+			}
+		}
+		address, err := c.OpenPhones(ctx, o)
+		if err != nil {
+			return err
+		}
+		return showAddress(env, address, flags.json)
+	})
+	cmd.AddCommand(phonesListCommand(env), phonesRevokeCommand(env))
+	return cmd
+}
+
+// offerInstallers has the page offer the installers in folder, or none if that is "". It says which they are.
+func offerInstallers(ctx context.Context, env command.Env, c *client.Client, folder string, json bool) (err error) {
+	if folder != "" {
+		if folder, err = filepath.Abs(folder); err != nil { // the node has another working directory
+			return err
+		}
+	}
+	if !utf8.ValidString(folder) {
+		return chat.Errorf(chat.CodeInvalid, "The path %q is not UTF-8.", folder).WithHint("Move the installers to another folder.")
+	}
+	names, err := c.OfferInstallers(ctx, folder)
+	switch {
+	case err != nil:
+		return err
+	case folder != "" && len(names) == 0:
+		return chat.Errorf(chat.CodeNotFound, "There is no installer in %s.", folder).WithHint("Put the packages of a release there.")
+	case json:
+		return jsonline.Write(env.Out, map[string]any{"installers": folder, "files": command.OrEmpty(names)})
+	case folder == "":
+		env.Tell("The page offers no installers any more.", "")
+	default:
+		env.Tell("The page offers: "+strings.Join(names, ", "), "")
+	}
+	return nil
+}
+
+// showAddress prints an address with its QR code. The words that only the owner needs go to stderr.
+func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
+	if a.URL == "" {
+		return chat.Errorf(chat.CodeUnreachable, "The node's computer is on no network, so no phone can reach it.").
+			WithHint("Connect it to a Wi-Fi or to a phone's hotspot, and repeat the command.")
+	}
+	if a.Mine {
+		defer env.Tell("Show this code to nobody: it opens all your conversations, and writes as you.", "")
+	}
+	if json {
+		return jsonline.Write(env.Out, addressLines([]chat.PhoneAddress{a})[0])
+	}
+	fmt.Fprintln(env.Out, terminal.Escape(a.URL))
+	kind, _ := env.Getenv("TERM")
+	if err := writeQR(env.Out, a.URL, command.IsTerminal(env.Out) && kind != "dumb"); err != nil {
+		return err
+	}
+	if u, err := url.Parse(a.URL); err == nil && isNearby(u.Hostname()) {
+		fmt.Fprintln(env.Out, wifiAdvice)
+	}
+	for _, other := range a.Others {
+		env.Tell("On another network of this computer: "+other, "")
+	}
+	left := time.Until(a.Expires).Round(time.Second)
+	if left > time.Hour/2 {
+		left = left.Round(time.Minute)
+	}
+	tellEnd(env, "address", a.Expires, left)
+	return nil
+}
+
+// isNearby reports whether a host may be reachable only from its own network.
+func isNearby(host string) bool {
+	return net.ParseIP(host) != nil || strings.HasSuffix(host, ".local")
+}
+
+func phonesListCommand(env command.Env) *cobra.Command {
+	var room string
+	cmd := &cobra.Command{Use: "list", Short: "List the addresses for phones that are valid now, and who has come"}
+	flags := addClientFlags(cmd)
+	roomArgument(cmd, &room)
+	cmd.Flag("room").Usage = "only the addresses of the room with this `NAME` or id; empty = all"
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		addresses, err := c.PhoneAddresses(ctx)
+		if err != nil {
+			return err
+		}
+		if room != "" {
+			id, err := roomID(ctx, env, c, room)
+			if err != nil {
+				return err
+			}
+			addresses = slices.DeleteFunc(addresses, func(a chat.PhoneAddress) bool { return a.RoomID != id })
+		}
+		return printAll(env, flags.json, addresses, addressWords, addressLines)
+	})
+	return cmd
+}
+
+func phonesRevokeCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "revoke ID", Short: "End an address for phones, and the pages that came by it"}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		return c.RevokePhones(ctx, args[0])
+	})
+	return cmd
+}
+
+// addressLine is a chat.PhoneAddress as JSON.
+type addressLine struct {
+	URL        string        `json:"url"` // "": the computer has no network
+	ID         string        `json:"id"`
+	Others     []string      `json:"other_urls,omitempty"`
+	Room       string        `json:"room,omitempty"`
+	RoomID     string        `json:"room_id,omitempty"`
+	Mine       bool          `json:"mine,omitempty"`
+	Local      bool          `json:"local,omitempty"`
+	Expires    string        `json:"expires,omitempty"` // absent: never
+	Installers string        `json:"installers,omitempty"`
+	People     []visitorLine `json:"people"`
+}
+
+// visitorLine is a chat.Visitor as JSON.
+type visitorLine struct {
+	Name    string `json:"name"`
+	ID      string `json:"sender_id"`
+	Came    string `json:"came"`
+	Online  bool   `json:"online"`
+	Waiting bool   `json:"waiting"`
+}
+
+func addressLines(all []chat.PhoneAddress) []addressLine {
+	lines := make([]addressLine, len(all))
+	for i, a := range all {
+		l := addressLine{URL: a.URL, ID: a.ID, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Installers: a.Installers, People: []visitorLine{}}
+		if !a.Expires.IsZero() {
+			l.Expires = jsonline.Time(a.Expires)
+		}
+		for _, v := range a.People {
+			l.People = append(l.People, visitorLine{v.Name, v.ID, jsonline.Time(v.Came), v.Online, v.Waiting})
+		}
+		lines[i] = l
+	}
+	return lines
+}
+
+// addressWords describes an address, with a line for each person who came by it. It omits the secret of
+// an address that opens all conversations.
+func addressWords(a chat.PhoneAddress) string {
+	opens, end := a.Room, "never ends"
+	switch {
+	case a.Local:
+		opens = "all your conversations, in this computer's browser"
+	case a.Mine:
+		opens = "all your conversations"
+	}
+	if !a.Expires.IsZero() {
+		end = "ends on " + zone.Local(a.Expires).Format(minuteLayout)
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s  %s, %s", a.ID, terminal.Escape(opens), end)
+	if len(a.People) == 0 {
+		b.WriteString(", not used yet")
+	}
+	if !a.Mine && a.URL != "" {
+		b.WriteString("  " + terminal.Escape(a.URL))
+	}
+	for _, v := range a.People {
+		state := "away"
+		switch {
+		case v.Waiting:
+			state = "waits to be let in"
+		case v.Online:
+			state = "here"
+		}
+		fmt.Fprintf(&b, "\n  %s, %s", terminal.PersonWords(v.Person), state)
+	}
+	return b.String()
+}

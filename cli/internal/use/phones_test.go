@@ -1,0 +1,177 @@
+package use
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"rsc.io/qr"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+)
+
+const pageURL = "http://192.168.1.7:23456/#abcdefghijklmnopqrstuvwxyz234567"
+
+// withPhones returns a node that has a, and the id of its lobby.
+func withPhones(t *testing.T, a ...chat.PhoneAddress) (apitest.Phones, string) {
+	t.Helper()
+	n := apitest.Phones{Node: apitest.New(), Addresses: a, Installers: []string{"a.deb", "b\x1b.exe"}}
+	room, err := n.Room(t.Context(), chat.DefaultRoom)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return n, room.ID
+}
+
+func TestPhonesPrintsTheAddressItsCodeAndAdvice(t *testing.T) {
+	n, _ := withPhones(t, chat.PhoneAddress{URL: pageURL, Others: []string{"http://10.0.0.1:23456/#a"}, Expires: apitest.Start})
+	status, out, told := commands.Ask(t, n, "phones", "lobby")
+	lines := strings.Split(strings.TrimSuffix(out, "\n"), "\n")
+	if status != command.ExitDone || lines[0] != pageURL || lines[len(lines)-1] != wifiAdvice ||
+		!strings.Contains(told, "The address ends in ") || !strings.Contains(told, "http://10.0.0.1:23456/#a") {
+		t.Fatalf("exits %d, prints\n%s%s", status, out, told)
+	}
+	code, err := qr.Encode(pageURL, qr.L)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows, size := lines[1:len(lines)-1], code.Size+8
+	for y := range size {
+		row := []rune(rows[y/2])
+		for x := range size {
+			if black := row[x] == '█' || row[x] == []rune("▀▄")[y%2]; black != code.Black(x-4, y-4) {
+				t.Fatalf("module %d, %d is wrong in\n%s", x, y, out)
+			}
+		}
+	}
+}
+
+func TestAtATerminalTheCodeIsBlackOnWhite(t *testing.T) {
+	var b strings.Builder
+	if err := writeQR(&b, pageURL, true); err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(b.String()) {
+		if !strings.HasPrefix(line, "\x1b[38;5;16;48;5;231m    ") || !strings.HasSuffix(line, "    \x1b[0m\n") {
+			t.Errorf("a line is %q", line)
+		}
+	}
+}
+
+func TestPhonesAsksTheNodeForWhatItsFlagsSay(t *testing.T) {
+	folder, err := filepath.Abs("dist")
+	if err != nil {
+		t.Fatal(err)
+	}
+	offer := fmt.Sprintf("offer %q", folder)
+	const lobby = "open phones {Room:LOBBY Mine:false Local:false Expires:"
+	for _, c := range []struct {
+		args, told string
+		asked      []string
+	}{
+		{"", "until it is revoked", []string{lobby + "0s}"}},
+		{"lobby --expires 2h", "", []string{lobby + "2h0m0s}"}},
+		{"--room lobby --expires 0", "", []string{lobby + "-1ms}"}},
+		{"--mine", "it opens all your conversations", []string{"open phones {Room: Mine:true Local:false Expires:0s}"}},
+		{"--installers dist", `The page offers: a.deb, b\x1b.exe`, []string{offer}},
+		{"--installers=", "no installers any more", []string{`offer ""`}},
+		{"lobby --installers dist", "", []string{offer, lobby + "0s}"}},
+		{"revoke ab12", "", []string{"revoke phones ab12"}},
+	} {
+		n, room := withPhones(t, chat.PhoneAddress{URL: pageURL, Mine: c.args == "--mine"})
+		status, _, told := commands.Ask(t, n, strings.Fields("phones "+c.args)...)
+		asked := strings.Split(strings.ReplaceAll(strings.Join(n.Calls(), "\n"), room, "LOBBY"), "\n")
+		if status != command.ExitDone || !strings.Contains(told, c.told) || !slices.Equal(asked, c.asked) {
+			t.Errorf("%s exits %d, tells %q and asks %q", c.args, status, told, asked)
+		}
+	}
+}
+
+func TestPhonesSaysWhyThereIsNoAddress(t *testing.T) {
+	n, _ := withPhones(t, chat.PhoneAddress{})
+	n.Installers = nil
+	for args, want := range map[string]string{
+		"lobby --mine": "not only lobby", "--mine --room lobby": "not only lobby", "nowhere": "nowhere",
+		"lobby": "no network", "--json": "no network", "lobby --installers .": "There is no installer in ", "--installers \xff": "not UTF-8",
+	} {
+		if status, out, told := commands.Ask(t, n, strings.Fields("phones "+args)...); status == command.ExitDone || out != "" || !strings.Contains(told, want) {
+			t.Errorf("%q exits %d, prints %q and tells %q", args, status, out, told)
+		}
+	}
+	if status, _, told := commands.Run(t, "phones", "--data", t.TempDir()); status != command.ExitFailed || !strings.HasPrefix(told, "No node runs") {
+		t.Errorf("without a node it exits %d, and tells %q", status, told)
+	}
+}
+
+func TestAddressesAreListedWithWhoHasCome(t *testing.T) {
+	ends := time.Date(2026, 5, 1, 12, 0, 0, 0, time.Local)
+	n, room := withPhones(t,
+		chat.PhoneAddress{ID: "ab12", URL: pageURL, Room: "lobby", Expires: ends, People: []chat.Visitor{
+			{Person: chat.Person{Name: "Kim\x1b", ID: "01"}, Came: apitest.Start, Online: true},
+			{Person: chat.Person{Name: "Lu", ID: "02"}, Online: true, Waiting: true},
+			{Person: chat.Person{Name: "Mo", ID: "03"}},
+		}},
+		chat.PhoneAddress{ID: "cd34", URL: "http://h/#secret", Mine: true})
+	n.Addresses[0].RoomID = room
+	lobby := "ab12  lobby, ends on 1 May 2026 at 12:00  " + pageURL + "\n" +
+		"  Kim\\x1b            01, here\n  Lu                 02, waits to be let in\n  Mo                 03, away\n"
+	for args, want := range map[string]string{"list": lobby + "cd34  all your conversations, never ends, not used yet\n", "list lobby": lobby} {
+		if _, out, told := commands.Ask(t, n, strings.Fields("phones "+args)...); out != want {
+			t.Errorf("%s prints\n%s%swant\n%s", args, out, told, want)
+		}
+	}
+	_, one, _ := commands.Ask(t, n, "phones", "lobby", "--json")
+	_, all, _ := commands.Ask(t, n, "phones", "list", "--json")
+	if !strings.HasPrefix(one, `{"url":"`+pageURL+`","id":"ab12",`) || all != one+`{"url":"http://h/#secret","id":"cd34","mine":true,"people":[]}`+"\n" ||
+		!strings.Contains(one, `{"name":"Kim\u001b","sender_id":"01","came":"2026-01-02T03:04:05.678Z","online":true,"waiting":false}`) {
+		t.Errorf("prints\n%sand lists\n%s", one, all)
+	}
+}
+
+// serving returns a node where Ana serves Kim, and another Ana, on phones.
+func serving() *apitest.Node {
+	n := apitest.New()
+	n.Answers.Members = []chat.Member{{Name: "n1", Title: "Ana", PeerID: "P1", Self: true, People: []chat.Person{
+		{Name: "Ana", ID: "a100000000000000", Owner: true}, {Name: "Kim\x1b", ID: "b200000000000000", Phone: true}, {Name: "Ana", ID: "c300000000000000", Phone: true},
+	}}}
+	return n
+}
+
+func TestPeopleOnPhonesAreListedUnderTheMemberThatServesThem(t *testing.T) {
+	const want = ", this computer\n  Kim\\x1b            b200000000000000, on a phone\n  Ana                c300000000000000, on a phone\n"
+	if _, out, told := commands.Ask(t, serving(), "members"); !strings.HasSuffix(out, want) {
+		t.Errorf("prints\n%s%s", out, told)
+	}
+	if _, out, told := commands.Ask(t, serving(), "members", "--json"); strings.Count(out, `"phone":true`) != 2 {
+		t.Errorf("prints\n%s%s", out, told)
+	}
+}
+
+func TestRemovingAPersonOnAPhoneNeverHitsAMemberOfTheSameName(t *testing.T) {
+	for _, c := range []struct{ who, told, asked string }{
+		{"Kim\x1b", `Removed Kim\x1b, who was on a phone.`, "b200000000000000"},
+		{"c300000000000000", "Removed Ana, who was on a phone.", "c300000000000000"},
+		{"Ana (c300 0000)", "Removed Ana, who was on a phone.", "c300000000000000"},
+		{"P1", "Removed Ana (node id n1).", "P1"},
+		{"Ana", `2 people are called "Ana": P1 (a computer), c300000000000000 (on a phone).`, ""},
+	} {
+		n := serving()
+		_, out, told := commands.Ask(t, n, "members", "remove", "lobby", c.who)
+		asked, _, _ := strings.Cut(strings.TrimPrefix(strings.Join(n.Calls(), ""), "remove "), " ")
+		if !strings.HasPrefix(out+told, c.told) || asked != c.asked {
+			t.Errorf("%q: tells %q, and removes %q", c.who, out+told, asked)
+		}
+	}
+}
+
+func TestTheNameOfAPersonOnAPhoneIsNotTakenForYours(t *testing.T) {
+	n := serving()
+	if _, _, told := commands.Ask(t, n, "members", "verify", "lobby", "Bob"); !strings.HasPrefix(strings.Join(n.Calls(), ""), "compare Ana with Bob") {
+		t.Errorf("asks %q, and tells %q", n.Calls(), told)
+	}
+}
