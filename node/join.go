@@ -164,6 +164,9 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	if err != nil {
 		return err
 	}
+	if host.PhoneOf(ctx) != nil {
+		return host.ErrPhone
+	}
 	if r.IsArchive() {
 		return n.archives.DropArchive(ctx, r)
 	}

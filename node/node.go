@@ -31,6 +31,7 @@ import (
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/phones"
 	"tertulia/node/internal/portable"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
@@ -60,6 +61,7 @@ type Config struct {
 	Join          []string // invites
 	NoMDNS, NoDHT bool
 	Keep          core.Keep // of each room's control log, behind what is final; zero fields mean the defaults
+	Web           WebConfig
 	Version       string
 	Log           *slog.Logger // nil: none
 
@@ -88,6 +90,7 @@ type Node struct {
 	grants   access.Grants
 	guests   *access.Guests
 	offers   access.Offers
+	phones   *phones.Service
 
 	nearby    nearby
 	relays    []string // full multiaddrs
@@ -169,7 +172,12 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
 	}
 	n.archives = portable.NewArchives(n.env, rooms, n.cache, n.eraser.Erase)
-	return errors.Join(err, n.grants.LoadGrants(ctx, n.store))
+	if err := errors.Join(err, n.grants.LoadGrants(ctx, n.store)); err != nil {
+		return err
+	}
+	n.phones, err = phones.Load(ctx, h, p, rooms, phones.Config(n.cfg.Web), n.SetUsername)
+	n.history.Complete = n.phones.Complete
+	return err
 }
 
 // load reads the rooms, and opens the network.
@@ -242,6 +250,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.watchClocks(roomsCtx) })
 	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.cache.KeepLimits(roomsCtx) })
+	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
 
 	err := n.greet(roomsCtx)
 	if err == nil {

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/history"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/ordering"
 )
@@ -19,6 +20,9 @@ func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 	to, err := history.PositionBytes(position)
 	if err != nil {
 		return err
+	}
+	if host.PhoneOf(ctx) != nil {
+		return nil
 	}
 	if err := r.KeepRead(ctx, to); err != nil {
 		return err
@@ -74,7 +78,7 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 // Typing says that the window's person is writing in a room just now. Members
 // that are connected hear of it once in a while.
 func (n *Node) Typing(ctx context.Context, ref string) error {
-	r, err := n.rooms.FindOpen(ctx, ref)
+	r, err := n.rooms.FindToWrite(ctx, ref)
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 )
 
 // Room returns a room by name, id or unique prefix of 6 or more characters.
@@ -22,6 +23,13 @@ func (n *Node) View(ctx context.Context) (chat.View, error) {
 		return chat.View{}, err
 	}
 	portraits, err := n.history.Portraits(ctx)
+	if g := host.PhoneOf(ctx); g != nil { // the node's peers and warnings may be those of other rooms
+		v := chat.View{NodeID: n.host.NodeID, PeerID: n.host.PeerID(), Username: g.Username, Rooms: rooms, Healthy: !n.host.DiskFails(), Portraits: portraits}
+		for i := range rooms {
+			v.Online = max(0, rooms[i].Online-1)
+		}
+		return v, err
+	}
 	return chat.View{
 		NodeID: n.host.NodeID, PeerID: n.host.PeerID(), Username: n.people.Chosen(), Rooms: rooms,
 		Peers: n.reporter.PeerList(), Online: n.reporter.Online(), Healthy: !n.host.DiskFails(), Portraits: portraits, Blocked: n.people.Blocks.List(ctx),

@@ -5,6 +5,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
@@ -29,7 +30,7 @@ func (n *Node) LeaveUser(ctx context.Context, room, username string) error {
 
 func (n *Node) announce(ctx context.Context, ref, username string, kind ordering.Kind, id string) error {
 	r, err := n.rooms.Find(ctx, ref)
-	if err != nil || r.IsArchive() || r.View().Private() { // people may read there, and nobody hears of it
+	if err != nil || r.IsArchive() || host.PhoneOf(ctx) != nil || r.View().Private() { // people may read there, and nobody hears of it
 		return err
 	}
 	name, err := n.people.Author(ctx, username)

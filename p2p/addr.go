@@ -158,3 +158,46 @@ func NetworkAddrs() (addrs []netip.Addr) {
 	}
 	return addrs
 }
+
+// PhoneIPs returns the IPv4 addresses at which phones may reach this computer, the most likely first: private ones
+// of a cable or a radio, then public ones, then those of VPNs and of bridges for containers.
+func PhoneIPs() (ips []netip.Addr) { return phoneIPs(netwatch.Read()) }
+
+func phoneIPs(state netwatch.State) (ips []netip.Addr) {
+	rank := func(a netwatch.Addr) int {
+		switch {
+		case a.Kind == netwatch.Guests:
+			return 3
+		case a.Tunnelled:
+			return 2
+		case !a.Addr().IsPrivate():
+			return 1
+		}
+		return 0
+	}
+	slices.SortStableFunc(state, func(a, b netwatch.Addr) int { return rank(a) - rank(b) })
+	for _, a := range state {
+		if a.Running && a.Addr().Is4() && a.Kind != netwatch.Loopback {
+			ips = append(ips, a.Addr())
+		}
+	}
+	return ips
+}
+
+// NearIP returns the IPv4 address that a device has on a network that this node is in, or the zero value. That of the
+// loopback interface counts if there is no other, and the device is connected by it.
+func (b *base) NearIP(d ordering.DeviceKey) (ip netip.Addr) {
+	for _, c := range b.host.Network().ConnsToPeer(idOf(d)) {
+		if a := c.RemoteMultiaddr(); netaddr.IsNear(a) && netaddr.IP(a).Is4() {
+			if ip = netaddr.IP(a); !ip.IsLoopback() {
+				return ip
+			}
+		}
+	}
+	for _, a := range discovery.Latest(b.host, idOf(d)).Addrs {
+		if at := netaddr.IP(a); at.Is4() && !at.IsLoopback() && netaddr.IsNear(a) {
+			return at
+		}
+	}
+	return ip
+}

@@ -57,6 +57,8 @@ const (
 	AuthorProgram                         // a program has written under the name
 	AuthorHuman                           // a human has
 	AuthorLinked                          // the device was linked to another one of the person
+	AuthorPhone                           // on a page that the device serves
+	AuthorRemoved                         // such a person was removed from the room
 )
 
 // IsBot reports whether only programs write under the name.

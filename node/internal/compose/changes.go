@@ -5,6 +5,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -17,8 +18,7 @@ func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, 
 		return 0, chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
 	}
 	m := s.history.MessageOf(ctx, r, *of)
-	guest := chat.GuestOf(ctx)
-	decides := r.View().Room.Admin && (guest == nil || guest.Owner)
+	decides := r.View().Room.Admin && host.MayKnow(ctx)
 	own := of.ClientKey == by
 	switch {
 	case !m.Kind.Said():

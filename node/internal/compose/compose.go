@@ -40,7 +40,7 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *histor
 // sendBatch takes some messages, at least one, which are said at once.
 func (s *Sender) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
 	outcomes := make([]chat.Outcome, len(drafts))
-	r, err := s.rooms.FindOpen(ctx, s.successor(drafts[0].Room))
+	r, err := s.rooms.FindToWrite(ctx, s.successor(drafts[0].Room))
 	if err == nil {
 		err = r.View().MayTalk()
 	}
@@ -67,7 +67,7 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 	if err != nil {
 		return replica.Message{}, err
 	}
-	p := ordering.Payload{Name: name, Text: d.Text, Bot: d.Bot, File: file}
+	p := ordering.Payload{Name: name, Text: d.Text, Bot: d.Bot && host.PhoneOf(ctx) == nil, File: file}
 	if d.Forward.ID != "" {
 		if err := s.forward(ctx, d.Forward, &p); err != nil {
 			return replica.Message{}, err

@@ -24,7 +24,8 @@ const (
 // Client ids of what a person does once in a room.
 const (
 	ClientJoined = "tertulia/joined"
-	ClientCame   = "tertulia/came" // joined by an attach link, at the device of somebody else
+	ClientCame   = "tertulia/came"  // joined by an attach link, at the device of somebody else
+	ClientPhone  = "tertulia/phone" // joined on a page that the device serves
 	ClientLeft   = "tertulia/left"
 )
 
@@ -49,6 +50,8 @@ func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 		a.Marks = storage.AuthorAtHome | storage.AuthorLinked
 	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientJoined):
 		a.Marks = storage.AuthorAtHome
+	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientPhone):
+		a.Marks = storage.AuthorPhone
 	case e.Kind.Said() && l.Bot:
 		a.Marks = storage.AuthorProgram
 	case e.Kind.Said():

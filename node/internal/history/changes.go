@@ -49,7 +49,7 @@ func (h *History) asChanged(ctx context.Context, r *replica.Room, m *chat.Messag
 			continue
 		}
 		by := v.PersonOf(c.ClientKey, c.Line.Sender)
-		_, mine := h.people.KeyOf(c.ClientKey)
+		mine := h.isMine(ctx, c.ClientKey)
 		m.Take(&chat.Message{Kind: entrytext.KindOf(c.Kind, c.Deed), Text: c.Line.Text, Sender: by.Name, SenderID: by.ID, Tag: by.Tag, Mine: mine})
 	}
 }

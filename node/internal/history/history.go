@@ -29,6 +29,9 @@ type History struct {
 	cache  *filecache.Cache
 
 	mentions mentions
+
+	// Complete, if it is set, adds to a room what other parts know of it.
+	Complete func(context.Context, ordering.RoomID, *chat.Room)
 }
 
 // New returns the history of some rooms.
@@ -143,12 +146,14 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	if row.ClientKey == ([32]byte{}) { // no person's doing
 		m.SenderID = ""
 	}
-	authors := v.Authors[row.ID.Origin.Device]
-	if i := v.Authors.Find(row.ID.Origin.Device, row.ClientKey); i >= 0 && authors[i].Namesake.Line == row.ClientID {
-		m.Namesake = h.people.WarningOf(ctx, authors[i])
+	author, known := v.AuthorAt(row.ID.Origin.Device, row.ClientKey)
+	onPhone := author.Marks&storage.AuthorPhone != 0
+	if known && author.Namesake.Line == row.ClientID {
+		m.Namesake = v.WarningOf(ctx, h.people, author)
 	}
 	if m.Sender == "" && row.Line.Readable && row.Kind.Encrypted() { // it came without its body
 		m.Sender, _ = v.Authors.NameOf(row.ID.Origin.Device, row.ClientKey)
+		m.Sender = cmp.Or(m.Sender, author.Name)
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
 	m.Blocked, m.Implied = !v.Private() && h.people.Blocks.Hides(ctx, row.ClientKey), row.Line.Changes && (m.Kind == chat.KindJoined || m.Kind == chat.KindPromoted)
@@ -166,13 +171,14 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	case !m.Kind.Said():
 		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
 		m.Change.OwnDevice = entrytext.IsAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
+		m.Change.Phone = onPhone && row.Kind.Encrypted()
 	case row.Changed:
 		h.asChanged(ctx, r, &m, &row)
 	}
 	if row.Dismissed {
 		m.Hide()
 	}
-	if owner, known := v.Authors.Owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && known && owner.Person != row.ClientKey {
+	if owner, known := v.Authors.Owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && (onPhone || known && owner.Person != row.ClientKey) {
 		m.Change.At = v.TitleOf(row.ID.Origin.Device)
 	}
 	//exhaustive:ignore
@@ -188,7 +194,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 			m.Kind, m.Change, m.Unreadable = chat.KindUnknown, chat.Change{}, false
 		}
 	}
-	if _, m.Mine = h.people.KeyOf(row.ClientKey); m.Mine {
+	if m.Mine = h.isMine(ctx, row.ClientKey); m.Mine || onPhone && host.PhoneOf(ctx) != nil {
 		m.Received = 1
 		if row.ID.Origin.Device != v.Origin.Device {
 			m.Received = 2 // the person wrote it at another node, which has it, too

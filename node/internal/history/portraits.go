@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -29,7 +30,9 @@ func (h *History) Portrait(ctx context.Context, person string) ([]byte, error) {
 func (h *History) Portraits(ctx context.Context) (list []chat.Portrait, err error) {
 	own, _ := h.people.Profile()
 	if g := chat.GuestOf(ctx); g != nil {
-		own.Person = people.PersonKey(g.Key)
+		if own = (people.Profile{}); g.Key != nil {
+			own.Person = people.PersonKey(g.Key)
+		}
 	}
 	shown, err := h.shownPortraits(ctx)
 	for _, p := range shown {
@@ -60,6 +63,9 @@ func (h *History) shownPortraits(ctx context.Context) ([]storage.Portrait, error
 	return slices.DeleteFunc(all, func(p storage.Portrait) bool {
 		_, own := h.people.KeyOf(p.Person)
 		doubted, known := namesake[p.Person]
+		if host.PhoneOf(ctx) != nil && !known { // of another room
+			return true
+		}
 		return (doubted || !known) && !own && !h.people.IsVerified(ctx, p.Person)
 	}), nil
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/storage"
@@ -44,11 +45,18 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 	if c.Private() {
 		h.completePair(ctx, v, &c)
 	}
+	if h.Complete != nil {
+		h.Complete(ctx, r.ID, &c)
+	}
 	total, unread, err := h.host.Store.Counts(ctx, r.ID)
 	if err != nil {
 		return c, err
 	}
 	if c.State == chat.Joining { // the history is no news, and the number would change all the time
+		unread = 0
+	}
+	if host.PhoneOf(ctx) != nil { // what is unread here is the host's
+		forPhones(v, &c)
 		unread = 0
 	}
 	c.Total, c.Unread = total, int(unread)

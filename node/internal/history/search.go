@@ -148,5 +148,10 @@ func (h *History) writersOf(ctx context.Context, r *replica.Room) ([]storage.Aut
 	if r.IsArchive() {
 		return h.host.Store.Senders(ctx, r.ID)
 	}
-	return slices.Concat(slices.Collect(maps.Values(r.View().Authors))...), nil
+	v := r.View()
+	authors := slices.Concat(slices.Collect(maps.Values(v.Authors))...)
+	for _, p := range v.Phones.List {
+		authors = append(authors, p.Author)
+	}
+	return authors, nil
 }

@@ -50,7 +50,7 @@ func New(ctx context.Context, dir, nodeID string, store *storage.Store, log *slo
 	h := &Host{
 		identity: id, Dir: dir, Store: store, Log: log, Ctx: ctx,
 		Connections: Connections{Peers: make(map[ordering.DeviceKey]Peer)},
-		Watchers:    Watchers{changes: make(map[chan chat.Changes]bool), events: make(map[chan chat.Event]bool), private: private},
+		Watchers:    Watchers{changes: make(map[chan chat.Changes]*chat.Guest), events: make(map[chan chat.Event]*chat.Guest), private: private},
 	}
 	h.Instance.Store(&h.Opened.Instance)
 	return h, nil

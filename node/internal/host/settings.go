@@ -27,4 +27,10 @@ const (
 	SettingGrant    = "grant/"    // + its id: a grant as JSON
 	SettingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
 	SettingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector
+
+	SettingPagePort   = "phones/port"       // of the page, in decimal
+	SettingInstallers = "phones/installers" // the folder whose installers the page offers
+	SettingAddress    = "phones/address/"   // + its id: an address of the page, as JSON
+	SettingVisitor    = "phones/visitor/"   // + that id + "/" + person key in hex: somebody who came by it, as JSON
+	SettingNotice     = "phones/notice/"    // + room id + "/" + device in hex: the addresses of another member, as an ordering.Notice
 )

@@ -20,8 +20,8 @@ const eventsKept = 256
 type Watchers struct {
 	mu      sync.Mutex
 	closed  bool
-	changes map[chan chat.Changes]bool // whether the reader may know of private rooms
-	events  map[chan chat.Event]bool   // the same
+	changes map[chan chat.Changes]*chat.Guest // the reader; nil if it may know of all rooms
+	events  map[chan chat.Event]*chat.Guest   // the same
 	private func(room string) bool
 }
 
@@ -37,7 +37,7 @@ func (w *Watchers) Events(ctx context.Context) <-chan chat.Event {
 }
 
 // watch adds a channel to a set of w until ctx ends.
-func watch[T any](ctx context.Context, w *Watchers, set map[chan T]bool, places int) <-chan T {
+func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*chat.Guest, places int) <-chan T {
 	c := make(chan T, places)
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -45,7 +45,9 @@ func watch[T any](ctx context.Context, w *Watchers, set map[chan T]bool, places 
 		close(c)
 		return c
 	}
-	set[c] = MayKnow(ctx)
+	if set[c] = nil; !MayKnow(ctx) {
+		set[c] = chat.GuestOf(ctx)
+	}
 	context.AfterFunc(ctx, func() {
 		w.mu.Lock()
 		defer w.mu.Unlock()
@@ -61,22 +63,33 @@ func watch[T any](ctx context.Context, w *Watchers, set map[chan T]bool, places 
 func (w *Watchers) Notify(changed chat.Changes) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for c, all := range w.changes {
+	for c, guest := range w.changes {
 		told := changed
-		if !all {
+		if guest != nil {
 			told.Rooms = maps.Clone(told.Rooms)
-			maps.DeleteFunc(told.Rooms, func(id, _ string) bool { return w.private(id) })
+			maps.DeleteFunc(told.Rooms, func(id, _ string) bool { return w.keepsFrom(guest, id) })
+			if guest.Kind == chat.GrantPhone && !told.All && !told.Node && len(told.Rooms) == 0 {
+				continue
+			}
 		}
 		told.Tell(c)
 	}
+}
+
+// keepsFrom reports whether a guest may not know of a room.
+func (w *Watchers) keepsFrom(g *chat.Guest, room string) bool {
+	if g.Kind == chat.GrantPhone {
+		return room != g.Room
+	}
+	return w.private(room)
 }
 
 // Emit tells of an event.
 func (w *Watchers) Emit(e chat.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for c, all := range w.events {
-		if !all && w.private(e.RoomID) {
+	for c, guest := range w.events {
+		if guest != nil && (w.keepsFrom(guest, e.RoomID) || guest.Kind == chat.GrantPhone && e.Type == chat.EventNewcomer) {
 			continue
 		}
 		for {
@@ -137,5 +150,16 @@ func (c *refusals) AddRefusals(to map[string]uint64) {
 // MayKnow reports whether a call may be told whom the person here has verified: guests may not.
 func MayKnow(ctx context.Context) bool {
 	g := chat.GuestOf(ctx)
-	return g == nil || g.Owner
+	return g == nil || g.Owner && g.Kind != chat.GrantPhone
 }
+
+// PhoneOf returns the person on a phone who makes a call, or nil. One without a key stands for all phones of the room.
+func PhoneOf(ctx context.Context) *chat.Guest {
+	if g := chat.GuestOf(ctx); g != nil && g.Kind == chat.GrantPhone {
+		return g
+	}
+	return nil
+}
+
+// ErrPhone is the error of a call that is not for phones.
+var ErrPhone = chat.Errorf(chat.CodeForbidden, "That cannot be done on a phone.")

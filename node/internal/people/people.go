@@ -39,6 +39,9 @@ func (p *People) Author(ctx context.Context, username string) (string, error) {
 	if g := chat.GuestOf(ctx); g != nil && username == "" {
 		username = g.Username
 	}
+	if g := host.PhoneOf(ctx); g != nil { // never the name of the host
+		return naming.Clean("Your name", g.Username)
+	}
 	if username == "" {
 		username = cmp.Or(p.Chosen(), p.nodeID)
 	}

@@ -76,6 +76,8 @@ func (p *Persons) add(username string, key ed25519.PrivateKey) {
 func (p *Persons) ClientKey(ctx context.Context, username string) (ed25519.PrivateKey, error) {
 	switch g := chat.GuestOf(ctx); {
 	case g == nil:
+	case g.Kind == chat.GrantPhone && (g.Key == nil || g.Username != username):
+		return nil, host.ErrPhone
 	case g.Username == username:
 		return g.Key, nil
 	case !g.Owner:
@@ -87,8 +89,8 @@ func (p *Persons) ClientKey(ctx context.Context, username string) (ed25519.Priva
 
 // UsedKey returns the key of a name, if somebody has used the name here.
 func (p *Persons) UsedKey(ctx context.Context, username string) (ed25519.PrivateKey, bool) {
-	if g := chat.GuestOf(ctx); g != nil && g.Username == username {
-		return g.Key, true
+	if g := chat.GuestOf(ctx); g != nil && (g.Username == username || g.Kind == chat.GrantPhone) {
+		return g.Key, g.Username == username && g.Key != nil
 	}
 	p.Mu.Lock()
 	defer p.Mu.Unlock()

@@ -113,8 +113,16 @@ func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
 const MaxRooms = 256
 
 // FindOpen returns the room that ref names, as find does, unless it is an archive: nothing can be
-// written or changed there.
+// written or changed there. It refuses phones, which change nothing of a room.
 func (g *Registry) FindOpen(ctx context.Context, ref string) (*replica.Room, error) {
+	if host.PhoneOf(ctx) != nil {
+		return nil, host.ErrPhone
+	}
+	return g.FindToWrite(ctx, ref)
+}
+
+// FindToWrite is FindOpen for what phones may do, too.
+func (g *Registry) FindToWrite(ctx context.Context, ref string) (*replica.Room, error) {
 	r, err := g.Find(ctx, ref)
 	if err == nil && r.IsArchive() {
 		return nil, chat.Errorf(chat.CodeForbidden, "%s is an archive. Nobody can write or change anything there.", r.View().Meta.Name)

@@ -23,6 +23,7 @@ type lines struct {
 	*shared
 	keys        *keys
 	Authors     roomview.Authors
+	Phones      roomview.Phones
 	changedFrom string // the position from which on lines read otherwise than people were told
 	Wanted      map[ordering.KeyID]*Wanted
 	AskAt       time.Time // the earliest that members are asked for keys again
@@ -60,7 +61,9 @@ func (ls *lines) load(ctx context.Context) error {
 	}
 	known, err := ls.Host.Store.Authors(ctx, ls.ID)
 	ls.Authors = make(roomview.Authors)
-	ls.Authors.Take(known)
+	phones, _, others := roomview.Phones{}.With(known, nil, nil)
+	ls.Phones = phones
+	ls.Authors.Take(others)
 	ls.People.Remember(ls.ID, ls.Host.Device, known)
 	ls.census, ls.portraitsDue = -1, true
 	return err
@@ -69,7 +72,9 @@ func (ls *lines) load(ctx context.Context) error {
 // commit makes lines durable, notes their authors, and has people told of what changed. While
 // the room is being joined that may be anything: previews are removed.
 func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
-	w.Authors = ls.Authors.OnAllDevices(ls.Authors.News(w.Authors, ls.namesake))
+	phones, news, others := ls.Phones.With(w.Authors, ls.Authors, ls.namesake)
+	others = ls.Authors.OnAllDevices(ls.Authors.News(others, ls.namesake))
+	w.Authors = slices.Concat(others, news)
 	if err := ls.Host.Store.Commit(ctx, w); err != nil {
 		return err
 	}
@@ -82,21 +87,22 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	ls.changedFrom = chat.FirstOf(ls.changedFrom, from)
 	ls.notePortraits(w)
 	if len(w.Authors) > 0 {
-		ls.Authors.Take(w.Authors)
+		ls.Phones = phones
+		ls.Authors.Take(others)
 		ls.People.Remember(ls.ID, ls.Host.Device, w.Authors)
 		ls.census = -1
 	}
 	return nil
 }
 
-// namesake says whose name an author has taken. Those who write at this device were let in here.
+// namesake says whose name an author has taken. Those who write at this device were let in here, unless they are on phones.
 func (ls *lines) namesake(a storage.Author) storage.Namesake {
 	var together ordering.RoomID // whose people all come at once
 	if ls.meta.State == string(chat.Joining) {
 		together = ls.ID
 	}
 	of := ls.People.NamesakeOf(a.Person, a.Name, together)
-	if a.Device == ls.Host.Device || of == (ordering.PersonKey{}) {
+	if a.Device == ls.Host.Device && a.Marks&storage.AuthorPhone == 0 || of == (ordering.PersonKey{}) {
 		return storage.Namesake{}
 	}
 	return storage.Namesake{Of: of, Line: a.Namesake.Line, SeenMS: time.Now().UnixMilli()}

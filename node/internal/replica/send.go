@@ -7,6 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/ordering"
 )
@@ -44,7 +45,7 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 	var says []*Saying
 	for i := range messages {
 		m := &messages[i]
-		if !joined[m.Name] && !r.Knows(m.Key) { // a person that speaks has joined
+		if !joined[m.Name] && !r.Knows(m.Key) && host.PhoneOf(ctx) == nil { // a person that speaks has joined; a phone did so before
 			join := r.Person(m.Key, ordering.LineJoined, JoinedID(ctx), ordering.Payload{Name: m.Name})
 			join.Reply = func(ordering.Ref, bool, error) {} // the message's outcome is that of both
 			says = append(says, join)

@@ -41,40 +41,6 @@ func (vs *views) titles(members []dag.Member, nodes map[ordering.DeviceKey]strin
 	return titles
 }
 
-// nameOwners returns who has each name: persons of this node, those who were verified, administrators, then
-// others in the order in which they came. Nobody has it who took it from somebody known.
-func (vs *views) nameOwners(members []dag.Member) roomview.NameOwners {
-	const own, verified, administrator, other, taker = 0, 1, 2, 3, 4
-	kept, claims := make(roomview.NameOwners), make(map[string]int)
-	if me, ok := vs.People.Profile(); ok { // also where the person has not written yet
-		kept[naming.Outline(me.Name)], claims[naming.Outline(me.Name)] = me.Person, own
-	}
-	for _, m := range members {
-		for _, a := range vs.lines.Authors[m.Device] {
-			claim, keeper := other, a.Person
-			if _, mine := vs.People.KeyOf(a.Person); mine {
-				claim = own
-			} else if vs.People.IsVerified(vs.ctx, a.Person) {
-				claim = verified
-			} else if m.Admin > 0 && a.IsOwner() {
-				claim = administrator
-			} else if a.Namesake.SeenMS > 0 {
-				claim, keeper = taker, a.Namesake.Of // who may be in other rooms alone
-			}
-			outline := naming.Outline(a.Name)
-			if best, taken := claims[outline]; !taken || claim < best {
-				kept[outline], claims[outline] = keeper, claim
-			}
-		}
-	}
-	for _, m := range members { // nobody can take a name together with the digits behind it
-		for _, a := range vs.lines.Authors[m.Device] {
-			kept[naming.Outline(chat.Called(a.Name, roomview.DigitsOf(a.Person)))] = a.Person
-		}
-	}
-	return kept
-}
-
 // ShowTitles brings the titles up to date.
 func (vs *views) ShowTitles() error {
 	vs.census = -1

@@ -56,8 +56,7 @@ func (vs *views) show() {
 	sameMembers := old != nil && vs.census == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {
 		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
-		v.Firsts, v.Founder = old.Firsts, old.Founder
-		v.Pair = old.Pair
+		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
 	} else {
 		vs.showMembers(v)
 	}
@@ -128,7 +127,8 @@ func (vs *views) showMembers(v *roomview.View) {
 	vs.census = g.MembersVersion()
 	v.Members = g.Known()
 	v.Names = naming.OfMembers(v.Members, g.Have())
-	v.Authors, v.NameOwners = maps.Clone(vs.lines.Authors), vs.nameOwners(v.Members)
+	v.Authors, v.Phones = maps.Clone(vs.lines.Authors), vs.lines.Phones
+	v.NameOwners = v.WhoHasNames(vs.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
 	v.Titles = vs.titles(v.Members, v.Names, v.NameOwners)
 	v.Member = make(map[ordering.DeviceKey]bool)
@@ -137,7 +137,7 @@ func (vs *views) showMembers(v *roomview.View) {
 			v.Member[m.Device] = true
 		}
 	}
-	v.Firsts, v.Founder = v.FirstDevices(), g.Founder()
+	v.Firsts, v.Founder, v.Room.Phones = v.FirstDevices(), g.Founder(), v.CountPhones()
 	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
 	vs.presence.Plan(time.Now()) // new members are told what is known
 }
@@ -166,7 +166,7 @@ func (vs *views) showRoom(v *roomview.View) {
 	own, _ := vs.People.Profile()
 	v.Room = chat.Room{
 		ID: vs.ID.String(), Name: v.Meta.Name, Order: entrytext.OrderOf(v.Mode()),
-		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(),
+		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(), Phones: v.Room.Phones,
 		Members: len(v.Member) - len(v.Firsts), Online: v.Present() - v.OnlineTwice(), FinalIndex: v.Order.FinalIndex,
 		Readers: v.ReadersBut(own.Person), Typing: vs.presence.Writing(v.PersonOf), Settings: vs.settings, Merges: vs.separation.Merges, Rules: v.Rules,
 		Forked: v.TitlesOf(slices.DeleteFunc(slices.Clone(v.Order.Forks), func(o ordering.Origin) bool { return !v.Member[o.Device] })),

@@ -134,6 +134,13 @@ func DigitsOf(p ordering.PersonKey) string { return fmt.Sprintf("%x %x", p[:2], 
 
 // PersonOf is as the function of that name, with the tag that the person has in the room.
 func (v *View) PersonOf(p ordering.PersonKey, name string) chat.Person {
+	if phone := v.Phones.Find(p); phone != nil && phone.Name == name {
+		shown := phone.shown
+		if keeper, known := v.NameOwners[phone.outline]; known && keeper != p {
+			shown.Tag = DigitsOf(p)
+		}
+		return shown
+	}
 	shown := people.PersonOf(p, name)
 	shown.Tag = v.NameOwners.TagOf(p, shown.Name)
 	return shown
@@ -178,7 +185,9 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 			return ref == p.Called()
 		},
 		func(_ ordering.DeviceKey, a storage.Author) bool { return ref == a.Name },
-		func(d ordering.DeviceKey, _ storage.Author) bool { return ref == v.Names[d] || ref == v.Titles[d] },
+		func(d ordering.DeviceKey, a storage.Author) bool {
+			return a.Marks&storage.AuthorPhone == 0 && (ref == v.Names[d] || ref == v.Titles[d])
+		},
 	} {
 		if called = v.writers(match); len(called) > 0 {
 			break
@@ -208,6 +217,11 @@ func (v *View) writers(match func(ordering.DeviceKey, storage.Author) bool) map[
 			if match(d, a) {
 				found[a.Person] = a.Name
 			}
+		}
+	}
+	for _, p := range v.Phones.List {
+		if v.HasPhone(p) && match(p.Device, p.Author) {
+			found[p.Person] = p.Name
 		}
 	}
 	return found

@@ -24,6 +24,7 @@ type View struct {
 	Names      map[ordering.DeviceKey]string // node ids
 	Titles     map[ordering.DeviceKey]string // what people call the members
 	Authors    Authors
+	Phones     Phones // they are not among Authors
 	NameOwners NameOwners
 	Pair       Pairing
 	Unknown    bool // it comes from a linked device, and no genesis says yet whether it is private
@@ -51,6 +52,9 @@ type View struct {
 	Held       []core.Held                 // of this device's chains, what others hold
 	Readers    []Reader
 	Read       map[ReaderKey]uint64 // receipts that are known
+
+	PhoneReaders []chat.Reader // as phones see them: with the person of this node
+	PhoneTyping  []chat.Person // the same
 }
 
 // Mode is the order of the open epoch or, until the room's beginning is here, the
@@ -223,6 +227,9 @@ func (v *View) StillNeeded() bool {
 
 // ShownTo reports whether a call may know of the room.
 func (v *View) ShownTo(ctx context.Context) bool {
+	if g := host.PhoneOf(ctx); g != nil && g.Room != v.Room.ID {
+		return false
+	}
 	return v.Meta.State != StateLeft && (!v.KeptFromGuests() || host.MayKnow(ctx))
 }
 

@@ -43,6 +43,9 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *fileca
 
 // Status tells how the node is.
 func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
+	if host.PhoneOf(ctx) != nil {
+		return chat.Status{}, host.ErrPhone
+	}
 	s := chat.Status{
 		NodeID: rp.host.NodeID, PeerID: rp.host.PeerID(), Version: rp.version, Uptime: time.Since(rp.Started),
 		Addrs: rp.host.Net.Addrs(), Peers: rp.PeerList(), Refused: make(map[string]uint64), Disk: "ok", Relay: chat.Relaying(rp.host.Net.Relaying()),
@@ -184,6 +187,14 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 	for _, p := range rp.PeerList() {
 		states[p.PeerID] = p.State
 	}
+	phones := make(map[ordering.DeviceKey][]*roomview.Phone)
+	for _, p := range v.Phones.List {
+		for _, d := range p.Devices {
+			if !p.Removed() {
+				phones[d] = append(phones[d], p)
+			}
+		}
+	}
 	var list []chat.Member
 	for _, m := range v.Members {
 		if m.Former {
@@ -202,14 +213,12 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		if m.LetIn != (ordering.DeviceKey{}) {
 			c.LetInBy = v.TitleOf(m.LetIn)
 		}
+		c.People = slices.Grow(c.People, len(phones[m.Device]))
 		for _, a := range v.Authors[m.Device] {
-			p := v.PersonOf(a.Person, a.Name)
-			p.Bot, p.Owner, p.Verified = a.IsBot(), a.IsOwner(), rp.people.IsVerified(ctx, a.Person)
-			p.Blocked = rp.people.Blocks.Hides(ctx, a.Person)
-			if a.Namesake.SeenMS > 0 {
-				p.Namesake = rp.people.WarningOf(ctx, a)
-			}
-			c.People = append(c.People, p)
+			c.People = append(c.People, rp.personOf(ctx, v, &a))
+		}
+		for _, p := range phones[m.Device] {
+			c.People = append(c.People, rp.personOf(ctx, v, &p.Author))
 		}
 		c.State = cmp.Or(states[c.PeerID], chat.PeerJoined)
 		if v.Heard[m.Device] || c.State == chat.PeerSuspected && rp.host.Connections.SeemsOnline(m.Device) {
@@ -221,6 +230,17 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		list = append(list, c)
 	}
 	return list, nil
+}
+
+// personOf returns somebody who writes at a member.
+func (rp *Reporter) personOf(ctx context.Context, v *roomview.View, a *storage.Author) chat.Person {
+	p := v.PersonOf(a.Person, a.Name)
+	p.Bot, p.Owner, p.Verified = a.IsBot(), a.IsOwner(), rp.people.IsVerified(ctx, a.Person)
+	p.Blocked, p.Phone = rp.people.Blocks.Hides(ctx, a.Person), a.Marks&storage.AuthorPhone != 0
+	if a.Namesake.SeenMS > 0 {
+		p.Namesake = v.WarningOf(ctx, rp.people, *a)
+	}
+	return p
 }
 
 // links lists who is connected to whom: this node's own connections, and those

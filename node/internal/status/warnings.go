@@ -109,18 +109,26 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 
 // takenNames lists who has of late taken the name of somebody known here, and who that of a person of this node.
 func (rp *Reporter) takenNames(ctx context.Context, v *roomview.View) (names, ours []string) {
+	look := func(a storage.Author) {
+		if time.Since(time.UnixMilli(a.Namesake.SeenMS)) >= nameFor {
+			return
+		}
+		who := v.PersonOf(a.Person, a.Name)
+		switch rp.people.WarningOf(ctx, a) {
+		case chat.NamesakeOwn:
+			ours = append(ours, who.Called())
+		case chat.NamesakeKnown, chat.NamesakeVerified:
+			names = append(names, who.Called())
+		}
+	}
 	for d := range v.Member {
 		for _, a := range v.Authors[d] {
-			if time.Since(time.UnixMilli(a.Namesake.SeenMS)) >= nameFor {
-				continue
-			}
-			who := v.PersonOf(a.Person, a.Name)
-			switch rp.people.WarningOf(ctx, a) {
-			case chat.NamesakeOwn:
-				ours = append(ours, who.Called())
-			case chat.NamesakeKnown, chat.NamesakeVerified:
-				names = append(names, who.Called())
-			}
+			look(a)
+		}
+	}
+	for _, p := range v.Phones.List {
+		if v.HasPhone(p) {
+			look(p.Author)
 		}
 	}
 	slices.Sort(names)

@@ -1,0 +1,340 @@
+package phones
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base32"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Limits of addresses.
+const (
+	MaxAddresses = 64               // of a node
+	roomSecret   = 16               // characters of the secret of a room's address
+	ticketLasts  = 10 * time.Minute // in which a browser may come by a local address
+	maxTickets   = 16
+	listenAgain  = 5 * time.Second // while another program has the port
+)
+
+type secretHash = ordering.Hash
+
+func hashOf(secret string) secretHash { return sha256.Sum256([]byte(secret)) }
+
+// address is a chat.PhoneAddress. The settings keep its exported fields.
+type address struct {
+	ID      string
+	Secret  string
+	Room    ordering.RoomID // zero with Mine
+	Mine    bool
+	Local   bool
+	Made    time.Time
+	Expires time.Time // zero: never
+
+	hash     secretHash
+	visitors map[ordering.PersonKey]*visitor
+	tickets  []time.Time // of a local address: until when one browser may come, for each that may
+}
+
+// visitor is somebody who came by an address. The settings keep Came.
+type visitor struct {
+	Came time.Time
+
+	kept   bool // on the disk: the person was let in
+	visits int  // that are open, or wait
+	online int  // that are open
+}
+
+func (a *address) expired(now time.Time) bool { return !a.Expires.IsZero() && !now.Before(a.Expires) }
+
+func (a *address) visitorsKey() string { return host.SettingVisitor + a.ID + "/" }
+
+func (a *address) visitorKey(p ordering.PersonKey) string {
+	return a.visitorsKey() + hex.EncodeToString(p[:])
+}
+
+func (s *Service) loadAddresses(ctx context.Context) error {
+	kept, err := s.host.Store.Settings(ctx, host.SettingAddress)
+	if err != nil {
+		return err
+	}
+	for _, text := range kept {
+		a := &address{visitors: make(map[ordering.PersonKey]*visitor)}
+		if err := json.Unmarshal(text, a); err != nil {
+			return err
+		}
+		a.hash = hashOf(a.Secret)
+		visitors, err := s.host.Store.Settings(ctx, a.visitorsKey())
+		if err != nil {
+			return err
+		}
+		for key, text := range visitors {
+			x := &visitor{kept: true}
+			person, _ := hex.DecodeString(strings.TrimPrefix(key, a.visitorsKey()))
+			if len(person) == ordering.PersonSize && json.Unmarshal(text, x) == nil {
+				a.visitors[ordering.PersonKey(person)] = x
+			}
+		}
+		s.addresses = append(s.addresses, a)
+	}
+	slices.SortFunc(s.addresses, func(a, b *address) int { return a.Made.Compare(b.Made) })
+	return nil
+}
+
+var errGuest = chat.Errorf(chat.CodeForbidden, "Only the person who runs this node can do that.")
+
+// Open is chat.Phones.OpenPhones.
+func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
+	want, err := s.draft(ctx, o)
+	if err != nil {
+		return chat.PhoneAddress{}, err
+	}
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	defer s.host.Notify(chat.Changes{Node: true})
+	s.tidy(ctx)
+	a := want
+	for _, old := range s.addresses {
+		if o.Expires == 0 && old.Room == want.Room && old.Local == want.Local {
+			a = old
+		}
+	}
+	if a == want {
+		err = s.add(ctx, a)
+	} else {
+		err = s.place.listen(ctx, s.host.Store, s.Listener, s.addresses, false)
+	}
+	if err != nil {
+		s.tidy(ctx) // releases what was bound in vain
+		return chat.PhoneAddress{}, err
+	}
+	bases := s.place.bases()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if a.Local {
+		a.tickets = append(a.tickets[max(0, len(a.tickets)+1-maxTickets):], time.Now().Add(ticketLasts))
+	}
+	return s.shown(a, bases), nil
+}
+
+// draft returns a new address for what a caller asks, if that is allowed.
+func (s *Service) draft(ctx context.Context, o chat.PhoneOptions) (*address, error) {
+	switch {
+	case !host.MayKnow(ctx):
+		return nil, errGuest
+	case o.Mine == (o.Room != ""), o.Local && !o.Mine:
+		return nil, chat.Errorf(chat.CodeInvalid, "An address opens either one room or all of your own.")
+	}
+	var id [6]byte
+	rand.Read(id[:])
+	a := &address{
+		ID: hex.EncodeToString(id[:]), Secret: strings.ToLower(rand.Text()), Mine: o.Mine, Local: o.Local, Made: time.Now(),
+		visitors: make(map[ordering.PersonKey]*visitor),
+	}
+	if !o.Mine {
+		r, err := s.rooms.FindOpen(ctx, o.Room)
+		if err != nil {
+			return nil, err
+		}
+		switch v := r.View(); {
+		case v.Private():
+			return nil, roomview.OnlyInGroups(v, "invite people")
+		case !v.Inside():
+			return nil, r.WhyClosed(ctx)
+		case !v.Room.MayInvite():
+			return nil, v.MayInvite()
+		}
+		a.Room, a.Secret, o.Expires = r.ID, a.Secret[:roomSecret], cmp.Or(o.Expires, chat.InviteLife)
+	}
+	if a.hash = hashOf(a.Secret); o.Expires > 0 {
+		a.Expires = time.UnixMilli(a.Made.Add(o.Expires).UnixMilli())
+	}
+	return a, nil
+}
+
+// add listens for a new address and keeps it. changing is held.
+func (s *Service) add(ctx context.Context, a *address) error {
+	if len(s.addresses) >= MaxAddresses {
+		return chat.Errorf(chat.CodeBusy, "This node has %d addresses for phones already.", MaxAddresses).WithHint("Revoke those that nobody needs.")
+	}
+	all := append(slices.Clone(s.addresses), a)
+	text, err := json.Marshal(a)
+	if err == nil {
+		err = s.place.listen(ctx, s.host.Store, s.Listener, all, len(all) == 1)
+	}
+	if err == nil {
+		err = s.host.Store.Put(context.WithoutCancel(ctx), host.SettingAddress+a.ID, text)
+	}
+	if err == nil {
+		s.mu.Lock()
+		s.addresses = all
+		s.mu.Unlock()
+	}
+	return err
+}
+
+// Revoke is chat.Phones.RevokePhones.
+func (s *Service) Revoke(ctx context.Context, id string) error {
+	if !host.MayKnow(ctx) {
+		return errGuest
+	}
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	s.tidy(ctx)
+	i := slices.IndexFunc(s.addresses, func(a *address) bool { return a.ID == id })
+	if i < 0 {
+		return chat.Errorf(chat.CodeNotFound, "There is no address %q for phones.", id).WithHint("`tertulia phones list` lists them.")
+	}
+	a := s.addresses[i]
+	if err := s.erase(ctx, a); err != nil {
+		return err
+	}
+	s.forget(a)
+	s.tidy(ctx)
+	return nil
+}
+
+// erase takes an address and its visitors off the disk.
+func (s *Service) erase(ctx context.Context, a *address) error {
+	gone := map[string][]byte{host.SettingAddress + a.ID: nil}
+	s.mu.Lock()
+	for p := range a.visitors {
+		gone[a.visitorKey(p)] = nil
+	}
+	s.mu.Unlock()
+	return s.host.Store.Commit(context.WithoutCancel(ctx), &storage.Write{Put: gone})
+}
+
+// forget ends an address and its visits. changing is held.
+func (s *Service) forget(a *address) {
+	s.mu.Lock()
+	s.addresses = slices.DeleteFunc(slices.Clone(s.addresses), func(other *address) bool { return other == a })
+	s.endVisits(time.Now())
+	s.mu.Unlock()
+	s.host.Notify(chat.Changes{Node: true})
+}
+
+// tidy drops the addresses that have ended, and listens for the others. It returns when to do so again, or zero.
+// changing is held.
+func (s *Service) tidy(ctx context.Context) (next time.Time) {
+	now := time.Now()
+	for _, a := range s.addresses {
+		if !s.hasEnded(a, now) {
+			next = earlier(next, a.Expires)
+			continue
+		}
+		if err := s.erase(ctx, a); err != nil { // the next start finds that it has ended
+			s.host.Log.Warn("could not erase an address for phones", "err", err)
+		}
+		s.forget(a)
+	}
+	err := s.Listener.listenOn(s.place.toBind(s.addresses))
+	if err != nil && !s.place.failing {
+		s.host.Log.Warn("cannot listen for phones; trying again", "err", errors.Unwrap(err), "port", s.place.port.Load())
+	}
+	if s.place.failing = err != nil; err != nil {
+		next = earlier(next, now.Add(listenAgain))
+	}
+	return next
+}
+
+// hasEnded reports whether an address will never open again. A room that is fetched anew keeps its addresses.
+func (s *Service) hasEnded(a *address, now time.Time) bool {
+	if a.Mine || a.expired(now) {
+		return a.expired(now)
+	}
+	r := s.rooms.Room(a.Room)
+	if r == nil {
+		return true
+	}
+	v := r.View()
+	return v.Removed || v.Room.State != chat.Joining && (!v.Inside() || !v.Room.MayInvite())
+}
+
+// Addresses is chat.Phones.PhoneAddresses.
+func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err error) {
+	if !host.MayKnow(ctx) {
+		return nil, errGuest
+	}
+	s.mu.Lock()
+	valid := slices.DeleteFunc(slices.Clone(s.addresses), func(a *address) bool { return s.hasEnded(a, time.Now()) })
+	s.mu.Unlock()
+	if len(valid) == 0 {
+		return nil, nil
+	}
+	bases := s.place.bases()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, a := range valid {
+		list = append(list, s.shown(a, bases))
+	}
+	return list, nil
+}
+
+// keyName returns the beginning of this node's codes.
+func (s *Service) keyName() (name [10]byte) {
+	sum := sha256.Sum256(s.Key.PublicKey().Bytes())
+	copy(name[:], sum[:])
+	return name
+}
+
+func spell(name [10]byte) string { return strings.ToLower(base32.StdEncoding.EncodeToString(name[:])) }
+
+// shown returns an address as people see it. mu is held.
+func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
+	c := chat.PhoneAddress{ID: a.ID, Mine: a.Mine, Local: a.Local, Expires: a.Expires, Installers: s.folder}
+	if a.Local {
+		bases = []string{s.place.urlAt(loopback)}
+	}
+	for i, base := range bases {
+		if url := base + "/#" + spell(s.keyName()) + a.Secret; i == 0 {
+			c.URL = url
+		} else {
+			c.Others = append(c.Others, url)
+		}
+	}
+	var v *roomview.View
+	if r := s.rooms.Room(a.Room); r != nil {
+		v = r.View()
+		c.Room, c.RoomID = v.Meta.Name, v.Room.ID
+	}
+	for _, p := range slices.SortedFunc(maps.Keys(a.visitors), func(p, q ordering.PersonKey) int {
+		if order := a.visitors[p].Came.Compare(a.visitors[q].Came); order != 0 {
+			return order
+		}
+		return slices.Compare(p[:], q[:])
+	}) {
+		x := a.visitors[p]
+		one := chat.Visitor{Came: x.Came, Online: x.online > 0}
+		if v == nil {
+			one.Person = s.browser(p)
+		} else if phone := v.Phones.Find(p); phone != nil && !phone.Removed() {
+			one.Person = v.PersonOf(p, phone.Name)
+		} else {
+			continue
+		}
+		c.People = append(c.People, one)
+	}
+	return c
+}
+
+// browser returns the node's person in one browser.
+func (s *Service) browser(key ordering.PersonKey) chat.Person {
+	p := people.PersonOf(key, "")
+	p.Name = s.people.Chosen()
+	return p
+}

@@ -1,0 +1,88 @@
+package phones
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+)
+
+// maxInstallers is how many files are offered.
+const maxInstallers = 64
+
+// endings are those of the packages that install Tertulia.
+var endings = []string{".deb", ".rpm", ".exe", ".dmg", ".zip", ".tar.gz"}
+
+// OfferInstallers is chat.Phones.OfferInstallers.
+func (s *Service) OfferInstallers(ctx context.Context, folder string) (names []string, err error) {
+	if chat.GuestOf(ctx) != nil {
+		return nil, errGuest
+	}
+	var kept []byte
+	if folder != "" {
+		if folder, err = filepath.Abs(folder); err != nil {
+			return nil, err
+		}
+		found, err := installersIn(folder)
+		if err != nil {
+			return nil, chat.Errorf(chat.CodeInvalid, "The folder %s cannot be read.", folder).WithCause(err)
+		}
+		for _, i := range found {
+			names = append(names, i.Name)
+		}
+		kept = []byte(folder)
+	}
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	if err := s.host.Store.Put(ctx, host.SettingInstallers, kept); err != nil {
+		return nil, err
+	}
+	s.mu.Lock()
+	s.folder = folder
+	s.mu.Unlock()
+	s.host.Notify(chat.Changes{Node: true})
+	return names, nil
+}
+
+// Installers returns those that are in the offered folder now, by name.
+func (s *Service) Installers() []chat.Installer {
+	s.mu.Lock()
+	folder := s.folder
+	s.mu.Unlock()
+	if folder == "" {
+		return nil
+	}
+	found, _ := installersIn(folder) // a folder that is gone has none
+	return found
+}
+
+func installersIn(folder string) (found []chat.Installer, err error) {
+	files, err := os.ReadDir(folder)
+	for _, f := range files {
+		if !isPackage(f.Name()) || len(found) == maxInstallers {
+			continue
+		}
+		if info, err := f.Info(); err == nil && info.Mode().IsRegular() {
+			found = append(found, chat.Installer{Name: f.Name(), Path: filepath.Join(folder, f.Name()), Size: info.Size()})
+		}
+	}
+	return found, err
+}
+
+// isPackage reports whether a file is named as a package of the program is. Exports and backups, which people may
+// also have named after the program, are none.
+func isPackage(name string) bool {
+	name = strings.ToLower(name)
+	has := func(word string) bool { return strings.Contains(name, word) }
+	switch {
+	case !strings.HasPrefix(name, "tertulia"), !slices.ContainsFunc(endings, func(e string) bool { return strings.HasSuffix(name, e) }):
+		return false
+	case strings.HasSuffix(name, ".zip"), strings.HasSuffix(name, ".tar.gz"):
+		return slices.ContainsFunc([]string{"linux", "macos", "windows"}, has)
+	}
+	return true
+}

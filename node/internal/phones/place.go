@@ -1,0 +1,142 @@
+package phones
+
+import (
+	"cmp"
+	"context"
+	"math/rand/v2"
+	"net"
+	"net/netip"
+	"net/url"
+	"strconv"
+	"strings"
+	"sync/atomic"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/p2p"
+	"tertulia/storage"
+)
+
+// The page's port is drawn from these. They lie below those that systems give to connections.
+const (
+	lowestPort  = 20_000
+	highestPort = 32_767
+	portTries   = 100
+)
+
+const loopback = "127.0.0.1"
+
+// place is where the page is served.
+type place struct {
+	scheme string
+	public string // the URL that the owner has named, without a slash at its end, or ""
+	host   string // the one to listen on; "" for all interfaces
+	fixed  bool   // the owner has named the port
+	port   atomic.Uint32
+
+	failing bool // the port is taken, and the log says so; guarded by Service.changing
+}
+
+func (p *place) load(ctx context.Context, store *storage.Store, cfg Config) error {
+	if p.scheme = "http"; cfg.TLS {
+		p.scheme = "https"
+	}
+	if p.public = strings.TrimRight(cfg.URL, "/"); cfg.URL != "" && !isBase(p.public) {
+		return chat.Errorf(chat.CodeInvalid, "%q cannot be the address of the page.", cfg.URL).WithHint("Write it as https://chat.example.org.")
+	}
+	name, digits, err := net.SplitHostPort(cmp.Or(cfg.Listen, ":"))
+	port, bad := strconv.ParseUint(cmp.Or(digits, "0"), 10, 16)
+	if err != nil || bad != nil {
+		return chat.Errorf(chat.CodeInvalid, "The page cannot be served at %q.", cfg.Listen).WithHint("Write it as 192.168.1.7:8080, or as :8080 for all networks.")
+	}
+	switch ip, _ := netip.ParseAddr(name); {
+	case name == "localhost":
+		p.host = loopback
+	case !ip.IsUnspecified():
+		p.host = name
+	}
+	if p.fixed = port != 0; !p.fixed {
+		kept, err := store.Get(ctx, host.SettingPagePort)
+		if err != nil {
+			return err
+		}
+		port, _ = strconv.ParseUint(string(kept), 10, 16) // 0: there is none yet
+	}
+	p.port.Store(uint32(port))
+	return nil
+}
+
+// maxBase is the most bytes of the URL under which a page is served.
+const maxBase = 256
+
+// isBase reports whether a page can be served under a URL.
+func isBase(text string) bool {
+	u, err := url.Parse(text)
+	return err == nil && len(text) <= maxBase && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil &&
+		!strings.ContainsAny(text, "?# ;,'\"\\")
+}
+
+func drawPort() uint32 { return lowestPort + rand.Uint32N(highestPort-lowestPort+1) }
+
+func (p *place) at(host string) string {
+	return net.JoinHostPort(host, strconv.Itoa(int(p.port.Load())))
+}
+
+// toBind returns where to listen for some addresses.
+func (p *place) toBind(addresses []*address) []string {
+	local, far := false, false
+	for _, a := range addresses {
+		local, far = local || a.Local, far || !a.Local
+	}
+	var addrs []string
+	if far {
+		addrs = append(addrs, p.at(p.host))
+	}
+	if local && (!far || p.host != "" && p.host != loopback) {
+		addrs = append(addrs, p.at(loopback))
+	}
+	return addrs
+}
+
+// named returns the URL of the page if it does not follow from the computer's networks, else "".
+func (p *place) named() string {
+	if p.public == "" && p.host != "" {
+		return p.urlAt(p.host)
+	}
+	return p.public
+}
+
+func (p *place) urlAt(host string) string { return p.scheme + "://" + p.at(host) }
+
+// bases returns the URLs under which phones reach the page now, the best first.
+func (p *place) bases() (urls []string) {
+	if named := p.named(); named != "" {
+		return []string{named}
+	}
+	for _, ip := range p2p.PhoneIPs() {
+		urls = append(urls, p.urlAt(ip.String()))
+	}
+	return urls
+}
+
+// listen binds what some addresses need. While nobody knows the port, another one may take its place.
+func (p *place) listen(ctx context.Context, store *storage.Store, l *Listener, addresses []*address, unknown bool) error {
+	kept := p.port.Load()
+	p.port.Store(cmp.Or(kept, drawPort()))
+	err := l.listenOn(p.toBind(addresses))
+	for try := 1; err != nil && unknown && !p.fixed && try < portTries; try++ {
+		p.port.Store(drawPort())
+		err = l.listenOn(p.toBind(addresses))
+	}
+	if err != nil {
+		p.port.Store(cmp.Or(kept, p.port.Load()))
+		err = chat.Errorf(chat.CodeUnreachable, "The node cannot listen for phones on %s.", p.toBind(addresses)[0]).WithCause(err).
+			WithHint("Another program may have the port, or the address is not this machine's.")
+	} else if p.port.Load() != kept {
+		err = store.Put(ctx, host.SettingPagePort, []byte(strconv.Itoa(int(p.port.Load()))))
+	}
+	if err != nil {
+		p.port.Store(kept)
+	}
+	return err
+}

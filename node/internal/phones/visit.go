@@ -1,0 +1,300 @@
+package phones
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"encoding/json"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/google/uuid"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+)
+
+// maxJoining is how many people's lines are on their way at once, so that the room has time for its members.
+const maxJoining = 256
+
+// The errors that end a visit, or keep it from beginning.
+var (
+	errExpired = chat.Errorf(chat.CodeExpired, "This address is not valid any more.").WithHint("Ask for a new code.")
+	errRemoved = chat.Errorf(chat.CodeForbidden, "You were removed from this room.")
+	errFull    = chat.Errorf(chat.CodeBusy, "This room has as many people on phones as it can have.")
+)
+
+// room is what this node has of one room's phones.
+type room struct {
+	here    map[ordering.PersonKey]int // open visits
+	removed int                        // people who were removed when the visits were last looked at
+}
+
+// roomOf returns the state of a room. mu is held.
+func (s *Service) roomOf(id ordering.RoomID) *room {
+	if s.served[id] == nil {
+		s.served[id] = &room{here: make(map[ordering.PersonKey]int)}
+	}
+	return s.served[id]
+}
+
+// visit is a page that is in, or on its way.
+type visit struct {
+	secret  secretHash
+	address *address // under which the person is listed
+	visitor *visitor
+	person  ordering.PersonKey
+	end     context.CancelCauseFunc
+	online  bool
+}
+
+// opens returns the address that a secret opens, or nil. mu is held.
+func (s *Service) opens(secret secretHash, now time.Time) *address {
+	for _, a := range s.addresses {
+		if a.hash == secret && !s.hasEnded(a, now) {
+			return a
+		}
+	}
+	return nil
+}
+
+// Door tells a page what its secret opens.
+func (s *Service) Door(secret string, local bool) (chat.Door, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	a := s.opens(hashOf(secret), time.Now())
+	if a == nil || a.Local && !local {
+		return chat.Door{}, errExpired
+	}
+	return s.doorOf(a), nil
+}
+
+func (s *Service) doorOf(a *address) chat.Door {
+	if r := s.rooms.Room(a.Room); r != nil {
+		v := r.View()
+		return chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(s.host.Device)}
+	}
+	name := s.people.Chosen()
+	return chat.Door{Host: cmp.Or(name, s.host.NodeID), Mine: a.Mine, Name: name}
+}
+
+// Visit lets a page in. It returns when the room has the person's line, and calls waiting until then, if an
+// administrator has to answer first.
+func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error) {
+	key := ed25519.NewKeyFromSeed(pass.Seed[:])
+	ended, end := context.WithCancelCause(ctx)
+	x := &visit{secret: hashOf(pass.Secret), person: people.PersonKey(key), end: end}
+	r, name, err := s.arrive(x, pass)
+	if err != nil {
+		end(err)
+		return chat.Visit{}, err
+	}
+	leave := sync.OnceFunc(func() { s.leave(x) })
+	context.AfterFunc(ended, leave)
+	switch {
+	case r != nil:
+		err = s.present(ended, r, key, name)
+	case name != "":
+		err = s.setName(ended, name)
+	}
+	if err == nil {
+		err = s.enter(ended, x)
+	}
+	if err != nil {
+		end(err)
+		leave()
+		return chat.Visit{}, context.Cause(ended)
+	}
+	in := chat.Visit{Door: s.doorOf(x.address), Person: s.browser(x.person), Ended: ended}
+	if r != nil {
+		in.Person = r.View().PersonOf(x.person, name)
+		in.Guest = &chat.Guest{Key: key, Grant: chat.Grant{ID: x.address.ID, Kind: chat.GrantPhone, Username: name, Room: r.ID.String()}}
+	}
+	return in, nil
+}
+
+// arrive gives a visit its place. It returns the room and the person's name there; for the node's own person,
+// nil and the name that is still to be chosen.
+func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := time.Now()
+	a := s.opens(x.secret, now)
+	if a == nil || a.Local && !pass.Local {
+		return nil, "", errExpired
+	}
+	switch r = s.rooms.Room(a.Room); {
+	case r != nil:
+		name, err = s.nameIn(r.View(), x.person, pass.Name)
+	case !a.Mine: // the room was deleted just now
+		err = errExpired
+	case s.people.Chosen() == "":
+		name, err = naming.Clean("Your name", pass.Name)
+	}
+	if err != nil {
+		return nil, "", err
+	}
+	x.address, x.visitor = a, a.visitors[x.person]
+	a.tickets = slices.DeleteFunc(a.tickets, now.After)
+	switch {
+	case x.visitor != nil:
+	case a.Local && len(a.tickets) == 0:
+		return nil, "", errExpired
+	case len(a.visitors) >= chat.MaxPhonePeople:
+		return nil, "", chat.Errorf(chat.CodeBusy, "%d people have come by this address already.", chat.MaxPhonePeople).WithHint("Ask for a new code.")
+	default:
+		x.visitor = &visitor{Came: now}
+		a.visitors[x.person] = x.visitor
+	}
+	if len(a.tickets) > 0 { // also a known browser takes one: the address is visible in the list of processes
+		a.tickets = a.tickets[1:]
+	}
+	x.visitor.visits++
+	if s.visits[x.secret] == nil {
+		s.visits[x.secret] = make(map[*visit]bool)
+	}
+	s.visits[x.secret][x] = true
+	return r, name, nil
+}
+
+// nameIn returns the name under which a person may come into a room.
+func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted string) (string, error) {
+	_, own := s.people.KeyOf(person)
+	switch known := v.Phones.Find(person); {
+	case !v.Inside():
+		return "", chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).WithHint("Wait until its history is here.")
+	case known != nil && known.Removed():
+		return "", errRemoved
+	case known != nil && wanted == "":
+		return known.Name, nil
+	case own:
+		return "", chat.Errorf(chat.CodeInvalid, "%s writes on this node.", wanted)
+	case known == nil && !v.Phones.HasPlace(s.host.Device):
+		return "", errFull
+	}
+	return naming.Clean("Your name", wanted)
+}
+
+// present writes that a person has joined or has another name, unless the room knows.
+func (s *Service) present(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, name string) error {
+	person := people.PersonKey(key)
+	if known := r.View().Phones.Find(person); known != nil && known.Name == name {
+		return nil
+	}
+	select {
+	case s.joining <- struct{}{}:
+		defer func() { <-s.joining }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	// The first id is the same at all members, so the line is shown once. The second is for a line that an earlier
+	// version has stored, which knew no phones.
+	for _, id := range []string{entrytext.ClientPhone, entrytext.ClientPhone + "/" + s.host.Origin().Tag()} {
+		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasPlace(s.host.Device) {
+			err := say(ctx, r, r.Person(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
+			if err != nil && chat.CodeOf(err) != chat.CodeConflict { // else another page of the person was first
+				return err
+			}
+		}
+	}
+	switch known := r.View().Phones.Find(person); {
+	case known == nil:
+		return errFull
+	case known.Name != name:
+		return say(ctx, r, r.Person(key, ordering.LineRenamed, uuid.NewString(), ordering.Payload{Name: name, Text: known.Name}))
+	}
+	return nil
+}
+
+// say returns when an entry is durable, and the room's view tells of it.
+func say(ctx context.Context, r *replica.Room, entry *replica.Saying) error {
+	said := r.SayAndWait(ctx, entry)
+	_, err := replica.Inspect(ctx, r, func(*core.Core) bool { return true }) // a view is published before the next call is taken
+	return cmp.Or(said, err)
+}
+
+// enter keeps a visitor on the disk, and counts the visit as open.
+func (s *Service) enter(ended context.Context, x *visit) error {
+	s.mu.Lock()
+	kept := x.visitor.kept
+	text, err := json.Marshal(x.visitor)
+	s.mu.Unlock()
+	if key := x.address.visitorKey(x.person); !kept && err == nil {
+		err = s.host.Store.Put(context.WithoutCancel(ended), key, text) // those who come together share one commit
+		s.mu.Lock()
+		gone := !slices.Contains(s.addresses, x.address)
+		if err == nil && x.address.visitors[x.person] == nil { // the page has left meanwhile
+			x.address.visitors[x.person] = x.visitor
+		}
+		x.visitor.kept = x.visitor.kept || err == nil
+		s.mu.Unlock()
+		if gone {
+			err = cmp.Or(err, s.host.Store.Put(context.WithoutCancel(ended), key, nil))
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err = cmp.Or(err, ended.Err()); err == nil {
+		x.online = true
+		s.count(x, +1)
+	}
+	return err
+}
+
+// leave forgets a visit that has ended.
+func (s *Service) leave(x *visit) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if delete(s.visits[x.secret], x); len(s.visits[x.secret]) == 0 {
+		delete(s.visits, x.secret)
+	}
+	if x.visitor.visits--; x.visitor.visits == 0 && !x.visitor.kept {
+		delete(x.address.visitors, x.person)
+	}
+	if x.online {
+		s.count(x, -1)
+	}
+}
+
+// count notes that a page was opened or closed. mu is held.
+func (s *Service) count(x *visit, by int) {
+	x.visitor.online += by
+	changed := chat.Changes{Node: true}
+	if !x.address.Mine {
+		here := s.roomOf(x.address.Room).here
+		if here[x.person] += by; here[x.person] == 0 {
+			delete(here, x.person)
+		}
+		changed.Rooms = map[string]string{x.address.Room.String(): ""}
+	}
+	s.host.Notify(changed)
+}
+
+// endVisits ends those whose secret opens nothing any more. mu is held.
+func (s *Service) endVisits(now time.Time) {
+	for secret, visits := range s.visits {
+		if s.opens(secret, now) != nil {
+			continue
+		}
+		for x := range visits {
+			x.end(errExpired)
+		}
+	}
+}
+
+// Complete adds to a room what its view does not know of phones.
+func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if rm := s.served[id]; rm != nil {
+		c.PhonesHere = len(rm.here)
+		c.Phones = max(c.Phones, c.PhonesHere)
+	}
+}
