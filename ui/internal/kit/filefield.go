@@ -27,7 +27,19 @@ func AskFile(win fyne.Window, chosen func(path string)) {
 			chosen(file.URI().Path())
 		}
 	}, win)
-	c := win.Canvas()
+	showChooser(win.Canvas(), d)
+}
+
+// AskFolder lets a person choose a folder.
+func AskFolder(win fyne.Window, chosen func(path string)) {
+	showChooser(win.Canvas(), dialog.NewFolderOpen(func(folder fyne.ListableURI, err error) {
+		if err == nil && folder != nil {
+			chosen(folder.Path())
+		}
+	}, win))
+}
+
+func showChooser(c fyne.Canvas, d *dialog.FileDialog) {
 	below := c.OnTypedKey() // a sheet there must not get Enter
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		if e.Name == fyne.KeyEscape {

@@ -32,11 +32,14 @@ func NewQRPicture() *QrPicture {
 
 // Set shows a link, or nothing for ""; false when it is too long for a code.
 // Links mean the same in capitals, and those take a third less room.
-func (p *QrPicture) Set(link string) bool {
+func (p *QrPicture) Set(link string) bool { return p.SetExact(strings.ToUpper(link)) }
+
+// SetExact is Set for a web address, whose capitals matter.
+func (p *QrPicture) SetExact(link string) bool {
 	p.code = nil
 	var err error
 	if link != "" {
-		p.code, err = qr.Encode(strings.ToUpper(link), qr.L)
+		p.code, err = qr.Encode(link, qr.L)
 	}
 	p.Raster.Refresh()
 	return err == nil

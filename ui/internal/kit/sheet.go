@@ -73,9 +73,10 @@ func (s *Sheet) Show() {
 	s.Canvas.Focus(s.First)
 }
 
-// Fit gives the sheet the height that its body wants now, or what the window has.
+// Fit gives the sheet the height that its body wants now, or what the window has. The body stays scrolled as it is.
 func (s *Sheet) Fit() {
 	const least, air = 100, 16 // of the body, and around the sheet
+	at := s.scroll.Offset
 	s.Content.Resize(fyne.NewSize(s.width, 0))
 	s.body.Resize(fyne.NewSize(s.width, 0)) // text wraps only where it has a width
 	high := s.body.MinSize().Height
@@ -84,6 +85,8 @@ func (s *Sheet) Fit() {
 	s.scroll.SetMinSize(fyne.NewSize(s.width, min(high, max(s.Canvas.Size().Height-air-rest, least))))
 	size := s.Popup.MinSize()
 	s.Popup.Resize(size)
+	s.body.Resize(fyne.NewSize(s.width, high))
+	s.scroll.ScrollToOffset(at)
 	if s.Popup.Visible() { // else it is put in the middle when it comes
 		s.Popup.Move(fyne.NewPos((s.Canvas.Size().Width-size.Width)/2, (s.Canvas.Size().Height-size.Height)/2))
 	}

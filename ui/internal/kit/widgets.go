@@ -392,6 +392,12 @@ var NetworkIcon = theme.NewThemedResource(fyne.NewStaticResource("network.svg", 
 		`M9.8 7.2l1.6 0.8l-4.3 8.6l-1.6-0.8z M14.2 7.2l-1.6 0.8l4.3 8.6l1.6-0.8z M7 17.7h10v1.8h-10z`+
 		`"/></svg>`)))
 
+// PhoneIcon is a mobile phone.
+var PhoneIcon = theme.NewThemedResource(fyne.NewStaticResource("phone.svg", []byte(
+	`<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24" viewBox="0 0 24 24"><path fill="#000000" d="`+
+		`M8 2h8a2 2 0 0 1 2 2v16a2 2 0 0 1-2 2h-8a2 2 0 0 1-2-2v-16a2 2 0 0 1 2-2z M8 5v13h8v-13z`+
+		`"/></svg>`)))
+
 // SetVisible shows or hides o. It does nothing if o is so already.
 func SetVisible(o fyne.CanvasObject, visible bool) {
 	switch {

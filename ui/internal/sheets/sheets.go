@@ -66,6 +66,31 @@ func (d *Host) WatchMembers(s *kit.Sheet, look func()) {
 	d.followers = append(d.followers, follower{s, look})
 }
 
+// Follow hands over what read returns whenever members may have changed, until the sheet s is closed. One read runs
+// at a time, so a crowd that joins fills no queue. The result asks for another read.
+func Follow[T any](d *Host, s *kit.Sheet, read func(context.Context) (T, error), use func(T)) (look func()) {
+	var reading, again bool
+	look = func() {
+		if again = reading; reading {
+			return
+		}
+		reading = true
+		present.Fetch(d.Calls, read, func(got T, err error) {
+			if reading = false; !s.Popup.Visible() {
+				return
+			}
+			if err == nil { // an error is told by what the person does next
+				use(got)
+			}
+			if again {
+				look()
+			}
+		})
+	}
+	d.WatchMembers(s, look)
+	return look
+}
+
 // Enter opens the room that call returns.
 func (d *Host) Enter(call func(context.Context) (chat.Room, error), done func(error)) {
 	present.Fetch(d.Calls, call, func(room chat.Room, err error) {
