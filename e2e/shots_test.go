@@ -17,6 +17,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
 // Pictures of the real window: make shots. They are for people to look at, so
@@ -436,6 +438,18 @@ func (s *studio) talk(t *testing.T, d dress, forms ...form) {
 	w.close()
 }
 
+// phones shows the code for phones from the open invite, and that for one's own phone.
+func (w *window) phones(lang locale.Language, shot func(name string)) {
+	w.clickOn(lang.Tr(phrase.Phones))
+	shot("phones")
+	w.clickOn(lang.Tr(phrase.PhonesEnlarge))
+	shot("phones-wall")
+	w.strike("Escape", "Escape", "ctrl+comma")
+	w.clickOn(lang.Tr(phrase.MyPhoneUse))
+	shot("phone-mine")
+	w.strike("Escape")
+}
+
 // others shows what there is beside the main views.
 func (s *studio) others(w *window, d dress) {
 	other := func(name string) {
@@ -467,7 +481,7 @@ func (s *studio) others(w *window, d dress) {
 	menu("members", 5)
 	w.strike("Escape")
 	menu("invite", 6)
-	w.strike("Escape")
+	w.phones(locale.Match(d.language), other)
 	sheet("about", func() { w.strike("ctrl+comma", "Tab", "Return") })
 	sheet("new", func() { w.click(wide, 1, 272, 28) })
 	sheet("switcher", func() {

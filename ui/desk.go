@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
@@ -70,7 +71,24 @@ func (t *tray) build() {
 	app.SetSystemTrayMenu(fyne.NewMenu(kit.Tr(phrase.AppName), fyne.NewMenuItem(kit.Tr(phrase.Open), t.OnOpen), quit))
 }
 
+// quit ends the program. It asks first while people on phones write through it.
 func (w *Window) quit() {
+	phones := 0
+	for i := range w.shown.View.Rooms {
+		phones += w.shown.View.Rooms[i].PhonesHere
+	}
+	if phones == 0 || w.elsewhere() {
+		w.end()
+		return
+	}
+	w.Raise()
+	if w.leaving == nil || !w.leaving.Popup.Visible() {
+		words := kit.Tr(phrase.QuitPhones, locale.Args{"Count": kit.Lang().Number(uint64(phones))})
+		w.leaving = w.dialogs.AskSure(kit.Tr(phrase.QuitPhonesTitle), words, kit.Tr(phrase.Quit), func(*kit.Sheet) { w.end() })
+	}
+}
+
+func (w *Window) end() {
 	if w.unopened { // the toolkit does not close a window that was never open
 		w.app.Quit()
 		return
@@ -96,7 +114,7 @@ func (t *tray) mark(unread bool) {
 // close is what the window's close button does.
 func (w *Window) close() {
 	if !w.settings.CloseToTray || !w.tray.available() {
-		w.win.Close()
+		w.quit()
 		return
 	}
 	w.hidden = true

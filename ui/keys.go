@@ -30,7 +30,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyComma, kit.Ctrl, w.showSettings},
 		{fyne.KeySlash, kit.Ctrl, w.dialogs.settings.ShowShortcuts},
 		{fyne.KeyW, kit.Ctrl, w.close},
-		{fyne.KeyQ, kit.Ctrl, w.win.Close},
+		{fyne.KeyQ, kit.Ctrl, w.quit},
 		{fyne.KeyTab, fyne.KeyModifierControl, func() { w.stepRoom(1, anyRoom) }},
 		{fyne.KeyTab, fyne.KeyModifierControl | kit.Shift, func() { w.stepRoom(-1, anyRoom) }},
 		{fyne.KeyDown, kit.Alt, func() { w.stepRoom(1, anyRoom) }},

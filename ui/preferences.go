@@ -46,6 +46,9 @@ func (p *preferences) show() {
 		kit.Setting(kit.Tr(phrase.YourName), p.nameSetting(hide)),
 		kit.Setting(kit.Tr(phrase.Portrait), p.dialogs.settings.PortraitSetting(func() *kit.Notice { return s.Notice })),
 		opens(phrase.Devices, phrase.DevicesShow, p.dialogs.settings.ShowDevices))
+	if p.dialogs.phones != nil {
+		person.Add(opens(phrase.MyPhone, phrase.MyPhoneUse, p.dialogs.phones.ShowMine))
+	}
 	if blocked := p.shown.View.Blocked; len(blocked) > 0 {
 		person.Add(opens(phrase.BlockedPeople, phrase.Reveal, func() { p.dialogs.members.ShowBlocked(blocked) }))
 	}

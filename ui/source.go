@@ -90,6 +90,7 @@ func (w *Window) use(s Source) {
 // node under way and returns nil. A message that the node does not take any
 // more is kept as a draft.
 func (w *Window) Run(ctx context.Context) error {
+	defer w.posters.RemoveAll()
 	for l := w.session; l != nil; {
 		unsent := l.Run(ctx)
 		if len(unsent) > 0 && l.source.Hold == nil && l.source.KeepState != nil {

@@ -7,6 +7,7 @@
 package ui
 
 import (
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -21,6 +22,7 @@ import (
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/poster"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/welcome"
 )
@@ -46,6 +48,7 @@ type Window struct {
 	pages      *pages
 	menu       *roomMenus
 	tray       tray
+	posters    poster.Files
 	onboarding *welcome.Page
 	absence    *welcome.Absence
 	rooms      *rooms.List
@@ -58,6 +61,7 @@ type Window struct {
 	nearby  func()     // stops the look for rooms nearby while the first one is chosen; nil when there is none
 	invited string     // an invite from outside that waits for the window to be ready
 	offered *kit.Sheet // that asks about the last such invite
+	leaving *kit.Sheet // the last that asked whether to quit
 
 	revealed func() // to be called when another page of the window is shown
 }
@@ -178,7 +182,7 @@ func (w *Window) show(s *present.Snapshot) {
 	before := w.shown
 	w.shown = *s
 	pictures.Portraits.Set(s.View.Portraits)
-	if s.Looks != before.Looks {
+	if s.Looks != before.Looks || !slices.EqualFunc(s.View.Rooms, before.View.Rooms, samePhones) {
 		w.dialogs.MembersChanged()
 	}
 	if s.Revisions != before.Revisions {
@@ -254,6 +258,11 @@ func (w *Window) show(s *present.Snapshot) {
 	}
 	w.memory.advise(w.notice, &room)
 	w.keep()
+}
+
+// samePhones reports whether as many people are on phones, or wait to be let in, in both rooms.
+func samePhones(a, b chat.Room) bool {
+	return a.Phones == b.Phones && a.PhonesHere == b.PhonesHere && len(a.Newcomers) == len(b.Newcomers)
 }
 
 // listRooms brings the list of rooms up to date.

@@ -13,6 +13,7 @@ import (
 	"tertulia/ui/internal/invites"
 	"tertulia/ui/internal/members"
 	"tertulia/ui/internal/messages"
+	"tertulia/ui/internal/phones"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/settings"
 	"tertulia/ui/internal/sheets"
@@ -27,6 +28,7 @@ type dialogs struct {
 	archive  *archive.Dialogs
 	messages *messages.Dialogs
 	settings *settings.Dialogs
+	phones   *phones.Dialogs // nil if the node serves no phones
 }
 
 // newDialogs gives each view's sheets their inputs.
@@ -43,6 +45,10 @@ func newDialogs(w *Window) *dialogs {
 	d.rooms = &rooms.Dialogs{
 		Host: h, Node: node, Members: d.members, OnImport: d.archive.AskImport,
 		Leave: l.Leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
+	}
+	if serving, ok := node.(chat.Phones); ok {
+		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.elsewhere(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnPerson: d.members.ShowAuthor}
+		d.invites.OnPhones = d.phones.ShowRoom
 	}
 	d.messages = &messages.Dialogs{Host: h, Node: node, Say: l.Send}
 	d.settings = &settings.Dialogs{
@@ -82,6 +88,12 @@ func (w *Window) buildChat() {
 	c.Closed.OnInvite, c.Closed.OnRemove = func() { d.invites.AskJoin("") }, w.forOpen(d.rooms.AskLeave)
 	c.Closed.Direct.Connect(d.rooms, w.forOpen)
 	c.Door.OnAnswer = func(who chat.Newcomer, yes bool, done func()) { d.rooms.Answer(w.shown.Room, who, yes, done) }
+	c.Door.OnAll = func(who []chat.Newcomer, done func()) {
+		d.rooms.LetIn(w.shown.Room, who, func(err error) {
+			done()
+			w.notice.Fail(err)
+		})
+	}
 	c.List.OnPerson = func(id, name string) { w.forOpen(func(room chat.Room) { d.members.ShowAuthor(room, id, name) })() }
 	c.List.OnEscape, c.List.OnTyped, c.List.OnShortcut = w.escape, w.typedRune, w.typedShortcut
 	e.Field.OnEscape, e.Field.OnShortcut = w.escape, w.shortcut

@@ -56,22 +56,23 @@ func (n *Node) SetBlocked(_ context.Context, _, person string, blocked bool) err
 
 // Node keeps rooms in memory and writes down what it was asked.
 type Node struct {
-	Mu       sync.Mutex
-	State    chat.View
-	Messages map[string][]chat.Message // by room id, in order
-	Calls    []string
-	edits    []chat.Draft // the edits, deletions and reactions that were sent
-	Reads    []string     // which rooms and pages it was asked for, and the view
-	Changed  chan chat.Changes
-	told     toldState
-	Health   chat.Status
-	Details  chat.Info
-	Offered  []chat.Nearby
-	People   []chat.Member // of every room; three where there are none
-	Link     string        // answers Invite, unless it is ""
-	Issued   []chat.Invite // of every room
-	Fail     error         // answers every call that does something
-	Hold     chan struct{} // unless nil, SetUsername, JoinRoom and LeaveRoom answer when it is closed
+	Mu        sync.Mutex
+	State     chat.View
+	Messages  map[string][]chat.Message // by room id, in order
+	Calls     []string
+	edits     []chat.Draft // the edits, deletions and reactions that were sent
+	Reads     []string     // which rooms and pages it was asked for, and the view
+	Changed   chan chat.Changes
+	told      toldState
+	Health    chat.Status
+	Details   chat.Info
+	Offered   []chat.Nearby
+	People    []chat.Member // of every room; three where there are none
+	Link      string        // answers Invite, unless it is ""
+	Issued    []chat.Invite // of every room
+	Addresses []chat.PhoneAddress
+	Fail      error         // answers every call that does something
+	Hold      chan struct{} // unless nil, SetUsername, JoinRoom and LeaveRoom answer when it is closed
 }
 
 // New returns a node without a name or a room.
@@ -103,6 +104,7 @@ func (n *Node) Do(call string, change func()) error {
 type toldState struct {
 	view     chat.View
 	members  []chat.Member
+	phones   []chat.PhoneAddress
 	messages map[string][]chat.Message
 }
 
@@ -111,7 +113,7 @@ func (n *Node) Signal() {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
 	was := n.told
-	n.told = toldState{view: n.State, members: slices.Clone(n.People), messages: map[string][]chat.Message{}}
+	n.told = toldState{view: n.State, members: slices.Clone(n.People), phones: slices.Clone(n.Addresses), messages: map[string][]chat.Message{}}
 	n.told.view.Rooms = slices.Clone(n.State.Rooms)
 	c := chat.Changes{Rooms: map[string]string{}}
 	for _, r := range slices.Concat(was.view.Rooms, n.State.Rooms) {
@@ -125,7 +127,7 @@ func (n *Node) Signal() {
 	}
 	turned := !slices.EqualFunc(was.view.Rooms, n.State.Rooms, func(a, b chat.Room) bool { return a.ID == b.ID })
 	was.view.Rooms, was.messages = nil, nil
-	now := toldState{view: n.State, members: n.People}
+	now := toldState{view: n.State, members: n.People, phones: n.Addresses}
 	now.view.Rooms = nil
 	c.Node = turned || !reflect.DeepEqual(was, now)
 	c.Tell(n.Changed)

@@ -245,6 +245,8 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	numbers := locale.Args{"Some": n.lang.Number(uint64(online)), "All": n.lang.Number(uint64(all))}
 	means, tone = n.lang.Tr(phrase.ReachAll), present.ToneGood
 	switch {
+	case online <= 1 && n.room.PhonesHere > 0:
+		how, means = n.lang.Tr(phrase.OnlyPhones, locale.Args{"Count": n.lang.Number(uint64(n.room.PhonesHere))}), n.lang.Tr(phrase.OnlyPhonesAbout)
 	case all <= 1:
 		how, means, tone = n.lang.Tr(phrase.NobodyElse), n.lang.Tr(phrase.InviteSomebody), present.ToneWaiting
 	case online == all && all == 2:

@@ -70,6 +70,8 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 	joining.room.State, joining.room.Progress = chat.Joining, chat.Progress{Have: 5, Want: 10}
 	apart := small(2, chat.PeerConnected)
 	apart.Status.Diverged = 12
+	phones := small(1)
+	phones.room.PhonesHere = 12
 	for _, c := range []struct {
 		name       string
 		net        *State
@@ -77,6 +79,7 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 		tone       present.Tone
 	}{
 		{"alone", small(1), phrase.NobodyElse, phrase.InviteSomebody, present.ToneWaiting},
+		{"with phones", phones, "People on phones are here: 12.", phrase.OnlyPhonesAbout, present.ToneGood},
 		{"two", small(2, chat.PeerConnected), phrase.BothConnected, phrase.ReachAll, present.ToneGood},
 		{"three", small(3, chat.PeerConnected, chat.PeerConnected), "All 3 of you are online.", phrase.ReachAll, present.ToneGood},
 		{"one away", small(3, chat.PeerConnected, chat.PeerLeft), "2 of 3 are online.", phrase.ReachSome, present.ToneGood},

@@ -259,6 +259,12 @@ func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
 	return lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
 }
 
+// Welcome returns the newcomers that can be let in all at once. One that was removed before, or has the name of
+// another person, needs an answer of its own.
+func Welcome(waiting []chat.Newcomer) []chat.Newcomer {
+	return slices.DeleteFunc(slices.Clone(waiting), func(n chat.Newcomer) bool { return n.RemovedBy != "" || n.Namesake != "" })
+}
+
 // QuotedName marks where the name of a newcomer begins and ends, so that it cannot pass for a part
 // of the sentence.
 func QuotedName(name string) string {

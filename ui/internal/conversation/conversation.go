@@ -154,7 +154,7 @@ func (c *View) ShowHint(r *chat.Room, empty bool) {
 	case !empty, !present.MayWrite(r): // the text in place of the composer says why
 	case r.Kind == chat.Notes:
 		text = kit.Tr(phrase.NotesHint)
-	case r.Members <= 1 && !r.Private():
+	case r.Members+r.Phones <= 1 && !r.Private():
 		text = kit.Tr(phrase.Alone)
 	default:
 		text = kit.Tr(phrase.NoMessages)

@@ -96,6 +96,12 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
+	if d.OnPhones != nil {
+		s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(kit.NewButton(kit.Tr(phrase.Phones), kit.PhoneIcon, func() {
+			s.Hide()
+			d.OnPhones(room)
+		})))
+	}
 	trouble.OnSize, open.fold.OnSize, open.OnFail = s.Fit, s.Fit, s.Fail
 	open.OnRevoke = func(i chat.Invite) {
 		if i.Link == link.Text {
@@ -179,6 +185,8 @@ type Dialogs struct {
 	*sheets.Host
 	Node Node
 
+	// OnPhones opens a room to phones. It is nil if the node cannot.
+	OnPhones func(chat.Room)
 	// NearbyEvery returns how often to ask for the rooms nearby.
 	NearbyEvery func() time.Duration
 }

@@ -34,13 +34,8 @@ func (d *Dialogs) WithMembers(room string, use func([]chat.Member)) {
 // Follow hands over the members of a room whenever they may have changed, until the
 // sheet s is closed.
 func (d *Dialogs) Follow(s *kit.Sheet, room string, use func([]chat.Member)) {
-	d.WatchMembers(s, func() {
-		present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) }, func(members []chat.Member, err error) {
-			if err == nil && s.Popup.Visible() { // an error is told by what the person does next
-				use(chat.ByPerson(members))
-			}
-		})
-	})
+	sheets.Follow(d.Host, s, func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) },
+		func(members []chat.Member) { use(chat.ByPerson(members)) })
 }
 
 // ShowMembers lists who is in a room, as it is while the sheet is open. A click on
@@ -51,9 +46,9 @@ func (d *Dialogs) ShowMembers(room chat.Room) {
 		if present.MayInvite(&room) {
 			act = kit.Tr(phrase.Invite)
 		}
-		list := kit.Column(2)
+		list := kit.NewCardList()
 		var s *kit.Sheet
-		s = kit.NewSheet(d.Win, "", kit.Tr(phrase.Close), act, list, func() {
+		s = kit.NewSheet(d.Win, "", kit.Tr(phrase.Close), act, list.Root, func() {
 			s.Hide()
 			d.OnInvite(room)
 		})
@@ -64,26 +59,31 @@ func (d *Dialogs) ShowMembers(room chat.Room) {
 
 // KeepMembers lists the members of a room in the sheet s, below title, and keeps both up to
 // date.
-func (d *Dialogs) KeepMembers(s *kit.Sheet, title *widget.RichText, list *fyne.Container, room chat.Room, members []chat.Member) {
+func (d *Dialogs) KeepMembers(s *kit.Sheet, title *widget.RichText, list *kit.CardList, room chat.Room, members []chat.Member) {
 	fill := func(members []chat.Member) {
-		kit.SetParagraph(title, kit.Lang().Members(len(members)))
-		list.Objects = list.Objects[:min(len(list.Objects), len(members))]
-		for i := range members {
-			words, open := memberWords(&members[i]), func() { d.ShowPerson(room, members, &members[i], "") }
-			if i < len(list.Objects) {
-				list.Objects[i].(*kit.CardButton).Set(words, open)
-			} else {
-				list.Add(kit.NewCardButton(words, open))
-			}
+		var words []kit.CardWords
+		cards := present.Cards(kit.Lang(), members)
+		for _, c := range cards {
+			words = append(words, cardWords(c))
 		}
+		kit.SetParagraph(title, kit.Lang().Members(len(cards)))
+		list.Set(words, func(i int) {
+			if cards[i].Phone {
+				d.showOnPhone(room, members, cards[i].ID)
+				return
+			}
+			d.ShowPerson(room, members, &members[i], "")
+		})
 		s.Fit()
 	}
+	list.OnSize = s.Fit
 	fill(members)
 	d.Follow(s, room.ID, fill)
 }
 
-func memberWords(m *chat.Member) kit.CardWords {
-	c := present.MemberCard(kit.Lang(), m)
+func memberWords(m *chat.Member) kit.CardWords { return cardWords(present.MemberCard(kit.Lang(), m)) }
+
+func cardWords(c present.Card) kit.CardWords {
 	words := kit.CardWords{Who: c.Who, Title: c.Title, Verified: c.Verified, Note: c.Note, Below: c.Below}
 	if c.Online {
 		words.Dot = kit.ColorOnline
@@ -102,8 +102,11 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 		return
 	}
 	d.WithMembers(room.ID, func(members []chat.Member) {
+		if d.showOnPhone(room, members, id) {
+			return
+		}
 		for i := range members {
-			m, remark := members[i], ""
+			m, remark := *present.WithoutPhones(&members[i]), ""
 			at := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == id })
 			if at < 0 {
 				continue
@@ -124,6 +127,7 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 // ShowPerson shows a member of a room: how to be sure who it is and, to an admin, how to remove it
 // and to change its rights. Below the name stands a remark, if there is one.
 func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Member, remark string) {
+	m = present.WithoutPhones(m)
 	card := kit.NewCard(memberWords(m))
 	body := kit.Column(6, card)
 	if m.LetInBy != "" {

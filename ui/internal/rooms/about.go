@@ -29,8 +29,8 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 	}
 	d.Members.WithMembers(room.ID, func(members []chat.Member) {
 		card := kit.NewCard(kit.CardWords{Who: room.ID})
-		controls, heading, list := kit.Column(4), kit.Paragraph("", theme.SizeNameCaptionText, theme.ColorNameForeground, true), kit.Column(2)
-		s := kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", kit.Column(4, controls, heading, list), nil)
+		controls, heading, list := kit.Column(4), kit.Paragraph("", theme.SizeNameCaptionText, theme.ColorNameForeground, true), kit.NewCardList()
+		s := kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", kit.Column(4, controls, heading, list.Root), nil)
 		var drawn rights
 		fill := func(room chat.Room, members []chat.Member) {
 			card.Set(kit.CardWords{Who: present.RoomFace(&room), Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})

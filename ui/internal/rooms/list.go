@@ -163,7 +163,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 		s.Objects = append(s.Objects, kit.ChosenGround(size))
 	}
 	s.Objects = append(s.Objects, kit.Face(present.RoomFace(r), r.Name, 6, (size.Height-kit.SizeAvatarRoom)/2, kit.SizeAvatarRoom)...)
-	if r.State == chat.Joined && r.Online > 1 {
+	if r.State == chat.Joined && present.OthersOnline(r) {
 		s.Objects = append(s.Objects, kit.Presence(kit.ColorOnline, ground, 6+kit.SizeAvatarRoom, (size.Height+kit.SizeAvatarRoom)/2)...)
 	}
 

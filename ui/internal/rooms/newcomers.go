@@ -20,11 +20,13 @@ import (
 // Door asks an admin about newcomers, one after the other. It is gone while nobody waits.
 type Door struct {
 	OnAnswer func(who chat.Newcomer, yes bool, done func())
+	OnAll    func(who []chat.Newcomer, done func())
 	OnResize func() // it wants another height after a click
 
 	Root          *fyne.Container
 	Text          *widget.RichText
 	Yes, No, Next *kit.Button
+	All           *kit.Button
 	waiting       []chat.Newcomer
 	asked         int // the one of them that the door asks about
 }
@@ -41,22 +43,26 @@ func NewDoor() *Door {
 			d.OnResize()
 		}
 	})
-	buttons := container.NewCenter(container.NewHBox(d.Yes, d.No, d.Next))
+	d.All = kit.NewButton("", nil, func() { d.OnAll(present.Welcome(d.waiting), d.pause()) })
+	buttons := container.NewCenter(container.NewVBox(container.NewHBox(d.Yes, d.No, d.Next), d.All))
 	d.Root = container.NewStack(kit.NewGround(kit.ColorNotice, 0), kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text)))
 	d.Root.Hide()
 	return d
 }
 
-func (d *Door) answer(yes bool) {
-	buttons := []*kit.Button{d.Yes, d.No, d.Next}
+func (d *Door) answer(yes bool) { d.OnAnswer(d.waiting[d.asked], yes, d.pause()) }
+
+// pause disables the buttons until its result is called.
+func (d *Door) pause() (done func()) {
+	buttons := []*kit.Button{d.Yes, d.No, d.Next, d.All}
 	for _, b := range buttons {
 		b.Disable()
 	}
-	d.OnAnswer(d.waiting[d.asked], yes, func() {
+	return func() {
 		for _, b := range buttons {
 			b.Enable()
 		}
-	})
+	}
 }
 
 // Set tells whether the door wants another height.
@@ -76,7 +82,12 @@ func (d *Door) Set(r *chat.Room) bool {
 	}
 	d.waiting, d.asked = r.Newcomers, at
 	kit.SetVisible(d.Next, len(d.waiting) > 1)
-	changed := d.ask() || !d.Root.Visible()
+	all := len(present.Welcome(d.waiting))
+	changed := d.ask() || !d.Root.Visible() || d.All.Visible() != (all > 1)
+	kit.SetVisible(d.All, all > 1)
+	if text := kit.Tr(phrase.LetAllIn, locale.Args{"Count": kit.Lang().Number(uint64(all))}); text != d.All.Text {
+		d.All.SetText(text)
+	}
 	d.Root.Show()
 	return changed
 }
@@ -111,6 +122,18 @@ func (d *Dialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObje
 		list.Add(kit.Small(kit.Tr(phrase.RefusedAbout)))
 	}
 	return kit.Padded(0, 0, 20, 0, list)
+}
+
+// LetIn lets newcomers into a room, one after the other. It skips those that wait no longer.
+func (d *Dialogs) LetIn(room string, who []chat.Newcomer, done func(error)) {
+	d.Calls.Do(func(ctx context.Context) error {
+		for i := range who {
+			if err := d.Node.AcceptNewcomer(ctx, room, who[i].PeerID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+				return err
+			}
+		}
+		return nil
+	}, done)
 }
 
 // Answer lets somebody into a room or does not.

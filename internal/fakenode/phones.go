@@ -1,0 +1,64 @@
+package fakenode
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+)
+
+// OpenPhones implements chat.Phones.
+func (n *Node) OpenPhones(_ context.Context, o chat.PhoneOptions) (a chat.PhoneAddress, err error) {
+	err = n.Do(fmt.Sprintf("phones open %s %v", cmp.Or(o.Room, "mine"), o.Expires), func() {
+		for _, a = range slices.Backward(n.Addresses) {
+			if o.Expires == 0 && a.RoomID == o.Room && a.Mine == o.Mine {
+				return
+			}
+		}
+		code := "/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pg" + string(rune('a'+len(n.Addresses)))
+		a = chat.PhoneAddress{
+			ID: fmt.Sprint("p", len(n.Addresses)+1), RoomID: o.Room, Mine: o.Mine,
+			URL: "http://192.168.1.7:23456" + code, Others: []string{"http://10.42.0.1:23456" + code},
+		}
+		if o.Expires > 0 || o.Expires == 0 && !o.Mine {
+			a.Expires = time.Now().Add(cmp.Or(o.Expires, chat.InviteLife))
+		}
+		n.Addresses = append(n.Addresses, a)
+	})
+	return a, err
+}
+
+// PhoneAddresses implements chat.Phones.
+func (n *Node) PhoneAddresses(context.Context) ([]chat.PhoneAddress, error) {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	return slices.Clone(n.Addresses), nil
+}
+
+// RevokePhones implements chat.Phones.
+func (n *Node) RevokePhones(_ context.Context, id string) error {
+	return n.Do("phones revoke "+id, func() {
+		n.Addresses = slices.DeleteFunc(n.Addresses, func(a chat.PhoneAddress) bool { return a.ID == id })
+	})
+}
+
+// OfferInstallers finds one installer in every folder.
+func (n *Node) OfferInstallers(_ context.Context, folder string) ([]string, error) {
+	return []string{"tertulia.deb"}, n.Do("installers "+folder, func() {
+		for i := range n.Addresses {
+			n.Addresses[i].Installers = folder
+		}
+	})
+}
+
+// OnPhones returns so many people on phones.
+func OnPhones(count int) (people []chat.Person) {
+	names := []string{"Kim", "Leo", "Mei", "Noor", "Otto"}
+	for i := range count {
+		people = append(people, chat.Person{Name: fmt.Sprint(names[i%len(names)], " ", i+1), ID: fmt.Sprint("phone-", i+1), Phone: true})
+	}
+	return people
+}

@@ -1,0 +1,51 @@
+package members
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// showOnPhone shows a person on a phone, and reports whether id is one. Such a person has no direct messages, no
+// code to compare and no rights.
+func (d *Dialogs) showOnPhone(room chat.Room, members []chat.Member, id string) bool {
+	all := present.OnPhones(members)
+	i := slices.IndexFunc(all, func(p present.OnPhone) bool { return p.ID == id })
+	if i < 0 {
+		return false
+	}
+	p := &all[i]
+	card := p.Card(kit.Lang())
+	about := locale.Args{"Name": card.Title, "Owner": markup.VisibleLine(p.Host.Title), "Room": markup.VisibleLine(room.Name)}
+	writes, advice := phrase.PhoneWrites, phrase.PhoneRemoveThere
+	if p.Host.Self {
+		writes, advice = phrase.PhoneWritesHere, phrase.PhoneRemoveHere
+	}
+	buttons := container.NewHBox()
+	s := kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", kit.Column(6, kit.Padded(0, 0, 8, 0, kit.NewCard(cardWords(card))),
+		kit.Paragraph(kit.Tr(writes, about), theme.SizeNameText, theme.ColorNameForeground, false), kit.Padded(0, 0, 8, 0, buttons)), nil)
+	buttons.Add(kit.NewButton(kit.Tr(BlockName(&p.Person)), nil, func() {
+		s.Hide()
+		d.ToggleBlock(p.Person)
+	}))
+	if p.MayRemove(members) && present.MayWrite(&room) {
+		buttons.Add(kit.NewButton(kit.Tr(phrase.RemoveMember), theme.DeleteIcon(), func() {
+			s.Hide()
+			d.AskSure(kit.Tr(phrase.RemoveTitle, about), kit.Tr(phrase.PhoneRemoveSure, about)+" "+kit.Tr(advice, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
+				s.Action.Disable()
+				d.Calls.Do(func(ctx context.Context) error { return d.Node.RemoveMember(ctx, room.ID, id) }, s.Done)
+			})
+		}))
+	}
+	s.Show()
+	return true
+}

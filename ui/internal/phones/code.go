@@ -1,0 +1,137 @@
+package phones
+
+import (
+	"image/color"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/poster"
+	"tertulia/ui/internal/sheets"
+	"tertulia/ui/internal/typeset"
+)
+
+// code shows an address for a camera and for typing, or why there is none.
+type code struct {
+	link string // "" while none is shown
+
+	root    fyne.CanvasObject
+	picture *kit.QrPicture
+	square  *kit.Tappable
+	cover   *kit.Button // in place of the picture
+	trouble *kit.Remark
+	address fyne.CanvasObject
+	typed   *widget.RichText
+	copier  *kit.Button
+	wall    *wall
+}
+
+func newCode(h *sheets.Host, title string, side float32) *code {
+	c := &code{
+		picture: kit.NewQRPicture(), square: &kit.Tappable{}, cover: kit.NewButton("", theme.VisibilityIcon(), nil), trouble: kit.NewRemark(),
+		typed: kit.Mono(""), wall: newWall(h.Win.Canvas(), markup.VisibleLine(title)),
+	}
+	c.square.Min, c.square.OnTap = fyne.NewSquareSize(side), c.wall.open
+	c.square.Place = func(size fyne.Size) []fyne.CanvasObject {
+		return []fyne.CanvasObject{kit.Put(c.picture.Raster, 0, 0, size.Width, size.Height)}
+	}
+	c.square.ExtendBaseWidget(c.square)
+	c.cover.Importance = widget.HighImportance
+	c.root = container.NewGridWrap(c.square.Min, container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), container.NewCenter(c.cover), c.square))
+	c.copier = kit.NewIconButton(kit.Tr(phrase.PhonesCopy), theme.ContentCopyIcon(), func() {
+		h.App.Clipboard().SetContent(c.link)
+		c.copier.SetIcon(theme.ConfirmIcon())
+	})
+	enlarge := kit.NewIconButton(kit.Tr(phrase.PhonesEnlarge), theme.ViewFullScreenIcon(), c.wall.open)
+	c.address = kit.Padded(0, 0, 8, 0, container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10),
+		container.NewBorder(nil, nil, nil, container.NewCenter(kit.Column(0, c.copier, enlarge)), c.typed)))
+	return c
+}
+
+func (c *code) show(link string) { c.set(link, "", "") }
+
+// withhold takes the code away. The reason and the label of the cover may be "".
+func (c *code) withhold(reason, cover string) { c.set("", reason, cover) }
+
+func (c *code) set(link, reason, cover string) {
+	if link != c.link {
+		c.link = link
+		c.picture.SetExact(link)
+		c.wall.set(link)
+		c.copier.SetIcon(theme.ContentCopyIcon())
+		kit.SetParagraph(c.typed, strings.Join(poster.Typed(link), "\n"))
+	}
+	c.trouble.Say(reason, true)
+	c.cover.SetText(cover)
+	kit.SetVisible(c.cover, cover != "")
+	kit.SetVisible(c.square, link != "")
+	kit.SetVisible(c.address, link != "")
+}
+
+// wall is a code over all of the window, for a projector. A click or a key closes it.
+type wall struct {
+	kit.Tappable
+	canvas  fyne.Canvas
+	title   string
+	picture *kit.QrPicture
+	link    string
+	shown   bool
+	below   func(*fyne.KeyEvent) // gets the keys once the wall is gone
+}
+
+func newWall(c fyne.Canvas, title string) *wall {
+	w := &wall{canvas: c, title: title, picture: kit.NewQRPicture()}
+	w.OnTap, w.Place = w.close, w.draw
+	w.ExtendBaseWidget(w)
+	return w
+}
+
+func (w *wall) set(link string) {
+	if w.link = link; link == "" {
+		w.close()
+	}
+	w.picture.SetExact(link)
+	w.Refresh()
+}
+
+func (w *wall) open() {
+	w.shown, w.below = true, w.canvas.OnTypedKey()
+	w.Resize(w.canvas.Size())
+	w.canvas.Overlays().Add(w)
+	w.canvas.SetOnTypedKey(func(*fyne.KeyEvent) { w.close() })
+}
+
+func (w *wall) close() {
+	if w.shown {
+		w.shown = false
+		w.canvas.Overlays().Remove(w)
+		w.canvas.SetOnTypedKey(w.below)
+	}
+}
+
+// draw is black on white in every theme. The letters grow with the window.
+func (w *wall) draw(size fyne.Size) []fyne.CanvasObject {
+	if size.IsZero() {
+		return nil
+	}
+	s := &kit.Sketch{}
+	letters := min(size.Height/24, size.Width/48)
+	line := func(text string, y float32, style fyne.TextStyle) {
+		t := kit.SetText(kit.NewText(letters), text, color.Black)
+		t.TextStyle = style
+		s.Line(t, (size.Width-t.MinSize().Width)/2, y)
+	}
+	edge := 2 * letters
+	s.Add(canvas.NewRectangle(color.White), 0, 0, size.Width, size.Height)
+	s.Add(w.picture.Raster, 0, edge, size.Width, size.Height-2*edge)
+	line(typeset.FitLine(w.title, size.Width, letters, true), letters/2, fyne.TextStyle{Bold: true})
+	line(strings.Join(poster.Typed(w.link), ""), size.Height-edge, fyne.TextStyle{})
+	return s.Objects
+}

@@ -1,0 +1,101 @@
+package phones
+
+import (
+	"context"
+	"net/url"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// network is the fold with the computer's other addresses, its firewall and the installers.
+type network struct {
+	OnChoose func() // another network was chosen
+
+	dialogs *Dialogs
+	sheet   *kit.Sheet
+	hosts   []string // of the addresses, with their port
+	chosen  string   // one of hosts, or one that may come back
+	folder  string   // of the installers
+
+	fold                 *kit.Fold
+	several              *fyne.Container
+	host, offering       *kit.Button
+	firewall, installers *kit.Remark
+}
+
+func newNetwork(d *Dialogs, installers bool) *network {
+	n := &network{dialogs: d, firewall: kit.NewRemark(), installers: kit.NewRemark()}
+	n.host = kit.NewMenuButton(n.choices)
+	n.offering = kit.NewButton("", nil, func() {
+		if n.folder != "" {
+			n.offer("")
+			return
+		}
+		kit.AskFolder(d.Win, n.offer)
+	})
+	n.several = beside(kit.Small(kit.Tr(phrase.PhonesOthers)), n.host)
+	body, title := kit.Column(0, n.several, n.firewall.Text), phrase.Network
+	if installers {
+		body.Add(beside(n.installers.Text, n.offering))
+		title = phrase.PhonesMore
+	}
+	n.fold = kit.NewFold(kit.Tr(title), body)
+	return n
+}
+
+// set shows the details of an address. It returns its URL in the chosen network, or "" if there is none.
+func (n *network) set(a *chat.PhoneAddress) (link string) {
+	at := &url.URL{}
+	n.hosts, n.folder = nil, a.Installers
+	for _, other := range slices.Concat([]string{a.URL}, a.Others) {
+		if u, err := url.Parse(other); err == nil && u.Host != "" {
+			if n.hosts = append(n.hosts, u.Host); link == "" || u.Host == n.chosen {
+				link, at = other, u
+			}
+		}
+	}
+	n.host.SetText(at.Host)
+	kit.SetVisible(n.several, len(n.hosts) > 1)
+	kit.SetVisible(n.fold.Root, link != "")
+	firewall := ""
+	if at.Port() != "" { // an address behind a proxy has none
+		firewall = kit.Tr(phrase.PhonesFirewall, locale.Args{"Port": at.Port()})
+	}
+	n.firewall.Say(firewall, false)
+	about, act := phrase.InstallersAbout, phrase.InstallersOffer
+	if n.folder != "" {
+		about, act = phrase.InstallersAt, phrase.InstallersEnd
+	}
+	n.installers.Say(kit.Tr(about, locale.Args{"Folder": markup.VisibleLine(kit.ToHome(n.folder)), "Address": at.Scheme + "://" + at.Host + "/"}), false)
+	n.offering.SetText(kit.Tr(act))
+	return link
+}
+
+func (n *network) choices() (items []*fyne.MenuItem) {
+	for _, host := range n.hosts {
+		items = append(items, fyne.NewMenuItem(host, func() {
+			n.chosen = host
+			n.OnChoose()
+		}))
+	}
+	return items
+}
+
+// offer has the page offer the installers in a folder; "" ends that.
+func (n *network) offer(folder string) {
+	present.Fetch(n.dialogs.Calls, func(ctx context.Context) ([]string, error) { return n.dialogs.Node.OfferInstallers(ctx, folder) }, func(names []string, err error) {
+		n.sheet.Notice.Hide()
+		if n.sheet.Fail(err); err == nil && folder != "" && len(names) == 0 {
+			n.sheet.Notice.Say(kit.Tr(phrase.InstallersNone), "")
+		}
+		n.dialogs.MembersChanged()
+	})
+}

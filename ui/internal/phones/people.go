@@ -1,0 +1,108 @@
+package phones
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// people lists those who came by a code.
+type people struct {
+	dialogs *Dialogs
+	sheet   *kit.Sheet
+	room    chat.Room       // zero for the person's own browsers
+	welcome []chat.Newcomer // whom all lets in
+
+	root    fyne.CanvasObject
+	heading *widget.RichText
+	all     *kit.Button
+	list    *kit.CardList
+}
+
+func newPeople(d *Dialogs, room chat.Room) *people {
+	p := &people{dialogs: d, room: room, heading: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, true), list: kit.NewCardList()}
+	p.all = kit.NewButton("", nil, func() {
+		p.all.Disable()
+		d.LetIn(room.ID, p.welcome, func(err error) {
+			p.all.Enable()
+			p.sheet.Fail(err)
+		})
+	})
+	p.root = kit.Column(2, beside(p.heading, p.all), p.list.Root)
+	return p
+}
+
+// visitors returns each person once, the latest first.
+func visitors(addresses []chat.PhoneAddress) (list []chat.Visitor) {
+	at := map[string]int{}
+	for i := range addresses {
+		for _, v := range addresses[i].People {
+			if j, known := at[v.ID]; known {
+				list[j].Online = list[j].Online || v.Online
+				continue
+			}
+			at[v.ID], list = len(list), append(list, v)
+		}
+	}
+	slices.Reverse(list)
+	return list
+}
+
+func count(n int) locale.Args { return locale.Args{"Count": kit.Lang().Number(uint64(n))} }
+
+func (p *people) set(addresses []chat.PhoneAddress) {
+	list := visitors(addresses)
+	cards := make([]kit.CardWords, len(list))
+	here, away, knocking := kit.Tr(phrase.Present), kit.Tr(phrase.Away), kit.Tr(phrase.Knocking)
+	online, waiting := 0, 0
+	for i := range list {
+		v, c := &list[i], &cards[i]
+		c.Who, c.Title, c.Below = v.ID, markup.VisibleLine(v.Called()), away
+		switch {
+		case v.Waiting:
+			c.Below = knocking
+			waiting++
+		case v.Online:
+			c.Below, c.Dot = here, kit.ColorOnline
+			online++
+		}
+		if p.room.ID == "" {
+			c.Icon, c.Title = theme.IconNameComputer, kit.Tr(phrase.MyPhoneBrowser, locale.Args{"Number": len(list) - i})
+			c.Below += " · " + kit.Tr(phrase.PhonesSince, locale.Args{"When": kit.Lang().Time(v.Came, p.dialogs.Calls.Now())})
+		}
+	}
+	p.list.Set(cards, func(i int) {
+		if p.room.ID != "" && !list[i].Waiting {
+			p.dialogs.OnPerson(p.room, list[i].ID, cards[i].Title)
+		}
+	})
+	kit.SetParagraph(p.heading, p.summary(len(list), online, waiting))
+
+	room, _ := present.FindRoom(p.dialogs.Rooms(), p.room.ID)
+	p.welcome = slices.DeleteFunc(present.Welcome(room.Newcomers), func(n chat.Newcomer) bool { return !n.Phone })
+	p.all.SetText(kit.Tr(phrase.LetAllIn, count(len(p.welcome))))
+	kit.SetVisible(p.all, len(p.welcome) > 0)
+}
+
+func (p *people) summary(came, online, waiting int) string {
+	switch {
+	case came == 0 && p.room.ID == "":
+		return kit.Tr(phrase.MyPhoneNone)
+	case came == 0:
+		return kit.Tr(phrase.PhonesNobody)
+	}
+	text := kit.Tr(phrase.PhonesCame, count(came)) + " · " + kit.Tr(phrase.Online, count(online))
+	if waiting > 0 {
+		text += " · " + kit.Tr(phrase.PhonesWaiting, count(waiting))
+	}
+	return text
+}

@@ -1,0 +1,260 @@
+// Package phones has the sheet that opens a room, or all of the person's conversations, to phones: the code, who
+// has come by it, and how to end it. It does not know the page that phones show.
+package phones
+
+import (
+	"context"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/poster"
+	"tertulia/ui/internal/sheets"
+)
+
+// Dialogs are the sheets about phones.
+type Dialogs struct {
+	*sheets.Host
+	Node      chat.Phones
+	Elsewhere bool // the node is on another computer, whose folders cannot be chosen here
+	Posters   *poster.Files
+
+	LetIn    func(room string, who []chat.Newcomer, done func(error))
+	OnPerson func(room chat.Room, id, name string)
+}
+
+// ShowRoom opens a room to phones, or shows the code by which it is open.
+func (d *Dialogs) ShowRoom(room chat.Room) {
+	d.show(kit.Tr(phrase.PhonesIn, locale.Args{"Room": markup.VisibleLine(room.Name)}), room).open(0)
+}
+
+// ShowMine offers a code for all conversations. None is made or shown before a click.
+func (d *Dialogs) ShowMine() { d.show(kit.Tr(phrase.MyPhoneUse), chat.Room{}).look() }
+
+// view is the sheet of one purpose. Where that has several addresses, it shows the code of the newest, and the
+// people of all.
+type view struct {
+	*kit.Sheet
+	dialogs *Dialogs
+	room    chat.Room // zero with mine
+	mine    bool
+
+	addresses []chat.PhoneAddress // oldest first
+	opened    bool                // the node has given the code, so it may be shown
+	opening   bool
+	look      func() // reads the addresses again
+
+	code    *code
+	expiry  *widget.RichText
+	limit   *fyne.Container
+	body    fyne.CanvasObject
+	stop    *kit.Button
+	network *network
+	people  *people
+}
+
+// Sizes of the sheet, in points.
+const (
+	maxWidth  = 680
+	minBeside = 520 // a narrower sheet has the code above the words
+	maxCode   = 292
+	minCode   = 160
+	aroundAll = 50  // left and right of the sheet
+	aboveCode = 160 // for the title and the buttons
+)
+
+func (d *Dialogs) show(title string, room chat.Room) *view {
+	v := &view{dialogs: d, room: room, mine: room.ID == ""}
+	size := d.Win.Canvas().Size()
+	width := min(size.Width-aroundAll, maxWidth)
+	v.code = newCode(d.Host, room.Name, max(min(size.Height-aboveCode, width*0.43, maxCode), minCode))
+	v.code.cover.OnTapped = func() { v.open(0) }
+	limits := kit.NewMenuButton(v.limits)
+	limits.SetText(kit.Tr(phrase.InviteEnds))
+	v.expiry = kit.Small("")
+	v.limit = beside(v.expiry, limits)
+	v.stop = kit.NewButton(kit.Tr(phrase.PhonesStop), theme.MediaStopIcon(), v.askStop)
+	v.network, v.people = newNetwork(d, !v.mine && !d.Elsewhere), newPeople(d, room)
+
+	words, act := kit.Column(4), kit.Tr(phrase.PhonesPrint)
+	if v.mine {
+		words.Add(kit.Paragraph(kit.Tr(phrase.MyPhoneSecret), theme.SizeNameText, theme.ColorNameForeground, true))
+		act = ""
+	}
+	words.Objects = append(words.Objects, v.code.trouble.Text, kit.Small(kit.Tr(phrase.PhonesAdvice)), v.code.address, v.limit)
+	top := container.NewBorder(nil, nil, kit.Padded(0, 0, 6, 4, container.NewVBox(v.code.root)), nil, words)
+	if width < minBeside {
+		top = kit.Column(4, container.NewCenter(v.code.root), words)
+	}
+	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, top, v.network.fold.Root, v.people.root)) // at the right is the bar that scrolls
+	v.Sheet = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), act, v.body, v.print)
+	v.Widen(width)
+	v.Buttons.Objects = slices.Insert(v.Buttons.Objects, 0, fyne.CanvasObject(v.stop))
+	v.First = v.Dismiss
+	v.network.sheet, v.network.OnChoose, v.network.fold.OnSize = v.Sheet, v.draw, v.fit
+	v.people.sheet, v.people.list.OnSize = v.Sheet, v.fit
+	v.look = sheets.Follow(d.Host, v.Sheet, v.read, func(now []chat.PhoneAddress) {
+		v.addresses, v.opened = now, v.opened && (len(now) > 0 || !v.mine)
+		v.draw()
+	})
+	v.draw()
+	v.Show()
+	return v
+}
+
+// read returns the addresses of the sheet's purpose.
+func (v *view) read(ctx context.Context) ([]chat.PhoneAddress, error) {
+	all, err := v.dialogs.Node.PhoneAddresses(ctx)
+	return slices.DeleteFunc(all, func(a chat.PhoneAddress) bool { return a.Local || a.Mine != v.mine || a.RoomID != v.room.ID }), err
+}
+
+// open asks the node for the code. With a life it is a new one, which replaces those before.
+func (v *view) open(life time.Duration) {
+	v.opening = true
+	v.draw()
+	present.Fetch(v.dialogs.Calls, func(ctx context.Context) (chat.PhoneAddress, error) {
+		a, err := v.dialogs.Node.OpenPhones(ctx, chat.PhoneOptions{Room: v.room.ID, Mine: v.mine, Expires: life})
+		if err == nil && life != 0 {
+			err = v.revoke(ctx, a.ID)
+		}
+		return a, err
+	}, func(a chat.PhoneAddress, err error) {
+		v.Notice.Hide()
+		if v.opening = false; err == nil {
+			v.opened = true
+			v.addresses = append(slices.DeleteFunc(v.addresses, func(o chat.PhoneAddress) bool { return o.ID == a.ID }), a)
+		}
+		v.Fail(err)
+		v.draw()
+		v.look()
+	})
+}
+
+// revoke ends the addresses of the sheet's purpose, except the one with the id keep.
+func (v *view) revoke(ctx context.Context, keep string) error {
+	all, err := v.read(ctx)
+	for i := 0; i < len(all) && err == nil; i++ {
+		if all[i].ID != keep {
+			err = v.dialogs.Node.RevokePhones(ctx, all[i].ID)
+		}
+	}
+	return err
+}
+
+// newest returns the address whose code is shown, or the zero value.
+func (v *view) newest() *chat.PhoneAddress {
+	if len(v.addresses) == 0 {
+		return &chat.PhoneAddress{}
+	}
+	return &v.addresses[len(v.addresses)-1]
+}
+
+func (v *view) draw() {
+	a := v.newest()
+	link := v.network.set(a)
+	switch {
+	case v.opening:
+		v.code.withhold("", "")
+	case !v.opened:
+		v.code.withhold("", kit.Tr(phrase.PhonesShow))
+	case a.ID == "":
+		v.code.withhold(kit.Tr(phrase.PhonesEnded), kit.Tr(phrase.PhonesNew))
+	case link == "":
+		v.code.withhold(kit.Tr(phrase.PhonesNoNetwork), "")
+	default:
+		v.code.show(link)
+	}
+	kit.SetParagraph(v.expiry, kit.Lang().Expiry(a.Expires, v.dialogs.Calls.Now()))
+	kit.SetVisible(v.limit, a.ID != "")
+	kit.SetEnabled(v.stop, a.ID != "")
+	if v.Action != nil {
+		kit.SetEnabled(v.Action, v.code.link != "")
+	}
+	v.people.set(v.addresses)
+	v.fit()
+}
+
+// fit lays the sheet out again. The toolkit does that only for parts whose size has changed.
+func (v *view) fit() {
+	v.Fit()
+	for range 2 { // wrapped text knows its height once it has its width
+		layOut(v.body)
+	}
+	v.Fit()
+}
+
+func layOut(o fyne.CanvasObject) {
+	if c, ok := o.(*fyne.Container); ok && c.Visible() {
+		kit.Relayout(c)
+		for _, part := range c.Objects {
+			layOut(part)
+		}
+	}
+}
+
+// beside puts a button at the right of a text.
+func beside(text fyne.CanvasObject, b *kit.Button) *fyne.Container {
+	return container.NewBorder(nil, nil, nil, container.NewCenter(b), container.NewVBox(layout.NewSpacer(), text, layout.NewSpacer()))
+}
+
+// limits are the time limits that a new code can have.
+func (v *view) limits() []*fyne.MenuItem {
+	d := v.dialogs
+	item := func(name string, life time.Duration) *fyne.MenuItem {
+		return fyne.NewMenuItem(kit.Tr(name), func() {
+			d.AskSure(kit.Tr(phrase.InviteEnds)+": "+kit.Tr(name), kit.Tr(phrase.PhonesLimit), kit.Tr(phrase.PhonesNew), func(s *kit.Sheet) {
+				s.Hide()
+				v.open(life)
+			})
+		})
+	}
+	return []*fyne.MenuItem{item(phrase.Hour, time.Hour), item(phrase.OneDay, 24*time.Hour), item(phrase.Week, chat.InviteLife), item(phrase.Always, chat.NeverExpires)}
+}
+
+func (v *view) askStop() {
+	sure := phrase.PhonesStopSure
+	if v.mine {
+		sure = phrase.MyPhoneStopSure
+	}
+	v.dialogs.AskSure(kit.Tr(phrase.PhonesStopTitle), kit.Tr(sure), kit.Tr(phrase.PhonesStop), func(s *kit.Sheet) {
+		s.Action.Disable()
+		v.dialogs.Calls.Do(func(ctx context.Context) error { return v.revoke(ctx, "") }, func(err error) {
+			if s.Done(err); err == nil {
+				v.Hide()
+			}
+		})
+	})
+}
+
+// print opens the sheet to print in the browser.
+func (v *view) print() {
+	lang, link, expires := kit.Lang(), v.code.link, v.newest().Expires
+	present.Fetch(v.dialogs.Calls, func(context.Context) (string, error) {
+		page, err := poster.Page(lang, v.room.Name, link, expires)
+		if err != nil {
+			return "", err
+		}
+		return v.dialogs.Posters.Save(page)
+	}, func(path string, err error) {
+		if err == nil {
+			err = v.dialogs.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")})
+		}
+		if err != nil {
+			v.Notice.Say(kit.Tr(phrase.PhonesPrintFailed), markup.VisibleLine(err.Error()))
+		}
+	})
+}

@@ -1,0 +1,70 @@
+// Package poster makes the sheet that invites phones to a room, as a web page to print. It knows no toolkit
+// and no node.
+package poster
+
+import (
+	"bytes"
+	_ "embed" // for the page
+	"fmt"
+	"html/template"
+	"slices"
+	"strings"
+	"time"
+
+	"rsc.io/qr"
+
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/zone"
+)
+
+//go:embed poster.html
+var source string
+
+// quietZone is the margin that readers of a QR code need, in modules.
+const quietZone = 4
+
+// Page returns the sheet for the address of a room. It needs no other file. expires is zero for never.
+func Page(lang locale.Language, room, address string, expires time.Time) ([]byte, error) {
+	code, err := qr.Encode(address, qr.M)
+	if err != nil {
+		return nil, fmt.Errorf("poster: %w", err)
+	}
+	var modules strings.Builder
+	for y := range code.Size {
+		for x := range code.Size {
+			if code.Black(x, y) {
+				fmt.Fprintf(&modules, "M%d %dh1v1h-1z", x+quietZone, y+quietZone)
+			}
+		}
+	}
+	expiry := lang.Tr(phrase.Always)
+	if t := zone.Local(expires); !expires.IsZero() { // paper is read on other days, so the date is complete
+		expiry = lang.Tr(phrase.Expires, locale.Args{"When": lang.Date(t, time.Time{}) + ", " + locale.Clock(t)})
+	}
+	var page bytes.Buffer
+	err = template.Must(template.New("poster").Parse(source)).Execute(&page, map[string]any{
+		"Language": lang, "Room": markup.VisibleLine(room), "Side": code.Size + 2*quietZone, "Modules": modules.String(),
+		"Join": lang.Tr(phrase.PosterJoin), "Steps": []string{lang.Tr(phrase.PosterWiFi), lang.Tr(phrase.PosterScan), lang.Tr(phrase.PosterName)},
+		"Advice": lang.Tr(phrase.PosterAdvice), "Type": lang.Tr(phrase.PosterType), "Address": Typed(address), "Expiry": expiry,
+	})
+	return page.Bytes(), err
+}
+
+// Typed returns an address as lines to type one after the other. Its code is in groups of four characters, with
+// dashes that the page ignores.
+func Typed(address string) []string {
+	const group, groupsInLine = 4, 4
+	front, code, _ := strings.Cut(address, "#")
+	var groups []string
+	for g := range slices.Chunk([]byte(code), group) {
+		groups = append(groups, string(g)+"-")
+	}
+	lines := []string{front + "#"}
+	for line := range slices.Chunk(groups, groupsInLine) {
+		lines = append(lines, strings.Join(line, ""))
+	}
+	lines[len(lines)-1] = strings.TrimSuffix(lines[len(lines)-1], "-")
+	return lines
+}
