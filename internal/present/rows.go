@@ -61,8 +61,8 @@ type Row struct {
 	Who      string // what the avatar's colour derives from
 	Doubted  bool   // the name is that of another person: the avatar has no picture
 	Clock    string
-	at       int64  // when it was written, in seconds of Unix
-	Day      string // of a day's row, as DayOf writes it
+	at       time.Time // when it was written, to the second, in the reader's zone
+	Day      string    // of a day's row, as DayOf writes it
 	Mine     bool
 	First    bool // first of a run by one author
 	Last     bool // last of it
@@ -235,7 +235,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		Mine:     Own(m),
 		Verified: m.Verified,
 		Doubted:  !m.Verified && (m.Tag != "" || m.Namesake != ""),
-		at:       m.Time.Unix(),
+		at:       zone.Local(m.Time).Truncate(time.Second),
 		Tail:     m.State != chat.Final,
 	}
 	if m.Unreadable {
@@ -280,7 +280,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 // TipOf tells more of a message than its row: the day and the second it was
 // written, and who read it.
 func TipOf(lang locale.Language, r *Row) string {
-	tip := lang.FullTime(time.Unix(r.at, 0))
+	tip := lang.FullTime(r.at)
 	if r.Readers != "" {
 		tip += " · " + lang.Tr(phrase.TipRead, locale.Args{"Names": r.Readers})
 	}
@@ -420,7 +420,7 @@ var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: phrase.DeviceLinked, 
 
 // Signed is a text of the row below who wrote it, and when.
 func (r *Row) Signed(text string) string {
-	return WithTag(r.Name, r.Tag) + ", [" + zone.Local(time.Unix(r.at, 0)).Format("2006-01-02 15:04") + "]\n" + text
+	return WithTag(r.Name, r.Tag) + ", [" + zone.Local(r.at).Format("2006-01-02 15:04") + "]\n" + text
 }
 
 // HasContent reports whether a message has something to copy or to forward.
