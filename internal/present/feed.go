@@ -1,6 +1,7 @@
 package present
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -31,7 +32,11 @@ type Feed struct {
 	revisions int // counts the times when any message may have changed, also one that is not held
 	pins      []chat.Message
 	pinsOf    int // the revisions when they were read
+
+	size int // messages in one request; 0: PageMessages
 }
+
+func (f *Feed) pageSize() int { return cmp.Or(f.size, PageMessages) }
 
 // Open turns to a room and loads its newest page, or, when around is the ID of
 // a message that is here, the page around it; then it returns the ID under which
@@ -53,7 +58,7 @@ func (f *Feed) Open(ctx context.Context, room, around string) (string, error) {
 
 // LoadNewest replaces the held messages with the newest page.
 func (f *Feed) LoadNewest(ctx context.Context) error {
-	p, err := f.page(ctx, chat.PageQuery{Limit: PageMessages})
+	p, err := f.page(ctx, chat.PageQuery{Limit: f.pageSize()})
 	if err != nil {
 		return err
 	}
@@ -66,10 +71,10 @@ func (f *Feed) LoadNewest(ctx context.Context) error {
 // one page after it. If the first message has become final and moved since it was read, a message may be missing
 // or repeated until the next Reload.
 func (f *Feed) LoadOlder(ctx context.Context, at string) error {
-	if !f.Older || len(f.Messages) == 0 || f.index(at)+2*PageMessages > chat.MaxPage {
+	if !f.Older || len(f.Messages) == 0 || f.index(at)+2*f.pageSize() > chat.MaxPage {
 		return nil
 	}
-	p, err := f.page(ctx, chat.PageQuery{Before: f.Messages[0].Position, Limit: PageMessages})
+	p, err := f.page(ctx, chat.PageQuery{Before: f.Messages[0].Position, Limit: f.pageSize()})
 	if err != nil {
 		return err
 	}
@@ -84,7 +89,7 @@ func (f *Feed) LoadNewer(ctx context.Context, at string) error {
 	if !f.Newer || len(f.Messages) == 0 {
 		return nil
 	}
-	p, err := f.page(ctx, chat.PageQuery{After: f.Messages[len(f.Messages)-1].Position, Limit: PageMessages})
+	p, err := f.page(ctx, chat.PageQuery{After: f.Messages[len(f.Messages)-1].Position, Limit: f.pageSize()})
 	if err != nil {
 		return err
 	}
@@ -114,7 +119,7 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 	case f.Newer && kept == len(f.Messages):
 		return nil // the change is outside the held messages
 	}
-	p, err := f.page(ctx, chat.PageQuery{After: f.Messages[kept-1].Position, Limit: min(len(f.Messages)-kept+PageMessages, chat.MaxPage)})
+	p, err := f.page(ctx, chat.PageQuery{After: f.Messages[kept-1].Position, Limit: min(len(f.Messages)-kept+f.pageSize(), chat.MaxPage)})
 	if err != nil {
 		return err
 	}
@@ -123,7 +128,7 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 		if p.Newer {
 			return f.LoadNewest(ctx)
 		}
-		extra := max(0, len(messages)-min(max(PageMessages, len(f.Messages)), FeedMessages))
+		extra := max(0, len(messages)-min(max(f.pageSize(), len(f.Messages)), FeedMessages))
 		f.Messages, f.Older = messages[extra:], f.Older || extra > 0
 		return nil
 	}
@@ -153,7 +158,7 @@ func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) err
 		return f.LoadNewest(ctx)
 	}
 	if following {
-		p, err := f.page(ctx, chat.PageQuery{Limit: min(max(PageMessages, len(f.Messages)), FeedMessages)})
+		p, err := f.page(ctx, chat.PageQuery{Limit: min(max(f.pageSize(), len(f.Messages)), FeedMessages)})
 		if err != nil {
 			return err
 		}
@@ -204,7 +209,7 @@ func (f *Feed) around(ctx context.Context, ids []string) (chat.Page, error) {
 	var moved chat.Page
 	for _, id := range ids {
 		i := f.index(id)
-		limit := min(max(PageMessages, 2*max(i, len(f.Messages)-1-i)+1), FeedMessages)
+		limit := min(max(f.pageSize(), 2*max(i, len(f.Messages)-1-i)+1), FeedMessages)
 		p, err := f.page(ctx, chat.PageQuery{Around: id, Limit: limit})
 		if chat.CodeOf(err) == chat.CodeNotFound {
 			continue
@@ -229,7 +234,7 @@ func (f *Feed) loadAround(ctx context.Context, id string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	p, err := f.page(ctx, chat.PageQuery{Around: m.ID, Limit: PageMessages})
+	p, err := f.page(ctx, chat.PageQuery{Around: m.ID, Limit: f.pageSize()})
 	if err != nil {
 		return "", err
 	}
@@ -240,7 +245,7 @@ func (f *Feed) loadAround(ctx context.Context, id string) (string, error) {
 // loadPage holds the page that q asks for and returns the ID of its first
 // message; the newest page and "" when it is empty.
 func (f *Feed) loadPage(ctx context.Context, q chat.PageQuery) (string, error) {
-	q.Limit = PageMessages
+	q.Limit = f.pageSize()
 	p, err := f.page(ctx, q)
 	if err != nil {
 		return "", err
@@ -340,7 +345,7 @@ func (f *Feed) letGoOldest(at string) {
 
 // letGoNewest keeps a page behind the message at.
 func (f *Feed) letGoNewest(at string) {
-	if keep := max(FeedMessages, f.index(at)+PageMessages); len(f.Messages) > keep {
+	if keep := max(FeedMessages, f.index(at)+f.pageSize()); len(f.Messages) > keep {
 		f.Messages = f.Messages[:keep:keep]
 		f.Newer = true
 	}

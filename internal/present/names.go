@@ -1,6 +1,7 @@
 package present
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -29,6 +30,21 @@ func WithTag(name, tag string) string {
 // NameBook has people as they are called now, by their keys.
 type NameBook map[string]chat.Person
 
+// Namer is a Node with one room that keeps its NameBook for many sessions.
+type Namer interface {
+	Names(ctx context.Context) NameBook
+}
+
+// With adds the people of some members to b, and returns it.
+func (b NameBook) With(members []chat.Member) NameBook {
+	for i := range members {
+		for _, p := range members[i].People {
+			b[p.ID] = p
+		}
+	}
+	return b
+}
+
 // Of returns the messages with their authors' current names. System lines keep their names, and so do the messages
 // of somebody who took the name of another person.
 func (b NameBook) Of(messages []chat.Message) []chat.Message {
@@ -49,8 +65,8 @@ func FaceKey(m *chat.Member) string {
 			return p.ID
 		}
 	}
-	if len(m.People) > 0 {
-		return m.People[0].ID
+	if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return !p.Phone }); i >= 0 {
+		return m.People[i].ID
 	}
 	return m.PeerID
 }

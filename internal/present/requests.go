@@ -30,6 +30,13 @@ func (s *Session) GoToUnread() { s.ask(want{kind: wantUnread}) }
 // OpenFirst chooses the room that is opened first, and the place in it. It is called before Run.
 func (s *Session) OpenFirst(room string, at Place) { s.begin = want{room: room, at: at} }
 
+// Resume is OpenFirst for a reader who was there a moment ago: a message at the top of the view counts for more than
+// the unread ones. Both may be "".
+func (s *Session) Resume(room, top string) { s.OpenFirst(room, Place{ID: top, stay: top != ""}) }
+
+// SetPageSize says how many messages are read at once, in place of PageMessages. It is called before Run.
+func (s *Session) SetPageSize(messages int) { s.feed.size = messages }
+
 // OpenRoom opens a room at its first unread message, else at a place. "" is any room.
 func (s *Session) OpenRoom(room string, at Place) { s.ask(want{kind: wantRoom, room: room, at: at}) }
 

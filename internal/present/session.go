@@ -398,7 +398,7 @@ func (s *Session) room(id string) chat.Room {
 func (s *Session) enter(ctx context.Context, room string, left Place) error {
 	unread := s.room(room).FirstUnread
 	to := Aim{Kind: AimPlace, Key: left.ID, Bottom: left.Bottom}
-	if unread != "" {
+	if unread != "" && !left.stay {
 		to = Aim{Kind: AimUnread, Key: unread}
 	}
 	id, err := s.feed.Open(ctx, room, to.Key)
@@ -578,20 +578,18 @@ func (s *Session) deliver(snap *Snapshot) {
 // nameBook has the names that people in the open room have now: members as the room
 // knows them, others as in their newest message here.
 func (s *Session) nameBook(ctx context.Context) NameBook {
+	if s.feed.members == nil {
+		s.feed.members, _ = s.node.Members(ctx, s.feed.room) // without an answer they are asked for again
+	}
+	if shared, ok := s.node.(Namer); ok {
+		return shared.Names(ctx)
+	}
 	now := NameBook{}
 	for i := range s.feed.Messages {
 		m := &s.feed.Messages[i]
 		now[m.SenderID] = chat.Person{Name: m.Sender, Tag: m.Tag}
 	}
-	if s.feed.members == nil {
-		s.feed.members, _ = s.node.Members(ctx, s.feed.room) // without an answer they are asked for again
-	}
-	for i := range s.feed.members {
-		for _, p := range s.feed.members[i].People {
-			now[p.ID] = p
-		}
-	}
-	return now
+	return now.With(s.feed.members)
 }
 
 // markRead tells the node how far the person has read. It does so again whenever a line came or moved, because

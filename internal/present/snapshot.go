@@ -12,6 +12,7 @@ import (
 type Place struct {
 	ID     string
 	Bottom float32
+	stay   bool // also if there are unread messages
 }
 
 // Aim says where the list is to go.

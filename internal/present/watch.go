@@ -47,7 +47,7 @@ func (w *watch) poke() {
 func (s *Session) readNetwork(ctx context.Context) {
 	pause := time.NewTimer(0)
 	defer pause.Stop()
-	every := time.NewTicker(watchEvery)
+	every := time.NewTimer(watchEvery) // runs on only while somebody looks
 	defer every.Stop()
 	for {
 		select {
@@ -68,6 +68,7 @@ func (s *Session) readNetwork(ctx context.Context) {
 		if room == "" {
 			continue
 		}
+		every.Reset(watchEvery)
 		g, err := networkStatus(ctx, s.node, room)
 		if ctx.Err() == nil {
 			s.Post(func() { s.OnNetwork(g, err) })

@@ -16,8 +16,13 @@ var system = cache{ask: follow()}
 // Here returns the time zone. It is the same pointer until the zone changes.
 func Here() *time.Location { return system.at(time.Now()) }
 
-// Local returns t in the time zone.
-func Local(t time.Time) time.Time { return t.In(Here()) }
+// Local returns t in the time zone, unless it is in that of a reader elsewhere.
+func Local(t time.Time) time.Time {
+	if _, elsewhere := readers.Load(t.Location()); elsewhere {
+		return t
+	}
+	return t.In(Here())
+}
 
 // Now returns the time in the time zone. It has no monotonic reading.
 func Now() time.Time { return Local(time.Now()) }

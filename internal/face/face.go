@@ -1,0 +1,29 @@
+// Package face decides what stands for a person or a room without a picture: a colour and a letter. The window and
+// the page for phones each have a palette, in the same order.
+package face
+
+import (
+	"hash/fnv"
+	"strings"
+	"unicode"
+)
+
+// Colors is the length of a palette.
+const Colors = 8
+
+// Color returns a place in the palette. It is the same for an id everywhere and always.
+func Color(id string) int {
+	h := fnv.New32a()
+	_, _ = h.Write([]byte(id)) // never fails
+	return int(h.Sum32() % Colors)
+}
+
+// Letter returns the first letter or digit of a name.
+func Letter(name string) string {
+	for _, r := range name {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return strings.ToUpper(string(r))
+		}
+	}
+	return "•"
+}

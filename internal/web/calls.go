@@ -1,0 +1,171 @@
+package web
+
+import (
+	"time"
+
+	"tertulia/chat"
+	"tertulia/chat/emoji/catalog"
+	"tertulia/chat/search"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/internal/web/reader"
+	"tertulia/internal/web/view"
+)
+
+// Limits of answers, in lines.
+const (
+	maxHits     = 50
+	maxMembers  = 200
+	maxMentions = 8
+	maxEmoji    = 64
+	maxKeys     = 200 // messages in view
+)
+
+// serveCalls serves the calls of a page in their order, until the channel fails or the visit ends.
+func (v *visit) serveCalls() error {
+	for {
+		var c call
+		if err := v.conn.Receive(v.ctx, maxCallBytes, &c); err != nil {
+			return err
+		}
+		cost := 1
+		if c.Call == "search" || c.Call == "members" {
+			cost = costlyCall
+		}
+		if err := v.may.calls.WaitN(v.ctx, cost); err != nil {
+			return err
+		}
+		a := answer{ID: c.ID}
+		if err := v.serveCall(&c, &a); err != nil {
+			a = answer{ID: c.ID, Error: v.explain(v.screen.Lang, err)}
+		}
+		if c.ID > 0 && v.ctx.Err() == nil {
+			v.send(frame{Answer: &a})
+		}
+	}
+}
+
+// serveCall serves what every page may ask for. The node keeps a phone's calls within its room.
+func (v *visit) serveCall(c *call, a *answer) error {
+	shown := v.shown.Load()
+	switch c.Call {
+	case "send":
+		if err := v.spend(len(c.Draft.Text)); err != nil {
+			return err
+		}
+		return v.say(&c.Draft, "")
+	case "typing":
+		v.session.Typing(c.Room)
+	case "look":
+		v.look(shown, c)
+	case "read":
+		mark := reader.ParseMark(c.Text)
+		return v.node.MarkRead(v.ctx, mark.Room, mark.Position)
+	case "older":
+		v.session.LoadOlder()
+	case "newer":
+		v.session.LoadNewer()
+	case "newest":
+		v.session.GoToNewest()
+	case "unread":
+		v.session.GoToUnread()
+	case "go":
+		return v.goTo(c.Room, c.Key)
+	case "whole":
+		a.Row = v.screen.Whole(shown, c.Key)
+	case "search":
+		return v.search(shown, c, a)
+	case "members":
+		return v.members(shown, c, a)
+	case "mention":
+		a.Words = view.Mentions(shown, c.Text, maxMentions)
+	case "emoji":
+		found := catalog.Find(c.Text)
+		for _, e := range found[:min(len(found), maxEmoji)] {
+			a.Words = append(a.Words, e.Text)
+		}
+	default:
+		return v.serveOwn(c, a)
+	}
+	return nil
+}
+
+// spend takes a message of so many bytes from the person's allowance.
+func (v *visit) spend(bytes int) error {
+	switch {
+	case !v.may.messages.Allow():
+		return &refusal{Code: chat.CodeBusy, Text: v.screen.Lang.Tr(phrase.WebTooFast), Hint: v.screen.Lang.Tr(phrase.TryAgain)}
+	case !v.may.bytes.AllowN(time.Now(), bytes):
+		return &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebTooMuch)}
+	}
+	return nil
+}
+
+// say hands a draft to the node, with a file that it has taken or "".
+func (v *visit) say(d *draft, file string) error {
+	kind := chat.Kind(d.Kind)
+	_, err := v.node.Send(v.ctx, chat.Draft{
+		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file,
+		ClientID: view.ClientIDPrefix + d.ClientID, Written: time.UnixMilli(d.Written),
+	})
+	if err == nil && !kind.Changes() {
+		v.session.NoteAnswer()
+	}
+	return err
+}
+
+// look takes what the page shows. What it says of a list that has jumped since is of no use.
+func (v *visit) look(shown *present.Snapshot, c *call) {
+	if c.Room == shown.Room && c.Jump == shown.Jumps {
+		followed := ""
+		if c.Following && !shown.Newer {
+			followed = c.Room
+		}
+		v.session.SetInView(c.Room, c.Keys[:min(len(c.Keys), maxKeys)])
+		if v.session.Follow(followed) != followed {
+			v.session.LookAgain()
+		}
+	}
+	v.session.SetSeen(c.Seen && c.Room == shown.Room)
+}
+
+func (v *visit) goTo(room, message string) error {
+	r, err := v.node.Room(v.ctx, room)
+	switch {
+	case err != nil:
+		return err
+	case message == "":
+		v.session.OpenRoom(r.ID, present.Place{})
+		return nil
+	}
+	if _, err = v.reader.Page(v.ctx, chat.PageQuery{Room: r.ID, Around: message, Limit: 1}); err == nil {
+		v.session.GoToMessage(r.ID, message)
+	}
+	return err
+}
+
+func (v *visit) search(shown *present.Snapshot, c *call, a *answer) error {
+	q := chat.SearchQuery{Room: c.Room, Limit: maxHits}
+	if err := search.Parse(&q, c.Text, v.screen.Now()); err != nil {
+		return err
+	}
+	hits, err := v.reader.Search(v.ctx, q)
+	for i := range hits {
+		a.Hits = append(a.Hits, v.screen.Hit(shown, &q, &hits[i]))
+	}
+	return err
+}
+
+func (v *visit) members(shown *present.Snapshot, c *call, a *answer) error {
+	members, err := v.reader.Members(v.ctx, c.Room)
+	me := ""
+	if !v.Mine {
+		me = v.Person.ID
+	}
+	if a.Members = v.screen.Members(shown, members, me, c.Text); len(a.Members) > maxMembers {
+		a.Text = v.screen.Lang.Tr(phrase.WebMoreMembers, locale.Args{"Count": v.screen.Lang.Number(uint64(len(a.Members) - maxMembers))})
+		a.Members = a.Members[:maxMembers]
+	}
+	return err
+}

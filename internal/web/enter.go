@@ -1,0 +1,100 @@
+package web
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"net"
+	"net/netip"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/internal/web/page"
+	"tertulia/internal/web/sealed"
+	"tertulia/internal/zone"
+)
+
+// Limits of what a page says.
+const (
+	maxCallBytes = 8 * chat.MaxTextBytes // JSON may take six bytes for one
+	helloWait    = 20 * time.Second
+)
+
+// serveChannel serves a page or one of its files. If that ends for a reason, the page is told.
+func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
+	var h hello
+	soon, cancel := context.WithTimeout(ctx, helloWait)
+	err := c.Receive(soon, maxCallBytes, &h)
+	if cancel(); err != nil {
+		return
+	}
+	lang := locale.Match(h.Lang)
+	if found, ok := s.visits.Load(h.Ticket); ok {
+		lang, err = found.(*visit).screen.Lang, found.(*visit).transfer(ctx, c, &h)
+	} else if h.Ticket != "" {
+		err = &refusal{Code: chat.CodeUnreachable, Text: lang.Tr(phrase.TryAgain)}
+	} else {
+		err = s.enter(ctx, c, &h, lang)
+	}
+	if err != nil && ctx.Err() == nil {
+		_ = c.Send(frame{Ended: s.explain(lang, err)}) // the channel ends anyway
+	}
+}
+
+// enter lets a person in, and serves the page.
+func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang locale.Language) error {
+	pass := chat.Pass{Secret: h.Secret, Local: s.isLocal(c)}
+	d, err := s.node.Door(ctx, pass.Secret, pass.Local)
+	if err != nil {
+		return err
+	}
+	shown := door{Room: markup.VisibleLine(d.Room), RoomID: d.RoomID, Host: markup.VisibleLine(d.Host), Mine: d.Mine, Name: d.Name, Page: page.Path()}
+	if err := c.Send(frame{Door: &shown}); err != nil {
+		return err
+	}
+	var e enter
+	if err := c.Receive(ctx, maxCallBytes, &e); err != nil {
+		return err
+	}
+	if len(e.Seed) != len(pass.Seed) {
+		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
+	}
+	pass.Seed, pass.Name = [len(pass.Seed)]byte(e.Seed), e.Name
+	may := s.people.of(sha256.Sum256(e.Seed))
+	if !may.pages.take() {
+		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.WebManyPages)}
+	}
+	defer may.pages.give()
+	if err := may.messages.Wait(ctx); err != nil { // each entry may write a new name into the room
+		return err
+	}
+	in, err := s.node.Visit(ctx, pass, func(w chat.Waiting) {
+		_ = c.Send(frame{Waiting: present.ClosedText(lang, &chat.Room{Waiting: w})}) // if it fails, ctx ends
+	})
+	if err != nil {
+		return err
+	}
+	return s.newVisit(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e)
+}
+
+func (s *server) isLocal(c *sealed.Conn) bool {
+	host, _, _ := net.SplitHostPort(c.Request.RemoteAddr)
+	from, err := netip.ParseAddr(host)
+	return err == nil && from.IsLoopback() && !s.Proxied
+}
+
+// explain puts an error into a language.
+func (s *server) explain(lang locale.Language, err error) *refusal {
+	if r, ok := errors.AsType[*refusal](err); ok {
+		return r
+	}
+	r := &refusal{Code: chat.CodeOf(err)}
+	if r.Text, r.Hint = lang.Explain(err); r.Code == chat.CodeInternal {
+		s.Log.Debug("page not served", "err", err)
+	}
+	return r
+}

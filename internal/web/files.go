@@ -1,0 +1,124 @@
+package web
+
+import (
+	"context"
+	"io"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/internal/web/sealed"
+)
+
+// transfer serves the channel of one file. It ends with the visit.
+func (v *visit) transfer(channel context.Context, c *sealed.Conn, h *hello) error {
+	if !v.may.transfers.take() {
+		return &refusal{Code: chat.CodeBusy, Text: v.screen.Lang.Tr(phrase.WebManyFiles)}
+	}
+	defer v.may.transfers.give()
+	ctx, cancel := context.WithCancel(v.ctx)
+	defer cancel()
+	defer context.AfterFunc(channel, cancel)()
+	var err error
+	switch {
+	case h.Upload != nil:
+		err = v.upload(ctx, c, h.Upload)
+	case h.Download != nil:
+		err = v.download(ctx, c, h.Download)
+	default:
+		err = &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
+	}
+	switch {
+	case err == nil:
+		return c.Send(frame{Done: true})
+	case ctx.Err() != nil: // the page tries again when it is in again
+		return &refusal{Code: chat.CodeUnreachable, Text: v.screen.Lang.Tr(phrase.TryAgain)}
+	}
+	return err
+}
+
+func (v *visit) tooLarge(limit int64) error {
+	return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.WebTooLarge, locale.Args{"Size": v.screen.Lang.FileSize(limit)})}
+}
+
+func (v *visit) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
+	if u.Size < 0 || u.Size > maxUpload {
+		return v.tooLarge(maxUpload)
+	}
+	if err := v.spend(int(u.Size) + len(u.Draft.Text)); err != nil {
+		return err
+	}
+	file, err := v.node.AddFile(ctx, u.Name, io.LimitReader(c, u.Size), chat.FileOptions{})
+	if err != nil {
+		return err
+	}
+	return v.say(&u.Draft, file)
+}
+
+func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error {
+	if d.As == "portrait" { // the node has checked it
+		person, _, _ := strings.Cut(d.ID, ".")
+		jpeg, err := v.node.Portrait(ctx, person)
+		if err != nil {
+			return err
+		}
+		return sendPicture(c, drawn{"image/jpeg", jpeg})
+	}
+	f, err := v.fetch(ctx, d)
+	if err != nil {
+		return err
+	}
+	read := func(w io.Writer) error { return v.node.ReadFile(ctx, d.Room, d.ID, w) }
+	if d.As == "file" {
+		if err := c.Send(frame{File: &file{Name: f.Name, Type: "application/octet-stream", Size: f.Size}}); err != nil {
+			return err
+		}
+		return read(c)
+	}
+	p, err := v.pictures.get(f, d.As == "picture", read)
+	if chat.CodeOf(err) == chat.CodeInternal {
+		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.BadPicture)}
+	} else if err != nil {
+		return err
+	}
+	return sendPicture(c, p)
+}
+
+// fetch returns the file of a message once the node has it.
+func (v *visit) fetch(ctx context.Context, d *download) (*chat.File, error) {
+	changes := v.node.Changes(ctx)
+	for asked := false; ; asked = true {
+		page, err := v.node.Page(ctx, chat.PageQuery{Room: d.Room, Around: d.ID, Limit: 1})
+		if err != nil {
+			return nil, err
+		}
+		if len(page.Messages) == 0 || page.Messages[0].File == nil {
+			return nil, chat.ErrDeleted
+		}
+		switch f := page.Messages[0].File; {
+		case f.Size > maxDownload:
+			return nil, v.tooLarge(maxDownload)
+		case f.State == chat.FileHere:
+			return f, nil
+		case asked && f.State == chat.FileFailed:
+			return nil, &refusal{Code: chat.CodeDisk, Text: present.FileStatus(v.screen.Lang, f)}
+		case !asked:
+			if err := v.node.FetchFile(ctx, d.Room, d.ID); err != nil {
+				return nil, err
+			}
+		}
+		if _, open := <-changes; !open {
+			return nil, context.Canceled
+		}
+	}
+}
+
+func sendPicture(c *sealed.Conn, p drawn) error {
+	if err := c.Send(frame{File: &file{Type: p.mediaType, Size: int64(len(p.data))}}); err != nil {
+		return err
+	}
+	_, err := c.Write(p.data)
+	return err
+}

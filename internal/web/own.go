@@ -1,0 +1,72 @@
+package web
+
+import (
+	"rsc.io/qr"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+)
+
+// serveOwn serves the calls that only the node's own person has.
+func (v *visit) serveOwn(c *call, a *answer) (err error) {
+	unknown := &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
+	if !v.Mine {
+		return unknown
+	}
+	var opened chat.Room
+	switch c.Call {
+	case "create":
+		opened, err = v.node.CreateRoom(v.ctx, c.Text, chat.Lamport)
+	case "join":
+		opened, err = v.node.JoinRoom(v.ctx, c.Text)
+	case "invite":
+		a.Text, err = v.node.Invite(v.ctx, chat.InviteOptions{Room: c.Room})
+	case "phones":
+		var address chat.PhoneAddress
+		address, err = v.node.OpenPhones(v.ctx, chat.PhoneOptions{Room: c.Room})
+		if a.Text = address.URL; err == nil && a.Text == "" {
+			return &refusal{Code: chat.CodeUnreachable, Text: v.screen.Lang.Tr(phrase.NoNetwork)}
+		}
+	case "leave":
+		return v.node.LeaveRoom(v.ctx, c.Room)
+	case "admit":
+		return v.admit(c)
+	case "remove":
+		return v.node.RemoveMember(v.ctx, c.Room, c.Key)
+	default:
+		return unknown
+	}
+	if a.Room, a.QR = opened.ID, squaresOf(a.Text); a.Room != "" {
+		v.session.OpenRoom(a.Room, present.Place{})
+	}
+	return err
+}
+
+func (v *visit) admit(c *call) error {
+	switch {
+	case c.Key == "":
+		return v.node.AnswerRequest(v.ctx, c.Room, c.Yes)
+	case c.Yes:
+		return v.node.AcceptNewcomer(v.ctx, c.Room, c.Key)
+	}
+	return v.node.RefuseNewcomer(v.ctx, c.Room, c.Key)
+}
+
+// squaresOf returns the lines of a QR code, or nil for a text that is empty or too long.
+func squaresOf(text string) (lines []string) {
+	code, err := qr.Encode(text, qr.L)
+	if err != nil || text == "" {
+		return nil
+	}
+	for y := range code.Size {
+		line := make([]byte, code.Size)
+		for x := range line {
+			if line[x] = '0'; code.Black(x, y) {
+				line[x] = '1'
+			}
+		}
+		lines = append(lines, string(line))
+	}
+	return lines
+}

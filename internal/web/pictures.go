@@ -1,0 +1,105 @@
+package web
+
+import (
+	"bytes"
+	"image/jpeg"
+	"image/png"
+	"io"
+	"sync"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
+
+	"tertulia/chat"
+	"tertulia/chat/picture"
+	"tertulia/internal/present"
+)
+
+// Limits of pictures for pages.
+const (
+	thumbnailSide = 640  // pixels
+	pictureSide   = 2048 // pixels
+	jpegQuality   = 82
+	keptPictures  = 1024
+	keptBytes     = 32 << 20
+)
+
+// drawn is a picture that this node has encoded itself, so it has nothing but pixels.
+type drawn struct {
+	mediaType string
+	data      []byte
+}
+
+type pictureKey struct {
+	file  string
+	large bool
+}
+
+// pictures draws each picture once for all pages, and one at a time.
+type pictures struct {
+	drawing sync.Mutex
+
+	mu    sync.Mutex // guards what follows
+	kept  *simplelru.LRU[pictureKey, drawn]
+	bytes int
+}
+
+func newPictures() *pictures {
+	ps := &pictures{}
+	ps.kept, _ = simplelru.NewLRU(keptPictures, func(_ pictureKey, p drawn) { ps.bytes -= len(p.data) }) // the size is above zero
+	return ps
+}
+
+// get returns the picture in a file, which read writes.
+func (ps *pictures) get(f *chat.File, large bool, read func(io.Writer) error) (drawn, error) {
+	key := pictureKey{f.ID, large}
+	if !present.IsPicture(f) {
+		return drawn{}, picture.ErrBroken
+	}
+	if p, ok := ps.lookup(key); ok {
+		return p, nil
+	}
+	ps.drawing.Lock()
+	defer ps.drawing.Unlock()
+	if p, ok := ps.lookup(key); ok {
+		return p, nil
+	}
+	var original bytes.Buffer
+	if err := read(&original); err != nil {
+		return drawn{}, err
+	}
+	p, err := draw(original.Bytes(), large)
+	if err != nil {
+		return p, err
+	}
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	ps.kept.Add(key, p)
+	for ps.bytes += len(p.data); ps.bytes > keptBytes; {
+		ps.kept.RemoveOldest()
+	}
+	return p, nil
+}
+
+func (ps *pictures) lookup(key pictureKey) (drawn, bool) {
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	return ps.kept.Get(key)
+}
+
+func draw(file []byte, large bool) (drawn, error) {
+	side := thumbnailSide
+	if large {
+		side = pictureSide
+	}
+	pixels, err := picture.Decode(file, side)
+	if err != nil {
+		return drawn{}, err
+	}
+	var out bytes.Buffer
+	if !pixels.Opaque() {
+		err = png.Encode(&out, pixels)
+		return drawn{"image/png", out.Bytes()}, err
+	}
+	err = jpeg.Encode(&out, pixels, &jpeg.Options{Quality: jpegQuality})
+	return drawn{"image/jpeg", out.Bytes()}, err
+}

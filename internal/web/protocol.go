@@ -1,0 +1,116 @@
+package web
+
+import (
+	"tertulia/chat"
+	"tertulia/internal/web/view"
+)
+
+// What a page and a node say to each other. page/src/protocol.ts has the same, with the meaning of each field.
+
+// hello is the first message of a page: a Hello, or with a ticket a Transfer.
+type hello struct {
+	Secret, Lang, Zone string
+	Offset             int
+
+	Ticket   string
+	Download *download
+	Upload   *upload
+}
+
+type enter struct {
+	Seed                 []byte
+	Name, Read, Room, At string
+}
+
+type download struct{ As, Room, ID string }
+
+type upload struct {
+	Name  string
+	Size  int64
+	Draft draft
+}
+
+type draft struct {
+	ClientID, Room, Kind, Text, ReplyTo string
+	Written                             int64
+}
+
+type call struct {
+	ID, Jump              int
+	Call, Room, Key, Text string
+	Seen, Following, Yes  bool
+	Keys                  []string
+	Draft                 draft
+}
+
+type frame struct {
+	Door    *door         `json:"door,omitempty"`
+	Waiting string        `json:"waiting,omitempty"`
+	Entered *entered      `json:"entered,omitempty"`
+	Ended   *refusal      `json:"ended,omitempty"`
+	View    *view.Update  `json:"view,omitempty"`
+	Answer  *answer       `json:"answer,omitempty"`
+	Others  *others       `json:"others,omitempty"`
+	Notify  *notification `json:"notify,omitempty"`
+	File    *file         `json:"file,omitempty"`
+	Done    bool          `json:"done,omitempty"`
+}
+
+type door struct {
+	Room   string `json:"room,omitempty"`
+	RoomID string `json:"roomId,omitempty"`
+	Host   string `json:"host,omitempty"`
+	Mine   bool   `json:"mine,omitempty"`
+	Name   string `json:"name,omitempty"`
+	Page   string `json:"page"`
+}
+
+type entered struct {
+	Name    string `json:"name"`
+	Ticket  string `json:"ticket"`
+	MaxFile int64  `json:"maxFile"`
+	MaxText int    `json:"maxText"`
+}
+
+// refusal is an error in the reader's language.
+type refusal struct {
+	Code chat.Code `json:"code"`
+	Text string    `json:"text"`
+	Hint string    `json:"hint,omitempty"`
+}
+
+func (r *refusal) Error() string { return r.Text }
+
+type others struct {
+	Servers []otherServer `json:"servers,omitempty"`
+}
+
+type otherServer struct {
+	Origin string `json:"origin"`
+	Key    string `json:"key"`
+	Host   string `json:"host"`
+}
+
+type answer struct {
+	ID      int           `json:"id"`
+	Error   *refusal      `json:"error,omitempty"`
+	Text    string        `json:"text,omitempty"`
+	Room    string        `json:"room,omitempty"`
+	Row     *view.Row     `json:"row,omitempty"`
+	Hits    []view.Hit    `json:"hits,omitempty"`
+	Members []view.Member `json:"members,omitempty"`
+	Words   []string      `json:"words,omitempty"`
+	QR      []string      `json:"qr,omitempty"`
+}
+
+type notification struct {
+	Room  string `json:"room"`
+	Title string `json:"title,omitempty"`
+	Text  string `json:"text,omitempty"`
+}
+
+type file struct {
+	Name string `json:"name,omitempty"`
+	Type string `json:"type"`
+	Size int64  `json:"size"`
+}

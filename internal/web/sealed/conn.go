@@ -1,0 +1,196 @@
+package sealed
+
+import (
+	"context"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"io"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/flynn/noise"
+)
+
+// What the first byte of a frame's plaintext says of the rest. An empty plaintext is a heartbeat.
+const (
+	PieceLast = 0 // the end of a JSON message
+	PieceMore = 1 // a part of one
+	PieceFile = 2 // bytes of a file
+)
+
+// Sizes, in bytes.
+const (
+	MaxPiece    = 60_000
+	lengthBytes = 2
+	tagBytes    = 16
+)
+
+var errMalformed = errors.New("sealed: malformed")
+
+// Conn is the node's end of a channel. One goroutine reads, and any may write. It has no queue in either
+// direction: a slow side makes the other wait.
+type Conn struct {
+	Request *http.Request // that opened it
+
+	ctx     context.Context
+	pieces  chan []byte // plaintexts, but no heartbeats
+	file    []byte      // the rest of the last PieceFile
+	silent  atomic.Int32
+	reading sync.Mutex // guards in, and the order of pieces
+	in      *noise.CipherState
+
+	writing sync.Mutex // guards what follows
+	out     *noise.CipherState
+	w       io.Writer
+	control *http.ResponseController
+}
+
+// beat sends heartbeats until the channel ends or the page has fallen silent. All channels beat at the same
+// moment, so that an idle node wakes once for all.
+func (c *Conn) beat() {
+	next := time.NewTimer(heartbeat)
+	defer next.Stop()
+	for time.Duration(c.silent.Add(1))*heartbeat <= silence {
+		next.Reset(heartbeat - time.Duration(time.Now().UnixNano())%heartbeat)
+		select {
+		case <-c.ctx.Done():
+			return
+		case <-next.C:
+		}
+		if c.send(make([]byte, lengthBytes, lengthBytes+tagBytes)) != nil {
+			return
+		}
+	}
+}
+
+// receive takes the next frame of a request's body. It returns io.EOF if there is none.
+func (c *Conn) receive(body io.Reader) error {
+	var length [lengthBytes]byte
+	if _, err := io.ReadFull(body, length[:]); err != nil {
+		return err
+	}
+	frame := make([]byte, binary.BigEndian.Uint16(length[:]))
+	if _, err := io.ReadFull(body, frame); err != nil {
+		return errMalformed
+	}
+	c.reading.Lock()
+	defer c.reading.Unlock()
+	piece, err := c.in.Decrypt(frame[:0], nil, frame)
+	if err != nil {
+		return err
+	}
+	if c.silent.Store(0); len(piece) == 0 {
+		return nil
+	}
+	select {
+	case c.pieces <- piece:
+		return nil
+	case <-c.ctx.Done():
+		return c.ctx.Err()
+	}
+}
+
+func (c *Conn) next(ctx context.Context) ([]byte, error) {
+	select {
+	case piece := <-c.pieces:
+		return piece, nil
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
+}
+
+// Receive reads the next message, of at most limit bytes, into v. ctx must end when the channel does.
+func (c *Conn) Receive(ctx context.Context, limit int, v any) error {
+	var message []byte
+	for {
+		piece, err := c.next(ctx)
+		if err != nil {
+			return err
+		}
+		if message = append(message, piece[1:]...); piece[0] > PieceMore || len(message) > limit {
+			return errMalformed
+		}
+		if piece[0] == PieceLast {
+			return json.Unmarshal(message, v)
+		}
+	}
+}
+
+// Read implements io.Reader for the bytes of a file. It never returns io.EOF: the caller knows the size.
+func (c *Conn) Read(b []byte) (int, error) {
+	for len(c.file) == 0 {
+		piece, err := c.next(c.ctx)
+		if err != nil {
+			return 0, err
+		}
+		if piece[0] != PieceFile {
+			return 0, errMalformed
+		}
+		c.file = piece[1:]
+	}
+	n := copy(b, c.file)
+	c.file = c.file[n:]
+	return n, nil
+}
+
+// Send writes v as a message.
+func (c *Conn) Send(v any) error {
+	message, err := json.Marshal(v)
+	if err != nil {
+		return err
+	}
+	return c.sendPieces(message, PieceMore, PieceLast)
+}
+
+// Write implements io.Writer for the bytes of a file.
+func (c *Conn) Write(b []byte) (int, error) {
+	if err := c.sendPieces(b, PieceFile, PieceFile); err != nil {
+		return 0, err
+	}
+	return len(b), nil
+}
+
+func (c *Conn) sendPieces(b []byte, kind, last byte) error {
+	c.writing.Lock()
+	defer c.writing.Unlock()
+	for len(b) > 0 {
+		n := min(len(b), MaxPiece)
+		if n == len(b) {
+			kind = last
+		}
+		frame := make([]byte, lengthBytes, lengthBytes+1+n+tagBytes)
+		if err := c.seal(append(append(frame, kind), b[:n]...)); err != nil {
+			return err
+		}
+		b = b[n:]
+	}
+	return nil
+}
+
+func (c *Conn) send(frame []byte) error {
+	c.writing.Lock()
+	defer c.writing.Unlock()
+	return c.seal(frame)
+}
+
+// seal encrypts what follows the place of the length, and sends the frame. writing is held.
+func (c *Conn) seal(frame []byte) error {
+	frame, err := c.out.Encrypt(frame[:lengthBytes], nil, frame[lengthBytes:])
+	if err != nil {
+		return err
+	}
+	return c.flush(frame)
+}
+
+// flush fills in the length of a frame, and sends it.
+func (c *Conn) flush(frame []byte) error {
+	binary.BigEndian.PutUint16(frame, uint16(len(frame)-lengthBytes))
+	_ = c.control.SetWriteDeadline(time.Now().Add(patience)) // the server's own writer has deadlines
+	if _, err := c.w.Write(frame); err != nil {
+		return err
+	}
+	return c.control.Flush()
+}

@@ -1,0 +1,103 @@
+package view
+
+import (
+	"cmp"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/chat/search"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+)
+
+// How much of a text a hit shows, in bytes.
+const (
+	hitBefore = 40
+	hitBytes  = 200
+)
+
+// Hit is a message that a search has found.
+type Hit struct {
+	Room  string `json:"room"`
+	Key   string `json:"key"`
+	Title string `json:"title"`
+	Face  Face   `json:"face"`
+	Clock string `json:"clock"`
+	Spans []Span `json:"spans,omitempty"`
+}
+
+// Member is a line in the list of members.
+type Member struct {
+	Key       string `json:"key"`
+	Title     string `json:"title"`
+	Face      Face   `json:"face"`
+	Note      string `json:"note,omitempty"`
+	Below     string `json:"below,omitempty"`
+	Online    bool   `json:"online,omitempty"`
+	MayRemove bool   `json:"mayRemove,omitempty"`
+}
+
+// Hit returns what is shown of a message that q has found.
+func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message) Hit {
+	r := present.RowOf(sc.Lang, m)
+	h := Hit{Room: m.RoomID, Key: m.ID, Title: present.WithTag(r.Name, r.Tag), Face: FaceOf(s, r.Who, r.Name), Clock: sc.Lang.Moment(m.Time, sc.Now())}
+	if room, ok := present.FindRoom(s.View.Rooms, m.RoomID); ok && q.Room == "" {
+		h.Title += " · " + markup.VisibleLine(room.Name)
+	}
+	text := present.PlainLine(sc.Lang, cmp.Or(r.Note, r.Body))
+	if hits := search.Hits(text, q.Text); len(hits) > 0 && hits[0].From > hitBefore {
+		text = "…" + text[len(markup.Cut(text, hits[0].From-hitBefore)):]
+	}
+	text, done := markup.Cut(text, hitBytes), 0
+	for _, hit := range search.Hits(text, q.Text) {
+		if hit.From >= done {
+			h.Spans, done = append(h.Spans, Span{Text: text[done:hit.From]}, Span{Text: text[hit.From:hit.To], Hit: true}), hit.To
+		}
+	}
+	h.Spans = append(h.Spans, Span{Text: text[done:]})
+	return h
+}
+
+// Members returns those members and people on phones whose names begin as typed. me is the id of a reader on a phone.
+func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed string) (list []Member) {
+	beginnings := search.Words(typed)
+	members = slices.Clone(members)
+	for i := range members {
+		if m := &members[i]; m.Self && !sc.Mine { // it is the host
+			m.Self, m.State = false, chat.PeerConnected
+		}
+	}
+	for _, c := range present.Cards(sc.Lang, members) {
+		if !search.Begin(search.Words(c.Title), beginnings) {
+			continue
+		}
+		line := Member{Key: c.ID, Title: c.Title, Face: FaceOf(s, c.Who, c.Title), Note: c.Note, Below: c.Below, Online: c.Online, MayRemove: mayRemove(members, &c)}
+		if c.ID == me {
+			line.Note = sc.Lang.Tr(phrase.You)
+		}
+		list = append(list, line)
+	}
+	return list
+}
+
+// mayRemove reports whether the member that is Self may remove somebody.
+func mayRemove(members []chat.Member, c *present.Card) bool {
+	return slices.ContainsFunc(members, func(m chat.Member) bool {
+		if c.Phone {
+			return m.Self && (m.Admin > 0 || slices.ContainsFunc(m.People, func(p chat.Person) bool { return p.ID == c.ID }))
+		}
+		return m.PeerID == c.ID && !m.Self && present.MayDecide(members, &m)
+	})
+}
+
+// Mentions returns up to limit names that complete "@" and what was typed.
+func Mentions(s *present.Snapshot, typed string, limit int) (names []string) {
+	beginnings := search.Words(typed)
+	for _, p := range s.People() {
+		if len(names) < limit && p.Name != s.View.Username && !slices.Contains(names, p.Name) && search.Begin(search.Words(p.Name), beginnings) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}

@@ -1,0 +1,204 @@
+package view
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/chat/weblink"
+	"tertulia/internal/face"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+)
+
+// foldBytes is how much of a long message is sent before the reader asks for all.
+const foldBytes = 3000
+
+// ClientIDPrefix comes before the client ids of pages, so that a page cannot use those that mean something to a node.
+const ClientIDPrefix = "page/"
+
+// Row is a line of the message list.
+type Row struct {
+	Key       string     `json:"key"`
+	Kind      string     `json:"kind"`
+	Text      string     `json:"text,omitempty"`
+	Body      []Passage  `json:"body,omitempty"`
+	More      string     `json:"more,omitempty"`
+	Note      string     `json:"note,omitempty"`
+	Blocked   bool       `json:"blocked,omitempty"`
+	Name      string     `json:"name,omitempty"`
+	Tag       string     `json:"tag,omitempty"`
+	Face      *Face      `json:"face,omitempty"`
+	Clock     string     `json:"clock,omitempty"`
+	Tip       string     `json:"tip,omitempty"`
+	Mine      bool       `json:"mine,omitempty"`
+	ClientID  string     `json:"clientId,omitempty"`
+	First     bool       `json:"first,omitempty"`
+	Last      bool       `json:"last,omitempty"`
+	Tail      bool       `json:"tail,omitempty"`
+	Stand     int        `json:"stand,omitempty"`
+	Pinned    bool       `json:"pinned,omitempty"`
+	Forwarded string     `json:"forwarded,omitempty"`
+	Quote     *Quote     `json:"quote,omitempty"`
+	File      *File      `json:"file,omitempty"`
+	Reactions []Reaction `json:"reactions,omitempty"`
+	MayReply  bool       `json:"mayReply,omitempty"`
+	MayEdit   bool       `json:"mayEdit,omitempty"`
+	MayDelete bool       `json:"mayDelete,omitempty"`
+}
+
+// Quote is what a row shows of the message that it answers.
+type Quote struct {
+	Key   string `json:"key"`
+	Name  string `json:"name,omitempty"`
+	Text  string `json:"text"`
+	Color int    `json:"color"`
+}
+
+// File is the file of a row.
+type File struct {
+	Name    string `json:"name"`
+	Status  string `json:"status"`
+	Picture bool   `json:"picture,omitempty"`
+	Here    bool   `json:"here,omitempty"`
+}
+
+// Reaction is a present.Reaction.
+type Reaction struct {
+	Emoji string `json:"emoji"`
+	Count string `json:"count"`
+	Names string `json:"names"`
+	Mine  bool   `json:"mine,omitempty"`
+}
+
+// Passage is a line of a message, or a block of code.
+type Passage struct {
+	Spans  []Span `json:"spans,omitempty"`
+	Quoted bool   `json:"quoted,omitempty"`
+	Item   string `json:"item,omitempty"`
+	Block  bool   `json:"block,omitempty"`
+}
+
+// Span is a stretch of text in one manner.
+type Span struct {
+	Text    string `json:"text"`
+	Bold    bool   `json:"bold,omitempty"`
+	Italic  bool   `json:"italic,omitempty"`
+	Struck  bool   `json:"struck,omitempty"`
+	Code    bool   `json:"code,omitempty"`
+	Link    string `json:"link,omitempty"`
+	Invite  string `json:"invite,omitempty"`
+	Mention int    `json:"mention,omitempty"`
+	Hit     bool   `json:"hit,omitempty"`
+}
+
+var kinds = map[present.RowKind]string{
+	present.RowMessage: "message", present.RowSystem: "system", present.RowDay: "day",
+	present.RowUnread: "unread", present.RowMerge: "merge", present.RowNamesake: "namesake",
+}
+
+// rowsOf returns the rows of s for a page that has those of was.
+func (sc *Screen) rowsOf(s *present.Snapshot, was []present.Row) []any {
+	list := []any{}
+	var kept *[2]int // the last of list, if it stands for rows of was
+	for i := range s.Rows {
+		r := &s.Rows[i]
+		if kept != nil && kept[0]+kept[1] < len(was) && was[kept[0]+kept[1]] == *r {
+			kept[1]++
+			continue
+		}
+		kept = nil
+		for at := range was {
+			if was[at].Key == r.Key && was[at] == *r {
+				kept = &[2]int{at, 1}
+				break
+			}
+		}
+		if kept != nil {
+			list = append(list, kept)
+		} else {
+			list = append(list, sc.rowOf(s, r, foldBytes))
+		}
+	}
+	return list
+}
+
+// Whole returns the row of a message without a cut, or nil if s does not have it.
+func (sc *Screen) Whole(s *present.Snapshot, id string) *Row {
+	if i := slices.IndexFunc(s.Rows, func(r present.Row) bool { return r.Key == id }); i >= 0 {
+		return sc.rowOf(s, &s.Rows[i], chat.MaxTextBytes)
+	}
+	return nil
+}
+
+func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
+	row := &Row{Key: r.Key, Kind: kinds[r.Kind], Text: r.Text}
+	m := s.Message(r.Key)
+	if r.Kind != present.RowMessage || m == nil {
+		return row
+	}
+	row.Note, row.Blocked, row.Name, row.Tag, row.Clock, row.Forwarded = r.Note, r.Blocked, r.Name, r.Tag, r.Clock, r.Forwarded
+	row.Mine, row.First, row.Last, row.Tail, row.Stand, row.Pinned = r.Mine, r.First, r.Last, r.Tail, int(r.Stand), m.Pinned
+	row.Tip = present.TipOf(sc.Lang, r)
+	who := FaceOf(s, r.Who, r.Name)
+	if row.Face = &who; r.Doubted {
+		who.Portrait = ""
+	}
+	if r.Mine {
+		row.ClientID = strings.TrimPrefix(m.ClientID, ClientIDPrefix)
+	}
+	if !r.File.Alone && r.Body != "" {
+		row.Text = markup.Cut(r.Body, limit)
+		row.Body = sc.passagesOf(row.Text, row.Text != r.Body, r.Named)
+	}
+	if row.Body != nil && row.Text != r.Body {
+		row.More = sc.Lang.Tr(phrase.ShowAll, locale.Args{"Size": sc.Lang.Size(len(r.Body))})
+	}
+	if q := r.Quote; q.ID != "" {
+		row.Quote = &Quote{Key: q.ID, Name: q.Name, Text: q.Text, Color: face.Color(q.Who)}
+	}
+	if f := &r.File.File; f.ID != "" {
+		row.File = &File{Name: markup.VisibleLine(f.Name), Status: present.FileStatus(sc.Lang, f), Picture: present.IsPicture(f), Here: f.State == chat.FileHere}
+	}
+	for reaction := range r.Reactions.All() {
+		row.Reactions = append(row.Reactions, Reaction(reaction))
+	}
+	if room, _ := s.OpenedRoom(); present.CanRead(m) && present.MayWrite(&room) {
+		row.MayReply, row.MayEdit, row.MayDelete = true, present.Own(m) && m.Forwarded == "", present.Own(m) || room.Admin
+	}
+	return row
+}
+
+func (sc *Screen) passagesOf(text string, cut bool, named markup.Mentions) []Passage {
+	if text = markup.Cut(markup.Visible(text), chat.MaxTextBytes); cut {
+		text = markup.CloseFence(text)
+	}
+	parsed := markup.Parse(text)
+	present.NameInvites(sc.Lang, text, parsed)
+	named.Mark(parsed)
+	passages := make([]Passage, len(parsed))
+	for i, p := range parsed {
+		passages[i] = Passage{Quoted: p.Quoted, Item: p.Item.Text, Block: p.Block}
+		for _, s := range p.Spans {
+			passages[i].Spans = append(passages[i].Spans, spanOf(s))
+		}
+	}
+	return passages
+}
+
+func spanOf(s markup.Span) Span {
+	span := Span{
+		Text: s.Text, Bold: s.Emphasis&markup.Bold != 0, Italic: s.Emphasis&markup.Italic != 0, Struck: s.Emphasis&markup.Struck != 0,
+		Code: s.Manner == markup.MannerCode, Mention: int(s.Mention),
+	}
+	if present.IsInvite(s.Link) {
+		span.Invite = s.Link
+	} else if s.Link != "" {
+		if to, err := weblink.ForBrowser(s.Link); err == nil {
+			span.Link = to.String()
+		}
+	}
+	return span
+}

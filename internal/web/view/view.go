@@ -1,0 +1,195 @@
+// Package view turns the snapshots of a session into what a page draws, and sends only what has changed.
+// Its types are those of ../page/src/protocol.ts, which says what each field means.
+package view
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/face"
+	"tertulia/internal/locale"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+)
+
+// maxNewcomers is how many of those who wait are shown at once.
+const maxNewcomers = 3
+
+// Update has what reads otherwise than in the update before.
+type Update struct {
+	Head  *Head  `json:"head,omitempty"`
+	Rooms *Rooms `json:"rooms,omitempty"`
+	Rows  []any  `json:"rows,omitzero"` // each a *Row, or the place and the number of rows in the last list
+	Aim   *Aim   `json:"aim,omitempty"`
+	Read  string `json:"read,omitempty"`
+}
+
+// Aim says where the list is to go.
+type Aim struct {
+	Jump int    `json:"jump"`
+	Kind string `json:"kind"`
+	Key  string `json:"key,omitempty"`
+}
+
+var aims = map[present.AimKind]string{
+	present.AimMessage: "message", present.AimUnread: "unread", present.AimTop: "top", present.AimPlace: "place", present.AimEnd: "end",
+}
+
+// Head is all that is shown of the open room but its rows.
+type Head struct {
+	Room      string `json:"room,omitempty"`
+	Title     string `json:"title,omitempty"`
+	Face      Face   `json:"face"`
+	State     string `json:"state,omitempty"`
+	Typing    bool   `json:"typing,omitempty"`
+	Banner    string `json:"banner,omitempty"`
+	Closed    string `json:"closed,omitempty"`
+	Older     bool   `json:"older,omitempty"`
+	Newer     bool   `json:"newer,omitempty"`
+	Unread    string `json:"unread,omitempty"`
+	Mentioned bool   `json:"mentioned,omitempty"`
+	Pins      []Item `json:"pins,omitempty"`
+	MayPin    bool   `json:"mayPin,omitempty"`
+	MayInvite bool   `json:"mayInvite,omitempty"`
+	Leave     string `json:"leave,omitempty"`
+	Request   bool   `json:"request,omitempty"`
+	Newcomers []Item `json:"newcomers,omitempty"`
+}
+
+// Item is a line that leads somewhere.
+type Item struct {
+	Key  string `json:"key"`
+	Text string `json:"text"`
+}
+
+// Rooms is the list of conversations.
+type Rooms struct {
+	List []Room `json:"list,omitempty"`
+}
+
+// Room is a line of that list.
+type Room struct {
+	ID        string `json:"id"`
+	Title     string `json:"title"`
+	Face      Face   `json:"face"`
+	Who       string `json:"who,omitempty"`
+	Preview   string `json:"preview,omitempty"`
+	Clock     string `json:"clock,omitempty"`
+	Unread    string `json:"unread,omitempty"`
+	Mentioned bool   `json:"mentioned,omitempty"`
+	Muted     bool   `json:"muted,omitempty"`
+}
+
+// Face stands for a person or a room.
+type Face struct {
+	Color    int    `json:"color"`
+	Letter   string `json:"letter,omitempty"`
+	Portrait string `json:"portrait,omitempty"` // the person's id, a dot and the version
+}
+
+// Screen knows what one page shows. One goroutine calls Update; any may call the other methods.
+type Screen struct {
+	Lang      locale.Language
+	Now       func() time.Time
+	Mine      bool // the page is that of the node's own person
+	MaxUnread int  // a count from which on there may be more
+
+	shown *present.Snapshot
+	head  Head
+	rooms []Room
+	admin bool // of the open room
+}
+
+// Update returns what the page needs to show s, or nil if it shows that already.
+func (sc *Screen) Update(s *present.Snapshot) *Update {
+	var u Update
+	was := sc.shown
+	room, _ := s.OpenedRoom()
+	if head := sc.headOf(s, &room); was == nil || !reflect.DeepEqual(head, sc.head) {
+		anew := head.Room != sc.head.Room || head.Closed != sc.head.Closed // rows say what one may do
+		if sc.head, u.Head = head, &head; anew {
+			was = nil
+		}
+	}
+	if was != nil && (room.Admin != sc.admin || !slices.Equal(was.View.Portraits, s.View.Portraits)) {
+		was = nil
+	}
+	if rooms := sc.roomsOf(s); sc.Mine && (sc.shown == nil || !slices.Equal(rooms, sc.rooms)) {
+		sc.rooms, u.Rooms = rooms, &Rooms{rooms}
+	}
+	if was == nil {
+		u.Rows = sc.rowsOf(s, nil)
+	} else if !slices.Equal(was.Rows, s.Rows) {
+		u.Rows = sc.rowsOf(s, was.Rows)
+	}
+	if sc.shown == nil || sc.shown.Jumps != s.Jumps {
+		u.Aim = &Aim{Jump: s.Jumps, Kind: aims[s.Aim.Kind], Key: s.Aim.Key}
+	}
+	sc.shown, sc.admin = s, room.Admin
+	if u.Head == nil && u.Rooms == nil && u.Rows == nil && u.Aim == nil {
+		return nil
+	}
+	return &u
+}
+
+func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
+	if r.ID == "" {
+		return Head{}
+	}
+	h := Head{
+		Room: r.ID, Title: markup.VisibleLine(r.Name), Face: FaceOf(s, present.RoomFace(r), r.Name), State: present.TypingText(sc.Lang, r.Typing),
+		Older: s.Older, Newer: s.Newer, Unread: sc.unread(r), Mentioned: r.Mentioned, MayPin: present.MayPin(r),
+	}
+	if h.Typing = h.State != ""; !h.Typing {
+		h.State = present.RoomState(sc.Lang, r)
+	}
+	h.Banner, h.Closed = present.RoomTexts(sc.Lang, &s.View, r)
+	for i := range s.Pins {
+		h.Pins = append(h.Pins, Item{s.Pins[i].ID, present.QuoteOf(sc.Lang, s.Pins[i].ID, &s.Pins[i]).Text})
+	}
+	if !sc.Mine {
+		return h
+	}
+	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
+	for i := range min(len(r.Newcomers), maxNewcomers) {
+		h.Newcomers = append(h.Newcomers, Item{r.Newcomers[i].PeerID, present.NewcomerText(sc.Lang, &r.Newcomers[i])})
+	}
+	return h
+}
+
+func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
+	for i := 0; sc.Mine && i < len(s.View.Rooms); i++ {
+		r := &s.View.Rooms[i]
+		line := Room{
+			ID: r.ID, Title: markup.VisibleLine(r.Name), Face: FaceOf(s, present.RoomFace(r), r.Name),
+			Unread: sc.unread(r), Mentioned: r.Mentioned, Muted: r.Settings.Notify == chat.NotifyNone,
+		}
+		if line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r); r.Last != nil {
+			line.Clock = sc.Lang.Moment(r.Last.Time, sc.Now())
+		}
+		rooms = append(rooms, line)
+	}
+	return rooms
+}
+
+func (sc *Screen) unread(r *chat.Room) string {
+	switch {
+	case r.Unread == 0:
+		return ""
+	case r.Unread >= sc.MaxUnread:
+		return sc.Lang.Number(uint64(sc.MaxUnread-1)) + "+"
+	}
+	return sc.Lang.Number(uint64(r.Unread))
+}
+
+// FaceOf returns the face of a person or a room with an id.
+func FaceOf(s *present.Snapshot, id, name string) Face {
+	f := Face{Color: face.Color(id), Letter: face.Letter(name)}
+	if i := slices.IndexFunc(s.View.Portraits, func(p chat.Portrait) bool { return p.Person == id }); i >= 0 {
+		f.Portrait = id + "." + strconv.FormatInt(s.View.Portraits[i].Version, 10)
+	}
+	return f
+}

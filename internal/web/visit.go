@@ -1,0 +1,150 @@
+package web
+
+import (
+	"context"
+	"crypto/rand"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/internal/web/reader"
+	"tertulia/internal/web/sealed"
+	"tertulia/internal/web/view"
+)
+
+// Limits of a page's session.
+const (
+	pageMessages = 50   // that it reads at once
+	maxPosts     = 8    // from the session, that wait for the page
+	maxOwnUnread = 1000 // as the node counts them
+)
+
+// visit is a page that is in. One goroutine runs its session, one serves its calls, and one draws. If the page is
+// slow, only the last waits, and newer snapshots replace the one that is next.
+type visit struct {
+	*server
+	chat.Visit
+	ctx     context.Context // says to the node who calls; ends with the visit
+	end     context.CancelCauseFunc
+	conn    *sealed.Conn
+	may     *allowance
+	zone    *time.Location
+	screen  *view.Screen
+	reader  present.Node
+	marks   *reader.Own
+	session *present.Session
+	posts   chan func()
+	shown   atomic.Pointer[present.Snapshot]
+
+	read   string // the mark that the page got last
+	looks  int    // of the snapshot at which the other servers were read
+	others []chat.PageServer
+}
+
+func (s *server) newVisit(c *sealed.Conn, in chat.Visit, may *allowance, lang locale.Language, zone *time.Location) *visit {
+	v := &visit{server: s, Visit: in, conn: c, may: may, zone: zone, posts: make(chan func(), maxPosts)}
+	v.ctx, v.end = context.WithCancelCause(in.Ended)
+	if in.Guest != nil {
+		v.ctx = chat.WithGuest(v.ctx, in.Guest)
+	}
+	v.screen = &view.Screen{Lang: lang, Mine: in.Mine, MaxUnread: maxOwnUnread, Now: func() time.Time { return time.Now().In(zone) }}
+	v.shown.Store(&present.Snapshot{})
+	return v
+}
+
+// serve returns why the visit has ended.
+func (v *visit) serve(e *enter) error {
+	defer v.end(nil)
+	v.openSession(e)
+	ticket := rand.Text()
+	v.visits.Store(ticket, v)
+	defer v.visits.Delete(ticket)
+	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: maxUpload, MaxText: chat.MaxTextBytes}})
+	var group sync.WaitGroup
+	defer group.Wait()
+	group.Go(func() { v.session.Run(v.ctx) })
+	group.Go(func() { v.end(v.serveCalls()) })
+	for {
+		select {
+		case f := <-v.posts:
+			f()
+		case <-v.ctx.Done():
+			return context.Cause(v.ctx)
+		}
+	}
+}
+
+func (v *visit) openSession(e *enter) {
+	if v.Mine {
+		v.marks = reader.NewOwn(v.node, v.zone)
+		v.reader = v.marks
+	} else {
+		phone := v.audiences.NewPhone(v.ctx, v.RoomID, v.Person, v.zone, reader.ParseMark(e.Read))
+		v.reader, v.marks, v.screen.MaxUnread, e.Room = phone, phone.Own, reader.MaxUnread, v.RoomID
+	}
+	s := present.Open(v.reader, nil, v.screen.Lang, v.post)
+	s.Now, s.OnSnapshot, s.OnFailure = v.screen.Now, v.draw, func(error) {} // the session logs it, and reads again with the next change
+	s.OnNotify = func(n present.Notification) {
+		select {
+		case v.posts <- func() { v.send(frame{Notify: &notification{Room: n.Room, Title: n.Title, Text: n.Text}}) }:
+		default:
+		}
+	}
+	s.SetPageSize(pageMessages)
+	s.SetSeen(false)
+	s.Resume(e.Room, e.At)
+	v.session = s
+}
+
+func (v *visit) post(f func()) {
+	select {
+	case v.posts <- f:
+	case <-v.ctx.Done():
+	}
+}
+
+func (v *visit) send(f frame) {
+	if err := v.conn.Send(f); err != nil {
+		v.end(err)
+	}
+}
+
+// draw sends what is new in a snapshot.
+func (v *visit) draw(s *present.Snapshot) {
+	v.shown.Store(s)
+	u := v.screen.Update(s)
+	mark, read := v.marks.Mark()
+	ahead := mark.Room == s.Room && !s.Newer && len(s.Messages) > 0 && mark.Position > s.Messages[len(s.Messages)-1].Position // it is of the next snapshot
+	if read != v.read && mark.Position != "" && !ahead {
+		if u == nil {
+			u = &view.Update{}
+		}
+		u.Read, v.read = read, read
+	}
+	if u != nil {
+		v.send(frame{View: u})
+	}
+	if !v.Mine && s.Looks != v.looks {
+		v.tellOthers()
+		v.looks = s.Looks
+	}
+}
+
+// tellOthers tells where the page can go on, at first and whenever that has changed.
+func (v *visit) tellOthers() {
+	servers := v.node.PageServers(v.ctx, v.RoomID)
+	if v.looks > 0 && slices.Equal(servers, v.others) {
+		return
+	}
+	v.others = servers
+	var list others
+	for _, s := range servers {
+		list.Servers = append(list.Servers, otherServer{Origin: s.Origin, Key: s.Key, Host: markup.VisibleLine(s.Host)})
+	}
+	v.send(frame{Others: &list})
+}

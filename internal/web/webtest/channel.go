@@ -1,0 +1,170 @@
+// Package webtest plays a page without a browser, for tests and benchmarks. It shares no code with the node's
+// end of the channel.
+package webtest
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/base32"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/flynn/noise"
+)
+
+// Object is a message to the node.
+type Object = map[string]any
+
+// Channel is the page's end of a sealed channel. One goroutine reads, and any may write.
+type Channel struct {
+	Close context.CancelFunc
+
+	ctx    context.Context
+	client *http.Client
+	origin string
+	stream *bufio.Reader
+	in     *noise.CipherState
+
+	mu  sync.Mutex // guards out, and keeps requests in order
+	out *noise.CipherState
+	id  []byte
+}
+
+// Dial opens a channel to the node with a key, as a code begins with it.
+func Dial(ctx context.Context, client *http.Client, origin, key string) (_ *Channel, err error) {
+	c := &Channel{client: client, origin: origin}
+	c.ctx, c.Close = context.WithCancel(ctx)
+	defer func() {
+		if err != nil {
+			c.Close()
+		}
+	}()
+	state, err := noise.NewHandshakeState(noise.Config{
+		CipherSuite: noise.NewCipherSuite(noise.DH25519, noise.CipherChaChaPoly, noise.HashSHA256),
+		Pattern:     noise.HandshakeNX, Initiator: true, Prologue: []byte("tertulia page v1"),
+	})
+	if err != nil {
+		return nil, err
+	}
+	first, _, _, err := state.WriteMessage(nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	body, err := c.post("open", first)
+	if err != nil {
+		return nil, err
+	}
+	c.stream = bufio.NewReader(body)
+	second, err := c.frame()
+	if err != nil {
+		return nil, err
+	}
+	if c.id, c.out, c.in, err = state.ReadMessage(nil, second); err != nil {
+		return nil, err
+	}
+	if KeyOf(state.PeerStatic()) != key {
+		return nil, fmt.Errorf("webtest: %s has another key than %s", origin, key)
+	}
+	return c, nil
+}
+
+// KeyOf returns how a code names a public key.
+func KeyOf(public []byte) string {
+	hash := sha256.Sum256(public)
+	return strings.ToLower(base32.StdEncoding.EncodeToString(hash[:10]))
+}
+
+// ID returns the id of the channel, which a listener can see.
+func (c *Channel) ID() []byte { return c.id }
+
+func (c *Channel) post(route string, body []byte) (io.ReadCloser, error) {
+	req, err := http.NewRequestWithContext(c.ctx, http.MethodPost, c.origin+"/tertulia/v1/"+route, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	resp, err := c.client.Do(req)
+	if err != nil {
+		return nil, err
+	}
+	if resp.StatusCode/100 != 2 {
+		resp.Body.Close()
+		return nil, fmt.Errorf("webtest: %s: %s", route, resp.Status)
+	}
+	return resp.Body, nil
+}
+
+func (c *Channel) frame() ([]byte, error) {
+	var length uint16
+	if err := binary.Read(c.stream, binary.BigEndian, &length); err != nil {
+		return nil, err
+	}
+	frame := make([]byte, length)
+	_, err := io.ReadFull(c.stream, frame)
+	return frame, err
+}
+
+// Read returns the next JSON message. The bytes of a file that come before it are added to file.
+func (c *Channel) Read(file *[]byte) (message []byte, err error) {
+	for {
+		frame, err := c.frame()
+		if err == nil {
+			frame, err = c.in.Decrypt(frame[:0], nil, frame)
+		}
+		switch {
+		case err != nil:
+			return nil, err
+		case len(frame) == 0:
+		case frame[0] == 2:
+			*file = append(*file, frame[1:]...)
+		case frame[0] == 1:
+			message = append(message, frame[1:]...)
+		default:
+			return append(message, frame[1:]...), nil
+		}
+	}
+}
+
+// Say sends in one request: bytes as those of a file, nil as a heartbeat, and anything else as JSON.
+func (c *Channel) Say(messages ...any) error {
+	var pieces [][]byte
+	for _, m := range messages {
+		b, isFile := m.([]byte)
+		kind := byte(2)
+		if m == nil {
+			pieces = append(pieces, nil)
+			continue
+		} else if !isFile {
+			b, _ = json.Marshal(m) // tests hand in plain values
+			kind = 1
+		}
+		for piece := range slices.Chunk(b, 60_000) {
+			pieces = append(pieces, append([]byte{kind}, piece...))
+		}
+		if !isFile {
+			pieces[len(pieces)-1][0] = 0
+		}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	body := slices.Clone(c.id)
+	for _, piece := range pieces {
+		frame, err := c.out.Encrypt(nil, nil, piece)
+		if err != nil {
+			return err
+		}
+		body = append(binary.BigEndian.AppendUint16(body, uint16(len(frame))), frame...)
+	}
+	answer, err := c.post("say", body)
+	if err != nil {
+		return err
+	}
+	return answer.Close()
+}

@@ -1,0 +1,198 @@
+package webtest
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/web/view"
+)
+
+// Person says who opens an address. The key derives from Key, or else from Name.
+type Person struct {
+	Name, Key  string
+	Lang, Zone string
+	Read, At   string
+	Client     *http.Client // nil: the default one
+}
+
+// Refusal is an error that the node tells a page.
+type Refusal struct{ Code, Text, Hint string }
+
+func (r *Refusal) Error() string { return r.Code + ": " + r.Text }
+
+// Answer is that to a call.
+type Answer struct {
+	ID         int
+	Error      *Refusal
+	Text, Room string
+	Row        *view.Row
+	Hits       []view.Hit
+	Members    []view.Member
+	Words, QR  []string
+}
+
+// Page has what the node has told a page so far. One goroutine uses it.
+type Page struct {
+	*Channel
+	Door struct {
+		Room, RoomID, Host, Name, Page string
+		Mine                           bool
+	}
+	Entered struct{ Name, Ticket string }
+	Waiting string
+	Others  struct{ Servers []chat.PageServer }
+	Notify  struct{ Title, Text string }
+	Answer  Answer
+	File    struct{ Name, Type string }
+	Bytes   []byte // of the file
+	Done    bool
+	Ended   *Refusal
+
+	Head  view.Head
+	Rooms []view.Room
+	Rows  []view.Row
+	Aim   view.Aim
+	Mark  string // View.read
+
+	key   string
+	calls int
+}
+
+// Open opens an address as a person. It does not wait until the person is in.
+func Open(ctx context.Context, address string, who Person) (*Page, error) {
+	origin, code, _ := strings.Cut(address, "/#")
+	p := &Page{key: code[:chat.PhoneCodeKey]}
+	var err error
+	if p.Channel, err = Dial(ctx, cmp.Or(who.Client, http.DefaultClient), origin, p.key); err != nil {
+		return nil, err
+	}
+	seed := sha256.Sum256([]byte(cmp.Or(who.Key, who.Name)))
+	_ = p.Say( // after a refusal the channel is gone, and Next tells why
+		Object{"secret": code[chat.PhoneCodeKey:], "lang": who.Lang, "zone": who.Zone},
+		Object{"seed": seed[:], "name": who.Name, "read": who.Read, "at": who.At},
+	)
+	return p, nil
+}
+
+// Next takes the next message of the node. If that ends the channel, the error is a *Refusal.
+func (p *Page) Next() error {
+	message, err := p.Read(&p.Bytes)
+	if err != nil {
+		return err
+	}
+	frame := struct {
+		*Page
+		View *struct {
+			Head  *view.Head
+			Rooms *view.Rooms
+			Rows  []json.RawMessage
+			Aim   *view.Aim
+			Read  string
+		}
+	}{Page: p}
+	if p.Answer = (Answer{}); strings.HasPrefix(string(message), `{"others"`) {
+		p.Others.Servers = nil
+	}
+	if err := json.Unmarshal(message, &frame); err != nil {
+		return err
+	}
+	if p.Ended != nil {
+		return p.Ended
+	}
+	v := frame.View
+	if v == nil {
+		return nil
+	}
+	if p.Mark = cmp.Or(v.Read, p.Mark); v.Head != nil {
+		p.Head = *v.Head
+	}
+	if v.Rooms != nil {
+		p.Rooms = v.Rooms.List
+	}
+	if v.Aim != nil {
+		p.Aim = *v.Aim
+	}
+	return p.setRows(v.Rows)
+}
+
+func (p *Page) setRows(list []json.RawMessage) (err error) {
+	if list == nil {
+		return nil
+	}
+	rows := make([]view.Row, 0, len(p.Rows)+1)
+	for _, raw := range list {
+		if raw[0] == '[' {
+			var kept [2]int
+			err = cmp.Or(err, json.Unmarshal(raw, &kept))
+			rows = append(rows, p.Rows[kept[0]:kept[0]+kept[1]]...)
+		} else {
+			rows = append(rows, view.Row{})
+			err = cmp.Or(err, json.Unmarshal(raw, &rows[len(rows)-1]))
+		}
+	}
+	p.Rows = rows
+	return err
+}
+
+// Until takes messages until something holds.
+func (p *Page) Until(holds func() bool) error {
+	for !holds() {
+		if err := p.Next(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Row returns the last row with a text, or nil.
+func (p *Page) Row(text string) *view.Row {
+	for i := range slices.Backward(p.Rows) {
+		if p.Rows[i].Text == text {
+			return &p.Rows[i]
+		}
+	}
+	return nil
+}
+
+// Call makes a call and waits for its answer.
+func (p *Page) Call(call Object) (Answer, error) {
+	p.calls++
+	call["id"] = p.calls
+	err := p.Say(call)
+	if err == nil {
+		err = p.Until(func() bool { return p.Answer.ID == p.calls })
+	}
+	if err == nil && p.Answer.Error != nil {
+		err = p.Answer.Error
+	}
+	return p.Answer, err
+}
+
+// Draft returns a message to the open room. Its text is also its client id.
+func (p *Page) Draft(text string) Object {
+	return Object{"clientId": text[:min(len(text), 40)], "room": p.Head.Room, "kind": "text", "text": text}
+}
+
+// Look returns the call by which a page says that it is seen, at the end of the open room.
+func (p *Page) Look() Object {
+	return Object{"call": "look", "room": p.Head.Room, "jump": p.Aim.Jump, "seen": true, "following": true}
+}
+
+// Transfer asks for a download or an upload on a channel of its own, which it returns when that is done.
+func (p *Page) Transfer(what Object, upload []byte) (*Page, error) {
+	c, err := Dial(p.ctx, p.client, p.origin, p.key)
+	if err != nil {
+		return nil, err
+	}
+	defer c.Close()
+	what["ticket"] = p.Entered.Ticket
+	t := &Page{Channel: c}
+	_ = t.Say(what, upload) // after a refusal the channel is gone, and Next tells why
+	return t, t.Until(func() bool { return t.Done })
+}
