@@ -1,17 +1,127 @@
 // Package page has the page for phones: its source in src, its bundle, and the handler that serves it.
+// `make generate` makes the bundle, and `npm run check` checks the source.
 package page
 
 import (
-	"io"
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"embed"
+	"encoding/hex"
+	"fmt"
+	"io/fs"
+	"maps"
 	"net/http"
-
-	"tertulia/internal/locale/phrase"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
 )
 
-// Path returns where the page is. It changes with the page's code, so browsers may keep the page for good.
-func Path() string { return "/" }
+//go:embed bundle static
+var embedded embed.FS
 
-// Handler serves the page.
-func Handler() http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, phrase.PageScan) })
+// prefix begins the path of every version of the page.
+const prefix = "/p/"
+
+// policy lets the page load only its own files, and reach only the sealed channels of other nodes.
+const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; " +
+	"connect-src 'self' http://*:*/tertulia/v1/ https://*:*/tertulia/v1/; manifest-src 'self'; worker-src 'self'; " +
+	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types worker"
+
+// types are fixed here, because those of package mime depend on the system.
+var types = map[string]string{
+	".html": "text/html; charset=utf-8",
+	".js":   "text/javascript; charset=utf-8",
+	".css":  "text/css; charset=utf-8",
+	".txt":  "text/plain; charset=utf-8",
+	".json": "application/manifest+json",
+	".svg":  "image/svg+xml",
+	".png":  "image/png",
+}
+
+type file struct {
+	plain  []byte
+	zipped func() []byte
+}
+
+// site returns the files by name. It does its work when the page is first needed.
+var site = sync.OnceValue(func() map[string]file {
+	files := map[string]file{}
+	names, _ := fs.Glob(embedded, "*/*") // the pattern is valid
+	for _, name := range names {
+		data, _ := embedded.ReadFile(name) // it was just listed
+		if path.Ext(name) == ".html" {
+			data = withWords(data)
+		}
+		files[path.Base(name)] = file{data, sync.OnceValue(func() []byte { return zip(data) })}
+	}
+	return files
+})
+
+func zip(data []byte) []byte {
+	var out bytes.Buffer
+	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // the level is valid, and a buffer does not fail
+	_, _ = w.Write(data)
+	_ = w.Close()
+	return out.Bytes()
+}
+
+var version = sync.OnceValue(func() string {
+	hash := sha256.New()
+	_, _ = fmt.Fprintln(hash, policy)
+	for _, name := range slices.Sorted(maps.Keys(site())) {
+		_, _ = fmt.Fprintf(hash, "%s %x\n", name, sha256.Sum256(site()[name].plain))
+	}
+	return hex.EncodeToString(hash.Sum(nil)[:6])
+})
+
+// Path returns where the page is. It changes with the page's code, so browsers may keep the page for good.
+func Path() string { return prefix + version() + "/" }
+
+// Handler serves the page. The root, and the page of any other version, lead to [Path].
+func Handler() http.Handler { return http.HandlerFunc(serve) }
+
+func serve(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	h.Set("Content-Security-Policy", policy)
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "no-referrer")
+	h.Set("Cache-Control", "no-store")
+
+	dir, name := path.Split(r.URL.Path)
+	isPage := name == "" && (dir == "/" || strings.HasPrefix(dir, prefix))
+	if isPage {
+		name = "index.html"
+	}
+	f, known := site()[name]
+	switch {
+	case r.Method != http.MethodGet && r.Method != http.MethodHead:
+		h.Set("Allow", "GET, HEAD")
+		http.Error(w, "method not allowed", http.StatusMethodNotAllowed)
+	case known && dir == Path():
+		send(w, r, name, f)
+	case isPage:
+		http.Redirect(w, r, Path(), http.StatusFound) // the browser keeps the fragment
+	default:
+		http.NotFound(w, r)
+	}
+}
+
+func send(w http.ResponseWriter, r *http.Request, name string, f file) {
+	h := w.Header()
+	h.Set("Content-Type", types[path.Ext(name)])
+	h.Set("Cache-Control", "max-age=31536000, immutable")
+	h.Set("Vary", "Accept-Encoding")
+	if name == "worker.js" {
+		h.Set("Service-Worker-Allowed", "/")
+	}
+	data := f.plain
+	if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
+		h.Set("Content-Encoding", "gzip")
+		data = f.zipped()
+	}
+	h.Set("Content-Length", strconv.Itoa(len(data)))
+	_, _ = w.Write(data) // a browser that has gone needs no answer
 }

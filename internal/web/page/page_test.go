@@ -1,0 +1,124 @@
+package page
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"io"
+	"io/fs"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func get(path, encoding string) *httptest.ResponseRecorder {
+	r := httptest.NewRequest(http.MethodGet, path, nil)
+	r.Header.Set("Accept-Encoding", encoding)
+	w := httptest.NewRecorder()
+	Handler().ServeHTTP(w, r)
+	return w
+}
+
+// source returns all that is in src.
+func source(t *testing.T) string {
+	t.Helper()
+	var all []byte
+	src := os.DirFS("src")
+	err := fs.WalkDir(src, ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() {
+			return err
+		}
+		data, err := fs.ReadFile(src, name)
+		all = append(all, data...)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(all)
+}
+
+func TestTheRootAndOtherVersionsLeadToThePage(t *testing.T) {
+	for _, path := range []string{"/", prefix + "000000000000/"} {
+		w := get(path, "")
+		if w.Code != http.StatusFound || w.Header().Get("Location") != Path() || w.Header().Get("Cache-Control") != "no-store" {
+			t.Errorf("%s: status %d, %v", path, w.Code, w.Header())
+		}
+	}
+	for _, path := range []string{"/page.js", prefix + "000000000000/page.js", Path() + "page.go", "/other/"} {
+		if w := get(path, ""); w.Code != http.StatusNotFound || w.Header().Get("Cache-Control") != "no-store" {
+			t.Errorf("%s: status %d, %v", path, w.Code, w.Header())
+		}
+	}
+}
+
+func TestEveryFileHasATypeAndThePolicyAndMayBeKept(t *testing.T) {
+	for name, f := range site() {
+		w := get(Path()+name, "gzip, br")
+		h := w.Header()
+		if h.Get("Content-Type") == "" || !strings.Contains(h.Get("Cache-Control"), "immutable") ||
+			!strings.HasPrefix(h.Get("Content-Security-Policy"), "default-src 'none'") || h.Get("X-Content-Type-Options") != "nosniff" {
+			t.Errorf("%s has the headers %v", name, h)
+		}
+		unzipped, err := gzip.NewReader(w.Body)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if data, err := io.ReadAll(unzipped); err != nil || !bytes.Equal(data, f.plain) || !bytes.Equal(get(Path()+name, "").Body.Bytes(), f.plain) {
+			t.Errorf("%s arrives changed: %v", name, err)
+		}
+	}
+}
+
+func TestTheFirstLoadIsUnder80kB(t *testing.T) {
+	size := get(Path(), "gzip").Body.Len()
+	for _, named := range regexp.MustCompile(`(?:src|href)="([^"]+)"`).FindAllStringSubmatch(get(Path(), "").Body.String(), -1) {
+		w := get(Path()+named[1], "gzip")
+		if w.Code != http.StatusOK {
+			t.Errorf("%s: status %d", named[1], w.Code)
+		}
+		size += w.Body.Len()
+	}
+	t.Logf("%d bytes", size)
+	if size < 20_000 || size >= 80_000 {
+		t.Errorf("the first load has %d bytes", size)
+	}
+}
+
+func TestTheScriptAndTheTableNameTheSameLabels(t *testing.T) {
+	used := map[string]string{}
+	for _, call := range regexp.MustCompile(`\bt\(\s*"(\w+)"`).FindAllStringSubmatch(source(t), -1) {
+		used[call[1]] = ""
+		if words[call[1]] == "" {
+			t.Errorf("words.go lacks %s", call[1])
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(words)) {
+		if _, ok := used[name]; !ok {
+			t.Errorf("the script does not use %s", name)
+		}
+	}
+}
+
+func TestThePageHasItsLabelsInBothLanguagesWithTheirBlanks(t *testing.T) {
+	_, rest, _ := strings.Cut(get(Path(), "").Body.String(), `id="words">`)
+	data, _, _ := strings.Cut(rest, "</script>")
+	var all map[string]map[string]string
+	if err := json.Unmarshal([]byte(data), &all); err != nil {
+		t.Fatal(err)
+	}
+	if en, pt := all["en"]["PageYouAre"], all["pt-BR"]["PageYouAre"]; en != "You are {Name}." || pt != "Você é {Name}." {
+		t.Errorf("got %q and %q", en, pt)
+	}
+}
+
+func TestTheScriptNeverMakesMarkupOfText(t *testing.T) {
+	if found := regexp.MustCompile(`(?i)(inner|outer|adjacent)HTML|document\.write|srcdoc`).FindString(source(t)); found != "" {
+		t.Errorf("the source has %s", found)
+	}
+}

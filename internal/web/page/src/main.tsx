@@ -1,0 +1,42 @@
+// Starts the page.
+import { render } from "preact";
+import { start } from "./model/link";
+import { install } from "./model/notify";
+import { common } from "./model/saved";
+import { onUpdate, update, wide } from "./model/state";
+import { parseCode } from "./net/code";
+import { App } from "./views/app";
+import { syncHistory } from "./views/back";
+import { lang, t } from "./words";
+
+document.documentElement.lang = lang;
+const root = document.body.appendChild(document.createElement("div"));
+root.id = "page";
+onUpdate(() => {
+  render(<App />, root);
+  syncHistory();
+});
+
+// An icon on the home screen may have lost its code.
+const lastCode = common.get<string>("code");
+if (!location.hash && lastCode && matchMedia("(display-mode: standalone)").matches) history.replaceState(null, "", lastCode);
+const code = parseCode(location.hash);
+if (code) {
+  common.set("code", location.hash);
+  start(code);
+  void install();
+} else update({ stage: "ended", notice: location.hash ? t("PageDamaged") : t("PageScan") });
+
+addEventListener("hashchange", () => location.reload());
+wide.addEventListener("change", () => update());
+document.addEventListener("visibilitychange", () => update());
+
+// Safari lays its keyboard over the page. The page takes the part that is left.
+function fitViewport() {
+  const zoomed = !visualViewport || visualViewport.scale > 1.01;
+  root.style.height = zoomed ? "" : `${visualViewport?.height}px`;
+  root.style.top = zoomed ? "" : `${visualViewport?.offsetTop}px`;
+}
+window.visualViewport?.addEventListener("resize", fitViewport);
+window.visualViewport?.addEventListener("scroll", fitViewport);
+update();

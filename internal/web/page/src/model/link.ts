@@ -1,0 +1,198 @@
+// Gets the person in and keeps them in: at the code's own node, or at another member that serves the room.
+import { randomBytes } from "@noble/hashes/utils.js";
+import { answered, line, setLine } from "../net/calls";
+import { Channel, Full, nodeBeatMs, patientMs, sleep, WrongKey } from "../net/channel";
+import type { Code } from "../net/code";
+import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
+import { lang, t } from "../words";
+import { notifying, showNotification } from "./notify";
+import { loadOutbox, sending } from "./outbox";
+import { chooseShelf, common, saved } from "./saved";
+import { reason, state, toast, touch, update } from "./state";
+import { applyView, setHead } from "./view";
+
+/** After this silence the page looks for another server, if it knows one. */
+const silentMs = 3300;
+/** The last server is tried this long before the others. */
+const headStartMs = 400;
+/** Servers are asked to let the person in this far apart, because each entry may add a line to the room. */
+const enterGapMs = 700;
+const maxRetryMs = 4000;
+const maxOthers = 8;
+
+let secret: string;
+let own: Server;
+let last: Server;
+/** Ends all channels and tries. */
+let running: AbortController[] = [];
+let nextEnter = 0;
+/** A name that no node has accepted yet. */
+let wanted: string | undefined;
+
+export function start(code: Code): void {
+  secret = code.secret;
+  own = last = { origin: location.origin, key: code.key, host: "" };
+  const door = common.get<Door>(`door/${secret}`);
+  if (door) useDoor(door);
+  if (door && saved.get("entered")) {
+    // The person can write before any node answers.
+    update({ stage: "in", name: saved.get("name") ?? "" });
+    setHead({ room: door.roomId ?? saved.get("room"), title: door.room });
+  }
+  const wake = () => {
+    if (document.hidden) rest();
+    else if (state.stage !== "name" && (!line || Date.now() - line.channel.heard > silentMs)) connect();
+  };
+  document.addEventListener("visibilitychange", wake);
+  addEventListener("pageshow", (event) => event.persisted && wake());
+  addEventListener("pagehide", stop);
+  addEventListener("online", wake);
+  connect();
+}
+
+/** Enters for the first time, or again under another name. */
+export function enterAs(name: string): void {
+  wanted = name;
+  update({ notice: undefined });
+  connect();
+}
+
+function stop() {
+  for (const controller of running.splice(0)) controller.abort();
+  setLine(undefined);
+  update({ online: false });
+}
+
+/** A phone's hidden page gives up its line, unless it has something to send or to notify of. */
+function rest() {
+  if (document.hidden && touch && !notifying() && !sending()) stop();
+}
+
+function others(): Server[] {
+  const usable = ({ origin }: Server) => origin !== own.origin && (own.origin.startsWith("http:") || origin.startsWith("https:"));
+  return state.door ? (saved.get<Server[]>("others") ?? []).filter(usable).slice(0, maxOthers) : [];
+}
+
+function connect(pauseMs = 0) {
+  stop();
+  if (state.stage === "ended") return;
+  nextEnter = 0;
+  running = [own, ...others()].map((server) => {
+    const controller = new AbortController();
+    void keepTrying(server, controller.signal, pauseMs + (server.origin === last.origin ? 0 : headStartMs));
+    return controller;
+  });
+}
+
+async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) {
+  if (pauseMs) await sleep(pauseMs);
+  for (let failures = 0; !signal.aborted; failures++) {
+    const channel = new Channel(server, signal, () => (others().length > 0 ? silentMs : patientMs));
+    const began = Date.now();
+    let notice: string;
+    try {
+      const refusal = await visit(channel, signal);
+      if (refusal && refused(refusal, server)) return;
+      notice = refusal ? reason(refusal) : "";
+    } catch (error) {
+      notice = error instanceof Full ? t("PageFull") : error instanceof WrongKey ? t("PageWrongKey") : t("PageNoAnswer");
+    } finally {
+      channel.close();
+      // A line that breaks at once is not tried again at once.
+      if (line?.channel === channel) connect(Date.now() - began < nodeBeatMs ? nodeBeatMs / 2 : 0);
+    }
+    if (signal.aborted) return;
+    if (server === own && (failures > 1 || state.stage !== "in")) update({ notice });
+    await sleep(Math.min(250 * 2 ** failures, maxRetryMs) * (0.75 + Math.random() / 2));
+  }
+}
+
+/** Serves one channel until it ends. */
+async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | undefined> {
+  await channel.open();
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
+  channel.send({ secret, lang, zone, offset: -new Date().getTimezoneOffset() });
+  let host = channel.server.host;
+  for (;;) {
+    const frame = (await channel.next()) as Frame;
+    if (frame.ended) return frame.ended;
+    if (frame.door) {
+      host = frame.door.host ?? host;
+      await knock(channel, frame.door);
+    } else if (frame.waiting) {
+      keepName();
+      if (channel.server === own || state.stage !== "in") update({ stage: "waiting", notice: frame.waiting });
+    } else if (frame.entered) {
+      for (const controller of running) if (controller.signal !== signal) controller.abort();
+      enter(channel, frame.entered, host);
+    } else if (frame.view) applyView(frame.view);
+    else if (frame.answer) answered(frame.answer);
+    else if (frame.notify) void showNotification(frame.notify);
+    else if (frame.others) saved.set("others", [...(last === own ? [] : [last]), ...(frame.others.servers ?? [])]);
+    else rest();
+  }
+}
+
+function useDoor(door: Door) {
+  chooseShelf(door.roomId ?? own.key);
+  loadOutbox();
+  update({ door });
+}
+
+/** Answers a door with Enter, or asks the person for a name. */
+async function knock(channel: Channel, door: Door) {
+  if (channel.server === own) {
+    common.set(`door/${secret}`, door);
+    useDoor(door);
+    if (movedTo(door.page)) return stop();
+  } else if (door.roomId !== state.door?.roomId) throw new Error("another room");
+  const name = wanted ?? (door.mine ? "" : saved.get<string>("name"));
+  if (!name && !door.name) {
+    update({ stage: "name", notice: undefined });
+    return stop();
+  }
+  const wait = nextEnter - Date.now();
+  nextEnter = Date.now() + Math.max(wait, 0) + enterGapMs;
+  if (wait > 0) await sleep(wait);
+  if (!saved.get("seed")) saved.set("seed", btoa(String.fromCharCode(...randomBytes(32))));
+  channel.send({ seed: saved.get("seed") ?? "", name: name ?? "", read: saved.get("read"), room: state.head.room, at: state.at });
+}
+
+/** Goes to the node's newer page. The query keeps a page that is wrongly named from doing that for ever. */
+function movedTo(page: string): boolean {
+  if (page === location.pathname || location.search === `?${page}` || !/^\/\w[\w/]*$/.test(page)) return false;
+  location.replace(`${page}?${page}${location.hash}`);
+  return true;
+}
+
+function keepName(name = wanted) {
+  if (name) saved.set("name", name);
+}
+
+function enter(channel: Channel, entered: Entered, host: string) {
+  keepName();
+  wanted = undefined;
+  saved.set("entered", true);
+  if (channel.server.origin !== last.origin) toast(t("PageThrough", { Name: host }));
+  last = channel.server;
+  setLine({ channel, entered });
+  const { name, maxFile, maxText } = entered;
+  update({ stage: "in", notice: undefined, aim: undefined, name, host, maxFile, maxText });
+}
+
+/** Acts on a refusal. Returns true if this server is not to be tried again. */
+function refused(refusal: Refusal, server: Server): boolean {
+  if (refusal.code === "forbidden" || (refusal.code === "expired" && server === own)) {
+    saved.set("entered");
+    update({ stage: "ended", notice: reason(refusal), sheet: undefined });
+    stop();
+  } else if (refusal.code === "invalid" && wanted && state.stage === "in") {
+    wanted = undefined;
+    toast(reason(refusal));
+    connect();
+  } else if (refusal.code === "invalid" && server === own) {
+    update({ stage: "name", notice: reason(refusal) });
+    stop();
+  }
+  return ["forbidden", "expired", "invalid"].includes(refusal.code);
+}

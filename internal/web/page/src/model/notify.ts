@@ -1,0 +1,44 @@
+// What only a secure context has: the home screen, the service worker and notifications.
+import type { Frame } from "../protocol";
+import { t } from "../words";
+import { common } from "./saved";
+import { toast, update } from "./state";
+import { go } from "./view";
+
+declare const trustedTypes: undefined | { createPolicy<T>(name: string, rules: T): T };
+
+let worker: ServiceWorkerRegistration | undefined;
+
+export async function install(): Promise<void> {
+  if (!isSecureContext) return;
+  document.head.append(Object.assign(document.createElement("link"), { rel: "manifest", href: "manifest.json" }));
+  document.head.append(Object.assign(document.createElement("link"), { rel: "apple-touch-icon", href: "icon.png" }));
+  const rules = { createScriptURL: (_: string) => "worker.js" };
+  const policy = typeof trustedTypes === "undefined" ? rules : trustedTypes.createPolicy("worker", rules);
+  try {
+    navigator.serviceWorker.onmessage = ({ data }) => go(data);
+    await navigator.serviceWorker.register(policy.createScriptURL(""), { scope: "/" });
+    worker = await navigator.serviceWorker.ready;
+    update();
+  } catch {
+    // A private window, or a certificate that the browser does not trust. The page works without a worker.
+  }
+}
+
+export const mayNotify = () => !!worker && "Notification" in window;
+
+export const notifying = () => mayNotify() && Notification.permission === "granted" && !!common.get("notify");
+
+export async function toggleNotifications(): Promise<void> {
+  const on = !notifying();
+  if (on && (await Notification.requestPermission()) !== "granted") return toast(t("PageNotifyDenied"));
+  common.set("notify", on);
+  update();
+}
+
+export async function showNotification({ room, title, text }: NonNullable<Frame["notify"]>): Promise<void> {
+  if (!worker || !notifying()) return;
+  for (const shown of await worker.getNotifications({ tag: room })) shown.close();
+  const data = { room, url: location.href };
+  if (text) await worker.showNotification(title ?? "", { body: text, tag: room, icon: "icon.png", data });
+}

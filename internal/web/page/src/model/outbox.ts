@@ -1,0 +1,158 @@
+// What the person has written, until it is safe at more than one node. A node takes a draft only once,
+// so a draft is sent again whenever there is doubt.
+import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
+import { ask, line, temporary } from "../net/calls";
+import { sleep } from "../net/channel";
+import { upload } from "../net/transfer";
+import type { Draft, Refusal, Row } from "../protocol";
+import { t } from "../words";
+import { deleteBlob, getBlob, putBlob } from "./blobs";
+import { giveBack } from "./compose";
+import { saved } from "./saved";
+import { reason, state, toast, update } from "./state";
+
+const maxWaiting = 200;
+const maxTaken = 100;
+const keepTextMs = 24 * 3600_000;
+const keepChangeMs = 30_000;
+/** How long a taken draft stands in for a row that does not come. */
+const standInMs = 10_000;
+const maxRetryMs = 8000;
+export const idPrefix = "page-";
+
+interface Stored {
+  draft: Draft;
+  quote?: Row["quote"];
+  file?: { name: string; size: number };
+  /** When a node first took it, and the key of the last node that did. */
+  taken?: number;
+  by?: string;
+}
+
+export interface Item extends Stored {
+  blob?: Blob;
+  /** Of an upload: from 0 to 1. */
+  progress?: number;
+  uploading?: AbortController;
+  /** The line on which it was taken. */
+  sentOn?: typeof line;
+  hasRow?: boolean;
+}
+
+let items: Item[] = [];
+let lastWritten = 0;
+const sendingIn = new Set<string>();
+
+function store({ draft, quote, file, taken, by }: Item) {
+  saved.set(`out/${draft.clientId}`, { draft, quote, file, taken, by });
+}
+
+/** Adds what an earlier page or another tab has stored. */
+export function loadOutbox(): void {
+  const known = new Set(items.map((item) => item.draft.clientId));
+  items.push(...saved.all<Stored>("out/").filter((item) => item.draft && !known.has(item.draft.clientId)));
+  items.sort((a, b) => a.draft.written - b.draft.written);
+}
+
+addEventListener("storage", ({ key, newValue }) => {
+  const item = items.find((item) => key === `${saved.prefix}out/${item.draft.clientId}`);
+  if (item && !newValue && !item.taken) drop(item);
+});
+
+/** Stores a draft, shows it and sends it. Returns false if too many wait. */
+export async function post(what: Omit<Draft, "clientId" | "written">, quote?: Row["quote"], file?: File): Promise<boolean> {
+  if (items.filter((item) => !item.taken).length >= maxWaiting) {
+    toast(t("PageOutboxFull"));
+    return false;
+  }
+  lastWritten = Math.max(Date.now(), lastWritten + 1);
+  const draft = { ...what, clientId: idPrefix + bytesToHex(randomBytes(16)), written: lastWritten };
+  const item: Item = { draft, quote, blob: file, file: file && { name: file.name, size: file.size } };
+  if (file) await putBlob(draft.clientId, file);
+  store(item);
+  items.push(item);
+  if (!line && draft.kind !== "text") toast(t("PageLater"));
+  update();
+  flush();
+  return true;
+}
+
+/** Forgets a draft, and ends its upload. */
+export function drop(item: Item): void {
+  items = items.filter((other) => other !== item);
+  item.uploading?.abort();
+  saved.set(`out/${item.draft.clientId}`);
+  if (item.file) void deleteBlob(item.draft.clientId);
+  update();
+}
+
+/** Returns the messages of the open room that have no row yet. */
+export function unsent(): Item[] {
+  const shown = ({ taken }: Item) => !taken || (!state.head.newer && Date.now() - taken < standInMs);
+  return items.filter((item) => item.draft.kind === "text" && item.draft.room === state.head.room && !item.hasRow && shown(item));
+}
+
+export const sending = () => sendingIn.size > 0;
+
+/** Compares the drafts with the rows, and forgets those that are safe or old. */
+export function settle(): void {
+  const spare = items.filter((item) => item.taken).slice(0, -maxTaken);
+  for (const item of items) {
+    const row = state.rows.find((row) => row.clientId === item.draft.clientId);
+    item.hasRow ||= !!row;
+    const old = item.taken && Date.now() - item.taken > (item.draft.kind === "text" ? keepTextMs : keepChangeMs);
+    if (old || spare.includes(item) || (row && (!row.tail || (row.stand ?? 0) >= 2))) drop(item);
+  }
+}
+
+/** A node that has taken a file does not get its bytes again. */
+const due = (item: Item) => line && item.sentOn !== line && !(item.file && item.by === line.channel.server.key);
+
+/** Sends what is due. The drafts of one room go in their order. */
+export function flush(): void {
+  for (const item of items) {
+    if (due(item) && !sendingIn.has(item.draft.room)) void sendAll(item.draft.room);
+  }
+}
+
+async function sendAll(room: string) {
+  sendingIn.add(room);
+  for (let failures = 0; ; ) {
+    const item = items.find((item) => item.draft.room === room && due(item));
+    if (!item) break;
+    const on = line;
+    const refusal = item.file ? await sendFile(item, item.file.name) : (await ask({ call: "send", draft: item.draft })).error;
+    if (!items.includes(item)) continue;
+    if (!refusal) {
+      failures = 0;
+      Object.assign(item, { sentOn: on, by: on?.channel.server.key, taken: item.taken ?? Date.now() });
+      store(item);
+      setTimeout(update, standInMs);
+    } else if (!temporary(refusal)) refuse(item, refusal);
+    else if (on === line) {
+      if (failures === 2 && refusal.code === "busy") toast(reason(refusal));
+      await sleep(Math.min(500 * 2 ** failures++, maxRetryMs));
+    }
+  }
+  sendingIn.delete(room);
+}
+
+async function sendFile(item: Item, name: string) {
+  const gone = { code: "invalid", text: t("PageFileGone", { Name: name }) };
+  item.uploading = new AbortController();
+  item.blob ??= await getBlob(item.draft.clientId);
+  const progress = (share: number) => {
+    item.progress = share;
+    update();
+  };
+  return item.blob ? upload(item.blob, name, item.draft, item.uploading.signal, progress, gone) : gone;
+}
+
+function refuse(item: Item, refusal: Refusal) {
+  const { kind, room, text } = item.draft;
+  if (!item.hasRow && (!item.taken || kind === "text")) {
+    if (text && (kind === "text" || kind === "edited")) giveBack(room, text);
+    toast(reason(refusal));
+  }
+  drop(item);
+}

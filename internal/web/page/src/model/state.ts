@@ -1,0 +1,90 @@
+// All that the page shows. Whoever changes it calls update.
+import type { VNode } from "preact";
+import type { Aim, Door, Head, Refusal, Room, Row } from "../protocol";
+import { t } from "../words";
+
+const toastMs = 6000;
+
+export interface State {
+  /** "ended" is final. */
+  stage: "opening" | "name" | "waiting" | "in" | "ended";
+  /** Why the person is not in. */
+  notice?: string;
+  door?: Door;
+  online: boolean;
+  /** The person's name, and whose computer serves the page now. */
+  name: string;
+  host: string;
+  /** In bytes. Until a node names its limits, it alone checks them. */
+  maxFile: number;
+  maxText: number;
+
+  head: Head;
+  rows: Row[];
+  rooms: Room[];
+  /** The last aim on this line, and the last read mark. */
+  aim?: Aim;
+  read?: string;
+  /** The message at the top of the screen, unless the list follows the end. */
+  at?: string;
+  /** With `mine`: a narrow screen shows the conversations instead of the open one. */
+  listing: boolean;
+
+  /** The composer's text, and the message that it answers or edits. */
+  text: string;
+  about?: { row: Row; edit?: boolean };
+  sheet?: VNode;
+  toast?: string;
+  /** New messages, for a screen reader. */
+  news: Row[];
+}
+
+export const state: State = {
+  stage: "opening",
+  online: false,
+  name: "",
+  host: "",
+  maxFile: Infinity,
+  maxText: Infinity,
+  head: {},
+  rows: [],
+  rooms: [],
+  listing: true,
+  text: "",
+  news: [],
+};
+
+let draw = () => {};
+let due = false;
+
+export function onUpdate(redraw: () => void): void {
+  draw = redraw;
+}
+
+/** Draws once for all changes of one event. */
+export function update(change?: Partial<State>): void {
+  Object.assign(state, change);
+  if (due) return;
+  due = true;
+  queueMicrotask(() => {
+    due = false;
+    draw();
+  });
+}
+
+let toastTimer = 0;
+
+export function toast(text: string): void {
+  clearTimeout(toastTimer);
+  toastTimer = setTimeout(() => update({ toast: undefined }), text === t("Copied") ? toastMs / 4 : toastMs);
+  update({ toast: text });
+}
+
+export const reason = (refusal: Refusal) => `${refusal.text} ${refusal.hint ?? ""}`.trim();
+
+export const touch = matchMedia("(pointer: coarse)").matches;
+/** The style sheet has the same width. */
+export const wide = matchMedia("(min-width: 720px)");
+
+/** Reports whether the screen has the open conversation. */
+export const chatShown = () => !state.door?.mine || !state.listing || wide.matches;

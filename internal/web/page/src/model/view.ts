@@ -1,0 +1,66 @@
+// Takes the node's views into the state, and opens rooms.
+import { ask } from "../net/calls";
+import type { Answer, Call, Head, Row, View } from "../protocol";
+import { savedText } from "./compose";
+import { flush, settle } from "./outbox";
+import { saved } from "./saved";
+import { reason, state, toast, update } from "./state";
+
+const maxNews = 5;
+const newsMs = 4000;
+let newsTimer = 0;
+/** The room that the person has asked for, until its head comes. */
+let opening: string | undefined;
+
+export function setHead(head: Head): void {
+  if (head.room !== state.head.room) {
+    update({ text: savedText(head.room), about: undefined, at: undefined, rows: [] });
+    saved.set("room", head.room);
+  }
+  if (!head.room || head.room === opening) update({ listing: !head.room });
+  if (head.room === opening) opening = undefined;
+  update({ head });
+}
+
+export function applyView(view: View): void {
+  const { rows: before, head } = state;
+  if (view.head) setHead(view.head);
+  if (view.rows) {
+    const rows = view.rows.flatMap((row) => (Array.isArray(row) ? before.slice(row[0], row[0] + row[1]) : row));
+    if (state.online && head.room === state.head.room && !head.newer && !state.head.newer) announce(before, rows);
+    update({ rows });
+  }
+  update({ online: true, rooms: view.rooms ? (view.rooms.list ?? []) : state.rooms });
+  update({ aim: view.aim ?? state.aim, read: view.read ?? state.read });
+  settle();
+  flush();
+}
+
+/** Hands a screen reader the messages that came below all that were there. */
+function announce(before: Row[], rows: Row[]) {
+  const known = new Set(before.map((row) => row.key));
+  const messages = rows.filter((row) => row.kind === "message");
+  const fresh = messages.slice(messages.map((row) => known.has(row.key)).lastIndexOf(true) + 1).filter((row) => !row.mine);
+  if (fresh.length === 0) return;
+  clearTimeout(newsTimer);
+  newsTimer = setTimeout(() => update({ news: [] }), newsMs);
+  update({ news: [...state.news, ...fresh].slice(-maxNews) });
+}
+
+/** Makes a call and shows its refusal. Returns the answer of a call that worked. */
+export async function act(call: Call): Promise<Answer | undefined> {
+  const answer = await ask(call);
+  if (!answer.error) return answer;
+  toast(reason(answer.error));
+}
+
+/** Shows a room instead of the list of conversations, as soon as the node has opened it. */
+export function reveal(room?: string): void {
+  opening = room;
+  setHead(state.head);
+}
+
+export function go(room: string, key?: string): void {
+  reveal(room);
+  if (key || room !== state.head.room) void act({ call: "go", room, key });
+}

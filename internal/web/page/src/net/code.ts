@@ -1,0 +1,19 @@
+// The code in the address: the beginning of the node's key, then the secret. It is chat.PhoneCode in Go.
+import { sha256 } from "@noble/hashes/sha2.js";
+
+export interface Code {
+  key: string;
+  secret: string;
+}
+
+/** Returns nothing for a damaged code. Case, dashes and spaces do not count. */
+export function parseCode(fragment: string): Code | undefined {
+  const text = fragment.replace(/%20|[#\s-]/g, "").toLowerCase();
+  return /^[a-z2-7]{32}([a-z2-7]{10})?$/.test(text) ? { key: text.slice(0, 16), secret: text.slice(16) } : undefined;
+}
+
+/** Returns how a code names a public key. */
+export function keyName(publicKey: Uint8Array): string {
+  const bits = Array.from(sha256(publicKey).subarray(0, 10), (byte) => byte.toString(2).padStart(8, "0")).join("");
+  return bits.replace(/.{5}/g, (five) => "abcdefghijklmnopqrstuvwxyz234567".charAt(Number.parseInt(five, 2)));
+}

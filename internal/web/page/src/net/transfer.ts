@@ -1,0 +1,95 @@
+// Files to and from the node, each on a channel of its own.
+import type { Draft, Frame, Refusal, Transfer } from "../protocol";
+import { offline, online } from "./calls";
+import { Channel, maxPiece } from "./channel";
+
+/** Browsers open six connections to an address. The conversation needs two, and a transfer up to two. */
+const maxTransfers = 2;
+const uploadStepBytes = 4 * maxPiece;
+/** Pieces are joined to a blob of this many, which the browser may move out of memory. */
+const piecesInBlob = 64;
+const pictureTypes = /^image\/(jpeg|png|gif|webp)$/;
+
+/** A browser never runs or shows a blob of this type as a document. */
+export const inert = "application/octet-stream";
+
+export type Progress = (share: number) => void;
+
+let running = 0;
+const queue: (() => void)[] = [];
+
+/** Runs `work` on a new channel when it is its turn. An urgent transfer goes before all that wait. */
+async function transfer<T>(
+  signal: AbortSignal,
+  urgent: boolean,
+  work: (channel: Channel, ticket: string) => Promise<T | Refusal>,
+): Promise<T | Refusal> {
+  if (running < maxTransfers) running++;
+  else await new Promise<void>((turn) => (urgent ? queue.unshift(turn) : queue.push(turn)));
+  let channel: Channel | undefined;
+  try {
+    const line = await online();
+    channel = new Channel(line.channel.server, signal);
+    await channel.open();
+    const result = await work(channel, line.entered.ticket);
+    // A ticket ends with its line. That is no verdict on the file.
+    return (result as Refusal | undefined)?.code === "expired" ? offline() : result;
+  } catch {
+    return offline();
+  } finally {
+    channel?.close();
+    const next = queue.shift();
+    if (next) next();
+    else running--;
+  }
+}
+
+/** The blob has the type of a picture only if the node has checked it. */
+export function download(what: NonNullable<Transfer["download"]>, signal: AbortSignal, progress?: Progress) {
+  return transfer(signal, what.as === "file" || what.as === "picture", async (channel, ticket) => {
+    channel.send({ ticket, download: what });
+    const blobs: Blob[] = [];
+    const pieces: BlobPart[] = [];
+    let file: Frame["file"];
+    let size = 0;
+    for (;;) {
+      const got = await channel.next();
+      if (got instanceof Uint8Array) {
+        size += got.length;
+        if (!file || size > file.size) return offline();
+        if (pieces.push(got as BlobPart) === piecesInBlob) blobs.push(new Blob(pieces.splice(0)));
+        progress?.(size / file.size);
+      } else if (got.ended) return got.ended;
+      else if (got.file) file = got.file;
+      else if (got.done) {
+        if (!file || size !== (file.size ?? 0)) return offline();
+        const type = what.as !== "file" && pictureTypes.test(file.type) ? file.type : inert;
+        return new File([...blobs, ...pieces], file.name ?? "", { type });
+      }
+    }
+  });
+}
+
+/** Returns nothing once the node has sent the message. `unreadable` is the result if the file is gone. */
+export function upload(file: Blob, name: string, draft: Draft, signal: AbortSignal, progress: Progress, unreadable: Refusal) {
+  return transfer<undefined>(signal, true, (channel, ticket) => {
+    channel.send({ ticket, upload: { name, size: file.size, draft } });
+    const verdict = (async () => {
+      for (;;) {
+        const got = (await channel.next()) as Frame;
+        if (got.ended || got.done) return got.ended;
+      }
+    })();
+    const feed = async () => {
+      for (let at = 0; at < file.size; at += uploadStepBytes) {
+        const step = file.slice(at, at + uploadStepBytes);
+        const bytes = await step.arrayBuffer().catch(() => undefined);
+        if (!bytes) return unreadable;
+        if (!(await channel.sendBytes(new Uint8Array(bytes)))) break;
+        progress((at + step.size) / file.size);
+      }
+      return verdict;
+    };
+    return Promise.race([verdict, feed()]);
+  });
+}

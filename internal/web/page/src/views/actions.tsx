@@ -1,0 +1,101 @@
+// What can be done with a message.
+import { useState } from "preact/hooks";
+import { setAbout } from "../model/compose";
+import { drop, type Item, post } from "../model/outbox";
+import { state } from "../model/state";
+import { act } from "../model/view";
+import type { Draft, Row } from "../protocol";
+import { t } from "../words";
+import { composerField } from "./composer";
+import { copy } from "./copy";
+import { IconButton } from "./icons";
+import { SearchField, useAnswer } from "./search";
+import { Choice, closeSheet, confirm, openSheet, type Point, Sheet } from "./sheet";
+
+const usualEmoji = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
+/** What the picker has before a search. */
+const moreEmoji = "👎 😢 🔥 👀 👏 🙌 💪 🤝 👌 👋 😀 😊 😍 😎 🤔 😅 😭 😡 😴 🥳 🤯 🙈 ✅ ❌ ❓ ❗ 💯 💡 ⭐ ☕".split(" ");
+
+const change = (room: string, row: Row, kind: Draft["kind"], text?: string) => post({ room, kind, replyTo: row.key, text });
+
+const reacted = (row: Row, emoji: string) => !!row.reactions?.some((reaction) => reaction.emoji === emoji && reaction.mine);
+
+export const react = (room: string, row: Row, emoji: string) =>
+  change(room, row, reacted(row, emoji) ? "unreacted" : "reacted", emoji);
+
+export function reply(row: Row): void {
+  setAbout(row);
+  closeSheet(composerField());
+  composerField()?.focus();
+}
+
+/** Returns the row with all of its text. */
+const uncut = async (row: Row) => (row.more ? (await act({ call: "whole", key: row.key }))?.row : row);
+
+export async function edit(row: Row): Promise<void> {
+  closeSheet(composerField());
+  const whole = await uncut(row);
+  if (whole) setAbout(whole, true);
+}
+
+async function copyText(row: Row) {
+  const text = row.more ? (await uncut(row))?.text : row.text;
+  if (text) copy(text);
+}
+
+export function MessageMenu({ room, row, item, at }: { room: string; row: Row; item?: Item; at: Point }) {
+  const remove = () => confirm(t("DeleteTitle"), t("DeleteAbout"), t("DeleteForAll"), () => change(room, row, "deleted"));
+  const pin = () => change(room, row, row.pinned ? "unpinned" : "pinned");
+  return (
+    <Sheet title={t("Message")} at={at}>
+      {row.mayReply && (
+        <div class="emoji usual">
+          <Emoji room={room} row={row} list={usualEmoji} />
+          <IconButton icon="plus" label={t("PageMoreEmoji")} onClick={() => openSheet(<EmojiPicker room={room} row={row} />)} />
+        </div>
+      )}
+      {row.mayReply && <Choice icon="reply" label={t("Reply")} run={() => reply(row)} />}
+      {row.text && <Choice icon="copy" label={t("Copy")} run={() => copyText(row)} />}
+      {row.mayEdit && <Choice icon="edit" label={t("Edit")} run={() => edit(row)} />}
+      {row.mayReply && state.head.mayPin && <Choice icon="pin" label={row.pinned ? t("Unpin") : t("Pin")} run={pin} />}
+      {row.mayDelete && <Choice icon="trash" label={t("Delete")} danger run={remove} />}
+      {item && !item.taken && <Choice icon="close" label={t("PageUnsend")} danger run={() => drop(item)} />}
+      <div class="facts">
+        <p>{item ? t("PageWaits") : row.tip}</p>
+        {row.reactions?.map(({ emoji, names }) => (
+          <p key={emoji}>{`${emoji} ${names}`}</p>
+        ))}
+      </div>
+    </Sheet>
+  );
+}
+
+function Emoji({ room, row, list }: { room: string; row: Row; list: string[] }) {
+  const choose = (emoji: string) => {
+    closeSheet();
+    void react(room, row, emoji);
+  };
+  return (
+    <>
+      {list.map((emoji) => (
+        <button key={emoji} type="button" class="round" aria-pressed={reacted(row, emoji)} onClick={() => choose(emoji)}>
+          {emoji}
+        </button>
+      ))}
+    </>
+  );
+}
+
+function EmojiPicker({ room, row }: { room: string; row: Row }) {
+  const [text, setText] = useState("");
+  const answer = useAnswer(text.trim() ? { call: "emoji", text } : undefined);
+  const list = answer ? (answer.words ?? []) : [...usualEmoji, ...moreEmoji];
+  return (
+    <Sheet title={t("React")} kind="tall">
+      <SearchField label={t("EmojiHint")} text={text} setText={setText} answer={answer} found={list.length} />
+      <div class="emoji scrolls">
+        <Emoji room={room} row={row} list={list} />
+      </div>
+    </Sheet>
+  );
+}

@@ -1,0 +1,36 @@
+// The frame: which screen shows, and what lies over it.
+import { useLayoutEffect } from "preact/hooks";
+import { chatShown, state, wide } from "../model/state";
+import { t } from "../words";
+import { Chat } from "./chat";
+import { Door } from "./door";
+import { Rooms } from "./rooms";
+import { restoreFocus } from "./sheet";
+
+export function App() {
+  const { stage, door, head, sheet } = state;
+  const title = head.title ?? door?.room ?? t("AppName");
+  useLayoutEffect(() => {
+    document.title = head.unread ? `(${head.unread}) ${title}` : title;
+  }, [title, head.unread]);
+  useLayoutEffect(() => {
+    if (!sheet) restoreFocus();
+  }, [sheet]);
+  return (
+    <>
+      <div class="screens" inert={!!sheet} aria-hidden={!!sheet || undefined}>
+        {stage === "in" && door?.mine && (wide.matches || !chatShown()) && <Rooms />}
+        {stage === "in" ? <Chat /> : <Door />}
+      </div>
+      {sheet}
+      <div class="toast" role="status">
+        {state.toast && <p dir="auto">{state.toast}</p>}
+      </div>
+      <div class="unseen" aria-live="polite">
+        {state.news.map((row) => (
+          <p key={row.key}>{`${row.name}: ${row.note ?? (row.text || row.file?.name)}`}</p>
+        ))}
+      </div>
+    </>
+  );
+}

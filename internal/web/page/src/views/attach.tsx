@@ -1,0 +1,105 @@
+// Choosing photos and files, and the sheet that sends them.
+import { useEffect, useState } from "preact/hooks";
+import { setAbout, setText } from "../model/compose";
+import { post } from "../model/outbox";
+import { state, toast, touch } from "../model/state";
+import { inert } from "../net/transfer";
+import { sizeInWords, t } from "../words";
+import { answering, fits } from "./composer";
+import { Icon, IconButton } from "./icons";
+import { toEnd } from "./list";
+import { Choice, closeSheet, openSheet, type Point, Sheet } from "./sheet";
+
+const maxFiles = 20;
+
+/** The input stays in the document: Safari forgets one that is not while the camera is open. */
+const input = document.body.appendChild(Object.assign(document.createElement("input"), { type: "file", hidden: true }));
+input.multiple = true;
+input.onchange = () => {
+  attach([...(input.files ?? [])]);
+  input.value = "";
+};
+
+function choose(accept: string, camera = false) {
+  input.accept = accept;
+  if (camera) input.setAttribute("capture", "environment");
+  else input.removeAttribute("capture");
+  input.click();
+}
+
+export const AttachMenu = ({ at }: { at: Point }) => (
+  <Sheet title={t("SendFile")} at={at}>
+    {touch && <Choice icon="camera" label={t("PageCamera")} run={() => choose("image/*", true)} />}
+    <Choice icon="photo" label={t("SharedPictures")} run={() => choose("image/*")} />
+    <Choice icon="file" label={t("SharedFiles")} run={() => choose("")} />
+    <p class="facts">{state.maxFile < Infinity && t("PageFileLimit", { Size: sizeInWords(state.maxFile) })}</p>
+  </Sheet>
+);
+
+/** Shows files before they are sent. Those past a limit are named and left out. */
+export function attach(files: File[]): void {
+  const large = files.find((file) => file.size > state.maxFile);
+  const fitting = files.filter((file) => file.size <= state.maxFile);
+  if (large) toast(`${t("PageFileLarge", { Name: large.name })} ${t("PageFileLimit", { Size: sizeInWords(state.maxFile) })}`);
+  else if (files.length > maxFiles) toast(t("FilesTooMany", { Max: maxFiles }));
+  if (fitting.length > 0 && state.head.room) openSheet(<Attach room={state.head.room} chosen={fitting.slice(0, maxFiles)} />);
+}
+
+function Attach({ room, chosen }: { room: string; chosen: File[] }) {
+  const [files, setFiles] = useState(chosen);
+  const [caption, setCaption] = useState(state.about?.edit || state.text.includes("\n") ? "" : state.text);
+  const [fromComposer] = useState(caption !== "");
+  const send = async (event: Event) => {
+    event.preventDefault();
+    if (!fits(caption)) return;
+    const quote = answering();
+    if (fromComposer) setText("");
+    if (quote) setAbout();
+    closeSheet();
+    toEnd();
+    for (const [i, file] of files.entries()) {
+      const first = i === 0 ? { text: caption.trim(), replyTo: quote?.key } : {};
+      await post({ room, kind: "text", ...first }, i === 0 ? quote : undefined, file);
+    }
+  };
+  const without = (file: File) => (files.length > 1 ? setFiles(files.filter((other) => other !== file)) : closeSheet());
+  return (
+    <Sheet title={files.length > 1 ? t("SendFiles", { Count: files.length }) : t("SendFile")}>
+      <ul class="scrolls">
+        {files.map((file) => (
+          <li key={chosen.indexOf(file)} class="entry">
+            <Preview file={file} />
+            <span class="lines">
+              <bdi>{file.name}</bdi>
+              <small>{sizeInWords(file.size)}</small>
+            </span>
+            <IconButton icon="trash" label={`${t("Remove")}: ${file.name}`} onClick={() => without(file)} />
+          </li>
+        ))}
+      </ul>
+      <form class="buttons" onSubmit={send}>
+        <input
+          class="grows"
+          dir="auto"
+          aria-label={t("Caption")}
+          placeholder={t("Caption")}
+          data-focus={!touch || undefined}
+          value={caption}
+          onInput={(event) => setCaption(event.currentTarget.value)}
+        />
+        <IconButton icon="send" class="primary" type="submit" label={t("Send")} />
+      </form>
+    </Sheet>
+  );
+}
+
+/** The blob has no picture's type: an img element then draws a photo, and never an SVG. */
+function Preview({ file }: { file: File }) {
+  const [url, setUrl] = useState("");
+  useEffect(() => {
+    const url = file.type.startsWith("image/") ? URL.createObjectURL(file.slice(0, file.size, inert)) : "";
+    setUrl(url);
+    return () => URL.revokeObjectURL(url);
+  }, []);
+  return <span class="preview">{url ? <img src={url} alt="" onError={() => setUrl("")} /> : <Icon name="file" />}</span>;
+}

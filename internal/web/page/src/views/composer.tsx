@@ -1,0 +1,164 @@
+// Where the person writes.
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { giveBack, setAbout, setText } from "../model/compose";
+import { post } from "../model/outbox";
+import { state, toast, touch } from "../model/state";
+import { tell } from "../net/calls";
+import type { Row } from "../protocol";
+import { sizeInWords, t } from "../words";
+import { edit } from "./actions";
+import { AttachMenu } from "./attach";
+import { IconButton } from "./icons";
+import { toEnd } from "./list";
+import { useAnswer } from "./search";
+import { below, openSheet } from "./sheet";
+
+const typingMs = 2000;
+const maxQuoteChars = 200;
+const maxNames = 5;
+
+export const composerField = () => document.querySelector<HTMLTextAreaElement>(".composer textarea");
+
+const summary = (row: Row) => (row.text || row.file?.name || "").slice(0, maxQuoteChars);
+
+/** Returns the message that the next one answers. */
+export function answering(): Row["quote"] {
+  const row = state.about?.edit ? undefined : state.about?.row;
+  return row && { key: row.key, name: row.name, text: summary(row), color: row.face?.color };
+}
+
+/** Reports whether a text can be sent, and says so if not. */
+export function fits(text: string): boolean {
+  const fits = new Blob([text]).size <= state.maxText;
+  if (!fits) toast(`${t("TooLong")} ${t("TooLongHint", { Size: sizeInWords(state.maxText) })}`);
+  return fits;
+}
+
+async function send(room: string) {
+  const { about } = state;
+  const text = state.text.replace(/^\s*\n/, "").trimEnd();
+  if ((!text && !(about?.edit && about.row.file)) || !fits(text)) return;
+  const quote = answering();
+  setText("");
+  setAbout();
+  if (about?.edit && text === about.row.text) return;
+  if (!about?.edit) toEnd();
+  if (!(await post({ room, kind: about?.edit ? "edited" : "text", text, replyTo: about?.row.key }, quote))) giveBack(room, text);
+}
+
+/** A button with this keeps the phone's keyboard open. */
+const keepFocus = (event: Event) => event.preventDefault();
+
+export function Composer({ room }: { room: string }) {
+  const { text, about } = state;
+  const field = useRef<HTMLTextAreaElement>(null);
+  const typed = useRef(0);
+  /** Where the caret was after the last input; 0 closes the list of names. */
+  const [caret, setCaret] = useState(0);
+  const [chosen, setChosen] = useState(0);
+  const begun = /(?:^|\s)@([^\s@]{0,64})$/.exec(text.slice(0, caret))?.[1];
+  const names = useAnswer(begun === undefined ? undefined : { call: "mention", text: begun })?.words?.slice(0, maxNames) ?? [];
+  const active = chosen % names.length;
+
+  useLayoutEffect(() => {
+    if (!touch) field.current?.focus();
+  }, []);
+
+  const complete = (name = "") => {
+    const input = field.current;
+    input?.setRangeText(`${name.replace(/^@/, "")} `, caret - (begun?.length ?? 0), caret, "end");
+    setText(input?.value ?? "");
+    setCaret(0);
+  };
+  const onInput = ({ currentTarget: input }: { currentTarget: HTMLTextAreaElement }) => {
+    setText(input.value);
+    setCaret(input.selectionStart);
+    setChosen(0);
+    if (!input.value || about?.edit || Date.now() - typed.current < typingMs) return;
+    typed.current = Date.now();
+    tell({ call: "typing", room });
+  };
+  const submit = (event: Event) => {
+    event.preventDefault();
+    typed.current = 0;
+    void send(room);
+  };
+  const onKey = (event: KeyboardEvent) => {
+    const { key } = event;
+    // Safari ends a composition before the key that confirms it. Only the code tells.
+    if (event.isComposing || event.keyCode === 229 || event.shiftKey) return;
+    const own = key === "ArrowUp" && !text && state.rows.filter((row) => row.mine && row.mayEdit).pop();
+    if (names.length > 0 && (key === "Enter" || key === "Tab")) complete(names[active]);
+    else if (names.length > 0 && key === "ArrowDown") setChosen(active + 1);
+    else if (names.length > 0 && key === "ArrowUp") setChosen(active + names.length - 1);
+    else if (key === "Escape") names.length > 0 ? setCaret(0) : setAbout();
+    else if (key === "Enter" && (!touch || event.ctrlKey || event.metaKey)) submit(event);
+    else if (own) void edit(own);
+    else return;
+    event.preventDefault();
+  };
+  return (
+    <form class="composer" onSubmit={submit}>
+      {names.length > 0 && (
+        <div id="names" class="names" role="listbox" aria-label={t("KeyMention")}>
+          {names.map((name, i) => (
+            <button
+              key={name}
+              id={`name${i}`}
+              type="button"
+              class="choice"
+              role="option"
+              tabIndex={-1}
+              aria-selected={i === active}
+              onMouseDown={keepFocus}
+              onClick={() => complete(name)}
+            >
+              <bdi>{name}</bdi>
+            </button>
+          ))}
+        </div>
+      )}
+      {about && (
+        <div class="entry about">
+          <span id="about" class="lines marked">
+            <b>{about.edit ? t("Edit") : t("ReplyTo", { Name: about.row.name })}</b>
+            <bdi>{summary(about.row)}</bdi>
+          </span>
+          <IconButton
+            icon="close"
+            label={about.edit ? t("Cancel") : t("CancelReply")}
+            onMouseDown={keepFocus}
+            onClick={() => setAbout()}
+          />
+        </div>
+      )}
+      <div class="write">
+        <IconButton icon="clip" label={t("SendFile")} onClick={(event) => openSheet(<AttachMenu at={below(event)} />)} />
+        <div class="field grows" data-text={text}>
+          <textarea
+            ref={field}
+            rows={1}
+            dir="auto"
+            aria-label={t("Write")}
+            aria-describedby={about && "about"}
+            aria-autocomplete="list"
+            aria-controls={names.length > 0 ? "names" : undefined}
+            aria-activedescendant={names.length > 0 ? `name${active}` : undefined}
+            placeholder={t("Write")}
+            value={text}
+            onInput={onInput}
+            onKeyDown={onKey}
+            onClick={() => setCaret(0)}
+          />
+        </div>
+        <IconButton
+          icon={about?.edit ? "tick" : "send"}
+          class="primary"
+          type="submit"
+          label={t("Send")}
+          onMouseDown={keepFocus}
+        />
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,43 @@
+// Faces, and pictures that load when they come near the screen.
+import { useEffect, useRef, useState } from "preact/hooks";
+import { type Picture, picture } from "../model/pictures";
+import type { Face } from "../protocol";
+
+/** The url is "" for a picture that cannot be had. */
+export function usePicture<T extends HTMLElement>(what?: Picture) {
+  const box = useRef<T>(null);
+  const [url, setUrl] = useState<string>();
+  useEffect(() => {
+    setUrl(undefined);
+    if (!what || !box.current) return;
+    let stop: AbortController | undefined;
+    const watcher = new IntersectionObserver(
+      async (entries) => {
+        stop?.abort();
+        if (!entries.pop()?.isIntersecting) return;
+        const mine = new AbortController();
+        stop = mine;
+        const got = await picture(what, mine.signal);
+        if (mine.signal.aborted) return;
+        setUrl(got ?? "");
+        if (got) watcher.disconnect();
+      },
+      { root: box.current.closest(".scrolls"), rootMargin: "400px" },
+    );
+    watcher.observe(box.current);
+    return () => {
+      watcher.disconnect();
+      stop?.abort();
+    };
+  }, [what?.id]);
+  return { box, url };
+}
+
+export function Avatar({ face, room }: { face: Face; room?: string }) {
+  const { box, url } = usePicture<HTMLSpanElement>(face.portrait ? { as: "portrait", room, id: face.portrait } : undefined);
+  return (
+    <span ref={box} class={`face c${face.color ?? 0}`} aria-hidden="true" data-letter={url ? undefined : face.letter}>
+      {url && <img src={url} alt="" />}
+    </span>
+  );
+}

@@ -1,0 +1,139 @@
+// The file or picture of a message, and the viewer.
+import { useEffect, useRef, useState } from "preact/hooks";
+import { drop, type Item } from "../model/outbox";
+import { reason, toast } from "../model/state";
+import { line, offline } from "../net/calls";
+import { download } from "../net/transfer";
+import type { Row } from "../protocol";
+import { t } from "../words";
+import { usePicture } from "./face";
+import { Icon, IconButton } from "./icons";
+import { openSheet, Sheet } from "./sheet";
+
+/** How long the browser has to take a file that is saved. */
+const saveMs = 60_000;
+
+interface Props {
+  room: string;
+  id: string;
+  file: NonNullable<Row["file"]>;
+}
+
+/** Saves a file. `toggle` starts and cancels; `share` is set in between. A download goes on when its row leaves the list. */
+function useSave({ room, id, file }: Props) {
+  const [share, setShare] = useState<number>();
+  const running = useRef<AbortController | undefined>(undefined);
+  const end = () => {
+    running.current?.abort();
+    running.current = undefined;
+    setShare(undefined);
+  };
+  const toggle = async () => {
+    if (running.current) return end();
+    if (!line) return toast(reason(offline()));
+    running.current = new AbortController();
+    const { signal } = running.current;
+    setShare(0);
+    const got = await download({ as: "file", room, id }, signal, setShare);
+    if (signal.aborted) return;
+    end();
+    if (!(got instanceof File)) return toast(reason(got));
+    const href = URL.createObjectURL(got);
+    Object.assign(document.createElement("a"), { href, download: got.name || file.name }).click();
+    setTimeout(() => URL.revokeObjectURL(href), saveMs);
+  };
+  return { share, toggle };
+}
+
+const Lines = ({ file, share }: { file: Props["file"]; share?: number }) => (
+  <span class="lines">
+    <bdi>{file.name}</bdi>
+    <small>
+      {file.status} {share !== undefined && <progress value={share} aria-label={file.name} />}
+    </small>
+  </span>
+);
+
+export const FileView = (props: Props) => (props.file.picture ? <Thumbnail {...props} /> : <Document {...props} />);
+
+function Document(props: Props) {
+  const { share, toggle } = useSave(props);
+  const label = share === undefined ? t("FileFetch") : t("FileCancel");
+  return (
+    <button type="button" class="file entry" tabIndex={-1} title={label} onClick={toggle}>
+      <span class="round primary" role="img" aria-label={label}>
+        <Icon name={share === undefined ? "save" : "close"} />
+      </span>
+      <Lines file={props.file} share={share} />
+    </button>
+  );
+}
+
+export const Upload = ({ item, file }: { item: Item; file: Props["file"] }) => (
+  <div class="file entry">
+    <IconButton
+      icon="close"
+      class="primary"
+      label={t("PageUnsend")}
+      tabIndex={-1}
+      disabled={!!item.taken}
+      onClick={() => drop(item)}
+    />
+    <Lines file={file} share={item.progress ?? 0} />
+  </div>
+);
+
+/** The box has its height before the picture comes. */
+function Thumbnail(props: Props) {
+  const { room, id, file } = props;
+  const { box, url } = usePicture<HTMLButtonElement>(file.here ? { as: "thumbnail", room, id } : undefined);
+  const show = () => openSheet(<Viewer {...props} small={url} />);
+  return (
+    <button
+      ref={box}
+      type="button"
+      class="thumbnail"
+      tabIndex={-1}
+      aria-label={`${t("PictureShow")}: ${file.name}`}
+      onClick={show}
+    >
+      {url ? <img src={url} alt={file.name} draggable={false} /> : <Icon name="photo" />}
+      {!url && <small>{url === "" ? t("BadPicture") : file.status}</small>}
+    </button>
+  );
+}
+
+function Viewer({ small, ...props }: Props & { small?: string }) {
+  const { room, id, file } = props;
+  const [url, setUrl] = useState(small);
+  const [status, setStatus] = useState(t("PictureLoading"));
+  const { share, toggle } = useSave(props);
+  useEffect(() => {
+    const stop = new AbortController();
+    let large = "";
+    void download({ as: "picture", room, id }, stop.signal).then((got) => {
+      if (stop.signal.aborted) return;
+      if (!(got instanceof File)) return setStatus(reason(got));
+      large = URL.createObjectURL(got);
+      setUrl(large);
+      setStatus("");
+    });
+    return () => {
+      stop.abort();
+      URL.revokeObjectURL(large);
+    };
+  }, []);
+  return (
+    <Sheet title={file.name} kind="viewer">
+      <div class="grows">{url && <img src={url} alt={file.name} />}</div>
+      <div class="buttons">
+        <span class="grows" role="status">
+          {share === undefined ? status : <progress value={share} aria-label={file.name} />}
+        </span>
+        <button type="button" class="button primary" onClick={toggle}>
+          {share === undefined ? t("Save") : t("Cancel")}
+        </button>
+      </div>
+    </Sheet>
+  );
+}

@@ -1,0 +1,132 @@
+// The list of rows, as the node gives them, and below them what waits to be sent.
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { type Item, idPrefix, unsent } from "../model/outbox";
+import { state } from "../model/state";
+import { tell } from "../net/calls";
+import type { Aim, Row } from "../protocol";
+import { lang, sizeInWords, t } from "../words";
+import { IconButton } from "./icons";
+import { report } from "./report";
+import { RowView } from "./row";
+import { Scroller } from "./scroller";
+import { stepFocus } from "./sheet";
+
+let scroller: Scroller | undefined;
+let followed: Aim | undefined;
+
+/** Goes to the newest message. */
+export function toEnd(): void {
+  if (state.head.newer) tell({ call: "newest" });
+  else scroller?.follow({ kind: "end" });
+}
+
+function rowOf({ draft, quote, file }: Item, first: boolean, last: boolean): Row {
+  return {
+    key: "",
+    kind: "message",
+    mine: true,
+    clientId: draft.clientId,
+    text: draft.text,
+    body: draft.text ? draft.text.split("\n").map((text) => ({ spans: [{ text }] })) : undefined,
+    clock: new Date(draft.written).toLocaleTimeString(lang, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" }),
+    file: file && { name: file.name, status: sizeInWords(file.size) },
+    quote,
+    first,
+    last,
+  };
+}
+
+/** A draft and its row have the same identity, so that one element shows both. */
+const identity = (row: Row) => (row.clientId?.startsWith(idPrefix) ? row.clientId : `${row.kind} ${row.key}`);
+
+export function List({ room }: { room: string }) {
+  const { head, rows } = state;
+  const box = useRef<HTMLDivElement>(null);
+  const [following, setFollowing] = useState(true);
+  if (box.current) scroller?.note();
+
+  const moved = () => {
+    if (!scroller) return;
+    setFollowing(scroller.following);
+    report(scroller);
+  };
+  useLayoutEffect(() => {
+    const list = box.current;
+    if (!list?.firstElementChild) return;
+    const mine = new Scroller(list, () => !state.head.newer);
+    scroller = mine;
+    const watcher = new ResizeObserver(() => {
+      mine.restore();
+      moved();
+    });
+    watcher.observe(list);
+    watcher.observe(list.firstElementChild);
+    return () => watcher.disconnect();
+  }, []);
+  useLayoutEffect(() => {
+    if (state.aim && state.aim !== followed) scroller?.follow(state.aim);
+    else scroller?.restore();
+    followed = state.aim;
+    moved();
+  });
+
+  const onScroll = () => {
+    scroller?.note();
+    moved();
+  };
+  const down = () => {
+    const marker = box.current?.querySelector(".unread")?.getBoundingClientRect();
+    if (marker && marker.top > innerHeight && head.unread) tell({ call: "unread" });
+    else toEnd();
+    onScroll();
+  };
+  const waiting = unsent();
+  const afterMine = rows[rows.length - 1]?.mine;
+  const drafts = waiting.map((item, i) => ({ item, row: rowOf(item, i === 0 && !afterMine, i === waiting.length - 1) }));
+  const all: { row: Row; item?: Item }[] = [...rows.map((row) => ({ row })), ...drafts];
+  return (
+    <div class="list">
+      <div
+        ref={box}
+        class="scrolls"
+        role="region"
+        aria-label={t("PageMessages")}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the list is one tab stop, and arrows move within it
+        tabIndex={0}
+        onScroll={onScroll}
+        onKeyDown={onKey}
+      >
+        <ol>
+          {all.map(({ row, item }) => (
+            <RowView key={identity(row)} room={room} row={row} item={item} />
+          ))}
+        </ol>
+      </div>
+      {state.online && all.length === 0 && <p class="pill">{t("NoMessages")}</p>}
+      {!following && (
+        <IconButton icon="down" class="down" label={t("NewMessages")} aria-describedby="unread" onClick={down}>
+          <span id="unread" class="badge">
+            {head.unread && `${head.mentioned ? "@ " : ""}${head.unread}`}
+          </span>
+        </IconButton>
+      )}
+    </div>
+  );
+}
+
+/** Up and down move among the messages; left and right among the links and buttons of one. */
+function onKey(event: KeyboardEvent) {
+  if (!scroller || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  const all = scroller.messages();
+  const row = (event.target as Element).closest<HTMLElement>("[data-key]");
+  const at = row ? all.indexOf(row) : -1;
+  const to = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: all.length - 1 }[event.key];
+  const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+  if (to !== undefined) {
+    const next = row || !event.key.startsWith("Arrow") ? all[to] : scroller.visible().pop();
+    next?.focus({ preventScroll: true });
+    next?.scrollIntoView({ block: "nearest" });
+  } else if (step && row) stepFocus([row, ...row.querySelectorAll("a, button")], step);
+  else return;
+  event.preventDefault();
+}

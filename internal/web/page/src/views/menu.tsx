@@ -1,0 +1,54 @@
+// The menu in the head of a conversation, and in that of the list of conversations.
+import { enterAs } from "../model/link";
+import { mayNotify, notifying, toggleNotifications } from "../model/notify";
+import { state } from "../model/state";
+import { act } from "../model/view";
+import { t } from "../words";
+import { Installers, useInstallers } from "./installers";
+import { invite } from "./invite";
+import { Members } from "./members";
+import { Choice, confirm, openSheet, type Point, Prompt, Sheet } from "./sheet";
+
+function rename() {
+  const submit = async (name: string) => void enterAs(name);
+  openSheet(<Prompt title={t("PageRename")} label={t("YourName")} button={t("Save")} value={state.name} submit={submit} />);
+}
+
+/** With `general`, it leaves out what concerns the open room. */
+export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
+  const { head, door } = state;
+  const room = general ? undefined : head.room;
+  const installers = useInstallers(true);
+  const offer = () =>
+    openSheet(
+      <Sheet title={t("PageInstall")}>
+        <Installers list={installers} />
+      </Sheet>,
+    );
+  const leave = (room: string, label: string) =>
+    confirm(label, t("LeaveSure", { Room: head.title }), label, () => act({ call: "leave", room }));
+  return (
+    <Sheet title={t("PageMenu")} at={at}>
+      {installers.length > 0 && <Choice icon="save" label={t("PageInstall")} run={offer} />}
+      {room && <Choice icon="people" label={t("Members")} run={() => openSheet(<Members room={room} />)} />}
+      {room && door?.mine && head.mayInvite && (
+        <>
+          <Choice icon="link" label={t("Invite")} run={() => invite("invite", room)} />
+          <Choice icon="phone" label={t("PagePhones")} run={() => invite("phones", room)} />
+        </>
+      )}
+      <Choice icon="edit" label={t("PageRename")} run={rename} />
+      {mayNotify() && (
+        <Choice icon="bell" label={notifying() ? t("PageNotifyOff") : t("PageNotifyOn")} run={toggleNotifications} />
+      )}
+      {room && door?.mine && head.leave && (
+        <Choice icon="leave" label={head.leave} danger run={() => leave(room, head.leave ?? "")} />
+      )}
+      <div class="facts">
+        <p>
+          {t("PageYouAre", { Name: state.name })} {!door?.mine && state.host && t("PageThrough", { Name: state.host })}
+        </p>
+      </div>
+    </Sheet>
+  );
+}

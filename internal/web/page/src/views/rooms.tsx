@@ -1,0 +1,70 @@
+// The list of the person's own conversations, with the search in all of them.
+import { useState } from "preact/hooks";
+import { state, wide } from "../model/state";
+import { go } from "../model/view";
+import type { Room } from "../protocol";
+import { t } from "../words";
+import { Banner } from "./chat";
+import { Avatar } from "./face";
+import { Icon, IconButton } from "./icons";
+import { askToCreate, askToJoin } from "./invite";
+import { MainMenu } from "./menu";
+import { Hits, SearchField, useAnswer } from "./search";
+import { below, openSheet } from "./sheet";
+
+export function Rooms() {
+  const [text, setText] = useState("");
+  const wanted = text.trim().toLowerCase();
+  const answer = useAnswer(wanted ? { call: "search", text } : undefined);
+  const hits = answer?.hits ?? [];
+  const rooms = state.rooms.filter((room) => room.title.toLowerCase().includes(wanted));
+  return (
+    <nav class="rooms" aria-label={t("Rooms")}>
+      <div class="bar">
+        <h1 class="grows">{state.online ? t("Rooms") : t("NodeSeeking")}</h1>
+        <IconButton icon="plus" label={t("NewRoom")} onClick={askToCreate} />
+        <IconButton icon="more" label={t("Settings")} onClick={(event) => openSheet(<MainMenu at={below(event)} general />)} />
+      </div>
+      {!wide.matches && <Banner text={state.notice} />}
+      <SearchField label={t("SwitchHint")} text={text} setText={setText} answer={answer} found={rooms.length + hits.length} />
+      <ul class="scrolls">
+        {rooms.map((room) => (
+          <RoomView key={room.id} room={room} />
+        ))}
+        <Hits hits={hits} />
+        {state.online && state.rooms.length === 0 && <li class="facts">{t("NoRoomsYet")}</li>}
+      </ul>
+      <button type="button" class="button" onClick={() => askToJoin()}>
+        <Icon name="join" />
+        {t("JoinRoom")}
+      </button>
+    </nav>
+  );
+}
+
+const RoomView = ({ room }: { room: Room }) => (
+  <li>
+    <button type="button" class="entry" aria-current={wide.matches && room.id === state.head.room} onClick={() => go(room.id)}>
+      <Avatar face={room.face} room={room.id} />
+      <span class="lines">
+        <span class="split">
+          <bdi>{room.title}</bdi>
+          <small>{room.clock}</small>
+        </span>
+        <span class="split">
+          <small class="grows">
+            {room.who && <bdi>{room.who.replace(/:?\s*$/, ": ")}</bdi>}
+            <bdi>{room.preview}</bdi>
+          </small>
+          {room.unread && (
+            <span class={room.muted ? "badge quiet" : "badge"}>
+              <span class="unseen">{t("NewLine")}: </span>
+              {room.mentioned && "@ "}
+              {room.unread}
+            </span>
+          )}
+        </span>
+      </span>
+    </button>
+  </li>
+);

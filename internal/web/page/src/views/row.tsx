@@ -1,0 +1,123 @@
+// One row of the list.
+import { Component } from "preact";
+import { useMemo, useState } from "preact/hooks";
+import type { Item } from "../model/outbox";
+import { act, go } from "../model/view";
+import type { Row } from "../protocol";
+import { t } from "../words";
+import { MessageMenu, react, reply } from "./actions";
+import { Avatar } from "./face";
+import { FileView, Upload } from "./file";
+import { gestures } from "./gestures";
+import { Icon, IconButton } from "./icons";
+import { below, openSheet, type Point } from "./sheet";
+import { Body } from "./text";
+
+interface Props {
+  room: string;
+  row: Row;
+  /** The draft, while the node has no row for it. */
+  item?: Item;
+}
+
+/** Rows that have not changed are the same objects, and are not drawn again. */
+export class RowView extends Component<Props> {
+  shouldComponentUpdate(next: Props) {
+    return next.row !== this.props.row;
+  }
+
+  render(props: Props) {
+    if (props.row.kind === "message") return <Message {...props} />;
+    return (
+      <li class={`aside ${props.row.kind}`}>
+        <span>{props.row.text}</span>
+      </li>
+    );
+  }
+}
+
+function Message({ room, row: given, item }: Props) {
+  const [whole, setWhole] = useState<{ of?: string; row?: Row }>();
+  const [revealed, setRevealed] = useState(false);
+  const full = whole?.of === given.text ? whole?.row : undefined;
+  const row = full ? { ...given, text: full.text, body: full.body, more: undefined } : given;
+  const showAll = async () => setWhole({ of: given.text, row: (await act({ call: "whole", key: row.key }))?.row });
+  const menu = (at: Point) => openSheet(<MessageMenu room={room} row={row} item={item} at={at} />);
+  const handlers = useMemo(() => gestures(menu, row.mayReply ? () => reply(row) : undefined), [given, full]);
+  const note = revealed && row.blocked ? undefined : row.note;
+  const body = note ? [{ spans: [{ text: note, italic: true }] }] : (row.body ?? []);
+  const { quote, reactions = [] } = row;
+  const inline = body.length > 0 && !body[body.length - 1]?.block && !row.more && !row.blocked && reactions.length === 0;
+  const flags = (["mine", "first", "last", "tail"] as const).filter((flag) => row[flag]).join(" ");
+  return (
+    <li class={`message ${flags}`} data-key={row.key} tabIndex={-1} {...handlers}>
+      {!row.mine && row.last && row.face && <Avatar face={row.face} room={room} />}
+      <div class={row.file?.picture && !note ? "bubble pictured" : "bubble"}>
+        <p class={row.first && (!row.mine || row.tag) ? `author c${row.face?.color ?? 0}` : "unseen"}>
+          <bdi>{row.mine ? t("You") : row.name}</bdi> {row.tag && <small>{row.tag}</small>}
+        </p>
+        {row.forwarded && <p class="forwarded">{row.forwarded}</p>}
+        {quote && !note && (
+          <button
+            type="button"
+            class={`quote lines marked c${quote.color ?? 0}`}
+            tabIndex={-1}
+            onClick={() => go(room, quote.key)}
+          >
+            {quote.name && <bdi class="author">{quote.name}</bdi>}
+            <bdi>{quote.text}</bdi>
+          </button>
+        )}
+        {row.file &&
+          !note &&
+          (item ? <Upload item={item} file={row.file} /> : <FileView room={room} id={row.key} file={row.file} />)}
+        <Body body={body} end={inline && <Meta row={row} />} />
+        {(note ? row.blocked : row.more) && (
+          <button type="button" class="link" tabIndex={-1} onClick={note ? () => setRevealed(true) : showAll}>
+            {note ? t("Reveal") : row.more}
+          </button>
+        )}
+        {!inline && (
+          <div class="foot">
+            {reactions.map(({ emoji, count, names, mine }) => (
+              <button
+                key={emoji}
+                type="button"
+                class="reaction"
+                tabIndex={-1}
+                title={names}
+                aria-pressed={!!mine}
+                onClick={() => row.mayReply && react(room, row, emoji)}
+              >
+                {emoji} {count}
+              </button>
+            ))}
+            <Meta row={row} />
+          </div>
+        )}
+      </div>
+      <IconButton icon="more" class="actions" label={t("More")} tabIndex={-1} onClick={(event) => menu(below(event))} />
+    </li>
+  );
+}
+
+function Meta({ row }: { row: Row }) {
+  const stand = Math.min(row.stand ?? 0, 3);
+  const label = [t("PageWaits"), t("InfoSent"), t("PageDelivered"), t("PageRead")][stand];
+  return (
+    // The direction keeps the clock from deciding that of its line.
+    <span class="meta" dir="ltr" title={row.tip}>
+      {row.pinned && (
+        <span role="img" aria-label={t("Pinned")}>
+          <Icon name="pin" />
+        </span>
+      )}
+      {row.clock}
+      {row.mine && (stand > 0 || !row.key) && (
+        <span role="img" aria-label={label} class={stand === 3 ? "accent" : ""}>
+          <Icon name={stand === 0 ? "clock" : stand === 3 ? "ticks" : "tick"} />
+        </span>
+      )}
+    </span>
+  );
+}

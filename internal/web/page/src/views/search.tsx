@@ -1,0 +1,94 @@
+// Search among messages, and what other searches share with it.
+import { useEffect, useState } from "preact/hooks";
+import { reason, state } from "../model/state";
+import { go } from "../model/view";
+import { ask } from "../net/calls";
+import type { Answer, Call, Hit } from "../protocol";
+import { t } from "../words";
+import { Avatar } from "./face";
+import { closeSheet, Sheet } from "./sheet";
+import { Spans } from "./text";
+
+const pauseMs = 120;
+
+/** Makes a call once the person pauses. The last answer stays until the next has come. */
+export function useAnswer(call?: Call): Answer | undefined {
+  const [answer, setAnswer] = useState<Answer>();
+  useEffect(() => {
+    if (!call) return setAnswer(undefined);
+    let current = true;
+    const timer = setTimeout(() => ask(call).then((got) => current && setAnswer(got)), answer ? pauseMs : 0);
+    return () => {
+      current = false;
+      clearTimeout(timer);
+    };
+  }, [JSON.stringify(call), state.online]);
+  return call && answer;
+}
+
+interface FieldProps {
+  label: string;
+  text: string;
+  setText: (text: string) => void;
+  answer?: Answer;
+  found: number;
+  focus?: boolean;
+}
+
+export const SearchField = ({ label, text, setText, answer, found, focus }: FieldProps) => (
+  <div class="search">
+    <input
+      type="search"
+      dir="auto"
+      aria-label={label}
+      placeholder={label}
+      data-focus={focus}
+      value={text}
+      onInput={(event) => setText(event.currentTarget.value)}
+    />
+    <p class="muted" role="status">
+      {answer?.error ? reason(answer.error) : answer && (answer.text || (found === 0 && t("Nothing")))}
+    </p>
+  </div>
+);
+
+export function Hits({ hits }: { hits: Hit[] }) {
+  const show = ({ room, key }: Hit) => {
+    closeSheet();
+    go(room, key);
+  };
+  return (
+    <>
+      {hits.map((hit) => (
+        <li key={hit.room + hit.key}>
+          <button type="button" class="entry" onClick={() => show(hit)}>
+            <Avatar face={hit.face} room={hit.room} />
+            <span class="lines">
+              <span class="split">
+                <bdi>{hit.title}</bdi>
+                <small>{hit.clock}</small>
+              </span>
+              <bdi class="found">
+                <Spans spans={hit.spans?.map((span) => ({ text: span.text, hit: span.hit }))} />
+              </bdi>
+            </span>
+          </button>
+        </li>
+      ))}
+    </>
+  );
+}
+
+export function Search({ room }: { room: string }) {
+  const [text, setText] = useState("");
+  const answer = useAnswer(text.trim() ? { call: "search", room, text } : undefined);
+  const hits = answer?.hits ?? [];
+  return (
+    <Sheet title={t("Search")} kind="tall">
+      <SearchField label={t("SearchHint")} text={text} setText={setText} answer={answer} found={hits.length} focus />
+      <ul class="scrolls">
+        <Hits hits={hits} />
+      </ul>
+    </Sheet>
+  );
+}

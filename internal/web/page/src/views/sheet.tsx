@@ -1,0 +1,182 @@
+// Sheets: one modal dialog at a time. Safari 15 has no dialog element, so the focus is handled here.
+import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { reason, state, touch, update } from "../model/state";
+import type { Refusal } from "../protocol";
+import { t } from "../words";
+import { Icon, IconButton, type IconName } from "./icons";
+
+let opener: Element | null = null;
+let count = 0;
+
+export function openSheet(sheet: VNode): void {
+  if (!state.sheet) opener = document.activeElement;
+  sheet.key = ++count;
+  update({ sheet });
+}
+
+/** The focus goes back to where it was, or to `next`. */
+export function closeSheet(next?: Element | null): void {
+  opener = next ?? opener;
+  update({ sheet: undefined });
+}
+
+/** Called after the last sheet has gone. */
+export function restoreFocus(): void {
+  if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+  opener = null;
+}
+
+/** Moves the focus among elements, in a ring. */
+export function stepFocus(elements: Iterable<Element>, step: number): void {
+  const all = [...elements] as HTMLElement[];
+  const at = all.indexOf(document.activeElement as HTMLElement);
+  all[at < 0 && step < 0 ? all.length - 1 : (at + step + all.length) % all.length]?.focus();
+}
+
+export interface Point {
+  x: number;
+  y: number;
+}
+
+interface Props {
+  title: string;
+  /** A menu has no heading, and on a wide screen it stands at a point. */
+  at?: Point;
+  kind?: "tall" | "viewer";
+  children: ComponentChildren;
+}
+
+export function Sheet({ title, at, kind, children }: Props) {
+  const box = useRef<HTMLDivElement>(null);
+  const pressed = useRef(false);
+  useLayoutEffect(() => {
+    const sheet = box.current;
+    if (!sheet) return;
+    if (at) {
+      sheet.style.setProperty("--x", `${Math.max(8, Math.min(at.x, innerWidth - sheet.offsetWidth - 8))}px`);
+      sheet.style.setProperty("--y", `${Math.max(8, Math.min(at.y, innerHeight - sheet.offsetHeight - 8))}px`);
+    }
+    (sheet.querySelector<HTMLElement>("[data-focus]") ?? sheet).focus({ preventScroll: true });
+    const onKey = (event: KeyboardEvent) => {
+      const arrow = at && { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
+      const step = event.key === "Tab" ? (event.shiftKey ? -1 : 1) : arrow;
+      if (event.key === "Escape" && !event.isComposing) closeSheet();
+      else if (step) stepFocus(sheet.querySelectorAll("a, button:enabled, input:not([hidden]), [tabindex='0']"), step);
+      else return;
+      event.preventDefault();
+    };
+    document.addEventListener("keydown", onKey);
+    return () => document.removeEventListener("keydown", onKey);
+  }, []);
+  // The end of the long press that opened the sheet must not count as a click on it.
+  const guard = (event: MouseEvent) => {
+    if (pressed.current || event.detail === 0 || !at) return;
+    event.stopPropagation();
+    event.preventDefault();
+  };
+  return (
+    // biome-ignore lint/a11y: Escape does what a click beside the sheet does
+    <div
+      class={`shade ${at ? "menu" : (kind ?? "")}`}
+      onPointerDown={() => (pressed.current = true)}
+      onClickCapture={guard}
+      onClick={(event) => pressed.current && event.target === event.currentTarget && closeSheet()}
+      onContextMenu={(event) => at && event.preventDefault()}
+    >
+      <div class="sheet" role="dialog" aria-modal="true" aria-label={title} tabIndex={-1} ref={box}>
+        {!at && (
+          <div class="bar">
+            <h2 dir="auto">{title}</h2>
+            <IconButton icon="close" label={t("Close")} onClick={() => closeSheet()} />
+          </div>
+        )}
+        {children}
+        {at && <IconButton icon="close" class="unseen" label={t("Close")} onClick={() => closeSheet()} />}
+      </div>
+    </div>
+  );
+}
+
+/** Returns where the menu of a button opens. */
+export function below(event: Event): Point {
+  const { left, bottom } = (event.currentTarget as Element).getBoundingClientRect();
+  return { x: left, y: bottom };
+}
+
+/** An entry of a menu. It closes the sheet, and `run` may open the next. */
+export function Choice({ icon, label, danger, run }: { icon: IconName; label: string; danger?: boolean; run: () => unknown }) {
+  const choose = () => {
+    const sheet = state.sheet;
+    run();
+    if (state.sheet === sheet) closeSheet();
+  };
+  return (
+    <button type="button" class={danger ? "choice danger" : "choice"} onClick={choose}>
+      <Icon name={icon} />
+      {label}
+    </button>
+  );
+}
+
+/** Asks before something that cannot be undone. */
+export function confirm(title: string, about: string, label: string, run: () => unknown): void {
+  const agree = () => {
+    closeSheet();
+    run();
+  };
+  openSheet(
+    <Sheet title={title}>
+      <p>{about}</p>
+      <div class="buttons">
+        <button type="button" class="button" data-focus={!touch || undefined} onClick={() => closeSheet()}>
+          {t("Cancel")}
+        </button>
+        <button type="button" class="button danger" onClick={agree}>
+          {label}
+        </button>
+      </div>
+    </Sheet>,
+  );
+}
+
+interface PromptProps {
+  title: string;
+  label: string;
+  button: string;
+  value?: string;
+  /** The sheet closes unless this returns a refusal. */
+  submit: (text: string) => Promise<Refusal | undefined>;
+}
+
+/** Asks for one line of text. */
+export function Prompt({ title, label, button, value, submit }: PromptProps) {
+  const [text, setText] = useState(value ?? "");
+  const [error, setError] = useState("");
+  const [busy, setBusy] = useState(false);
+  const onSubmit = async (event: Event) => {
+    event.preventDefault();
+    const sheet = state.sheet;
+    setBusy(true);
+    const refusal = await submit(text.trim());
+    setBusy(false);
+    if (refusal) setError(reason(refusal));
+    else if (state.sheet === sheet) closeSheet();
+  };
+  return (
+    <Sheet title={title}>
+      <form onSubmit={onSubmit}>
+        <label>
+          {label}
+          <input dir="auto" data-focus autocomplete="off" value={text} onInput={(event) => setText(event.currentTarget.value)} />
+        </label>
+        <p class="error" role="alert">
+          {error}
+        </p>
+        <button type="submit" class="button primary" disabled={busy || !text.trim()}>
+          {button}
+        </button>
+      </form>
+    </Sheet>
+  );
+}

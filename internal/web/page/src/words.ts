@@ -1,0 +1,20 @@
+// The labels. ../words.go puts them into the HTML, and its test finds each name in a call of t.
+const all: Record<string, Record<string, string>> = JSON.parse(document.getElementById("words")?.textContent ?? "{}");
+
+const preferred = [...navigator.languages, navigator.language].find((tag) => /^(pt|en)\b/i.test(tag));
+export const lang = preferred?.toLowerCase().startsWith("pt") ? "pt-BR" : "en";
+
+/** Keeps a right-to-left name from reordering the sentence around it. */
+const isolate = (text: string) => (/[\u0590-\u08ff\ufb1d-\ufefc]/.test(text) ? `\u2068${text}\u2069` : text);
+
+/** Returns a label with its blanks filled. */
+export function t(name: string, blanks: Record<string, string | number | undefined> = {}): string {
+  return (all[lang]?.[name] ?? name).replace(/\{(\w+)\}/g, (_, blank) => isolate(String(blanks[blank] ?? "")));
+}
+
+/** Returns a size as the node writes it. */
+export function sizeInWords(bytes: number): string {
+  const power = Math.min(3, Math.max(1, Math.floor(Math.log10(bytes) / 3)));
+  const number = bytes / 1000 ** power;
+  return `${number.toLocaleString(lang, { maximumFractionDigits: number < 10 ? 1 : 0 })} ${" kMG"[power]}B`;
+}

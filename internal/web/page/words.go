@@ -1,0 +1,148 @@
+package page
+
+import (
+	"encoding/json"
+	"html"
+	"regexp"
+	"strings"
+
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+var blank = regexp.MustCompile(`\{\{\.(\w+)\}\}`)
+
+// withWords puts the labels of all languages into the HTML. A blank such as {{.Name}} becomes {Name}.
+func withWords(page []byte) []byte {
+	all := map[locale.Language]map[string]string{}
+	var noScript []string
+	for _, lang := range []locale.Language{locale.English, locale.Portuguese} {
+		all[lang] = map[string]string{}
+		for name, text := range words {
+			blanks := locale.Args{}
+			for _, found := range blank.FindAllStringSubmatch(text, -1) {
+				blanks[found[1]] = "{" + found[1] + "}"
+			}
+			all[lang][name] = lang.Tr(text, blanks)
+		}
+		noScript = append(noScript, html.EscapeString(lang.Tr(phrase.PageScript)))
+	}
+	data, _ := json.Marshal(all) // strings always encode, and "<" is escaped
+	return []byte(strings.NewReplacer("WORDS", string(data), "NOSCRIPT", strings.Join(noScript, " ")).Replace(string(page)))
+}
+
+// words are the labels, by the names that the function t in src/words.ts takes.
+var words = map[string]string{
+	"Accept":           phrase.Accept,
+	"AppName":          phrase.AppName,
+	"Back":             phrase.Back,
+	"BadPicture":       phrase.BadPicture,
+	"Cancel":           phrase.Cancel,
+	"CancelReply":      phrase.CancelReply,
+	"Caption":          phrase.Caption,
+	"Close":            phrase.Close,
+	"Continue":         phrase.Continue,
+	"Copied":           phrase.Copied,
+	"Copy":             phrase.Copy,
+	"CopyLink":         phrase.CopyLink,
+	"Delete":           phrase.Delete,
+	"DeleteAbout":      phrase.DeleteAbout,
+	"DeleteForAll":     phrase.DeleteForAll,
+	"DeleteTitle":      phrase.DeleteTitle,
+	"Edit":             phrase.Edit,
+	"EmojiHint":        phrase.EmojiHint,
+	"FileCancel":       phrase.FileCancel,
+	"FileFetch":        phrase.FileFetch,
+	"FilesTooMany":     phrase.FilesTooMany,
+	"FirstRoom":        phrase.FirstRoom,
+	"InfoSent":         phrase.InfoSent,
+	"Invite":           phrase.Invite,
+	"InviteAbout":      phrase.InviteAbout,
+	"InviteLink":       phrase.InviteLink,
+	"InviteTo":         phrase.InviteTo,
+	"Join":             phrase.Join,
+	"JoinRoom":         phrase.JoinRoom,
+	"KeyMention":       phrase.KeyMention,
+	"LeaveSure":        phrase.LeaveSure,
+	"LetIn":            phrase.LetIn,
+	"Members":          phrase.Members,
+	"Message":          phrase.Message,
+	"More":             phrase.More,
+	"NameHint":         phrase.NameHint,
+	"NameNeeded":       phrase.NameNeeded,
+	"NewLine":          phrase.NewLine,
+	"NewMessages":      phrase.NewMessages,
+	"NewRoom":          phrase.NewRoom,
+	"NoMessages":       phrase.NoMessages,
+	"NoRoomsYet":       phrase.NoRoomsYet,
+	"NodeSeeking":      phrase.NodeSeeking,
+	"Nothing":          phrase.Nothing,
+	"PageCamera":       phrase.PageCamera,
+	"PageChoose":       phrase.PageChoose,
+	"PageCopyFailed":   phrase.PageCopyFailed,
+	"PageDamaged":      phrase.PageDamaged,
+	"PageDelivered":    phrase.PageDelivered,
+	"PageFileGone":     phrase.PageFileGone,
+	"PageFileLarge":    phrase.PageFileLarge,
+	"PageFileLimit":    phrase.PageFileLimit,
+	"PageFull":         phrase.PageFull,
+	"PageHost":         phrase.PageHost,
+	"PageInstall":      phrase.PageInstall,
+	"PageInstallAbout": phrase.PageInstallAbout,
+	"PageLater":        phrase.PageLater,
+	"PageMenu":         phrase.PageMenu,
+	"PageMessages":     phrase.PageMessages,
+	"PageMoreEmoji":    phrase.PageMoreEmoji,
+	"PageNoAnswer":     phrase.PageNoAnswer,
+	"PageNotifyDenied": phrase.PageNotifyDenied,
+	"PageNotifyOff":    phrase.PageNotifyOff,
+	"PageNotifyOn":     phrase.PageNotifyOn,
+	"PageOffline":      phrase.PageOffline,
+	"PageOutboxFull":   phrase.PageOutboxFull,
+	"PagePhones":       phrase.PagePhones,
+	"PagePhonesAbout":  phrase.PagePhonesAbout,
+	"PageQR":           phrase.PageQR,
+	"PageRead":         phrase.PageRead,
+	"PageRename":       phrase.PageRename,
+	"PageScan":         phrase.PageScan,
+	"PageThrough":      phrase.PageThrough,
+	"PageUnsend":       phrase.PageUnsend,
+	"PageWaits":        phrase.PageWaits,
+	"PageWrongKey":     phrase.PageWrongKey,
+	"PageYouAre":       phrase.PageYouAre,
+	"PictureLoading":   phrase.PictureLoading,
+	"PictureShow":      phrase.PictureShow,
+	"Pin":              phrase.Pin,
+	"Pinned":           phrase.Pinned,
+	"PinnedOf":         phrase.PinnedOf,
+	"PinnedOne":        phrase.PinnedOne,
+	"Present":          phrase.Present,
+	"React":            phrase.React,
+	"Refuse":           phrase.Refuse,
+	"Remove":           phrase.Remove,
+	"RemoveSure":       phrase.RemoveSure,
+	"RemoveTitle":      phrase.RemoveTitle,
+	"Reply":            phrase.Reply,
+	"ReplyTo":          phrase.ReplyTo,
+	"Reveal":           phrase.Reveal,
+	"RoomName":         phrase.RoomName,
+	"Rooms":            phrase.Rooms,
+	"Save":             phrase.Save,
+	"Search":           phrase.Search,
+	"SearchHint":       phrase.SearchHint,
+	"Send":             phrase.Send,
+	"SendFile":         phrase.SendFile,
+	"SendFiles":        phrase.SendFiles,
+	"Settings":         phrase.Settings,
+	"SharedFiles":      phrase.SharedFiles,
+	"SharedPictures":   phrase.SharedPictures,
+	"Start":            phrase.Start,
+	"SwitchHint":       phrase.SwitchHint,
+	"TooLong":          phrase.TooLong,
+	"TooLongHint":      phrase.TooLongHint,
+	"Unpin":            phrase.Unpin,
+	"Welcome":          phrase.Welcome,
+	"Write":            phrase.Write,
+	"You":              phrase.You,
+	"YourName":         phrase.YourName,
+}
