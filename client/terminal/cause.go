@@ -78,7 +78,7 @@ func (k *stuck) askCause(id string) string {
 	ctx, cancel := context.WithTimeout(k.ctx, stallAfter)
 	defer cancel()
 	room, err := k.node.Room(ctx, id)
-	if err != nil || room.Kind == chat.Notes {
+	if err != nil || room.Kind == chat.Notes || hasPhones(&room) {
 		return ""
 	}
 	view, _ := k.node.View(ctx)

@@ -158,7 +158,7 @@ func (c *console) showRecent(r recent) {
 // members that are away.
 func (c *console) warn() {
 	grave := []chat.WaitReason{chat.WaitAlone, chat.WaitNobody, chat.WaitDiffers, chat.WaitRemoved, chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked}
-	if slices.Contains(grave, c.room.Waiting.Reason) {
+	if slices.Contains(grave, c.room.Waiting.Reason) && !hasPhones(&c.room) {
 		c.print.status(WaitingWords(c.room.ID, c.room.Waiting))
 	}
 	if len(c.room.Outsiders) > 0 {

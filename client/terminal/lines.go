@@ -242,7 +242,7 @@ func RoomWords(r chat.Room) string {
 	if r.State != chat.Joined {
 		text += "  (" + string(r.State) + ")"
 	}
-	if words := WaitingWords(r.ID, r.Waiting); words != "" {
+	if words := WaitingWords(r.ID, r.Waiting); words != "" && !hasPhones(&r) {
 		text += "  " + Escape(words)
 	}
 	if len(r.Outsiders) > 0 {

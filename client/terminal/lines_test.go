@@ -14,6 +14,20 @@ func TestANewcomerIsDescribedWithItsPast(t *testing.T) {
 	}
 }
 
+func TestPeopleOnPhonesAreNamedAsSuch(t *testing.T) {
+	n := chat.Newcomer{Name: "Kim", PeerID: "00ff", InvitedBy: "Marta", Phone: true}
+	if got := NewcomerWords(n); got != `"Kim"            00ff, on a phone, through the computer of Marta` || !NewcomerLines([]chat.Newcomer{n})[0].Phone {
+		t.Errorf("a newcomer is %s", got)
+	}
+	r := chat.Room{Name: "class", ID: "0f", Order: chat.Leader, State: chat.Joined, Members: 1, Online: 1, Phones: 2, PhonesHere: 1, Waiting: chat.Waiting{Reason: chat.WaitAlone}}
+	if got := RoomWords(r); got != "class                0f  leader   1 of 1 online, 2 phones, 0 messages" {
+		t.Errorf("a room is %s", got)
+	}
+	if line := RoomLines([]chat.Room{r})[0]; line.Phones != 2 || line.PhonesHere != 1 {
+		t.Errorf("a room is %+v", line)
+	}
+}
+
 func TestARoomThatIsBeingJoinedSaysWhatItWaitsFor(t *testing.T) {
 	line := RoomLines([]chat.Room{{State: chat.Joining, Waiting: chat.Waiting{Reason: chat.WaitHistory}}})[0]
 	if line.Waiting != "Fetching the history." || line.Reason != line.Waiting {

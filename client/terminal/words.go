@@ -26,6 +26,11 @@ func count(n uint64, thing string) string {
 	return fmt.Sprintf("%d %ss", n, thing)
 }
 
+// hasPhones reports whether a room that waits for other members has people on phones, so it is not empty.
+func hasPhones(r *chat.Room) bool {
+	return r.Waiting.Reason == chat.WaitAlone && r.Phones > 0 || r.Waiting.Reason == chat.WaitNobody && r.PhonesHere > 0
+}
+
 // countAgain is the time between two lines that say how much of a history is here.
 const countAgain = 5 * time.Second
 
