@@ -21,6 +21,7 @@ import (
 )
 
 const (
+	maxPEMBytes    = 1 << 20  // of a file with certificates
 	maxSecretBytes = 4 << 10  // of a file with a token or a passphrase
 	maxLinkBytes   = 64 << 10 // of a file with an invite or attach links
 )
@@ -120,6 +121,12 @@ func OpenFile(name string) (*os.File, error) {
 func ReadKey(name string) (string, error) {
 	key, err := readText("key", name, maxSecretBytes)
 	return strings.TrimSpace(key), err
+}
+
+// ReadPEM returns the bytes of a file with certificates, or with their key.
+func ReadPEM(what, name string) ([]byte, error) {
+	text, err := readText(what, name, maxPEMBytes)
+	return []byte(text), err
 }
 
 // ReadSecret returns the bytes of a file with a token or a passphrase. They are not decoded, because

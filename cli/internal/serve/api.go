@@ -95,9 +95,9 @@ func listen(flag, address string) (net.Listener, error) {
 	return l, nil
 }
 
-// checkPorts returns an error if the node could not listen on the ports of --api and --metrics.
+// checkPorts returns an error if the node could not listen on the ports of --api, --metrics and --web.
 func checkPorts(f nodeFlags) error {
-	for flag, address := range map[string]string{"--api": f.api, "--metrics": f.metrics} {
+	for flag, address := range map[string]string{"--api": f.api, "--metrics": f.metrics, "--web": f.web.listen} {
 		if address == "" {
 			continue
 		}

@@ -18,6 +18,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
+	"tertulia/internal/web"
 	"tertulia/node"
 	"tertulia/node/invite"
 	"tertulia/storage"
@@ -51,7 +52,11 @@ type nodeFlags struct {
 	api       string
 	tokenFile string
 	metrics   string
+	web       webFlags
 	log       string
+
+	// whenUp is no flag. If it is set, a headless node calls it instead of writing its events.
+	whenUp func(context.Context, chat.Phones) error
 }
 
 // Command returns `tertulia` itself, which runs a node.
@@ -88,6 +93,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.StringVar(&f.api, "api", "", "serve the HTTP API on this `ADDR`; empty = a unix socket in the data directory")
 	command.PathFlag(cmd, &f.tokenFile, "api-token-file", "", "the API wants the token in this `FILE`; needed for an address others can reach")
 	flags.StringVar(&f.metrics, "metrics", "", "serve Prometheus metrics on this `ADDR`")
+	f.web.add(cmd)
 	flags.StringVar(&f.log, "log", "info", "`LEVEL` of the log (debug, info, warn, error), or by package: p2p=debug,room=info")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := command.ApplyConfig(cmd.Flags(), env.Getenv); err != nil {
@@ -95,7 +101,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 		}
 		return runNode(cmd.Context(), env, desktop, f, inviteIn(strings.Join(args, "")))
 	}
-	cmd.AddCommand(unlockCommand(env, desktop))
+	cmd.AddCommand(openCommand(env, &f), unlockCommand(env, desktop))
 	return cmd
 }
 
@@ -136,6 +142,10 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 	if err != nil {
 		return err
 	}
+	var page web.Config
+	if cfg.Web, page, err = f.web.configs(cfg.Log.With("pkg", "web")); err != nil {
+		return err
+	}
 	if f.tray && link == "" && storage.InUse(cfg.Dir) {
 		slog.Info("it runs already", "dir", cfg.Dir)
 		return nil
@@ -166,7 +176,7 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 		}
 		n, err = node.Open(cfg) // by now a window that was closing has ended
 	}
-	s := &server{env: env, desktop: desktop, flags: f, dir: cfg.Dir, link: link, guard: access, node: n, log: cfg.Log}
+	s := &server{env: env, desktop: desktop, flags: f, dir: cfg.Dir, link: link, guard: access, page: page, node: n, log: cfg.Log}
 	if err == nil {
 		err = s.run(ctx)
 	}

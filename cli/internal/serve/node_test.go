@@ -37,6 +37,8 @@ func TestARefusedFirstStartLeavesNothingBehind(t *testing.T) {
 		{"--port", port, "--listen", "/ip4/127.0.0.1/tcp/" + port},
 		{"--api", taken.Addr().String()},
 		{"--metrics", taken.Addr().String()},
+		{"--web", taken.Addr().String()},
+		{"--web-cert", "nowhere", "--web-key", "nowhere"},
 		{"--node-id", "a~b"},
 		{"--use-relay", "nobody"},
 	} {

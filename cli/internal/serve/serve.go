@@ -15,6 +15,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/cli/systemd"
 	"tertulia/client/terminal"
+	"tertulia/internal/web"
 	"tertulia/node"
 )
 
@@ -22,8 +23,8 @@ import (
 // ends before, within a second, so that a node stops within 5 s.
 const stopWait = 4 * time.Second
 
-// server runs a node with its API, its metrics, and either its window or its events on
-// stdout.
+// server runs a node with its API, its page for phones, its metrics, and either its window
+// or its events on stdout.
 type server struct {
 	env     command.Env
 	desktop Desktop
@@ -31,6 +32,7 @@ type server struct {
 	dir     string
 	link    string // an invite that the window offers to accept, or ""
 	guard   guard
+	page    web.Config
 	node    *node.Node
 	log     *slog.Logger
 
@@ -80,13 +82,15 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 	defer socket.remove()
 	g, ctx := errgroup.WithContext(ctx)
 	log := s.log.With("pkg", "api")
-	service := api.NewHandler(s.node, log)
+	n := served{s.node, s.page.Proxied}
+	service := api.NewHandler(n, log)
 	handler := http.NewServeMux()
 	handler.Handle("/", s.guard.wrap(service))
 	handler.Handle(api.HookPath, api.NewHookHandler(s.node, log)) // not guarded: each has a token of its own
 	api.HandleHealth(handler, s.node.Check)
 	g.Go(func() error { return api.Serve(ctx, socket.listener, handler) })
 	g.Go(func() error { return api.Serve(ctx, s.node.Guests(), service) })
+	g.Go(func() error { return web.Serve(ctx, s.node, s.page) })
 	if s.flags.metrics != "" {
 		l, err := listen("--metrics", s.flags.metrics)
 		if err != nil {
@@ -96,10 +100,14 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 		g.Go(func() error { return api.Serve(ctx, l, metricsHandler(s.node, s.env.Build, s.flags.metrics)) })
 	}
 	g.Go(func() error { return s.tellSystemd(ctx) })
-	if s.flags.headless {
+	switch {
+	case s.flags.whenUp != nil:
+		g.Go(func() error { return s.flags.whenUp(ctx, n) })
+		<-ctx.Done()
+	case s.flags.headless:
 		g.Go(func() error { return s.announce(ctx, socket.address, events) })
 		<-ctx.Done()
-	} else {
+	default:
 		err = s.openWindow(ctx)
 	}
 	stop()

@@ -105,13 +105,13 @@ func (s *server) autostart() ([]string, error) {
 func (d Desktop) mayOpenWindow() error {
 	if d.OpenWindow == nil {
 		return chat.Errorf(chat.CodeLater, "This build has no window.").
-			WithHint("Talk through a node that runs with `tertulia chat`, or start one with --headless. The window is in the package for desktops.")
+			WithHint("Use it in your browser with `tertulia open`. Or start a node with --headless, and talk with `tertulia chat`. The window is in the package for desktops.")
 	}
 	if runtime.GOOS == "windows" || runtime.GOOS == "darwin" || os.Getenv("DISPLAY") != "" {
 		return nil
 	}
 	return chat.Errorf(chat.CodeUnreachable, "There is no X11 display to open a window on.").
-		WithHint("Use --headless, or start it from a desktop (with Wayland, XWayland gives the display).")
+		WithHint("Use --headless, or start it from a desktop (with Wayland, XWayland gives the display). For a browser instead: tertulia open")
 }
 
 // listenWindow opens the socket of the window on dir. The caller holds the lock of dir.

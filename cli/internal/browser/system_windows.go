@@ -1,0 +1,21 @@
+package browser
+
+import (
+	"context"
+	"syscall"
+
+	"golang.org/x/sys/windows"
+)
+
+func openDefault(_ context.Context, link string, _ func(string) (string, bool)) error {
+	target, err := windows.UTF16PtrFromString(link)
+	if err != nil {
+		return err
+	}
+	return windows.ShellExecute(0, nil, target, nil, nil, windows.SW_SHOWNORMAL) // as a click on a link; it reads no command line
+}
+
+// detached keeps Ctrl+C at the terminal from the browser.
+func detached() *syscall.SysProcAttr {
+	return &syscall.SysProcAttr{CreationFlags: syscall.CREATE_NEW_PROCESS_GROUP}
+}

@@ -1,0 +1,83 @@
+package serve
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/browser"
+	"tertulia/cli/internal/command"
+	"tertulia/storage"
+)
+
+// openCommand returns `tertulia open`. Its parent's flags fill f.
+func openCommand(env command.Env, f *nodeFlags) *cobra.Command {
+	var data string
+	var json bool
+	cmd := &cobra.Command{
+		Use:   "open",
+		Short: "Show your conversations in this computer's browser; start a node if none runs",
+		Long: "Show your conversations in this computer's browser, or in the one that BROWSER names. The address lets one browser in.\n" +
+			"If no node runs on the data directory, one runs here until Ctrl+C, with the settings of the environment and of --config.",
+	}
+	command.NodeFlags(cmd, &data, &json)
+	cmd.RunE = env.Action(func(ctx context.Context, _ []string) error {
+		if err := command.CheckData(data); err != nil {
+			return err
+		}
+		c, err := command.AwaitLocal(ctx, data)
+		if err == nil {
+			defer c.Close()
+			return showPage(ctx, env, c, json)
+		}
+		if chat.CodeOf(err) != chat.CodeUnreachable || storage.InUse(data) {
+			return err
+		}
+		settings := cmd.Root().Flags()
+		for _, name := range []string{"data", "config"} {
+			if given := cmd.Flag(name); given.Changed {
+				if err := settings.Set(name, given.Value.String()); err != nil {
+					return err
+				}
+			}
+		}
+		if err := command.ApplyConfig(settings, env.Getenv); err != nil {
+			return err
+		}
+		f.headless, f.tray = true, false
+		f.whenUp = func(ctx context.Context, n chat.Phones) error {
+			env.Tell("Tertulia runs here until you press Ctrl+C. Keep this terminal open.", "")
+			return showPage(ctx, env, n, json)
+		}
+		return runNode(ctx, env, Desktop{}, *f, "")
+	})
+	return cmd
+}
+
+// showPage prints an address for one browser on this computer, and opens it. The address works without
+// that, so a missing browser is no error.
+func showPage(ctx context.Context, env command.Env, n chat.Phones, json bool) error {
+	address, err := n.OpenPhones(ctx, chat.PhoneOptions{Mine: true, Local: true})
+	if err != nil {
+		return err
+	}
+	if json {
+		err = jsonline.Write(env.Out, struct {
+			URL string `json:"url"`
+			ID  string `json:"id"`
+		}{address.URL, address.ID})
+	} else {
+		_, err = fmt.Fprintln(env.Out, address.URL)
+	}
+	if err != nil {
+		return err
+	}
+	if err := browser.Open(ctx, address.URL, env.Getenv); err != nil {
+		env.Tell(fmt.Sprintf("No browser could be started: %s.", strings.ReplaceAll(err.Error(), "\n", "; ")), "Open the address in a browser on this computer.")
+	}
+	return nil
+}

@@ -1,0 +1,106 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"log/slog"
+	"net"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/internal/web"
+	"tertulia/node"
+)
+
+// namedPort is the page's port if its address comes from a certificate, and --web names no port.
+const namedPort = "8443"
+
+// webFlags say where and how the page for phones is served.
+type webFlags struct{ listen, url, cert, key string }
+
+func (f *webFlags) add(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&f.listen, "web", "", "serve the page for phones on this `ADDR`; empty = all interfaces, and a port that the node keeps")
+	cmd.Flags().StringVar(&f.url, "web-url", "", "the `URL` at which phones reach the page, as behind a proxy")
+	command.PathFlag(cmd, &f.cert, "web-cert", "", "serve the page over HTTPS, with the certificate in this PEM `FILE`; it is read again when it changes")
+	command.PathFlag(cmd, &f.key, "web-key", "", "the key of --web-cert is in this PEM `FILE`")
+}
+
+// configs checks the flags, and returns where the node listens for the page and how that is served.
+func (f webFlags) configs(log *slog.Logger) (place node.WebConfig, page web.Config, err error) {
+	place, page = node.WebConfig{Listen: f.listen}, web.Config{Log: log}
+	host, port, err := splitWeb(f.listen)
+	if err != nil {
+		return place, page, err
+	}
+	if place.URL, err = publicURL(f.url, f.cert != ""); err != nil {
+		return place, page, err
+	}
+	switch {
+	case f.cert == "" && f.key == "":
+		page.Proxied = place.URL != ""
+		return place, page, nil
+	case f.cert == "" || f.key == "":
+		return place, page, chat.Errorf(chat.CodeInvalid, "--web-cert and --web-key go together.").WithHint("Name both files. It may be the same one twice.")
+	}
+	cert, err := loadCertificate(f.cert, f.key, log)
+	if err != nil {
+		return place, page, err
+	}
+	place.TLS, page.TLS = true, &tls.Config{GetCertificate: cert.get, MinVersion: tls.VersionTLS12}
+	if name := cert.name(); place.URL == "" && name != "" {
+		port = cmp.Or(port, namedPort)
+		place.Listen, place.URL = net.JoinHostPort(host, port), "https://"+strings.TrimSuffix(name+":"+port, ":443")
+	}
+	return place, page, nil
+}
+
+// splitWeb reads the value of --web. The port is "" if the node is to choose it.
+func splitWeb(address string) (host, port string, err error) {
+	host, port, err = net.SplitHostPort(cmp.Or(address, ":"))
+	number, wrong := strconv.ParseUint(cmp.Or(port, "0"), 10, 16)
+	if err = cmp.Or(err, wrong); err != nil {
+		return "", "", chat.Errorf(chat.CodeInvalid, "--web has no address %q.", address).WithCause(err).WithHint(addressHint)
+	}
+	if number == 0 {
+		return host, "", nil
+	}
+	return host, strconv.FormatUint(number, 10), nil
+}
+
+// publicURL returns the value of --web-url as an origin, or "" for none.
+func publicURL(text string, withCertificate bool) (string, error) {
+	if text == "" {
+		return "", nil
+	}
+	u, err := url.Parse(text)
+	switch {
+	case err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil:
+		return "", chat.Errorf(chat.CodeInvalid, "--web-url has no web address %q.", text).WithHint("Write it as https://chat.example.org")
+	case strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "":
+		return "", chat.Errorf(chat.CodeInvalid, "The page must be at the root of its host, not at %s.", text).WithHint("Give it a name of its own, as https://chat.example.org")
+	case withCertificate && u.Scheme != "https":
+		return "", chat.Errorf(chat.CodeInvalid, "With --web-cert, --web-url begins with https://.")
+	}
+	return u.Scheme + "://" + strings.ToLower(u.Host), nil
+}
+
+// served is a node as its clients use it.
+type served struct {
+	*node.Node
+	proxied bool // as in web.Config
+}
+
+// OpenPhones refuses an address that would let nobody in: behind a proxy, no browser counts as local.
+func (s served) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
+	if o.Local && s.proxied {
+		return chat.PhoneAddress{}, chat.Errorf(chat.CodeForbidden, "With --web-url, the node cannot tell this computer's browser from others.").
+			WithHint("Get an address for any browser: tertulia phones --mine")
+	}
+	return s.Node.OpenPhones(ctx, o)
+}
