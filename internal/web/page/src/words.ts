@@ -14,7 +14,7 @@ export function t(name: string, blanks: Record<string, string | number | undefin
 
 /** Returns a size as the node writes it. */
 export function sizeInWords(bytes: number): string {
-  const power = Math.min(3, Math.max(1, Math.floor(Math.log10(bytes) / 3)));
-  const number = bytes / 1000 ** power;
-  return `${number.toLocaleString(lang, { maximumFractionDigits: number < 10 ? 1 : 0 })} ${" kMG"[power]}B`;
+  const power = [1e3, 1e6, 1e9].filter((unit) => bytes >= 0.9995 * unit).length;
+  const number = (bytes / 1000 ** power).toLocaleString(lang, { maximumSignificantDigits: 3 });
+  return `${number} ${["bytes", "kB", "MB", "GB"][power]}`;
 }

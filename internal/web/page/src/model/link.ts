@@ -158,10 +158,12 @@ async function knock(channel: Channel, door: Door) {
   channel.send({ seed: saved.get("seed") ?? "", name: name ?? "", read: saved.get("read"), room: state.head.room, at: state.at });
 }
 
-/** Goes to the node's newer page. The query keeps a page that is wrongly named from doing that for ever. */
+/** Goes to the node's newer page. If that does not help, the page stays. */
 function movedTo(page: string): boolean {
-  if (page === location.pathname || location.search === `?${page}` || !/^\/\w[\w/]*$/.test(page)) return false;
-  location.replace(`${page}?${page}${location.hash}`);
+  if (page === location.pathname) common.set("moved");
+  if (page === location.pathname || common.get("moved") === location.pathname + page || !/^\/\w[\w/]*$/.test(page)) return false;
+  common.set("moved", location.pathname + page);
+  location.replace(page + location.hash);
   return true;
 }
 

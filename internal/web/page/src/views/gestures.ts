@@ -28,7 +28,7 @@ export function gestures(menu: (at: Point) => void, reply?: () => void) {
     onPointerDown(event: PointerEvent) {
       clearTimeout(press?.timer);
       if (event.pointerType === "mouse" || !event.isPrimary || onControl(event, "a")) return;
-      const at = pointOf(event);
+      const at = { ...pointOf(event), held: true };
       press = { ...at, swiped: 0, timer: setTimeout(() => menu(at), longPressMs) };
     },
     onPointerMove(event: PointerEvent) {

@@ -37,6 +37,8 @@ export function stepFocus(elements: Iterable<Element>, step: number): void {
 export interface Point {
   x: number;
   y: number;
+  /** A finger is still on it. */
+  held?: boolean;
 }
 
 interface Props {
@@ -49,7 +51,7 @@ interface Props {
 
 export function Sheet({ title, at, kind, children }: Props) {
   const box = useRef<HTMLDivElement>(null);
-  const pressed = useRef(false);
+  const pressed = useRef<EventTarget | null>(null);
   useLayoutEffect(() => {
     const sheet = box.current;
     if (!sheet) return;
@@ -71,7 +73,7 @@ export function Sheet({ title, at, kind, children }: Props) {
   }, []);
   // The end of the long press that opened the sheet must not count as a click on it.
   const guard = (event: MouseEvent) => {
-    if (pressed.current || event.detail === 0 || !at) return;
+    if (pressed.current || event.detail === 0 || !at?.held) return;
     event.stopPropagation();
     event.preventDefault();
   };
@@ -79,9 +81,9 @@ export function Sheet({ title, at, kind, children }: Props) {
     // biome-ignore lint/a11y: Escape does what a click beside the sheet does
     <div
       class={`shade ${at ? "menu" : (kind ?? "")}`}
-      onPointerDown={() => (pressed.current = true)}
+      onPointerDown={(event) => (pressed.current = event.target)}
       onClickCapture={guard}
-      onClick={(event) => pressed.current && event.target === event.currentTarget && closeSheet()}
+      onClick={(event) => pressed.current === event.currentTarget && event.target === event.currentTarget && closeSheet()}
       onContextMenu={(event) => at && event.preventDefault()}
     >
       <div class="sheet" role="dialog" aria-modal="true" aria-label={title} tabIndex={-1} ref={box}>
