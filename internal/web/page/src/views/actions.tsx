@@ -6,7 +6,7 @@ import { state } from "../model/state";
 import { act } from "../model/view";
 import type { Draft, Row } from "../protocol";
 import { t } from "../words";
-import { composerField } from "./composer";
+import { composerField, summary } from "./composer";
 import { copy } from "./copy";
 import { IconButton } from "./icons";
 import { SearchField, useAnswer } from "./search";
@@ -48,6 +48,10 @@ export function MessageMenu({ room, row, item, at }: { room: string; row: Row; i
   const pin = () => change(room, row, row.pinned ? "unpinned" : "pinned");
   return (
     <Sheet title={t("Message")} at={at}>
+      <p class={`chosen lines marked c${row.face?.color ?? 0}`}>
+        <bdi class="author">{row.mine ? t("You") : row.name}</bdi>
+        <bdi>{row.note ?? summary(row)}</bdi>
+      </p>
       {row.mayReply && (
         <div class="emoji usual">
           <Emoji room={room} row={row} list={usualEmoji} />

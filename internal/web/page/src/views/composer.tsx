@@ -19,7 +19,7 @@ const maxNames = 5;
 
 export const composerField = () => document.querySelector<HTMLTextAreaElement>(".composer textarea");
 
-const summary = (row: Row) => (row.text || row.file?.name || "").slice(0, maxQuoteChars);
+export const summary = (row: Row) => (row.text || row.file?.name || "").slice(0, maxQuoteChars);
 
 /** Returns the message that the next one answers. */
 export function answering(): Row["quote"] {

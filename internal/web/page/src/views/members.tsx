@@ -33,7 +33,6 @@ export function Members({ room }: { room: string }) {
                 <small>{member.note}</small>
               </span>
               <small class="wraps">{member.below}</small>
-              {member.online && <span class="unseen">{t("Present")}</span>}
             </span>
             {member.mayRemove && (
               <IconButton icon="trash" label={`${t("Remove")}: ${member.title}`} onClick={() => remove(member)} />

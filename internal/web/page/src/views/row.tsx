@@ -107,11 +107,6 @@ function Meta({ row }: { row: Row }) {
   return (
     // The direction keeps the clock from deciding that of its line.
     <span class="meta" dir="ltr" title={row.tip}>
-      {row.pinned && (
-        <span role="img" aria-label={t("Pinned")}>
-          <Icon name="pin" />
-        </span>
-      )}
       {row.clock}
       {row.mine && (stand > 0 || !row.key) && (
         <span role="img" aria-label={label} class={stand === 3 ? "accent" : ""}>
