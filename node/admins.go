@@ -101,9 +101,18 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.De
 
 // RemoveMember ends the membership of a device and of those linked to it, tells the room, and hands the others a new
 // room key. Only an administrator can. Which member is meant, chat.MembersCalled says.
+//
+// It also removes a person on a phone, by name or id. The member through which that person writes can do so, too.
 func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
+		return err
+	}
+	members, err := n.Members(ctx, r.ID.String())
+	if err != nil {
+		return err
+	}
+	if meant, err := n.phones.Remove(ctx, r, member, chat.MembersCalled(members, member)); meant {
 		return err
 	}
 	m, devices, err := n.memberCalled(ctx, r, member, "remove others")
@@ -129,6 +138,9 @@ func (n *Node) AcceptNewcomer(ctx context.Context, ref, who string) error {
 	if err != nil {
 		return err
 	}
+	if meant, err := n.phones.Answer(r, who, true); meant {
+		return err
+	}
 	return r.Accept(ctx, who)
 }
 
@@ -136,6 +148,9 @@ func (n *Node) AcceptNewcomer(ctx context.Context, ref, who string) error {
 func (n *Node) RefuseNewcomer(ctx context.Context, ref, who string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
+		return err
+	}
+	if meant, err := n.phones.Answer(r, who, false); meant {
 		return err
 	}
 	return r.Refuse(ctx, who)

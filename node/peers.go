@@ -142,6 +142,7 @@ func (n handler) PeerSuspected(d ordering.DeviceKey, suspected bool) {
 
 func (n handler) PeerHears(d ordering.DeviceKey, hears []ordering.DeviceKey) {
 	n.observe(d, func(v *core.Vital) { v.Hears = hears })
+	n.phones.Wake()
 }
 
 func (n handler) PeerMoved(ordering.DeviceKey) { n.host.Notify(chat.Changes{Node: true}) }
@@ -188,6 +189,7 @@ func (n handler) SharedRooms(d ordering.DeviceKey, rooms []ordering.RoomID, name
 	if ok {
 		n.rooms.ReconcileAll()
 		n.directs.Wake()
+		n.phones.Wake()
 	}
 	if named {
 		n.tellPeer(d, n.rooms.NameOf(d), chat.PeerConnected)
@@ -220,7 +222,9 @@ func (n *Node) bootstraps() []string {
 }
 
 func (n handler) Message(d ordering.DeviceKey, id ordering.RoomID, m ordering.Message) {
-	if r := n.rooms.Room(id); r != nil {
+	if notice, ok := m.(*ordering.Notice); ok {
+		n.phones.Hear(d, id, notice)
+	} else if r := n.rooms.Room(id); r != nil {
 		r.Hear(d, m)
 	} else {
 		n.host.Count(ordering.NotMember)

@@ -58,5 +58,5 @@ func (n *Node) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Wait
 
 // PageServers returns the other members that serve a room to phones now. Changes.Node tells when they are others.
 func (n *Node) PageServers(ctx context.Context, roomID string) []chat.PageServer {
-	return nil
+	return n.phones.Servers(ctx, roomID)
 }

@@ -2,10 +2,15 @@ package node
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"net"
 	"net/url"
 	"slices"
 	"testing"
+	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
 )
@@ -152,5 +157,142 @@ func TestAPhoneJoinsOnceAndWritesAsAnotherPerson(t *testing.T) {
 	joined, renamed := b.phoneLines(chat.KindJoined), b.phoneLines(chat.KindRenamed)
 	if len(joined) != 1 || joined[0].Change.At != "Ana" || len(renamed) != 1 || renamed[0].Change.Old != "Kim" {
 		t.Errorf("joined %+v, renamed %+v", joined, renamed)
+	}
+}
+
+func TestAPhoneKnowsOfItsRoomAloneAndIsNoAdministrator(t *testing.T) {
+	a := hosts(t, "Ana", "Bea")[0]
+	other := a.create("staff")
+	secret := must(a.Send(t.Context(), chat.Draft{Room: "staff", Text: "marks"}))(t)
+	kim, ofAna := a.visit(passOf(a.openPhones(), 1, "Kim")), a.say("marks come later")
+	rule(chat.RuleClass, true, a)
+	for _, ctx := range []context.Context{kim.ctx, a.allPhones()} {
+		if v := must(a.View(ctx))(t); len(v.Rooms) != 1 || v.Rooms[0].Admin || v.Rooms[0].Unread > 0 || len(v.Peers) > 0 {
+			t.Errorf("a phone sees %+v", v)
+		}
+		if found := must(a.Search(ctx, chat.SearchQuery{Text: "marks"}))(t); len(found) != 1 || found[0].ID != ofAna.ID || found[0].Mine {
+			t.Errorf("a phone finds %+v", found)
+		}
+		wantCode(t, second(a.Page(ctx, chat.PageQuery{Room: other.ID})), chat.CodeNotFound)
+		wantCode(t, a.FetchFile(ctx, other.ID, secret.ID), chat.CodeNotFound)
+		wantCode(t, a.SetRule(ctx, lobby, chat.RuleAsk, true), chat.CodeForbidden)
+		wantCode(t, a.LeaveRoom(ctx, lobby), chat.CodeForbidden)
+		wantCode(t, second(a.Invite(ctx, chat.InviteOptions{Room: lobby})), chat.CodeForbidden)
+	}
+	for d, code := range map[chat.Draft]chat.Code{
+		{Room: other.ID, Text: "hello"}: chat.CodeNotFound, {Room: lobby, Forward: chat.Source{Room: other.ID, ID: secret.ID}}: chat.CodeNotFound,
+		{Room: lobby, Kind: chat.KindPinned, ReplyTo: ofAna.ID}: chat.CodeForbidden, {Room: lobby, Kind: chat.KindDeleted, ReplyTo: ofAna.ID}: chat.CodeForbidden,
+	} {
+		wantCode(t, second(a.Send(kim.ctx, d)), code)
+	}
+	wantCode(t, second(a.Send(a.allPhones(), chat.Draft{Room: lobby, Text: "as the host"})), chat.CodeInvalid)
+
+	changes := a.Changes(a.allPhones())
+	must(a.Send(t.Context(), chat.Draft{Room: "staff", Text: "more"}))(t)
+	noError(t, a.rooms.All()[1].Refresh(t.Context()))
+	a.untilShown(kim.say("hello").ID)
+	if c, _ := within(changes); len(c.Rooms) != 1 || c.Rooms[kim.RoomID] == "" {
+		t.Errorf("a phone is told of %+v", c)
+	}
+}
+
+func TestAPhoneWithTheNameOfItsHostIsAnotherPerson(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	ofAna := a.say("the real one")
+	other := a.visit(passOf(a.openPhones(), 1, "Ana"))
+	sent := must(a.Send(other.ctx, chat.Draft{Room: lobby, Username: "Ana", Text: "@Ana hello", Bot: true}))(t)
+	m := a.untilShown(sent.ID)
+	if room := a.state(lobby); m.Mine || m.Bot || m.Tag == "" || m.Tag != other.Person.Tag || room.Unread != 1 || !room.Mentioned {
+		t.Errorf("the host reads %+v in %+v", m, room)
+	}
+	if got := a.phoneLines(chat.KindJoined)[0].Namesake; got != chat.NamesakeOwn {
+		t.Errorf("the host is warned of %q", got)
+	}
+	wantCode(t, second(a.Send(other.ctx, chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: ofAna.ID, Text: "no"})), chat.CodeForbidden)
+	noError(t, a.MarkRead(other.ctx, lobby, chat.BeforeTentative))
+	a.until("the phone has read", func() bool { return len(a.state(lobby).Readers) == 1 })
+	if room := a.state(lobby); room.Unread != 1 || room.Readers[0].ID != other.Person.ID {
+		t.Errorf("after the phone has read: %+v", room)
+	}
+	noError(t, a.SetBlocked(t.Context(), lobby, other.Person.ID, true))
+	if all := must(a.Page(a.allPhones(), chat.PageQuery{Room: lobby, Limit: 1}))(t).Messages; !a.untilShown(sent.ID).Blocked || all[0].Blocked {
+		t.Error("the block is not the host's alone")
+	}
+}
+
+func TestPhonesReadAndWriteBesideTheirHost(t *testing.T) {
+	nodes := hosts(t, "Ana", "Bea")
+	a, b := nodes[0], nodes[1]
+	address := a.openPhones()
+	var class []*phone
+	for i := range 20 { // more than a device has places for others
+		class = append(class, a.visit(passOf(address, i, fmt.Sprint("Kim ", string(rune('a'+i))))))
+	}
+	kim, shared := class[0], a.allPhones()
+	sent := kim.say("hello")
+	a.until("both members have it", func() bool {
+		m := must(a.Page(shared, chat.PageQuery{Room: lobby, Limit: 1}))(t).Messages[0]
+		return m.ID == sent.ID && m.Received == 2 && m.State == chat.Final && !m.Mine
+	})
+	last := a.untilShown(sent.ID)
+	for _, p := range class {
+		noError(t, a.MarkRead(p.ctx, lobby, last.Position))
+	}
+	noError(t, a.MarkRead(t.Context(), lobby, last.Position))
+	haveRead := func(r *rig, ctx context.Context) int {
+		return len(slices.DeleteFunc(slices.Clone(must(r.Room(ctx, lobby))(t).Readers), func(x chat.Reader) bool { return x.UpTo != last.Index }))
+	}
+	b.until("all have read", func() bool {
+		return haveRead(b, t.Context()) == 21 && haveRead(a, shared) == 21 && haveRead(a, t.Context()) == 20
+	})
+
+	writing := func(r *rig, ctx context.Context) string {
+		return fmt.Sprint(chat.NamesOf(must(r.Room(ctx, lobby))(t).Typing))
+	}
+	b.until("both are writing", func() bool {
+		noError(t, errors.Join(a.Typing(kim.ctx, lobby), a.Typing(t.Context(), lobby)))
+		return writing(b, t.Context()) == "[Ana Kim a]" && writing(a, shared) == "[Ana Kim a]" && writing(a, t.Context()) == "[Kim a]"
+	})
+	a.untilShown(kim.say("done").ID)
+	if got := writing(a, t.Context()); got != "[]" {
+		t.Errorf("after the message, %s are writing", got)
+	}
+	b.stop()
+	if b = b.again(); haveRead(b, t.Context()) != 21 {
+		t.Error("receipts are lost at a start")
+	}
+}
+
+// crowd has people come at once, by as many addresses as that takes.
+func (r *rig) crowd(count int) (last chat.PhoneAddress) {
+	var all errgroup.Group
+	for i := range count {
+		if i%chat.MaxPhonePeople == 0 {
+			last = must(r.OpenPhones(r.t.Context(), chat.PhoneOptions{Room: lobby, Expires: time.Hour}))(r.t)
+		}
+		pass := passOf(last, i, fmt.Sprint("Kim ", i))
+		all.Go(func() error { return second(r.Visit(r.t.Context(), pass, nil)) })
+	}
+	noError(r.t, all.Wait())
+	return last
+}
+
+func TestAnAddressTakesSoManyPeople(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	address := a.crowd(chat.MaxPhonePeople)
+	a.stop()
+	a = a.again()
+	a.refuses(passOf(address, chat.MaxPhonePeople, "Lea"), chat.CodeBusy)
+	a.visit(passOf(address, 7, ""))
+	if room := a.state(lobby); room.Phones != chat.MaxPhonePeople || room.PhonesHere != 1 || room.Total != chat.MaxPhonePeople+1 {
+		t.Errorf("the room is %+v", room)
+	}
+}
+
+func BenchmarkThreeThousandPhonesJoin(b *testing.B) {
+	for b.Loop() {
+		nodes := hosts(b, "Ana", "Bea")
+		nodes[0].crowd(3000)
+		nodes[1].untilPhones(3000)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/phones"
 	"tertulia/ordering"
 )
 
@@ -21,8 +22,8 @@ func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 	if err != nil {
 		return err
 	}
-	if host.PhoneOf(ctx) != nil {
-		return nil
+	if g := host.PhoneOf(ctx); g != nil { // what is unread here is the host's
+		return phones.MarkRead(ctx, r, g, to)
 	}
 	if err := r.KeepRead(ctx, to); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package ordering
 
 import (
+	"bytes"
 	"crypto/ed25519"
 )
 
@@ -21,6 +22,8 @@ type PersonKey [PersonSize]byte
 type Ephemeral struct {
 	Receipts []Receipt // at most MaxReceipts
 	Typing   *Typing   // by a person of the sending device; nil if nobody is
+	// Phones says that all these are people on phones. Earlier versions read such a message as an empty one.
+	Phones bool
 }
 
 // Receipt says how far a person has read. UpTo only grows. The person and the device sign
@@ -71,9 +74,15 @@ func receiptMessage(room RoomID, r *Receipt) []byte {
 	return e.B
 }
 
+// aboutPhones begins an Ephemeral with Phones: no receipt, nobody who writes, and a flag.
+const aboutPhones = "\x00\x00\x01"
+
 // EncodeEphemeral returns the encoding of an Ephemeral.
 func EncodeEphemeral(m *Ephemeral) []byte {
 	var e Encoder
+	if m.Phones {
+		e.Raw([]byte(aboutPhones))
+	}
 	e.U8(uint8(len(m.Receipts)))
 	for i := range m.Receipts {
 		r := &m.Receipts[i]
@@ -97,12 +106,13 @@ func DecodeEphemeral(b []byte) (*Ephemeral, error) {
 	if len(b) > MaxEphemeral {
 		return nil, ErrOversize
 	}
+	b, phones := bytes.CutPrefix(b, []byte(aboutPhones))
 	d := Decoder{B: b}
 	n := int(d.U8())
 	if n > MaxReceipts {
 		return nil, ErrMalformed
 	}
-	m := &Ephemeral{}
+	m := &Ephemeral{Phones: phones}
 	if n > 0 {
 		m.Receipts = make([]Receipt, n)
 	}

@@ -86,8 +86,8 @@ type Want struct {
 	Tip    Tip
 }
 
-// Message is a message between two replicas of a room: a *Push, *Digest, *Have, *Relay or
-// *Ephemeral, or a Signal.
+// Message is a message between two replicas of a room: a *Push, *Digest, *Have, *Relay,
+// *Ephemeral or *Notice, or a Signal.
 type Message interface{ message() }
 
 // Push has a run that the receiver probably lacks. If it is lost, the receiver fetches

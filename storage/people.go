@@ -12,7 +12,7 @@ import (
 // Limits of what is kept or returned of people and their devices.
 const (
 	MaxAuthors   = 16384 // returned by Authors
-	MaxReceipts  = 2048  // returned by Receipts
+	MaxReceipts  = 10240 // returned by Receipts
 	MaxPeers     = 1024  // the last seen stay
 	MaxPeerAddrs = 32    // of one peer; the newest stay
 )

@@ -3,6 +3,7 @@ package storage
 import (
 	"bytes"
 	"encoding/binary"
+	"math"
 	"slices"
 
 	"tertulia/ordering"
@@ -45,6 +46,17 @@ func isFinal(place []byte) bool { return len(place) > 0 && place[0] == inFinals 
 
 // indexAt returns the index of a final place.
 func indexAt(place []byte) uint64 { return binary.BigEndian.Uint64(place[1:finalPlaceSize]) }
+
+// FinalsUpTo returns the highest index that a line at or before a place may have; 0 for no place.
+func FinalsUpTo(place []byte) uint64 {
+	switch {
+	case isFinal(place):
+		return indexAt(place)
+	case len(place) == 0:
+		return 0
+	}
+	return math.MaxUint64
+}
 
 // idAt returns the entry of a place in the tail.
 func idAt(place []byte) ordering.EntryID { return decodeID(place[tailPlaceSize-ordering.IDSize:]) }

@@ -200,3 +200,23 @@ func (g *Graph) Decided(r ordering.Ref) bool {
 		return f.deed != 0 || f.office != founding && out
 	})
 }
+
+// ByAdministrator reports whether the author of an accepted entry was an administrator in its causal past. The answer
+// is no if it has lost that right at a lower ts without knowing: it may only pretend not to know.
+func (g *Graph) ByAdministrator(r ordering.Ref) bool {
+	m, author := &g.members, r.Origin.Device
+	v, held := g.find(r)
+	if !held {
+		return false
+	}
+	office, is := m.officeOf(v.past, author)
+	if !is || !m.counts(m.all, office) {
+		return false
+	}
+	for i, f := range m.of(m.all, author) {
+		if f.takes(author) && !v.past.has(i) && f.at.TS <= v.ts && m.counts(m.all, i) {
+			return false
+		}
+	}
+	return true
+}

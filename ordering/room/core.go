@@ -406,7 +406,7 @@ func (c *Core) Hear(now time.Time, d ordering.DeviceKey, m ordering.Message) err
 			return err
 		}
 		return c.handleSignal(m.From, s, false)
-	case *ordering.Ephemeral: // the owner's own affair
+	case *ordering.Ephemeral, *ordering.Notice: // the owner's own affair
 	case *ordering.Push: // not verified: a mistake of the owner
 		panic("room: a push goes through Receive")
 	}

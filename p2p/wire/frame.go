@@ -152,6 +152,11 @@ func (f *Room) fields(c *coder) {
 		if e := rest(c, m, ordering.EncodeEphemeral, ordering.DecodeEphemeral); e != nil {
 			f.Msg = e
 		}
+	case *ordering.Notice:
+		c.fixed(m.Device[:])
+		c.u64(&m.Version)
+		c.fixed(m.Sig[:])
+		c.bytes(&m.Data, ordering.MaxNotice)
 	case ordering.Signal:
 		if r, ok := m.(*ordering.Raft); ok {
 			c.limit(len(r.Data), ordering.MaxRaft)
@@ -479,6 +484,7 @@ var frames = [...]func() Frame{
 	9:  func() Frame { return &Room{Msg: &ordering.Raft{}} }, // or any other signal
 	10: func() Frame { return &Room{Msg: &ordering.Relay{}} },
 	11: func() Frame { return &Room{Msg: &ordering.Ephemeral{}} },
+	12: func() Frame { return &Room{Msg: &ordering.Notice{}} },
 	32: func() Frame { return &JoinRequest{} },
 	33: func() Frame { return &JoinReply{} },
 	34: func() Frame { return &FetchRequest{} },

@@ -76,6 +76,8 @@ func everyFrame(t testing.TB) []Frame {
 			Receipts: []ordering.Receipt{{Device: o.Device, Person: ordering.PersonKey{1}, Name: "Ana", UpTo: 3, Signed: [64]byte{4}, Sig: [64]byte{5}}},
 			Typing:   &ordering.Typing{Person: ordering.PersonKey{1}, Name: "Ana"},
 		}},
+		&Room{Room: ordering.RoomID{1}, Msg: &ordering.Ephemeral{Typing: &ordering.Typing{Person: ordering.PersonKey{1}, Name: "Kim"}, Phones: true}},
+		&Room{Room: ordering.RoomID{1}, Msg: &ordering.Notice{Device: o.Device, Version: 7, Data: []byte{1, 2}, Sig: [64]byte{5}}},
 		&NearbyRequest{},
 		&AttachRequest{Secret: "s", Person: [32]byte{1}},
 		&AttachReply{Refused: RefusedLink, Person: [32]byte{1}},

@@ -165,6 +165,9 @@ func DecisionIn(e *ordering.Entry) (d ordering.Decision, ok bool) {
 // PlainLine returns how an entry of a plain kind reads: its text is the name of the person, of the
 // order or of the room.
 func PlainLine(e *ordering.Entry) *storage.Line {
+	if d, ok := e.Dismissal(); ok {
+		return &storage.Line{Readable: true, Sender: naming.Shown(d.By, e.Origin.Tag()), Text: naming.Shown(d.Name, "?")}
+	}
 	d, ok := DecisionIn(e)
 	if !ok {
 		return &storage.Line{} // of a later version, or a preview: the graph takes none such

@@ -54,6 +54,7 @@ var deeds = map[ordering.Deed]chat.Kind{
 	ordering.Rename:    chat.KindTitle,
 	ordering.Reorder:   chat.KindOrdering,
 	ordering.Restrict:  chat.KindRule,
+	ordering.Dismiss:   chat.KindRemoved,
 	ordering.Delete:    chat.KindDeleted,
 }
 

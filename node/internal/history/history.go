@@ -171,7 +171,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	case !m.Kind.Said():
 		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
 		m.Change.OwnDevice = entrytext.IsAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
-		m.Change.Phone = onPhone && row.Kind.Encrypted()
+		m.Change.Phone = onPhone && row.Kind.Encrypted() || row.Deed == ordering.Dismiss
 	case row.Changed:
 		h.asChanged(ctx, r, &m, &row)
 	}

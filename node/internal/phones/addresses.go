@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"crypto/sha256"
 	"encoding/base32"
 	"encoding/hex"
 	"encoding/json"
@@ -24,16 +23,12 @@ import (
 
 // Limits of addresses.
 const (
-	MaxAddresses = 64               // of a node
-	roomSecret   = 16               // characters of the secret of a room's address
-	ticketLasts  = 10 * time.Minute // in which a browser may come by a local address
+	MaxAddresses = ordering.MaxAddresses // of a node
+	roomSecret   = 16                    // characters of the secret of a room's address
+	ticketLasts  = 10 * time.Minute      // in which a browser may come by a local address
 	maxTickets   = 16
 	listenAgain  = 5 * time.Second // while another program has the port
 )
-
-type secretHash = ordering.Hash
-
-func hashOf(secret string) secretHash { return sha256.Sum256([]byte(secret)) }
 
 // address is a chat.PhoneAddress. The settings keep its exported fields.
 type address struct {
@@ -45,7 +40,6 @@ type address struct {
 	Made    time.Time
 	Expires time.Time // zero: never
 
-	hash     secretHash
 	visitors map[ordering.PersonKey]*visitor
 	tickets  []time.Time // of a local address: until when one browser may come, for each that may
 }
@@ -77,7 +71,6 @@ func (s *Service) loadAddresses(ctx context.Context) error {
 		if err := json.Unmarshal(text, a); err != nil {
 			return err
 		}
-		a.hash = hashOf(a.Secret)
 		visitors, err := s.host.Store.Settings(ctx, a.visitorsKey())
 		if err != nil {
 			return err
@@ -160,7 +153,7 @@ func (s *Service) draft(ctx context.Context, o chat.PhoneOptions) (*address, err
 		}
 		a.Room, a.Secret, o.Expires = r.ID, a.Secret[:roomSecret], cmp.Or(o.Expires, chat.InviteLife)
 	}
-	if a.hash = hashOf(a.Secret); o.Expires > 0 {
+	if o.Expires > 0 {
 		a.Expires = time.UnixMilli(a.Made.Add(o.Expires).UnixMilli())
 	}
 	return a, nil
@@ -285,13 +278,6 @@ func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err 
 	return list, nil
 }
 
-// keyName returns the beginning of this node's codes.
-func (s *Service) keyName() (name [10]byte) {
-	sum := sha256.Sum256(s.Key.PublicKey().Bytes())
-	copy(name[:], sum[:])
-	return name
-}
-
 func spell(name [10]byte) string { return strings.ToLower(base32.StdEncoding.EncodeToString(name[:])) }
 
 // shown returns an address as people see it. mu is held.
@@ -301,7 +287,7 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 		bases = []string{s.place.urlAt(loopback)}
 	}
 	for i, base := range bases {
-		if url := base + "/#" + spell(s.keyName()) + a.Secret; i == 0 {
+		if url := base + "/#" + spell(s.keyName) + a.Secret; i == 0 {
 			c.URL = url
 		} else {
 			c.Others = append(c.Others, url)
@@ -324,6 +310,9 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 			one.Person = s.browser(p)
 		} else if phone := v.Phones.Find(p); phone != nil && !phone.Removed() {
 			one.Person = v.PersonOf(p, phone.Name)
+		} else if q := s.roomOf(a.Room).requests[p]; q != nil {
+			one.Person = people.PersonOf(p, q.name)
+			one.Phone, one.Waiting = true, true
 		} else {
 			continue
 		}

@@ -31,6 +31,9 @@ func (s *Service) OfferInstallers(ctx context.Context, folder string) (names []s
 		if err != nil {
 			return nil, chat.Errorf(chat.CodeInvalid, "The folder %s cannot be read.", folder).WithCause(err)
 		}
+		if len(found) == 0 {
+			return nil, chat.Errorf(chat.CodeNotFound, "The folder %s has no installer of Tertulia.", folder).WithHint("Put them there under the names that they were downloaded with.")
+		}
 		for _, i := range found {
 			names = append(names, i.Name)
 		}

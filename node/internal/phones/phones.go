@@ -34,17 +34,19 @@ type Service struct {
 	rooms   *registry.Registry
 	setName func(context.Context, string) error
 	place   place
+	keyName [10]byte      // with which codes begin
 	wake    chan struct{} // one place
 	joining chan struct{} // a place for each person whose line is being written
 
 	// changing is held while addresses come or go, across the commit. It comes before mu.
 	changing sync.Mutex
 
-	mu        sync.Mutex // guards what follows, and all that it points to
-	addresses []*address // oldest first
-	visits    map[secretHash]map[*visit]bool
+	mu        sync.Mutex                 // guards what follows, and all that it points to
+	addresses []*address                 // oldest first
+	visits    map[string]map[*visit]bool // by their secret
 	served    map[ordering.RoomID]*room
-	folder    string // of the installers
+	unkept    map[string][]byte // notices that are still to be written, as settings
+	folder    string            // of the installers
 }
 
 // Load reads what is on the disk. setName names the node's person.
@@ -58,15 +60,18 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 	s := &Service{
 		Key: key, Listener: newListener(), host: h, people: p, rooms: rooms, setName: setName,
 		wake: make(chan struct{}, 1), joining: make(chan struct{}, maxJoining),
-		visits: make(map[secretHash]map[*visit]bool), served: make(map[ordering.RoomID]*room),
+		visits: make(map[string]map[*visit]bool), unkept: make(map[string][]byte), served: make(map[ordering.RoomID]*room),
 	}
+	sum := sha256.Sum256(key.PublicKey().Bytes())
+	copy(s.keyName[:], sum[:])
 	folder, err := h.Store.Get(ctx, host.SettingInstallers)
 	s.folder = string(folder)
-	return s, errors.Join(err, s.place.load(ctx, h.Store, cfg), s.loadAddresses(ctx))
+	return s, errors.Join(err, s.place.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx))
 }
 
 // Run follows the rooms and the clock until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
+	defer s.keepNotices(ctx)
 	defer s.Listener.stop()
 	changes := s.host.Changes(ctx)
 	timer := time.NewTimer(0)
@@ -82,7 +87,9 @@ func (s *Service) Run(ctx context.Context) error {
 		s.changing.Lock()
 		next := s.tidy(ctx)
 		s.changing.Unlock()
-		if next = earlier(next, s.settle()); next.IsZero() {
+		next = earlier(next, s.settle())
+		s.keepNotices(ctx)
+		if next.IsZero() {
 			timer.Stop()
 		} else {
 			timer.Reset(time.Until(next))
@@ -96,14 +103,6 @@ func (s *Service) Wake() {
 	case s.wake <- struct{}{}:
 	default:
 	}
-}
-
-// settle draws the consequences of what the addresses and the rooms are now. It returns when to do so again, or zero.
-func (s *Service) settle() (next time.Time) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.endVisits(time.Now())
-	return next
 }
 
 // earlier returns the first of two times, of which zero is never.

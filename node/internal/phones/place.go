@@ -13,6 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
+	"tertulia/ordering"
 	"tertulia/p2p"
 	"tertulia/storage"
 )
@@ -38,9 +39,7 @@ type place struct {
 }
 
 func (p *place) load(ctx context.Context, store *storage.Store, cfg Config) error {
-	if p.scheme = "http"; cfg.TLS {
-		p.scheme = "https"
-	}
+	p.scheme = schemeOf(cfg.TLS)
 	if p.public = strings.TrimRight(cfg.URL, "/"); cfg.URL != "" && !isBase(p.public) {
 		return chat.Errorf(chat.CodeInvalid, "%q cannot be the address of the page.", cfg.URL).WithHint("Write it as https://chat.example.org.")
 	}
@@ -66,14 +65,18 @@ func (p *place) load(ctx context.Context, store *storage.Store, cfg Config) erro
 	return nil
 }
 
-// maxBase is the most bytes of the URL under which a page is served.
-const maxBase = 256
+func schemeOf(tls bool) string {
+	if tls {
+		return "https"
+	}
+	return "http"
+}
 
 // isBase reports whether a page can be served under a URL.
 func isBase(text string) bool {
 	u, err := url.Parse(text)
-	return err == nil && len(text) <= maxBase && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil &&
-		!strings.ContainsAny(text, "?# ;,'\"\\")
+	return err == nil && len(text) <= ordering.MaxPageURL && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil &&
+		!strings.ContainsAny(text, "?# ;,'\"\\*")
 }
 
 func drawPort() uint32 { return lowestPort + rand.Uint32N(highestPort-lowestPort+1) }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
+	"crypto/subtle"
 	"encoding/json"
 	"slices"
 	"sync"
@@ -19,6 +20,7 @@ import (
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
+	"tertulia/storage"
 )
 
 // maxJoining is how many people's lines are on their way at once, so that the room has time for its members.
@@ -31,23 +33,9 @@ var (
 	errFull    = chat.Errorf(chat.CodeBusy, "This room has as many people on phones as it can have.")
 )
 
-// room is what this node has of one room's phones.
-type room struct {
-	here    map[ordering.PersonKey]int // open visits
-	removed int                        // people who were removed when the visits were last looked at
-}
-
-// roomOf returns the state of a room. mu is held.
-func (s *Service) roomOf(id ordering.RoomID) *room {
-	if s.served[id] == nil {
-		s.served[id] = &room{here: make(map[ordering.PersonKey]int)}
-	}
-	return s.served[id]
-}
-
 // visit is a page that is in, or on its way.
 type visit struct {
-	secret  secretHash
+	secret  string
 	address *address // under which the person is listed
 	visitor *visitor
 	person  ordering.PersonKey
@@ -55,10 +43,16 @@ type visit struct {
 	online  bool
 }
 
-// opens returns the address that a secret opens, or nil. mu is held.
-func (s *Service) opens(secret secretHash, now time.Time) *address {
+// opens returns the address that a secret opens, or nil. For the secret of another member's address, that is the
+// newest one of this node for the same room. mu is held.
+func (s *Service) opens(secret string, now time.Time) *address {
 	for _, a := range s.addresses {
-		if a.hash == secret && !s.hasEnded(a, now) {
+		if subtle.ConstantTimeCompare([]byte(a.Secret), []byte(secret)) == 1 && !s.hasEnded(a, now) {
+			return a
+		}
+	}
+	for _, a := range slices.Backward(s.addresses) {
+		if r, rm := s.rooms.Room(a.Room), s.served[a.Room]; r != nil && rm != nil && !s.hasEnded(a, now) && rm.opensElsewhere(r.View(), secret, now) {
 			return a
 		}
 	}
@@ -69,7 +63,7 @@ func (s *Service) opens(secret secretHash, now time.Time) *address {
 func (s *Service) Door(secret string, local bool) (chat.Door, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	a := s.opens(hashOf(secret), time.Now())
+	a := s.opens(secret, time.Now())
 	if a == nil || a.Local && !local {
 		return chat.Door{}, errExpired
 	}
@@ -90,7 +84,7 @@ func (s *Service) doorOf(a *address) chat.Door {
 func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error) {
 	key := ed25519.NewKeyFromSeed(pass.Seed[:])
 	ended, end := context.WithCancelCause(ctx)
-	x := &visit{secret: hashOf(pass.Secret), person: people.PersonKey(key), end: end}
+	x := &visit{secret: pass.Secret, person: people.PersonKey(key), end: end}
 	r, name, err := s.arrive(x, pass)
 	if err != nil {
 		end(err)
@@ -100,7 +94,9 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 	context.AfterFunc(ended, leave)
 	switch {
 	case r != nil:
-		err = s.present(ended, r, key, name)
+		if err = s.await(ended, r, x.person, name, waiting); err == nil {
+			err = s.present(ended, r, key, name)
+		}
 	case name != "":
 		err = s.setName(ended, name)
 	}
@@ -143,11 +139,15 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	}
 	x.address, x.visitor = a, a.visitors[x.person]
 	a.tickets = slices.DeleteFunc(a.tickets, now.After)
+	places := chat.MaxPhonePeople
+	if r != nil && a.Secret != pass.Secret && r.View().Phones.Find(x.person) != nil { // the people of several addresses may go on here
+		places = storage.MaxSettings
+	}
 	switch {
 	case x.visitor != nil:
 	case a.Local && len(a.tickets) == 0:
 		return nil, "", errExpired
-	case len(a.visitors) >= chat.MaxPhonePeople:
+	case len(a.visitors) >= places:
 		return nil, "", chat.Errorf(chat.CodeBusy, "%d people have come by this address already.", chat.MaxPhonePeople).WithHint("Ask for a new code.")
 	default:
 		x.visitor = &visitor{Came: now}
@@ -286,15 +286,5 @@ func (s *Service) endVisits(now time.Time) {
 		for x := range visits {
 			x.end(errExpired)
 		}
-	}
-}
-
-// Complete adds to a room what its view does not know of phones.
-func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if rm := s.served[id]; rm != nil {
-		c.PhonesHere = len(rm.here)
-		c.Phones = max(c.Phones, c.PhonesHere)
 	}
 }

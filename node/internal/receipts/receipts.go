@@ -33,6 +33,7 @@ type receipt struct {
 	ordering.Receipt
 	version uint64             // rises with every receipt taken
 	from    ordering.DeviceKey // who brought it
+	phone   bool
 }
 
 // Book is what a room knows of people beside the log. The room's goroutine owns
@@ -47,21 +48,29 @@ type Book struct {
 	Due      time.Time                     // of the next telling; zero: nothing to tell
 	Last     time.Time                     // of the last one
 
-	Typing map[ordering.DeviceKey]typist
-	Typed  time.Time // when others were told last that somebody writes here
+	Typing map[roomview.ReaderKey]typist // one of each device, under the zero person; and those on its phones
+	Typed  time.Time                     // when others were told last that somebody writes here
+
+	IsPhone     func(roomview.ReaderKey) bool // nil: nobody is
+	phones      int                           // among Receipts
+	earlyPhones int                           // among Early
+	byVersion   []receipt                     // those of phones; nil: out of date
+	toldPhones  map[ordering.DeviceKey]uint64 // as Told
+	shown       shown
 }
 
 // typist is who writes at a device.
 type typist struct {
 	ordering.Typing
 	until time.Time
+	phone bool
 }
 
 // NewBook returns an empty book.
 func NewBook() Book {
 	return Book{
 		Receipts: make(map[roomview.ReaderKey]receipt), Early: make(map[roomview.ReaderKey]receipt), Owner: make(map[ordering.PersonKey]ordering.DeviceKey),
-		Told: make(map[ordering.DeviceKey]uint64), Typing: make(map[ordering.DeviceKey]typist),
+		Told: make(map[ordering.DeviceKey]uint64), Typing: make(map[roomview.ReaderKey]typist), toldPhones: make(map[ordering.DeviceKey]uint64),
 	}
 }
 
@@ -70,11 +79,17 @@ func NewBook() Book {
 func (p *Book) Take(now time.Time, from ordering.DeviceKey, r ordering.Receipt) {
 	key := roomview.ReaderKey{Device: r.Device, Person: r.Person}
 	old, known := p.Receipts[key]
-	if r.UpTo <= old.UpTo || !known && !p.hasPlace(r.Device) {
+	phone := old.phone || !known && p.isPhone(key)
+	if r.UpTo <= old.UpTo || !known && !p.hasPlace(r.Device, phone) {
 		return
 	}
+	if phone {
+		if p.byVersion = nil; !known {
+			p.phones++
+		}
+	}
 	p.Version++
-	p.Receipts[key] = receipt{r, p.Version, from}
+	p.Receipts[key] = receipt{r, p.Version, from, phone}
 	p.Owner[r.Person] = r.Device
 	p.Unkept = append(p.Unkept, r)
 	p.Plan(now)
@@ -92,29 +107,43 @@ func (p *Book) Receive(now time.Time, from ordering.DeviceKey, r ordering.Receip
 // hold keeps a receipt until it counts: the member that brought it does not bring it again.
 func (p *Book) hold(from ordering.DeviceKey, r ordering.Receipt) {
 	key := roomview.ReaderKey{Device: r.Device, Person: r.Person}
-	if old, known := p.Early[key]; r.UpTo > old.UpTo && (known || len(p.Early) < maxEarly && countOf(p.Early, r.Device) < maxReadersDevice) {
-		p.Early[key] = receipt{Receipt: r, from: from}
+	old, known := p.Early[key]
+	phone := old.phone || !known && p.isPhone(key)
+	switch {
+	case r.UpTo <= old.UpTo:
+		return
+	case known:
+	case phone && p.earlyPhones < maxPhoneReaders:
+		p.earlyPhones++
+	case phone, len(p.Early)-p.earlyPhones >= maxEarly, countOf(p.Early, r.Device) >= maxReadersDevice:
+		return
 	}
+	p.Early[key] = receipt{Receipt: r, from: from, phone: phone}
 }
 
 // Admit takes what was held and counts now.
 func (p *Book) Admit(now time.Time, counts func(ordering.Receipt) bool) {
 	for key, r := range p.Early {
 		if counts(r.Receipt) {
-			delete(p.Early, key)
+			if delete(p.Early, key); r.phone {
+				p.earlyPhones--
+			}
 			p.Take(now, r.from, r.Receipt)
 		}
 	}
 }
 
-func (p *Book) hasPlace(d ordering.DeviceKey) bool {
-	return countOf(p.Receipts, d) < maxReadersDevice && len(p.Receipts) < maxReaders
+func (p *Book) hasPlace(d ordering.DeviceKey, phone bool) bool {
+	if phone {
+		return p.phones < maxPhoneReaders
+	}
+	return countOf(p.Receipts, d) < maxReadersDevice && len(p.Receipts)-p.phones < maxReaders
 }
 
-// countOf returns how many receipts are of a device.
+// countOf returns how many receipts are of a device, without its phones.
 func countOf(receipts map[roomview.ReaderKey]receipt, d ordering.DeviceKey) (n int) {
-	for k := range receipts {
-		if k.Device == d {
+	for k, r := range receipts {
+		if k.Device == d && !r.phone {
 			n++
 		}
 	}
@@ -137,24 +166,32 @@ func (p *Book) Again(now time.Time) {
 	p.Plan(now)
 }
 
+// Forget notes that a peer is gone: nobody is writing there, and it is told of all receipts when it is back.
+func (p *Book) Forget(d ordering.DeviceKey) {
+	delete(p.Told, d)
+	delete(p.toldPhones, d)
+	maps.DeleteFunc(p.Typing, func(k roomview.ReaderKey, _ typist) bool { return k.Device == d })
+}
+
 // Writes notes that a person of a device is writing.
 func (p *Book) Writes(now time.Time, d ordering.DeviceKey, t ordering.Typing) {
 	if owner, known := p.Owner[t.Person]; known && owner != d {
 		return // another device's person
 	}
-	p.Typing[d] = typist{t, now.Add(typingLasts)}
+	p.Typing[roomview.ReaderKey{Device: d}] = typist{Typing: t, until: now.Add(typingLasts)}
 }
 
 // Wrote notes that a person's words have come.
 func (p *Book) Wrote(d ordering.DeviceKey, key ordering.PersonKey) {
-	if p.Typing[d].Person == key {
-		delete(p.Typing, d)
+	if own := (roomview.ReaderKey{Device: d}); p.Typing[own].Person == key {
+		delete(p.Typing, own)
 	}
+	delete(p.Typing, roomview.ReaderKey{Device: d, Person: key})
 }
 
 // Expire forgets who has stopped writing.
 func (p *Book) Expire(now time.Time) {
-	maps.DeleteFunc(p.Typing, func(_ ordering.DeviceKey, t typist) bool { return !now.Before(t.until) })
+	maps.DeleteFunc(p.Typing, func(_ roomview.ReaderKey, t typist) bool { return !now.Before(t.until) })
 }
 
 // Deadline is when people is next of use.
@@ -170,14 +207,14 @@ func (p *Book) Deadline() time.Time {
 
 // News returns what a peer is to be told next, at most ordering.MaxReceipts, and
 // whether there is more. What it brought itself, and what it hears from the device
-// it is of, is left out, and so is what hidden says.
+// it is of, is left out, and so are phones and what hidden says.
 func (p *Book) News(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey, hidden func(*ordering.Receipt) bool) (list []ordering.Receipt, more bool) {
 	if p.Told[d] == p.Version {
 		return nil, false
 	}
 	var fresh []receipt
 	for _, r := range p.Receipts {
-		if r.version > p.Told[d] {
+		if r.version > p.Told[d] && !r.phone {
 			fresh = append(fresh, r)
 		}
 	}
@@ -188,20 +225,27 @@ func (p *Book) News(d ordering.DeviceKey, hears []ordering.DeviceKey, self order
 			return list, true
 		}
 		p.Told[d] = r.version
-		if r.from != d && r.Device != d && (r.Device == self || !slices.Contains(hears, r.Device)) && !hidden(&r.Receipt) {
+		if r.isNewsTo(d, hears, self) && !hidden(&r.Receipt) {
 			list = append(list, r.Receipt)
 		}
 	}
+	p.Told[d] = p.Version
 	return list, false
+}
+
+func (r *receipt) isNewsTo(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey) bool {
+	return r.from != d && r.Device != d && (r.Device == self || !slices.Contains(hears, r.Device))
 }
 
 // Readers lists how far persons have read, by name: the one under which they write, where that is known.
 func (p *Book) Readers(as roomview.Authors) []roomview.Reader {
 	var list []roomview.Reader
 	for k, r := range p.Receipts {
-		name, known := as.NameOf(k.Device, k.Person)
-		if !known {
-			name = r.Name
+		name := r.Name
+		if !r.phone { // the view knows the name of a phone
+			if written, known := as.NameOf(k.Device, k.Person); known {
+				name = written
+			}
 		}
 		list = append(list, roomview.Reader{Key: k.Person, Reader: chat.Reader{Person: people.PersonOf(k.Person, name), UpTo: r.UpTo}})
 	}
@@ -213,10 +257,5 @@ func (p *Book) Readers(as roomview.Authors) []roomview.Reader {
 
 // Writing lists who writes just now, by name, as show makes persons of them.
 func (p *Book) Writing(show func(ordering.PersonKey, string) chat.Person) []chat.Person {
-	var list []chat.Person
-	for _, t := range p.Typing {
-		list = append(list, show(t.Person, t.Name))
-	}
-	slices.SortFunc(list, func(a, b chat.Person) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
-	return list
+	return p.writing(show, func(ordering.DeviceKey, typist) bool { return true })
 }

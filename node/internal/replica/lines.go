@@ -74,7 +74,8 @@ func (ls *lines) load(ctx context.Context) error {
 func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	phones, news, others := ls.Phones.With(w.Authors, ls.Authors, ls.namesake)
 	others = ls.Authors.OnAllDevices(ls.Authors.News(others, ls.namesake))
-	w.Authors = slices.Concat(others, news)
+	phones, gone, _ := phones.With(ls.dismissed(w, &phones), nil, ls.namesake)
+	w.Authors = slices.Concat(others, news, gone)
 	if err := ls.Host.Store.Commit(ctx, w); err != nil {
 		return err
 	}
@@ -93,6 +94,18 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 		ls.census = -1
 	}
 	return nil
+}
+
+// dismissed returns the people on phones whom w removes. It makes those lines readable whose authors had the right.
+func (ls *lines) dismissed(w *storage.Write, phones *roomview.Phones) (gone []storage.Author) {
+	for i, x := range w.Entries {
+		if d, is := x.Entry.Dismissal(); is && ls.pair == (ordering.Pair{}) {
+			if a, may := phones.Dismissed(d, x.Entry.Origin.Device, ls.core.Graph().ByAdministrator(x.Entry.Ref()), ls.Authors); may {
+				gone, w.Entries[i].Line = append(gone, a), entrytext.PlainLine(x.Entry)
+			}
+		}
+	}
+	return gone
 }
 
 // namesake says whose name an author has taken. Those who write at this device were let in here, unless they are on phones.
@@ -115,7 +128,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		return nil
 	}
 	if e.Kind == ordering.LineDecision && !ls.core.Graph().Decided(e.Ref()) {
-		return &storage.Line{} // its author had no right to it
+		return &storage.Line{} // its author had no right to it, or commit judges that
 	}
 	if p == nil && e.Kind.Encrypted() {
 		var err error
@@ -134,7 +147,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		l.Portrait = entrytext.PortraitIn(e, p)
 	}
 	if e.Kind == ordering.LineRenamed && l.Readable {
-		l.Text = ls.Authors.FormerName(e.Origin.Device, l.SenderKey, naming.Shown(l.Text, e.Origin.Tag()))
+		l.Text = ls.Phones.FormerName(ls.Authors, e.Origin.Device, l.SenderKey, naming.Shown(l.Text, e.Origin.Tag()))
 	}
 	return l
 }

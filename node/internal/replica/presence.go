@@ -29,6 +29,9 @@ type presence struct {
 func (p *presence) load(ctx context.Context) error {
 	kept, err := p.Host.Store.Receipts(ctx, p.ID)
 	counts := p.counting(p.core.Order().FinalIndex)
+	p.IsPhone = func(k roomview.ReaderKey) bool {
+		return p.lines.Phones.Find(k.Person) != nil && p.lines.Authors.Find(k.Device, k.Person) < 0
+	}
 	for _, k := range kept {
 		p.Receive(time.Time{}, p.Host.Device, k, counts)
 	}
@@ -40,7 +43,10 @@ func (p *presence) load(ctx context.Context) error {
 // to what is final here. Otherwise a member could say that others have read what nobody has written yet.
 func (p *presence) counting(final uint64) func(ordering.Receipt) bool {
 	return func(r ordering.Receipt) bool {
-		_, known := p.lines.Authors.NameOf(r.Device, r.Person)
+		known := p.lines.Phones.Find(r.Person) != nil
+		if !known {
+			_, known = p.lines.Authors.NameOf(r.Device, r.Person)
+		}
 		return r.Device == p.Host.Device || known && r.UpTo <= final && p.core.Graph().IsMember(r.Device)
 	}
 }
@@ -54,7 +60,7 @@ func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 		return
 	}
 	typing := m.Typing
-	if !v.Member[d] || p.People.Linked.Has(d) || typing != nil && p.People.Blocks.Has(typing.Person) {
+	if !v.Member[d] || p.People.Linked.Has(d) && !m.Phones || typing != nil && p.People.Blocks.Has(typing.Person) {
 		typing = nil
 	}
 	var good []ordering.Receipt
@@ -75,9 +81,13 @@ func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 	p.hint(func() {
 		now, counts := time.Now(), p.counting(p.core.Order().FinalIndex)
 		for _, x := range good {
-			p.Receive(now, d, x, counts)
+			if !m.Phones || p.lines.Phones.Find(x.Person) != nil { // else it would wait in the place of a member's
+				p.Receive(now, d, x, counts)
+			}
 		}
-		if typing != nil {
+		if typing != nil && m.Phones {
+			p.HearPhone(now, d, p.lines.Phones.Find(typing.Person))
+		} else if typing != nil {
 			if p.lines.Authors.Find(d, typing.Person) >= 0 { // the person may have read at another device
 				p.Owner[typing.Person] = d
 			}
@@ -123,9 +133,9 @@ func (p *presence) Tell(now time.Time) {
 		case slices.Contains(sharing[p.spreader].Vital.Hears, d):
 			continue
 		}
-		list, more := p.News(d, hears, p.Host.Device, hidden)
-		if len(list) > 0 {
-			p.Host.Net.Send(d, p.ID, &ordering.Ephemeral{Receipts: list})
+		list, more := p.Messages(d, hears, p.Host.Device, len(p.peers), hidden)
+		for _, m := range list {
+			p.Host.Net.Send(d, p.ID, m)
 		}
 		if more {
 			p.Plan(now)
@@ -219,6 +229,11 @@ func (r *Room) ConfirmRead(ctx context.Context, key ed25519.PrivateKey, name str
 	return r.post(ctx, func() { r.presence.confirm(time.Now(), key, name, index) })
 }
 
+// TakeReceipt tells the members of a receipt that this device has signed.
+func (r *Room) TakeReceipt(ctx context.Context, x ordering.Receipt) error {
+	return r.post(ctx, func() { r.presence.Take(time.Now(), r.Host.Device, x) })
+}
+
 // Typing tells the members that a person is writing. It does not wait.
 func (r *Room) Typing(t ordering.Typing) { r.hint(func() { r.presence.TellTyping(time.Now(), t) }) }
 
@@ -226,12 +241,10 @@ func (r *Room) Typing(t ordering.Typing) { r.hint(func() { r.presence.TellTyping
 func (r *Room) ReaderCame() { r.hint(r.presence.noteElsewhere) }
 
 func (p *presence) TellTyping(now time.Time, t ordering.Typing) {
-	if now.Sub(p.Typed) < receipts.TypingEvery || !p.isMember() {
-		return
-	}
-	p.Typed = now
-	for d := range p.listeners {
-		p.Host.Net.Send(d, p.ID, &ordering.Ephemeral{Typing: &t})
+	if m := p.WritesHere(now, p.Host.Device, t, len(p.lines.Phones.List) > 0); m != nil && p.isMember() {
+		for d := range p.listeners {
+			p.Host.Net.Send(d, p.ID, m)
+		}
 	}
 }
 

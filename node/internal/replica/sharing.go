@@ -38,8 +38,7 @@ func (sh *sharing) reconcile() {
 		if p, ok := sharing[d]; !ok || p.Session != sh.peers[d] || !sh.mayShare(d) {
 			sh.core.Disconnect(now, d)
 			delete(sh.peers, d)
-			delete(sh.presence.Told, d)
-			delete(sh.presence.Typing, d)
+			sh.presence.Forget(d)
 			sh.separation.Gone(now, d)
 			left = true
 		}

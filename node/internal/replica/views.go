@@ -69,6 +69,8 @@ func (vs *views) show() {
 	vs.showConnections(v, old, sameMembers)
 	vs.showPeople(v, old)
 	vs.showRoom(v)
+	own, _ := vs.People.Profile()
+	vs.presence.Show(v, old, sameMembers, own.Person, vs.People.Blocks.Has)
 	vs.view.Store(v)
 	if old == nil || v.Meta.State != old.Meta.State || !sameMembers && !v.SameTies(old) {
 		vs.Siblings.MembersChanged()
@@ -102,7 +104,7 @@ func (vs *views) tellChanges(old, v *roomview.View, members bool) {
 	}
 	switch {
 	case old == nil && v.KeptFromGuests(): // it is not registered yet, so guests would be told
-	case members || from != "" || !v.Room.Equal(&old.Room):
+	case members || from != "" || !v.Room.Equal(&old.Room) || !v.SameForPhones(old):
 		vs.Host.Notify(chat.Changes{Node: members, Rooms: map[string]string{v.Room.ID: from}})
 	case !v.SameStatus(old):
 		vs.Host.Notify(chat.Changes{})
@@ -150,7 +152,7 @@ func (vs *views) showPeople(v, old *roomview.View) {
 	} else {
 		v.Held = old.Held
 	}
-	if old != nil && vs.presence.Version == vs.shownReceipts {
+	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) { // so at most once a telling
 		v.Read = old.Read
 		return
 	}
@@ -163,12 +165,11 @@ func (vs *views) showPeople(v, old *roomview.View) {
 
 // showRoom fills in what a list shows of the room.
 func (vs *views) showRoom(v *roomview.View) {
-	own, _ := vs.People.Profile()
 	v.Room = chat.Room{
 		ID: vs.ID.String(), Name: v.Meta.Name, Order: entrytext.OrderOf(v.Mode()),
 		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(), Phones: v.Room.Phones,
 		Members: len(v.Member) - len(v.Firsts), Online: v.Present() - v.OnlineTwice(), FinalIndex: v.Order.FinalIndex,
-		Readers: v.ReadersBut(own.Person), Typing: vs.presence.Writing(v.PersonOf), Settings: vs.settings, Merges: vs.separation.Merges, Rules: v.Rules,
+		Settings: vs.settings, Merges: vs.separation.Merges, Rules: v.Rules,
 		Forked: v.TitlesOf(slices.DeleteFunc(slices.Clone(v.Order.Forks), func(o ordering.Origin) bool { return !v.Member[o.Device] })),
 	}
 	if v.Self {
@@ -193,7 +194,7 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 		if i < 0 {
 			return chat.BeforeAll
 		}
-		first, last := unequal(old[i].Seqs, h.Seqs)
+		first, last := roomview.Unequal(old[i].Seqs, h.Seqs)
 		if last-first > maxReceived {
 			return chat.BeforeAll
 		}
@@ -210,22 +211,4 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 		}
 	}
 	return from
-}
-
-// unequal returns the lowest and the highest seq that more or fewer members hold by b
-// than by a, 0 when there is none. Both ascend, and have one seq a member.
-func unequal(a, b []uint64) (first, last uint64) {
-	if len(a) > len(b) {
-		a, b = b, a
-	}
-	a = append(make([]uint64, len(b)-len(a)), a...) // the other members hold nothing
-	for i := range b {
-		if a[i] == b[i] {
-			continue
-		}
-		if last = max(a[i], b[i]); first == 0 {
-			first = min(a[i], b[i]) + 1
-		}
-	}
-	return first, last
 }

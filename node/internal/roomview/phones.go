@@ -175,3 +175,32 @@ func (v *View) WarningOf(ctx context.Context, ps *people.People, a storage.Autho
 	}
 	return ""
 }
+
+// Dismissed returns the person of a dismissal as removed, if the device that wrote it has the right: as an
+// administrator, or because the person writes through it. others are the authors that are on no phone.
+func (ps *Phones) Dismissed(d ordering.Dismissal, by ordering.DeviceKey, admin bool, others Authors) (a storage.Author, may bool) {
+	if p := ps.Find(d.Person); p != nil {
+		a, may = p.Author, admin || slices.Contains(p.Devices, by)
+	} else { // the line by which the person joined may not be readable yet
+		_, other := others.NameOf(by, d.Person)
+		a, may = storage.Author{Device: by, Person: d.Person, Name: people.PersonOf(d.Person, d.Name).Name}, admin && !other
+	}
+	a.Marks |= storage.AuthorPhone | storage.AuthorRemoved
+	return a, may
+}
+
+// FormerName is that of others, the authors that are on no phone, for all who write in a room.
+func (ps *Phones) FormerName(others Authors, d ordering.DeviceKey, person ordering.PersonKey, claimed string) string {
+	name, known := others.FormerName(d, person, claimed), ps.Find(person)
+	outline := naming.Outline(claimed)
+	if name == claimed && !slices.ContainsFunc(ps.List, func(p *Phone) bool { return p != known && p.outline == outline }) {
+		return name
+	}
+	if i := others.Find(d, person); i >= 0 {
+		return others[d][i].Name
+	}
+	if known != nil {
+		return known.Name
+	}
+	return ordering.Origin{Device: d}.Tag()
+}

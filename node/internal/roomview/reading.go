@@ -1,6 +1,7 @@
 package roomview
 
 import (
+	"slices"
 	"tertulia/chat"
 	"tertulia/ordering"
 )
@@ -9,8 +10,7 @@ import (
 func (v *View) ReadersBut(one ordering.PersonKey) []chat.Reader {
 	var list []chat.Reader
 	for _, x := range v.Readers {
-		if x.Key != one {
-			x.Person = v.PersonOf(x.Key, x.Name)
+		if x.Key != one && v.name(&x) {
 			list = append(list, x.Reader)
 		}
 	}
@@ -21,9 +21,25 @@ func (v *View) ReadersBut(one ordering.PersonKey) []chat.Reader {
 func ReadersOf(v *View, m chat.Message) []chat.Person {
 	var list []chat.Person
 	for _, x := range v.Readers {
-		if m.Index > 0 && x.UpTo >= m.Index && x.ID != m.SenderID {
-			list = append(list, v.PersonOf(x.Key, x.Name))
+		if m.Index > 0 && x.UpTo >= m.Index && x.ID != m.SenderID && v.name(&x) {
+			list = append(list, x.Person)
 		}
 	}
 	return list
+}
+
+// name gives a reader the name and the tag that the person has now, and reports whether the person is in the room.
+func (v *View) name(x *Reader) bool {
+	if p := v.Phones.Find(x.Key); p != nil {
+		x.Person = v.PersonOf(x.Key, p.Name)
+		return !p.Removed()
+	}
+	x.Person = v.PersonOf(x.Key, x.Name)
+	return true
+}
+
+// SameForPhones reports whether phones see the same readers and writers in two views.
+func (v *View) SameForPhones(o *View) bool {
+	a, b := v.PhoneReaders, o.PhoneReaders
+	return slices.Equal(v.PhoneTyping, o.PhoneTyping) && len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
 }

@@ -108,3 +108,8 @@ func (v *View) MayInvite() error {
 	}
 	return v.Administrator("invite people")
 }
+
+// MayInviteAt reports whether the rules of the room let people at a device invite others.
+func (v *View) MayInviteAt(d ordering.DeviceKey) bool {
+	return v.Member[d] && (!slices.Contains(v.Rules, chat.RuleClass) || v.IsAdmin(d))
+}

@@ -152,6 +152,9 @@ func (v *View) Because(reason chat.WaitReason) chat.Waiting {
 // Present counts the members that are online, this device apart.
 func (v *View) Present() int { return v.MembersAmong(v.Online) + len(v.Heard) }
 
+// IsOnline reports whether people see another member online.
+func (v *View) IsOnline(d ordering.DeviceKey) bool { return v.Heard[d] || slices.Contains(v.Online, d) }
+
 // MembersAmong counts the members among some devices.
 func (v *View) MembersAmong(devices []ordering.DeviceKey) (count int) {
 	for _, d := range devices {

@@ -34,7 +34,7 @@ const fewBytes = 2 << 10
 
 // Queue is the queue of frames to one peer. Rooms come first, then signals and relays in
 // their order, then signed addresses, then the other messages in their order, and Ephemerals
-// last. Of a room's Digests and of its Haves, only the last is kept. If there are too many
+// last. Of a room's Digests, of its Haves and of a device's Notices, only the last is kept. If there are too many
 // messages of a kind, the oldest is dropped; of signals, the oldest that is repeated anyway.
 // A line of text in a quiet room overtakes the bulk of other rooms, and long Raft messages.
 type Queue struct {
@@ -61,6 +61,16 @@ type Dropped struct{ Hints, Signals int }
 type controlKey struct {
 	room   ordering.RoomID
 	digest bool // a Digest, else a Have
+	notice bool // neither, but the Notice of a device
+	of     ordering.DeviceKey
+}
+
+func keyOf(f *wire.Room) controlKey {
+	if n, ok := f.Msg.(*ordering.Notice); ok {
+		return controlKey{room: f.Room, notice: true, of: n.Device}
+	}
+	_, digest := f.Msg.(*ordering.Digest)
+	return controlKey{room: f.Room, digest: digest}
 }
 
 // New returns an empty queue.
@@ -81,10 +91,10 @@ func (o *Queue) Put(f *wire.Room) (gone Dropped) {
 			o.drop(o.hints.Front())
 			gone.Hints++
 		}
-	case *ordering.Digest:
-		o.replace(controlKey{f.Room, true}, f)
+	case *ordering.Digest, *ordering.Notice:
+		o.replace(keyOf(f), f)
 	case *ordering.Have:
-		key := controlKey{f.Room, false}
+		key := keyOf(f)
 		if old, ok := o.control[key]; ok && old.Value.(*wire.Room).Msg.(*ordering.Have).Answer {
 			f = &wire.Room{Room: f.Room, Msg: &ordering.Have{Vector: m.Vector, Answer: true}}
 		}
@@ -247,8 +257,7 @@ func (o *Queue) next(withBulk bool) wire.Frame {
 	if e := o.queue.Front(); e != nil {
 		f := e.Value.(*wire.Room)
 		if BulkBytes(f) == 0 {
-			_, digest := f.Msg.(*ordering.Digest)
-			delete(o.control, controlKey{f.Room, digest})
+			delete(o.control, keyOf(f))
 			return o.queue.Remove(e).(*wire.Room)
 		}
 		if withBulk {

@@ -1,0 +1,295 @@
+package phones
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"net/netip"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage"
+)
+
+// Each member says in one signed notice what it serves, who waits there, and what it has answered as an administrator.
+// Members pass the newest of each on, and judge its rights whenever they use it (docs/protocol.md#phones).
+
+// The pace of notices in a room.
+const (
+	tellEvery = 50 * time.Millisecond // between two tellings
+	tellByte  = time.Microsecond      // more for each byte of the last one
+)
+
+// notice is one that was verified.
+type notice struct {
+	*ordering.Notice
+	ordering.Serving
+}
+
+// listener is a member that is connected.
+type listener struct {
+	session uint64
+	has     map[ordering.DeviceKey]uint64 // the versions of notices
+}
+
+// census changes when a room has other members.
+type census struct {
+	ever, now int
+	inside    bool
+}
+
+func censusOf(v *roomview.View) census { return census{len(v.Members), len(v.Member), v.Inside()} }
+
+// hashIn returns what members are told of a secret. It names the room, so that nobody can lead the pages of one room into another.
+func hashIn(room ordering.RoomID, secret string) ordering.Hash {
+	return sha256.Sum256(slices.Concat([]byte("tertulia address v1\x00"), room[:], []byte(secret)))
+}
+
+func endOf(a ordering.Address) (end time.Time) {
+	if a.ExpiresMS > 0 {
+		end = time.UnixMilli(int64(min(a.ExpiresMS, 1<<48)))
+	}
+	return end
+}
+
+func isOpen(a ordering.Address, now time.Time) bool { return a.ExpiresMS == 0 || now.Before(endOf(a)) }
+
+// serves reports whether the device of a notice has a valid address, and the right to it.
+func (n *notice) serves(v *roomview.View, now time.Time) bool {
+	return v.MayInviteAt(n.Device) && slices.ContainsFunc(n.Addresses, func(a ordering.Address) bool { return isOpen(a, now) })
+}
+
+// opensElsewhere reports whether a secret is that of a valid address of another member.
+func (rm *room) opensElsewhere(v *roomview.View, secret string, now time.Time) bool {
+	hash := hashIn(rm.id, secret)
+	for d, n := range rm.notices {
+		if d != v.Origin.Device && slices.ContainsFunc(n.Addresses, func(a ordering.Address) bool { return a.Hash == hash && isOpen(a, now) }) && v.MayInviteAt(d) {
+			return true
+		}
+	}
+	return false
+}
+
+func read(room ordering.RoomID, m *ordering.Notice) (*notice, ordering.Reason) {
+	if !m.Verify(room) {
+		return nil, ordering.BadSignature
+	}
+	says, err := ordering.DecodeServing(m.Data)
+	if err != nil || says.Page.URL != "" && !isBase(says.Page.URL) {
+		return nil, ordering.Malformed
+	}
+	return &notice{m, says}, ""
+}
+
+// Hear takes a notice from a peer. It is called on that peer's goroutine.
+func (s *Service) Hear(from ordering.DeviceKey, id ordering.RoomID, m *ordering.Notice) {
+	r := s.rooms.Room(id)
+	if r == nil || !r.View().Eligible(from) || r.View().Private() {
+		s.host.Count(ordering.NotMember)
+		return
+	}
+	defer s.Wake()
+	if !s.wants(r.View(), from, m) {
+		return
+	}
+	n, refused := read(id, m)
+	if n == nil {
+		s.host.Count(refused)
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	rm := s.roomOf(id)
+	old := rm.notices[m.Device]
+	if old != nil && old.Version >= m.Version {
+		return
+	}
+	// One of this device is from before its start. If it is out of date, the next one gets a higher version.
+	rm.notices[m.Device] = n
+	if m.Device != s.host.Device && (old == nil && len(n.Addresses) > 0 || old != nil && (old.Page != n.Page || !slices.Equal(old.Addresses, n.Addresses))) {
+		s.unkept[noticeKey(id, m.Device)], _ = wire.Encode(&wire.Room{Room: id, Msg: m}) // it came in such a frame
+	}
+}
+
+// wants notes what a peer has, and reports whether its notice is news.
+func (s *Service) wants(v *roomview.View, from ordering.DeviceKey, m *ordering.Notice) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	rm := s.roomOf(v.Meta.ID)
+	switch {
+	case m.Version == 0:
+		delete(rm.listeners, from)
+		return false
+	case !v.Inside() || !v.Member[from] || !v.Member[m.Device]: // the history may still be on its way
+		rm.missed[from] = censusOf(v)
+		return false
+	}
+	if l := rm.listeners[from]; l != nil {
+		l.has[m.Device] = max(l.has[m.Device], m.Version)
+	}
+	return rm.notices[m.Device] == nil || rm.notices[m.Device].Version < m.Version
+}
+
+func noticeKey(room ordering.RoomID, d ordering.DeviceKey) string {
+	return host.SettingNotice + room.String() + "/" + hex.EncodeToString(d[:])
+}
+
+func (s *Service) loadNotices(ctx context.Context) error {
+	kept, err := s.host.Store.Settings(ctx, host.SettingNotice)
+	for _, b := range kept {
+		frame, _ := wire.Decode(b) // one that cannot be read is told again
+		if f, ok := frame.(*wire.Room); ok {
+			if m, ok := f.Msg.(*ordering.Notice); ok {
+				if n, _ := read(f.Room, m); n != nil {
+					s.roomOf(f.Room).notices[m.Device] = n
+				}
+			}
+		}
+	}
+	return err
+}
+
+// keepNotices writes the addresses of other members, so that they outlast a start while these are away.
+func (s *Service) keepNotices(ctx context.Context) {
+	s.mu.Lock()
+	if len(s.unkept) == 0 {
+		s.mu.Unlock()
+		return
+	}
+	put := s.unkept
+	s.unkept = make(map[string][]byte)
+	s.mu.Unlock()
+	if err := s.host.Store.Commit(context.WithoutCancel(ctx), &storage.Write{Put: put}); err != nil {
+		s.host.Log.Warn("could not keep the addresses of other members", "err", err)
+	}
+}
+
+// dropNotices forgets those of devices that match. mu is held.
+func (s *Service) dropNotices(rm *room, match func(ordering.DeviceKey) bool) {
+	for d := range rm.notices {
+		if match(d) {
+			delete(rm.notices, d)
+			s.unkept[noticeKey(rm.id, d)] = nil
+		}
+	}
+}
+
+// sign brings this device's notice up to date. A device that never had anything to say has none. mu is held.
+func (s *Service) sign(rm *room, now time.Time) {
+	says := ordering.Serving{Askers: rm.askers()}
+	for _, a := range rm.answers {
+		says.Answers = append(says.Answers, a.Answer)
+	}
+	for _, a := range s.addresses {
+		if a.Room == rm.id {
+			says.Page = ordering.Page{Key: s.keyName, Port: uint16(s.place.port.Load()), TLS: s.place.scheme == "https", URL: s.place.named()} //nolint:gosec // a port
+			says.Addresses = append(says.Addresses, ordering.Address{Hash: hashIn(rm.id, a.Secret), ExpiresMS: uint64(max(0, a.Expires.UnixMilli()))})
+		}
+	}
+	old, data, version := rm.notices[s.host.Device], says.Encode(), uint64(max(1, now.UnixMilli()))
+	if old == nil && len(says.Addresses)+len(says.Answers) == 0 || old != nil && bytes.Equal(old.Data, data) {
+		return
+	}
+	if old != nil {
+		version = max(version, old.Version+1)
+	}
+	rm.notices[s.host.Device] = &notice{ordering.SignNotice(s.host.Key, rm.id, version, data), says}
+}
+
+// tell sends the connected members what they lack. It returns when to try again, or zero. mu is held.
+func (s *Service) tell(rm *room, v *roomview.View, now time.Time) time.Time {
+	for d, then := range rm.missed {
+		if then != censusOf(v) {
+			delete(rm.missed, d)
+			s.host.Net.Send(d, rm.id, &ordering.Notice{})
+		}
+	}
+	if now.Before(rm.quiet) {
+		return rm.quiet
+	}
+	s.sign(rm, now)
+	if len(rm.notices) == 0 {
+		return time.Time{}
+	}
+	peers, sent := s.host.Connections.Sharing(rm.id), 0
+	maps.DeleteFunc(rm.listeners, func(d ordering.DeviceKey, l *listener) bool { return peers[d].Session != l.session || !v.Member[d] })
+	for d, peer := range peers {
+		if !v.Member[d] {
+			continue
+		}
+		if rm.listeners[d] == nil {
+			rm.listeners[d] = &listener{peer.Session, make(map[ordering.DeviceKey]uint64)}
+		}
+		has := rm.listeners[d].has
+		for of, n := range rm.notices {
+			if has[of] < n.Version && (of == s.host.Device || of == d || !slices.Contains(peer.Vital.Hears, of)) {
+				has[of], sent = n.Version, sent+len(n.Data)
+				s.host.Net.Send(d, rm.id, n.Notice)
+			}
+		}
+	}
+	if sent > 0 {
+		rm.quiet = now.Add(tellEvery + time.Duration(sent)*tellByte)
+	}
+	return time.Time{}
+}
+
+// server is another member that serves a room now.
+type server struct {
+	device ordering.DeviceKey
+	page   ordering.Page
+}
+
+// servers returns the other members that serve the room now, and when the next of their addresses ends.
+func (rm *room) servers(v *roomview.View, now time.Time) (list []server, next time.Time) {
+	for d, n := range rm.notices {
+		if d == v.Origin.Device || !n.serves(v, now) {
+			continue
+		}
+		for _, a := range n.Addresses {
+			if isOpen(a, now) {
+				next = earlier(next, endOf(a))
+			}
+		}
+		if v.IsOnline(d) {
+			list = append(list, server{d, n.Page})
+		}
+	}
+	slices.SortFunc(list, func(a, b server) int { return a.device.Compare(b.device) })
+	return list, next
+}
+
+// Servers returns the other members that serve a room now.
+func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServer) {
+	r, err := s.rooms.Find(ctx, ref)
+	if err != nil {
+		return nil
+	}
+	var servers []server
+	s.mu.Lock()
+	v := r.View()
+	if rm := s.served[r.ID]; rm != nil {
+		servers, _ = rm.servers(v, time.Now())
+	}
+	s.mu.Unlock()
+	for _, x := range servers {
+		origin := strings.TrimRight(x.page.URL, "/")
+		if origin == "" {
+			ip := s.host.Net.NearIP(x.device)
+			if !ip.IsValid() {
+				continue
+			}
+			origin = schemeOf(x.page.TLS) + "://" + netip.AddrPortFrom(ip, x.page.Port).String()
+		}
+		list = append(list, chat.PageServer{Origin: origin, Key: spell(x.page.Key), Host: v.TitleOf(x.device)})
+	}
+	return list
+}

@@ -1,0 +1,25 @@
+package phones
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// MarkRead makes the receipt of a person on a phone who has read up to a place, as far as that is final.
+func MarkRead(ctx context.Context, r *replica.Room, g *chat.Guest, place []byte) error {
+	if g.Key == nil {
+		return nil
+	}
+	v := r.View()
+	upTo := min(storage.FinalsUpTo(place), v.Order.FinalIndex)
+	if upTo <= v.Read[roomview.ReaderKey{Device: r.Host.Device, Person: people.PersonKey(g.Key)}] {
+		return nil
+	}
+	return r.TakeReceipt(ctx, ordering.SignReceipt(r.Host.Key, g.Key, r.ID, g.Username, upTo)) // signed here, so that the room need not
+}

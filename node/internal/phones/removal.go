@@ -1,0 +1,88 @@
+package phones
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"tertulia/chat"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+)
+
+// Remove removes a person on a phone, and reports whether who means one. members are those that it may mean, too.
+func (s *Service) Remove(ctx context.Context, r *replica.Room, who string, members []chat.Member) (meant bool, err error) {
+	v := r.View()
+	p, err := phoneCalled(v, who, members)
+	if p == nil {
+		return err != nil, err
+	}
+	if !p.At(s.host.Device) {
+		if err := v.Administrator("remove others"); err != nil {
+			return true, err
+		}
+	}
+	by, err := s.people.Person(ctx, "")
+	if err != nil {
+		return true, err
+	}
+	key, err := s.people.ClientKey(ctx, by)
+	if err != nil {
+		return true, err
+	}
+	shown := v.PersonOf(p.Person, p.Name)
+	entry := replica.Act(ordering.LineDecision, ordering.Dismissal{By: by, Person: p.Person, Name: naming.Shown(shown.Called(), p.Name)}.Encode(), nil)
+	entry.Client = ordering.SignClient(key, r.ID, 0, s.host.Device, uuid.NewString(), entry.Body)
+	defer s.settle()
+	return true, say(ctx, r, entry)
+}
+
+// phoneCalled returns the one person on a phone that a name or an id means, or nil. Nobody can take an id as
+// a name, and a person with a tag does not keep others from naming a member.
+func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview.Phone, error) {
+	if slices.ContainsFunc(members, func(m chat.Member) bool {
+		return m.PeerID == who || slices.ContainsFunc(m.People, func(p chat.Person) bool { return p.Owner && p.HasKey(who) })
+	}) {
+		return nil, nil //nolint:nilnil // a member is meant
+	}
+	for tier, match := range []func(*chat.Person) bool{
+		func(p *chat.Person) bool { return p.ID == who || p.HasKey(who) },
+		func(p *chat.Person) bool { return p.Called() == who },
+		func(p *chat.Person) bool { return p.Name == who && len(members) == 0 },
+	} {
+		var found *roomview.Phone
+		var ids []string
+		for _, p := range v.Phones.List {
+			if shown := v.PersonOf(p.Person, p.Name); !p.Removed() && match(&shown) {
+				found, ids = p, append(ids, shown.ID)
+			}
+		}
+		if found == nil {
+			continue
+		}
+		for i := 0; tier > 0 && i < len(members); i++ {
+			ids = append(ids, members[i].PeerID)
+		}
+		if len(ids) > 1 {
+			return nil, chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(ids), who, strings.Join(ids, ", ")).
+				WithHint("Name one by the node id, or by the sender_id in `tertulia members --json`.")
+		}
+		return found, nil
+	}
+	return nil, nil //nolint:nilnil // nobody on a phone is meant
+}
+
+// endRemoved ends the visits of people who were removed from a room. mu is held.
+func (s *Service) endRemoved(v *roomview.View) {
+	for _, visits := range s.visits {
+		for x := range visits {
+			if p := v.Phones.Find(x.person); x.address.Room == v.Meta.ID && p != nil && p.Removed() {
+				x.end(errRemoved)
+			}
+		}
+	}
+}

@@ -1,0 +1,253 @@
+package phones
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+)
+
+// In a room with the rule Ask, a new person waits at the member that serves the page, until the notice of an
+// administrator has an answer. Requests and answers are in memory only: a page asks again.
+
+// Limits of requests.
+const (
+	requestLingers = 2 * time.Minute      // after its last page has gone, as when a screen is locked
+	answerLasts    = replica.RequestLasts // and so does a request that was refused
+	maxNewcomers   = 2048                 // of all members, that an administrator is shown
+)
+
+// request is a person who waits here.
+type request struct {
+	name  string
+	since time.Time
+	pages int       // that wait
+	left  time.Time // when the last one went
+
+	in      bool
+	waiting chat.Waiting  // zero until the request was looked at
+	changed chan struct{} // closed when one of these two changes
+}
+
+// answer is one that this device has given.
+type answer struct {
+	ordering.Answer
+	at time.Time
+}
+
+// newcomer is a person who waits at any member.
+type newcomer struct {
+	chat.Newcomer
+	person ordering.PersonKey
+}
+
+// verdict is what the answers of all administrators come to. One who accepts is enough.
+type verdict struct {
+	accepted bool
+	by       ordering.DeviceKey
+}
+
+func mustAsk(v *roomview.View, person ordering.PersonKey) bool {
+	return slices.Contains(v.Rules, chat.RuleAsk) && v.Phones.Find(person) == nil
+}
+
+// await returns when a person may come in.
+func (s *Service) await(ended context.Context, r *replica.Room, person ordering.PersonKey, name string, waiting func(chat.Waiting)) error {
+	if !mustAsk(r.View(), person) {
+		return nil
+	}
+	rm, q, err := s.ask(r.ID, person, name)
+	if err != nil {
+		return err
+	}
+	defer func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if q.pages, q.left = q.pages-1, time.Now(); q.pages == 0 && errors.Is(context.Cause(ended), errExpired) && rm.requests[person] == q {
+			delete(rm.requests, person)
+		}
+		s.Wake()
+	}()
+	for {
+		s.mu.Lock()
+		in, state, changed := q.in, q.waiting, q.changed
+		s.mu.Unlock()
+		if in {
+			return nil
+		}
+		if state.Reason != "" && waiting != nil {
+			waiting(state)
+		}
+		select {
+		case <-changed:
+		case <-ended.Done():
+			return ended.Err()
+		}
+	}
+}
+
+// ask notes that one more page of a person waits.
+func (s *Service) ask(id ordering.RoomID, person ordering.PersonKey, name string) (*room, *request, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	rm := s.roomOf(id)
+	if rm.requests[person] == nil {
+		if len(rm.requests) >= ordering.MaxAskers {
+			maps.DeleteFunc(rm.requests, func(_ ordering.PersonKey, q *request) bool { return q.pages == 0 })
+		}
+		if len(rm.requests) >= ordering.MaxAskers {
+			return nil, nil, chat.Errorf(chat.CodeBusy, "%d people are waiting to be let in already.", ordering.MaxAskers).WithHint("Try again when they are in.")
+		}
+		rm.requests[person] = &request{since: time.Now(), changed: make(chan struct{})}
+	}
+	q := rm.requests[person]
+	q.name, q.pages = name, q.pages+1
+	s.Wake()
+	return rm, q, nil
+}
+
+// askers returns those who wait here, the first one first.
+func (rm *room) askers() (list []ordering.Asker) {
+	for p, q := range rm.requests {
+		list = append(list, ordering.Asker{Person: p, Name: q.name})
+	}
+	slices.SortFunc(list, func(a, b ordering.Asker) int {
+		return cmp.Or(rm.requests[a.Person].since.Compare(rm.requests[b.Person].since), slices.Compare(a.Person[:], b.Person[:]))
+	})
+	return list
+}
+
+// verdicts returns the answers of the present administrators.
+func (rm *room) verdicts(v *roomview.View) map[ordering.PersonKey]verdict {
+	all := make(map[ordering.PersonKey]verdict)
+	take := func(by ordering.DeviceKey, a ordering.Answer) {
+		if old, known := all[a.Person]; !known || a.Accepted && !old.accepted {
+			all[a.Person] = verdict{a.Accepted, by}
+		}
+	}
+	for _, m := range v.Members {
+		switch n := rm.notices[m.Device]; {
+		case m.Admin == 0:
+		case m.Device == v.Origin.Device:
+			for _, a := range rm.answers {
+				take(m.Device, a.Answer)
+			}
+		case n != nil:
+			for _, a := range n.Answers {
+				take(m.Device, a)
+			}
+		}
+	}
+	return all
+}
+
+// decide tells those who wait here how it stands, and drops requests and answers that are over. It returns when the next
+// one is, and whether a request has changed.
+func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (next time.Time, changed bool) {
+	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return !mustAsk(v, a.Person) || !now.Before(a.at.Add(answerLasts)) })
+	if len(rm.answers) > 0 {
+		next = rm.answers[0].at.Add(answerLasts)
+	}
+	approval := chat.Waiting{Reason: chat.WaitApproval}
+	if len(rm.requests) > 0 {
+		approval.Members, approval.Away = v.Doorkeepers()
+	}
+	for p, q := range rm.requests {
+		said, answered := verdicts[p]
+		in, state, lasts := said.accepted || !mustAsk(v, p), approval, requestLingers
+		if answered && !in {
+			state, lasts = chat.Waiting{Reason: chat.WaitDeclined}, answerLasts
+		}
+		if in != q.in || state.Reason != q.waiting.Reason || state.Away != q.waiting.Away || !slices.Equal(state.Members, q.waiting.Members) {
+			close(q.changed)
+			q.in, q.waiting, q.changed, changed = in, state, make(chan struct{}), true
+		}
+		switch end := q.left.Add(lasts); {
+		case in || q.pages == 0 && !now.Before(end):
+			delete(rm.requests, p)
+		case q.pages == 0:
+			next = earlier(next, end)
+		}
+	}
+	return next, changed
+}
+
+// newcomersOf returns those whom an administrator here is asked about. Those who were asked about before keep their order.
+func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (list []newcomer) {
+	if !v.Room.Admin || !slices.Contains(v.Rules, chat.RuleAsk) {
+		return nil
+	}
+	listed := make(map[ordering.PersonKey]bool)
+	for _, m := range v.Members {
+		var askers []ordering.Asker
+		if n := rm.notices[m.Device]; m.Device == s.host.Device {
+			askers = rm.askers()
+		} else if n != nil && n.serves(v, now) && v.IsOnline(m.Device) {
+			askers = n.Askers
+		}
+		for _, a := range askers {
+			said, answered := verdicts[a.Person]
+			if said.accepted || listed[a.Person] || !mustAsk(v, a.Person) || len(list) == maxNewcomers {
+				continue
+			}
+			who := people.PersonOf(a.Person, a.Name)
+			c := chat.Newcomer{Name: who.Name, NodeID: who.ID, PeerID: who.ID, InvitedBy: v.TitleOf(m.Device), Namesake: s.people.Namesake(who.Name), Phone: true}
+			if answered {
+				c.RefusedBy = v.TitleOf(said.by)
+			}
+			list, listed[a.Person] = append(list, newcomer{c, a.Person}), true
+		}
+	}
+	place := make(map[ordering.PersonKey]int, len(rm.newcomers)) // below 0, and 0 for those who are new
+	for i, c := range rm.newcomers {
+		place[c.person] = i - len(rm.newcomers)
+	}
+	slices.SortStableFunc(list, func(a, b newcomer) int { return place[a.person] - place[b.person] })
+	for _, c := range list {
+		if place[c.person] == 0 && c.RefusedBy == "" {
+			rm.untold = append(rm.untold, chat.Event{Type: chat.EventNewcomer, Room: v.Meta.Name, RoomID: v.Room.ID, NodeID: c.NodeID, Title: c.Name, PersonID: c.PeerID})
+		}
+	}
+	return list
+}
+
+// Answer lets a person on a phone in, or refuses that. It reports whether who means one: by the id, or by a name
+// that no device has among the newcomers.
+func (s *Service) Answer(r *replica.Room, who string, accept bool) (meant bool, err error) {
+	defer s.settle()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	v, rm := r.View(), s.served[r.ID]
+	if rm == nil || !v.Room.Admin {
+		return false, nil
+	}
+	devices := slices.Concat(v.Room.Newcomers, v.Room.Refused)
+	called := func(match func(chat.Newcomer) bool) []newcomer {
+		return slices.DeleteFunc(slices.Clone(rm.newcomers), func(c newcomer) bool { return !match(c.Newcomer) })
+	}
+	byID, byName := func(c chat.Newcomer) bool { return c.PeerID == who }, func(c chat.Newcomer) bool { return c.Name == who || c.NodeID == who }
+	found, others := called(byID), 0
+	if len(found) == 0 && !slices.ContainsFunc(devices, byID) {
+		found = called(byName)
+		others = len(slices.DeleteFunc(devices, func(c chat.Newcomer) bool { return !byName(c) }))
+	}
+	switch {
+	case len(found) == 0:
+		return false, nil
+	case len(found)+others > 1:
+		return true, chat.Errorf(chat.CodeAmbiguous, "%d newcomers are called %q.", len(found)+others, who).
+			WithHint("Name one by its peer id: `tertulia members requests --json`.")
+	}
+	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return a.Person == found[0].person })
+	rm.answers = append(rm.answers[max(0, len(rm.answers)+1-ordering.MaxAnswers):], answer{ordering.Answer{Person: found[0].person, Accepted: accept}, time.Now()})
+	s.Wake()
+	return true, nil
+}

@@ -1,0 +1,112 @@
+package phones
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+)
+
+// room is what this node has of one room's phones, beside what the room's history says.
+type room struct {
+	id      ordering.RoomID
+	here    map[ordering.PersonKey]int // open visits
+	removed int                        // people who were removed when the visits were last looked at
+
+	notices   map[ordering.DeviceKey]*notice
+	listeners map[ordering.DeviceKey]*listener
+	missed    map[ordering.DeviceKey]census // peers that brought a notice which could not be judged then
+	quiet     time.Time                     // until then, nothing is told
+	shown     []server                      // as people were told
+
+	requests  map[ordering.PersonKey]*request
+	answers   []answer // oldest first
+	newcomers []newcomer
+	untold    []chat.Event // of newcomers
+}
+
+// roomOf returns the state of a room. mu is held.
+func (s *Service) roomOf(id ordering.RoomID) *room {
+	if s.served[id] == nil {
+		s.served[id] = &room{
+			id: id, here: make(map[ordering.PersonKey]int), requests: make(map[ordering.PersonKey]*request),
+			notices: make(map[ordering.DeviceKey]*notice), listeners: make(map[ordering.DeviceKey]*listener), missed: make(map[ordering.DeviceKey]census),
+		}
+	}
+	return s.served[id]
+}
+
+// settle draws the consequences of what the addresses, the notices and the rooms are now. It returns when to do so
+// again, or zero.
+func (s *Service) settle() (next time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := time.Now()
+	s.endVisits(now)
+	for _, a := range s.addresses {
+		if !a.Mine {
+			s.roomOf(a.Room)
+		}
+	}
+	for id, rm := range s.served {
+		switch r := s.rooms.Room(id); {
+		case r != nil && r.View().Inside():
+			next = earlier(next, s.settleRoom(rm, r.View(), now))
+		case r == nil || r.View().Room.State != chat.Joining:
+			s.dropNotices(rm, func(ordering.DeviceKey) bool { return true })
+			if len(rm.here) == 0 {
+				delete(s.served, id)
+			}
+		}
+	}
+	return next
+}
+
+// settleRoom is settle for a room that this device is in. mu is held.
+func (s *Service) settleRoom(rm *room, v *roomview.View, now time.Time) time.Time {
+	if rm.removed != v.Phones.Removed {
+		rm.removed = v.Phones.Removed
+		s.endRemoved(v)
+	}
+	s.dropNotices(rm, func(d ordering.DeviceKey) bool { return !v.Member[d] })
+	verdicts := rm.verdicts(v)
+	lapses, decided := rm.decide(v, verdicts, now)
+	newcomers := s.newcomersOf(rm, v, verdicts, now)
+	servers, expires := rm.servers(v, now)
+	if decided || !slices.Equal(newcomers, rm.newcomers) || !slices.Equal(servers, rm.shown) {
+		rm.newcomers, rm.shown = newcomers, servers
+		s.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{v.Room.ID: ""}})
+	}
+	for _, e := range rm.untold {
+		s.host.Emit(e)
+	}
+	rm.untold = nil
+	return earlier(earlier(lapses, expires), s.tell(rm, v, now))
+}
+
+// Complete adds to a room what its view does not know of phones.
+func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	rm := s.served[id]
+	if rm == nil {
+		return
+	}
+	c.PhonesHere = len(rm.here)
+	c.Phones = max(c.Phones, c.PhonesHere) // somebody may have come through a member that has left
+	if !c.Admin || host.PhoneOf(ctx) != nil {
+		return
+	}
+	c.Newcomers, c.Refused = slices.Clip(c.Newcomers), slices.Clip(c.Refused) // the view has them, too
+	for _, x := range rm.newcomers {
+		if x.RefusedBy == "" {
+			c.Newcomers = append(c.Newcomers, x.Newcomer)
+		} else {
+			c.Refused = append(c.Refused, x.Newcomer)
+		}
+	}
+}

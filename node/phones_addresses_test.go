@@ -1,0 +1,163 @@
+package node
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base32"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/phones"
+)
+
+func TestAnAddressAndItsPeopleOutlastAStart(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	address := a.openPhones()
+	sum := sha256.Sum256(a.PageKey().PublicKey().Bytes())
+	key := strings.ToLower(base32.StdEncoding.EncodeToString(sum[:10]))
+	if !regexp.MustCompile(`^http://127\.0\.0\.1:[23]\d{4}/#`+key+`[a-z2-7]{16}$`).MatchString(address.URL) || address.Expires.IsZero() {
+		t.Errorf("the address is %+v", address)
+	}
+	a.visit(passOf(address, 1, "Kim"))
+	a.visit(passOf(address, 2, "Lea"))
+	a.stop()
+	a = a.again()
+	again := a.openPhones()
+	if again.URL != address.URL || len(again.People) != 2 || again.People[0].Name != "Kim" || again.People[1].Online || !listens(again) {
+		t.Errorf("after a start it is %+v", again)
+	}
+}
+
+func TestTheNodeListensOnlyWhileAnAddressIsValid(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	address := a.openPhones()
+	page := must(net.Dial("tcp", portOf(address)))(t)
+	defer page.Close()
+	accepted := must(a.PageListener().Accept())(t)
+	kim := a.visit(passOf(address, 1, "Kim"))
+	noError(t, a.RevokePhones(t.Context(), address.ID))
+	kim.ends(chat.CodeExpired)
+	if listens(address) || a.opens(address) {
+		t.Error("a revoked address is still open")
+	}
+	_, _ = accepted.Write([]byte("over"))
+	noError(t, page.SetDeadline(time.Now().Add(patience)))
+	must(io.ReadAll(page))(t) // the node closes it
+	wantCode(t, a.RevokePhones(t.Context(), address.ID), chat.CodeNotFound)
+
+	brief := must(a.OpenPhones(t.Context(), chat.PhoneOptions{Room: lobby, Expires: time.Millisecond}))(t)
+	a.until("the address has expired", func() bool { return !listens(brief) })
+	if portOf(brief) != portOf(address) || a.opens(brief) || len(must(a.PhoneAddresses(t.Context()))(t)) > 0 {
+		t.Errorf("%+v has not expired, or has another port", brief)
+	}
+	address = a.openPhones()
+	noError(t, a.LeaveRoom(t.Context(), lobby))
+	a.until("the address has ended with the room", func() bool { return !listens(address) })
+	if kept := must(a.host.Store.Settings(t.Context(), "phones/"))(t); len(kept) != 1 {
+		t.Errorf("more than the port is kept: %q", kept)
+	}
+	noError(t, a.PageListener().Close())
+	if _, err := a.PageListener().Accept(); err == nil {
+		t.Error("a closed listener accepts")
+	}
+}
+
+func TestATakenPortIsGivenUpOnlyWhileNoAddressNamesIt(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	address := a.openPhones()
+	a.stop()
+	other := must(net.Listen("tcp", portOf(address)))(t)
+	defer other.Close()
+	a = a.again()
+	_, err := a.OpenPhones(t.Context(), chat.PhoneOptions{Room: lobby})
+	wantCode(t, err, chat.CodeUnreachable)
+	noError(t, a.RevokePhones(t.Context(), address.ID))
+	if next := a.openPhones(); portOf(next) == portOf(address) || !listens(next) {
+		t.Errorf("the next address is %s", next.URL)
+	}
+}
+
+func TestWhatCannotBeOpenedIsRefused(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	notes := must(a.OpenDirect(t.Context(), "", "", ""))(t)
+	for o, code := range map[chat.PhoneOptions]chat.Code{
+		{}: chat.CodeInvalid, {Room: lobby, Mine: true}: chat.CodeInvalid, {Room: lobby, Local: true}: chat.CodeInvalid,
+		{Room: "other"}: chat.CodeNotFound, {Room: notes.ID}: chat.CodeForbidden,
+	} {
+		wantCode(t, second(a.OpenPhones(t.Context(), o)), code)
+	}
+	wantCode(t, second(a.PhoneAddresses(a.allPhones())), chat.CodeForbidden)
+	for range phones.MaxAddresses {
+		must(a.OpenPhones(t.Context(), chat.PhoneOptions{Room: lobby, Expires: time.Hour}))(t)
+	}
+	wantCode(t, second(a.OpenPhones(t.Context(), chat.PhoneOptions{Mine: true})), chat.CodeBusy)
+	for _, web := range []WebConfig{{Listen: "8080"}, {Listen: ":70000"}, {URL: "chat.example.org"}} {
+		cfg := loopback(t, "Bea")
+		cfg.Web = web
+		wantCode(t, second(Open(cfg)), chat.CodeInvalid)
+	}
+}
+
+func TestALocalAddressLetsOneBrowserInForEachCall(t *testing.T) {
+	a := start(t, loopback(t, "n1"))
+	open := func() chat.PhoneAddress {
+		return must(a.OpenPhones(t.Context(), chat.PhoneOptions{Mine: true, Local: true}))(t)
+	}
+	address := open()
+	local := func(who int, name string) chat.Pass {
+		p := passOf(address, who, name)
+		p.Local = true
+		return p
+	}
+	if ip := a.PageListener().Addr().(*net.TCPAddr).IP; !ip.IsLoopback() || len(secretOf(address)) != 26 || !address.Expires.IsZero() || a.opens(address) {
+		t.Errorf("%+v is served on %s", address, ip)
+	}
+	a.refuses(passOf(address, 1, "Ana"), chat.CodeExpired)
+	a.refuses(local(1, ""), chat.CodeInvalid)
+	if in := a.visit(local(1, "Ana")); in.Guest != nil || !in.Mine || in.Name != "Ana" || must(a.View(t.Context()))(t).Username != "Ana" {
+		t.Errorf("the visit is %+v", in.Visit)
+	}
+	a.refuses(local(2, ""), chat.CodeExpired)
+	if open().URL != address.URL {
+		t.Error("the address is another one")
+	}
+	a.visit(local(1, "Eve"))
+	a.refuses(local(2, ""), chat.CodeExpired)
+	a.stop()
+	a = a.again()
+	if in := a.visit(local(1, "")); in.Name != "Ana" {
+		t.Errorf("the person is %q", in.Name)
+	}
+}
+
+func TestOnlyPackagesOfTheProgramAreOffered(t *testing.T) {
+	a, folder := start(t, loopback(t, "n1")), t.TempDir()
+	offered := []string{"Tertulia-0.3.0-windows-amd64-setup.exe", "tertulia-0.3.0-linux-amd64.tar.gz", "tertulia_0.3.0_amd64.deb"}
+	for _, name := range append([]string{"taxes.exe", "tertulia-export.zip", "tertulia.key"}, offered...) {
+		noError(t, os.WriteFile(filepath.Join(folder, name), []byte("x"), 0o600))
+	}
+	noError(t, os.Mkdir(filepath.Join(folder, "tertulia.dmg"), 0o700))
+	_ = os.Symlink("taxes.exe", filepath.Join(folder, "tertulia.exe")) // where the system has links
+	if names := must(a.OfferInstallers(t.Context(), folder))(t); !slices.Equal(names, offered) {
+		t.Errorf("it offers %q", names)
+	}
+	wantCode(t, second(a.OfferInstallers(t.Context(), t.TempDir())), chat.CodeNotFound)
+	wantCode(t, second(a.OfferInstallers(t.Context(), filepath.Join(folder, "none"))), chat.CodeInvalid)
+	wantCode(t, second(a.OfferInstallers(chat.WithGuest(context.Background(), &chat.Guest{Grant: chat.Grant{Owner: true}}), "")), chat.CodeForbidden)
+	a.stop()
+	a = a.again()
+	if got := a.Installers(); len(got) != 3 || got[2] != (chat.Installer{Name: offered[2], Path: filepath.Join(folder, offered[2]), Size: 1}) {
+		t.Errorf("after a start it offers %+v", got)
+	}
+	if must(a.OfferInstallers(t.Context(), ""))(t); len(a.Installers()) > 0 {
+		t.Error("the offer does not end")
+	}
+}

@@ -1,0 +1,156 @@
+package ordering
+
+import (
+	"crypto/ed25519"
+	"unicode/utf8"
+)
+
+// What members say of people on phones (docs/protocol.md#phones). Neither the graph nor the order looks at it.
+
+// Dismiss is the deed of a Dismissal. DecodeDecision refuses it, as earlier versions do.
+const Dismiss = 9
+
+// Dismissal is the body of a LineDecision that removes a person on a phone.
+type Dismissal struct {
+	By     string // name of the person who decides
+	Person PersonKey
+	Name   string
+}
+
+// Encode returns the encoding.
+func (d Dismissal) Encode() []byte {
+	e := body()
+	e.U8(Dismiss)
+	e.Str(d.By)
+	e.Raw(d.Person[:])
+	e.Str(d.Name)
+	return e.B
+}
+
+// Dismissal returns what an entry says, if it is one. It ignores fields that a later version has added.
+func (e *Entry) Dismissal() (d Dismissal, ok bool) {
+	if e.Kind != LineDecision || len(e.Body) > maxDecision {
+		return d, false
+	}
+	r := openBody(e.Body)
+	r.Check(r.U8() == Dismiss)
+	d.By, d.Person, d.Name = r.Name(), PersonKey(r.Hash()), r.Name()
+	return d, r.Err == nil
+}
+
+// Limits of a Notice.
+const (
+	MaxNotice    = 256 << 10 // bytes of its Data
+	MaxPageURL   = 256       // bytes
+	MaxAddresses = 64
+	MaxAskers    = 512
+	MaxAnswers   = 1024
+)
+
+// Notice has all that a device says of phones in a room. It is not an entry: it replaces the one before, and any
+// member can pass it on. One of version 0 asks the receiver for all that it has.
+type Notice struct {
+	Device  DeviceKey
+	Version uint64
+	Data    []byte // an encoded Serving
+	Sig     [ed25519.SignatureSize]byte
+}
+
+func (*Notice) message() {}
+
+// SignNotice returns a signed notice.
+func SignNotice(key ed25519.PrivateKey, room RoomID, version uint64, data []byte) *Notice {
+	n := &Notice{Device: DeviceKey(key.Public().(ed25519.PublicKey)), Version: version, Data: data}
+	copy(n.Sig[:], ed25519.Sign(key, n.signed(room)))
+	return n
+}
+
+// Verify reports whether the device has signed the notice for the room.
+func (n *Notice) Verify(room RoomID) bool {
+	return ed25519.Verify(n.Device[:], n.signed(room), n.Sig[:])
+}
+
+func (n *Notice) signed(room RoomID) []byte {
+	e := Encoder{B: []byte("tertulia notice v1\x00")}
+	e.Raw(room[:])
+	e.U64(n.Version)
+	e.Raw(n.Data)
+	return e.B
+}
+
+// Serving is what a Notice says.
+type Serving struct {
+	Page      Page
+	Addresses []Address // none: the device does not serve the room
+	Askers    []Asker
+	Answers   []Answer
+}
+
+// Page says where a device serves its page.
+type Page struct {
+	Key  [10]byte // the beginning of the SHA-256 of its X25519 key
+	Port uint16
+	TLS  bool
+	URL  string // if it is not "", it takes the place of the device's IP address, Port and TLS
+}
+
+// Address opens a room to those who know its secret.
+type Address struct {
+	Hash      Hash   // of the room and the secret
+	ExpiresMS uint64 // Unix time; 0: never
+}
+
+// Asker is a person on a phone who waits for an administrator.
+type Asker struct {
+	Person PersonKey
+	Name   string
+}
+
+// Answer is what an administrator has said to an Asker.
+type Answer struct {
+	Person   PersonKey
+	Accepted bool
+}
+
+// Encode returns the encoding.
+func (s *Serving) Encode() []byte {
+	var e Encoder
+	e.Raw(s.Page.Key[:])
+	e.U16(s.Page.Port)
+	e.Flag(s.Page.TLS)
+	e.Str(s.Page.URL)
+	e.U32(uint32(len(s.Addresses)))
+	for _, a := range s.Addresses {
+		e.Raw(a.Hash[:])
+		e.U64(a.ExpiresMS)
+	}
+	e.U32(uint32(len(s.Askers)))
+	for _, a := range s.Askers {
+		e.Raw(a.Person[:])
+		e.Str(a.Name)
+	}
+	e.U32(uint32(len(s.Answers)))
+	for _, a := range s.Answers {
+		e.Raw(a.Person[:])
+		e.Flag(a.Accepted)
+	}
+	return e.B
+}
+
+// DecodeServing reads what Encode returns. It ignores fields that a later version has added.
+func DecodeServing(b []byte) (s Serving, err error) {
+	d := Decoder{B: b}
+	d.Fill(s.Page.Key[:])
+	s.Page.Port, s.Page.TLS, s.Page.URL = d.U16(), d.Flag(), d.Str(MaxPageURL)
+	d.Check(utf8.ValidString(s.Page.URL))
+	for range d.Items(MaxAddresses, HashSize+8) {
+		s.Addresses = append(s.Addresses, Address{d.Hash(), d.U64()})
+	}
+	for range d.Items(MaxAskers, PersonSize+4) {
+		s.Askers = append(s.Askers, Asker{PersonKey(d.Hash()), d.Name()})
+	}
+	for range d.Items(MaxAnswers, PersonSize+1) {
+		s.Answers = append(s.Answers, Answer{PersonKey(d.Hash()), d.Flag()})
+	}
+	return s, d.Err
+}
