@@ -106,7 +106,7 @@ var closed = []struct {
 	{"internal/transcript", []string{"chat", "chat/folder", "chat/jsonline", "internal/zone"}, nil},
 	{"chat/folder", []string{"chat", "internal/received"}, nil},
 	{"internal/markup", []string{"chat", "chat/emoji", "chat/weblink"}, []string{"github.com/clipperhouse/uax29/"}},
-	{"ui/internal/kit", []string{"assets", "chat/emoji", "chat/picture", "internal/fold", "internal/locale/...", "internal/markup", "internal/zone", "ui/internal/typeset"}, []string{"fyne.io/", "rsc.io/qr"}},
+	{"ui/internal/kit", []string{"assets", "chat/emoji", "chat/picture", "internal/face", "internal/fold", "internal/locale/...", "internal/markup", "internal/zone", "ui/internal/typeset"}, []string{"fyne.io/", "rsc.io/qr"}},
 	{"ordering", nil, nil},
 	{"ordering/control", []string{"ordering/..."}, []string{"go.etcd.io/raft"}},
 	{"ordering/room", []string{"ordering/...", "election"}, nil},

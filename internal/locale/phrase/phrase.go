@@ -724,7 +724,7 @@ const (
 	InstallersEnd     = "Stop offering"
 	InstallersAbout   = "Choose a folder with installers of Tertulia. Laptops can then get them here, without internet."
 	InstallersAt      = "Laptops get the installers in {{.Folder}} at this address, which needs no code: {{.Address}}"
-	InstallersNone    = "This folder has no installers."
+	InstallersNone    = "This folder has no installers yet. Put the downloaded files there, with their names unchanged."
 
 	MyPhone         = "Phone"
 	MyPhoneUse      = "Use on my phone"

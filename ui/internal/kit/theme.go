@@ -1,13 +1,13 @@
 package kit
 
 import (
-	"hash/fnv"
 	"image/color"
 	"maps"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
 
+	"tertulia/internal/face"
 	"tertulia/internal/locale"
 )
 
@@ -141,7 +141,7 @@ func palettes(shades map[fyne.ThemeColorName]shade) (light, dark palette) {
 }
 
 // AvatarColors tell authors apart; white text is readable on all of them.
-var AvatarColors = [...]color.NRGBA{
+var AvatarColors = [face.Colors]color.NRGBA{
 	rgb(0xb85036), rgb(0x2f7d6b), rgb(0x3b74b8), rgb(0x8a5bb5),
 	rgb(0x9a6510), rgb(0xb4517f), rgb(0x5d7a2e), rgb(0x4f6a86),
 }
@@ -150,11 +150,7 @@ var AvatarColors = [...]color.NRGBA{
 var OnAvatar = rgb(0xffffff)
 
 // AvatarColor is the same for a person everywhere and always.
-func AvatarColor(id string) color.NRGBA {
-	h := fnv.New32a()
-	_, _ = h.Write([]byte(id)) // never fails
-	return AvatarColors[h.Sum32()%uint32(len(AvatarColors))]
-}
+func AvatarColor(id string) color.NRGBA { return AvatarColors[face.Color(id)] }
 
 // accents tint what can be pressed, and the own messages, in light and dark.
 // The palettes have those of teal.

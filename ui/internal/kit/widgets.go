@@ -5,8 +5,6 @@ package kit
 import (
 	"image"
 	"image/color"
-	"strings"
-	"unicode"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -17,6 +15,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/assets"
+	"tertulia/internal/face"
 	"tertulia/internal/markup"
 )
 
@@ -433,14 +432,7 @@ func Mono(text string) *widget.RichText {
 }
 
 // Initials is the first letter of name, for an avatar.
-func Initials(name string) string {
-	for _, r := range name {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
-			return strings.ToUpper(string(r))
-		}
-	}
-	return "•"
-}
+func Initials(name string) string { return face.Letter(name) }
 
 // Layout implements fyne.Layout.
 func (Centered) Layout(objects []fyne.CanvasObject, size fyne.Size) {
