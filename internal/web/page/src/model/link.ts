@@ -17,6 +17,8 @@ const silentMs = 3300;
 const headStartMs = 400;
 /** Servers are asked to let the person in this far apart, because each entry may add a line to the room. */
 const enterGapMs = 700;
+/** For this long, an open conversation says no more than that it is connecting. */
+const quietMs = 3000;
 const maxRetryMs = 4000;
 const maxOthers = 8;
 
@@ -86,6 +88,7 @@ function connect(pauseMs = 0) {
 
 async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) {
   if (pauseMs) await sleep(pauseMs);
+  const since = Date.now();
   for (let failures = 0; !signal.aborted; failures++) {
     const channel = new Channel(server, signal, () => (others().length > 0 ? silentMs : patientMs));
     const began = Date.now();
@@ -102,7 +105,7 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
       if (line?.channel === channel) connect(Date.now() - began < nodeBeatMs ? nodeBeatMs / 2 : 0);
     }
     if (signal.aborted) return;
-    if (server === own && (failures > 1 || state.stage !== "in")) update({ notice });
+    if (server === own && (Date.now() - since > quietMs || state.stage !== "in")) update({ notice });
     await sleep(Math.min(250 * 2 ** failures, maxRetryMs) * (0.75 + Math.random() / 2));
   }
 }

@@ -3,7 +3,7 @@
 import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { ask, line, temporary } from "../net/calls";
 import { sleep } from "../net/channel";
-import { upload } from "../net/transfer";
+import { pictureTypes, upload } from "../net/transfer";
 import type { Draft, Refusal, Row } from "../protocol";
 import { t } from "../words";
 import { deleteBlob, getBlob, putBlob } from "./blobs";
@@ -23,7 +23,7 @@ export const idPrefix = "page-";
 interface Stored {
   draft: Draft;
   quote?: Row["quote"];
-  file?: { name: string; size: number };
+  file?: { name: string; size: number; picture: boolean };
   /** When a node first took it, and the key of the last node that did. */
   taken?: number;
   by?: string;
@@ -67,7 +67,12 @@ export async function post(what: Omit<Draft, "clientId" | "written">, quote?: Ro
   }
   lastWritten = Math.max(Date.now(), lastWritten + 1);
   const draft = { ...what, clientId: idPrefix + bytesToHex(randomBytes(16)), written: lastWritten };
-  const item: Item = { draft, quote, blob: file, file: file && { name: file.name, size: file.size } };
+  const item: Item = {
+    draft,
+    quote,
+    blob: file,
+    file: file && { name: file.name, size: file.size, picture: pictureTypes.test(file.type) },
+  };
   if (file) await putBlob(draft.clientId, file);
   store(item);
   items.push(item);

@@ -8,7 +8,7 @@ const maxTransfers = 2;
 const uploadStepBytes = 4 * maxPiece;
 /** Pieces are joined to a blob of this many, which the browser may move out of memory. */
 const piecesInBlob = 64;
-const pictureTypes = /^image\/(jpeg|png|gif|webp)$/;
+export const pictureTypes = /^image\/(jpeg|png|gif|webp)$/;
 
 /** A browser never runs or shows a blob of this type as a document. */
 export const inert = "application/octet-stream";

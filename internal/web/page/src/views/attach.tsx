@@ -1,11 +1,11 @@
 // Choosing photos and files, and the sheet that sends them.
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { setAbout, setText } from "../model/compose";
 import { post } from "../model/outbox";
 import { state, toast, touch } from "../model/state";
-import { inert } from "../net/transfer";
 import { sizeInWords, t } from "../words";
 import { answering, fits } from "./composer";
+import { useLocalPicture } from "./face";
 import { Icon, IconButton } from "./icons";
 import { toEnd } from "./list";
 import { Choice, closeSheet, openSheet, type Point, Sheet } from "./sheet";
@@ -93,13 +93,7 @@ function Attach({ room, chosen }: { room: string; chosen: File[] }) {
   );
 }
 
-/** The blob has no picture's type: an img element then draws a photo, and never an SVG. */
 function Preview({ file }: { file: File }) {
-  const [url, setUrl] = useState("");
-  useEffect(() => {
-    const url = file.type.startsWith("image/") ? URL.createObjectURL(file.slice(0, file.size, inert)) : "";
-    setUrl(url);
-    return () => URL.revokeObjectURL(url);
-  }, []);
-  return <span class="preview">{url ? <img src={url} alt="" onError={() => setUrl("")} /> : <Icon name="file" />}</span>;
+  const url = useLocalPicture(file);
+  return <span class="preview">{url ? <img src={url} alt="" /> : <Icon name="file" />}</span>;
 }

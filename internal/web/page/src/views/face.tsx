@@ -1,6 +1,7 @@
 // Faces, and pictures that load when they come near the screen.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type Picture, picture } from "../model/pictures";
+import { inert, pictureTypes } from "../net/transfer";
 import type { Face } from "../protocol";
 
 /** The url is "" for a picture that cannot be had. */
@@ -31,6 +32,17 @@ export function usePicture<T extends HTMLElement>(what?: Picture) {
     };
   }, [what?.id]);
   return { box, url };
+}
+
+/**
+ * Returns an address for a photo on this device, and keeps it for as long as the component lives.
+ * The blob has no picture's type: an img element then draws a photo, and never an SVG.
+ */
+export function useLocalPicture(file?: Blob): string {
+  const url = useRef("");
+  if (file && pictureTypes.test(file.type)) url.current ||= URL.createObjectURL(file.slice(0, file.size, inert));
+  useEffect(() => () => URL.revokeObjectURL(url.current), []);
+  return url.current;
 }
 
 export function Avatar({ face, room }: { face: Face; room?: string }) {

@@ -17,6 +17,8 @@ interface Props {
   room: string;
   id: string;
   file: NonNullable<Row["file"]>;
+  /** The address of a photo that was sent from this page. */
+  local?: string;
 }
 
 /** Saves a file. `toggle` starts and cancels; `share` is set in between. A download goes on when its row leaves the list. */
@@ -69,8 +71,9 @@ function Document(props: Props) {
   );
 }
 
-export const Upload = ({ item, file }: { item: Item; file: Props["file"] }) => (
-  <div class="file entry">
+export function Upload({ item, file, local }: { item: Item } & Pick<Props, "file" | "local">) {
+  const share = item.progress ?? 0;
+  const cancel = (
     <IconButton
       icon="close"
       class="primary"
@@ -79,14 +82,27 @@ export const Upload = ({ item, file }: { item: Item; file: Props["file"] }) => (
       disabled={!!item.taken}
       onClick={() => drop(item)}
     />
-    <Lines file={file} share={item.progress ?? 0} />
-  </div>
-);
+  );
+  return file.picture ? (
+    <div class="thumbnail">
+      {local && <img src={local} alt={file.name} />}
+      {cancel}
+      <progress value={share} aria-label={file.name} />
+    </div>
+  ) : (
+    <div class="file entry">
+      {cancel}
+      <Lines file={file} share={share} />
+    </div>
+  );
+}
 
 /** The box has its height before the picture comes. */
 function Thumbnail(props: Props) {
   const { room, id, file } = props;
-  const { box, url } = usePicture<HTMLButtonElement>(file.here ? { as: "thumbnail", room, id } : undefined);
+  const { box, url = props.local || undefined } = usePicture<HTMLButtonElement>(
+    file.here && !props.local ? { as: "thumbnail", room, id } : undefined,
+  );
   const show = () => openSheet(<Viewer {...props} small={url} />);
   return (
     <button

@@ -29,7 +29,7 @@ function rowOf({ draft, quote, file }: Item, first: boolean, last: boolean): Row
     text: draft.text,
     body: draft.text ? draft.text.split("\n").map((text) => ({ spans: [{ text }] })) : undefined,
     clock: new Date(draft.written).toLocaleTimeString(lang, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" }),
-    file: file && { name: file.name, status: sizeInWords(file.size) },
+    file: file && { name: file.name, status: sizeInWords(file.size), picture: file.picture },
     quote,
     first,
     last,
@@ -80,6 +80,7 @@ export function List({ room }: { room: string }) {
     else toEnd();
     onScroll();
   };
+  const unread = head.unread && `${head.mentioned ? "@ " : ""}${head.unread}`;
   const waiting = unsent();
   const afterMine = rows[rows.length - 1]?.mine;
   const drafts = waiting.map((item, i) => ({ item, row: rowOf(item, i === 0 && !afterMine, i === waiting.length - 1) }));
@@ -104,10 +105,8 @@ export function List({ room }: { room: string }) {
       </div>
       {state.online && all.length === 0 && <p class="pill">{t("NoMessages")}</p>}
       {!following && (
-        <IconButton icon="down" class="down" label={t("NewMessages")} aria-describedby="unread" onClick={down}>
-          <span id="unread" class="badge">
-            {head.unread && `${head.mentioned ? "@ " : ""}${head.unread}`}
-          </span>
+        <IconButton icon="down" class="down" label={unread ? `${t("NewMessages")}: ${unread}` : t("NewMessages")} onClick={down}>
+          <span class="badge">{unread}</span>
         </IconButton>
       )}
     </div>

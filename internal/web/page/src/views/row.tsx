@@ -6,7 +6,7 @@ import { act, go } from "../model/view";
 import type { Row } from "../protocol";
 import { t } from "../words";
 import { MessageMenu, react, reply } from "./actions";
-import { Avatar } from "./face";
+import { Avatar, useLocalPicture } from "./face";
 import { FileView, Upload } from "./file";
 import { gestures } from "./gestures";
 import { Icon, IconButton } from "./icons";
@@ -39,6 +39,7 @@ export class RowView extends Component<Props> {
 function Message({ room, row: given, item }: Props) {
   const [whole, setWhole] = useState<{ of?: string; row?: Row }>();
   const [revealed, setRevealed] = useState(false);
+  const local = useLocalPicture(item?.blob);
   const full = whole?.of === given.text ? whole?.row : undefined;
   const row = full ? { ...given, text: full.text, body: full.body, more: undefined } : given;
   const showAll = async () => setWhole({ of: given.text, row: (await act({ call: "whole", key: row.key }))?.row });
@@ -70,7 +71,11 @@ function Message({ room, row: given, item }: Props) {
         )}
         {row.file &&
           !note &&
-          (item ? <Upload item={item} file={row.file} /> : <FileView room={room} id={row.key} file={row.file} />)}
+          (item ? (
+            <Upload item={item} file={row.file} local={local} />
+          ) : (
+            <FileView room={room} id={row.key} file={row.file} local={local} />
+          ))}
         <Body body={body} end={inline && <Meta row={row} />} />
         {(note ? row.blocked : row.more) && (
           <button type="button" class="link" tabIndex={-1} onClick={note ? () => setRevealed(true) : showAll}>

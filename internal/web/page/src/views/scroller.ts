@@ -27,7 +27,8 @@ export class Scroller {
   /** Puts back what was in view. If the box has changed its height, the lower edge stays. */
   restore(): void {
     const kept = this.anchors.filter(([row]) => row.isConnected);
-    const [row, was = 0] = kept.find(([, top]) => top >= this.top) ?? kept[0] ?? [];
+    // The topmost message is a poor anchor: it loses its name when older ones come.
+    const [row, was = 0] = kept[1] ?? kept[0] ?? [];
     if (this.following && this.hasEnd()) this.moveTo(this.box.scrollHeight);
     else {
       const shift = (row ? row.offsetTop - was : 0) + this.height - this.box.clientHeight;
