@@ -94,8 +94,6 @@ func offerInstallers(ctx context.Context, env command.Env, c *client.Client, fol
 	switch {
 	case err != nil:
 		return err
-	case folder != "" && len(names) == 0:
-		return chat.Errorf(chat.CodeNotFound, "There is no installer in %s.", folder).WithHint("An installer is a package of a release, under its own name, as tertulia_1.0.0_amd64.deb.")
 	case json:
 		return jsonline.Write(env.Out, map[string]any{"installers": folder, "files": command.OrEmpty(names)})
 	case folder == "":

@@ -94,10 +94,9 @@ func TestPhonesAsksTheNodeForWhatItsFlagsSay(t *testing.T) {
 
 func TestPhonesSaysWhyThereIsNoAddress(t *testing.T) {
 	n, _ := withPhones(t, chat.PhoneAddress{})
-	n.Installers = nil
 	for args, want := range map[string]string{
 		"lobby --mine": "not only lobby", "--mine --room lobby": "not only lobby", "nowhere": "nowhere",
-		"lobby": "no network", "--json": "no network", "lobby --installers .": "There is no installer in ", "--installers \xff": "not UTF-8",
+		"lobby": "no network", "--json": "no network", "--installers \xff": "not UTF-8",
 	} {
 		if status, out, told := commands.Ask(t, n, strings.Fields("phones "+args)...); status == command.ExitDone || out != "" || !strings.Contains(told, want) {
 			t.Errorf("%q exits %d, prints %q and tells %q", args, status, out, told)
