@@ -107,7 +107,10 @@ func (l Language) FileSize(bytes int64) string {
 }
 
 // Clock writes the hour and the minute of t.
-func Clock(t time.Time) string { return t.Format("15:04") }
+func Clock(t time.Time) string {
+	hour, minute, _ := t.Clock()
+	return string([]byte{'0' + byte(hour/10), '0' + byte(hour%10), ':', '0' + byte(minute/10), '0' + byte(minute%10)})
+}
 
 // Day names the day of t as seen from now.
 func (l Language) Day(t, now time.Time) string {
@@ -153,6 +156,12 @@ func (l Language) Moment(t, now time.Time) string {
 		return string([]rune(l.Tr(t.Weekday().String()))[:3])
 	}
 	return t.Format("02/01/06")
+}
+
+// SameDay reports whether two times are of the same local calendar day.
+func SameDay(a, b time.Time) bool {
+	a, b = zone.Local(a), zone.Local(b)
+	return a.YearDay() == b.YearDay() && a.Year() == b.Year()
 }
 
 // DayOf is the local calendar day of t, as a key that sorts.

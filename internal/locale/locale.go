@@ -4,7 +4,9 @@
 package locale
 
 import (
+	"cmp"
 	"embed"
+	"fmt"
 	"io/fs"
 	"strings"
 	"sync"
@@ -50,22 +52,36 @@ func (l Language) Catalog() []byte {
 	return data
 }
 
-// localizers are read only. Each is made when its language is first used.
-var localizers = map[Language]func() *i18n.Localizer{
-	English:    sync.OnceValue(English.load),
-	Portuguese: sync.OnceValue(Portuguese.load),
+// catalog has the texts of a language. It is read only.
+type catalog struct {
+	texts   map[string]string // without plural forms. A session fills in hundreds for each change, and templates are slow.
+	plurals *i18n.Localizer
 }
 
-func (l Language) load() *i18n.Localizer {
+// Each catalog is read when its language is first used.
+var english, portuguese = sync.OnceValue(English.load), sync.OnceValue(Portuguese.load)
+
+func (l Language) catalog() *catalog {
+	if l == Portuguese {
+		return portuguese()
+	}
+	return english()
+}
+
+func (l Language) load() *catalog {
 	bundle := i18n.NewBundle(language.Make(string(l)))
-	bundle.MustParseMessageFileBytes(l.Catalog(), string(l)+".json")
-	parts, _ := fs.Glob(translations, "translations/*."+string(l)+".json") // the pattern is valid
-	for _, name := range parts {
-		if _, err := bundle.LoadMessageFileFS(translations, name); err != nil {
+	c := &catalog{texts: make(map[string]string), plurals: i18n.NewLocalizer(bundle, string(l))}
+	names, _ := fs.Glob(translations, "translations/*"+string(l)+".json") // the pattern is valid
+	for _, name := range names {
+		file, err := bundle.LoadMessageFileFS(translations, name)
+		if err != nil {
 			panic(err) // the file is part of the program
 		}
+		for _, m := range file.Messages {
+			c.texts[m.ID] = m.Other
+		}
 	}
-	return i18n.NewLocalizer(bundle, string(l))
+	return c
 }
 
 // Args fill the blanks of a text, by name.
@@ -74,28 +90,30 @@ type Args map[string]any
 // Tr returns a text of package phrase in the language, with its blanks filled.
 // A text that the language lacks stays English.
 func (l Language) Tr(text string, blanks ...Args) string {
-	c := &i18n.LocalizeConfig{DefaultMessage: &i18n.Message{ID: text, Other: text}}
-	if len(blanks) > 0 {
-		c.TemplateData = blanks[0]
+	text = cmp.Or(l.catalog().texts[text], text)
+	if len(blanks) == 0 {
+		return text
 	}
-	return l.localize(c, text)
+	var filled strings.Builder
+	filled.Grow(2 * len(text))
+	for text != "" {
+		before, rest, blank := strings.Cut(text, "{{.")
+		name, rest, _ := strings.Cut(rest, "}}")
+		filled.WriteString(before)
+		if value, ok := blanks[0][name].(string); ok {
+			filled.WriteString(value)
+		} else if blank {
+			filled.WriteString(fmt.Sprint(blanks[0][name]))
+		}
+		text = rest
+	}
+	return filled.String()
 }
 
 // Plural returns the form of a text that fits the number n.
 func (l Language) Plural(key string, n int, blanks Args) string {
-	return l.localize(&i18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateData: blanks}, key)
-}
-
-func (l Language) localize(c *i18n.LocalizeConfig, fallback string) string {
-	localizer, known := localizers[l]
-	if !known {
-		localizer = localizers[English]
-	}
-	text, err := localizer().Localize(c)
-	if err != nil && text == "" {
-		return fallback
-	}
-	return text
+	text, _ := l.catalog().plurals.Localize(&i18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateData: blanks}) // a test finds a missing form
+	return cmp.Or(text, key)
 }
 
 // OrderName names an order of a room.

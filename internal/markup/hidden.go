@@ -19,6 +19,9 @@ const maxMarks = 4
 // visible, so that no text can pass for what it is not. Line breaks stay, and
 // tabs become spaces.
 func Visible(s string) string {
+	if isPlain(s) {
+		return s
+	}
 	odd := func(r rune) bool { return r != '\n' && (IsHidden(r) || emoji.IsMark(r)) }
 	s = strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\t", "    ")
 	if strings.IndexFunc(s, odd) < 0 {
@@ -40,6 +43,16 @@ func Visible(s string) string {
 		}
 	}
 	return b.String()
+}
+
+// isPlain reports whether s has only printable ASCII, as most names do.
+func isPlain(s string) bool {
+	for i := range len(s) {
+		if s[i] < ' ' || s[i] > '~' {
+			return false
+		}
+	}
+	return true
 }
 
 // VisibleLine is visible for names and previews: one line, whatever is in s.

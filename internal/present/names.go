@@ -48,9 +48,13 @@ func (b NameBook) With(members []chat.Member) NameBook {
 // Of returns the messages with their authors' current names. System lines keep their names, and so do the messages
 // of somebody who took the name of another person.
 func (b NameBook) Of(messages []chat.Message) []chat.Message {
-	out := slices.Clone(messages)
-	for i := range out {
-		if now := b[out[i].SenderID]; now.Name != "" && out[i].Namesake == "" && out[i].Kind.Said() {
+	out, copied := messages, false
+	for i := range messages {
+		m := &messages[i]
+		if now := b[m.SenderID]; now.Name != "" && m.Namesake == "" && m.Kind.Said() && (m.Sender != now.Name || m.Tag != now.Tag) {
+			if !copied {
+				out, copied = slices.Clone(messages), true
+			}
 			out[i].Sender, out[i].Tag = now.Name, now.Tag
 		}
 	}

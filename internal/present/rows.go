@@ -102,14 +102,14 @@ type Stretch struct {
 // Rows lays the messages out, with a row before the first of each day, before
 // what a merge added, and before the first that is unread.
 func (l Stretch) Rows() []Row {
-	rows := make([]Row, 0, len(l.Messages)+8)
+	rows := make([]Row, 0, len(l.Messages)+4)
 	merges := l.merges()
 	day := ""
 	for i := range l.Messages {
 		m := &l.Messages[i]
-		if d := locale.DayOf(m.Time); d != day {
-			day = d
-			rows = append(rows, Row{Key: "day/" + m.ID, Kind: RowDay, Text: l.lang.Day(zone.Local(m.Time), l.Now), Day: d})
+		if i == 0 || !locale.SameDay(l.Messages[i-1].Time, m.Time) {
+			day = locale.DayOf(m.Time)
+			rows = append(rows, Row{Key: "day/" + m.ID, Kind: RowDay, Text: l.lang.Day(zone.Local(m.Time), l.Now), Day: day})
 		}
 		for j := range merges[m.ID] {
 			merge := &merges[m.ID][j]
@@ -226,16 +226,17 @@ func QuoteOf(lang locale.Language, id string, m *chat.Message) Quote {
 
 // RowOf is the row of a message.
 func RowOf(lang locale.Language, m *chat.Message) Row {
+	written := zone.Local(m.Time)
 	r := Row{
 		Tag:      tagOf(lang, m),
 		Key:      m.ID,
 		Name:     markup.VisibleLine(m.Sender),
 		Who:      m.SenderID,
-		Clock:    locale.Clock(zone.Local(m.Time)),
+		Clock:    locale.Clock(written),
 		Mine:     Own(m),
 		Verified: m.Verified,
 		Doubted:  !m.Verified && (m.Tag != "" || m.Namesake != ""),
-		at:       zone.Local(m.Time).Truncate(time.Second),
+		at:       written.Truncate(time.Second),
 		Tail:     m.State != chat.Final,
 	}
 	if m.Unreadable {
@@ -359,7 +360,7 @@ func Spoken(m *chat.Message) bool {
 func sameRun(a, b *chat.Message) bool {
 	gap := b.Time.Sub(a.Time)
 	return Spoken(a) && Spoken(b) && a.SenderID == b.SenderID && a.Sender == b.Sender && a.Mine == b.Mine && a.Bot == b.Bot &&
-		locale.DayOf(a.Time) == locale.DayOf(b.Time) && gap < runGap && gap > -runGap
+		gap < runGap && gap > -runGap && locale.SameDay(a.Time, b.Time)
 }
 
 // Preview is the message as one line of the room list, after who wrote it.
