@@ -503,8 +503,10 @@ func (s *Session) serve(ctx context.Context, w want) error {
 		s.attend(ctx)
 	case wantRead:
 		s.moved.Store(false)
-		s.markRead(ctx)
-		return nil // the node says when that changes something
+		if !s.markRead(ctx) {
+			return nil
+		}
+		err = s.lookAt(ctx, slices.Values([]string{s.feed.room}))
 	}
 	s.hand(ctx)
 	return err
@@ -552,7 +554,7 @@ func (s *Session) hand(ctx context.Context) {
 	}
 	seen := Stretch{
 		lang:     s.language(),
-		Messages: slices.Concat(messages, s.onTheWay()), quotes: quotes, Unread: s.read.firstUnread(f.Messages), Room: room, Now: s.Now(),
+		Messages: append(slices.Clip(messages), s.onTheWay()...), quotes: quotes, Unread: s.read.firstUnread(f.Messages), Room: room, Now: s.Now(),
 		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username,
 	}
 	s.deliver(&Snapshot{

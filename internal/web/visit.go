@@ -19,7 +19,7 @@ import (
 
 // Limits of a page's session.
 const (
-	pageMessages = 50   // that it reads at once
+	pageMessages = 40   // that it reads at once
 	maxPosts     = 8    // from the session, that wait for the page
 	maxOwnUnread = 1000 // as the node counts them
 )
