@@ -17,12 +17,11 @@ onUpdate(() => {
   syncHistory();
 });
 
-// An icon on the home screen may have lost its code.
+// The manifest has no code. An icon on the home screen opens the last one that let the person in.
 const lastCode = common.get<string>("code");
 if (!location.hash && lastCode && matchMedia("(display-mode: standalone)").matches) history.replaceState(null, "", lastCode);
 const code = parseCode(location.hash);
 if (code) {
-  common.set("code", location.hash);
   start(code);
   void install();
 } else update({ stage: "ended", notice: location.hash ? t("PageDamaged") : t("PageScan") });

@@ -178,6 +178,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
   keepName();
   wanted = undefined;
   saved.set("entered", true);
+  common.set("code", location.hash);
   if (channel.server.origin !== last.origin) toast(t("PageThrough", { Name: host }));
   last = channel.server;
   setLine({ channel, entered });

@@ -11,8 +11,11 @@ let worker: ServiceWorkerRegistration | undefined;
 
 export async function install(): Promise<void> {
   if (!isSecureContext) return;
-  document.head.append(Object.assign(document.createElement("link"), { rel: "manifest", href: "manifest.json" }));
-  document.head.append(Object.assign(document.createElement("link"), { rel: "apple-touch-icon", href: "icon.png" }));
+  const add = (tag: string, attributes: object) => document.head.append(Object.assign(document.createElement(tag), attributes));
+  add("link", { rel: "apple-touch-icon", href: "icon.png" });
+  // On iOS an icon has storage of its own, so it needs the address with the code. A manifest would replace that.
+  if ("standalone" in navigator) add("meta", { name: "apple-mobile-web-app-capable", content: "yes" });
+  else add("link", { rel: "manifest", href: "manifest.json" });
   const rules = { createScriptURL: (_: string) => "worker.js" };
   const policy = typeof trustedTypes === "undefined" ? rules : trustedTypes.createPolicy("worker", rules);
   try {

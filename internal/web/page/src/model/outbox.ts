@@ -52,6 +52,14 @@ export function loadOutbox(): void {
   const known = new Set(items.map((item) => item.draft.clientId));
   items.push(...saved.all<Stored>("out/").filter((item) => item.draft && !known.has(item.draft.clientId)));
   items.sort((a, b) => a.draft.written - b.draft.written);
+  lastWritten = Math.max(lastWritten, ...items.map((item) => item.draft.written));
+  for (const item of items) {
+    if (item.file && !item.taken) void loadBlob(item).then(() => update());
+  }
+}
+
+async function loadBlob(item: Item) {
+  item.blob ??= await getBlob(item.draft.clientId);
 }
 
 addEventListener("storage", ({ key, newValue }) => {
@@ -145,7 +153,7 @@ async function sendAll(room: string) {
 async function sendFile(item: Item, name: string) {
   const gone = { code: "invalid", text: t("PageFileGone", { Name: name }) };
   item.uploading = new AbortController();
-  item.blob ??= await getBlob(item.draft.clientId);
+  await loadBlob(item);
   const progress = (share: number) => {
     item.progress = share;
     update();

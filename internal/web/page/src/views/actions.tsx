@@ -14,7 +14,8 @@ import { Choice, closeSheet, confirm, openSheet, type Point, Sheet } from "./she
 
 const usualEmoji = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
 /** What the picker has before a search. */
-const moreEmoji = "👎 😢 🔥 👀 👏 🙌 💪 🤝 👌 👋 😀 😊 😍 😎 🤔 😅 😭 😡 😴 🥳 🤯 🙈 ✅ ❌ ❓ ❗ 💯 💡 ⭐ ☕".split(" ");
+const moreEmoji =
+  "👎 😢 🔥 👀 👏 🙌 💪 🤝 👌 👋 😀 😊 😍 😎 🤔 😅 😭 😡 😴 🥳 🤯 🙈 ✅ ❌ ❓ ❗ 💯 💡 ⭐ ☕ 🎵 📷 🍕 🎂 🚀 💔".split(" ");
 
 const change = (room: string, row: Row, kind: Draft["kind"], text?: string) => post({ room, kind, replyTo: row.key, text });
 

@@ -1,7 +1,7 @@
 // The list of rows, as the node gives them, and below them what waits to be sent.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Item, idPrefix, unsent } from "../model/outbox";
-import { state } from "../model/state";
+import { state, touch } from "../model/state";
 import { tell } from "../net/calls";
 import type { Aim, Row } from "../protocol";
 import { lang, sizeInWords, t } from "../words";
@@ -18,6 +18,13 @@ let followed: Aim | undefined;
 export function toEnd(): void {
   if (state.head.newer) tell({ call: "newest" });
   else scroller?.follow({ kind: "end" });
+}
+
+/** Prepares for a message that is about to grow, and whose button goes. */
+export function unfold(key: string): void {
+  const row = scroller?.messages().find((row) => row.dataset.key === key);
+  row?.focus({ preventScroll: true });
+  if (row) scroller?.hold(row);
 }
 
 function rowOf({ draft, quote, file }: Item, first: boolean, last: boolean): Row {
@@ -78,6 +85,7 @@ export function List({ room }: { room: string }) {
     const marker = box.current?.querySelector(".unread")?.getBoundingClientRect();
     if (marker && marker.top > innerHeight && head.unread) tell({ call: "unread" });
     else toEnd();
+    if (!touch) box.current?.focus();
     onScroll();
   };
   const unread = head.unread && `${head.mentioned ? "@ " : ""}${head.unread}`;

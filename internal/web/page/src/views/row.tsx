@@ -10,6 +10,7 @@ import { Avatar, useLocalPicture } from "./face";
 import { FileView, Upload } from "./file";
 import { gestures } from "./gestures";
 import { Icon, IconButton } from "./icons";
+import { unfold } from "./list";
 import { below, openSheet, type Point } from "./sheet";
 import { Body } from "./text";
 
@@ -42,7 +43,15 @@ function Message({ room, row: given, item }: Props) {
   const local = useLocalPicture(item?.blob);
   const full = whole?.of === given.text ? whole?.row : undefined;
   const row = full ? { ...given, text: full.text, body: full.body, more: undefined } : given;
-  const showAll = async () => setWhole({ of: given.text, row: (await act({ call: "whole", key: row.key }))?.row });
+  const showAll = async () => {
+    const answer = await act({ call: "whole", key: row.key });
+    unfold(row.key);
+    setWhole({ of: given.text, row: answer?.row });
+  };
+  const reveal = () => {
+    unfold(row.key);
+    setRevealed(true);
+  };
   const menu = (at: Point) => openSheet(<MessageMenu room={room} row={row} item={item} at={at} />);
   const handlers = useMemo(() => gestures(menu, row.mayReply ? () => reply(row) : undefined), [given, full]);
   const note = revealed && row.blocked ? undefined : row.note;
@@ -78,7 +87,7 @@ function Message({ room, row: given, item }: Props) {
           ))}
         <Body body={body} end={inline && <Meta row={row} />} />
         {(note ? row.blocked : row.more) && (
-          <button type="button" class="link" tabIndex={-1} onClick={note ? () => setRevealed(true) : showAll}>
+          <button type="button" class="link" tabIndex={-1} onClick={note ? reveal : showAll}>
             {note ? t("Reveal") : row.more}
           </button>
         )}

@@ -10,6 +10,8 @@ export class Scroller {
   private height = 0;
   /** The messages in view, and where each was in the list. */
   private anchors: [HTMLElement, number][] = [];
+  /** The first message of the list is a poor anchor: it loses its name when older ones come. */
+  private oldest?: HTMLElement;
 
   /** `hasEnd` tells whether the rows reach to the newest message. */
   constructor(
@@ -27,8 +29,7 @@ export class Scroller {
   /** Puts back what was in view. If the box has changed its height, the lower edge stays. */
   restore(): void {
     const kept = this.anchors.filter(([row]) => row.isConnected);
-    // The topmost message is a poor anchor: it loses its name when older ones come.
-    const [row, was = 0] = kept[1] ?? kept[0] ?? [];
+    const [row, was = 0] = kept.find(([row]) => row !== this.oldest) ?? kept[0] ?? [];
     if (this.following && this.hasEnd()) this.moveTo(this.box.scrollHeight);
     else {
       const shift = (row ? row.offsetTop - was : 0) + this.height - this.box.clientHeight;
@@ -47,6 +48,12 @@ export class Scroller {
       this.moveTo(target.offsetTop - Math.max(8, (box.clientHeight - target.offsetHeight) / 2));
       target.animate({ backgroundColor: ["#3aa59766", "#3aa59766", "#3aa59700"] }, 2000);
     }
+  }
+
+  /** Keeps the top of a message in its place through the next change. */
+  hold(row: HTMLElement): void {
+    this.following = false;
+    this.anchors = [[row, row.offsetTop]];
   }
 
   /** Returns the messages in view, topmost first. */
@@ -71,7 +78,9 @@ export class Scroller {
     this.top = box.scrollTop;
     this.height = box.clientHeight;
     this.following = this.hasEnd() && box.scrollHeight - this.top - this.height < slack;
-    this.anchors = this.messages()
+    const all = this.messages();
+    this.oldest = all[0];
+    this.anchors = all
       .filter((row) => row.offsetTop + row.offsetHeight > this.top && row.offsetTop < this.top + this.height)
       .map((row) => [row, row.offsetTop]);
   }
