@@ -131,7 +131,7 @@ type Event struct {
 	View    []string // EventEpoch
 	// RemovedBy is the same as of a Newcomer: EventNewcomer.
 	RemovedBy string
-	PersonID  string // EventRequest: of the person whom Title names
+	PersonID  string // EventRequest, and EventNewcomer of a phone: of the person whom Title names
 }
 
 // StateRemoved is the State of an EventRoom when this device was removed from the room.

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -266,6 +267,7 @@ func TestARemovedPhoneIsOutAtEveryMember(t *testing.T) {
 	kim.ends(chat.CodeForbidden)
 	noError(t, b.RemoveMember(t.Context(), lobby, lea.Person.ID))
 	lea.ends(chat.CodeForbidden)
+	wantCode(t, second(b.Send(lea.ctx, chat.Draft{Room: lobby, Text: "still here"})), chat.CodeForbidden)
 	if people := b.openPhones().People; len(people) != 1 || other.Ended.Err() != nil || !slices.Equal(b.phonesAt(b), []string{other.Person.Called()}) {
 		t.Errorf("%+v are left", people)
 	}
@@ -300,6 +302,20 @@ func TestARemovalOutlastsTheRightOfItsAdministrator(t *testing.T) {
 	c := start(t, serving(t, "Cai"))
 	c.join(a.invite(chat.InviteOptions{}))
 	c.refuses(passOf(c.openPhones(), 1, "Kim"), chat.CodeForbidden)
+}
+
+func TestAHistoryWithPhonesIsExportedAndImported(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	a.visit(passOf(a.openPhones(), 1, "Kim")).say("hello")
+	noError(t, a.RemoveMember(t.Context(), lobby, "Kim"))
+	a.until("all is final", func() bool { return a.state(lobby).FinalIndex == 4 })
+	var file bytes.Buffer
+	noError(t, a.Export(t.Context(), lobby, false, func(object []byte) error { return second(fmt.Fprintf(&file, "%s\n", object)) }))
+	b := start(t, loopback(t, "Bea"))
+	room, added, err := b.Import(t.Context(), "", &file)
+	if err != nil || added != 4 || room.Last.Kind != chat.KindRemoved || room.Last.Change != (chat.Change{Who: "Kim", By: "Ana", Phone: true}) {
+		t.Errorf("%d lines, the last is %+v: %v", added, room.Last, err)
+	}
 }
 
 // claim hands another node a notice, as the network does.

@@ -1,12 +1,16 @@
 package node
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"image"
+	"image/jpeg"
 	"net"
 	"net/url"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -294,5 +298,25 @@ func BenchmarkThreeThousandPhonesJoin(b *testing.B) {
 		nodes := hosts(b, "Ana", "Bea")
 		nodes[0].crowd(3000)
 		nodes[1].untilPhones(3000)
+	}
+}
+
+func TestAPhoneSendsFilesAndSeesThePicturesOfItsRoomAlone(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	kim := a.visit(passOf(a.openPhones(), 1, "Kim"))
+	file := must(a.AddFile(kim.ctx, "notes.txt", strings.NewReader("notes"), chat.FileOptions{}))(t)
+	sent := must(a.Send(kim.ctx, chat.Draft{Room: lobby, File: file}))(t)
+	var got strings.Builder
+	if err := a.ReadFile(kim.ctx, lobby, sent.ID, &got); err != nil || got.String() != "notes" {
+		t.Errorf("the file reads %q, %v", got.String(), err)
+	}
+	var photo bytes.Buffer
+	noError(t, jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 64, 64)), nil))
+	noError(t, errors.Join(a.SetPortrait(t.Context(), "Ana", photo.Bytes()), a.SetPortrait(t.Context(), "Elsewhere", photo.Bytes())))
+	if own, seen := must(a.View(t.Context()))(t).Portraits, must(a.View(a.allPhones()))(t).Portraits; len(own) != 2 || len(seen) != 1 || seen[0].Mine {
+		t.Errorf("the host sees %+v, and phones %+v", own, seen)
+	}
+	if _, err := a.OpenDirect(t.Context(), lobby, "", kim.Person.ID); err == nil {
+		t.Error("a direct conversation with a phone begins")
 	}
 }

@@ -164,6 +164,12 @@ func (s *Store) Counts(ctx context.Context, room ordering.RoomID) (total, unread
 	return n[0], n[1], err
 }
 
+// Total is Counts without the cost of counting what is unread.
+func (s *Store) Total(ctx context.Context, room ordering.RoomID) (uint64, error) {
+	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], 0}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
+	return n[0], err
+}
+
 // Tentative returns how many lines of a room stand behind a final index, those that change others included.
 func (s *Store) Tentative(ctx context.Context, room ordering.RoomID, final uint64) (uint64, error) {
 	return query.First(ctx, s.stmts, "tentative lines", `SELECT count(*)`+fromShown+` AND place > ?2`, args{room[:], FinalPlace(final)}, query.Itself[uint64])

@@ -254,3 +254,27 @@ func TestAMemberThatRemovesItsOwnDeviceEndsOnlyTheInvitesThatThisKnows(t *testin
 		}
 	}
 }
+
+func TestAnEntryIsByAnAdministratorUntilTheRightEnds(t *testing.T) {
+	_, ana, bob, eva := trio(t)
+	write := func() ordering.Ref {
+		bob.act(ordering.KindNull, nil)
+		ana.hear(bob.log...)
+		id := ordering.EntryID{Origin: bob.origin, Seq: bob.g.Have()[bob.origin]}
+		hash, _ := bob.g.HashOf(id)
+		return ordering.Ref{EntryID: id, Hash: hash}
+	}
+	before := write()
+	ana.decide(ordering.Appoint, bob)
+	meet(ana, bob, eva)
+	during := write()
+	ana.decide(ordering.Withdraw, bob)
+	pretending := write()
+	meet(ana, bob)
+	after := write()
+	for _, r := range []ordering.Ref{before, during, pretending, after, {}} {
+		if got := ana.g.ByAdministrator(r); got != (r == during) {
+			t.Errorf("entry %d: %t", r.Seq, got)
+		}
+	}
+}

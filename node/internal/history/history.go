@@ -69,7 +69,7 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 	if err != nil {
 		return chat.Page{}, err
 	}
-	total, _, err := h.host.Store.Counts(ctx, r.ID)
+	total, err := h.host.Store.Total(ctx, r.ID)
 	if err != nil {
 		return chat.Page{}, err
 	}

@@ -6,6 +6,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
@@ -19,8 +20,13 @@ func (h *History) isMine(ctx context.Context, person ordering.PersonKey) bool {
 	return mine
 }
 
-// forPhones makes a room what phones see: without what is the host's own, and with the host among the others.
-func forPhones(v *roomview.View, c *chat.Room) {
+// forPhones returns a room as phones see it: without what is the host's own, such as what is unread, and with the host
+// among the others.
+func (h *History) forPhones(ctx context.Context, r *replica.Room, v *roomview.View, c chat.Room) (_ chat.Room, err error) {
 	c.Admin, c.LoneAdmin, c.Newcomers, c.Refused, c.Settings = false, false, nil, nil, chat.RoomSettings{}
 	c.Readers, c.Typing = v.PhoneReaders, v.PhoneTyping
+	if c.Total, err = h.host.Store.Total(ctx, r.ID); err == nil {
+		c.Last, err = h.lastOf(ctx, r)
+	}
+	return c, err
 }

@@ -48,15 +48,14 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 	if h.Complete != nil {
 		h.Complete(ctx, r.ID, &c)
 	}
+	if host.PhoneOf(ctx) != nil {
+		return h.forPhones(ctx, r, v, c)
+	}
 	total, unread, err := h.host.Store.Counts(ctx, r.ID)
 	if err != nil {
 		return c, err
 	}
 	if c.State == chat.Joining { // the history is no news, and the number would change all the time
-		unread = 0
-	}
-	if host.PhoneOf(ctx) != nil { // what is unread here is the host's
-		forPhones(v, &c)
 		unread = 0
 	}
 	c.Total, c.Unread = total, int(unread)

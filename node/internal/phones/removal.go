@@ -81,7 +81,7 @@ func (s *Service) endRemoved(v *roomview.View) {
 	for _, visits := range s.visits {
 		for x := range visits {
 			if p := v.Phones.Find(x.person); x.address.Room == v.Meta.ID && p != nil && p.Removed() {
-				x.end(errRemoved)
+				x.end(roomview.ErrDismissed)
 			}
 		}
 	}

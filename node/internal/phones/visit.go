@@ -29,7 +29,6 @@ const maxJoining = 256
 // The errors that end a visit, or keep it from beginning.
 var (
 	errExpired = chat.Errorf(chat.CodeExpired, "This address is not valid any more.").WithHint("Ask for a new code.")
-	errRemoved = chat.Errorf(chat.CodeForbidden, "You were removed from this room.")
 	errFull    = chat.Errorf(chat.CodeBusy, "This room has as many people on phones as it can have.")
 )
 
@@ -104,6 +103,9 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 		err = s.enter(ended, x)
 	}
 	if err != nil {
+		if _, over := s.Door(pass.Secret, pass.Local); over != nil { // the room's own error would be about the host
+			err = over
+		}
 		end(err)
 		leave()
 		return chat.Visit{}, context.Cause(ended)
@@ -171,7 +173,7 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	case !v.Inside():
 		return "", chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).WithHint("Wait until its history is here.")
 	case known != nil && known.Removed():
-		return "", errRemoved
+		return "", roomview.ErrDismissed
 	case known != nil && wanted == "":
 		return known.Name, nil
 	case own:

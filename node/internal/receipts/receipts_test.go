@@ -139,3 +139,33 @@ func TestTypingEndsBySilenceOrByWords(t *testing.T) {
 		t.Error("a device writes in the name of another's person")
 	}
 }
+
+func TestPhonesTakeNoPlaceAndNoTurnFromOthers(t *testing.T) {
+	p := NewBook()
+	now, self, peer, host := time.Unix(100, 0), ordering.DeviceKey{1}, ordering.DeviceKey{2}, ordering.PersonKey{1}
+	p.IsPhone = func(k roomview.ReaderKey) bool { return k.Person != host }
+	for i := range maxPhoneReaders + 1 {
+		r := ordering.Receipt{Device: self, Person: ordering.PersonKey{2, byte(i), byte(i >> 8)}, UpTo: 1}
+		p.Take(now, self, r)
+		p.hold(self, r)
+		p.WritesHere(now, self, ordering.Typing{Person: r.Person}, true)
+	}
+	own := ordering.Receipt{Device: self, Person: host, UpTo: 1}
+	p.Take(now, self, own)
+	p.hold(self, own)
+	if told := p.WritesHere(now, self, ordering.Typing{Person: host}, true); told == nil || told.Phones || len(p.Typing) != maxPhoneTypists+1 {
+		t.Errorf("%d are writing, and members are told %+v", len(p.Typing), told)
+	}
+	if len(p.Receipts) != maxPhoneReaders+1 || len(p.Early) != maxPhoneReaders+1 {
+		t.Errorf("%d receipts, and %d early ones", len(p.Receipts), len(p.Early))
+	}
+	var all []*ordering.Ephemeral
+	for more := true; more; {
+		var list []*ordering.Ephemeral
+		list, more = p.Messages(peer, nil, self, 1, func(*ordering.Receipt) bool { return false })
+		all = append(all, list...)
+	}
+	if first := all[0]; first.Phones || len(first.Receipts) != 1 || first.Receipts[0] != own || !all[1].Phones || len(all) != 1+maxPhoneReaders/ordering.MaxReceipts {
+		t.Errorf("%d messages, the first with %d receipts", len(all), len(first.Receipts))
+	}
+}

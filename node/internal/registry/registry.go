@@ -12,7 +12,9 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
 
@@ -126,6 +128,11 @@ func (g *Registry) FindToWrite(ctx context.Context, ref string) (*replica.Room, 
 	r, err := g.Find(ctx, ref)
 	if err == nil && r.IsArchive() {
 		return nil, chat.Errorf(chat.CodeForbidden, "%s is an archive. Nobody can write or change anything there.", r.View().Meta.Name)
+	}
+	if guest := host.PhoneOf(ctx); err == nil && guest != nil && guest.Key != nil {
+		if p := r.View().Phones.Find(people.PersonKey(guest.Key)); p != nil && p.Removed() {
+			return nil, roomview.ErrDismissed
+		}
 	}
 	return r, err
 }

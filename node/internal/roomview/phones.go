@@ -22,6 +22,9 @@ const (
 	MaxPhonesDevice = 4096 // who write through one member
 )
 
+// ErrDismissed is the error of a person on a phone who was removed.
+var ErrDismissed = chat.Errorf(chat.CodeForbidden, "You were removed from this room.")
+
 // Phone is a person on a phone. It does not change.
 type Phone struct {
 	storage.Author                      // as at the device where the person was seen last, with the marks of all

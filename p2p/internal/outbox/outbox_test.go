@@ -200,3 +200,22 @@ func testRelay(s ordering.Signal) *ordering.Relay {
 func testKey(seed byte) ed25519.PrivateKey {
 	return ed25519.NewKeyFromSeed(bytes.Repeat([]byte{seed}, ed25519.SeedSize))
 }
+
+func TestOnlyTheLastNoticeOfEachDeviceWaits(t *testing.T) {
+	o := New()
+	notice := func(device byte, version uint64) *wire.Room {
+		return &wire.Room{Room: testRoom, Msg: &ordering.Notice{Device: ordering.DeviceKey{device}, Version: version}}
+	}
+	want := []*wire.Room{{Room: testRoom, Msg: &ordering.Have{}}, notice(0, 0), notice(1, 2), notice(2, 1)}
+	for _, f := range append([]*wire.Room{notice(1, 1)}, want...) {
+		o.Put(f)
+	}
+	for _, f := range want {
+		if got := o.Take(); got != wire.Frame(f) {
+			t.Errorf("%+v is next, want %+v", got, f)
+		}
+	}
+	if o.Take() != nil || len(o.control) != 0 {
+		t.Error("the emptied queue is not empty")
+	}
+}
