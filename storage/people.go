@@ -11,10 +11,11 @@ import (
 
 // Limits of what is kept or returned of people and their devices.
 const (
-	MaxAuthors   = 16384 // returned by Authors
-	MaxReceipts  = 10240 // returned by Receipts
-	MaxPeers     = 1024  // the last seen stay
-	MaxPeerAddrs = 32    // of one peer; the newest stay
+	MaxAuthors       = 16384 // returned by Authors
+	MaxReceipts      = 2048  // returned by Receipts
+	MaxPhoneReceipts = 8192  // more, for people on phones
+	MaxPeers         = 1024  // the last seen stay
+	MaxPeerAddrs     = 32    // of one peer; the newest stay
 )
 
 // Author is a person who writes at a device, by the name used there.
@@ -78,7 +79,7 @@ func (s *Store) Authors(ctx context.Context, room ordering.RoomID) ([]Author, er
 // Receipts returns how far persons have read the room, as it was committed.
 func (s *Store) Receipts(ctx context.Context, room ordering.RoomID) ([]ordering.Receipt, error) {
 	return query.All(ctx, s.stmts, "receipts", `SELECT device, person, name, up_to, signed, sig FROM receipts
-		WHERE room = `+roomNum+` ORDER BY device, person LIMIT ?2`, args{room[:], MaxReceipts}, func(r *ordering.Receipt) []any {
+		WHERE room = `+roomNum+` ORDER BY device, person LIMIT ?2`, args{room[:], MaxReceipts + MaxPhoneReceipts}, func(r *ordering.Receipt) []any {
 		return []any{query.Array(r.Device[:]), query.Array(r.Person[:]), &r.Name, &r.UpTo, query.Array(r.Signed[:]), query.Array(r.Sig[:])}
 	})
 }
