@@ -12,6 +12,7 @@ SHOT ?= docs/window.png
 N ?= 30000
 BENCHTIME ?= 300ms
 LARGEST ?= 100000
+PAGE := internal/web/page
 # Fresh worlds of the simulator begin at another seed with each change.
 SEED ?= $(shell echo $$(( 0x$$(git rev-parse --short=7 HEAD^{tree} 2>/dev/null || echo 1) + 1000000 )))
 
@@ -33,11 +34,12 @@ BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 # The end-to-end tests of `make test`, by the beginnings of their names.
 MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages NothingSentIsLost WhenTheLeaderDies \
 	LamportAllWriteAtOnce WhatWasChangedApart AFileArrivesByteForByte ACircleThatWasKilled AnAdministratorLetsNewcomersIn \
-	TwoBehindRouters WhatAKilledClientHadTaken TheDataAndThePeersOfEveryVersion APassphraseOpens InstallPutsAll | tr ' ' '|')
+	TwoBehindRouters WhatAKilledClientHadTaken TheDataAndThePeersOfEveryVersion APassphraseOpens InstallPutsAll \
+	APhoneScansTheCode | tr ' ' '|')
 
 .PHONY: help run three quick check compat cross test race e2e sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build \
-	shot shots generate generated lint vet fuzz model bench compare transfer classroom measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare transfer classroom phones measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -81,6 +83,7 @@ test: ## install what tests lack; test every package, 300 worlds of the simulato
 	@.ci/beside 'short-tests main-e2e' pure-tests
 
 check: test ## test, then what is long: lint, other systems, the promises, all end-to-end tests, races, 5,000 worlds
+	@.ci/packages check
 	@.ci/beside 'compat other-e2e race' 'lint generated race-build cross long-tests'
 
 # Storage comes first: what its tests do to the disk looks like a fault to a node. The tests of nodes mostly wait.
@@ -106,14 +109,15 @@ race: ## the packages with goroutines of their own, under the race detector
 	$(RACE) -p 1 $$(.ci/list race)
 	CGO_ENABLED=1 .ci/twice $(OFFLINE) -race -tags 'ci e2e' -run Process ./p2p
 
-main-e2e:
+main-e2e: page-tools
 	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
 
-other-e2e: bin/empty-window
+other-e2e: bin/empty-window page-tools
 	$(E2E) -skip '^Test($(MAIN_E2E))' ./e2e
 
-e2e: build bin/empty-window ## the end-to-end tests, the window under Xvfb included; RUN=regexp for some
-	@.ci/packages test
+e2e: build bin/empty-window ## the end-to-end tests, the window under Xvfb and the page in browsers included; RUN=regexp for some
+	@.ci/packages check
+	@$(MAKE) page-tools
 	$(E2E) -run '$(RUN)' ./e2e
 
 compat: bin/tertulia-headless ## build each release from the git history, and check the two promises of docs/compatibility.md
@@ -139,6 +143,11 @@ shots: build ## pictures of every view, light and dark, in both languages, and s
 	@.ci/packages test
 	@.ci/shots build/shots
 
+phone-shots: bin/tertulia-headless ## the same of the page for phones, in build/phone-shots; as root
+	@.ci/packages test
+	@$(MAKE) page-tools
+	E2E_SHOTS=$(CURDIR)/build/phone-shots $(E2E) -run '^TestShotsOfThePage$$' ./e2e
+
 generate: ## make the Go code of the API's schema
 	.ci/generate
 
@@ -148,8 +157,14 @@ generated: # fails when the generated files are not current
 vet:
 	$(PLAIN) go vet -tags 'ci e2e dist' ./...
 
-lint: vet ## go vet, and what .golangci.yml asks
+lint: vet page-tools ## go vet, what .golangci.yml asks, and tsc and Biome for the page
 	$(LINT) run --allow-parallel-runners ./...
+	cd $(PAGE) && npm run --silent check
+
+# The page's checkers and the drivers of its tests. Building needs none of them.
+page-tools:
+	@command -v npm >/dev/null || { echo "The page for phones is checked with npm: install Node.js 20 or later." >&2; exit 1; }
+	@cd $(PAGE) && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci; }
 
 fuzz: ## every fuzz target for FUZZTIME (30s)
 	@.ci/fuzz $(FUZZTIME)
@@ -175,6 +190,10 @@ classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle nod
 	@.ci/packages test
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasure' -pupils $(N)
 	for n in 100 512; do $(PLAIN) go test -tags ci -v -count=1 ./ordering/room -run TestTheCostOfALargeRoom -members $$n; done
+
+phones: N = 300
+phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, and how soon they have a message
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasurePhones$$' -phones $(N)
 
 measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
 	@.ci/packages test

@@ -1,0 +1,91 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"fmt"
+	"testing"
+	"time"
+)
+
+// plug puts the laptop's cable into the switch, or pulls it. No other computer is told.
+func (l *laptop) plug(in bool) {
+	l.t.Helper()
+	l.village.ip("-n", l.village.centre, "link", "set", l.port, map[bool]string{true: "up", false: "down"}[in])
+}
+
+func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	p := h.joins(h.address, "Bia")
+	p.writes("At the door")
+	p.showsOnce("At the door")
+	waits := func(text string) {
+		t.Helper()
+		p.writes(text)
+		p.sees(row(text).with(named("img", "Waiting to be sent")))
+	}
+
+	// The node may get this one, but its answer is lost.
+	h.village.drop(fmt.Sprintf("iifname %q ip protocol tcp tcp flags & psh == psh drop\n", h.host.port))
+	waits("Unanswered")
+	h.village.drop("drop\n")
+	waits("In the lift")
+	p.do("hide", true)
+	h.ana.writes("While you were away")
+	p.do("hide", false)
+	waits("On the stairs")
+	p.do("close")
+	h.village.drop("")
+	p.do("open", h.address)
+	h.ana.hearsFrom("Bia", "On the stairs")
+
+	p.do("hide", true)
+	h.ana.writes("While it was locked")
+	p.do("hide", false)
+	p.sees(row("While it was locked"))
+	p.writes("Just before a reload")
+	p.do("reload")
+
+	// This time the phone knows that its network has gone.
+	h.laptop.plug(false)
+	waits("In the cellar")
+	h.laptop.plug(true)
+	h.ana.hearsFrom("Bia", "In the cellar")
+	own := []string{"At the door", "Unanswered", "In the lift", "On the stairs", "Just before a reload", "In the cellar"}
+	h.host.oneAuthor(own...)
+	p.showsOnce(append([]string{"While you were away", "While it was locked"}, own...)...)
+}
+
+func TestAPhoneGoesOnThroughAnotherMember(t *testing.T) {
+	t.Parallel()
+	for name, lose := range map[string]func(*laptop){
+		"the node is killed":  func(l *laptop) { l.kill() },
+		"its cable is pulled": func(l *laptop) { l.plug(false) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			h := newHall(t, "chromium")
+			second := h.village.laptop(2)
+			second.up()
+			second.joins(h.host.command("invite"), "joined")
+			bruno := second.attach("Bruno")
+			other := second.phoneAddress("lobby").URL
+			p := h.joins(h.address, "Bia")
+			p.mayAsk(other)
+			p.writes("Through Ana")
+			bruno.hearsFrom("Bia", "Through Ana")
+			p.sees(row("Through Ana").with(named("img", "Delivered")))
+			p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+
+			lost := time.Now()
+			lose(h.host)
+			p.writes("Through Bruno")
+			t.Logf("the next message is at the other member after %s", bruno.hearsFrom("Bia", "Through Bruno").at.Sub(lost))
+			bruno.writes("You are still here")
+			p.showsOnce("Through Ana", "Through Bruno", "You are still here")
+			second.oneAuthor("Through Ana", "Through Bruno")
+			p.taps(button("Menu"))
+			p.sees(openDialog.with(wording("You are Bia. You write through the computer of Bruno.")))
+		})
+	}
+}

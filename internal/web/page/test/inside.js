@@ -1,0 +1,80 @@
+// Functions that run inside the page. Each is sent there as text, so it can use no other.
+
+export function reportViolations() {
+  addEventListener("securitypolicyviolation", (event) =>
+    console.log(`violation: ${event.violatedDirective} ${event.blockedURI}`),
+  );
+}
+
+/** Waits for the next frame, and for animations that have an end. */
+export async function settle() {
+  await new Promise(requestAnimationFrame);
+  const ending = document.getAnimations().filter((animation) => animation.effect.getTiming().iterations !== Infinity);
+  await Promise.allSettled(ending.map((animation) => animation.finished));
+}
+
+/** Reports whether the middle of an element is on the screen, with nothing over it. */
+export function isInView(element) {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}
+
+/** Does what a locked screen does. A headless browser never hides a page by itself. */
+export function hide(hidden) {
+  Object.defineProperty(document, "hidden", { value: hidden, configurable: true });
+  Object.defineProperty(document, "visibilityState", { value: hidden ? "hidden" : "visible", configurable: true });
+  document.dispatchEvent(new Event("visibilitychange"));
+}
+
+/** Names the elements that scroll sideways, and the controls and rows that reach beyond the screen. Code may scroll. */
+export function overflows() {
+  const width = document.documentElement.clientWidth;
+  const scrolls = (element) =>
+    element.scrollWidth > element.clientWidth + 1 &&
+    (element === document.scrollingElement || /auto|scroll/.test(getComputedStyle(element).overflowX));
+  const juts = (element) => {
+    const { left, right } = element.getBoundingClientRect();
+    return element.matches("button, input, textarea, li, li > *") && (left < -1 || right > width + 1);
+  };
+  return [...document.querySelectorAll("*:not(.block, .unseen)")]
+    .filter((element) => scrolls(element) || juts(element))
+    .map((element) => element.outerHTML.slice(0, 100));
+}
+
+export async function seriousFindings() {
+  // To preload, axe would fetch the style sheet, which the page's policy forbids.
+  const { violations } = await window.axe.run({ resultTypes: ["violations"], preload: false });
+  return violations
+    .filter(({ impact }) => impact === "serious" || impact === "critical")
+    .flatMap(({ id, nodes }) => nodes.slice(0, 3).map((node) => `${id}: ${node.html} ${node.failureSummary}`));
+}
+
+/**
+ * Scrolls a list up for some frames, and returns whether a text is on the screen then. It throws if a row
+ * in view is not where the last step has put it, also if that step was part of the call before.
+ */
+export async function scrollUp(list, { text, goesOn }) {
+  const [frames, stepPx] = [6, 300];
+  const inView = () => {
+    const { top, bottom } = list.getBoundingClientRect();
+    return [...list.querySelectorAll("[data-key]")].filter((row) => {
+      const box = row.getBoundingClientRect();
+      return box.top >= top && box.bottom <= bottom;
+    });
+  };
+  const check = () => {
+    const { row, put } = list.anchor;
+    const jump = row.getBoundingClientRect().bottom - put;
+    if (!row.isConnected || Math.abs(jump) > 1.5) throw new Error(`${row.textContent} jumps by ${jump} px`);
+  };
+  if (goesOn) check();
+  for (let frame = 0; frame < frames; frame++) {
+    if (inView().some((row) => row.textContent.includes(text))) return true;
+    list.scrollTop -= stepPx;
+    const row = inView().pop();
+    list.anchor = { row, put: row.getBoundingClientRect().bottom };
+    await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
+    check();
+  }
+  return false;
+}
