@@ -190,6 +190,8 @@ export interface Head {
   mayInvite?: boolean;
   /** The label of the call "leave". */
   leave?: string;
+  /** What leaving does here, if that is not the usual. */
+  leaveAbout?: string;
   /** Somebody asks for this direct conversation. */
   request?: boolean;
   newcomers?: { key: string; text: string }[];
@@ -298,4 +300,6 @@ export interface Member {
   below?: string;
   online?: boolean;
   mayRemove?: boolean;
+  /** What removing this member does, if that is not the usual. */
+  removeAbout?: string;
 }

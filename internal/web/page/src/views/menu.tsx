@@ -1,7 +1,7 @@
 // The menu in the head of a conversation, and in that of the list of conversations.
 import { enterAs } from "../model/link";
 import { mayNotify, notifying, toggleNotifications } from "../model/notify";
-import { state } from "../model/state";
+import { state, update } from "../model/state";
 import { act } from "../model/view";
 import { t } from "../words";
 import { Installers, useInstallers } from "./installers";
@@ -26,7 +26,12 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
       </Sheet>,
     );
   const leave = (room: string, label: string) =>
-    confirm(label, t("LeaveSure", { Room: head.title }), label, () => act({ call: "leave", room }));
+    confirm(
+      label,
+      head.leaveAbout ?? t("LeaveSure", { Room: head.title }),
+      label,
+      async () => (await act({ call: "leave", room })) && update({ listing: true }),
+    );
   return (
     <Sheet title={t("PageMenu")} at={at}>
       {installers.length > 0 && <Choice icon="save" label={t("PageInstall")} run={offer} />}
