@@ -79,7 +79,7 @@ quick: bin/tertulia-headless lint ## for every commit: build, vet, lint, unit te
 test: ## install what tests lack; test every package, 300 worlds of the simulator, and the main ways end to end
 	@.ci/need-go
 	@.ci/packages test
-	@$(MAKE) build
+	@$(MAKE) page-tools & $(MAKE) build; wait $$!
 	@.ci/beside 'short-tests main-e2e' pure-tests
 
 check: test ## test, then what is long: lint, other systems, the promises, all end-to-end tests, races, 5,000 worlds

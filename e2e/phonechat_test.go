@@ -50,7 +50,9 @@ func TestPeopleOnPhonesDoWhatAChatLetsThemDo(t *testing.T) {
 	changed("pin", answer.ID)
 	bia.sees(saying("button", "Pinned message").with(wording("I can bring mine")))
 
-	caio.acts("Thank you,", "Delete", "Delete for everybody")
+	caio.acts("Thank you,", "Delete")
+	caio.isAccessible("delete")
+	caio.taps(button("Delete for everybody"))
 	changed("deleted", thanks.ID)
 	bia.do("lacks", row("Thank you,"))
 
@@ -137,6 +139,7 @@ func TestAPhoneRefusesALargeFileAndOffersInstallers(t *testing.T) {
 	h.host.command("phones", "--installers", strings.TrimSuffix(installer, "tertulia_1.0.0_amd64.deb"))
 	p := h.joins(h.address, "Bia")
 	p.taps(button("Menu"), button("Get Tertulia for a computer"))
+	p.isAccessible("installers")
 	if name := p.saves(saying("link", "amd64.deb"), installer); name != "tertulia_1.0.0_amd64.deb" {
 		t.Errorf("the installer is saved as %q", name)
 	}

@@ -53,21 +53,25 @@ func (h *hall) walksThroughScreens(p *webPage, lang locale.Language, look func(s
 		p.sees(parts...)
 		look(screen)
 	}
+	clara := h.joins(h.address, "Clara")
 	shows("name", labelled(phrase.Join))
 	p.do("fill", named("textbox", lang.Tr(phrase.YourName)), "Bia")
 	p.taps(labelled(phrase.Join))
 	field := named("textbox", lang.Tr(phrase.Write))
 	p.sees(field)
 
+	clara.writes("Where shall we sing?")
+	h.ana.hearsFrom("Clara", "Where shall we sing?")
 	h.ana.sendFile(sunset(h.t), "We could sing up here!", h.ana)
 	p.do("isDrawn", named("img", "sunset.jpg"))
 	p.do("fill", field, "I can bring my guitar.")
 	p.taps(labelled(phrase.Send))
 	offer := h.ana.hearsFrom("Bia", "I can bring my guitar.").ID
 	h.ana.order(map[string]string{"react": offer, "emoji": "🎸"})
-	h.ana.order(map[string]string{"reply_to": offer, "text": "Wonderful, thank you!"})
-	h.ana.expect("the answer", 1, says("Wonderful, thank you!"))
-	shows("room", said("Wonderful"), button("🎸 1"))
+	clara.acts("I can bring my guitar.", "Reply")
+	clara.writes("Wonderful, thank you!")
+	shows("room", said("Wonderful"), button("🎸 1"), named("img", lang.Tr(phrase.PageRead)))
+	clara.do("close")
 
 	h.ana.sendFile(fileWith(h.t, "songs for the evening of the summer concert.txt", []byte("Alto")), "مرحبا بالجميع", h.ana)
 	h.ana.writes("@Bia see https://example.org/" + strings.Repeat("song", 15) + "\n> a quote\n- an item\n```\n" + strings.Repeat("la ", 30) + "\n```")

@@ -35,6 +35,7 @@ func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
 	h.ana.writes("While you were away")
 	p.do("hide", false)
 	waits("On the stairs")
+	p.isAccessible("offline")
 	p.do("close")
 	h.village.drop("")
 	p.do("open", h.address)

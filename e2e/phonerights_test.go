@@ -105,7 +105,7 @@ func TestMyOwnPhoneCreatesInvitesAndJoins(t *testing.T) {
 	friend.has("Garden", "Thanks for the invite")
 }
 
-func TestOpenStartsANodeAndHandsItsPageToTheBrowser(t *testing.T) {
+func TestOpenStartsANodeAndHandsThePageToTheBrowser(t *testing.T) {
 	t.Parallel()
 	l := newVillage(t).laptop(0)
 	// Like a browser, the script loads the page. It keeps the address and what it got.

@@ -6,10 +6,10 @@ export function reportViolations() {
   );
 }
 
-/** Waits for the next frame, and for animations that have an end. */
+/** Waits for the next frame, and for the animations that do not repeat. */
 export async function settle() {
   await new Promise(requestAnimationFrame);
-  const ending = document.getAnimations().filter((animation) => animation.effect.getTiming().iterations !== Infinity);
+  const ending = document.getAnimations().filter((animation) => animation.effect.getTiming().iterations === 1);
   await Promise.allSettled(ending.map((animation) => animation.finished));
 }
 
