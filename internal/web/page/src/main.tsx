@@ -1,9 +1,10 @@
 // Starts the page.
 import { render } from "preact";
+import { unpack } from "./model/carry";
 import { start } from "./model/link";
 import { install } from "./model/notify";
 import { common } from "./model/saved";
-import { onUpdate, update, wide } from "./model/state";
+import { onUpdate, standalone, update, wide } from "./model/state";
 import { parseCode } from "./net/code";
 import { App } from "./views/app";
 import { syncHistory } from "./views/back";
@@ -19,7 +20,8 @@ onUpdate(() => {
 
 // The manifest has no code. An icon on the home screen opens the last one that let the person in.
 const lastCode = common.get<string>("code");
-if (!location.hash && lastCode && matchMedia("(display-mode: standalone)").matches) history.replaceState(null, "", lastCode);
+if (!location.hash && lastCode && standalone) history.replaceState(null, "", lastCode);
+unpack();
 const code = parseCode(location.hash);
 if (code) {
   start(code);

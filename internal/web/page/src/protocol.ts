@@ -71,19 +71,23 @@ export type Call = { id?: number } & (
   // The rest is for a Door with `mine`.
   /** The text is a name, or an invite. The room is opened, and the answer has `room`. */
   | { call: "create" | "join"; text: string }
-  /** Answers with `text` and `qr`: an invite, or an address for phones. */
+  /** Answers with `text` and `qr`: an invite, or an address for phones and its `about`. */
   | { call: "invite" | "phones"; room: string }
+  /** Ends the room's addresses for phones. */
+  | { call: "stop"; room: string }
   | { call: "leave"; room: string }
   /** Lets the newcomer `key` in or not. Without a key, it answers the request for a direct conversation. */
   | { call: "admit"; room: string; key?: string; yes: boolean }
   | { call: "remove"; room: string; key: string }
 );
 
-/** What a node sends. It has one field. */
+/** What a node sends. It has one field, but for `declined`. */
 export interface Frame {
   door?: Door;
   /** Says why the person is not in yet. `entered` or `ended` follows by itself. */
   waiting?: string;
+  /** With `waiting`: an administrator has refused the person. */
+  declined?: boolean;
   entered?: Entered;
   /** The channel ends. */
   ended?: Refusal;
@@ -140,6 +144,8 @@ export interface Answer {
   id: number;
   error?: Refusal;
   text?: string;
+  /** Who can come by an address for phones, and until when. */
+  about?: string;
   room?: string;
   row?: Row;
   hits?: Hit[];
@@ -173,6 +179,8 @@ export interface Head {
   room?: string;
   title?: string;
   face?: Face;
+  /** Whose computer serves the page now. It goes before `Door.host`. */
+  host?: string;
   /** Below the title: the members, or who is writing. */
   state?: string;
   typing?: boolean;

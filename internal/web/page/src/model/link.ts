@@ -5,10 +5,11 @@ import { Channel, Full, nodeBeatMs, patientMs, sleep, WrongKey } from "../net/ch
 import type { Code } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
 import { lang, t } from "../words";
+import { addressAt, choosePerson } from "./carry";
 import { notifying, showNotification } from "./notify";
-import { loadOutbox, sending } from "./outbox";
-import { chooseShelf, common, saved } from "./saved";
-import { reason, state, toast, touch, update } from "./state";
+import { allTaken, dropAll, loadOutbox, sending, unsent } from "./outbox";
+import { common, saved } from "./saved";
+import { reason, standalone, state, toast, touch, update } from "./state";
 import { applyView, setHead } from "./view";
 
 /** After this silence the page looks for another server, if it knows one. */
@@ -19,6 +20,8 @@ const headStartMs = 400;
 const enterGapMs = 700;
 /** For this long, an open conversation says no more than that it is connecting. */
 const quietMs = 3000;
+/** After this long at another server, the page moves to its address. Tests store another value. */
+const moveMs = () => common.get<number>("moveMs") ?? 15_000;
 const maxRetryMs = 4000;
 const maxOthers = 8;
 
@@ -30,6 +33,10 @@ let running: AbortController[] = [];
 let nextEnter = 0;
 /** A name that no node has accepted yet. */
 let wanted: string | undefined;
+/** Tells the sheet that asked for that name how it went. */
+let answerName: ((refusal?: Refusal) => void) | undefined;
+/** What other servers have said since the person was last in, by origin: why the code has ended, or "" for a door. */
+const verdicts = new Map<string, string>();
 
 export function start(code: Code): void {
   secret = code.secret;
@@ -40,6 +47,7 @@ export function start(code: Code): void {
     // The person can write before any node answers.
     update({ stage: "in", name: saved.get("name") ?? "" });
     setHead({ room: door.roomId ?? saved.get("room"), title: door.room });
+    update({ seeksEnd: unsent().some((item) => !item.taken) });
   }
   const wake = () => {
     if (document.hidden) rest();
@@ -52,11 +60,28 @@ export function start(code: Code): void {
   connect();
 }
 
-/** Enters for the first time, or again under another name. */
-export function enterAs(name: string): void {
+/** Enters for the first time, or again under another name. With a line, it returns the node's refusal of the name. */
+export function enterAs(name: string): Promise<Refusal | undefined> {
   wanted = name;
+  const answer = new Promise<Refusal | undefined>((resolve) => {
+    answerName = line && resolve;
+    if (!line) resolve(undefined);
+  });
   update({ notice: undefined });
   connect();
+  return answer;
+}
+
+/** Forgets the person, and asks for a name. The next person needs the list of servers too. */
+export function forget(): void {
+  stop();
+  dropAll();
+  setHead({});
+  const servers = saved.get("others");
+  saved.clear();
+  saved.set("others", servers);
+  wanted = undefined;
+  update({ stage: "name", name: "", notice: undefined, expired: undefined, read: undefined, news: [] });
 }
 
 function stop() {
@@ -93,11 +118,13 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
     const channel = new Channel(server, signal, () => (others().length > 0 ? silentMs : patientMs));
     const began = Date.now();
     let notice: string;
+    let silent = false;
     try {
       const refusal = await visit(channel, signal);
       if (refusal && refused(refusal, server)) return;
       notice = refusal ? reason(refusal) : "";
     } catch (error) {
+      silent = !(error instanceof Full);
       notice = error instanceof Full ? t("PageFull") : error instanceof WrongKey ? t("PageWrongKey") : t("PageNoAnswer");
     } finally {
       channel.close();
@@ -105,9 +132,18 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
       if (line?.channel === channel) connect(Date.now() - began < nodeBeatMs ? nodeBeatMs / 2 : 0);
     }
     if (signal.aborted) return;
-    if (server === own && (Date.now() - since > quietMs || state.stage !== "in")) update({ notice });
+    if (server === own && (Date.now() - since > quietMs || state.stage !== "in")) {
+      const expired = (silent && endedElsewhere()) || undefined;
+      update({ notice: expired ?? notice, expired });
+    }
     await sleep(Math.min(250 * 2 ** failures, maxRetryMs) * (0.75 + Math.random() / 2));
   }
+}
+
+/** Returns why the code has ended, if the last server says so, or all others that answer. */
+function endedElsewhere(): string | undefined {
+  const all = [...verdicts.values()];
+  return verdicts.get(last.origin) || (all.every(Boolean) ? all[0] : undefined);
 }
 
 /** Serves one channel until it ends. */
@@ -116,6 +152,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
   channel.send({ secret, lang, zone, offset: -new Date().getTimezoneOffset() });
   let host = channel.server.host;
+  let changed = false;
   for (;;) {
     const frame = (await channel.next()) as Frame;
     if (frame.ended) return frame.ended;
@@ -124,12 +161,17 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
       await knock(channel, frame.door);
     } else if (frame.waiting) {
       keepName();
-      if (channel.server === own || state.stage !== "in") update({ stage: "waiting", notice: frame.waiting });
+      if (channel.server === own || state.stage !== "in")
+        update({ stage: "waiting", notice: frame.waiting, declined: frame.declined });
     } else if (frame.entered) {
       for (const controller of running) if (controller.signal !== signal) controller.abort();
+      changed = channel.server.origin !== last.origin;
       enter(channel, frame.entered, host);
-    } else if (frame.view) applyView(frame.view);
-    else if (frame.answer) answered(frame.answer);
+    } else if (frame.view) {
+      applyView(frame.view);
+      if (changed) toast(t("PageThrough", { Name: state.head.host || host }));
+      changed = false;
+    } else if (frame.answer) answered(frame.answer);
     else if (frame.notify) void showNotification(frame.notify);
     else if (frame.others) saved.set("others", [...(last === own ? [] : [last]), ...(frame.others.servers ?? [])]);
     else rest();
@@ -137,7 +179,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
 }
 
 function useDoor(door: Door) {
-  chooseShelf(door.roomId ?? own.key);
+  choosePerson(secret, door.roomId ?? own.key);
   loadOutbox();
   update({ door });
 }
@@ -149,6 +191,7 @@ async function knock(channel: Channel, door: Door) {
     useDoor(door);
     if (movedTo(door.page)) return stop();
   } else if (door.roomId !== state.door?.roomId) throw new Error("another room");
+  else verdicts.set(channel.server.origin, "");
   const name = wanted ?? (door.mine ? "" : saved.get<string>("name"));
   if (!name && !door.name) {
     update({ stage: "name", notice: undefined });
@@ -177,13 +220,39 @@ function keepName(name = wanted) {
 function enter(channel: Channel, entered: Entered, host: string) {
   keepName();
   wanted = undefined;
+  answerName?.();
+  verdicts.clear();
   saved.set("entered", true);
   common.set("code", location.hash);
-  if (channel.server.origin !== last.origin) toast(t("PageThrough", { Name: host }));
   last = channel.server;
   setLine({ channel, entered });
   const { name, maxFile, maxText } = entered;
-  update({ stage: "in", notice: undefined, aim: undefined, name, host, maxFile, maxText });
+  update({ stage: "in", notice: undefined, expired: undefined, aim: undefined, name, host, maxFile, maxText });
+  if (channel.server !== own && !state.door?.mine && !standalone) void moveOver(channel);
+}
+
+/** Goes to the address of the line's server if the code's own node stays away, so that a reload works. */
+async function moveOver(channel: Channel) {
+  const calm = () => state.online && allTaken() && !(state.text || state.about || state.sheet || state.at || wanted);
+  for (;;) {
+    await sleep(moveMs());
+    if (line?.channel !== channel) return;
+    if (!calm()) continue;
+    if (await answers(own)) return;
+    if (line?.channel === channel && calm()) return location.replace(addressAt(channel.server, secret));
+  }
+}
+
+async function answers(server: Server): Promise<boolean> {
+  const probe = new Channel(server, new AbortController().signal, () => silentMs);
+  try {
+    await probe.open();
+    return true;
+  } catch (error) {
+    return error instanceof Full;
+  } finally {
+    probe.close();
+  }
 }
 
 /** Acts on a refusal. Returns true if this server is not to be tried again. */
@@ -194,11 +263,12 @@ function refused(refusal: Refusal, server: Server): boolean {
     stop();
   } else if (refusal.code === "invalid" && wanted && state.stage === "in") {
     wanted = undefined;
-    toast(reason(refusal));
+    if (answerName && state.sheet) answerName(refusal);
+    else toast(reason(refusal));
     connect();
-  } else if (refusal.code === "invalid" && server === own) {
+  } else if (refusal.code === "invalid" && (server === own || wanted)) {
     update({ stage: "name", notice: reason(refusal) });
     stop();
-  }
+  } else if (refusal.code === "expired") verdicts.set(server.origin, reason(refusal));
   return ["forbidden", "expired", "invalid"].includes(refusal.code);
 }

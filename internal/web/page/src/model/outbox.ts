@@ -67,10 +67,10 @@ addEventListener("storage", ({ key, newValue }) => {
   if (item && !newValue && !item.taken) drop(item);
 });
 
-/** Stores a draft, shows it and sends it. Returns false if too many wait. */
+/** Stores a draft, shows it and sends it. Returns false if too many wait, or the code has ended. */
 export async function post(what: Omit<Draft, "clientId" | "written">, quote?: Row["quote"], file?: File): Promise<boolean> {
-  if (items.filter((item) => !item.taken).length >= maxWaiting) {
-    toast(t("PageOutboxFull"));
+  if (state.expired || items.filter((item) => !item.taken).length >= maxWaiting) {
+    toast(state.expired ?? t("PageOutboxFull"));
     return false;
   }
   lastWritten = Math.max(Date.now(), lastWritten + 1);
@@ -101,9 +101,17 @@ export function drop(item: Item): void {
 
 /** Returns the messages of the open room that have no row yet. */
 export function unsent(): Item[] {
-  const shown = ({ taken }: Item) => !taken || (!state.head.newer && Date.now() - taken < standInMs);
+  const shown = ({ taken }: Item) => !taken || ((!state.head.newer || state.seeksEnd) && Date.now() - taken < standInMs);
   return items.filter((item) => item.draft.kind === "text" && item.draft.room === state.head.room && !item.hasRow && shown(item));
 }
+
+export function dropAll(): void {
+  loadOutbox();
+  items.forEach(drop);
+}
+
+/** Reports whether a node has taken all drafts, and none is being sent again. */
+export const allTaken = () => !sending() && items.every((item) => item.taken);
 
 export const sending = () => sendingIn.size > 0;
 

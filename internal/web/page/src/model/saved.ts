@@ -25,6 +25,17 @@ export class Shelf {
     }
   }
 
+  /** Removes all values. */
+  clear(): void {
+    const mine = (key: string) => key.startsWith(this.prefix);
+    for (const key of [...unstored.keys()].filter(mine)) unstored.delete(key);
+    try {
+      for (const key of Object.keys(localStorage).filter(mine)) localStorage.removeItem(key);
+    } catch {
+      // Nothing was stored.
+    }
+  }
+
   /** Returns the stored values whose names begin so. */
   all<T>(beginning: string): T[] {
     try {

@@ -10,6 +10,10 @@ export interface State {
   stage: "opening" | "name" | "waiting" | "in" | "ended";
   /** Why the person is not in. */
   notice?: string;
+  /** An administrator has refused the person who waits. */
+  declined?: boolean;
+  /** Why nothing can be written: the code has ended at the other servers, and its own node does not answer. */
+  expired?: string;
   door?: Door;
   online: boolean;
   /** The person's name, and whose computer serves the page now. */
@@ -27,6 +31,8 @@ export interface State {
   read?: string;
   /** The message at the top of the screen, unless the list follows the end. */
   at?: string;
+  /** The list is on its way to the newest message, which is not among the rows yet. */
+  seeksEnd?: boolean;
   /** With `mine`: a narrow screen shows the conversations instead of the open one. */
   listing: boolean;
 
@@ -83,6 +89,8 @@ export function toast(text: string): void {
 export const reason = (refusal: Refusal) => `${refusal.text} ${refusal.hint ?? ""}`.trim();
 
 export const touch = matchMedia("(pointer: coarse)").matches;
+/** The page was opened from an icon on the home screen. */
+export const standalone = matchMedia("(display-mode: standalone)").matches;
 /** The style sheet has the same width. */
 export const wide = matchMedia("(min-width: 720px)");
 

@@ -14,7 +14,7 @@ let opening: string | undefined;
 
 export function setHead(head: Head): void {
   if (head.room !== state.head.room) {
-    update({ text: savedText(head.room), about: undefined, at: undefined, rows: [] });
+    update({ text: savedText(head.room), about: undefined, at: undefined, seeksEnd: false, rows: [] });
     saved.set("room", head.room);
   }
   if (!head.room || head.room === opening) update({ listing: !head.room });
@@ -61,6 +61,7 @@ export function reveal(room?: string): void {
 }
 
 export function go(room: string, key?: string): void {
+  update({ seeksEnd: false });
   reveal(room);
   if (key || room !== state.head.room) void act({ call: "go", room, key });
 }

@@ -5,6 +5,7 @@ import { t } from "../words";
 import { Chat } from "./chat";
 import { Door } from "./door";
 import { Rooms } from "./rooms";
+import { signature } from "./row";
 import { restoreFocus } from "./sheet";
 
 export function App() {
@@ -28,7 +29,7 @@ export function App() {
       </div>
       <div class="unseen" aria-live="polite">
         {state.news.map((row) => (
-          <p key={row.key}>{`${row.name}: ${row.note ?? (row.text || row.file?.name)}`}</p>
+          <p key={row.key}>{`${signature(row)}: ${row.note ?? (row.text || row.file?.name)}`}</p>
         ))}
       </div>
     </>

@@ -17,6 +17,7 @@ import { below, openSheet } from "./sheet";
 export function Chat() {
   const { head, door } = state;
   const { room } = head;
+  const closed = state.expired ?? head.closed;
   const shown = chatShown();
   const main = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
@@ -32,7 +33,7 @@ export function Chat() {
   const take = (event: Event, data: DataTransfer | null) => {
     if (!data?.files.length) return;
     event.preventDefault();
-    if (!head.closed) attach([...data.files]);
+    if (!closed) attach([...data.files]);
   };
   return (
     <main
@@ -59,14 +60,20 @@ export function Chat() {
       </header>
       <Pins key={`pins ${room}`} room={room} pins={head.pins ?? []} />
       <div role="status">
-        <Banner text={state.online ? head.banner : state.notice} />
+        <Banner text={state.online ? head.banner : state.expired ? "" : state.notice} />
       </div>
       {head.request && <Question room={room} yes={t("Accept")} />}
       {head.newcomers?.slice(0, 1).map(({ key, text }) => (
         <Question key={key} room={room} who={key} text={text} yes={t("LetIn")} />
       ))}
       <List key={room} room={room} />
-      {head.closed ? <p class="closed">{head.closed}</p> : <Composer key={`composer ${room}`} room={room} />}
+      {closed ? (
+        <p class="closed" role="status">
+          {closed}
+        </p>
+      ) : (
+        <Composer key={`composer ${room}`} room={room} />
+      )}
     </main>
   );
 }

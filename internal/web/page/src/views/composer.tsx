@@ -144,7 +144,7 @@ export function Composer({ room }: { room: string }) {
             aria-autocomplete="list"
             aria-controls={names.length > 0 ? "names" : undefined}
             aria-activedescendant={names.length > 0 ? `name${active}` : undefined}
-            placeholder={t("Write")}
+            placeholder={t("Message")}
             value={text}
             onInput={onInput}
             onKeyDown={onKey}

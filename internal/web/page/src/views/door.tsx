@@ -16,7 +16,7 @@ export function Door() {
         <h1 dir="auto">{door?.room ?? (stage === "name" ? t("Welcome") : t("AppName"))}</h1>
         {door?.host && !door.mine && stage !== "ended" && <p class="muted">{t("PageHost", { Name: door.host })}</p>}
         {stage === "name" ? <NameForm /> : <p role="status">{notice || t("NodeSeeking")}</p>}
-        {((stage === "opening" && !notice) || stage === "waiting") && <span class="spinner" />}
+        {((stage === "opening" && !notice) || (stage === "waiting" && !state.declined)) && <span class="spinner" />}
         {installers.length > 0 && (
           <section>
             <h2>{t("PageInstall")}</h2>
@@ -36,7 +36,7 @@ function NameForm() {
   const submit = (event: Event) => {
     event.preventDefault();
     setTried(true);
-    if (name.trim()) enterAs(name.trim());
+    if (name.trim()) void enterAs(name.trim());
   };
   return (
     <form onSubmit={submit}>

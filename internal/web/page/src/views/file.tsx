@@ -85,7 +85,7 @@ export function Upload({ item, file, local }: { item: Item } & Pick<Props, "file
   );
   return file.picture ? (
     <div class="thumbnail">
-      {local && <img src={local} alt={file.name} />}
+      {local && <Photo url={local} name={file.name} />}
       {cancel}
       <progress value={share} aria-label={file.name} />
     </div>
@@ -94,6 +94,18 @@ export function Upload({ item, file, local }: { item: Item } & Pick<Props, "file
       {cancel}
       <Lines file={file} share={share} />
     </div>
+  );
+}
+
+/** Shows all of a photo, over a blurred copy that fills the box. The bubble learns its proportions. */
+function Photo({ url, name }: { url: string; name: string }) {
+  const measure = ({ currentTarget: img }: { currentTarget: HTMLImageElement }) =>
+    img.closest<HTMLElement>(".bubble")?.style.setProperty("--ratio", String(img.naturalWidth / img.naturalHeight));
+  return (
+    <>
+      <img class="blurred" src={url} alt="" draggable={false} />
+      <img src={url} alt={name} draggable={false} onLoad={measure} />
+    </>
   );
 }
 
@@ -113,7 +125,7 @@ function Thumbnail(props: Props) {
       aria-label={`${t("PictureShow")}: ${file.name}`}
       onClick={show}
     >
-      {url ? <img src={url} alt={file.name} draggable={false} /> : <Icon name="photo" />}
+      {url ? <Photo url={url} name={file.name} /> : <Icon name="photo" />}
       {!url && <small>{url === "" ? t("BadPicture") : file.status}</small>}
     </button>
   );

@@ -1,11 +1,11 @@
 // Ways into a conversation: creating, joining and inviting.
-import { reason, state } from "../model/state";
-import { reveal } from "../model/view";
+import { reason, state, toast } from "../model/state";
+import { act, reveal } from "../model/view";
 import { ask } from "../net/calls";
 import { t } from "../words";
 import { copy } from "./copy";
 import { useAnswer } from "./search";
-import { openSheet, Prompt, Sheet } from "./sheet";
+import { confirm, openSheet, Prompt, Sheet } from "./sheet";
 
 const opening = (call: "create" | "join") => async (text: string) => {
   const { room, error } = await ask({ call, text });
@@ -22,22 +22,35 @@ export const askToJoin = (invite?: string) =>
 export const invite = (call: "invite" | "phones", room: string) => openSheet(<Invite call={call} room={room} />);
 
 function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
-  const { text, qr, error } = useAnswer({ call, room }) ?? {};
+  const { text, qr, about, error } = useAnswer({ call, room }) ?? {};
+  const phones = call === "phones";
+  const stop = async () => (await act({ call: "stop", room })) && toast(t("PhonesEnded"));
   return (
     <Sheet title={t("InviteTo", { Room: state.head.title })}>
       {qr && <QR lines={qr} />}
-      <p role="status">{error ? reason(error) : call === "phones" ? t("PagePhonesAbout") : t("InviteAbout")}</p>
+      <p role="status">{error ? reason(error) : phones ? about : t("InviteAbout")}</p>
       {text && (
         <div class="buttons">
           <input
             class="grows"
             readOnly
-            aria-label={t("InviteLink")}
+            aria-label={phones ? t("PagePhonesAddress") : t("InviteLink")}
             value={text}
             onFocus={(event) => event.currentTarget.select()}
           />
           <button type="button" class="button primary" onClick={() => copy(text)}>
-            {t("CopyLink")}
+            {phones ? t("PhonesCopy") : t("CopyLink")}
+          </button>
+        </div>
+      )}
+      {text && phones && (
+        <div class="buttons">
+          <button
+            type="button"
+            class="button"
+            onClick={() => confirm(t("PhonesStopTitle"), t("PhonesStopSure"), t("PhonesStop"), stop)}
+          >
+            {t("PhonesStop")}
           </button>
         </div>
       )}

@@ -1,11 +1,12 @@
 // The list of rows, as the node gives them, and below them what waits to be sent.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Item, idPrefix, unsent } from "../model/outbox";
-import { state, touch } from "../model/state";
-import { tell } from "../net/calls";
+import { state, touch, update } from "../model/state";
+import { line, tell } from "../net/calls";
 import type { Aim, Row } from "../protocol";
 import { lang, sizeInWords, t } from "../words";
 import { IconButton } from "./icons";
+import { invite } from "./invite";
 import { report } from "./report";
 import { RowView } from "./row";
 import { Scroller } from "./scroller";
@@ -13,11 +14,22 @@ import { stepFocus } from "./sheet";
 
 let scroller: Scroller | undefined;
 let followed: Aim | undefined;
+/** The line on which the newest rows were asked for. */
+let askedOn: typeof line;
 
-/** Goes to the newest message. */
+/** Goes to the end of the rows at once, and to the newest message as soon as there is a line. */
 export function toEnd(): void {
-  if (state.head.newer) tell({ call: "newest" });
-  else scroller?.follow({ kind: "end" });
+  askedOn = undefined;
+  update({ seeksEnd: state.head.newer || !state.online });
+  scroller?.follow({ kind: "end" });
+}
+
+function seekEnd() {
+  if (!state.online) return scroller?.restore();
+  scroller?.follow({ kind: "end" });
+  if (!state.head.newer) update({ seeksEnd: false });
+  else if (askedOn !== line) tell({ call: "newest" });
+  askedOn = line;
 }
 
 /** Prepares for a message that is about to grow, and whose button goes. */
@@ -60,7 +72,7 @@ export function List({ room }: { room: string }) {
   useLayoutEffect(() => {
     const list = box.current;
     if (!list?.firstElementChild) return;
-    const mine = new Scroller(list, () => !state.head.newer);
+    const mine = new Scroller(list, () => !state.head.newer || !!state.seeksEnd);
     scroller = mine;
     const watcher = new ResizeObserver(() => {
       mine.restore();
@@ -71,7 +83,8 @@ export function List({ room }: { room: string }) {
     return () => watcher.disconnect();
   }, []);
   useLayoutEffect(() => {
-    if (state.aim && state.aim !== followed) scroller?.follow(state.aim);
+    if (state.seeksEnd) seekEnd();
+    else if (state.aim && state.aim !== followed) scroller?.follow(state.aim);
     else scroller?.restore();
     followed = state.aim;
     moved();
@@ -88,11 +101,12 @@ export function List({ room }: { room: string }) {
     if (!touch) box.current?.focus();
     onScroll();
   };
-  const unread = head.unread && `${head.mentioned ? "@ " : ""}${head.unread}`;
+  const unread = `${head.mentioned ? "@" : ""} ${head.unread ?? ""}`.trim();
   const waiting = unsent();
   const afterMine = rows[rows.length - 1]?.mine;
   const drafts = waiting.map((item, i) => ({ item, row: rowOf(item, i === 0 && !afterMine, i === waiting.length - 1) }));
   const all: { row: Row; item?: Item }[] = [...rows.map((row) => ({ row })), ...drafts];
+  const unused = state.online && !head.older && !head.newer && !all.some(({ row }) => row.kind === "message");
   return (
     <div class="list">
       <div
@@ -111,10 +125,19 @@ export function List({ room }: { room: string }) {
           ))}
         </ol>
       </div>
-      {state.online && all.length === 0 && <p class="pill">{t("NoMessages")}</p>}
+      {unused && (
+        <div class="unused">
+          {all.length === 0 && <p class="pill">{t("NoMessages")}</p>}
+          {head.mayInvite && (
+            <button type="button" class="button primary" onClick={() => invite("invite", room)}>
+              {t("Invite")}
+            </button>
+          )}
+        </div>
+      )}
       {!following && (
         <IconButton icon="down" class="down" label={unread ? `${t("NewMessages")}: ${unread}` : t("NewMessages")} onClick={down}>
-          <span class="badge">{unread}</span>
+          {unread && <span class="badge">{unread}</span>}
         </IconButton>
       )}
     </div>

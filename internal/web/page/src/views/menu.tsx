@@ -1,5 +1,5 @@
 // The menu in the head of a conversation, and in that of the list of conversations.
-import { enterAs } from "../model/link";
+import { enterAs, forget } from "../model/link";
 import { mayNotify, notifying, toggleNotifications } from "../model/notify";
 import { state, update } from "../model/state";
 import { act } from "../model/view";
@@ -10,14 +10,16 @@ import { Members } from "./members";
 import { Choice, confirm, openSheet, type Point, Prompt, Sheet } from "./sheet";
 
 function rename() {
-  const submit = async (name: string) => void enterAs(name);
-  openSheet(<Prompt title={t("PageRename")} label={t("YourName")} button={t("Save")} value={state.name} submit={submit} />);
+  openSheet(<Prompt title={t("PageRename")} label={t("YourName")} button={t("Save")} value={state.name} submit={enterAs} />);
 }
+
+const askToForget = () => confirm(t("PageForget"), t("PageForgetSure", { Name: state.name }), t("PageForget"), forget);
 
 /** With `general`, it leaves out what concerns the open room. */
 export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
   const { head, door } = state;
   const room = general ? undefined : head.room;
+  const host = head.host || state.host;
   const installers = useInstallers(true);
   const offer = () =>
     openSheet(
@@ -49,9 +51,10 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
       {room && door?.mine && head.leave && (
         <Choice icon="leave" label={head.leave} danger run={() => leave(room, head.leave ?? "")} />
       )}
+      {!door?.mine && <Choice icon="leave" label={t("PageForget")} danger run={askToForget} />}
       <div class="facts">
         <p>
-          {t("PageYouAre", { Name: state.name })} {!door?.mine && state.host && t("PageThrough", { Name: state.host })}
+          {t("PageYouAre", { Name: state.name })} {!door?.mine && host && t("PageThrough", { Name: host })}
         </p>
       </div>
     </Sheet>

@@ -51,7 +51,7 @@ function loadAhead() {
   const { head, rows } = state;
   const { top, end } = current.near();
   const more = head.older && top ? "older" : head.newer && end ? "newer" : undefined;
-  if (!more || !seen() || (told.rows === rows && Date.now() - (told.askedAt ?? 0) < askAgainMs)) return;
+  if (!more || state.seeksEnd || !seen() || (told.rows === rows && Date.now() - (told.askedAt ?? 0) < askAgainMs)) return;
   Object.assign(told, { rows, askedAt: Date.now() });
   tell({ call: more });
 }

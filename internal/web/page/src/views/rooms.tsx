@@ -26,7 +26,14 @@ export function Rooms() {
         <IconButton icon="more" label={t("Settings")} onClick={(event) => openSheet(<MainMenu at={below(event)} general />)} />
       </div>
       {!wide.matches && <Banner text={state.notice} />}
-      <SearchField label={t("SwitchHint")} text={text} setText={setText} answer={answer} found={rooms.length + hits.length} />
+      <SearchField
+        label={t("SwitchHint")}
+        hint={t("Search")}
+        text={text}
+        setText={setText}
+        answer={answer}
+        found={rooms.length + hits.length}
+      />
       <ul class="scrolls">
         {rooms.map((room) => (
           <RoomView key={room.id} room={room} />

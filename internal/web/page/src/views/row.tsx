@@ -21,6 +21,14 @@ interface Props {
   item?: Item;
 }
 
+/** One to three emoji: flags, keys, or pictures with their tones and joiners. */
+const fewEmoji =
+  /^(?:(?:\p{RI}{2}|[\d#*]\ufe0f?\u20e3|(?:\p{EPres}|\p{ExtPict}\ufe0f|\p{EBase})(?:\ufe0f|\p{EMod}|[\u{e0020}-\u{e007f}]|\u200d\p{ExtPict})*) ?){1,3}$/u;
+const maxEmojiChars = 48;
+
+/** Returns the author, with what tells two people of one name apart. */
+export const signature = (row: Row) => `${row.mine ? t("You") : row.name} ${row.tag ?? ""}`.trim();
+
 /** Rows that have not changed are the same objects, and are not drawn again. */
 export class RowView extends Component<Props> {
   shouldComponentUpdate(next: Props) {
@@ -59,10 +67,14 @@ function Message({ room, row: given, item }: Props) {
   const { quote, reactions = [] } = row;
   const inline = body.length > 0 && !body[body.length - 1]?.block && !row.more && !row.blocked && reactions.length === 0;
   const flags = (["mine", "first", "last", "tail"] as const).filter((flag) => row[flag]).join(" ");
+  const { text = "" } = row;
+  const large = !note && !row.file && text.length <= maxEmojiChars && fewEmoji.test(text);
+  const bare = !text && !quote && !row.forwarded && reactions.length === 0;
+  const shape = row.file?.picture && !note ? `pictured ${bare ? "bare" : ""}` : large ? "emojis" : "";
   return (
     <li class={`message ${flags}`} data-key={row.key} tabIndex={-1} {...handlers}>
       {!row.mine && row.last && row.face && <Avatar face={row.face} room={room} />}
-      <div class={row.file?.picture && !note ? "bubble pictured" : "bubble"}>
+      <div class={`bubble ${shape}`}>
         <p class={row.first && (!row.mine || row.tag) ? `author c${row.face?.color ?? 0}` : "unseen"}>
           <bdi>{row.mine ? t("You") : row.name}</bdi> {row.tag && <small>{row.tag}</small>}
         </p>
@@ -110,7 +122,13 @@ function Message({ room, row: given, item }: Props) {
           </div>
         )}
       </div>
-      <IconButton icon="more" class="actions" label={t("More")} tabIndex={-1} onClick={(event) => menu(below(event))} />
+      <IconButton
+        icon="more"
+        class="actions"
+        label={`${t("More")}: ${signature(row)}, ${row.clock}`}
+        tabIndex={-1}
+        onClick={(event) => menu(below(event))}
+      />
     </li>
   );
 }

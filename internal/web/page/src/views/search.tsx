@@ -28,6 +28,8 @@ export function useAnswer(call?: Call): Answer | undefined {
 
 interface FieldProps {
   label: string;
+  /** A placeholder, where the label is too long for one. */
+  hint?: string;
   text: string;
   setText: (text: string) => void;
   answer?: Answer;
@@ -35,13 +37,13 @@ interface FieldProps {
   focus?: boolean;
 }
 
-export const SearchField = ({ label, text, setText, answer, found, focus }: FieldProps) => (
+export const SearchField = ({ label, hint, text, setText, answer, found, focus }: FieldProps) => (
   <div class="search">
     <input
       type="search"
       dir="auto"
       aria-label={label}
-      placeholder={label}
+      placeholder={hint ?? label}
       data-focus={focus}
       value={text}
       onInput={(event) => setText(event.currentTarget.value)}

@@ -1,0 +1,113 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+// movesAfter sets how long the page stays at its address while it writes through another member.
+func (p *webPage) movesAfter(d time.Duration) {
+	p.t.Helper()
+	p.do("evaluate", fmt.Sprintf(`localStorage.setItem("tertulia/moveMs", %d)`, d.Milliseconds()))
+}
+
+func TestAPhoneMovesToAnotherMemberUntilItsCodeEnds(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	bruno := second.attach("Bruno")
+	code, other := h.host.phoneAddress("lobby").ID, second.phoneAddress("lobby").URL
+	origin, _, _ := strings.Cut(other, "/#")
+	says := func(p *webPage, name, text string) {
+		t.Helper()
+		p.writes(text)
+		bruno.hearsFrom(name, text)
+	}
+
+	// Caio's browser is another person at Bruno's address. Dora's stays where it is.
+	bia, caio, dora := h.joins(h.address, "Bia"), h.joins(other, "Eva"), h.joins(h.address, "Dora")
+	says(caio, "Eva", "Eva before")
+	caio.mayAsk(h.address)
+	caio.do("open", h.address)
+	caio.givesName("Caio")
+	says(caio, "Caio", "Caio before")
+	says(bia, "Bia", "Bia before")
+	for p, d := range map[*webPage]time.Duration{bia: 100 * time.Millisecond, caio: 100 * time.Millisecond, dora: time.Hour} {
+		p.mayAsk(other)
+		p.movesAfter(d)
+		p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	}
+	h.host.kill()
+	for name, p := range map[string]*webPage{"Bia": bia, "Caio": caio} {
+		p.do("holds", fmt.Sprintf(`location.origin === %q && /^#\w{32}$/.test(location.hash)`, origin))
+		p.do("reload")
+		says(p, name, name+" after")
+		p.showsOnce(name+" before", name+" after")
+	}
+	for name, p := range map[string]*webPage{"Bia": bia, "Eva": caio} {
+		p.do("close")
+		p.do("open", other)
+		says(p, name, name+" scanned")
+	}
+	second.oneAuthor("Bia before", "Bia after", "Bia scanned")
+	second.oneAuthor("Caio before", "Caio after")
+	second.oneAuthor("Eva before", "Eva scanned")
+
+	says(dora, "Dora", "Through Bruno")
+	h.host.up()
+	h.host.command("phones", "revoke", code) // closes the port
+	dora.sees(saying("status", "This address is not valid any more."))
+	dora.do("lacks", composer)
+}
+
+func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	p := h.joins(h.address, "Bia")
+	p.writes("At the door")
+	p.showsOnce("At the door")
+	p.do("close")
+	h.host.say("Caio", "@Bia, unread", 130)
+	p.do("open", h.address)
+	p.sees(part{{Role: "button", Begins: "Newest messages: @"}})
+
+	h.laptop.plug(false)
+	p.sees(saying("heading", "Connecting"))
+	p.writes("From the cellar")
+	p.do("seesInView", row("From the cellar").with(named("img", "Waiting to be sent")))
+	p.sendsFile("Camera", sunset(t), "No view")
+	p.do("seesInView", row("No view").with(named("img", "Waiting to be sent")))
+	h.laptop.plug(true)
+	p.showsOnce("From the cellar", "No view", "unread 129")
+	p.do("seesInView", row("No view").with(wording("No view")))
+	if fit := ask[string](p, "evaluate", `getComputedStyle(document.querySelector("img[alt='sunset.jpg']")).objectFit`); fit != "contain" {
+		t.Errorf("the photo is drawn with object-fit: %s", fit)
+	}
+
+	p.taps(button("Menu"), button("Forget me"), openDialog.with(button("Forget me")))
+	p.sees(nameField)
+	p.do("holds", `!Object.keys(localStorage).some((key) => /\/(seed|name|read|out\/.*)$/.test(key))`)
+	p.do("reload")
+	p.givesName("Dora")
+	p.writes("My turn")
+	h.ana.hearsFrom("Dora", "My turn")
+
+	// A screen reader hears what tells two people of one name apart.
+	eva := h.joins(h.address, "Eva")
+	eva.sees(row("My turn"))
+	eva.do("evaluate", `{
+		const live = document.querySelector("[aria-live]");
+		window.heard = "";
+		new MutationObserver(() => (heard += live.textContent)).observe(live, { childList: true, subtree: true, characterData: true });
+	}`)
+	h.host.say("Dora", "Another Dora", 1)
+	eva.sees(row("Another Dora"))
+	p.writes("Namesake")
+	eva.do("holds", `/Dora [^:]+: Namesake/.test(heard)`)
+}
