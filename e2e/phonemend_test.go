@@ -98,9 +98,26 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	p.writes("My turn")
 	h.ana.hearsFrom("Dora", "My turn")
 
-	// A screen reader hears what tells two people of one name apart.
-	eva := h.joins(h.address, "Eva")
+	// A name that is taken stays in its field.
+	eva := h.opens(h.address, device{})
+	isRefused := func() {
+		t.Helper()
+		eva.sees(saying("alert", "Somebody here is called Dora already."))
+		if name := ask[string](eva, "value", nameField); name != "Dora" {
+			t.Errorf("the field has %q", name)
+		}
+	}
+	eva.givesName("Dora")
+	isRefused()
+	eva.givesName("Eva")
 	eva.sees(row("My turn"))
+	eva.taps(button("Menu"), button("Change your name"))
+	eva.do("fill", nameField, "Dora")
+	eva.taps(button("Save"))
+	isRefused()
+	eva.taps(button("Close"))
+
+	// A screen reader hears what tells two people of one name apart.
 	eva.do("evaluate", `{
 		const live = document.querySelector("[aria-live]");
 		window.heard = "";

@@ -73,6 +73,7 @@ func TestAPhoneGoesOnThroughAnotherMember(t *testing.T) {
 			other := second.phoneAddress("lobby").URL
 			p := h.joins(h.address, "Bia")
 			p.mayAsk(other)
+			p.movesAfter(time.Hour)
 			p.writes("Through Ana")
 			bruno.hearsFrom("Bia", "Through Ana")
 			p.sees(row("Through Ana").with(named("img", "Delivered")))

@@ -47,6 +47,7 @@ func TestAnAdministratorDecidesWhichPhonesAreIn(t *testing.T) {
 	caio := knocks("Caio")
 	h.host.command("members", "refuse", "lobby", "Caio")
 	isOut(caio, "did not let you in")
+	caio.do("holds", `!document.querySelector(".spinner")`)
 	dora := knocks("Dora")
 	h.host.command("members", "accept", "lobby", "Dora")
 	dora.writes("Thank you")
@@ -93,11 +94,13 @@ func TestMyOwnPhoneCreatesInvitesAndJoins(t *testing.T) {
 	friend.has("Choir", "Who sings with me?")
 
 	p.taps(button("Close"), button("Menu"), button("Invite phones"))
-	guest := h.joins(ask[string](p, "value", named("textbox", "Invite link")), "Bia")
+	guest := h.joins(ask[string](p, "value", named("textbox", "Address for phones")), "Bia")
 	guest.sees(row("Who sings with me?"))
 	guest.do("lacks", button("Back"))
+	p.taps(button("Stop"), named("dialog", "Stop this code?").with(button("Stop")))
+	guest.sees(saying("status", "This address is not valid any more."))
 
-	p.taps(button("Close"), button("Back"), button("Join with an invite"))
+	p.taps(button("Back"), button("Join with an invite"))
 	p.do("fill", named("textbox", "Invite link"), theirs)
 	p.taps(button("Join"))
 	p.sees(saying("heading", "Garden"))
