@@ -72,8 +72,6 @@ func TestMyOwnPhoneCreatesInvitesAndJoins(t *testing.T) {
 	friend.command("rooms", "rename", "lobby", "Garden")
 	h.ana.writes("A note in the lobby")
 	p := h.opens(h.host.phoneAddress("--mine").URL, device{})
-	p.do("fill", nameField, "Ana") // a name given to a terminal is not the node's
-	p.taps(button("Continue"))
 	rooms := named("navigation", "Conversations")
 	p.sees(rooms.with(saying("button", "A note in the lobby")))
 	p.isAccessible("conversations")
