@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/nicksnyder/go-i18n/v2/i18n"
+	"github.com/nicksnyder/go-i18n/v2/i18n/template"
 	"golang.org/x/text/language"
 
 	"tertulia/chat"
@@ -54,7 +55,7 @@ func (l Language) Catalog() []byte {
 
 // catalog has the texts of a language. It is read only.
 type catalog struct {
-	texts   map[string]string // without plural forms. A session fills in hundreds for each change, and templates are slow.
+	texts   map[string]string // without plural forms
 	plurals *i18n.Localizer
 }
 
@@ -94,16 +95,21 @@ func (l Language) Tr(text string, blanks ...Args) string {
 	if len(blanks) == 0 {
 		return text
 	}
+	return fill(text, blanks[0])
+}
+
+// fill puts values into the blanks of a text. A session does so hundreds of times for each change, and templates are slow.
+func fill(text string, blanks Args) string {
 	var filled strings.Builder
 	filled.Grow(2 * len(text))
 	for text != "" {
 		before, rest, blank := strings.Cut(text, "{{.")
 		name, rest, _ := strings.Cut(rest, "}}")
 		filled.WriteString(before)
-		if value, ok := blanks[0][name].(string); ok {
+		if value, ok := blanks[name].(string); ok {
 			filled.WriteString(value)
 		} else if blank {
-			filled.WriteString(fmt.Sprint(blanks[0][name]))
+			fmt.Fprint(&filled, blanks[name])
 		}
 		text = rest
 	}
@@ -112,8 +118,8 @@ func (l Language) Tr(text string, blanks ...Args) string {
 
 // Plural returns the form of a text that fits the number n.
 func (l Language) Plural(key string, n int, blanks Args) string {
-	text, _ := l.catalog().plurals.Localize(&i18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateData: blanks}) // a test finds a missing form
-	return cmp.Or(text, key)
+	text, _ := l.catalog().plurals.Localize(&i18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateParser: template.IdentityParser{}}) // a test finds a missing form
+	return fill(cmp.Or(text, key), blanks)
 }
 
 // OrderName names an order of a room.
