@@ -37,6 +37,7 @@ type Person struct {
 	Blocked  bool   // the person here does not want to hear from this one
 	Namesake Namesake
 	Phone    bool // the person writes on a page that the device serves; known of a Member's people
+	Here     bool // with Phone: the page is open at this node
 }
 
 // Called returns how people are told of p.

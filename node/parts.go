@@ -85,11 +85,6 @@ func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 	return n.reporter.Status(ctx)
 }
 
-// Members lists the devices that may write in a room.
-func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
-	return n.reporter.Members(ctx, ref)
-}
-
 // Changes returns a channel with one place, for what reads otherwise since the reader took
 // something from there. It is closed when ctx or the node ends.
 func (n *Node) Changes(ctx context.Context) <-chan chat.Changes {

@@ -60,3 +60,14 @@ func (n *Node) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Wait
 func (n *Node) PageServers(ctx context.Context, roomID string) []chat.PageServer {
 	return n.phones.Servers(ctx, roomID)
 }
+
+// Members lists the devices that may write in a room.
+func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
+	r, err := n.rooms.Find(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	members, err := n.reporter.Members(ctx, ref)
+	n.phones.MarkHere(r.ID, members)
+	return members, err
+}

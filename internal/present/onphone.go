@@ -47,7 +47,7 @@ func (p *OnPhone) card(lang locale.Language, below string) Card {
 	if doubt := shortDoubt(lang, p.Namesake); doubt != "" {
 		below = doubt + " · " + below // first, because a long line is cut
 	}
-	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Phone: true}
+	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Online: p.Here, Phone: true}
 }
 
 // MayRemove reports whether this computer may remove the person: as an administrator, or because it serves the page.

@@ -24,6 +24,22 @@ func LeaveLabel(lang locale.Language, r *chat.Room) string {
 	return lang.Tr(phrase.RemoveRoom)
 }
 
+// LeaveText says what that action does. members are those of the room.
+func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string {
+	room := locale.Args{"Room": markup.VisibleLine(r.Name)}
+	switch {
+	case r.State == chat.Archived:
+		return lang.Tr(phrase.DeleteArchiveSure, room)
+	case !MayWrite(r):
+		return lang.Tr(phrase.RemoveRoomSure, room)
+	case len(members) == 1 && r.Kind != chat.Direct:
+		return lang.Tr(phrase.LeaveLast, room)
+	case IsAdmin(members) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && !m.Self }):
+		return lang.Tr(phrase.LeaveSure, room) + " " + lang.Tr(phrase.LeaveRuler)
+	}
+	return lang.Tr(phrase.LeaveSure, room)
+}
+
 // waitingText says why messages of a room wait, and what to do, or returns "". Members that are away are no
 // reason: they get the messages when they return.
 func waitingText(lang locale.Language, r *chat.Room) string {

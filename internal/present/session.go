@@ -560,7 +560,7 @@ func (s *Session) hand(ctx context.Context) {
 	s.deliver(&Snapshot{
 		Pins: f.pinned(ctx), Revisions: f.revisions,
 		View: s.view, Looks: s.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
-		Older: f.Older, Newer: f.Newer, Jumps: s.jumps, Aim: s.aim, Before: f.before(&room), Names: book,
+		Older: f.Older, Newer: f.Newer, Jumps: s.jumps, Aim: s.aim, Before: f.before(&room), Names: book, Members: f.members,
 	})
 }
 

@@ -48,6 +48,7 @@ type Snapshot struct {
 	Aim          Aim
 	Before       uint64 // messages of the room before those held
 	Names        NameBook
+	Members      []chat.Member // of the open room
 	Link         Link
 }
 

@@ -26,10 +26,10 @@ const (
 	messagesBurst = 30
 	callsEach     = 20 // a second; more must wait
 	callsBurst    = 60
-	costlyCall    = 10        // calls that a search counts as
-	bytesAnHour   = 256 << 20 // of texts and files
-	maxUpload     = 64 << 20  // bytes
-	maxDownload   = 256 << 20 // bytes: a page holds a file in memory
+	costlyCall    = 10          // calls that a search counts as
+	bytesAnHour   = 256_000_000 // of texts and files
+	maxUpload     = 64_000_000  // bytes
+	maxDownload   = 256_000_000 // bytes: a page holds a file in memory
 )
 
 // connections closes those that are too many.

@@ -29,7 +29,7 @@ func (v *visit) serveOwn(c *call, a *answer) (err error) {
 			return &refusal{Code: chat.CodeUnreachable, Text: v.screen.Lang.Tr(phrase.NoNetwork)}
 		}
 	case "leave":
-		return v.node.LeaveRoom(v.ctx, c.Room)
+		return v.leave(c.Room)
 	case "admit":
 		return v.admit(c)
 	case "remove":
@@ -41,6 +41,17 @@ func (v *visit) serveOwn(c *call, a *answer) (err error) {
 		v.session.OpenRoom(a.Room, present.Place{})
 	}
 	return err
+}
+
+func (v *visit) leave(room string) error {
+	left := make(chan error, 1)
+	v.session.Leave(room, func(err error) { left <- err })
+	select {
+	case err := <-left:
+		return err
+	case <-v.ctx.Done():
+		return nil
+	}
 }
 
 func (v *visit) admit(c *call) error {

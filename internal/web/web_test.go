@@ -42,7 +42,7 @@ func TestEachPhoneSeesItsOwnMessagesAsItsOwn(t *testing.T) {
 		t.Errorf("a phone at an administrator deletes another's message: %v", err)
 	}
 	members := kim.call(object{"call": "members", "room": kim.Head.Room}).Members
-	if you := slices.DeleteFunc(slices.Clone(members), func(m view.Member) bool { return !strings.Contains(m.Note, "You") }); len(members) != 3 || len(you) != 1 || you[0].Title != "Kim" {
+	if you := slices.DeleteFunc(slices.Clone(members), func(m view.Member) bool { return !strings.Contains(m.Note, "You") }); len(members) != 3 || len(you) != 1 || you[0].Title != "Kim" || !you[0].Online {
 		t.Errorf("Kim sees the members %+v", members)
 	}
 }
@@ -209,6 +209,22 @@ func TestTheOwnPageCreatesInvitesAndSearchesEverywhere(t *testing.T) {
 	cut, whole := own.Rows[len(own.Rows)-1], own.call(object{"call": "whole", "key": hits[0].Key}).Row
 	if cut.More == "" || strings.Contains(cut.Text, "needle") || whole.More != "" || !strings.HasSuffix(whole.Text, "needle") {
 		t.Errorf("cut: %q, %d bytes; whole: %q, %d bytes", cut.More, len(cut.Text), whole.More, len(whole.Text))
+	}
+}
+
+func TestARoomIsLeftThoughThePageIsClosedMeanwhile(t *testing.T) {
+	h := newHost(t)
+	own := h.mine()
+	if !strings.Contains(own.Head.LeaveAbout, "only member") {
+		t.Errorf("the last member is told %q", own.Head.LeaveAbout)
+	}
+	h.ok(own.Say(object{"call": "leave", "room": h.room.ID}))
+	changes := h.Changes(h.ctx)
+	for closed := false; len(must(h.Rooms(h.ctx))) > 0; <-changes {
+		if r, _ := h.Room(h.ctx, h.room.ID); !closed && r.Members == 0 { // it has said that it leaves, and hands its vote over
+			own.Close()
+			closed = true
+		}
 	}
 }
 

@@ -2520,7 +2520,9 @@ type Person struct {
 	// The owner of the node has blocked them. Guests are not told.
 	Blocked bool `protobuf:"varint,8,opt,name=blocked,proto3" json:"blocked,omitempty"`
 	// Of the people of a member: they write on a page that the device serves.
-	Phone         bool `protobuf:"varint,9,opt,name=phone,proto3" json:"phone,omitempty"`
+	Phone bool `protobuf:"varint,9,opt,name=phone,proto3" json:"phone,omitempty"`
+	// With phone: the page is open at this node.
+	Here          bool `protobuf:"varint,10,opt,name=here,proto3" json:"here,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2614,6 +2616,13 @@ func (x *Person) GetBlocked() bool {
 func (x *Person) GetPhone() bool {
 	if x != nil {
 		return x.Phone
+	}
+	return false
+}
+
+func (x *Person) GetHere() bool {
+	if x != nil {
+		return x.Here
 	}
 	return false
 }
@@ -11546,7 +11555,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"removed_by\x18\x06 \x01(\tR\tremovedBy\x12\x1d\n" +
 	"\n" +
 	"refused_by\x18\a \x01(\tR\trefusedBy\x12\x14\n" +
-	"\x05phone\x18\b \x01(\bR\x05phone\"\xce\x01\n" +
+	"\x05phone\x18\b \x01(\bR\x05phone\"\xe2\x01\n" +
 	"\x06Person\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x10\n" +
@@ -11556,7 +11565,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bnamesake\x18\x06 \x01(\tR\bnamesake\x12\x10\n" +
 	"\x03tag\x18\a \x01(\tR\x03tag\x12\x18\n" +
 	"\ablocked\x18\b \x01(\bR\ablocked\x12\x14\n" +
-	"\x05phone\x18\t \x01(\bR\x05phone\"J\n" +
+	"\x05phone\x18\t \x01(\bR\x05phone\x12\x12\n" +
+	"\x04here\x18\n" +
+	" \x01(\bR\x04here\"J\n" +
 	"\x06Reader\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
 	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\x99\x01\n" +

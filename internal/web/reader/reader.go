@@ -62,6 +62,11 @@ func (o *Own) Mark() (Mark, string) {
 	return o.mark, o.mark.Room + " " + o.mark.Position + " " + o.mark.ID + " " + strconv.Itoa(o.marks)
 }
 
+// LeaveRoom implements present.Node. It takes seconds, and goes on if the page is closed meanwhile.
+func (o *Own) LeaveRoom(ctx context.Context, room string) error {
+	return o.Node.LeaveRoom(context.WithoutCancel(ctx), room)
+}
+
 // View implements present.Node.
 func (o *Own) View(ctx context.Context) (chat.View, error) {
 	v, err := o.Node.View(ctx)

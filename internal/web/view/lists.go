@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/search"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
@@ -29,13 +30,14 @@ type Hit struct {
 
 // Member is a line in the list of members.
 type Member struct {
-	Key       string `json:"key"`
-	Title     string `json:"title"`
-	Face      Face   `json:"face"`
-	Note      string `json:"note,omitempty"`
-	Below     string `json:"below,omitempty"`
-	Online    bool   `json:"online,omitempty"`
-	MayRemove bool   `json:"mayRemove,omitempty"`
+	Key         string `json:"key"`
+	Title       string `json:"title"`
+	Face        Face   `json:"face"`
+	Note        string `json:"note,omitempty"`
+	Below       string `json:"below,omitempty"`
+	Online      bool   `json:"online,omitempty"`
+	MayRemove   bool   `json:"mayRemove,omitempty"`
+	RemoveAbout string `json:"removeAbout,omitempty"`
 }
 
 // Hit returns what is shown of a message that q has found.
@@ -62,6 +64,7 @@ func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message)
 // Members returns those members and people on phones whose names begin as typed. me is the id of a reader on a phone.
 func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed string) (list []Member) {
 	beginnings := search.Words(typed)
+	room, _ := s.OpenedRoom()
 	members = slices.Clone(members)
 	for i := range members {
 		if m := &members[i]; m.Self && !sc.Mine { // it is the host
@@ -73,6 +76,9 @@ func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed 
 			continue
 		}
 		line := Member{Key: c.ID, Title: c.Title, Face: FaceOf(s, c.Who, c.Title), Note: c.Note, Below: c.Below, Online: c.Online, MayRemove: mayRemove(members, &c)}
+		if line.MayRemove && c.Phone {
+			line.RemoveAbout = sc.Lang.Tr(phrase.PhoneRemoveSure, locale.Args{"Name": c.Title, "Room": markup.VisibleLine(room.Name)})
+		}
 		if c.ID == me {
 			line.Note = sc.Lang.Tr(phrase.You)
 		}

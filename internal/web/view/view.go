@@ -40,23 +40,24 @@ var aims = map[present.AimKind]string{
 
 // Head is all that is shown of the open room but its rows.
 type Head struct {
-	Room      string `json:"room,omitempty"`
-	Title     string `json:"title,omitempty"`
-	Face      Face   `json:"face"`
-	State     string `json:"state,omitempty"`
-	Typing    bool   `json:"typing,omitempty"`
-	Banner    string `json:"banner,omitempty"`
-	Closed    string `json:"closed,omitempty"`
-	Older     bool   `json:"older,omitempty"`
-	Newer     bool   `json:"newer,omitempty"`
-	Unread    string `json:"unread,omitempty"`
-	Mentioned bool   `json:"mentioned,omitempty"`
-	Pins      []Item `json:"pins,omitempty"`
-	MayPin    bool   `json:"mayPin,omitempty"`
-	MayInvite bool   `json:"mayInvite,omitempty"`
-	Leave     string `json:"leave,omitempty"`
-	Request   bool   `json:"request,omitempty"`
-	Newcomers []Item `json:"newcomers,omitempty"`
+	Room       string `json:"room,omitempty"`
+	Title      string `json:"title,omitempty"`
+	Face       Face   `json:"face"`
+	State      string `json:"state,omitempty"`
+	Typing     bool   `json:"typing,omitempty"`
+	Banner     string `json:"banner,omitempty"`
+	Closed     string `json:"closed,omitempty"`
+	Older      bool   `json:"older,omitempty"`
+	Newer      bool   `json:"newer,omitempty"`
+	Unread     string `json:"unread,omitempty"`
+	Mentioned  bool   `json:"mentioned,omitempty"`
+	Pins       []Item `json:"pins,omitempty"`
+	MayPin     bool   `json:"mayPin,omitempty"`
+	MayInvite  bool   `json:"mayInvite,omitempty"`
+	Leave      string `json:"leave,omitempty"`
+	LeaveAbout string `json:"leaveAbout,omitempty"`
+	Request    bool   `json:"request,omitempty"`
+	Newcomers  []Item `json:"newcomers,omitempty"`
 }
 
 // Item is a line that leads somewhere.
@@ -154,6 +155,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		return h
 	}
 	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
+	h.LeaveAbout = present.LeaveText(sc.Lang, r, s.Members)
 	for i := range min(len(r.Newcomers), maxNewcomers) {
 		h.Newcomers = append(h.Newcomers, Item{r.Newcomers[i].PeerID, present.NewcomerText(sc.Lang, &r.Newcomers[i])})
 	}

@@ -310,7 +310,7 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 			one.Person = s.browser(p)
 		} else if phone := v.Phones.Find(p); phone != nil && !phone.Removed() {
 			one.Person = v.PersonOf(p, phone.Name)
-		} else if q := s.roomOf(a.Room).requests[p]; q != nil {
+		} else if q := s.roomOf(a.Room).requests[p]; q != nil && q.waiting.Reason != chat.WaitDeclined {
 			one.Person = people.PersonOf(p, q.name)
 			one.Phone, one.Waiting = true, true
 		} else {

@@ -2,6 +2,7 @@ package phones
 
 import (
 	"context"
+	"encoding/hex"
 	"slices"
 	"time"
 
@@ -107,6 +108,23 @@ func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room
 			c.Newcomers = append(c.Newcomers, x.Newcomer)
 		} else {
 			c.Refused = append(c.Refused, x.Newcomer)
+		}
+	}
+}
+
+// MarkHere notes in a room's members whose pages are open at this node.
+func (s *Service) MarkHere(id ordering.RoomID, members []chat.Member) {
+	here := make(map[string]bool)
+	s.mu.Lock()
+	if rm := s.served[id]; rm != nil {
+		for p := range rm.here {
+			here[hex.EncodeToString(p[:8])] = true
+		}
+	}
+	s.mu.Unlock()
+	for _, m := range members {
+		for i, p := range m.People {
+			m.People[i].Here = p.Phone && here[p.ID]
 		}
 	}
 }

@@ -222,14 +222,7 @@ func (d *Dialogs) AskLeave(room chat.Room) {
 		return
 	}
 	d.Members.WithMembers(room.ID, func(members []chat.Member) {
-		words := kit.Tr(phrase.LeaveSure, locale.Args{"Room": markup.VisibleLine(room.Name)})
-		switch {
-		case len(members) == 1 && room.Kind != chat.Direct:
-			words = kit.Tr(phrase.LeaveLast, locale.Args{"Room": markup.VisibleLine(room.Name)})
-		case present.IsAdmin(members) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && !m.Self }):
-			words += " " + kit.Tr(phrase.LeaveRuler)
-		}
-		d.askGo(room, kit.Tr(phrase.Leave), words, kit.Tr(phrase.LeaveConfirm))
+		d.askGo(room, kit.Tr(phrase.Leave), present.LeaveText(kit.Lang(), &room, members), kit.Tr(phrase.LeaveConfirm))
 	})
 }
 
@@ -239,11 +232,11 @@ func (d *Dialogs) AskRemoveRoom(room chat.Room) {
 		d.leave(room.ID)
 		return
 	}
-	title, sure, act := phrase.RemoveRoom, phrase.RemoveRoomSure, phrase.Remove
+	title, act := phrase.RemoveRoom, phrase.Remove
 	if room.State == chat.Archived {
-		title, sure, act = phrase.DeleteArchive, phrase.DeleteArchiveSure, phrase.Delete
+		title, act = phrase.DeleteArchive, phrase.Delete
 	}
-	d.askGo(room, kit.Tr(title), kit.Tr(sure, locale.Args{"Room": markup.VisibleLine(room.Name)}), kit.Tr(act))
+	d.askGo(room, kit.Tr(title), present.LeaveText(kit.Lang(), &room, nil), kit.Tr(act))
 }
 
 // askGo asks before a room leaves the list, and offers to free its space.
