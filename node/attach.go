@@ -17,7 +17,7 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 	if o.Username, err = n.people.Author(ctx, o.Username); err != nil {
 		return granted, "", err
 	}
-	switch o.Kind {
+	switch o.Kind { //nolint:exhaustive // phones come by OpenPhones
 	case chat.GrantClient:
 		o.Room = ""
 	case chat.GrantHook:

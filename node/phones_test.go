@@ -200,17 +200,20 @@ func TestAPhoneKnowsOfItsRoomAloneAndIsNoAdministrator(t *testing.T) {
 	}
 }
 
-func TestAPhoneWithTheNameOfItsHostIsAnotherPerson(t *testing.T) {
-	a := hosts(t, "Ana")[0]
-	ofAna := a.say("the real one")
-	other := a.visit(passOf(a.openPhones(), 1, "Ana"))
+func TestAPhoneCannotTakeANameAndStaysAnotherPersonIfItsHostTakesItsOwn(t *testing.T) {
+	a := hosts(t, "Bea")[0]
+	address := a.openPhones()
+	other := a.visit(passOf(address, 1, "Ana"))
+	for who, name := range map[int]string{1: "Bea", 2: "bea", 3: "ANA"} {
+		a.refuses(passOf(address, who, name), chat.CodeInvalid)
+	}
+	noError(t, a.SetUsername(t.Context(), "Ana"))
+	ofAna := must(a.Send(t.Context(), chat.Draft{Room: lobby, Text: "the real one"}))(t)
+	a.visit(passOf(address, 1, "Ana"))
 	sent := must(a.Send(other.ctx, chat.Draft{Room: lobby, Username: "Ana", Text: "@Ana hello", Bot: true}))(t)
 	m := a.untilShown(sent.ID)
-	if room := a.state(lobby); m.Mine || m.Bot || m.Tag == "" || m.Tag != other.Person.Tag || room.Unread != 1 || !room.Mentioned {
+	if room := a.state(lobby); m.Mine || m.Bot || m.Tag == "" || room.Unread != 1 || !room.Mentioned {
 		t.Errorf("the host reads %+v in %+v", m, room)
-	}
-	if got := a.phoneLines(chat.KindJoined)[0].Namesake; got != chat.NamesakeOwn {
-		t.Errorf("the host is warned of %q", got)
 	}
 	wantCode(t, second(a.Send(other.ctx, chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: ofAna.ID, Text: "no"})), chat.CodeForbidden)
 	noError(t, a.MarkRead(other.ctx, lobby, chat.BeforeTentative))

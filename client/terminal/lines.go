@@ -64,7 +64,9 @@ func MemberWords(m chat.Member) string {
 		text += ", administrator"
 	}
 	for _, p := range m.People {
-		text += doubtWords(p.Name, p.Namesake)
+		if !p.Phone {
+			text += doubtWords(p.Name, p.Namesake)
+		}
 	}
 	if len(m.People) == 0 {
 		text += doubtWords(m.Name, m.Namesake())
@@ -80,7 +82,7 @@ func MemberWords(m chat.Member) string {
 	}
 	for _, p := range m.People {
 		if p.Phone {
-			text += "\n  " + PersonWords(p) + ", on a phone"
+			text += "\n  " + PersonWords(p) + ", on a phone" + doubtWords(p.Name, p.Namesake)
 		}
 	}
 	return text

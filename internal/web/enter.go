@@ -73,7 +73,11 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		return err
 	}
 	in, err := s.node.Visit(ctx, pass, func(w chat.Waiting) {
-		_ = c.Send(frame{Waiting: present.ClosedText(lang, &chat.Room{Waiting: w})}) // if it fails, ctx ends
+		f := frame{Waiting: present.ClosedText(lang, &chat.Room{Waiting: w})}
+		if f.Declined = w.Reason == chat.WaitDeclined; f.Declined {
+			f.Waiting = lang.Tr(phrase.WebDeclined)
+		}
+		_ = c.Send(f) // if it fails, ctx ends
 	})
 	if err != nil {
 		return err

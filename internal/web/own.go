@@ -1,9 +1,13 @@
 package web
 
 import (
+	"errors"
+	"slices"
+
 	"rsc.io/qr"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 )
@@ -23,11 +27,9 @@ func (v *visit) serveOwn(c *call, a *answer) (err error) {
 	case "invite":
 		a.Text, err = v.node.Invite(v.ctx, chat.InviteOptions{Room: c.Room})
 	case "phones":
-		var address chat.PhoneAddress
-		address, err = v.node.OpenPhones(v.ctx, chat.PhoneOptions{Room: c.Room})
-		if a.Text = address.URL; err == nil && a.Text == "" {
-			return &refusal{Code: chat.CodeUnreachable, Text: v.screen.Lang.Tr(phrase.NoNetwork)}
-		}
+		err = v.openPhones(c.Room, a)
+	case "stop":
+		return v.stopPhones(c.Room)
 	case "leave":
 		return v.leave(c.Room)
 	case "admit":
@@ -39,6 +41,40 @@ func (v *visit) serveOwn(c *call, a *answer) (err error) {
 	}
 	if a.Room, a.QR = opened.ID, squaresOf(a.Text); a.Room != "" {
 		v.session.OpenRoom(a.Room, present.Place{})
+	}
+	return err
+}
+
+func (v *visit) openPhones(ref string, a *answer) error {
+	lang := v.screen.Lang
+	room, err := v.node.Room(v.ctx, ref)
+	if err != nil {
+		return err
+	}
+	address, err := v.node.OpenPhones(v.ctx, chat.PhoneOptions{Room: room.ID})
+	if err != nil {
+		return err
+	}
+	if address.URL == "" {
+		return &refusal{Code: chat.CodeUnreachable, Text: lang.Tr(phrase.NoNetwork)}
+	}
+	if a.Text, a.About = address.URL, lang.Tr(phrase.WebCodeOpen); slices.Contains(room.Rules, chat.RuleAsk) {
+		a.About = lang.Tr(phrase.WebCodeAsk)
+	}
+	if len(address.People) > 0 {
+		a.About += " " + lang.Tr(phrase.WebCodeCame, locale.Args{"Count": lang.Number(uint64(len(address.People)))})
+	}
+	a.About += " " + lang.Expiry(address.Expires.In(v.zone), v.screen.Now())
+	return nil
+}
+
+// stopPhones ends all addresses of a room.
+func (v *visit) stopPhones(room string) error {
+	addresses, err := v.node.PhoneAddresses(v.ctx)
+	for _, address := range addresses {
+		if !address.Mine && address.RoomID == room {
+			err = errors.Join(err, v.node.RevokePhones(v.ctx, address.ID))
+		}
 	}
 	return err
 }

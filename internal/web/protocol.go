@@ -44,16 +44,17 @@ type call struct {
 }
 
 type frame struct {
-	Door    *door         `json:"door,omitempty"`
-	Waiting string        `json:"waiting,omitempty"`
-	Entered *entered      `json:"entered,omitempty"`
-	Ended   *refusal      `json:"ended,omitempty"`
-	View    *view.Update  `json:"view,omitempty"`
-	Answer  *answer       `json:"answer,omitempty"`
-	Others  *others       `json:"others,omitempty"`
-	Notify  *notification `json:"notify,omitempty"`
-	File    *file         `json:"file,omitempty"`
-	Done    bool          `json:"done,omitempty"`
+	Door     *door         `json:"door,omitempty"`
+	Waiting  string        `json:"waiting,omitempty"`
+	Declined bool          `json:"declined,omitempty"`
+	Entered  *entered      `json:"entered,omitempty"`
+	Ended    *refusal      `json:"ended,omitempty"`
+	View     *view.Update  `json:"view,omitempty"`
+	Answer   *answer       `json:"answer,omitempty"`
+	Others   *others       `json:"others,omitempty"`
+	Notify   *notification `json:"notify,omitempty"`
+	File     *file         `json:"file,omitempty"`
+	Done     bool          `json:"done,omitempty"`
 }
 
 type door struct {
@@ -95,6 +96,7 @@ type answer struct {
 	ID      int           `json:"id"`
 	Error   *refusal      `json:"error,omitempty"`
 	Text    string        `json:"text,omitempty"`
+	About   string        `json:"about,omitempty"`
 	Room    string        `json:"room,omitempty"`
 	Row     *view.Row     `json:"row,omitempty"`
 	Hits    []view.Hit    `json:"hits,omitempty"`

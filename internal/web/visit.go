@@ -19,9 +19,8 @@ import (
 
 // Limits of a page's session.
 const (
-	pageMessages = 40   // that it reads at once
-	maxPosts     = 8    // from the session, that wait for the page
-	maxOwnUnread = 1000 // as the node counts them
+	pageMessages = 40 // that it reads at once
+	maxPosts     = 8  // from the session, that wait for the page
 )
 
 // visit is a page that is in. One goroutine runs its session, one serves its calls, and one draws. If the page is
@@ -52,7 +51,7 @@ func (s *server) newVisit(c *sealed.Conn, in chat.Visit, may *allowance, lang lo
 	if in.Guest != nil {
 		v.ctx = chat.WithGuest(v.ctx, in.Guest)
 	}
-	v.screen = &view.Screen{Lang: lang, Mine: in.Mine, MaxUnread: maxOwnUnread, Now: func() time.Time { return time.Now().In(zone) }}
+	v.screen = &view.Screen{Lang: lang, Mine: in.Mine, Now: func() time.Time { return time.Now().In(zone) }}
 	v.shown.Store(&present.Snapshot{})
 	return v
 }
@@ -85,7 +84,7 @@ func (v *visit) openSession(e *enter) {
 		v.reader = v.marks
 	} else {
 		phone := v.audiences.NewPhone(v.ctx, v.RoomID, v.Person, v.zone, reader.ParseMark(e.Read))
-		v.reader, v.marks, v.screen.MaxUnread, e.Room = phone, phone.Own, reader.MaxUnread, v.RoomID
+		v.reader, v.marks, e.Room = phone, phone.Own, v.RoomID
 	}
 	s := present.Open(v.reader, nil, v.screen.Lang, v.post)
 	s.Now, s.OnSnapshot, s.OnFailure = v.screen.Now, v.draw, func(error) {} // the session logs it, and reads again with the next change

@@ -68,7 +68,7 @@ func TestADraftThatIsSentAgainAfterAReloadIsThereOnce(t *testing.T) {
 }
 
 func TestAPhoneComesBackToItsFirstUnreadMessage(t *testing.T) {
-	for missed, count := range map[int]string{3: "3", reader.MaxUnread + 30: "99+"} {
+	for missed, count := range map[int]string{3: "3", 130: "130"} {
 		t.Run(count, func(t *testing.T) {
 			h := newHost(t)
 			h.say("history")
@@ -86,7 +86,7 @@ func TestAPhoneComesBackToItsFirstUnreadMessage(t *testing.T) {
 			}
 			back := h.enter(h.address.URL, webtest.Person{Name: "Kim", Read: kim.Mark})
 			line := slices.IndexFunc(back.Rows, func(r view.Row) bool { return r.Kind == "unread" })
-			if back.Head.Unread != count || back.Aim.Kind != "unread" || line < 0 || back.Rows[line+1].Key != first {
+			if back.Head.Unread != count || !back.Head.Mentioned || back.Aim.Kind != "unread" || line < 0 || back.Rows[line+1].Key != first {
 				t.Errorf("head %+v, aim %+v, the line is row %d", back.Head, back.Aim, line)
 			}
 			if stays := h.enter(h.address.URL, webtest.Person{Name: "Kim", Read: kim.Mark, At: seen}); stays.Aim.Kind != "place" || stays.Aim.Key != seen {
@@ -199,6 +199,13 @@ func TestTheOwnPageCreatesInvitesAndSearchesEverywhere(t *testing.T) {
 	}
 	if a := own.call(object{"call": "invite", "room": id}); !strings.HasPrefix(a.Text, "tertulia:") || len(a.QR) < 21 {
 		t.Errorf("the invite is %+v", a)
+	}
+	if a := own.call(object{"call": "phones", "room": id}); !strings.Contains(a.About, "Expires") || !strings.Contains(a.Text, "/#") {
+		t.Errorf("the address is %+v", a)
+	}
+	own.call(object{"call": "stop", "room": id})
+	if left := must(h.PhoneAddresses(h.ctx)); len(left) != 2 || left[0].ID != h.address.ID || !left[1].Mine {
+		t.Errorf("the addresses that are left: %+v", left)
 	}
 	hits := own.call(object{"call": "search", "text": "need"}).Hits
 	if len(hits) != 1 || hits[0].Title != "Ana · Garden" || !slices.ContainsFunc(hits[0].Spans, func(s view.Span) bool { return s.Hit }) {

@@ -124,6 +124,9 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if u, err := url.Parse(a.URL); err == nil && isNearby(u.Hostname()) {
 		fmt.Fprintln(env.Out, wifiAdvice)
 	}
+	if !a.Mine {
+		env.Tell("Anybody who has the code can join and read the whole room, unless newcomers are approved. The node must keep running.", "")
+	}
 	for _, other := range a.Others {
 		env.Tell("On another network of this computer: "+other, "")
 	}

@@ -7,6 +7,11 @@ const (
 	WebTooLarge    = "This file is too large. The limit is {{.Size}}."
 	WebManyPages   = "This conversation is open in too many tabs. Close one of them."
 	WebUnknown     = "This page cannot do that here."
+	WebDeclined    = "An admin did not let you in. If they change their mind, this page goes on by itself."
+	WebNamesake    = "This may not be the {{.Name}} whom you know."
+	WebCodeOpen    = "Anyone on this network who scans the code can join, and read the whole conversation."
+	WebCodeAsk     = "Anyone on this network who scans the code can ask to join. An admin then lets them in."
+	WebCodeCame    = "People who have come by it: {{.Count}}."
 	WebManyFiles   = "Too many files are on their way."
 	WebMoreMembers = "There are {{.Count}} more. Type a name to find them."
 )

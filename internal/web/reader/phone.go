@@ -9,8 +9,9 @@ import (
 	"tertulia/internal/present"
 )
 
-// MaxUnread is up to how many unread messages of a phone are counted. That many stands for any more.
-const MaxUnread = 100
+// newestMessages is how many messages all phones of a room share, to count what is unread. Only a phone that
+// is further behind reads for itself.
+const newestMessages = 100
 
 // Phone is the node as a person on a phone sees it.
 type Phone struct {
@@ -18,16 +19,14 @@ type Phone struct {
 	audience *audience
 	changes  <-chan chat.Changes
 	name     string
-
-	behind      Mark   // a mark before the newest messages,
-	firstBehind string // and the first message after it
+	unread   unread
 }
 
 // NewPhone returns the node for a person who has read a room up to a mark, until ctx ends. Without a mark that
 // is known here, the history is no news.
 func (as *Audiences) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
 	a, changes := as.join(ctx, room)
-	p := &Phone{Own: &Own{Node: a, zone: zone, person: who.ID}, audience: a, changes: changes, name: who.Name}
+	p := &Phone{Own: &Own{Node: a, zone: zone, person: who.ID}, audience: a, changes: changes, name: who.Name, unread: unread{of: who}}
 	if !p.resume(ctx, read) {
 		if newest, _ := p.newest(ctx); len(newest.Messages) > 0 {
 			p.markAt(&newest.Messages[len(newest.Messages)-1])
@@ -61,7 +60,7 @@ func (p *Phone) markAt(m *chat.Message) {
 }
 
 func (p *Phone) newest(ctx context.Context) (chat.Page, error) {
-	return p.audience.Page(ctx, chat.PageQuery{Room: p.audience.room, Limit: MaxUnread})
+	return p.audience.Page(ctx, chat.PageQuery{Room: p.audience.room, Limit: newestMessages})
 }
 
 // Changes implements present.Node.
@@ -126,40 +125,9 @@ func (p *Phone) complete(ctx context.Context, r *chat.Room) {
 	r.Typing = slices.DeleteFunc(slices.Clone(r.Typing), func(o chat.Person) bool { return o.ID == p.person })
 	newest, _ := p.newest(ctx) // the session reads a page, too, and tells of an error
 	mark, _ := p.Mark()
-	read := readIn(newest.Messages, mark)
-	r.Unread, r.FirstUnread, r.Mentioned = 0, "", false
-	for i := read; i < len(newest.Messages); i++ {
-		if m := &newest.Messages[i]; p.isNews(m) {
-			if r.Unread++; r.FirstUnread == "" {
-				r.FirstUnread = m.ID
-			}
-			answered := present.IndexOf(newest.Messages, m.ReplyTo)
-			r.Mentioned = r.Mentioned || chat.Mentions(m.Text, p.name) || answered >= 0 && newest.Messages[answered].SenderID == p.person
-		}
-	}
-	if read == 0 && newest.Older {
-		if first := p.firstAfter(ctx, mark); first != "" && first != r.FirstUnread {
-			r.Unread, r.FirstUnread = MaxUnread, first
-		}
-	}
-}
-
-// firstAfter returns the first message after a mark that is news, or "". It asks once for each mark.
-func (p *Phone) firstAfter(ctx context.Context, mark Mark) string {
-	if p.behind == mark {
-		return p.firstBehind
-	}
-	after, err := p.audience.Page(ctx, chat.PageQuery{Room: mark.Room, After: mark.Position, Limit: chat.MaxPage})
-	if err != nil {
-		return ""
-	}
-	p.behind, p.firstBehind = mark, ""
-	if i := slices.IndexFunc(after.Messages, func(m chat.Message) bool { return p.isNews(&m) }); i >= 0 {
-		p.firstBehind = after.Messages[i].ID
-	}
-	return p.firstBehind
-}
-
-func (p *Phone) isNews(m *chat.Message) bool {
-	return present.Spoken(m) && m.SenderID != p.person && !m.Deleted()
+	r.Unread, r.FirstUnread, r.Mentioned = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {
+		q.Room = r.ID
+		page, _ := p.audience.Page(ctx, q)
+		return page.Messages
+	})
 }

@@ -135,6 +135,9 @@ func (sc *Screen) Whole(s *present.Snapshot, id string) *Row {
 
 func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	row := &Row{Key: r.Key, Kind: kinds[r.Kind], Text: r.Text}
+	if r.Kind == present.RowNamesake { // a page has no codes to compare
+		row.Text = sc.Lang.Tr(phrase.WebNamesake, locale.Args{"Name": r.Name})
+	}
 	m := s.Message(r.Key)
 	if r.Kind != present.RowMessage || m == nil {
 		return row

@@ -15,8 +15,10 @@ import (
 	"tertulia/internal/present"
 )
 
-// maxNewcomers is how many of those who wait are shown at once.
-const maxNewcomers = 3
+const (
+	maxNewcomers = 3    // of those who wait, shown at once
+	maxUnread    = 1000 // nobody counts further
+)
 
 // Update has what reads otherwise than in the update before.
 type Update struct {
@@ -42,6 +44,7 @@ var aims = map[present.AimKind]string{
 type Head struct {
 	Room       string `json:"room,omitempty"`
 	Title      string `json:"title,omitempty"`
+	Host       string `json:"host,omitempty"`
 	Face       Face   `json:"face"`
 	State      string `json:"state,omitempty"`
 	Typing     bool   `json:"typing,omitempty"`
@@ -93,10 +96,9 @@ type Face struct {
 
 // Screen knows what one page shows. One goroutine calls Update; any may call the other methods.
 type Screen struct {
-	Lang      locale.Language
-	Now       func() time.Time
-	Mine      bool // the page is that of the node's own person
-	MaxUnread int  // a count from which on there may be more
+	Lang locale.Language
+	Now  func() time.Time
+	Mine bool // the page is that of the node's own person
 
 	shown *present.Snapshot
 	head  Head
@@ -151,6 +153,9 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	for i := range s.Pins {
 		h.Pins = append(h.Pins, Item{s.Pins[i].ID, present.QuoteOf(sc.Lang, s.Pins[i].ID, &s.Pins[i]).Text})
 	}
+	if i := slices.IndexFunc(s.Members, func(m chat.Member) bool { return m.Self }); i >= 0 {
+		h.Host = markup.VisibleLine(s.Members[i].Title)
+	}
 	if !sc.Mine {
 		return h
 	}
@@ -181,8 +186,8 @@ func (sc *Screen) unread(r *chat.Room) string {
 	switch {
 	case r.Unread == 0:
 		return ""
-	case r.Unread >= sc.MaxUnread:
-		return sc.Lang.Number(uint64(sc.MaxUnread-1)) + "+"
+	case r.Unread >= maxUnread:
+		return sc.Lang.Number(uint64(maxUnread-1)) + "+"
 	}
 	return sc.Lang.Number(uint64(r.Unread))
 }

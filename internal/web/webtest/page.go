@@ -28,13 +28,13 @@ func (r *Refusal) Error() string { return r.Code + ": " + r.Text }
 
 // Answer is that to a call.
 type Answer struct {
-	ID         int
-	Error      *Refusal
-	Text, Room string
-	Row        *view.Row
-	Hits       []view.Hit
-	Members    []view.Member
-	Words, QR  []string
+	ID                int
+	Error             *Refusal
+	Text, About, Room string
+	Row               *view.Row
+	Hits              []view.Hit
+	Members           []view.Member
+	Words, QR         []string
 }
 
 // Page has what the node has told a page so far. One goroutine uses it.

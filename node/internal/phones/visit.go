@@ -74,7 +74,7 @@ func (s *Service) doorOf(a *address) chat.Door {
 		v := r.View()
 		return chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(s.host.Device)}
 	}
-	name := s.people.Chosen()
+	name := cmp.Or(s.people.Chosen(), s.people.Only())
 	return chat.Door{Host: cmp.Or(name, s.host.NodeID), Mine: a.Mine, Name: name}
 }
 
@@ -134,7 +134,7 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	case !a.Mine: // the room was deleted just now
 		err = errExpired
 	case s.people.Chosen() == "":
-		name, err = naming.Clean("Your name", pass.Name)
+		name, err = naming.Clean("Your name", cmp.Or(pass.Name, s.people.Only()))
 	}
 	if err != nil {
 		return nil, "", err
@@ -181,7 +181,14 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	case known == nil && !v.Phones.HasPlace(s.host.Device):
 		return "", errFull
 	}
-	return naming.Clean("Your name", wanted)
+	name, err := naming.Clean("Your name", wanted)
+	if known := v.Phones.Find(person); err != nil || known != nil && known.Name == name {
+		return name, err
+	}
+	if owner, taken := v.NameOwners[naming.Outline(name)]; taken && owner != person { // those who come at the same moment get a tag
+		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is called %s already.", name).WithHint("Add your surname or an initial.")
+	}
+	return name, nil
 }
 
 // present writes that a person has joined or has another name, unless the room knows.

@@ -1,0 +1,86 @@
+package reader
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/present"
+)
+
+// maxUnread is up to how many messages are counted, as at the node.
+const maxUnread = 1000
+
+// unread counts the messages that a person on a phone has not read. It looks at each final one once.
+type unread struct {
+	of      chat.Person
+	finals  []news // after the mark, up to scanned
+	scanned string // a position
+}
+
+// news is an unread message.
+type news struct {
+	id, position string
+	mentions     bool // it names or answers the person
+}
+
+// count returns how many messages after a mark are news, the first of them, and whether one is meant for the
+// person. read returns messages that are older than newest.
+func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentioned bool) {
+	if mark.Position >= chat.BeforeTentative && present.IndexOf(newest.Messages, mark.ID) < 0 { // it has become final since
+		if found := read(chat.PageQuery{Around: mark.ID, Limit: 1}); len(found) > 0 {
+			mark.Position = found[0].Position
+		}
+	}
+	covered := readIn(newest.Messages, mark)
+	if covered > 0 {
+		mark.Position = newest.Messages[covered-1].Position
+	}
+	u.finals = slices.DeleteFunc(u.finals, func(x news) bool { return x.position <= mark.Position })
+	if mark.Position < chat.BeforeTentative {
+		u.scanned = max(u.scanned, mark.Position, chat.BeforeAll)
+	}
+	behind := func() bool {
+		return covered == 0 && newest.Older && u.scanned != "" && u.scanned < newest.Messages[0].Position
+	}
+	for was := ""; was != u.scanned && len(u.finals) < maxUnread && behind(); {
+		was = u.scanned
+		u.scan(read(chat.PageQuery{After: was, Limit: chat.MaxPage}), 0)
+	}
+	all := u.finals
+	if len(all) < maxUnread {
+		all = append(u.scan(newest.Messages, covered), u.finals...)
+	}
+	if len(u.finals) > 0 {
+		first = u.finals[0].id
+	} else if len(all) > 0 {
+		first = all[0].id
+	}
+	return min(len(all), maxUnread), first, slices.ContainsFunc(all, func(x news) bool { return x.mentions })
+}
+
+// scan notes the final messages that are news, from an index on, and returns the tentative ones.
+func (u *unread) scan(messages []chat.Message, from int) (tentative []news) {
+	for i := from; i < len(messages); i++ {
+		m := &messages[i]
+		if m.Position <= u.scanned {
+			continue
+		}
+		if m.State == chat.Final {
+			u.scanned = m.Position
+		}
+		if !present.Spoken(m) || m.SenderID == u.of.ID || m.Deleted() {
+			continue
+		}
+		x := news{m.ID, m.Position, chat.Mentions(m.Text, u.of.Name)}
+		if m.ReplyTo != "" && !x.mentions {
+			answered := present.IndexOf(messages, m.ReplyTo)
+			x.mentions = answered >= 0 && messages[answered].SenderID == u.of.ID
+		}
+		if m.State == chat.Final {
+			u.finals = append(u.finals, x)
+		} else {
+			tentative = append(tentative, x)
+		}
+	}
+	return tentative
+}

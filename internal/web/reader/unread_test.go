@@ -1,0 +1,49 @@
+package reader
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/present"
+)
+
+// Messages come in bursts, become final later, and are read now and then.
+func TestTheCountIsThatOfAllMessagesAfterTheMark(t *testing.T) {
+	for seed := range uint64(10) {
+		dice, me := rand.New(rand.NewPCG(seed, 0)), chat.Person{ID: "me", Name: "Kim"}
+		u, mark := unread{of: me}, Mark{}
+		var all []chat.Message
+		final, read := 0, 0
+		for step := range 60 {
+			for range []int{0, 1, 2, 150, 700}[min(dice.IntN(4)+dice.IntN(12)/11, 4)] {
+				all = append(all, chat.Message{
+					ID: fmt.Sprint(len(all)), Kind: chat.KindText, SenderID: []string{"me", "other", "other"}[dice.IntN(3)],
+					Text: []string{"for Kim", "hello"}[min(dice.IntN(100), 1)], Position: fmt.Sprintf("%s%016x", chat.BeforeTentative, len(all)),
+				})
+			}
+			for ; final < len(all)-dice.IntN(4); final++ {
+				all[final].State, all[final].Position = chat.Final, present.FinalPosition(uint64(final+1))
+			}
+			if read < len(all) && dice.IntN(5) == 0 {
+				read = min(len(all), read+1+dice.IntN(900))
+				mark = Mark{Position: all[read-1].Position, ID: all[read-1].ID}
+			}
+			from := max(0, len(all)-newestMessages)
+			count, first, mentioned := u.count(mark, &chat.Page{Messages: all[from:], Older: from > 0}, func(q chat.PageQuery) []chat.Message {
+				if q.Around != "" {
+					return all[present.IndexOf(all, q.Around):][:1]
+				}
+				after := slices.DeleteFunc(slices.Clone(all), func(m chat.Message) bool { return m.Position <= q.After })
+				return after[:min(len(after), q.Limit)]
+			})
+			want := slices.DeleteFunc(slices.Clone(all[read:]), func(m chat.Message) bool { return m.SenderID == "me" })
+			meant := slices.ContainsFunc(want, func(m chat.Message) bool { return m.Text == "for Kim" })
+			if count != min(len(want), maxUnread) || len(want) > 0 && first != want[0].ID || count < maxUnread && mentioned != meant {
+				t.Fatalf("seed %d, step %d: %d unread from %q, mentioned: %t; want %d after %d, %t", seed, step, count, first, mentioned, len(want), read, meant)
+			}
+		}
+	}
+}
