@@ -256,7 +256,7 @@ func TestARemovedPhoneIsOutAtEveryMember(t *testing.T) {
 	nodes := hosts(t, "Ana", "Bea", "Cai")
 	a, b, c := nodes[0], nodes[1], nodes[2]
 	address, ofCai := b.openPhones(), c.openPhones()
-	kim, lea, other := b.visit(passOf(address, 1, "Kim")), b.visit(passOf(address, 2, "Lea")), b.visit(passOf(address, 3, "Cai"))
+	kim, lea, other := b.visit(passOf(address, 1, "Kim")), b.visit(passOf(address, 2, "Lea")), b.visit(passOf(address, 3, "Dan"))
 	c.untilPhones(3)
 	a.untilPhones(3)
 	wantCode(t, c.RemoveMember(t.Context(), lobby, "Kim"), chat.CodeForbidden)
@@ -284,9 +284,13 @@ func TestARemovedPhoneIsOutAtEveryMember(t *testing.T) {
 	if want := []chat.Change{{Who: "Kim", By: "Ana", Phone: true}, {Who: "Lea", By: "Bea", Phone: true}}; !slices.Equal(told, want) {
 		t.Errorf("the lines say %+v", told)
 	}
-	noError(t, a.RemoveMember(t.Context(), lobby, other.Person.Called()))
+	noError(t, c.SetUsername(t.Context(), "Dan"))
+	a.until("a member has the phone's name", func() bool {
+		return slices.ContainsFunc(must(a.Members(t.Context(), lobby))(t), func(m chat.Member) bool { return m.Title != "Cai" && m.Name == "Cai" })
+	})
+	noError(t, a.RemoveMember(t.Context(), lobby, other.Person.ID))
 	if room := a.state(lobby); room.Members != 3 || room.Phones != 0 {
-		t.Errorf("the wrong Cai was removed: %+v", room)
+		t.Errorf("the wrong Dan was removed: %+v", room)
 	}
 }
 

@@ -233,7 +233,7 @@ func TestPhonesReadAndWriteBesideTheirHost(t *testing.T) {
 	address := a.openPhones()
 	var class []*phone
 	for i := range 20 { // more than a device has places for others
-		class = append(class, a.visit(passOf(address, i, fmt.Sprint("Kim ", string(rune('a'+i))))))
+		class = append(class, a.visit(passOf(address, i, fmt.Sprint("Kim ", 10+i))))
 	}
 	kim, shared := class[0], a.allPhones()
 	sent := kim.say("hello")
@@ -258,7 +258,7 @@ func TestPhonesReadAndWriteBesideTheirHost(t *testing.T) {
 	}
 	b.until("both are writing", func() bool {
 		noError(t, errors.Join(a.Typing(kim.ctx, lobby), a.Typing(t.Context(), lobby)))
-		return writing(b, t.Context()) == "[Ana Kim a]" && writing(a, shared) == "[Ana Kim a]" && writing(a, t.Context()) == "[Kim a]"
+		return writing(b, t.Context()) == "[Ana Kim 10]" && writing(a, shared) == "[Ana Kim 10]" && writing(a, t.Context()) == "[Kim 10]"
 	})
 	a.untilShown(kim.say("done").ID)
 	if got := writing(a, t.Context()); got != "[]" {

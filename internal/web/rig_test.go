@@ -50,6 +50,7 @@ func newHost(t *testing.T) *host {
 	})
 	h.ok(n.SetUsername(h.ctx, "Ana"))
 	h.room = must(n.CreateRoom(h.ctx, "Garden", chat.Lamport))
+	h.until("the room knows Ana", func(chat.Room) bool { return must(n.Members(h.ctx, h.room.ID))[0].Title == "Ana" })
 	h.address = must(n.OpenPhones(h.ctx, chat.PhoneOptions{Room: h.room.ID}))
 	return h
 }
