@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -10,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"tertulia/internal/web/webtest"
 )
 
 // forEachRelease runs a test with the program of each release. `make compat` builds them,
@@ -179,6 +182,31 @@ func TestTheNodeOfAReleaseSharesRoomsWithNewOnes(t *testing.T) {
 			t.Run(ordering+", made by the release", func(t *testing.T) { shareRoom(t, ordering, release, "") })
 			t.Run(ordering+", made by this version", func(t *testing.T) { shareRoom(t, ordering, "", release) })
 		}
+	})
+}
+
+func TestTheNodeOfAReleaseHearsPeopleOnPhones(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release string) {
+		old, host := newMember(t, "old").with(release), newMember(t, "host")
+		host.up("--web", fmt.Sprintf("127.0.0.1:%d", freePort(t)), "--join", old.up("--bootstrap").Invite)
+		old.say("Ana", "before", 1)
+		host.settles("lobby", "before 0")
+		ctx, cancel := context.WithTimeout(t.Context(), patience)
+		defer cancel()
+		kim, err := webtest.Open(ctx, host.phoneAddress("lobby").URL, webtest.Person{Name: "Kim"})
+		must(t, err)
+		must(t, kim.Until(func() bool { return kim.Row("before 0") != nil }))
+		must(t, kim.Say(kim.Look(), webtest.Object{"call": "typing", "room": kim.Head.Room}, webtest.Object{"call": "read", "text": kim.Mark},
+			webtest.Object{"call": "send", "draft": kim.Draft("from a phone")}))
+		if l := old.settles("lobby", "from a phone"); l.Sender != "Kim" {
+			t.Errorf("the release reads %+v", l)
+		}
+		host.command("members", "remove", "lobby", "Kim")
+		host.say("Bea", "after", 1)
+		if old.settles("lobby", "after 0").Hash != host.settles("lobby", "after 0").Hash {
+			t.Error("the orders differ")
+		}
+		old.refusedNothing()
 	})
 }
 

@@ -238,11 +238,11 @@ func TestAClassWaitsAtOnceAndMoreAreRefused(t *testing.T) {
 	address := b.openPhones()
 	var class []*asker
 	for i := range ordering.MaxAskers {
-		class = append(class, b.ask(passOf(address, i, "Kim")))
+		class = append(class, b.ask(passOf(address, i, fmt.Sprint("Kim ", i))))
 	}
 	waiting := a.untilNewcomers(len(class))
 	b.refuses(passOf(address, len(class), "Lea"), chat.CodeBusy)
-	wantCode(t, a.AcceptNewcomer(t.Context(), lobby, "Kim"), chat.CodeAmbiguous)
+	b.refuses(passOf(address, len(class), "Kim 7"), chat.CodeInvalid)
 	for _, who := range waiting {
 		noError(t, a.AcceptNewcomer(t.Context(), lobby, who.PeerID))
 	}

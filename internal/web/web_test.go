@@ -86,7 +86,7 @@ func TestAPhoneComesBackToItsFirstUnreadMessage(t *testing.T) {
 			}
 			back := h.enter(h.address.URL, webtest.Person{Name: "Kim", Read: kim.Mark})
 			line := slices.IndexFunc(back.Rows, func(r view.Row) bool { return r.Kind == "unread" })
-			if back.Head.Unread != count || !back.Head.Mentioned || back.Aim.Kind != "unread" || line < 0 || back.Rows[line+1].Key != first {
+			if back.Head.Unread != count || !back.Head.Mentioned || back.Head.Mention != first || back.Aim.Kind != "unread" || line < 0 || back.Rows[line+1].Key != first {
 				t.Errorf("head %+v, aim %+v, the line is row %d", back.Head, back.Aim, line)
 			}
 			if stays := h.enter(h.address.URL, webtest.Person{Name: "Kim", Read: kim.Mark, At: seen}); stays.Aim.Kind != "place" || stays.Aim.Key != seen {

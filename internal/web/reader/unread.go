@@ -23,9 +23,9 @@ type news struct {
 	mentions     bool // it names or answers the person
 }
 
-// count returns how many messages after a mark are news, the first of them, and whether one is meant for the
+// count returns how many messages after a mark are news, the first of them, and the first that is meant for the
 // person. read returns messages that are older than newest.
-func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentioned bool) {
+func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first, mention string) {
 	if mark.Position >= chat.BeforeTentative && present.IndexOf(newest.Messages, mark.ID) < 0 { // it has become final since
 		if found := read(chat.PageQuery{Around: mark.ID, Limit: 1}); len(found) > 0 {
 			mark.Position = found[0].Position
@@ -48,14 +48,16 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 	}
 	all := u.finals
 	if len(all) < maxUnread {
-		all = append(u.scan(newest.Messages, covered), u.finals...)
+		tentative := u.scan(newest.Messages, covered)
+		all = append(slices.Clip(u.finals), tentative...)
 	}
-	if len(u.finals) > 0 {
-		first = u.finals[0].id
-	} else if len(all) > 0 {
+	if len(all) > 0 {
 		first = all[0].id
 	}
-	return min(len(all), maxUnread), first, slices.ContainsFunc(all, func(x news) bool { return x.mentions })
+	if i := slices.IndexFunc(all, func(x news) bool { return x.mentions }); i >= 0 {
+		mention = all[i].id
+	}
+	return min(len(all), maxUnread), first, mention
 }
 
 // scan notes the final messages that are news, from an index on, and returns the tentative ones.

@@ -32,7 +32,7 @@ func TestTheCountIsThatOfAllMessagesAfterTheMark(t *testing.T) {
 				mark = Mark{Position: all[read-1].Position, ID: all[read-1].ID}
 			}
 			from := max(0, len(all)-newestMessages)
-			count, first, mentioned := u.count(mark, &chat.Page{Messages: all[from:], Older: from > 0}, func(q chat.PageQuery) []chat.Message {
+			count, first, mention := u.count(mark, &chat.Page{Messages: all[from:], Older: from > 0}, func(q chat.PageQuery) []chat.Message {
 				if q.Around != "" {
 					return all[present.IndexOf(all, q.Around):][:1]
 				}
@@ -40,9 +40,12 @@ func TestTheCountIsThatOfAllMessagesAfterTheMark(t *testing.T) {
 				return after[:min(len(after), q.Limit)]
 			})
 			want := slices.DeleteFunc(slices.Clone(all[read:]), func(m chat.Message) bool { return m.SenderID == "me" })
-			meant := slices.ContainsFunc(want, func(m chat.Message) bool { return m.Text == "for Kim" })
-			if count != min(len(want), maxUnread) || len(want) > 0 && first != want[0].ID || count < maxUnread && mentioned != meant {
-				t.Fatalf("seed %d, step %d: %d unread from %q, mentioned: %t; want %d after %d, %t", seed, step, count, first, mentioned, len(want), read, meant)
+			meant := ""
+			if i := slices.IndexFunc(want, func(m chat.Message) bool { return m.Text == "for Kim" }); i >= 0 {
+				meant = want[i].ID
+			}
+			if count != min(len(want), maxUnread) || len(want) > 0 && first != want[0].ID || count < maxUnread && mention != meant {
+				t.Fatalf("seed %d, step %d: %d unread from %q, mention %q; want %d after %d, %q", seed, step, count, first, mention, len(want), read, meant)
 			}
 		}
 	}

@@ -54,6 +54,7 @@ type Head struct {
 	Newer      bool   `json:"newer,omitempty"`
 	Unread     string `json:"unread,omitempty"`
 	Mentioned  bool   `json:"mentioned,omitempty"`
+	Mention    string `json:"mention,omitempty"`
 	Pins       []Item `json:"pins,omitempty"`
 	MayPin     bool   `json:"mayPin,omitempty"`
 	MayInvite  bool   `json:"mayInvite,omitempty"`
@@ -96,9 +97,10 @@ type Face struct {
 
 // Screen knows what one page shows. One goroutine calls Update; any may call the other methods.
 type Screen struct {
-	Lang locale.Language
-	Now  func() time.Time
-	Mine bool // the page is that of the node's own person
+	Lang    locale.Language
+	Now     func() time.Time
+	Mine    bool          // the page is that of the node's own person
+	Mention func() string // returns Head.Mention; nil if only the node knows
 
 	shown *present.Snapshot
 	head  Head
@@ -148,6 +150,9 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	}
 	if h.Typing = h.State != ""; !h.Typing {
 		h.State = present.RoomState(sc.Lang, r)
+	}
+	if sc.Mention != nil {
+		h.Mention = sc.Mention()
 	}
 	h.Banner, h.Closed = present.RoomTexts(sc.Lang, &s.View, r)
 	for i := range s.Pins {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
@@ -27,10 +28,11 @@ const (
 
 // request is a person who waits here.
 type request struct {
-	name  string
-	since time.Time
-	pages int       // that wait
-	left  time.Time // when the last one went
+	name    string
+	outline string // of the name
+	since   time.Time
+	pages   int       // that wait
+	left    time.Time // when the last one went
 
 	in      bool
 	waiting chat.Waiting  // zero until the request was looked at
@@ -109,9 +111,19 @@ func (s *Service) ask(id ordering.RoomID, person ordering.PersonKey, name string
 		rm.requests[person] = &request{since: time.Now(), changed: make(chan struct{})}
 	}
 	q := rm.requests[person]
-	q.name, q.pages = name, q.pages+1
+	q.name, q.outline, q.pages = name, naming.Outline(name), q.pages+1
 	s.Wake()
 	return rm, q, nil
+}
+
+// waitsAs reports whether somebody else than a person waits here under a name with an outline.
+func (rm *room) waitsAs(outline string, person ordering.PersonKey) bool {
+	for p, q := range rm.requests {
+		if q.outline == outline && p != person && q.pages > 0 && q.waiting.Reason != chat.WaitDeclined {
+			return true
+		}
+	}
+	return false
 }
 
 // askers returns those who wait here, the first one first.

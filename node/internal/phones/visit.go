@@ -166,7 +166,7 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	return r, name, nil
 }
 
-// nameIn returns the name under which a person may come into a room.
+// nameIn returns the name under which a person may come into a room. mu is held.
 func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted string) (string, error) {
 	_, own := s.people.KeyOf(person)
 	switch known := v.Phones.Find(person); {
@@ -185,7 +185,8 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	if known := v.Phones.Find(person); err != nil || known != nil && known.Name == name {
 		return name, err
 	}
-	if owner, taken := v.NameOwners[naming.Outline(name)]; taken && owner != person { // those who come at the same moment get a tag
+	outline := naming.Outline(name)
+	if owner, taken := v.NameOwners[outline]; taken && owner != person || s.roomOf(v.Meta.ID).waitsAs(outline, person) { // those who come at the same moment get a tag
 		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is called %s already.", name).WithHint("Add your surname or an initial.")
 	}
 	return name, nil
