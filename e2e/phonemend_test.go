@@ -70,6 +70,7 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	p := h.joins(h.address, "Bia")
+	p.do("holds", `document.activeElement.localName === "textarea"`)
 	p.writes("At the door")
 	p.showsOnce("At the door")
 	p.do("close")
@@ -89,6 +90,18 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	if fit := ask[string](p, "evaluate", `getComputedStyle(document.querySelector("img[alt='sunset.jpg']")).objectFit`); fit != "contain" {
 		t.Errorf("the photo is drawn with object-fit: %s", fit)
 	}
+
+	// A text overtakes a file, whose bytes are held back here.
+	p.do("evaluate", `{
+		const read = Blob.prototype.arrayBuffer, held = new Promise((go) => (window.release = go));
+		Blob.prototype.arrayBuffer = function () { return held.then(() => read.call(this)); };
+	}`)
+	p.sendsFile("Files", fileWith(t, "slow.txt", []byte("slow")), "Slow file")
+	p.sees(row("Slow file"))
+	p.writes("Quick text")
+	h.ana.hearsFrom("Bia", "Quick text")
+	p.do("evaluate", "release()")
+	h.ana.hearsFrom("Bia", "Slow file")
 
 	p.taps(button("Menu"), button("Forget me"), openDialog.with(button("Forget me")))
 	p.sees(nameField)

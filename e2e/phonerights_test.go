@@ -91,7 +91,8 @@ func TestMyOwnPhoneCreatesInvitesAndJoins(t *testing.T) {
 	friend.command("rooms", "join", ask[string](p, "value", named("textbox", "Invite link")))
 	friend.has("Choir", "Who sings with me?")
 
-	p.taps(button("Close"), button("Menu"), button("Invite phones"))
+	p.sees(openDialog.with(wording("need Tertulia on a computer")))
+	p.taps(openDialog.with(button("Invite phones")))
 	guest := h.joins(ask[string](p, "value", named("textbox", "Address for phones")), "Bia")
 	guest.sees(row("Who sings with me?"))
 	guest.do("lacks", button("Back"))

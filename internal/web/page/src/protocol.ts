@@ -192,6 +192,8 @@ export interface Head {
   /** A number in words, for the button that leads down and for the title. */
   unread?: string;
   mentioned?: boolean;
+  /** The key of the first unread message that names or answers the person. */
+  mention?: string;
   /** Oldest first. */
   pins?: { key: string; text: string }[];
   mayPin?: boolean;

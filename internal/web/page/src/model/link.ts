@@ -125,7 +125,7 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
       notice = refusal ? reason(refusal) : "";
     } catch (error) {
       silent = !(error instanceof Full);
-      notice = error instanceof Full ? t("PageFull") : error instanceof WrongKey ? t("PageWrongKey") : t("PageNoAnswer");
+      notice = error instanceof Full ? t("PageFull") : error instanceof WrongKey ? t("PageWrongKey") : noAnswer();
     } finally {
       channel.close();
       // A line that breaks at once is not tried again at once.
@@ -139,6 +139,9 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
     await sleep(Math.min(250 * 2 ** failures, maxRetryMs) * (0.75 + Math.random() / 2));
   }
 }
+
+/** A page at a loopback address is on the node's own computer, so no network is to blame. */
+const noAnswer = () => (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname) ? t("PageNotRunning") : t("PageNoAnswer"));
 
 /** Returns why the code has ended, if the last server says so, or all others that answer. */
 function endedElsewhere(): string | undefined {
@@ -162,7 +165,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
     } else if (frame.waiting) {
       keepName();
       if (channel.server === own || state.stage !== "in")
-        update({ stage: "waiting", notice: frame.waiting, declined: frame.declined });
+        update({ stage: "waiting", notice: frame.waiting, declined: frame.declined, name: saved.get("name") ?? "" });
     } else if (frame.entered) {
       for (const controller of running) if (controller.signal !== signal) controller.abort();
       changed = channel.server.origin !== last.origin;
@@ -227,6 +230,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
   last = channel.server;
   setLine({ channel, entered });
   const { name, maxFile, maxText } = entered;
+  if (state.stage === "name" && !state.door?.mine) update({ arrived: true });
   update({ stage: "in", notice: undefined, expired: undefined, aim: undefined, name, host, maxFile, maxText });
   if (channel.server !== own && !state.door?.mine && !standalone) void moveOver(channel);
 }
@@ -259,7 +263,7 @@ async function answers(server: Server): Promise<boolean> {
 function refused(refusal: Refusal, server: Server): boolean {
   if (refusal.code === "forbidden" || (refusal.code === "expired" && server === own)) {
     saved.set("entered");
-    update({ stage: "ended", notice: reason(refusal), sheet: undefined });
+    update({ stage: "ended", notice: reason(refusal), declined: refusal.code === "forbidden", sheet: undefined });
     stop();
   } else if (refusal.code === "invalid" && wanted && state.stage === "in") {
     wanted = undefined;

@@ -129,17 +129,20 @@ export function settle(): void {
 /** A node that has taken a file does not get its bytes again. */
 const due = (item: Item) => line && item.sentOn !== line && !(item.file && item.by === line.channel.server.key);
 
-/** Sends what is due. The drafts of one room go in their order. */
+/** A room has one lane for files and one for the rest, so that no text waits for an upload. */
+const laneOf = ({ draft, file }: Item) => `${file ? "files" : "texts"} ${draft.room}`;
+
+/** Sends what is due. The drafts of one lane go in their order. */
 export function flush(): void {
   for (const item of items) {
-    if (due(item) && !sendingIn.has(item.draft.room)) void sendAll(item.draft.room);
+    if (due(item) && !sendingIn.has(laneOf(item))) void sendAll(laneOf(item));
   }
 }
 
-async function sendAll(room: string) {
-  sendingIn.add(room);
+async function sendAll(lane: string) {
+  sendingIn.add(lane);
   for (let failures = 0; ; ) {
-    const item = items.find((item) => item.draft.room === room && due(item));
+    const item = items.find((item) => laneOf(item) === lane && due(item));
     if (!item) break;
     const on = line;
     const refusal = item.file ? await sendFile(item, item.file.name) : (await ask({ call: "send", draft: item.draft })).error;
@@ -155,7 +158,7 @@ async function sendAll(room: string) {
       await sleep(Math.min(500 * 2 ** failures++, maxRetryMs));
     }
   }
-  sendingIn.delete(room);
+  sendingIn.delete(lane);
 }
 
 async function sendFile(item: Item, name: string) {

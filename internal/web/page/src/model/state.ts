@@ -10,8 +10,10 @@ export interface State {
   stage: "opening" | "name" | "waiting" | "in" | "ended";
   /** Why the person is not in. */
   notice?: string;
-  /** An administrator has refused the person who waits. */
+  /** An administrator has refused or removed the person. */
   declined?: boolean;
+  /** The person has just given a name, and the composer is to take the focus. */
+  arrived?: boolean;
   /** Why nothing can be written: the code has ended at the other servers, and its own node does not answer. */
   expired?: string;
   door?: Door;

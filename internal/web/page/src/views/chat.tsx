@@ -106,11 +106,11 @@ function Question({ room, who, text, yes }: { room: string; who?: string; text?:
   return (
     <div class="banner buttons">
       <span class="grows">{text}</span>
-      <button type="button" class="button" onClick={answer(false)}>
-        {t("Refuse")}
-      </button>
       <button type="button" class="button primary" onClick={answer(true)}>
         {yes}
+      </button>
+      <button type="button" class="button" onClick={answer(false)}>
+        {t("Refuse")}
       </button>
     </div>
   );

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { giveBack, setAbout, setText } from "../model/compose";
 import { post } from "../model/outbox";
-import { state, toast, touch } from "../model/state";
+import { state, toast, touch, update } from "../model/state";
 import { tell } from "../net/calls";
 import type { Row } from "../protocol";
 import { sizeInWords, t } from "../words";
@@ -61,7 +61,8 @@ export function Composer({ room }: { room: string }) {
   const active = chosen % names.length;
 
   useLayoutEffect(() => {
-    if (!touch) field.current?.focus();
+    if (!touch || state.arrived) field.current?.focus();
+    update({ arrived: false });
   }, []);
 
   const complete = (name = "") => {

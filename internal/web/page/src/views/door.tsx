@@ -8,7 +8,7 @@ import { Installers, useInstallers } from "./installers";
 
 export function Door() {
   const { stage, door, notice } = state;
-  const installers = useInstallers(stage === "ended");
+  const installers = useInstallers(stage === "name" ? !door?.mine : stage === "ended" && !state.declined);
   return (
     <main class="door">
       <div>
@@ -16,6 +16,7 @@ export function Door() {
         <h1 dir="auto">{door?.room ?? (stage === "name" ? t("Welcome") : t("AppName"))}</h1>
         {door?.host && !door.mine && stage !== "ended" && <p class="muted">{t("PageHost", { Name: door.host })}</p>}
         {stage === "name" ? <NameForm /> : <p role="status">{notice || t("NodeSeeking")}</p>}
+        {stage === "waiting" && state.name && <p class="muted">{t("PageYouAre", { Name: state.name })}</p>}
         {((stage === "opening" && !notice) || (stage === "waiting" && !state.declined)) && <span class="spinner" />}
         {installers.length > 0 && (
           <section>

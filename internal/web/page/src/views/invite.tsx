@@ -19,7 +19,7 @@ export const askToCreate = () =>
 export const askToJoin = (invite?: string) =>
   openSheet(<Prompt title={t("JoinRoom")} label={t("InviteLink")} button={t("Join")} value={invite} submit={opening("join")} />);
 
-export const invite = (call: "invite" | "phones", room: string) => openSheet(<Invite call={call} room={room} />);
+export const invite = (call: "invite" | "phones", room: string) => openSheet(<Invite key={call} call={call} room={room} />);
 
 function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
   const { text, qr, about, error } = useAnswer({ call, room }) ?? {};
@@ -40,6 +40,14 @@ function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
           />
           <button type="button" class="button primary" onClick={() => copy(text)}>
             {phones ? t("PhonesCopy") : t("CopyLink")}
+          </button>
+        </div>
+      )}
+      {text && !phones && state.door?.mine && (
+        <div class="buttons">
+          <span class="grows muted">{t("PageInviteNeeds")}</span>
+          <button type="button" class="button" onClick={() => invite("phones", room)}>
+            {t("PagePhones")}
           </button>
         </div>
       )}

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Item, idPrefix, unsent } from "../model/outbox";
 import { state, touch, update } from "../model/state";
+import { go } from "../model/view";
 import { line, tell } from "../net/calls";
 import type { Aim, Row } from "../protocol";
 import { lang, sizeInWords, t } from "../words";
@@ -62,6 +63,8 @@ export function List({ room }: { room: string }) {
   const { head, rows } = state;
   const box = useRef<HTMLDivElement>(null);
   const [following, setFollowing] = useState(true);
+  /** The mention that the button has led to. It may stay unread, and must not hold the button. */
+  const visited = useRef<string | undefined>(undefined);
   if (box.current) scroller?.note();
 
   const moved = () => {
@@ -96,7 +99,10 @@ export function List({ room }: { room: string }) {
   };
   const down = () => {
     const marker = box.current?.querySelector(".unread")?.getBoundingClientRect();
-    if (marker && marker.top > innerHeight && head.unread) tell({ call: "unread" });
+    if (head.mention && head.mention !== visited.current && state.online) {
+      visited.current = head.mention;
+      go(room, head.mention);
+    } else if (marker && marker.top > innerHeight && head.unread) tell({ call: "unread" });
     else toEnd();
     if (!touch) box.current?.focus();
     onScroll();
