@@ -20,15 +20,16 @@ import (
 
 // Limits of what a page says.
 const (
-	maxCallBytes = 8 * chat.MaxTextBytes // JSON may take six bytes for one
-	helloWait    = 20 * time.Second
+	maxCallBytes  = 8 * chat.MaxTextBytes // JSON may take six bytes for one
+	maxHelloBytes = 3 * chat.MaxTextBytes // of a stranger; that of an upload has a caption
+	helloWait     = 20 * time.Second
 )
 
 // serveChannel serves a page or one of its files. If that ends for a reason, the page is told.
 func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
 	var h hello
 	soon, cancel := context.WithTimeout(ctx, helloWait)
-	err := c.Receive(soon, maxCallBytes, &h)
+	err := c.Receive(soon, maxHelloBytes, &h)
 	if cancel(); err != nil {
 		return
 	}
@@ -57,7 +58,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		return err
 	}
 	var e enter
-	if err := c.Receive(ctx, maxCallBytes, &e); err != nil {
+	if err := c.Receive(ctx, maxHelloBytes, &e); err != nil {
 		return err
 	}
 	if len(e.Seed) != len(pass.Seed) {

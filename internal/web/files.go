@@ -21,8 +21,9 @@ func (v *visit) transfer(channel context.Context, c *sealed.Conn, h *hello) erro
 	ctx, cancel := context.WithCancel(v.ctx)
 	defer cancel()
 	defer context.AfterFunc(channel, cancel)()
-	var err error
+	err := v.may.calls.Wait(ctx)
 	switch {
+	case err != nil:
 	case h.Upload != nil:
 		err = v.upload(ctx, c, h.Upload)
 	case h.Download != nil:
@@ -78,10 +79,11 @@ func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error
 		return read(c)
 	}
 	p, err := v.pictures.get(f, d.As == "picture", read)
-	if chat.CodeOf(err) == chat.CodeInternal {
-		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.BadPicture)}
-	} else if err != nil {
+	if err != nil {
 		return err
+	}
+	if p.data == nil {
+		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.BadPicture)}
 	}
 	return sendPicture(c, p)
 }

@@ -23,7 +23,8 @@ const (
 	keptBytes     = 32 << 20
 )
 
-// drawn is a picture that this node has encoded itself, so it has nothing but pixels.
+// drawn is a picture that this node has encoded itself, so it has nothing but pixels. The zero value stands for a
+// file that is no picture: finding that out may take as long as drawing.
 type drawn struct {
 	mediaType string
 	data      []byte
@@ -53,7 +54,7 @@ func newPictures() *pictures {
 func (ps *pictures) get(f *chat.File, large bool, read func(io.Writer) error) (drawn, error) {
 	key := pictureKey{f.ID, large}
 	if !present.IsPicture(f) {
-		return drawn{}, picture.ErrBroken
+		return drawn{}, nil
 	}
 	if p, ok := ps.lookup(key); ok {
 		return p, nil
@@ -69,7 +70,7 @@ func (ps *pictures) get(f *chat.File, large bool, read func(io.Writer) error) (d
 	}
 	p, err := draw(original.Bytes(), large)
 	if err != nil {
-		return p, err
+		p = drawn{}
 	}
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
