@@ -141,3 +141,20 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	p.writes("Namesake")
 	eva.do("holds", `/Dora [^:]+: Namesake/.test(heard)`)
 }
+
+func TestThePageStopsAtAMentionOnItsWayDown(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	p := h.joins(h.address, "Bia")
+	p.writes("Back soon")
+	p.showsOnce("Back soon")
+	p.do("close")
+	h.host.say("Caio", "before", 30)
+	h.ana.writes("@Bia, look")
+	h.host.say("Caio", "after", 30)
+	p.do("open", h.address)
+	p.taps(part{{Role: "button", Begins: "Newest messages: @"}})
+	p.do("seesInView", row("Bia, look"))
+	p.taps(part{{Role: "button", Begins: "Newest messages"}})
+	p.do("seesInView", row("after 29"))
+}
