@@ -19,7 +19,9 @@ type panes struct {
 	OnChange func()
 	// OnTurn is called after that, if the person went to the other pane.
 	OnTurn func()
-	size   func() fyne.Size // of both panes
+	// OnLayout is called when the panes are laid out, as after the window got another size. It may be nil.
+	OnLayout func()
+	size     func() fyne.Size // of both panes
 
 	side, room fyne.CanvasObject
 	back       fyne.CanvasObject // in room, the way to the rooms
@@ -29,6 +31,9 @@ type panes struct {
 
 // Layout implements fyne.Layout.
 func (p *panes) Layout(_ []fyne.CanvasObject, size fyne.Size) {
+	if p.OnLayout != nil {
+		defer p.OnLayout()
+	}
 	if narrow := size.Width < sidebarWidth()+minRoomWidth; narrow != p.narrow {
 		p.narrow = narrow
 		defer p.OnChange()

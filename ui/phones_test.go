@@ -127,3 +127,41 @@ func TestPicturesOfPhones(t *testing.T) {
 		})
 	}
 }
+
+func TestTheSheetOfPhonesFollowsTheSizeOfTheWindow(t *testing.T) {
+	_, s := inRooms(t)
+	small, large := fyne.NewSize(600, 360), fyne.NewSize(1100, 680)
+	s.win.win.Resize(small)
+	s.win.dialogs.phones.ShowRoom(*s.room("a"))
+	s.Until("the address", func() bool { return s.Reads("http://") })
+	code := sheetstest.OnTop[*kit.Tappable](s)[0]
+	was := code.Size()
+	if s.win.win.Resize(large); code.Size().Width <= was.Width {
+		t.Errorf("in a larger window the code has %v, after %v", code.Size(), was)
+	}
+	s.win.win.Resize(small)
+	b := s.Button(phrase.PhonesPrint)
+	if end := fyne.CurrentApp().Driver().AbsolutePositionForObject(b).Add(b.Size()); end.X > small.Width || end.Y > small.Height || code.Size() != was {
+		t.Errorf("the last button ends at %v, and the code has %v", end, code.Size())
+	}
+}
+
+func TestAClickOnAWaitingPhoneOffersBothAnswers(t *testing.T) {
+	for button, call := range map[string]string{phrase.LetIn: "accept", phrase.Refuse: "refuse"} {
+		t.Run(call, func(t *testing.T) {
+			n, s := inRooms(t)
+			s.win.dialogs.phones.ShowRoom(*s.room("a"))
+			s.Until("who can read", func() bool { return s.Reads("http://") && s.Reads(phrase.WebCodeOpen) })
+			changeNode(n, func() {
+				n.Addresses[0].People = []chat.Visitor{{Person: chat.Person{ID: "k", Name: "Kim"}, Waiting: true}}
+				n.ChangeRoom("a", func(r *chat.Room) {
+					r.Rules, r.Newcomers = []chat.Rule{chat.RuleAsk}, []chat.Newcomer{{PeerID: "k", Name: "Kim", Phone: true}}
+				})
+			})
+			s.Until("who waits", func() bool { return s.Reads("1 waiting") && s.Reads(phrase.WebCodeAsk) })
+			test.Tap(sheetstest.OnTop[*kit.CardButton](s)[0])
+			s.Press(button)
+			s.Said(n, call, call+" a k")
+		})
+	}
+}

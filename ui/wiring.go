@@ -47,8 +47,8 @@ func newDialogs(w *Window) *dialogs {
 		Leave: l.Leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
 	}
 	if serving, ok := node.(chat.Phones); ok {
-		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.elsewhere(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnPerson: d.members.ShowAuthor}
-		d.invites.OnPhones = d.phones.ShowRoom
+		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.elsewhere(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnWaiting: d.rooms.AskAbout, OnPerson: d.members.ShowAuthor}
+		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
 	}
 	d.messages = &messages.Dialogs{Host: h, Node: node, Say: l.Send}
 	d.settings = &settings.Dialogs{

@@ -37,8 +37,13 @@ func OnPhones(members []chat.Member) []OnPhone {
 	return list
 }
 
-// Card returns the card of the person.
-func (p *OnPhone) Card(lang locale.Language) Card { return p.card(lang, throughText(lang, p.Host)) }
+// Card returns the card above a sentence that says through which computer the person writes.
+func (p *OnPhone) Card(lang locale.Language) Card {
+	if p.Here {
+		return p.card(lang, lang.Tr(phrase.Present))
+	}
+	return p.card(lang, lang.Tr(phrase.OnPhone))
+}
 
 func (p *OnPhone) card(lang locale.Language, below string) Card {
 	if p.Blocked {

@@ -130,18 +130,22 @@ func (l Stretch) Rows() []Row {
 			l.receipts(&r, m)
 		}
 		if rows = append(rows, r); m.Namesake != "" {
-			rows = append(rows, namesakeRow(l.lang, m))
+			rows = append(rows, namesakeRow(l.lang, m, m.Kind == chat.KindJoined && m.Change.Phone || l.names[m.SenderID].Phone))
 		}
 	}
 	return rows
 }
 
-// namesakeRow warns below the first line of somebody who has the name of another.
-func namesakeRow(lang locale.Language, m *chat.Message) Row {
-	return Row{
+// namesakeRow warns below the first line of somebody who has the name of another. A person on a phone has no code to compare.
+func namesakeRow(lang locale.Language, m *chat.Message, onPhone bool) Row {
+	r := Row{
 		Key: "namesake/" + m.ID, Kind: RowNamesake, Name: markup.VisibleLine(m.Sender), Who: m.SenderID, Alarm: m.Namesake == chat.NamesakeVerified,
 		Text: namesakeText(lang, m.Namesake, m.Sender),
 	}
+	if onPhone && m.Namesake != chat.NamesakeOwn {
+		r.Text = lang.Tr(phrase.WebNamesake, locale.Args{"Name": r.Name})
+	}
+	return r
 }
 
 // namesakeText warns that somebody has the name of another person, or returns "".

@@ -234,3 +234,14 @@ func TestRowsWithTheSameReactionsAreEqual(t *testing.T) {
 		t.Error("a row is the same after the last reaction has changed")
 	}
 }
+
+func TestANamesakeOnAPhoneHasNoCodeToCompare(t *testing.T) {
+	joined := chat.Message{ID: "1", Kind: chat.KindJoined, Sender: "Ada", Namesake: chat.NamesakeKnown, Change: chat.Change{Phone: true}}
+	said := chat.Message{ID: "2", Kind: chat.KindText, Sender: "Ada", SenderID: "p", Namesake: chat.NamesakeVerified}
+	for _, m := range []chat.Message{joined, said} {
+		rows := Stretch{Messages: []chat.Message{m}, names: NameBook{"p": {Phone: true}}, Now: fakenode.Start}.Rows()
+		if got := rows[len(rows)-1].Text; got != "This may not be the Ada whom you know." {
+			t.Errorf("below a line of the kind %v: %q", m.Kind, got)
+		}
+	}
+}

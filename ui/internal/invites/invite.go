@@ -90,18 +90,21 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 	if slices.Contains(room.Rules, chat.RuleAsk) {
 		about = phrase.InviteAsk
 	}
+	top := kit.Column(-10, kit.Small(kit.Tr(about)))
+	if d.OnPhones != nil {
+		phones := kit.NewButton(kit.Tr(phrase.Phones), kit.PhoneIcon, func() {
+			s.Hide()
+			d.OnPhones(room)
+		})
+		phones.Importance = widget.HighImportance
+		top = kit.Column(-10, container.NewBorder(nil, nil, nil, kit.Padded(0, 0, 0, 8, container.NewCenter(phones)), kit.Small(kit.Tr(phrase.PhonesOwnCode))), top)
+	}
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.InviteTo, locale.Args{"Room": markup.VisibleLine(room.Name)}), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
-		kit.Small(kit.Tr(about)), container.NewCenter(picture.Raster), trouble.Text,
+		top, container.NewCenter(picture.Raster), trouble.Text,
 		container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), link), limits, open.fold.Root), func() {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
-	if d.OnPhones != nil {
-		s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(kit.NewButton(kit.Tr(phrase.Phones), kit.PhoneIcon, func() {
-			s.Hide()
-			d.OnPhones(room)
-		})))
-	}
 	trouble.OnSize, open.fold.OnSize, open.OnFail = s.Fit, s.Fit, s.Fail
 	open.OnRevoke = func(i chat.Invite) {
 		if i.Link == link.Text {

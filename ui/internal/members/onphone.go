@@ -30,6 +30,9 @@ func (d *Dialogs) showOnPhone(room chat.Room, members []chat.Member, id string) 
 	if p.Host.Self {
 		writes, advice = phrase.PhoneWritesHere, phrase.PhoneRemoveHere
 	}
+	if slices.Contains(room.Rules, chat.RuleAsk) {
+		advice = phrase.PhoneRemoveAsks
+	}
 	buttons := container.NewHBox()
 	s := kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", kit.Column(6, kit.Padded(0, 0, 8, 0, kit.NewCard(cardWords(card))),
 		kit.Paragraph(kit.Tr(writes, about), theme.SizeNameText, theme.ColorNameForeground, false), kit.Padded(0, 0, 8, 0, buttons)), nil)

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
@@ -22,7 +23,7 @@ import (
 type code struct {
 	link string // "" while none is shown
 
-	root    fyne.CanvasObject
+	root    *fyne.Container
 	picture *kit.QrPicture
 	square  *kit.Tappable
 	cover   *kit.Button // in place of the picture
@@ -33,12 +34,12 @@ type code struct {
 	wall    *wall
 }
 
-func newCode(h *sheets.Host, title string, side float32) *code {
+func newCode(h *sheets.Host, title string) *code {
 	c := &code{
 		picture: kit.NewQRPicture(), square: &kit.Tappable{}, cover: kit.NewButton("", theme.VisibilityIcon(), nil), trouble: kit.NewRemark(),
 		typed: kit.Mono(""), wall: newWall(h.Win.Canvas(), markup.VisibleLine(title)),
 	}
-	c.square.Min, c.square.OnTap = fyne.NewSquareSize(side), c.wall.open
+	c.square.OnTap = c.wall.open
 	c.square.Place = func(size fyne.Size) []fyne.CanvasObject {
 		return []fyne.CanvasObject{kit.Put(c.picture.Raster, 0, 0, size.Width, size.Height)}
 	}
@@ -55,7 +56,13 @@ func newCode(h *sheets.Host, title string, side float32) *code {
 	return c
 }
 
-func (c *code) show(link string) { c.set(link, "", "") }
+func (c *code) resize(side float32) {
+	c.square.Min = fyne.NewSquareSize(side)
+	c.root.Layout = layout.NewGridWrapLayout(c.square.Min)
+	kit.Relayout(c.root)
+}
+
+func (c *code) show(link, warning string) { c.set(link, warning, "") }
 
 // withhold takes the code away. The reason and the label of the cover may be "".
 func (c *code) withhold(reason, cover string) { c.set("", reason, cover) }
@@ -82,6 +89,7 @@ type wall struct {
 	title   string
 	picture *kit.QrPicture
 	link    string
+	waiting int // people
 	shown   bool
 	below   func(*fyne.KeyEvent) // gets the keys once the wall is gone
 }
@@ -99,6 +107,13 @@ func (w *wall) set(link string) {
 	}
 	w.picture.SetExact(link)
 	w.Refresh()
+}
+
+func (w *wall) setWaiting(n int) {
+	if n != w.waiting {
+		w.waiting = n
+		w.Refresh()
+	}
 }
 
 func (w *wall) open() {
@@ -128,10 +143,17 @@ func (w *wall) draw(size fyne.Size) []fyne.CanvasObject {
 		t.TextStyle = style
 		s.Line(t, (size.Width-t.MinSize().Width)/2, y)
 	}
-	edge := 2 * letters
+	edge := 3.25 * letters
 	s.Add(canvas.NewRectangle(color.White), 0, 0, size.Width, size.Height)
 	s.Add(w.picture.Raster, 0, edge, size.Width, size.Height-2*edge)
 	line(typeset.FitLine(w.title, size.Width, letters, true), letters/2, fyne.TextStyle{Bold: true})
 	line(strings.Join(poster.Typed(w.link), ""), size.Height-edge, fyne.TextStyle{})
+	letters *= 0.7
+	line(kit.Tr(phrase.PhonesSameWiFi), edge-1.75*letters, fyne.TextStyle{})
+	foot := kit.Tr(phrase.PhonesWallLeave)
+	if w.waiting > 0 {
+		foot = kit.Tr(phrase.PhonesWaiting, count(w.waiting)) + " · " + foot
+	}
+	line(foot, size.Height-2*letters, fyne.TextStyle{})
 	return s.Objects
 }

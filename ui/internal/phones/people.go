@@ -59,11 +59,12 @@ func visitors(addresses []chat.PhoneAddress) (list []chat.Visitor) {
 
 func count(n int) locale.Args { return locale.Args{"Count": kit.Lang().Number(uint64(n))} }
 
-func (p *people) set(addresses []chat.PhoneAddress) {
+// set lists the people, and returns how many of them wait.
+func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 	list := visitors(addresses)
 	cards := make([]kit.CardWords, len(list))
 	here, away, knocking := kit.Tr(phrase.Present), kit.Tr(phrase.Away), kit.Tr(phrase.Knocking)
-	online, waiting := 0, 0
+	online := 0
 	for i := range list {
 		v, c := &list[i], &cards[i]
 		c.Who, c.Title, c.Below = v.ID, markup.VisibleLine(v.Called()), away
@@ -81,7 +82,10 @@ func (p *people) set(addresses []chat.PhoneAddress) {
 		}
 	}
 	p.list.Set(cards, func(i int) {
-		if p.room.ID != "" && !list[i].Waiting {
+		switch {
+		case list[i].Waiting:
+			p.askAbout(list[i].ID)
+		case p.room.ID != "":
 			p.dialogs.OnPerson(p.room, list[i].ID, cards[i].Title)
 		}
 	})
@@ -91,6 +95,17 @@ func (p *people) set(addresses []chat.PhoneAddress) {
 	p.welcome = slices.DeleteFunc(present.Welcome(room.Newcomers), func(n chat.Newcomer) bool { return !n.Phone })
 	p.all.SetText(kit.Tr(phrase.LetAllIn, count(len(p.welcome))))
 	kit.SetVisible(p.all, len(p.welcome) > 0)
+	return waiting
+}
+
+// askAbout offers to let a waiting person in. Only an admin's room has newcomers.
+func (p *people) askAbout(id string) {
+	room, _ := present.FindRoom(p.dialogs.Rooms(), p.room.ID)
+	if i := slices.IndexFunc(room.Newcomers, func(n chat.Newcomer) bool { return n.PeerID == id }); i >= 0 {
+		p.dialogs.OnWaiting(room, room.Newcomers[i])
+		return
+	}
+	p.sheet.Notice.Say(kit.Tr(phrase.WebCodeAsk), "")
 }
 
 func (p *people) summary(came, online, waiting int) string {

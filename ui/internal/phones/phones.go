@@ -33,8 +33,19 @@ type Dialogs struct {
 	Elsewhere bool // the node is on another computer, whose folders cannot be chosen here
 	Posters   *poster.Files
 
-	LetIn    func(room string, who []chat.Newcomer, done func(error))
-	OnPerson func(room chat.Room, id, name string)
+	LetIn     func(room string, who []chat.Newcomer, done func(error))
+	OnPerson  func(room chat.Room, id, name string)
+	OnWaiting func(room chat.Room, who chat.Newcomer)
+
+	open *view // the sheet that was opened last, or nil
+}
+
+// FollowWindow fits the open sheet to the size that the window has now.
+func (d *Dialogs) FollowWindow() {
+	if v := d.open; v != nil && v.Popup.Visible() && v.window != v.Canvas.Size() {
+		v.arrange()
+		v.fit()
+	}
 }
 
 // ShowRoom opens a room to phones, or shows the code by which it is open.
@@ -56,15 +67,19 @@ type view struct {
 	addresses []chat.PhoneAddress // oldest first
 	opened    bool                // the node has given the code, so it may be shown
 	opening   bool
-	look      func() // reads the addresses again
+	look      func()                    // reads the addresses again
+	paper     struct{ id, link string } // the code as it was first shown, or last printed
+	window    fyne.Size                 // for which the sheet is arranged
 
-	code    *code
-	expiry  *widget.RichText
-	limit   *fyne.Container
-	body    fyne.CanvasObject
-	stop    *kit.Button
-	network *network
-	people  *people
+	code       *code
+	access     *kit.Remark // what the code lets people do
+	top, words *fyne.Container
+	expiry     *widget.RichText
+	limit      *fyne.Container
+	body       fyne.CanvasObject
+	stop       *kit.Button
+	network    *network
+	people     *people
 }
 
 // Sizes of the sheet, in points.
@@ -79,9 +94,7 @@ const (
 
 func (d *Dialogs) show(title string, room chat.Room) *view {
 	v := &view{dialogs: d, room: room, mine: room.ID == ""}
-	size := d.Win.Canvas().Size()
-	width := min(size.Width-aroundAll, maxWidth)
-	v.code = newCode(d.Host, room.Name, max(min(size.Height-aboveCode, width*0.43, maxCode), minCode))
+	v.code, v.access = newCode(d.Host, room.Name), kit.NewRemark()
 	v.code.cover.OnTapped = func() { v.open(0) }
 	limits := kit.NewMenuButton(v.limits)
 	limits.SetText(kit.Tr(phrase.InviteEnds))
@@ -95,14 +108,11 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 		words.Add(kit.Paragraph(kit.Tr(phrase.MyPhoneSecret), theme.SizeNameText, theme.ColorNameForeground, true))
 		act = ""
 	}
-	words.Objects = append(words.Objects, v.code.trouble.Text, kit.Small(kit.Tr(phrase.PhonesAdvice)), v.code.address, v.limit)
-	top := container.NewBorder(nil, nil, kit.Padded(0, 0, 6, 4, container.NewVBox(v.code.root)), nil, words)
-	if width < minBeside {
-		top = kit.Column(4, container.NewCenter(v.code.root), words)
-	}
-	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, top, v.network.fold.Root, v.people.root)) // at the right is the bar that scrolls
+	words.Objects = append(words.Objects, v.code.trouble.Text, v.access.Text, kit.Small(kit.Tr(phrase.PhonesAdvice)), v.code.address, v.limit)
+	v.top, v.words = container.NewStack(), words
+	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // at the right is the bar that scrolls
 	v.Sheet = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), act, v.body, v.print)
-	v.Widen(width)
+	v.arrange()
 	v.Buttons.Objects = slices.Insert(v.Buttons.Objects, 0, fyne.CanvasObject(v.stop))
 	v.First = v.Dismiss
 	v.network.sheet, v.network.OnChoose, v.network.fold.OnSize = v.Sheet, v.draw, v.fit
@@ -113,7 +123,21 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	})
 	v.draw()
 	v.Show()
+	d.open = v
 	return v
+}
+
+// arrange gives the sheet and the code their sizes, and puts the code beside the words or above them.
+func (v *view) arrange() {
+	v.window = v.Canvas.Size()
+	width := min(v.window.Width-aroundAll, maxWidth)
+	v.Widen(width)
+	v.code.resize(max(min(v.window.Height-aboveCode, width*0.43, maxCode), minCode))
+	both := container.NewBorder(nil, nil, kit.Padded(0, 0, 6, 4, container.NewVBox(v.code.root)), nil, v.words)
+	if width < minBeside {
+		both = kit.Column(4, container.NewCenter(v.code.root), v.words)
+	}
+	v.top.Objects = []fyne.CanvasObject{both}
 }
 
 // read returns the addresses of the sheet's purpose.
@@ -176,7 +200,12 @@ func (v *view) draw() {
 	case link == "":
 		v.code.withhold(kit.Tr(phrase.PhonesNoNetwork), "")
 	default:
-		v.code.show(link)
+		v.code.show(link, v.moved(a, link))
+	}
+	if room, _ := present.FindRoom(v.dialogs.Rooms(), v.room.ID); slices.Contains(room.Rules, chat.RuleAsk) {
+		v.access.Say(kit.Tr(phrase.WebCodeAsk), false)
+	} else if !v.mine {
+		v.access.Say(kit.Tr(phrase.WebCodeOpen), false)
 	}
 	kit.SetParagraph(v.expiry, kit.Lang().Expiry(a.Expires, v.dialogs.Calls.Now()))
 	kit.SetVisible(v.limit, a.ID != "")
@@ -184,8 +213,19 @@ func (v *view) draw() {
 	if v.Action != nil {
 		kit.SetEnabled(v.Action, v.code.link != "")
 	}
-	v.people.set(v.addresses)
+	v.code.wall.setWaiting(v.people.set(v.addresses))
 	v.fit()
+}
+
+// moved warns if the code that may be on paper leads here no longer, and else returns "".
+func (v *view) moved(a *chat.PhoneAddress, link string) string {
+	if v.paper.id != a.ID {
+		v.paper.id, v.paper.link = a.ID, link
+	}
+	if v.mine || v.paper.link == a.URL || slices.Contains(a.Others, v.paper.link) {
+		return ""
+	}
+	return kit.Tr(phrase.PhonesMoved)
 }
 
 // fit lays the sheet out again. The toolkit does that only for parts whose size has changed.
@@ -243,6 +283,7 @@ func (v *view) askStop() {
 // print opens the sheet to print in the browser.
 func (v *view) print() {
 	lang, link, expires := kit.Lang(), v.code.link, v.newest().Expires
+	v.paper.link = link
 	present.Fetch(v.dialogs.Calls, func(context.Context) (string, error) {
 		page, err := poster.Page(lang, v.room.Name, link, expires)
 		if err != nil {
@@ -250,11 +291,14 @@ func (v *view) print() {
 		}
 		return v.dialogs.Posters.Save(page)
 	}, func(path string, err error) {
-		if err == nil {
-			err = v.dialogs.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")})
-		}
 		if err != nil {
 			v.Notice.Say(kit.Tr(phrase.PhonesPrintFailed), markup.VisibleLine(err.Error()))
+			return
 		}
+		words := kit.Tr(phrase.PhonesPrintFile) // not every system tells whether a browser has opened
+		if v.dialogs.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}) != nil {
+			words = kit.Tr(phrase.PhonesPrintFailed) + " " + words
+		}
+		v.Notice.Say(words, markup.VisibleLine(path))
 	})
 }

@@ -3,6 +3,7 @@ package phones
 import (
 	"net/url"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -174,6 +175,16 @@ func TestPrintOpensAFileWithTheCode(t *testing.T) {
 	if page, err := os.ReadFile(b.opened.Path); err != nil || !strings.Contains(string(page), "4rbe-6yfu-2cjs-7pga") {
 		t.Errorf("%v has %q: %v", b.opened, page, err)
 	}
+	s.says(filepath.Base(b.opened.Path))
+}
+
+func TestANewAddressWarnsOfPrintedSheets(t *testing.T) {
+	s, _ := openRoom(t)
+	if s.Reads(phrase.PhonesMoved) {
+		t.Error("it warns from the start")
+	}
+	s.change(func(n *fakenode.Node) { n.Addresses[0].URL = strings.Replace(n.Addresses[0].URL, ".1.7", ".1.8", 1) })
+	s.says(phrase.PhonesMoved)
 }
 
 func TestTheCodeOfOnesOwnConversationsIsHiddenUntilAClick(t *testing.T) {

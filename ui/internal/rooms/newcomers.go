@@ -147,3 +147,20 @@ func (d *Dialogs) Answer(room string, who chat.Newcomer, yes bool, done func()) 
 		d.Notice.Fail(err)
 	})
 }
+
+// AskAbout asks in a sheet whether to let a newcomer in.
+func (d *Dialogs) AskAbout(room chat.Room, who chat.Newcomer) {
+	var s *kit.Sheet
+	answer := func(call func(ctx context.Context, room, id string) error) func() {
+		return func() {
+			if s.Begin() {
+				d.Calls.Do(func(ctx context.Context) error { return call(ctx, room.ID, who.PeerID) }, s.Done)
+			}
+		}
+	}
+	words := kit.Paragraph(present.NewcomerText(kit.Lang(), &who), theme.SizeNameText, theme.ColorNameForeground, false)
+	s = kit.NewSheet(d.Win, markup.VisibleLine(room.Name), kit.Tr(phrase.Close), kit.Tr(phrase.LetIn), words, answer(d.Node.AcceptNewcomer))
+	s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(kit.NewButton(kit.Tr(phrase.Refuse), nil, answer(d.Node.RefuseNewcomer))))
+	s.First = s.Dismiss
+	s.Show()
+}
