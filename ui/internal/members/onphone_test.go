@@ -1,10 +1,12 @@
 package members
 
 import (
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2/test"
 
+	"tertulia/chat"
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
@@ -52,5 +54,22 @@ func TestAMemberThatIsNoAdminRemovesOnlyThePhonesThatItServes(t *testing.T) {
 			t.Errorf("%s: Remove is offered: %t", through, offered)
 		}
 		s.CloseSheets()
+	}
+}
+
+func TestApprovalIsNotRecommendedWhereItIsOn(t *testing.T) {
+	n, s := open(t)
+	n.Mu.Lock()
+	n.People[1].People = fakenode.OnPhones(1)
+	n.Mu.Unlock()
+	room := *s.Room("a")
+	room.Rules = []chat.Rule{chat.RuleAsk}
+	s.dialogs.ShowAuthor(room, "phone-1", "")
+	s.Until("the person", func() bool { return s.Button(phrase.RemoveMember) != nil })
+	if got := strings.Count(s.Words(), "through the computer of"); got != 1 {
+		t.Errorf("the card names the computer %d times", got)
+	}
+	if s.Press(phrase.RemoveMember); !s.Reads(phrase.PhoneRemoveAsks) || s.Reads("To prevent that") {
+		t.Errorf("the question is %q", s.Words())
 	}
 }
