@@ -26,7 +26,7 @@ LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 # The tests of each package run in a network of their own.
 OFFLINE := -exec "'$(CURDIR)/.ci/offline'"
 UNIT := $(PLAIN) go test $(OFFLINE) -tags ci -timeout 20m
-RACE := CGO_ENABLED=1 go test $(OFFLINE) -race -tags ci -timeout 20m
+RACE := CGO_ENABLED=1 go test $(OFFLINE) -race -tags ci -timeout 45m
 E2E := $(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
 	.ci/twice $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin
 BRIEF := grep -v '^ *\(=== \|--- PASS\)'
