@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -38,7 +39,7 @@ func (s *service) SendMessages(ctx context.Context, req *connect.Request[pb.Send
 
 func draft(m *pb.SendMessageRequest) chat.Draft {
 	from := chat.Source{Room: m.GetForwardRoom(), ID: m.GetForwardId()}
-	return chat.Draft{Room: roomRef(m.GetRoom()), Forward: from, Username: m.GetUsername(), Kind: chat.Kind(m.GetKind()), Text: m.GetText(), ReplyTo: m.GetReplyTo(), File: m.GetFile(), ClientID: m.GetClientId(), Bot: m.GetBot(), Written: schema.ChatTime(m.GetWrittenUnixMs())}
+	return chat.Draft{Room: roomRef(m.GetRoom()), Forward: from, Username: m.GetUsername(), Kind: chat.Kind(m.GetKind()), Text: m.GetText(), ReplyTo: m.GetReplyTo(), File: m.GetFile(), Album: m.GetAlbum(), ClientID: m.GetClientId(), Bot: m.GetBot(), Written: schema.ChatTime(m.GetWrittenUnixMs())}
 }
 
 func sentMessage(s chat.Sent) *pb.SendMessageResponse {
@@ -164,7 +165,13 @@ func (s *service) Nearby(ctx context.Context, _ *connect.Request[pb.NearbyReques
 }
 
 func (s *service) SetRoomSettings(ctx context.Context, req *connect.Request[pb.SetRoomSettingsRequest]) (*connect.Response[pb.SetRoomSettingsResponse], error) {
-	err := s.node(ctx).SetRoomSettings(ctx, roomRef(req.Msg.GetRoom()), schema.ChatRoomSettings(req.Msg.GetSettings()))
+	node, room, given := s.node(ctx), roomRef(req.Msg.GetRoom()), cmp.Or(req.Msg.GetSettings(), new(pb.RoomSettings))
+	if given.Pinned == nil || given.Archived == nil || given.MarkedUnread == nil { // an earlier client knows none of them
+		r, _ := node.Room(ctx, room) // the call below tells of an error
+		was := &r.Settings
+		given.Pinned, given.Archived, given.MarkedUnread = cmp.Or(given.Pinned, &was.Pinned), cmp.Or(given.Archived, &was.Archived), cmp.Or(given.MarkedUnread, &was.MarkedUnread)
+	}
+	err := node.SetRoomSettings(ctx, room, schema.ChatRoomSettings(given))
 	return connect.NewResponse(&pb.SetRoomSettingsResponse{}), err
 }
 

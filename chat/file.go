@@ -13,6 +13,11 @@ type File struct {
 
 	// Arriving goes with FileComing: a member is sending the file, or the file waits behind others that are being sent.
 	Arriving bool
+
+	// Of a picture, as its sender tells: its size in pixels as it is shown, and a blurred preview. They are zero if
+	// the sender did not tell.
+	Width, Height int
+	Blur          string // package picture draws it
 }
 
 // FileState says where a file is.

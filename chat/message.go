@@ -73,6 +73,7 @@ type Message struct {
 	Namesake   Namesake // as Person.Namesake, of the sender, in the first line under that name alone
 	Tag        string   // the first 8 digits of SenderID where another has that name, or one like it, with a better claim
 	File       *File    // that comes with it, or nil
+	Album      string   // the same in messages whose pictures one person sent together, else ""
 	Edited     bool     // its author has corrected it: Info.Earlier has what it said before
 	DeletedBy  Person   // who deleted it for everybody; nobody while it is there
 	Reactions  []Reaction
@@ -147,6 +148,7 @@ type Draft struct {
 	Text     string
 	ReplyTo  string
 	File     string // as AddFile of the node returned it; "" for none
+	Album    string // with File: the same for all pictures that are sent together, at most MaxAlbum
 	Forward  Source // the message that it repeats; then it has no Text, File or ReplyTo
 	Bot      bool   // a program writes it
 	ClientID string // unique for the person; the node makes one if it is empty
@@ -157,6 +159,9 @@ type Draft struct {
 	// form of the API; other clients follow the room.
 	UntilFinal bool
 }
+
+// MaxAlbum is how many pictures are shown as one album.
+const MaxAlbum = 10
 
 // Source names a message that is forwarded.
 type Source struct {

@@ -22,12 +22,13 @@ type Room struct {
 	Order       Order
 	State       RoomState
 	Progress    Progress
-	Members     int // devices that may write; the linked ones of a person count once
-	Online      int // of these, connected now, this node included
-	Phones      int // people on phones, at all members; Members does not count them
-	PhonesHere  int // of these, those whose page is open at this node
-	Unread      int
+	Members     int      // devices that may write; the linked ones of a person count once
+	Online      int      // of these, connected now, this node included
+	Phones      int      // people on phones, at all members; Members does not count them
+	PhonesHere  int      // of these, those whose page is open at this node
+	Unread      int      // up to MaxUnread
 	Mentioned   bool     // an unread message names the person, or answers them
+	Mentions    []string // the IDs of the newest such messages, oldest first
 	Last        *Message // newest in predicted order, nil if there is none; a KindRenamed only after a run of them
 	Total       uint64   // messages on this node
 	FinalIndex  uint64
@@ -51,6 +52,9 @@ type Room struct {
 	Outsiders []string // members of a Private room, also former ones, that belong to neither of its persons
 }
 
+// MaxUnread is where the count of a room's unread messages stops. It stands for that many or more.
+const MaxUnread = 10_000
+
 // SeveralMembers is from how many members on a room should have a second administrator.
 const SeveralMembers = 3
 
@@ -71,6 +75,10 @@ type RoomSettings struct {
 	KeepDays int  // erase the texts of final messages here after so many days; 0: never
 	// FetchBelow is the size in bytes below which a file is fetched at once. 0 stands for DefaultFetchBelow.
 	FetchBelow int64
+
+	Pinned       bool // it stands at the top of the list
+	Archived     bool // it is put away from the list. This has nothing to do with the state of an imported room.
+	MarkedUnread bool // it is shown as unread until it is opened
 }
 
 // Notify says which messages show a notification.

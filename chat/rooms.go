@@ -34,7 +34,7 @@ func (r *Room) HasTentative() bool { return r.Last != nil && r.Last.State == Ten
 func (r *Room) Equal(o *Room) bool {
 	return r.ID == o.ID && r.Name == o.Name && r.Order == o.Order && r.State == o.State && r.Progress == o.Progress &&
 		r.Members == o.Members && r.Online == o.Online && r.Phones == o.Phones && r.PhonesHere == o.PhonesHere && r.Unread == o.Unread && r.Mentioned == o.Mentioned && r.Total == o.Total &&
-		r.FinalIndex == o.FinalIndex && r.FirstUnread == o.FirstUnread && r.Settings == o.Settings &&
+		r.FinalIndex == o.FinalIndex && r.FirstUnread == o.FirstUnread && r.Settings == o.Settings && slices.Equal(r.Mentions, o.Mentions) &&
 		reflect.DeepEqual(r.Last, o.Last) &&
 		r.Kind == o.Kind && r.With == o.With && slices.Equal(r.Outsiders, o.Outsiders) &&
 		r.Waiting.Reason == o.Waiting.Reason && r.Waiting.Index == o.Waiting.Index && r.Waiting.Enough == o.Waiting.Enough && r.Waiting.Away == o.Waiting.Away && r.Waiting.Unlinked == o.Waiting.Unlinked && slices.Equal(r.Waiting.Members, o.Waiting.Members) &&

@@ -139,18 +139,13 @@ func (w *Window) rebuild() {
 }
 
 // retitle has the window's title count what is unread, as a task bar shows it, and marks the
-// icon in the tray. Muted rooms do not count.
+// icon in the tray.
 func (w *Window) retitle() {
-	unread := 0
-	for i := range w.shown.View.Rooms {
-		if r := &w.shown.View.Rooms[i]; r.Settings.Notify != chat.NotifyNone {
-			unread += r.Unread
-		}
-	}
+	unread := present.UnreadIn(w.shown.View.Rooms)
 	w.tray.mark(unread > 0)
 	title := kit.Tr(phrase.AppName)
 	if unread > 0 {
-		title += " (" + kit.Lang().Number(uint64(unread)) + ")"
+		title += " (" + kit.Lang().Unread(unread) + ")"
 	}
 	if w.win.Title() != title {
 		w.win.SetTitle(title)
@@ -246,7 +241,7 @@ func (w *Window) show(s *present.Snapshot) {
 		w.pages.closeShared()
 	}
 	w.pages.shared.Renew()
-	w.room.TellNew(room.Unread)
+	w.room.TellNew(&room)
 	w.room.Stuck(w.room.List.Stuck)
 	w.room.ShowHint(&room, len(s.Rows) == 0)
 	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); w.room.AllowWriting(&room, whyClosed) && !searches {

@@ -49,12 +49,18 @@ func ChatComparison(c *pb.CompareResponse) chat.Comparison {
 
 // RoomSettings returns s as the service sends it.
 func RoomSettings(s chat.RoomSettings) *pb.RoomSettings {
-	return &pb.RoomSettings{Notify: string(s.Notify), HideRead: s.HideRead, Nearby: s.Nearby, KeepDays: int64(s.KeepDays), FetchBelow: s.FetchBelow}
+	return &pb.RoomSettings{
+		Notify: string(s.Notify), HideRead: s.HideRead, Nearby: s.Nearby, KeepDays: int64(s.KeepDays), FetchBelow: s.FetchBelow,
+		Pinned: &s.Pinned, Archived: &s.Archived, MarkedUnread: &s.MarkedUnread,
+	}
 }
 
 // ChatRoomSettings is the inverse of RoomSettings.
 func ChatRoomSettings(s *pb.RoomSettings) chat.RoomSettings {
-	return chat.RoomSettings{Notify: chat.Notify(s.GetNotify()), HideRead: s.GetHideRead(), Nearby: s.GetNearby(), KeepDays: int(s.GetKeepDays()), FetchBelow: s.GetFetchBelow()}
+	return chat.RoomSettings{
+		Notify: chat.Notify(s.GetNotify()), HideRead: s.GetHideRead(), Nearby: s.GetNearby(), KeepDays: int(s.GetKeepDays()), FetchBelow: s.GetFetchBelow(),
+		Pinned: s.GetPinned(), Archived: s.GetArchived(), MarkedUnread: s.GetMarkedUnread(),
+	}
 }
 
 func merge(m chat.Merge) *pb.Merge {

@@ -53,9 +53,10 @@ func Message(m chat.Message) *pb.Message {
 			return &pb.Reaction{Emoji: r.Emoji, By: each(r.By, person), Mine: r.Mine}
 		}),
 		ForwardedFrom: m.Forwarded,
+		Album:         m.Album,
 	}
 	if f := m.File; f != nil {
-		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving}
+		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur}
 	}
 	if m.Deleted() {
 		sent.DeletedBy = person(m.DeletedBy)
@@ -70,7 +71,7 @@ func Message(m chat.Message) *pb.Message {
 func ChatMessage(m *pb.Message) chat.Message {
 	var file *chat.File
 	if f := m.GetFile(); f != nil {
-		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere(), Failure: chat.FileFailure(f.GetFailure()), Arriving: f.GetArriving()}
+		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere(), Failure: chat.FileFailure(f.GetFailure()), Arriving: f.GetArriving(), Width: int(f.GetWidth()), Height: int(f.GetHeight()), Blur: f.GetBlur()}
 	}
 	return chat.Message{
 		File:       file,
@@ -108,6 +109,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Pinned:     m.GetPinned(),
 		PinnedBy:   chatPerson(m.GetPinnedBy()),
 		Forwarded:  m.GetForwardedFrom(),
+		Album:      m.GetAlbum(),
 		Hidden:     m.GetHidden(),
 		DeletedBy:  chatPerson(m.GetDeletedBy()),
 		Reactions: each(m.GetReactions(), func(r *pb.Reaction) chat.Reaction {
@@ -136,6 +138,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 		PhonesHere: int64(r.PhonesHere),
 		Unread:     int64(r.Unread),
 		Mentioned:  r.Mentioned,
+		Mentions:   r.Mentions,
 		Total:      r.Total,
 		FinalIndex: r.FinalIndex,
 
@@ -186,6 +189,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		PhonesHere: int(r.GetPhonesHere()),
 		Unread:     int(r.GetUnread()),
 		Mentioned:  r.GetMentioned(),
+		Mentions:   r.GetMentions(),
 		Total:      r.GetTotal(),
 		FinalIndex: r.GetFinalIndex(),
 

@@ -59,7 +59,15 @@ func (l Language) Members(n int) string {
 
 // NewMessages counts unread messages.
 func (l Language) NewMessages(n int) string {
-	return l.Plural(phrase.PluralNew, n, Args{"Count": l.Number(uint64(n))})
+	return l.Plural(phrase.PluralNew, n, Args{"Count": l.Unread(n)})
+}
+
+// Unread writes a number of unread messages, which is not counted to its end.
+func (l Language) Unread(n int) string {
+	if n >= chat.MaxUnread {
+		return l.Number(chat.MaxUnread-1) + "+"
+	}
+	return l.Number(uint64(n))
 }
 
 // Typing says how many people are writing.

@@ -30,6 +30,7 @@ const (
 	Bold Emphasis = 1 << iota
 	Italic
 	Struck
+	Spoiler // it is covered until the reader asks for it
 )
 
 // Span is a stretch of text in one manner.
@@ -40,6 +41,7 @@ type Span struct {
 	Emphasis Emphasis
 	Mention  Mention
 	Link     string // the whole address, of a link
+	Named    bool   // the text of the link is its author's, and may hide where it leads
 }
 
 // Passage is a line as it was written, or a block of code.

@@ -246,7 +246,9 @@ type Message struct {
 	// A system line that people are not shown: one of two has joined their own conversation.
 	Implied bool `protobuf:"varint,37,opt,name=implied,proto3" json:"implied,omitempty"`
 	// Who pinned it last; absent unless it is pinned.
-	PinnedBy      *Person `protobuf:"bytes,38,opt,name=pinned_by,json=pinnedBy,proto3" json:"pinned_by,omitempty"`
+	PinnedBy *Person `protobuf:"bytes,38,opt,name=pinned_by,json=pinnedBy,proto3" json:"pinned_by,omitempty"`
+	// The same in messages whose pictures one person sent together.
+	Album         string `protobuf:"bytes,39,opt,name=album,proto3" json:"album,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -547,6 +549,13 @@ func (x *Message) GetPinnedBy() *Person {
 	return nil
 }
 
+func (x *Message) GetAlbum() string {
+	if x != nil {
+		return x.Album
+	}
+	return ""
+}
+
 // File is a file that comes with a message.
 type File struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -564,7 +573,12 @@ type File struct {
 	// With failed: disk-full, disk, invalid.
 	Failure string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
 	// With loading: a member is sending the file, or the file waits behind others that are being sent.
-	Arriving      bool `protobuf:"varint,8,opt,name=arriving,proto3" json:"arriving,omitempty"`
+	Arriving bool `protobuf:"varint,8,opt,name=arriving,proto3" json:"arriving,omitempty"`
+	// Of a picture, as its sender tells: its size in pixels as it is shown; 0 if it is not told.
+	Width  int64 `protobuf:"varint,9,opt,name=width,proto3" json:"width,omitempty"`
+	Height int64 `protobuf:"varint,10,opt,name=height,proto3" json:"height,omitempty"`
+	// With these: a blurred preview, as a BlurHash.
+	Blur          string `protobuf:"bytes,11,opt,name=blur,proto3" json:"blur,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -653,6 +667,27 @@ func (x *File) GetArriving() bool {
 		return x.Arriving
 	}
 	return false
+}
+
+func (x *File) GetWidth() int64 {
+	if x != nil {
+		return x.Width
+	}
+	return 0
+}
+
+func (x *File) GetHeight() int64 {
+	if x != nil {
+		return x.Height
+	}
+	return 0
+}
+
+func (x *File) GetBlur() string {
+	if x != nil {
+		return x.Blur
+	}
+	return ""
 }
 
 type AddFileRequest struct {
@@ -2141,7 +2176,9 @@ type RoomInfo struct {
 	// People on phones, at all members. `members` does not count them.
 	Phones int64 `protobuf:"varint,30,opt,name=phones,proto3" json:"phones,omitempty"`
 	// Of these, those whose page is open at this node.
-	PhonesHere    int64 `protobuf:"varint,31,opt,name=phones_here,json=phonesHere,proto3" json:"phones_here,omitempty"`
+	PhonesHere int64 `protobuf:"varint,31,opt,name=phones_here,json=phonesHere,proto3" json:"phones_here,omitempty"`
+	// With mentioned: the ids of the newest such messages, oldest first.
+	Mentions      []string `protobuf:"bytes,32,rep,name=mentions,proto3" json:"mentions,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2391,6 +2428,13 @@ func (x *RoomInfo) GetPhonesHere() int64 {
 		return x.PhonesHere
 	}
 	return 0
+}
+
+func (x *RoomInfo) GetMentions() []string {
+	if x != nil {
+		return x.Mentions
+	}
+	return nil
 }
 
 type Newcomer struct {
@@ -2691,7 +2735,11 @@ type RoomSettings struct {
 	// Other members keep theirs.
 	KeepDays int64 `protobuf:"varint,4,opt,name=keep_days,json=keepDays,proto3" json:"keep_days,omitempty"`
 	// Files below so many bytes are fetched at once; 0 = 8 MiB, -1 = none.
-	FetchBelow    int64 `protobuf:"varint,5,opt,name=fetch_below,json=fetchBelow,proto3" json:"fetch_below,omitempty"`
+	FetchBelow int64 `protobuf:"varint,5,opt,name=fetch_below,json=fetchBelow,proto3" json:"fetch_below,omitempty"`
+	// The room's place in the list. SetRoomSettings keeps what it is not given of these.
+	Pinned        *bool `protobuf:"varint,6,opt,name=pinned,proto3,oneof" json:"pinned,omitempty"`
+	Archived      *bool `protobuf:"varint,7,opt,name=archived,proto3,oneof" json:"archived,omitempty"`
+	MarkedUnread  *bool `protobuf:"varint,8,opt,name=marked_unread,json=markedUnread,proto3,oneof" json:"marked_unread,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2759,6 +2807,27 @@ func (x *RoomSettings) GetFetchBelow() int64 {
 		return x.FetchBelow
 	}
 	return 0
+}
+
+func (x *RoomSettings) GetPinned() bool {
+	if x != nil && x.Pinned != nil {
+		return *x.Pinned
+	}
+	return false
+}
+
+func (x *RoomSettings) GetArchived() bool {
+	if x != nil && x.Archived != nil {
+		return *x.Archived
+	}
+	return false
+}
+
+func (x *RoomSettings) GetMarkedUnread() bool {
+	if x != nil && x.MarkedUnread != nil {
+		return *x.MarkedUnread
+	}
+	return false
 }
 
 // Merge is the end of a separation.
@@ -3722,8 +3791,10 @@ type SendMessageRequest struct {
 	// A file that comes with it, as AddFile returned it.
 	File string `protobuf:"bytes,9,opt,name=file,proto3" json:"file,omitempty"`
 	// The room and the id of a message that is forwarded, in place of text, file and reply_to.
-	ForwardRoom   string `protobuf:"bytes,10,opt,name=forward_room,json=forwardRoom,proto3" json:"forward_room,omitempty"`
-	ForwardId     string `protobuf:"bytes,11,opt,name=forward_id,json=forwardId,proto3" json:"forward_id,omitempty"`
+	ForwardRoom string `protobuf:"bytes,10,opt,name=forward_room,json=forwardRoom,proto3" json:"forward_room,omitempty"`
+	ForwardId   string `protobuf:"bytes,11,opt,name=forward_id,json=forwardId,proto3" json:"forward_id,omitempty"`
+	// With file: the same for all pictures that are sent together.
+	Album         string `protobuf:"bytes,12,opt,name=album,proto3" json:"album,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3831,6 +3902,13 @@ func (x *SendMessageRequest) GetForwardRoom() string {
 func (x *SendMessageRequest) GetForwardId() string {
 	if x != nil {
 		return x.ForwardId
+	}
+	return ""
+}
+
+func (x *SendMessageRequest) GetAlbum() string {
+	if x != nil {
+		return x.Album
 	}
 	return ""
 }
@@ -11363,7 +11441,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xba\b\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xd0\b\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -11409,7 +11487,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06hidden\x18# \x01(\bR\x06hidden\x12\x18\n" +
 	"\ablocked\x18$ \x01(\bR\ablocked\x12\x18\n" +
 	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
-	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\"\xb2\x01\n" +
+	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\x12\x14\n" +
+	"\x05album\x18' \x01(\tR\x05album\"\xf4\x01\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -11418,7 +11497,11 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05state\x18\x05 \x01(\tR\x05state\x12\x12\n" +
 	"\x04here\x18\x06 \x01(\x03R\x04here\x12\x18\n" +
 	"\afailure\x18\a \x01(\tR\afailure\x12\x1a\n" +
-	"\barriving\x18\b \x01(\bR\barriving\"]\n" +
+	"\barriving\x18\b \x01(\bR\barriving\x12\x14\n" +
+	"\x05width\x18\t \x01(\x03R\x05width\x12\x16\n" +
+	"\x06height\x18\n" +
+	" \x01(\x03R\x06height\x12\x12\n" +
+	"\x04blur\x18\v \x01(\tR\x04blur\"]\n" +
 	"\x0eAddFileRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12#\n" +
@@ -11507,7 +11590,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\x80\b\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\x9c\b\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -11543,7 +11626,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tmentioned\x18\x1d \x01(\bR\tmentioned\x12\x16\n" +
 	"\x06phones\x18\x1e \x01(\x03R\x06phones\x12\x1f\n" +
 	"\vphones_here\x18\x1f \x01(\x03R\n" +
-	"phonesHere\"\xdf\x01\n" +
+	"phonesHere\x12\x1a\n" +
+	"\bmentions\x18  \x03(\tR\bmentions\"\xdf\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -11570,14 +11654,20 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\bR\x04here\"J\n" +
 	"\x06Reader\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
-	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\x99\x01\n" +
+	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\xab\x02\n" +
 	"\fRoomSettings\x12\x16\n" +
 	"\x06notify\x18\x01 \x01(\tR\x06notify\x12\x1b\n" +
 	"\thide_read\x18\x02 \x01(\bR\bhideRead\x12\x16\n" +
 	"\x06nearby\x18\x03 \x01(\bR\x06nearby\x12\x1b\n" +
 	"\tkeep_days\x18\x04 \x01(\x03R\bkeepDays\x12\x1f\n" +
 	"\vfetch_below\x18\x05 \x01(\x03R\n" +
-	"fetchBelow\"u\n" +
+	"fetchBelow\x12\x1b\n" +
+	"\x06pinned\x18\x06 \x01(\bH\x00R\x06pinned\x88\x01\x01\x12\x1f\n" +
+	"\barchived\x18\a \x01(\bH\x01R\barchived\x88\x01\x01\x12(\n" +
+	"\rmarked_unread\x18\b \x01(\bH\x02R\fmarkedUnread\x88\x01\x01B\t\n" +
+	"\a_pinnedB\v\n" +
+	"\t_archivedB\x10\n" +
+	"\x0e_marked_unread\"u\n" +
 	"\x05Merge\x12 \n" +
 	"\ffrom_unix_ms\x18\x01 \x01(\x03R\n" +
 	"fromUnixMs\x12\x1c\n" +
@@ -11674,7 +11764,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x0fJoinUserRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\"\x12\n" +
-	"\x10JoinUserResponse\"\xb4\x02\n" +
+	"\x10JoinUserResponse\"\xca\x02\n" +
 	"\x12SendMessageRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\x12\x12\n" +
@@ -11688,7 +11778,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\fforward_room\x18\n" +
 	" \x01(\tR\vforwardRoom\x12\x1d\n" +
 	"\n" +
-	"forward_id\x18\v \x01(\tR\tforwardId\"`\n" +
+	"forward_id\x18\v \x01(\tR\tforwardId\x12\x14\n" +
+	"\x05album\x18\f \x01(\tR\x05album\"`\n" +
 	"\x13SendMessageResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1b\n" +
 	"\tclient_id\x18\x02 \x01(\tR\bclientId\x12\x1c\n" +
@@ -12679,6 +12770,7 @@ func file_tertulia_v1_tertulia_proto_init() {
 	if File_tertulia_v1_tertulia_proto != nil {
 		return
 	}
+	file_tertulia_v1_tertulia_proto_msgTypes[33].OneofWrappers = []any{}
 	file_tertulia_v1_tertulia_proto_msgTypes[50].OneofWrappers = []any{}
 	file_tertulia_v1_tertulia_proto_msgTypes[53].OneofWrappers = []any{
 		(*MessagesResponse_Attached)(nil),

@@ -8,7 +8,6 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
-	"fyne.io/fyne/v2/layout"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
@@ -30,6 +29,7 @@ import (
 // View is the open room: its header, its messages and the editor.
 type View struct {
 	*sheets.Host
+	ways
 	Editor    *composer.Editor
 	Search    *finder.Search
 	Downloads *files.Downloads
@@ -51,15 +51,12 @@ type View struct {
 	Door    *rooms.Door
 	List    *messages.List
 	hint    *widget.RichText // in place of messages where there are none
-	Newest  *widget.Button   // the way to the end
-	corner  *fyne.Container  // of newest
 	Closed  *rooms.Closed    // in place of the editor where nobody can write
 	Back    *kit.Button      // in a narrow window, the way to the rooms
 	Root    *fyne.Container  // all of these
 
 	menuAt  fyne.Position // where the menu of a message was last
 	Listed  string        // the room whose messages are in list: a moment later than in shown
-	Seeking bool          // the list is on its way to the first unread message, so nothing counts as read
 	deleted int           // messages among those shown
 }
 
@@ -72,9 +69,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 	}
 	c.List.Pictures = pictures.NewThumbnails(l.Calls, thumbnails, c.List.ThumbnailRead)
 	c.hint.Wrapping = fyne.TextWrapOff
-	c.Newest = widget.NewButtonWithIcon(kit.Tr(phrase.NewMessages), theme.MoveDownIcon(), nil)
-	c.Newest.Hide()
-	c.corner = container.NewVBox(layout.NewSpacer(), container.NewHBox(layout.NewSpacer(), kit.Padded(0, 10, 0, 22, c.Newest)))
+	c.buildWays()
 	c.Back = kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil)
 	c.Back.Hide()
 
@@ -102,7 +97,6 @@ func (c *View) connect() {
 	}
 	c.Editor.Field.OnCopy, c.Editor.Field.OnPage = c.List.Copy, c.Paging
 	c.Editor.Field.OnTyped = func() { c.session.Typing(c.shown.Room) }
-	c.Newest.OnTapped = c.toNew
 	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
 	c.Search.OnHit, c.dialogs.OnMessage = c.GoTo, c.GoTo
 	c.buildSeveral()
@@ -180,39 +174,6 @@ func (c *View) AllowWriting(r *chat.Room, whyNot string) (again bool) {
 	return again
 }
 
-// TellNew says on the way to the newest how many of them are new.
-func (c *View) TellNew(n int) {
-	text := kit.Tr(phrase.NewMessages)
-	if n > 0 {
-		text = kit.Lang().NewMessages(n)
-	}
-	if c.Newest.Text != text {
-		c.Newest.SetText(text)
-		c.corner.Refresh()
-	}
-}
-
-// viewed is told which messages are in view, topmost first.
-func (c *View) viewed(keys []string) {
-	c.session.SetInView(c.Listed, keys)
-	c.OnChange()
-}
-
-// Stuck is told whether the list follows the end.
-func (c *View) Stuck(stuck bool) {
-	room := ""
-	if stuck && !c.Seeking { // else an older snapshot would call the session back to the end
-		room = c.Listed
-	}
-	if c.session.Follow(room) != room && stuck {
-		c.session.LookAgain()
-	}
-	if stuck == c.Newest.Visible() {
-		kit.SetVisible(c.Newest, !stuck)
-		c.corner.Refresh()
-	}
-}
-
 // ToNewest goes to the end of the room.
 func (c *View) ToNewest() {
 	c.Win.Canvas().Focus(c.Editor.Field)
@@ -288,25 +249,4 @@ func (c *View) AskDay(day string) {
 		at = c.session.Now()
 	}
 	c.ChooseDay(kit.Tr(phrase.GoToDay), at, func(t time.Time) { c.session.GoToPage(chat.PageQuery{At: t}) })
-}
-
-// ShowMessages brings the messages up to date; of the room there are so many in all. With
-// jump the list goes where the snapshot says.
-func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
-	if jump {
-		c.List.Stuck = s.Aim.Kind == present.AimEnd
-	}
-	c.List.Before, c.List.All = s.Before, all
-	c.List.SetRows(s.Rows, s.Older, s.Newer)
-	c.List.Several.Hold(s.Messages)
-	c.forgetDeleted()
-	if !jump {
-		return
-	}
-	c.List.GoTo(s.Aim)
-	c.Seeking = false
-	c.OnJump()
-	if s.Aim.Kind == present.AimMessage {
-		c.fade(s.Aim.Key)
-	}
 }

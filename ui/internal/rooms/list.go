@@ -183,7 +183,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 
 	room = size.Width - left - right
 	if r.Unread > 0 {
-		room -= s.Badge(kit.Lang().Number(uint64(r.Unread)), muted, size.Width-right, lower) + gap
+		room -= s.Badge(kit.Lang().Unread(r.Unread), muted, size.Width-right, lower) + gap
 	}
 	if r.Mentioned { // in colour also where the room is muted
 		room -= s.Badge("@", false, left+room+gap/2, lower) + gap/2
