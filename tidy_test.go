@@ -101,7 +101,7 @@ var closed = []struct {
 	{"chat/search", []string{"chat", "internal/fold", "internal/typed", "chat/weblink"}, nil},
 	{"internal/fold", nil, []string{"golang.org/x/text"}},
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
-	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image"}},
+	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image", "github.com/bbrks/go-blurhash"}},
 	{"chat/jsonline", []string{"chat"}, nil},
 	{"internal/transcript", []string{"chat", "chat/folder", "chat/jsonline", "internal/zone"}, nil},
 	{"chat/folder", []string{"chat", "internal/received"}, nil},

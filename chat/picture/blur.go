@@ -1,0 +1,43 @@
+package picture
+
+import (
+	"image"
+
+	"github.com/bbrks/go-blurhash"
+	"golang.org/x/image/draw"
+)
+
+// MaxBlurSide is the longer side, in pixels, of the largest picture that Unblur returns. More would show nothing new.
+const MaxBlurSide = 64
+
+// Blur returns a blurred preview of a picture, as a BlurHash of at most 44 bytes. It is "" for an empty picture.
+func Blur(img image.Image) string {
+	if img.Bounds().Empty() {
+		return ""
+	}
+	small := Shrink(img, image.Pt(MaxBlurSide, MaxBlurSide))
+	opaque := image.NewRGBA(small.Rect) // a BlurHash has no transparency
+	draw.Draw(opaque, opaque.Rect, image.White, image.Point{}, draw.Src)
+	draw.Draw(opaque, opaque.Rect, small, image.Point{}, draw.Over)
+	across, down := 5, 4
+	if small.Rect.Dy() > small.Rect.Dx() {
+		across, down = down, across
+	}
+	blur, _ := blurhash.Encode(min(across, small.Rect.Dx()), min(down, small.Rect.Dy()), opaque) // 1 to 9 are allowed
+	return blur
+}
+
+// Unblur draws a blurred preview in the shape of width and height, with at most MaxBlurSide pixels on the longer side.
+// It returns nil if blur is no BlurHash, or a side is not positive.
+func Unblur(blur string, width, height int) image.Image {
+	if width <= 0 || height <= 0 {
+		return nil
+	}
+	scale := min(1, MaxBlurSide/float64(max(width, height)))
+	side := func(pixels int) int { return max(int(float64(pixels)*scale+0.5), 1) }
+	img, err := blurhash.Decode(blur, side(width), side(height), 1)
+	if err != nil {
+		return nil
+	}
+	return img
+}
