@@ -33,6 +33,8 @@ const (
 	Spoiler // it is covered until the reader asks for it
 )
 
+var emphases = [...]Emphasis{Bold, Italic, Struck, Spoiler}
+
 // Span is a stretch of text in one manner.
 type Span struct {
 	Text     string
@@ -57,8 +59,9 @@ type Passage struct {
 const fence = "```"
 
 // Parse finds the marks of a text, which Visible has made: links, `code`,
-// ```blocks of code```, **bold**, *italic* and ~~struck~~ words, and lines that
-// begin with "> " or "- ". What is no whole mark stays as it was written.
+// ```blocks of code```, **bold**, *italic*, __italic__ and ~~struck~~ words, ||spoilers||,
+// [named links](https://example.org), and lines that begin with "> " or "- ". What is no
+// whole mark stays as it was written.
 func Parse(text string) []Passage {
 	var out []Passage
 	at := 0
@@ -169,7 +172,9 @@ func spansOf(line string, at int) []Span {
 				s.add(i, Span{Text: line[i+1 : i+n-1], At: at + i + 1, Manner: MannerCode}, i+n)
 			}
 			i += max(n, 1)
-		case '*', '~':
+		case '[':
+			i += max(s.namedLink(i), 1)
+		case '*', '~', '_', '|':
 			n := len(line[i:]) - len(strings.TrimLeft(line[i:], string(c)))
 			s.mark(i, n)
 			i += n
@@ -211,6 +216,7 @@ type piece struct {
 // opener is a mark that may begin an emphasis.
 type opener struct {
 	piece int
+	sign  byte
 	Emphasis
 }
 
@@ -230,7 +236,7 @@ func (s *scanner) plain(to int) {
 	}
 }
 
-// mark takes in n stars or tildes. They close what is open, else they may open
+// mark takes in n signs of one kind. They close what is open, else they may open
 // something, else they are text.
 func (s *scanner) mark(i, n int) {
 	const (
@@ -241,55 +247,77 @@ func (s *scanner) mark(i, n int) {
 	before, _ := utf8.DecodeLastRuneInString(s.line[:i])
 	after, _ := utf8.DecodeRuneInString(s.line[i+n:])
 	atStart, atEnd := i == 0, i+n == len(s.line)
-	wanted := EmphasisOf(s.line[i], n)
+	sign := s.line[i]
+	wanted := EmphasisOf(sign, n)
+	length := func(e Emphasis) int {
+		if sign != '*' {
+			return n
+		}
+		return MarkLength(e)
+	}
 	if n > most || wanted == 0 {
 		return
 	}
-	if !atStart && !unicode.IsSpace(before) && (atEnd || mayFollowMark(after)) {
+	if !atStart && !unicode.IsSpace(before) && (atEnd || mayFollowMark(after)) && !goesOnAsName(sign, s.line[i+n:]) {
 		for wanted != 0 {
-			j := s.opened(wanted)
+			j := s.opened(sign, wanted)
 			if j < 0 {
 				break
 			}
 			o := s.open[j]
 			s.open = s.open[:j]
 			s.pieces[o.piece].begins, s.pieces[o.piece].Text = o.Emphasis, ""
-			s.taken += MarkLength(o.Emphasis)
+			s.taken += length(o.Emphasis)
 			s.pieces = append(s.pieces, piece{ends: o.Emphasis})
 			if wanted &^= o.Emphasis; wanted == 0 {
 				return
 			}
 		}
 	}
-	if s.taken == i && !atEnd && !unicode.IsSpace(after) && (atStart || mayPrecedeMark(before)) {
-		for _, e := range []Emphasis{Bold, Italic, Struck} {
+	if s.taken == i && !atEnd && !unicode.IsSpace(after) && (atStart || mayPrecedeMark(before)) && !endsName(s.line[:i]) {
+		for _, e := range emphases {
 			if wanted&e != 0 {
-				s.plain(s.taken + MarkLength(e))
-				s.open = append(s.open[max(len(s.open)-deepest, 0):], opener{len(s.pieces) - 1, e})
+				s.plain(s.taken + length(e))
+				s.open = append(s.open[max(len(s.open)-deepest, 0):], opener{len(s.pieces) - 1, sign, e})
 			}
 		}
 	}
 }
 
+// endsName reports whether s ends with a single underscore, as the first part of test_*_x does.
+func endsName(s string) bool { return strings.HasSuffix(s, "_") && !strings.HasSuffix(s, "__") }
+
+// goesOnAsName reports whether the signs before rest belong to a name such as *_test.go or __init__.py.
+func goesOnAsName(sign byte, rest string) bool {
+	return strings.HasPrefix(rest, "_") && !strings.HasPrefix(rest, "__") ||
+		sign == '_' && len(rest) > 1 && rest[0] == '.' && rest[1] >= 'a' && rest[1] <= 'z'
+}
+
 // opened finds the last opened of the wanted; -1 when there is none.
-func (s *scanner) opened(wanted Emphasis) int {
+func (s *scanner) opened(sign byte, wanted Emphasis) int {
 	for i, o := range slices.Backward(s.open) {
-		if o.Emphasis&wanted != 0 {
+		if o.sign == sign && o.Emphasis&wanted != 0 {
 			return i
 		}
 	}
 	return -1
 }
 
-// EmphasisOf returns the emphasis that n stars or tildes stand for.
+// EmphasisOf returns the emphasis that n signs of a kind stand for.
 func EmphasisOf(mark byte, n int) Emphasis {
 	switch {
-	case mark == '~' && n == 2:
-		return Struck
-	case mark == '~':
+	case mark == '*':
+		return [...]Emphasis{0, Italic, Bold, Bold | Italic}[min(n, 3)]
+	case n != 2:
 		return 0
+	case mark == '~':
+		return Struck
+	case mark == '_':
+		return Italic
+	case mark == '|':
+		return Spoiler
 	}
-	return [...]Emphasis{0, Italic, Bold, Bold | Italic}[min(n, 3)]
+	return 0
 }
 
 // MarkLength returns how many signs stand on each side of an emphasis.
@@ -305,14 +333,19 @@ func MarkLength(e Emphasis) int {
 func (s *scanner) spans() []Span {
 	s.plain(len(s.line))
 	out := make([]Span, 0, len(s.pieces))
-	var within Emphasis
+	var depth [Spoiler + 1]int // an emphasis may stand within one of its kind
 	for _, t := range s.pieces {
-		within = within&^t.ends | t.begins
+		depth[t.begins]++
+		depth[t.ends]--
 		if t.Text == "" {
 			continue
 		}
-		t.Emphasis = within
-		if n := len(out) - 1; n >= 0 && t.Manner == MannerPlain && out[n].Manner == MannerPlain && out[n].Emphasis == within && out[n].At+len(out[n].Text) == t.At {
+		for _, e := range emphases {
+			if depth[e] > 0 {
+				t.Emphasis |= e
+			}
+		}
+		if n := len(out) - 1; n >= 0 && t.Manner == MannerPlain && out[n].Manner == MannerPlain && out[n].Emphasis == t.Emphasis && out[n].At+len(out[n].Text) == t.At {
 			from := out[n].At - s.at
 			out[n].Text = s.line[from : t.At-s.at+len(t.Text)]
 			continue
@@ -326,7 +359,7 @@ func (s *scanner) spans() []Span {
 // word, a formula or a path. Some scripts have no spaces between words.
 func mayPrecedeMark(r rune) bool {
 	if r < utf8.RuneSelf {
-		return r <= ' ' || strings.ContainsRune(`([{<"'-:;,>|*~`, r)
+		return r <= ' ' || strings.ContainsRune(`([{<"'-:;,>|*~_`, r)
 	}
 	return !unicode.IsLetter(r) && !unicode.IsDigit(r) || unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana)
 }

@@ -60,7 +60,7 @@ func marked(text string) string {
 			for _, e := range []struct {
 				Emphasis
 				name string
-			}{{Bold, "b"}, {Italic, "i"}, {Struck, "s"}} {
+			}{{Bold, "b"}, {Italic, "i"}, {Struck, "s"}, {Spoiler, "h"}} {
 				if s.Emphasis&e.Emphasis != 0 {
 					b.WriteString(e.name)
 				}
@@ -100,7 +100,7 @@ func TestWordsAreEmphasized(t *testing.T) {
 
 func TestWhatIsNoMarkStaysAsItWasWritten(t *testing.T) {
 	for _, text := range []string{
-		"2*3*4", "2 * 3 * 4", "2**3**4", "snake_case_names", "_so_ and __so__", "**", "a ** b ** c", "****", "* * *", "*", "~~", "~/bin and ~/lib",
+		"2*3*4", "2 * 3 * 4", "2**3**4", "snake_case_names", "_so_", "**", "a ** b ** c", "****", "* * *", "*", "~~", "~/bin and ~/lib",
 		"f(*args, **kwargs)", "char *a, *b;", "/* a comment */", "/*x*/", "*.go and *.md", "**open", "closed**", "** no **", "~one~", "*a\nb*",
 		">_<", ">>> print(1)", "a > b", "-5 degrees", "- ", "-", "2026. A year", "1.5 litres", "3.", "*one**", "`open", "***", "5* hotel, 4* food",
 	} {

@@ -236,21 +236,26 @@ func (f *flow) passage(p *markup.Passage) {
 	}
 }
 
-// passageLevels are those of the bytes of p. Links and code are read from the left,
-// whatever is in them.
+// passageLevels are those of the bytes of p. Addresses and code are read from the left,
+// whatever is in them. Marks that are not drawn have no direction.
 func passageLevels(p *markup.Passage) ([]level, level) {
 	const firstRight = 0x590
 	if strings.IndexFunc(p.Text, func(r rune) bool { return r >= firstRight }) < 0 {
 		return nil, 0
 	}
-	text := []byte(p.Text)
+	text := make([]byte, len(p.Text))
 	for i := range p.Spans {
-		if s := &p.Spans[i]; s.Manner != markup.MannerPlain {
+		if s := &p.Spans[i]; isWords(s) {
+			copy(text[s.At-p.At:], s.Text)
+		} else {
 			copy(text[s.At-p.At:], strings.Repeat("a", len(s.Text)))
 		}
 	}
 	return levelsOf(string(text))
 }
+
+// isWords reports whether s is neither code nor an address.
+func isWords(s *markup.Span) bool { return s.Manner == markup.MannerPlain || s.Named }
 
 // place finds where the runs of l stand.
 func (f *flow) place(l *Line) {
@@ -365,7 +370,7 @@ func (f *flow) block(p *markup.Passage) {
 func arranged(runs []Run, at int, levels []level) []Run {
 	var out []Run
 	for _, r := range runs {
-		if r.Manner != markup.MannerPlain {
+		if !isWords(&r.Span) {
 			r.Level = levels[r.At-at]
 			out = append(out, r)
 			continue

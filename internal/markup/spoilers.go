@@ -1,0 +1,50 @@
+package markup
+
+import (
+	"strings"
+	"unicode"
+)
+
+// Covered stands for a spoiler where nobody can uncover it: in previews, excerpts and notifications.
+const Covered = "•••••"
+
+// Cover puts Covered in the place of each spoiler. The spans are then no longer where they say.
+func Cover(passages []Passage) []Passage {
+	for i := range passages {
+		spans := passages[i].Spans[:0]
+		for _, s := range passages[i].Spans {
+			switch {
+			case s.Emphasis&Spoiler == 0:
+				spans = append(spans, s)
+			case len(spans) == 0 || spans[len(spans)-1].Emphasis != Spoiler:
+				spans = append(spans, Span{Text: Covered, At: s.At, Emphasis: Spoiler})
+			}
+		}
+		passages[i].Spans = spans
+	}
+	return passages
+}
+
+// Fold returns about the first limitBytes of a text that Visible has made. It closes the spoiler or
+// the block of code in which the cut lies.
+func Fold(text string, limitBytes int) string {
+	short := Cut(text, limitBytes)
+	if len(short) == len(text) {
+		return text
+	}
+	line, _, _ := strings.Cut(text[len(short):], "\n")
+	var last Span
+	if strings.Contains(short, "||") && strings.Count(short, fence)%2 == 0 {
+		for _, p := range Parse(text[:len(short)+len(line)]) {
+			for _, s := range p.Spans {
+				if s.At < len(short) && strings.Trim(text[s.At:min(s.At+len(s.Text), len(short))], " |") != "" {
+					last = s
+				}
+			}
+		}
+	}
+	if last.Emphasis&Spoiler != 0 {
+		return strings.TrimRightFunc(short[:min(last.At+len(last.Text), len(short))], func(r rune) bool { return r == '|' || unicode.IsSpace(r) }) + "||"
+	}
+	return CloseFence(short)
+}

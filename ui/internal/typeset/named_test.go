@@ -1,0 +1,18 @@
+package typeset
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2/test"
+
+	"tertulia/internal/markup"
+)
+
+func TestTheNameOfALinkIsReadInItsOwnDirection(t *testing.T) {
+	test.NewTempApp(t)
+	lines, _ := NewRuler(14).Flow(markup.Parse("||[שלום](https://a.de)|| עולם"), 1000)
+	last := lines[0].Runs[len(lines[0].Runs)-1]
+	if !lines[0].Right || last.Text != "שלום" || !last.Level.Right() || !last.Named || last.Emphasis != markup.Spoiler {
+		t.Errorf("the line is %+v", lines[0])
+	}
+}
