@@ -1,7 +1,6 @@
 package present
 
 import (
-	"iter"
 	"slices"
 
 	"tertulia/chat"
@@ -16,29 +15,49 @@ type Reaction struct {
 	Mine  bool   // the reader is one of them
 }
 
-// Reactions is an immutable list. It is linked and no slice, so that rows compare with ==.
-// The zero value is empty.
-type Reactions struct {
-	first Reaction
-	rest  any // Reactions; nil in an empty list
-}
+// Reactions are those of a row, in the order in which they are shown.
+type Reactions = List[Reaction]
 
-// All yields the reactions in the order in which they are shown.
-func (l Reactions) All() iter.Seq[Reaction] {
-	return func(yield func(Reaction) bool) {
-		for at := l; at.rest != nil && yield(at.first); {
-			at = at.rest.(Reactions)
+// UsualReactions are offered first.
+var UsualReactions = [...]string{"👍", "❤️", "😂", "😮", "😢", "🙏"}
+
+// reactionsOf returns the reactions to a message, or to all pictures of an album. A person counts once for an emoji.
+func reactionsOf(lang locale.Language, messages ...*chat.Message) Reactions {
+	var all []Reaction
+	var people [][]chat.Person
+	for _, m := range messages {
+		for _, r := range m.Reactions {
+			i := slices.IndexFunc(all, func(other Reaction) bool { return other.Emoji == r.Emoji })
+			if i < 0 {
+				all, people = append(all, Reaction{Emoji: r.Emoji, Mine: r.Mine}), append(people, slices.Clip(r.By))
+				continue
+			}
+			all[i].Mine = all[i].Mine || r.Mine
+			for _, p := range r.By {
+				if !slices.ContainsFunc(people[i], func(other chat.Person) bool { return other.ID == p.ID }) {
+					people[i] = append(people[i], p)
+				}
+			}
 		}
 	}
+	for i, by := range people {
+		names := make([]string, len(by))
+		for j := range by {
+			names[j] = by[j].Called()
+		}
+		all[i].Count, all[i].Names = lang.Number(uint64(len(by))), lang.Names(names)
+	}
+	return listOf(all)
 }
 
-func reactionsOf(lang locale.Language, m *chat.Message) (list Reactions) {
-	for _, r := range slices.Backward(m.Reactions) {
-		names := make([]string, len(r.By))
-		for i := range r.By {
-			names[i] = r.By[i].Called()
+// ReactionTo returns the ID of the message that gets an emoji which the reader chooses for the row, or loses it.
+func (r *Row) ReactionTo(emoji string) string {
+	for t := range r.Album.All() {
+		for reaction := range t.reactions.All() {
+			if reaction.Mine && reaction.Emoji == emoji {
+				return t.ID
+			}
 		}
-		list = Reactions{Reaction{Emoji: r.Emoji, Count: lang.Number(uint64(len(r.By))), Names: lang.Names(names), Mine: r.Mine}, list}
 	}
-	return list
+	return r.Key
 }

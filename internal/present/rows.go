@@ -73,7 +73,9 @@ type Row struct {
 	Quote    Quote
 	Named    markup.Mentions
 
-	File      RowFile
+	File      RowFile    // of the message Key
+	Album     List[Tile] // the pictures that are shown in place of File
+	ids       string     // of the messages, if they are several: one on each line
 	Reactions Reactions
 	Forwarded string // says whose message it was
 	// The readers of an own message.
@@ -105,7 +107,7 @@ func (l Stretch) Rows() []Row {
 	rows := make([]Row, 0, len(l.Messages)+4)
 	merges := l.merges()
 	day := ""
-	for i := range l.Messages {
+	for i := 0; i < len(l.Messages); {
 		m := &l.Messages[i]
 		if i == 0 || !locale.SameDay(l.Messages[i-1].Time, m.Time) {
 			day = locale.DayOf(m.Time)
@@ -118,22 +120,43 @@ func (l Stretch) Rows() []Row {
 		if m.ID == l.Unread {
 			rows = append(rows, Row{Key: UnreadKey, Kind: RowUnread, Text: l.lang.Tr(phrase.NewLine)})
 		}
-		r := RowOf(l.lang, m)
-		if r.Kind == RowMessage {
-			if l.admins[m.SenderID] && !m.Bot {
-				r.Tag = strings.TrimSpace(l.lang.Tr(phrase.Admin) + " " + r.Tag)
+		from, end := len(rows), i+1
+		if pictures, after := l.album(i, merges); pictures != nil {
+			rows, end = append(rows, l.albumRow(pictures)), after
+			for j := i; j < end; j++ {
+				if l.Messages[j].Deleted() {
+					rows = append(rows, l.row(&l.Messages[j]))
+				}
 			}
-			r.First = i == 0 || !l.sameRun(i-1, merges)
-			r.Last = i == len(l.Messages)-1 || !l.sameRun(i, merges)
-			r.Quote = QuoteOf(l.lang, m.ReplyTo, l.quotes[m.ReplyTo])
-			r.Named = l.names.mentionedIn(m.Text, l.me)
-			l.receipts(&r, m)
+		} else if lines := l.joins(i, merges); lines != nil {
+			rows, end = append(rows, l.joinsRow(lines)), i+len(lines)
+		} else {
+			rows = append(rows, l.row(m))
 		}
-		if rows = append(rows, r); m.Namesake != "" {
+		if rows[from].Kind == RowMessage {
+			rows[from].First = i == 0 || !l.sameRun(i-1, merges)
+			rows[len(rows)-1].Last = end == len(l.Messages) || !l.sameRun(end-1, merges)
+		}
+		if m.Namesake != "" {
 			rows = append(rows, namesakeRow(l.lang, m, m.Kind == chat.KindJoined && m.Change.Phone || l.names[m.SenderID].Phone))
 		}
+		i = end
 	}
 	return rows
+}
+
+// row is the row of a message, with what the room adds to it.
+func (l Stretch) row(m *chat.Message) Row {
+	r := RowOf(l.lang, m)
+	if r.Kind == RowMessage {
+		if l.admins[m.SenderID] && !m.Bot {
+			r.Tag = strings.TrimSpace(l.lang.Tr(phrase.Admin) + " " + r.Tag)
+		}
+		r.Quote = QuoteOf(l.lang, m.ReplyTo, l.quotes[m.ReplyTo])
+		r.Named = l.names.mentionedIn(m.Text, l.me)
+		l.receipts(&r, m)
+	}
+	return r
 }
 
 // namesakeRow warns below the first line of somebody who has the name of another. A person on a phone has no code to compare.
@@ -222,7 +245,9 @@ func QuoteOf(lang locale.Language, id string, m *chat.Message) Quote {
 	}
 	r := RowOf(lang, m)
 	text := r.Note
-	if text == "" {
+	if text == "" && m.Text == "" && IsPicture(m.File) {
+		text = lang.Tr(phrase.Photo)
+	} else if text == "" {
 		text = r.Text + r.Body
 	}
 	return Quote{ID: id, Name: WithTag(r.Name, r.Tag), Who: r.Who, Text: OneLine(lang, text)}
@@ -387,13 +412,16 @@ func Preview(lang locale.Language, m *chat.Message) (who, text string) {
 // OneLine is the beginning of a message without its marks, for a preview.
 func OneLine(lang locale.Language, text string) string {
 	const most = 160 // bytes
-	return PlainLine(lang, markup.Cut(text, most))
+	if cut := markup.Cut(text, most); !strings.ContainsAny(cut, "|[") {
+		return PlainLine(lang, cut)
+	}
+	return markup.Cut(PlainLine(lang, text), most) // half a spoiler or half a named link would be shown as it was written
 }
 
-// PlainLine returns all the words of a text on one line, without their marks.
+// PlainLine returns all the words of a text on one line, without their marks. Spoilers are left out.
 func PlainLine(lang locale.Language, text string) string {
 	var words []string
-	for _, p := range markup.Parse(markup.Visible(text)) {
+	for _, p := range markup.Cover(markup.Parse(markup.Visible(text))) {
 		if p.Item.Text != "" {
 			words = append(words, p.Item.Text)
 		}

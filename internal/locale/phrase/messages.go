@@ -1,0 +1,7 @@
+package phrase
+
+// What the list of messages says. ../translations/messages.LANGUAGE.json translates it.
+const (
+	ManyJoined      = "{{.Names}} joined"
+	ManyJoinedPhone = "{{.Names}} joined on their phones"
+)
