@@ -7,8 +7,10 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/history"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
+	"tertulia/node/internal/unarchive"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
@@ -82,11 +84,18 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	return info, nil
 }
 
-// SetRoomSettings replaces what this node alone keeps of a room.
+// SetRoomSettings replaces what this node alone keeps of a room. An imported room only has a place in the list.
 func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error {
-	r, err := n.rooms.FindOpen(ctx, ref)
+	find := n.rooms.FindOpen
+	if host.PhoneOf(ctx) == nil && s == (chat.RoomSettings{Pinned: s.Pinned, Archived: s.Archived, MarkedUnread: s.MarkedUnread}) {
+		find = n.rooms.Find
+	}
+	r, err := find(ctx, ref)
 	if err != nil {
 		return err
+	}
+	if r.IsArchive() {
+		return n.archives.SetPlace(ctx, r.ID, s)
 	}
 	switch s.Notify {
 	case chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone:
@@ -95,6 +104,9 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	}
 	if s.KeepDays < 0 {
 		return chat.Errorf(chat.CodeInvalid, "Texts are kept for a number of days, or 0 for ever.")
+	}
+	if err := unarchive.Prepare(ctx, r, s); err != nil {
+		return err
 	}
 	return r.SetSettings(ctx, s)
 }
