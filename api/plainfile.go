@@ -17,7 +17,7 @@ import (
 )
 
 // fileFields may come with a file, in the query or in its form.
-var fileFields = []string{"name", "text", "username", "reply_to", "client_id", "until", "keep_metadata"}
+var fileFields = []string{"name", "text", "username", "reply_to", "client_id", "until", "keep_metadata", "album"}
 
 // addPlain sends a file: the body of the request, or the one file in its form.
 func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
@@ -121,7 +121,7 @@ func (p *postedFile) finish() error {
 
 func (p *postedFile) draft() (chat.Draft, error) {
 	get := p.fields.Get
-	return botDraft(jsonline.Said{Text: get("text"), Username: get("username"), ReplyTo: get("reply_to"), ClientID: get("client_id")}, get("until"))
+	return botDraft(jsonline.Said{Text: get("text"), Username: get("username"), ReplyTo: get("reply_to"), ClientID: get("client_id"), Album: get("album")}, get("until"))
 }
 
 // readPlain writes the file of a message, once it is here.

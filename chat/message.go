@@ -148,7 +148,7 @@ type Draft struct {
 	Text     string
 	ReplyTo  string
 	File     string // as AddFile of the node returned it; "" for none
-	Album    string // with File: the same for all pictures that are sent together, at most MaxAlbum
+	Album    string // with a picture: any name that those sent together share, at most MaxAlbum of them
 	Forward  Source // the message that it repeats; then it has no Text, File or ReplyTo
 	Bot      bool   // a program writes it
 	ClientID string // unique for the person; the node makes one if it is empty

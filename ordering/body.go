@@ -15,6 +15,7 @@ const (
 	SaltSize       = 16
 	MaxFileName    = 255 // bytes
 	MaxFileType    = 100 // bytes
+	MaxBlur        = 100 // bytes
 	bodyVersion    = 1
 	endsInvites    = 2 // version of a Remove that ends invites
 	longKeyID      = 2 // version of a KeyGrant whose id has KeyIDSize bytes
@@ -137,23 +138,59 @@ type File struct {
 	Size uint64 // bytes
 	ID   Hash
 	Key  [32]byte
+
+	Picture Picture // zero for other files, and then not encoded
+}
+
+// Picture is what its author says of a picture, so that it can be laid out before it is fetched.
+type Picture struct {
+	Width, Height uint32  // pixels, with the right side up
+	Blur          string  // a BlurHash
+	Album         [8]byte // the same for pictures that were sent together; zero for a single one
 }
 
 // Encode returns the encoding.
 func (f *File) Encode() []byte {
 	e := body()
+	e.file(f)
+	e.picture(f.Picture)
+	return e.B
+}
+
+func (e *Encoder) file(f *File) {
 	e.Str(f.Name)
 	e.Str(f.Type)
 	e.U64(f.Size)
 	e.Raw(f.ID[:])
 	e.Raw(f.Key[:])
-	return e.B
+}
+
+func (e *Encoder) picture(p Picture) {
+	if p != (Picture{}) {
+		e.U32(p.Width)
+		e.U32(p.Height)
+		e.Str(p.Blur)
+		e.Raw(p.Album[:])
+	}
+}
+
+// picture reads a picture if one follows. Else it takes nothing and does not fail: earlier versions
+// ignore these bytes, and all must agree on whether a message can be read.
+func (d *Decoder) picture() Picture {
+	ahead := *d
+	p := Picture{Width: ahead.U32(), Height: ahead.U32(), Blur: ahead.Str(MaxBlur)}
+	if ahead.Fill(p.Album[:]); ahead.Err != nil || p == (Picture{}) {
+		return Picture{}
+	}
+	*d = ahead
+	return p
 }
 
 // DecodeFile reads what Encode returns.
 func DecodeFile(b []byte) (*File, error) {
 	d := openBody(b)
 	f := d.file()
+	f.Picture = d.picture()
 	return f, d.End()
 }
 
@@ -353,7 +390,11 @@ func (p Payload) Encode() []byte {
 		e.U64(p.ReplyTo.Seq)
 	}
 	e.Str(p.Text)
-	releases := len(p.Releases) > 0 || len(p.Later) > 0
+	var picture Picture
+	if p.File != nil {
+		picture = p.File.Picture
+	}
+	releases := len(p.Releases) > 0 || picture != Picture{} || len(p.Later) > 0
 	more := p.From != "" || releases
 	if p.Bot || p.File != nil || more { // else nothing, as before there was a Bot: a repeat has the same bytes
 		e.Flag(p.Bot)
@@ -362,7 +403,7 @@ func (p Payload) Encode() []byte {
 		e.Flag(p.File != nil)
 	}
 	if p.File != nil {
-		e.Raw(p.File.Encode()[1:])
+		e.file(p.File)
 	}
 	if more {
 		e.Str(p.From)
@@ -370,6 +411,7 @@ func (p Payload) Encode() []byte {
 	if releases {
 		e.releases(p.Releases)
 	}
+	e.picture(picture) // not beside its file, where earlier versions expect From
 	e.Raw(p.Later)
 	return e.B
 }
@@ -396,6 +438,9 @@ func DecodePayload(b []byte) (p Payload, err error) {
 	}
 	if len(d.B) > 0 {
 		p.Releases = d.releases()
+	}
+	if p.File != nil {
+		p.File.Picture = d.picture()
 	}
 	if len(d.B) > 0 {
 		p.Later = d.B

@@ -9,8 +9,8 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Forget erases the texts of lines and the keys of their files, named by Row.Arrival, and the words by which they are
-// found. Their entries stay as they were signed, sealed with the room's key, since other
+// Forget erases the texts of lines, the keys and previews of their files, named by Row.Arrival, and the words by which
+// they are found. Their entries stay as they were signed, sealed with the room's key, since other
 // members may still fetch them from here. With nothing left to read, they count as read.
 func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 	err := s.do(ctx, fmt.Sprintf("forget %d texts", len(arrivals)), func(t *writer) {

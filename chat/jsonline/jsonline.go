@@ -75,6 +75,7 @@ type Message struct {
 
 	Reactions []reaction `json:"reactions,omitempty"`
 	File      *file      `json:"file,omitempty"`
+	Album     string     `json:"album,omitempty"`
 
 	// Of edited, deleted, reaction and pin. ID is the message that is changed.
 	ChangeID string `json:"change_id,omitempty"`
@@ -107,6 +108,10 @@ type file struct {
 	Type string `json:"type"`
 	Size int64  `json:"size"`
 	Hash string `json:"hash"`
+
+	Width  int    `json:"width,omitempty"`
+	Height int    `json:"height,omitempty"`
+	Blur   string `json:"blur,omitempty"`
 }
 
 type reaction struct {
@@ -144,7 +149,7 @@ func MessageOf(m chat.Message) Message {
 		Hidden:     m.Hidden,
 	}
 	if f := m.File; f != nil {
-		l.File = &file{f.Name, f.Type, f.Size, f.ID}
+		l.File, l.Album = &file{f.Name, f.Type, f.Size, f.ID, f.Width, f.Height, f.Blur}, m.Album
 	}
 	for _, r := range m.Reactions {
 		line := reaction{Emoji: r.Emoji}
@@ -296,11 +301,12 @@ type Said struct {
 	Pin      string `json:"pin"`     // the id of a message that is pinned, or unpinned if On is false
 	Forward  string `json:"forward"` // or that is forwarded
 	To       string `json:"to"`      // to this room
+	Album    string `json:"album"`   // with a picture: any name that those sent together share
 }
 
 // Draft returns what s says. One that has nothing to say has no text.
 func (s *Said) Draft() chat.Draft {
-	d := chat.Draft{Username: s.Username, Text: s.Text, ReplyTo: s.ReplyTo, ClientID: s.ClientID}
+	d := chat.Draft{Username: s.Username, Text: s.Text, ReplyTo: s.ReplyTo, ClientID: s.ClientID, Album: s.Album}
 	switch {
 	case s.Edit != "":
 		d.Kind, d.ReplyTo = chat.KindEdited, s.Edit

@@ -27,6 +27,9 @@ func Blur(img image.Image) string {
 	return blur
 }
 
+// IsBlur reports whether Unblur draws a string.
+func IsBlur(blur string) bool { return Unblur(blur, 1, 1) != nil }
+
 // Unblur draws a blurred preview in the shape of width and height, with at most MaxBlurSide pixels on the longer side.
 // It returns nil if blur is no BlurHash, or a side is not positive.
 func Unblur(blur string, width, height int) image.Image {

@@ -35,7 +35,7 @@ var decoding sync.Mutex
 func Decode(file []byte, most int) (*image.RGBA, error) {
 	orientation := orientationOf(file)
 	file = plainWebP(file)
-	if err := check(file); err != nil {
+	if _, err := check(file); err != nil {
 		return nil, err
 	}
 	decoding.Lock()
@@ -47,20 +47,32 @@ func Decode(file []byte, most int) (*image.RGBA, error) {
 	return upright(Shrink(whole, image.Pt(most, most)), orientation), nil
 }
 
-// check refuses a picture before it takes memory.
-func check(file []byte) error {
+// Size returns the size of the picture in a file with the right side up. It decodes no pixels.
+func Size(file []byte) (image.Point, error) {
+	size, err := check(plainWebP(file))
+	if turns[orientationOf(file)].swap {
+		size.X, size.Y = size.Y, size.X
+	}
+	return size, err
+}
+
+// IsSize reports whether a picture that Decode reads can have a size.
+func IsSize(width, height int) bool { return width > 0 && height > 0 && width <= maxPixels/height }
+
+// check refuses a picture before it takes memory, or returns its size as it is stored.
+func check(file []byte) (image.Point, error) {
 	c, format, err := image.DecodeConfig(bytes.NewReader(file))
 	if err != nil {
-		return fmt.Errorf("%w: %w", ErrBroken, err)
+		return image.Point{}, fmt.Errorf("%w: %w", ErrBroken, err)
 	}
 	pixels := maxPixels
 	if c.ColorModel == color.RGBA64Model || c.ColorModel == color.NRGBA64Model || c.ColorModel == color.Gray16Model {
 		pixels /= 2
 	}
 	if len(file) > MaxBytes || c.Width > pixels/max(c.Height, 1) || format == "jpeg" && bytes.Count(file, []byte{0xff, markerScan, 0}) > maxScans {
-		return ErrTooLarge
+		return image.Point{}, ErrTooLarge
 	}
-	return nil
+	return image.Pt(c.Width, c.Height), nil
 }
 
 // Shrink returns a copy of p that fits into a box.

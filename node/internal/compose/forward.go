@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/node/internal/filecache"
 	"tertulia/ordering"
 )
 
@@ -19,7 +20,7 @@ func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payl
 		return err
 	}
 	m := s.history.MessageOf(ctx, r, row)
-	p.Text, p.File, p.From = m.Text, row.Line.File, cmp.Or(m.Forwarded, m.Sender)
+	p.Text, p.From = m.Text, cmp.Or(m.Forwarded, m.Sender)
 	switch {
 	case m.Deleted():
 		return chat.ErrDeleted
@@ -30,6 +31,9 @@ func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payl
 	case m.File != nil && m.File.State != chat.FileHere: // the other room can only get it from here
 		s.cache.Fetch(r, row.ID.Origin.Device, row.Line.File)
 		return chat.Errorf(chat.CodeNotFound, "%s is not on this computer yet.", m.File.Name).WithHint("It is being fetched. Forward it when it is here.")
+	case m.File != nil:
+		p.File = new(*s.history.FileOf(ctx, r, &row))
+		filecache.SetAlbum(p.File, m.Album) // the copies share a new album, which does not join the original
 	}
 	return nil
 }

@@ -18,10 +18,11 @@ import (
 
 // AddFile keeps a file, and returns what a chat.Draft names it by.
 func (c *Cache) AddFile(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (string, error) {
-	f, err := c.Keep(ctx, name, r, o)
+	f, err := c.keep(ctx, name, r, o)
 	if err != nil {
 		return "", err
 	}
+	c.describe(f, true)
 	return base64.RawURLEncoding.EncodeToString(f.Encode()), nil
 }
 
@@ -34,8 +35,17 @@ func (c *Cache) Restore(ctx context.Context, f *ordering.File, r io.Reader) erro
 	return storage.FileError(c.host.Dir, err)
 }
 
-// Keep keeps a new file, and returns what a line says of it.
+// Keep keeps the file of an imported line, and returns what the line says of it. A picture gets no blur: that
+// takes long, and nobody waits for this file.
 func (c *Cache) Keep(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (*ordering.File, error) {
+	f, err := c.keep(ctx, name, r, o)
+	if err == nil {
+		c.describe(f, false)
+	}
+	return f, err
+}
+
+func (c *Cache) keep(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (*ordering.File, error) {
 	if err := userfile.MaySendFrom(naming.OfFile(name), r); err != nil {
 		return nil, err
 	}

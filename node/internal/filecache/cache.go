@@ -65,6 +65,7 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Stor
 // FileOf returns a file as people see it.
 func (c *Cache) FileOf(f *ordering.File) *chat.File {
 	file := &chat.File{Name: naming.OfFile(f.Name), Type: f.Type, Size: int64(min(f.Size, files.MaxSize)), ID: f.ID.String(), State: chat.FileElsewhere} //nolint:gosec // within the limit
+	showPicture(file, f)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if x := c.fetches[files.ID(f.ID)]; x != nil {
@@ -193,6 +194,7 @@ func (c *Cache) FileFrom(d *chat.Draft) (*ordering.File, error) {
 	if err == nil {
 		var f *ordering.File
 		if f, err = ordering.DecodeFile(b); err == nil && c.Store.Has(files.ID(f.ID)) {
+			SetAlbum(f, d.Album)
 			return f, nil
 		}
 	}

@@ -157,8 +157,8 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
 	m.Blocked, m.Implied = !v.Private() && h.people.Blocks.Hides(ctx, row.ClientKey), row.Line.Changes && (m.Kind == chat.KindJoined || m.Kind == chat.KindPromoted)
-	if row.Line.File != nil {
-		m.File = h.cache.FileOf(row.Line.File)
+	if f := h.FileOf(ctx, r, &row); f != nil {
+		m.File, m.Album = h.cache.FileOf(f), filecache.AlbumOf(f)
 	}
 	if row.Line.ReplyTo != nil {
 		m.ReplyTo = row.Line.ReplyTo.String()

@@ -36,6 +36,7 @@ var Migrations = []string{
 	mustRead("migrations/0018.sql"),
 	mustRead("migrations/0019.sql"),
 	mustRead("migrations/0020.sql"),
+	mustRead("migrations/0021.sql"),
 }
 
 func mustRead(name string) string {

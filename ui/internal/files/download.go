@@ -90,6 +90,10 @@ type Downloads struct {
 	// WriteClipboard puts a PNG into the clipboard. It may block, and may be nil.
 	WriteClipboard func(png []byte) error
 
+	// Open hands a file to the desktop's program for it, and Reveal shows it in its folder. Both may block.
+	// If one is nil, the toolkit opens the file's or the folder's address.
+	Open, Reveal func(ctx context.Context, path string) error
+
 	saved  savedFiles
 	Viewer *viewer // nil unless it is open
 }

@@ -1,0 +1,2 @@
+-- Version 21. The file of a line may end with an ordering.Picture. No table changes, but earlier programs
+-- cannot read such a line, and must refuse the database.
