@@ -86,7 +86,7 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 		{"all away", away, phrase.Nobody, phrase.ReachNobody, present.ToneWaiting},
 		{
 			"held back", held, "2 of 3 are online.",
-			phrase.ReachSome + " Until n2 is heard, the newest messages may change places.", present.ToneGood,
+			phrase.ReachSome + " Until n2 answers, the newest messages may change places.", present.ToneGood,
 		},
 		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, present.ToneWaiting},
 		{"joining", joining, "Loading messages: 5 of 10", phrase.WaitMoment, present.ToneWaiting},
@@ -113,14 +113,14 @@ func TestHashesAgreeOrAnAlarmNamesThePosition(t *testing.T) {
 		}, "same on 5 of 5", ""},
 		{"another hash at the same position", func(_ *chat.Room, s *chat.Status) {
 			replicas(s)[1].OrderHash = "00"
-		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs at position 1,234, or before it already. It is another one at bob-tower."},
+		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs at position 1,234, or before it already. bob-tower got another order."},
 		{"a replica that was found out elsewhere", func(_ *chat.Room, s *chat.Status) {
 			replicas(s)[3].Diverged = true
-		}, "same on 3 of 5; 1 differs; 1 cannot be compared yet", "The order differs at position 1,200, or before it already. It is another one at carla-desk."},
+		}, "same on 3 of 5; 1 differs; 1 cannot be compared yet", "The order differs at position 1,200, or before it already. carla-desk got another order."},
 		{"the first position is known", func(_ *chat.Room, s *chat.Status) {
 			s.Rooms[0].Diverged = 1017
 			replicas(s)[1].Diverged = true
-		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs from position 1,017 on. It is another one at bob-tower."},
+		}, "same on 2 of 5; 1 differs; 2 cannot be compared yet", "The order differs from position 1,017 on. bob-tower got another order."},
 	} {
 		n := networkOf(c.change)
 		if got := n.agreed(); got != c.text {
@@ -137,7 +137,7 @@ func TestWhatIsHeldBackNamesWhomItWaitsFor(t *testing.T) {
 		phrase.NothingHeld:                                       {},
 		"1 message is not final yet.":                            {Tentative: 1},
 		"2 messages are not final yet: they wait for n2 and n3.": {Tentative: 2, WaitingFor: []string{"n2", "n3"}},
-		"1 message is not final yet: it waits for n2. 2 more wait for what they build on.": {Tentative: 1, WaitingFor: []string{"n2"}, Parked: 2},
+		"1 message is not final yet: it waits for n2. 2 more wait for earlier messages.": {Tentative: 1, WaitingFor: []string{"n2"}, Parked: 2},
 	} {
 		if got := (&State{Status: r}).held(); got != want {
 			t.Errorf("held = %q, want %q", got, want)
@@ -155,7 +155,7 @@ func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
 		"through a relay":              {state: chat.PeerConnected, relayed: true},
 		"through a relay, < 1 ms":      {state: chat.PeerConnected, relayed: true, rtt: 300 * time.Microsecond},
 		"does not answer":              {state: chat.PeerSuspected, rtt: time.Second},
-		"away":                         {state: chat.PeerLeft},
+		"offline":                      {state: chat.PeerLeft},
 		"not met yet":                  {state: chat.PeerJoined},
 	} {
 		if got := m.connection(); got != want {
@@ -166,9 +166,9 @@ func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
 		"bob leads, term 3":         {Type: chat.EventLeader, Leader: "bob", Term: 3},
 		"No leader for now, term 4": {Type: chat.EventLeader, Term: 4},
 
-		"bob coordinates, term 3":            {Type: chat.EventLeader, Order: chat.Lamport, Leader: "bob", Term: 3},
-		"Nobody coordinates for now, term 4": {Type: chat.EventLeader, Order: chat.Lamport, Term: 4},
-		"Epoch 2: No leader · a and b":       {Type: chat.EventEpoch, Epoch: 2, Order: chat.Lamport, View: []string{"a", "b"}},
+		"bob keeps the list of members, term 3":          {Type: chat.EventLeader, Order: chat.Lamport, Leader: "bob", Term: 3},
+		"Choosing who keeps the list of members, term 4": {Type: chat.EventLeader, Order: chat.Lamport, Term: 4},
+		"Epoch 2: Sorted together · a and b":             {Type: chat.EventEpoch, Epoch: 2, Order: chat.Lamport, View: []string{"a", "b"}},
 	} {
 		if got := (&State{}).TurnText(&turn); got != want {
 			t.Errorf("turn = %q, want %q", got, want)

@@ -43,10 +43,10 @@ func TestAMessageIsToldOfInFigures(t *testing.T) {
 	m.Leader, m.Hash, m.Epoch, m.Lamport = "n3", strings.Repeat("ab", 32), 4, 99
 	facts := InfoFacts(locale.English, &info, fakenode.Start)
 	for label, want := range map[string]string{
-		"From": "Bob", "Person’s key": m.SenderID, "Computer": "n2", "Fingerprint": info.Author.Fingerprint,
+		"From": "Bob", "Person’s key": m.SenderID, "Computer": "n2", "Computer’s code": info.Author.Fingerprint,
 		"Signature checked": "yes", "Position": "1,234", "Logical clock": "99", "Sequence number": "17", "Epoch": "4", "Term": "3", "Leader": "n3",
-		"Received here": locale.English.Time(info.Arrived, fakenode.Start), "Written after": "n3: Morning! Did anybody bring the second volume?",
-		"Delivered to": "3 of 4: n1, n2, n3", "Not yet to": "n4", "Read by": "Bob, Émile",
+		"Received here": locale.English.Time(info.Arrived, fakenode.Start), "Sender had seen": "n3: Morning! Did anybody bring the second volume?",
+		"Delivered to": "3 of 4: n1, n2, n3", "Not delivered to": "n4", "Read by": "Bob, Émile",
 		"Hash of the order": m.Hash, "Message": "m/7",
 	} {
 		if got := factNamed(facts, label); got != want {
@@ -97,7 +97,7 @@ func TestNothingVouchesForAMessageThatNobodySigned(t *testing.T) {
 	info := fakenode.AboutMessage()
 	info.Message, info.Signed, info.Readers, info.Missing = fakenode.Message(7, "Bob"), false, nil, nil
 	fakenode.Finalize(&info.Message, 3)
-	for lang, want := range map[locale.Language]string{locale.English: "sender is not verified", locale.Portuguese: "não foi verificado"} {
+	for lang, want := range map[locale.Language]string{locale.English: "cannot check who wrote it", locale.Portuguese: "conferir quem a escreveu"} {
 		words, facts := InfoText(lang, &info), InfoFacts(lang, &info, fakenode.Start)
 		if !strings.Contains(words, want) || len(facts) != 2 || facts[0].Value != "Bob" || facts[1].Label != lang.Tr(phrase.InfoSent) {
 			t.Error(markup.FactsText(words, facts))

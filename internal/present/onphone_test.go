@@ -16,7 +16,7 @@ func TestPeopleOnPhonesHaveACardEachAfterTheMembers(t *testing.T) {
 		{Title: "Bea", PeerID: "B2", LinkedTo: "B"},
 	})
 	want := []Card{
-		{ID: "B", Who: "b", Title: "Bea", Below: "away"},
+		{ID: "B", Who: "b", Title: "Bea", Below: "offline"},
 		{ID: "S", Who: "S", Title: "server", Below: "online", Online: true},
 		{ID: "k", Who: "k", Title: "Kim", Below: "on a phone, through the computer of server", Phone: true},
 		{ID: "l", Who: "l", Title: "Leo (1a2b)", Below: "on a phone, through the computer of server", Phone: true},

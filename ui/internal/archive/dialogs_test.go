@@ -76,7 +76,7 @@ func TestAnExportIsAPageWithAllThatThePersonSees(t *testing.T) {
 	page := s.saved(filepath.Join(home, filepath.Base(name)))
 	for _, want := range []string{
 		"<!doctype html>", "Monday, 4 May 2026", "Bob joined", `&lt;script&gt;alert(1)&lt;/script&gt; \u202e`, "edited · 👍 &lt;i&gt;Ana",
-		phrase.NotFinalBelow, "see you there</p><time><i>not final</i>", `_files/m-3_a_%20onload=_b.png" alt="">`,
+		phrase.NotFinalBelow, "see you there</p><time><i>may still move</i>", `_files/m-3_a_%20onload=_b.png" alt="">`,
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page has no %s", want)
@@ -85,7 +85,7 @@ func TestAnExportIsAPageWithAllThatThePersonSees(t *testing.T) {
 	if strings.Contains(page, "<script") || strings.Contains(page, `onload="`) || strings.Contains(page, "kept from view") || strings.Count(page, "<i>") != 2 {
 		t.Errorf("something got through:\n%s", page)
 	}
-	if files, _ := filepath.Glob(filepath.Join(home, "*_files", "*")); len(files) != 1 || !s.Reads("not final: 2.") {
+	if files, _ := filepath.Glob(filepath.Join(home, "*_files", "*")); len(files) != 1 || !s.Reads("are marked: 2.") {
 		t.Errorf("the files are %q, and the window says %q", files, s.Words())
 	}
 }
@@ -93,7 +93,7 @@ func TestAnExportIsAPageWithAllThatThePersonSees(t *testing.T) {
 func TestAnExportSpeaksTheLanguageOfTheWindow(t *testing.T) {
 	s, home := exporting(t, locale.Portuguese)
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText("horta.txt")
-	if text := s.saved(filepath.Join(home, "horta.txt")); !strings.Contains(text, "de maio de 2026") || !strings.HasSuffix(text, "see you there  (não definitiva)\n") {
+	if text := s.saved(filepath.Join(home, "horta.txt")); !strings.Contains(text, "de maio de 2026") || !strings.HasSuffix(text, "see you there  (pode mudar de lugar)\n") {
 		t.Error(text)
 	}
 }

@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -130,12 +131,12 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 		notify.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
 	}
 	test.Tap(toggles[0])
-	last := "settings a {Notify:none HideRead:true Nearby:false KeepDays:0 FetchBelow:0}"
+	last := fmt.Sprintf("settings a %+v", chat.RoomSettings{Notify: chat.NotifyNone, HideRead: true})
 	s.Until("the last of them", func() bool {
 		said := n.Said("settings")
 		return len(said) > 0 && said[len(said)-1] == last
 	})
-	if got := n.Said("settings"); len(got) != 2 || got[0] != "settings a {Notify:mentions HideRead:false Nearby:false KeepDays:0 FetchBelow:0}" {
+	if got := n.Said("settings"); len(got) != 2 || got[0] != fmt.Sprintf("settings a %+v", chat.RoomSettings{Notify: chat.NotifyMentions}) {
 		t.Errorf("saved %q", got)
 	}
 	s.Until("the settings", func() bool { return s.Room("a").Settings.HideRead })
