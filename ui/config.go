@@ -37,6 +37,9 @@ type Config struct {
 	// ChooseFiles waits for the desktop's own chooser. If it is nil or fails, the window shows one.
 	ChooseFiles func(ctx context.Context, title string) ([]string, error)
 
+	// OpenFile hands a file to the desktop's program for it, and ShowInFolder shows it in the file manager. Both may block.
+	OpenFile, ShowInFolder func(ctx context.Context, path string) error
+
 	HasPassphrase func() bool                  // tells whether a passphrase opens the data
 	SetPassphrase func(now, next string) error // "" is none; a wrong one is chat.CodeForbidden
 

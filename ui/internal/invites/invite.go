@@ -190,6 +190,8 @@ type Dialogs struct {
 
 	// OnPhones opens a room to phones. It is nil if the node cannot.
 	OnPhones func(chat.Room)
+	// OnPeople lets the person choose people to add, among those of other rooms. It may be nil.
+	OnPeople func(chat.Room)
 	// NearbyEvery returns how often to ask for the rooms nearby.
 	NearbyEvery func() time.Duration
 }

@@ -324,15 +324,8 @@ func Uncover(c fyne.Canvas) {
 	}
 }
 
-// MinSize implements fyne.Layout.
-func (l *Whole) MinSize(o []fyne.CanvasObject) fyne.Size {
-	size := o[0].MinSize()
-	if o[1].Visible() {
-		notice := o[1].MinSize()
-		size = fyne.NewSize(max(size.Width, notice.Width), size.Height+notice.Height)
-	}
-	return size
-}
+// MinSize implements fyne.Layout. A notice takes its space from the body, or it would enlarge the window for good.
+func (l *Whole) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinSize() }
 
 // Strip is a line of calm words across the room; it is gone when there are none.
 type Strip struct {

@@ -73,6 +73,7 @@ func (d *Dialogs) Revised() {
 // Node is what the sheets about messages need of a node.
 type Node interface {
 	Info(ctx context.Context, room, id string) (chat.Info, error)
+	Members(ctx context.Context, room string) ([]chat.Member, error)
 	Hide(ctx context.Context, room string, ids []string) error
 	FetchFile(ctx context.Context, room, id string) error
 	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
