@@ -21,3 +21,10 @@ func (s *Store) Dismiss(ctx context.Context, room ordering.RoomID, lines []order
 		}
 	})
 }
+
+// Skip counts a line as read, whatever is unread before it. The line is named by its Row.Arrival.
+func (s *Store) Skip(ctx context.Context, arrival uint64) error {
+	return s.do(ctx, "skip a line", func(t *writer) {
+		t.Exec(`UPDATE entries SET was_read = 1 WHERE num = ? AND was_read = 0`, query.Number(arrival))
+	})
+}

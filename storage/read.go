@@ -164,6 +164,12 @@ func (s *Store) Counts(ctx context.Context, room ordering.RoomID) (total, unread
 	return n[0], n[1], err
 }
 
+// Unread counts the lines that are not read, up to a limit of the caller's choice.
+func (s *Store) Unread(ctx context.Context, room ordering.RoomID, limit int) (uint64, error) {
+	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], limit}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
+	return n[1], err
+}
+
 // Total is Counts without the cost of counting what is unread.
 func (s *Store) Total(ctx context.Context, room ordering.RoomID) (uint64, error) {
 	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], 0}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })

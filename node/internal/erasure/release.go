@@ -47,6 +47,9 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 		case err != nil || !entrytext.Changes(&d, &of):
 		case d.Index == 0:
 			waits = true
+			if err := x.host.Store.Skip(ctx, of.Arrival); err != nil { // it is shown as deleted already
+				return false, err
+			}
 		default:
 			all, err := x.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey) // also those without effect
 			if err := errors.Join(err, x.collectReleased(ctx, r, &d, &of, released)); err != nil {
@@ -58,7 +61,7 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 	if err := r.EraseBodies(ctx, released); err != nil {
 		return false, err
 	}
-	if len(texts) > 0 { // fewer may be unread then
+	if waits || len(texts) > 0 { // fewer may be unread then
 		defer x.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
 	}
 	return waits, x.Forget(ctx, texts)

@@ -32,36 +32,35 @@ type mentionList struct {
 	ids  []string // of messages, the newest last
 }
 
-// unread reports whether an unread message of a room names a person or answers them. c is the room as it is now.
-func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *chat.Room, name string) bool {
+// unread returns the newest unread messages of a room that name a person or answer them, oldest first. c is the room as it is now.
+func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *chat.Room, name string) []string {
 	if name == "" || c.FirstUnread == "" || c.Last == nil {
-		return false
+		return nil
 	}
 	first, err := h.Row(ctx, r, c.FirstUnread)
 	if err != nil {
-		return false
+		return nil
 	}
 	kept, _ := ms.byName.Load(mentionKey{r, name})
 	list, _ := kept.(mentionList)
 	list.upTo = max(list.upTo, first.Arrival-min(first.Arrival, mentionsAhead))
-	if c.Unread >= storage.MaxUnread {
+	if c.Unread >= chat.MaxUnread {
 		list.upTo = max(list.upTo, c.Last.Arrival-min(c.Last.Arrival, mentionsAmong))
 	}
 	to := addressee{h, r, name}
 	list.catchUp(ctx, to)
-	for ; len(list.ids) > 0; list.ids = list.ids[:len(list.ids)-1] {
-		row, err := h.Row(ctx, r, list.ids[len(list.ids)-1])
+	list.ids = slices.DeleteFunc(list.ids, func(id string) bool {
+		row, err := h.Row(ctx, r, id)
 		if err != nil || row.Hidden || slices.Compare(row.Place(), first.Place()) < 0 {
-			continue
+			return true
 		}
-		if m := h.MessageOf(ctx, r, row); isFindable(&m) && to.isMeantBy(ctx, &row, m.Text) {
-			break
-		}
-	}
+		m := h.MessageOf(ctx, r, row)
+		return !isFindable(&m) || !to.isMeantBy(ctx, &row, m.Text)
+	})
 	if ctx.Err() == nil {
 		ms.byName.Store(mentionKey{r, name}, list)
 	}
-	return len(list.ids) > 0
+	return append([]string(nil), list.ids...)
 }
 
 // catchUp looks at the lines that have arrived since the last time.

@@ -52,6 +52,9 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 		return h.forPhones(ctx, r, v, c)
 	}
 	total, unread, err := h.host.Store.Counts(ctx, r.ID)
+	if unread == storage.MaxUnread && c.State != chat.Joining {
+		unread, err = h.host.Store.Unread(ctx, r.ID, chat.MaxUnread)
+	}
 	if err != nil {
 		return c, err
 	}
@@ -68,12 +71,13 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 		}
 	}
 	c.Last, err = h.lastOf(ctx, r)
-	c.Mentioned = h.mentions.unread(ctx, h, r, &c, h.people.Reader(ctx))
+	c.Mentions = h.mentions.unread(ctx, h, r, &c, h.people.Reader(ctx))
+	c.Mentioned = len(c.Mentions) > 0
 	return c, err
 }
 
-// lastOf returns the message that a list shows of a room: the newest, but that somebody has
-// another name or device now is only told where nothing was said of late.
+// lastOf returns the message that a list shows of a room: the newest. A deleted one, or that
+// somebody has another name or device now, is only shown where nothing was said of late.
 func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Message, err error) {
 	for _, limit := range []int{1, lookedForLast} {
 		rows, _, _, err := h.host.Store.Page(ctx, r.ID, storage.Query{Limit: limit})
@@ -82,7 +86,7 @@ func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Messa
 		}
 		for _, row := range slices.Backward(rows) {
 			m := h.MessageOf(ctx, r, row)
-			if m.Kind != chat.KindRenamed && !m.Change.OwnDevice {
+			if m.Kind != chat.KindRenamed && !m.Change.OwnDevice && !m.Deleted() {
 				return &m, nil
 			}
 			last = cmp.Or(last, &m)

@@ -9,16 +9,17 @@ import (
 	"tertulia/storage"
 )
 
-// noteDeletions has what a commit deletes or corrects looked at, once that is final. The commit is on the disk.
+// noteDeletions has what a commit deletes or corrects looked at: at once, and again when it is final. The commit is on the disk.
 func (r *shared) noteDeletions(w *storage.Write) {
 	deletes := func(e storage.Entry) bool {
 		k := e.Entry.Kind
 		return k == ordering.LineEdited || k == ordering.LineDeleted || k == ordering.LineDecision && e.Line.Changes
 	}
-	if len(w.Opened) > 0 || slices.ContainsFunc(w.Entries, deletes) {
+	fresh := len(w.Opened) > 0 || slices.ContainsFunc(w.Entries, deletes)
+	if fresh {
 		r.Deletes.Add(1)
 	}
-	if r.Deletes.Load() > r.Erased.Load() && (len(w.Finals) > 0 || len(w.Opened) > 0 || w.Install != nil) {
+	if r.Deletes.Load() > r.Erased.Load() && (fresh || len(w.Finals) > 0 || w.Install != nil) {
 		r.OnDeletion()
 	}
 }
