@@ -142,7 +142,7 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	eva.do("holds", `/Dora [^:]+: Namesake/.test(heard)`)
 }
 
-func TestThePageStopsAtAMentionOnItsWayDown(t *testing.T) {
+func TestThePageOffersAMentionUntilItWasInView(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
 	p := h.joins(h.address, "Bia")
@@ -153,8 +153,10 @@ func TestThePageStopsAtAMentionOnItsWayDown(t *testing.T) {
 	h.ana.writes("@Bia, look")
 	h.host.say("Caio", "after", 30)
 	p.do("open", h.address)
-	p.taps(part{{Role: "button", Begins: "Newest messages: @"}})
-	p.do("seesInView", row("Bia, look"))
 	p.taps(part{{Role: "button", Begins: "Newest messages"}})
 	p.do("seesInView", row("after 29"))
+	p.do("holds", `document.title === "lobby"`)
+	p.taps(button("Go to the message for you"))
+	p.do("seesInView", row("Bia, look"))
+	p.do("holds", `!document.querySelector(".at")`)
 }

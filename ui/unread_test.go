@@ -43,3 +43,66 @@ func TestUnreadMessagesAreNotSkipped(t *testing.T) {
 		})
 	}
 }
+
+// withNews opens a room of 40 messages, looks at its beginning, and lets 60 more come. The 30th of them is a mention.
+func withNews(t *testing.T) (*fakenode.Node, *stage, []chat.Message) {
+	t.Helper()
+	all := fakenode.Messages(100)
+	n, s := among(t, all[:40:40]...)
+	s.Until("it is read", func() bool { return len(n.Said("read")) > 0 })
+	s.win.room.List.Jump(0)
+	n.Mu.Lock()
+	n.Messages["lobby"] = all
+	n.ChangeRoom("lobby", func(r *chat.Room) {
+		r.Unread, r.FirstUnread, r.Mentioned, r.Mentions = 60, "m/40", true, []string{"m/70"}
+	})
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("the news", func() bool { return s.room("lobby").Unread > 0 && len(s.win.shown.Messages) == len(all) })
+	return n, s, all
+}
+
+func (s *stage) untilInView(id string) {
+	s.Until(id+" is in view", func() bool { return slices.Contains(s.win.session.IdsInView(), id) })
+}
+
+func TestAJumpPastUnreadMessagesLeavesThemUnread(t *testing.T) {
+	n, s, all := withNews(t)
+	before := len(n.Said("read"))
+	for _, hit := range []string{"m/80", "m/99", "m/60"} {
+		s.win.room.GoTo(hit)
+		s.untilInView(hit)
+		if !s.win.room.Newest.Visible() {
+			t.Errorf("at %s, nothing leads to what is unread", hit)
+		}
+	}
+	s.win.room.GoTo("m/1") // by now the session has heard of all those views
+	s.untilInView("m/1")
+	if read := n.Said("read")[before:]; len(read) > 0 {
+		t.Fatalf("the jumps have read %v", read)
+	}
+	s.win.room.GoTo("m/99")
+	s.untilInView("m/99")
+	test.Tap(s.win.room.Newest)
+	s.untilInView("m/40")
+	s.Until("reading goes on", func() bool { return len(n.Said("read")) > before && !s.win.shown.Skipped })
+	test.Tap(s.win.room.Newest)
+	s.Until("the end", func() bool { return slices.Contains(n.Said("read"), "read lobby "+all[99].Position) })
+}
+
+func TestAMentionIsOfferedUntilItWasInView(t *testing.T) {
+	n, s, all := withNews(t)
+	s.win.room.ToNewest()
+	s.Until("the end", func() bool { return slices.Contains(n.Said("read"), "read lobby "+all[99].Position) })
+	n.Mu.Lock()
+	n.ChangeRoom("lobby", func(r *chat.Room) { r.Unread, r.FirstUnread, r.Mentioned, r.Mentions = 0, "", false, nil })
+	n.Mu.Unlock()
+	n.Signal()
+	s.Until("the node has none", func() bool { return s.room("lobby").Unread == 0 })
+	if b := s.win.room.Mention; !b.Visible() || b.Text != "@ 1 for you" || !s.room("lobby").Mentioned {
+		t.Fatalf("the mention is gone: the button says %q", b.Text)
+	}
+	test.Tap(s.win.room.Mention)
+	s.untilInView("m/70")
+	s.Until("it was seen", func() bool { return !s.win.room.Mention.Visible() && !s.room("lobby").Mentioned })
+}

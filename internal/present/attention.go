@@ -96,7 +96,7 @@ func (n *news) forget() bool {
 
 // newsText returns the text of a notification of m.
 func newsText(lang locale.Language, m *chat.Message) string {
-	text := markup.VisibleLine(m.Text)
+	text := PlainLine(lang, markup.Fold(markup.Visible(m.Text), 2*maxNewsTextBytes))
 	if m.Unreadable {
 		text = lang.Tr(phrase.Unreadable)
 	}

@@ -283,6 +283,16 @@ func (f *Feed) find(ctx context.Context, id string) (chat.Message, error) {
 	return p.Messages[0], nil
 }
 
+// isBehind reports whether a held message stands behind another one. That may be "", or not held.
+func (f *Feed) isBehind(ctx context.Context, held, other string) bool {
+	i := f.index(held)
+	if i < 0 || other == "" {
+		return false
+	}
+	m, err := f.find(ctx, other)
+	return err == nil && f.Messages[i].Position > m.Position
+}
+
 // quotes returns the messages that held ones answer, by the ID they answer.
 // One that is not here yet is asked for again later.
 func (f *Feed) quotes(ctx context.Context) map[string]*chat.Message {

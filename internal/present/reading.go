@@ -1,12 +1,19 @@
 package present
 
-import "tertulia/chat"
+import (
+	"context"
+	"log/slog"
+
+	"tertulia/chat"
+)
 
 // reading tracks how far the person has read in the open room. All messages that arrived up to a certain one count
 // as read, whatever their place in the order.
 type reading struct {
 	upTo uint64 // arrival of the newest message read
 	told mark   // the mark that the node got last
+
+	skipped bool // as in Snapshot
 
 	line   bool   // the unread line is shown,
 	lineID string // above this message while it is held, else
@@ -50,7 +57,7 @@ func (r *reading) miss(messages []chat.Message) {
 
 // answer marks all held messages as read, because the person has written one.
 func (r *reading) answer(messages []chat.Message) {
-	r.line, r.upTo = false, max(r.upTo, newestArrival(messages))
+	r.line, r.skipped, r.upTo = false, false, max(r.upTo, newestArrival(messages))
 }
 
 // firstUnread is the ID of the message above which the unread line stands, ""
@@ -85,4 +92,72 @@ func finals(messages []chat.Message) (newest uint64) {
 		newest = max(newest, messages[i].Index)
 	}
 	return newest
+}
+
+// markRead tells the node how far the person has read. It does so again whenever a line came or moved, because
+// only the node knows which lines count. It reports whether the node was told.
+func (s *Session) markRead(ctx context.Context) bool {
+	f, room := &s.feed, s.room(s.feed.room)
+	if s.read.skipped {
+		top := f.index(s.top())
+		s.read.skipped = room.FirstUnread != "" && (top < 0 || top > f.index(room.FirstUnread))
+	}
+	read, looks, atEnd := f.Messages, s.Seen() && !s.read.skipped, !f.Newer && s.follows()
+	if !looks || !atEnd {
+		s.read.miss(f.Messages)
+	}
+	if !atEnd {
+		read = read[:s.lowest()+1]
+	}
+	if !looks || len(read) == 0 || !atEnd && room.Unread == 0 {
+		return false
+	}
+	last := &read[len(read)-1]
+	now := mark{position: last.Position, arrival: newestArrival(read), final: finals(read)}
+	if !now.beyond(s.read.told) {
+		return false
+	}
+	if atEnd && (room.Last == nil || room.Last.ID != last.ID) { // the messages were read later than the room
+		if fresh, err := s.node.Room(ctx, f.room); err == nil {
+			room = fresh
+		}
+	}
+	if err := s.node.MarkRead(ctx, f.room, now.position); err != nil {
+		slog.Warn("room not marked as read", "room", f.room, "err", err)
+		return false
+	}
+	s.owed.keep(room, func(id string) bool { // those below stay unread at the node
+		i := f.index(id)
+		return i < len(read) && (i >= 0 || atEnd || f.isBehind(ctx, last.ID, id))
+	})
+	s.read.told = now
+	if atEnd {
+		s.read.upTo = max(s.read.upTo, now.arrival)
+	}
+	return true
+}
+
+// readAll tells the node that a room was read to its end.
+func readAll(ctx context.Context, node Node, id string) error {
+	newest, err := node.Page(ctx, chat.PageQuery{Room: id, Limit: 1})
+	if err == nil && len(newest.Messages) > 0 {
+		err = node.MarkRead(ctx, id, newest.Messages[0].Position)
+	}
+	if err != nil {
+		return err
+	}
+	room, err := node.Room(ctx, id)
+	if err != nil {
+		return err
+	}
+	return unmark(ctx, node, room)
+}
+
+// unmark takes back that the person has marked a room as unread.
+func unmark(ctx context.Context, node Node, r chat.Room) error {
+	if !r.Settings.MarkedUnread {
+		return nil
+	}
+	r.Settings.MarkedUnread = false
+	return node.SetRoomSettings(ctx, r.ID, r.Settings)
 }

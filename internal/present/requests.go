@@ -27,6 +27,9 @@ func (s *Session) NoteAnswer() { s.ask(want{kind: wantAnswer}) }
 // GoToUnread goes to the first unread message.
 func (s *Session) GoToUnread() { s.ask(want{kind: wantUnread}) }
 
+// MarkRoomRead counts all of a room as read, its mentions too.
+func (s *Session) MarkRoomRead(room string) { s.ask(want{kind: wantAllRead, room: room}) }
+
 // OpenFirst chooses the room that is opened first, and the place in it. It is called before Run.
 func (s *Session) OpenFirst(room string, at Place) { s.begin = want{room: room, at: at} }
 
@@ -60,6 +63,9 @@ func (s *Session) SetInView(room string, ids []string) {
 		s.ask(want{kind: wantRead})
 	}
 }
+
+// HasJumped reports whether a later snapshot sends the reader elsewhere. What is in view until then is of no use.
+func (s *Session) HasJumped(since *Snapshot) bool { return int(s.jumps.Load()) != since.Jumps }
 
 // IdsInView returns the messages that were last said to be in view.
 func (s *Session) IdsInView() []string { return s.inView.Load().ids }

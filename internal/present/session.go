@@ -9,6 +9,7 @@ package present
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"iter"
 	"log/slog"
 	"maps"
@@ -35,7 +36,7 @@ const lastWait = 2 * time.Second
 // want is something the reader asks of the session.
 type want struct {
 	kind wantKind
-	room string // wantRoom, wantMessage
+	room string // wantRoom, wantMessage, wantAllRead
 	id   string // wantMessage
 	at   Place  // wantRoom: where the room was left
 	page chat.PageQuery
@@ -54,6 +55,7 @@ const (
 	wantAnswer  // the person said something: what is above has been read
 	wantPage    // go to the first message of a page
 	wantUnread  // go to the first unread message
+	wantAllRead // all of a room counts as read
 )
 
 // Session carries snapshots from the node to one reader, and calls the other way.
@@ -69,8 +71,8 @@ type Session struct {
 	due   chat.Changes // to be read yet
 	looks int          // how often the whole view was read
 	read  reading
+	owed  owed
 
-	jumps     int
 	aim       Aim
 	newest    int // of the feed, when it was last looked at
 	attention attention
@@ -85,6 +87,7 @@ type Session struct {
 	seen      atomic.Bool                 // the reader looks at the open room
 	alert     atomic.Pointer[chat.Notify] // which messages cause a notification
 	inView    atomic.Pointer[inView]
+	jumps     atomic.Int64          // as in Snapshot
 	moved     atomic.Bool           // a wantRead waits
 	queries   chan chat.SearchQuery // the one to be answered next
 	watch     *watch
@@ -121,6 +124,7 @@ func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post 
 		watch:     newWatch(),
 		typing:    make(chan string, 1),
 		attention: attention{rooms: map[string]*news{}},
+		owed:      owed{},
 	}
 	s.over, s.End = context.WithCancel(context.Background())
 	s.Follow("")
@@ -416,8 +420,9 @@ func (s *Session) enter(ctx context.Context, room string, left Place) error {
 }
 
 func (s *Session) goTo(to Aim) {
+	s.jumps.Add(1)
 	s.Follow("")
-	s.jumps++
+	s.inView.Store(&inView{}) // until the reader has gone there
 	s.aim = to
 }
 
@@ -425,7 +430,7 @@ func (s *Session) goTo(to Aim) {
 func (s *Session) goToEnd() {
 	if s.newest != s.feed.newest {
 		s.newest = s.feed.newest
-		s.jumps++
+		s.jumps.Add(1)
 		s.aim = Aim{Kind: AimEnd}
 	}
 }
@@ -483,7 +488,11 @@ func (s *Session) serve(ctx context.Context, w want) error {
 		err = s.feed.LoadOlder(ctx, s.top())
 	case wantNewer:
 		err = s.feed.LoadNewer(ctx, s.top())
+	case wantAllRead:
+		delete(s.owed, w.room)
+		err = errors.Join(readAll(ctx, s.node, w.room), s.lookAt(ctx, slices.Values([]string{w.room})))
 	case wantNewest:
+		s.read.skipped = false
 		err = s.feed.LoadNewest(ctx)
 		s.goToEnd()
 	case wantMessage:
@@ -498,12 +507,13 @@ func (s *Session) serve(ctx context.Context, w want) error {
 		s.goToEnd()
 		if id != "" {
 			s.goTo(Aim{Kind: AimTop, Key: id})
+			s.read.skipped = !w.page.At.IsZero() && s.feed.isBehind(ctx, id, s.room(s.feed.room).FirstUnread)
 		}
 	case wantLook:
 		s.attend(ctx)
 	case wantRead:
 		s.moved.Store(false)
-		if !s.markRead(ctx) {
+		if noticed := s.Seen() && s.owed.see(s.room(s.feed.room), s.viewed()); !s.markRead(ctx) && !noticed {
 			return nil
 		}
 		err = s.lookAt(ctx, slices.Values([]string{s.feed.room}))
@@ -520,7 +530,7 @@ func (s *Session) serveRoom(ctx context.Context, room string, left Place) error 
 	if room == "" || room == s.feed.room {
 		return s.choose(ctx)
 	}
-	return s.enter(ctx, room, left)
+	return errors.Join(unmark(ctx, s.node, s.room(room)), s.enter(ctx, room, left))
 }
 
 // serveMessage goes to a message, in another room where it must.
@@ -531,16 +541,23 @@ func (s *Session) serveMessage(ctx context.Context, room, id string) error {
 		}
 	}
 	target, err := s.feed.loadAround(ctx, id)
+	if err == nil || chat.CodeOf(err) == chat.CodeNotFound {
+		s.owed.see(s.room(room), []string{id})
+	}
 	if err != nil {
 		return err
 	}
 	s.goTo(Aim{Kind: AimMessage, Key: target})
+	s.read.skipped = s.feed.isBehind(ctx, target, s.room(room).FirstUnread)
 	return nil
 }
 
 // hand gives the reader a snapshot.
 func (s *Session) hand(ctx context.Context) {
 	f := &s.feed
+	if s.Seen() {
+		s.owed.see(s.room(f.room), s.viewed())
+	}
 	if s.markRead(ctx) {
 		s.report(ctx, s.lookAt(ctx, slices.Values([]string{f.room})))
 	}
@@ -559,8 +576,8 @@ func (s *Session) hand(ctx context.Context) {
 	}
 	s.deliver(&Snapshot{
 		Pins: f.pinned(ctx), Revisions: f.revisions,
-		View: s.view, Looks: s.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
-		Older: f.Older, Newer: f.Newer, Jumps: s.jumps, Aim: s.aim, Before: f.before(&room), Names: book, Members: f.members,
+		View: s.owed.addTo(s.view), Skipped: s.read.skipped, Looks: s.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
+		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.aim, Before: f.before(&room), Names: book, Members: f.members,
 	})
 }
 
@@ -592,35 +609,6 @@ func (s *Session) nameBook(ctx context.Context) NameBook {
 		now[m.SenderID] = chat.Person{Name: m.Sender, Tag: m.Tag}
 	}
 	return now.With(s.feed.members)
-}
-
-// markRead tells the node how far the person has read. It does so again whenever a line came or moved, because
-// only the node knows which lines count. It reports whether the node was told.
-func (s *Session) markRead(ctx context.Context) bool {
-	f := &s.feed
-	read, looks, atEnd := f.Messages, s.Seen(), !f.Newer && s.follows()
-	if !looks || !atEnd {
-		s.read.miss(f.Messages)
-	}
-	if !atEnd {
-		read = read[:s.lowest()+1]
-	}
-	if !looks || len(read) == 0 || !atEnd && s.room(f.room).Unread == 0 {
-		return false
-	}
-	now := mark{position: read[len(read)-1].Position, arrival: newestArrival(read), final: finals(read)}
-	if !now.beyond(s.read.told) {
-		return false
-	}
-	if err := s.node.MarkRead(ctx, f.room, now.position); err != nil {
-		slog.Warn("room not marked as read", "room", f.room, "err", err)
-		return false
-	}
-	s.read.told = now
-	if atEnd {
-		s.read.upTo = max(s.read.upTo, now.arrival)
-	}
-	return true
 }
 
 func (s *Session) report(ctx context.Context, err error) {
@@ -696,5 +684,6 @@ type Node interface {
 	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
 	Typing(ctx context.Context, room string) error
 	MarkRead(ctx context.Context, room, position string) error
+	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
 	LeaveRoom(ctx context.Context, room string) error
 }

@@ -106,7 +106,7 @@ func (v *visit) spend(bytes int) error {
 func (v *visit) say(d *draft, file string) error {
 	kind := chat.Kind(d.Kind)
 	_, err := v.node.Send(v.ctx, chat.Draft{
-		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file,
+		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album,
 		ClientID: view.ClientIDPrefix + d.ClientID, Written: time.UnixMilli(d.Written),
 	})
 	if err == nil && !kind.Changes() {
@@ -117,12 +117,12 @@ func (v *visit) say(d *draft, file string) error {
 
 // look takes what the page shows. What it says of a list that has jumped since is of no use.
 func (v *visit) look(shown *present.Snapshot, c *call) {
-	if c.Room == shown.Room && c.Jump == shown.Jumps {
+	if c.Room == shown.Room && c.Jump == shown.Jumps && !v.session.HasJumped(shown) {
 		followed := ""
 		if c.Following && !shown.Newer {
 			followed = c.Room
 		}
-		v.session.SetInView(c.Room, c.Keys[:min(len(c.Keys), maxKeys)])
+		v.session.SetInView(c.Room, view.InView(shown, c.Keys[:min(len(c.Keys), maxKeys)]))
 		if v.session.Follow(followed) != followed {
 			v.session.LookAgain()
 		}
@@ -146,13 +146,16 @@ func (v *visit) goTo(room, message string) error {
 }
 
 func (v *visit) search(shown *present.Snapshot, c *call, a *answer) error {
-	q := chat.SearchQuery{Room: c.Room, Limit: maxHits}
+	q := chat.SearchQuery{Room: c.Room, Before: c.Before, Limit: maxHits}
 	if err := search.Parse(&q, c.Text, v.screen.Now()); err != nil {
 		return err
 	}
 	hits, err := v.reader.Search(v.ctx, q)
 	for i := range hits {
 		a.Hits = append(a.Hits, v.screen.Hit(shown, &q, &hits[i]))
+	}
+	if len(hits) == maxHits {
+		a.Before = hits[maxHits-1].Arrival
 	}
 	return err
 }

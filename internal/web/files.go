@@ -1,11 +1,14 @@
 package web
 
 import (
+	"bytes"
 	"context"
+	"image/png"
 	"io"
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/chat/picture"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
@@ -67,6 +70,9 @@ func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error
 		}
 		return sendPicture(c, drawn{"image/jpeg", jpeg})
 	}
+	if d.As == "blur" {
+		return v.sendBlur(ctx, c, d)
+	}
 	f, err := v.fetch(ctx, d)
 	if err != nil {
 		return err
@@ -88,18 +94,41 @@ func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error
 	return sendPicture(c, p)
 }
 
+// sendBlur sends the preview of a picture that the node may not have.
+func (v *visit) sendBlur(ctx context.Context, c *sealed.Conn, d *download) error {
+	f, err := v.fileOf(ctx, d)
+	if err != nil {
+		return err
+	}
+	blur := picture.Unblur(f.Blur, f.Width, f.Height)
+	if blur == nil {
+		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.BadPicture)}
+	}
+	var out bytes.Buffer
+	if err := png.Encode(&out, blur); err != nil {
+		return err
+	}
+	return sendPicture(c, drawn{"image/png", out.Bytes()})
+}
+
+func (v *visit) fileOf(ctx context.Context, d *download) (*chat.File, error) {
+	page, err := v.node.Page(ctx, chat.PageQuery{Room: d.Room, Around: d.ID, Limit: 1})
+	if err != nil {
+		return nil, err
+	}
+	if len(page.Messages) == 0 || page.Messages[0].File == nil {
+		return nil, chat.ErrDeleted
+	}
+	return page.Messages[0].File, nil
+}
+
 // fetch returns the file of a message once the node has it.
 func (v *visit) fetch(ctx context.Context, d *download) (*chat.File, error) {
 	changes := v.node.Changes(ctx)
 	for asked := false; ; asked = true {
-		page, err := v.node.Page(ctx, chat.PageQuery{Room: d.Room, Around: d.ID, Limit: 1})
-		if err != nil {
+		switch f, err := v.fileOf(ctx, d); {
+		case err != nil:
 			return nil, err
-		}
-		if len(page.Messages) == 0 || page.Messages[0].File == nil {
-			return nil, chat.ErrDeleted
-		}
-		switch f := page.Messages[0].File; {
 		case f.Size > maxDownload:
 			return nil, v.tooLarge(maxDownload)
 		case f.State == chat.FileHere:

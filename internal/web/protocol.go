@@ -31,8 +31,8 @@ type upload struct {
 }
 
 type draft struct {
-	ClientID, Room, Kind, Text, ReplyTo string
-	Written                             int64
+	ClientID, Room, Kind, Text, ReplyTo, Album string
+	Written                                    int64
 }
 
 type call struct {
@@ -40,6 +40,7 @@ type call struct {
 	Call, Room, Key, Text string
 	Seen, Following, Yes  bool
 	Keys                  []string
+	Before                uint64
 	Draft                 draft
 }
 
@@ -100,6 +101,7 @@ type answer struct {
 	Room    string        `json:"room,omitempty"`
 	Row     *view.Row     `json:"row,omitempty"`
 	Hits    []view.Hit    `json:"hits,omitempty"`
+	Before  uint64        `json:"before,omitempty"`
 	Members []view.Member `json:"members,omitempty"`
 	Words   []string      `json:"words,omitempty"`
 	QR      []string      `json:"qr,omitempty"`

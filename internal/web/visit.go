@@ -84,7 +84,7 @@ func (v *visit) openSession(e *enter) {
 		v.reader = v.marks
 	} else {
 		phone := v.audiences.NewPhone(v.ctx, v.RoomID, v.Person, v.zone, reader.ParseMark(e.Read))
-		v.reader, v.marks, v.screen.Mention, e.Room = phone, phone.Own, phone.Mention, v.RoomID
+		v.reader, v.marks, e.Room = phone, phone.Own, v.RoomID
 	}
 	s := present.Open(v.reader, nil, v.screen.Lang, v.post)
 	s.Now, s.OnSnapshot, s.OnFailure = v.screen.Now, v.draw, func(error) {} // the session logs it, and reads again with the next change

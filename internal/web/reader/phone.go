@@ -3,7 +3,6 @@ package reader
 import (
 	"context"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -21,7 +20,6 @@ type Phone struct {
 	changes  <-chan chat.Changes
 	name     string
 	unread   unread
-	mention  atomic.Value // a string
 }
 
 // NewPhone returns the node for a person who has read a room up to a mark, until ctx ends. Without a mark that
@@ -127,18 +125,10 @@ func (p *Phone) complete(ctx context.Context, r *chat.Room) {
 	r.Typing = slices.DeleteFunc(slices.Clone(r.Typing), func(o chat.Person) bool { return o.ID == p.person })
 	newest, _ := p.newest(ctx) // the session reads a page, too, and tells of an error
 	mark, _ := p.Mark()
-	var mention string
-	r.Unread, r.FirstUnread, mention = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {
+	r.Unread, r.FirstUnread, r.Mentions = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {
 		q.Room = r.ID
 		page, _ := p.audience.Page(ctx, q)
 		return page.Messages
 	})
-	r.Mentioned = mention != ""
-	p.mention.Store(mention)
-}
-
-// Mention returns the first unread message that names or answers the person, or "".
-func (p *Phone) Mention() string {
-	id, _ := p.mention.Load().(string)
-	return id
+	r.Mentioned = len(r.Mentions) > 0
 }

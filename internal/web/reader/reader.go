@@ -109,7 +109,7 @@ func (o *Own) adoptRoom(r *chat.Room) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.mark.Room == r.ID && o.mark.Position == r.Last.Position { // the node hears of it in a moment
-		r.Unread, r.FirstUnread, r.Mentioned = 0, "", false
+		r.Unread, r.FirstUnread, r.Mentioned, r.Mentions = 0, "", false, nil
 	}
 }
 

@@ -7,8 +7,8 @@ import (
 	"tertulia/internal/present"
 )
 
-// maxUnread is up to how many messages are counted, as at the node.
-const maxUnread = 1000
+// maxMentions is how many unread mentions are named.
+const maxMentions = 32
 
 // unread counts the messages that a person on a phone has not read. It looks at each final one once.
 type unread struct {
@@ -23,9 +23,9 @@ type news struct {
 	mentions     bool // it names or answers the person
 }
 
-// count returns how many messages after a mark are news, the first of them, and the first that is meant for the
+// count returns how many messages after a mark are news, the first of them, and those that are meant for the
 // person. read returns messages that are older than newest.
-func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first, mention string) {
+func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentions []string) {
 	if mark.Position >= chat.BeforeTentative && present.IndexOf(newest.Messages, mark.ID) < 0 { // it has become final since
 		if found := read(chat.PageQuery{Around: mark.ID, Limit: 1}); len(found) > 0 {
 			mark.Position = found[0].Position
@@ -42,22 +42,24 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 	behind := func() bool {
 		return covered == 0 && newest.Older && u.scanned != "" && u.scanned < newest.Messages[0].Position
 	}
-	for was := ""; was != u.scanned && len(u.finals) < maxUnread && behind(); {
+	for was := ""; was != u.scanned && len(u.finals) < chat.MaxUnread && behind(); {
 		was = u.scanned
 		u.scan(read(chat.PageQuery{After: was, Limit: chat.MaxPage}), 0)
 	}
 	all := u.finals
-	if len(all) < maxUnread {
+	if len(all) < chat.MaxUnread {
 		tentative := u.scan(newest.Messages, covered)
 		all = append(slices.Clip(u.finals), tentative...)
 	}
 	if len(all) > 0 {
 		first = all[0].id
 	}
-	if i := slices.IndexFunc(all, func(x news) bool { return x.mentions }); i >= 0 {
-		mention = all[i].id
+	for i := range all {
+		if all[i].mentions {
+			mentions = append(mentions[max(len(mentions)+1-maxMentions, 0):], all[i].id)
+		}
 	}
-	return min(len(all), maxUnread), first, mention
+	return min(len(all), chat.MaxUnread), first, mentions
 }
 
 // scan notes the final messages that are news, from an index on, and returns the tentative ones.

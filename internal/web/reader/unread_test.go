@@ -40,11 +40,14 @@ func TestTheCountIsThatOfAllMessagesAfterTheMark(t *testing.T) {
 				return after[:min(len(after), q.Limit)]
 			})
 			want := slices.DeleteFunc(slices.Clone(all[read:]), func(m chat.Message) bool { return m.SenderID == "me" })
-			meant := ""
-			if i := slices.IndexFunc(want, func(m chat.Message) bool { return m.Text == "for Kim" }); i >= 0 {
-				meant = want[i].ID
+			var meant []string
+			for i := range want {
+				if want[i].Text == "for Kim" {
+					meant = append(meant, want[i].ID)
+				}
 			}
-			if count != min(len(want), maxUnread) || len(want) > 0 && first != want[0].ID || count < maxUnread && mention != meant {
+			meant = meant[max(len(meant)-maxMentions, 0):]
+			if count != min(len(want), chat.MaxUnread) || len(want) > 0 && first != want[0].ID || count < chat.MaxUnread && !slices.Equal(mention, meant) {
 				t.Fatalf("seed %d, step %d: %d unread from %q, mention %q; want %d after %d, %q", seed, step, count, first, mention, len(want), read, meant)
 			}
 		}

@@ -43,6 +43,8 @@ type Row struct {
 	Forwarded string     `json:"forwarded,omitempty"`
 	Quote     *Quote     `json:"quote,omitempty"`
 	File      *File      `json:"file,omitempty"`
+	Album     *Album     `json:"album,omitempty"`
+	Summary   string     `json:"summary,omitempty"`
 	Reactions []Reaction `json:"reactions,omitempty"`
 	MayReply  bool       `json:"mayReply,omitempty"`
 	MayEdit   bool       `json:"mayEdit,omitempty"`
@@ -57,20 +59,13 @@ type Quote struct {
 	Color int    `json:"color"`
 }
 
-// File is the file of a row.
-type File struct {
-	Name    string `json:"name"`
-	Status  string `json:"status"`
-	Picture bool   `json:"picture,omitempty"`
-	Here    bool   `json:"here,omitempty"`
-}
-
 // Reaction is a present.Reaction.
 type Reaction struct {
 	Emoji string `json:"emoji"`
 	Count string `json:"count"`
 	Names string `json:"names"`
 	Mine  bool   `json:"mine,omitempty"`
+	On    string `json:"on"`
 }
 
 // Passage is a line of a message, or a block of code.
@@ -88,7 +83,9 @@ type Span struct {
 	Italic  bool   `json:"italic,omitempty"`
 	Struck  bool   `json:"struck,omitempty"`
 	Code    bool   `json:"code,omitempty"`
+	Spoiler bool   `json:"spoiler,omitempty"`
 	Link    string `json:"link,omitempty"`
+	Named   bool   `json:"named,omitempty"`
 	Invite  string `json:"invite,omitempty"`
 	Mention int    `json:"mention,omitempty"`
 	Hit     bool   `json:"hit,omitempty"`
@@ -154,7 +151,10 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	}
 	if !r.File.Alone && r.Body != "" {
 		row.Text = markup.Cut(r.Body, limit)
-		row.Body = sc.passagesOf(row.Text, row.Text != r.Body, r.Named)
+		row.Body = sc.passagesOf(markup.Fold(markup.Visible(r.Body), limit), r.Named)
+	}
+	if strings.Contains(row.Text, "||") {
+		row.Summary = present.OneLine(sc.Lang, r.Body)
 	}
 	if row.Body != nil && row.Text != r.Body {
 		row.More = sc.Lang.Tr(phrase.ShowAll, locale.Args{"Size": sc.Lang.Size(len(r.Body))})
@@ -162,11 +162,13 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	if q := r.Quote; q.ID != "" {
 		row.Quote = &Quote{Key: q.ID, Name: q.Name, Text: q.Text, Color: face.Color(q.Who)}
 	}
-	if f := &r.File.File; f.ID != "" {
-		row.File = &File{Name: markup.VisibleLine(f.Name), Status: present.FileStatus(sc.Lang, f), Picture: present.IsPicture(f), Here: f.State == chat.FileHere}
+	if !r.Album.Empty() {
+		row.Album = sc.albumOf(s, r)
+	} else if f := &r.File.File; f.ID != "" {
+		row.File = sc.fileOf(f)
 	}
 	for reaction := range r.Reactions.All() {
-		row.Reactions = append(row.Reactions, Reaction(reaction))
+		row.Reactions = append(row.Reactions, Reaction{reaction.Emoji, reaction.Count, reaction.Names, reaction.Mine, r.ReactionTo(reaction.Emoji)})
 	}
 	if room, _ := s.OpenedRoom(); present.CanRead(m) && present.MayWrite(&room) {
 		row.MayReply, row.MayEdit, row.MayDelete = true, present.Own(m) && m.Forwarded == "", present.Own(m) || room.Admin
@@ -174,10 +176,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	return row
 }
 
-func (sc *Screen) passagesOf(text string, cut bool, named markup.Mentions) []Passage {
-	if text = markup.Cut(markup.Visible(text), chat.MaxTextBytes); cut {
-		text = markup.CloseFence(text)
-	}
+func (sc *Screen) passagesOf(text string, named markup.Mentions) []Passage {
 	parsed := markup.Parse(text)
 	present.NameInvites(sc.Lang, text, parsed)
 	named.Mark(parsed)
@@ -194,7 +193,7 @@ func (sc *Screen) passagesOf(text string, cut bool, named markup.Mentions) []Pas
 func spanOf(s markup.Span) Span {
 	span := Span{
 		Text: s.Text, Bold: s.Emphasis&markup.Bold != 0, Italic: s.Emphasis&markup.Italic != 0, Struck: s.Emphasis&markup.Struck != 0,
-		Code: s.Manner == markup.MannerCode, Mention: int(s.Mention),
+		Spoiler: s.Emphasis&markup.Spoiler != 0, Named: s.Named, Code: s.Manner == markup.MannerCode, Mention: int(s.Mention),
 	}
 	if present.IsInvite(s.Link) {
 		span.Invite = s.Link
@@ -204,4 +203,24 @@ func spanOf(s markup.Span) Span {
 		}
 	}
 	return span
+}
+
+// InView returns the messages that the rows with these keys stand for.
+func InView(s *present.Snapshot, keys []string) (ids []string) {
+	for i := range s.Rows {
+		if r := &s.Rows[i]; slices.Contains(keys, r.Key) {
+			ids = slices.AppendSeq(ids, r.IDs())
+		}
+	}
+	return ids
+}
+
+// keyOf returns the key of the row that stands for a message, or the message's own if there is none.
+func keyOf(s *present.Snapshot, id string) string {
+	for i := range s.Rows {
+		if s.Rows[i].Has(id) {
+			return s.Rows[i].Key
+		}
+	}
+	return id
 }

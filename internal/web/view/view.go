@@ -16,8 +16,7 @@ import (
 )
 
 const (
-	maxNewcomers = 3    // of those who wait, shown at once
-	maxUnread    = 1000 // nobody counts further
+	maxNewcomers = 3 // of those who wait, shown at once
 )
 
 // Update has what reads otherwise than in the update before.
@@ -55,6 +54,7 @@ type Head struct {
 	Unread     string `json:"unread,omitempty"`
 	Mentioned  bool   `json:"mentioned,omitempty"`
 	Mention    string `json:"mention,omitempty"`
+	Skipped    bool   `json:"skipped,omitempty"`
 	Pins       []Item `json:"pins,omitempty"`
 	MayPin     bool   `json:"mayPin,omitempty"`
 	MayInvite  bool   `json:"mayInvite,omitempty"`
@@ -97,10 +97,9 @@ type Face struct {
 
 // Screen knows what one page shows. One goroutine calls Update; any may call the other methods.
 type Screen struct {
-	Lang    locale.Language
-	Now     func() time.Time
-	Mine    bool          // the page is that of the node's own person
-	Mention func() string // returns Head.Mention; nil if only the node knows
+	Lang locale.Language
+	Now  func() time.Time
+	Mine bool // the page is that of the node's own person
 
 	shown *present.Snapshot
 	head  Head
@@ -131,7 +130,7 @@ func (sc *Screen) Update(s *present.Snapshot) *Update {
 		u.Rows = sc.rowsOf(s, was.Rows)
 	}
 	if sc.shown == nil || sc.shown.Jumps != s.Jumps {
-		u.Aim = &Aim{Jump: s.Jumps, Kind: aims[s.Aim.Kind], Key: s.Aim.Key}
+		u.Aim = &Aim{Jump: s.Jumps, Kind: aims[s.Aim.Kind], Key: keyOf(s, s.Aim.Key)}
 	}
 	sc.shown, sc.admin = s, room.Admin
 	if u.Head == nil && u.Rooms == nil && u.Rows == nil && u.Aim == nil {
@@ -146,13 +145,13 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	}
 	h := Head{
 		Room: r.ID, Title: markup.VisibleLine(r.Name), Face: FaceOf(s, present.RoomFace(r), r.Name), State: present.TypingText(sc.Lang, r.Typing),
-		Older: s.Older, Newer: s.Newer, Unread: sc.unread(r), Mentioned: r.Mentioned, MayPin: present.MayPin(r),
+		Older: s.Older, Newer: s.Newer, Skipped: s.Skipped, Unread: sc.unread(r), Mentioned: r.Mentioned, MayPin: present.MayPin(r),
 	}
 	if h.Typing = h.State != ""; !h.Typing {
 		h.State = present.RoomState(sc.Lang, r)
 	}
-	if sc.Mention != nil {
-		h.Mention = sc.Mention()
+	if len(r.Mentions) > 0 {
+		h.Mention = r.Mentions[0]
 	}
 	h.Banner, h.Closed = present.RoomTexts(sc.Lang, &s.View, r)
 	for i := range s.Pins {
@@ -188,13 +187,10 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 }
 
 func (sc *Screen) unread(r *chat.Room) string {
-	switch {
-	case r.Unread == 0:
+	if r.Unread == 0 {
 		return ""
-	case r.Unread >= maxUnread:
-		return sc.Lang.Number(uint64(maxUnread-1)) + "+"
 	}
-	return sc.Lang.Number(uint64(r.Unread))
+	return sc.Lang.Unread(r.Unread)
 }
 
 // FaceOf returns the face of a person or a room with an id.

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
@@ -18,33 +19,64 @@ import (
 // ways are the buttons that lead to what is unread.
 type ways struct {
 	Newest  *widget.Button
-	corner  *fyne.Container // of the buttons
-	Seeking bool            // the list is on its way to the first unread message, so nothing counts as read
+	Mention *widget.Button
+	corner  fyne.CanvasObject // of the buttons
+	jumping bool              // the list has the rows of a jump, but not its place
+	Seeking bool              // the list is on its way to the first unread message, so nothing counts as read
 }
 
 func (c *View) buildWays() {
 	c.Newest = widget.NewButtonWithIcon(kit.Tr(phrase.NewMessages), theme.MoveDownIcon(), c.toNew)
+	c.Mention = widget.NewButton("", c.toMention)
+	c.Mention.Importance = widget.HighImportance
 	c.Newest.Hide()
-	c.corner = container.NewVBox(layout.NewSpacer(), container.NewHBox(layout.NewSpacer(), kit.Padded(0, 10, 0, 22, c.Newest)))
+	c.Mention.Hide()
+	right := func(b *widget.Button) fyne.CanvasObject { return container.NewHBox(layout.NewSpacer(), b) }
+	c.corner = kit.Padded(0, 10, 0, 22, container.NewVBox(layout.NewSpacer(), right(c.Mention), right(c.Newest)))
 }
 
-// TellNew says on the way to the newest how many of them are new.
+// TellNew says on the buttons how many messages are new, and how many of them are for the person.
 func (c *View) TellNew(r *chat.Room) {
-	text := kit.Tr(phrase.NewMessages)
+	text, icon := kit.Tr(phrase.NewMessages), theme.MoveDownIcon()
 	if r.Unread > 0 {
 		text = kit.Lang().NewMessages(r.Unread)
 	}
-	if c.Newest.Text != text {
-		c.Newest.SetText(text)
+	if c.shown.Skipped {
+		icon = theme.MoveUpIcon()
+	}
+	unseen := len(c.unseen(r))
+	mention := kit.Lang().Plural(phrase.PluralMentions, unseen, locale.Args{"Count": unseen})
+	if c.Newest.Text != text || c.Newest.Icon != icon || c.Mention.Text != mention {
+		c.Newest.Text, c.Newest.Icon, c.Mention.Text = text, icon, mention
+		kit.SetVisible(c.Mention, unseen > 0)
 		c.corner.Refresh()
 	}
 }
 
+// unseen returns the mentions of a room without those that have just come into view.
+func (c *View) unseen(r *chat.Room) []string {
+	viewed := c.session.IdsInView()
+	return slices.DeleteFunc(slices.Clone(r.Mentions), func(id string) bool { return slices.Contains(viewed, id) })
+}
+
+func (c *View) toMention() {
+	room, _ := c.shown.OpenedRoom()
+	if ids := c.unseen(&room); len(ids) > 0 {
+		c.GoTo(ids[0])
+	}
+	c.OnDone()
+}
+
 // viewed is told which messages are in view, topmost first.
 func (c *View) viewed(keys []string) {
-	c.session.SetInView(c.Listed, keys)
+	if c.isSteady() {
+		c.session.SetInView(c.Listed, keys)
+	}
 	c.OnChange()
 }
+
+// isSteady reports whether the list stands where the person sees it, and no jump is under way.
+func (c *View) isSteady() bool { return !c.jumping && !c.session.HasJumped(c.shown) }
 
 // Stuck is told whether the list follows the end.
 func (c *View) Stuck(stuck bool) {
@@ -52,11 +84,11 @@ func (c *View) Stuck(stuck bool) {
 	if stuck && !c.Seeking { // else an older snapshot would call the session back to the end
 		room = c.Listed
 	}
-	if c.session.Follow(room) != room && stuck {
+	if c.isSteady() && c.session.Follow(room) != room && stuck {
 		c.session.LookAgain()
 	}
-	if stuck == c.Newest.Visible() {
-		kit.SetVisible(c.Newest, !stuck)
+	if offer := !stuck || c.shown.Skipped; offer != c.Newest.Visible() {
+		kit.SetVisible(c.Newest, offer)
 		c.corner.Refresh()
 	}
 }
@@ -68,7 +100,9 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 		c.List.Stuck = s.Aim.Kind == present.AimEnd
 	}
 	c.List.Before, c.List.All = s.Before, all
+	c.jumping = jump
 	c.List.SetRows(s.Rows, s.Older, s.Newer)
+	c.jumping = false
 	c.List.Several.Hold(s.Messages)
 	c.forgetDeleted()
 	if !jump {
@@ -88,7 +122,7 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 func (c *View) toNew() {
 	room, _ := c.shown.OpenedRoom()
 	line, viewed := c.List.Find(present.UnreadKey), c.session.IdsInView()
-	if room.FirstUnread == "" || line >= 0 && slices.ContainsFunc(viewed, func(id string) bool { return c.List.Find(id) > line }) {
+	if room.FirstUnread == "" || !c.shown.Skipped && line >= 0 && slices.ContainsFunc(viewed, func(id string) bool { return c.List.Find(id) > line }) {
 		c.ToNewest()
 		return
 	}

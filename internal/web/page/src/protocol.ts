@@ -29,7 +29,7 @@ export interface Transfer {
   /** `Entered.ticket` of a channel that is still open at the same node. */
   ticket: string;
   /** The node answers with `file`, the bytes and `done`; or with `ended` at any time. */
-  download?: { as: "thumbnail" | "picture" | "file" | "portrait"; room?: string; id: string };
+  download?: { as: "blur" | "thumbnail" | "picture" | "file" | "portrait"; room?: string; id: string };
   /** The node sends the message once it has `size` bytes, and answers with `done` or `ended`. */
   upload?: { name: string; size: number; draft: Draft };
 }
@@ -42,6 +42,8 @@ export interface Draft {
   kind: "text" | "edited" | "deleted" | "reacted" | "unreacted" | "pinned" | "unpinned";
   text?: string;
   replyTo?: string;
+  /** The same for pictures that are sent together. */
+  album?: string;
   /** Unix time in ms. */
   written: number;
 }
@@ -62,8 +64,8 @@ export type Call = { id?: number } & (
   | { call: "go"; room: string; key?: string }
   /** Answers with `row`: a message of the open room without a cut. */
   | { call: "whole"; key: string }
-  /** Answers with `hits`. Without a room it searches all. */
-  | { call: "search"; room?: string; text: string }
+  /** Answers with `hits`. Without a room it searches all. If the answer has `before`, that asks for more. */
+  | { call: "search"; room?: string; text: string; before?: number }
   /** Answers with `members` whose names have words that begin so; `text` says if there are more. */
   | { call: "members"; room: string; text?: string }
   /** Answers with `words`: names that complete "@" and the text, or emoji that the text finds. */
@@ -149,6 +151,7 @@ export interface Answer {
   room?: string;
   row?: Row;
   hits?: Hit[];
+  before?: number;
   members?: Member[];
   words?: string[];
   /** Lines of "0" and "1", without a quiet zone. */
@@ -192,8 +195,10 @@ export interface Head {
   /** A number in words, for the button that leads down and for the title. */
   unread?: string;
   mentioned?: boolean;
-  /** The key of the first unread message that names or answers the person. */
+  /** The first message that names or answers the person, and was not in view yet. */
   mention?: string;
+  /** A jump has led past unread messages. */
+  skipped?: boolean;
   /** Oldest first. */
   pins?: { key: string; text: string }[];
   mayPin?: boolean;
@@ -258,13 +263,36 @@ export interface Row {
   pinned?: boolean;
   forwarded?: string;
   quote?: { key: string; name?: string; text: string; color?: number };
-  /** `here`: the node has it. A download of another waits until it has come. */
-  file?: { name: string; status: string; picture?: boolean; here?: boolean };
-  reactions?: { emoji: string; count: string; names: string; mine?: boolean }[];
+  file?: Attachment;
+  /** In place of `file`. A box has the left, top, width and height of a tile within the album's size. */
+  album?: { width: number; height: number; tiles: Tile[] };
+  /** The text on one line, if that has something to hide. */
+  summary?: string;
+  /** `on` is the message that loses the reaction, or gets it. */
+  reactions?: { emoji: string; count: string; names: string; mine?: boolean; on: string }[];
   /** `mayReply` also goes for reactions, and with `Head.mayPin` for pins. */
   mayReply?: boolean;
   mayEdit?: boolean;
   mayDelete?: boolean;
+}
+
+export interface Attachment {
+  name: string;
+  status: string;
+  picture?: boolean;
+  /** The node has it. A download of another waits until it has come, but there may be a `blur`. */
+  here?: boolean;
+  blur?: boolean;
+  /** The box of a picture whose shape is known, in px. */
+  width?: number;
+  height?: number;
+}
+
+export interface Tile {
+  key: string;
+  clientId?: string;
+  file: Attachment;
+  box: [number, number, number, number];
 }
 
 /** A line, or a block of code. */
@@ -282,8 +310,10 @@ export interface Span {
   italic?: boolean;
   struck?: boolean;
   code?: boolean;
-  /** An address that a browser may open. */
+  spoiler?: boolean;
+  /** An address that a browser may open. With `named`, the text does not tell it. */
   link?: string;
+  named?: boolean;
   /** An invite, for the call "join". */
   invite?: string;
   /** 1: somebody else; 2: the reader. */

@@ -119,7 +119,8 @@ export const sending = () => sendingIn.size > 0;
 export function settle(): void {
   const spare = items.filter((item) => item.taken).slice(0, -maxTaken);
   for (const item of items) {
-    const row = state.rows.find((row) => row.clientId === item.draft.clientId);
+    const shows = ({ clientId }: { clientId?: string }) => clientId === item.draft.clientId;
+    const row = state.rows.find((row) => shows(row) || row.album?.tiles.some(shows));
     item.hasRow ||= !!row;
     const old = item.taken && Date.now() - item.taken > (item.draft.kind === "text" ? keepTextMs : keepChangeMs);
     if (old || spare.includes(item) || (row && (!row.tail || (row.stand ?? 0) >= 2))) drop(item);

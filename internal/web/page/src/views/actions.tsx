@@ -17,12 +17,17 @@ const usualEmoji = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
 const moreEmoji =
   "👎 😢 🔥 👀 👏 🙌 💪 🤝 👌 👋 😀 😊 😍 😎 🤔 😅 😭 😡 😴 🥳 🤯 🙈 ✅ ❌ ❓ ❗ 💯 💡 ⭐ ☕ 🎵 📷 🍕 🎂 🚀 💔".split(" ");
 
-const change = (room: string, row: Row, kind: Draft["kind"], text?: string) => post({ room, kind, replyTo: row.key, text });
+const change = (room: string, key: string, kind: Draft["kind"], text?: string) => post({ room, kind, replyTo: key, text });
 
 const reacted = (row: Row, emoji: string) => !!row.reactions?.some((reaction) => reaction.emoji === emoji && reaction.mine);
 
 export const react = (room: string, row: Row, emoji: string) =>
-  change(room, row, reacted(row, emoji) ? "unreacted" : "reacted", emoji);
+  change(
+    room,
+    row.reactions?.find((reaction) => reaction.emoji === emoji)?.on ?? row.key,
+    reacted(row, emoji) ? "unreacted" : "reacted",
+    emoji,
+  );
 
 export function reply(row: Row): void {
   setAbout(row);
@@ -45,8 +50,11 @@ async function copyText(row: Row) {
 }
 
 export function MessageMenu({ room, row, item, at }: { room: string; row: Row; item?: Item; at: Point }) {
-  const remove = () => confirm(t("DeleteTitle"), t("DeleteAbout"), t("DeleteForAll"), () => change(room, row, "deleted"));
-  const pin = () => change(room, row, row.pinned ? "unpinned" : "pinned");
+  const remove = () =>
+    confirm(t("DeleteTitle"), t("DeleteAbout"), t("DeleteForAll"), () =>
+      (row.album?.tiles ?? [row]).map(({ key }) => change(room, key, "deleted")),
+    );
+  const pin = () => change(room, row.key, row.pinned ? "unpinned" : "pinned");
   return (
     <Sheet title={t("Message")} at={at}>
       <p class={`chosen lines marked c${row.face?.color ?? 0}`}>

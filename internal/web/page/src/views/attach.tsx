@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { setAbout, setText } from "../model/compose";
 import { post } from "../model/outbox";
 import { state, toast, touch } from "../model/state";
+import { pictureTypes } from "../net/transfer";
 import { sizeInWords, t } from "../words";
 import { answering, fits } from "./composer";
 import { useLocalPicture } from "./face";
@@ -11,6 +12,7 @@ import { toEnd } from "./list";
 import { Choice, closeSheet, openSheet, type Point, Sheet } from "./sheet";
 
 const maxFiles = 20;
+const maxAlbum = 10;
 
 /** The input stays in the document: Safari forgets one that is not while the camera is open. */
 const input = document.body.appendChild(Object.assign(document.createElement("input"), { type: "file", hidden: true }));
@@ -57,9 +59,13 @@ function Attach({ room, chosen }: { room: string; chosen: File[] }) {
     if (quote) setAbout();
     closeSheet();
     toEnd();
+    const pictures = files.filter((file) => pictureTypes.test(file.type));
+    const stem = Date.now().toString(36);
     for (const [i, file] of files.entries()) {
+      const at = pictures.length > 1 ? pictures.indexOf(file) : -1;
+      const album = at < 0 ? undefined : stem + Math.floor(at / maxAlbum);
       const first = i === 0 ? { text: caption.trim(), replyTo: quote?.key } : {};
-      await post({ room, kind: "text", ...first }, i === 0 ? quote : undefined, file);
+      await post({ room, kind: "text", album, ...first }, i === 0 ? quote : undefined, file);
     }
   };
   const without = (file: File) => (files.length > 1 ? setFiles(files.filter((other) => other !== file)) : closeSheet());

@@ -19,7 +19,8 @@ const maxNames = 5;
 
 export const composerField = () => document.querySelector<HTMLTextAreaElement>(".composer textarea");
 
-export const summary = (row: Row) => (row.text || row.file?.name || "").slice(0, maxQuoteChars);
+export const summary = (row: Row) =>
+  (row.summary || row.text || (row.file ?? row.album?.tiles[0]?.file)?.name || "").slice(0, maxQuoteChars);
 
 /** Returns the message that the next one answers. */
 export function answering(): Row["quote"] {

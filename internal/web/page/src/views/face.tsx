@@ -30,7 +30,7 @@ export function usePicture<T extends HTMLElement>(what?: Picture) {
       watcher.disconnect();
       stop?.abort();
     };
-  }, [what?.id]);
+  }, [what?.id, what?.as]);
   return { box, url };
 }
 

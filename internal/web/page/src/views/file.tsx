@@ -4,7 +4,7 @@ import { drop, type Item } from "../model/outbox";
 import { reason, toast } from "../model/state";
 import { line, offline } from "../net/calls";
 import { download } from "../net/transfer";
-import type { Row } from "../protocol";
+import type { Attachment, Row } from "../protocol";
 import { t } from "../words";
 import { usePicture } from "./face";
 import { Icon, IconButton } from "./icons";
@@ -16,7 +16,7 @@ const saveMs = 60_000;
 interface Props {
   room: string;
   id: string;
-  file: NonNullable<Row["file"]>;
+  file: Attachment;
   /** The address of a photo that was sent from this page. */
   local?: string;
 }
@@ -85,7 +85,7 @@ export function Upload({ item, file, local }: { item: Item } & Pick<Props, "file
   );
   return file.picture ? (
     <div class="thumbnail">
-      {local && <Photo url={local} name={file.name} />}
+      {local && <img src={local} alt={file.name} draggable={false} />}
       {cancel}
       <progress value={share} aria-label={file.name} />
     </div>
@@ -97,36 +97,44 @@ export function Upload({ item, file, local }: { item: Item } & Pick<Props, "file
   );
 }
 
-/** Shows all of a photo, over a blurred copy that fills the box. The bubble learns its proportions. */
-function Photo({ url, name }: { url: string; name: string }) {
-  const measure = ({ currentTarget: img }: { currentTarget: HTMLImageElement }) =>
-    img.closest<HTMLElement>(".bubble")?.style.setProperty("--ratio", String(img.naturalWidth / img.naturalHeight));
+/** Returns the style of a picture's box, which has its size before the picture comes. */
+export const boxOf = ({ width = 280, height = 190 }: Pick<Attachment, "width" | "height">) => ({
+  "--width": `${width}px`,
+  "--ratio": width / height,
+});
+
+export function Album({ room, album }: { room: string; album: NonNullable<Row["album"]> }) {
+  const share = (px: number, of: number) => `${(100 * px) / of}%`;
+  const { width, height } = album;
   return (
-    <>
-      <img class="blurred" src={url} alt="" draggable={false} />
-      <img src={url} alt={name} draggable={false} onLoad={measure} />
-    </>
+    <div class="thumbnail album">
+      {album.tiles.map(({ key, file, box: [x, y, w, h] }) => (
+        <div key={key} style={{ left: share(x, width), top: share(y, height), width: share(w, width), height: share(h, height) }}>
+          <Thumbnail room={room} id={key} file={file} />
+        </div>
+      ))}
+    </div>
   );
 }
 
-/** The box has its height before the picture comes. */
 function Thumbnail(props: Props) {
   const { room, id, file } = props;
+  const as = file.here ? "thumbnail" : "blur";
   const { box, url = props.local || undefined } = usePicture<HTMLButtonElement>(
-    file.here && !props.local ? { as: "thumbnail", room, id } : undefined,
+    (file.here || file.blur) && !props.local ? { as, room, id } : undefined,
   );
   const show = () => openSheet(<Viewer {...props} small={url} />);
   return (
     <button
       ref={box}
       type="button"
-      class="thumbnail"
+      class={file.width ? "thumbnail filled" : "thumbnail"}
       tabIndex={-1}
       aria-label={`${t("PictureShow")}: ${file.name}`}
       onClick={show}
     >
-      {url ? <Photo url={url} name={file.name} /> : <Icon name="photo" />}
-      {!url && <small>{url === "" ? t("BadPicture") : file.status}</small>}
+      {url ? <img src={url} alt={file.name} draggable={false} /> : <Icon name="photo" />}
+      {!(url && (file.here || props.local)) && <small>{url === "" && file.here ? t("BadPicture") : file.status}</small>}
     </button>
   );
 }

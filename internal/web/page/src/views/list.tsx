@@ -63,8 +63,6 @@ export function List({ room }: { room: string }) {
   const { head, rows } = state;
   const box = useRef<HTMLDivElement>(null);
   const [following, setFollowing] = useState(true);
-  /** The mention that the button has led to. It may stay unread, and must not hold the button. */
-  const visited = useRef<string | undefined>(undefined);
   if (box.current) scroller?.note();
 
   const moved = () => {
@@ -99,15 +97,13 @@ export function List({ room }: { room: string }) {
   };
   const down = () => {
     const marker = box.current?.querySelector(".unread")?.getBoundingClientRect();
-    if (head.mention && head.mention !== visited.current && state.online) {
-      visited.current = head.mention;
-      go(room, head.mention);
-    } else if (marker && marker.top > innerHeight && head.unread) tell({ call: "unread" });
+    if (head.unread && (head.skipped || (marker && marker.top > innerHeight))) tell({ call: "unread" });
     else toEnd();
     if (!touch) box.current?.focus();
     onScroll();
   };
-  const unread = `${head.mentioned ? "@" : ""} ${head.unread ?? ""}`.trim();
+  const { unread, mention } = head;
+  const unseen = mention && !(following && rows.slice(-1)[0]?.key === mention); // the newest row is on its way into view
   const waiting = unsent();
   const afterMine = rows[rows.length - 1]?.mine;
   const drafts = waiting.map((item, i) => ({ item, row: rowOf(item, i === 0 && !afterMine, i === waiting.length - 1) }));
@@ -141,8 +137,18 @@ export function List({ room }: { room: string }) {
           )}
         </div>
       )}
-      {!following && (
-        <IconButton icon="down" class="down" label={unread ? `${t("NewMessages")}: ${unread}` : t("NewMessages")} onClick={down}>
+      {unseen && (
+        <button type="button" class="round down at" aria-label={t("PageMention")} onClick={() => go(room, mention)}>
+          @
+        </button>
+      )}
+      {(!following || head.skipped) && (
+        <IconButton
+          icon="down"
+          class={head.skipped ? "down up" : "down"}
+          label={unread ? `${t("NewMessages")}: ${unread}` : t("NewMessages")}
+          onClick={down}
+        >
           {unread && <span class="badge">{unread}</span>}
         </IconButton>
       )}

@@ -11,7 +11,7 @@ const readMs = 1000;
 const askAgainMs = 3000;
 
 /** What the line was last told. */
-let told: { on?: typeof line; look?: string; read?: string; rows?: unknown; askedAt?: number } = {};
+let told: { on?: typeof line; look?: string; reads?: boolean; read?: string; rows?: unknown; askedAt?: number } = {};
 let current: Scroller;
 
 /** Returns a function that runs `work`. After work that reports true, the next run waits for `ms`. */
@@ -30,15 +30,18 @@ function paced(ms: number, work: () => boolean): () => void {
 
 const seen = () => !document.hidden && chatShown();
 
-const look = paced(lookMs, () => {
+function look(): boolean {
   const { following } = current;
-  const keys = following ? [] : current.visible().flatMap((row) => row.dataset.key || []);
+  const keys = following && !state.head.mention ? [] : current.visible().flatMap((row) => row.dataset.key || []);
   const call: Call = { call: "look", room: state.head.room ?? "", jump: state.aim?.jump ?? 0, seen: seen(), following, keys };
   if (told.look === JSON.stringify(call)) return false;
   told.look = JSON.stringify(call);
+  told.reads = following && call.seen;
   tell(call);
   return true;
-});
+}
+
+const lookSoon = paced(lookMs, look);
 
 const read = paced(readMs, () => {
   if (document.hidden || !state.read || told.read === state.read) return false;
@@ -63,7 +66,9 @@ export function report(scroller: Scroller): void {
   if (!state.online) return;
   if (told.on !== line) told = { on: line };
   if (!document.hidden && state.read && state.read !== told.read) saved.set("read", state.read);
-  look();
+  // Until the node hears that the person has left the end, it counts all that comes as read.
+  if (told.reads && !(scroller.following && seen())) look();
+  lookSoon();
   read();
   loadAhead();
 }

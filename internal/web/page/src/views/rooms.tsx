@@ -15,7 +15,8 @@ import { below, openSheet } from "./sheet";
 export function Rooms() {
   const [text, setText] = useState("");
   const wanted = text.trim().toLowerCase();
-  const answer = useAnswer(wanted ? { call: "search", text } : undefined);
+  const call = wanted ? ({ call: "search", text } as const) : undefined;
+  const answer = useAnswer(call);
   const hits = answer?.hits ?? [];
   const rooms = state.rooms.filter((room) => room.title.toLowerCase().includes(wanted));
   return (
@@ -38,7 +39,7 @@ export function Rooms() {
         {rooms.map((room) => (
           <RoomView key={room.id} room={room} />
         ))}
-        <Hits hits={hits} />
+        <Hits call={call} answer={answer} />
         {state.online && state.rooms.length === 0 && <li class="facts">{t("NoRoomsYet")}</li>}
       </ul>
       <button type="button" class="button" onClick={() => askToJoin()}>

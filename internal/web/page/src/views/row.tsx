@@ -7,7 +7,7 @@ import type { Row } from "../protocol";
 import { t } from "../words";
 import { MessageMenu, react, reply } from "./actions";
 import { Avatar, useLocalPicture } from "./face";
-import { FileView, Upload } from "./file";
+import { Album, boxOf, FileView, Upload } from "./file";
 import { gestures } from "./gestures";
 import { Icon, IconButton } from "./icons";
 import { unfold } from "./list";
@@ -68,13 +68,14 @@ function Message({ room, row: given, item }: Props) {
   const inline = body.length > 0 && !body[body.length - 1]?.block && !row.more && !row.blocked && reactions.length === 0;
   const flags = (["mine", "first", "last", "tail"] as const).filter((flag) => row[flag]).join(" ");
   const { text = "" } = row;
-  const large = !note && !row.file && text.length <= maxEmojiChars && fewEmoji.test(text);
+  const large = !note && !row.file && !row.album && text.length <= maxEmojiChars && fewEmoji.test(text);
   const bare = !text && !quote && !row.forwarded && reactions.length === 0;
-  const shape = row.file?.picture && !note ? `pictured ${bare ? "bare" : ""}` : large ? "emojis" : "";
+  const picture = !note && (row.album ?? (row.file?.picture && row.file));
+  const shape = picture ? `pictured ${bare ? "bare" : ""}` : large ? "emojis" : "";
   return (
     <li class={`message ${flags}`} data-key={row.key} tabIndex={-1} {...handlers}>
       {!row.mine && row.last && row.face && <Avatar face={row.face} room={room} />}
-      <div class={`bubble ${shape}`}>
+      <div class={`bubble ${shape}`} style={picture ? boxOf(picture) : undefined}>
         <p class={row.first && (!row.mine || row.tag) ? `author c${row.face?.color ?? 0}` : "unseen"}>
           <bdi>{row.mine ? t("You") : row.name}</bdi> {row.tag && <small>{row.tag}</small>}
         </p>
@@ -97,6 +98,7 @@ function Message({ room, row: given, item }: Props) {
           ) : (
             <FileView room={room} id={row.key} file={row.file} local={local} />
           ))}
+        {row.album && <Album room={room} album={row.album} />}
         <Body body={body} end={inline && <Meta row={row} />} />
         {(note ? row.blocked : row.more) && (
           <button type="button" class="link" tabIndex={-1} onClick={note ? reveal : showAll}>

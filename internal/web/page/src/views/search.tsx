@@ -1,7 +1,7 @@
 // Search among messages, and what other searches share with it.
 import { useEffect, useState } from "preact/hooks";
 import { reason, state } from "../model/state";
-import { go } from "../model/view";
+import { act, go } from "../model/view";
 import { ask } from "../net/calls";
 import type { Answer, Call, Hit } from "../protocol";
 import { t } from "../words";
@@ -54,7 +54,16 @@ export const SearchField = ({ label, hint, text, setText, answer, found, focus }
   </div>
 );
 
-export function Hits({ hits }: { hits: Hit[] }) {
+/** Shows the answer to a search, and offers older hits. */
+export function Hits({ call, answer }: { call?: Call & { call: "search" }; answer?: Answer }) {
+  const [more, setMore] = useState<{ of?: Answer; pages: Answer[] }>();
+  const pages = answer ? [answer, ...(more?.of === answer ? more.pages : [])] : [];
+  const hits = pages.flatMap((page) => page.hits ?? []);
+  const before = pages[pages.length - 1]?.before;
+  const older = async () => {
+    const page = call && (await act({ ...call, before }));
+    if (page) setMore({ of: answer, pages: [...pages.slice(1), page] });
+  };
   const show = ({ room, key }: Hit) => {
     closeSheet();
     go(room, key);
@@ -77,19 +86,27 @@ export function Hits({ hits }: { hits: Hit[] }) {
           </button>
         </li>
       ))}
+      {before && (
+        <li class="buttons">
+          <button type="button" class="button grows" onClick={older}>
+            {t("PageMoreHits")}
+          </button>
+        </li>
+      )}
     </>
   );
 }
 
 export function Search({ room }: { room: string }) {
   const [text, setText] = useState("");
-  const answer = useAnswer(text.trim() ? { call: "search", room, text } : undefined);
+  const call = text.trim() ? ({ call: "search", room, text } as const) : undefined;
+  const answer = useAnswer(call);
   const hits = answer?.hits ?? [];
   return (
     <Sheet title={t("Search")} kind="tall">
       <SearchField label={t("SearchHint")} text={text} setText={setText} answer={answer} found={hits.length} focus />
       <ul class="scrolls">
-        <Hits hits={hits} />
+        <Hits call={call} answer={answer} />
       </ul>
     </Sheet>
   );

@@ -1,8 +1,28 @@
 // People's text. It becomes text nodes only, and a link only where the node names one.
 import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
 import { state } from "../model/state";
 import type { Passage, Span } from "../protocol";
+import { t } from "../words";
 import { askToJoin } from "./invite";
+import { closeSheet, openSheet, Sheet } from "./sheet";
+
+/** Shows where a link leads whose text does not tell that. */
+const AskLink = ({ link }: { link: string }) => (
+  <Sheet title={t("PageOpenLink")}>
+    <p class="address" dir="ltr">
+      {link}
+    </p>
+    <div class="buttons">
+      <button type="button" class="button" onClick={() => closeSheet()}>
+        {t("Cancel")}
+      </button>
+      <a class="button primary" href={link} target="_blank" rel="noopener noreferrer" onClick={() => closeSheet()}>
+        {t("Open")}
+      </a>
+    </div>
+  </Sheet>
+);
 
 function SpanView({ span }: { span: Span }) {
   let view: ComponentChildren = span.text;
@@ -12,9 +32,21 @@ function SpanView({ span }: { span: Span }) {
   if (span.italic) view = <em>{view}</em>;
   if (span.struck) view = <s>{view}</s>;
   if (span.mention) return <bdi class={span.mention === 2 ? "mention me" : "mention"}>{view}</bdi>;
-  if (span.link && /^(https?|mailto):/i.test(span.link)) {
+  const { link, named } = span;
+  if (link && /^(https?|mailto):/i.test(link)) {
+    const ask = (event: Event) => {
+      event.preventDefault();
+      openSheet(<AskLink link={link} />);
+    };
     return (
-      <a href={span.link} target="_blank" rel="noopener noreferrer" tabIndex={-1}>
+      <a
+        href={link}
+        title={named ? link : undefined}
+        target="_blank"
+        rel="noopener noreferrer"
+        tabIndex={-1}
+        onClick={named ? ask : undefined}
+      >
         {view}
       </a>
     );
@@ -29,23 +61,33 @@ function SpanView({ span }: { span: Span }) {
   return <>{view}</>;
 }
 
-export const Spans = ({ spans }: { spans?: Span[] }) => (
+/** With `reveal`, spoilers are covered, and a tap on one calls it. */
+export const Spans = ({ spans, reveal }: { spans?: Span[]; reveal?: () => void }) => (
   <>
-    {spans?.map((span, i) => (
-      <SpanView key={i} span={span} />
-    ))}
+    {spans?.map((span, i) =>
+      span.spoiler && reveal ? (
+        <button key={i} type="button" class="spoiler" tabIndex={-1} aria-label={t("PageSpoiler")} onClick={reveal}>
+          <span>{span.text}</span>
+        </button>
+      ) : (
+        <SpanView key={i} span={span} />
+      ),
+    )}
   </>
 );
 
 /** `end` follows the last line, on it if there is room. */
-export const Body = ({ body, end }: { body: Passage[]; end: ComponentChildren }) => (
-  <>
-    {body.map(({ spans, quoted, item, block }, i) => (
-      <p key={i} dir="auto" class={`line ${quoted ? "quoted" : ""} ${block ? "block" : ""} ${item ? "item" : ""}`}>
-        {item && `${item} `}
-        <Spans spans={spans} />
-        {i === body.length - 1 && !block && end}
-      </p>
-    ))}
-  </>
-);
+export function Body({ body, end }: { body: Passage[]; end: ComponentChildren }) {
+  const [revealed, setRevealed] = useState(false);
+  return (
+    <>
+      {body.map(({ spans, quoted, item, block }, i) => (
+        <p key={i} dir="auto" class={`line ${quoted ? "quoted" : ""} ${block ? "block" : ""} ${item ? "item" : ""}`}>
+          {item && `${item} `}
+          <Spans spans={spans} reveal={revealed ? undefined : () => setRevealed(true)} />
+          {i === body.length - 1 && !block && end}
+        </p>
+      ))}
+    </>
+  );
+}
