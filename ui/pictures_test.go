@@ -32,17 +32,19 @@ func photo(t *testing.T, width, height int) []byte {
 var aPhoto = chat.File{Name: "a.jpg", Type: "image/jpeg", Size: 9, State: chat.FileHere}
 
 func TestAPictureThatComesMovesNothing(t *testing.T) {
-	for _, file := range [][]byte{photo(t, 300, 900), []byte("GIF89a\x50\xc3\x50\xc3\x00\x00\x00")} {
+	for _, file := range [][]byte{photo(t, 600, 700), []byte("GIF89a\x50\xc3\x50\xc3\x00\x00\x00")} {
 		coming := aPhoto
-		coming.State = chat.FileComing
+		coming.State, coming.Width, coming.Height = chat.FileComing, 600, 700
+		here := coming
+		here.State = chat.FileHere
 		n, s := inGallery(t, 20, file, map[int]chat.File{18: coming})
 		before := edges(s.win.room.List)
-		n.SetFile(18, &aPhoto)
+		n.SetFile(18, &here)
 		s.Until("the picture, or that it is none", func() bool {
 			if file[0] == 'G' {
 				return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == phrase.BadPicture })
 			}
-			return s.win.room.List.Views["m/18"].Picture.Image != nil
+			return s.win.room.List.Views["m/18"].Shown > 0
 		})
 		if now := edges(s.win.room.List); !maps.Equal(now, before) {
 			t.Errorf("the rows were at %v, and are at %v", before, now)
@@ -107,7 +109,7 @@ func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 			timed(<-s.Posts)
 		}
 		for key, v := range l.Views {
-			if v.Picture.Image != nil {
+			if v.Shown > 0 {
 				seen[key] = true
 			}
 		}
@@ -123,8 +125,12 @@ func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 
 func TestAProfilePictureComesAndGoes(t *testing.T) {
 	n, s := inGallery(t, 6, nil, nil)
-	has := func(id string) bool {
-		return slices.ContainsFunc(s.win.room.List.Views[id].Root.Objects, func(o fyne.CanvasObject) bool { _, is := o.(*canvas.Image); return is })
+	has := func(id string) (has bool) {
+		drawtest.Each(s.win.room.List.Views[id].Root, func(o fyne.CanvasObject) {
+			_, is := o.(*canvas.Image)
+			has = has || is
+		})
+		return has
 	}
 	_ = n.Do("direct", func() {
 		n.ChangeRoom(n.State.Rooms[0].ID, func(r *chat.Room) { r.Kind, r.With.ID = chat.Direct, "id-Bob" })

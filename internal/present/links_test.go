@@ -34,7 +34,7 @@ func TestAnInviteInAMessageIsALinkWithItsName(t *testing.T) {
 	if links != 2 {
 		t.Errorf("%d invites can be clicked, want 2", links)
 	}
-	if got := OneLine(locale.English, "Join "+link); got != "Join Invite" {
+	if got := OneLine(locale.English, "Join "+link); got != "Join Invite link" {
 		t.Errorf("in a list it reads %q", got)
 	}
 }

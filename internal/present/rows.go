@@ -428,7 +428,7 @@ func PlainLine(lang locale.Language, text string) string {
 		line := ""
 		for _, s := range p.Spans {
 			if IsInvite(s.Link) {
-				s.Text = lang.Tr(phrase.Invite)
+				s.Text = lang.Tr(phrase.InviteLink)
 			}
 			line += s.Text
 		}

@@ -4,4 +4,6 @@ package phrase
 const (
 	ManyJoined      = "{{.Names}} joined"
 	ManyJoinedPhone = "{{.Names}} joined on their phones"
+	AskOpenLink     = "Open this link?"
+	OpenTheLink     = "Open link"
 )

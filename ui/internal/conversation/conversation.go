@@ -57,6 +57,7 @@ type View struct {
 
 	menuAt  fyne.Position // where the menu of a message was last
 	Listed  string        // the room whose messages are in list: a moment later than in shown
+	away    bool          // the window is hidden, or has not the focus
 	deleted int           // messages among those shown
 }
 
@@ -67,7 +68,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewDoor(), List: messages.NewList(),
 		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewClosed(),
 	}
-	c.List.Pictures = pictures.NewThumbnails(l.Calls, thumbnails, c.List.ThumbnailRead)
+	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
 	c.hint.Wrapping = fyne.TextWrapOff
 	c.buildWays()
 	c.Back = kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil)
@@ -116,8 +117,23 @@ func (c *View) connect() {
 			c.Downloads.OpenFile(m)
 		}
 	}
-	c.List.OnLink, c.List.OnDay = c.OpenLink, c.AskDay
+	c.List.OnLink, c.List.OnNamedLink, c.List.OnDay = c.OpenLink, c.askLink, c.AskDay
+	c.List.MayAnswer = func(id string) bool {
+		m := c.shown.Message(id)
+		return m != nil && c.MayAnswer(m)
+	}
+	c.List.OnReply = func(id string) { c.Editor.StartReply(c.shown.Message(id)) }
+	c.List.OnAllReactions = func(id string, at fyne.Position) {
+		c.menuAt = at
+		c.AskReaction(id)
+	}
 	c.List.OnFocus = func() { c.Win.Canvas().Focus(c.List) }
+}
+
+// SetFront says whether the window is shown and has the focus. Only then do GIFs move.
+func (c *View) SetFront(front bool) {
+	c.away = !front
+	c.List.Animate()
 }
 
 // Caption returns the message that files are sent with, and a function to call for each file that is sent.
@@ -204,6 +220,18 @@ func (c *View) OpenLink(link string) {
 	}
 }
 
+// askLink shows where a named link leads, and opens it if the person wants that.
+func (c *View) askLink(link string) {
+	host, whole := messages.Address(link)
+	var s *kit.Sheet
+	body := kit.Column(0, kit.Paragraph(host, theme.SizeNameText, theme.ColorNameForeground, true), kit.Mono(whole))
+	s = kit.NewSheet(c.Win, kit.Tr(phrase.AskOpenLink), kit.Tr(phrase.Cancel), kit.Tr(phrase.OpenTheLink), body, func() {
+		s.Hide()
+		c.OpenLink(link)
+	})
+	s.Show()
+}
+
 // MessageMenu opens the menu of a message at a place. link is the address under the pointer, or "".
 func (c *View) MessageMenu(id, link string, at fyne.Position) {
 	m := c.shown.Message(id)
@@ -232,6 +260,10 @@ func (c *View) MessageMenu(id, link string, at fyne.Position) {
 	}
 	items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Info), func() { c.dialogs.ShowInfo(c.shown.Room, m) }))
 	c.endStepWith(id, items)
+	if c.MayAnswer(m) {
+		c.popWithReactions(id, at, items)
+		return
+	}
 	kit.PopMenu(c.Win.Canvas(), at, items...)
 }
 

@@ -2,6 +2,7 @@ package conversation
 
 import (
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -15,7 +16,41 @@ import (
 // AskReaction has an emoji chosen for a message, where its menu was.
 func (c *View) AskReaction(id string) {
 	const grid = composer.EmojiColumns * composer.EmojiCell
-	c.Editor.ChooseEmoji(c.menuAt.AddXY(grid, grid*3/4), func(emoji string) { c.Editor.React(id, emoji) })
+	c.Editor.ChooseEmoji(c.menuAt.AddXY(grid, grid*3/4), func(emoji string) { c.react(id, emoji) })
+}
+
+// react puts an emoji on a message. If the person has put it there, or on another picture of that album, it goes.
+func (c *View) react(id, emoji string) {
+	if i := c.List.Find(id); i >= 0 {
+		for r := range c.List.Rows[i].Reactions.All() {
+			if r.Mine && r.Emoji == emoji {
+				id = c.List.Rows[i].ReactionTo(emoji)
+			}
+		}
+	}
+	c.Editor.React(id, emoji)
+}
+
+// popWithReactions opens the menu of a message, with the usual reactions at its top.
+func (c *View) popWithReactions(id string, at fyne.Position, items []*fyne.MenuItem) {
+	const air = 8
+	on := c.Win.Canvas()
+	menu := widget.NewPopUpMenu(fyne.NewMenu("", append([]*fyne.MenuItem{fyne.NewMenuItemSeparator(), fyne.NewMenuItemSeparator()}, items...)...), on)
+	menu.OnDismiss = func() {
+		menu.Hide()
+		kit.Uncover(on)
+	}
+	menu.Items[0] = messages.NewUsualItem(func(emoji string) { // a menu cannot be made with other items than its own
+		if menu.Dismiss(); emoji == "" {
+			c.AskReaction(id)
+		} else {
+			c.react(id, emoji)
+		}
+	})
+	menu.Refresh()
+	menu.Resize(menu.MinSize())
+	room := on.Size().Subtract(menu.MinSize())
+	menu.ShowAtPosition(fyne.NewPos(max(min(at.X, room.Width-air), 0), max(min(at.Y, room.Height-air), 0)))
 }
 
 // PinItem is what the menu of a message offers to pin it or to unpin it.

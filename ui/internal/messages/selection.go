@@ -47,6 +47,7 @@ type marking struct {
 
 	Clicked time.Time // for the last time
 	where   fyne.Position
+	blank   bool // the first of these clicks was in the row of a message, and on nothing in it
 
 	layer *fyne.Container // of the marks, over the rows
 	marks []*canvas.Rectangle
@@ -68,9 +69,8 @@ func (s *marking) click(at fyne.Position, now time.Time) {
 }
 
 // press begins a selection at a place of the list, or extends the one there is.
-func (l *List) press(at fyne.Position, extend bool, now time.Time) {
+func (l *List) press(at fyne.Position, extend bool) {
 	s := &l.Selection
-	s.click(at, now)
 	c, ok := l.caretAt(at)
 	if !ok {
 		return
@@ -246,8 +246,11 @@ func (s *marking) mark(ink color.Color, x, y, width, height float32) {
 	s.layer.Objects = append(s.layer.Objects, kit.Put(s.marks[n], x, y, width, height))
 }
 
-func selectionInk() color.Color {
-	red, green, blue, _ := theme.Color(theme.ColorNamePrimary).RGBA()
+func selectionInk() color.Color { return faint(theme.Color(theme.ColorNamePrimary)) }
+
+// faint returns a colour through which text can be read.
+func faint(c color.Color) color.Color {
+	red, green, blue, _ := c.RGBA()
 	return color.NRGBA{R: uint8(red >> 8), G: uint8(green >> 8), B: uint8(blue >> 8), A: 0x58}
 }
 

@@ -92,7 +92,8 @@ func (s *Several) set(messages []chat.Message) {
 	s.Count.Refresh()
 	s.list.Unselect() // text; this also draws the marks
 	if was != s.Active() {
-		s.list.Unlight()
+		s.list.Lit = ""
+		s.list.settle()
 		s.OnTurn()
 	}
 	kit.SetEnabled(s.Remove, s.MayDelete && len(messages) > 0)
@@ -148,20 +149,38 @@ func (s *Several) add(from, to string) {
 	s.set(all)
 }
 
-// click reports whether a click at a height of the list is about whole messages.
-func (s *Several) click(y float32, with fyne.KeyModifier) bool {
+// click reports whether a click at a place of the list is about whole messages. Beside the pictures of an album, it
+// is about all of them.
+func (s *Several) click(at fyne.Position, with fyne.KeyModifier) bool {
 	if s == nil {
 		return false
 	}
 	s.took = s.Active() || with&kit.Ctrl != 0
-	switch i, _ := s.list.rowAt(y); {
-	case !s.took || i < 0:
-	case with&kit.Shift != 0 && s.Active():
-		s.add(s.last, s.list.Rows[i].Key)
-	default:
-		s.toggle(s.list.Rows[i].Key)
+	i, _ := s.list.rowAt(at.Y)
+	if !s.took || i < 0 || !s.list.Rows[i].IsMessage() {
+		return s.took
 	}
-	return s.took
+	ids := stopsOf(&s.list.Rows[i])
+	if what, id, _, _ := s.list.SpotAt(at); what == SpotFile {
+		ids = []string{id}
+	}
+	first, last := ids[0], ids[len(ids)-1]
+	switch {
+	case with&kit.Shift != 0 && s.Active() && present.IndexOf(s.held, last) < present.IndexOf(s.held, s.last):
+		s.add(s.last, first)
+	case with&kit.Shift != 0 && s.Active():
+		s.add(s.last, last)
+	case s.hasAll(ids):
+		s.last = last
+		s.set(slices.DeleteFunc(slices.Clone(s.Messages), func(m chat.Message) bool { return slices.Contains(ids, m.ID) }))
+	default:
+		s.add(first, last)
+	}
+	return true
+}
+
+func (s *Several) hasAll(ids []string) bool {
+	return !slices.ContainsFunc(ids, func(id string) bool { return !s.Has(id) })
 }
 
 // step lights up the next message, or the one before, and returns its id. At the end, the light stays.
@@ -217,7 +236,7 @@ func (s *Several) text() string {
 	return strings.Join(said, "\n\n")
 }
 
-// marks returns a circle beside each message in view, with a tick if it is selected.
+// marks returns a circle beside each message in view and on each picture of an album, with a tick if it is selected.
 func (s *Several) marks() []fyne.CanvasObject {
 	if !s.Active() {
 		return nil
@@ -232,12 +251,20 @@ func (s *Several) marks() []fyne.CanvasObject {
 		if !r.Mine { // the circle takes the place of the face
 			k.Add(canvas.NewCircle(theme.Color(theme.ColorNameBackground)), at.X-1, at.Y-1, kit.SizeAvatar+2, kit.SizeAvatar+2)
 		}
-		if s.Has(r.Key) {
+		all := s.hasAll(stopsOf(r))
+		if all {
 			tint := color.NRGBAModel.Convert(selectionInk()).(color.NRGBA)
 			tint.A /= 3
 			k.Add(canvas.NewRectangle(tint), 0, y-l.Height(i)+kit.PadRow/2, l.Size().Width, l.Height(i))
 		}
-		k.Check(at.AddXY((kit.SizeAvatar-kit.SizeCheck)/2, kit.SizeAvatar-kit.SizeCheck-6), s.Has(r.Key))
+		k.Check(at.AddXY((kit.SizeAvatar-kit.SizeCheck)/2, kit.SizeAvatar-kit.SizeCheck-6), all)
+		if shape := l.Shape(i); !r.Album.Empty() {
+			for _, t := range shape.tiles {
+				at := shape.FileCorner(l.Metrics).AddXY(t.X+t.Width-kit.SizeCheck-pillInset, y-shape.Height+t.Y+pillInset)
+				k.Add(canvas.NewCircle(pillInk), at.X-1, at.Y-1, kit.SizeCheck+2, kit.SizeCheck+2)
+				k.Check(at, s.Has(t.ID))
+			}
+		}
 	}
 	return k.Objects
 }

@@ -1,8 +1,11 @@
 package messages
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
+	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 )
 
@@ -15,23 +18,39 @@ func (l *List) Step(by int) string {
 	}
 	i := l.Last
 	for j := l.Anchor; j < l.Last; j++ {
-		if l.Rows[j].Key == l.Lit {
+		if l.Rows[j].Has(l.Lit) {
 			i = j
 		}
 	}
-	for i += by; i >= 0 && i < len(l.Rows) && !l.Rows[i].IsMessage(); {
-		i += by
+	var stops []string
+	at := -1
+	if i < l.Last {
+		stops = stopsOf(&l.Rows[i])
+		at = max(slices.Index(stops, l.Lit), 0) + by
 	}
-	if i < 0 {
-		return l.Lit // the first of all
+	for at < 0 || at >= len(stops) {
+		if i += by; i < 0 {
+			return l.Lit // the first of all
+		}
+		if i >= len(l.Rows) {
+			l.Unlight()
+			return ""
+		}
+		if stops, at = stopsOf(&l.Rows[i]), 0; by < 0 {
+			at = len(stops) - 1
+		}
 	}
-	if i >= len(l.Rows) {
-		l.Unlight()
-		return ""
-	}
-	l.Lit = l.Rows[i].Key
+	l.Lit = stops[at]
 	l.reveal(i)
 	return l.Lit
+}
+
+// stopsOf returns the messages of a row that can be chosen one by one.
+func stopsOf(r *present.Row) []string {
+	if r.Kind == present.RowSystem {
+		return []string{r.Key}
+	}
+	return slices.Collect(r.IDs())
 }
 
 // reveal scrolls as far as it takes to have row i in view.
@@ -58,7 +77,7 @@ func (l *List) reveal(i int) {
 func (l *List) Corner(key string) (at fyne.Position) {
 	y := l.Offset
 	for i := l.Anchor; i < l.Last; i++ {
-		if l.Rows[i].Key == key {
+		if l.Rows[i].Has(key) {
 			return l.Shape(i).Top.AddXY(0, y)
 		}
 		y += l.Height(i)

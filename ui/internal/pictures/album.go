@@ -1,4 +1,4 @@
-// Package pictures reads thumbnails and profile pictures in the background, and keeps the last ones used.
+// Package pictures reads thumbnails and profile pictures in the background, keeps the last ones used, and moves GIFs.
 // It does not know where they are drawn.
 package pictures
 

@@ -1,0 +1,141 @@
+package messages
+
+import (
+	"image/color"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// draw shows rows top to end, the first at y.
+func (l *List) draw(top, end int, y float32) {
+	wanted := make(map[string]bool, end-top)
+	for i := top; i < end; i++ {
+		wanted[l.Rows[i].Key] = true
+	}
+	for key, v := range l.Views {
+		if !wanted[key] {
+			delete(l.Views, key)
+			v.dropPictures(0)
+			if len(l.spare) < maxViews {
+				l.spare = append(l.spare, v)
+			}
+		}
+	}
+	width := l.Size().Width
+	objects := make([]fyne.CanvasObject, 0, end-top)
+	for i := top; i < end; i++ {
+		s := l.Shape(i)
+		v := l.Views[s.row.Key]
+		if v == nil {
+			v = l.take()
+			l.Views[s.row.Key] = v
+		}
+		view := area{-y, l.Size().Height - y}
+		state := rowState{width: width, look: l.look, open: s.open, uncovered: l.uncovered[s.row.Key], found: l.found, face: l.hasFace(i, end)}
+		if s.row.Has(l.Lit) {
+			state.lit = l.Lit
+		}
+		if v.row != s.row || v.state != state || !v.shows(&s, l.Metrics, view) {
+			v.bind(s, state, l.Metrics, view)
+		}
+		if state.face {
+			v.face.Move(fyne.NewPos(kit.PadEdge, l.faceTop(i, y)-y))
+		}
+		v.Root.Move(fyne.NewPos(0, y))
+		objects = append(objects, v.Root)
+		y += s.Height
+	}
+	l.content.Objects = objects
+	l.drawName()
+	l.drawBar(top, end)
+	l.drawSelection()
+	l.Animate()
+}
+
+func (l *List) take() *rowView {
+	if n := len(l.spare); n > 0 {
+		v := l.spare[n-1]
+		l.spare = l.spare[:n-1]
+		v.row = present.Row{}
+		return v
+	}
+	v := newRowView()
+	v.gallery = &l.gallery
+	return v
+}
+
+// drawBar shows where in the room the view is. Its refresh also makes the
+// toolkit paint: changing a container's objects alone does not.
+func (l *List) drawBar(top, end int) {
+	view := l.Size().Height
+	perRow := float64(l.messages) / float64(max(len(l.Rows), 1))
+	all := max(float64(l.All), float64(l.Before)+float64(l.messages))
+	shown := float64(end-top) * perRow
+	hidden := all - shown
+	l.Bar.FillColor = theme.Color(theme.ColorNameScrollBar)
+	if hidden < 1 || end-top >= len(l.Rows) && !l.Older && !l.newer {
+		l.Bar.FillColor = color.Transparent
+	}
+	length := max(view*float32(shown/max(all, 1)), 28)
+	share := float32(0)
+	if hidden >= 1 {
+		share = float32(min((float64(l.Before)+float64(top)*perRow)/hidden, 1))
+	}
+	if l.seek > 0 {
+		share = float32(float64(l.seek-1) / all)
+	}
+	if l.Stuck {
+		share = 1
+	}
+	l.Bar.Resize(fyne.NewSize(6, length))
+	l.Bar.Move(fyne.NewPos(l.Size().Width-8, (view-length)*share))
+	l.Bar.Refresh()
+}
+
+// CreateRenderer implements fyne.Widget.
+func (l *List) CreateRenderer() fyne.WidgetRenderer { return &listRenderer{list: l} }
+
+type listRenderer struct {
+	list *List
+	size fyne.Size
+}
+
+func (r *listRenderer) Layout(size fyne.Size) {
+	l := r.list
+	l.content.Resize(size)
+	l.offer.hide()
+	if size.Width != r.size.Width && len(l.Rows) > 0 && r.size.Width > 0 && l.Anchor < len(l.Rows) {
+		// The first row in view keeps the share of it that is above the view.
+		before := l.Shape(l.Anchor).Height
+		clear(l.shapes)
+		if before > 0 {
+			l.Offset *= l.Height(l.Anchor) / before
+		}
+	}
+	if r.size.Height > 0 {
+		l.Offset += size.Height - r.size.Height // the bottom row stays in place
+	}
+	r.size = size
+	l.settle()
+}
+
+func (r *listRenderer) MinSize() fyne.Size { return fyne.NewSize(200, 80) }
+
+func (r *listRenderer) Objects() []fyne.CanvasObject {
+	return []fyne.CanvasObject{r.list.content, r.list.Selection.layer, r.list.plate.root, r.list.Bar, r.list.offer.root, r.list.Tip.Root}
+}
+
+// Refresh is called when the theme changes: everything is measured and drawn anew.
+func (r *listRenderer) Refresh() {
+	l := r.list
+	l.look++
+	l.Metrics = Metrics{}
+	clear(l.shapes)
+	l.settle()
+}
+
+func (r *listRenderer) Destroy() {}

@@ -1,0 +1,108 @@
+package messages
+
+import (
+	"image"
+	"slices"
+
+	"fyne.io/fyne/v2/canvas"
+
+	"tertulia/internal/present"
+	"tertulia/ui/internal/pictures"
+)
+
+// gallery has the pictures of the rows.
+type gallery struct {
+	Pictures *pictures.Album[pictures.FileRef]
+	tiles    *pictures.Album[pictures.FileRef]
+	Players  pictures.Players
+	sizes    map[pictures.FileRef]image.Point // of the thumbnails that were read
+}
+
+// ReadPicturesFrom says where pictures come from. GIFs move while watched reports that the list can be seen.
+func (l *List) ReadPicturesFrom(calls *present.Calls, node pictures.PictureNode, watched func() bool) {
+	l.gallery = gallery{
+		Pictures: pictures.NewThumbnails(calls, node, l.ThumbnailRead),
+		tiles:    pictures.NewTiles(calls, node, l.rebind),
+		Players:  pictures.Players{OnFrame: l.showFrame, Watched: watched, Calls: calls, Node: node},
+		sizes:    map[pictures.FileRef]image.Point{},
+	}
+}
+
+// get returns what a picture shows now, or nil: then it is being read, or is broken.
+func (g *gallery) get(f pictures.FileRef, small bool) (p image.Image, broken bool) {
+	from := g.Pictures
+	if small {
+		from = g.tiles
+	}
+	p, broken = from.Get(f)
+	if frame := g.Players.Frame(f); frame != nil {
+		return frame, false
+	}
+	return p, broken
+}
+
+// sized gives a picture that does not tell its size that of its thumbnail, if that was read.
+func (g *gallery) sized(r *present.Row) {
+	if f := &r.File; f.Width == 0 && f.Room != "" {
+		size := g.sizes[pictures.FileRef{Room: f.Room, ID: r.Key}]
+		f.Width, f.Height = size.X, size.Y
+	}
+}
+
+// ThumbnailRead draws the row of a picture anew. If the row gets another height, it grows away from the middle of the view.
+func (l *List) ThumbnailRead(f pictures.FileRef) {
+	view := l.Reference()
+	if p, _ := l.Pictures.Get(f); p != nil {
+		for other := range l.sizes {
+			if len(l.sizes) < maxOwnSizes {
+				break
+			}
+			delete(l.sizes, other)
+		}
+		l.sizes[f] = p.Bounds().Size()
+	}
+	if i := slices.IndexFunc(view, func(e Edge) bool { return e.Key == f.ID }); i >= 0 && view[i].Bottom < l.Size().Height/2 {
+		l.Anchor = l.Find(f.ID)
+		l.Offset = view[i].Bottom - l.Height(l.Anchor)
+	}
+	l.rebind(f)
+}
+
+// rebind draws the row of a picture anew, if it is in view.
+func (l *List) rebind(f pictures.FileRef) {
+	for _, v := range l.Views {
+		if v.row.Has(f.ID) {
+			v.row = present.Row{}
+			l.settle()
+			return
+		}
+	}
+}
+
+// Animate moves the GIFs that are in view, and stops all others. It is to be called when the list can be seen again.
+func (l *List) Animate() {
+	var moving []pictures.FileRef
+	for i, y := l.Anchor, l.Offset; i < l.Anchor+len(l.Views); i++ {
+		s := l.Shape(i)
+		top := y + s.FileCorner(l.Metrics).Y
+		for j := range s.tiles {
+			if t := &s.tiles[j]; pictures.MayMove(&t.File) && top+t.Y < l.Size().Height && top+t.Y+t.Height > 0 {
+				moving = append(moving, pictures.FileRef{Room: s.row.File.Room, ID: t.ID})
+			}
+		}
+		y += s.Height
+	}
+	l.Players.Play(moving...)
+}
+
+// showFrame shows the next picture of a GIF. Nothing is laid out for it.
+func (l *List) showFrame(f pictures.FileRef, frame *image.RGBA) {
+	for _, v := range l.Views {
+		for _, p := range v.pictures {
+			if p.file == f {
+				p.Image.Image, p.FillMode = frame, canvas.ImageFillCover
+				p.Refresh()
+			}
+		}
+	}
+}

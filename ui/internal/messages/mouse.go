@@ -1,0 +1,229 @@
+package messages
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+
+	"tertulia/chat/weblink"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// barWidth is that of the strip in which the bar is dragged.
+const barWidth = 16
+
+// MouseDown implements desktop.Mouseable. The toolkit's own double click is of no
+// use: it would delay every single one.
+func (l *List) MouseDown(e *desktop.MouseEvent) {
+	if e.Button != desktop.MouseButtonPrimary || e.Position.X >= l.Size().Width-barWidth {
+		return
+	}
+	l.focus()
+	if l.Several.click(e.Position, e.Modifier) {
+		return
+	}
+	s := &l.Selection
+	s.click(e.Position, time.Now())
+	what, _, i, y := l.SpotAt(e.Position)
+	if s.unit == unitCharacter {
+		s.blank = false
+		if what == SpotNone && i >= 0 && l.Rows[i].Kind == present.RowMessage {
+			shape := l.Shape(i)
+			s.blank = shape.runAt(e.Position.SubtractXY(0, y), l.Metrics) == nil
+		}
+	}
+	if what == SpotOffer || s.blank && s.unit != unitCharacter {
+		return
+	}
+	l.press(e.Position, e.Modifier&fyne.KeyModifierShift != 0)
+}
+
+// MouseUp implements desktop.Mouseable.
+func (l *List) MouseUp(*desktop.MouseEvent) { l.release() }
+
+func (l *List) focus() {
+	if l.OnFocus != nil {
+		l.OnFocus()
+	}
+}
+
+// Dragged implements fyne.Draggable: text is selected, or the bar follows the
+// pointer, through all of the room.
+func (l *List) Dragged(e *fyne.DragEvent) {
+	if l.Selection.dragging {
+		l.offer.hide()
+		l.reach(e.Position)
+		return
+	}
+	if len(l.Rows) == 0 || !l.barDrag && e.Position.X < l.Size().Width-barWidth {
+		return
+	}
+	l.barDrag = true
+	share := min(max(float64(e.Position.Y/max(l.Size().Height, 1)), 0), 1)
+	if share == 1 && !l.newer {
+		l.seek = 0
+		l.Follow()
+		return
+	}
+	all := max(l.All, l.Before+uint64(l.messages))
+	n := min(uint64(share*float64(all)), max(all, 1)-1)
+	if n >= l.Before && n < l.Before+uint64(l.messages) {
+		l.seek = 0
+		l.Jump(int(float64(n-l.Before) / float64(l.messages) * float64(len(l.Rows))))
+		return
+	}
+	l.seek = n + 1
+	l.drawBar(l.Anchor, l.Last)
+	if !l.askedSeek && l.OnSeek != nil {
+		l.askedSeek = true
+		l.OnSeek(n)
+	}
+}
+
+// DragEnd implements fyne.Draggable.
+func (l *List) DragEnd() {
+	if !l.barDrag {
+		l.focus() // which letting the button go beyond the list takes away
+	}
+	l.release()
+	l.barDrag = false
+	if l.seek > 0 && l.OnSeek != nil {
+		l.OnSeek(l.seek - 1)
+	}
+	l.seek = 0
+}
+
+// Tapped implements fyne.Tappable.
+func (l *List) Tapped(e *fyne.PointEvent) {
+	l.focus()
+	if l.Several != nil && l.Several.took {
+		return // the press has done it
+	}
+	tell := func(to func(string), what string) {
+		if to != nil {
+			to(what)
+		}
+	}
+	what, link, i, y := l.SpotAt(e.Position)
+	if s := &l.Selection; s.unit != unitCharacter {
+		if s.unit == unitWord && s.blank && i >= 0 && l.MayAnswer != nil && l.MayAnswer(l.Rows[i].Key) {
+			l.OnReply(l.Rows[i].Key)
+		}
+		return // the first click has done all else
+	}
+	l.Tip.Hide()
+	l.offer.hide()
+	switch what {
+	case SpotLink:
+		tell(l.OnLink, link)
+	case SpotNamedLink:
+		tell(l.OnNamedLink, link)
+	case SpotQuote:
+		tell(l.OnQuote, l.Rows[i].Quote.ID)
+	case SpotFile:
+		tell(l.OnFile, link)
+	case SpotDay:
+		tell(l.OnDay, l.Rows[i].Day)
+	case SpotFace, SpotName:
+		if l.OnPerson != nil {
+			l.OnPerson(l.Rows[i].Who, l.Rows[i].Name)
+		}
+	case SpotReaction, SpotOffer:
+		if link == "" {
+			l.OnAllReactions(l.Rows[i].Key, e.AbsolutePosition)
+		} else if l.OnReact != nil {
+			l.OnReact(l.Rows[i].ReactionTo(link), link)
+		}
+	case SpotFold:
+		l.unfold(i, y)
+	case SpotSpoiler:
+		l.uncovered[l.Rows[i].Key] = true
+		l.settle()
+	case SpotNone:
+	}
+}
+
+// TappedSecondary implements fyne.SecondaryTappable.
+func (l *List) TappedSecondary(e *fyne.PointEvent) {
+	l.MouseOut()
+	what, link, _, _ := l.SpotAt(e.Position)
+	i, _ := l.rowAt(e.Position.Y)
+	if i < 0 || !l.Rows[i].IsMessage() || l.OnMenu == nil {
+		return
+	}
+	id := l.Rows[i].Key
+	if what == SpotFile {
+		id = link
+	}
+	if what != SpotLink && what != SpotNamedLink {
+		link = ""
+	}
+	l.OnMenu(id, link, e.AbsolutePosition)
+}
+
+// Cursor implements desktop.Cursorable.
+func (l *List) Cursor() desktop.Cursor { return l.cursor }
+
+// MouseIn implements desktop.Hoverable.
+func (l *List) MouseIn(e *desktop.MouseEvent) { l.MouseMoved(e) }
+
+// MouseMoved implements desktop.Hoverable: over the foot of a message a tip
+// says where it stands, over the mark after a name what that means, and over a named link where that leads.
+func (l *List) MouseMoved(e *desktop.MouseEvent) {
+	l.offerAt(e.Position)
+	what, link, i, y := l.SpotAt(e.Position)
+	switch {
+	case what != SpotNone:
+		l.cursor = desktop.PointerCursor
+	case i >= 0 && l.Shape(i).hasText(e.Position.SubtractXY(0, y), l.Metrics):
+		l.cursor = desktop.TextCursor
+	default:
+		l.cursor = desktop.DefaultCursor
+	}
+	if i < 0 || l.Rows[i].Kind != present.RowMessage || what == SpotOffer {
+		l.Tip.Hide()
+		return
+	}
+	s, tip := l.Shape(i), ""
+	switch {
+	case what == SpotName && s.row.Verified:
+		tip = kit.Tr(phrase.VerifiedTip)
+	case what == SpotReaction:
+		tip = s.chipAt(e.Position.SubtractXY(0, y), l.Metrics).names
+	case what == SpotNamedLink:
+		_, tip = Address(link)
+	}
+	if tip != "" { // to the right of the pointer
+		tip = typeset.FitLine(tip, l.Size().Width-24, kit.TextSizeSmall, false)
+		l.Tip.Show(tip, e.Position.AddXY(typeset.TextWidth(tip, kit.TextSizeSmall, fyne.TextStyle{}), l.Metrics.small), l)
+		return
+	}
+	right, foot := s.Top.X+s.Bubble.Width, y+s.Height
+	left := right - kit.PadBubbleSide - typeset.TextWidth(s.row.Clock, kit.TextSizeTiny, fyne.TextStyle{}) - tickWidth
+	if e.Position.X < left || e.Position.X > right || e.Position.Y < foot-l.Metrics.tiny-kit.PadBubbleTop {
+		l.Tip.Hide()
+		return
+	}
+	l.Tip.Show(typeset.FitLine(present.TipOf(kit.Lang(), &s.row), l.Size().Width-24, kit.TextSizeSmall, false), fyne.NewPos(right, foot), l)
+}
+
+// Address returns the host of a link, and the whole link as a browser gets it. Letters beyond ASCII are escaped
+// there, so that none looks like another.
+func Address(link string) (host, whole string) {
+	to, err := weblink.ForBrowser(link)
+	if err != nil {
+		return "", markup.VisibleLine(link)
+	}
+	return markup.VisibleLine(to.Hostname()), to.String()
+}
+
+// MouseOut implements desktop.Hoverable.
+func (l *List) MouseOut() {
+	l.Tip.Hide()
+	l.offer.hide()
+}

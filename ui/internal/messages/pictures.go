@@ -1,0 +1,175 @@
+package messages
+
+import (
+	"image"
+	"image/color"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/chat/picture"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/files"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/typeset"
+)
+
+// Pictures fill their bubble, and have their size before they come. Nothing moves then, except for a picture that
+// does not tell its size.
+
+const (
+	pictureRim   float32 = 3   // of the bubble, around pictures that share it with words
+	minCaption   float32 = 180 // the width that words have below a narrow picture
+	radiusTile   float32 = 6
+	pillInset    float32 = 6 // from words on a picture to its edge
+	blurPixels           = 24
+	maxOwnSizes          = 4096 // of pictures, as their thumbnails tell them
+	minCardWidth float32 = 200
+)
+
+// Words on a picture are white on dark, in every theme.
+var pillGround, pillInk = color.NRGBA{A: 0x80}, color.White
+
+// tile is a picture of a row, alone or in an album. Its box lies below FileCorner.
+type tile struct {
+	present.Tile
+	present.Box
+}
+
+// layPictures places the pictures of a message whose words may be as wide as room. It returns the room that is left to them.
+func (s *Shape) layPictures(room float32) float32 {
+	r := &s.row
+	width := min(room+2*kit.PadBubbleSide, present.MaxPictureSide)
+	if s.bare = r.File.Alone && r.Reactions.Empty() && !s.hasHead(); !s.bare {
+		s.rim = pictureRim
+	}
+	if r.Album.Empty() {
+		box := present.PictureBox(r.File.Width, r.File.Height, width-2*s.rim)
+		s.tiles, s.file = []tile{{present.Tile{ID: r.Key, File: r.File.File}, box}}, fyne.NewSize(box.Width, box.Height)
+	} else {
+		boxes, height := present.AlbumBoxes(r.Album, width-2*s.rim)
+		for t := range r.Album.All() {
+			s.tiles = append(s.tiles, tile{t, boxes[len(s.tiles)]})
+		}
+		s.file = fyne.NewSize(width-2*s.rim, height)
+	}
+	s.lift = s.rim - kit.PadBubbleTop
+	if s.hasHead() {
+		s.lift = 2
+	}
+	below := float32(5)
+	if s.overlaid = r.File.Alone && r.Reactions.Empty(); s.overlaid {
+		below = s.rim - kit.PadBubbleTop
+	}
+	s.filed = s.lift + s.file.Height + below
+	return min(room, max(s.picturesWidth(), minCaption))
+}
+
+// picturesWidth is the width of words that make the bubble as wide as the pictures do.
+func (s *Shape) picturesWidth() float32 { return s.file.Width + 2*s.rim - 2*kit.PadBubbleSide }
+
+// messageAt returns the ID of the message at a place in the row: in an album that of the picture, if one is there.
+func (s *Shape) messageAt(at fyne.Position, m Metrics) string {
+	if !s.onFile(at, m) {
+		return s.row.Key
+	}
+	in := at.Subtract(s.FileCorner(m))
+	for i := range s.tiles {
+		if t := &s.tiles[i]; in.X < t.X+t.Width+present.TileGap && in.Y < t.Y+t.Height+present.TileGap {
+			return t.ID
+		}
+	}
+	return s.row.Key
+}
+
+// pictureView draws one picture of a row.
+type pictureView struct {
+	*canvas.Image
+	file    pictures.FileRef
+	blur    string
+	blurred image.Image // what blur stands for
+}
+
+func (v *rowView) bindPictures(s *Shape, m Metrics) {
+	corner, radius := s.FileCorner(m), kit.RadiusBubble-s.rim
+	if len(s.tiles) > 1 {
+		radius = radiusTile
+	}
+	for i := range s.tiles {
+		if i == len(v.pictures) {
+			v.pictures = append(v.pictures, &pictureView{Image: kit.NewImage(nil, 0)})
+		}
+		t, p := &s.tiles[i], v.pictures[i]
+		at, size := corner.AddXY(t.X, t.Y), fyne.NewSize(t.Width, t.Height)
+		p.file = pictures.FileRef{Room: s.row.File.Room, ID: t.ID}
+		var shown image.Image
+		broken := false
+		if t.State == chat.FileHere {
+			shown, broken = v.gallery.get(p.file, len(s.tiles) > 1 && max(t.Width, t.Height) <= pictures.MaxTileSide)
+		}
+		if p.FillMode = canvas.ImageFillCover; shown != nil {
+			v.Shown++
+		} else if !broken {
+			shown, p.FillMode = p.preview(t.Blur), canvas.ImageFillStretch
+		}
+		if p.CornerRadius = radius; shown == nil {
+			v.show(v.patch(kit.ColorDay, radius), at.X, at.Y, size.Width, size.Height)
+		}
+		p.set(shown)
+		if shown != nil || pictures.MayMove(&t.File) {
+			v.show(p.Image, at.X, at.Y, size.Width, size.Height)
+		}
+		if broken {
+			v.bindAbsent(&t.File, kit.Tr(phrase.BadPicture), at, size, shown == nil, m)
+		} else if t.State != chat.FileHere {
+			v.bindAbsent(&t.File, present.FileStatus(kit.Lang(), &t.File), at, size, shown == nil, m)
+		}
+		if len(s.tiles) > 1 && t.ID == v.state.lit {
+			v.show(&canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNamePrimary), StrokeWidth: 3, CornerRadius: radius}, at.X, at.Y, size.Width, size.Height)
+		}
+	}
+}
+
+// bindAbsent says why a picture is not shown. An empty ground that is wide enough has its name, too.
+func (v *rowView) bindAbsent(f *chat.File, status string, at fyne.Position, size fyne.Size, empty bool, m Metrics) {
+	const inset = 10
+	if empty && size.Width >= minCardWidth {
+		v.bindCard(f, status, at.AddXY(inset, 0), size.SubtractWidthHeight(2*inset, 0), m)
+		return
+	}
+	v.bindDisc(f, at.AddXY((size.Width-files.SizeFileDisc)/2, (size.Height-files.SizeFileDisc)/2))
+	if size.Height < files.SizeFileDisc+2*(m.tiny+pillInset+4) {
+		return
+	}
+	status = typeset.FitLine(status, size.Width-4*pillInset, kit.TextSizeTiny, false)
+	width := typeset.TextWidth(status, kit.TextSizeTiny, fyne.TextStyle{})
+	v.bindPillOnPicture(at.X+2*pillInset, at.Y+pillInset+2, width, m)
+	v.show(v.word(status, kit.TextSizeTiny, pillInk, fyne.TextStyle{}), at.X+2*pillInset, at.Y+pillInset+2, width, m.tiny)
+}
+
+// bindPillOnPicture draws the ground for tiny words that begin at (x, y).
+func (v *rowView) bindPillOnPicture(x, y, width float32, m Metrics) {
+	pill := v.patch(kit.ColorShade, m.tiny/2+2)
+	pill.FillColor = pillGround
+	v.show(pill, x-pillInset, y-2, width+2*pillInset, m.tiny+4)
+}
+
+// preview returns the picture that a blur stands for, or nil.
+func (p *pictureView) preview(blur string) image.Image {
+	if blur != p.blur {
+		p.blur, p.blurred = blur, picture.Unblur(blur, blurPixels, blurPixels)
+	}
+	return p.blurred
+}
+
+// set shows a picture. One that is shown already is not sent to the graphics card again.
+func (p *pictureView) set(shown image.Image) {
+	if p.Image.Image != shown {
+		p.Image.Image = shown
+		p.Refresh()
+	}
+}

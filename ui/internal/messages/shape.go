@@ -1,0 +1,208 @@
+package messages
+
+import (
+	"fyne.io/fyne/v2"
+
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// Shape is what a row measures at one width.
+type Shape struct {
+	row    present.Row
+	open   bool           // the message is long, and unfolded
+	words  []string       // lines of a row that is no spoken message
+	Whole  string         // the shown text of a message; its lines were cut from this
+	Lines  []typeset.Line // of a message
+	Size   float32        // of its letters
+	line   float32        // height of a line of words
+	text   float32        // height of the lines
+	blocks []area         // upper and lower edges of the blocks of code, in the text
+	quoted []area         // likewise for quoted lines
+	Fold   string         // the label that unfolds or folds the message; "" for a short one
+	Height float32
+	Bubble fyne.Size     // of a message; of a merge, of its ground
+	Top    fyne.Position // of the bubble
+	inline bool          // the clock stands on the last line of text
+	quote  float32       // height of the quote above the text, 0 = none
+	file   fyne.Size     // of the file or the pictures above the text
+	lift   float32       // the gap above these
+	filed  float32       // its height with the gaps, 0 = none
+	Chips  []Chip        // the reactions
+	under  float32       // their height
+
+	tiles    []tile  // the pictures
+	rim      float32 // of the bubble around them
+	bare     bool    // they are all that the message shows, and need no bubble
+	overlaid bool    // the clock stands on them
+
+	forwarded float32 // height of the line that says so, 0 = none
+}
+
+// area is a stretch of a height.
+type area struct{ top, bottom float32 }
+
+// Metrics are the heights of one line of each text size, and its base line.
+type Metrics struct {
+	body, small, tiny, code float32
+	base                    float32 // of a line of a message
+	rule                    *typeset.Ruler
+}
+
+// measureMetrics measures the sizes of text that are set now.
+func measureMetrics() Metrics {
+	h := func(size float32) float32 { return fyne.MeasureText("Ég", size, fyne.TextStyle{}).Height }
+	m := Metrics{body: h(kit.TextSizeBody), small: h(kit.TextSizeSmall), tiny: h(kit.TextSizeTiny), rule: typeset.NewRuler(kit.TextSizeBody)}
+	_, m.base = fyne.CurrentApp().Driver().RenderedTextSize("Ég", kit.TextSizeBody, fyne.TextStyle{}, nil)
+	m.code = max(fyne.MeasureText("Ég", kit.TextSizeBody, fyne.TextStyle{Monospace: true}).Height, m.body-2)
+	return m
+}
+
+// Sizes within a row.
+const (
+	clockGap   float32 = 10 // text to clock
+	tickWidth  float32 = 20 // the ticks of an own message, however many
+	quoteInset float32 = 10 // the quote's bar to its text
+	quoteBar   float32 = 3
+	mergeInset float32 = 14 // the ground of a merge's words to these
+	BubbleLeft         = kit.PadEdge + kit.SizeAvatar + 8
+)
+
+// shapeOf measures r in a list of the given width; open unfolds it.
+func shapeOf(r present.Row, width float32, m Metrics, open bool) Shape {
+	s := Shape{row: r}
+	switch r.Kind {
+	case present.RowDay, present.RowUnread:
+		s.words = []string{r.Text}
+		s.Height = m.tiny + 8 + kit.PadGroup + kit.PadRow
+	case present.RowSystem:
+		s.words, _ = typeset.Wrap(r.Text, max(width-4*kit.PadEdge, 40), kit.TextSizeSmall)
+		s.Height = float32(len(s.words))*m.small + kit.PadGroup
+	case present.RowMerge, present.RowNamesake:
+		room := min(width-2*kit.PadEdge, kit.MaxBubbleWidth) - 2*mergeInset
+		var widest float32
+		s.words, widest = typeset.Wrap(r.Text, max(room, 40), kit.TextSizeSmall)
+		s.Bubble = fyne.NewSize(widest+2*mergeInset, float32(len(s.words))*m.small+12)
+		s.Top = fyne.NewPos((width-s.Bubble.Width)/2, kit.PadGroup)
+		s.Height = s.Top.Y + s.Bubble.Height + kit.PadRow
+	case present.RowMessage:
+		s.measureMessage(width, m, open)
+	}
+	return s
+}
+
+// measureMessage measures a message, whose bubble is as wide as the widest of its parts.
+func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
+	r := &s.row
+	room := min(width-BubbleLeft-kit.PadEdge-48, kit.MaxBubbleWidth) - 2*kit.PadBubbleSide
+	room = max(room, 60)
+	var widest float32
+	if present.IsPicture(&r.File.File) {
+		room = s.layPictures(room)
+		widest = s.picturesWidth()
+	} else {
+		widest = s.layFile(room, m)
+	}
+	widest = max(widest, s.layText(room, m, open))
+	clock := clockGap + typeset.TextWidth(r.Clock, kit.TextSizeTiny, fyne.TextStyle{})
+	if r.Stand != present.StandingNone {
+		clock += tickWidth + 4
+	}
+	last := &s.Lines[len(s.Lines)-1]
+	end := last.Width + clock
+	if s.Fold != "" {
+		end = typeset.TextWidth(s.Fold, kit.TextSizeSmall, fyne.TextStyle{}) + clock
+	}
+	reactions, lastOnes := s.layChips(room, m)
+	if s.Chips != nil {
+		end = lastOnes + clock
+	}
+	widest = max(widest, reactions)
+	s.inline = end <= room && (s.Chips != nil || s.Fold != "" || !last.Block && !last.Right && !r.File.Alone)
+	if s.inline {
+		widest = max(widest, end)
+	}
+	widest = max(widest, clock)
+	s.Bubble.Height = 2*kit.PadBubbleTop + s.filed + s.text + s.under
+	if s.Fold != "" {
+		s.Bubble.Height += m.body
+	}
+	if !s.inline && !s.overlaid {
+		s.Bubble.Height += m.tiny
+	}
+	if r.First && !r.Mine {
+		s.Bubble.Height += m.small + 2
+		name := s.nameWidth()
+		if r.Tag != "" {
+			name += tagGap + typeset.TextWidth(r.Tag, kit.TextSizeTiny, fyne.TextStyle{})
+		}
+		widest = max(widest, min(name, room))
+	}
+	widest = max(widest, s.layForwarded(room, m))
+	if r.Quote.ID != "" {
+		s.quote = 2*m.small + 8
+		q := max(typeset.TextWidth(r.Quote.Name, kit.TextSizeSmall, fyne.TextStyle{Bold: true}), typeset.TextWidth(r.Quote.Text, kit.TextSizeSmall, fyne.TextStyle{}))
+		widest = max(widest, min(q+quoteInset+8, room))
+		s.Bubble.Height += s.quote + 4
+	}
+	s.Bubble.Width = widest + 2*kit.PadBubbleSide
+	s.alignRight(widest)
+	s.Top.Y = kit.PadRow
+	if r.First {
+		s.Top.Y = kit.PadGroup
+	}
+	s.Top.X = BubbleLeft
+	if r.Mine {
+		s.Top.X = width - kit.PadEdge - s.Bubble.Width
+	}
+	s.Height = s.Top.Y + s.Bubble.Height
+}
+
+const (
+	tagGap       float32 = 6  // name to the tag after it
+	nameMarkGap  float32 = 4  // name to the mark after it
+	sizeNameMark float32 = 12 // of that mark
+)
+
+// hasHead reports whether a name, a line about forwarding or a quote stands at the top of the bubble.
+func (s *Shape) hasHead() bool {
+	return s.row.First && !s.row.Mine || s.row.Forwarded != "" || s.row.Quote.ID != ""
+}
+
+// QuoteTop is where the quote begins, below the upper edge of the row.
+func (s *Shape) QuoteTop(m Metrics) float32 {
+	y := s.Top.Y + kit.PadBubbleTop + s.forwarded
+	if s.row.First && !s.row.Mine {
+		y += m.small + 2
+	}
+	return y
+}
+
+// textTop is where the lines of a message begin, below the upper edge of the row.
+func (s *Shape) textTop(m Metrics) float32 {
+	y := s.QuoteTop(m)
+	if s.quote > 0 {
+		y += s.quote + 4
+	}
+	return y + s.filed
+}
+
+// onName says that the author's name is at a place in the row, or the mark after it.
+func (s *Shape) onName(at fyne.Position, m Metrics) bool {
+	top := s.Top.Y + kit.PadBubbleTop
+	if s.row.Kind != present.RowMessage || !s.row.First || s.row.Mine || at.Y < top || at.Y >= top+m.small {
+		return false
+	}
+	x := at.X - s.Top.X - kit.PadBubbleSide
+	return x >= 0 && x < min(s.nameWidth(), s.Bubble.Width-2*kit.PadBubbleSide)
+}
+
+// nameWidth is how wide the author's name is, with the mark after it.
+func (s *Shape) nameWidth() float32 {
+	name := typeset.TextWidth(s.row.Name, kit.TextSizeSmall, fyne.TextStyle{Bold: true})
+	if s.row.Verified {
+		name += nameMarkGap + sizeNameMark
+	}
+	return name
+}

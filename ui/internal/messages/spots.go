@@ -1,0 +1,107 @@
+package messages
+
+import (
+	"fyne.io/fyne/v2"
+
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// Spot is what is to be clicked at a place of the list.
+type Spot int
+
+// The spots.
+const (
+	SpotNone Spot = iota
+	SpotLink
+	SpotQuote
+	SpotFold
+	SpotFile
+	SpotDay
+	SpotFace
+	SpotName
+	SpotReaction
+	SpotNamedLink
+	SpotSpoiler // that is covered
+	SpotOffer   // a cell of the usual reactions
+)
+
+// SpotAt finds it, in row i, whose upper edge is at y; i is -1 where there is
+// no row. A link is an address, the emoji of a reaction, or the ID of the message with a file.
+func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float32) {
+	if l.offer.has(at) {
+		return SpotOffer, l.offer.emoji(l.offer.cellAt(at.X - l.offer.root.Position().X)), l.Find(l.offer.key), 0
+	}
+	if l.plate.has(at) {
+		return SpotFace, "", l.Anchor, l.Offset
+	}
+	for i, y := l.Anchor, l.Offset; i < l.Anchor+len(l.Views); i, y = i+1, y+l.Height(i) {
+		if l.hasFace(i, l.Last) && inside(at, fyne.NewPos(kit.PadEdge, l.faceTop(i, y)), fyne.NewSquareSize(kit.SizeAvatar)) {
+			return SpotFace, "", i, y
+		}
+	}
+	i, y = l.rowAt(at.Y)
+	if i < 0 {
+		return SpotNone, "", i, y
+	}
+	s := l.Shape(i)
+	in := at.SubtractXY(0, y)
+	if s.row.Kind == present.RowDay {
+		if w := pillWidth(s.row.Text); in.Y >= kit.PadGroup && in.X >= (l.Size().Width-w)/2 && in.X <= (l.Size().Width+w)/2 {
+			what = SpotDay
+		}
+		return what, "", i, y
+	}
+	if in.X < s.Top.X || in.X > s.Top.X+s.Bubble.Width {
+		return SpotNone, "", i, y
+	}
+	if s.row.Kind == present.RowNamesake && in.Y >= s.Top.Y && in.Y <= s.Top.Y+s.Bubble.Height {
+		return SpotName, "", i, y
+	}
+	if s.row.Kind != present.RowMessage {
+		return SpotNone, "", i, y
+	}
+	if c := s.chipAt(in, l.Metrics); c != nil {
+		return SpotReaction, c.Emoji, i, y
+	}
+	quote, text := s.QuoteTop(l.Metrics), s.textTop(l.Metrics)
+	switch run := s.runAt(in, l.Metrics); {
+	case s.onFile(in, l.Metrics):
+		what, link = SpotFile, s.messageAt(in, l.Metrics)
+	case s.onName(in, l.Metrics):
+		what = SpotName
+	case s.quote > 0 && in.Y >= quote && in.Y < quote+s.quote:
+		what = SpotQuote
+	case s.Fold != "" && in.Y >= text+s.text && in.Y < text+s.text+l.Metrics.body:
+		what = SpotFold
+	case run == nil:
+	case run.Emphasis&markup.Spoiler != 0 && !l.uncovered[s.row.Key]:
+		what = SpotSpoiler
+	case run.Named:
+		what, link = SpotNamedLink, run.Link
+	case run.Link != "":
+		what, link = SpotLink, run.Link
+	}
+	return what, link, i, y
+}
+
+// inside reports whether a place lies in the rectangle that begins at corner.
+func inside(at, corner fyne.Position, size fyne.Size) bool {
+	in := at.Subtract(corner)
+	return in.X >= 0 && in.X < size.Width && in.Y >= 0 && in.Y < size.Height
+}
+
+// rowAt finds the row at a height of the view, and where its upper edge is; -1
+// when there is none.
+func (l *List) rowAt(at float32) (int, float32) {
+	y := l.Offset
+	for i := l.Anchor; i < l.Last; i++ {
+		h := l.Height(i)
+		if at >= y && at < y+h {
+			return i, y
+		}
+		y += h
+	}
+	return -1, 0
+}
