@@ -248,12 +248,12 @@ func (s *scanner) mark(i, n int) {
 	after, _ := utf8.DecodeRuneInString(s.line[i+n:])
 	atStart, atEnd := i == 0, i+n == len(s.line)
 	sign := s.line[i]
-	wanted := EmphasisOf(sign, n)
+	wanted := emphasisOf(sign, n)
 	length := func(e Emphasis) int {
 		if sign != '*' {
 			return n
 		}
-		return MarkLength(e)
+		return markLength(e)
 	}
 	if n > most || wanted == 0 {
 		return
@@ -303,8 +303,8 @@ func (s *scanner) opened(sign byte, wanted Emphasis) int {
 	return -1
 }
 
-// EmphasisOf returns the emphasis that n signs of a kind stand for.
-func EmphasisOf(mark byte, n int) Emphasis {
+// emphasisOf returns the emphasis that n signs of a kind stand for.
+func emphasisOf(mark byte, n int) Emphasis {
 	switch {
 	case mark == '*':
 		return [...]Emphasis{0, Italic, Bold, Bold | Italic}[min(n, 3)]
@@ -320,8 +320,8 @@ func EmphasisOf(mark byte, n int) Emphasis {
 	return 0
 }
 
-// MarkLength returns how many signs stand on each side of an emphasis.
-func MarkLength(e Emphasis) int {
+// markLength returns how many signs stand on each side of an emphasis.
+func markLength(e Emphasis) int {
 	if e == Italic {
 		return 1
 	}

@@ -56,7 +56,7 @@ func cutNamedLink(s string) (name, address string) {
 		case rest[i] == ')' && depth > 0:
 			depth--
 		case rest[i] == ')':
-			if !IsAddress(rest[:i]) {
+			if !isAddress(rest[:i]) {
 				return "", ""
 			}
 			return s[1:end], rest[:i]
@@ -65,8 +65,8 @@ func cutNamedLink(s string) (name, address string) {
 	return "", ""
 }
 
-// IsAddress reports whether all of s is an address that can be clicked, with its scheme.
-func IsAddress(s string) bool {
+// isAddress reports whether all of s is an address that can be clicked, with its scheme.
+func isAddress(s string) bool {
 	s += "/" // so a sign at its end belongs to it
 	_, address := weblink.At(s, 0)
 	return address == s && !strings.HasSuffix(s, "://")

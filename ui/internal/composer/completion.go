@@ -6,8 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"fyne.io/fyne/v2"
-
 	"tertulia/chat"
 	"tertulia/chat/emoji"
 	"tertulia/chat/emoji/catalog"
@@ -23,7 +21,6 @@ type completion struct {
 	composer *Field
 	List     *suggestions
 	word     string // before the cursor; the list is for this one
-	busy     bool   // the word is being replaced
 }
 
 func newCompletion(in *Field) *completion {
@@ -34,7 +31,7 @@ func newCompletion(in *Field) *completion {
 
 // follow brings the list up to date with the text and the cursor.
 func (c *completion) follow() {
-	if word := c.wordAtCursor(); word != c.word && !c.busy {
+	if word := c.wordAtCursor(); word != c.word {
 		c.word = word
 		c.List.set(c.suggest(word))
 	}
@@ -46,8 +43,8 @@ func (c *completion) wordAtCursor() string {
 	if !strings.ContainsAny(in.Text, "@:") || in.Disabled() || in.SelectedText() != "" {
 		return ""
 	}
-	letters := []rune(in.Text)
-	before := string(letters[:min(in.CursorTextOffset(), len(letters))])
+	caret, _ := in.Selection()
+	before := in.Text[:caret]
 	if strings.Count(before, "`")%2 == 1 {
 		return ""
 	}
@@ -80,23 +77,14 @@ func (c *completion) suggest(word string) (items []suggestion) {
 
 // typed replaces a whole code, such as ":smile:", at its second colon.
 func (c *completion) typed(r rune) {
-	if c.follow(); r == ':' && len(c.List.Items) == 1 {
+	if r == ':' && len(c.List.Items) == 1 {
 		c.pick(c.List.Items[0])
 	}
 }
 
 func (c *completion) pick(s suggestion) {
-	in := c.composer
-	c.busy = true
-	rest := len(in.Text) - len(c.word)
-	for range c.word {
-		if len(in.Text) > rest { // one key may take a letter with its accent
-			in.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyBackspace})
-		}
-	}
-	in.insert(s.text)
-	c.busy = false
-	c.follow()
+	caret, _ := c.composer.Selection()
+	c.composer.Replace(caret-len(c.word), caret, s.text)
 	c.OnPick(s)
 }
 

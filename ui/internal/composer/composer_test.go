@@ -20,7 +20,7 @@ func TestKeysEmphasizeWhatIsSelected(t *testing.T) {
 	}
 	all := func(text string) {
 		c.SetText(text)
-		c.Entry.TypedShortcut(&fyne.ShortcutSelectAll{})
+		c.TypedShortcut(&fyne.ShortcutSelectAll{})
 	}
 	for _, step := range []struct {
 		key        fyne.KeyName
@@ -74,7 +74,7 @@ func TestComposerSendsOnEnterAndBreaksOnShiftEnter(t *testing.T) {
 	win := test.NewTempWindow(t, c)
 	win.Resize(fyne.NewSize(400, 200))
 	var held fyne.KeyModifier
-	c.modifiers = func() fyne.KeyModifier { return held }
+	c.Modifiers = func() fyne.KeyModifier { return held }
 	enter := &fyne.KeyEvent{Name: fyne.KeyReturn}
 	c.TypedKey(enter)
 	test.Type(c, "one")
@@ -84,13 +84,13 @@ func TestComposerSendsOnEnterAndBreaksOnShiftEnter(t *testing.T) {
 	if len(sent) != 0 || c.Text != "one\ntwo" {
 		t.Fatalf("after Shift+Enter: sent %q, text %q", sent, c.Text)
 	}
-	if c.rows != 2 {
-		t.Errorf("composer shows %d lines, want 2", c.rows)
+	if c.Rows != 2 {
+		t.Errorf("composer shows %d lines, want 2", c.Rows)
 	}
 	held = 0
 	c.TypedKey(enter)
-	if !slices.Equal(sent, []string{"one\ntwo"}) || c.Text != "" || c.rows != 1 {
-		t.Errorf("after Enter: sent %q, text %q, %d lines", sent, c.Text, c.rows)
+	if !slices.Equal(sent, []string{"one\ntwo"}) || c.Text != "" || c.Rows != 1 {
+		t.Errorf("after Enter: sent %q, text %q, %d lines", sent, c.Text, c.Rows)
 	}
 	c.SetText(strings.Repeat("é", MaxComposerBytes))
 	if len(c.Text) != MaxComposerBytes || tooLong == 0 {

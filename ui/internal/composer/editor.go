@@ -172,19 +172,19 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	e.Root = kit.Column(6, e.Reply.Root, write, e.Left.Root)
 
 	e.Reply.OnCancel = func() { e.Answer(present.Quote{}) }
-	e.Field.OnSend, e.Field.OnEditLast = e.Send, e.editLast
+	e.Field.OnSend, e.Field.OnEditLast, e.Field.OnLink = e.Send, e.editLast, e.askLink
 	e.Field.OnGrow = func() { e.OnResize() }
-	e.Field.OnLeft = func(bytes int) {
-		if e.Left.set(bytes) {
-			e.OnResize()
-		}
-	}
 	e.Field.OnTooLong = func() {
 		e.Notice.Say(kit.Tr(phrase.TooLong), kit.Tr(phrase.TooLongHint, locale.Args{"Size": kit.Lang().Size(MaxComposerBytes)}))
 	}
-	changed := e.Field.OnChanged
-	e.Field.OnChanged = func(text string) {
-		changed(text)
+	e.Field.OnChanged = func() {
+		left := MaxComposerBytes - len(e.Field.Text)
+		if left > nearComposerEnd {
+			left = -1
+		}
+		if e.Left.set(left) {
+			e.OnResize()
+		}
 		e.OnChange()
 	}
 	e.buildCompletion()

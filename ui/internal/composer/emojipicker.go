@@ -69,7 +69,7 @@ func (p *EmojiPicker) TypedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyEscape {
 		p.close()
 	} else if !p.Grid.takes(e.Name) {
-		p.Entry.TypedKey(e)
+		kit.TypeKey(&p.Entry, e)
 	}
 }
 
@@ -92,7 +92,7 @@ func (e *Editor) ChooseEmoji(corner fyne.Position, use func(emoji string)) {
 // WriteEmoji has an emoji chosen for the composer.
 func (e *Editor) WriteEmoji() {
 	if e.InSight() && !e.Field.Disabled() {
-		e.ChooseEmoji(e.App.Driver().AbsolutePositionForObject(e.Root).AddXY(e.Root.Size().Width, -kit.PadEdge), e.Field.insert)
+		e.ChooseEmoji(e.App.Driver().AbsolutePositionForObject(e.Root).AddXY(e.Root.Size().Width, -kit.PadEdge), e.Field.Insert)
 	}
 }
 

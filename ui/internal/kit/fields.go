@@ -3,6 +3,7 @@ package kit
 import (
 	"image/color"
 	"slices"
+	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -10,6 +11,8 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
+
+	"tertulia/ui/internal/textedit"
 )
 
 // The fields and buttons of sheets. The toolkit gives a key only to the focused widget. These widgets pass unused
@@ -43,7 +46,29 @@ func (e *Entry) TypedKey(k *fyne.KeyEvent) {
 		PassOn(e, k)
 		return
 	}
-	e.Entry.TypedKey(k)
+	TypeKey(&e.Entry, k)
+}
+
+// TypeKey hands a key to one of the toolkit's fields, which steps and erases by code points. It repeats the key
+// until a whole character is passed.
+func TypeKey(e *widget.Entry, k *fyne.KeyEvent) {
+	erases := k.Name == fyne.KeyBackspace || k.Name == fyne.KeyDelete
+	moves := k.Name == fyne.KeyLeft || k.Name == fyne.KeyRight
+	times := 1
+	if selected := e.SelectedText() != ""; erases && !selected || moves && (!selected || CurrentModifiers()&Shift != 0) {
+		letters := []rune(e.Text)
+		at := len(string(letters[:min(e.CursorTextOffset(), len(letters))]))
+		text := textedit.New(len(e.Text))
+		text.Reset(e.Text)
+		from, to := at, text.Next(at)
+		if k.Name == fyne.KeyBackspace || k.Name == fyne.KeyLeft {
+			from, to = text.Previous(at), at
+		}
+		times = max(utf8.RuneCountInString(e.Text[from:max(from, to)]), 1)
+	}
+	for range times {
+		e.TypedKey(k)
+	}
 }
 
 // Remark is a line below a field that explains its text, or says what is wrong with it. An empty remark takes no

@@ -2,6 +2,8 @@ package typeset
 
 import (
 	"sort"
+	"unicode"
+	"unicode/utf8"
 
 	"tertulia/chat/emoji"
 )
@@ -20,12 +22,20 @@ func (r *Run) Part(begin, end int, size float32) (left, width float32) {
 func (r *Run) Edge(n int, size float32) float32 {
 	x := r.Width
 	if n < len(r.Text) {
-		x = TextWidth(r.Text[:n], size, r.Style())
+		x = min(TextWidth(joined(r.Text, n), size, r.Style()), r.Width)
 	}
 	if r.Level.Right() {
 		return r.Width - x
 	}
 	return x
+}
+
+// joined returns the first n bytes of s so that an Arabic letter at their end keeps the shape that it has in s.
+func joined(s string, n int) string {
+	if next, _ := utf8.DecodeRuneInString(s[n:]); n > 0 && unicode.IsLetter(next) && unicode.Is(unicode.Arabic, next) {
+		return s[:n] + "\u200d"
+	}
+	return s[:n]
 }
 
 // Nearest is the border between characters of r that is nearest to x.

@@ -1,0 +1,111 @@
+package composer
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/kit"
+)
+
+// formats are the items of the menu Formatting, with the keys that Telegram has for them.
+var formats = []struct {
+	label  string
+	format markup.Format
+	key    desktop.CustomShortcut
+}{
+	{phrase.FormatBold, markup.FormatBold, desktop.CustomShortcut{KeyName: fyne.KeyB, Modifier: kit.Ctrl}},
+	{phrase.FormatItalic, markup.FormatItalic, desktop.CustomShortcut{KeyName: fyne.KeyI, Modifier: kit.Ctrl}},
+	{phrase.FormatStruck, markup.FormatStruck, desktop.CustomShortcut{KeyName: fyne.KeyX, Modifier: kit.Ctrl | kit.Shift}},
+	{phrase.FormatQuote, markup.FormatQuote, desktop.CustomShortcut{KeyName: fyne.KeyPeriod, Modifier: kit.Ctrl | kit.Shift}},
+	{phrase.FormatCode, markup.FormatCode, desktop.CustomShortcut{KeyName: fyne.KeyM, Modifier: kit.Ctrl | kit.Shift}},
+	{phrase.FormatSpoiler, markup.FormatSpoiler, desktop.CustomShortcut{KeyName: fyne.KeyP, Modifier: kit.Ctrl | kit.Shift}},
+}
+
+// linkKey makes a link of what is selected. While nothing is, the window has a use for it.
+var linkKey = desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: kit.Ctrl}
+
+// formatMenu returns what the field adds to its menu.
+func (c *Field) formatMenu() []*fyne.MenuItem {
+	var items []*fyne.MenuItem
+	for _, f := range formats {
+		items = append(items, &fyne.MenuItem{Label: kit.Tr(f.label), Shortcut: &f.key, Action: func() { c.format(f.format) }})
+	}
+	items = append(items, fyne.NewMenuItemSeparator(), &fyne.MenuItem{Label: kit.Tr(phrase.FormatLink), Shortcut: &linkKey, Action: c.OnLink})
+	return []*fyne.MenuItem{fyne.NewMenuItemSeparator(), {Label: kit.Tr(phrase.Formatting), Disabled: c.Disabled(), ChildMenu: fyne.NewMenu("", items...)}}
+}
+
+// formatBy reports whether a key was one that formats.
+func (c *Field) formatBy(key desktop.CustomShortcut) bool {
+	if key == linkKey && c.SelectedText() != "" {
+		c.OnLink()
+		return true
+	}
+	for _, f := range formats {
+		if f.key == key {
+			c.format(f.format)
+			return true
+		}
+	}
+	return false
+}
+
+// format marks the selection or the word at the caret, or takes its marks away. Between words it puts the caret
+// between two marks, and the same key then leaves them.
+func (c *Field) format(f markup.Format) {
+	from, to := c.Selection()
+	mark, selected := string(f), from != to
+	begin, end, with := f.Toggle(c.Text, from, to)
+	switch ahead := strings.HasPrefix(c.Text[to:], mark); {
+	case c.Disabled():
+	case len(c.Text)-(end-begin)+max(len(with), 2*len(mark)) > MaxComposerBytes:
+		c.OnTooLong()
+	case selected:
+		c.Replace(begin, end, with)
+		c.Select(begin, begin+len(with))
+	case f == markup.FormatQuote:
+		c.Replace(begin, end, with)
+	case ahead && strings.HasSuffix(c.Text[:from], mark):
+		c.Replace(from-len(mark), to+len(mark), "")
+	case ahead:
+		words := len(strings.TrimRight(c.Text[:from], " ")) // a mark behind a space closes nothing
+		c.Replace(words, to+len(mark), mark+c.Text[words:from])
+	case with == "":
+		c.Insert(mark + mark)
+		c.Select(from+len(mark), from+len(mark))
+	default:
+		c.Replace(begin, end, with)
+	}
+}
+
+// askLink asks where the selected words lead, and makes a link of them.
+func (e *Editor) askLink() {
+	var s *kit.Sheet
+	room, text := e.shown.Room, e.Field.Text
+	from, to := e.Field.Selection()
+	words := strings.TrimSpace(text[from:to])
+	from += strings.Index(text[from:to], words)
+	name, address, remark := kit.NewEntry(""), kit.NewEntry("https://"), kit.NewRemark()
+	name.SetText(strings.ReplaceAll(words, "\n", " "))
+	submit := func() {
+		link, ok := markup.NamedLink(name.Text, address.Text)
+		if !ok {
+			remark.Say(kit.Tr(phrase.LinkWrong), true)
+			kit.Focus(address)
+			return
+		}
+		if s.Hide(); e.shown.Room == room && e.Field.Text == text {
+			e.Field.Replace(from, from+len(words), link)
+		}
+	}
+	name.OnSubmitted, address.OnSubmitted = func(string) { kit.Focus(address) }, func(string) { submit() }
+	body := kit.Column(0, kit.Labelled(kit.Tr(phrase.LinkName), name), kit.Asking(kit.Tr(phrase.LinkAddress), address, nil, remark))
+	s = kit.NewSheet(e.Win, kit.Tr(phrase.FormatLink), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), body, submit)
+	if s.First, remark.OnSize = address, s.Fit; words == "" {
+		s.First = name
+	}
+	s.Show()
+}

@@ -1,0 +1,238 @@
+package kit
+
+import (
+	"image/color"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/markup"
+	"tertulia/ui/internal/textedit"
+	"tertulia/ui/internal/typeset"
+)
+
+// Area is a field for a message. It draws the text as the message will be drawn, in both directions of writing,
+// which the toolkit's field cannot. Its caret does not blink.
+type Area struct {
+	Paint
+	Text        string // only to be read; SetText changes it
+	PlaceHolder string
+	Rows        int // lines that it wants to show
+
+	OnChanged func()                  // the text has changed
+	OnMoved   func()                  // the text, the caret or the selection may have changed
+	OnTooLong func()                  // text beyond the limit was dropped
+	OnGrow    func()                  // it wants another height
+	MoreItems func() []*fyne.MenuItem // for its menu
+	Modifiers func() fyne.KeyModifier
+
+	buffer            *textedit.Buffer
+	least, most       int // rows
+	focused, disabled bool
+	behind            bool    // see typeset.Caret
+	column            float32 // that Up and Down keep to; negative after any other move
+	top               int     // the first line in sight
+	pointer           areaPointer
+
+	ruler *typeset.Ruler
+	draft *typeset.Draft
+	setAs typesetting
+}
+
+// typesetting is all that the lines of an Area depend on.
+type typesetting struct {
+	text       string
+	size, room float32
+}
+
+// Init prepares an area within the widget that embeds it. It grows from least to most rows, and then scrolls.
+func (a *Area) Init(self fyne.Widget, least, most, limitBytes int) {
+	nothing := func() {}
+	a.OnChanged, a.OnMoved, a.OnTooLong, a.OnGrow = nothing, nothing, nothing, nothing
+	a.MoreItems = func() []*fyne.MenuItem { return nil }
+	a.Modifiers, a.Place = CurrentModifiers, a.draw
+	a.buffer, a.least, a.most, a.Rows, a.column = textedit.New(limitBytes), least, most, least, -1
+	a.ExtendBaseWidget(self)
+}
+
+// SetText replaces the text, with the caret behind it. It cannot be undone.
+func (a *Area) SetText(text string) { a.edited(a.buffer.Reset(text)) }
+
+// Selection returns the ends of the selection in Text. Both are the caret if nothing is selected.
+func (a *Area) Selection() (from, to int) { return a.buffer.Selection() }
+
+// SelectedText returns what is selected.
+func (a *Area) SelectedText() string {
+	from, to := a.Selection()
+	return a.Text[from:to]
+}
+
+// Select selects the text between two offsets.
+func (a *Area) Select(from, to int) { a.moveTo(from, typeset.Caret{At: to, Behind: true}) }
+
+// Replace writes text in the place of what is between two offsets.
+func (a *Area) Replace(from, to int, text string) { a.write(from, to, text, textedit.Other) }
+
+// Insert writes text at the caret, in the place of what is selected.
+func (a *Area) Insert(text string) {
+	from, to := a.Selection()
+	a.Replace(from, to, text)
+}
+
+func (a *Area) write(from, to int, text string, how textedit.Gesture) {
+	if !a.disabled {
+		a.edited(a.buffer.Replace(from, to, text, how))
+	}
+}
+
+// edited shows the buffer after a change, of which all or only a part has fitted.
+func (a *Area) edited(whole bool) {
+	was := a.Text
+	a.Text, a.behind, a.column = a.buffer.Text(), true, -1
+	a.show()
+	if a.Text != was {
+		a.OnChanged()
+	}
+	a.OnMoved()
+	if !whole {
+		a.OnTooLong()
+	}
+}
+
+func (a *Area) moveTo(anchor int, c typeset.Caret) {
+	a.buffer.Select(anchor, c.At)
+	a.behind, a.column = c.Behind, -1
+	a.show()
+	a.OnMoved()
+}
+
+// show makes room for the lines, and brings the caret into sight.
+func (a *Area) show() {
+	if rows := min(max(len(a.lines().Lines), a.least), a.most); rows != a.Rows {
+		a.Rows = rows
+		a.OnGrow()
+	}
+	line, _ := a.caret()
+	a.scrollTo(max(min(a.top, line), line+1-a.Rows))
+}
+
+func (a *Area) scrollTo(top int) {
+	a.top = max(min(top, len(a.lines().Lines)-a.Rows), 0)
+	a.Refresh()
+}
+
+// lines returns the text in lines for the present width.
+func (a *Area) lines() *typeset.Draft {
+	const unplaced = 1 << 12 // the width before the first layout
+	now := typesetting{a.Text, TextSizeBody, a.Size().Width - 2*theme.InnerPadding()}
+	if now.room <= 0 {
+		now.room = unplaced
+	}
+	if now.size != a.setAs.size {
+		a.ruler = typeset.NewRuler(now.size)
+	}
+	if now != a.setAs {
+		a.draft, a.setAs = a.ruler.Draft(now.text, now.room), now
+	}
+	return a.draft
+}
+
+func (a *Area) caret() (line int, x float32) {
+	return a.lines().Place(typeset.Caret{At: a.buffer.Caret(), Behind: a.behind})
+}
+
+// MinSize implements fyne.CanvasObject.
+func (a *Area) MinSize() fyne.Size {
+	return fyne.NewSize(TextSizeBody, float32(a.Rows)*TextHeight(TextSizeBody)).AddWidthHeight(2*theme.InnerPadding(), 2*theme.InnerPadding())
+}
+
+// Resize implements fyne.CanvasObject.
+func (a *Area) Resize(size fyne.Size) {
+	was := a.Size().Width
+	if a.Paint.Resize(size); size.Width != was {
+		a.show()
+	}
+}
+
+// FocusGained implements fyne.Focusable.
+func (a *Area) FocusGained() { a.set(&a.focused, true) }
+
+// FocusLost implements fyne.Focusable.
+func (a *Area) FocusLost() { a.set(&a.focused, false) }
+
+// Enable implements fyne.Disableable.
+func (a *Area) Enable() { a.set(&a.disabled, false) }
+
+// Disable implements fyne.Disableable.
+func (a *Area) Disable() { a.set(&a.disabled, true) }
+
+// Disabled implements fyne.Disableable.
+func (a *Area) Disabled() bool { return a.disabled }
+
+func (a *Area) set(flag *bool, to bool) {
+	if *flag != to {
+		*flag = to
+		a.Refresh()
+	}
+}
+
+func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
+	const caretWidth, barWidth = 1.5, 3
+	s, d, pad, high := &Sketch{}, a.lines(), theme.InnerPadding(), TextHeight(TextSizeBody)
+	box := canvas.NewRectangle(theme.Color(theme.ColorNameInputBackground))
+	box.CornerRadius, box.StrokeWidth, box.StrokeColor = theme.Size(theme.SizeNameInputRadius), theme.InputBorderSize(), theme.Color(theme.ColorNameInputBorder)
+	active, hint := a.focused && !a.disabled, Ink{Size: TextSizeBody, Color: theme.ColorNamePlaceHolder}
+	if active {
+		box.StrokeColor = theme.Color(theme.ColorNamePrimary)
+	}
+	s.Add(box, box.StrokeWidth/2, box.StrokeWidth/2, size.Width-box.StrokeWidth, size.Height-box.StrokeWidth)
+	if a.disabled {
+		hint.Color = theme.ColorNameDisabled
+	}
+	if a.Text == "" {
+		s.Word(a.PlaceHolder, hint, pad, pad, size.Width-2*pad)
+	}
+	for i := a.top; i < min(a.top+a.Rows, len(d.Lines)); i++ {
+		a.drawLine(s, &d.Lines[i], pad, pad+float32(i-a.top)*high)
+	}
+	if line, x := a.caret(); active && line >= a.top && line < a.top+a.Rows {
+		s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), pad+x-caretWidth/2, pad+float32(line-a.top)*high, caretWidth, high)
+	}
+	if hidden := len(d.Lines) - a.Rows; hidden > 0 {
+		track := size.Height - 2*pad
+		bar, long := canvas.NewRectangle(theme.Color(theme.ColorNameScrollBar)), max(track*float32(a.Rows)/float32(len(d.Lines)), high)
+		bar.CornerRadius = barWidth / 2.0
+		s.Add(bar, size.Width-2*barWidth, pad+(track-long)*float32(a.top)/float32(hidden), barWidth, long)
+	}
+	return s.Objects
+}
+
+func (a *Area) drawLine(s *Sketch, l *typeset.Line, x, y float32) {
+	size, base := fyne.CurrentApp().Driver().RenderedTextSize("M", TextSizeBody, fyne.TextStyle{}, nil)
+	from, to := a.Selection()
+	for i := range l.Runs {
+		r := &l.Runs[i]
+		if r.Manner == markup.MannerCode || r.Emphasis&markup.Spoiler != 0 {
+			s.Add(canvas.NewRectangle(theme.Color(theme.ColorNameHover)), x+r.X, y, r.Width, size.Height)
+		}
+		if left, width := a.draft.Part(r, from, to); width > 0 {
+			s.Add(canvas.NewRectangle(theme.Color(theme.ColorNameSelection)), x+left, y, width, size.Height)
+		}
+		t := SetText(NewText(TextSizeBody), r.Shown(), a.ink(r))
+		t.TextStyle = r.Style()
+		s.Add(t, x+r.X, y+base-r.Base, r.Width, r.Height)
+	}
+}
+
+func (a *Area) ink(r *typeset.Run) color.Color {
+	switch {
+	case a.disabled:
+		return theme.Color(theme.ColorNameDisabled)
+	case a.draft.IsMark(r):
+		return theme.Color(theme.ColorNamePlaceHolder)
+	case r.Manner == markup.MannerLink:
+		return theme.Color(theme.ColorNameHyperlink)
+	}
+	return theme.Color(theme.ColorNameForeground)
+}

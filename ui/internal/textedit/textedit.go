@@ -1,0 +1,185 @@
+// Package textedit is a text that is being written: its caret, its selection and the steps to undo.
+// It edits whole characters, as people see them. It knows no toolkit, font or line width.
+package textedit
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"tertulia/internal/markup"
+)
+
+// maxUndoSteps is how far Undo goes back.
+const maxUndoSteps = 200
+
+// state is what Undo restores. The selection lies between anchor and caret, which are offsets in bytes.
+type state struct {
+	text          string
+	anchor, caret int
+}
+
+// Gesture says how a change was made. Undo takes back a series of typed or erased characters at once.
+type Gesture int
+
+// The gestures.
+const (
+	Other Gesture = iota
+	Typed
+	Erased
+)
+
+// Buffer is a text with a caret and a selection, which always end between characters.
+type Buffer struct {
+	state
+	limitBytes int
+	borders    []int // between characters, with both ends of the text
+	undo, redo []state
+	last       Gesture // Other after the caret was moved
+}
+
+// New returns an empty text that can grow to limitBytes.
+func New(limitBytes int) *Buffer { return &Buffer{limitBytes: limitBytes, borders: []int{0}} }
+
+// Text returns all that is written.
+func (b *Buffer) Text() string { return b.text }
+
+// Caret returns where the next character goes.
+func (b *Buffer) Caret() int { return b.caret }
+
+// Anchor returns the end of the selection that stays when the caret moves.
+func (b *Buffer) Anchor() int { return b.anchor }
+
+// Selection returns the ends of the selection in order. Both are the caret if nothing is selected.
+func (b *Buffer) Selection() (from, to int) { return min(b.anchor, b.caret), max(b.anchor, b.caret) }
+
+// Select sets anchor and caret. A place within a character becomes the end of that character.
+func (b *Buffer) Select(anchor, caret int) {
+	b.anchor, b.caret, b.last = b.Next(anchor-1), b.Next(caret-1), Other
+}
+
+// Reset replaces the text, and forgets the steps to undo. It reports whether all of text fitted.
+func (b *Buffer) Reset(text string) (whole bool) {
+	b.restore(state{})
+	whole = b.Replace(0, 0, text, Other)
+	b.undo, b.redo = nil, nil
+	return whole
+}
+
+// Replace puts as much of text as fits between two borders, and the caret behind it. It reports whether all fitted.
+func (b *Buffer) Replace(from, to int, text string, how Gesture) (whole bool) {
+	text = strings.ToValidUTF8(strings.ReplaceAll(text, "\r\n", "\n"), "\ufffd")
+	fits := markup.Cut(text, b.limitBytes-len(b.text)+to-from)
+	if !slices.Contains(append(markup.Characters(text[:min(len(text), len(fits)+utf8.UTFMax)]), len(text)), len(fits)) {
+		fits = "" // not even the first character
+	}
+	if from == to && fits == "" {
+		return text == ""
+	}
+	before, _ := utf8.DecodeLastRuneInString(b.text[:from])
+	if how == Other || how != b.last || how == Typed && unicode.IsSpace(before) {
+		b.undo = append(b.undo[max(len(b.undo)+1-maxUndoSteps, 0):], b.state)
+	}
+	b.restore(state{text: b.text[:from] + fits + b.text[to:]})
+	b.Select(from+len(fits), from+len(fits))
+	b.redo, b.last = nil, how
+	return fits == text
+}
+
+func (b *Buffer) restore(s state) {
+	b.state, b.last = s, Other
+	b.borders = append(markup.Characters(s.text), len(s.text))
+}
+
+// CanUndo reports whether Undo would change something.
+func (b *Buffer) CanUndo() bool { return len(b.undo) > 0 }
+
+// CanRedo reports whether Redo would change something.
+func (b *Buffer) CanRedo() bool { return len(b.redo) > 0 }
+
+// Undo takes back the last change.
+func (b *Buffer) Undo() { b.travel(&b.undo, &b.redo) }
+
+// Redo takes back the last Undo.
+func (b *Buffer) Redo() { b.travel(&b.redo, &b.undo) }
+
+func (b *Buffer) travel(from, to *[]state) {
+	if n := len(*from) - 1; n >= 0 {
+		*to = append(*to, b.state)
+		b.restore((*from)[n])
+		*from = (*from)[:n]
+	}
+}
+
+// Next returns the first border behind at, or the end of the text.
+func (b *Buffer) Next(at int) int {
+	i, _ := slices.BinarySearch(b.borders, at+1)
+	return b.borders[min(i, len(b.borders)-1)]
+}
+
+// Previous returns the last border before at, or 0.
+func (b *Buffer) Previous(at int) int {
+	i, _ := slices.BinarySearch(b.borders, at)
+	return b.borders[max(i-1, 0)]
+}
+
+// class tells the characters that make one word.
+type class int
+
+const (
+	space class = iota
+	letter
+	sign
+)
+
+// classAt returns the class of the character that begins at a border.
+func (b *Buffer) classAt(at int) class {
+	switch r, _ := utf8.DecodeRuneInString(b.text[at:]); {
+	case unicode.IsSpace(r):
+		return space
+	case unicode.IsLetter(r) || unicode.IsNumber(r) || r == '\'' || r == '’':
+		return letter
+	}
+	return sign
+}
+
+// end returns where the characters of a class that begin at a border end.
+func (b *Buffer) end(at int, c class) int {
+	for at < len(b.text) && b.classAt(at) == c {
+		at = b.Next(at)
+	}
+	return at
+}
+
+// start returns where the characters of a class that end at a border begin.
+func (b *Buffer) start(at int, c class) int {
+	for at > 0 && b.classAt(b.Previous(at)) == c {
+		at = b.Previous(at)
+	}
+	return at
+}
+
+// NextWord returns the end of the first word behind a border.
+func (b *Buffer) NextWord(at int) int {
+	at = b.end(at, space)
+	return b.end(at, b.classAt(at))
+}
+
+// PreviousWord returns the start of the last word before a border.
+func (b *Buffer) PreviousWord(at int) int {
+	at = b.start(at, space)
+	return b.start(at, b.classAt(b.Previous(at)))
+}
+
+// Word returns the word of the character that begins at a border, or the last word.
+func (b *Buffer) Word(at int) (from, to int) {
+	at = min(at, b.Previous(len(b.text)))
+	return b.start(at, b.classAt(at)), b.end(at, b.classAt(at))
+}
+
+// Paragraph returns the stretch between the line breaks around a border.
+func (b *Buffer) Paragraph(at int) (from, to int) {
+	rest, _, _ := strings.Cut(b.text[at:], "\n")
+	return strings.LastIndexByte(b.text[:at], '\n') + 1, at + len(rest)
+}
