@@ -1,0 +1,44 @@
+package phrase
+
+// The list of conversations.
+const (
+	PinRoom       = "Pin to top"
+	UnpinRoom     = "Unpin from top"
+	ArchiveRoom   = "Archive conversation"
+	UnarchiveRoom = "Unarchive conversation"
+	MarkRead      = "Mark as read"
+	MarkUnread    = "Mark as unread"
+	ArchivedRooms = "Archived"
+	ArchivedBack  = "Back to all conversations"
+)
+
+// Search.
+const (
+	OneHit     = "1 result"
+	ManyHits   = "{{.Count}} results"
+	OlderHit   = "Older result"
+	NewerHit   = "Newer result"
+	ListHits   = "Show the results as a list"
+	HitFilters = "Filters"
+	HitsIn     = "Found in {{.Room}}"
+)
+
+// People whom one knows.
+const (
+	KnownFrom         = "In {{.Rooms}}"
+	KnownDirectly     = "You write to each other"
+	SearchPeople      = "Search people"
+	InviteKnown       = "Invite people you know"
+	InviteKnownHow    = "Each gets an invite as a direct message and joins with a click. Somebody who is offline gets it when you are both online. It works for 7 days."
+	InviteKnownSend   = "Send invites"
+	InviteKnownNone   = "Everybody you know is in this conversation already."
+	InviteKnownFull   = "Up to {{.Count}} people can be invited at once."
+	InviteKnownSent   = "Invited: {{.Names}}."
+	InviteKnownLater  = "Keep Tertulia open, so that they can join."
+	InviteKnownMissed = "Not invited: {{.Names}}."
+)
+
+// The list of pinned messages.
+const (
+	AllPins = "All pinned messages"
+)
