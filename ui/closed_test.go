@@ -76,7 +76,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 		t.Error("one can write, or is asked for an invite, or the header does not say what it is")
 	}
 	for _, item := range s.win.menu.items(*s.room("a"), false) {
-		if !slices.Contains([]string{phrase.About, phrase.Search, phrase.SharedPage, "", phrase.Export, phrase.DeleteArchive}, item.Label) {
+		if !slices.Contains([]string{phrase.About, phrase.Search, phrase.SharedPage, "", phrase.Export, phrase.DeleteArchive, phrase.ArchiveRoom, phrase.PinRoom, phrase.MarkUnread}, item.Label) {
 			t.Errorf("its menu offers %q", item.Label)
 		}
 	}

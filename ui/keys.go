@@ -1,14 +1,13 @@
 package ui
 
 import (
-	"slices"
-
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"tertulia/chat"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/rooms"
 )
 
 // shortcut is a key that works wherever the cursor is, unless a menu or a sheet is
@@ -35,18 +34,22 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyTab, fyne.KeyModifierControl | kit.Shift, func() { w.stepRoom(-1, anyRoom) }},
 		{fyne.KeyDown, kit.Alt, func() { w.stepRoom(1, anyRoom) }},
 		{fyne.KeyUp, kit.Alt, func() { w.stepRoom(-1, anyRoom) }},
-		{fyne.KeyDown, kit.Alt | kit.Shift, func() { w.stepRoom(1, unreadRoom) }},
-		{fyne.KeyUp, kit.Alt | kit.Shift, func() { w.stepRoom(-1, unreadRoom) }},
+		{fyne.KeyDown, kit.Alt | kit.Shift, func() { w.stepRoom(1, present.IsUnread) }},
+		{fyne.KeyUp, kit.Alt | kit.Shift, func() { w.stepRoom(-1, present.IsUnread) }},
 		{fyne.KeyLeft, kit.Alt, w.panes.showRooms},
 		{fyne.KeyUp, kit.Ctrl, func() { w.room.StepMessage(-1) }},
 		{fyne.KeyDown, kit.Ctrl, func() { w.room.StepMessage(1) }},
 		{fyne.KeyUp, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(-1) }},
 		{fyne.KeyDown, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(1) }},
 		{fyne.KeyP, kit.Ctrl, func() { w.room.Pins.Next() }},
+		{fyne.KeyT, kit.Ctrl | kit.Shift, w.forChosen(w.dialogs.places.Pin)},
+		{fyne.KeyA, kit.Ctrl | kit.Shift, w.forChosen(w.dialogs.places.Archive)},
+		{fyne.KeyS, kit.Ctrl | kit.Shift, w.forChosen(w.dialogs.places.Mute)},
+		{fyne.KeyR, kit.Ctrl, w.forChosen(w.dialogs.places.Read)},
 	}
 	for i, key := range []fyne.KeyName{fyne.Key1, fyne.Key2, fyne.Key3, fyne.Key4, fyne.Key5, fyne.Key6, fyne.Key7, fyne.Key8, fyne.Key9} {
 		all = append(all, shortcut{key, kit.Ctrl, func() {
-			if rooms := w.shown.View.Rooms; i < len(rooms) {
+			if rooms := w.rooms.Rooms; i < len(rooms) {
 				w.openRoom(rooms[i].ID)
 			}
 		}})
@@ -91,6 +94,10 @@ func (w *Window) typedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyEscape:
 		w.escape()
+	case fyne.KeyF3:
+		if w.atRoom() {
+			w.pages.stepFinder()
+		}
 	case fyne.KeyPageUp, fyne.KeyPageDown, fyne.KeyHome, fyne.KeyEnd, desktop.KeyMenu, fyne.KeyF10:
 		if w.atRoom() {
 			w.room.Paging(e)
@@ -126,7 +133,11 @@ func (w *Window) atRoom() bool {
 // escape closes or cancels the topmost thing that is open, and puts the cursor back into the composer.
 func (w *Window) escape() {
 	switch {
-	case !w.main.Visible() || w.covered() || w.panes.narrow && w.panes.rooms:
+	case !w.main.Visible() || w.covered():
+		return
+	case w.panes.narrow && w.panes.rooms:
+		w.pages.closeFinder()
+		w.rooms.ShowArchived(false)
 		return
 	case w.pages.network.Visible():
 		w.pages.closeNetwork()
@@ -147,6 +158,7 @@ func (w *Window) escape() {
 		w.notice.Dismiss()
 	case w.panes.narrow:
 		w.panes.showRooms()
+	case w.rooms.ShowArchived(false):
 	case !w.room.List.Stuck:
 		w.room.ToNewest()
 	}
@@ -155,21 +167,23 @@ func (w *Window) escape() {
 
 func anyRoom(*chat.Room) bool { return true }
 
-func unreadRoom(r *chat.Room) bool { return r.Unread > 0 }
-
 // stepRoom opens the next room down the list, or up it where by is -1, that is
 // wanted; after the last comes the first.
 func (w *Window) stepRoom(by int, wanted func(*chat.Room) bool) {
-	rooms := w.shown.View.Rooms
-	n := len(rooms)
-	at := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == w.shown.Room })
-	if at < 0 {
-		return
+	if next := present.NextRoom(w.rooms.Rooms, w.shown.Room, by, wanted); next != "" {
+		w.openRoom(next)
 	}
-	for i := 1; i < n; i++ {
-		if r := &rooms[(at+i*by+i*n)%n]; wanted(r) {
-			w.openRoom(r.ID)
-			return
+}
+
+// forChosen makes an action one of the room that the keys have marked in the list, else of the open room.
+func (w *Window) forChosen(action func(*chat.Room) rooms.Action) func() {
+	return func() {
+		room, ok := w.rooms.Marked()
+		if !ok {
+			room, ok = w.shown.OpenedRoom()
+		}
+		if ok {
+			action(&room).Do()
 		}
 	}
 }

@@ -32,12 +32,11 @@ func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 	if want := []string{"Robert", "Robert", "", "Carol", "Robert"}; !slices.Equal(names, want) {
 		t.Errorf("the names are %q, want %q", names, want)
 	}
-	s.win.room.Search.OnFound = func(hits []chat.Message) {
-		if hits[0].Sender != "Robert" {
-			t.Errorf("the search finds %q", hits[0].Sender)
-		}
-	}
-	s.win.room.Search.Found(s.win.room.Search.Query, []chat.Message{old}, nil)
+	s.win.room.Search.InRoom.Entry.SetText("words")
+	s.Until("the new name in the search", func() bool {
+		hits := s.win.room.Search.InRoom.Items
+		return len(hits) == 2 && hits[1].Title == "Robert"
+	})
 }
 
 func TestInAClassTheMessagesOfAdminsHaveAMark(t *testing.T) {
@@ -64,26 +63,22 @@ func TestPeopleOfOneNameCanBeToldApartEverywhere(t *testing.T) {
 	const tagged = "Clara (4b41 61c9)"
 	one := fakenode.Message(0, "Clara")
 	other := fakenode.Message(1, "Clara")
-	other.Tag = "4b41 61c9"
+	other.Tag, other.SenderID = "4b41 61c9", "4b4161c9"
+	one.Text, other.Text = "xyz", "xyz"
 
 	n := fakenode.New()
 	fakenode.Furnish(n)
+	n.Messages["a"] = []chat.Message{one, other}
 	s := newStage(t, n)
+	s.Until("the messages", func() bool { return len(s.win.shown.Messages) == 2 })
 	titles := func(p *kit.Picker) (titles []string) {
 		for _, i := range p.Items {
-			titles = append(titles, i.Title)
+			titles = append(titles, strings.TrimSuffix(i.Title, ", "))
 		}
 		return titles
 	}
-	hits := []chat.Message{one, other}
-	s.win.room.Search.SearchRoom("a")
-	s.win.room.Search.OnFound(hits)
-	if got := titles(s.win.room.Search.InRoom); !slices.Equal(got, []string{"Clara", tagged}) {
-		t.Errorf("the search in the room finds %q", got)
-	}
-	s.win.rooms.Search.OnType("xyz")
-	s.win.room.Search.OnFound(hits)
-	if got := titles(s.win.rooms.Search); len(got) != 2 || !strings.HasPrefix(got[0], tagged+", ") {
-		t.Errorf("the search in all rooms finds %q", got)
+	for _, p := range []*kit.Picker{s.win.room.Search.InRoom.Picker, s.win.rooms.Search} {
+		p.Entry.SetText("xyz")
+		s.Until("both", func() bool { return slices.Equal(titles(p), []string{tagged, "Clara"}) })
 	}
 }

@@ -51,9 +51,10 @@ func (p *panes) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 	kit.Put(p.room, side, 0, size.Width-side, size.Height)
 }
 
-// MinSize implements fyne.Layout.
+// MinSize implements fyne.Layout. It does not depend on the bars that are open: the toolkit would enlarge the window
+// for them, and never shrink it again.
 func (p *panes) MinSize([]fyne.CanvasObject) fyne.Size {
-	return p.side.MinSize().Max(p.room.MinSize()).Max(fyne.NewSize(kit.MinWidth, kit.MinHeight))
+	return fyne.NewSize(kit.MinWidth, kit.MinHeight)
 }
 
 // showRooms is the way back in a narrow window.
@@ -74,6 +75,7 @@ func (p *panes) turn(rooms bool) {
 
 // paned follows what has come into the window or gone out of it.
 func (w *Window) paned() {
+	w.room.Search.InRoom.SetNarrow(w.panes.narrow)
 	w.listRooms()
 	w.look()
 }
@@ -91,4 +93,5 @@ func (w *Window) look() {
 	}
 	w.looking, seen = seen, seen && !w.room.Seeking
 	w.session.SetSeen(seen)
+	w.room.SetFront(w.front && !w.hidden)
 }

@@ -34,9 +34,20 @@ func (p *pages) openFinder() {
 	p.closeShared()
 	p.closeNetwork()
 	p.panes.showRoomPane()
-	p.room.Search.InRoom.Root.Show()
-	kit.Relayout(p.room.Root)
-	p.Win.Canvas().Focus(p.room.Search.InRoom.Entry)
+	if p.room.Search.Everywhere.Entry.Text != "" { // its results would hide these
+		p.room.Search.Everywhere.Clear()
+	}
+	p.room.Pins.MakeWay(true)
+	p.room.Search.InRoom.Open()
+}
+
+// stepFinder goes to the next hit. Without a search it begins one.
+func (p *pages) stepFinder() {
+	if bar := p.room.Search.InRoom; bar.Root.Visible() {
+		bar.StepByKey()
+		return
+	}
+	p.openFinder()
 }
 
 func (p *pages) closeFinder() {
@@ -44,6 +55,7 @@ func (p *pages) closeFinder() {
 		return
 	}
 	p.room.Search.EndRoomSearch()
+	p.room.Pins.MakeWay(false)
 	kit.Relayout(p.room.Root)
 	p.OnDone()
 }

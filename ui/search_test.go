@@ -11,7 +11,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
-	"tertulia/ui/internal/finder"
+	"tertulia/internal/present"
 )
 
 func TestTheFieldAboveTheConversationsSearchesAllOfThem(t *testing.T) {
@@ -55,13 +55,15 @@ func TestASearchWhileHistoryComesSaysSoAndGoesOnWithTheCursor(t *testing.T) {
 	test.Type(p.Entry, "some words")
 	s.Until("that more may come", says(phrase.HitsLoading))
 	s.win.pages.openFinder()
+	p = s.win.room.Search.InRoom.Picker
 	test.Type(s.win.room.Search.InRoom.Entry, "words")
+	s.Until("that more may come here, too", says(phrase.HitsLoading))
 	n.Mu.Lock()
-	n.Messages["a"] = fakenode.Messages(finder.MaxHits)
+	n.Messages["a"] = fakenode.Messages(present.PageHits)
 	n.ChangeRoom("a", func(r *chat.Room) { r.State = chat.Joined })
 	n.Mu.Unlock()
 	n.Signal()
-	s.Until("that there are older ones", says(phrase.HitsNewest))
+	s.Until("all that came", func() bool { return len(p.Items) == present.PageHits && !p.None.Visible() })
 	if s.win.room.Editor.Field.Disabled() || s.win.win.Canvas().Focused() != s.win.room.Search.InRoom.Entry {
 		t.Error("the next word of the search would be a message")
 	}

@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"time"
 
+	"fyne.io/fyne/v2"
+
 	"tertulia/chat"
+	"tertulia/internal/present"
 	"tertulia/ui/internal/archive"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
@@ -23,6 +26,7 @@ import (
 type dialogs struct {
 	*sheets.Host
 	rooms    *rooms.Dialogs
+	places   *rooms.Places
 	members  *members.Dialogs
 	invites  *invites.Dialogs
 	archive  *archive.Dialogs
@@ -46,6 +50,8 @@ func newDialogs(w *Window) *dialogs {
 		Host: h, Node: node, Members: d.members, OnImport: d.archive.AskImport,
 		Leave: l.Leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
 	}
+	d.invites.OnPeople = d.rooms.AskPeople
+	d.places = &rooms.Places{Settings: &present.Settings{Calls: l.Calls, Node: node}, MarkRead: l.MarkRoomRead, Fail: w.notice.Fail}
 	if serving, ok := node.(chat.Phones); ok {
 		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.elsewhere(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnWaiting: d.rooms.AskAbout, OnPerson: d.members.ShowAuthor}
 		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
@@ -70,11 +76,17 @@ func (w *Window) buildChat() {
 	d, node := w.dialogs, w.session.source.Node
 	e := composer.New(d.Host, node, &w.shown, w.session.Send, w.memory.work)
 	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.keep, w.listRooms, w.home
-	s := finder.New(d.Host, &w.shown, w.session.Search, w.rooms.Search)
-	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture}
+	s := finder.New(d.Host, &w.shown, node, w.rooms.Search)
+	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture, Open: w.config.OpenFile, Reveal: w.config.ShowInFolder}
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, node)
 	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.keep, w.look, w.home
-	c.OnInvite = func(link string) { d.invites.AskJoin(link) }
+	c.OnInvite = func(link string) {
+		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) { // from somebody whom one has accepted
+			d.invites.JoinRoom(link, w.notice.Fail)
+			return
+		}
+		d.invites.AskJoin(link)
+	}
 	w.room = c
 	w.uploads = &files.Uploads{
 		Host: d.Host, Node: node, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
@@ -97,12 +109,38 @@ func (w *Window) buildChat() {
 	c.List.OnPerson = func(id, name string) { w.forOpen(func(room chat.Room) { d.members.ShowAuthor(room, id, name) })() }
 	c.List.OnEscape, c.List.OnTyped, c.List.OnShortcut = w.escape, w.typedRune, w.typedShortcut
 	e.Field.OnEscape, e.Field.OnShortcut = w.escape, w.shortcut
+	e.Field.OnPage = func(k *fyne.KeyEvent) {
+		if k.Name == fyne.KeyF3 {
+			w.typedKey(k)
+			return
+		}
+		c.Paging(k)
+	}
+	c.Pins.All.OnTapped = func() { c.Pins.ShowAll(w.win, w.session.Now()) }
+	w.rooms.OnAgain = d.places.Unmark
+	w.buildSearch()
+}
 
+// buildSearch says what the two fields that search do in the window.
+func (w *Window) buildSearch() {
+	c, s := w.room, w.room.Search
+	w.rooms.SetResults(s.InRoom.Results)
+	s.InRoom.OnResults, s.InRoom.ShowResults.OnTapped = w.rooms.Turn, w.panes.showRooms
+	s.OnWords = c.List.SetFound
+	s.OnHit = func(id string) {
+		w.panes.showRoomPane()
+		w.win.Canvas().Focus(s.InRoom.Entry)
+		c.GoTo(id)
+	}
 	s.InRoom.OnShortcut, s.Everywhere.OnShortcut = w.shortcut, w.shortcut
 	s.Everywhere.OnDown = func() { w.win.Canvas().Focus(w.rooms.List) }
 	s.OnRoom = func(room string) {
 		w.pages.closeSearch()
 		w.openRoom(room)
+	}
+	s.OnPerson = func(id string) {
+		w.pages.closeSearch()
+		w.dialogs.members.OpenDirect(id, w.notice.Fail)
 	}
 	s.OnMessage = func(room, id string) {
 		w.panes.showRoomPane()

@@ -340,6 +340,7 @@ func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 			d.Text, m.Forwarded = first.Text, first.Sender
 		}
 		m.ID, m.ClientID, m.Text, m.Mine, m.ReplyTo = fmt.Sprintf("sent/%d", len(all)), d.ClientID, d.Text, true, d.ReplyTo
+		m.Album = d.Album
 		n.Messages[d.Room] = append(all, m)
 	})
 	return chat.Sent{}, err

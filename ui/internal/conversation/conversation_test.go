@@ -16,7 +16,7 @@ func TestWhatIsWrittenBecomesTheCaptionAndStaysUntilAFileIsSent(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	editor := composer.New(s.Host, s.Node, &s.Shown, s.Session.Send, &composer.UnsentWork{})
 	editor.OnChange = func() {}
-	search := finder.New(s.Host, &s.Shown, s.Session.Search, kit.NewPicker("", 1))
+	search := finder.New(s.Host, &s.Shown, s.Node, kit.NewPicker("", 1))
 	c := New(s.Session, &s.Shown, editor, search, &files.Downloads{}, &messages.Dialogs{Host: s.Host}, s.Node)
 
 	editor.StartReply(s.Shown.Message("m/0"))

@@ -14,8 +14,9 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// PickItem is one thing to choose: a room, or a message that was found.
+// PickItem is one thing to choose: a room, a person, or a message that was found.
 type PickItem struct {
+	Key   string // tells the items of Ticks apart
 	Title string
 	When  string
 	By    string // the author of the text, and a colon; may be ""
@@ -24,6 +25,7 @@ type PickItem struct {
 	Who   string // what the mark's colour derives from
 
 	Icon             fyne.ThemeIconName // in place of the mark, "" = none
+	Face             bool               // a face stands in place of the mark
 	Tickable, Ticked bool               // a tickable item has an icon or a face, and a circle for the tick
 }
 
@@ -33,9 +35,12 @@ type Picker struct {
 	OnType     func(text string) // without space around it
 	OnPick     func(i int)
 	OnClose    func()
-	OnShortcut func(fyne.Shortcut) bool // gets every shortcut first, and reports whether it took it; may be nil
-	OnSize     func()                   // called when it wants another height; may be nil
-	OnDown     func()                   // called for Down while there is nothing to choose; may be nil
+	OnShortcut func(fyne.Shortcut) bool  // gets every shortcut first, and reports whether it took it; may be nil
+	OnSize     func()                    // called when it wants another height; may be nil
+	OnDown     func()                    // called for Down while there is nothing to choose; may be nil
+	OnKey      func(*fyne.KeyEvent) bool // gets every key first, and reports whether it took it; may be nil
+	OnMore     func()                    // called when one of the last items comes into sight; may be nil
+	Later      func(func())              // runs a function after the current event; needed with OnMore
 
 	Root   *fyne.Container // of the parts below, which the user of the picker arranges
 	Entry  *PickerEntry
@@ -48,6 +53,7 @@ type Picker struct {
 	chosen int
 	Most   int  // items in sight at once
 	stale  bool // the matches are not known yet
+	more   bool // a call of OnMore is due
 	eager  bool // Enter was pressed meanwhile: the first that comes is picked
 }
 
@@ -67,10 +73,13 @@ func NewPicker(hint string, most int) *Picker {
 	p.List = NewChoices(
 		func() int { return len(p.Items) },
 		func() fyne.CanvasObject { return NewPickCell() },
-		func(i widget.ListItemID, o fyne.CanvasObject) { o.(*PickCell).set(p.Items[i], i == p.chosen) },
+		func(i widget.ListItemID, o fyne.CanvasObject) {
+			o.(*PickCell).set(p.Items[i], i == p.chosen)
+			p.reached(i)
+		},
 	)
 	p.List.OnChoose = func(i int) {
-		p.choose(i)
+		p.Choose(i)
 		p.pick()
 	}
 	p.None = Paragraph(Tr(phrase.Nothing), theme.SizeNameCaptionText, ColorMuted, false)
@@ -81,15 +90,39 @@ func NewPicker(hint string, most int) *Picker {
 	return p
 }
 
-// Set shows what there is to choose; asked says that nothing means nothing found.
+// reached asks for more items if item i is one of the last. The list is being laid out, so that waits.
+func (p *Picker) reached(i int) {
+	const ahead = 10 // items
+	if p.OnMore == nil || p.more || i < len(p.Items)-ahead {
+		return
+	}
+	p.more = true
+	p.Later(func() {
+		p.more = false
+		p.OnMore()
+	})
+}
+
+// Set shows other things to choose; asked says that nothing means nothing found.
 func (p *Picker) Set(items []PickItem, asked bool) {
-	p.Items, p.chosen = items, 0
+	p.Rewind()
+	p.Update(items, asked)
+}
+
+// Rewind marks the first item, and scrolls to it.
+func (p *Picker) Rewind() {
+	p.chosen = 0
+	p.List.ScrollToTop()
+}
+
+// Update is Set for a list that has grown or changed: the mark and the view stay.
+func (p *Picker) Update(items []PickItem, asked bool) {
+	p.Items, p.chosen = items, max(min(p.chosen, len(items)-1), 0)
 	p.Box.Layout.(*Tall).Height = float32(min(len(items), p.Most)) * (PickHeight + theme.Padding())
 	p.Box.Hidden = len(items) == 0
 	SetParagraph(p.None, cmp.Or(p.Limit, Tr(phrase.Nothing)))
 	p.None.Hidden = len(items) > 0 && p.Limit == "" || !asked
 	p.List.Refresh()
-	p.List.ScrollToTop()
 	p.Root.Refresh()
 	if p.OnSize != nil {
 		p.OnSize()
@@ -106,7 +139,11 @@ func (p *Picker) Clear() {
 	p.Set(nil, false)
 }
 
-func (p *Picker) choose(i int) {
+// Chosen returns the index of the marked item.
+func (p *Picker) Chosen() int { return p.chosen }
+
+// Choose marks an item, and scrolls to it.
+func (p *Picker) Choose(i int) {
 	if i < 0 || i >= len(p.Items) || i == p.chosen {
 		return
 	}
@@ -147,25 +184,28 @@ type PickerEntry struct {
 // TypedKey implements fyne.Focusable.
 func (e *PickerEntry) TypedKey(k *fyne.KeyEvent) {
 	p := e.Picker
+	if p.OnKey != nil && p.OnKey(k) {
+		return
+	}
 	switch k.Name {
 	case fyne.KeyUp:
-		p.choose(p.chosen - 1)
+		p.Choose(p.chosen - 1)
 	case fyne.KeyDown:
 		if len(p.Items) == 0 && p.OnDown != nil {
 			p.OnDown()
 			return
 		}
-		p.choose(p.chosen + 1)
+		p.Choose(p.chosen + 1)
 	case fyne.KeyPageUp:
-		p.choose(max(p.chosen-p.Most, 0))
+		p.Choose(max(p.chosen-p.Most, 0))
 	case fyne.KeyPageDown:
-		p.choose(min(p.chosen+p.Most, len(p.Items)-1))
+		p.Choose(min(p.chosen+p.Most, len(p.Items)-1))
 	case fyne.KeyReturn, fyne.KeyEnter:
 		p.pick()
 	case fyne.KeyEscape:
 		p.OnClose()
 	default:
-		e.Entry.TypedKey(k)
+		TypeKey(&e.Entry, k)
 	}
 }
 
@@ -220,7 +260,7 @@ func (c *PickCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	case c.Item.Icon != "":
 		left = SizeAvatar + 16
 		s.Add(canvas.NewImageFromResource(theme.Icon(c.Item.Icon)), 10, y+4, SizeAvatar-8, SizeAvatar-8)
-	case c.Item.Tickable:
+	case c.Item.Tickable, c.Item.Face:
 		left = SizeAvatar + 16
 		s.Objects = append(s.Objects, Face(c.Item.Who, c.Item.Title, 6, y, SizeAvatar)...)
 	default:

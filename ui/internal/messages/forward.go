@@ -14,31 +14,32 @@ import (
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/typeset"
 )
 
-// AskForward asks to which conversations messages go, and sends them after the comment. If it is one, it is opened.
+// AskForward asks to which conversations and people messages go, and sends them after the comment. If it is one, it is opened.
 func (d *Dialogs) AskForward(from, username string, messages []chat.Message, done func()) {
 	messages = slices.DeleteFunc(slices.Clone(messages), func(m chat.Message) bool { return !present.HasContent(m) })
 	if len(messages) == 0 || !d.haveFiles(from, messages) {
 		return
 	}
 	var s *kit.Sheet
-	to, comment := newRecipients(d.Rooms), kit.NewCaptionEntry("")
+	to, comment := newRecipients(), kit.NewCaptionEntry("")
 	comment.PlaceHolder = kit.Tr(phrase.Comment)
 	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) { field(&fyne.ShortcutPaste{Clipboard: from}) }
-	send := func(rooms []chat.Room, err error) {
-		kit.SetEnabled(s.Action, len(to.ticked) > 0)
+	send := func(ids []string, err error) {
+		kit.SetEnabled(s.Action, len(to.Ticked) > 0)
 		if s.Fail(err); err != nil || !s.Popup.Visible() {
 			return
 		}
 		var drafts []chat.Draft
-		for _, room := range rooms {
+		for _, room := range ids {
 			if text := strings.TrimSpace(comment.Text); text != "" {
-				drafts = append(drafts, chat.Draft{Room: room.ID, Username: username, Text: text})
+				drafts = append(drafts, chat.Draft{Room: room, Username: username, Text: text})
 			}
 			for i := range messages {
-				drafts = append(drafts, chat.Draft{Room: room.ID, Username: username, Forward: chat.Source{Room: from, ID: messages[i].ID}})
+				drafts = append(drafts, chat.Draft{Room: room, Username: username, Forward: chat.Source{Room: from, ID: messages[i].ID}})
 			}
 		}
 		if len(drafts) > present.MaxDrafts {
@@ -52,8 +53,8 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 				break
 			}
 		}
-		if done(); len(rooms) == 1 {
-			d.OnEnter(rooms[0].ID)
+		if done(); len(ids) == 1 {
+			d.OnEnter(ids[0])
 		}
 	}
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.ForwardTo), kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), to.Root, func() {
@@ -68,11 +69,17 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	to.OnClose, to.OnSize, s.First = s.Hide, s.Fit, to.Entry
 	to.OnTick = func() {
 		kit.SetParagraph(names, to.names())
-		kit.SetEnabled(s.Action, len(to.ticked) > 0)
+		kit.SetEnabled(s.Action, len(to.Ticked) > 0)
 		s.Fit()
 		s.Canvas.Focus(to.Entry)
 	}
+	all := d.Rooms()
+	to.offer(all, nil)
 	s.Show()
+	rooms.WithContacts(d.Calls, d.Node, all, func(contacts []present.Contact, err error) {
+		s.Fail(err)
+		to.offer(all, contacts)
+	})
 }
 
 // haveFiles reports whether the files of messages are here. Otherwise it has one fetched, and says so.

@@ -1,88 +1,76 @@
 package messages
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 )
 
-// recipients lets a person tick some of the conversations in which they may write.
-type recipients struct {
-	*kit.Picker
-	OnTick func()
+// toPerson begins the key of a recipient that has no room yet. The person's id follows; the notes have none.
+const toPerson = "person/"
 
-	listed, ticked []chat.Room
-}
+// recipients lets a person tick conversations in which they may write, and people whom they know.
+type recipients struct{ *kit.Ticks }
 
-func newRecipients(all func() []chat.Room) *recipients {
-	const inSight = 5 // conversations
-	p := &recipients{Picker: kit.NewPicker(kit.Tr(phrase.Search), inSight)}
-	p.Root = kit.Column(4, p.Entry, p.Box, p.None, kit.Small(kit.Tr(phrase.ForwardHow)))
-	p.OnType = func(text string) {
-		p.listed = slices.DeleteFunc(withNotes(all()), func(r chat.Room) bool { return !present.MayWrite(&r) || !kit.Matches(r.Name, text) })
-		items := make([]kit.PickItem, len(p.listed))
-		for i, r := range p.listed {
-			items[i] = rooms.RoomItem(&r)
-			items[i].Who, items[i].Tickable, items[i].Ticked = present.RoomFace(&r), true, present.HasRoom(p.ticked, r.ID)
-		}
-		p.Set(items, true)
-	}
-	p.OnPick = p.toggle
-	p.OnType("")
+func newRecipients() recipients {
+	const inSight = 5 // recipients
+	p := recipients{kit.NewTicks(kit.Tr(phrase.Search), inSight)}
+	p.Root.Add(kit.Small(kit.Tr(phrase.ForwardHow)))
 	return p
 }
 
-// withNotes returns a copy of rooms that has the notes. Until those are made, they have no id.
-func withNotes(rooms []chat.Room) []chat.Room {
-	if rooms = slices.Clone(rooms); slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.Kind == chat.Notes }) {
-		return rooms
+// offer lists the rooms as the list has them, then the notes and the people without a room.
+func (p recipients) offer(all []chat.Room, contacts []present.Contact) {
+	var items []kit.PickItem
+	for _, r := range slices.Concat(present.Arrange(all)) {
+		if present.MayWrite(&r) {
+			items = append(items, rooms.RoomItem(&r, contacts))
+		}
 	}
-	return append(rooms, chat.Room{Name: kit.Tr(phrase.Notes), Kind: chat.Notes, State: chat.Joined})
+	if !slices.ContainsFunc(all, func(r chat.Room) bool { return r.Kind == chat.Notes }) {
+		items = append(items, rooms.RoomItem(&chat.Room{ID: toPerson, Name: kit.Tr(phrase.Notes), Kind: chat.Notes, State: chat.Joined}, nil))
+	}
+	for i := range contacts {
+		if item := rooms.ContactItem(&contacts[i]); contacts[i].Direct == "" {
+			item.Key = toPerson + item.Key
+			items = append(items, item)
+		}
+	}
+	p.Offer(items)
 }
 
-// prepare makes the notes if they are ticked and do not exist yet.
-func (p *recipients) prepare(l *present.Calls, node Node, done func([]chat.Room, error)) {
-	rooms := slices.Clone(p.ticked)
-	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == "" })
-	if i < 0 {
-		done(rooms, nil)
+// prepare makes the ticked rooms that do not exist yet, and hands done the ids of all.
+func (p recipients) prepare(l *present.Calls, node Node, done func(rooms []string, err error)) {
+	ids := make([]string, len(p.Ticked))
+	for i := range p.Ticked {
+		ids[i] = p.Ticked[i].Key
+	}
+	if !slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, toPerson) }) {
+		done(ids, nil)
 		return
 	}
-	present.Fetch(l, func(ctx context.Context) (chat.Room, error) { return node.OpenDirect(ctx, "", "", "") }, func(notes chat.Room, err error) {
-		rooms[i] = notes
-		done(rooms, err)
-	})
+	l.Do(func(ctx context.Context) error {
+		for i := range ids {
+			if person, is := strings.CutPrefix(ids[i], toPerson); is {
+				room, err := node.OpenDirect(ctx, "", "", person)
+				if err != nil {
+					return err
+				}
+				ids[i] = room.ID
+			}
+		}
+		return nil
+	}, func(err error) { done(ids, err) })
 }
 
-func (p *recipients) toggle(i int) {
-	if p.Items[i].Ticked = !p.Items[i].Ticked; p.Items[i].Ticked {
-		p.ticked = append(p.ticked, p.listed[i])
-	} else {
-		p.ticked = slices.DeleteFunc(p.ticked, func(r chat.Room) bool { return r.ID == p.listed[i].ID })
-	}
-	p.List.RefreshItem(i)
-	if p.Entry.Text != "" {
-		p.Entry.SetText("")
-	}
-	p.OnTick()
-}
-
-// names says which are ticked, since a search may hide them.
-func (p *recipients) names() string {
-	if len(p.ticked) == 0 {
-		return kit.Tr(phrase.ChooseRooms)
-	}
-	names := make([]string, len(p.ticked))
-	for i := range p.ticked {
-		names[i] = markup.VisibleLine(p.ticked[i].Name)
-	}
-	return kit.Tr(phrase.Recipients, locale.Args{"Names": strings.Join(names, ", ")})
+// names says which are ticked.
+func (p recipients) names() string {
+	return cmp.Or(rooms.TickedText(p.Ticks), kit.Tr(phrase.ChooseRooms))
 }

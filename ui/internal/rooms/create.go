@@ -31,6 +31,8 @@ type Dialogs struct {
 
 // Node is what the sheets of a room need of a node.
 type Node interface {
+	present.MembersNode
+	present.InviteNode
 	CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error)
 	RenameRoom(ctx context.Context, room, name string) error
 	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
@@ -46,7 +48,7 @@ type Node interface {
 // allOrders are the orders of a room, the usual one first.
 var allOrders = []chat.Order{chat.Lamport, chat.Leader}
 
-// AskNewRoom asks for a name. The rarely needed choices are folded away.
+// AskNewRoom asks for a name, and offers the people whom one knows. The rarely needed choices are folded away.
 func (d *Dialogs) AskNewRoom() {
 	var s *kit.Sheet
 	order, about := chat.Lamport, kit.Small(present.OrderAbout(kit.Lang(), chat.Lamport))
@@ -61,19 +63,39 @@ func (d *Dialogs) AskNewRoom() {
 		s.Hide()
 		d.OnImport()
 	})
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, more.Root, container.NewHBox(bring)), name.Submit)
+	const inSight = 3 // people
+	g := newGuests(inSight)
+	known := kit.Labelled(kit.Tr(phrase.InviteKnown), g.Root)
+	known.Hide()
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, known, more.Root, container.NewHBox(bring)), name.Submit)
 	name.Remark.OnSize, more.OnSize = s.Fit, s.Fit
 	name.OnSubmit = func(name string) {
-		if s.Begin() {
-			d.CreateRoom(name, order, s.Done)
+		people, ok := g.people(s)
+		if !ok || !s.Begin() {
+			return
 		}
+		var room chat.Room
+		d.Enter(func(ctx context.Context) (_ chat.Room, err error) {
+			room, err = d.Node.CreateRoom(ctx, name, order)
+			return room, err
+		}, func(err error) {
+			if s.Done(err); err == nil && len(people) > 0 {
+				d.invite(room.ID, people)
+			}
+		})
 	}
+	g.connect(s, func() {})
 	name.OnInvite = func(text string) {
 		s.Hide()
 		d.OnJoin(text)
 	}
 	s.First = name.Entry
 	s.Show()
+	WithContacts(d.Calls, d.Node, d.Rooms(), func(contacts []present.Contact, err error) {
+		s.Fail(err)
+		kit.SetVisible(known, g.offer(contacts, ""))
+		s.Fit()
+	})
 }
 
 // CreateRoom makes a room and opens it.

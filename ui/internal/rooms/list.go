@@ -32,14 +32,23 @@ type List struct {
 	OnMenu  func(room chat.Room, at fyne.Position)
 	// OnSettings is called for the settings of the program.
 	OnSettings func()
+	// OnAgain is called, before OnOpen, when the room that is open already is chosen.
+	OnAgain func(chat.Room)
 
 	Root    *fyne.Container
 	Search  *kit.Picker
 	List    *kit.Choices
 	Network *network.Line
 	empty   *fyne.Container
-	Rooms   []chat.Room
-	open    string
+	body    *fyne.Container   // the rooms, or in their place the results of a search
+	results fyne.CanvasObject // of a search in the open room; may be nil
+
+	Rooms   []chat.Room // as they are shown, below the row "Archived" if there is one
+	all     []chat.Room
+	archive archiveRow
+	first   int               // index in List of the first room
+	opened  string            // the room that the session has open
+	open    string            // the room that is marked as open
 	drafts  map[string]string // by room, but the open one
 }
 
@@ -47,14 +56,24 @@ type List struct {
 func NewList() *List {
 	l := &List{Network: network.NewLine(), Search: kit.NewPicker(kit.Tr(phrase.SwitchHint), 4)}
 	l.List = kit.NewChoices(
-		func() int { return len(l.Rooms) },
+		func() int { return l.first + len(l.Rooms) },
 		func() fyne.CanvasObject { return NewRoomCell(l) },
 		func(i widget.ListItemID, o fyne.CanvasObject) {
-			r := l.Rooms[i]
+			if i < l.first {
+				o.(*RoomCell).setArchive(l.archive)
+				return
+			}
+			r := l.Rooms[i-l.first]
 			o.(*RoomCell).set(r, r.ID == l.open, l.drafts[r.ID])
 		},
 	)
-	l.List.OnChoose = func(i int) { l.OnOpen(l.Rooms[i].ID) }
+	l.List.OnChoose = func(i int) {
+		if i < l.first {
+			l.ShowArchived(!l.archive.inside)
+			return
+		}
+		l.choose(l.Rooms[i-l.first])
+	}
 	l.List.Begin = func() int { return max(l.index(l.open), 0) }
 	create := kit.NewIconButton(kit.Tr(phrase.NewRoom), theme.ContentAddIcon(), func() { l.OnNew() })
 	notes := kit.NewIconButton(kit.Tr(phrase.Notes), theme.DocumentIcon(), func() { l.OnNotes() })
@@ -69,10 +88,10 @@ func NewList() *List {
 	p := l.Search
 	p.Root = container.NewBorder(p.None, nil, nil, nil, p.Box)
 	field := container.NewBorder(nil, nil, nil, p.Shut, p.Entry)
-	p.OnSize = func() { // the results take the place of the rooms
+	l.body = container.NewStack(rooms, container.NewStack(), p.Root)
+	p.OnSize = func() {
 		searching := p.Entry.Text != ""
-		kit.SetVisible(p.Root, searching)
-		kit.SetVisible(rooms, !searching)
+		l.Turn()
 		if p.Shut.Visible() != searching {
 			kit.SetVisible(p.Shut, searching)
 			kit.Relayout(field)
@@ -82,8 +101,30 @@ func NewList() *List {
 	top = kit.Column(0, top, kit.Padded(0, 8, kit.PadEdge-4, kit.PadEdge-4, field))
 	l.Root = container.NewStack(kit.NewGround(kit.ColorSidebar, 0),
 		container.NewBorder(nil, nil, nil, widget.NewSeparator(),
-			container.NewBorder(top, bottom, nil, nil, kit.Padded(0, 0, 6, 6, container.NewStack(rooms, p.Root)))))
+			container.NewBorder(top, bottom, nil, nil, kit.Padded(0, 0, 6, 6, l.body))))
 	return l
+}
+
+// SetResults gives the list the results of the search in the open room.
+func (l *List) SetResults(results fyne.CanvasObject) {
+	l.results = results
+	l.body.Objects[1].(*fyne.Container).Add(results)
+}
+
+// Turn shows the results of the field above the rooms, else those of the open room if they are visible, else the rooms.
+func (l *List) Turn() {
+	front := 0
+	switch {
+	case l.Search.Entry.Text != "":
+		front = 2
+	case l.results != nil && l.results.Visible():
+		front = 1
+	}
+	for i, o := range l.body.Objects {
+		kit.SetVisible(o, i == front)
+	}
+	kit.Relayout(l.body)
+	kit.Relayout(l.body.Objects[1].(*fyne.Container))
 }
 
 // Set shows the rooms of a snapshot, with the open one marked and the drafts of the others.
@@ -92,39 +133,82 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 		l.Root.Refresh()
 	}
 	v := &s.View
-	if l.open == open && maps.Equal(l.drafts, drafts) && slices.EqualFunc(l.Rooms, v.Rooms, present.SameRoom) {
+	l.opened = s.Room
+	if l.open == open && maps.Equal(l.drafts, drafts) && slices.EqualFunc(l.all, v.Rooms, present.SameRoom) {
 		return
 	}
-	marked := "" // where the arrow keys go on from
-	switch {
-	case l.open != open:
-		marked = open
-	case l.List.Focused && l.List.Marked < len(l.Rooms):
-		marked = l.Rooms[l.List.Marked].ID
+	marked, _ := l.Marked() // where the arrow keys go on from
+	if l.open != open {
+		marked.ID = open
 	}
-	l.Rooms, l.open, l.drafts = v.Rooms, open, drafts
-	kit.SetVisible(l.empty, len(l.Rooms) == 0)
+	l.all, l.open, l.drafts = v.Rooms, open, drafts
+	l.arrange(marked.ID)
+}
+
+// arrange shows the rooms in their order, with the mark of the keys on one.
+func (l *List) arrange(marked string) {
+	listed, archived := present.Arrange(l.all)
+	l.archive.names, l.archive.unread = present.ArchiveLine(archived)
+	l.archive.inside = l.archive.inside && len(archived) > 0
+	if l.Rooms, l.first = listed, min(len(archived), 1); l.archive.inside {
+		l.Rooms = archived
+	}
+	kit.SetVisible(l.empty, len(l.all) == 0)
 	l.List.Refresh()
 	if i := l.index(marked); i >= 0 {
 		l.List.Highlight(i)
 	}
 }
 
-// index is the place of a room in the list, -1 where it is not there.
-func (l *List) index(room string) int {
-	return slices.IndexFunc(l.Rooms, func(r chat.Room) bool { return r.ID == room })
+// ShowArchived turns the list to the archived rooms, or back. It reports whether it has turned.
+func (l *List) ShowArchived(on bool) bool {
+	was := l.archive.inside
+	if was == on {
+		return false
+	}
+	l.archive.inside = on
+	l.arrange("")
+	l.List.Highlight(0)
+	return l.archive.inside != was
 }
 
-// RoomCell is one room of the list. It takes both clicks: the toolkit gives a click
+// Marked returns the room that the keys have marked, while the list has the cursor.
+func (l *List) Marked() (room chat.Room, ok bool) {
+	if i := l.List.Marked - l.first; l.List.Focused && i >= 0 && i < len(l.Rooms) {
+		return l.Rooms[i], true
+	}
+	return room, false
+}
+
+func (l *List) choose(room chat.Room) {
+	if room.ID == l.opened {
+		l.OnAgain(room)
+	}
+	l.OnOpen(room.ID)
+}
+
+// index is the place of a room in List, -1 where it is not there.
+func (l *List) index(room string) int {
+	if i := slices.IndexFunc(l.Rooms, func(r chat.Room) bool { return r.ID == room }); i >= 0 {
+		return l.first + i
+	}
+	return -1
+}
+
+// Distances in a cell of the list: of its texts from the edges, and between things in a line.
+const cellLeft, cellRight, cellGap = 6 + kit.SizeAvatarRoom + 12, 8, 8
+
+// RoomCell is one room of the list, or the row "Archived". It takes both clicks: the toolkit gives a click
 // to the topmost object that takes any, so that the list would not hear of one.
 type RoomCell struct {
 	kit.Paint
-	list  *List
-	Room  chat.Room
-	open  bool
-	draft string // the room's draft, while another room is open
-	when  string // of the last message: it changes with the day
-	faces int    // portraits.redraws when it was drawn
+	list    *List
+	Room    chat.Room
+	archive *archiveRow // in place of the room; may be nil
+	open    bool
+	draft   string // the room's draft, while another room is open
+	when    string // of the last message: it changes with the day
+	faces   int    // portraits.redraws when it was drawn
 }
 
 // NewRoomCell returns a cell of list.
@@ -141,22 +225,43 @@ func (c *RoomCell) set(r chat.Room, open bool, draft string) {
 	if r.Last != nil {
 		when = kit.Lang().Moment(zone.Local(r.Last.Time), time.Now())
 	}
-	if c.open == open && c.draft == draft && c.when == when && c.faces == pictures.Portraits.Redraws && c.Room.Equal(&r) {
+	if c.archive == nil && c.open == open && c.draft == draft && c.when == when && c.faces == pictures.Portraits.Redraws && c.Room.Equal(&r) {
 		return
 	}
 	c.Room, c.open, c.draft, c.when, c.faces = r, open, draft, when, pictures.Portraits.Redraws
+	c.archive = nil
 	c.Refresh()
 }
 
+func (c *RoomCell) setArchive(a archiveRow) {
+	if c.archive == nil || *c.archive != a {
+		c.archive = &a
+		c.Refresh()
+	}
+}
+
 // Tapped implements fyne.Tappable.
-func (c *RoomCell) Tapped(*fyne.PointEvent) { c.list.OnOpen(c.Room.ID) }
+func (c *RoomCell) Tapped(*fyne.PointEvent) {
+	if c.archive != nil {
+		c.list.ShowArchived(!c.archive.inside)
+		return
+	}
+	c.list.choose(c.Room)
+}
 
 // TappedSecondary implements fyne.SecondaryTappable.
-func (c *RoomCell) TappedSecondary(e *fyne.PointEvent) { c.list.OnMenu(c.Room, e.AbsolutePosition) }
+func (c *RoomCell) TappedSecondary(e *fyne.PointEvent) {
+	if c.archive == nil {
+		c.list.OnMenu(c.Room, e.AbsolutePosition)
+	}
+}
 
 // Draw returns the objects of the cell at a size.
 func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
-	const left, right, gap = 6 + kit.SizeAvatarRoom + 12, 8, 8
+	const left, right, gap = cellLeft, cellRight, cellGap
+	if c.archive != nil {
+		return c.archive.draw(size)
+	}
 	r, s, ground := &c.Room, &kit.Sketch{}, kit.ColorSidebar
 	if c.open {
 		ground = theme.ColorNameSelection
@@ -182,8 +287,16 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	}
 
 	room = size.Width - left - right
-	if r.Unread > 0 {
-		room -= s.Badge(kit.Lang().Unread(r.Unread), muted, size.Width-right, lower) + gap
+	if r.Settings.Pinned {
+		s.Add(mutedIcon(pinIcon), left+room-kit.SizeMark, lower+3, kit.SizeMark, kit.SizeMark)
+		room -= kit.SizeMark + gap/2
+	}
+	if present.IsUnread(r) {
+		count := "" // a dot
+		if r.Unread > 0 {
+			count = kit.Lang().Unread(r.Unread)
+		}
+		room -= s.Badge(count, muted, left+room, lower) + gap
 	}
 	if r.Mentioned { // in colour also where the room is muted
 		room -= s.Badge("@", false, left+room+gap/2, lower) + gap/2
@@ -200,10 +313,13 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// RoomItem returns a room as an item of a picker.
-func RoomItem(r *chat.Room) kit.PickItem {
+// RoomItem returns a room as an item of a picker. A direct one is named as its person is among contacts.
+func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
 	who, text, _ := present.RoomPreview(kit.Lang(), r)
-	item := kit.PickItem{Title: markup.VisibleLine(r.Name), By: who, Text: text, Who: r.ID}
+	item := kit.PickItem{Key: r.ID, Title: markup.VisibleLine(r.Name), By: who, Text: text, Who: present.RoomFace(r), Face: true}
+	if i := slices.IndexFunc(contacts, func(c present.Contact) bool { return c.Direct == r.ID && c.Tag != "" }); i >= 0 {
+		item.Title, item.By, item.Text = contacts[i].Title(), "", contacts[i].Known(kit.Lang())
+	}
 	if r.Unread > 0 {
 		item.When = kit.Lang().NewMessages(r.Unread)
 	}

@@ -1,0 +1,82 @@
+package finder
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/rooms"
+)
+
+// everywhere is the work of the field above the rooms. It lists rooms, then people, then messages.
+type everywhere struct {
+	*Search
+	hits *present.Hits
+
+	text     string
+	contacts []present.Contact // read when a search begins
+	reading  bool              // they are being read
+	picks    []func()          // one for each item
+}
+
+func newEverywhere(s *Search) *everywhere {
+	e := &everywhere{Search: s}
+	e.hits = s.newHits(e.fill)
+	p := s.Everywhere
+	p.OnType, p.OnMore, p.OnPick = e.typed, e.hits.More, func(i int) { e.picks[i]() }
+	return e
+}
+
+func (e *everywhere) typed(text string) {
+	if e.text == "" && text != "" && !e.reading {
+		e.reading = true
+		rooms.WithContacts(e.Calls, e.node, e.shown.View.Rooms, func(contacts []present.Contact, err error) {
+			e.Notice.Fail(err)
+			e.contacts, e.reading = contacts, false
+			e.fill()
+		})
+	}
+	e.text = text
+	e.mark(e.InRoom.hits.Query.Text)
+	e.Everywhere.Rewind()
+	e.hits.Find(e.parse(chat.SearchQuery{}, text))
+}
+
+func (e *everywhere) fill() {
+	var items []kit.PickItem
+	e.picks = nil
+	add := func(item kit.PickItem, pick func()) { items, e.picks = append(items, item), append(e.picks, pick) }
+	for _, r := range slices.Concat(present.Arrange(e.shown.View.Rooms)) {
+		if e.text != "" && kit.Matches(r.Name, e.text) {
+			add(rooms.RoomItem(&r, e.contacts), func() { e.OnRoom(r.ID) })
+		}
+	}
+	for _, c := range e.contacts {
+		if e.text != "" && !e.reading && c.Direct == "" && kit.Matches(c.Called(), e.text) {
+			add(rooms.ContactItem(&c), func() { e.OnPerson(c.ID) })
+		}
+	}
+	if !e.reading { // else the people would come in above a message that is about to be picked
+		for _, m := range e.shown.Names.Of(e.hits.Listed()) {
+			add(hitItem(&m, e.hits.Query.Text, e.titleOf(&m), e.Calls.Now()), func() {
+				e.mark(e.hits.Query.Text)
+				e.OnMessage(m.RoomID, m.ID)
+			})
+		}
+	}
+	e.Everywhere.Limit = e.whyMore(e.hits)
+	e.Everywhere.Update(items, e.text != "" && !e.hits.Waiting && !e.reading)
+}
+
+// titleOf says who wrote a message, and where.
+func (e *everywhere) titleOf(m *chat.Message) string {
+	where := markup.VisibleLine(m.Room)
+	if room, ok := present.FindRoom(e.shown.View.Rooms, m.RoomID); ok && room.State == chat.Archived {
+		where = present.WithTag(where, kit.Tr(phrase.Archive)) // which often has the name of the room that it came from
+	}
+	return strings.TrimPrefix(markup.VisibleLine(m.Author())+", "+where, ", ")
+}

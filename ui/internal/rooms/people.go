@@ -1,0 +1,126 @@
+package rooms
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// ContactItem returns a person as an item of a picker.
+func ContactItem(c *present.Contact) kit.PickItem {
+	return kit.PickItem{Key: c.ID, Title: c.Title(), Text: c.Known(kit.Lang()), Who: c.ID, Face: true}
+}
+
+// WithContacts reads the people of some rooms, and hands them to use.
+func WithContacts(calls *present.Calls, node present.MembersNode, rooms []chat.Room, use func([]present.Contact, error)) {
+	present.Fetch(calls, func(ctx context.Context) ([]present.Contact, error) { return present.ReadContacts(ctx, node, rooms) }, use)
+}
+
+// TickedText says which items are ticked, since a search may hide them. It is "" if none is.
+func TickedText(t *kit.Ticks) string {
+	if len(t.Ticked) == 0 {
+		return ""
+	}
+	names := make([]string, len(t.Ticked))
+	for i := range t.Ticked {
+		names[i] = t.Ticked[i].Title
+	}
+	return kit.Tr(phrase.Recipients, locale.Args{"Names": strings.Join(names, ", ")})
+}
+
+// guests is the part of a sheet in which people are ticked for an invite.
+type guests struct{ *kit.Ticks }
+
+func newGuests(inSight int) guests { return guests{kit.NewTicks(kit.Tr(phrase.SearchPeople), inSight)} }
+
+// connect puts g into the sheet s. ticked is called after each tick.
+func (g guests) connect(s *kit.Sheet, ticked func()) {
+	names := kit.Small("")
+	about := kit.Column(-8, names, kit.Small(kit.Tr(phrase.InviteKnownHow)))
+	about.Hide()
+	s.Pin(about)
+	g.OnShortcut, g.OnClose, g.OnSize = s.CtrlEnter, s.Hide, s.Fit
+	g.OnTick = func() {
+		kit.SetParagraph(names, TickedText(g.Ticks))
+		kit.SetVisible(about, len(g.Ticked) > 0)
+		ticked()
+		s.Fit()
+		s.Canvas.Focus(g.Entry)
+	}
+}
+
+// offer lists the contacts that are not in a room, and reports whether there are any.
+func (g guests) offer(contacts []present.Contact, room string) bool {
+	var items []kit.PickItem
+	for i := range contacts {
+		if !slices.Contains(contacts[i].In, room) {
+			items = append(items, ContactItem(&contacts[i]))
+		}
+	}
+	g.Offer(items)
+	return len(items) > 0
+}
+
+// people returns those who are ticked. If they are too many, it says so in s and reports false.
+func (g guests) people(s *kit.Sheet) (people []chat.Person, ok bool) {
+	if len(g.Ticked) > present.MaxInvited {
+		s.Notice.Say(kit.Tr(phrase.InviteKnownFull, locale.Args{"Count": present.MaxInvited}), "")
+		return nil, false
+	}
+	for _, item := range g.Ticked {
+		people = append(people, chat.Person{ID: item.Key, Name: item.Title})
+	}
+	return people, true
+}
+
+// AskPeople asks which of the people whom one knows are invited to a room.
+func (d *Dialogs) AskPeople(room chat.Room) {
+	const inSight = 5 // people
+	WithContacts(d.Calls, d.Node, d.Rooms(), func(contacts []present.Contact, err error) {
+		g := newGuests(inSight)
+		switch {
+		case err != nil:
+			d.Notice.Fail(err)
+			return
+		case !g.offer(contacts, room.ID):
+			none := kit.Paragraph(kit.Tr(phrase.InviteKnownNone), theme.SizeNameText, kit.ColorMuted, false)
+			kit.NewSheet(d.Win, kit.Tr(phrase.InviteKnown), kit.Tr(phrase.Close), "", none, nil).Show()
+			return
+		}
+		var s *kit.Sheet
+		s = kit.NewSheet(d.Win, kit.Tr(phrase.InviteKnown), kit.Tr(phrase.Cancel), kit.Tr(phrase.InviteKnownSend), g.Root, func() {
+			if people, ok := g.people(s); ok {
+				s.Hide()
+				d.invite(room.ID, people)
+			}
+		})
+		g.connect(s, func() { kit.SetEnabled(s.Action, len(g.Ticked) > 0) })
+		s.Action.Disable()
+		s.First = g.Entry
+		s.Show()
+	})
+}
+
+// invite sends people invites to a room, and says who got one, or who got none and why.
+func (d *Dialogs) invite(room string, people []chat.Person) {
+	missed := people
+	d.Calls.Do(func(ctx context.Context) (err error) {
+		missed, err = present.InviteAll(ctx, d.Node, room, people)
+		return err
+	}, func(err error) {
+		names := func(of []chat.Person) locale.Args { return locale.Args{"Names": kit.Lang().Names(chat.NamesOf(of))} }
+		if err != nil {
+			d.Notice.Say(kit.Tr(phrase.InviteKnownMissed, names(missed)), kit.Explain(err))
+			return
+		}
+		d.Notice.Say(kit.Tr(phrase.InviteKnownSent, names(people)), kit.Tr(phrase.InviteKnownLater))
+	})
+}

@@ -1,0 +1,66 @@
+package rooms
+
+import (
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+)
+
+// Places changes how rooms stand in the list.
+type Places struct {
+	Settings *present.Settings
+	MarkRead func(room string) // counts all messages of a room as read, and takes its mark away
+	Fail     func(error)
+}
+
+// Action is something that can be done with a room.
+type Action struct {
+	Label string // a phrase
+	Do    func()
+}
+
+func (p *Places) change(r *chat.Room, label string, change func(*chat.RoomSettings)) Action {
+	id := r.ID
+	return Action{label, func() { p.Settings.Change(id, change, p.Fail) }}
+}
+
+// Pin pins a room, or ends that.
+func (p *Places) Pin(r *chat.Room) Action {
+	if r.Settings.Pinned {
+		return p.change(r, phrase.UnpinRoom, func(s *chat.RoomSettings) { s.Pinned = false })
+	}
+	return p.change(r, phrase.PinRoom, func(s *chat.RoomSettings) { s.Pinned = true })
+}
+
+// Archive archives a room, which also unpins it, or brings it back.
+func (p *Places) Archive(r *chat.Room) Action {
+	label, to := phrase.ArchiveRoom, !r.Settings.Archived
+	if !to {
+		label = phrase.UnarchiveRoom
+	}
+	return p.change(r, label, func(s *chat.RoomSettings) { s.Archived, s.Pinned = to, false })
+}
+
+// Mute mutes a room, or ends that.
+func (p *Places) Mute(r *chat.Room) Action {
+	if r.Settings.Notify == chat.NotifyNone {
+		return p.change(r, phrase.Unmute, func(s *chat.RoomSettings) { s.Notify = chat.NotifyAll })
+	}
+	return p.change(r, phrase.Mute, func(s *chat.RoomSettings) { s.Notify = chat.NotifyNone })
+}
+
+// Read marks a room as read if it is unread, and else as unread.
+func (p *Places) Read(r *chat.Room) Action {
+	if !present.IsUnread(r) && !r.Mentioned {
+		return p.change(r, phrase.MarkUnread, func(s *chat.RoomSettings) { s.MarkedUnread = true })
+	}
+	id := r.ID
+	return Action{phrase.MarkRead, func() { p.MarkRead(id) }}
+}
+
+// Unmark takes away the mark that a room is unread.
+func (p *Places) Unmark(r chat.Room) {
+	if r.Settings.MarkedUnread {
+		p.Settings.Change(r.ID, func(s *chat.RoomSettings) { s.MarkedUnread = false }, p.Fail)
+	}
+}
