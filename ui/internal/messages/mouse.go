@@ -20,7 +20,7 @@ const barWidth = 16
 // MouseDown implements desktop.Mouseable. The toolkit's own double click is of no
 // use: it would delay every single one.
 func (l *List) MouseDown(e *desktop.MouseEvent) {
-	if e.Button != desktop.MouseButtonPrimary || e.Position.X >= l.Size().Width-barWidth {
+	if e.Button != desktop.MouseButtonPrimary || e.Position.X >= l.Size().Width-barWidth && !l.offer.has(e.Position) {
 		return
 	}
 	l.focus()

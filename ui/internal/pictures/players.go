@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/picture"
 	"tertulia/internal/present"
 )
 
@@ -73,14 +74,14 @@ func (p *Players) start(f FileRef) {
 	}
 	one := &player{}
 	p.playing[f] = one
-	var moving *film
+	var moving *picture.Film
 	one.cancel = p.Calls.Try(func(ctx context.Context) error {
 		ctx, cancel := context.WithTimeout(ctx, readWait)
 		defer cancel()
 		var file pictureBytes
 		err := p.Node.ReadFile(ctx, f.Room, f.ID, &file)
 		if err == nil {
-			moving = filmOf(file)
+			moving = picture.FilmOf(file)
 		}
 		return err
 	}, func(error) { // the thumbnail tells of a file that cannot be read
@@ -91,10 +92,10 @@ func (p *Players) start(f FileRef) {
 }
 
 // advance shows the next frame after a wait, and goes on.
-func (p *Players) advance(f FileRef, one *player, moving *film, wait time.Duration) {
+func (p *Players) advance(f FileRef, one *player, moving *picture.Film, wait time.Duration) {
 	one.timer = time.AfterFunc(wait, func() {
 		began := time.Now()
-		frame, lasts := moving.next()
+		frame, lasts := moving.Next()
 		p.Calls.Post(func() {
 			switch {
 			case p.playing[f] != one || frame == nil:

@@ -1,4 +1,4 @@
-package pictures
+package picture
 
 import (
 	"bytes"
@@ -23,10 +23,11 @@ const (
 	gifControl             = 0xf9
 )
 
-// film decodes a GIF one frame at a time, so that its length costs no memory. Package gif decodes all frames or the
+// Film decodes a GIF one frame at a time, so that its length costs no memory. Package gif decodes all frames or the
 // first, so it gets each frame as a file of its own.
-type film struct {
+type Film struct {
 	head   []byte // of the file, with its colours
+	bounds image.Rectangle
 	frames []frame
 	at     int // the frame that comes next
 
@@ -37,15 +38,16 @@ type film struct {
 // frame is the blocks of one picture in a GIF.
 type frame struct{ control, pixels []byte }
 
-// filmOf returns the film in a file, or nil if that is no GIF, has only one frame, or is beyond the limits.
-func filmOf(file []byte) *film {
+// FilmOf returns the film in a file, or nil if that is no GIF, has only one frame, or is beyond the limits.
+// It decodes no frame.
+func FilmOf(file []byte) *Film {
 	const screen, descriptor, control = 13, 10, 8 // bytes
 	c, err := gif.DecodeConfig(bytes.NewReader(file))
 	if err != nil || c.Width == 0 || c.Height == 0 || c.Width > maxFramePixels/c.Height {
 		return nil
 	}
 	at := screen + paletteBytes(file[10])
-	f := &film{head: file[:at]}
+	f := &Film{head: file[:at], bounds: image.Rect(0, 0, c.Width, c.Height)}
 	var next frame
 	for at+descriptor < len(file) && (file[at] == gifExtension || file[at] == gifImage) {
 		from := at
@@ -67,8 +69,6 @@ func filmOf(file []byte) *film {
 	if len(f.frames) < 2 {
 		return nil
 	}
-	all := image.Rect(0, 0, c.Width, c.Height)
-	f.canvas, f.shown = image.NewRGBA(all), [2]*image.RGBA{image.NewRGBA(all), image.NewRGBA(all)}
 	return f
 }
 
@@ -83,9 +83,12 @@ func skipBlocks(file []byte, at int) int {
 	return at + 1
 }
 
-// next returns the next picture and how long it lasts, or nil if that frame is broken. After the last comes the
+// Next returns the next picture and how long it lasts, or nil if that frame is broken. After the last comes the
 // first. The picture stays as it is during one more call.
-func (f *film) next() (*image.RGBA, time.Duration) {
+func (f *Film) Next() (*image.RGBA, time.Duration) {
+	if f.canvas == nil {
+		f.canvas, f.shown = image.NewRGBA(f.bounds), [2]*image.RGBA{image.NewRGBA(f.bounds), image.NewRGBA(f.bounds)}
+	}
 	if f.at == 0 {
 		draw.Draw(f.canvas, f.canvas.Rect, image.White, image.Point{}, draw.Src)
 	}
