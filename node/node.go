@@ -37,6 +37,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/node/internal/status"
+	"tertulia/node/internal/unarchive"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
 	"tertulia/storage"
@@ -251,6 +252,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.cache.KeepLimits(roomsCtx) })
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
+	rooms.Go(func() error { return unarchive.Run(roomsCtx, n.host, n.rooms, n.history) })
 
 	err := n.greet(roomsCtx)
 	if err == nil {

@@ -117,6 +117,7 @@ func (ds *Conversations) handSettings(ctx context.Context, r, to *replica.Room) 
 	old, s := r.View().Room.Settings, to.View().Room.Settings
 	s.Notify, s.HideRead = cmp.Or(s.Notify, old.Notify), s.HideRead || old.HideRead
 	s.KeepDays, s.FetchBelow = cmp.Or(s.KeepDays, old.KeepDays), cmp.Or(s.FetchBelow, old.FetchBelow)
+	s.Pinned, s.MarkedUnread = s.Pinned || old.Pinned, s.MarkedUnread || old.MarkedUnread
 	return to.SetSettings(ctx, s)
 }
 

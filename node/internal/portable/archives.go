@@ -73,6 +73,9 @@ func Open(ctx context.Context, e *replica.Env, meta storage.Room) (*replica.Room
 	v.Room = chat.Room{
 		ID: meta.ID.String(), Name: meta.Name, Order: entrytext.OrderOf(meta.Mode), State: chat.Archived, FinalIndex: total, Waiting: v.Waiting(),
 	}
+	if v.Room.Settings, err = placeOf(ctx, e.Host, meta.ID); err != nil {
+		return nil, err
+	}
 	return replica.NewArchive(e, v), nil
 }
 
@@ -90,7 +93,7 @@ func (as *Archives) DropArchive(ctx context.Context, r *replica.Room) error {
 	}
 	as.rooms.ForgetArchive(r.ID)
 	as.host.Notify(chat.Changes{All: true})
-	return nil
+	return as.host.Store.Put(ctx, host.SettingRoom+r.ID.String(), nil) // the same file would give the same id
 }
 
 // discard deletes an archive in the background.
