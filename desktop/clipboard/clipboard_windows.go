@@ -1,0 +1,98 @@
+package clipboard
+
+import (
+	"errors"
+	"fmt"
+	"runtime"
+	"time"
+	"unsafe"
+
+	"golang.org/x/sys/windows"
+
+	"tertulia/desktop/clipboard/internal/winform"
+)
+
+// Forms in which the clipboard has its content.
+const (
+	formDIB   = 8
+	formFiles = 15
+	formDIBV5 = 17
+)
+
+// Another program may hold the clipboard for a moment.
+const (
+	openTries = 20
+	openPause = 25 * time.Millisecond
+)
+
+var (
+	user32         = windows.NewLazySystemDLL("user32.dll")
+	openClipboard  = user32.NewProc("OpenClipboard")
+	closeClipboard = user32.NewProc("CloseClipboard")
+	getData        = user32.NewProc("GetClipboardData")
+	registerForm   = user32.NewProc("RegisterClipboardFormatW")
+
+	kernel32     = windows.NewLazySystemDLL("kernel32.dll")
+	globalSize   = kernel32.NewProc("GlobalSize")
+	globalLock   = kernel32.NewProc("GlobalLock")
+	globalUnlock = kernel32.NewProc("GlobalUnlock")
+	moveMemory   = kernel32.NewProc("RtlMoveMemory")
+)
+
+// Paste returns the files that were copied, or else the picture, or neither. It must not be called on the
+// toolkit's goroutine, which may be the one that has to answer.
+func Paste() (paths []string, picture []byte, err error) {
+	formPNG, _, _ := registerForm.Call(uintptr(unsafe.Pointer(windows.StringToUTF16Ptr("PNG"))))
+	form, data, err := readFirst(formFiles, formPNG, formDIBV5, formDIB)
+	switch {
+	case data == nil:
+		return nil, nil, err
+	case form == formFiles:
+		return winform.Paths(data), nil, nil
+	case form == formPNG:
+		return nil, winform.TrimPNG(data), nil
+	}
+	picture, err = winform.Picture(data)
+	return nil, picture, err
+}
+
+// CopyPicture returns errors.ErrUnsupported. Pictures are copied under X11 only.
+func CopyPicture([]byte) error { return errors.ErrUnsupported }
+
+// readFirst returns the content in the first of some forms that the clipboard has, nil if it has none.
+func readFirst(forms ...uintptr) (form uintptr, data []byte, err error) {
+	runtime.LockOSThread() // the thread that opens the clipboard must close it
+	defer runtime.UnlockOSThread()
+	for try := 1; ; try++ {
+		if opened, _, err := openClipboard.Call(0); opened != 0 {
+			break
+		} else if try == openTries {
+			return 0, nil, fmt.Errorf("clipboard: open: %w", err)
+		}
+		time.Sleep(openPause)
+	}
+	defer closeClipboard.Call() //nolint:errcheck // it is open
+	for _, form := range forms {
+		if memory, _, _ := getData.Call(form); memory != 0 {
+			data, err := copyOf(memory)
+			return form, data, err
+		}
+	}
+	return 0, nil, nil
+}
+
+// copyOf returns the bytes of a block of global memory.
+func copyOf(memory uintptr) ([]byte, error) {
+	size, _, _ := globalSize.Call(memory)
+	if size > maxBytes {
+		return nil, errTooLarge
+	}
+	from, _, err := globalLock.Call(memory)
+	if from == 0 {
+		return nil, fmt.Errorf("clipboard: read: %w", err)
+	}
+	defer globalUnlock.Call(memory) //nolint:errcheck // it is locked
+	data := make([]byte, size)
+	moveMemory.Call(uintptr(unsafe.Pointer(unsafe.SliceData(data))), from, size) //nolint:errcheck // it returns nothing
+	return data, nil
+}
