@@ -1,6 +1,6 @@
 // Package desktop connects the program with the desktop around its window. It keeps the
-// window's settings in files, and has the program start with the computer. On Linux, it uses the session
-// bus for notifications and to find out whether there is a tray. It does not know the window.
+// window's settings in files, opens files, and has the program start with the computer. On Linux, it uses the
+// session bus for notifications and to find out whether there is a tray. It does not know the window.
 package desktop
 
 import (
