@@ -100,10 +100,15 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		Version: w.Version,
 		Commit:  w.Commit,
 		Dir:     w.Dir,
+
+		OpenFile:     desktop.OpenFile,
+		ShowInFolder: desktop.ShowInFolder,
+	}
+	if runtime.GOOS != "darwin" {
+		config.Paste = clipboard.Paste
 	}
 	if runtime.GOOS != "windows" && runtime.GOOS != "darwin" { // these need X11 and the session bus
-		config.Paste, config.CopyPicture = clipboard.Paste, clipboard.CopyPicture
-		config.ChooseFiles = desktop.ChooseFiles
+		config.CopyPicture, config.ChooseFiles = clipboard.CopyPicture, desktop.ChooseFiles
 	}
 	win, err := ui.New(a, config)
 	if err != nil {

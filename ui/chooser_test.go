@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
@@ -37,14 +38,15 @@ func TestAFileIsSavedOnce(t *testing.T) {
 	t.Setenv("HOME", home)
 	t.Setenv("USERPROFILE", home)
 	m := &chat.Message{ID: "1", File: &chat.File{Name: "maps.zip", State: chat.FileHere}}
+	s.win.room.Downloads.Open = func(context.Context, string) error { return nil }
 	s.win.room.Downloads.OpenFile(m)
 	s.win.room.Downloads.OpenFile(m)
 	s.Until("the notice", s.win.notice.Root.Visible)
 	s.win.notice.Hide()
 	s.win.room.Downloads.SaveFiles(s.win.shown.Room, []chat.Message{*m})
 	s.Until("the notice again", s.win.notice.Root.Visible)
-	if files, _ := os.ReadDir(home); len(files) != 1 || s.win.room.Downloads.FileItems(m)[0].Label != phrase.FileReveal {
-		t.Errorf("saved: %v; the menu offers %q", files, s.win.room.Downloads.FileItems(m)[0].Label)
+	if files, _ := os.ReadDir(home); len(files) != 1 || s.win.room.Downloads.FileItems(m)[1].Label != phrase.FileReveal {
+		t.Errorf("saved: %v; the menu offers %q", files, s.win.room.Downloads.FileItems(m)[1].Label)
 	}
 }
 

@@ -1,4 +1,4 @@
-// Package files sends, saves and shows the files of messages: the sheet before sending, the chooser,
+// Package files sends, saves, opens and shows the files of messages: the sheet before sending, the chooser,
 // the picture viewer and the page of shared files. It knows neither the editor nor the list of messages.
 package files
 

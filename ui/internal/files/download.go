@@ -15,8 +15,6 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// What people do with the file of a message. Nothing is ever opened by another program.
-
 // OpenFile does what a click on a file asks for.
 func (d *Downloads) OpenFile(m *chat.Message) {
 	if present.IsPicture(m.File) && m.File.State == chat.FileHere {
@@ -26,16 +24,12 @@ func (d *Downloads) OpenFile(m *chat.Message) {
 	d.advanceFile(m)
 }
 
-// advanceFile fetches a file, stops that, or saves it, as FileDeeds says.
+// advanceFile fetches a file, stops that, or opens it, as FileDeeds says.
 func (d *Downloads) advanceFile(m *chat.Message) {
 	room, call := d.Shown.Room, d.Node.FetchFile
 	switch m.File.State {
 	case chat.FileHere:
-		if f := (pictures.FileRef{Room: room, ID: m.ID}); d.saved.has(f) {
-			d.showInFolder(f)
-		} else {
-			d.saveFile(f, m.File.Name, d.Notice, func(error) {})
-		}
+		d.openSaved(m)
 		return
 	case chat.FileComing:
 		call = d.Node.CancelFile
@@ -49,20 +43,26 @@ func (d *Downloads) FileItems(m *chat.Message) (items []*fyne.MenuItem) {
 	if m.File == nil {
 		return nil
 	}
-	f, deed := pictures.FileRef{Room: d.Shown.Room, ID: m.ID}, FileDeeds[m.File.State].text
-	if present.IsPicture(m.File) && m.File.State == chat.FileHere {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.PictureShow), func() { d.showPicture(m) }))
+	f := pictures.FileRef{Room: d.Shown.Room, ID: m.ID}
+	add := func(label string, do func()) { items = append(items, fyne.NewMenuItem(label, do)) }
+	if present.HasFileHere(*m) && present.IsPicture(m.File) {
+		add(kit.Tr(phrase.PictureShow), func() { d.showPicture(m) })
 		if d.WriteClipboard != nil {
-			items = append(items, fyne.NewMenuItem(kit.Tr(phrase.PictureCopy), func() { d.copyPicture(f, d.Notice.Fail) }))
+			add(kit.Tr(phrase.PictureCopy), func() { d.copyPicture(f, d.Notice.Fail) })
 		}
+		if !d.saved.has(f) {
+			add(kit.Tr(phrase.FileSave), func() { d.saveFile(f, m.File, d.Notice, func(error) {}) })
+		}
+	} else {
+		add(kit.Tr(FileDeeds[m.File.State].text), func() { d.advanceFile(m) })
 	}
-	if present.HasFileHere(*m) && d.saved.has(f) {
-		deed = phrase.FileReveal
+	if !present.HasFileHere(*m) {
+		return items
 	}
-	items = append(items, fyne.NewMenuItem(kit.Tr(deed), func() { d.advanceFile(m) }))
-	if present.HasFileHere(*m) {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.FileSaveAs)+"…", func() { d.saveFileAs(f, m.File.Name) }))
+	if !present.IsPicture(m.File) || d.saved.has(f) {
+		add(kit.Tr(phrase.FileReveal), func() { d.showInFolder(m) })
 	}
+	add(kit.Tr(phrase.FileSaveAs)+"…", func() { d.saveFileAs(f, m.File.Name) })
 	return items
 }
 

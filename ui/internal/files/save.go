@@ -3,13 +3,10 @@ package files
 import (
 	"cmp"
 	"context"
-	"errors"
 	"io"
-	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"time"
 
 	"tertulia/chat"
@@ -29,12 +26,12 @@ const savedNoticeTime = 6 * time.Second
 type savedFiles map[pictures.FileRef]string
 
 func (s savedFiles) has(f pictures.FileRef) bool {
-	_, err := os.Stat(s[f])
-	return err == nil
+	info, err := os.Stat(s[f])
+	return err == nil && info.Mode().IsRegular()
 }
 
 // saveFile saves a file among the downloads, unless it is saved already. The notice tells how that went.
-func (d *Downloads) saveFile(f pictures.FileRef, name string, n *kit.Notice, done func(error)) {
+func (d *Downloads) saveFile(f pictures.FileRef, file *chat.File, n *kit.Notice, done func(error)) {
 	if d.saved.has(f) {
 		d.tellSaved(f, n)
 		done(nil)
@@ -44,8 +41,8 @@ func (d *Downloads) saveFile(f pictures.FileRef, name string, n *kit.Notice, don
 		done(present.Busy())
 		return
 	}
-	create := func() (*os.File, error) { return newDownload(received.Name(name)) } // a node elsewhere could give any name
-	d.writeFile(f, create, n, func(err error) {
+	write := func(content func(io.Writer) error) (string, error) { return download(file, content) }
+	d.writeFile(f, write, n, func(err error) {
 		if words := sheets.WriteTrouble(err); words != "" {
 			n.Say(words, "")
 		} else {
@@ -66,7 +63,7 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 			away = append(away, m)
 		}
 	}
-	all, saved, trouble := slices.Concat(here, away), 0, ""
+	all, saved, trouble, where := slices.Concat(here, away), 0, "", phrase.FilesIn
 	tell := func(hint string) {
 		d.Notice.Say(kit.Tr(phrase.FilesSaved, locale.Args{"Some": saved, "All": len(all)}), hint)
 	}
@@ -74,9 +71,11 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 	save = func(i int) {
 		f, name := pictures.FileRef{Room: room, ID: all[i].ID}, all[i].File.Name
 		tell(kit.Tr(phrase.FilesWait, locale.Args{"Name": markup.VisibleLine(name)}))
-		d.saveFile(f, name, d.Notice, func(err error) {
+		d.saveFile(f, all[i].File, d.Notice, func(err error) {
 			if err == nil {
-				saved++
+				if saved++; received.IsProgram(d.saved[f]) {
+					where = phrase.FilesWhere
+				}
 			} else {
 				words, _ := kit.Lang().Explain(err)
 				trouble = markup.VisibleLine(name) + ": " + cmp.Or(sheets.WriteTrouble(err), words)
@@ -84,7 +83,7 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 			if i+1 < len(all) {
 				save(i + 1)
 			} else if len(all) > 1 {
-				tell(cmp.Or(trouble, kit.Tr(phrase.FilesWhere, locale.Args{"Folder": markup.VisibleLine(kit.ToHome(filepath.Dir(d.saved[f])))})))
+				tell(cmp.Or(trouble, kit.Tr(where, locale.Args{"Folder": markup.VisibleLine(kit.ToHome(filepath.Dir(d.saved[f])))})))
 			}
 		})
 	}
@@ -94,23 +93,28 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 }
 
 func (d *Downloads) saveFileAs(f pictures.FileRef, name string) {
-	d.AskFile(kit.Tr(phrase.FileSaveAs), kit.Tr(phrase.FileCareful), kit.Tr(phrase.Save), filepath.Join("~", received.Name(name)), sheets.WriteTrouble, func(path string, done func(error)) {
-		d.writeFile(f, func() (*os.File, error) { return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) }, d.Notice, done)
+	d.AskFile(kit.Tr(phrase.FileSaveAs), warningIf(received.NamesProgram(name)), kit.Tr(phrase.Save), filepath.Join("~", received.Name(name)), sheets.WriteTrouble, func(path string, done func(error)) {
+		d.writeFile(f, func(content func(io.Writer) error) (string, error) { return path, writeNew(path, content) }, d.Notice, done)
 	})
 }
 
-func (d *Downloads) writeFile(f pictures.FileRef, create func() (*os.File, error), n *kit.Notice, done func(error)) {
+// warningIf returns the warning for a program, and "" for other files.
+func warningIf(program bool) string {
+	if program {
+		return kit.Tr(phrase.FileCareful)
+	}
+	return ""
+}
+
+// writeFile has write put the content of a file somewhere, and notes the path that it returns.
+func (d *Downloads) writeFile(f pictures.FileRef, write func(content func(io.Writer) error) (string, error), n *kit.Notice, done func(error)) {
 	if d.saved == nil {
 		d.saved = savedFiles{}
 	}
 	d.saved[f] = ""
 	node := d.Node
 	present.Fetch(d.Calls, func(ctx context.Context) (string, error) {
-		to, err := create()
-		if err != nil {
-			return "", err
-		}
-		return to.Name(), received.Write(to, func(w io.Writer) error { return node.ReadFile(ctx, f.Room, f.ID, w) })
+		return write(func(w io.Writer) error { return node.ReadFile(ctx, f.Room, f.ID, w) })
 	}, func(path string, err error) {
 		if delete(d.saved, f); err == nil {
 			d.saved[f] = path
@@ -121,7 +125,7 @@ func (d *Downloads) writeFile(f pictures.FileRef, create func() (*os.File, error
 }
 
 func (d *Downloads) tellSaved(f pictures.FileRef, n *kit.Notice) {
-	n.Say(kit.Tr(phrase.FileSaved)+": "+markup.VisibleLine(kit.ToHome(d.saved[f]))+".", kit.Tr(phrase.FileCareful))
+	n.Say(kit.Tr(phrase.FileSaved)+": "+markup.VisibleLine(kit.ToHome(d.saved[f]))+".", warningIf(received.IsProgram(d.saved[f])))
 	said := n.Text.Segments[0]
 	post := d.Calls.Post
 	time.AfterFunc(savedNoticeTime, func() {
@@ -131,30 +135,4 @@ func (d *Downloads) tellSaved(f pictures.FileRef, n *kit.Notice) {
 			}
 		})
 	})
-}
-
-func (d *Downloads) showInFolder(f pictures.FileRef) {
-	d.tellSaved(f, d.Notice)
-	d.Notice.Fail(d.App.OpenURL(&url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Dir(d.saved[f]))}))
-}
-
-// newDownload makes a file among the downloads of the person, under a name that no other has.
-func newDownload(name string) (*os.File, error) {
-	home, err := os.UserHomeDir()
-	if err != nil {
-		return nil, err
-	}
-	folder := filepath.Join(home, "Downloads")
-	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
-		folder = home
-	}
-	end := filepath.Ext(name)
-	stem := name[:len(name)-len(end)]
-	for n := 1; ; n++ {
-		f, err := os.OpenFile(filepath.Join(folder, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-		if !errors.Is(err, os.ErrExist) {
-			return f, err
-		}
-		name = stem + " (" + strconv.Itoa(n) + ")" + end
-	}
 }

@@ -2,6 +2,7 @@ package files
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"slices"
 	"strings"
@@ -21,8 +22,11 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// SendSheet shows files before they are sent. Each becomes a message, the first with the caption. A file leaves
-// the sheet when it is sent, so after a failure the sheet has what is left to do.
+// The room for a picture that is sent alone, in points.
+const previewWidth, previewHeight = 280, 190
+
+// SendSheet shows files before they are sent. Each becomes a message, the first with the caption, and pictures in a row
+// become albums. A file leaves the sheet when it is sent, so after a failure the sheet has what is left to do.
 type SendSheet struct {
 	*kit.Sheet
 	OnSent func() // called for each file
@@ -33,6 +37,7 @@ type SendSheet struct {
 	Files    []*Upload
 	Previews *pictures.Album[*Upload]
 	stop     func() // ends the sending
+	inAlbum  int    // pictures that were sent with the album of draft
 
 	list     *fyne.Container
 	Caption  *kit.CaptionEntry
@@ -109,18 +114,22 @@ func (s *SendSheet) line(u *Upload) fyne.CanvasObject {
 	const pad = 8
 	name, below := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	high := name.Height() + below.Height()
-	frame := fyne.NewSize(pictures.FrameWidth*0.3, pictures.FrameHeight*0.3)
+	frame := fyne.NewSize(previewWidth*0.3, previewHeight*0.3)
 	words := fyne.NewPos(frame.Width+2*pad, (frame.Height-high)/2)
 	if len(s.Files) == 1 && present.IsPicture(&u.File) {
-		frame, words = fyne.NewSize(pictures.FrameWidth, pictures.FrameHeight), fyne.NewPos(pad, pictures.FrameHeight+FileGap)
+		frame, words = fyne.NewSize(previewWidth, previewHeight), fyne.NewPos(pad, previewHeight+FileGap)
 	}
 	line := &kit.Paint{Min: fyne.NewSize(frame.Width, max(frame.Height, words.Y+high)), Place: func(size fyne.Size) []fyne.CanvasObject {
 		k := &kit.Sketch{}
+		sign := canvas.NewImageFromResource(theme.FileIcon())
 		k.Add(&canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: pad}, pad, 0, frame.Width, frame.Height)
-		k.Add(canvas.NewImageFromResource(theme.FileIcon()), pad+(frame.Width-SizeFileSign)/2, (frame.Height-SizeFileSign)/2, SizeFileSign, SizeFileSign)
+		k.Add(sign, pad+(frame.Width-SizeFileSign)/2, (frame.Height-SizeFileSign)/2, SizeFileSign, SizeFileSign)
 		if present.IsPicture(&u.File) {
 			if p, _ := s.Previews.Get(u); p != nil {
-				k.Add(kit.NewImage(p, pad), pad, 0, frame.Width, frame.Height)
+				width, height := float32(p.Bounds().Dx()), float32(p.Bounds().Dy())
+				scale := min(frame.Width/width, frame.Height/height)
+				sign.Hidden = true
+				k.Add(kit.NewImage(p, pad), pad+(frame.Width-width*scale)/2, (frame.Height-height*scale)/2, width*scale, height*scale)
 			}
 		}
 		k.Line(name.Text(FitFileName(u.Name, size.Width-words.X)), words.X, words.Y)
@@ -131,8 +140,20 @@ func (s *SendSheet) line(u *Upload) fyne.CanvasObject {
 	return line
 }
 
+// chooseAlbum puts the first file into the album of the picture before it, into a new one, or into none.
+func (s *SendSheet) chooseAlbum() {
+	isPicture := func(i int) bool { return i < len(s.Files) && present.IsPicture(&s.Files[i].File) }
+	if isPicture(0) && s.draft.Album != "" && s.inAlbum < chat.MaxAlbum {
+		return
+	}
+	if s.draft.Album, s.inAlbum = "", 0; isPicture(0) && isPicture(1) {
+		s.draft.Album = rand.Text()
+	}
+}
+
 // sendFirst sends the first file, and then the others.
 func (s *SendSheet) sendFirst() {
+	s.chooseAlbum()
 	u, d, o := s.Files[0], s.draft, chat.FileOptions{KeepMetadata: s.Metadata.Checked}
 	d.Text = strings.TrimSpace(s.Caption.Text)
 	s.Notice.Hide()
@@ -154,6 +175,7 @@ func (s *SendSheet) sendFirst() {
 			return
 		}
 		s.draft.ReplyTo = ""
+		s.inAlbum++
 		s.Caption.SetText("")
 		s.OnSent()
 		if s.Remove(u); len(s.Files) > 0 {

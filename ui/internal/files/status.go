@@ -31,7 +31,7 @@ var FileDeeds = map[chat.FileState]struct {
 	chat.FileElsewhere: {theme.IconNameDownload, phrase.FileFetch},
 	chat.FileComing:    {theme.IconNameCancel, phrase.FileCancel},
 	chat.FileFailed:    {theme.IconNameViewRefresh, phrase.FileAgain},
-	chat.FileHere:      {theme.IconNameFile, phrase.FileSave},
+	chat.FileHere:      {theme.IconNameFile, phrase.Open},
 }
 
 // FitFileName cuts a name to a width in bold letters. Its ending stays, since that says what opening the file does.

@@ -82,11 +82,7 @@ func previewOf(_ context.Context, u *Upload) (image.Image, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := picture.Decode(file, pictures.PixelsAPoint*pictures.FrameWidth)
-	if err != nil {
-		return nil, err
-	}
-	return pictures.Framed(p, image.Pt(pictures.FrameWidth, pictures.FrameHeight).Mul(pictures.PixelsAPoint)), nil
+	return picture.Decode(file, pictures.PixelsAPoint*previewWidth)
 }
 
 // send sends the file with a message, unless ctx ends before the node has all of it. It tells how many bytes that has.

@@ -168,7 +168,7 @@ func (v *viewer) follow() {
 }
 
 func (v *viewer) save() {
-	v.from.saveFile(pictures.FileRef{Room: v.room, ID: v.Shown.ID}, v.Shown.File.Name, v.notice, func(error) {})
+	v.from.saveFile(pictures.FileRef{Room: v.room, ID: v.Shown.ID}, v.Shown.File, v.notice, func(error) {})
 }
 
 func (v *viewer) copy() {

@@ -1,0 +1,72 @@
+package files
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"sync"
+
+	"tertulia/chat"
+	"tertulia/internal/received"
+)
+
+// download writes a file among the downloads of the person, under a name that no other has, and returns its path.
+// If it was saved there before, as in an earlier run of the program, it returns that copy.
+func download(f *chat.File, content func(io.Writer) error) (string, error) {
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return "", err
+	}
+	folder := filepath.Join(home, "Downloads")
+	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
+		folder = home
+	}
+	name := received.Name(f.Name) // a node elsewhere could give any name
+	end := filepath.Ext(name)
+	stem := name[:len(name)-len(end)]
+	sum := sync.OnceValue(func() []byte { return sumOf(content) })
+	for n := 1; ; n++ {
+		path := filepath.Join(folder, name)
+		if err := writeNew(path, content); !errors.Is(err, os.ErrExist) {
+			return path, err
+		}
+		if info, err := os.Lstat(path); err == nil && info.Mode().IsRegular() && info.Size() == f.Size && sum() != nil && bytes.Equal(sum(), sumOfFile(path)) {
+			return path, nil
+		}
+		name = stem + " (" + strconv.Itoa(n) + ")" + end
+	}
+}
+
+// writeNew writes a file that others have sent. The error is os.ErrExist if the path is taken.
+func writeNew(path string, content func(io.Writer) error) error {
+	to, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	return received.Write(to, content)
+}
+
+// sumOf returns the hash of some content, nil if it cannot be read.
+func sumOf(content func(io.Writer) error) []byte {
+	h := sha256.New()
+	if content(h) != nil {
+		return nil
+	}
+	return h.Sum(nil)
+}
+
+func sumOfFile(path string) []byte {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil
+	}
+	defer f.Close()
+	return sumOf(func(w io.Writer) error {
+		_, err := io.Copy(w, f)
+		return err
+	})
+}

@@ -1,0 +1,68 @@
+package files
+
+import (
+	"context"
+	"log/slog"
+	"net/url"
+	"path/filepath"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/received"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
+)
+
+// openSaved hands the file of a message to the desktop's program for it. It asks first if the file is a program.
+func (d *Downloads) openSaved(m *chat.Message) {
+	d.withSaved(m, func(path string) {
+		open := func() { d.handOver(d.Open, path, path, phrase.FileNoProgram) }
+		if !received.IsProgram(path) {
+			open()
+			return
+		}
+		d.Notice.Hide()
+		title := kit.Tr(phrase.ProgramTitle, locale.Args{"Name": markup.VisibleLine(filepath.Base(path))})
+		d.AskSure(title, kit.Tr(phrase.ProgramWarn), kit.Tr(phrase.ProgramOpen), func(s *kit.Sheet) {
+			s.Hide()
+			open()
+		})
+	})
+}
+
+func (d *Downloads) showInFolder(m *chat.Message) {
+	d.withSaved(m, func(path string) { d.handOver(d.Reveal, path, filepath.Dir(path), phrase.FileNoManager) })
+}
+
+// withSaved saves the file of a message, unless it is saved already, and calls use with its path.
+func (d *Downloads) withSaved(m *chat.Message, use func(path string)) {
+	f := pictures.FileRef{Room: d.Shown.Room, ID: m.ID}
+	if d.saved.has(f) {
+		use(d.saved[f])
+		return
+	}
+	d.saveFile(f, m.File, d.Notice, func(err error) {
+		if err == nil {
+			use(d.saved[f])
+		}
+	})
+}
+
+// handOver calls the desktop with a saved file or, if call is nil, has the toolkit open a place instead. After
+// a failure it says where the file is.
+func (d *Downloads) handOver(call func(context.Context, string) error, path, instead, failure string) {
+	done := func(err error) {
+		if err != nil {
+			slog.Warn("file not handed to the desktop", "err", err)
+			d.Notice.Say(kit.Tr(failure), kit.Tr(phrase.FileWhere, locale.Args{"Path": markup.VisibleLine(kit.ToHome(path))}))
+		}
+	}
+	if call == nil {
+		done(d.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(instead), "/")}))
+		return
+	}
+	d.Calls.Do(func(ctx context.Context) error { return call(ctx, path) }, done)
+}
