@@ -1,8 +1,12 @@
 package ui
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"image"
+	"image/color"
+	"image/gif"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,6 +18,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/pictures"
 )
 
 // opener stands in for the desktop. It notes what it is handed among the calls of the node.
@@ -79,6 +84,32 @@ func TestAFileThatNoProgramOpensIsSaidToBeSaved(t *testing.T) {
 		said := s.win.notice.Text.String()
 		return strings.Contains(said, phrase.FileNoProgram) && strings.Contains(said, "plan.xyz")
 	})
+}
+
+func TestAGIFMovesInTheViewerWhileSomebodyLooks(t *testing.T) {
+	var film gif.GIF
+	for _, c := range []color.Color{color.Black, color.White} {
+		film.Image, film.Delay = append(film.Image, image.NewPaletted(image.Rect(0, 0, 4, 4), color.Palette{c})), append(film.Delay, 2)
+	}
+	var file bytes.Buffer
+	if err := gif.EncodeAll(&file, &film); err != nil {
+		t.Fatal(err)
+	}
+	_, s := inGallery(t, 1, file.Bytes(), map[int]chat.File{0: {Name: "a.gif", Type: "image/gif", State: chat.FileHere}})
+	d, ref := s.win.room.Downloads, pictures.FileRef{Room: s.win.shown.Room, ID: "m/0"}
+	d.SetFront(true)
+	d.OpenFile(&s.win.shown.Messages[0])
+	v := d.Viewer
+	second := func() bool { return v.Player.Frame(ref) != nil && v.Zoom.Sizes[0].Pix[0] == 0xff }
+	s.Until("the second frame", second)
+	if d.SetFront(false); v.Player.Frame(ref) != nil {
+		t.Error("it moves in a window without focus")
+	}
+	d.SetFront(true)
+	s.Until("the second frame again", second)
+	if v.Zoom.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape}); v.Player.Frame(ref) != nil {
+		t.Error("it moves after the viewer is closed")
+	}
 }
 
 // albums is a node that notes the album of each draft among its calls, by a letter.

@@ -95,7 +95,15 @@ type Downloads struct {
 	Open, Reveal func(ctx context.Context, path string) error
 
 	saved  savedFiles
+	away   bool    // the window is hidden, or has no focus
 	Viewer *viewer // nil unless it is open
+}
+
+// SetFront says whether the window is shown and has the focus. Only then does a GIF move in the viewer.
+func (d *Downloads) SetFront(front bool) {
+	if d.away = !front; d.Viewer != nil {
+		d.Viewer.play()
+	}
 }
 
 // FollowViewer closes the picture that is open if its message is deleted.

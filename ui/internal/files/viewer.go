@@ -32,6 +32,8 @@ type viewer struct {
 	stop  func()               // ends the reading of its picture
 	below func(*fyne.KeyEvent) // gets the keys once the viewer is gone
 
+	Player pictures.Players // of a GIF
+
 	root           *fyne.Container
 	Zoom           *kit.Zoom
 	title          *kit.Card
@@ -48,6 +50,7 @@ func (d *Downloads) showPicture(m *chat.Message) {
 		Zoom: kit.NewZoom(), title: kit.NewCard(kit.CardWords{}), status: kit.ParagraphOff("", theme.SizeNameText, kit.ColorMuted, false), notice: kit.NewNotice(),
 	}
 	v.Zoom.OnBeside, v.Zoom.OnKey, v.Zoom.OnShortcut = v.close, v.typed, v.shortcut
+	v.Player = pictures.Players{Calls: d.Calls, Node: d.Node, Watched: func() bool { return !d.away }, OnFrame: v.showFrame}
 	v.build()
 	d.Viewer = v
 	c.Overlays().Add(v.root)
@@ -86,6 +89,7 @@ func (v *viewer) build() {
 
 func (v *viewer) show(m *chat.Message) {
 	v.stop()
+	v.Player.Play()
 	v.Shown = *m
 	about := []string{present.OneLine(kit.Lang(), m.Text), markup.VisibleLine(m.File.Name), kit.Lang().FileSize(m.File.Size)}
 	who := m.SenderID
@@ -111,12 +115,25 @@ func (v *viewer) show(m *chat.Message) {
 		return err
 	}, func(err error) {
 		v.Zoom.Set(sizes)
+		v.play()
 		if kit.SetParagraph(v.status, ""); pictures.IsNoPicture(err) {
 			kit.SetParagraph(v.status, kit.Tr(phrase.BadPicture))
 		} else {
 			v.notice.Fail(err)
 		}
 	})
+}
+
+// play moves a GIF once its first frame is shown, if somebody is looking.
+func (v *viewer) play() {
+	if v.Zoom.Sizes != nil && v.Shown.File.Type == "image/gif" { // it is here, whatever the message said
+		v.Player.Play(pictures.FileRef{Room: v.room, ID: v.Shown.ID})
+	}
+}
+
+func (v *viewer) showFrame(_ pictures.FileRef, frame *image.RGBA) {
+	v.Zoom.Sizes, v.Zoom.Image.Image = []*image.RGBA{frame}, nil // a frame may lie in the memory of an earlier one
+	v.Zoom.Refresh()
 }
 
 // step goes to the previous or the next picture. The button stays disabled if there is none.
@@ -208,6 +225,7 @@ func (v *viewer) shortcut(s fyne.Shortcut) {
 func (v *viewer) close() {
 	c := v.from.Win.Canvas()
 	v.stop()
+	v.Player.Play()
 	v.Zoom.Set(nil) // the toolkit remembers widgets for a while
 	v.from.Viewer = nil
 	c.Overlays().Remove(v.root)
