@@ -3,135 +3,177 @@
 package e2e
 
 import (
-	"bytes"
+	"encoding/json"
 	"fmt"
-	"image"
-	"image/color"
-	"image/gif"
-	"slices"
+	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/client"
 )
 
-// gifFile returns a GIF whose frames have one colour each.
-func gifFile(t *testing.T, width, height int, colours ...color.Color) *bytes.Buffer {
-	g := &gif.GIF{}
-	for _, c := range colours {
-		g.Image, g.Delay = append(g.Image, image.NewPaletted(image.Rect(0, 0, width, height), color.Palette{c, c})), append(g.Delay, 13)
+// agree waits until all members hold the same list with n messages.
+func agree(t *testing.T, members []*member, n int) map[string]int {
+	t.Helper()
+	deadline := time.Now().Add(patience)
+	for {
+		var lists []string
+		var texts map[string]int
+		enough := true
+		for _, m := range members {
+			var list []string
+			list, texts = m.history()
+			lists = append(lists, strings.Join(list, "\n"))
+			enough = enough && len(texts) >= n
+		}
+		if enough && lists[0] == lists[1] && lists[1] == lists[2] {
+			return texts
+		}
+		if time.Now().After(deadline) {
+			for i, m := range members {
+				t.Logf("%s: %d lines\n%s", m.name, strings.Count(lists[i], "\n")+1, m.command("status"))
+			}
+			t.Fatalf("the members do not hold the same %d messages", n)
+		}
 	}
-	var file bytes.Buffer
-	if err := gif.EncodeAll(&file, g); err != nil {
-		t.Fatal(err)
-	}
-	return &file
 }
 
-func TestAPersonActsOnMessagesWithTheMouse(t *testing.T) {
-	w, other := newWindow(newDesktop(t), newMember(t, "ana"), ""), newMember(t, "n1")
-	w.open("--join", other.up("--bootstrap").Invite)
-	w.write("Ana")
-	w.clickOn(label(t, "textContinue"))
-	w.shows("lobby")
-	bruno, err := client.Local(other.dir)
+func TestThreeHundredMessagesAtOnceAreOneListOnEveryNode(t *testing.T) {
+	members := gather(t, nil, "n1", "n2", "n3")
+	const each = 100
+	var chats []*process
+	for i, m := range members {
+		chats = append(chats, m.attach(fmt.Sprintf("user%d", i+1)))
+	}
+	for k := range each {
+		for i, c := range chats {
+			fmt.Fprintf(c.stdin, "message %d of user %d\n", k, i+1)
+		}
+	}
+	for _, c := range chats {
+		c.stdin.Close()
+		if status := c.wait(); status != 0 {
+			t.Errorf("chat ended with %d", status)
+		}
+		if n := c.count(event("sent")); n != each {
+			t.Errorf("%d of %d sent", n, each)
+		}
+	}
+	noneTwice(t, agree(t, members, 3*each))
+	for _, m := range members {
+		if status := m.stop(); status != 0 {
+			t.Errorf("%s ended with %d after SIGTERM", m.name, status)
+		}
+	}
+}
+
+func TestNothingSentIsLostWhenEveryNodeIsKilledInMidLoad(t *testing.T) {
+	members := gather(t, nil, "n1", "n2", "n3")
+	const each = 150
+	var chats []*process
+	for i, m := range members {
+		chats = append(chats, m.attach(fmt.Sprintf("user%d", i+1), "--wait", "60s"))
+	}
+	var writers sync.WaitGroup
+	killed := make(chan struct{})
+	for i, c := range chats {
+		writers.Go(func() {
+			for k := range each {
+				if k == each-10 {
+					<-killed // so that the kill never comes too late
+				}
+				fmt.Fprintf(c.stdin, "load %d of user %d\n", k, i+1)
+				if k%10 == 9 { // not all at once, so that the kill falls in between
+					time.Sleep(20 * time.Millisecond)
+				}
+			}
+			c.stdin.Close()
+		})
+	}
+	for _, c := range chats {
+		c.expect("sent", 30, event("sent"))
+	}
+	for _, m := range members {
+		m.kill()
+	}
+	close(killed)
+	for _, m := range members {
+		m.up()
+	}
+	writers.Wait()
+	for _, c := range chats {
+		if status := c.wait(); status != 0 {
+			t.Errorf("chat ended with %d: %s", status, lastLines(c.stderr.String(), 3))
+		}
+	}
+	noneTwice(t, agree(t, members, 3*each))
+	ids := make(map[string]bool)
+	list, _ := members[0].history()
+	for _, l := range list {
+		id, _, _ := strings.Cut(l, " ")
+		ids[id] = true
+	}
+	for _, c := range chats {
+		for _, l := range c.lines {
+			if l.Event == "sent" && !ids[l.ID] {
+				t.Errorf("%s was reported sent and is gone", l.ID)
+			}
+		}
+	}
+}
+
+func TestAMessageCannotChangeTheTerminalOrFakeALine(t *testing.T) {
+	members := gather(t, nil, "n1", "n2", "n3")
+	evil := "red \x1b[31m bell \x07 c1 \u009b2J bidi \u202egnp.exe\n12:00 Ana: I never said this\u2028nor this"
+	c := members[0].attach("Eve\u200b")
+	b, err := json.Marshal(map[string]string{"text": evil, "client_id": "evil-1"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer bruno.Close()
-	says := func(d chat.Draft, file *bytes.Buffer) string {
-		d.Room, d.Username = "lobby", "Bruno"
-		if file != nil {
-			if d.File, err = bruno.AddFile(t.Context(), "a.gif", file, chat.FileOptions{}); err != nil {
-				t.Fatal(err)
-			}
-		}
-		sent, err := bruno.Send(t.Context(), d)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return sent.ID
+	fmt.Fprintf(c.stdin, "%s\n", b)
+	c.stdin.Close()
+	if status := c.wait(); status != 0 {
+		t.Fatalf("chat ended with %d", status)
 	}
-	point := func(text string, dx, dy int, then ...string) {
-		w.read(text)
-		w.still()
-		at := w.read(text)
-		w.do(append([]string{"mousemove", "--window", w.id, fmt.Sprint(at.X + dx), fmt.Sprint(at.Y + dy)}, then...)...)
-	}
-	answers := func(id, text string) {
-		w.write(text)
-		w.keys("Return")
-		if l := other.has("lobby", text); l.ReplyTo != id {
-			t.Errorf("%q answers %q, not %q", text, l.ReplyTo, id)
+	agree(t, members, 1)
+	out := members[2].command("history", "--tentative")
+	for _, bad := range []string{"\x1b", "\x07", "\u009b", "\u202e", "\u2028"} {
+		if strings.Contains(out, bad) {
+			t.Errorf("the output has %q", bad)
 		}
 	}
-	reacted := func(id, emoji string) {
-		eventually(t, emoji+" at the other node", func() bool {
-			page, err := bruno.Page(t.Context(), chat.PageQuery{Room: "lobby"})
-			return err == nil && slices.ContainsFunc(page.Messages, func(m chat.Message) bool {
-				return m.ID == id && slices.ContainsFunc(m.Reactions, func(r chat.Reaction) bool { return r.Emoji == emoji })
-			})
-		})
-		w.read(emoji + " 1")
-	}
-
-	// The usual reactions, under the pointer and in the menu; a double click beside the bubble.
-	rain := says(chat.Draft{Text: "rain?"}, nil)
-	other.settles("lobby", "rain?")
-	point("rain?", 0, 0)
-	w.read("🙏")
-	w.picture("usual")
-	w.clickOn("😂")
-	reacted(rain, "😂")
-	point("rain?", 0, 0, "click", rightButton)
-	w.read(label(t, "textReply"))
-	w.picture("menu")
-	w.clickOn("🙏")
-	reacted(rain, "🙏")
-	point("rain?", 450, 0, "click", "--repeat", "2", "--delay", "30", leftButton)
-	answers(rain, "sunshine")
-
-	// A spoiler, and a named link in it.
-	says(chat.Draft{Text: "it was ||[the butler](https://example.org/who)||"}, nil)
-	w.read("it was")
-	w.gone("butler")
-	point("•••", 0, 0, "click", leftButton)
-	point("the butler", 9, 0)
-	w.read("https://example.org/who")
-	w.do("click", leftButton)
-	w.read("Open this link?")
-	w.read("https://example.org/who")
-	w.picture("link")
-	w.clickOn(label(t, "textCancel"))
-	w.gone("Open this link?")
-
-	// The second picture of an album.
-	const album = "0123456789abcdef"
-	says(chat.Draft{Text: "two doors", Album: album}, gifFile(t, 300, 400, color.RGBA{R: 200, A: 255}))
-	second := says(chat.Draft{Album: album}, gifFile(t, 300, 400, color.RGBA{B: 200, A: 255}))
-	blue := func() bool { return bytes.Contains(w.grab(), bytes.Repeat([]byte{0, 0, 200}, 50)) }
-	eventually(t, "the second picture", blue)
-	point("two doors", 240, -100, "click", rightButton)
-	w.clickOn(label(t, "textReply"))
-	answers(second, "the blue one")
-	w.picture("album")
-
-	// A GIF moves in view, also after a menu. Out of view, the window rests.
-	says(chat.Draft{Text: "lights"}, gifFile(t, 300, 200, color.Black, color.White, color.Gray{Y: 99}))
-	moves := func() {
-		for range 3 {
-			before := w.grab()
-			eventually(t, "the next frame", func() bool { return differ(before, w.grab()) > 300*200/2 })
+	for l := range strings.Lines(out) {
+		if strings.HasPrefix(l, "12:00 Ana:") {
+			t.Errorf("a message faked a line: %q", l)
 		}
 	}
-	w.read("lights")
-	moves()
-	w.press("lights", rightButton)
-	w.read(label(t, "textReply"))
-	w.keys("Escape")
-	moves()
-	says(chat.Draft{Text: "the end" + string(bytes.Repeat([]byte("\n."), 29))}, nil)
-	w.gone("lights")
-	w.rests()
-	w.close()
+	if !strings.Contains(out, "I never said this") {
+		t.Errorf("the message itself is not there: %q", out)
+	}
+}
+
+func TestAReceiptReachesTheOtherNodes(t *testing.T) {
+	members := gather(t, nil, "n1", "n2", "n3")
+	ana, bruno := members[0].attach("Ana", "--follow"), members[1].attach("Bruno", "--follow")
+	fmt.Fprintln(ana.stdin, "have you read this?")
+	final := bruno.expect("the final line", 1, func(l line) bool { return l.State == "final" && l.Text == "have you read this?" })
+	read := func(l line) bool { return l.Event == "read" && l.Reader == "Bruno" && l.UpTo == final.Index }
+	if ana.count(read) > 0 {
+		t.Error("a receipt that nobody gave")
+	}
+	fmt.Fprintln(bruno.stdin, "/read "+final.ID)
+	ana.expect("the receipt", 1, read)
+	fmt.Fprintln(ana.stdin, "/confirmations "+final.ID)
+	ana.expect("an answer", 1, func(l line) bool { return l.To == "confirmations" })
+	node, err := client.Local(members[0].dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer node.Close()
+	list, err := node.Confirmations(t.Context(), chat.DefaultRoom, "Ana", final.ID)
+	if err != nil || len(list) != 1 || len(list[0].Readers) != 1 || list[0].Readers[0].Name != "Bruno" {
+		t.Errorf("read by %+v, want Bruno alone; %v", list, err)
+	}
 }
