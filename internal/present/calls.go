@@ -3,6 +3,7 @@ package present
 import (
 	"context"
 	"errors"
+	"sync"
 	"time"
 
 	"tertulia/chat"
@@ -26,6 +27,23 @@ type Calls struct {
 	Now  func() time.Time
 
 	actions chan func(context.Context)
+}
+
+// run makes the calls in group until ctx ends, at most maxActions at once.
+func (c *Calls) run(ctx context.Context, group *sync.WaitGroup) {
+	slots := make(chan struct{}, maxActions)
+	for {
+		slots <- struct{}{} // calls end with ctx
+		select {
+		case <-ctx.Done():
+			return
+		case act := <-c.actions:
+			group.Go(func() {
+				act(ctx)
+				<-slots
+			})
+		}
+	}
 }
 
 // Do calls the node off the reader's goroutine. done, where it is not nil,

@@ -161,7 +161,7 @@ func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 	group.Go(func() { s.answerQueries(ctx) })
 	group.Go(func() { s.readNetwork(ctx) })
 	group.Go(func() { s.tellTyping(ctx) })
-	slots := make(chan struct{}, maxActions)
+	group.Go(func() { s.Calls.run(ctx, group) })
 	changes := s.node.Changes(ctx)
 	if !s.link.Elsewhere { // a node elsewhere says when it can be read
 		s.report(ctx, s.refresh(ctx, chat.Changes{All: true}))
@@ -190,16 +190,6 @@ func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 			}
 		case w := <-s.wants:
 			err = s.serve(ctx, w)
-		case act := <-s.actions:
-			select {
-			case slots <- struct{}{}:
-				group.Go(func() {
-					act(ctx)
-					<-slots
-				})
-			default:
-				err = Busy()
-			}
 		}
 		s.report(ctx, err)
 	}
@@ -383,8 +373,8 @@ func (s *Session) choose(ctx context.Context) error {
 		return s.enter(ctx, begin.room, begin.at)
 	}
 	next := ""
-	if len(s.view.Rooms) > 0 {
-		next = s.view.Rooms[0].ID
+	if rooms := slices.Concat(Arrange(s.view.Rooms)); len(rooms) > 0 {
+		next = rooms[0].ID
 	}
 	if next == s.feed.room {
 		return nil
