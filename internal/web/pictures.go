@@ -19,12 +19,13 @@ const (
 	thumbnailSide = 640  // pixels
 	pictureSide   = 2048 // pixels
 	jpegQuality   = 82
+	maxFilmBytes  = 4 << 20 // of a GIF that moves on a page
 	keptPictures  = 1024
 	keptBytes     = 32 << 20
 )
 
-// drawn is a picture that this node has encoded itself, so it has nothing but pixels. The zero value stands for a
-// file that is no picture: finding that out may take as long as drawing.
+// drawn is a picture that this node has encoded itself, so it has nothing but pixels, or a checked GIF that moves. The
+// zero value stands for a file that is no picture: finding that out may take as long as drawing.
 type drawn struct {
 	mediaType string
 	data      []byte
@@ -95,6 +96,9 @@ func draw(file []byte, large bool) (drawn, error) {
 	pixels, err := picture.Decode(file, side)
 	if err != nil {
 		return drawn{}, err
+	}
+	if len(file) <= maxFilmBytes && picture.FilmOf(file) != nil {
+		return drawn{"image/gif", file}, nil
 	}
 	var out bytes.Buffer
 	if !pixels.Opaque() {

@@ -110,6 +110,7 @@ var words = map[string]string{
 	"PageOpenLink":      phrase.PageOpenLink,
 	"PageMoreHits":      phrase.PageMoreHits,
 	"Open":              phrase.Open,
+	"ArchivedRooms":     phrase.ArchivedRooms,
 	"PageQR":            phrase.PageQR,
 	"PageRead":          phrase.PageRead,
 	"PageRename":        phrase.PageRename,

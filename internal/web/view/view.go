@@ -86,6 +86,9 @@ type Room struct {
 	Unread    string `json:"unread,omitempty"`
 	Mentioned bool   `json:"mentioned,omitempty"`
 	Muted     bool   `json:"muted,omitempty"`
+	Pinned    bool   `json:"pinned,omitempty"`
+	Archived  bool   `json:"archived,omitempty"`
+	Marked    bool   `json:"marked,omitempty"`
 }
 
 // Face stands for a person or a room.
@@ -172,11 +175,16 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 }
 
 func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
-	for i := 0; sc.Mine && i < len(s.View.Rooms); i++ {
-		r := &s.View.Rooms[i]
+	if !sc.Mine {
+		return nil
+	}
+	all := slices.Concat(present.Arrange(s.View.Rooms))
+	for i := range all {
+		r := &all[i]
 		line := Room{
 			ID: r.ID, Title: markup.VisibleLine(r.Name), Face: FaceOf(s, present.RoomFace(r), r.Name),
 			Unread: sc.unread(r), Mentioned: r.Mentioned, Muted: r.Settings.Notify == chat.NotifyNone,
+			Pinned: r.Settings.Pinned, Archived: r.Settings.Archived, Marked: r.Settings.MarkedUnread,
 		}
 		if line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r); r.Last != nil {
 			line.Clock = sc.Lang.Moment(r.Last.Time, sc.Now())

@@ -222,6 +222,10 @@ export interface Room {
   unread?: string;
   mentioned?: boolean;
   muted?: boolean;
+  pinned?: boolean;
+  archived?: boolean;
+  /** The person has marked it as unread. */
+  marked?: boolean;
 }
 
 export interface Face {

@@ -19,6 +19,8 @@ export function Rooms() {
   const answer = useAnswer(call);
   const hits = answer?.hits ?? [];
   const rooms = state.rooms.filter((room) => room.title.toLowerCase().includes(wanted));
+  const archived = wanted ? [] : rooms.filter((room) => room.archived);
+  const viewOf = (room: Room) => <RoomView key={room.id} room={room} />;
   return (
     <nav class="rooms" aria-label={t("Rooms")}>
       <div class="bar">
@@ -36,9 +38,15 @@ export function Rooms() {
         found={rooms.length + hits.length}
       />
       <ul class="scrolls">
-        {rooms.map((room) => (
-          <RoomView key={room.id} room={room} />
-        ))}
+        {archived.length > 0 && (
+          <li>
+            <details>
+              <summary class="entry">{t("ArchivedRooms")}</summary>
+              <ul>{archived.map(viewOf)}</ul>
+            </details>
+          </li>
+        )}
+        {rooms.filter((room) => !archived.includes(room)).map(viewOf)}
         <Hits call={call} answer={answer} />
         {state.online && state.rooms.length === 0 && <li class="facts">{t("NoRoomsYet")}</li>}
       </ul>
@@ -64,7 +72,8 @@ const RoomView = ({ room }: { room: Room }) => (
             {room.who && <bdi>{room.who.replace(/:?\s*$/, ": ")}</bdi>}
             <bdi>{room.preview}</bdi>
           </small>
-          {room.unread && (
+          {room.pinned && <Icon name="pin" />}
+          {(room.unread || room.marked || room.mentioned) && (
             <span class={room.muted ? "badge quiet" : "badge"}>
               <span class="unseen">{t("NewLine")}: </span>
               {room.mentioned && "@ "}
