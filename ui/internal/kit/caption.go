@@ -2,30 +2,27 @@ package kit
 
 import (
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/internal/locale/phrase"
 )
 
+// maxCaptionBytes is more than a message may have, so that a text that is too long is refused and not cut.
+const maxCaptionBytes = 128 << 10
+
 // CaptionEntry is where a caption is written. Enter sends, Shift+Enter breaks the line.
 type CaptionEntry struct {
-	widget.Entry
+	Area
 	OnPaste func(from fyne.Clipboard, field func(fyne.Shortcut))
 }
 
 // NewCaptionEntry returns a field with a text, and the cursor behind it.
 func NewCaptionEntry(text string) *CaptionEntry {
 	e := &CaptionEntry{}
-	e.MultiLine, e.Wrapping, e.PlaceHolder = true, fyne.TextWrapWord, Tr(phrase.Caption)
-	e.ExtendBaseWidget(e)
-	e.SetMinRowsVisible(2)
+	e.Init(e, 2, 2, maxCaptionBytes)
+	e.PlaceHolder = Tr(phrase.Caption)
 	e.SetText(text)
-	e.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown})
 	return e
 }
-
-// AcceptsTab implements fyne.Tabbable.
-func (e *CaptionEntry) AcceptsTab() bool { return false }
 
 // TypedKey implements fyne.Focusable.
 func (e *CaptionEntry) TypedKey(k *fyne.KeyEvent) {
@@ -33,7 +30,7 @@ func (e *CaptionEntry) TypedKey(k *fyne.KeyEvent) {
 		PassOn(e, k)
 		return
 	}
-	e.Entry.TypedKey(k)
+	e.Area.TypedKey(k)
 }
 
 // TypedShortcut implements fyne.Shortcutable.
@@ -43,8 +40,8 @@ func (e *CaptionEntry) TypedShortcut(s fyne.Shortcut) {
 		return
 	}
 	if paste, ok := s.(*fyne.ShortcutPaste); ok {
-		e.OnPaste(paste.Clipboard, e.Entry.TypedShortcut)
+		e.OnPaste(paste.Clipboard, e.Area.TypedShortcut)
 		return
 	}
-	e.Entry.TypedShortcut(s)
+	e.Area.TypedShortcut(s)
 }

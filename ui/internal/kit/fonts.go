@@ -4,14 +4,13 @@ import (
 	"encoding/binary"
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/assets"
-	"tertulia/chat/emoji"
 )
 
 // The fonts of text. They hold Latin, Greek, Cyrillic, Hebrew, Arabic and
@@ -31,6 +30,10 @@ func init() {
 // Font implements fyne.Theme.
 func (t appTheme) Font(style fyne.TextStyle) fyne.Resource {
 	switch {
+	case style.TabWidth != 0:
+		more := extraRoom[style.TabWidth]
+		style.TabWidth = 0
+		return enlarged(t.Font(style), more.above, more.below)
 	case style.Monospace, style.Italic, style.Symbol:
 		return t.Theme.Font(style)
 	case style.Bold:
@@ -39,33 +42,66 @@ func (t appTheme) Font(style fyne.TextStyle) fyne.Resource {
 	return fontText
 }
 
-// deepScripts have dots and vowels below the line of the fonts of text, where the toolkit stops drawing.
-var deepScripts = []*unicode.RangeTable{unicode.Arabic, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar, unicode.Tibetan, unicode.Devanagari, unicode.Bengali}
+// The toolkit draws a text only between the ascender and the descender of the theme's font. Some scripts have dots
+// and vowels beyond both, so they get a copy of that font with a higher line. A style can ask the theme for a copy
+// only by its width of a tab, which nothing else uses.
+const (
+	deepStyle = iota + 1 // for the toolkit's widgets, which place their lines themselves
+	tallStyle            // for PutText
+)
 
-var deepFonts = map[bool]func() fyne.Resource{
-	false: sync.OnceValue(func() fyne.Resource { return deepened(fontText) }),
-	true:  sync.OnceValue(func() fyne.Resource { return deepened(fontBold) }),
+// extraRoom is what a style adds to the line, in hundredths of the size of the letters.
+var extraRoom = map[int]struct{ above, below int }{deepStyle: {0, 25}, tallStyle: {50, 90}}
+
+var tallScripts = []*unicode.RangeTable{
+	unicode.Arabic, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar, unicode.Tibetan, unicode.Devanagari, unicode.Bengali,
+	unicode.Gurmukhi, unicode.Gujarati, unicode.Oriya, unicode.Tamil, unicode.Telugu, unicode.Kannada, unicode.Malayalam, unicode.Sinhala,
 }
 
-// deepFontFor returns a font with more room below the line if text needs that, else nil.
-// The toolkit adds no emoji to such a font, so a text with emoji keeps the usual one.
-func deepFontFor(text string, bold bool) fyne.Resource {
-	isDeep := func(r rune) bool { return r > unicode.MaxLatin1 && unicode.In(r, deepScripts...) }
-	if !strings.ContainsFunc(text, isDeep) || strings.ContainsFunc(text, emoji.Is) {
-		return nil
+func needsRoom(text string) bool {
+	const first = 0x600 // of these scripts
+	return strings.ContainsFunc(text, func(r rune) bool { return r >= first && unicode.In(r, tallScripts...) })
+}
+
+// StyleFor returns the style in which one of the toolkit's widgets keeps the dots below a text.
+func StyleFor(text string, style fyne.TextStyle) fyne.TextStyle {
+	if style.TabWidth = 0; needsRoom(text) {
+		style.TabWidth = deepStyle
 	}
-	return deepFonts[bold]()
+	return style
 }
 
-// deepened returns a copy of an OpenType font with three times its descender.
-func deepened(font *fyne.StaticResource) fyne.Resource {
-	const header, record = 12, 16 // bytes, in the directory of tables
-	data, order := slices.Clone(font.StaticContent), binary.BigEndian
-	for table := range slices.Chunk(data[header:][:record*int(order.Uint16(data[4:]))], record) {
-		if field, ok := map[string]uint32{"hhea": 6, "OS/2": 70}[string(table[:4])]; ok {
-			descender := data[order.Uint32(table[8:])+field:]
-			order.PutUint16(descender, 3*order.Uint16(descender))
+// PutText is Put for a text. It keeps what stands above and below the letters, and moves no base line.
+func PutText(t *canvas.Text, x, y, w, h float32) fyne.CanvasObject {
+	// The base line lies below the highest font that the text uses. These marks have no shape, and use the theme's.
+	const strut = "\u200e\u200f\u200e"
+	if t.TextStyle.TabWidth = 0; needsRoom(t.Text) {
+		measure := fyne.CurrentApp().Driver().RenderedTextSize
+		usual, base := measure(" ", t.TextSize, t.TextStyle, nil)
+		t.TextStyle.TabWidth = tallStyle
+		tall, tallBase := measure(" ", t.TextSize, t.TextStyle, nil)
+		y, h = y+max(h-usual.Height, 0)/2+base-tallBase, tall.Height
+		arabic := strings.ContainsFunc(t.Text, func(r rune) bool { return unicode.Is(unicode.Arabic, r) })
+		if (!arabic || t.TextStyle.Monospace || t.TextStyle.Italic) && !strings.HasPrefix(t.Text, strut) {
+			t.Text = strut + t.Text
 		}
 	}
-	return fyne.NewStaticResource("deep-"+font.StaticName, data)
+	t.Resize(fyne.NewSize(w, h))
+	t.Move(fyne.NewPos(x, y))
+	return t
+}
+
+// enlarged returns a copy of an OpenType font with a higher line.
+func enlarged(font fyne.Resource, above, below int) fyne.Resource {
+	const header, record, unitsPerEm = 12, 16, 18 // bytes, in the directory of tables and in the table head
+	data, order, tables := slices.Clone(font.Content()), binary.BigEndian, map[string][]byte{}
+	for table := range slices.Chunk(data[header:][:record*int(order.Uint16(data[4:]))], record) {
+		tables[string(table[:4])] = data[order.Uint32(table[8:]):]
+	}
+	em := int(order.Uint16(tables["head"][unitsPerEm:]))
+	for _, ascender := range [][]byte{tables["hhea"][4:], tables["OS/2"][68:]} { // the descender follows, and is negative
+		order.PutUint16(ascender, order.Uint16(ascender)+uint16(em*above/100))
+		order.PutUint16(ascender[2:], order.Uint16(ascender[2:])-uint16(em*below/100))
+	}
+	return fyne.NewStaticResource("tall-"+font.Name(), data)
 }

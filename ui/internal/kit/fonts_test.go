@@ -1,6 +1,7 @@
 package kit
 
 import (
+	"cmp"
 	"image"
 	"image/color"
 	"testing"
@@ -111,18 +112,47 @@ func TestAnEmojiIsOnePictureInColour(t *testing.T) {
 	}
 }
 
-func TestALineKeepsTheDotsBelowItsLetters(t *testing.T) {
-	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
-	for _, bold := range []bool{false, true} {
-		words := Ink{TextSizeSmall, ColorText, bold}.Text("فِي يٍ")
-		words.Color = color.Black
-		win := test.NewTempWindow(t, Bare(Put(canvas.NewRectangle(color.White), 0, 0, 80, 60), Put(words, 0, 0, 80, 0)))
-		win.SetPadded(false)
-		win.Resize(fyne.NewSize(80, 60))
-		whole, _ := inked(win.Canvas().Capture(), 0)
-		words.FontSource = nil
-		if clipped, _ := inked(win.Canvas().Capture(), 0); whole <= clipped {
-			t.Errorf("bold %t: %d dots are drawn, and %d within the usual height", bold, whole, clipped)
+// inkedRows returns the first and the last row of a picture that are not white.
+func inkedRows(img image.Image) (first, last int) {
+	for y := range img.Bounds().Dy() {
+		for x := range img.Bounds().Dx() {
+			if color.GrayModel.Convert(img.At(x, y)).(color.Gray).Y < 0x80 {
+				first, last = cmp.Or(first, y), y
+			}
 		}
+	}
+	return first, last
+}
+
+func TestALineKeepsWhatStandsAboveAndBelowItsLetters(t *testing.T) {
+	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
+	const size, top = 40, 40
+	draw := func(text string, style fyne.TextStyle, width float32) (first, last int) {
+		s, words := &Sketch{}, SetText(NewText(size), text, color.Black)
+		words.TextStyle = style
+		s.Add(canvas.NewRectangle(color.White), 0, 0, 400, 160)
+		s.Line(words, 0, top)
+		s.Add(canvas.NewRectangle(color.White), width, 0, 400, 160)
+		win := test.NewTempWindow(t, Bare(s.Objects...))
+		win.SetPadded(false)
+		win.Resize(fyne.NewSize(400, 160))
+		return inkedRows(win.Canvas().Capture())
+	}
+	for _, style := range []fyne.TextStyle{{}, {Bold: true}, {Monospace: true}} {
+		for _, text := range []string{"فِي يٍ لأُ", "😀 فِي يٍ لأُ"} {
+			if first, last := draw(text, style, 400); first >= top || last <= top+int(TextHeight(size))+2 {
+				t.Errorf("%+v: %q is cut to the rows %d to %d", style, text, first, last)
+			}
+		}
+		_, base := draw("H", style, size/2)
+		for _, text := range []string{"H   في", "H   ที่"} {
+			if _, last := draw(text, style, size/2); last < base-1 || last > base+1 {
+				t.Errorf("%+v: %q stands on row %d, and other text on %d", style, text, last, base)
+			}
+		}
+	}
+	usual, _ := inked(drawn(t, "في", fyne.TextStyle{}), 0)
+	if whole, _ := inked(drawn(t, "في", StyleFor("في", fyne.TextStyle{})), 0); whole <= usual {
+		t.Errorf("a widget draws %d dots, and %d in the usual style", whole, usual)
 	}
 }

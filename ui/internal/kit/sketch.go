@@ -30,7 +30,7 @@ type Ink struct {
 // Text returns s as a line in this ink.
 func (k Ink) Text(s string) *canvas.Text {
 	t := SetText(NewText(k.Size), s, theme.Color(k.Color))
-	t.TextStyle.Bold, t.FontSource = k.Bold, deepFontFor(s, k.Bold)
+	t.TextStyle.Bold = k.Bold
 	return t
 }
 
@@ -42,6 +42,10 @@ func TextHeight(size float32) float32 { return fyne.MeasureText("M", size, fyne.
 
 // Add puts an object at a place.
 func (s *Sketch) Add(o fyne.CanvasObject, x, y, w, h float32) {
+	if t, ok := o.(*canvas.Text); ok {
+		s.Objects = append(s.Objects, PutText(t, x, y, w, h))
+		return
+	}
 	s.Objects = append(s.Objects, Put(o, x, y, w, h))
 }
 
