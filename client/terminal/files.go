@@ -77,7 +77,7 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	if uncleaned = cmp.Or(*o.Uncleaned, uncleaned); uncleaned != "" && !t.print.JSON {
 		return nil, notCleaned(path, uncleaned)
 	}
-	d.File = name
+	d.File, d.Album = name, in.album
 	sent, err := t.node.Send(t.ctx, d)
 	return func() {
 		t.print.sentFile(sent, uncleaned)

@@ -4,20 +4,28 @@ import (
 	"strings"
 
 	"tertulia/chat/search"
+	"tertulia/internal/markup"
 )
 
 // These leave other attributes as they are.
 const underlineOn, underlineOff = "\x1b[4m", "\x1b[24m"
 
-// underlineHits marks what a query finds in text. Rows are what wrap has made of lead and text.
-func underlineHits(rows []string, lead, text, query string) {
-	shown := func(s string) int { return len(strings.Join(wrap(s, 0), "")) }
-	var hits []search.Hit // in bytes of all rows
-	at, done := shown(lead), 0
+// hitsIn underlines what a query finds in text.
+func hitsIn(text, query string) (styled []markup.Styled) {
 	for _, h := range search.Hits(text, query) {
+		styled = append(styled, markup.Styled{From: h.From, To: h.To, On: underlineOn, Off: underlineOff})
+	}
+	return styled
+}
+
+// style draws stretches of text. Rows are what wrap has made of lead and text.
+func style(rows []string, lead, text string, hits []markup.Styled) {
+	shown := func(s string) int { return len(strings.Join(wrap(s, 0), "")) }
+	at, done := shown(lead), 0
+	for i, h := range hits { // to bytes of all rows
 		from := at + shown(text[done:h.From])
 		at, done = from+shown(text[h.From:h.To]), h.To
-		hits = append(hits, search.Hit{From: from, To: at})
+		hits[i].From, hits[i].To = from, at
 	}
 	begin := 0 // of the row
 	for i, row := range rows {
@@ -25,7 +33,7 @@ func underlineHits(rows []string, lead, text, query string) {
 		done := 0
 		for len(hits) > 0 && hits[0].From < begin+len(row) {
 			from, to := max(hits[0].From-begin, 0), min(hits[0].To-begin, len(row))
-			marked.WriteString(row[done:from] + underlineOn + row[from:to] + underlineOff)
+			marked.WriteString(row[done:from] + hits[0].On + row[from:to] + hits[0].Off)
 			if done = to; hits[0].To > begin+len(row) {
 				break // it goes on in the next row
 			}

@@ -34,6 +34,7 @@ type input struct {
 	transfer *transfer // of a command that moves a file
 	exact    bool      // the path in argument is from JSON, and so has no quotes
 	number   string    // by which a person has named the message of a /get
+	album    string    // of a file
 }
 
 // quits reports whether the line ends the conversation.
@@ -88,7 +89,7 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			if said.KeepMetadata {
 				command = "/original"
 			}
-			return input{command: command, argument: said.File, exact: true, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
+			return input{command: command, argument: said.File, exact: true, album: said.Album, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
 		case said.Cancel != "":
 			return input{command: "/cancel", argument: said.Cancel, clientID: said.ClientID}, true
 		case said.Get != "":

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/markup"
 	"tertulia/internal/zone"
 )
 
@@ -62,7 +63,7 @@ func (p *Printer) live(m chat.Message, about *chat.Message) {
 }
 
 // excerpt returns the beginning of a message as one line.
-func excerpt(text string) string { return quote(strings.Join(strings.Fields(text), " ")) }
+func excerpt(text string) string { return quote(markup.Preview(text)) }
 
 func (p *Printer) line(m chat.Message, f frame) {
 	p.show(func(width int) []string { return p.rows(m, f, width) })
@@ -173,14 +174,22 @@ func (p *Printer) rows(m chat.Message, f frame, width int) []string {
 	case !m.Kind.Said():
 		rows = wrap("* "+jsonline.ChangeWords(&m), width)
 	default:
+		var styled []markup.Styled
+		if p.Colour && f.query == "" {
+			m.Text, styled = markup.ForTerminal(strings.TrimSpace(m.Text))
+		} else if p.Colour && strings.Contains(m.Text, "||") {
+			m.Text = markup.Preview(m.Text)
+		}
 		text := textOf(&m)
 		name := escapeName(m.Author())
 		if m.Bot {
 			f.to = botMark + f.to
 		}
 		rows = wrap(name+f.to+": "+text, width)
-		if p.Colour {
-			underlineHits(rows, name+f.to+": ", text, f.query)
+		if at := strings.Index(text, m.Text); styled != nil && at >= 0 && !m.Blocked {
+			style(rows, name+f.to+": "+text[:at], m.Text, styled)
+		} else if p.Colour {
+			style(rows, name+f.to+": ", text, hitsIn(text, f.query))
 		}
 		if after, ok := strings.CutPrefix(rows[0], name); ok && !f.highlighted {
 			rows[0] = p.personName(name, m.SenderID, f.own) + after

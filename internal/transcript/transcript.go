@@ -8,13 +8,13 @@ import (
 	"html/template"
 	"io"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/chat/folder"
+	"tertulia/internal/markup"
 	"tertulia/internal/zone"
 )
 
@@ -171,6 +171,9 @@ func (w *Writer) remember(l *line) {
 		return
 	}
 	text := []rune(strings.Join(strings.Fields(l.Text), " "))
+	if w.page {
+		text = []rune(markup.Preview(l.Text))
+	}
 	if len(text) > quoteRunes {
 		text = append(text[:quoteRunes], '…')
 	}
@@ -216,20 +219,32 @@ func (l line) text(escape func(string) string) string {
 	return b.String() + "\n"
 }
 
-var links = regexp.MustCompile(`https?://[^\s<>"]*[^\s<>".,;:!?')\]]`)
-
-// part is a piece of a text.
+// part is a piece of a text on a page.
 type part struct {
-	Text string
-	Link bool
+	Text, Link string
+	Class      string // for its emphasis
+	Code       bool
 }
 
-// Parts returns the text in parts, each of which is a link or none.
+// classes are those of the page's style sheet, in the order of the bits of markup.Emphasis.
+var classes = []string{"bold", "italic", "struck", "spoiler"}
+
+// Parts returns the text without its marks. A line of the program has none, whatever the names in it are.
 func (l line) Parts() (parts []part) {
-	done := 0
-	for _, at := range links.FindAllStringIndex(l.Text, -1) {
-		parts = append(parts, part{l.Text[done:at[0]], false}, part{l.Text[at[0]:at[1]], true})
-		done = at[1]
+	if l.System {
+		return []part{{Text: l.Text}}
 	}
-	return append(parts, part{l.Text[done:], false})
+	for _, s := range markup.Flat(markup.Parse(l.Text)) {
+		p := part{Text: s.Text, Code: s.Manner == markup.MannerCode || s.Manner == markup.MannerBlock}
+		if strings.HasPrefix(strings.ToLower(s.Link), "http") {
+			p.Link = s.Link
+		}
+		for bit, class := range classes {
+			if s.Emphasis&(1<<bit) != 0 {
+				p.Class = strings.TrimSpace(p.Class + " " + class)
+			}
+		}
+		parts = append(parts, p)
+	}
+	return parts
 }
