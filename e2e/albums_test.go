@@ -130,6 +130,7 @@ func TestPicturesGoAsOneAlbumAndFilesOpenOnTheDesktop(t *testing.T) {
 	w.still()
 	w.clickOn("bill.pdf.sh")
 	w.read(phrase.ProgramOpen)
+	w.still()
 	w.picture("warning")
 	w.clickOn(phrase.Cancel)
 	w.gone(phrase.ProgramOpen)
