@@ -26,7 +26,7 @@ const module = "tertulia"
 // topLevel lists what lies at the top, beside hidden files and what .gitignore names.
 var topLevel = strings.Fields(`
 	README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md LICENSE Makefile FyneApp.toml go.mod go.sum
-	main.go gui.go nogui.go glshim_linux.go protocol_test.go tidy_test.go
+	main.go gui.go nogui.go glshim_linux.go look_linux.go protocol_test.go tidy_test.go
 	api assets bench chat cli client desktop docs e2e election internal node ordering p2p packaging storage ui`)
 
 // reserved names what only some places may import. A place is a folder, a
@@ -48,7 +48,7 @@ var reserved = []struct {
 	{"the command line", []string{"github.com/spf13/"}, []string{"cli/...", "packaging/generate"}},
 	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop"}},
 	{"Objective-C", []string{"github.com/ebitengine/purego"}, []string{"internal/shell"}},
-	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop/clipboard"}},
+	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop", "desktop/desktoptest", "desktop/clipboard"}},
 }
 
 // scripted lists the toolkit's methods that run their text as a PowerShell script on Windows. Only

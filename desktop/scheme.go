@@ -1,0 +1,129 @@
+package desktop
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/godbus/dbus/v5"
+)
+
+// The portal's setting of the colour scheme, and its values. Any other value is no preference.
+const (
+	settingsInterface = "org.freedesktop.portal.Settings"
+	schemeNamespace   = "org.freedesktop.appearance"
+	schemeKey         = "color-scheme"
+	schemeDark        = 1
+	schemeLight       = 2
+)
+
+// WatchDark tells whether a Linux desktop is dark: once at first, and again after each change, until ctx ends.
+// The portal's preference counts first, then the name of the GTK theme. A desktop that has neither is light.
+func WatchDark(ctx context.Context, tell func(dark bool)) {
+	schemes, themes := make(chan uint32), make(chan string)
+	go watchPortal(ctx, schemes)
+	go watchXSettings(ctx, themes)
+	var (
+		scheme                            uint32
+		theme                             string
+		heardScheme, heardTheme, told, is bool
+	)
+	for {
+		select {
+		case scheme = <-schemes:
+			heardScheme = true
+		case theme = <-themes:
+			heardTheme = true
+		case <-ctx.Done():
+			return
+		}
+		decided := scheme == schemeDark || scheme == schemeLight
+		if !decided && !(heardScheme && heardTheme) {
+			continue
+		}
+		if dark := scheme == schemeDark || !decided && gtkIsDark(theme); !told || dark != is {
+			told, is = true, dark
+			tell(dark)
+		}
+	}
+}
+
+// offer sends v unless ctx ends first.
+func offer[T any](ctx context.Context, to chan<- T, v T) {
+	select {
+	case to <- v:
+	case <-ctx.Done():
+	}
+}
+
+// watchPortal sends the portal's colour scheme, 0 if there is no portal, and each change of it.
+func watchPortal(ctx context.Context, schemes chan<- uint32) {
+	conn, err := dbus.Connect(busAddress(), dbus.WithContext(ctx))
+	if err != nil {
+		slog.Debug("no portal tells the colour scheme", "err", err)
+		offer(ctx, schemes, 0)
+		return
+	}
+	defer conn.Close()
+	const maxSignals = 16
+	signals := make(chan *dbus.Signal, maxSignals)
+	conn.Signal(signals)
+	if err := conn.AddMatchSignal(dbus.WithMatchInterface(settingsInterface), dbus.WithMatchMember("SettingChanged"), dbus.WithMatchArg(0, schemeNamespace)); err != nil {
+		slog.Debug("the colour scheme is not followed", "err", err)
+	}
+	var value dbus.Variant
+	portal := conn.Object("org.freedesktop.portal.Desktop", "/org/freedesktop/portal/desktop")
+	wait, cancel := context.WithTimeout(ctx, callWait)
+	defer cancel()
+	if err := portal.CallWithContext(wait, settingsInterface+".Read", 0, schemeNamespace, schemeKey).Store(&value); err != nil {
+		slog.Debug("the portal tells no colour scheme", "err", err)
+	}
+	offer(ctx, schemes, schemeIn(value))
+	for s := range signals { // until the connection ends
+		if len(s.Body) == 3 && s.Body[0] == schemeNamespace && s.Body[1] == schemeKey {
+			offer(ctx, schemes, schemeIn(s.Body[2]))
+		}
+	}
+}
+
+// schemeIn unwraps a number. The portal's Read wraps it twice.
+func schemeIn(v any) uint32 {
+	if wrapped, ok := v.(dbus.Variant); ok {
+		return schemeIn(wrapped.Value())
+	}
+	scheme, _ := v.(uint32)
+	return scheme
+}
+
+// gtkIsDark reports whether GTK programs are dark. announced is the theme that XSETTINGS names, or "".
+func gtkIsDark(announced string) bool {
+	name := cmp.Or(os.Getenv("GTK_THEME"), announced)
+	if name == "" {
+		settings := gtkSettings()
+		if prefer := settings["gtk-application-prefer-dark-theme"]; prefer == "1" || prefer == "true" {
+			return true
+		}
+		name = settings["gtk-theme-name"]
+	}
+	name = strings.ToLower(name)
+	// A theme that is called darker has only a dark frame.
+	return strings.Contains(strings.ReplaceAll(name, "darker", ""), "dark") || strings.HasSuffix(name, "inverse")
+}
+
+// gtkSettings reads the person's settings file of GTK 3. GTK itself does not follow its changes.
+func gtkSettings() map[string]string {
+	dir, err := os.UserConfigDir()
+	if err != nil {
+		return nil
+	}
+	text, _ := os.ReadFile(filepath.Join(dir, "gtk-3.0", "settings.ini")) // most desktops have none
+	settings := map[string]string{}
+	for line := range strings.Lines(string(text)) {
+		key, value, _ := strings.Cut(line, "=")
+		settings[strings.TrimSpace(key)] = strings.TrimSpace(value)
+	}
+	return settings
+}

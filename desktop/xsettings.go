@@ -1,0 +1,105 @@
+package desktop
+
+import (
+	"context"
+	"encoding/binary"
+	"fmt"
+	"io"
+	"log/slog"
+	"sync"
+
+	"github.com/jezek/xgb"
+	"github.com/jezek/xgb/xproto"
+)
+
+// XSETTINGS is how XFCE, MATE and Cinnamon announce their theme: the owner of a selection has a property with all
+// settings. See https://specifications.freedesktop.org/xsettings-spec/.
+
+const maxXSettings = 1 << 16 // words of four bytes
+
+// watchXSettings sends the name of the GTK theme, "" if none is announced, and sends it again after each change.
+func watchXSettings(ctx context.Context, themes chan<- string) {
+	if err := followXSettings(ctx, func(name string) { offer(ctx, themes, name) }); err != nil {
+		slog.Debug("no XSETTINGS tell the theme", "err", err)
+		offer(ctx, themes, "")
+	}
+}
+
+func followXSettings(ctx context.Context, tell func(theme string)) error {
+	xgb.Logger.SetOutput(io.Discard)
+	conn, err := xgb.NewConn()
+	if err != nil {
+		return err
+	}
+	hangUp := sync.OnceFunc(conn.Close)
+	defer hangUp()
+	defer context.AfterFunc(ctx, hangUp)()
+	var atoms [2]xproto.Atom
+	for i, name := range []string{fmt.Sprint("_XSETTINGS_S", conn.DefaultScreen), "_XSETTINGS_SETTINGS"} {
+		reply, err := xproto.InternAtom(conn, false, uint16(len(name)), name).Reply()
+		if err != nil || reply == nil {
+			return fmt.Errorf("name %s: %w", name, err)
+		}
+		atoms[i] = reply.Atom
+	}
+	listen := func(w xproto.Window, events uint32) {
+		xproto.ChangeWindowAttributes(conn, w, xproto.CwEventMask, []uint32{events})
+	}
+	listen(xproto.Setup(conn).DefaultScreen(conn).Root, xproto.EventMaskStructureNotify) // a new owner says so there
+	for {
+		theme := ""
+		if owner, _ := xproto.GetSelectionOwner(conn, atoms[0]).Reply(); owner != nil && owner.Owner != xproto.WindowNone {
+			listen(owner.Owner, xproto.EventMaskStructureNotify|xproto.EventMaskPropertyChange)
+			if all, _ := xproto.GetProperty(conn, false, owner.Owner, atoms[1], atoms[1], 0, maxXSettings).Reply(); all != nil {
+				theme = xsetting(all.Value, "Net/ThemeName")
+			}
+		}
+		tell(theme)
+		if event, err := conn.WaitForEvent(); event == nil && err == nil { // an error is of an owner that has gone
+			return nil
+		}
+	}
+}
+
+// xsetting returns the text of a setting, or "" if data has none or is damaged.
+func xsetting(data []byte, name string) string {
+	const (
+		head         = 12   // bytes before the settings, and the least of one
+		text, colour = 1, 2 // kinds of value; 0 is a number
+	)
+	if len(data) < head {
+		return ""
+	}
+	var order binary.ByteOrder = binary.LittleEndian
+	if data[0] != 0 {
+		order = binary.BigEndian
+	}
+	data = data[head:]
+	// take returns n bytes and skips their padding. At the end it returns nil.
+	take := func(n uint32) []byte {
+		if uint64(n) > uint64(len(data)) {
+			data = nil
+			return nil
+		}
+		part := data[:n]
+		data = data[min(len(data), (int(n)+3)&^3):]
+		return part
+	}
+	for len(data) >= head {
+		kind := take(4)
+		key := string(take(uint32(order.Uint16(kind[2:]))))
+		take(4) // the serial number
+		value := take(4)
+		switch {
+		case value == nil || kind[0] > colour:
+			return ""
+		case kind[0] == colour:
+			take(4)
+		case kind[0] == text:
+			if value = take(order.Uint32(value)); key == name {
+				return string(value)
+			}
+		}
+	}
+	return ""
+}
