@@ -84,6 +84,9 @@ func (t *Tappable) Cursor() desktop.Cursor { return desktop.PointerCursor }
 
 // Put gives o a place and a size, and returns it.
 func Put(o fyne.CanvasObject, x, y, w, h float32) fyne.CanvasObject {
+	if t, ok := o.(*canvas.Text); ok {
+		return PutText(t, x, y, w, h)
+	}
 	o.Resize(fyne.NewSize(w, h))
 	o.Move(fyne.NewPos(x, y))
 	return o
@@ -143,7 +146,7 @@ func Column(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
 // Paragraph is wrapped text of the theme's colours.
 func Paragraph(text string, size fyne.ThemeSizeName, c fyne.ThemeColorName, bold bool) *widget.RichText {
 	t := widget.NewRichText(&widget.TextSegment{Text: text, Style: widget.RichTextStyle{
-		ColorName: c, SizeName: size, TextStyle: fyne.TextStyle{Bold: bold},
+		ColorName: c, SizeName: size, TextStyle: StyleFor(text, fyne.TextStyle{Bold: bold}),
 	}})
 	t.Wrapping = fyne.TextWrapWord
 	return t
@@ -162,7 +165,7 @@ func SetParagraph(t *widget.RichText, text string) bool {
 	if segment.Text == text {
 		return false
 	}
-	segment.Text = text
+	segment.Text, segment.Style.TextStyle = text, StyleFor(text, segment.Style.TextStyle)
 	t.Refresh()
 	return true
 }
