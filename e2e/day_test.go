@@ -81,9 +81,12 @@ func (d *day) invitesTwo() {
 		w.back(6)
 		w.keys("Return")
 	})
+	w.clickOn(label(t, "textByLink"))
+	w.clickOn(label(t, "textLinkPicture"))
 	eventually(t, "a code for cameras", func() bool { return black(w.grab()) > codePixels })
 	w.picture("invite")
-	w.keys("Return", "Escape", "ctrl+v")
+	w.clickOn(label(t, "textCopyLink"))
+	w.keys("Escape", "ctrl+v")
 	var invite string
 	eventually(t, "an invite in the composer", func() bool {
 		s := w.state()
@@ -198,7 +201,7 @@ func (d *day) switchesTheOrder() {
 	w.opens("about the room", func() { w.keys("Down", "Return") })
 	w.opens("what a switch means", func() {
 		w.back(1 + 3) // behind the members
-		w.keys("Return", "Tab", "Return")
+		w.keys("Return", "Tab", "Tab", "Tab", "Tab", "Return") // past three settings
 	})
 	w.picture("switch")
 	w.keys("Tab", "Return")

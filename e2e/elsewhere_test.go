@@ -24,6 +24,7 @@ func TestAWindowOutlivesTheNodesThatItUses(t *testing.T) {
 	}
 
 	w.open()
+	w.clickOn(label(t, "textDeviceHave"))
 	w.clickOn(label(t, "textElsewhere"))
 	w.read(label(t, "textLinks"))
 	w.do("type", "--delay", "2", members[0].attachLink("--owner")+","+members[1].attachLink("--owner"))

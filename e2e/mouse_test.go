@@ -101,14 +101,14 @@ func (o *tour) opensViews() {
 	w := o.w
 	more, shut := o.say("textMore"), func() { w.clickOn(o.say("textClose")) }
 	w.visits([]visit{
-		{open: func() { w.clickOn(o.say("textInvite")) }, shows: o.say("textInviteAbout"), leave: shut},
-		{open: func() { w.clickOn(o.say("textNetwork")) }, shows: o.say("textEveryOrder"), leave: shut},
+		{open: func() { w.clickOn(o.say("textInvite")) }, shows: o.say("textByLinkAbout"), leave: shut},
+		{open: func() { w.clickOn(o.say("textNetwork")) }, shows: o.say("textDetails"), leave: shut},
 		{open: func() { w.clickOn(o.say("textSearch")) }, shows: o.say("textSearchHint"), use: func() {
 			w.write("rain")
 			w.read("Bruno")
 		}, leave: shut},
 		{open: func() { w.choose(more, leftButton, o.say("textMembers")) }, shows: o.say("textAdmin"), leave: shut},
-		{open: func() { w.choose(more, leftButton, o.say("textAbout")) }, shows: o.say("textTellRead"), leave: shut},
+		{open: func() { w.choose(more, leftButton, o.say("textAbout")) }, shows: o.say("textWhoJoins"), leave: shut},
 		{open: func() { w.clickOn(o.say("textSettings")) }, shows: o.say("textLook"), leave: shut},
 		{open: func() { w.clickOn(o.say("textJoinRoom")) }, shows: o.say("textInviteLink"), leave: func() { w.clickOn(o.say("textCancel")) }},
 	})
@@ -165,7 +165,7 @@ func (o *tour) usesKeys() {
 	escape := func() { w.keys("Escape") }
 	press := func(keys ...string) func() { return func() { w.keys(keys...) } }
 	w.visits([]visit{
-		{open: press("ctrl+shift+n"), shows: o.say("textEveryOrder"), leave: escape},
+		{open: press("ctrl+shift+n"), shows: o.say("textDetails"), leave: escape},
 		{open: press("ctrl+f"), shows: o.say("textSearchHint"), leave: escape},
 		{open: func() { w.keys("ctrl+k"); w.write("quince") }, shows: o.say("textNothing"), leave: escape},
 		{open: press("ctrl+comma"), shows: o.say("textLook"), leave: escape},

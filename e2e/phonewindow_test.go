@@ -19,7 +19,7 @@ func TestTheWindowOpensAConversationToPhonesAndStopsThat(t *testing.T) {
 	w.clickOn(phrase.Continue)
 	w.shows("lobby")
 	w.clickOn(phrase.Invite)
-	w.clickOn(phrase.Phones)
+	w.clickOn(phrase.ByPhone)
 	address := strings.TrimSuffix(w.read("http://").Text, "#")
 	web := http.Client{Timeout: toolPatience, Transport: &http.Transport{DisableKeepAlives: true}}
 	answers := func() bool {

@@ -66,7 +66,8 @@ func TestAFreshWindowRestoresABackup(t *testing.T) {
 		return err
 	}})
 	s.Until("the first step", func() bool { return s.win.onboarding.Root.Visible() })
-	s.win.onboarding.Restore.OnTapped()
+	s.win.onboarding.Return.OnTapped()
+	s.Press(kit.Tr(phrase.Restore))
 	fields := sheetstest.OnTop[*kit.Entry](s)
 	for i, told := range []string{"The backup /backup.age cannot be read.", "This is not the passphrase of the backup.", ""} {
 		fields[0].SetText("/backup.age")

@@ -30,6 +30,10 @@ func TestWhoWasComparedHasAMark(t *testing.T) {
 	s.win.dialogs.members.ShowMembers(*s.room("a"))
 	s.Until("the members", s.SheetOpen)
 	sheetstest.OnTop[*kit.CardButton](s)[1].OnTap()
+	if strings.Contains(s.Words(), "18460") || s.Button(phrase.WriteTo) == nil {
+		t.Errorf("his card says %q", s.Words())
+	}
+	s.Press(phrase.Compare)
 	s.Until("the code", func() bool { return strings.Contains(s.Words(), "18460 89308\n67520 45925\n58446 77006") })
 	if s.Button(phrase.Unverify) != nil || len(marked()) > 0 {
 		t.Error("Bob has a mark before the code was compared")
@@ -41,7 +45,7 @@ func TestWhoWasComparedHasAMark(t *testing.T) {
 	edge := right(s.Button(phrase.Match))
 	s.Press(phrase.Match)
 	s.Until("the mark beside his messages", func() bool { return len(marked()) > 0 })
-	s.Until("and in his sheet", func() bool { return sheetstest.OnTop[*kit.Card](s)[0].Verified && s.Button(phrase.Match) == nil })
+	s.Until("and in his sheet", func() bool { return s.Button(phrase.Match) == nil })
 	if got := right(s.Button(phrase.Close)); got != edge {
 		t.Errorf("a gap of %v remains after Close", edge-got)
 	}
@@ -64,11 +68,15 @@ func TestWhoWasComparedHasAMark(t *testing.T) {
 		y += l.Height(i)
 	}
 
+	s.Press(phrase.Close)
+	s.Until("and on his card", func() bool { return sheetstest.OnTop[*kit.Card](s)[0].Verified && s.Reads("it matched") })
+	s.Press(phrase.Compare)
 	s.Press(phrase.Unverify)
+	s.Press(phrase.Close)
 	s.Until("no mark", func() bool { return len(marked()) == 0 && !sheetstest.OnTop[*kit.Card](s)[0].Verified })
 }
 
-func TestAClickOnTheWarningOfANameShowsTheCode(t *testing.T) {
+func TestAClickOnTheWarningOfANameLeadsToTheCode(t *testing.T) {
 	n, s := inRooms(t)
 	n.People[2].Title, n.People[2].People = "Dan", []chat.Person{{Name: "Dan", ID: "id-Dan", Owner: true, Namesake: chat.NamesakeKnown}}
 	s.Until("the talk", func() bool { return len(s.win.room.List.Rows) > 0 })
@@ -95,7 +103,7 @@ func TestAClickOnTheWarningOfANameShowsTheCode(t *testing.T) {
 		y += l.Height(i)
 	}
 	l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(l.Size().Width/2, y+l.Height(at)/2)})
-	s.Until("the code", func() bool { return strings.Contains(s.Words(), "Compare these digits with Dan") })
+	s.Until("the code", func() bool { return strings.Contains(s.Words(), "this is really Dan") })
 	if c := sheetstest.OnTop[*kit.Card](s); !strings.HasSuffix(c[0].Below, phrase.NamesakeShort) {
 		t.Errorf("in the sheet it says %q", c[0].Below)
 	}

@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
@@ -71,21 +70,15 @@ func (t *tray) build() {
 	app.SetSystemTrayMenu(fyne.NewMenu(kit.Tr(phrase.AppName), fyne.NewMenuItem(kit.Tr(phrase.Open), t.OnOpen), quit))
 }
 
-// quit ends the program. It asks first while people on phones write through it.
+// quit ends the program. It asks first while others need it.
 func (w *Window) quit() {
-	phones := 0
-	for i := range w.shown.View.Rooms {
-		phones += w.shown.View.Rooms[i].PhonesHere
-	}
-	if phones == 0 || w.elsewhere() {
+	w.leaving.unsent = w.session.Waiting
+	if rooms, phones := w.leaving.atStake(); len(rooms) == 0 && phones == 0 {
 		w.end()
 		return
 	}
 	w.Raise()
-	if w.leaving == nil || !w.leaving.Popup.Visible() {
-		words := kit.Tr(phrase.QuitPhones, locale.Args{"Count": kit.Lang().Number(uint64(phones))})
-		w.leaving = w.dialogs.AskSure(kit.Tr(phrase.QuitPhonesTitle), words, kit.Tr(phrase.Quit), func(*kit.Sheet) { w.end() })
-	}
+	w.leaving.ask(w.win)
 }
 
 func (w *Window) end() {
@@ -117,6 +110,12 @@ func (w *Window) close() {
 		w.quit()
 		return
 	}
+	w.hide()
+}
+
+// hide puts the window into the tray.
+func (w *Window) hide() {
+	w.leaving.cancel()
 	w.hidden = true
 	w.look() // first: hiding takes a while
 	w.win.Hide()

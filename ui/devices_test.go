@@ -13,7 +13,8 @@ import (
 func TestANewDeviceTakesOnlyAWholeLinkCode(t *testing.T) {
 	s := newStage(t, fakenode.New())
 	s.Until("the welcome", s.win.onboarding.Root.Visible)
-	s.win.onboarding.Link.OnTapped()
+	s.win.onboarding.Return.OnTapped()
+	s.Press(phrase.DeviceJoin)
 	code := sheetstest.OnTop[*kit.Entry](s)[0]
 	code.SetText(fakenode.DeviceCode[:len(fakenode.DeviceCode)-4])
 	s.Press(phrase.DeviceJoin)

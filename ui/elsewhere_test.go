@@ -79,7 +79,8 @@ func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 		return n.source(), err
 	}})
 	s.Until("the first step", func() bool { return s.win.onboarding.Root.Visible() })
-	s.win.onboarding.Source.OnTapped()
+	s.win.onboarding.Return.OnTapped()
+	s.Press(kit.Tr(phrase.Elsewhere))
 	field := sheetstest.OnTop[*kit.Entry](s)[0]
 	for text, told := range map[string]string{
 		"hello": "This is not an attach link.", attachLink("Ana") + " " + attachLink("Bob"): "for different people: Ana and Bob.",

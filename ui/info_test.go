@@ -26,6 +26,10 @@ func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
 	if got := s.win.app.Clipboard().Content(); !strings.Contains(got, "Delivered to: 3 of 4: n1, n2, n3\n") || !strings.HasPrefix(got, "n4 does not have it yet. "+phrase.InfoMoves) {
 		t.Errorf("copied %q", got)
 	}
+	if len(sheetstest.OnTop[*kit.Tappable](s)) > 0 {
+		t.Error("details are shown that nobody asked for")
+	}
+	s.Press(phrase.Details)
 	links := sheetstest.OnTop[*kit.Tappable](s)
 	if len(links) != 1 {
 		t.Fatalf("%d parents can be clicked, want 1", len(links))

@@ -448,8 +448,8 @@ func TestTheSettingsFitIntoTheirSheet(t *testing.T) {
 				s.win.choose(func(s *Settings) { s.TextSize = size })
 				s.win.showSettings()
 				for _, b := range sheetstest.OnTop[*kit.Scroll](s) {
-					if wide := b.Content.MinSize().Width; wide > kit.SizeForm {
-						t.Errorf("with the text %s they are %.0f wide, the sheet %.0f", size, wide, kit.SizeForm)
+					if wide := b.Content.MinSize().Width; wide > b.Size().Width {
+						t.Errorf("with the text %s they are %.0f wide, the sheet %.0f", size, wide, b.Size().Width)
 					}
 				}
 				if b, ok := s.win.win.Canvas().Focused().(*kit.Button); !ok || b.Text != kit.Tr(phrase.Close) {

@@ -14,7 +14,8 @@ func TestTheInfoOfAConversationListsItsMembers(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.Header.OnAbout()
 	s.Until("the members", func() bool { return len(sheetstest.OnTop[*kit.CardButton](s)) == 3 && s.Reads("3 members") })
-	if s.Button(phrase.Rename) == nil || len(sheetstest.OnTop[*kit.Toggle](s)) != 4 {
+	s.Press(phrase.WhoJoins)
+	if s.Button(phrase.Rename) == nil || len(sheetstest.OnTop[*kit.Toggle](s)) != 3 {
 		t.Error("an admin cannot set what only admins can")
 	}
 	n.Mu.Lock()
@@ -24,7 +25,8 @@ func TestTheInfoOfAConversationListsItsMembers(t *testing.T) {
 	n.Signal()
 	s.Until("one is gone", func() bool { return len(sheetstest.OnTop[*kit.CardButton](s)) == 2 && s.Reads("2 members") })
 	s.Until("it says so above, too", func() bool { return strings.HasPrefix(sheetstest.OnTop[*kit.Card](s)[0].Below, "2 members") })
-	if s.Button(phrase.Rename) != nil || len(sheetstest.OnTop[*kit.Toggle](s)) != 2 {
+	s.Press(phrase.WhoJoins)
+	if s.Button(phrase.Rename) != nil || len(sheetstest.OnTop[*kit.Toggle](s)) != 1 {
 		t.Error("who is no admin any more can still set what only admins can")
 	}
 }

@@ -55,6 +55,7 @@ func ShowFailure(app fyne.App, set Settings, message, hint string) error {
 
 // bareWindow makes a window for one sheet, before there is a node.
 func bareWindow(app fyne.App, set Settings) (fyne.Window, error) {
+	followDesktop(app)
 	if err := set.apply(app); err != nil {
 		return nil, err
 	}

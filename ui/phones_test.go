@@ -27,11 +27,10 @@ func changeNode(n *fakenode.Node, change func()) {
 func TestPhonesAreOneClickFromTheInviteAndFromTheSettings(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.Header.OnInvite()
-	s.Until("the link", func() bool { return !s.Button(phrase.CopyLink).Disabled() })
 	if made := n.Said("phones"); made != nil {
 		t.Errorf("before anybody chose phones: %q", made)
 	}
-	s.Press(phrase.Phones)
+	s.Press(phrase.ByPhone)
 	s.Until("the address", func() bool { return s.Reads("http://192.168.1.7:23456/#") })
 	s.Press(phrase.Close)
 	s.win.showSettings()
@@ -65,7 +64,7 @@ func TestQuittingAsksOnceWhilePhonesAreHere(t *testing.T) {
 	if closed || !s.Reads("3 online") || len(s.win.win.Canvas().Overlays().List()) != 1 {
 		t.Fatalf("closed: %t; the window says %q", closed, s.Words())
 	}
-	if s.Press(phrase.Quit); !closed {
+	if s.Press(phrase.QuitAnyway); !closed {
 		t.Error("the window stays")
 	}
 }
@@ -103,7 +102,7 @@ func TestPicturesOfPhones(t *testing.T) {
 			shot("1-door", s.win.room.Door.Root.Visible)
 			s.win.room.Header.OnInvite()
 			shot("2-invite", func() bool { return !s.Button(kit.Tr(phrase.CopyLink)).Disabled() })
-			s.Press(kit.Tr(phrase.Phones))
+			s.Press(kit.Tr(phrase.ByPhone))
 			shot("3-code", func() bool { return s.Reads("http") })
 			changeNode(n, func() {
 				for i, p := range slices.Backward(fakenode.OnPhones(300)) {

@@ -52,7 +52,9 @@ func (p *preferences) show() {
 	if blocked := p.shown.View.Blocked; len(blocked) > 0 {
 		person.Add(opens(phrase.BlockedPeople, phrase.Reveal, func() { p.dialogs.members.ShowBlocked(blocked) }))
 	}
-	body := kit.Column(4, person, kit.Padded(2, 2, 0, 0, widget.NewSeparator()),
+	person.Add(kit.Padded(2, 2, 0, 0, widget.NewSeparator()))
+	kit.SetVisible(person, p.shown.View.Username != "") // the first screen asks for the name
+	body := kit.Column(4, person,
 		kit.Setting(kit.Tr(phrase.Language), language), kit.Setting(kit.Tr(phrase.Look), look), kit.Setting(kit.Tr(phrase.TextSize), size),
 		kit.Setting(kit.Tr(phrase.Accent), accent), kit.Setting(kit.Tr(phrase.Notify), kit.Column(-6, alert, kit.Small(kit.Tr(phrase.AlertAbout)))),
 		kit.Setting(kit.Tr(phrase.Tray), p.traySetting()))

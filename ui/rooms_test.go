@@ -149,7 +149,7 @@ func TestAClickOnAFaceShowsWhoItIs(t *testing.T) {
 		t.Fatalf("no face of %s is in view", name)
 	}
 	click("Bob")
-	s.Until("Bob", func() bool { return strings.Contains(s.Words(), "Compare these digits with Bob") })
+	s.Until("Bob", func() bool { return strings.Contains(s.Words(), "this is really Bob") })
 	s.closeSheets()
 	click("Carla")
 	s.Until("who left", s.SheetOpen)
@@ -166,7 +166,7 @@ func TestOpenInvitesAreListedAndRevoked(t *testing.T) {
 		{ID: "1", By: "Bob", Expires: until, Uses: 10, Used: 2},
 		{ID: "2", By: "Ana", Link: n.Link, Revocable: true},
 	}
-	s.win.dialogs.invites.ShowInvite(*s.room("a"))
+	s.win.dialogs.invites.ShowLink(*s.room("a"))
 	s.Until("a link", func() bool { return s.Button(phrase.CopyLink) != nil && !s.Button(phrase.CopyLink).Disabled() })
 	s.Press(phrase.Invites)
 	s.Until("the list", func() bool { return s.Button(phrase.Revoke) != nil })

@@ -84,7 +84,7 @@ func TestPicturesOfRooms(t *testing.T) {
 				"r4-switch":   func() { s.win.dialogs.rooms.AskSwitch(room) },
 				"r5-rename":   func() { s.win.dialogs.rooms.AskRename(room) },
 				"r6-leave":    func() { s.win.dialogs.rooms.AskLeave(room) },
-				"r7-invite":   func() { s.win.dialogs.invites.ShowInvite(room) },
+				"r7-invite":   func() { s.win.dialogs.invites.ShowLink(room) },
 				"r8-join":     func() { s.win.dialogs.invites.AskJoin(fakenode.SomeInvite(time.Now().Add(48 * time.Hour))) },
 				"r9-crowd":    func() { s.win.dialogs.members.ShowMembers(room) },
 				"ra-new":      s.win.dialogs.rooms.AskNewRoom,
@@ -102,6 +102,7 @@ func TestPicturesOfRooms(t *testing.T) {
 					s.Press(kit.Tr(phrase.Invites))
 					s.Until("the open ones", func() bool { return s.Button(kit.Tr(phrase.Revoke)) != nil })
 				case "rd-person":
+					s.Press(kit.Tr(phrase.Compare))
 					s.Until("the code", func() bool { return !s.Button(kit.Tr(phrase.Match)).Disabled() })
 				case "r8-join":
 					s.Until("rooms nearby", func() bool { return len(sheetstest.OnTop[*kit.Card](s)) == 4 })

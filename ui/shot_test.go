@@ -54,7 +54,7 @@ func TestPictures(t *testing.T) {
 			s.win.dialogs.rooms.AskNewRoom()
 			s.picture(name + "-5-new")
 			s.closeSheets()
-			s.win.dialogs.invites.ShowInvite(*s.room("a"))
+			s.win.dialogs.invites.ShowLink(*s.room("a"))
 			s.Until("the invite", s.SheetOpen)
 			s.picture(name + "-6-invite")
 			s.closeSheets()

@@ -52,7 +52,6 @@ func (w *Window) connect(s Source) {
 	}
 	// The views are made anew from time to time, so each call looks for the one there is.
 	l.OnRefused = func(d chat.Draft, err error) { w.room.Editor.Unsent(d, err) }
-	l.OnFound = func(q chat.SearchQuery, hits []chat.Message, err error) { w.room.Search.Found(q, hits, err) }
 	l.OnFailure = func(err error) { w.notice.Fail(err) }
 	l.OnNetwork = func(g *present.NetworkStatus, err error) { w.pages.seen(g, err) }
 	l.OnSnapshot = func(s *present.Snapshot) {

@@ -4,6 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
@@ -42,7 +45,7 @@ func (w *Window) offerInvite(link string) {
 }
 
 func (w *Window) buildOnboarding() {
-	o := welcome.New(w.session.Now)
+	o := welcome.New(w.session.Now, w.languages)
 	w.onboarding = o
 	done := func(err error) {
 		o.Work(false)
@@ -77,18 +80,42 @@ func (w *Window) buildOnboarding() {
 			done(err)
 		})
 	}
-	o.OnLink = func() { w.dialogs.settings.AskLinkCode() }
+	o.OnReturn, o.OnSettings = w.offerReturn, w.showSettings
 	o.OnImport = w.dialogs.archive.AskImport
 	o.OnFocus = w.win.Canvas().Focus
-	if w.config.Restore != nil && !w.elsewhere() {
-		o.OnRestore = w.dialogs.settings.AskRestore
+}
+
+// languages returns the menu that chooses the language on the first screen.
+func (w *Window) languages() (items []*fyne.MenuItem) {
+	for _, l := range []Language{LanguageEnglish, LanguagePortuguese} {
+		item := fyne.NewMenuItem(nameOf(l), func() {
+			w.choose(func(s *Settings) { s.Language = l })
+			w.rebuild()
+		})
+		item.Checked = l.resolve() == kit.Lang()
+		items = append(items, item)
 	}
-	o.OnSource = w.dialogs.settings.AskElsewhere
-	if w.elsewhere() {
-		o.Source.SetText(kit.Tr(phrase.OwnNode))
-		o.OnSource = w.useOwn
+	return items
+}
+
+// offerReturn offers the ways to conversations that the person has on another computer or in a backup.
+func (w *Window) offerReturn() {
+	ways, d := kit.Column(0), w.dialogs.settings
+	s := kit.NewSheet(w.win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Close), "", ways, nil)
+	offer := func(offered bool, icon fyne.Resource, title, about string, next func()) {
+		if offered {
+			ways.Add(kit.NewWay(icon, kit.Tr(title), kit.Tr(about), func() {
+				s.Hide()
+				next()
+			}))
+		}
 	}
-	kit.SetVisible(o.Source, w.config.Use != nil)
+	offer(true, theme.ComputerIcon(), phrase.DeviceJoin, phrase.DeviceJoinAbout, d.AskLinkCode)
+	// A backup takes the place of all data.
+	offer(w.config.Restore != nil && !w.elsewhere() && len(w.shown.View.Rooms) == 0, theme.HistoryIcon(), phrase.Restore, phrase.RestoreWhy, d.AskRestore)
+	offer(w.config.Use != nil && !w.elsewhere(), theme.StorageIcon(), phrase.Elsewhere, phrase.ElsewhereWhy, d.AskElsewhere)
+	offer(w.elsewhere(), theme.HomeIcon(), phrase.OwnNode, phrase.NodeSeekingAll, w.useOwn)
+	s.Show()
 }
 
 // welcome looks for rooms nearby while a first room is being chosen. When that

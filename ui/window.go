@@ -61,7 +61,7 @@ type Window struct {
 	nearby  func()     // stops the look for rooms nearby while the first one is chosen; nil when there is none
 	invited string     // an invite from outside that waits for the window to be ready
 	offered *kit.Sheet // that asks about the last such invite
-	leaving *kit.Sheet // the last that asked whether to quit
+	leaving farewell
 
 	revealed func() // to be called when another page of the window is shown
 }
@@ -72,11 +72,13 @@ func New(app fyne.App, config Config) (*Window, error) {
 	if config.Settings == (Settings{}) {
 		config.Settings = DefaultSettings()
 	}
+	followDesktop(app)
 	if err := config.Settings.apply(app); err != nil {
 		return nil, err
 	}
 	w := &Window{app: app, next: make(chan *connection, 1), config: config, settings: config.Settings, front: true, looking: true}
 	w.tray = tray{OnOpen: w.Raise, OnQuit: w.quit, app: app, exists: config.HasTray}
+	w.leaving = farewell{OnQuit: w.end, OnTray: w.hide, shown: &w.shown, hasTray: w.tray.available}
 	app.SetIcon(kit.AppIcon())
 	w.win = app.NewWindow(kit.Tr(phrase.AppName))
 	w.win.SetPadded(false)
@@ -126,7 +128,12 @@ func (w *Window) rebuild() {
 	was := w.shown
 	at := w.room.List.Place()
 	w.memory.work.Drafts[was.Room], w.memory.places[was.Room] = w.room.Editor.Draft(), at
+	typed := w.onboarding
 	w.build()
+	w.onboarding.Name.Entry.SetText(typed.Name.Entry.Text)
+	w.onboarding.Room.Entry.SetText(typed.Room.Entry.Text)
+	w.onboarding.Invite.SetText(typed.Invite.Entry.Text)
+	w.onboarding.Near.Set(typed.Near.Rooms)
 	w.shown = present.Snapshot{Jumps: was.Jumps}
 	if was.View.NodeID == "" {
 		return // nothing was shown yet
@@ -159,7 +166,7 @@ func (w *Window) buildMain() {
 	w.pages = newPages(w.room, w.session, &w.shown, w.panes)
 	w.pages.OnDone, w.pages.OnCover, w.pages.network.OnShortcut = w.home, w.look, w.shortcut
 	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, shown: &w.shown}
-	w.room.Header.OnMenu = w.menu.showForOpen
+	w.room.Header.OnMenu, w.room.Header.OnPhones = w.menu.showForOpen, w.forOpen(w.dialogs.invites.OnPhones)
 
 	w.rooms.OnOpen = w.openRoom
 	w.rooms.OnNotes = func() { w.dialogs.members.OpenDirect("", w.notice.Fail) }
@@ -180,6 +187,10 @@ func (w *Window) show(s *present.Snapshot) {
 	if s.Looks != before.Looks || !slices.EqualFunc(s.View.Rooms, before.View.Rooms, samePhones) {
 		w.dialogs.MembersChanged()
 	}
+	if s.Looks != before.Looks && w.dialogs.phones != nil {
+		w.dialogs.phones.FindOpen(w.room.Header.SetPhones)
+	}
+	defer w.leaving.follow()
 	if s.Revisions != before.Revisions {
 		w.dialogs.messages.Revised()
 	}
@@ -206,6 +217,7 @@ func (w *Window) show(s *present.Snapshot) {
 		return
 	}
 	w.room.Header.Set(room)
+	w.pages.network.SetDelivery(present.DeliveryText(kit.Lang(), s))
 	trouble, whyClosed := present.RoomTexts(kit.Lang(), &s.View, &room)
 	if s.Link.Differs == room.ID {
 		trouble = kit.Tr(phrase.WaitDiffers)
@@ -289,6 +301,7 @@ func (w *Window) openRoom(room string) {
 
 // home puts the cursor into the composer, or into the view that replaces it.
 func (w *Window) home() {
+	w.room.List.Animate()
 	var to fyne.Focusable = w.room.Editor.Field
 	switch {
 	case !w.main.Visible():

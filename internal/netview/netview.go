@@ -274,7 +274,11 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 		means, tone = means+" "+n.lang.Tr(phrase.Electing), present.ToneWaiting
 	case r.HasTentative() && len(r.Waiting.Members) > 0 && (r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitAnswer):
 		names, count := n.lang.Enough(&r.Waiting)
-		means += " " + n.lang.Plural(phrase.PluralSettles, count, locale.Args{"Names": names})
+		until := phrase.PluralSettles
+		if r.Waiting.Reason == chat.WaitReturn {
+			until = phrase.PluralReturns
+		}
+		means += " " + n.lang.Plural(until, count, locale.Args{"Names": names})
 	}
 	return how, means, tone
 }
@@ -427,6 +431,17 @@ func (m *Member) Caption() string {
 		return m.lang.Tr(phrase.Direct)
 	}
 	return m.connection()
+}
+
+// Presence says whether the member gets messages now.
+func (m *Member) Presence() string {
+	switch {
+	case m.Self:
+		return m.connection()
+	case m.Online(), m.apart: // others pass the messages on
+		return m.lang.Tr(phrase.Present)
+	}
+	return m.lang.Tr(phrase.Away)
 }
 
 // final is how many messages are final at the member.

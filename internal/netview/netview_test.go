@@ -86,7 +86,7 @@ func TestTheNetworkIsToldToALaypersonFirst(t *testing.T) {
 		{"all away", away, phrase.Nobody, phrase.ReachNobody, present.ToneWaiting},
 		{
 			"held back", held, "2 of 3 are online.",
-			phrase.ReachSome + " Until n2 answers, the newest messages may change places.", present.ToneGood,
+			phrase.ReachSome + " Until n2’s computer is on, the newest messages may change places.", present.ToneGood,
 		},
 		{"election", led, phrase.BothConnected, phrase.ReachAll + " " + phrase.Electing, present.ToneWaiting},
 		{"joining", joining, "Loading messages: 5 of 10", phrase.WaitMoment, present.ToneWaiting},

@@ -64,7 +64,7 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 		closed = lang.Tr(phrase.NoNetworkJoin)
 	case asking && cause != "":
 		closed = cause
-	case offline && banner == lang.Tr(phrase.WaitNobody):
+	case offline && banner == undeliveredText(lang, r):
 		banner = lang.Tr(phrase.NoNetworkWait)
 	case banner == "":
 		banner = cause

@@ -11,28 +11,28 @@ import (
 	"tertulia/internal/markup"
 )
 
-// InfoText says whether the place of a message is final, and which members lack the message.
+// InfoText says which members lack a message, and what is unusual about its place.
 // Only an imported message can be without a signature.
 func InfoText(lang locale.Language, info *chat.Info) string {
-	place := phrase.InfoMoves
-	switch {
-	case !info.Signed:
-		place = phrase.InfoImported
-	case info.Message.Late:
-		place = phrase.InfoLate
-	case info.Message.State == chat.Final:
-		place = phrase.InfoStays
+	if !info.Signed {
+		return lang.Tr(phrase.InfoImported)
 	}
-	words := lang.Tr(place)
+	words := lang.Tr(phrase.InfoDelivered)
 	if n := len(info.Missing); n > 0 {
-		words = lang.Plural(phrase.PluralInfoMissing, n, locale.Args{"Names": lang.Names(info.Missing)}) + " " + words
+		words = lang.Plural(phrase.PluralInfoMissing, n, locale.Args{"Names": lang.Names(info.Missing)})
+	}
+	switch {
+	case info.Message.Late:
+		words += " " + lang.Tr(phrase.InfoLate)
+	case info.Message.State != chat.Final:
+		words += " " + lang.Tr(phrase.InfoMoves)
 	}
 	return words
 }
 
-// InfoFacts returns the details of a message: its delivery, its origin, and then its place in the order.
-// A message that nobody signed has only what its export says.
-func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fact {
+// InfoFacts returns the delivery and the origin of a message. Its details are for experts: its place in the order,
+// and its keys. A message that nobody signed has only what its export says.
+func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, details []markup.Fact) {
 	m := &info.Message
 	var facts []markup.Fact
 	add := func(label, value string) {
@@ -46,7 +46,7 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fa
 	if !info.Signed {
 		add(phrase.InfoAuthor, m.Author())
 		add(phrase.InfoSent, lang.Time(m.Time, now))
-		return facts
+		return facts, nil
 	}
 	held := strings.Join(info.Holders, ", ")
 	if n := len(info.Holders); n > 0 {
@@ -64,6 +64,8 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fa
 	for _, v := range info.Earlier {
 		add(phrase.Earlier, lang.Time(v.Time, now)+": "+v.Text)
 	}
+	plain, facts = facts, nil
+
 	for i, f := range parentFacts(lang, info.Parents) {
 		if i == 0 {
 			f.Label = lang.Tr(phrase.InfoParents)
@@ -89,7 +91,7 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fa
 	add(phrase.InfoSigned, lang.Tr(phrase.Yes))
 	add(phrase.InfoHash, m.Hash)
 	add(phrase.Message, m.ID)
-	return facts
+	return plain, facts
 }
 
 // parentFacts lists the last entries that a message's author had seen. Those that are messages have a Jump.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
@@ -22,11 +23,11 @@ func factNamed(facts []markup.Fact, label string) string {
 
 func TestAMessageIsToldOfInWordsFirst(t *testing.T) {
 	info := chat.Info{Message: fakenode.Message(7, "Bob"), Signed: true}
-	if got := InfoText(locale.English, &info); got != phrase.InfoMoves {
+	if got := InfoText(locale.English, &info); got != phrase.InfoDelivered+" "+phrase.InfoMoves {
 		t.Errorf("in the tail: %q", got)
 	}
 	fakenode.Finalize(&info.Message, 1234)
-	if got := InfoText(locale.English, &info); got != phrase.InfoStays {
+	if got := InfoText(locale.English, &info); got != phrase.InfoDelivered {
 		t.Errorf("final: %q", got)
 	}
 	info.Message.Late, info.Missing = true, []string{"n4", "n5"}
@@ -41,7 +42,7 @@ func TestAMessageIsToldOfInFigures(t *testing.T) {
 	m := &info.Message
 	fakenode.Finalize(m, 1234)
 	m.Leader, m.Hash, m.Epoch, m.Lamport = "n3", strings.Repeat("ab", 32), 4, 99
-	facts := InfoFacts(locale.English, &info, fakenode.Start)
+	facts := allFacts(locale.English, &info, fakenode.Start)
 	for label, want := range map[string]string{
 		"From": "Bob", "Person’s key": m.SenderID, "Computer": "n2", "Computer’s code": info.Author.Fingerprint,
 		"Signature checked": "yes", "Position": "1,234", "Logical clock": "99", "Sequence number": "17", "Epoch": "4", "Term": "3", "Leader": "n3",
@@ -64,7 +65,7 @@ func TestAMessageIsToldOfInFigures(t *testing.T) {
 	}
 	m.State, m.Index, m.Epoch, m.Leader, m.Hash, info.Term = chat.Tentative, 0, 0, "", "", 0
 	info.Readers = nil
-	facts = InfoFacts(locale.English, &info, fakenode.Start)
+	facts = allFacts(locale.English, &info, fakenode.Start)
 	for label, want := range map[string]string{"Position": "", "Term": "", "Leader": "", "Epoch": "", "Read by": ""} {
 		if got := factNamed(facts, label); got != want {
 			t.Errorf("in the tail: %s = %q, want %q", label, got, want)
@@ -84,8 +85,8 @@ func TestPeopleOfOneNameHaveTheirTagInEveryText(t *testing.T) {
 		"the list of conversations": {who, tagged + ": "},
 		"the answer":                {QuoteOf(locale.English, other.ID, &other).Name, tagged},
 		"who is writing":            {TypingText(locale.English, []chat.Person{clara}), tagged + " is typing…"},
-		"who read it":               {factNamed(InfoFacts(locale.English, &info, fakenode.Start), "Read by"), "Clara, " + tagged},
-		"who wrote it":              {factNamed(InfoFacts(locale.English, &info, fakenode.Start), "From"), tagged},
+		"who read it":               {factNamed(allFacts(locale.English, &info, fakenode.Start), "Read by"), "Clara, " + tagged},
+		"who wrote it":              {factNamed(allFacts(locale.English, &info, fakenode.Start), "From"), tagged},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: %q, want %q", what, c[0], c[1])
@@ -98,9 +99,14 @@ func TestNothingVouchesForAMessageThatNobodySigned(t *testing.T) {
 	info.Message, info.Signed, info.Readers, info.Missing = fakenode.Message(7, "Bob"), false, nil, nil
 	fakenode.Finalize(&info.Message, 3)
 	for lang, want := range map[locale.Language]string{locale.English: "cannot check who wrote it", locale.Portuguese: "conferir quem a escreveu"} {
-		words, facts := InfoText(lang, &info), InfoFacts(lang, &info, fakenode.Start)
+		words, facts := InfoText(lang, &info), allFacts(lang, &info, fakenode.Start)
 		if !strings.Contains(words, want) || len(facts) != 2 || facts[0].Value != "Bob" || facts[1].Label != lang.Tr(phrase.InfoSent) {
 			t.Error(markup.FactsText(words, facts))
 		}
 	}
+}
+
+func allFacts(lang locale.Language, info *chat.Info, now time.Time) []markup.Fact {
+	plain, details := InfoFacts(lang, info, now)
+	return append(plain, details...)
 }

@@ -54,8 +54,8 @@ func waitingText(lang locale.Language, r *chat.Room) string {
 		return lang.Tr(phrase.WaitDiffers)
 	case len(r.Forked) > 0:
 		return lang.Tr(phrase.Forked, locale.Args{"Names": lang.Names(r.Forked)})
-	case r.Waiting.Reason == chat.WaitNobody && r.Last != nil && r.Last.Mine && r.Last.Received <= 1 && r.PhonesHere == 0:
-		return lang.Tr(phrase.WaitNobody)
+	case waitsForOthers(r):
+		return undeliveredText(lang, r)
 	}
 	return ""
 }
@@ -162,11 +162,6 @@ func SuccessorOf(gone string, before, now []chat.Room) string {
 
 // MayInvite reports whether the person can invite others to a room.
 func MayInvite(r *chat.Room) bool { return MayWrite(r) && r.MayInvite() }
-
-// Unsettled reports whether messages wait for their place until somebody's computer is on.
-func Unsettled(r *chat.Room) bool {
-	return r.State == chat.Joined && r.Waiting.Reason == chat.WaitReturn && len(r.Waiting.Members) > 0 && r.HasTentative()
-}
 
 // TypingText says who is writing, "" when nobody is.
 func TypingText(lang locale.Language, people []chat.Person) string {

@@ -28,7 +28,7 @@ func open(t *testing.T) (*fakenode.Node, *stage) {
 func TestAnInviteIsMadeAnewWhenItsLimitsChange(t *testing.T) {
 	n, s := open(t)
 	n.Link = fakenode.SomeInvite(time.Time{})
-	s.dialogs.ShowInvite(*s.Room("a"))
+	s.dialogs.ShowLink(*s.Room("a"))
 	ready := func() bool { return s.Button(phrase.CopyLink) != nil && !s.Button(phrase.CopyLink).Disabled() }
 	s.Until("a link", ready)
 	limits := s.Selects()

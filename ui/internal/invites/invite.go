@@ -41,9 +41,9 @@ func usesName(n int) string {
 	return kit.Lang().Number(uint64(n))
 }
 
-// ShowInvite shows a link into a room, as text and as a picture for a camera. Other
+// ShowLink shows a link into a room, as text and as a picture for a camera. Other
 // limits make another link; those made before stay valid until they are revoked.
-func (d *Dialogs) ShowInvite(room chat.Room) {
+func (d *Dialogs) ShowLink(room chat.Room) {
 	var (
 		s     *kit.Sheet
 		asked int // links asked for; an answer to an earlier one is forgotten
@@ -90,22 +90,14 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 	if slices.Contains(room.Rules, chat.RuleAsk) {
 		about = phrase.InviteAsk
 	}
-	top := kit.Column(-10, kit.Small(kit.Tr(about)))
-	if d.OnPhones != nil {
-		phones := kit.NewButton(kit.Tr(phrase.Phones), kit.PhoneIcon, func() {
-			s.Hide()
-			d.OnPhones(room)
-		})
-		phones.Importance = widget.HighImportance
-		top = kit.Column(-10, container.NewBorder(nil, nil, nil, kit.Padded(0, 0, 0, 8, container.NewCenter(phones)), kit.Small(kit.Tr(phrase.PhonesOwnCode))), top)
-	}
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.InviteTo, locale.Args{"Room": markup.VisibleLine(room.Name)}), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
-		top, container.NewCenter(picture.Raster), trouble.Text,
-		container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), link), limits, open.fold.Root), func() {
+	square := kit.NewFold(kit.Tr(phrase.LinkPicture), kit.Column(4, container.NewCenter(picture.Raster), trouble.Text))
+	s = kit.NewSheet(d.Win, inviteTitle(&room), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
+		container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), link), kit.Small(kit.Tr(about)+" "+kit.Tr(phrase.PhonesOwnCode)),
+		limits, square.Root, open.fold.Root), func() {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
-	trouble.OnSize, open.fold.OnSize, open.OnFail = s.Fit, s.Fit, s.Fail
+	trouble.OnSize, square.OnSize, open.fold.OnSize, open.OnFail = s.Fit, s.Fit, s.Fit, s.Fail
 	open.OnRevoke = func(i chat.Invite) {
 		if i.Link == link.Text {
 			ask() // for another in its place
@@ -201,6 +193,8 @@ type Node interface {
 	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 	Invites(ctx context.Context, room string) ([]chat.Invite, error)
 	RevokeInvite(ctx context.Context, room, id string) error
+	Room(ctx context.Context, ref string) (chat.Room, error)
+	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
 	JoinRoom(ctx context.Context, invite string) (chat.Room, error)
 	Nearby(ctx context.Context) ([]chat.Nearby, error)
 }

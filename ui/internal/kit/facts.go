@@ -14,8 +14,10 @@ import (
 func DrawFacts(s *Sketch, words string, facts []markup.Fact, jump func(id string)) {
 	const gap, right = 6, 14
 	width := s.Width - right
-	s.Prose(words, Ink{Size: TextSizeBody, Color: theme.ColorNameForeground}, 0, width)
-	s.Y += 14
+	if words != "" {
+		s.Prose(words, Ink{Size: TextSizeBody, Color: theme.ColorNameForeground}, 0, width)
+		s.Y += 14
+	}
 	below := s.Y // of the last label
 	for _, f := range facts {
 		if f.Label != "" || f == (markup.Fact{}) {

@@ -11,14 +11,14 @@ import (
 )
 
 // Sheet is a small window within the window: a title, a body and buttons. It shows its own errors. Enter presses
-// Action, and Escape closes the topmost sheet.
+// Action, and Escape closes the topmost sheet. A sheet is not drawn while another one lies on it.
 type Sheet struct {
 	width  float32
 	OnHide func() // called when the sheet is gone; may be nil
 
 	Title   *widget.RichText
 	Notice  *Notice
-	Popup   *widget.PopUp
+	Popup   *Popup
 	Content *fyne.Container
 	body    fyne.CanvasObject
 	scroll  *Scroll        // around the body
@@ -30,12 +30,40 @@ type Sheet struct {
 	below   func(*fyne.KeyEvent) // gets the focus when the sheet closes
 }
 
+// Popup is the frame of a sheet.
+type Popup struct {
+	*widget.PopUp
+	layer   fyne.CanvasObject // among the overlays of the window
+	covered bool
+}
+
+// popupIn has the open sheets by their layers. It belongs to the toolkit's goroutine.
+var popupIn = map[fyne.CanvasObject]*Popup{}
+
+// Visible reports whether the sheet is open, also below another one.
+func (p *Popup) Visible() bool { return p.covered || p.PopUp.Visible() }
+
+// coverTop stops or resumes drawing the topmost overlay of c, if that is a sheet.
+func coverTop(c fyne.Canvas, covered bool) {
+	p := popupIn[c.Overlays().Top()]
+	if p == nil {
+		return
+	}
+	if p.covered = covered; covered {
+		p.BaseWidget.Hide() // it keeps its layer, and its focus
+	} else {
+		p.BaseWidget.Show()
+	}
+}
+
 // NewSheet makes a sheet whose Dismiss button closes it. act, unless it is "",
 // names a second button, which calls submit. A body that is higher than the window
 // scrolls.
 func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObject, submit func()) *Sheet {
 	body = Padded(0, 0, 2, 2, body) // the focus of a field is drawn around it
-	s := &Sheet{width: SizeForm, Notice: NewNotice(), Canvas: win.Canvas(), body: body, scroll: NewScroll(body)}
+	const around = 44               // the sheet's own edges, and air
+	width := max(SizeForm, min(forText(SizeForm), win.Canvas().Size().Width-around))
+	s := &Sheet{width: width, Notice: NewNotice(), Canvas: win.Canvas(), body: body, scroll: NewScroll(body)}
 	s.Dismiss = NewButton(dismiss, nil, s.Hide)
 	s.First = s.Dismiss
 	s.Buttons = container.NewHBox(layout.NewSpacer(), s.Dismiss)
@@ -46,9 +74,9 @@ func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObjec
 		s.Buttons.Add(s.Action)
 	}
 	s.Title = Paragraph(title, theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
-	s.Content = container.New(FixedWidth(SizeForm), Column(6, s.Title, s.scroll, s.Notice.Root, Padded(8, 0, 0, 0, s.Buttons)))
+	s.Content = container.New(FixedWidth(width), Column(6, s.Title, s.scroll, s.Notice.Root, Padded(8, 0, 0, 0, s.Buttons)))
 	s.Notice.OnSize = s.Fit
-	s.Popup = widget.NewModalPopUp(Padded(10, 14, 14, 14, s.Content), s.Canvas)
+	s.Popup = &Popup{PopUp: widget.NewModalPopUp(Padded(10, 14, 14, 14, s.Content), s.Canvas)}
 	s.Popup.Hide()
 	return s
 }
@@ -67,10 +95,27 @@ func (s *Sheet) Pin(o fyne.CanvasObject) {
 // Show opens the sheet. It gets the window's keys until it is closed.
 func (s *Sheet) Show() {
 	s.Fit()
+	coverTop(s.Canvas, true)
 	s.Popup.Show()
+	s.Popup.layer = s.Canvas.Overlays().Top()
+	popupIn[s.Popup.layer] = s.Popup
 	s.below = s.Canvas.OnTypedKey()
 	s.Canvas.SetOnTypedKey(s.typed)
 	s.Canvas.Focus(s.First)
+	s.reveal(s.First)
+}
+
+// reveal scrolls down to a line of the body that has the cursor, if a low window hides it.
+func (s *Sheet) reveal(focused fyne.Focusable) {
+	line, ok := focused.(*Entry)
+	if !ok {
+		return
+	}
+	driver := fyne.CurrentApp().Driver()
+	top := driver.AbsolutePositionForObject(line).Y - driver.AbsolutePositionForObject(s.body).Y
+	if hidden := top + line.Size().Height - s.scroll.Size().Height; hidden > 0 {
+		s.scroll.ScrollToOffset(fyne.NewPos(0, hidden))
+	}
 }
 
 // Fit gives the sheet the height that its body wants now, or what the window has. The body stays scrolled as it is.
@@ -127,7 +172,10 @@ func (s *Sheet) Hide() {
 	if !s.Popup.Visible() {
 		return
 	}
+	s.Popup.covered = false
 	s.Popup.Hide()
+	delete(popupIn, s.Popup.layer)
+	coverTop(s.Canvas, false)
 	s.Canvas.SetOnTypedKey(s.below)
 	Uncover(s.Canvas)
 	if s.OnHide != nil {

@@ -43,6 +43,9 @@ var (
 	TextSizeSmall   float32 = 12
 	TextSizeTiny    float32 = 11
 	TextSizeHeading float32 = 17
+
+	sizeLabel   float32 = 140 // of a fact
+	sizeSetting float32 = 150 // of a setting's label
 )
 
 // SetTextSize makes all text "small", "large" or "largest". Any other name is the normal size.
@@ -56,7 +59,11 @@ func SetTextSize(s string) {
 	case "largest":
 		TextSizeBody, TextSizeSmall, TextSizeTiny, TextSizeHeading = 19, 16, 14, 22
 	}
+	sizeLabel, sizeSetting = forText(140), forText(150)
 }
+
+// forText returns a width that holds as many letters as width does at the normal size of text, or more.
+func forText(width float32) float32 { return max(width, width*TextSizeBody/14) }
 
 // Other sizes in the same pixels.
 const (
@@ -66,8 +73,6 @@ const (
 	SizeAvatar     float32 = 36
 	SizeAvatarRoom float32 = 44
 	SizeForm       float32 = 420
-	sizeLabel      float32 = 140 // of a fact
-	sizeSetting    float32 = 150 // of a setting's label
 
 	PadEdge        float32 = 16 // window edge to content
 	PadRow         float32 = 3  // between messages of one author
@@ -191,6 +196,10 @@ type appTheme struct {
 	light, dark palette
 }
 
+// DesktopLook is "light" or "dark" where the desktop was asked, and "" where the toolkit's answer counts. It changes on
+// the toolkit's goroutine.
+var DesktopLook string
+
 // NewTheme returns the theme with a look, "light" or "dark", an accent colour and a language.
 // Any other look follows the system, and an unknown accent is teal.
 func NewTheme(look, accent string, lang locale.Language) fyne.Theme {
@@ -204,7 +213,11 @@ func NewTheme(look, accent string, lang locale.Language) fyne.Theme {
 
 // Color implements fyne.Theme.
 func (t appTheme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color.Color {
-	switch t.look {
+	look := t.look
+	if look != "light" && look != "dark" {
+		look = DesktopLook
+	}
+	switch look {
 	case "light":
 		variant = theme.VariantLight
 	case "dark":

@@ -18,7 +18,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// comparison is the part of a sheet with the code by which two people can be sure of each other.
+// comparison is the sheet with the code by which two people can be sure of each other.
 type comparison struct {
 	digits  *widget.RichText
 	picture *kit.QrPicture
@@ -32,22 +32,30 @@ type comparison struct {
 
 const sizeCodeQR float32 = 99 // 3 pixels a module
 
-// newCodeSheet shows somebody of a room, with the code to compare below head.
-func (d *Dialogs) newCodeSheet(room string, p chat.Person, head *fyne.Container) *kit.Sheet {
-	c := &comparison{picture: kit.NewQRPicture(), words: kit.Small(""), dialogs: d, room: room, person: p}
+// compareText says why one would compare codes with the person of a member, or that one has.
+func compareText(m *chat.Member) string {
+	p, text := present.PersonOf(m), phrase.CompareWhy
+	if p.Verified {
+		text = phrase.Verified
+	}
+	return kit.Tr(text, locale.Args{"Name": markup.VisibleLine(p.Called())})
+}
+
+// showCode shows the code to compare with somebody of a room.
+func (d *Dialogs) showCode(room string, p chat.Person) {
+	c := &comparison{picture: kit.NewQRPicture(), words: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false), dialogs: d, room: room, person: p}
 	c.digits = kit.ParagraphOff(inPairs(strings.Repeat("····· ", 6)), theme.SizeNameSubHeadingText, theme.ColorNameForeground, false)
 	c.digits.Segments[0].(*widget.TextSegment).Style.TextStyle.Monospace = true
 	c.picture.Raster.SetMinSize(fyne.NewSize(sizeCodeQR, sizeCodeQR))
 	c.picture.Raster.Translucency = 1 // until there is a code
 	c.undo = kit.NewButton(kit.Tr(phrase.Unverify), nil, func() { c.verify(false) })
-	head.Add(container.NewCenter(container.NewHBox(container.NewCenter(c.digits), container.NewCenter(c.picture.Raster))))
-	head.Add(c.words)
-	head.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(c.undo)))
-	c.sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), kit.Tr(phrase.Match), head, func() { c.verify(true) })
+	body := kit.Column(6, c.words, container.NewCenter(container.NewHBox(container.NewCenter(c.digits), container.NewCenter(c.picture.Raster))),
+		kit.Padded(0, 0, 8, 0, container.NewHBox(c.undo)))
+	c.sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Compare), kit.Tr(phrase.Close), kit.Tr(phrase.Match), body, func() { c.verify(true) })
 	c.sheet.First = c.sheet.Dismiss // Enter alone must not say that they match
 	c.show()
 	c.load()
-	return c.sheet
+	c.sheet.Show()
 }
 
 // load asks for the code.

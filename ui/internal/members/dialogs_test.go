@@ -57,7 +57,7 @@ func TestWhoWritesUnderAnotherNameIsShownAsTheOwnerOfTheComputer(t *testing.T) {
 	n.People[1].Title, n.People[1].People = "Tim", []chat.Person{{Name: "Tim", ID: "id-Tim", Owner: true}, {Name: "Helga", ID: "id-Helga", Owner: true, Namesake: chat.NamesakeKnown}}
 	s.dialogs.ShowAuthor(*s.Room("a"), "id-Helga", "Helga")
 	s.Until("the sheet", s.SheetOpen)
-	if words := s.Words(); sheetstest.OnTop[*kit.Card](s)[0].Title != "Tim" || !strings.Contains(words, "Helga writes at the computer of Tim.") || !strings.Contains(words, "Compare these digits with Tim") {
+	if words := s.Words(); sheetstest.OnTop[*kit.Card](s)[0].Title != "Tim" || !strings.Contains(words, "Helga writes at the computer of Tim.") || !strings.Contains(words, "this is really Tim") {
 		t.Errorf("the sheet of %s says %q", sheetstest.OnTop[*kit.Card](s)[0].Title, words)
 	}
 	s.Press(phrase.RemoveMember)
@@ -81,6 +81,7 @@ func TestMembersAreCalledByTheNamesOfThoseWhoWrite(t *testing.T) {
 		t.Errorf("the members are shown as %q, want %q", got, want)
 	}
 	test.Tap(sheetstest.OnTop[*kit.CardButton](s)[0])
+	s.Press(phrase.Fingerprint)
 	if !strings.Contains(s.Words(), n.People[0].Fingerprint) {
 		t.Errorf("of this computer it says %q", s.Words())
 	}

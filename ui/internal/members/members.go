@@ -124,24 +124,24 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 	})
 }
 
-// ShowPerson shows a member of a room: how to be sure who it is and, to an admin, how to remove it
+// ShowPerson shows a member of a room: how to write to it, a way to be sure who it is and, to an admin, how to remove it
 // and to change its rights. Below the name stands a remark, if there is one.
 func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Member, remark string) {
 	m = present.WithoutPhones(m)
 	card := kit.NewCard(memberWords(m))
-	body := kit.Column(6, card)
+	body := kit.Column(6, kit.Padded(0, 0, 8, 0, card))
 	if m.LetInBy != "" {
 		body.Add(kit.Small(kit.Tr(phrase.LetInBy, locale.Args{"Name": markup.VisibleLine(m.LetInBy)})))
 	}
-	var s *kit.Sheet
+	s := kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", body, nil)
 	if remark != "" {
 		body.Add(kit.Paragraph(remark, theme.SizeNameText, theme.ColorNameForeground, false))
 	}
-	if p := present.PersonOf(m); p != nil && !m.Self {
-		s = d.newCodeSheet(room.ID, *p, body)
-	} else {
-		s = d.newFingerprintSheet(m, body)
+	sure := kit.NewWay(theme.ComputerIcon(), kit.Tr(phrase.Fingerprint), kit.Tr(phrase.FingerprintWhy), func() { d.showFingerprint(m) })
+	if present.PersonOf(m) != nil && !m.Self {
+		sure = kit.NewWay(theme.ConfirmIcon(), kit.Tr(phrase.Compare), compareText(m), func() { d.showCode(room.ID, *present.PersonOf(m)) })
 	}
+	body.Add(sure)
 	d.offerContact(s, body, &room, m)
 	if present.MayDecide(members, m) && !m.Self && present.MayWrite(&room) {
 		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may be a guest there
@@ -162,6 +162,9 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 		if i := slices.IndexFunc(members, func(now chat.Member) bool { return now.PeerID == m.PeerID }); i >= 0 {
 			*m = asNow(*m, &members[i])
 			card.Set(memberWords(m))
+			if present.PersonOf(m) != nil && !m.Self && kit.SetParagraph(sure.About, compareText(m)) {
+				s.Fit()
+			}
 		}
 	})
 	s.Show()
@@ -179,18 +182,18 @@ func asNow(m chat.Member, now *chat.Member) chat.Member {
 	return m
 }
 
-// newFingerprintSheet shows a computer at which nobody but oneself writes, below head.
-func (d *Dialogs) newFingerprintSheet(m *chat.Member, head *fyne.Container) *kit.Sheet {
-	head.Add(kit.Labelled(kit.Tr(phrase.Fingerprint), kit.Mono(m.Fingerprint)))
+// showFingerprint shows the code of a computer at which nobody but oneself writes.
+func (d *Dialogs) showFingerprint(m *chat.Member) {
+	head := kit.Column(0, kit.Mono(m.Fingerprint))
 	if !m.Self {
 		head.Add(kit.Small(kit.Tr(phrase.FingerprintAbout, locale.Args{"Name": markup.VisibleLine(m.Title)})))
 	}
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), kit.Tr(phrase.CopyFingerprint), head, func() {
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Fingerprint), kit.Tr(phrase.Close), kit.Tr(phrase.CopyFingerprint), head, func() {
 		d.App.Clipboard().SetContent(m.Fingerprint)
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
-	return s
+	s.Show()
 }
 
 // askPromote says what an admin may do before it makes somebody one.

@@ -29,7 +29,7 @@ func TestOneOfManyPeopleOnPhonesIsFoundAndRemoved(t *testing.T) {
 		t.Fatalf("%d cards are found", len(cards()))
 	}
 	test.Tap(cards()[0])
-	for _, lacked := range []string{phrase.WriteTo, phrase.Promote, phrase.Match} {
+	for _, lacked := range []string{phrase.WriteTo, phrase.Promote, phrase.Compare} {
 		if s.Button(lacked) != nil {
 			t.Errorf("a person on a phone has %q", lacked)
 		}

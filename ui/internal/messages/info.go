@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"fyne.io/fyne/v2"
+
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
@@ -20,7 +22,8 @@ func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 			d.Notice.Fail(err)
 			return
 		}
-		s := d.showFacts(kit.Tr(phrase.Info), present.InfoText(kit.Lang(), &info), present.InfoFacts(kit.Lang(), &info, d.Calls.Now()))
+		facts, details := present.InfoFacts(kit.Lang(), &info, d.Calls.Now())
+		s := d.showFacts(present.InfoText(kit.Lang(), &info), facts, details)
 		s.OnHide = func() { d.reread = nil }
 		d.reread = func() {
 			present.Fetch(d.Calls, read, func(now chat.Info, err error) {
@@ -33,19 +36,24 @@ func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 	})
 }
 
-// showFacts shows words and facts, which can be copied as text.
-func (d *Dialogs) showFacts(title, words string, facts []markup.Fact) *kit.Sheet {
+// showFacts shows words, facts and, in a fold, details. All of them can be copied as text.
+func (d *Dialogs) showFacts(words string, facts, details []markup.Fact) *kit.Sheet {
 	var s *kit.Sheet
-	body := kit.NewBoard(func(k *kit.Sketch) {
-		kit.DrawFacts(k, words, facts, func(id string) {
-			s.Hide()
-			d.OnMessage(id)
-		})
-	})
-	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.Copy), kit.Padded(0, 0, 9, 0, body), func() {
-		d.App.Clipboard().SetContent(markup.FactsText(words, facts))
+	board := func(words string, facts []markup.Fact) fyne.CanvasObject {
+		return kit.Padded(0, 0, 9, 0, kit.NewBoard(func(k *kit.Sketch) {
+			kit.DrawFacts(k, words, facts, func(id string) {
+				s.Hide()
+				d.OnMessage(id)
+			})
+		}))
+	}
+	more := kit.NewFold(kit.Tr(phrase.Details), board("", details))
+	kit.SetVisible(more.Root, len(details) > 0)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Info), kit.Tr(phrase.Close), kit.Tr(phrase.Copy), kit.Column(0, board(words, facts), more.Root), func() {
+		d.App.Clipboard().SetContent(markup.FactsText(words, slices.Concat(facts, details)))
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
+	more.OnSize = s.Fit
 	s.Show()
 	return s
 }

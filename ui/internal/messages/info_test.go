@@ -19,6 +19,7 @@ func TestFactsOfASheetDoNotOverlap(t *testing.T) {
 	info.Message = fakenode.Message(7, strings.Repeat("B", 300))
 	info.Message.ID = strings.Repeat("0123456789", 20)
 	s := &kit.Sketch{Width: kit.SizeForm}
-	kit.DrawFacts(s, present.InfoText(kit.Lang(), &info), present.InfoFacts(kit.Lang(), &info, fakenode.Start), func(string) {})
+	facts, details := present.InfoFacts(kit.Lang(), &info, fakenode.Start)
+	kit.DrawFacts(s, present.InfoText(kit.Lang(), &info), append(facts, details...), func(string) {})
 	drawtest.CheckApart(t, s.Objects, fyne.NewSize(kit.SizeForm, s.Y))
 }

@@ -36,6 +36,10 @@ type Page struct {
 	board  *kit.Board
 	Scroll *kit.Scroll
 	Net    *netview.State // nil until the node answered
+
+	delivery string      // how far the person's last message has come, or ""
+	Details  *kit.Button // shows and hides what is for experts
+	detailed bool
 }
 
 // NewPage returns a page without a network.
@@ -51,7 +55,9 @@ func NewPage() *Page {
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil,
 			kit.Padded(5, 4, 8, 8, container.NewStack(high, container.NewBorder(nil, nil, container.NewCenter(back), nil,
 				container.NewVBox(layout.NewSpacer(), p.title, layout.NewSpacer()))))))
-	p.board = kit.NewBoard(func(s *kit.Sketch) { drawNetwork(s, p.Net, time.Now()) })
+	p.Details = kit.NewButton(kit.Tr(phrase.Details), theme.MenuExpandIcon(), p.turn)
+	p.Details.Importance = widget.LowImportance
+	p.board = kit.NewBoard(func(s *kit.Sketch) { p.draw(s, time.Now()) })
 	p.Scroll = kit.NewScroll(p.board)
 	p.root = container.New(pageLayout{p.board}, kit.NewGround(theme.ColorNameBackground, 0), head, p.Scroll)
 	p.ExtendBaseWidget(p)
@@ -62,6 +68,33 @@ func NewPage() *Page {
 func (p *Page) Set(room string, n *netview.State) {
 	kit.SetParagraph(p.title, kit.Tr(phrase.Network)+" · "+markup.VisibleLine(room))
 	p.Net = n
+	p.redraw()
+}
+
+// SetDelivery takes the sentence about the person's last message.
+func (p *Page) SetDelivery(text string) {
+	if text == p.delivery {
+		return
+	}
+	if p.delivery = text; p.Visible() {
+		p.redraw()
+	}
+}
+
+// turn shows the details, or hides them.
+func (p *Page) turn() {
+	icon := theme.MenuExpandIcon()
+	if p.detailed = !p.detailed; p.detailed {
+		icon = theme.MenuDropDownIcon()
+	}
+	p.Details.SetIcon(icon)
+	p.redraw()
+	if c := fyne.CurrentApp().Driver().CanvasForObject(p); c != nil {
+		c.Focus(p) // a click took the keys away
+	}
+}
+
+func (p *Page) redraw() {
 	p.board.Refresh()
 	p.Scroll.Refresh()
 }
@@ -86,6 +119,8 @@ func (p *Page) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyEscape:
 		p.OnClose()
+	case fyne.KeyReturn, fyne.KeyEnter:
+		p.turn()
 	case fyne.KeyUp:
 		by(-step)
 	case fyne.KeyDown:
@@ -128,8 +163,9 @@ const (
 	padNetwork       float32 = 20
 )
 
-// drawNetwork draws all that is known of a room's network; words come first.
-func drawNetwork(s *kit.Sketch, n *netview.State, now time.Time) {
+// draw draws who is online and whether messages arrive, and then the details if they are wanted.
+func (p *Page) draw(s *kit.Sketch, now time.Time) {
+	n := p.Net
 	width := min(s.Width-2*padNetwork, maxNetworkWidth)
 	x := (s.Width - width) / 2
 	s.Y = padNetwork
@@ -143,6 +179,9 @@ func drawNetwork(s *kit.Sketch, n *netview.State, now time.Time) {
 	s.Add(kit.Dot(theme.Color(ColorOf(tone)), tone == present.ToneGood), x, s.Y+(head.Height()-mark)/2+1, mark, mark)
 	s.Prose(how, head, x+mark+12, width-mark-12)
 	s.Y += 2
+	if p.delivery != "" {
+		s.Prose(p.delivery, kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground}, x+mark+12, width-mark-12)
+	}
 	s.Prose(means, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorTentative}, x+mark+12, width-mark-12)
 	s.Y += 16
 	if alarm := n.Alarm(); alarm != "" {
@@ -158,6 +197,38 @@ func drawNetwork(s *kit.Sketch, n *netview.State, now time.Time) {
 		})
 		s.Y += 12
 	}
+	s.Card(kit.ColorBubble, x, width, func(x, width float32) { drawPeople(s, n, x, width) })
+	s.Y += 12
+	button := p.Details.MinSize()
+	s.Add(p.Details, x, s.Y, button.Width, button.Height)
+	s.Y += button.Height
+	if p.detailed {
+		s.Y += 12
+		drawDetails(s, n, now, x, width)
+	}
+	s.Y += padNetwork
+}
+
+// drawPeople draws the members, in as many columns as fit, and whether each is online.
+func drawPeople(s *kit.Sketch, n *netview.State, x, width float32) {
+	const mark, gap = 9, 10
+	name, below := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
+	columns := max(int(width/(14*kit.TextSizeBody)), 1)
+	across := width / float32(columns)
+	for row := range slices.Chunk(n.Members, columns) {
+		for i := range row {
+			m, left := &row[i], x+float32(i)*across
+			s.Add(kit.Dot(theme.Color(presenceColor(m)), m.Online()), left, s.Y+(name.Height()-mark)/2, mark, mark)
+			s.Word(markup.VisibleLine(m.Title), name, left+mark+gap, s.Y, across-mark-2*gap)
+			s.Word(m.Presence(), below, left+mark+gap, s.Y+name.Height(), across-mark-2*gap)
+		}
+		s.Y += name.Height() + below.Height() + gap
+	}
+	s.Y -= gap
+}
+
+// drawDetails draws the connections, the order, the replicas and the elections.
+func drawDetails(s *kit.Sketch, n *netview.State, now time.Time, x, width float32) {
 	const gap = 12
 	graph := func(x, width float32) { drawGraphCard(s, n, x, width) }
 	facts := func(x, width float32) { drawOrderFacts(s, n, x, width) }
@@ -181,7 +252,6 @@ func drawNetwork(s *kit.Sketch, n *netview.State, now time.Time) {
 	})
 	s.Y += 12
 	s.Card(kit.ColorBubble, x, width, func(x, width float32) { drawTurns(s, n, now, x, width) })
-	s.Y += padNetwork
 }
 
 // drawBeside draws two cards side by side, equally high.

@@ -114,7 +114,9 @@ func checkPages(t *testing.T) {
 	for name, n := range pages {
 		for _, width := range []float32{300, 460, 500, 796, 980, 1600} {
 			s := &kit.Sketch{Width: width}
-			drawNetwork(s, n, fakenode.Start)
+			p := NewPage()
+			p.Net, p.detailed, p.delivery = n, true, "Your last message has reached everybody."
+			p.draw(s, fakenode.Start)
 			var words []fyne.CanvasObject
 			for _, o := range s.Objects {
 				if drawtest.WordsIn(o) != "" {

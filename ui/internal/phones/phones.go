@@ -38,6 +38,30 @@ type Dialogs struct {
 	OnWaiting func(room chat.Room, who chat.Newcomer)
 
 	open *view // the sheet that was opened last, or nil
+
+	reading, again bool // of FindOpen
+}
+
+// FindOpen hands over the IDs of the rooms that have a valid code. One read runs at a time.
+func (d *Dialogs) FindOpen(use func(rooms []string)) {
+	if d.again = d.reading; d.reading {
+		return
+	}
+	d.reading = true
+	present.Fetch(d.Calls, d.Node.PhoneAddresses, func(all []chat.PhoneAddress, err error) {
+		if d.reading = false; err == nil { // else the next change asks again
+			var rooms []string
+			for i := range all {
+				if !all[i].Mine {
+					rooms = append(rooms, all[i].RoomID)
+				}
+			}
+			use(rooms)
+		}
+		if d.again {
+			d.FindOpen(use)
+		}
+	})
 }
 
 // FollowWindow fits the open sheet to the size that the window has now.

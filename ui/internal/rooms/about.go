@@ -70,8 +70,14 @@ func (d *Dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 
 // roomControls are what can be set for a room in the sheet s, below its card.
 func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, members []chat.Member) []fyne.CanvasObject {
+	fold := func(title string, parts ...fyne.CanvasObject) fyne.CanvasObject {
+		f := kit.NewFold(kit.Tr(title), kit.Column(2, parts...))
+		f.OnSize = s.Fit
+		return f.Root
+	}
+	usual, joining, rare := d.settingsForm(&room, s.Fail)
 	if room.Private() {
-		return []fyne.CanvasObject{kit.Padded(0, 4, 8, 0, card), d.settingsForm(&room, s.Fail)}
+		return []fyne.CanvasObject{kit.Padded(0, 4, 8, 0, card), usual, fold(phrase.Advanced, rare)}
 	}
 	rules := present.IsAdmin(members) && present.MayWrite(&room)
 	next := func(ask func(chat.Room)) func() {
@@ -94,18 +100,19 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 			order.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Recover), nil, next(d.askRecover)))))
 		}
 	}
-	form := kit.Column(2, d.settingsForm(&room, s.Fail))
-	if present.MayWrite(&room) {
-		form.Add(d.ruleForm(&room, members, s.Fail))
+	controls := []fyne.CanvasObject{kit.Padded(0, 4, 8, 0, container.NewBorder(nil, nil, nil, rename, card)), usual}
+	switch {
+	case present.MayInvite(&room):
+		controls = append(controls, fold(phrase.WhoJoins, joining, d.ruleForm(&room, members, s.Fail)))
+	case present.MayWrite(&room):
+		controls = append(controls, d.ruleForm(&room, members, s.Fail))
 	}
-	more := kit.NewFold(kit.Tr(phrase.Advanced), order)
-	more.OnSize = s.Fit
-	return []fyne.CanvasObject{kit.Padded(0, 4, 8, 0, container.NewBorder(nil, nil, nil, rename, card)), form, more.Root}
+	return append(controls, fold(phrase.Advanced, rare, order))
 }
 
-// settingsForm is what this node alone keeps of a room. Each change is saved at
+// settingsForm is what this node alone keeps of a room, in three parts. Each change is saved at
 // once; one after the other, so that the last one stays.
-func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObject {
+func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) (usual, joining, rare fyne.CanvasObject) {
 	var (
 		id            = room.ID
 		saved, wanted = room.Settings, room.Settings
@@ -160,15 +167,16 @@ func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) fyne.CanvasObj
 			save()
 		})
 	}
-	form := kit.Column(2, kit.Setting(kit.Tr(phrase.Notify), notify), kit.Setting(kit.Tr(phrase.Keep), keep), kit.Setting(kit.Tr(phrase.FetchAtOnce), atOnce), reading)
-	if room.MayInvite() {
-		form.Add(nearby)
-		form.Add(kit.Padded(-8, 0, 28, 0, kit.Small(kit.Tr(phrase.OfferAbout))))
-	}
-	return form
+	return kit.Setting(kit.Tr(phrase.Notify), notify),
+		kit.Column(2, nearby, kit.Padded(-8, 0, 28, 0, kit.Small(kit.Tr(phrase.OfferAbout)))),
+		kit.Column(2, kit.Setting(kit.Tr(phrase.Keep), keep), kit.Setting(kit.Tr(phrase.FetchAtOnce), atOnce), reading)
 }
 
+// saveSettings keeps the room's place in the list, which may have changed since s was read.
 func (d *Dialogs) saveSettings(room string, s chat.RoomSettings, done func(error)) {
+	if now, ok := present.FindRoom(d.Rooms(), room); ok {
+		s.Pinned, s.Archived, s.MarkedUnread = now.Settings.Pinned, now.Settings.Archived, now.Settings.MarkedUnread
+	}
 	d.Calls.Do(func(ctx context.Context) error { return d.Node.SetRoomSettings(ctx, room, s) }, done)
 }
 
@@ -257,16 +265,6 @@ func (d *Dialogs) askGo(room chat.Room, title, words, act string) {
 func (d *Dialogs) leave(room string) {
 	d.OnLeave()
 	d.Leave(room, d.Notice.Fail)
-}
-
-// MuteItem mutes a room, or ends that.
-func (d *Dialogs) MuteItem(room *chat.Room) *fyne.MenuItem {
-	label, to := phrase.Mute, room.Settings
-	to.Notify = chat.NotifyNone
-	if room.Settings.Notify == chat.NotifyNone {
-		label, to.Notify = phrase.Unmute, chat.NotifyAll
-	}
-	return fyne.NewMenuItem(kit.Tr(label), func() { d.saveSettings(room.ID, to, d.Notice.Fail) })
 }
 
 // DeleteRoom deletes a room that was left. It asks again if some of it may be nowhere else.

@@ -34,6 +34,7 @@ func TestTextsAreErasedOnlyAfterAWarning(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
+	s.Press(phrase.Advanced)
 	keep := s.Selects()[1]
 	for _, sure := range []string{phrase.Cancel, phrase.Erase} {
 		keep.SetSelectedIndex(1)
@@ -55,6 +56,7 @@ func TestAnAdminDecidesThatNewMembersNeedApproval(t *testing.T) {
 	find := func() *kit.Toggle {
 		s.dialogs.ShowRoom(*s.Room("a"))
 		s.Until("the sheet", s.SheetOpen)
+		s.Press(phrase.WhoJoins)
 		toggles := sheetstest.OnTop[*kit.Toggle](s)
 		if i := slices.IndexFunc(toggles, func(x *kit.Toggle) bool { return x.Text == phrase.Approve }); i >= 0 {
 			return toggles[i]
@@ -89,6 +91,7 @@ func TestAnAdminWhoEndsApprovalReadsWhoComesIn(t *testing.T) {
 	s.Until("they wait", func() bool { return len(s.Room("a").Newcomers) == 2 })
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
+	s.Press(phrase.WhoJoins)
 	toggles := sheetstest.OnTop[*kit.Toggle](s)
 	approve := toggles[slices.IndexFunc(toggles, func(x *kit.Toggle) bool { return x.Text == phrase.Approve })]
 	approve.SetChecked(false)
@@ -115,6 +118,7 @@ func TestAnAdminLetsInAfterAllWhoWasRefused(t *testing.T) {
 	s.Until("it is known", func() bool { return len(s.Room("a").Refused) == 1 })
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
+	s.Press(phrase.WhoJoins)
 	if !slices.ContainsFunc(sheetstest.OnTop[*widget.RichText](s), func(x *widget.RichText) bool { return x.String() == "Marta did not let “Ben” in." }) {
 		t.Error("it does not say who was refused")
 	}
@@ -126,7 +130,13 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the room's sheet", s.SheetOpen)
-	notify, toggles := s.Selects()[0], sheetstest.OnTop[*kit.Toggle](s)
+	if len(s.Selects()) != 1 || len(sheetstest.OnTop[*kit.Toggle](s)) > 0 {
+		t.Error("rare settings are not folded away")
+	}
+	s.Press(phrase.Advanced)
+	reading := sheetstest.OnTop[*kit.Toggle](s)[0]
+	s.Press(phrase.WhoJoins)
+	notify, toggles := s.Selects()[0], []*kit.Toggle{reading, sheetstest.OnTop[*kit.Toggle](s)[0]}
 	for range 2 { // past mentions, while that is being saved
 		notify.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
 	}

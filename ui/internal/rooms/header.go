@@ -1,13 +1,14 @@
 package rooms
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
@@ -24,12 +25,14 @@ type Header struct {
 	OnAbout  func()
 
 	OnNetwork func()
+	OnPhones  func()
 
 	Root   *fyne.Container
 	Bar    *fyne.Container // what is in it
 	title  *kit.Tappable
 	Invite *kit.Button
 	Room   chat.Room
+	phones []string // as SetPhones got them
 }
 
 // NewHeader returns a header without a room.
@@ -47,11 +50,13 @@ func NewHeader() *Header {
 	search := kit.NewIconButton(kit.Tr(phrase.Search), theme.SearchIcon(), func() { h.OnSearch() })
 	shared := kit.NewIconButton(kit.Tr(phrase.SharedPage), theme.FolderIcon(), func() { h.OnShared() })
 	network := kit.NewIconButton(kit.Tr(phrase.Network), kit.NetworkIcon, func() { h.OnNetwork() })
+	phones := kit.NewIconButton(kit.Tr(phrase.Phones), theme.NewPrimaryThemedResource(kit.PhoneIcon), func() { h.OnPhones() })
 	useless := func(b *kit.Button) bool {
-		return h.Room.State == chat.Archived && b != search || b == h.Invite && !h.Room.MayInvite() || b == network && h.Room.Private()
+		return h.Room.State == chat.Archived && b != search || b == h.Invite && !h.Room.MayInvite() || b == network && h.Room.Private() ||
+			b == phones && !h.toPhones()
 	}
-	h.Bar = container.New(&folding{title: h.title, wanted: h.wanted, first: []*kit.Button{shared, network, h.Invite, search}, useless: useless},
-		h.title, h.Invite, network, shared, search, more)
+	h.Bar = container.New(&folding{title: h.title, wanted: h.wanted, first: []*kit.Button{shared, network, h.Invite, search, phones}, useless: useless},
+		h.title, phones, h.Invite, network, shared, search, more)
 	h.Root = container.NewStack(kit.Padded(5, 4, kit.PadEdge, 8, h.Bar))
 	return h
 }
@@ -75,8 +80,14 @@ func (f *folding) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 		}
 	}
 	for _, b := range f.first {
-		folds := rest < f.wanted().Width || f.useless(b)
-		if folds {
+		if f.useless(b) {
+			rest += b.MinSize().Width + gap
+		}
+	}
+	for _, b := range f.first {
+		folds := f.useless(b)
+		if !folds && rest < f.wanted().Width {
+			folds = true
 			rest += b.MinSize().Width + gap
 		}
 		kit.SetVisible(b, !folds)
@@ -102,10 +113,14 @@ func (f *folding) MinSize(objects []fyne.CanvasObject) fyne.Size {
 func (h *Header) Set(r chat.Room) {
 	was := h.shown()
 	h.Room = r
+	h.redraw(was)
+}
+
+func (h *Header) redraw(was headline) {
 	if h.shown() == was {
 		return
 	}
-	kit.SetEnabled(h.Invite, present.MayWrite(&r))
+	kit.SetEnabled(h.Invite, present.MayWrite(&h.Room))
 	kit.Relayout(h.Bar)
 	h.title.Refresh()
 }
@@ -118,7 +133,7 @@ type headline struct {
 
 func (h *Header) shown() headline {
 	about, _ := h.about()
-	return headline{h.Room.ID, h.Room.Name, present.RoomState(kit.Lang(), &h.Room), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite()}
+	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite()}
 }
 
 const headerText = kit.SizeAvatar + 2 + 12 // where it begins, after the face
@@ -128,11 +143,24 @@ func (h *Header) about() (string, fyne.ThemeColorName) {
 	if typing := present.TypingText(kit.Lang(), h.Room.Typing); typing != "" && h.Room.State == chat.Joined {
 		return typing, theme.ColorNamePrimary
 	}
-	if present.Unsettled(&h.Room) {
-		names, count := kit.Lang().Enough(&h.Room.Waiting)
-		return kit.Lang().Plural(phrase.PluralReturns, count, locale.Args{"Names": names}), kit.ColorOffline
+	return h.state(), kit.ColorMuted
+}
+
+// state is that line while nobody is typing.
+func (h *Header) state() string {
+	if h.toPhones() {
+		return present.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
 	}
-	return present.RoomState(kit.Lang(), &h.Room), kit.ColorMuted
+	return present.RoomState(kit.Lang(), &h.Room)
+}
+
+func (h *Header) toPhones() bool { return slices.Contains(h.phones, h.Room.ID) }
+
+// SetPhones takes the IDs of the rooms that have a valid code for phones.
+func (h *Header) SetPhones(rooms []string) {
+	was := h.shown()
+	h.phones = rooms
+	h.redraw(was)
 }
 
 // wanted is the size of the title with nothing cut.
@@ -141,7 +169,7 @@ func (h *Header) wanted() fyne.Size {
 	if h.muted() {
 		name += 8 + kit.SizeMark
 	}
-	about := typeset.TextWidth(present.RoomState(kit.Lang(), &h.Room), kit.TextSizeSmall, fyne.TextStyle{}) // which stays when somebody stops writing
+	about := typeset.TextWidth(h.state(), kit.TextSizeSmall, fyne.TextStyle{}) // which stays when somebody stops writing
 	return fyne.NewSize(headerText+max(name, about)+8, max(52, kit.TextHeight(kit.TextSizeHeading)+kit.TextHeight(kit.TextSizeSmall)+6))
 }
 

@@ -35,31 +35,15 @@ func TestARoomInTheListIsDrawnAnewOnlyWhenItChanges(t *testing.T) {
 	}
 }
 
-func TestTheHeaderSaysWhoseComputerMessagesWaitFor(t *testing.T) {
-	waits := func(reason chat.WaitReason, last chat.State, members ...string) chat.Room {
-		return chat.Room{State: chat.Joined, Members: 5, Online: 3, Last: &chat.Message{State: last}, Waiting: chat.Waiting{Reason: reason, Members: members}}
+func TestTheHeaderSaysWhoIsThereAndWhetherPhonesCanJoin(t *testing.T) {
+	room := chat.Room{
+		ID: "a", State: chat.Joined, Members: 5, Online: 3,
+		Last: &chat.Message{State: chat.Tentative}, Waiting: chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Ana"}}, // messages still arrive
 	}
-	enough := func(some int, members ...string) chat.Room {
-		r := waits(chat.WaitReturn, chat.Tentative, members...)
-		r.Waiting.Enough = some
-		return r
-	}
-	const usual = "5 members, 3 online"
-	for _, c := range []struct {
-		name string
-		room chat.Room
-		want string
-	}{
-		{"the only admin is away", waits(chat.WaitReturn, chat.Tentative, "Ana"), "Until Ana’s computer is on, the newest messages may change places."},
-		{"two are away", waits(chat.WaitReturn, chat.Tentative, "Ana", "Ben"), "Until the computers of Ana and Ben are on, the newest messages may change places."},
-		{"one of two has to return", enough(1, "Ana", "Ben"), "Until Ana or Ben’s computer is on, the newest messages may change places."},
-		{"two of three have to return", enough(2, "Ana", "Ben", "Cid"), "Until the computers of 2 of Ana, Ben and Cid are on, the newest messages may change places."},
-		{"nothing has been said since", waits(chat.WaitReturn, chat.Final, "Ana"), usual},
-		{"somebody is soon left out", waits(chat.WaitAnswer, chat.Tentative, "Ana"), usual},
-	} {
-		h := Header{Room: c.room}
-		if got, _ := h.about(); got != c.want {
-			t.Errorf("%s: %q, want %q", c.name, got, c.want)
+	for open, want := range map[string]string{"b": "5 members, 3 online", "a": "5 members, 3 online · open to phones"} {
+		h := Header{Room: room, phones: []string{open}}
+		if got, _ := h.about(); got != want {
+			t.Errorf("the header says %q, want %q", got, want)
 		}
 	}
 }

@@ -85,6 +85,11 @@ func (s *Screen) Button(text string) *kit.Button {
 			return b
 		}
 	}
+	for _, w := range OnTop[*kit.Way](s) {
+		if w.Title.String() == text {
+			return w.Button
+		}
+	}
 	return nil
 }
 

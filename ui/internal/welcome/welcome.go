@@ -24,15 +24,13 @@ import (
 // Page asks for a name, then for a first room: one nearby, a new one, or
 // one that somebody sent an invite to.
 type Page struct {
-	OnName   func(name string)
-	OnCreate func(room string)
-	OnJoin   func(invite string)
-	OnFocus  func(fyne.Focusable) // the field to be typed into now
-	// OnRestore has the person choose a backup instead of a name; nil: there can be none.
-	OnRestore func()
-	OnImport  func() // has the person choose the export of another chat
-	OnLink    func() // has the person link this device to another one
-	OnSource  func() // has the person choose another node for the conversations
+	OnName     func(name string)
+	OnCreate   func(room string)
+	OnJoin     func(invite string)
+	OnFocus    func(fyne.Focusable) // the field to be typed into now
+	OnReturn   func()               // offers the ways back to conversations that the person has already
+	OnSettings func()
+	OnImport   func() // has the person choose the export of another chat
 
 	Root     *fyne.Container
 	greeting *widget.RichText
@@ -40,9 +38,8 @@ type Page struct {
 	Starting *fyne.Container
 	Name     *sheets.NameField
 	Next     *kit.Button
-	Restore  *kit.Button
-	Link     *kit.Button
-	Source   *kit.Button
+	Return   *kit.Button
+	Language *kit.Button
 	Near     *invites.NearbyList
 	Room     *sheets.NameField
 	Create   *kit.Button
@@ -53,19 +50,25 @@ type Page struct {
 	Busy     bool
 }
 
-// New returns the page at its first step.
-func New(now func() time.Time) *Page {
+// New returns the page at its first step. languages returns the items of the menu that chooses one.
+func New(now func() time.Time, languages func() []*fyne.MenuItem) *Page {
 	o := &Page{network: network.NewLine()}
 	o.Naming, o.Starting = o.buildNaming(), o.buildStarting(now)
 	o.Starting.Hide()
 	picture := canvas.NewImageFromResource(kit.AppIcon())
 	picture.FillMode = canvas.ImageFillContain
 	picture.SetMinSize(fyne.NewSize(72, 72))
-	o.Source = kit.NewButton(kit.Tr(phrase.Elsewhere), nil, func() { o.OnSource() })
-	o.Source.Importance = widget.LowImportance
-	o.Link = kit.NewButton(kit.Tr(phrase.DeviceHave), nil, func() { o.OnLink() })
-	o.Link.Importance = widget.LowImportance
-	body := kit.Column(10, picture, o.Naming, o.Starting, container.NewGridWithColumns(2, o.Link, o.Source))
+	o.Return = kit.NewButton(kit.Tr(phrase.DeviceHave), nil, func() { o.OnReturn() })
+	o.Language = kit.NewMenuButton(languages)
+	o.Language.SetText(kit.Tr(phrase.English))
+	if kit.Lang() == locale.Portuguese {
+		o.Language.SetText(kit.Tr(phrase.Portuguese))
+	}
+	settings := kit.NewButton(kit.Tr(phrase.Settings), theme.SettingsIcon(), func() { o.OnSettings() })
+	for _, b := range []*kit.Button{o.Return, o.Language, settings} {
+		b.Importance = widget.LowImportance
+	}
+	body := kit.Column(10, picture, o.Naming, o.Starting, kit.Column(0, o.Return, container.NewCenter(container.NewHBox(o.Language, settings))))
 	form := kit.NewScroll(container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), kit.Padded(12, 12, 0, 0, body))))
 	o.Root = container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), container.NewBorder(nil, o.network.Root, nil, nil, form))
 	return o
@@ -82,9 +85,7 @@ func (o *Page) buildNaming() fyne.CanvasObject {
 	}
 	o.Next = kit.NewButton(kit.Tr(phrase.Continue), nil, o.Name.Submit)
 	o.Next.Importance = widget.HighImportance
-	o.Restore = kit.NewButton(kit.Tr(phrase.Restore), nil, func() { o.OnRestore() })
-	o.Restore.Importance = widget.LowImportance
-	return kit.Column(8, title, about, o.Name.Root, o.Next, o.Restore)
+	return kit.Column(8, title, about, o.Name.Root, o.Next)
 }
 
 func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
@@ -123,7 +124,6 @@ func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
 func (o *Page) Set(s *present.Snapshot) {
 	v := &s.View
 	o.network.Set(s)
-	kit.SetVisible(o.Restore, o.OnRestore != nil && len(v.Rooms) == 0) // a backup takes the place of all data
 	first := !o.Root.Visible()
 	o.Root.Show()
 	if v.Username == "" {

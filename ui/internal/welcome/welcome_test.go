@@ -18,7 +18,7 @@ func TestThePageAsksForANameAndThenForARoom(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(kit.NewTheme("light", "teal", locale.English))
 	var answers []string
 	var focused fyne.Focusable
-	p := New(time.Now)
+	p := New(time.Now, nil)
 	p.OnName = func(name string) { answers = append(answers, "name "+name) }
 	p.OnCreate = func(room string) { answers = append(answers, "room "+room) }
 	p.OnFocus = func(f fyne.Focusable) { focused = f }

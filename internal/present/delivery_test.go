@@ -1,0 +1,64 @@
+package present
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+func TestMessagesAreUndeliveredOnlyWhereSomebodyWaitsForThem(t *testing.T) {
+	for _, c := range []struct {
+		name        string
+		change      func(*chat.View, *chat.Room)
+		undelivered bool
+		banner      string
+	}{
+		{"a group", func(*chat.View, *chat.Room) {}, true, "nobody else is online. Keep Tertulia open"},
+		{"a direct conversation", func(_ *chat.View, r *chat.Room) { r.Kind = chat.Direct }, true, "Bob is offline. Keep Tertulia open"},
+		{"a request", func(_ *chat.View, r *chat.Room) {
+			r.Kind, r.Members, r.Waiting.Reason = chat.Direct, 1, chat.WaitConsent
+		}, true, "Bob has not accepted. Keep Tertulia open"},
+		{"no network", func(v *chat.View, r *chat.Room) {
+			r.Kind, v.Warnings = chat.Direct, []chat.Warning{{Kind: chat.WarnNoNetwork}}
+		}, true, "no network. Keep Tertulia open"},
+		{"on its way", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = "" }, true, ""},
+		{"a file on its way", func(v *chat.View, r *chat.Room) {
+			r.Last.Received, v.Warnings = 2, []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a"}}
+		}, true, "with Tertulia open"},
+		{"a phone wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "here", State: chat.Tentative} }, true, ""},
+		{"another member wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "there", State: chat.Tentative} }, false, ""},
+		{"one member has it", func(_ *chat.View, r *chat.Room) { r.Last.Received = 2 }, false, ""},
+		{"notes", func(_ *chat.View, r *chat.Room) { r.Kind, r.Members, r.Waiting.Reason = chat.Notes, 1, "" }, false, ""},
+		{"alone", func(_ *chat.View, r *chat.Room) { r.Members, r.Waiting.Reason = 1, chat.WaitAlone }, false, ""},
+		{"removed", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = chat.WaitRemoved }, false, ""},
+		{"empty", func(_ *chat.View, r *chat.Room) { r.Last = nil }, false, ""},
+	} {
+		v := chat.View{NodeID: "here", Rooms: []chat.Room{{
+			ID: "a", Name: "Bob", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody},
+			Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: 1},
+		}}}
+		c.change(&v, &v.Rooms[0])
+		if got := len(Undelivered(&v)) > 0; got != c.undelivered {
+			t.Errorf("%s: undelivered = %t", c.name, got)
+		}
+		if got, _ := RoomTexts(locale.English, &v, &v.Rooms[0]); !strings.Contains(got, c.banner) || c.banner == "" && got != "" {
+			t.Errorf("%s: the banner says %q, want %q", c.name, got, c.banner)
+		}
+	}
+}
+
+func TestTheLastOwnMessageIsFoundBelowThoseOfOthers(t *testing.T) {
+	for received, want := range map[int]string{1: phrase.LastToNobody, 3: "Your last message has reached 2 of the 3 others.", 4: phrase.LastToAll} {
+		messages := []chat.Message{{Kind: chat.KindText, Mine: true, Received: 2}, {Kind: chat.KindText, Mine: true, Received: received}, {Kind: chat.KindText}}
+		s := Snapshot{Room: "a", Messages: messages, View: chat.View{Rooms: []chat.Room{{ID: "a", State: chat.Joined, Members: 4, Last: &messages[2]}}}}
+		if got := DeliveryText(locale.English, &s); got != want {
+			t.Errorf("%d have it: %q, want %q", received, got, want)
+		}
+		if s.Newer = true; DeliveryText(locale.English, &s) != "" {
+			t.Error("a message of an older page is taken for the last one")
+		}
+	}
+}

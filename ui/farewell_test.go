@@ -1,0 +1,89 @@
+package ui
+
+import (
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+)
+
+// leavingStage is a window in whose room "b" so many members have the person's last message.
+type leavingStage struct {
+	*stage
+	node   *fakenode.Node
+	closed bool
+}
+
+func withUndelivered(t *testing.T, tray bool) *leavingStage {
+	t.Helper()
+	s := &leavingStage{node: fakenode.New()}
+	fakenode.Furnish(s.node)
+	s.stage = newStageWith(t, s.node, Config{Settings: stageSettings(), HasTray: func() bool { return tray }})
+	s.win.OnClosed(func() { s.closed = true })
+	s.Until("the rooms", s.win.main.Visible)
+	s.receive(1)
+	return s
+}
+
+func (s *leavingStage) receive(members int) {
+	s.t.Helper()
+	changeNode(s.node, func() {
+		m := fakenode.Message(0, "Ana")
+		m.Mine, m.Received = true, members
+		s.node.Messages["a"], s.node.Messages["b"] = nil, []chat.Message{m}
+	})
+	s.Until("the receipt", func() bool { last := s.room("b").Last; return last != nil && last.Mine && last.Received == members })
+}
+
+func TestEveryWayToQuitAsksWhileAMessageIsUndelivered(t *testing.T) {
+	s := withUndelivered(t, false)
+	for name, quit := range map[string]func(){"closing": s.win.close, "the tray": s.win.tray.OnQuit, "the keys": s.win.quit} {
+		if quit(); s.closed || !s.Reads("in “Garden” has reached nobody") {
+			t.Fatalf("%s: closed %t, and the window says %q", name, s.closed, s.Words())
+		}
+		if s.win.win.Canvas().Focused() != s.Button(phrase.StayOpen) {
+			t.Error("Enter alone quits")
+		}
+		s.Press(phrase.StayOpen)
+	}
+	if s.receive(2); s.closed {
+		t.Fatal("the window quits though it was to stay")
+	}
+	if s.win.quit(); !s.closed {
+		t.Errorf("nothing is at stake, and the window says %q", s.Words())
+	}
+}
+
+func TestAnOpenQuestionQuitsOnceAllIsDelivered(t *testing.T) {
+	s := withUndelivered(t, false)
+	s.win.quit()
+	if s.receive(2); !s.closed {
+		t.Errorf("the window still says %q", s.Words())
+	}
+}
+
+func TestTheQuestionOffersTheTray(t *testing.T) {
+	s := withUndelivered(t, true)
+	s.win.quit()
+	s.Press(phrase.StayInTray)
+	if s.closed || !s.win.hidden || s.SheetOpen() {
+		t.Fatalf("closed %t, hidden %t", s.closed, s.win.hidden)
+	}
+	s.win.tray.OnQuit()
+	if s.win.hidden {
+		t.Error("the question is asked in a hidden window")
+	}
+	if s.Press(phrase.QuitAnyway); !s.closed {
+		t.Error("the window stays")
+	}
+}
+
+func TestOnlyMessagesThatNoNodeElsewhereHasAreAtStake(t *testing.T) {
+	s := withUndelivered(t, false)
+	s.win.shown.Link.Elsewhere = true
+	f := farewell{shown: &s.win.shown, unsent: func() []chat.Draft { return []chat.Draft{{Room: "a"}} }}
+	if rooms, _ := f.atStake(); len(rooms) != 1 || rooms[0] != "“Book circle”" {
+		t.Errorf("at stake: %q", rooms)
+	}
+}
