@@ -56,6 +56,9 @@ func (p *pages) closeFinder() {
 	}
 	p.room.Search.EndRoomSearch()
 	p.room.Pins.MakeWay(false)
+	if p.room.List.Lit != p.room.Editor.Reply.To.ID { // the last hit
+		p.room.List.Unlight()
+	}
 	kit.Relayout(p.room.Root)
 	p.OnDone()
 }

@@ -46,7 +46,7 @@ func (g guests) connect(s *kit.Sheet, ticked func()) {
 	names := kit.Small("")
 	about := kit.Column(-8, names, kit.Small(kit.Tr(phrase.InviteKnownHow)))
 	about.Hide()
-	s.Pin(about)
+	g.Root.Add(about) // it scrolls with the list, or a low window would lose the buttons
 	g.OnShortcut, g.OnClose, g.OnSize = s.CtrlEnter, s.Hide, s.Fit
 	g.OnTick = func() {
 		kit.SetParagraph(names, TickedText(g.Ticks))
