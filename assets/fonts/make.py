@@ -7,9 +7,10 @@ needs Go and, of Debian, python3-fonttools, python3-pil and fonts-noto-core. The
 sources are Noto fonts by Google, under the SIL Open Font License (OFL.txt), as
 are the fonts made from them:
 
-  text.ttf, text-bold.ttf  Noto Sans with Hebrew, Arabic and symbols in one font.
+  text.ttf, text-bold.ttf  Noto Sans with Hebrew, Arabic, Thai and symbols in one font.
                            The toolkit cuts text where the font changes, and
-                           knows no order of what it cut.
+                           knows no order of what it cut. With some systems' Thai fonts it
+                           draws a tone mark on top of its vowel.
   emoji.ttf                Noto Color Emoji, in smaller pictures.
 """
 import io
@@ -64,7 +65,7 @@ def part(name, letters=None):
 
 def make_text(style, out, emoji):
     """Joins the fonts of a style. Each letter comes from the first that has it."""
-    parts = [part(f"NotoSans-{style}.ttf"), part(f"NotoSansHebrew-{style}.ttf"), part(f"NotoSansArabic-{style}.ttf")]
+    parts = [part(f"NotoSans{script}-{style}.ttf") for script in ("", "Hebrew", "Arabic", "Thai")]
     have = set().union(*(p.getBestCmap() for p in parts))
     wanted = {c for c in SYMBOLS if c in ARROWS or c not in emoji} - have
     for name in ("NotoSansMath-Regular.ttf", f"NotoSansSymbols-{style}.ttf", "NotoSansSymbols2-Regular.ttf"):

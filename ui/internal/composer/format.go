@@ -35,7 +35,7 @@ func (c *Field) formatMenu() []*fyne.MenuItem {
 		items = append(items, &fyne.MenuItem{Label: kit.Tr(f.label), Shortcut: &f.key, Action: func() { c.format(f.format) }})
 	}
 	items = append(items, fyne.NewMenuItemSeparator(), &fyne.MenuItem{Label: kit.Tr(phrase.FormatLink), Shortcut: &linkKey, Action: c.OnLink})
-	return []*fyne.MenuItem{fyne.NewMenuItemSeparator(), {Label: kit.Tr(phrase.Formatting), Disabled: c.Disabled(), ChildMenu: fyne.NewMenu("", items...)}}
+	return []*fyne.MenuItem{{Label: kit.Tr(phrase.Formatting), Disabled: c.Disabled(), ChildMenu: fyne.NewMenu("", items...)}, fyne.NewMenuItemSeparator()}
 }
 
 // formatBy reports whether a key was one that formats.

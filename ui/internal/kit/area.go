@@ -24,7 +24,7 @@ type Area struct {
 	OnMoved   func()                  // the text, the caret or the selection may have changed
 	OnTooLong func()                  // text beyond the limit was dropped
 	OnGrow    func()                  // it wants another height
-	MoreItems func() []*fyne.MenuItem // for its menu
+	MoreItems func() []*fyne.MenuItem // for the top of its menu, where a submenu has room
 	Modifiers func() fyne.KeyModifier
 
 	buffer            *textedit.Buffer

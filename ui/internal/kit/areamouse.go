@@ -112,6 +112,6 @@ func (a *Area) TappedSecondary(e *fyne.PointEvent) {
 		item(phrase.EditSelectAll, &fyne.ShortcutSelectAll{}, a.Text != ""),
 	}
 	if c := app.Driver().CanvasForObject(a.Self); c != nil {
-		PopMenu(c, e.AbsolutePosition, append(items, a.MoreItems()...)...)
+		PopMenu(c, e.AbsolutePosition, append(a.MoreItems(), items...)...)
 	}
 }

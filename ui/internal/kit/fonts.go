@@ -13,8 +13,8 @@ import (
 	"tertulia/assets"
 )
 
-// The fonts of text. They hold Latin, Greek, Cyrillic, Hebrew, Arabic and
-// symbols; the toolkit's own lack the last three.
+// The fonts of text. They hold Latin, Greek, Cyrillic, Hebrew, Arabic, Thai and
+// symbols; the toolkit's own lack the last four.
 var (
 	fontText = fyne.NewStaticResource("text.ttf", assets.TextFont)
 	fontBold = fyne.NewStaticResource("text-bold.ttf", assets.BoldFont)

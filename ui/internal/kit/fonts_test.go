@@ -144,6 +144,12 @@ func TestALineKeepsWhatStandsAboveAndBelowItsLetters(t *testing.T) {
 				t.Errorf("%+v: %q is cut to the rows %d to %d", style, text, first, last)
 			}
 		}
+		for _, text := range [][2]string{{"ที", "ที่"}, {"ฟื", "ฟื้"}, {"ตั", "ตั๋"}} {
+			vowel, _ := draw(text[0], style, 400)
+			if tone, _ := draw(text[1], style, 400); tone > vowel-size/10 {
+				t.Errorf("%+v: the tone mark of %s reaches row %d, and its vowel %d", style, text[1], tone, vowel)
+			}
+		}
 		_, base := draw("H", style, size/2)
 		for _, text := range []string{"H   في", "H   ที่"} {
 			if _, last := draw(text, style, size/2); last < base-1 || last > base+1 {

@@ -400,8 +400,13 @@ func InParts(who, line, query string) []Run {
 	text, whole := strings.CutPrefix(line, who)
 	hits := Hits(text, query)
 	levels, _ := levelsOf(text)
-	if !whole || levels == nil && hits == nil {
-		return []Run{{Span: markup.Span{Text: line}}}
+	name := strings.TrimSuffix(who, ": ")
+	who = InOne(name) + who[len(name):]
+	if !whole {
+		return []Run{{Span: markup.Span{Text: InOne(line)}}}
+	}
+	if levels == nil && hits == nil {
+		return []Run{{Span: markup.Span{Text: who + text}}}
 	}
 	var parts []Run
 	at := 0

@@ -16,3 +16,9 @@ func TestTheNameOfALinkIsReadInItsOwnDirection(t *testing.T) {
 		t.Errorf("the line is %+v", lines[0])
 	}
 }
+
+func TestANameFromTheRightDoesNotTurnWhatFollowsIt(t *testing.T) {
+	if got, want := InParts("علي: ", "علي: hello", "")[0].Text, InOne("علي")+": hello"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
