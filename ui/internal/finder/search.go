@@ -119,6 +119,3 @@ func (s *Search) RoomsChanged(before []chat.Room) {
 		}
 	}
 }
-
-// Found takes no answer: the fields ask the node themselves.
-func (s *Search) Found(chat.SearchQuery, []chat.Message, error) {}
