@@ -134,6 +134,7 @@ func (c *View) connect() {
 func (c *View) SetFront(front bool) {
 	c.away = !front
 	c.List.Animate()
+	c.Downloads.SetFront(front)
 }
 
 // Caption returns the message that files are sent with, and a function to call for each file that is sent.

@@ -66,11 +66,11 @@ func (c *View) Paging(e *fyne.KeyEvent) {
 	}
 }
 
-// fade takes the light off a message that was jumped to, after a while.
+// fade takes the light off a message that was jumped to, after a while. The current hit of a search keeps it.
 func (c *View) fade(key string) {
 	time.AfterFunc(litTime, func() {
 		c.session.Post(func() {
-			if c.List.Lit == key && c.Editor.Reply.To.ID != key {
+			if c.List.Lit == key && c.Editor.Reply.To.ID != key && !c.Search.InRoom.Root.Visible() {
 				c.List.Unlight()
 			}
 		})

@@ -39,6 +39,7 @@ func (c *View) popWithReactions(id string, at fyne.Position, items []*fyne.MenuI
 	menu.OnDismiss = func() {
 		menu.Hide()
 		kit.Uncover(on)
+		c.List.Animate()
 	}
 	menu.Items[0] = messages.NewUsualItem(func(emoji string) { // a menu cannot be made with other items than its own
 		if menu.Dismiss(); emoji == "" {

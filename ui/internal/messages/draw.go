@@ -107,7 +107,9 @@ type listRenderer struct {
 func (r *listRenderer) Layout(size fyne.Size) {
 	l := r.list
 	l.content.Resize(size)
-	l.offer.hide()
+	if size != r.size { // the toolkit also asks when it meets new objects, such as those of the offer
+		l.offer.hide()
+	}
 	if size.Width != r.size.Width && len(l.Rows) > 0 && r.size.Width > 0 && l.Anchor < len(l.Rows) {
 		// The first row in view keeps the share of it that is above the view.
 		before := l.Shape(l.Anchor).Height

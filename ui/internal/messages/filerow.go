@@ -9,16 +9,17 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/typeset"
 )
+
+const cardWidth = 280 // points
 
 // layFile measures the card of a file that is no picture, and returns its width.
 func (s *Shape) layFile(room float32, m Metrics) float32 {
 	if s.row.File == (present.RowFile{}) {
 		return 0
 	}
-	s.file = fyne.NewSize(min(pictures.FrameWidth, room), max(files.SizeFileDisc, m.body+m.small))
+	s.file = fyne.NewSize(min(cardWidth, room), max(files.SizeFileDisc, m.body+m.small))
 	s.lift, s.filed = files.FileGap, s.file.Height+2*files.FileGap
 	return s.file.Width
 }

@@ -156,7 +156,7 @@ func (l *List) SetRows(rows []present.Row, older, newer bool) {
 	}
 	l.Tip.Hide()
 	l.settle()
-	if !slices.Equal(view, l.Reference()) { // another message may be under the pointer
+	if !slices.EqualFunc(view, l.Reference(), sameEdge) { // another message may be under the pointer
 		l.offer.hide()
 	}
 }

@@ -170,7 +170,10 @@ func (l *List) TappedSecondary(e *fyne.PointEvent) {
 func (l *List) Cursor() desktop.Cursor { return l.cursor }
 
 // MouseIn implements desktop.Hoverable.
-func (l *List) MouseIn(e *desktop.MouseEvent) { l.MouseMoved(e) }
+func (l *List) MouseIn(e *desktop.MouseEvent) {
+	l.Animate() // a picker may have closed without a word
+	l.MouseMoved(e)
+}
 
 // MouseMoved implements desktop.Hoverable: over the foot of a message a tip
 // says where it stands, over the mark after a name what that means, and over a named link where that leads.

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/test"
 
 	"tertulia/internal/fakenode"
 	"tertulia/ui/internal/drawtest"
@@ -43,6 +44,7 @@ func TestTheUsualReactionsComeBesideTheBubbleUnderThePointer(t *testing.T) {
 	}
 	for i, text := range []string{"rain?", "wide"} {
 		hand.move(hand.over(text, false))
+		test.WidgetRenderer(l).Layout(l.Size()) // as the toolkit does for new objects
 		s, at, size := l.Shape(i+1), l.offer.root.Position(), l.offer.size()
 		if l.offer.key != s.row.Key || at.X < s.Top.X+s.Bubble.Width || at.X+size.Width > l.Size().Width+4 {
 			t.Fatalf("for %s, the bar of %q is at %v", text, l.offer.key, at)

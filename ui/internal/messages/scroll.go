@@ -17,6 +17,8 @@ type Edge struct {
 	Bottom float32
 }
 
+func sameEdge(a, b Edge) bool { return a.Key == b.Key && a.Bottom == b.Bottom }
+
 // Reference lists the messages in view, topmost first.
 func (l *List) Reference() []Edge {
 	var edges []Edge

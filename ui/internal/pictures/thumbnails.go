@@ -12,11 +12,7 @@ import (
 
 // Sizes of thumbnails.
 const (
-	FrameWidth  = 280 // points, of a picture that is about to be sent
-	FrameHeight = 190
-
-	PixelsAPoint = 2    // for fine screens
-	nearlyFills  = 1.25 // how much larger a picture may become to fill its frame, as 4:3 and 16:9 do
+	PixelsAPoint = 2 // for fine screens
 
 	thumbnailPixels = 640 // on the longer side
 	MaxThumbnails   = 48  // kept, of up to 1.6 MB each; others are read again
@@ -72,22 +68,6 @@ func (b *pictureBytes) Write(p []byte) (int, error) {
 	}
 	*b = append(*b, p...)
 	return len(p), nil
-}
-
-// Framed returns a picture in the middle of a frame. One that nearly fills it is cut; around any other it is transparent.
-func Framed(p image.Image, size image.Point) *image.RGBA {
-	frame := image.NewRGBA(image.Rectangle{Max: size})
-	own := p.Bounds().Size()
-	across, down := float64(size.X)/float64(own.X), float64(size.Y)/float64(own.Y)
-	scale := min(across, down, PixelsAPoint)
-	if fills := max(across, down); fills <= nearlyFills*scale {
-		scale = fills
-	}
-	fit := picture.Scale(p, image.Pt(int(float64(own.X)*scale+0.5), int(float64(own.Y)*scale+0.5)))
-	middle := fit.Rect.Add(size.Sub(fit.Rect.Max).Div(2))
-	draw.Draw(frame, middle, image.White, image.Point{}, draw.Src)
-	draw.Draw(frame, middle, fit, image.Point{}, draw.Over)
-	return frame
 }
 
 // PictureNode is what pictures are read from.
