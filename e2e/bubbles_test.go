@@ -95,7 +95,7 @@ func TestAPersonActsOnMessagesWithTheMouse(t *testing.T) {
 	says(chat.Draft{Text: "it was ||[the butler](https://example.org/who)||"}, nil)
 	w.read("it was")
 	w.gone("butler")
-	point("•••", 0, 0, "click", leftButton)
+	point("••••••", 0, 0, "click", leftButton) // more dots than in the list of rooms
 	point("the butler", 9, 0)
 	w.read("https://example.org/who")
 	w.do("click", leftButton)
