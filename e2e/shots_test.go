@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"image"
 	"image/png"
@@ -267,12 +268,38 @@ func (s *studio) meet() {
 	s.say(n2, roomBooks, "There is a map of the harbour here: https://example.org/maps/harbour-1887", "")
 	s.say(n1, roomBooks, "I counted the chapters:\n```go\nfor i, c := range book.Chapters {\n    fmt.Println(i+1, c.Title, c.Pages())\n}\n```\nand `c.Pages()` says 12 for the last one.", "")
 	s.say(n2, roomBooks, "Of course you did 😄", "")
-	s.say(s.ana, roomBooks, "See you on Thursday at eight, the usual table. I bring the second volume 📚", "")
-	s.together(roomBooks, 14)
+	s.say(n3, roomBooks, "I knew it all along: ||the boy wrote it||. See [my notes](https://example.org/notes).", "")
+	album := s.album(n2, "Clara", "The hills behind the harbour, last summer")
+	last := s.say(s.ana, roomBooks, "Lovely! See you on Thursday at eight. I bring the second volume 📚", "")
+	s.together(roomBooks, 18)
+	for m, d := range map[*member]chat.Draft{
+		n1:    {Username: "Bruno", Kind: chat.KindReacted, Text: "❤️", ReplyTo: album},
+		n3:    {Username: "Émile", Kind: chat.KindReacted, Text: "❤️", ReplyTo: album},
+		s.ana: {Username: "Ana", Kind: chat.KindPinned, ReplyTo: last},
+	} {
+		d.Room, d.UntilFinal = s.rooms[roomBooks], true
+		_, err := s.as(m).Send(s.t.Context(), d)
+		s.must(err)
+	}
 	for _, room := range []string{roomBooks, roomGarden, roomChoir} {
 		s.must(s.as(s.ana).MarkRead(s.t.Context(), s.rooms[room], s.lastOf(room)))
 	}
 	s.ana.stop()
+}
+
+// album sends three photos together, and returns the id of the first.
+func (s *studio) album(m *member, name, caption string) (first string) {
+	photo := sunset(s.t)
+	for _, change := range [][]string{{"-crop", "430x640+430+0"}, {"-modulate", "105,80,10", "-flop"}, {"-modulate", "100,90,130", "-crop", "640x640+0+0"}} {
+		data, err := exec.Command("convert", slices.Concat([]string{photo}, change, []string{"jpg:-"})...).Output()
+		s.must(err)
+		file, err := s.as(m).AddFile(s.t.Context(), "hills.jpg", bytes.NewReader(data), chat.FileOptions{})
+		s.must(err)
+		sent, err := s.as(m).Send(s.t.Context(), chat.Draft{Room: s.rooms[roomBooks], Username: name, Text: caption, File: file, Album: "hills"})
+		s.must(err)
+		first, caption = cmp.Or(first, sent.ID), ""
+	}
+	return first
 }
 
 // lastOf is the position of the last message of a room at Ana's.
@@ -366,21 +393,6 @@ func (w *window) strike(keys ...string) {
 	time.Sleep(shotPause)
 }
 
-// click presses a button of the mouse at a place in the toolkit's own pixels;
-// what is negative counts from the right and from below.
-func (w *window) click(f form, button, x, y int) {
-	w.screen.t.Helper()
-	x, y = x*f.scale, y*f.scale
-	if x < 0 {
-		x += f.width
-	}
-	if y < 0 {
-		y += f.height
-	}
-	w.do("mousemove", fmt.Sprint(x), fmt.Sprint(y), "click", fmt.Sprint(button))
-	time.Sleep(shotPause)
-}
-
 // welcome shows the first start, with its two questions.
 func (s *studio) welcome(t *testing.T, d dress, forms ...form) {
 	t.Helper()
@@ -438,80 +450,16 @@ func (s *studio) talk(t *testing.T, d dress, forms ...form) {
 	w.close()
 }
 
-// phones shows the code for phones from the open invite, and that for one's own phone.
-func (w *window) phones(lang locale.Language, shot func(name string)) {
-	w.clickOn(lang.Tr(phrase.Phones))
-	shot("phones")
-	w.clickOn(lang.Tr(phrase.PhonesEnlarge))
-	shot("phones-wall")
-	w.strike("Escape", "Escape", "ctrl+comma")
-	w.clickOn(lang.Tr(phrase.MyPhoneUse))
-	shot("phone-mine")
-	w.strike("Escape")
-}
-
-// others shows what there is beside the main views.
-func (s *studio) others(w *window, d dress) {
-	other := func(name string) {
-		time.Sleep(shotAnswer)
-		s.shot(w, wide, fmt.Sprintf("%s_%s_other-%s", d, wide.name, name))
-	}
-	menu := func(name string, n int) {
-		w.click(wide, 1, -26, 30)
-		time.Sleep(shotAnswer)
-		for range n {
-			w.do("key", "Down")
-		}
-		w.strike("Return")
-		other(name)
-	}
-	sheet := func(name string, do func()) {
-		do()
-		other(name)
-		w.strike("Escape")
-	}
-	sheet("menu", func() { w.click(wide, 1, -26, 30) })
-	menu("about-room", 1)
-	for range len(s.members) + 1 { // back past the members
-		w.strike("shift+Tab")
-	}
-	w.strike("shift+Tab", "Return", "Tab", "Return")
-	other("switch")
-	w.strike("Escape")
-	menu("members", 5)
-	w.strike("Escape")
-	menu("invite", 6)
-	w.phones(locale.Match(d.language), other)
-	sheet("about", func() { w.strike("ctrl+comma", "Tab", "Return") })
-	sheet("new", func() { w.click(wide, 1, 272, 28) })
-	sheet("switcher", func() {
-		w.strike("ctrl+k")
-		w.do("type", "--delay", "20", "har")
-	})
-	sheet("search", func() {
-		w.strike("ctrl+f")
-		w.do("type", "--delay", "20", "harbour")
-	})
-	sheet("join", func() { w.click(wide, 1, 150, -26) })
-	w.click(wide, 3, -260, -430)
-	other("message-menu")
-	w.strike("Up", "Return")
-	other("info")
-	w.strike("Escape", "Prior")
-	other("merge")
-	w.strike("Escape", "alt+Up")
-	other("unread")
-	w.network()
-	other("leader-network")
-}
-
 // elsewhere shows a fresh window that goes on with another's node.
 func (s *studio) elsewhere(t *testing.T, d dress, forms ...form) {
 	t.Helper()
 	s.laptop = newMember(s.t, "laptop")
 	w := s.window(t, s.laptop, d, forms[0], "")
 	w.shape(forms[0])
-	w.strike("Tab", "Tab", "Tab", "Tab", "Return")
+	lang := locale.Match(d.language)
+	w.clickOn(lang.Tr(phrase.DeviceHave))
+	s.shots(w, d, "other-have", forms[0])
+	w.clickOn(lang.Tr(phrase.Elsewhere))
 	s.shots(w, d, "elsewhere", forms...)
 	w.do("type", "--delay", "2", s.members[0].attachLink("--owner"))
 	w.strike("Return")
@@ -530,7 +478,10 @@ func (s *studio) alone(t *testing.T, d dress) {
 	s.shots(w, d, "other-alone", wide)
 	w.network()
 	s.shots(w, d, "other-alone-network", wide)
-	w.close()
+	w.strike("Escape", "ctrl+q")
+	s.shots(w, d, "other-alone-quit", wide)
+	w.clickOn(locale.Match(d.language).Tr(phrase.QuitAnyway))
+	w.ends()
 	w = s.window(t, s.laptop, d, wide, "")
 	w.shape(wide)
 	s.shots(w, d, "other-alone-elsewhere", wide)

@@ -21,7 +21,8 @@ rpm:
 overrides:
   deb:
     depends: ["libc6 (>= ${GLIBC})", libgl1, libx11-6, libxcursor1, libxi6, libxinerama1, libxrandr2, libxrender1, libxxf86vm1]
-    suggests: [fonts-noto-cjk, fonts-noto-core, xwayland]
+    recommends: [xdg-utils, fonts-noto-core, "fonts-noto-cjk | fonts-wqy-microhei"]
+    suggests: [xwayland]
   rpm:
     depends:
       - libc.so.6(GLIBC_${GLIBC})(64bit)
