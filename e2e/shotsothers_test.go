@@ -88,7 +88,7 @@ func (o shoot) ofMessages() {
 	o.view("message-menu", 0)
 	o.view("info", 1, phrase.Info)
 	o.press(caption, rightButton)
-	o.view("forward", 1, phrase.ForwardTo)
+	o.view("forward", 1, phrase.Forward)
 	o.view("person", 0, phrase.More, phrase.Members, "Clara")
 	o.view("compare", 3, phrase.Compare)
 	o.write("שלום, ניפגש ב Zoom מחר (בבוקר)!")
