@@ -17,7 +17,7 @@ func dib(headBytes uint32, height int32, depth uint16, storage, colours uint32, 
 	for at, value := range map[int]uint32{0: headBytes, 4: 2, 8: uint32(height), 12: 1 | uint32(depth)<<16, 16: storage, 32: colours} {
 		le.PutUint32(b[at:], value)
 	}
-	return append(b, rest...)
+	return slices.Concat(b, []byte(rest))
 }
 
 const (
