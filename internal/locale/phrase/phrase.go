@@ -186,7 +186,7 @@ const (
 	NewLine     = "Unread messages"
 	Search      = "Search"
 	SearchHint  = "Search in this conversation"
-	SwitchHint  = "Search conversations, people and messages"
+	SwitchHint  = "Search everywhere"
 	Nothing     = "No results"
 	HitsLoading = "Messages are still being loaded. More may be found when they are here."
 	HitsNewest  = "These are the newest results. Type more words to find older ones."
