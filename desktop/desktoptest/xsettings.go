@@ -11,7 +11,7 @@ import (
 
 // XSettings returns the XSETTINGS of a desktop with a theme. A number, a colour and another text come first.
 func XSettings(order binary.AppendByteOrder, theme string) []byte {
-	data := make([]byte, 8)
+	data := []byte{7: 0} // the byte order, and a serial number
 	if order == binary.BigEndian {
 		data[0] = 1
 	}
