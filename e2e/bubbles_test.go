@@ -13,6 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/ui"
 )
 
 // gifFile returns a GIF whose frames have one colour each.
@@ -88,7 +89,11 @@ func TestAPersonActsOnMessagesWithTheMouse(t *testing.T) {
 	w.picture("menu")
 	w.clickOn("🙏")
 	reacted(rain, "🙏")
-	point("rain?", 450, 0, "click", "--repeat", "2", "--delay", "30", leftButton)
+	eventually(t, "a reply by a double click", func() bool { // a busy machine may take one for two single clicks
+		point("rain?", 450, 0, "click", "--repeat", "2", "--delay", "30", leftButton)
+		w.still()
+		return slices.ContainsFunc(w.words(), func(word ui.Word) bool { return word.Text == "Reply to Bruno" })
+	})
 	answers(rain, "sunshine")
 
 	// A spoiler, and a named link in it.

@@ -36,7 +36,7 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 	if l.plate.has(at) {
 		return SpotFace, "", l.Anchor, l.Offset
 	}
-	for i, y := l.Anchor, l.Offset; i < l.Anchor+len(l.Views); i, y = i+1, y+l.Height(i) {
+	for i, y = l.Anchor, l.Offset; i < l.Anchor+len(l.Views); i, y = i+1, y+l.Height(i) {
 		if l.hasFace(i, l.Last) && inside(at, fyne.NewPos(kit.PadEdge, l.faceTop(i, y)), fyne.NewSquareSize(kit.SizeAvatar)) {
 			return SpotFace, "", i, y
 		}
