@@ -46,6 +46,8 @@ func TestAWindowLeadsToAMentionAndReadsOnlyWhatItShowed(t *testing.T) {
 	w.keys("Return")
 	other.has("lobby", "later")
 	unread(0)
+	w.close()
+	w.open()
 	w.clickOn("@ 1 for you")
 	w.read("barley 29")
 	w.gone("@ 1 for you")

@@ -189,6 +189,8 @@ type RoomState struct {
 	Bottom  float32 `toml:"bottom"`   // of its lower edge below the upper edge of the view, in pixels
 	Advised bool    `toml:"advised"`  // the person was asked to name a second admin
 
+	Mentions string `toml:"mentions,omitempty"` // IDs of messages for the person that were not seen, with spaces between them
+
 	AdvisedClass bool `toml:"advised_class"` // and told that not everybody needs to invite people
 }
 

@@ -71,6 +71,11 @@ func (m *memory) stateNow(shown *present.Snapshot, size fyne.Size, writing compo
 		r.Advised, r.AdvisedClass = a.admin, a.class
 		s.Rooms[id] = r
 	}
+	for id, passed := range shown.Passed {
+		r := s.Rooms[id]
+		r.Mentions = strings.Join(passed, " ")
+		s.Rooms[id] = r
+	}
 	note := func(id string, d composer.Draft) {
 		r := s.Rooms[id]
 		r.Draft, r.ReplyTo, r.Edits, r.Before = d.Text, d.Reply.ID, d.Reply.Edits, d.Before

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -63,6 +64,9 @@ func (w *Window) connect(s Source) {
 	pictures.Portraits.Open(l.Calls, s.Node.Portrait, w.win.Canvas())
 	w.memory = recall(&s.State)
 	l.OpenFirst(s.State.Room, w.memory.places[s.State.Room])
+	for id, r := range s.State.Rooms {
+		l.Owe(id, strings.Fields(r.Mentions))
+	}
 	l.kept.Store(&s.State)
 }
 

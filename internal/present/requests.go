@@ -37,6 +37,11 @@ func (s *Session) OpenFirst(room string, at Place) { s.begin = want{room: room, 
 // the unread ones. Both may be "".
 func (s *Session) Resume(room, top string) { s.OpenFirst(room, Place{ID: top, stay: top != ""}) }
 
+// Owe takes up what an earlier session had in Snapshot.Passed. It is called before Run.
+func (s *Session) Owe(room string, mentions []string) {
+	s.owed.keep(chat.Room{ID: room, Mentions: mentions}, func(string) bool { return true })
+}
+
 // SetPageSize says how many messages are read at once, in place of PageMessages. It is called before Run.
 func (s *Session) SetPageSize(messages int) { s.feed.size = messages }
 

@@ -87,9 +87,8 @@ type Session struct {
 	seen      atomic.Bool                 // the reader looks at the open room
 	alert     atomic.Pointer[chat.Notify] // which messages cause a notification
 	inView    atomic.Pointer[inView]
-	jumps     atomic.Int64          // as in Snapshot
-	moved     atomic.Bool           // a wantRead waits
-	queries   chan chat.SearchQuery // the one to be answered next
+	jumps     atomic.Int64 // as in Snapshot
+	moved     atomic.Bool  // a wantRead waits
 	watch     *watch
 	typing    chan string // room in which the person writes
 	leaving   sync.Map    // ids of the rooms being left: they are shown no more
@@ -101,12 +100,11 @@ type Session struct {
 	pending atomic.Bool // a post is under way
 
 	// The callbacks are set before Run. All but OnNotify are called through Post.
-	OnSnapshot func(*Snapshot)                               // gets the newest snapshot
-	OnFailure  func(error)                                   // the snapshot could not be brought up to date
-	OnRefused  func(chat.Draft, error)                       // gives back a message that the node refused
-	OnFound    func(chat.SearchQuery, []chat.Message, error) // answers Search
-	OnNetwork  func(*NetworkStatus, error)                   // answers WatchNetwork
-	OnNotify   func(Notification)                            // may be nil; it must not block
+	OnSnapshot func(*Snapshot)             // gets the newest snapshot
+	OnFailure  func(error)                 // the snapshot could not be brought up to date
+	OnRefused  func(chat.Draft, error)     // gives back a message that the node refused
+	OnNetwork  func(*NetworkStatus, error) // answers WatchNetwork
+	OnNotify   func(Notification)          // may be nil; it must not block
 }
 
 // Open returns a session of one reader with a node. post runs a function on the reader's goroutine.
@@ -120,7 +118,6 @@ func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post 
 		feed:      Feed{Node: node},
 		wants:     make(chan want, maxWants),
 		drafts:    make(chan chat.Draft, MaxDrafts),
-		queries:   make(chan chat.SearchQuery, 1),
 		watch:     newWatch(),
 		typing:    make(chan string, 1),
 		attention: attention{rooms: map[string]*news{}},
@@ -158,7 +155,6 @@ func (s *Session) Run(ctx context.Context) []chat.Draft {
 
 // serveWants serves until ctx ends; calls of the node run in group.
 func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
-	group.Go(func() { s.answerQueries(ctx) })
 	group.Go(func() { s.readNetwork(ctx) })
 	group.Go(func() { s.tellTyping(ctx) })
 	group.Go(func() { s.Calls.run(ctx, group) })
@@ -222,21 +218,6 @@ func (s *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []ch
 				send(<-drafts)
 			}
 			return unsent
-		}
-	}
-}
-
-// answerQueries searches, one query after the other.
-func (s *Session) answerQueries(ctx context.Context) {
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case q := <-s.queries:
-			hits, err := s.node.Search(ctx, q)
-			if ctx.Err() == nil {
-				s.Post(func() { s.OnFound(q, hits, err) })
-			}
 		}
 	}
 }
@@ -566,7 +547,7 @@ func (s *Session) hand(ctx context.Context) {
 	}
 	s.deliver(&Snapshot{
 		Pins: f.pinned(ctx), Revisions: f.revisions,
-		View: s.owed.addTo(s.view), Skipped: s.read.skipped, Looks: s.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
+		View: s.owed.addTo(s.view), Skipped: s.read.skipped, Passed: s.owed.passed(), Looks: s.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
 		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.aim, Before: f.before(&room), Names: book, Members: f.members,
 	})
 }
@@ -636,16 +617,6 @@ func (s *Session) Typing(room string) {
 	case s.typing <- room:
 	default:
 	}
-}
-
-// Search asks for matches; a query that still waits is forgotten. It is for the
-// reader's goroutine.
-func (s *Session) Search(q chat.SearchQuery) {
-	select {
-	case <-s.queries:
-	default:
-	}
-	s.queries <- q
 }
 
 // Send queues a message; false when the queue is full.

@@ -44,8 +44,9 @@ type Snapshot struct {
 	Pins         []chat.Message
 	Revisions    int // counts the times when any message may have changed
 	Older, Newer bool
-	Skipped      bool // a jump has led past unread messages, and nothing counts as read until the first was in view
-	Jumps        int  // when it differs from that of the snapshot before, go to Aim
+	Skipped      bool                // a jump has led past unread messages, and nothing counts as read until the first was in view
+	Passed       map[string][]string // by room, the mentions that the node counts as read, though they were not seen
+	Jumps        int                 // when it differs from that of the snapshot before, go to Aim
 	Aim          Aim
 	Before       uint64 // messages of the room before those held
 	Names        NameBook

@@ -63,6 +63,28 @@ func (o owed) keep(r chat.Room, passed func(id string) bool) {
 	}
 }
 
+// passed returns the mentions that the marks have passed unseen, by room.
+func (o owed) passed() (all map[string][]string) {
+	for room := range o {
+		if ids := o.unseen(room); ids != nil {
+			if all == nil {
+				all = map[string][]string{}
+			}
+			all[room] = ids
+		}
+	}
+	return all
+}
+
+func (o owed) unseen(room string) (ids []string) {
+	for _, m := range o[room] {
+		if !m.seen {
+			ids = append(ids, m.id)
+		}
+	}
+	return ids
+}
+
 // addTo returns a view whose rooms have the mentions that the person has not seen.
 func (o owed) addTo(v chat.View) chat.View {
 	if len(o) == 0 {
@@ -74,12 +96,7 @@ func (o owed) addTo(v chat.View) chat.View {
 		if len(o[r.ID]) == 0 {
 			continue
 		}
-		var unseen []string
-		for _, m := range o[r.ID] {
-			if !m.seen {
-				unseen = append(unseen, m.id)
-			}
-		}
+		unseen := o.unseen(r.ID)
 		for _, id := range r.Mentions {
 			if o.index(r.ID, id) < 0 {
 				unseen = append(unseen, id)
