@@ -433,7 +433,7 @@ func (s *studio) talk(t *testing.T, d dress, forms ...form) {
 	s.say(n1, roomGarden, "The ladder is in the shed.", "")
 	s.say(n2, roomGarden, "Thank you! And the key is where it always is.", "")
 	f := forms[0]
-	w := s.window(t, s.ana, d, f, fmt.Sprintf("room = %q\n", s.rooms[roomBooks]))
+	w := s.window(t, s.ana, d, f, fmt.Sprintf("room = %q\n[rooms.%[1]q]\nadvised = true\n", s.rooms[roomBooks]))
 	w.shape(f)
 	s.until(s.ana, roomBooks, func(r *chat.Room) bool { return r.Online == 4 })
 	s.until(s.ana, roomGarden, func(r *chat.Room) bool { return r.Unread > 0 })
