@@ -456,6 +456,7 @@ func (s *studio) elsewhere(t *testing.T, d dress, forms ...form) {
 	s.laptop = newMember(s.t, "laptop")
 	w := s.window(t, s.laptop, d, forms[0], "")
 	w.shape(forms[0])
+	time.Sleep(shotAnswer) // until it is laid out in that shape
 	lang := locale.Match(d.language)
 	w.clickOn(lang.Tr(phrase.DeviceHave))
 	s.shots(w, d, "other-have", forms[0])

@@ -91,7 +91,4 @@ func (o shoot) ofMessages() {
 	o.view("forward", 1, phrase.Forward)
 	o.view("person", 0, phrase.More, phrase.Members, "Clara")
 	o.view("compare", 3, phrase.Compare)
-	o.write("שלום, ניפגש ב Zoom מחר (בבוקר)!")
-	o.view("composer", 0)
-	o.strike("ctrl+a", "BackSpace")
 }

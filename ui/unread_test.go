@@ -72,7 +72,7 @@ func TestAJumpPastUnreadMessagesLeavesThemUnread(t *testing.T) {
 	for _, hit := range []string{"m/80", "m/99", "m/60"} {
 		s.win.room.GoTo(hit)
 		s.untilInView(hit)
-		if !s.win.room.Newest.Visible() {
+		if !s.win.room.Skipped.Visible() {
 			t.Errorf("at %s, nothing leads to what is unread", hit)
 		}
 	}
@@ -83,9 +83,11 @@ func TestAJumpPastUnreadMessagesLeavesThemUnread(t *testing.T) {
 	}
 	s.win.room.GoTo("m/99")
 	s.untilInView("m/99")
-	test.Tap(s.win.room.Newest)
+	test.Tap(s.win.room.Skipped)
 	s.untilInView("m/40")
 	s.Until("reading goes on", func() bool { return len(n.Said("read")) > before && !s.win.shown.Skipped })
+	s.win.room.GoTo("m/75")
+	s.untilInView("m/75")
 	test.Tap(s.win.room.Newest)
 	s.Until("the end", func() bool { return slices.Contains(n.Said("read"), "read lobby "+all[99].Position) })
 }

@@ -19,6 +19,7 @@ import (
 // ways are the buttons that lead to what is unread.
 type ways struct {
 	Newest  *widget.Button
+	Skipped *widget.Button // back to the messages that a jump has led past
 	Mention *widget.Button
 	corner  fyne.CanvasObject // of the buttons
 	jumping bool              // the list has the rows of a jump, but not its place
@@ -29,27 +30,38 @@ func (c *View) buildWays() {
 	c.Newest = widget.NewButtonWithIcon(kit.Tr(phrase.NewMessages), theme.MoveDownIcon(), c.toNew)
 	c.Mention = widget.NewButton("", c.toMention)
 	c.Mention.Importance = widget.HighImportance
+	c.Skipped = widget.NewButtonWithIcon("", theme.MoveUpIcon(), c.toSkipped)
 	c.Newest.Hide()
+	c.Skipped.Hide()
 	c.Mention.Hide()
 	right := func(b *widget.Button) fyne.CanvasObject { return container.NewHBox(layout.NewSpacer(), b) }
-	c.corner = kit.Padded(0, 10, 0, 22, container.NewVBox(layout.NewSpacer(), right(c.Mention), right(c.Newest)))
+	c.corner = kit.Padded(0, 10, 0, 22, container.NewVBox(layout.NewSpacer(), right(c.Mention), right(c.Skipped), right(c.Newest)))
 }
 
 // TellNew says on the buttons how many messages are new, and how many of them are for the person.
 func (c *View) TellNew(r *chat.Room) {
-	text, icon := kit.Tr(phrase.NewMessages), theme.MoveDownIcon()
-	if r.Unread > 0 {
-		text = kit.Lang().NewMessages(r.Unread)
+	newest, skipped, mention := kit.Tr(phrase.NewMessages), "", ""
+	switch {
+	case c.shown.Skipped:
+		skipped = kit.Lang().NewMessages(r.Unread)
+	case r.Unread > 0:
+		newest = kit.Lang().NewMessages(r.Unread)
 	}
-	if c.shown.Skipped {
-		icon = theme.MoveUpIcon()
+	if n := len(c.unseen(r)); n > 0 {
+		mention = kit.Lang().Plural(phrase.PluralMentions, n, locale.Args{"Count": n})
 	}
-	unseen := len(c.unseen(r))
-	mention := kit.Lang().Plural(phrase.PluralMentions, unseen, locale.Args{"Count": unseen})
-	if c.Newest.Text != text || c.Newest.Icon != icon || c.Mention.Text != mention {
-		c.Newest.Text, c.Newest.Icon, c.Mention.Text = text, icon, mention
-		kit.SetVisible(c.Mention, unseen > 0)
+	if c.Newest.Text != newest || c.Skipped.Text != skipped || c.Mention.Text != mention {
+		c.Newest.Text, c.Skipped.Text, c.Mention.Text = newest, skipped, mention
+		kit.SetVisible(c.Skipped, skipped != "")
+		kit.SetVisible(c.Mention, mention != "")
 		c.corner.Refresh()
+	}
+}
+
+func (c *View) toSkipped() {
+	c.OnDone()
+	if room, _ := c.shown.OpenedRoom(); room.FirstUnread != "" {
+		c.toUnread(room.FirstUnread)
 	}
 }
 
@@ -87,8 +99,8 @@ func (c *View) Stuck(stuck bool) {
 	if c.isSteady() && c.session.Follow(room) != room && stuck {
 		c.session.LookAgain()
 	}
-	if offer := !stuck || c.shown.Skipped; offer != c.Newest.Visible() {
-		kit.SetVisible(c.Newest, offer)
+	if stuck == c.Newest.Visible() {
+		kit.SetVisible(c.Newest, !stuck)
 		c.corner.Refresh()
 	}
 }
@@ -121,8 +133,13 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 // toNew goes to the first unread message. From the unread line on, it goes to the newest.
 func (c *View) toNew() {
 	room, _ := c.shown.OpenedRoom()
+	if c.shown.Skipped {
+		c.OnDone()
+		c.session.GoToNewest()
+		return
+	}
 	line, viewed := c.List.Find(present.UnreadKey), c.session.IdsInView()
-	if room.FirstUnread == "" || !c.shown.Skipped && line >= 0 && slices.ContainsFunc(viewed, func(id string) bool { return c.List.Find(id) > line }) {
+	if room.FirstUnread == "" || line >= 0 && slices.ContainsFunc(viewed, func(id string) bool { return c.List.Find(id) > line }) {
 		c.ToNewest()
 		return
 	}

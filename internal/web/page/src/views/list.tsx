@@ -97,12 +97,14 @@ export function List({ room }: { room: string }) {
   };
   const down = () => {
     const marker = box.current?.querySelector(".unread")?.getBoundingClientRect();
-    if (head.unread && (head.skipped || (marker && marker.top > innerHeight))) tell({ call: "unread" });
+    if (head.skipped) tell({ call: "newest" });
+    else if (head.unread && marker && marker.top > innerHeight) tell({ call: "unread" });
     else toEnd();
     if (!touch) box.current?.focus();
     onScroll();
   };
-  const { unread, mention } = head;
+  const { mention, skipped } = head;
+  const unread = skipped ? undefined : head.unread;
   const unseen = mention && !(following && rows.slice(-1)[0]?.key === mention); // the newest row is on its way into view
   const waiting = unsent();
   const afterMine = rows[rows.length - 1]?.mine;
@@ -142,13 +144,18 @@ export function List({ room }: { room: string }) {
           @
         </button>
       )}
-      {(!following || head.skipped) && (
+      {skipped && (
         <IconButton
           icon="down"
-          class={head.skipped ? "down up" : "down"}
-          label={unread ? `${t("NewMessages")}: ${unread}` : t("NewMessages")}
-          onClick={down}
+          class="down up"
+          label={`${t("NewLine")}: ${head.unread}`}
+          onClick={() => tell({ call: "unread" })}
         >
+          <span class="badge">{head.unread}</span>
+        </IconButton>
+      )}
+      {!following && (
+        <IconButton icon="down" class="down" label={unread ? `${t("NewMessages")}: ${unread}` : t("NewMessages")} onClick={down}>
           {unread && <span class="badge">{unread}</span>}
         </IconButton>
       )}
