@@ -55,6 +55,9 @@ func (c *completion) wordAtCursor() string {
 }
 
 func (c *completion) suggest(word string) (items []suggestion) {
+	if emoji.ForEmoticon(word) != "" { // Enter is to send it
+		return nil
+	}
 	for _, e := range catalog.Complete(word) {
 		items = append(items, suggestion{text: e.Text, title: ":" + e.Codes[0] + ":", note: emojiName(e)})
 	}

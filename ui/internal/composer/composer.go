@@ -118,6 +118,7 @@ func (c *Field) Fill(text string) {
 }
 
 func (c *Field) send() {
+	c.EndWord()
 	text := strings.TrimSpace(c.Text)
 	if text == "" || c.Disabled() {
 		return

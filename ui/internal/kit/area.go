@@ -34,6 +34,7 @@ type Area struct {
 	column            float32 // that Up and Down keep to; negative after any other move
 	top               int     // the first line in sight
 	pointer           areaPointer
+	swapped           swap // zero after any other edit or move
 
 	ruler *typeset.Ruler
 	draft *typeset.Draft
@@ -89,6 +90,7 @@ func (a *Area) write(from, to int, text string, how textedit.Gesture) {
 // edited shows the buffer after a change, of which all or only a part has fitted.
 func (a *Area) edited(whole bool) {
 	was := a.Text
+	a.swapped = swap{}
 	a.Text, a.behind, a.column = a.buffer.Text(), true, -1
 	a.show()
 	if a.Text != was {
@@ -102,7 +104,7 @@ func (a *Area) edited(whole bool) {
 
 func (a *Area) moveTo(anchor int, c typeset.Caret) {
 	a.buffer.Select(anchor, c.At)
-	a.behind, a.column = c.Behind, -1
+	a.behind, a.column, a.swapped = c.Behind, -1, swap{}
 	a.show()
 	a.OnMoved()
 }

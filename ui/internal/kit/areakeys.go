@@ -14,10 +14,16 @@ import (
 func (a *Area) TypedRune(r rune) {
 	from, to := a.Selection()
 	a.write(from, to, string(r), textedit.Typed)
+	if r == ' ' || r == '\n' {
+		a.swapEmoticon(string(r))
+	}
 }
 
 // TypedKey implements fyne.Focusable.
 func (a *Area) TypedKey(e *fyne.KeyEvent) {
+	if e.Name == fyne.KeyBackspace && a.swapBack() {
+		return
+	}
 	a.press(e.Name, a.Modifiers()&Shift != 0, a.buffer.Previous, a.buffer.Next)
 }
 

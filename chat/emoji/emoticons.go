@@ -1,0 +1,11 @@
+package emoji
+
+// emoticons leaves out those that are also ordinary text, such as "8)" and "B)" in a list.
+var emoticons = map[string]string{
+	":)": "🙂", ":-)": "🙂", ":(": "🙁", ":-(": "🙁", ":D": "😃", ":-D": "😃", ";)": "😉", ";-)": "😉",
+	":P": "😛", ":-P": "😛", ":p": "😛", ":O": "😮", ":-O": "😮", ":'(": "😢", ":|": "😐", ":-/": "😕", ":-*": "😘",
+	"<3": "❤️", "</3": "💔",
+}
+
+// ForEmoticon returns the emoji that a word such as ":)" stands for, or "".
+func ForEmoticon(word string) string { return emoticons[word] }
