@@ -103,6 +103,7 @@ func (a *Uploads) takesFiles() bool { return a.Sending != nil || a.Accepts() }
 // attach adds files to those that are about to be sent, and shows why others were refused.
 func (a *Uploads) attach(files []*Upload, refused error) {
 	if !a.takesFiles() {
+		a.Notice.Say(kit.Tr(phrase.FilesNotHere), kit.Tr(phrase.FilesNotHereHint))
 		return
 	}
 	if a.Sending == nil && len(files) == 0 {
@@ -112,18 +113,19 @@ func (a *Uploads) attach(files []*Upload, refused error) {
 	if a.Sending == nil {
 		a.beginSending()
 	}
-	a.Sending.add(files)
-	a.Sending.Notice.Fail(sheets.ReadError(refused))
+	a.Sending.add(files, refused)
 }
 
-// beginSending opens the sheet.
+// beginSending opens the sheet. Files that come while it sends get the next one.
 func (a *Uploads) beginSending() {
 	d, sent := a.Draft()
 	s := newSendSheet(a.Win, a.Calls, a.Node, d)
 	s.more.OnTapped, s.Caption.OnPaste, s.OnSent = a.ChooseFile, a.Paste, sent
 	s.OnHide = func() {
 		s.stop()
-		a.Sending = nil
+		if a.Sending = nil; len(s.next) > 0 || s.refused != nil {
+			a.attach(s.next, s.refused)
+		}
 	}
 	a.Sending = s
 	s.Show()

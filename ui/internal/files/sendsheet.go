@@ -1,6 +1,7 @@
 package files
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -36,32 +37,44 @@ type SendSheet struct {
 	draft    chat.Draft
 	Files    []*Upload
 	Previews *pictures.Album[*Upload]
-	stop     func() // ends the sending
-	inAlbum  int    // pictures that were sent with the album of draft
+	stop     func()    // ends the sending
+	inAlbum  int       // pictures that were sent with the album of draft
+	next     []*Upload // they came while these were sent, and wait for a sheet of their own
+	refused  error     // why others that came then cannot be sent
 
 	list     *fyne.Container
 	Caption  *kit.CaptionEntry
 	Metadata *kit.Toggle
-	Progress *widget.ProgressBar // shown while files are sent
+	Progress *progress        // shown while files are sent
+	waiting  *widget.RichText // counts next
 	more     *kit.Button
 }
 
 func newSendSheet(win fyne.Window, l *present.Calls, node Node, d chat.Draft) *SendSheet {
 	s := &SendSheet{
 		calls: l, node: node, draft: d, stop: func() {}, list: kit.Column(6), Caption: kit.NewCaptionEntry(d.Text),
-		Metadata: kit.NewToggle(kit.Tr(phrase.KeepMetadata), false), Progress: widget.NewProgressBar(), more: kit.NewButton(kit.Tr(phrase.FileAdd), nil, nil),
+		Metadata: kit.NewToggle(kit.Tr(phrase.KeepMetadata), false), Progress: &progress{}, waiting: kit.Small(""), more: kit.NewButton(kit.Tr(phrase.FileAdd), nil, nil),
 	}
 	s.Previews = &pictures.Album[*Upload]{OnRead: func(*Upload) { s.list.Refresh() }, Calls: l, Most: maxUploads, Read: previewOf}
 	s.Sheet = kit.NewSheet(win, "", kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), s.list, s.sendFirst)
+	s.Progress.caption = s.Caption
+	s.Progress.ExtendBaseWidget(s.Progress)
 	s.Progress.Hide()
-	s.Pin(kit.Column(6, s.Metadata, s.Caption, s.Progress))
+	s.waiting.Hide()
+	s.Pin(kit.Column(6, s.Metadata, s.Caption, s.Progress, s.waiting))
 	s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(s.more))
 	s.First = s.Caption
 	return s
 }
 
-func (s *SendSheet) add(files []*Upload) {
+// add takes more files, and shows why others were refused.
+func (s *SendSheet) add(files []*Upload, refused error) {
 	if s.Progress.Visible() { // they would be sent unseen
+		s.next = append(s.next, files...)
+		s.next, s.refused = s.next[:min(len(s.next), maxUploads+1)], cmp.Or(refused, s.refused) // the next sheet says that they are too many
+		kit.SetParagraph(s.waiting, kit.Tr(phrase.FilesNext, locale.Args{"Count": len(s.next)}))
+		kit.SetVisible(s.waiting, len(s.next) > 0)
+		s.Fit()
 		return
 	}
 	s.Notice.Hide()
@@ -70,6 +83,7 @@ func (s *SendSheet) add(files []*Upload) {
 		s.Notice.Say(kit.Tr(phrase.FilesTooMany, locale.Args{"Max": maxUploads}), "")
 	}
 	s.update()
+	s.Notice.Fail(sheets.ReadError(refused))
 }
 
 // Remove takes a file out of the sheet.
@@ -106,6 +120,8 @@ func (s *SendSheet) update() {
 	s.Content.Refresh()
 	if s.Canvas.Unfocus(); idle {
 		s.Canvas.Focus(s.Caption)
+	} else {
+		s.Canvas.Focus(s.Progress)
 	}
 }
 
@@ -154,6 +170,7 @@ func (s *SendSheet) chooseAlbum() {
 // sendFirst sends the first file, and then the others.
 func (s *SendSheet) sendFirst() {
 	s.chooseAlbum()
+	s.Caption.EndWord()
 	u, d, o := s.Files[0], s.draft, chat.FileOptions{KeepMetadata: s.Metadata.Checked}
 	d.Text = strings.TrimSpace(s.Caption.Text)
 	s.Notice.Hide()

@@ -1,10 +1,10 @@
 package files
 
 import (
+	"cmp"
 	"context"
 	"image"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -13,6 +13,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
@@ -24,11 +25,15 @@ import (
 // maxPictureGap is how many messages are looked through for the next picture.
 const maxPictureGap = 20_000
 
+// maxViewedCaptionBytes leaves most of the window to the picture.
+const maxViewedCaptionBytes = 300
+
 // viewer shows the pictures of a room, one at a time, over all of the window.
 type viewer struct {
 	from  *Downloads
 	room  string
 	Shown chat.Message
+	album []chat.Message       // the pictures that were sent together with it
 	stop  func()               // ends the reading of its picture
 	below func(*fyne.KeyEvent) // gets the keys once the viewer is gone
 
@@ -38,6 +43,7 @@ type viewer struct {
 	Zoom           *kit.Zoom
 	title          *kit.Card
 	status         *widget.RichText // in place of the picture
+	caption        *widget.RichText
 	notice         *kit.Notice
 	previous, next *kit.Button
 }
@@ -49,6 +55,8 @@ func (d *Downloads) showPicture(m *chat.Message) {
 		from: d, room: d.Shown.Room, stop: func() {}, below: c.OnTypedKey(),
 		Zoom: kit.NewZoom(), title: kit.NewCard(kit.CardWords{}), status: kit.ParagraphOff("", theme.SizeNameText, kit.ColorMuted, false), notice: kit.NewNotice(),
 	}
+	v.caption = kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
+	v.caption.Segments[0].(*widget.TextSegment).Style.Alignment = fyne.TextAlignCenter
 	v.Zoom.OnBeside, v.Zoom.OnKey, v.Zoom.OnShortcut = v.close, v.typed, v.shortcut
 	v.Player = pictures.Players{Calls: d.Calls, Node: d.Node, Watched: func() bool { return !d.away }, OnFrame: v.showFrame}
 	v.build()
@@ -83,7 +91,7 @@ func (v *viewer) build() {
 	v.root = container.New(kit.Frame{},
 		bar(container.NewBorder(nil, nil, nil, container.NewCenter(tool("", theme.CancelIcon(), v.close)), v.title)),
 		container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), clip, container.NewCenter(v.status)),
-		kit.Column(0, v.notice.Root, bar(container.NewCenter(tools))))
+		kit.Column(0, v.notice.Root, bar(kit.Column(0, v.caption, container.NewCenter(tools)))))
 	v.notice.OnSize = func() { kit.Relayout(v.root) }
 }
 
@@ -91,15 +99,8 @@ func (v *viewer) show(m *chat.Message) {
 	v.stop()
 	v.Player.Play()
 	v.Shown = *m
-	about := []string{present.OneLine(kit.Lang(), m.Text), markup.VisibleLine(m.File.Name), kit.Lang().FileSize(m.File.Size)}
-	who := m.SenderID
-	if present.RowOf(kit.Lang(), m).Doubted {
-		who = ""
-	}
-	v.title.Set(kit.CardWords{
-		Who: who, Title: markup.VisibleLine(m.Author()), Note: kit.Lang().Moment(zone.Local(m.Time), v.from.Calls.Now()),
-		Below: strings.TrimPrefix(strings.Join(about, " · "), " · "),
-	})
+	v.describe()
+	v.findAlbum()
 	v.previous.Enable()
 	v.next.Enable()
 	v.notice.Hide()
@@ -121,6 +122,54 @@ func (v *viewer) show(m *chat.Message) {
 		} else {
 			v.notice.Fail(err)
 		}
+	})
+}
+
+// place returns where the picture is in the album, or -1.
+func (v *viewer) place() int {
+	return slices.IndexFunc(v.album, func(m chat.Message) bool { return m.ID == v.Shown.ID })
+}
+
+// describe says who sent the picture and when, its place in its album, and its caption or that of the album.
+func (v *viewer) describe() {
+	m, lang := &v.Shown, kit.Lang()
+	who, text, about := m.SenderID, m.Text, markup.VisibleLine(m.File.Name)+" · "+lang.FileSize(m.File.Size)
+	if present.RowOf(lang, m).Doubted {
+		who = ""
+	}
+	if at := v.place(); at >= 0 && len(v.album) > 1 {
+		about = kit.Tr(phrase.PictureOf, locale.Args{"Some": at + 1, "All": len(v.album)}) + " · " + about
+		for i := range v.album {
+			text = cmp.Or(text, v.album[i].Text)
+		}
+	}
+	v.title.Set(kit.CardWords{Who: who, Title: markup.VisibleLine(m.Author()), Note: lang.Moment(zone.Local(m.Time), v.from.Calls.Now()), Below: about})
+	if text = present.OneLine(lang, text); len(text) > maxViewedCaptionBytes {
+		text = markup.Cut(text, maxViewedCaptionBytes) + "…"
+	}
+	kit.SetParagraph(v.caption, text)
+	kit.SetVisible(v.caption, text != "")
+	v.caption.Resize(fyne.NewSize(v.from.Win.Canvas().Size().Width-2*kit.PadEdge, 0)) // text wraps only where it has a width
+	v.root.Refresh()
+}
+
+// findAlbum reads the album of the picture, unless that is known.
+func (v *viewer) findAlbum() {
+	const around = 6 * chat.MaxAlbum // others may have written between the pictures
+	node, of := v.from.Node, v.Shown
+	if of.Album == "" || v.place() >= 0 {
+		return
+	}
+	present.Fetch(v.from.Calls, func(ctx context.Context) (chat.Page, error) {
+		return node.Page(ctx, chat.PageQuery{Room: v.room, Around: of.ID, Limit: around})
+	}, func(page chat.Page, err error) {
+		if v.notice.Fail(err); v.from.Viewer != v || v.Shown.Album != of.Album {
+			return
+		}
+		v.album = slices.DeleteFunc(slices.Clone(page.Messages), func(m chat.Message) bool {
+			return m.Album != of.Album || m.SenderID != of.SenderID || !present.IsPicture(m.File)
+		})
+		v.describe()
 	})
 }
 

@@ -1,0 +1,19 @@
+package phrase
+
+// Files that wait, albums, the list of pins and the days of an export.
+const (
+	FilesNext        = "Files that wait for their turn: {{.Count}}"
+	FilesNotHere     = "The files were not sent."
+	FilesNotHereHint = "Open a conversation where you can write, close what covers it, and try again."
+	PictureOf        = "Photo {{.Some}} of {{.All}}"
+	PinsCopy         = "Copy all"
+	PinsCopied       = "Copied all pinned messages."
+	PinsGo           = "Show in the conversation"
+	PinsOf           = "{{.Name}}: pinned messages"
+	ExportDays       = "Days"
+	ExportAllDays    = "The whole history"
+	ExportToday      = "Only today"
+	ExportWeek       = "The last 7 days"
+	ExportSinceDay   = "Since a day…"
+	ExportSince      = "Since {{.Date}}"
+)
