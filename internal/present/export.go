@@ -1,7 +1,10 @@
 package present
 
 import (
+	"bytes"
+	"errors"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -39,4 +42,24 @@ func Transcribed(lang locale.Language, m *chat.Message) transcript.Told {
 	}
 	told.Remark = strings.TrimPrefix(strings.Join(remarks, " · "), " · ")
 	return told
+}
+
+// TranscriptWords returns the sentences of a transcript in a language.
+func TranscriptWords(lang locale.Language) transcript.Words {
+	return transcript.Words{
+		Language: string(lang), Bot: lang.Tr(phrase.Bot), Earlier: lang.Tr(phrase.NotHere), NotFinal: lang.Tr(phrase.NotFinal), Legend: lang.Tr(phrase.NotFinalBelow),
+		Day: func(t time.Time) string { return lang.Date(t, time.Time{}) }, Tell: func(m *chat.Message) transcript.Told { return Transcribed(lang, m) }, Escape: markup.VisibleLine,
+	}
+}
+
+// PinsTranscript returns the pinned messages of a room, of which there is at least one, as a page or as text.
+func PinsTranscript(lang locale.Language, pins []chat.Message, f transcript.Format) ([]byte, error) {
+	var out bytes.Buffer
+	w, err := transcript.NewWriter(&out, f, lang.Tr(phrase.PinsOf, locale.Args{"Name": markup.VisibleLine(pins[0].Room)}), TranscriptWords(lang))
+	for _, m := range pins {
+		m.Pinned, m.ReplyTo = false, "" // all are pinned, and the answered messages are not among them
+		err = errors.Join(err, w.Add(m))
+	}
+	err = errors.Join(err, w.End())
+	return out.Bytes(), err
 }

@@ -29,7 +29,7 @@ var formatNames = map[transcript.Format]string{
 	transcript.Page: phrase.FormatPage, transcript.Text: phrase.FormatText, transcript.JSON: phrase.FormatJSON, transcript.JSONLines: phrase.FormatLines,
 }
 
-// AskExport asks for a format and a file, and writes all that the person sees of a room to it.
+// AskExport asks for a format, days and a file, and writes what the person sees of a room on those days to it.
 func (d *Dialogs) AskExport(room chat.Room) {
 	plain := strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`/\:*?"<>|`, r) {
@@ -39,10 +39,15 @@ func (d *Dialogs) AskExport(room chat.Room) {
 	}, markup.VisibleLine(room.Name))
 	format := transcript.Page
 	name := kit.FreeName(kit.Tr(phrase.AppName)+" "+plain, d.Calls.Now(), "."+string(format))
-	formats := func(file *kit.FileField) fyne.CanvasObject { return formatField(file, &format) }
+	var since time.Time
+	formats := func(file *kit.FileField) fyne.CanvasObject {
+		days := d.daysField(&since)
+		return kit.Column(6, formatField(file, &format, days), kit.Labelled(kit.Tr(phrase.ExportDays), days))
+	}
 	d.AskFileBelow(formats, kit.Tr(phrase.Export), kit.Tr(phrase.ExportAbout), kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
+		node := recent{d.Node, since}
 		x := export{lang: kit.Lang(), room: room, format: format, path: withEnding(path, format)}
-		d.Calls.Do(func(ctx context.Context) error { return x.run(ctx, d.Node) }, func(err error) {
+		d.Calls.Do(func(ctx context.Context) error { return x.run(ctx, node) }, func(err error) {
 			done(err)
 			if err == nil {
 				d.ShowSaved(kit.Tr(phrase.ExportMade), x.path, x.words())
@@ -51,11 +56,15 @@ func (d *Dialogs) AskExport(room chat.Room) {
 	})
 }
 
-// formatField offers the formats. The choice and the ending of the file follow each other.
-func formatField(file *kit.FileField, format *transcript.Format) fyne.CanvasObject {
+// formatField offers the formats. The choice and the ending of the file follow each other. A format for programs
+// has all days, since only a whole history can be verified.
+func formatField(file *kit.FileField, format *transcript.Format, days *kit.Dropdown) fyne.CanvasObject {
 	all := transcript.Formats()
 	list := kit.Selection(all, *format, func(f transcript.Format) string { return kit.Tr(formatNames[f]) + " (." + string(f) + ")" }, func(f transcript.Format) {
 		*format = f
+		if kit.SetEnabled(days, f.ForPeople()); !f.ForPeople() {
+			days.SetSelectedIndex(0)
+		}
 		if name := strings.TrimSpace(file.Entry.Text); name != "" && withEnding(name, f) != name {
 			file.Entry.SetText(withEnding(name, f))
 		}
@@ -117,11 +126,7 @@ func (x *export) run(ctx context.Context, node Node) error {
 }
 
 func (x *export) transcribe(ctx context.Context, node Node, out io.Writer) error {
-	words := transcript.Words{
-		Language: string(x.lang), Bot: x.lang.Tr(phrase.Bot), Earlier: x.lang.Tr(phrase.NotHere), NotFinal: x.lang.Tr(phrase.NotFinal), Legend: x.lang.Tr(phrase.NotFinalBelow),
-		Day: func(t time.Time) string { return x.lang.Date(t, time.Time{}) }, Tell: func(m *chat.Message) transcript.Told { return present.Transcribed(x.lang, m) }, Escape: markup.VisibleLine,
-	}
-	w, err := transcript.NewWriter(out, x.format, markup.VisibleLine(x.room.Name), words)
+	w, err := transcript.NewWriter(out, x.format, markup.VisibleLine(x.room.Name), present.TranscriptWords(x.lang))
 	if err != nil {
 		return err
 	}

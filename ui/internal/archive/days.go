@@ -1,0 +1,57 @@
+package archive
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/zone"
+	"tertulia/ui/internal/kit"
+)
+
+// daysField offers the days of an export, and keeps their beginning in since. That is zero for the whole history.
+func (d *Dialogs) daysField(since *time.Time) *kit.Dropdown {
+	const ask = 3 // the choice that opens a calendar; the chosen day comes after it
+	now := zone.Local(d.Calls.Now())
+	today := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location())
+	starts, chosen := [...]time.Time{{}, today, today.AddDate(0, 0, -6), {}, today}, 0
+	list := kit.Selection([]string{phrase.ExportAllDays, phrase.ExportToday, phrase.ExportWeek, phrase.ExportSinceDay}, phrase.ExportAllDays,
+		func(words string) string { return kit.Tr(words) }, nil)
+	list.OnChanged = func(string) {
+		if i := list.SelectedIndex(); i != ask {
+			chosen, *since = i, starts[i]
+			return
+		}
+		var s *kit.Sheet
+		calendar := kit.NewCalendar(starts[ask+1], now, func(day time.Time) {
+			starts[ask+1], chosen = day, ask+1
+			list.Options = append(list.Options[:ask+1], kit.Tr(phrase.ExportSince, locale.Args{"Date": kit.Lang().Date(day, time.Time{})}))
+			s.Hide()
+		})
+		s = kit.NewSheet(d.Win, kit.Tr(phrase.ExportSinceDay), kit.Tr(phrase.Cancel), "", calendar.Root, nil)
+		s.OnHide = func() { list.SetSelectedIndex(chosen) }
+		s.Show()
+	}
+	return list
+}
+
+// recent is a node whose messages from before a time only keep their places.
+type recent struct {
+	Node
+	since time.Time
+}
+
+// Page implements Node.
+func (r recent) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
+	page, err := r.Node.Page(ctx, q)
+	page.Messages = slices.Clone(page.Messages)
+	for i, m := range page.Messages {
+		if m.Time.Before(r.since) {
+			page.Messages[i] = chat.Message{ID: m.ID, Position: m.Position, State: m.State, Hidden: true}
+		}
+	}
+	return page, err
+}
