@@ -204,7 +204,7 @@ func TestAllPinsAreListedAndLeadToTheirMessages(t *testing.T) {
 	}
 	s.Until("the pins", func() bool { return len(s.win.room.Pins.Pins) == 3 })
 	test.Tap(s.win.room.Pins.All)
-	if all := cards(); len(all) != 3 || all[0].Title != "Ana" || all[0].Note == "" || !strings.HasPrefix(all[0].Below, "I have it here") {
+	if all := cards(); len(all) != 3 || all[0].Title != "Ana" || all[0].Note == "" || !s.draws("I have it here") {
 		t.Fatalf("the sheet says %s", s.Words())
 	}
 	s.pin("m/2", chat.KindUnpinned)

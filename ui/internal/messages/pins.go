@@ -2,7 +2,6 @@ package messages
 
 import (
 	"slices"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -15,35 +14,37 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
-	"tertulia/internal/zone"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/poster"
 )
 
 // PinBar shows one of the pinned messages below the header. A click goes to it, and the bar turns to the one before.
 type PinBar struct {
 	OnGo    func(id string)
 	OnUnpin func(present.Quote)
+	Pages   *poster.Files // keeps the page that is printed
 
 	Root   *fyne.Container
 	Line   *kit.Tappable
 	Unpin  *kit.Button
-	All    *kit.Button // is to call ShowAll
-	Pins   []pin       // oldest first
-	at     int         // the one that is shown
-	away   bool        // it makes way for the search
-	relist func()      // brings the sheet of all pins up to date; nil unless that is open
+	All    *kit.Button    // is to call ShowAll
+	Pins   []pin          // oldest first
+	whole  []chat.Message // of Pins
+	at     int            // the one that is shown
+	away   bool           // it makes way for the search
+	relist func()         // brings the sheet of all pins up to date; nil unless that is open
 }
 
 // pin is a pinned message, and who pinned it.
 type pin struct {
 	present.Quote
-	pinner  string
-	written time.Time
+	pinner string
+	text   string // all of it, so that a correction is noticed
 }
 
 // NewPinBar returns a bar that is hidden.
 func NewPinBar() *PinBar {
-	b := &PinBar{}
+	b := &PinBar{Pages: &poster.Files{}}
 	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place}, OnTap: b.Next}
 	b.Line.ExtendBaseWidget(b.Line)
 	b.Unpin = kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(b.Pins[b.at].Quote) })
@@ -58,8 +59,9 @@ func NewPinBar() *PinBar {
 func (b *PinBar) Set(messages []chat.Message, mayUnpin bool) bool {
 	pins := make([]pin, len(messages))
 	for i := range messages {
-		pins[i] = pin{present.QuoteOf(kit.Lang(), messages[i].ID, &messages[i]), markup.VisibleLine(messages[i].PinnedBy.Called()), messages[i].Time}
+		pins[i] = pin{present.QuoteOf(kit.Lang(), messages[i].ID, &messages[i]), markup.VisibleLine(messages[i].PinnedBy.Called()), messages[i].Text}
 	}
+	b.whole = messages
 	if slices.Equal(pins, b.Pins) && mayUnpin == b.Unpin.Visible() {
 		return false
 	}
@@ -77,32 +79,6 @@ func (b *PinBar) Set(messages []chat.Message, mayUnpin bool) bool {
 func (b *PinBar) MakeWay(away bool) {
 	b.away = away
 	kit.SetVisible(b.Root, len(b.Pins) > 0 && !away)
-}
-
-// ShowAll lists all pinned messages in a sheet, newest first. It follows the pins, and closes with the last one.
-func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
-	list := kit.Column(2)
-	s := kit.NewSheet(win, kit.Tr(phrase.AllPins), kit.Tr(phrase.Close), "", list, nil)
-	b.relist = func() {
-		list.Objects = nil
-		for _, p := range slices.Backward(b.Pins) {
-			words := kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().Moment(zone.Local(p.written), now), Below: p.Text}
-			card := kit.NewCardButton(words, func() {
-				s.Hide()
-				b.OnGo(p.ID)
-			})
-			unpin := kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(p.Quote) })
-			kit.SetVisible(unpin, b.Unpin.Visible())
-			list.Objects = append(list.Objects, container.NewBorder(nil, nil, nil, container.NewCenter(unpin), card))
-		}
-		list.Refresh()
-		if s.Fit(); len(b.Pins) == 0 {
-			s.Hide()
-		}
-	}
-	s.OnHide = func() { b.relist = nil }
-	b.relist()
-	s.Show()
 }
 
 // Next goes to the shown message, and turns to the one before.

@@ -1,0 +1,148 @@
+package messages
+
+import (
+	"net/url"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/internal/transcript"
+	"tertulia/internal/zone"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// Sizes of the sheet of all pins.
+const (
+	pinsWidth float32 = 640
+	pinPad    float32 = 12
+	pinLines          = 60 // of one message; the conversation and the printed page have the rest
+)
+
+// ShowAll shows all pinned messages in a sheet, newest first. It follows the pins, and closes with the last one.
+func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
+	const around, edges = 60, 4 // of the sheet, and of its body
+	width, list, ruler := max(min(pinsWidth, win.Canvas().Size().Width-around), kit.SizeForm), kit.Column(8), typeset.NewRuler(kit.TextSizeBody)
+	s := kit.NewSheet(win, kit.Tr(phrase.AllPins), kit.Tr(phrase.Close), "", list, nil)
+	s.Widen(width)
+	said := kit.Small("")
+	said.Hide()
+	s.Pin(said)
+	do := func(deed func() (string, error)) func() {
+		return func() {
+			words, err := deed()
+			kit.SetParagraph(said, words)
+			kit.SetVisible(said, err == nil)
+			s.Fail(err)
+			s.Fit()
+		}
+	}
+	s.Buttons.Objects = slices.Insert[[]fyne.CanvasObject, fyne.CanvasObject](s.Buttons.Objects, 0,
+		kit.NewButton(kit.Tr(phrase.PinsCopy), theme.ContentCopyIcon(), do(b.copyAll)), kit.NewButton(kit.Tr(phrase.PhonesPrint), theme.DocumentPrintIcon(), do(b.print)))
+	b.relist = func() {
+		list.Objects = nil
+		for i, p := range slices.Backward(b.Pins) {
+			show := func() {
+				s.Hide()
+				b.OnGo(p.ID)
+			}
+			unpin := kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(p.Quote) })
+			kit.SetVisible(unpin, b.Unpin.Visible())
+			m := &b.whole[i]
+			who := kit.NewCardButton(kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().Moment(zone.Local(m.Time), now), Below: kit.Tr(phrase.PinnedBy, locale.Args{"Name": p.pinner})}, show)
+			text := &kit.Tappable{OnTap: show}
+			drawn := drawPin(m, ruler, width-edges-2*pinPad)
+			text.Min.Height, text.Place = drawn.Y, func(fyne.Size) []fyne.CanvasObject { return drawn.Objects }
+			text.ExtendBaseWidget(text)
+			frame := &canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNameSeparator), StrokeWidth: 1, CornerRadius: 8}
+			head := container.NewBorder(nil, nil, nil, container.NewCenter(unpin), who)
+			list.Objects = append(list.Objects, container.NewStack(frame, kit.Column(0, kit.Padded(4, 0, 4, pinPad, head), kit.Padded(0, 8, pinPad, pinPad, text))))
+		}
+		list.Refresh()
+		if s.Fit(); len(b.Pins) == 0 {
+			s.Hide()
+		}
+	}
+	s.OnHide = func() { b.relist = nil }
+	b.relist()
+	s.Show()
+}
+
+// drawPin draws the name of a message's file, and its text with formats.
+func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
+	s, row, ink := &kit.Sketch{}, present.RowOf(kit.Lang(), m), kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}
+	high, text := ink.Height(), row.Body
+	if row.Note != "" {
+		text = row.Note
+	} else if m.File != nil {
+		s.Add(canvas.NewImageFromResource(theme.Icon(kit.FileIcon(m.File.Name))), 0, 0, high, high)
+		s.Word(markup.VisibleLine(m.File.Name)+" · "+kit.Lang().FileSize(m.File.Size), ink, high+4, 0, width-high-4)
+		if s.Y = high + 4; m.Text == "" {
+			return s
+		}
+	}
+	lines, _ := ruler.Flow(markup.Cover(markup.Parse(markup.Fold(markup.Visible(text), foldBytes))), width)
+	_, base := fyne.CurrentApp().Driver().RenderedTextSize("M", ink.Size, fyne.TextStyle{}, nil)
+	for _, l := range lines[:min(len(lines), pinLines)] {
+		var x, bar float32
+		if l.Right {
+			x, bar = width-l.Width, width-quoteBar
+		}
+		if l.Block {
+			s.Add(canvas.NewRectangle(theme.Color(theme.ColorNameHover)), 0, s.Y, width, high)
+		} else if l.Quoted {
+			s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), bar, s.Y, quoteBar, high)
+		}
+		for _, r := range l.Runs {
+			t := ink.Text(r.Shown())
+			if t.TextStyle = r.Style(); r.Manner == markup.MannerLink {
+				t.Color = theme.Color(theme.ColorNameHyperlink)
+			}
+			s.Add(t, x+r.X, s.Y+base-r.Base, r.Width, r.Height)
+		}
+		s.Y += high
+	}
+	if len(lines) > pinLines || len(text) > foldBytes {
+		ink.Color = theme.ColorNameHyperlink
+		s.Word(kit.Tr(phrase.PinsGo), ink, 0, s.Y, width)
+		s.Y += high
+	}
+	return s
+}
+
+// copyAll puts the pinned messages into the clipboard, oldest first, and returns what to tell the person.
+func (b *PinBar) copyAll() (string, error) {
+	text, err := present.PinsTranscript(kit.Lang(), b.whole, transcript.Text)
+	if err == nil {
+		fyne.CurrentApp().Clipboard().SetContent(string(text))
+	}
+	return kit.Tr(phrase.PinsCopied), err
+}
+
+// print opens the pinned messages as a page in the browser, and returns what to tell the person.
+func (b *PinBar) print() (string, error) {
+	page, err := present.PinsTranscript(kit.Lang(), b.whole, transcript.Page)
+	if err != nil {
+		return "", err
+	}
+	path, err := b.Pages.Save(page)
+	if err != nil {
+		return "", err
+	}
+	words := kit.Tr(phrase.PhonesPrintFile) + " " + markup.VisibleLine(path) // not every system tells whether a browser has opened
+	if fyne.CurrentApp().OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}) != nil {
+		words = kit.Tr(phrase.PhonesPrintFailed) + " " + words
+	}
+	return words, nil
+}
