@@ -98,7 +98,7 @@ func TestOnlyWhoMayIsOfferedToEditAndToDelete(t *testing.T) {
 		s.change(n, func(r *chat.Room) { r.Admin = admin })
 		s.Until("the rights", func() bool { return s.room(s.win.shown.Room).Admin == admin })
 		own, other := menuLabels(s.win.room.ChangeItems(s.win.shown.Message(mine))), menuLabels(s.win.room.ChangeItems(s.win.shown.Message(theirs)))
-		if !slices.Equal(own, []string{phrase.React, phrase.Edit, phrase.Pin}) {
+		if !slices.Equal(own, []string{phrase.Edit, phrase.Pin}) {
 			t.Errorf("admin %t: for an own message %q", admin, own)
 		}
 		s.win.room.List.Several.OnDelete([]chat.Message{*s.win.shown.Message(theirs)})
@@ -106,7 +106,7 @@ func TestOnlyWhoMayIsOfferedToEditAndToDelete(t *testing.T) {
 			t.Errorf("admin %t: for everybody is offered %t, with %q", admin, offered, s.Words())
 		}
 		s.Press(phrase.Cancel)
-		if !slices.Equal(other, []string{phrase.React, phrase.Pin}) {
+		if !slices.Equal(other, []string{phrase.Pin}) {
 			t.Errorf("admin %t: for another's message %q", admin, other)
 		}
 	}

@@ -90,7 +90,11 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 
 // connect says what the parts do among each other.
 func (c *View) connect() {
-	resize := func() { kit.Relayout(c.Root) }
+	resize := func() {
+		kit.Relayout(c.Root)
+		c.Notice.Follow()
+	}
+	c.Notice.Over = c.List
 	c.Editor.OnResize, c.Search.InRoom.OnSize, c.Door.OnResize = resize, resize, resize
 	c.Editor.OnSent = func() {
 		c.session.NoteAnswer()
@@ -122,7 +126,7 @@ func (c *View) connect() {
 		m := c.shown.Message(id)
 		return m != nil && c.MayAnswer(m)
 	}
-	c.List.OnReply = func(id string) { c.Editor.StartReply(c.shown.Message(id)) }
+	c.List.OnReply = func(id string) { c.reply(c.shown.Message(id)) }
 	c.List.OnAllReactions = func(id string, at fyne.Position) {
 		c.menuAt = at
 		c.AskReaction(id)
@@ -217,7 +221,7 @@ func (c *View) OpenLink(link string) {
 		err = c.App.OpenURL(to)
 	}
 	if err != nil {
-		c.Notice.Say(kit.Tr(phrase.LinkFailed), link)
+		c.Notice.Warn(kit.Tr(phrase.LinkFailed), link)
 	}
 }
 
@@ -231,41 +235,6 @@ func (c *View) askLink(link string) {
 		c.OpenLink(link)
 	})
 	s.Show()
-}
-
-// MessageMenu opens the menu of a message at a place. link is the address under the pointer, or "".
-func (c *View) MessageMenu(id, link string, at fyne.Position) {
-	m := c.shown.Message(id)
-	if m == nil {
-		return
-	}
-	c.menuAt = at
-	var items []*fyne.MenuItem
-	if link != "" {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.CopyLink), func() { c.App.Clipboard().SetContent(link) }))
-	}
-	items = append(items, c.Downloads.FileItems(m)...)
-	if c.List.IsSelected(id) {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.CopyPart), func() { c.List.Copy(c.App.Clipboard()) }))
-	}
-	if c.MayAnswer(m) {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Reply), func() { c.Editor.StartReply(m) }))
-	}
-	items = append(items, c.ChangeItems(m)...)
-	if present.CanRead(m) {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Copy), func() { c.App.Clipboard().SetContent(m.Text) }))
-	}
-	room, _ := c.shown.OpenedRoom()
-	if items = append(items, c.List.Several.Items(m, &room)...); len(items) > 0 {
-		items = append(items, fyne.NewMenuItemSeparator())
-	}
-	items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Info), func() { c.dialogs.ShowInfo(c.shown.Room, m) }))
-	c.endStepWith(id, items)
-	if c.MayAnswer(m) {
-		c.popWithReactions(id, at, items)
-		return
-	}
-	kit.PopMenu(c.Win.Canvas(), at, items...)
 }
 
 // MayAnswer reports whether the person can answer m.

@@ -26,7 +26,7 @@ func (c *View) StepMessage(by int) {
 		c.Editor.Answer(present.Quote{})
 		return
 	}
-	c.Editor.StartReply(m)
+	c.reply(m)
 }
 
 // chosenMenu opens the menu of the chosen message, or of the last one.
@@ -36,7 +36,7 @@ func (c *View) chosenMenu() {
 	}
 	if key := c.List.Lit; key != "" {
 		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(c.List)
-		c.MessageMenu(key, "", at.Add(c.List.Corner(key)).AddXY(20, 20))
+		c.popMenu(key, "", at.Add(c.List.Corner(key)).AddXY(20, 20), true)
 	}
 }
 

@@ -1,7 +1,10 @@
 package conversation
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
@@ -31,35 +34,86 @@ func (c *View) react(id, emoji string) {
 	c.Editor.React(id, emoji)
 }
 
-// popWithReactions opens the menu of a message, with the usual reactions at its top.
-func (c *View) popWithReactions(id string, at fyne.Position, items []*fyne.MenuItem) {
-	const air = 8
-	on := c.Win.Canvas()
-	menu := widget.NewPopUpMenu(fyne.NewMenu("", append([]*fyne.MenuItem{fyne.NewMenuItemSeparator(), fyne.NewMenuItemSeparator()}, items...)...), on)
+// reply begins an answer to m. The caption of an album stands for each of its pictures.
+func (c *View) reply(m *chat.Message) {
+	quoted := *m
+	if i := c.List.Find(m.ID); i >= 0 && !c.List.Rows[i].Album.Empty() && !c.List.Rows[i].File.Alone {
+		quoted.Text = c.List.Rows[i].Body
+	}
+	c.Editor.StartReply(&quoted)
+}
+
+// MessageMenu opens the menu of a message at a place. link is the address under the pointer, or "".
+func (c *View) MessageMenu(id, link string, at fyne.Position) { c.popMenu(id, link, at, false) }
+
+// popMenu opens that menu. If keys opened it, it also has items for what is otherwise a click.
+func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
+	m := c.shown.Message(id)
+	if m == nil {
+		return
+	}
+	c.menuAt = at
+	var items []*fyne.MenuItem
+	add := func(wanted bool, label string, icon fyne.Resource, do func()) {
+		if wanted {
+			items = append(items, kit.Item(kit.Tr(label), icon, do))
+		}
+	}
+	add(c.MayAnswer(m), phrase.Reply, theme.MailReplyIcon(), func() { c.reply(m) })
+	add(c.MayAnswer(m) && byKeys, phrase.React, kit.ReactIcon, func() { c.AskReaction(id) })
+	items = append(items, c.ChangeItems(m)...)
+	add(c.List.IsSelected(id), phrase.CopyPart, theme.ContentCopyIcon(), func() { c.List.Copy(c.App.Clipboard()) })
+	add(present.CanRead(m) && m.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() { c.App.Clipboard().SetContent(m.Text) })
+	add(link != "", phrase.CopyLink, theme.MailAttachmentIcon(), func() { c.App.Clipboard().SetContent(link) })
+	items = append(items, c.fileItems(m, byKeys)...)
+	room, _ := c.shown.OpenedRoom()
+	if items = append(items, c.List.Several.Items(m, &room)...); len(items) > 0 {
+		items = append(items, fyne.NewMenuItemSeparator())
+	}
+	add(true, phrase.Info, theme.InfoIcon(), func() { c.dialogs.ShowInfo(c.shown.Room, m) })
+	c.endStepWith(id, items)
+
+	var menu *widget.PopUpMenu
+	var usual fyne.CanvasObject
+	if c.MayAnswer(m) {
+		usual = messages.NewUsualItem(func(emoji string) {
+			if menu.Dismiss(); emoji == "" {
+				c.AskReaction(id)
+			} else {
+				c.react(id, emoji)
+			}
+		})
+	}
+	menu = kit.PopMenuBelow(c.Win.Canvas(), at, usual, items...)
+	hide := menu.OnDismiss
 	menu.OnDismiss = func() {
-		menu.Hide()
-		kit.Uncover(on)
+		hide()
 		c.List.Animate()
 	}
-	menu.Items[0] = messages.NewUsualItem(func(emoji string) { // a menu cannot be made with other items than its own
-		if menu.Dismiss(); emoji == "" {
-			c.AskReaction(id)
-		} else {
-			c.react(id, emoji)
+}
+
+// fileItems are the items for the file of a message, with their icons.
+func (c *View) fileItems(m *chat.Message, byKeys bool) (items []*fyne.MenuItem) {
+	icons := map[string]fyne.Resource{
+		kit.Tr(phrase.PictureShow): theme.VisibilityIcon(), kit.Tr(phrase.PictureCopy): theme.MediaPhotoIcon(),
+		kit.Tr(phrase.FileSave): theme.DownloadIcon(), kit.Tr(phrase.FileReveal): theme.FolderOpenIcon(),
+		kit.Tr(phrase.FileSaveAs) + "…": theme.DocumentSaveIcon(),
+	}
+	for _, item := range c.Downloads.FileItems(m) {
+		if byKeys || item.Label != kit.Tr(phrase.PictureShow) {
+			item.Icon = cmp.Or(item.Icon, icons[item.Label], theme.FileIcon())
+			items = append(items, item)
 		}
-	})
-	menu.Refresh()
-	menu.Resize(menu.MinSize())
-	room := on.Size().Subtract(menu.MinSize())
-	menu.ShowAtPosition(fyne.NewPos(max(min(at.X, room.Width-air), 0), max(min(at.Y, room.Height-air), 0)))
+	}
+	return items
 }
 
 // PinItem is what the menu of a message offers to pin it or to unpin it.
 func (c *View) PinItem(m *chat.Message) *fyne.MenuItem {
 	if m.Pinned {
-		return fyne.NewMenuItem(kit.Tr(phrase.Unpin), func() { c.Editor.Change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: m.ID}) })
+		return kit.Item(kit.Tr(phrase.Unpin), kit.PinIcon, func() { c.Editor.Change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: m.ID}) })
 	}
-	return fyne.NewMenuItem(kit.Tr(phrase.Pin), func() {
+	return kit.Item(kit.Tr(phrase.Pin), kit.PinIcon, func() {
 		if len(c.shown.Pins) >= chat.MaxPins {
 			c.Notice.Say(kit.Tr(phrase.PinsFull, locale.Args{"Count": chat.MaxPins}), "")
 			return
@@ -100,9 +154,9 @@ func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 	if !present.CanRead(m) || !present.MayWrite(&room) {
 		return nil
 	}
-	items := []*fyne.MenuItem{fyne.NewMenuItem(kit.Tr(phrase.React), func() { c.AskReaction(m.ID) })}
+	var items []*fyne.MenuItem
 	if present.Own(m) && m.Forwarded == "" {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Edit), func() { c.Editor.StartEdit(m) }))
+		items = append(items, kit.Item(kit.Tr(phrase.Edit), theme.DocumentCreateIcon(), func() { c.Editor.StartEdit(m) }))
 	}
 	if room.MayPin() && !m.Forgotten() {
 		items = append(items, c.PinItem(m))

@@ -3,35 +3,94 @@ package kit
 import (
 	"log/slog"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/internal/locale/phrase"
 )
 
-// Notice is a bar that says what could not be done and what to do about it. It
-// stays until it is closed or another one takes its place.
+// Notice says what happened and what to do about it, on a rounded ground. Only a failure has a warm colour. The
+// notice of the window floats, and moves nothing.
 type Notice struct {
-	OnSize func() // called when the bar comes, goes or changes height; may be nil
+	OnSize func() // called when the notice comes, goes or changes height; may be nil
+	// Over is what the notice of the window floats over while that is in view.
+	Over fyne.CanvasObject
 
-	Root   *fyne.Container
-	Text   *widget.RichText
-	advice string // the advice that the bar shows; "" if it shows something else
-	heard  func() // called when the person closes the advice
+	Root    *fyne.Container
+	Text    *widget.RichText
+	ground  *Tappable
+	dismiss *Button
+	fill    fyne.ThemeColorName
+	wide    float32 // the width of the words on one line
+	advice  string  // the advice that is shown; "" if it is something else
+	heard   func()  // called when the person closes the advice
 }
 
-// NewNotice returns a bar that is hidden.
+const (
+	newsTime               = 5 * time.Second // for which good news is shown
+	maxNoticeWidth float32 = 560
+)
+
+// NewNotice returns a notice that is hidden.
 func NewNotice() *Notice {
-	n := &Notice{Text: widget.NewRichText()}
+	n := &Notice{Text: widget.NewRichText(), fill: ColorDay}
 	n.Text.Wrapping = fyne.TextWrapWord
-	dismiss := NewIconButton(Tr(phrase.Close), theme.CancelIcon(), n.Dismiss)
-	n.Root = container.NewStack(NewGround(ColorNotice, 0),
-		Padded(0, 0, PadEdge-8, 4, container.NewBorder(nil, nil, nil, container.NewCenter(dismiss), n.Text)))
+	n.dismiss = NewIconButton(Tr(phrase.Close), theme.CancelIcon(), n.Dismiss)
+	n.ground = &Tappable{OnTap: n.Dismiss} // or the click would reach what the notice covers
+	n.ground.Place = func(size fyne.Size) []fyne.CanvasObject {
+		r := &canvas.Rectangle{FillColor: theme.Color(n.fill), CornerRadius: 12}
+		if n.Over != nil {
+			r.Shadow = canvas.Shadow{Color: theme.Color(theme.ColorNameShadow), BlurRadius: 6, Offset: fyne.NewPos(0, 2)}
+		}
+		return []fyne.CanvasObject{Put(r, 0, 0, size.Width, size.Height)}
+	}
+	n.ground.ExtendBaseWidget(n.ground)
+	n.Root = container.New(noticeLayout{layout.NewStackLayout(), n}, n.ground,
+		Padded(2, 2, 6, 4, container.NewBorder(nil, nil, nil, container.NewCenter(n.dismiss), n.Text)))
 	n.Root.Hide()
 	return n
+}
+
+// noticeLayout stacks the parts of a notice, and lets Whole place it.
+type noticeLayout struct {
+	stack  fyne.Layout
+	notice *Notice
+}
+
+func (l noticeLayout) Layout(o []fyne.CanvasObject, size fyne.Size) { l.stack.Layout(o, size) }
+func (l noticeLayout) MinSize(o []fyne.CanvasObject) fyne.Size      { return l.stack.MinSize(o) }
+
+// float puts the notice at the foot of Over, or else of a window of a size. Advice stays for long, so it goes to
+// the top, where it does not cover the newest messages.
+func (l noticeLayout) float(area fyne.Size) {
+	const gap = 10
+	n, corner := l.notice, fyne.Position{}
+	if n.Over != nil {
+		if corner = fyne.CurrentApp().Driver().AbsolutePositionForObject(n.Over); !corner.IsZero() { // it is in view
+			area = n.Over.Size()
+		}
+	}
+	width := min(n.wide+n.dismiss.MinSize().Width+4*theme.InnerPadding()+4, maxNoticeWidth, area.Width-2*gap)
+	n.Root.Resize(fyne.NewSize(width, n.Root.MinSize().Height)) // wrapped text is as high as its width makes it
+	height := n.Root.MinSize().Height
+	y := area.Height - height - gap
+	if n.advice != "" && !corner.IsZero() {
+		y = min(y, gap)
+	}
+	Put(n.Root, corner.X+(area.Width-width)/2, max(corner.Y+y, 0), width, height)
+}
+
+// Follow is to be called when Over has moved or has another size.
+func (n *Notice) Follow() {
+	if n.Root.Visible() {
+		n.sized()
+	}
 }
 
 // Fail says in the person's language what could not be done, if there is an error; the log
@@ -41,12 +100,11 @@ func (n *Notice) Fail(err error) {
 		return
 	}
 	slog.Warn("a person was told that something failed", "err", err)
-	message, hint := Lang().Explain(err)
-	n.Say(message, hint)
+	n.Warn(Lang().Explain(err))
 }
 
 // Advise shows advice until the person closes it, or another one is given; "" is none. Anything else
-// that the bar says comes first.
+// that the notice says comes first.
 func (n *Notice) Advise(message, hint string, heard func()) {
 	if message == n.advice {
 		return
@@ -57,19 +115,50 @@ func (n *Notice) Advise(message, hint string, heard func()) {
 	if message != "" && !n.Root.Visible() {
 		n.Say(message, hint)
 		n.advice, n.heard = message, heard
+		n.sized()
 	}
 }
 
-// Say shows a message in bold letters, and a hint after it.
+// Say shows a message in bold letters, and a hint after it, until they are closed or others take their place.
 func (n *Notice) Say(message, hint string) {
-	n.advice = ""
+	if n.Over != nil {
+		n.show(message, hint, ColorToast, ColorToastText)
+	} else {
+		n.show(message, hint, ColorDay, ColorText)
+	}
+}
+
+// Warn is Say for something that went wrong.
+func (n *Notice) Warn(message, hint string) { n.show(message, hint, ColorNotice, ColorNoticeText) }
+
+// Tell is Say for good news, which goes by itself. post runs a function on the toolkit's goroutine.
+func (n *Notice) Tell(message, hint string, post func(func())) {
+	n.Say(message, hint)
+	expire := n.expiry()
+	time.AfterFunc(newsTime, func() { post(expire) })
+}
+
+// expiry returns a function that hides what is said now, and nothing that is said later.
+func (n *Notice) expiry() func() {
+	said := n.Text.Segments[0]
+	return func() {
+		if n.Text.Segments[0] == said {
+			n.Hide()
+		}
+	}
+}
+
+func (n *Notice) show(message, hint string, fill, ink fyne.ThemeColorName) {
+	n.advice, n.fill, n.wide = "", fill, 0
 	part := func(text string, bold bool) widget.RichTextSegment {
-		return &widget.TextSegment{Text: text, Style: widget.RichTextStyle{
-			Inline: true, ColorName: ColorNoticeText, SizeName: theme.SizeNameText, TextStyle: fyne.TextStyle{Bold: bold},
-		}}
+		style := fyne.TextStyle{Bold: bold}
+		n.wide += fyne.MeasureText(text, TextSizeBody, style).Width
+		return &widget.TextSegment{Text: text, Style: widget.RichTextStyle{Inline: true, ColorName: ink, SizeName: theme.SizeNameText, TextStyle: style}}
 	}
 	n.Text.Segments = []widget.RichTextSegment{part(message+" ", true), part(hint, false)}
 	n.Text.Refresh()
+	n.dismiss.SetIcon(theme.NewColoredResource(theme.CancelIcon(), ink))
+	n.ground.Refresh()
 	n.Root.Show()
 	n.sized()
 }
@@ -82,7 +171,7 @@ func (n *Notice) Dismiss() {
 	n.Hide()
 }
 
-// Hide takes the bar away.
+// Hide takes the notice away.
 func (n *Notice) Hide() {
 	n.advice = ""
 	if n.Root.Visible() {

@@ -27,6 +27,8 @@ const (
 	ColorDayText        fyne.ThemeColorName = "tertuliaDayText"
 	ColorNotice         fyne.ThemeColorName = "tertuliaNotice"
 	ColorNoticeText     fyne.ThemeColorName = "tertuliaNoticeText"
+	ColorToast          fyne.ThemeColorName = "tertuliaToast"
+	ColorToastText      fyne.ThemeColorName = "tertuliaToastText"
 	ColorBadge          fyne.ThemeColorName = "tertuliaBadge"
 	ColorOnline         fyne.ThemeColorName = "tertuliaOnline"
 	ColorOffline        fyne.ThemeColorName = "tertuliaOffline"
@@ -128,6 +130,8 @@ var lightPalette, darkPalette = palettes(map[fyne.ThemeColorName]shade{
 	ColorDayText:        {rgb(0x515c59), rgb(0xa9b4b1)},
 	ColorNotice:         {rgb(0xfbe9d6), rgb(0x46331c)},
 	ColorNoticeText:     {rgb(0x6b3a0c), rgb(0xf5d7ab)},
+	ColorToast:          {rgb(0x2f3a38), rgb(0x394446)},
+	ColorToastText:      {rgb(0xffffff), rgb(0xf2f5f4)},
 	ColorBadge:          {rgb(0x0f766e), rgb(0x3aa597)},
 	ColorOnline:         {rgb(0x2f9e5b), rgb(0x4cc37c)},
 	ColorOffline:        {rgb(0xc27a1a), rgb(0xe0a24a)},
@@ -248,6 +252,8 @@ func (t appTheme) Size(name fyne.ThemeSizeName) float32 {
 		return 9
 	case theme.SizeNameInputRadius, theme.SizeNameButtonRadius, theme.SizeNameSelectionRadius:
 		return 10
+	case theme.SizeNameMenuRadius:
+		return 8
 	case theme.SizeNameScrollBar:
 		return 8
 	case theme.SizeNameSeparatorThickness:

@@ -284,8 +284,8 @@ func (t *Tip) Hide() {
 	}
 }
 
-// Whole lays out all that is in the window: the body, below it the notice, and
-// over both the tip, which finds its own place.
+// Whole lays out all that is in the window: the body, and over it the notice and
+// the tip, which find their own places.
 type Whole struct {
 	// OnSize is called when the window has another size.
 	OnSize func()
@@ -298,12 +298,10 @@ type Whole struct {
 
 // Layout implements fyne.Layout.
 func (l *Whole) Layout(o []fyne.CanvasObject, size fyne.Size) {
-	notice := float32(0)
-	if o[1].Visible() {
-		notice = o[1].MinSize().Height
+	Put(o[0], 0, 0, size.Width, size.Height)
+	if notice, ok := o[1].(*fyne.Container); ok && notice.Visible() {
+		notice.Layout.(noticeLayout).float(size)
 	}
-	Put(o[0], 0, 0, size.Width, size.Height-notice)
-	Put(o[1], 0, size.Height-notice, size.Width, notice)
 	if size != l.size {
 		l.size = size
 		l.OnSize()
@@ -327,7 +325,7 @@ func Uncover(c fyne.Canvas) {
 	}
 }
 
-// MinSize implements fyne.Layout. A notice takes its space from the body, or it would enlarge the window for good.
+// MinSize implements fyne.Layout. A notice never enlarges the window.
 func (l *Whole) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinSize() }
 
 // Strip is a line of calm words across the room; it is gone when there are none.
@@ -352,18 +350,6 @@ func (s *Strip) Set(text string) bool {
 	s.Root.Hidden = text == ""
 	s.Root.Refresh()
 	return true
-}
-
-// PopMenu shows a menu at a place, or as near to it as leaves air at the edges.
-func PopMenu(c fyne.Canvas, at fyne.Position, items ...*fyne.MenuItem) {
-	const air = 8
-	menu := widget.NewPopUpMenu(fyne.NewMenu("", items...), c)
-	menu.OnDismiss = func() {
-		menu.Hide()
-		Uncover(c)
-	}
-	room := c.Size().Subtract(menu.MinSize())
-	menu.ShowAtPosition(fyne.NewPos(max(min(at.X, room.Width-air), 0), max(min(at.Y, room.Height-air), 0)))
 }
 
 // Bare is a container that lays nothing out.

@@ -276,13 +276,13 @@ func (s *Several) Items(m *chat.Message, room *chat.Room) (items []*fyne.MenuIte
 		messages = s.Messages
 	}
 	if slices.ContainsFunc(messages, present.HasContent) {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Forward)+"…", func() { s.OnForward(messages) }))
+		items = append(items, kit.Item(kit.Tr(phrase.Forward)+"…", theme.MailForwardIcon(), func() { s.OnForward(messages) }))
 	}
 	if room.State == chat.Joined {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Delete)+"…", func() { s.OnDelete(messages) }))
+		items = append(items, kit.DangerItem(kit.Tr(phrase.Delete)+"…", theme.DeleteIcon(), func() { s.OnDelete(messages) }))
 	}
 	if present.Spoken(m) && !s.Has(m.ID) {
-		items = append(items, fyne.NewMenuItem(kit.Tr(phrase.Select), func() { s.toggle(m.ID) }))
+		items = append(items, kit.Item(kit.Tr(phrase.Select), theme.ConfirmIcon(), func() { s.toggle(m.ID) }))
 	}
 	return items
 }

@@ -1,0 +1,110 @@
+package kit
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+)
+
+// Item returns an item of a menu with an icon.
+func Item(label string, icon fyne.Resource, do func()) *fyne.MenuItem {
+	return &fyne.MenuItem{Label: label, Icon: icon, Action: do}
+}
+
+// DangerItem returns an item that deletes or ends something. PopMenu draws it in red.
+func DangerItem(label string, icon fyne.Resource, do func()) *fyne.MenuItem {
+	return Item(label, theme.NewErrorThemedResource(icon), do)
+}
+
+// PopMenu shows a menu at a place, or as near to it as leaves air at the edges.
+func PopMenu(c fyne.Canvas, at fyne.Position, items ...*fyne.MenuItem) {
+	PopMenuBelow(c, at, nil, items...)
+}
+
+// PopMenuBelow is PopMenu with an object above the items. head may be nil.
+func PopMenuBelow(c fyne.Canvas, at fyne.Position, head fyne.CanvasObject, items ...*fyne.MenuItem) *widget.PopUpMenu {
+	const air = 8
+	if head != nil { // the head takes the place of the first line
+		items = append([]*fyne.MenuItem{fyne.NewMenuItemSeparator(), fyne.NewMenuItemSeparator()}, items...)
+	}
+	checks := slices.ContainsFunc(items, func(i *fyne.MenuItem) bool { return i.Checked })
+	plain, words := make([]*fyne.MenuItem, len(items)), make([]fyne.CanvasObject, len(items))
+	for i, item := range items {
+		plain[i], words[i] = splitItem(item, checks)
+	}
+	menu := widget.NewPopUpMenu(fyne.NewMenu("", plain...), c)
+	menu.OnDismiss = func() {
+		menu.Hide()
+		Uncover(c)
+	}
+	// The toolkit draws the slice that the menu was made with, and its keys walk through Items.
+	drawn := menu.Items
+	menu.Items = slices.Clone(drawn)
+	for i, item := range items {
+		if !item.IsSeparator {
+			drawn[i] = Padded(-2, -2, 3, 3, container.NewStack(drawn[i], words[i]))
+		}
+	}
+	if head != nil {
+		drawn[0] = head
+	}
+	drawn[0], drawn[len(drawn)-1] = Padded(4, 0, 0, 0, drawn[0]), Padded(0, 4, 0, 0, drawn[len(drawn)-1])
+	menu.Refresh()
+	menu.Resize(menu.MinSize())
+	room := c.Size().Subtract(menu.MinSize())
+	menu.ShowAtPosition(fyne.NewPos(max(min(at.X, room.Width-air), 0), max(min(at.Y, room.Height-air), 0)))
+	return menu
+}
+
+// splitItem returns what the toolkit draws of an item, and the words that lie over that: a red label, and the keys.
+// The toolkit has one colour for all labels, and draws keys too pale to read. checks says that the menu has ticks.
+func splitItem(item *fyne.MenuItem, checks bool) (*fyne.MenuItem, fyne.CanvasObject) {
+	plain, pad := *item, theme.InnerPadding()
+	left := pad
+	for _, column := range []bool{checks, item.Icon != nil} {
+		if column {
+			left += theme.IconInlineSize() + pad
+		}
+	}
+	label := Ink{Size: TextSizeBody, Color: theme.ColorNameError}.Text(item.Label)
+	space := &canvas.Rectangle{}
+	space.SetMinSize(label.MinSize())
+	line := container.NewHBox(space, layout.NewSpacer())
+	if _, red := item.Icon.(*theme.ErrorThemedResource); red && !item.Disabled {
+		plain.Label, line.Objects[0] = "", label
+	}
+	if keys, ok := item.Shortcut.(fyne.KeyboardShortcut); ok {
+		plain.Shortcut = nil
+		line.Add(Padded(0, 0, 2*pad, 0, Ink{Size: TextSizeSmall, Color: ColorClock}.Text(keyHint(keys))))
+	}
+	return &plain, Padded(0, 0, left, pad, line)
+}
+
+// keyHint writes a shortcut as "Ctrl+Shift+X".
+func keyHint(s fyne.KeyboardShortcut) (hint string) {
+	for _, m := range []struct {
+		key  fyne.KeyModifier
+		name string
+	}{{fyne.KeyModifierControl, "Ctrl+"}, {fyne.KeyModifierSuper, "Cmd+"}, {fyne.KeyModifierAlt, "Alt+"}, {fyne.KeyModifierShift, "Shift+"}} {
+		if s.Mod()&m.key != 0 {
+			hint += m.name
+		}
+	}
+	return hint + string(s.Key())
+}
+
+// Icons for menus that the toolkit lacks.
+var (
+	PinIcon   = pathIcon("menu-pin.svg", `M7 3h10v2h-1.5v6l2.5 3v2h-5v5l-1 1l-1-1v-5h-5v-2l2.5-3v-6h-1.5z`)
+	ReactIcon = pathIcon("menu-react.svg", `M12 21l-7.6-7.8a5.2 5.2 0 0 1 7.6-7.1a5.2 5.2 0 0 1 7.6 7.1z`)
+)
+
+func pathIcon(name, path string) fyne.Resource {
+	return theme.NewThemedResource(fyne.NewStaticResource(name, []byte(
+		`<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24" viewBox="0 0 24 24"><path fill="#000000" d="`+path+`"/></svg>`)))
+}
