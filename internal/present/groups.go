@@ -48,6 +48,29 @@ func inAlbum(m *chat.Message) bool {
 	return m.Album != "" && m.Kind == chat.KindText && IsPicture(m.File) && HasContent(*m) && !m.Blocked
 }
 
+// pictureText stands for a picture without a caption.
+func pictureText(lang locale.Language, m *chat.Message) string {
+	if m.Album != "" {
+		return lang.Tr(phrase.Album)
+	}
+	return lang.Tr(phrase.Photo)
+}
+
+// captioned returns m with the caption of its album, if it has none and the stretch holds one. m may be nil.
+func (l Stretch) captioned(m *chat.Message) *chat.Message {
+	if m == nil || m.Text != "" || !inAlbum(m) {
+		return m
+	}
+	for i := range l.Messages {
+		if other := &l.Messages[i]; other.Album == m.Album && other.SenderID == m.SenderID && other.Text != "" && inAlbum(other) {
+			with := *m
+			with.Text = other.Text
+			return &with
+		}
+	}
+	return m
+}
+
 // album returns the pictures of the album that begins with message i, and the index after its last one. Messages
 // between these that are no pictures of it are deleted. A picture begins another album if its caption or quote
 // would not be shown. One picture is no album.

@@ -52,10 +52,36 @@ func NameInvites(lang locale.Language, text string, passages []markup.Passage) s
 
 // InviteName is what an invite is for, "" where it is none.
 func InviteName(lang locale.Language, link string) string {
-	l, err := invite.Parse(link, time.Time{})
-	if err != nil && chat.CodeOf(err) != chat.CodeExpired || l.Name == "" {
+	i := inviteOf(link)
+	if i.Link == "" {
 		return ""
 	}
+	return lang.Tr(phrase.InviteTo, locale.Args{"Room": i.Name})
+}
+
+// Invite is what a link says of the room that it asks to join. The zero value is no invite.
+type Invite struct{ Link, Room, Name string }
+
+func inviteOf(link string) Invite {
+	l, err := invite.Parse(link, time.Time{})
+	if err != nil && chat.CodeOf(err) != chat.CodeExpired || l.Name == "" {
+		return Invite{}
+	}
 	name := []rune(markup.VisibleLine(l.Name))
-	return lang.Tr(phrase.InviteTo, locale.Args{"Room": string(name[:min(len(name), chat.MaxNameRunes)])})
+	return Invite{link, l.Room.String(), string(name[:min(len(name), chat.MaxNameRunes)])}
+}
+
+// FirstInvite returns the first invite of a text that no spoiler covers.
+func FirstInvite(passages []markup.Passage) Invite {
+	for _, p := range passages {
+		for _, s := range p.Spans {
+			if !IsInvite(s.Link) || s.Emphasis&markup.Spoiler != 0 {
+				continue
+			}
+			if i := inviteOf(s.Link); i.Link != "" {
+				return i
+			}
+		}
+	}
+	return Invite{}
 }

@@ -64,6 +64,7 @@ type Row struct {
 	at       time.Time // when it was written, to the second, in the reader's zone
 	Day      string    // of a day's row, as DayOf writes it
 	Mine     bool
+	Private  bool // of a direct conversation or the notes, where the side tells the author
 	First    bool // first of a run by one author
 	Last     bool // last of it
 	Tail     bool // its place is not final yet: it is a little lighter
@@ -152,7 +153,8 @@ func (l Stretch) row(m *chat.Message) Row {
 		if l.admins[m.SenderID] && !m.Bot {
 			r.Tag = strings.TrimSpace(l.lang.Tr(phrase.Admin) + " " + r.Tag)
 		}
-		r.Quote = QuoteOf(l.lang, m.ReplyTo, l.quotes[m.ReplyTo])
+		r.Private = l.Room.Private()
+		r.Quote = QuoteOf(l.lang, m.ReplyTo, l.captioned(l.quotes[m.ReplyTo]))
 		r.Named = l.names.mentionedIn(m.Text, l.me)
 		l.receipts(&r, m)
 	}
@@ -205,6 +207,8 @@ func (l Stretch) receipts(r *Row, m *chat.Message) {
 	r.Stand = StandingHere
 	if m.Received > 1 {
 		r.Stand = StandingReceived
+	} else if l.deserted(m) {
+		r.Stand = StandingNone
 	}
 	if m.State != chat.Final {
 		return
@@ -229,6 +233,20 @@ func (l Stretch) receipts(r *Row, m *chat.Message) {
 	}
 }
 
+// deserted reports whether the last other member has gone since m was written. Then m waits for nobody, and the
+// node no longer knows whether that member had it.
+func (l Stretch) deserted(m *chat.Message) bool {
+	if l.Room.Members != 1 || m.State != chat.Final {
+		return false
+	}
+	for i := len(l.Messages) - 1; i >= 0 && l.Messages[i].ID != m.ID; i-- {
+		if k := l.Messages[i].Kind; k == chat.KindRemoved || k == chat.KindLeft {
+			return true
+		}
+	}
+	return false
+}
+
 // sameRun says that message i+1 goes on where message i ended.
 func (l Stretch) sameRun(i int, merges map[string][]chat.Merge) bool {
 	next := &l.Messages[i+1]
@@ -246,7 +264,7 @@ func QuoteOf(lang locale.Language, id string, m *chat.Message) Quote {
 	r := RowOf(lang, m)
 	text := r.Note
 	if text == "" && m.Text == "" && IsPicture(m.File) {
-		text = lang.Tr(phrase.Photo)
+		text = pictureText(lang, m)
 	} else if text == "" {
 		text = r.Text + r.Body
 	}
@@ -396,7 +414,7 @@ func sameRun(a, b *chat.Message) bool {
 func Preview(lang locale.Language, m *chat.Message) (who, text string) {
 	r := RowOf(lang, m)
 	if m.Text == "" && IsPicture(m.File) {
-		r.Body = lang.Tr(phrase.Photo)
+		r.Body = pictureText(lang, m)
 	}
 	switch {
 	case r.Note != "":

@@ -131,6 +131,10 @@ func (c *View) connect() {
 		c.menuAt = at
 		c.AskReaction(id)
 	}
+	c.List.OnCode = func(code string) {
+		c.App.Clipboard().SetContent(code)
+		c.Notice.Tell(kit.Tr(phrase.Copied), "", c.Calls.Post)
+	}
 	c.List.OnFocus = func() { c.Win.Canvas().Focus(c.List) }
 }
 

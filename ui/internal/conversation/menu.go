@@ -46,7 +46,7 @@ func (c *View) reply(m *chat.Message) {
 // MessageMenu opens the menu of a message at a place. link is the address under the pointer, or "".
 func (c *View) MessageMenu(id, link string, at fyne.Position) { c.popMenu(id, link, at, false) }
 
-// popMenu opens that menu. If keys opened it, it also has items for what is otherwise a click.
+// popMenu opens that menu. If keys opened it, it has an item to react, since keys do not reach the emoji.
 func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	m := c.shown.Message(id)
 	if m == nil {
@@ -65,7 +65,7 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	add(c.List.IsSelected(id), phrase.CopyPart, theme.ContentCopyIcon(), func() { c.List.Copy(c.App.Clipboard()) })
 	add(present.CanRead(m) && m.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() { c.App.Clipboard().SetContent(m.Text) })
 	add(link != "", phrase.CopyLink, theme.MailAttachmentIcon(), func() { c.App.Clipboard().SetContent(link) })
-	items = append(items, c.fileItems(m, byKeys)...)
+	items = append(items, c.fileItems(m)...)
 	room, _ := c.shown.OpenedRoom()
 	if items = append(items, c.List.Several.Items(m, &room)...); len(items) > 0 {
 		items = append(items, fyne.NewMenuItemSeparator())
@@ -93,17 +93,15 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 }
 
 // fileItems are the items for the file of a message, with their icons.
-func (c *View) fileItems(m *chat.Message, byKeys bool) (items []*fyne.MenuItem) {
+func (c *View) fileItems(m *chat.Message) []*fyne.MenuItem {
 	icons := map[string]fyne.Resource{
 		kit.Tr(phrase.PictureShow): theme.VisibilityIcon(), kit.Tr(phrase.PictureCopy): theme.MediaPhotoIcon(),
 		kit.Tr(phrase.FileSave): theme.DownloadIcon(), kit.Tr(phrase.FileReveal): theme.FolderOpenIcon(),
 		kit.Tr(phrase.FileSaveAs) + "…": theme.DocumentSaveIcon(),
 	}
-	for _, item := range c.Downloads.FileItems(m) {
-		if byKeys || item.Label != kit.Tr(phrase.PictureShow) {
-			item.Icon = cmp.Or(item.Icon, icons[item.Label], theme.FileIcon())
-			items = append(items, item)
-		}
+	items := c.Downloads.FileItems(m)
+	for _, item := range items {
+		item.Icon = cmp.Or(item.Icon, icons[item.Label], theme.FileIcon())
 	}
 	return items
 }

@@ -13,12 +13,12 @@ import (
 )
 
 // The face of an author stands beside the end of a run, and the name above its beginning. Where these are out of
-// view, they stay at the edge of the view.
+// view, they stay at the edge of the view. Direct conversations and notes have neither.
 
 // hasFace reports whether row i carries its author's face. end is the row after the last in view.
 func (l *List) hasFace(i, end int) bool {
 	r := &l.Rows[i]
-	return r.Kind == present.RowMessage && !r.Mine && (r.Last || i == end-1 && !l.Several.Active())
+	return r.Kind == present.RowMessage && !r.Mine && !r.Private && (r.Last || i == end-1 && !l.Several.Active())
 }
 
 // faceTop returns where the face of row i begins. The row's upper edge is at y. The face is as low as the row and the
@@ -53,56 +53,55 @@ func (v *rowView) bindFace(r *present.Row) {
 	v.show(v.face, kit.PadEdge, 0, kit.SizeAvatar, kit.SizeAvatar)
 }
 
-// nameplate names the author at the top of the view.
+// nameplate names the author in a strip across the top of the view. The rows scroll under it.
 type nameplate struct {
-	root   *fyne.Container
-	ground *canvas.Rectangle
-	text   *canvas.Text
-	shows  plateWords
+	root         *fyne.Container
+	ground, edge *canvas.Rectangle
+	text         *canvas.Text
+	shows        plateWords
+	row          int // of that author
 }
 
 // plateWords is all that a nameplate is drawn from.
 type plateWords struct {
 	name, who string
-	room      float32
+	width     float32
 	look      int
 }
 
 func newNameplate() *nameplate {
-	p := &nameplate{ground: canvas.NewRectangle(color.Transparent), text: kit.NewText(kit.TextSizeSmall)}
+	p := &nameplate{ground: canvas.NewRectangle(color.Transparent), edge: canvas.NewRectangle(color.Transparent), text: kit.NewText(kit.TextSizeSmall)}
 	p.text.TextStyle.Bold = true
-	p.root = kit.Bare(p.ground, p.text)
+	p.root = kit.Bare(p.ground, p.edge, p.text)
 	p.root.Hidden = true
 	return p
 }
 
-// drawName shows the nameplate if the name of the topmost run is above the view. The end of the run pushes it out.
+// drawName shows the nameplate if the name of the run below it is above the view.
 func (l *List) drawName() {
-	const gap, pad = 2, 2
-	p := l.plate
+	const pad = 2
+	p, height := l.plate, l.Metrics.small+2*pad
 	p.root.Hidden = true
 	if len(l.Views) == 0 {
 		return
 	}
-	r, height := &l.Rows[l.Anchor], l.Metrics.small+2*pad
-	if r.Kind != present.RowMessage || r.Mine || r.First && l.Offset+kit.PadGroup+kit.PadBubbleTop+l.Metrics.small/2 > 0 {
+	i, y := l.rowAt(height)
+	if i < 0 {
 		return
 	}
-	end := l.Offset + l.Height(l.Anchor)
-	for i := l.Anchor; !l.Rows[i].Last && i+1 < l.Last; i++ {
-		end += l.Height(i + 1)
+	r := &l.Rows[i]
+	if r.Kind != present.RowMessage || r.Mine || r.Private || r.First && y+kit.PadGroup+kit.PadBubbleTop >= 0 {
+		return
 	}
-	if words := (plateWords{present.WithTag(r.Name, r.Tag), r.Who, l.Size().Width / 2, l.look}); words != p.shows {
+	if words := (plateWords{present.WithTag(r.Name, r.Tag), r.Who, l.Size().Width, l.look}); words != p.shows {
 		p.shows, p.text.TextSize = words, kit.TextSizeSmall
-		kit.SetText(p.text, typeset.FitLine(words.name, words.room, kit.TextSizeSmall, true), kit.AuthorColor(r.Who)).Refresh()
-		width := p.text.MinSize().Width
-		p.ground.FillColor, p.ground.CornerRadius = theme.Color(kit.ColorBubble), height/2
-		p.ground.StrokeColor, p.ground.StrokeWidth = theme.Color(theme.ColorNameShadow), 1
-		kit.Put(p.text, kit.PadBubbleSide, pad, width, l.Metrics.small)
-		kit.Put(p.ground, 0, 0, width+2*kit.PadBubbleSide, height).Refresh()
+		kit.SetText(p.text, typeset.FitLine(words.name, words.width/2, kit.TextSizeSmall, true), kit.AuthorColor(r.Who)).Refresh()
+		p.ground.FillColor, p.edge.FillColor = theme.Color(theme.ColorNameHeaderBackground), theme.Color(theme.ColorNameSeparator)
+		kit.Put(p.text, BubbleLeft+kit.PadBubbleSide, pad, p.text.MinSize().Width, l.Metrics.small)
+		kit.Put(p.ground, 0, 0, words.width, height).Refresh()
+		kit.Put(p.edge, 0, height-1, words.width, 1).Refresh()
 	}
-	p.root.Hidden = false
-	p.root.Move(fyne.NewPos(BubbleLeft, min(gap, end-height-kit.SizeAvatar/2)))
+	p.root.Hidden, p.row = false, i
 }
 
 // has reports whether the nameplate is at a place of the list.

@@ -28,7 +28,7 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	}
 
 	x, y := s.Top.X+kit.PadBubbleSide, s.Top.Y+kit.PadBubbleTop
-	if r.First && !r.Mine {
+	if s.named() {
 		v.bindName(s, x, y, m)
 	}
 	v.bindForwarded(&s, m)
@@ -36,7 +36,7 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 		v.bindQuote(s, x, s.QuoteTop(m), m)
 	}
 	y = s.textTop(m)
-	v.bindGrounds(s, x, y)
+	v.bindGrounds(s, x, y, m)
 	hits := typeset.Hits(s.Whole, v.state.found)
 	for i := v.from; i < v.to; i++ {
 		v.bindLine(&s, i, x, y, m, theme.Color(ink), hits)
@@ -46,6 +46,7 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 		v.show(t, x, y+s.text+m.body-m.small-1, s.Bubble.Width-2*kit.PadBubbleSide, m.small)
 	}
 	v.bindFile(&s, m)
+	v.bindInvite(&s, m)
 	v.bindChips(&s, m)
 	v.bindClock(s, m)
 	if v.state.face {
@@ -126,6 +127,9 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 		right, y = corner.X+s.file.Width-2*pillInset, corner.Y+s.file.Height-m.tiny-pillInset-2
 		muted, read = pillInk, pillInk
 		v.bindPillOnPicture(right-ticks-w, y, w+max(ticks-4, 0), m)
+	}
+	if s.bare && !s.overlaid {
+		v.show(v.patch(bubbleColor(&s.row), m.tiny/2+2), right-ticks-w-pillInset, y-2, w+max(ticks-4, 0)+2*pillInset, m.tiny+4)
 	}
 	right -= ticks
 	v.clock.Text, v.clock.Color = s.row.Clock, muted

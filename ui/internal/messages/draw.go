@@ -35,7 +35,7 @@ func (l *List) draw(top, end int, y float32) {
 			l.Views[s.row.Key] = v
 		}
 		view := area{-y, l.Size().Height - y}
-		state := rowState{width: width, look: l.look, open: s.open, uncovered: l.uncovered[s.row.Key], found: l.found, face: l.hasFace(i, end)}
+		state := rowState{width: width, left: s.Top.X, look: l.look, open: s.open, uncovered: l.uncovered[s.row.Key], found: l.found, face: l.hasFace(i, end)}
 		if s.row.Has(l.Lit) {
 			state.lit = l.Lit
 		}

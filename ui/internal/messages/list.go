@@ -61,6 +61,8 @@ type List struct {
 	MayAnswer func(key string) bool
 	// OnFile is called for a click on the file of a message.
 	OnFile func(key string)
+	// OnCode is called with a block of code whose button was clicked.
+	OnCode func(code string)
 	// OnPerson is called for a click on an author's face.
 	OnPerson func(id, name string)
 	// OnHome and OnEnd ask for the ends of the room where they are not loaded.
@@ -217,14 +219,16 @@ func (l *List) Shape(i int) Shape {
 	r := l.Rows[i]
 	l.sized(&r)
 	s, ok := l.shapes[r.Key]
-	if ok && s.row == r && (s.Fold == "" || s.open == l.unfolded[r.Key]) {
-		return s
+	if !ok || s.row != r || s.Fold != "" && s.open != l.unfolded[r.Key] {
+		if len(l.shapes) >= maxShapes {
+			clear(l.shapes)
+		}
+		s = shapeOf(r, l.Size().Width, l.Metrics, l.unfolded[r.Key])
+		l.shapes[r.Key] = s
 	}
-	if len(l.shapes) >= maxShapes {
-		clear(l.shapes)
+	if r.Private && !r.Mine && !l.Several.Active() { // neither a face nor a circle needs the margin
+		s.Top.X = kit.PadEdge
 	}
-	s = shapeOf(r, l.Size().Width, l.Metrics, l.unfolded[r.Key])
-	l.shapes[r.Key] = s
 	return s
 }
 

@@ -139,6 +139,9 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 		} else if l.OnReact != nil {
 			l.OnReact(l.Rows[i].ReactionTo(link), link)
 		}
+	case SpotCopy:
+		s := l.Shape(i)
+		tell(l.OnCode, s.code(s.copyAt(e.Position.SubtractXY(0, y), l.Metrics)))
 	case SpotFold:
 		l.unfold(i, y)
 	case SpotSpoiler:
@@ -198,6 +201,8 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 		tip = kit.Tr(phrase.VerifiedTip)
 	case what == SpotReaction:
 		tip = s.chipAt(e.Position.SubtractXY(0, y), l.Metrics).names
+	case what == SpotCopy:
+		tip = kit.Tr(phrase.Copy)
 	case what == SpotNamedLink:
 		_, tip = Address(link)
 	}

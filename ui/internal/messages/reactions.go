@@ -55,7 +55,7 @@ func (s *Shape) chipHeight(m Metrics) float32 { return m.small + 6 }
 
 // ChipsTop is where the reactions begin, below the upper edge of the row.
 func (s *Shape) ChipsTop(m Metrics) float32 {
-	y := s.textTop(m) + s.text
+	y := s.textTop(m) + s.text + s.card
 	if s.Fold != "" {
 		y += m.body
 	}

@@ -45,12 +45,13 @@ type rowView struct {
 // rowState is what the list adds to the look of a row.
 type rowState struct {
 	width     float32
-	look      int    // of the list
-	open      bool   // the message is long, and unfolded
-	uncovered bool   // its spoilers are shown
-	face      bool   // it carries its author's face
-	lit       string // its message that was jumped to
-	found     string // the query whose hits are marked
+	left      float32 // of the bubble
+	look      int     // of the list
+	open      bool    // the message is long, and unfolded
+	uncovered bool    // its spoilers are shown
+	face      bool    // it carries its author's face
+	lit       string  // its message that was jumped to
+	found     string  // the query whose hits are marked
 }
 
 func newRowView() *rowView {

@@ -34,8 +34,11 @@ type Shape struct {
 
 	tiles    []tile  // the pictures
 	rim      float32 // of the bubble around them
-	bare     bool    // they are all that the message shows, and need no bubble
+	bare     bool    // they, or a few emoji, are all that the message shows, and need no bubble
 	overlaid bool    // the clock stands on them
+
+	invite present.Invite
+	card   float32 // its height with the gaps, 0 = none
 
 	forwarded float32 // height of the line that says so, 0 = none
 }
@@ -105,6 +108,7 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 		widest = s.layFile(room, m)
 	}
 	widest = max(widest, s.layText(room, m, open))
+	widest = max(widest, s.layInvite(room, m))
 	clock := clockGap + typeset.TextWidth(r.Clock, kit.TextSizeTiny, fyne.TextStyle{})
 	if r.Stand != present.StandingNone {
 		clock += tickWidth + 4
@@ -119,19 +123,19 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 		end = lastOnes + clock
 	}
 	widest = max(widest, reactions)
-	s.inline = end <= room && (s.Chips != nil || s.Fold != "" || !last.Block && !last.Right && !r.File.Alone)
+	s.inline = end <= room && (s.Chips != nil || s.card == 0 && (s.Fold != "" || !last.Block && !last.Right && !r.File.Alone))
 	if s.inline {
 		widest = max(widest, end)
 	}
 	widest = max(widest, clock)
-	s.Bubble.Height = 2*kit.PadBubbleTop + s.filed + s.text + s.under
+	s.Bubble.Height = 2*kit.PadBubbleTop + s.filed + s.text + s.card + s.under
 	if s.Fold != "" {
 		s.Bubble.Height += m.body
 	}
 	if !s.inline && !s.overlaid {
 		s.Bubble.Height += m.tiny
 	}
-	if r.First && !r.Mine {
+	if s.named() {
 		s.Bubble.Height += m.small + 2
 		name := s.nameWidth()
 		if r.Tag != "" {
@@ -165,15 +169,20 @@ const (
 	sizeNameMark float32 = 12 // of that mark
 )
 
+// named reports whether the author's name stands above the message. Between two people only a name with a tag does.
+func (s *Shape) named() bool {
+	return s.row.First && !s.row.Mine && (!s.row.Private || s.row.Tag != "")
+}
+
 // hasHead reports whether a name, a line about forwarding or a quote stands at the top of the bubble.
 func (s *Shape) hasHead() bool {
-	return s.row.First && !s.row.Mine || s.row.Forwarded != "" || s.row.Quote.ID != ""
+	return s.named() || s.row.Forwarded != "" || s.row.Quote.ID != ""
 }
 
 // QuoteTop is where the quote begins, below the upper edge of the row.
 func (s *Shape) QuoteTop(m Metrics) float32 {
 	y := s.Top.Y + kit.PadBubbleTop + s.forwarded
-	if s.row.First && !s.row.Mine {
+	if s.named() {
 		y += m.small + 2
 	}
 	return y
@@ -191,7 +200,7 @@ func (s *Shape) textTop(m Metrics) float32 {
 // onName says that the author's name is at a place in the row, or the mark after it.
 func (s *Shape) onName(at fyne.Position, m Metrics) bool {
 	top := s.Top.Y + kit.PadBubbleTop
-	if s.row.Kind != present.RowMessage || !s.row.First || s.row.Mine || at.Y < top || at.Y >= top+m.small {
+	if s.row.Kind != present.RowMessage || !s.named() || at.Y < top || at.Y >= top+m.small {
 		return false
 	}
 	x := at.X - s.Top.X - kit.PadBubbleSide

@@ -25,6 +25,7 @@ const (
 	SpotNamedLink
 	SpotSpoiler // that is covered
 	SpotOffer   // a cell of the usual reactions
+	SpotCopy    // the button of a block of code
 )
 
 // SpotAt finds it, in row i, whose upper edge is at y; i is -1 where there is
@@ -34,7 +35,10 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 		return SpotOffer, l.offer.emoji(l.offer.cellAt(at.X - l.offer.root.Position().X)), l.Find(l.offer.key), 0
 	}
 	if l.plate.has(at) {
-		return SpotFace, "", l.Anchor, l.Offset
+		if inside(at, l.plate.text.Position(), l.plate.text.Size()) {
+			return SpotFace, "", l.plate.row, l.Offset
+		}
+		return SpotNone, "", -1, 0
 	}
 	for i, y = l.Anchor, l.Offset; i < l.Anchor+len(l.Views); i, y = i+1, y+l.Height(i) {
 		if l.hasFace(i, l.Last) && inside(at, fyne.NewPos(kit.PadEdge, l.faceTop(i, y)), fyne.NewSquareSize(kit.SizeAvatar)) {
@@ -75,6 +79,10 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 		what = SpotQuote
 	case s.Fold != "" && in.Y >= text+s.text && in.Y < text+s.text+l.Metrics.body:
 		what = SpotFold
+	case in.Y >= s.ChipsTop(l.Metrics)-s.card && in.Y < s.ChipsTop(l.Metrics):
+		what, link = SpotLink, s.invite.Link
+	case s.copyAt(in, l.Metrics) >= 0:
+		what = SpotCopy
 	case run == nil:
 	case run.Emphasis&markup.Spoiler != 0 && !l.uncovered[s.row.Key]:
 		what = SpotSpoiler

@@ -2,6 +2,7 @@ package messages
 
 import (
 	"image/color"
+	"slices"
 	"sort"
 	"strings"
 
@@ -46,6 +47,7 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 	case emoji.Few(r.Body):
 		s.Whole = markup.Visible(r.Body)
 		s.Size *= largeEmoji
+		s.bare = r.File == present.RowFile{} && r.Quote.ID == "" && r.Forwarded == ""
 		s.line = fyne.MeasureText(r.Body, s.Size, fyne.TextStyle{}).Height
 		rule = typeset.NewRuler(s.Size)
 		passages = []markup.Passage{{Text: s.Whole, Spans: []markup.Span{{Text: s.Whole}}}}
@@ -57,7 +59,15 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 		}
 		text := markup.Fold(markup.Visible(r.Body), limit)
 		passages = markup.Parse(text)
+		s.invite = present.FirstInvite(passages)
 		s.Whole = present.NameInvites(kit.Lang(), text, passages)
+		if onlyInvite(r, s.invite) {
+			s.Lines = []typeset.Line{{}}
+			return 0
+		}
+		if slices.ContainsFunc(passages, isBlock) {
+			room -= copyMargin
+		}
 		r.Named.Mark(passages)
 	}
 	s.Lines, _ = rule.Flow(passages, room)
@@ -102,6 +112,7 @@ func (s *Shape) stack(m Metrics) (widest float32) {
 			s.blocks = append(s.blocks, area{top: y})
 			y += typeset.BlockPad
 		}
+		widest = max(widest, l.Width+copyMargin)
 		l.Y = y
 		y += m.code
 		if s.blocks[len(s.blocks)-1].bottom = y + typeset.BlockPad; l.Last || i == len(s.Lines)-1 {
@@ -166,7 +177,7 @@ func (s *Shape) runAt(at fyne.Position, m Metrics) *typeset.Run {
 
 // bindGrounds draws what is behind the bound lines: the grounds of blocks of
 // code, and bars beside what is quoted.
-func (v *rowView) bindGrounds(s Shape, x, y float32) {
+func (v *rowView) bindGrounds(s Shape, x, y float32, m Metrics) {
 	if v.from == v.to {
 		return
 	}
@@ -175,6 +186,7 @@ func (v *rowView) bindGrounds(s Shape, x, y float32) {
 	for _, b := range s.blocks {
 		if inView(b) {
 			v.show(v.patch(theme.ColorNameHover, kit.RadiusCorner), x, y+b.top, width, b.bottom-b.top)
+			v.bindCopy(s.copyCorner(b, m))
 		}
 	}
 	for _, q := range s.quoted {

@@ -1,0 +1,54 @@
+package messages
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// An invite has a card below the text of its message: the conversation's face and name, and a button to join.
+
+const (
+	inviteWidth float32 = 230
+	invitePad   float32 = 8
+	inviteGap   float32 = 3 // above and below the card
+)
+
+// layInvite measures the card, if there is one, and returns its width.
+func (s *Shape) layInvite(room float32, m Metrics) float32 {
+	if s.invite.Link == "" {
+		return 0
+	}
+	s.card = 2*inviteGap + 3*invitePad + max(kit.SizeAvatar, m.body+m.small) + joinHeight(m)
+	name := typeset.TextWidth(s.invite.Name, kit.TextSizeBody, fyne.TextStyle{Bold: true})
+	return min(room, max(inviteWidth, name+kit.SizeAvatar+3*invitePad+1))
+}
+
+func joinHeight(m Metrics) float32 { return m.body + 12 }
+
+func (v *rowView) bindInvite(s *Shape, m Metrics) {
+	if s.card == 0 {
+		return
+	}
+	x, y := s.Top.X+kit.PadBubbleSide, s.ChipsTop(m)-s.card+inviteGap
+	width, height := s.Bubble.Width-2*kit.PadBubbleSide, s.card-2*inviteGap
+	v.show(v.patch(theme.ColorNameHover, invitePad), x, y, width, height)
+	x, width = x+invitePad, width-2*invitePad
+	k := &kit.Sketch{Objects: kit.Face(s.invite.Room, s.invite.Name, x, y+invitePad, kit.SizeAvatar)}
+	const beside = kit.SizeAvatar + invitePad
+	k.Word(s.invite.Name, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, x+beside, y+invitePad, width-beside)
+	k.Word(kit.Tr(phrase.InviteLink), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorClock}, x+beside, y+invitePad+m.body, width-beside)
+	y += height - invitePad - joinHeight(m)
+	v.show(v.patch(theme.ColorNamePrimary, invitePad), x, y, width, joinHeight(m))
+	k.Centred(kit.Tr(phrase.Join), kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForegroundOnPrimary, Bold: true}, x+width/2, y+6, width)
+	v.Root.Objects = append(v.Root.Objects, k.Objects...)
+}
+
+// onlyInvite reports whether the card says all that the message says.
+func onlyInvite(r *present.Row, i present.Invite) bool {
+	return i.Link != "" && r.Body == i.Link && !r.Blocked
+}

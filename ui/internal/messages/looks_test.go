@@ -1,0 +1,85 @@
+package messages
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/present"
+	"tertulia/node/invite"
+	"tertulia/ui/internal/drawtest"
+	"tertulia/ui/internal/kit"
+)
+
+// byAna returns texts as one run of messages.
+func byAna(texts ...string) []chat.Message {
+	ms := said(texts...)
+	for i := range ms {
+		ms[i].Sender, ms[i].SenderID, ms[i].Mine, ms[i].Time = "Ana", "ana", false, ms[0].Time
+	}
+	return ms
+}
+
+func TestTheNameOfALongRunHasAStripOfItsOwn(t *testing.T) {
+	l, win := newListWindow(t)
+	l.SetRows(rowsOf(byAna(slices.Repeat([]string{"note 1989"}, 40)...)), false, false)
+	drawtest.SavePicture(t, "run", win.Canvas().Capture())
+	_, _, _, alpha := l.plate.ground.FillColor.RGBA()
+	if l.plate.root.Hidden || alpha != 0xffff || !l.plate.has(fyne.Position{}) || !l.plate.has(fyne.NewPos(l.Size().Width-1, 0)) {
+		t.Errorf("the name lies on a ground of %v among the text", l.plate.ground.Size())
+	}
+}
+
+func TestADirectConversationShowsNeitherNameNorFace(t *testing.T) {
+	l, _ := newListWindow(t)
+	l.SetRows(present.Stretch{Messages: byAna("one", "two"), Room: chat.Room{Kind: chat.Direct}, Now: fakenode.Start}.Rows(), false, false)
+	if words := drawtest.WordsIn(l.content); strings.Contains(words, "Ana") || l.hasFace(2, 3) || l.Shape(1).Top.X != kit.PadEdge {
+		t.Errorf("it reads %q, from %v on", words, l.Shape(1).Top.X)
+	}
+}
+
+func TestAFewEmojiHaveNoBubble(t *testing.T) {
+	l, _ := newListWindow(t)
+	l.SetRows(rowsOf(byAna("🍕", "🍕🍕🍕", "🍕🍕🍕🍕", "a 🍕")), false, false)
+	for i, want := range []bool{false, false, true, true} {
+		if v := l.Views[l.Rows[i+1].Key]; slices.Contains(v.Root.Objects, fyne.CanvasObject(v.ground)) != want {
+			t.Errorf("%s has a bubble: %t", v.row.Body, !want)
+		}
+	}
+}
+
+func TestAnInviteIsACardThatJoins(t *testing.T) {
+	link := invite.Link{Name: "Kitchen"}.String()
+	for text, card := range map[string]bool{link: true, "come: " + link: true, "||" + link + "||": false} {
+		hand, asked := answering(t, text)
+		l := hand.list
+		if words := drawtest.WordsIn(l.content); strings.Contains(words, "Join") != card || strings.Contains(words, "Kitchen") != card {
+			t.Fatalf("%.12s reads %q", text, words)
+		}
+		s := l.Shape(1)
+		hand.clicks(l.Views[s.row.Key].Root.Position().AddXY(s.Top.X+60, s.ChipsTop(l.Metrics)-20), 1)
+		if slices.Equal(*asked, []string{"open " + link}) != card {
+			t.Errorf("a click on %.12s asks for %q", text, *asked)
+		}
+	}
+}
+
+func TestEachBlockOfCodeIsCopiedWholeByItsButton(t *testing.T) {
+	long := strings.Repeat("x++\n", 2*foldLines) + "end"
+	hand, _ := answering(t, "```\nif a {\n\tb()\n}\n```\nand\n```\n"+long+"\n```")
+	l := hand.list
+	l.Jump(0)
+	var copied []string
+	l.OnCode = func(code string) { copied = append(copied, code) }
+	s := l.Shape(1)
+	for _, b := range s.blocks {
+		hand.clicks(l.Views[s.row.Key].Root.Position().Add(s.copyCorner(b, l.Metrics)).AddXY(8, 8), 1)
+	}
+	if want := []string{"if a {\n\tb()\n}", long}; !slices.Equal(copied, want) {
+		t.Errorf("copied %q, want %q", copied, want)
+	}
+}
