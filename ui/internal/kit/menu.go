@@ -1,6 +1,7 @@
 package kit
 
 import (
+	"image/color"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -72,7 +73,7 @@ func splitItem(item *fyne.MenuItem, checks bool) (*fyne.MenuItem, fyne.CanvasObj
 		}
 	}
 	label := Ink{Size: TextSizeBody, Color: theme.ColorNameError}.Text(item.Label)
-	space := &canvas.Rectangle{}
+	space := canvas.NewRectangle(color.Transparent)
 	space.SetMinSize(label.MinSize())
 	line := container.NewHBox(space, layout.NewSpacer())
 	if _, red := item.Icon.(*theme.ErrorThemedResource); red && !item.Disabled {

@@ -50,6 +50,7 @@ func TestAMenuHasRedItemsAndReadableKeys(t *testing.T) {
 	deleted := false
 	bold := &fyne.MenuItem{Label: "Bold", Shortcut: &desktop.CustomShortcut{KeyName: fyne.KeyB, Modifier: fyne.KeyModifierControl}}
 	menu := PopMenuBelow(win.Canvas(), fyne.Position{}, nil, bold, DangerItem("Delete", theme.DeleteIcon(), func() { deleted = true }))
+	drawtest.SavePicture(t, "menu", win.Canvas().Capture())
 	want := map[string]fyne.ThemeColorName{"Delete": theme.ColorNameError, "Ctrl+B": ColorClock}
 	drawtest.Each(menu, func(o fyne.CanvasObject) {
 		if text, ok := o.(*canvas.Text); ok && want[text.Text] != "" && text.Color == theme.Color(want[text.Text]) {
