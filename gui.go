@@ -41,6 +41,9 @@ const (
 // addWindow gives the program its windows.
 func addWindow(b *cli.Build) {
 	b.OpenWindow, b.AskPassphrase, b.ShowError = openWindow, askPassphrase, showError
+	if runtime.GOOS == "linux" { // the toolkit asks only the portal, and is dark on a desktop that has none
+		ui.WatchDesktop = func(tell func(dark bool)) { desktop.WatchDark(context.Background(), tell) }
+	}
 }
 
 // openWindow shows the window until it is closed or ctx ends, then returns nil.

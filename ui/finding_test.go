@@ -114,7 +114,7 @@ func TestANewConversationInvitesThePeopleWhoAreTicked(t *testing.T) {
 	test.Type(s.win.win.Canvas().Focused(), "Trip")
 	s.Until("the people", func() bool { return len(sheetstest.OnTop[*kit.PickerEntry](s)) == 1 })
 	press(sheetstest.OnTop[*kit.PickerEntry](s)[0], fyne.KeyReturn)
-	if !s.Reads("offline") {
+	if !s.Reads("To: Zoe") {
 		t.Errorf("the sheet says %s", s.Words())
 	}
 	s.Press(phrase.Start)

@@ -121,13 +121,16 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 // advised says which advice for a room the person has closed.
 type advised struct{ admin, class bool }
 
-// advise asks the only admin of an open room with several members to name a second one, until
+// adviceAfter is how many messages a small room has before its admin is asked to name a second one.
+const adviceAfter = 50
+
+// advise asks the only admin of an open room with several members and some history to name a second one, until
 // there is one or the person closes the notice. Then it tells admins of a large room that not everybody
 // needs to invite people.
 func (m *memory) advise(bar *kit.Notice, room *chat.Room) {
 	id, about, heard := room.ID, locale.Args{"Room": markup.VisibleLine(room.Name)}, m.advised[room.ID]
 	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {
-	case room.LoneAdmin && !heard.admin:
+	case room.LoneAdmin && !heard.admin && (room.Total >= adviceAfter || room.Members >= chat.ManyMembers):
 		heard.admin = true
 		bar.Advise(kit.Tr(phrase.LoneAdmin, about), kit.Tr(phrase.LoneAdminHint), func() { m.advised[id] = heard })
 	case large && !heard.class:

@@ -22,6 +22,7 @@ func (w *Window) shortcuts() []shortcut {
 	all := []shortcut{
 		{fyne.KeyF, kit.Ctrl, w.pages.openFinder},
 		{fyne.KeyK, kit.Ctrl, w.pages.openSearch},
+		{fyne.KeyN, kit.Ctrl, w.dialogs.rooms.AskNewRoom},
 		{fyne.KeyO, kit.Ctrl, w.uploads.ChooseFile},
 		{fyne.KeyE, kit.Ctrl, w.room.Editor.WriteEmoji},
 		{fyne.KeyF, kit.Ctrl | kit.Shift, w.pages.openShared},
@@ -160,7 +161,9 @@ func (w *Window) escape() {
 		w.panes.showRooms()
 	case w.rooms.ShowArchived(false):
 	case !w.room.List.Stuck:
-		w.room.ToNewest()
+		if room, _ := w.shown.OpenedRoom(); room.Unread == 0 { // at the end, all counts as read
+			w.room.ToNewest()
+		}
 	}
 	w.home()
 }

@@ -76,6 +76,7 @@ func (p *panes) turn(rooms bool) {
 // paned follows what has come into the window or gone out of it.
 func (w *Window) paned() {
 	w.room.Search.InRoom.SetNarrow(w.panes.narrow)
+	w.room.Header.SetNarrow(w.panes.narrow)
 	w.listRooms()
 	w.look()
 }

@@ -488,7 +488,7 @@ func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 		n.Mu.Unlock()
 		n.Signal()
 	}
-	alone := func(is bool) { change(func(r *chat.Room) { r.LoneAdmin = is }) }
+	alone := func(is bool) { change(func(r *chat.Room) { r.LoneAdmin, r.Total = is, adviceAfter }) }
 	rename := func(name string) {
 		change(func(r *chat.Room) { r.Name = name })
 		s.Until("the change", func() bool { return s.win.room.Header.Room.Name == name })

@@ -199,7 +199,7 @@ func (w *Window) show(s *present.Snapshot) {
 		w.revealed()
 		return
 	}
-	if s.View.Username == "" || len(s.View.Rooms) == 0 {
+	if s.View.Username == "" || !hasRooms(s) {
 		w.main.Hide()
 		w.onboarding.Set(s)
 		w.welcome(s.View.Username != "")
@@ -259,12 +259,21 @@ func (w *Window) show(s *present.Snapshot) {
 	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); w.room.AllowWriting(&room, whyClosed) && !searches {
 		w.win.Canvas().Focus(w.room.Editor.Field)
 	}
+	if field := w.room.Editor.Field; field.Disabled() && w.win.Canvas().Focused() == field {
+		w.win.Canvas().Unfocus() // the toolkit drops the shortcuts that a disabled field would get
+		w.home()
+	}
 	if entered {
 		w.home()
 		w.welcome(false)
 	}
 	w.memory.advise(w.notice, &room)
 	w.keep()
+}
+
+// hasRooms reports whether there is a room to show.
+func hasRooms(s *present.Snapshot) bool {
+	return slices.ContainsFunc(s.View.Rooms, func(r chat.Room) bool { return r.ID == s.Room || !present.SilentRequest(r) })
 }
 
 // samePhones reports whether as many people are on phones, or wait to be let in, in both rooms.
@@ -312,7 +321,7 @@ func (w *Window) home() {
 		to = w.pages.network
 	case w.pages.shared.Root.Visible():
 		to = w.pages.shared.Shelf
-	case w.room.List.Several.Active():
+	case w.room.List.Several.Active(), w.room.Editor.Field.Disabled():
 		to = w.room.List
 	}
 	w.win.Canvas().Focus(to)
@@ -321,6 +330,7 @@ func (w *Window) home() {
 // entered opens a room that was made or joined just now.
 func (w *Window) entered(room string) {
 	w.panes.showRoomPane()
+	w.rooms.Lift(room)
 	w.session.OpenRoom(room, present.Place{})
 }
 

@@ -119,6 +119,9 @@ func (s *Session) attend(ctx context.Context) {
 			n = &news{}
 			s.attention.rooms[r.ID] = n
 		}
+		if SilentRequest(*r) {
+			continue
+		}
 		synced := r.State == chat.Joined && r.Progress.Want == 0
 		if n.changed(r) {
 			s.listen(ctx, r, n, !known || !synced || !n.synced)

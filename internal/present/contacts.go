@@ -54,6 +54,7 @@ func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]C
 	b := contactBook{index: map[string]int{}, out: map[string]bool{}}
 	for i := range rooms[:min(len(rooms), maxContactRooms)] {
 		switch r := &rooms[i]; {
+		case SilentRequest(*r):
 		case r.Waiting.Reason == chat.WaitRequest, r.Waiting.Reason == chat.WaitBlocked:
 			b.out[r.With.ID] = true
 		case !MayWrite(r), r.Kind == chat.Notes:
@@ -120,10 +121,26 @@ func tagNamesakes(all []Contact) {
 	}
 }
 
+// DirectNode is what OpenDirect needs of a node.
+type DirectNode interface {
+	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
+	AnswerRequest(ctx context.Context, room string, accept bool) error
+}
+
+// OpenDirect opens the conversation with a person. It accepts that person's silent request, since the reader, who was
+// not told of it, asks for the same.
+func OpenDirect(ctx context.Context, node DirectNode, room, username, person string) (chat.Room, error) {
+	r, err := node.OpenDirect(ctx, room, username, person)
+	if err == nil && SilentRequest(r) {
+		err = node.AnswerRequest(ctx, r.ID, true)
+	}
+	return r, err
+}
+
 // InviteNode is what InviteAll needs of a node.
 type InviteNode interface {
 	View(ctx context.Context) (chat.View, error)
-	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
+	DirectNode
 	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
 }
@@ -136,7 +153,7 @@ func InviteAll(ctx context.Context, node InviteNode, room string, people []chat.
 		return people, err
 	}
 	invite := func(p chat.Person) error {
-		direct, err := node.OpenDirect(ctx, "", v.Username, p.ID)
+		direct, err := OpenDirect(ctx, node, "", v.Username, p.ID)
 		if err != nil {
 			return err
 		}

@@ -30,7 +30,7 @@ func TestContactsAreThePeopleToWhomOneCanWriteAndNamesakesDiffer(t *testing.T) {
 	contacts, err := ReadContacts(t.Context(), node, []chat.Room{
 		{ID: "a", Name: "Choir", State: chat.Joined}, {ID: "b", Name: "Garden", State: chat.Joined}, {ID: "gone", State: chat.Archived},
 		{ID: "with Bob", State: chat.Joined, Kind: chat.Direct, With: bob}, {ID: "with Eva", State: chat.Joined, Kind: chat.Direct, With: owner("Eva", "eeee0000")},
-		{ID: "request", State: chat.Joined, Kind: chat.Direct, With: asks, Waiting: chat.Waiting{Reason: chat.WaitRequest}},
+		{ID: "request", State: chat.Joined, Kind: chat.Direct, With: asks, Last: &chat.Message{}, Waiting: chat.Waiting{Reason: chat.WaitRequest}},
 	})
 	var got []string
 	for _, c := range contacts {

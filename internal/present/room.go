@@ -137,7 +137,7 @@ func privateState(lang locale.Language, r *chat.Room) string {
 		return lang.Tr(phrase.OnlyYou)
 	case DirectClosed(r):
 		return lang.Tr(directStates[r.Waiting.Reason])
-	case r.Waiting.Reason == chat.WaitConsent:
+	case r.Waiting.Reason == chat.WaitConsent && r.Last != nil:
 		return lang.Tr(phrase.NotAccepted)
 	case r.Online > 1:
 		return lang.Tr(phrase.Present)

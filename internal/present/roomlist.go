@@ -10,21 +10,38 @@ import (
 )
 
 // Arrange returns the rooms of the list, and those that are folded into its row "Archived". In both, the pinned
-// rooms come first. Otherwise they keep their order.
-func Arrange(rooms []chat.Room) (listed, archived []chat.Room) {
-	for _, pinned := range []bool{true, false} {
+// rooms come first, and empty rooms last. A request without a message is left out. Rooms that are not joined, and
+// those whose ids are in inUse, do not count as empty. Otherwise rooms keep their order.
+func Arrange(rooms []chat.Room, inUse ...string) (listed, archived []chat.Room) {
+	const pinned, usual, last, never = 0, 1, 2, 3
+	place := func(r *chat.Room) int {
+		switch {
+		case r.Settings.Pinned:
+			return pinned
+		case r.Last != nil, r.State != chat.Joined, len(r.Newcomers) > 0, slices.Contains(inUse, r.ID):
+			return usual
+		case SilentRequest(*r):
+			return never
+		}
+		return last
+	}
+	for now := range never {
 		for i := range rooms {
-			switch s := rooms[i].Settings; {
-			case s.Pinned != pinned:
-			case s.Archived:
-				archived = append(archived, rooms[i])
+			switch r := &rooms[i]; {
+			case place(r) != now:
+			case r.Settings.Archived:
+				archived = append(archived, *r)
 			default:
-				listed = append(listed, rooms[i])
+				listed = append(listed, *r)
 			}
 		}
 	}
 	return listed, archived
 }
+
+// SilentRequest reports whether another person has opened a direct conversation, and has written nothing yet.
+// The reader is not told of it.
+func SilentRequest(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRequest && r.Last == nil }
 
 // IsUnread reports whether a room has unread messages, or is marked as unread.
 func IsUnread(r *chat.Room) bool { return r.Unread > 0 || r.Settings.MarkedUnread }

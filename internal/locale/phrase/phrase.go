@@ -221,7 +221,6 @@ const (
 	PinnedBy     = "pinned by {{.Name}}"
 	Comment      = "Add a comment (optional)"
 	Recipients   = "To: {{.Names}}"
-	ChooseRooms  = "Choose conversations or people."
 	ForwardFull  = "Up to {{.Count}} messages go at once. Choose fewer conversations."
 	ForwardTo    = "Forward to…"
 	ForwardHow   = "Click to choose. Ctrl+Enter sends."

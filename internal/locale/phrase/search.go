@@ -14,13 +14,14 @@ const (
 
 // Search.
 const (
-	OneHit     = "1 result"
-	ManyHits   = "{{.Count}} results"
-	OlderHit   = "Older result"
-	NewerHit   = "Newer result"
-	ListHits   = "Show the results as a list"
-	HitFilters = "Filters"
-	HitsIn     = "Found in {{.Room}}"
+	OneHit      = "1 result"
+	ManyHits    = "{{.Count}} results"
+	OlderHit    = "Older result"
+	NewerHit    = "Newer result"
+	ListHits    = "Show the results as a list"
+	HitFilters  = "Filters"
+	FoundPeople = "People"
+	HitsIn      = "Found in {{.Room}}"
 )
 
 // People whom one knows.
@@ -29,13 +30,20 @@ const (
 	KnownDirectly     = "You write to each other"
 	SearchPeople      = "Search people"
 	InviteKnown       = "Invite people you know"
-	InviteKnownHow    = "Each gets an invite as a direct message and joins with a click. Somebody who is offline gets it when you are both online. It works for 7 days."
+	InviteKnownHow    = "Each gets an invite as a direct message. It works for 7 days."
+	InviteKnownChoose = "Click on a person to choose."
 	InviteKnownSend   = "Send invites"
 	InviteKnownNone   = "Everybody you know is in this conversation already."
 	InviteKnownFull   = "Up to {{.Count}} people can be invited at once."
 	InviteKnownSent   = "Invited: {{.Names}}."
 	InviteKnownLater  = "Keep Tertulia open, so that they can join."
 	InviteKnownMissed = "Not invited: {{.Names}}."
+)
+
+// What is being forwarded.
+const (
+	ForwardOne  = "Forwarding “{{.First}}”"
+	ForwardMany = "Forwarding {{.Count}} messages"
 )
 
 // The list of pinned messages.

@@ -49,20 +49,26 @@ func (e *everywhere) typed(text string) {
 func (e *everywhere) fill() {
 	var items []kit.PickItem
 	e.picks = nil
-	add := func(item kit.PickItem, pick func()) { items, e.picks = append(items, item), append(e.picks, pick) }
+	under := ""
+	add := func(heading string, item kit.PickItem, pick func()) {
+		if heading != under {
+			under, item.Heading = heading, kit.Tr(heading)
+		}
+		items, e.picks = append(items, item), append(e.picks, pick)
+	}
 	for _, r := range slices.Concat(present.Arrange(e.shown.View.Rooms)) {
 		if e.text != "" && kit.Matches(r.Name, e.text) {
-			add(rooms.RoomItem(&r, e.contacts), func() { e.OnRoom(r.ID) })
+			add(phrase.Rooms, rooms.RoomItem(&r, e.contacts), func() { e.OnRoom(r.ID) })
 		}
 	}
 	for _, c := range e.contacts {
 		if e.text != "" && !e.reading && c.Direct == "" && kit.Matches(c.Called(), e.text) {
-			add(rooms.ContactItem(&c), func() { e.OnPerson(c.ID) })
+			add(phrase.FoundPeople, rooms.ContactItem(&c), func() { e.OnPerson(c.ID) })
 		}
 	}
 	if !e.reading { // else the people would come in above a message that is about to be picked
 		for _, m := range e.shown.Names.Of(e.hits.Listed()) {
-			add(hitItem(&m, e.hits.Query.Text, e.titleOf(&m), e.Calls.Now()), func() {
+			add(phrase.PageMessages, hitItem(&m, e.hits.Query.Text, e.titleOf(&m), e.Calls.Now()), func() {
 				e.mark(e.hits.Query.Text)
 				e.OnMessage(m.RoomID, m.ID)
 			})

@@ -24,6 +24,8 @@ type PickItem struct {
 	Query string // the words that were searched for
 	Who   string // what the mark's colour derives from
 
+	Heading string // stands above the first item of a kind
+
 	Icon             fyne.ThemeIconName // in place of the mark, "" = none
 	Face             bool               // a face stands in place of the mark
 	Tickable, Ticked bool               // a tickable item has an icon or a face, and a circle for the tick
@@ -117,6 +119,7 @@ func (p *Picker) Rewind() {
 
 // Update is Set for a list that has grown or changed: the mark and the view stay.
 func (p *Picker) Update(items []PickItem, asked bool) {
+	p.makeRoomForHeadings(items)
 	p.Items, p.chosen = items, max(min(p.chosen, len(items)-1), 0)
 	p.Box.Layout.(*Tall).Height = float32(min(len(items), p.Most)) * (PickHeight + theme.Padding())
 	p.Box.Hidden = len(items) == 0
@@ -132,6 +135,22 @@ func (p *Picker) Update(items []PickItem, asked bool) {
 		p.pick()
 	}
 }
+
+// makeRoomForHeadings changes the height of the rows that get a heading, or lose it.
+func (p *Picker) makeRoomForHeadings(items []PickItem) {
+	was := p.Items
+	p.Items = items // the list draws them at each new height
+	headed := func(in []PickItem, i int) bool { return i < len(in) && in[i].Heading != "" }
+	for i := range max(len(was), len(items)) {
+		if headed(items, i) {
+			p.List.SetItemHeight(i, PickHeight+headingHeight())
+		} else if headed(was, i) {
+			p.List.SetItemHeight(i, PickHeight)
+		}
+	}
+}
+
+func headingHeight() float32 { return TextHeight(TextSizeSmall) + 10 }
 
 // Clear empties the field and the list.
 func (p *Picker) Clear() {
@@ -246,6 +265,18 @@ func (c *PickCell) set(item PickItem, chosen bool) {
 
 // Draw returns the objects of the cell at a size.
 func (c *PickCell) Draw(size fyne.Size) []fyne.CanvasObject {
+	if c.Item.Heading == "" {
+		return c.drawItem(size)
+	}
+	s := &Sketch{Objects: c.drawItem(size.SubtractWidthHeight(0, headingHeight()))}
+	for _, o := range s.Objects {
+		o.Move(o.Position().AddXY(0, headingHeight()))
+	}
+	s.Word(c.Item.Heading, Ink{TextSizeSmall, ColorMuted, true}, 8, 5, size.Width-16)
+	return s.Objects
+}
+
+func (c *PickCell) drawItem(size fyne.Size) []fyne.CanvasObject {
 	const mark = 8
 	var left, right float32 = 26, 8
 	s := &Sketch{}

@@ -56,12 +56,15 @@ func coverTop(c fyne.Canvas, covered bool) {
 	}
 }
 
+// barWidth is how far the scroll bar of a sheet stands in its margin, clear of the body.
+const barWidth = 12
+
 // NewSheet makes a sheet whose Dismiss button closes it. act, unless it is "",
 // names a second button, which calls submit. A body that is higher than the window
 // scrolls.
 func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObject, submit func()) *Sheet {
-	body = Padded(0, 0, 2, 2, body) // the focus of a field is drawn around it
-	const around = 44               // the sheet's own edges, and air
+	body = Padded(0, 0, 2, 2+barWidth, body) // the focus of a field is drawn around it
+	const around = 44                        // the sheet's own edges, and air
 	width := max(SizeForm, min(forText(SizeForm), win.Canvas().Size().Width-around))
 	s := &Sheet{width: width, Notice: NewNotice(), Canvas: win.Canvas(), body: body, scroll: NewScroll(body)}
 	s.Dismiss = NewButton(dismiss, nil, s.Hide)
@@ -74,7 +77,7 @@ func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObjec
 		s.Buttons.Add(s.Action)
 	}
 	s.Title = Paragraph(title, theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
-	s.Content = container.New(FixedWidth(width), Column(6, s.Title, s.scroll, s.Notice.Root, Padded(8, 0, 0, 0, s.Buttons)))
+	s.Content = container.New(FixedWidth(width), Column(6, s.Title, Padded(0, 0, 0, -barWidth, s.scroll), s.Notice.Root, Padded(8, 0, 0, 0, s.Buttons)))
 	s.Notice.OnSize = s.Fit
 	s.Popup = &Popup{PopUp: widget.NewModalPopUp(Padded(10, 14, 14, 14, s.Content), s.Canvas)}
 	s.Popup.Hide()
@@ -89,7 +92,7 @@ func (s *Sheet) Widen(width float32) {
 // Pin puts something below the body that does not scroll with it.
 func (s *Sheet) Pin(o fyne.CanvasObject) {
 	parts := s.Content.Objects[0].(*fyne.Container)
-	parts.Objects = slices.Insert(parts.Objects, slices.Index(parts.Objects, fyne.CanvasObject(s.scroll))+1, o)
+	parts.Objects = slices.Insert(parts.Objects, slices.Index(parts.Objects, fyne.CanvasObject(s.Notice.Root)), o)
 }
 
 // Show opens the sheet. It gets the window's keys until it is closed.
@@ -123,19 +126,22 @@ func (s *Sheet) Fit() {
 	const least, air = 100, 16 // of the body, and around the sheet
 	at := s.scroll.Offset
 	s.Content.Resize(fyne.NewSize(s.width, 0))
-	s.body.Resize(fyne.NewSize(s.width, 0)) // text wraps only where it has a width
+	s.body.Resize(fyne.NewSize(s.width+barWidth, 0)) // text wraps only where it has a width
 	high := s.body.MinSize().Height
 	s.scroll.SetMinSize(fyne.NewSize(s.width, 0))
 	rest := s.Popup.MinSize().Height - s.scroll.MinSize().Height
 	s.scroll.SetMinSize(fyne.NewSize(s.width, min(high, max(s.Canvas.Size().Height-air-rest, least))))
 	size := s.Popup.MinSize()
 	s.Popup.Resize(size)
-	s.body.Resize(fyne.NewSize(s.width, high))
+	s.body.Resize(fyne.NewSize(s.width+barWidth, high))
 	s.scroll.ScrollToOffset(at)
 	if s.Popup.Visible() { // else it is put in the middle when it comes
 		s.Popup.Move(fyne.NewPos((s.Canvas.Size().Width-size.Width)/2, (s.Canvas.Size().Height-size.Height)/2))
 	}
 }
+
+// scrolls reports whether the body is higher than its place.
+func (s *Sheet) scrolls() bool { return s.body.MinSize().Height > s.scroll.MinSize().Height+1 }
 
 // typed gets the keys that nothing in the sheet has a use for.
 func (s *Sheet) typed(e *fyne.KeyEvent) {

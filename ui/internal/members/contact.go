@@ -19,7 +19,7 @@ import (
 
 // OpenDirect opens the conversation with a person, by id. Without one, it opens the notes.
 func (d *Dialogs) OpenDirect(person string, done func(error)) {
-	d.Enter(func(ctx context.Context) (chat.Room, error) { return d.Node.OpenDirect(ctx, "", "", person) }, done)
+	d.Enter(func(ctx context.Context) (chat.Room, error) { return present.OpenDirect(ctx, d.Node, "", "", person) }, done)
 }
 
 // offerContact adds below the card in the sheet s what one can do with the person of a member.

@@ -249,7 +249,7 @@ type Node interface {
 	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)
 	SetVerified(ctx context.Context, room, person string, verified bool) error
 	SetBlocked(ctx context.Context, room, person string, blocked bool) error
-	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
+	present.DirectNode
 	PromoteMember(ctx context.Context, room, member string) error
 	DemoteMember(ctx context.Context, room, member string) error
 	RemoveMember(ctx context.Context, room, member string) error

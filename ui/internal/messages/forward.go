@@ -63,8 +63,11 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		}
 	})
 	to.OnShortcut = s.CtrlEnter
-	names := kit.Small(to.names())
-	s.Pin(kit.Column(0, names, comment))
+	names := kit.SmallLine(to.names())
+	about := kit.Column(-12, names, kit.SmallLine(forwardedText(messages)))
+	const low = 26 // times the size of text; in a lower window the list needs the space
+	kit.SetVisible(about, s.Canvas.Size().Height >= low*kit.TextSizeBody)
+	s.Pin(kit.Column(0, about, comment))
 	s.Action.Disable()
 	to.OnClose, to.OnSize, s.First = s.Hide, s.Fit, to.Entry
 	to.OnTick = func() {
@@ -76,10 +79,21 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	all := d.Rooms()
 	to.offer(all, nil)
 	s.Show()
+	to.FitInto(s)
 	rooms.WithContacts(d.Calls, d.Node, all, func(contacts []present.Contact, err error) {
 		s.Fail(err)
 		to.offer(all, contacts)
+		to.FitInto(s)
 	})
+}
+
+// forwardedText says what is being forwarded: a message, or how many.
+func forwardedText(messages []chat.Message) string {
+	if len(messages) > 1 {
+		return kit.Tr(phrase.ForwardMany, locale.Args{"Count": len(messages)})
+	}
+	who, text := present.Preview(kit.Lang(), &messages[0])
+	return kit.Tr(phrase.ForwardOne, locale.Args{"First": who + text})
 }
 
 // haveFiles reports whether the files of messages are here. Otherwise it has one fetched, and says so.

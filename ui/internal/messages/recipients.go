@@ -21,9 +21,7 @@ type recipients struct{ *kit.Ticks }
 
 func newRecipients() recipients {
 	const inSight = 5 // recipients
-	p := recipients{kit.NewTicks(kit.Tr(phrase.Search), inSight)}
-	p.Root.Add(kit.Small(kit.Tr(phrase.ForwardHow)))
-	return p
+	return recipients{kit.NewTicks(kit.Tr(phrase.Search), inSight)}
 }
 
 // offer lists the rooms as the list has them, then the notes and the people without a room.
@@ -72,5 +70,5 @@ func (p recipients) prepare(l *present.Calls, node Node, done func(rooms []strin
 
 // names says which are ticked.
 func (p recipients) names() string {
-	return cmp.Or(rooms.TickedText(p.Ticks), kit.Tr(phrase.ChooseRooms))
+	return cmp.Or(rooms.TickedText(p.Ticks), kit.Tr(phrase.ForwardHow))
 }

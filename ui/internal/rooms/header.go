@@ -33,6 +33,7 @@ type Header struct {
 	Invite *kit.Button
 	Room   chat.Room
 	phones []string // as SetPhones got them
+	narrow bool     // the window is
 }
 
 // NewHeader returns a header without a room.
@@ -40,8 +41,7 @@ func NewHeader() *Header {
 	h := &Header{}
 	h.title = &kit.Tappable{Paint: kit.Paint{Place: h.Place}, OnTap: func() { h.OnAbout() }}
 	h.title.ExtendBaseWidget(h.title)
-	h.Invite = kit.NewButton(kit.Tr(phrase.Invite), theme.ContentAddIcon(), func() { h.OnInvite() })
-	h.Invite.Importance = widget.HighImportance
+	h.Invite = kit.NewIconButton(kit.Tr(phrase.Invite), InviteIcon, func() { h.OnInvite() })
 	var more *kit.Button
 	more = kit.NewIconButton(kit.Tr(phrase.More), theme.MoreVerticalIcon(), func() {
 		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(more)
@@ -120,6 +120,12 @@ func (h *Header) redraw(was headline) {
 	if h.shown() == was {
 		return
 	}
+	label := kit.Tr(phrase.Invite)
+	h.Invite.Text, h.Invite.Label, h.Invite.Importance = "", label, widget.LowImportance
+	if h.urges() {
+		h.Invite.Text, h.Invite.Label, h.Invite.Importance = label, "", widget.HighImportance
+	}
+	h.Invite.Refresh()
 	kit.SetEnabled(h.Invite, present.MayWrite(&h.Room))
 	kit.Relayout(h.Bar)
 	h.title.Refresh()
@@ -127,14 +133,29 @@ func (h *Header) redraw(was headline) {
 
 // headline is what the header shows of a room.
 type headline struct {
-	id, name, state, about string
-	muted, open, invites   bool
+	id, name, state, about      string
+	muted, open, invites, urges bool
 }
 
 func (h *Header) shown() headline {
 	about, _ := h.about()
-	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite()}
+	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite(), h.urges()}
 }
+
+// urges reports whether Invite is a large button: while the person is alone, and the window has the space.
+func (h *Header) urges() bool {
+	return !h.narrow && present.MayWrite(&h.Room) && h.Room.Members+h.Room.Phones <= 1
+}
+
+// SetNarrow says whether the window is narrow.
+func (h *Header) SetNarrow(narrow bool) {
+	was := h.shown()
+	h.narrow = narrow
+	h.redraw(was)
+}
+
+// InviteIcon is a person and a plus.
+var InviteIcon = kit.PathIcon("invite", "M5 8a4 4 0 1 0 8 0a4 4 0 1 0 -8 0zM1 20C1 16 4 14 9 14S17 16 17 20zM18 6h2v3h3v2h-3v3h-2v-3h-3v-2h3z")
 
 const headerText = kit.SizeAvatar + 2 + 12 // where it begins, after the face
 

@@ -48,6 +48,7 @@ type List struct {
 	archive archiveRow
 	first   int               // index in List of the first room
 	opened  string            // the room that the session has open
+	lifted  string            // see Lift
 	open    string            // the room that is marked as open
 	drafts  map[string]string // by room, but the open one
 }
@@ -133,6 +134,13 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 		l.Root.Refresh()
 	}
 	v := &s.View
+	switch {
+	case l.opened == s.Room:
+	case l.drafts[s.Room] != "":
+		l.lifted = s.Room
+	case l.lifted != s.Room:
+		l.lifted = ""
+	}
 	l.opened = s.Room
 	if l.open == open && maps.Equal(l.drafts, drafts) && slices.EqualFunc(l.all, v.Rooms, present.SameRoom) {
 		return
@@ -145,9 +153,13 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 	l.arrange(marked.ID)
 }
 
+// Lift keeps a room at the top of the list while it is open, also if it is empty. An empty room that is chosen in the
+// list stays where it is, so that the list does not move under the pointer or the keys.
+func (l *List) Lift(room string) { l.lifted = room }
+
 // arrange shows the rooms in their order, with the mark of the keys on one.
 func (l *List) arrange(marked string) {
-	listed, archived := present.Arrange(l.all)
+	listed, archived := present.Arrange(l.all, append(slices.Collect(maps.Keys(l.drafts)), l.lifted)...)
 	l.archive.names, l.archive.unread = present.ArchiveLine(archived)
 	l.archive.inside = l.archive.inside && len(archived) > 0
 	if l.Rooms, l.first = listed, min(len(archived), 1); l.archive.inside {
@@ -197,6 +209,9 @@ func (l *List) index(room string) int {
 
 // Distances in a cell of the list: of its texts from the edges, and between things in a line.
 const cellLeft, cellRight, cellGap = 6 + kit.SizeAvatarRoom + 12, 8, 8
+
+// maxDraftBytes is how much of a draft is read for its line in the list.
+const maxDraftBytes = 1024
 
 // RoomCell is one room of the list, or the row "Archived". It takes both clicks: the toolkit gives a click
 // to the topmost object that takes any, so that the list would not hear of one.
@@ -304,8 +319,8 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	who, text, tone := present.RoomPreview(kit.Lang(), r)
 	color := network.ColorOf(tone)
 	x := float32(left)
-	if c.draft != "" && r.Unread == 0 {
-		who, text, color = "", markup.VisibleLine(c.draft), kit.ColorMuted
+	if c.draft != "" && r.Unread == 0 && present.MayWrite(r) {
+		who, text, color = "", present.PlainLine(kit.Lang(), markup.Cut(c.draft, maxDraftBytes)), kit.ColorMuted
 		label := s.Word(kit.Tr(phrase.Draft)+" ", kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError}, x, lower+1, room)
 		x, room = x+label, room-label
 	}

@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -43,14 +44,12 @@ func newGuests(inSight int) guests { return guests{kit.NewTicks(kit.Tr(phrase.Se
 
 // connect puts g into the sheet s. ticked is called after each tick.
 func (g guests) connect(s *kit.Sheet, ticked func()) {
-	names := kit.Small("")
+	names := kit.SmallLine(kit.Tr(phrase.InviteKnownChoose))
 	about := kit.Column(-8, names, kit.Small(kit.Tr(phrase.InviteKnownHow)))
-	about.Hide()
 	g.Root.Add(about) // it scrolls with the list, or a low window would lose the buttons
 	g.OnShortcut, g.OnClose, g.OnSize = s.CtrlEnter, s.Hide, s.Fit
 	g.OnTick = func() {
-		kit.SetParagraph(names, TickedText(g.Ticks))
-		kit.SetVisible(about, len(g.Ticked) > 0)
+		kit.SetParagraph(names, cmp.Or(TickedText(g.Ticks), kit.Tr(phrase.InviteKnownChoose)))
 		ticked()
 		s.Fit()
 		s.Canvas.Focus(g.Entry)

@@ -34,6 +34,7 @@ var allKeyHelp = []keyHelp{
 	{"F3  Shift+F3", phrase.OlderHit},
 	{"Ctrl+Shift+F", phrase.SharedPage},
 	{"Ctrl+K", phrase.SwitchHint},
+	{"Ctrl+N", phrase.NewRoom},
 	{"Ctrl+Tab  Alt+↓", phrase.KeyNext},
 	{"Ctrl+Shift+Tab  Alt+↑", phrase.KeyPrevious},
 	{"Ctrl+1 … Ctrl+9", phrase.KeyNumber},
