@@ -51,6 +51,8 @@ type View struct {
 	Door    *rooms.Door
 	List    *messages.List
 	hint    *widget.RichText // in place of messages where there are none
+	Invite  *kit.Button      // below the hint, where the person is alone
+	empty   *fyne.Container  // both
 	Closed  *rooms.Closed    // in place of the editor where nobody can write
 	Back    *kit.Button      // in a narrow window, the way to the rooms
 	Root    *fyne.Container  // all of these
@@ -70,13 +72,17 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 	}
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
 	c.hint.Wrapping = fyne.TextWrapOff
+	c.Invite = kit.NewButton(kit.Tr(phrase.Invite), nil, func() { c.Header.OnInvite() })
+	c.Invite.Importance = widget.HighImportance
+	c.Invite.Hide()
+	c.empty = container.NewCenter(kit.Column(4, c.hint, container.NewCenter(c.Invite)))
 	c.buildWays()
 	c.Back = kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil)
 	c.Back.Hide()
 
 	clip := container.NewClip(c.List)
 	clip.ExtendBaseWidget(clip) // or it forgets a size it is given before it is asked for one
-	middle := container.NewStack(clip, container.NewCenter(c.hint), c.corner, e.Overlay())
+	middle := container.NewStack(clip, c.empty, c.corner, e.Overlay())
 	c.Pins, c.List.Several = messages.NewPinBar(), messages.NewSeveral(c.List)
 	c.titled = container.NewBorder(nil, nil, kit.Padded(0, 0, 6, -6, container.NewCenter(c.Back)), nil, c.Header.Root)
 	c.head = container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
@@ -168,17 +174,20 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 
 // ShowHint says in place of messages why there are none.
 func (c *View) ShowHint(r *chat.Room, empty bool) {
-	text := ""
+	text, invite := "", false
 	switch {
 	case !empty, !present.MayWrite(r): // the text in place of the composer says why
 	case r.Kind == chat.Notes:
 		text = kit.Tr(phrase.NotesHint)
 	case r.Members+r.Phones <= 1 && !r.Private():
-		text = kit.Tr(phrase.Alone)
+		text, invite = kit.Tr(phrase.Alone), present.MayInvite(r)
 	default:
 		text = kit.Tr(phrase.NoMessages)
 	}
-	kit.SetParagraph(c.hint, text)
+	if kit.SetParagraph(c.hint, text) || invite != c.Invite.Visible() {
+		kit.SetVisible(c.Invite, invite)
+		c.empty.Refresh()
+	}
 }
 
 // AllowWriting has the composer there where one may write. It reports whether one may

@@ -81,7 +81,7 @@ func (l noticeLayout) float(area fyne.Size) {
 	height := n.Root.MinSize().Height
 	y := area.Height - height - gap
 	if n.advice != "" && !corner.IsZero() {
-		y = min(y, gap)
+		y = min(y, gap+TextHeight(TextSizeSmall)) // below the name of the topmost author
 	}
 	Put(n.Root, corner.X+(area.Width-width)/2, max(corner.Y+y, 0), width, height)
 }
