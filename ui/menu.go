@@ -2,6 +2,7 @@ package ui
 
 import (
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
@@ -43,30 +44,33 @@ func (m *roomMenus) items(room chat.Room, rules bool) []*fyne.MenuItem {
 func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.MenuItem {
 	archive, open := room.State == chat.Archived, !listed // an archive has no members and no network
 	var items []*fyne.MenuItem
-	add := func(offered bool, label string, do func()) {
+	add := func(offered bool, label string, icon fyne.Resource, do func()) {
 		if offered {
-			items = append(items, fyne.NewMenuItem(kit.Tr(label), do))
+			items = append(items, kit.Item(kit.Tr(label), icon, do))
 		}
 	}
-	place := func(offered bool, a rooms.Action) { add(offered, a.Label, a.Do) }
-	places := m.dialogs.places
+	place := func(offered bool, icon fyne.Resource, a rooms.Action) { add(offered, a.Label, icon, a.Do) }
+	places, sound := m.dialogs.places, theme.VolumeMuteIcon()
+	if room.Settings.Notify == chat.NotifyNone {
+		sound = theme.VolumeUpIcon()
+	}
 	if listed {
-		place(true, places.Archive(&room))
-		place(true, places.Pin(&room))
-		place(true, places.Read(&room))
-		place(!archive, places.Mute(&room))
+		place(true, rooms.ArchiveIcon, places.Archive(&room))
+		place(true, kit.PinIcon, places.Pin(&room))
+		place(true, theme.ConfirmIcon(), places.Read(&room))
+		place(!archive, sound, places.Mute(&room))
 		items = append(items, fyne.NewMenuItemSeparator())
 	}
-	add(true, phrase.About, func() { m.dialogs.rooms.ShowRoom(room) })
-	add(open && !archive && !room.Private(), phrase.Network, m.pages.openNetwork)
-	add(open, phrase.Search, m.pages.openFinder)
-	add(open, phrase.SharedPage, m.pages.openShared)
-	add(!archive && !room.Private(), phrase.Members, func() { m.dialogs.members.ShowMembers(room) })
-	add(present.MayInvite(&room), phrase.Invite, func() { m.dialogs.invites.ShowInvite(room) })
+	add(true, phrase.About, theme.InfoIcon(), func() { m.dialogs.rooms.ShowRoom(room) })
+	add(open && !archive && !room.Private(), phrase.Network, kit.NetworkIcon, m.pages.openNetwork)
+	add(open, phrase.Search, theme.SearchIcon(), m.pages.openFinder)
+	add(open, phrase.SharedPage, theme.FolderIcon(), m.pages.openShared)
+	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() { m.dialogs.members.ShowMembers(room) })
+	add(present.MayInvite(&room), phrase.Invite, rooms.InviteIcon, func() { m.dialogs.invites.ShowInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())
-	place(!listed && !archive, places.Mute(&room))
-	add(room.Kind == chat.Direct, members.BlockName(&room.With), func() { m.dialogs.members.ToggleBlock(room.With) })
-	add(rules, phrase.Rename, func() { m.dialogs.rooms.AskRename(room) })
-	add(room.Total > 0, phrase.Export, func() { m.dialogs.archive.AskExport(room) })
-	return append(items, fyne.NewMenuItem(present.LeaveLabel(kit.Lang(), &room), func() { m.dialogs.rooms.AskLeave(room) }))
+	place(!listed && !archive, sound, places.Mute(&room))
+	add(room.Kind == chat.Direct, members.BlockName(&room.With), theme.CancelIcon(), func() { m.dialogs.members.ToggleBlock(room.With) })
+	add(rules, phrase.Rename, theme.DocumentCreateIcon(), func() { m.dialogs.rooms.AskRename(room) })
+	add(room.Total > 0, phrase.Export, theme.DownloadIcon(), func() { m.dialogs.archive.AskExport(room) })
+	return append(items, kit.DangerItem(present.LeaveLabel(kit.Lang(), &room), theme.LogoutIcon(), func() { m.dialogs.rooms.AskLeave(room) }))
 }

@@ -154,3 +154,14 @@ func TestTheOnlyAdminOfAYoungRoomGetsNoAdvice(t *testing.T) {
 		t.Errorf("it says %q", s.win.notice.Text.String())
 	}
 }
+
+func TestEachItemInTheMenusOfARoomHasAnIcon(t *testing.T) {
+	_, s := inRooms(t)
+	for _, listed := range []bool{true, false} {
+		for _, item := range s.win.menu.itemsAt(listed, *s.room("a"), true) {
+			if !item.IsSeparator && item.Icon == nil {
+				t.Errorf("%s has none", item.Label)
+			}
+		}
+	}
+}

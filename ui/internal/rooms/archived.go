@@ -10,7 +10,8 @@ import (
 )
 
 var (
-	archiveIcon = kit.PathIcon("archive", "M3 4h18v4H3zM4 9.500h16V20H4zM9 12v2h6v-2z")
+	// ArchiveIcon is a box.
+	ArchiveIcon = kit.PathIcon("archive", "M3 4h18v4H3zM4 9.500h16V20H4zM9 12v2h6v-2z")
 	pinIcon     = kit.PathIcon("pinned", "M7 2h10v2h-1v6l3 3v2h-6v6l-1 1l-1-1v-6H5v-2l3-3V4H7z")
 )
 
@@ -23,7 +24,7 @@ type archiveRow struct {
 
 func (a archiveRow) draw(size fyne.Size) []fyne.CanvasObject {
 	const inset = 10 // of the icon in its circle
-	s, icon, below := &kit.Sketch{}, fyne.Resource(archiveIcon), a.names
+	s, icon, below := &kit.Sketch{}, fyne.Resource(ArchiveIcon), a.names
 	if a.inside {
 		icon, below = theme.NavigateBackIcon(), kit.Tr(phrase.ArchivedBack)
 	}

@@ -117,9 +117,9 @@ func (d *Dialogs) invite(room string, people []chat.Person) {
 	}, func(err error) {
 		names := func(of []chat.Person) locale.Args { return locale.Args{"Names": kit.Lang().Names(chat.NamesOf(of))} }
 		if err != nil {
-			d.Notice.Say(kit.Tr(phrase.InviteKnownMissed, names(missed)), kit.Explain(err))
+			d.Notice.Warn(kit.Tr(phrase.InviteKnownMissed, names(missed)), kit.Explain(err))
 			return
 		}
-		d.Notice.Say(kit.Tr(phrase.InviteKnownSent, names(people)), kit.Tr(phrase.InviteKnownLater))
+		d.Notice.Tell(kit.Tr(phrase.InviteKnownSent, names(people)), kit.Tr(phrase.InviteKnownLater), d.Calls.Post)
 	})
 }
