@@ -116,6 +116,7 @@ func (w *Window) buildChat() {
 		}
 		c.Paging(k)
 	}
+	c.Pins.Pages = &w.posters
 	c.Pins.All.OnTapped = func() { c.Pins.ShowAll(w.win, w.session.Now()) }
 	w.rooms.OnAgain = d.places.Unmark
 	w.buildSearch()
