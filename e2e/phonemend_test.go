@@ -76,7 +76,7 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	p.do("close")
 	h.host.say("Caio", "@Bia, unread", 130)
 	p.do("open", h.address)
-	p.sees(part{{Role: "button", Begins: "Newest messages: @"}})
+	p.sees(button("Go to the message for you"))
 
 	h.laptop.plug(false)
 	p.sees(saying("heading", "Connecting"))

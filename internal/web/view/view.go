@@ -178,7 +178,7 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 	if !sc.Mine {
 		return nil
 	}
-	all := slices.Concat(present.Arrange(s.View.Rooms))
+	all := slices.Concat(present.Arrange(s.View.Rooms, s.Room))
 	for i := range all {
 		r := &all[i]
 		line := Room{

@@ -175,7 +175,7 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	e.Field.OnSend, e.Field.OnEditLast, e.Field.OnLink = e.Send, e.editLast, e.askLink
 	e.Field.OnGrow = func() { e.OnResize() }
 	e.Field.OnTooLong = func() {
-		e.Notice.Say(kit.Tr(phrase.TooLong), kit.Tr(phrase.TooLongHint, locale.Args{"Size": kit.Lang().Size(MaxComposerBytes)}))
+		e.Notice.Warn(kit.Tr(phrase.TooLong), kit.Tr(phrase.TooLongHint, locale.Args{"Size": kit.Lang().Size(MaxComposerBytes)}))
 	}
 	e.Field.OnChanged = func() {
 		left := MaxComposerBytes - len(e.Field.Text)

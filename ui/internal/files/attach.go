@@ -74,7 +74,7 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 		switch {
 		case err != nil && text == "":
 			slog.Warn("clipboard not read", "err", err)
-			a.Notice.Say(kit.Tr(phrase.PasteFailed), kit.Tr(phrase.TryAgain))
+			a.Notice.Warn(kit.Tr(phrase.PasteFailed), kit.Tr(phrase.TryAgain))
 		case len(paths) > 0:
 			a.AttachPaths(paths)
 		case len(picture) > 0:
@@ -103,7 +103,7 @@ func (a *Uploads) takesFiles() bool { return a.Sending != nil || a.Accepts() }
 // attach adds files to those that are about to be sent, and shows why others were refused.
 func (a *Uploads) attach(files []*Upload, refused error) {
 	if !a.takesFiles() {
-		a.Notice.Say(kit.Tr(phrase.FilesNotHere), kit.Tr(phrase.FilesNotHereHint))
+		a.Notice.Warn(kit.Tr(phrase.FilesNotHere), kit.Tr(phrase.FilesNotHereHint))
 		return
 	}
 	if a.Sending == nil && len(files) == 0 {

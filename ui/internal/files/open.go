@@ -57,7 +57,7 @@ func (d *Downloads) handOver(call func(context.Context, string) error, path, ins
 	done := func(err error) {
 		if err != nil {
 			slog.Warn("file not handed to the desktop", "err", err)
-			d.Notice.Say(kit.Tr(failure), kit.Tr(phrase.FileWhere, locale.Args{"Path": markup.VisibleLine(kit.ToHome(path))}))
+			d.Notice.Warn(kit.Tr(failure), kit.Tr(phrase.FileWhere, locale.Args{"Path": markup.VisibleLine(kit.ToHome(path))}))
 		}
 	}
 	if call == nil {

@@ -80,7 +80,7 @@ func (s *SendSheet) add(files []*Upload, refused error) {
 	s.Notice.Hide()
 	if s.Files = append(s.Files, files...); len(s.Files) > maxUploads {
 		s.Files = s.Files[:maxUploads]
-		s.Notice.Say(kit.Tr(phrase.FilesTooMany, locale.Args{"Max": maxUploads}), "")
+		s.Notice.Warn(kit.Tr(phrase.FilesTooMany, locale.Args{"Max": maxUploads}), "")
 	}
 	s.update()
 	s.Notice.Fail(sheets.ReadError(refused))

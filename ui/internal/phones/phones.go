@@ -316,7 +316,7 @@ func (v *view) print() {
 		return v.dialogs.Posters.Save(page)
 	}, func(path string, err error) {
 		if err != nil {
-			v.Notice.Say(kit.Tr(phrase.PhonesPrintFailed), markup.VisibleLine(err.Error()))
+			v.Notice.Warn(kit.Tr(phrase.PhonesPrintFailed), markup.VisibleLine(err.Error()))
 			return
 		}
 		words := kit.Tr(phrase.PhonesPrintFile) // not every system tells whether a browser has opened
