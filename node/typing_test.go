@@ -11,7 +11,7 @@ func TestTypingEndsWithACorrection(t *testing.T) {
 	nodes := party(t, "n1", "n2")
 	a, b := nodes[0], nodes[1]
 	called(map[*rig]string{a: "Ana"})
-	id := a.say("teh").ID
+	id := a.say("tha").ID
 	b.untilFinal(id)
 	a.succeeds(a.Typing(t.Context(), lobby))
 	b.until("Ana is writing", func() bool { return len(b.state(lobby).Typing) == 1 })

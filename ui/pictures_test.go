@@ -132,9 +132,6 @@ func TestAProfilePictureComesAndGoes(t *testing.T) {
 		})
 		return has
 	}
-	_ = n.Do("direct", func() {
-		n.ChangeRoom(n.State.Rooms[0].ID, func(r *chat.Room) { r.Kind, r.With.ID = chat.Direct, "id-Bob" })
-	})
 	listed := func() (has bool) {
 		drawtest.Each(s.win.rooms.List, func(o fyne.CanvasObject) {
 			if p, is := o.(*canvas.Image); is && p.CornerRadius > 0 {
@@ -144,7 +141,16 @@ func TestAProfilePictureComesAndGoes(t *testing.T) {
 		return has
 	}
 	_ = n.SetPortrait(t.Context(), "Bob", []byte("a picture"))
-	s.Until("Bob has it, and Carol has not", func() bool { return has("m/3") && listed() && !has("m/5") })
+	s.Until("Bob has it, and Carol has not", func() bool { return has("m/3") && !has("m/5") })
 	_ = n.SetPortrait(t.Context(), "Bob", nil)
-	s.Until("it is gone", func() bool { return !has("m/3") && !listed() })
+	s.Until("it is gone", func() bool { return !has("m/3") })
+
+	// The messages of a direct conversation have no faces, but its line in the list has one.
+	_ = n.Do("direct", func() {
+		n.ChangeRoom(n.State.Rooms[0].ID, func(r *chat.Room) { r.Kind, r.With.ID = chat.Direct, "id-Bob" })
+	})
+	_ = n.SetPortrait(t.Context(), "Bob", []byte("a picture"))
+	s.Until("the list has it", listed)
+	_ = n.SetPortrait(t.Context(), "Bob", nil)
+	s.Until("it is gone there", func() bool { return !listed() })
 }
