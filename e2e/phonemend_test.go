@@ -87,7 +87,7 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	h.laptop.plug(true)
 	p.showsOnce("From the cellar", "No view", "unread 129")
 	p.do("seesInView", row("No view").with(wording("No view")))
-	if fit := ask[string](p, "evaluate", `getComputedStyle(document.querySelector("img[alt='sunset.jpg']")).objectFit`); fit != "contain" {
+	if fit := ask[string](p, "evaluate", `getComputedStyle(document.querySelector("img[alt='sunset.jpg']")).objectFit`); fit != "cover" {
 		t.Errorf("the photo is drawn with object-fit: %s", fit)
 	}
 

@@ -181,7 +181,7 @@ func (p *Book) Writes(now time.Time, d ordering.DeviceKey, t ordering.Typing) {
 	p.Typing[roomview.ReaderKey{Device: d}] = typist{Typing: t, until: now.Add(typingLasts)}
 }
 
-// Wrote notes that something has come from a person, who is then writing no longer.
+// Wrote notes that a person's words have come.
 func (p *Book) Wrote(d ordering.DeviceKey, key ordering.PersonKey) {
 	if own := (roomview.ReaderKey{Device: d}); p.Typing[own].Person == key {
 		delete(p.Typing, own)

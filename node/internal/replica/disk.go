@@ -255,7 +255,7 @@ func (r *Room) learn(accepted []dag.Accepted, keys []ordering.RoomKey) {
 	r.separation.look(accepted, r.transfers.pulled)
 	for _, a := range accepted {
 		for _, e := range a.Entries() {
-			if e.Kind.IsLine() && e.Client != nil {
+			if (e.Kind.Said() || e.Kind == ordering.LineEdited) && e.Client != nil {
 				r.presence.Wrote(e.Origin.Device, ordering.PersonKey(e.Client.Key))
 			}
 			r.keys.take(e, r.core.Graph())
