@@ -203,7 +203,7 @@ func (f *finding) findsBruno() {
 	w.gone("meet at noon") // the rooms have made way
 	w.keys("Return")
 	w.shows("Bruno")
-	w.clickOn("“Trip”")
+	w.clickOn("Trip")
 	w.shows("Trip")
 }
 
