@@ -14,7 +14,7 @@ import (
 	"tertulia/ui"
 )
 
-// finding is a window, and the node of Bruno, who is in its lobby.
+// finding has a window and Bruno's node. Both are in the lobby.
 type finding struct {
 	t     *testing.T
 	w     *window

@@ -4,6 +4,6 @@ package clipboard
 
 import "errors"
 
-const maxBytes = 128 << 20 // of what is pasted
+const maxBytes = 128 << 20 // the largest paste
 
 var errTooLarge = errors.New("clipboard: too large")

@@ -60,8 +60,8 @@ const fence = "```"
 
 // Parse finds the marks of a text, which Visible has made: links, `code`,
 // ```blocks of code```, **bold**, *italic*, __italic__ and ~~struck~~ words, ||spoilers||,
-// [named links](https://example.org), and lines that begin with "> " or "- ". What is no
-// whole mark stays as it was written.
+// [named links](https://example.org), and lines that begin with "> " or "- ". An incomplete
+// mark stays as it was written.
 func Parse(text string) []Passage {
 	var out []Passage
 	at := 0

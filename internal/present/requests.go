@@ -69,7 +69,7 @@ func (s *Session) SetInView(room string, ids []string) {
 	}
 }
 
-// HasJumped reports whether a later snapshot sends the reader elsewhere. What is in view until then is of no use.
+// HasJumped reports whether a later snapshot sends the reader elsewhere. Reports of the old view must be ignored.
 func (s *Session) HasJumped(since *Snapshot) bool { return int(s.jumps.Load()) != since.Jumps }
 
 // IdsInView returns the messages that were last said to be in view.

@@ -40,7 +40,7 @@ const (
 	InviteKnownMissed = "Not invited: {{.Names}}."
 )
 
-// What is being forwarded.
+// The line that names the forwarded messages.
 const (
 	ForwardOne  = "Forwarding “{{.First}}”"
 	ForwardMany = "Forwarding {{.Count}} messages"

@@ -38,7 +38,7 @@ type Field struct {
 	OnCopy func(fyne.Clipboard) bool
 	// OnPaste gets what is pasted, and hands text on to field. It may be nil.
 	OnPaste func(from fyne.Clipboard, field func(fyne.Shortcut))
-	// OnLink is called to make a link of what is selected.
+	// OnLink is called to make a link of the selected text.
 	OnLink func()
 
 	Completion *completion
