@@ -144,6 +144,11 @@ func TestWhoTakesAKnownNameLaterIsToldOf(t *testing.T) {
 	b.expectWarned("a second line", "ana renamed known")
 	called(map[*rig]string{c: "Cid"})
 	b.untilTotal(6)
+	b.until("his own name is known again", func() bool {
+		return slices.ContainsFunc(must(b.Members(t.Context(), lobby))(t), func(m chat.Member) bool {
+			return slices.ContainsFunc(m.People, func(p chat.Person) bool { return p.Name == "Cid" })
+		})
+	})
 	b.expectWarned("he has his own name again", "ana renamed known")
 	if p := b.person("Cid"); p.Namesake != "" {
 		t.Errorf("among the members he still is %+v", p)

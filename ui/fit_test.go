@@ -42,7 +42,7 @@ func (s *stage) rareSheets(n *fakenode.Node) map[string]func() {
 		"a new admin":    then(person, phrase.Promote),
 		"blocking":       then(person, phrase.Block),
 		"removing":       then(person, phrase.RemoveMember),
-		"coming back":    w.offerReturn,
+		"coming back":    w.onboarding.OnReturn,
 		"devices":        d.settings.ShowDevices,
 		"linking":        d.settings.AskLinkCode,
 		"elsewhere":      d.settings.AskElsewhere,

@@ -19,6 +19,18 @@ type shortcut struct {
 }
 
 func (w *Window) shortcuts() []shortcut {
+	// forChosen makes an action one of the room that the keys have marked in the list, else of the open room.
+	forChosen := func(action func(*chat.Room) rooms.Action) func() {
+		return func() {
+			room, ok := w.rooms.Marked()
+			if !ok {
+				room, ok = w.shown.OpenedRoom()
+			}
+			if ok {
+				action(&room).Do()
+			}
+		}
+	}
 	all := []shortcut{
 		{fyne.KeyF, kit.Ctrl, w.pages.openFinder},
 		{fyne.KeyK, kit.Ctrl, w.pages.openSearch},
@@ -43,10 +55,10 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyUp, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(-1) }},
 		{fyne.KeyDown, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(1) }},
 		{fyne.KeyP, kit.Ctrl, func() { w.room.Pins.Next() }},
-		{fyne.KeyT, kit.Ctrl | kit.Shift, w.forChosen(w.dialogs.places.Pin)},
-		{fyne.KeyA, kit.Ctrl | kit.Shift, w.forChosen(w.dialogs.places.Archive)},
-		{fyne.KeyS, kit.Ctrl | kit.Shift, w.forChosen(w.dialogs.places.Mute)},
-		{fyne.KeyR, kit.Ctrl, w.forChosen(w.dialogs.places.Read)},
+		{fyne.KeyT, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Pin)},
+		{fyne.KeyA, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Archive)},
+		{fyne.KeyS, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Mute)},
+		{fyne.KeyR, kit.Ctrl, forChosen(w.dialogs.places.Read)},
 	}
 	for i, key := range []fyne.KeyName{fyne.Key1, fyne.Key2, fyne.Key3, fyne.Key4, fyne.Key5, fyne.Key6, fyne.Key7, fyne.Key8, fyne.Key9} {
 		all = append(all, shortcut{key, kit.Ctrl, func() {
@@ -175,18 +187,5 @@ func anyRoom(*chat.Room) bool { return true }
 func (w *Window) stepRoom(by int, wanted func(*chat.Room) bool) {
 	if next := present.NextRoom(w.rooms.Rooms, w.shown.Room, by, wanted); next != "" {
 		w.openRoom(next)
-	}
-}
-
-// forChosen makes an action one of the room that the keys have marked in the list, else of the open room.
-func (w *Window) forChosen(action func(*chat.Room) rooms.Action) func() {
-	return func() {
-		room, ok := w.rooms.Marked()
-		if !ok {
-			room, ok = w.shown.OpenedRoom()
-		}
-		if ok {
-			action(&room).Do()
-		}
 	}
 }

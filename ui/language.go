@@ -35,3 +35,13 @@ func (s Settings) apply(app fyne.App) error {
 	app.Settings().SetTheme(kit.NewTheme(string(s.Look), string(s.Accent), l))
 	return speak(l)
 }
+
+// languageMenu returns the menu that chooses the language on the first screen.
+func languageMenu(choose func(Language)) (items []*fyne.MenuItem) {
+	for _, l := range []Language{LanguageEnglish, LanguagePortuguese} {
+		item := fyne.NewMenuItem(nameOf(l), func() { choose(l) })
+		item.Checked = l.resolve() == kit.Lang()
+		items = append(items, item)
+	}
+	return items
+}

@@ -3,6 +3,8 @@ package ui
 import (
 	"context"
 
+	"fyne.io/fyne/v2"
+
 	"tertulia/chat"
 	"tertulia/internal/netview"
 	"tertulia/internal/present"
@@ -11,6 +13,7 @@ import (
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/network"
 	"tertulia/ui/internal/pictures"
+	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheets"
 )
 
@@ -28,6 +31,33 @@ type pages struct {
 	room    *conversation.View
 	network *network.Page
 	shared  *files.SharedPage
+}
+
+// connectSearch has the two fields that search show what they find in list, and lead to it.
+func (p *pages) connectSearch(list *rooms.List, shortcut func(fyne.Shortcut) bool, openRoom, openPerson func(id string)) {
+	c, s := p.room, p.room.Search
+	list.SetResults(s.InRoom.Results)
+	s.InRoom.OnResults, s.InRoom.ShowResults.OnTapped = list.Turn, p.panes.showRooms
+	s.OnWords = c.List.SetFound
+	s.OnHit = func(id string) {
+		p.panes.showRoomPane()
+		p.Win.Canvas().Focus(s.InRoom.Entry)
+		c.GoTo(id)
+	}
+	s.InRoom.OnShortcut, s.Everywhere.OnShortcut = shortcut, shortcut
+	s.Everywhere.OnDown = func() { p.Win.Canvas().Focus(list.List) }
+	s.OnRoom = func(room string) {
+		p.closeSearch()
+		openRoom(room)
+	}
+	s.OnPerson = func(id string) {
+		p.closeSearch()
+		openPerson(id)
+	}
+	s.OnMessage = func(room, id string) {
+		p.panes.showRoomPane()
+		p.session.GoToMessage(room, id)
+	}
 }
 
 func (p *pages) openFinder() {

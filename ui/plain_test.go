@@ -15,7 +15,7 @@ func TestTheFirstScreenChangesItsLanguageAndKeepsWhatWasTyped(t *testing.T) {
 	s.Until("the first screen", s.win.onboarding.Root.Visible)
 	s.win.onboarding.Name.Entry.SetText("Ana")
 	s.win.OpenInvite("tertulia:abc")
-	s.win.languages()[1].Action()
+	s.win.onboarding.Languages()[1].Action()
 	if o := s.win.onboarding; !o.Root.Visible() || o.Next.Text != "Continuar" || o.Name.Entry.Text != "Ana" || o.Invite.Entry.Text != "tertulia:abc" {
 		t.Errorf("the screen says %q", drawtest.WordsIn(o.Root))
 	}

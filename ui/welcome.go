@@ -5,13 +5,10 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/node/invite"
-	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/welcome"
 )
 
@@ -45,7 +42,12 @@ func (w *Window) offerInvite(link string) {
 }
 
 func (w *Window) buildOnboarding() {
-	o := welcome.New(w.session.Now, w.languages)
+	o := welcome.New(w.session.Now, func() []*fyne.MenuItem {
+		return languageMenu(func(l Language) {
+			w.choose(func(s *Settings) { s.Language = l })
+			w.rebuild()
+		})
+	})
 	w.onboarding = o
 	done := func(err error) {
 		o.Work(false)
@@ -80,42 +82,22 @@ func (w *Window) buildOnboarding() {
 			done(err)
 		})
 	}
-	o.OnReturn, o.OnSettings = w.offerReturn, w.showSettings
+	o.OnReturn = func() {
+		d := w.dialogs.settings
+		ways := welcome.Ways{Link: d.AskLinkCode}
+		if w.elsewhere() {
+			ways.Own = w.useOwn
+		} else if w.config.Use != nil {
+			ways.Elsewhere = d.AskElsewhere
+		}
+		if w.config.Restore != nil && !w.elsewhere() && len(w.shown.View.Rooms) == 0 { // a backup takes the place of all data
+			ways.Restore = d.AskRestore
+		}
+		ways.Show(w.win)
+	}
+	o.OnSettings = w.showSettings
 	o.OnImport = w.dialogs.archive.AskImport
 	o.OnFocus = w.win.Canvas().Focus
-}
-
-// languages returns the menu that chooses the language on the first screen.
-func (w *Window) languages() (items []*fyne.MenuItem) {
-	for _, l := range []Language{LanguageEnglish, LanguagePortuguese} {
-		item := fyne.NewMenuItem(nameOf(l), func() {
-			w.choose(func(s *Settings) { s.Language = l })
-			w.rebuild()
-		})
-		item.Checked = l.resolve() == kit.Lang()
-		items = append(items, item)
-	}
-	return items
-}
-
-// offerReturn offers the ways to conversations that the person has on another computer or in a backup.
-func (w *Window) offerReturn() {
-	ways, d := kit.Column(0), w.dialogs.settings
-	s := kit.NewSheet(w.win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Close), "", ways, nil)
-	offer := func(offered bool, icon fyne.Resource, title, about string, next func()) {
-		if offered {
-			ways.Add(kit.NewWay(icon, kit.Tr(title), kit.Tr(about), func() {
-				s.Hide()
-				next()
-			}))
-		}
-	}
-	offer(true, theme.ComputerIcon(), phrase.DeviceJoin, phrase.DeviceJoinAbout, d.AskLinkCode)
-	// A backup takes the place of all data.
-	offer(w.config.Restore != nil && !w.elsewhere() && len(w.shown.View.Rooms) == 0, theme.HistoryIcon(), phrase.Restore, phrase.RestoreWhy, d.AskRestore)
-	offer(w.config.Use != nil && !w.elsewhere(), theme.StorageIcon(), phrase.Elsewhere, phrase.ElsewhereWhy, d.AskElsewhere)
-	offer(w.elsewhere(), theme.HomeIcon(), phrase.OwnNode, phrase.NodeSeekingAll, w.useOwn)
-	s.Show()
 }
 
 // welcome looks for rooms nearby while a first room is being chosen. When that

@@ -165,6 +165,7 @@ func (w *Window) Show() { w.win.Show() }
 func (w *Window) buildMain() {
 	w.pages = newPages(w.room, w.session, &w.shown, w.panes)
 	w.pages.OnDone, w.pages.OnCover, w.pages.network.OnShortcut = w.home, w.look, w.shortcut
+	w.pages.connectSearch(w.rooms, w.shortcut, w.openRoom, func(person string) { w.dialogs.members.OpenDirect(person, w.notice.Fail) })
 	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, shown: &w.shown}
 	w.room.Header.OnMenu, w.room.Header.OnPhones = w.menu.showForOpen, w.forOpen(w.dialogs.invites.OnPhones)
 

@@ -119,32 +119,4 @@ func (w *Window) buildChat() {
 	c.Pins.Pages = &w.posters
 	c.Pins.All.OnTapped = func() { c.Pins.ShowAll(w.win, w.session.Now()) }
 	w.rooms.OnAgain = d.places.Unmark
-	w.buildSearch()
-}
-
-// buildSearch says what the two fields that search do in the window.
-func (w *Window) buildSearch() {
-	c, s := w.room, w.room.Search
-	w.rooms.SetResults(s.InRoom.Results)
-	s.InRoom.OnResults, s.InRoom.ShowResults.OnTapped = w.rooms.Turn, w.panes.showRooms
-	s.OnWords = c.List.SetFound
-	s.OnHit = func(id string) {
-		w.panes.showRoomPane()
-		w.win.Canvas().Focus(s.InRoom.Entry)
-		c.GoTo(id)
-	}
-	s.InRoom.OnShortcut, s.Everywhere.OnShortcut = w.shortcut, w.shortcut
-	s.Everywhere.OnDown = func() { w.win.Canvas().Focus(w.rooms.List) }
-	s.OnRoom = func(room string) {
-		w.pages.closeSearch()
-		w.openRoom(room)
-	}
-	s.OnPerson = func(id string) {
-		w.pages.closeSearch()
-		w.dialogs.members.OpenDirect(id, w.notice.Fail)
-	}
-	s.OnMessage = func(room, id string) {
-		w.panes.showRoomPane()
-		w.session.GoToMessage(room, id)
-	}
 }

@@ -30,8 +30,12 @@ func (l Language) Enough(w *chat.Waiting) (names string, some int) {
 
 // Names joins names as a sentence does, and counts what is too many to name.
 func (l Language) Names(names []string) string {
-	shown := make([]string, 0, maxNamed)
-	for _, name := range names[:min(len(names), maxNamed)] {
+	named := names
+	if len(names) > maxNamed+1 { // "1 more" is no shorter than a name
+		named = names[:maxNamed]
+	}
+	shown := make([]string, 0, len(named))
+	for _, name := range named {
 		shown = append(shown, markup.VisibleLine(name))
 	}
 	if more := len(names) - len(shown); more > 0 {

@@ -44,7 +44,7 @@ func (d *Downloads) saveFile(f pictures.FileRef, file *chat.File, n *kit.Notice,
 	write := func(content func(io.Writer) error) (string, error) { return download(file, content) }
 	d.writeFile(f, write, n, func(err error) {
 		if words := sheets.WriteTrouble(err); words != "" {
-			n.Say(words, "")
+			n.Warn(words, "")
 		} else {
 			n.Fail(err)
 		}

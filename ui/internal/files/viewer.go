@@ -240,7 +240,7 @@ func (v *viewer) save() {
 func (v *viewer) copy() {
 	v.from.copyPicture(pictures.FileRef{Room: v.room, ID: v.Shown.ID}, func(err error) {
 		if v.notice.Fail(err); err == nil {
-			v.notice.Say(kit.Tr(phrase.PictureCopied), "")
+			v.notice.Tell(kit.Tr(phrase.PictureCopied), "", v.from.Calls.Post)
 		}
 	})
 }

@@ -32,22 +32,23 @@ type Page struct {
 	OnSettings func()
 	OnImport   func() // has the person choose the export of another chat
 
-	Root     *fyne.Container
-	greeting *widget.RichText
-	Naming   fyne.CanvasObject
-	Starting *fyne.Container
-	Name     *sheets.NameField
-	Next     *kit.Button
-	Return   *kit.Button
-	Language *kit.Button
-	Near     *invites.NearbyList
-	Room     *sheets.NameField
-	Create   *kit.Button
-	Invite   *invites.Field
-	Join     *kit.Button
-	Import   *kit.Button
-	network  *network.Line
-	Busy     bool
+	Root      *fyne.Container
+	greeting  *widget.RichText
+	Naming    fyne.CanvasObject
+	Starting  *fyne.Container
+	Name      *sheets.NameField
+	Next      *kit.Button
+	Return    *kit.Button
+	Language  *kit.Button
+	Languages func() []*fyne.MenuItem // its menu
+	Near      *invites.NearbyList
+	Room      *sheets.NameField
+	Create    *kit.Button
+	Invite    *invites.Field
+	Join      *kit.Button
+	Import    *kit.Button
+	network   *network.Line
+	Busy      bool
 }
 
 // New returns the page at its first step. languages returns the items of the menu that chooses one.
@@ -59,7 +60,7 @@ func New(now func() time.Time, languages func() []*fyne.MenuItem) *Page {
 	picture.FillMode = canvas.ImageFillContain
 	picture.SetMinSize(fyne.NewSize(72, 72))
 	o.Return = kit.NewButton(kit.Tr(phrase.DeviceHave), nil, func() { o.OnReturn() })
-	o.Language = kit.NewMenuButton(languages)
+	o.Language, o.Languages = kit.NewMenuButton(languages), languages
 	o.Language.SetText(kit.Tr(phrase.English))
 	if kit.Lang() == locale.Portuguese {
 		o.Language.SetText(kit.Tr(phrase.Portuguese))
