@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -235,6 +236,12 @@ func wordsOf(ctx context.Context, win *ui.Window) []ui.Word {
 
 // newApp begins the toolkit, which expects the user to have a cache directory.
 func newApp() fyne.App {
+	if runtime.GOOS == "linux" && os.Getenv("FYNE_SCALE") == "" { // the toolkit guesses by the size of the monitor
+		if scale := desktop.Scale(); scale > 1 {
+			_ = os.Setenv("FYNE_SCALE", strconv.FormatFloat(scale, 'f', 2, 64)) // it fails only for a bad name
+			_ = os.Setenv("FYNE_DISABLE_DPI_DETECTION", "1")
+		}
+	}
 	if cache, err := os.UserCacheDir(); err == nil {
 		os.MkdirAll(cache, 0o700) //nolint:errcheck // the toolkit complains in its log and goes on
 	}

@@ -75,7 +75,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true, Unlinked: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true,
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Phone: true, Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Phone: true, Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
 			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9, Pinned: true, Archived: true, MarkedUnread: true},
-			Phones: 3, PhonesHere: 2, Mentioned: true, Mentions: []string{"n2/4"}, Kind: chat.Direct, With: ana, Outsiders: []string{"Eve"}, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
+			Phones: 3, PhonesHere: 2, Seen: at, Mentioned: true, Mentions: []string{"n2/4"}, Kind: chat.Direct, With: ana, Outsiders: []string{"Eve"}, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
 	}
 	n.Answers.Status = chat.Status{
 		NodeID: "n1", PeerID: "12D3a", Version: "v", Uptime: 90 * time.Second, Addrs: []string{"/ip4"}, Peers: peers, Refused: map[string]uint64{"fork": 2}, Relay: chat.Relaying{Places: 1, Connections: 2, Bytes: 3}, Disk: "ok",
@@ -84,7 +84,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Rooms: []chat.RoomStatus{{Name: "x", ID: "ab", Order: chat.Leader, State: chat.Joined, Epoch: 1, View: []string{"n1"}, Leader: "n1", Leads: true, Term: 2, Voters: []string{"n1"}, FinalIndex: 3, OrderHash: "h", Tentative: 4, WaitingFor: []string{"n2"}, Clocks: map[string]uint64{"n1": 5}, Replicas: []chat.Replica{{NodeID: "n2", FinalIndex: 1, OrderHash: "g", Diverged: true}}, TailHash: "t", Parked: 6, Diverged: 7, Forked: []string{"n4"}, Titles: map[string]string{"n1": "Ana"},
 			Links: []chat.Link{{A: "n1", B: "n2", RTT: 5, Relayed: true}}, Turns: []chat.Turn{{Time: at, Type: chat.EventEpoch, Term: 1, Leader: "n1", Epoch: 2, Order: chat.Leader, View: []string{"n1"}, Reason: "left"}}}},
 	}
-	n.Answers.Members = []chat.Member{{Name: "n1", PeerID: "p", Fingerprint: "f", Creator: true, Admin: 1, Self: true, State: chat.PeerJoined, Title: "Ana", People: []chat.Person{ana}, LetInBy: "Eve", LinkedTo: "q"}}
+	n.Answers.Members = []chat.Member{{Name: "n1", PeerID: "p", Fingerprint: "f", Creator: true, Admin: 1, Self: true, State: chat.PeerJoined, Title: "Ana", People: []chat.Person{ana}, LetInBy: "Eve", LinkedTo: "q", Seen: at}}
 	n.Answers.Comparison = chat.Comparison{Person: ana, Code: "12345 67890"}
 	n.Answers.Events = []chat.Event{
 		{Type: chat.EventRoom, Room: "x", RoomID: "ab", State: "failed", Waiting: chat.Waiting{Reason: chat.WaitExpired}},

@@ -39,6 +39,9 @@ func ByPerson(members []Member) []Member {
 		if m.State == PeerConnected {
 			first.State = PeerConnected
 		}
+		if m.Seen.After(first.Seen) {
+			first.Seen = m.Seen
+		}
 		for _, p := range m.People {
 			if !slices.ContainsFunc(first.People, func(known Person) bool { return known.ID == p.ID }) {
 				first.People = append(slices.Clip(first.People), p)

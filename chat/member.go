@@ -16,8 +16,9 @@ type Member struct {
 	Admin       int // 1 for the eldest administrator, 2 for the next; 0 for other members
 	Self        bool
 	State       PeerState
-	LinkedTo    string // the PeerID of an earlier member that is a device of the same person, or ""
-	LetInBy     string // the administrator that let it in; "" if the room did not ask one
+	LinkedTo    string    // the PeerID of an earlier member that is a device of the same person, or ""
+	LetInBy     string    // the administrator that let it in; "" if the room did not ask one
+	Seen        time.Time // when this node was last connected with it; zero while it is, or if it never was
 }
 
 // Outranks reports whether m may remove o, or withdraw its right as an administrator.

@@ -22,15 +22,16 @@ type Room struct {
 	Order       Order
 	State       RoomState
 	Progress    Progress
-	Members     int      // devices that may write; the linked ones of a person count once
-	Online      int      // of these, connected now, this node included
-	Phones      int      // people on phones, at all members; Members does not count them
-	PhonesHere  int      // of these, those whose page is open at this node
-	Unread      int      // up to MaxUnread
-	Mentioned   bool     // an unread message names the person, or answers them
-	Mentions    []string // the IDs of the newest such messages, oldest first
-	Last        *Message // newest in predicted order, nil if there is none; a KindRenamed only after a run of them
-	Total       uint64   // messages on this node
+	Members     int       // devices that may write; the linked ones of a person count once
+	Online      int       // of these, connected now, this node included
+	Phones      int       // people on phones, at all members; Members does not count them
+	PhonesHere  int       // of these, those whose page is open at this node
+	Seen        time.Time // of a direct conversation: as Member.Seen, of the other person
+	Unread      int       // up to MaxUnread
+	Mentioned   bool      // an unread message names the person, or answers them
+	Mentions    []string  // the IDs of the newest such messages, oldest first
+	Last        *Message  // newest in predicted order, nil if there is none; a KindRenamed only after a run of them
+	Total       uint64    // messages on this node
 	FinalIndex  uint64
 	Waiting     Waiting  // why State is not Joined, or what is wrong in a Joined room
 	Forked      []string // people whose device has signed two different histories

@@ -36,7 +36,7 @@ func (r *Room) Equal(o *Room) bool {
 		r.Members == o.Members && r.Online == o.Online && r.Phones == o.Phones && r.PhonesHere == o.PhonesHere && r.Unread == o.Unread && r.Mentioned == o.Mentioned && r.Total == o.Total &&
 		r.FinalIndex == o.FinalIndex && r.FirstUnread == o.FirstUnread && r.Settings == o.Settings && slices.Equal(r.Mentions, o.Mentions) &&
 		reflect.DeepEqual(r.Last, o.Last) &&
-		r.Kind == o.Kind && r.With == o.With && slices.Equal(r.Outsiders, o.Outsiders) &&
+		r.Kind == o.Kind && r.With == o.With && r.Seen.Equal(o.Seen) && slices.Equal(r.Outsiders, o.Outsiders) &&
 		r.Waiting.Reason == o.Waiting.Reason && r.Waiting.Index == o.Waiting.Index && r.Waiting.Enough == o.Waiting.Enough && r.Waiting.Away == o.Waiting.Away && r.Waiting.Unlinked == o.Waiting.Unlinked && slices.Equal(r.Waiting.Members, o.Waiting.Members) &&
 		r.Admin == o.Admin && r.LoneAdmin == o.LoneAdmin && slices.Equal(r.Rules, o.Rules) && slices.Equal(r.Newcomers, o.Newcomers) && slices.Equal(r.Refused, o.Refused) && slices.Equal(r.Forked, o.Forked) && slices.Equal(r.Readers, o.Readers) &&
 		slices.Equal(r.Typing, o.Typing) && slices.Equal(r.Merges, o.Merges)

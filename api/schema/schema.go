@@ -136,6 +136,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Online:     int64(r.Online),
 		Phones:     int64(r.Phones),
 		PhonesHere: int64(r.PhonesHere),
+		SeenMs:     UnixMS(r.Seen),
 		Unread:     int64(r.Unread),
 		Mentioned:  r.Mentioned,
 		Mentions:   r.Mentions,
@@ -187,6 +188,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		Online:     int(r.GetOnline()),
 		Phones:     int(r.GetPhones()),
 		PhonesHere: int(r.GetPhonesHere()),
+		Seen:       ChatTime(r.GetSeenMs()),
 		Unread:     int(r.GetUnread()),
 		Mentioned:  r.GetMentioned(),
 		Mentions:   r.GetMentions(),
@@ -240,6 +242,7 @@ func member(m chat.Member) *pb.Member {
 		People:      each(m.People, person),
 		LetInBy:     m.LetInBy,
 		LinkedTo:    m.LinkedTo,
+		SeenMs:      UnixMS(m.Seen),
 	}
 }
 
@@ -261,6 +264,7 @@ func chatMember(m *pb.Member) chat.Member {
 		People:      each(m.GetPeople(), chatPerson),
 		LetInBy:     m.GetLetInBy(),
 		LinkedTo:    m.GetLinkedTo(),
+		Seen:        ChatTime(m.GetSeenMs()),
 	}
 }
 

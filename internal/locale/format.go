@@ -94,7 +94,10 @@ func (l Language) Merge(m *chat.Merge, day string, now time.Time) string {
 	if DayOf(to) != DayOf(from) {
 		end = l.Day(to, now) + ", " + end
 	}
-	return l.Plural(phrase.PluralMerge, m.Count, Args{"From": begin, "To": end, "Count": l.Number(uint64(max(m.Count, 0)))})
+	if DayOf(to) != DayOf(from) || Clock(to) != Clock(from) {
+		begin += "–" + end
+	}
+	return l.Plural(phrase.PluralMerge, m.Count, Args{"When": begin, "Count": l.Number(uint64(max(m.Count, 0)))})
 }
 
 // Number writes n with a mark between thousands.
@@ -168,6 +171,14 @@ func (l Language) Moment(t, now time.Time) string {
 		return string([]rune(l.Tr(t.Weekday().String()))[:3])
 	}
 	return t.Format("02/01/06")
+}
+
+// Absence says when somebody who is offline was last seen, if that is known.
+func (l Language) Absence(seen, now time.Time) string {
+	if seen.IsZero() {
+		return l.Tr(phrase.Away)
+	}
+	return l.Tr(phrase.LastSeen, Args{"When": l.Moment(zone.Local(seen), now)})
 }
 
 // SameDay reports whether two times are of the same local calendar day.

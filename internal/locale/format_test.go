@@ -1,6 +1,12 @@
 package locale
 
-import "testing"
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
 
 func TestNamesAreJoinedAsASentenceDoes(t *testing.T) {
 	for want, names := range map[string][]string{
@@ -13,6 +19,15 @@ func TestNamesAreJoinedAsASentenceDoes(t *testing.T) {
 	} {
 		if got := English.Names(names); got != want {
 			t.Errorf("textOfNames(%q) = %q, want %q", names, got, want)
+		}
+	}
+}
+
+func TestASeparationWithinOneMinuteHasOneTime(t *testing.T) {
+	from := time.Date(2026, 3, 2, 16, 30, 5, 0, time.Local)
+	for apart, want := range map[time.Duration]string{10 * time.Second: "(16:30)", time.Minute: "(16:30–16:31)"} {
+		if got := English.Merge(&chat.Merge{From: from, To: from.Add(apart), Count: 1}, DayOf(from), from); !strings.Contains(got, want) {
+			t.Errorf("after %s: %q, want %s in it", apart, got, want)
 		}
 	}
 }

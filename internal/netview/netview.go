@@ -46,6 +46,7 @@ type Member struct {
 	near    bool   // connected over the local network
 	via     string // the member that relays, "" = none
 	apart   bool   // others are connected with it, and this node is not
+	seen    time.Time
 	clock   uint64
 	replica *chat.Replica // nil where it was not heard of yet
 }
@@ -95,7 +96,7 @@ func (n *State) member(c *chat.Member, elsewhere bool) Member {
 	m := Member{
 		lang: n.lang, Name: c.Name, Title: c.Title, Face: present.FaceKey(c), Self: c.Self, remote: c.Self && elsewhere,
 		Leader: s.Order == chat.Leader && s.Leader != "" && s.Leader == c.Name,
-		state:  c.State, clock: s.Clocks[c.Name],
+		state:  c.State, seen: c.Seen, clock: s.Clocks[c.Name],
 	}
 	for i := range n.peers {
 		if p := &n.peers[i]; p.Name == c.Name && !c.Self {
@@ -265,7 +266,7 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	case a.at > 0:
 		means, tone = n.lang.Tr(phrase.WaitDiffers), present.ToneError
 	case online <= 1 && all > 1 && n.kind == chat.WarnNoNetwork:
-		how, means = n.cause, n.lang.Tr(phrase.NoNetworkWait)
+		how, means = n.cause, n.lang.Tr(phrase.NoNetworkOpen)
 	case online <= 1 && all > 1 && present.CauseHeadlines[n.kind] != "":
 		how, means = n.lang.Tr(present.CauseHeadlines[n.kind]), n.cause
 	case n.cause != "":
@@ -441,7 +442,7 @@ func (m *Member) Presence() string {
 	case m.Online(), m.apart: // others pass the messages on
 		return m.lang.Tr(phrase.Present)
 	}
-	return m.lang.Tr(phrase.Away)
+	return m.lang.Absence(m.seen, time.Now())
 }
 
 // final is how many messages are final at the member.

@@ -220,7 +220,7 @@ func TestTheNetworkPageSaysFirstWhatIsTheMatter(t *testing.T) {
 		how, means string
 	}{
 		{chat.PeerLeft, chat.Peer{State: chat.PeerLeft}, chat.WarnFirewall, phrase.FirewallHead, "TCP port"},
-		{chat.PeerLeft, chat.Peer{State: chat.PeerLeft}, chat.WarnNoNetwork, phrase.NoNetwork, phrase.NoNetworkWait},
+		{chat.PeerLeft, chat.Peer{State: chat.PeerLeft}, chat.WarnNoNetwork, phrase.NoNetwork, phrase.NoNetworkOpen},
 		{chat.PeerConnected, chat.Peer{State: chat.PeerSuspected}, "", phrase.BothConnected, phrase.ReachAll},
 		{chat.PeerConnected, chat.Peer{State: chat.PeerConnected, RTT: 3 * slowRTT}, "", phrase.BothConnected, phrase.ReachSlow},
 	} {

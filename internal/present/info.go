@@ -2,6 +2,7 @@ package present
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -48,9 +49,11 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 		add(phrase.InfoSent, lang.Time(m.Time, now))
 		return facts, nil
 	}
-	held := strings.Join(info.Holders, ", ")
-	if n := len(info.Holders); n > 0 {
-		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + held
+	held, others := "", slices.DeleteFunc(slices.Clone(info.Holders), func(title string) bool { return title == info.Author.Title })
+	if n := len(others); n > 0 {
+		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + strings.Join(others, ", ")
+	} else if len(info.Missing) > 0 {
+		held = lang.Tr(phrase.InfoNobody)
 	}
 	add(phrase.InfoHolders, held)
 	add(phrase.InfoMissing, strings.Join(info.Missing, ", "))
@@ -58,7 +61,7 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 
 	add(phrase.InfoAuthor, m.Author())
 	add(phrase.InfoSent, lang.Time(m.Time, now))
-	if !info.Arrived.IsZero() {
+	if !info.Arrived.IsZero() && !info.Author.Self {
 		add(phrase.InfoArrived, lang.Time(info.Arrived, now))
 	}
 	for _, v := range info.Earlier {

@@ -73,6 +73,17 @@ func TestAMessageIsToldOfInFigures(t *testing.T) {
 	}
 }
 
+func TestItsAuthorIsNoRecipientOfAMessage(t *testing.T) {
+	info := chat.Info{Signed: true, Author: chat.Member{Title: "Ana", Self: true}, Holders: []string{"Ana"}, Missing: []string{"Bob", "Cid"}, Arrived: fakenode.Start}
+	for _, want := range []string{"nobody yet", "1 of 2: Bob"} {
+		facts := allFacts(locale.English, &info, fakenode.Start)
+		if got := factNamed(facts, "Delivered to"); got != want || factNamed(facts, "Received here") != "" {
+			t.Errorf("delivered to %q, want %q, in %v", got, want, facts)
+		}
+		info.Holders, info.Missing = []string{"Ana", "Bob"}, []string{"Cid"}
+	}
+}
+
 func TestPeopleOfOneNameHaveTheirTagInEveryText(t *testing.T) {
 	const tagged = "Clara (4b41 61c9)"
 	other := fakenode.Message(1, "Clara")

@@ -3,6 +3,7 @@ package present
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -42,7 +43,7 @@ func Cards(lang locale.Language, members []chat.Member) []Card {
 // MemberCard returns the card of a member.
 func MemberCard(lang locale.Language, m *chat.Member) Card {
 	m = WithoutPhones(m)
-	c := Card{ID: m.PeerID, Who: FaceKey(m), Title: markup.VisibleLine(m.Title), Below: lang.Tr(phrase.Away)}
+	c := Card{ID: m.PeerID, Who: FaceKey(m), Title: markup.VisibleLine(m.Title), Below: lang.Absence(m.Seen, time.Now())}
 	if m.Self || m.State == chat.PeerConnected {
 		c.Below, c.Online = lang.Tr(phrase.Present), true
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -142,7 +143,7 @@ func privateState(lang locale.Language, r *chat.Room) string {
 	case r.Online > 1:
 		return lang.Tr(phrase.Present)
 	}
-	return lang.Tr(phrase.Away)
+	return lang.Absence(r.Seen, time.Now())
 }
 
 // RoomFace returns the key that a room's face derives from. A direct conversation has the face of the other

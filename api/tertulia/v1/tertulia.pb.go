@@ -2178,7 +2178,9 @@ type RoomInfo struct {
 	// Of these, those whose page is open at this node.
 	PhonesHere int64 `protobuf:"varint,31,opt,name=phones_here,json=phonesHere,proto3" json:"phones_here,omitempty"`
 	// With mentioned: the ids of the newest such messages, oldest first.
-	Mentions      []string `protobuf:"bytes,32,rep,name=mentions,proto3" json:"mentions,omitempty"`
+	Mentions []string `protobuf:"bytes,32,rep,name=mentions,proto3" json:"mentions,omitempty"`
+	// Of a direct conversation: as Member.seen_ms, of the other person.
+	SeenMs        int64 `protobuf:"varint,33,opt,name=seen_ms,json=seenMs,proto3" json:"seen_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2435,6 +2437,13 @@ func (x *RoomInfo) GetMentions() []string {
 		return x.Mentions
 	}
 	return nil
+}
+
+func (x *RoomInfo) GetSeenMs() int64 {
+	if x != nil {
+		return x.SeenMs
+	}
+	return 0
 }
 
 type Newcomer struct {
@@ -3090,7 +3099,9 @@ type Member struct {
 	// The administrator that let it in; empty if the room did not ask one.
 	LetInBy string `protobuf:"bytes,10,opt,name=let_in_by,json=letInBy,proto3" json:"let_in_by,omitempty"`
 	// The peer id of an earlier member that is a device of the same person.
-	LinkedTo      string `protobuf:"bytes,11,opt,name=linked_to,json=linkedTo,proto3" json:"linked_to,omitempty"`
+	LinkedTo string `protobuf:"bytes,11,opt,name=linked_to,json=linkedTo,proto3" json:"linked_to,omitempty"`
+	// Unix time when this node was last connected with it; 0 while it is, or if it never was.
+	SeenMs        int64 `protobuf:"varint,12,opt,name=seen_ms,json=seenMs,proto3" json:"seen_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3200,6 +3211,13 @@ func (x *Member) GetLinkedTo() string {
 		return x.LinkedTo
 	}
 	return ""
+}
+
+func (x *Member) GetSeenMs() int64 {
+	if x != nil {
+		return x.SeenMs
+	}
+	return 0
 }
 
 type Peer struct {
@@ -11590,7 +11608,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\x9c\b\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xb5\b\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -11627,7 +11645,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06phones\x18\x1e \x01(\x03R\x06phones\x12\x1f\n" +
 	"\vphones_here\x18\x1f \x01(\x03R\n" +
 	"phonesHere\x12\x1a\n" +
-	"\bmentions\x18  \x03(\tR\bmentions\"\xdf\x01\n" +
+	"\bmentions\x18  \x03(\tR\bmentions\x12\x17\n" +
+	"\aseen_ms\x18! \x01(\x03R\x06seenMs\"\xdf\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -11689,7 +11708,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05epoch\x18\x05 \x01(\x04R\x05epoch\x12\x1a\n" +
 	"\bordering\x18\x06 \x01(\tR\bordering\x12\x12\n" +
 	"\x04view\x18\a \x03(\tR\x04view\x12\x16\n" +
-	"\x06reason\x18\b \x01(\tR\x06reason\"\xad\x02\n" +
+	"\x06reason\x18\b \x01(\tR\x06reason\"\xc6\x02\n" +
 	"\x06Member\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12 \n" +
@@ -11702,7 +11721,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05admin\x18\t \x01(\rR\x05admin\x12\x1a\n" +
 	"\tlet_in_by\x18\n" +
 	" \x01(\tR\aletInBy\x12\x1b\n" +
-	"\tlinked_to\x18\v \x01(\tR\blinkedTo\"\xe5\x01\n" +
+	"\tlinked_to\x18\v \x01(\tR\blinkedTo\x12\x17\n" +
+	"\aseen_ms\x18\f \x01(\x03R\x06seenMs\"\xe5\x01\n" +
 	"\x04Peer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x14\n" +

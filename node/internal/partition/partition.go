@@ -5,6 +5,7 @@ package partition
 import (
 	"encoding/hex"
 	"encoding/json"
+	"maps"
 	"slices"
 	"time"
 
@@ -94,6 +95,14 @@ func (s *Tracker) Gone(now time.Time, d ordering.DeviceKey) {
 	s.Away[d] = now
 	delete(s.back, d)
 	delete(s.silent, d)
+}
+
+// Seen returns when the members that are not heard now were last.
+func (s *Tracker) Seen() map[ordering.DeviceKey]time.Time {
+	seen := maps.Clone(s.Away)
+	maps.DeleteFunc(seen, func(d ordering.DeviceKey, _ time.Time) bool { return !s.back[d].IsZero() })
+	maps.Copy(seen, s.silent)
+	return seen
 }
 
 // Came notes that a member has connected.

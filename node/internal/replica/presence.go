@@ -183,7 +183,9 @@ func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) 
 	}
 	upTo, err := p.Host.Store.ReadUpTo(p.ctx, p.ID)
 	if err != nil {
-		p.Log.Warn("could not read how far was read", "err", err)
+		if p.ctx.Err() == nil {
+			p.Log.Warn("could not read how far was read", "err", err)
+		}
 		return
 	}
 	p.confirm(now, key, name, upTo)

@@ -84,12 +84,12 @@ func (vs *views) show() {
 func (vs *views) showConnections(v, old *roomview.View, sameMembers bool) {
 	version, peers := vs.Host.Connections.Version.Load(), vs.core.Connected()
 	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
-		v.Connected, v.Online, v.Heard = old.Connected, old.Online, old.Heard
+		v.Connected, v.Online, v.Heard, v.Seen = old.Connected, old.Online, old.Heard, old.Seen
 		return
 	}
 	vs.shownLinks, vs.shownPeers = version, peers
 	v.Connected = slices.DeleteFunc(slices.Clone(peers), vs.Host.Connections.Silent)
-	v.Heard = v.HeardBy(&vs.Host.Connections)
+	v.Heard, v.Seen = v.HeardBy(&vs.Host.Connections), vs.separation.Seen()
 	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d) })
 }
 

@@ -69,6 +69,11 @@ func (v *View) ShowPair() {
 	if c.Online = 1; slices.ContainsFunc(v.Online, func(d ordering.DeviceKey) bool { return !v.Ours(d) }) {
 		c.Online++
 	}
+	for d, seen := range v.Seen {
+		if c.Online == 1 && !v.Ours(d) && seen.After(c.Seen) {
+			c.Seen = seen
+		}
+	}
 	if c.Kind == chat.Direct {
 		if name, known := v.Authors.NameOf(ordering.DeviceKey{}, v.Pair.Other); known {
 			c.Name = name

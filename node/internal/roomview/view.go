@@ -7,6 +7,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
@@ -37,8 +38,9 @@ type View struct {
 	Strays     []ordering.DeviceKey                      // members that came in by an invite that had ended
 	Founder    ordering.DeviceKey                        // the one that may recover the room
 	Rules      []chat.Rule
-	Connected  []ordering.DeviceKey // and answering
-	Online     []ordering.DeviceKey // as people see it: connected, and those not in heard whose silence is brief
+	Connected  []ordering.DeviceKey             // and answering
+	Online     []ordering.DeviceKey             // as people see it: connected, and those not in heard whose silence is brief
+	Seen       map[ordering.DeviceKey]time.Time // when those were heard last who are not now
 	Entries    uint64
 	Parked     int
 	Refused    map[ordering.Reason]uint64 // by the graph, since the room was loaded

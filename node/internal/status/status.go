@@ -227,6 +227,9 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		if c.Self {
 			c.State = chat.PeerConnected
 		}
+		if c.State != chat.PeerConnected {
+			c.Seen = v.Seen[m.Device]
+		}
 		list = append(list, c)
 	}
 	return list, nil

@@ -1,0 +1,8 @@
+package phrase
+
+// Who is there, and what has reached them.
+const (
+	LastSeen      = "last seen {{.When}}"
+	InfoNobody    = "nobody yet"
+	NoNetworkOpen = "Keep Tertulia open. Your messages go out when the network is back."
+)
