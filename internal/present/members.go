@@ -24,6 +24,7 @@ type Card struct {
 }
 
 // Cards returns a card for each member, with the devices of a person as one, and then for each person on a phone.
+// The cards of people who are online come first.
 func Cards(lang locale.Language, members []chat.Member) []Card {
 	members = chat.ByPerson(members)
 	var cards []Card
@@ -37,7 +38,8 @@ func Cards(lang locale.Language, members []chat.Member) []Card {
 		}
 		cards = append(cards, p.card(lang, below[p.Host]))
 	}
-	return cards
+	online := slices.DeleteFunc(slices.Clone(cards), func(c Card) bool { return !c.Online })
+	return append(online, slices.DeleteFunc(cards, func(c Card) bool { return c.Online })...)
 }
 
 // MemberCard returns the card of a member.

@@ -16,8 +16,8 @@ func TestPeopleOnPhonesHaveACardEachAfterTheMembers(t *testing.T) {
 		{Title: "Bea", PeerID: "B2", LinkedTo: "B"},
 	})
 	want := []Card{
-		{ID: "B", Who: "b", Title: "Bea", Below: "offline"},
 		{ID: "S", Who: "S", Title: "server", Below: "online", Online: true},
+		{ID: "B", Who: "b", Title: "Bea", Below: "offline"},
 		{ID: "k", Who: "k", Title: "Kim", Below: "on a phone, through the computer of server", Phone: true},
 		{ID: "l", Who: "l", Title: "Leo (1a2b)", Below: "on a phone, through the computer of server", Phone: true},
 	}

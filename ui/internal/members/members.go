@@ -72,7 +72,7 @@ func (d *Dialogs) KeepMembers(s *kit.Sheet, title *widget.RichText, list *kit.Ca
 				d.showOnPhone(room, members, cards[i].ID)
 				return
 			}
-			d.ShowPerson(room, members, &members[i], "")
+			d.ShowPerson(room, members, &members[slices.IndexFunc(members, func(m chat.Member) bool { return m.PeerID == cards[i].ID })], "")
 		})
 		s.Fit()
 	}

@@ -1,0 +1,22 @@
+package members
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2/test"
+
+	"tertulia/chat"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
+)
+
+func TestMembersWhoAreOnlineStandFirstAndAClickShowsTheRightOne(t *testing.T) {
+	n, s := open(t)
+	n.People = []chat.Member{{PeerID: "1", Title: "Ana", Self: true}, {PeerID: "2", Title: "Bob"}, {PeerID: "3", Title: "Zoe", State: chat.PeerConnected}}
+	s.dialogs.ShowMembers(*s.Room("a"))
+	s.Until("the members", s.SheetOpen)
+	test.Tap(sheetstest.OnTop[*kit.CardButton](s)[1])
+	if got := sheetstest.OnTop[*kit.Card](s)[0].Title; got != "Zoe" {
+		t.Errorf("the second card leads to %s", got)
+	}
+}
