@@ -177,6 +177,8 @@ type State struct {
 	Room   string               `toml:"room"`  // id of the open room
 	Rooms  map[string]RoomState `toml:"rooms"` // by id
 	Emoji  []string             `toml:"emoji"` // the last used first
+
+	ListWidth float32 `toml:"list_width,omitempty"` // of the list of rooms; 0 = as the program likes
 }
 
 // RoomState is how a room was left.
@@ -203,6 +205,9 @@ func (s *State) Mend() bool {
 		if !fits(s.Width) || !fits(s.Height) {
 			s.Width, s.Height, mended = 0, 0, true
 		}
+	}
+	if s.ListWidth != 0 && !fits(s.ListWidth) {
+		s.ListWidth, mended = 0, true
 	}
 	for id, r := range s.Rooms {
 		if len(r.Draft) > composer.MaxComposerBytes {

@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"tertulia/ui/internal/kit"
@@ -9,7 +11,10 @@ import (
 // minRoomWidth is what the open room needs beside the rooms.
 const minRoomWidth float32 = 380
 
-// sidebarWidth is that of the rooms: larger text needs more.
+// The rooms can be dragged so much narrower and wider than sidebarWidth.
+const maxNarrowing, maxWidening float32 = 60, 340
+
+// sidebarWidth is the usual width of the rooms: larger text needs more.
 func sidebarWidth() float32 { return 300 + 14*max(kit.TextSizeBody-14, 0) }
 
 // panes lays out the rooms and the open room: side by side, or in a narrow
@@ -25,6 +30,8 @@ type panes struct {
 
 	side, room fyne.CanvasObject
 	back       fyne.CanvasObject // in room, the way to the rooms
+	edge       fyne.CanvasObject // between the two
+	width      float32           // of the rooms, as the person has dragged it; 0 = sidebarWidth
 	narrow     bool
 	rooms      bool // in a narrow window the rooms are shown
 }
@@ -39,6 +46,7 @@ func (p *panes) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		defer p.OnChange()
 	}
 	kit.SetVisible(p.back, p.narrow)
+	kit.SetVisible(p.edge, !p.narrow)
 	kit.SetVisible(p.side, !p.narrow || p.rooms)
 	kit.SetVisible(p.room, !p.narrow || !p.rooms)
 	if p.narrow {
@@ -46,9 +54,21 @@ func (p *panes) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		kit.Put(p.room, 0, 0, size.Width, size.Height)
 		return
 	}
-	side := sidebarWidth()
+	side := fitSide(cmp.Or(p.width, sidebarWidth()), size.Width)
 	kit.Put(p.side, 0, 0, side, size.Height)
 	kit.Put(p.room, side, 0, size.Width-side, size.Height)
+	kit.Put(p.edge, side-kit.EdgeWidth/2, 0, kit.EdgeWidth, size.Height)
+}
+
+// fitSide returns the width nearest to wanted that the rooms can have in a window of a width.
+func fitSide(wanted, window float32) float32 {
+	return max(min(wanted, sidebarWidth()+maxWidening, window-minRoomWidth), sidebarWidth()-maxNarrowing)
+}
+
+// drag moves the edge between the panes to x, or as near as it can go.
+func (p *panes) drag(x float32) {
+	p.width = fitSide(float32(int(x)), p.size().Width) // between two pixels, text is blurred
+	p.Layout(nil, p.size())
 }
 
 // MinSize implements fyne.Layout. It does not depend on the bars that are open: the toolkit would enlarge the window

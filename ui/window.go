@@ -7,6 +7,7 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -103,7 +104,8 @@ func New(app fyne.App, config Config) (*Window, error) {
 // build makes all widgets, in the language and the size of text that are set.
 func (w *Window) build() {
 	w.notice = kit.NewNotice()
-	w.panes = &panes{OnChange: w.paned, OnTurn: w.home, rooms: w.panes != nil && w.panes.rooms}
+	was := cmp.Or(w.panes, &panes{width: w.config.State.ListWidth})
+	w.panes = &panes{OnChange: w.paned, OnTurn: w.home, rooms: was.rooms, width: was.width}
 	w.dialogs = newDialogs(w)
 	w.rooms = rooms.NewList()
 	w.buildChat()
@@ -176,7 +178,8 @@ func (w *Window) buildMain() {
 
 	room := container.NewStack(w.room.Root, w.pages.network, w.pages.shared.Root)
 	w.panes.side, w.panes.room, w.panes.back = w.rooms.Root, room, w.room.Back
-	w.main = container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.Root, room))
+	w.panes.edge = kit.NewEdge(w.panes.drag, w.keep)
+	w.main = container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.Root, room, w.panes.edge))
 	w.panes.size = w.main.Size
 }
 
