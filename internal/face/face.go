@@ -11,7 +11,7 @@ import (
 // Colors is the length of a palette.
 const Colors = 8
 
-// Color returns a place in the palette. It is the same for an id everywhere and always.
+// Color returns the usual place of an id in the palette. A Seating may give it another in one room.
 func Color(id string) int {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(id)) // never fails

@@ -53,6 +53,9 @@ func pictureText(lang locale.Language, m *chat.Message) string {
 	if m.Album != "" {
 		return lang.Tr(phrase.Album)
 	}
+	if m.File.Type == "image/gif" {
+		return "GIF" // in every language
+	}
 	return lang.Tr(phrase.Photo)
 }
 
