@@ -54,6 +54,8 @@ type Passage struct {
 	Item   Span // the marker of a list item: "-", "12."
 	Block  bool
 	Spans  []Span
+
+	Language string // that a block names, or ""
 }
 
 const fence = "```"
@@ -74,7 +76,8 @@ func Parse(text string) []Passage {
 			out = appendLines(out, strings.TrimSuffix(text[at:at+b.begins], "\n"), at)
 		}
 		code := Span{Text: text[at+b.from : at+b.to], At: at + b.from, Manner: MannerBlock}
-		out = append(out, Passage{Text: code.Text, At: code.At, Block: true, Spans: []Span{code}})
+		language := strings.TrimSpace(text[at+b.begins+len(fence) : at+b.from])
+		out = append(out, Passage{Text: code.Text, At: code.At, Block: true, Spans: []Span{code}, Language: language})
 		if at += b.ends; at == len(text) {
 			return out
 		}

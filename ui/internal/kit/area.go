@@ -180,7 +180,7 @@ func (a *Area) set(flag *bool, to bool) {
 }
 
 func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
-	const caretWidth, barWidth = 1.5, 3
+	const caretWidth, barWidth, hintGap = 1.5, 3, 3
 	s, d, pad, high := &Sketch{}, a.lines(), theme.InnerPadding(), TextHeight(TextSizeBody)
 	box := canvas.NewRectangle(theme.Color(theme.ColorNameInputBackground))
 	box.CornerRadius, box.StrokeWidth, box.StrokeColor = theme.Size(theme.SizeNameInputRadius), theme.InputBorderSize(), theme.Color(theme.ColorNameInputBorder)
@@ -193,7 +193,7 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 		hint.Color = theme.ColorNameDisabled
 	}
 	if a.Text == "" {
-		s.Word(a.PlaceHolder, hint, pad, pad, size.Width-2*pad)
+		s.Word(a.PlaceHolder, hint, pad+hintGap, pad, size.Width-2*pad-hintGap)
 	}
 	for i := a.top; i < min(a.top+a.Rows, len(d.Lines)); i++ {
 		a.drawLine(s, &d.Lines[i], pad, pad+float32(i-a.top)*high)

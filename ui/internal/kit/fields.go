@@ -12,6 +12,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
+	"tertulia/internal/face"
 	"tertulia/ui/internal/textedit"
 )
 
@@ -38,6 +39,14 @@ func NewEntry(hint string) *Entry {
 	e.ExtendBaseWidget(e)
 	e.SetPlaceHolder(hint)
 	return e
+}
+
+// SetPlaceHolder shows a hint in the empty line. A space keeps it clear of the caret.
+func (e *Entry) SetPlaceHolder(hint string) {
+	if hint != "" {
+		hint = " " + hint
+	}
+	e.Entry.SetPlaceHolder(hint)
 }
 
 // TypedKey implements fyne.Focusable.
@@ -129,7 +138,7 @@ func NewButton(text string, icon fyne.Resource, tap func()) *Button {
 
 // NewIconButton is a button of a picture alone, without a ground.
 func NewIconButton(label string, icon fyne.Resource, tap func()) *Button {
-	b := NewButton("", icon, tap)
+	b := NewButton("", quiet(icon), tap)
 	b.Label = label
 	b.Importance = widget.LowImportance
 	return b
@@ -452,6 +461,19 @@ func (b *CardButton) TypedKey(k *fyne.KeyEvent) {
 
 // Face is an avatar: a profile picture, or a disc with the first letter of a name.
 func Face(who, name string, x, y, size float32) []fyne.CanvasObject {
+	return faceIn(AvatarColor(who), who, name, x, y, size)
+}
+
+// RoomFace is Face in a colour that does not depend on the open room.
+func RoomFace(who, name string, x, y, size float32) []fyne.CanvasObject {
+	return faceIn(AvatarColors[face.Color(who)], who, name, x, y, size)
+}
+
+func faceIn(ground color.Color, who, name string, x, y, size float32) []fyne.CanvasObject {
+	if who == face.Notes {
+		mark := canvas.NewImageFromResource(theme.NewColoredResource(NotesIcon, theme.ColorNameForegroundOnPrimary))
+		return []fyne.CanvasObject{Put(canvas.NewCircle(theme.Color(theme.ColorNamePrimary)), x, y, size, size), Put(mark, x+size/4, y+size/4, size/2, size/2)}
+	}
 	if p := PortraitOf(who, size); p != nil {
 		return []fyne.CanvasObject{Put(p, x, y, size, size)}
 	}
@@ -459,7 +481,7 @@ func Face(who, name string, x, y, size float32) []fyne.CanvasObject {
 	letter.TextStyle.Bold = true
 	m := letter.MinSize()
 	return []fyne.CanvasObject{
-		Put(canvas.NewCircle(AvatarColor(who)), x, y, size, size),
+		Put(canvas.NewCircle(ground), x, y, size, size),
 		Put(letter, x+(size-m.Width)/2, y+(size-m.Height)/2, m.Width, m.Height),
 	}
 }

@@ -5,6 +5,20 @@ import (
 	"fyne.io/fyne/v2/theme"
 )
 
+// NotesIcon is a bookmark.
+var NotesIcon = PathIcon("notes", `M7 3h10a2 2 0 0 1 2 2v16l-7-4l-7 4v-16a2 2 0 0 1 2-2z`)
+
+// quiet returns an icon in grey if it has the colour of the text. Any other stays as it is.
+func quiet(icon fyne.Resource) fyne.Resource {
+	themed, ok := icon.(*theme.ThemedResource)
+	if !ok || themed.ThemeColorName() != theme.ColorNameForeground {
+		return icon
+	}
+	grey := *themed
+	grey.ColorName = ColorMuted
+	return &grey
+}
+
 // PathIcon returns an icon in the colour of the text. path is an outline as SVG writes it, in a square of 24.
 func PathIcon(name, path string) *theme.ThemedResource {
 	return theme.NewThemedResource(fyne.NewStaticResource(name+".svg",

@@ -66,6 +66,7 @@ func PopMenuBelow(c fyne.Canvas, at fyne.Position, head fyne.CanvasObject, items
 // The toolkit has one colour for all labels, and draws keys too pale to read. checks says that the menu has ticks.
 func splitItem(item *fyne.MenuItem, checks bool) (*fyne.MenuItem, fyne.CanvasObject) {
 	plain, pad := *item, theme.InnerPadding()
+	plain.Icon = quiet(item.Icon)
 	left := pad
 	for _, column := range []bool{checks, item.Icon != nil} {
 		if column {
@@ -83,7 +84,7 @@ func splitItem(item *fyne.MenuItem, checks bool) (*fyne.MenuItem, fyne.CanvasObj
 		plain.Shortcut = nil
 		line.Add(Padded(0, 0, 2*pad, 0, Ink{Size: TextSizeSmall, Color: ColorClock}.Text(keyHint(keys))))
 	}
-	return &plain, Padded(0, 0, left, pad, line)
+	return &plain, Padded(0, 0, left, 2*pad, line)
 }
 
 // keyHint writes a shortcut as "Ctrl+Shift+X".

@@ -36,6 +36,9 @@ const (
 	ColorCrown          fyne.ThemeColorName = "tertuliaCrown" // of the leader
 	ColorAlarm          fyne.ThemeColorName = "tertuliaAlarm" // for faults that should never happen
 	ColorAlarmText      fyne.ThemeColorName = "tertuliaAlarmText"
+	ColorCodeKeyword    fyne.ThemeColorName = "tertuliaCodeKeyword"
+	ColorCodeString     fyne.ThemeColorName = "tertuliaCodeString"
+	ColorCodeNumber     fyne.ThemeColorName = "tertuliaCodeNumber"
 )
 
 // Sizes of text in the toolkit's device-independent pixels. SetTextSize alone
@@ -119,7 +122,7 @@ var lightPalette, darkPalette = palettes(map[fyne.ThemeColorName]shade{
 
 	ColorSidebar:        {rgb(0xffffff), rgb(0x181e20)},
 	ColorBubble:         {rgb(0xffffff), rgb(0x20282a)},
-	ColorBubbleMine:     {rgb(0xcfe9e2), rgb(0x1d4a44)},
+	ColorBubbleMine:     {rgb(0xc6efdf), rgb(0x1d4a44)},
 	ColorBubbleTail:     {rgb(0xfbfaf8), rgb(0x171d1f)},
 	ColorBubbleMineTail: {rgb(0xe3f0ec), rgb(0x173430)},
 	ColorText:           {rgb(0x1d2523), rgb(0xe6ebe9)},
@@ -139,6 +142,9 @@ var lightPalette, darkPalette = palettes(map[fyne.ThemeColorName]shade{
 	ColorCrown:          {rgb(0xb07d05), rgb(0xf0c04a)},
 	ColorAlarm:          {rgb(0xfbdfdb), rgb(0x4f211d)},
 	ColorAlarmText:      {rgb(0x7d150b), rgb(0xffd0c8)},
+	ColorCodeKeyword:    {rgb(0x7a2fb0), rgb(0xdcb8ff)},
+	ColorCodeString:     {rgb(0x17622a), rgb(0xa5e0a0)},
+	ColorCodeNumber:     {rgb(0x9a3f00), rgb(0xffc48a)},
 })
 
 func palettes(shades map[fyne.ThemeColorName]shade) (light, dark palette) {
@@ -151,15 +157,18 @@ func palettes(shades map[fyne.ThemeColorName]shade) (light, dark palette) {
 
 // AvatarColors tell authors apart; white text is readable on all of them.
 var AvatarColors = [face.Colors]color.NRGBA{
-	rgb(0xb85036), rgb(0x2f7d6b), rgb(0x3b74b8), rgb(0x8a5bb5),
-	rgb(0x9a6510), rgb(0xb4517f), rgb(0x5d7a2e), rgb(0x4f6a86),
+	rgb(0xcc3b33), rgb(0x00808c), rgb(0x2d6bd8), rgb(0x8a4fd3),
+	rgb(0xad6200), rgb(0xc8358f), rgb(0x35841f), rgb(0x666b73),
 }
 
 // OnAvatar is the colour of the letter on a face.
 var OnAvatar = rgb(0xffffff)
 
-// AvatarColor is the same for a person everywhere and always.
-func AvatarColor(id string) color.NRGBA { return AvatarColors[face.Color(id)] }
+// Seating has the colours of the people of the open room. It changes on the toolkit's goroutine.
+var Seating face.Seating
+
+// AvatarColor returns the colour of a person in the open room.
+func AvatarColor(id string) color.NRGBA { return AvatarColors[Seating.Color(id)] }
 
 // accents tint what can be pressed, and the own messages, in light and dark.
 // The palettes have those of teal.
@@ -256,7 +265,7 @@ func (t appTheme) Size(name fyne.ThemeSizeName) float32 {
 		return 8
 	case theme.SizeNameScrollBar:
 		return 8
-	case theme.SizeNameSeparatorThickness:
+	case theme.SizeNameSeparatorThickness, theme.SizeNameInputBorder:
 		return 1
 	case theme.SizeNameModalBlurRadius:
 		return 0 // where a processor draws, a blur behind a sheet takes longer than all else

@@ -53,58 +53,72 @@ func (v *rowView) bindFace(r *present.Row) {
 	v.show(v.face, kit.PadEdge, 0, kit.SizeAvatar, kit.SizeAvatar)
 }
 
-// nameplate names the author in a strip across the top of the view. The rows scroll under it.
+// nameplate names the author in a pill that floats at the top of the view.
 type nameplate struct {
-	root         *fyne.Container
-	ground, edge *canvas.Rectangle
-	text         *canvas.Text
-	shows        plateWords
-	row          int // of that author
+	root   *fyne.Container
+	ground *canvas.Rectangle
+	text   *canvas.Text
+	shows  plateWords
+	row    int // of that author
 }
 
 // plateWords is all that a nameplate is drawn from.
 type plateWords struct {
-	name, who string
-	width     float32
-	look      int
+	name  string
+	ink   color.NRGBA
+	width float32
+	look  int
 }
 
 func newNameplate() *nameplate {
-	p := &nameplate{ground: canvas.NewRectangle(color.Transparent), edge: canvas.NewRectangle(color.Transparent), text: kit.NewText(kit.TextSizeSmall)}
+	p := &nameplate{ground: canvas.NewRectangle(color.Transparent), text: kit.NewText(kit.TextSizeSmall)}
 	p.text.TextStyle.Bold = true
-	p.root = kit.Bare(p.ground, p.edge, p.text)
+	p.root = kit.Bare(p.ground, p.text)
 	p.root.Hidden = true
 	return p
 }
 
-// drawName shows the nameplate if the name of the run below it is above the view.
-func (l *List) drawName() {
-	const pad = 2
-	p, height := l.plate, l.Metrics.small+2*pad
-	p.root.Hidden = true
+// namelessRun returns a row of the run that fills the upper half of the view, if its name is above the view, or -1.
+func (l *List) namelessRun() int {
 	if len(l.Views) == 0 {
+		return -1
+	}
+	i, y := l.rowAt(l.Size().Height / 2)
+	if i < 0 || l.Rows[i].Kind != present.RowMessage || l.Rows[i].Mine || l.Rows[i].Private {
+		return -1
+	}
+	for ; i > l.Anchor && !l.Rows[i].First; i-- {
+		y -= l.Height(i - 1)
+	}
+	if l.Rows[i].First && y+kit.PadGroup+kit.PadBubbleTop+l.Metrics.small/2 >= 0 {
+		return -1
+	}
+	return i
+}
+
+// drawName shows the nameplate above a run whose name has scrolled away.
+func (l *List) drawName() {
+	const top, padSide, padTop = 8, 12, 4
+	p := l.plate
+	p.row = l.namelessRun()
+	if p.root.Hidden = p.row < 0; p.root.Hidden {
 		return
 	}
-	i, y := l.rowAt(height)
-	if i < 0 {
+	r := &l.Rows[p.row]
+	words := plateWords{present.WithTag(r.Name, r.Tag), kit.AuthorColor(r.Who), l.Size().Width, l.look}
+	if words == p.shows {
 		return
 	}
-	r := &l.Rows[i]
-	if r.Kind != present.RowMessage || r.Mine || r.Private || r.First && y+kit.PadGroup+kit.PadBubbleTop >= 0 {
-		return
-	}
-	if words := (plateWords{present.WithTag(r.Name, r.Tag), r.Who, l.Size().Width, l.look}); words != p.shows {
-		p.shows, p.text.TextSize = words, kit.TextSizeSmall
-		kit.SetText(p.text, typeset.FitLine(words.name, words.width/2, kit.TextSizeSmall, true), kit.AuthorColor(r.Who)).Refresh()
-		p.ground.FillColor, p.edge.FillColor = theme.Color(theme.ColorNameHeaderBackground), theme.Color(theme.ColorNameSeparator)
-		kit.Put(p.text, BubbleLeft+kit.PadBubbleSide, pad, p.text.MinSize().Width, l.Metrics.small)
-		kit.Put(p.ground, 0, 0, words.width, height).Refresh()
-		kit.Put(p.edge, 0, height-1, words.width, 1).Refresh()
-	}
-	p.root.Hidden, p.row = false, i
+	p.shows, p.text.TextSize = words, kit.TextSizeSmall
+	kit.SetText(p.text, typeset.FitLine(words.name, words.width/2, kit.TextSizeSmall, true), words.ink).Refresh()
+	width, height := p.text.MinSize().Width, l.Metrics.small+2*padTop
+	p.ground.FillColor, p.ground.CornerRadius = theme.Color(theme.ColorNameMenuBackground), height/2
+	p.ground.Shadow = canvas.Shadow{Color: theme.Color(theme.ColorNameShadow), BlurRadius: 6, Offset: fyne.NewPos(0, 1)}
+	kit.Put(p.text, (words.width-width)/2, top+padTop, width, l.Metrics.small)
+	kit.Put(p.ground, (words.width-width)/2-padSide, top, width+2*padSide, height).Refresh()
 }
 
 // has reports whether the nameplate is at a place of the list.
 func (p *nameplate) has(at fyne.Position) bool {
-	return !p.root.Hidden && inside(at, p.root.Position(), p.ground.Size())
+	return !p.root.Hidden && inside(at, p.ground.Position(), p.ground.Size())
 }

@@ -14,7 +14,7 @@ import (
 
 func (v *rowView) bindMessage(s Shape, m Metrics) {
 	r := &s.row
-	v.fill(v.ground, theme.Color(bubbleColor(r)), 2*kit.RadiusBubble, r.Last && !r.Mine, r.Last && r.Mine)
+	v.fill(v.ground, theme.Color(bubbleColor(r)), 2*kit.RadiusBubble)
 	ink := kit.ColorText
 	v.ground.Shadow = canvas.Shadow{Color: theme.Color(kit.ColorShade), BlurRadius: 2, Offset: fyne.NewPos(0, 1)}
 	if r.Tail {
@@ -25,6 +25,7 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	}
 	if !s.bare {
 		v.show(v.ground, s.Top.X, s.Top.Y, s.Bubble.Width, s.Bubble.Height)
+		v.bindSide(&s)
 	}
 
 	x, y := s.Top.X+kit.PadBubbleSide, s.Top.Y+kit.PadBubbleTop
@@ -51,6 +52,27 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	v.bindClock(s, m)
 	if v.state.face {
 		v.bindFace(r)
+	}
+}
+
+// The beaks of bubbles. The inner half of each lies on the bubble's corner.
+var (
+	beakLeft  = kit.PathIcon("beak-left", `M24 0H12C12 11 8 19 1 22Q0 24 2 24H24z`)
+	beakRight = kit.PathIcon("beak-right", `M0 0H12C12 11 16 19 23 22Q24 24 22 24H0z`)
+)
+
+// bindSide shapes the author's side of a bubble. The bubbles of a run meet with small corners, and the last has a beak.
+func (v *rowView) bindSide(s *Shape) {
+	const size = 14
+	top, bottom, beak, x := &v.ground.TopLeftCornerRadius, &v.ground.BottomLeftCornerRadius, beakLeft, s.Top.X
+	if s.row.Mine {
+		top, bottom, beak, x = &v.ground.TopRightCornerRadius, &v.ground.BottomRightCornerRadius, beakRight, x+s.Bubble.Width
+	}
+	if *bottom = kit.RadiusCorner + 1; !s.row.First {
+		*top = *bottom
+	}
+	if s.row.Last {
+		v.show(canvas.NewImageFromResource(theme.NewColoredResource(beak, bubbleColor(&s.row))), x-size/2, s.Height-size, size, size)
 	}
 }
 

@@ -17,6 +17,13 @@ const (
 	copyMargin float32 = 22
 )
 
+var tokenColors = map[markup.Token]fyne.ThemeColorName{
+	markup.TokenComment: kit.ColorClock,
+	markup.TokenString:  kit.ColorCodeString,
+	markup.TokenNumber:  kit.ColorCodeNumber,
+	markup.TokenKeyword: kit.ColorCodeKeyword,
+}
+
 func isBlock(p markup.Passage) bool { return p.Block }
 
 // copyCorner returns where the button of a block begins in the row.

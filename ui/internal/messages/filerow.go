@@ -36,6 +36,18 @@ func (s *Shape) FileCorner(m Metrics) fyne.Position {
 // onFile reports whether the file is at a place in the row.
 func (s *Shape) onFile(at fyne.Position, m Metrics) bool { return inside(at, s.FileCorner(m), s.file) }
 
+// onCard reports whether the card of a file is at a place in the row. Without a caption it reaches the bubble's end.
+func (s *Shape) onCard(at fyne.Position, m Metrics) bool {
+	top, bottom := s.textTop(m)-s.filed, s.textTop(m)
+	if !s.hasHead() {
+		top = s.Top.Y
+	}
+	if s.row.File.Alone {
+		bottom = s.Height
+	}
+	return s.tiles == nil && s.filed > 0 && inside(at, fyne.NewPos(s.Top.X, top), fyne.NewSize(s.Bubble.Width, bottom-top))
+}
+
 func (v *rowView) bindFile(s *Shape, m Metrics) {
 	if f := &s.row.File.File; s.tiles != nil {
 		v.bindPictures(s, m)

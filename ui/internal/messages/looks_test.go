@@ -24,13 +24,13 @@ func byAna(texts ...string) []chat.Message {
 	return ms
 }
 
-func TestTheNameOfALongRunHasAStripOfItsOwn(t *testing.T) {
+func TestTheNameOfALongRunFloatsInAPill(t *testing.T) {
 	l, win := newListWindow(t)
 	l.SetRows(rowsOf(byAna(slices.Repeat([]string{"note 1989"}, 40)...)), false, false)
 	drawtest.SavePicture(t, "run", win.Canvas().Capture())
 	_, _, _, alpha := l.plate.ground.FillColor.RGBA()
-	if l.plate.root.Hidden || alpha != 0xffff || !l.plate.has(fyne.Position{}) || !l.plate.has(fyne.NewPos(l.Size().Width-1, 0)) {
-		t.Errorf("the name lies on a ground of %v among the text", l.plate.ground.Size())
+	if l.plate.root.Hidden || alpha != 0xffff || l.plate.has(fyne.NewPos(BubbleLeft, 15)) || !l.plate.has(fyne.NewPos(l.Size().Width/2, 15)) {
+		t.Errorf("the name lies on a ground of %v", l.plate.ground.Size())
 	}
 }
 

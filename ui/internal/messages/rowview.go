@@ -51,6 +51,7 @@ type rowState struct {
 	uncovered bool    // its spoilers are shown
 	face      bool    // it carries its author's face
 	lit       string  // its message that was jumped to
+	colors    [2]int  // of its author, and of the quoted one
 	found     string  // the query whose hits are marked
 }
 
@@ -103,13 +104,14 @@ func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
 	case present.RowUnread:
 		v.bindUnread(s, width, m)
 	case present.RowSystem:
-		v.bindWords(s, width, kit.PadGroup/2, m, kit.ColorMuted)
+		v.show(v.patch(kit.ColorDay, m.small/2+systemPad), s.Top.X, s.Top.Y, s.Bubble.Width, s.Bubble.Height)
+		v.bindWords(s, width, s.Top.Y+systemPad, m, kit.ColorDayText)
 	case present.RowMerge, present.RowNamesake:
 		ground, ink := kit.ColorNotice, kit.ColorNoticeText
 		if s.row.Alarm {
 			ground, ink = kit.ColorAlarm, kit.ColorAlarmText
 		}
-		v.fill(v.ground, theme.Color(ground), 2*kit.RadiusBubble, false, false)
+		v.fill(v.ground, theme.Color(ground), 2*kit.RadiusBubble)
 		v.ground.Shadow = canvas.Shadow{}
 		v.show(v.ground, s.Top.X, s.Top.Y, s.Bubble.Width, s.Bubble.Height)
 		v.bindWords(s, width, s.Top.Y+6, m, ink)
@@ -154,7 +156,7 @@ func (v *rowView) bindDay(s Shape, width float32, m Metrics) {
 // bindPill draws the row's words in the middle, on a round ground.
 func (v *rowView) bindPill(s Shape, width float32, m Metrics, ground, ink color.Color) {
 	w := pillWidth(s.row.Text)
-	v.fill(v.ground, ground, m.tiny+8, false, false)
+	v.fill(v.ground, ground, m.tiny+8)
 	v.ground.Shadow = canvas.Shadow{}
 	v.show(v.ground, (width-w)/2, kit.PadGroup, w, m.tiny+8)
 	t := v.word(s.row.Text, kit.TextSizeTiny, ink, fyne.TextStyle{Bold: true})
@@ -174,17 +176,10 @@ func (v *rowView) bindWords(s Shape, width, y float32, m Metrics, ink fyne.Theme
 	}
 }
 
-// fill rounds r; a corner that points at the author stays sharp.
-func (v *rowView) fill(r *canvas.Rectangle, c color.Color, diameter float32, left, right bool) {
-	r.FillColor = c
-	r.CornerRadius = diameter / 2
-	r.BottomLeftCornerRadius, r.BottomRightCornerRadius = 0, 0
-	if left {
-		r.BottomLeftCornerRadius = kit.RadiusCorner
-	}
-	if right {
-		r.BottomRightCornerRadius = kit.RadiusCorner
-	}
+// fill gives r a colour, and rounds all its corners alike.
+func (v *rowView) fill(r *canvas.Rectangle, c color.Color, diameter float32) {
+	r.FillColor, r.CornerRadius = c, diameter/2
+	r.TopLeftCornerRadius, r.TopRightCornerRadius, r.BottomLeftCornerRadius, r.BottomRightCornerRadius = 0, 0, 0, 0
 	r.Refresh()
 }
 

@@ -68,6 +68,7 @@ const (
 	tickWidth  float32 = 20 // the ticks of an own message, however many
 	quoteInset float32 = 10 // the quote's bar to its text
 	quoteBar   float32 = 3
+	systemPad  float32 = 3  // above and below the words of a system line
 	mergeInset float32 = 14 // the ground of a merge's words to these
 	BubbleLeft         = kit.PadEdge + kit.SizeAvatar + 8
 )
@@ -80,8 +81,11 @@ func shapeOf(r present.Row, width float32, m Metrics, open bool) Shape {
 		s.words = []string{r.Text}
 		s.Height = m.tiny + 8 + kit.PadGroup + kit.PadRow
 	case present.RowSystem:
-		s.words, _ = typeset.Wrap(r.Text, max(width-4*kit.PadEdge, 40), kit.TextSizeSmall)
-		s.Height = float32(len(s.words))*m.small + kit.PadGroup
+		var widest float32
+		s.words, widest = typeset.Wrap(r.Text, max(width-4*kit.PadEdge, 40), kit.TextSizeSmall)
+		s.Bubble = fyne.NewSize(widest+2*kit.PadBubbleSide, float32(len(s.words))*m.small+2*systemPad)
+		s.Top = fyne.NewPos((width-s.Bubble.Width)/2, kit.PadGroup-2*systemPad)
+		s.Height = s.Top.Y + s.Bubble.Height
 	case present.RowMerge, present.RowNamesake:
 		room := min(width-2*kit.PadEdge, kit.MaxBubbleWidth) - 2*mergeInset
 		var widest float32

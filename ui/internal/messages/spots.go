@@ -35,10 +35,7 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 		return SpotOffer, l.offer.emoji(l.offer.cellAt(at.X - l.offer.root.Position().X)), l.Find(l.offer.key), 0
 	}
 	if l.plate.has(at) {
-		if inside(at, l.plate.text.Position(), l.plate.text.Size()) {
-			return SpotFace, "", l.plate.row, l.Offset
-		}
-		return SpotNone, "", -1, 0
+		return SpotFace, "", l.plate.row, l.Offset
 	}
 	for i, y = l.Anchor, l.Offset; i < l.Anchor+len(l.Views); i, y = i+1, y+l.Height(i) {
 		if l.hasFace(i, l.Last) && inside(at, fyne.NewPos(kit.PadEdge, l.faceTop(i, y)), fyne.NewSquareSize(kit.SizeAvatar)) {
@@ -71,7 +68,7 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 	}
 	quote, text := s.QuoteTop(l.Metrics), s.textTop(l.Metrics)
 	switch run := s.runAt(in, l.Metrics); {
-	case s.onFile(in, l.Metrics):
+	case s.onFile(in, l.Metrics), s.onCard(in, l.Metrics):
 		what, link = SpotFile, s.messageAt(in, l.Metrics)
 	case s.onName(in, l.Metrics):
 		what = SpotName

@@ -220,12 +220,16 @@ func (v *rowView) bindLine(s *Shape, i int, x, y float32, m Metrics, ink color.C
 			v.show(v.patch(theme.ColorNameHover, kit.RadiusCorner), x+r.X-typeset.CodePad, y+l.Y, r.Width+2*typeset.CodePad, s.line)
 		case markup.MannerLink:
 			c = theme.Color(theme.ColorNameHyperlink)
-		case markup.MannerPlain, markup.MannerBlock:
+		case markup.MannerBlock:
+			if name, ok := tokenColors[r.Token]; ok {
+				c = theme.Color(name)
+			}
+		case markup.MannerPlain:
 		}
 		switch r.Mention {
 		case markup.MentionMe:
 			c = theme.Color(theme.ColorNameForegroundOnPrimary)
-			v.show(v.patch(theme.ColorNamePrimary, kit.RadiusCorner), x+r.X-1, y+l.Y, r.Width+2, s.line)
+			v.show(v.patch(theme.ColorNamePrimary, kit.RadiusCorner), x+r.X-typeset.CodePad, y+l.Y, r.Width+2*typeset.CodePad, s.line)
 		case markup.MentionOther:
 			c = theme.Color(theme.ColorNameHyperlink)
 		case markup.MentionNone:

@@ -48,6 +48,7 @@ type Run struct {
 	markup.Span
 	item   bool // it begins an item of a list
 	Level  level
+	Token  markup.Token // in a block of code
 	X      float32
 	Width  float32
 	Height float32
@@ -264,7 +265,7 @@ func (f *flow) place(l *Line) {
 	}
 	for i := range l.Runs {
 		r := &l.Runs[i]
-		pad := padOf(r.Manner)
+		pad := padOf(&r.Span)
 		f.measure(r)
 		r.X = l.Width + pad
 		l.Width += r.Width + 2*pad
@@ -285,21 +286,20 @@ func (f *flow) end() {
 	f.runs, f.used = nil, 0
 }
 
-// padOf is what code has on both sides.
-func padOf(m markup.Manner) float32 {
-	switch m {
-	case markup.MannerCode:
+// padOf is the room that a span with a ground has on both sides.
+func padOf(s *markup.Span) float32 {
+	switch {
+	case s.Manner == markup.MannerCode:
 		return CodePad
-	case markup.MannerBlock:
-		return BlockPad
-	case markup.MannerPlain, markup.MannerLink:
+	case s.Mention == markup.MentionMe:
+		return CodePad + 1
 	}
 	return 0
 }
 
 // fill adds a span to the line being filled, and to further ones.
 func (f *flow) fill(s *markup.Span) {
-	text, style, pads := s.Text, styleOf(s), 2*padOf(s.Manner)
+	text, style, pads := s.Text, styleOf(s), 2*padOf(s)
 	room := max(f.room-f.inset, minFlow)
 	begin := 0 // of what the line has taken in, and is not in runs yet
 	f.used += pads
@@ -343,25 +343,37 @@ func (f *flow) put(s *markup.Span, from, to int) {
 	f.runs = append(f.runs, r)
 }
 
-// block adds lines of code.
+// block adds lines of code. A long line is broken after a space, if it has one behind its indentation.
 func (f *flow) block(p *markup.Passage) {
-	from, at := len(f.lines), p.At
-	f.inset = 0
+	from, at, tokens := len(f.lines), 0, p.Tokens()
 	for text := range strings.SplitSeq(p.Text, "\n") {
-		for more := true; more; {
-			s := markup.Span{Text: text, At: at, Manner: markup.MannerBlock}
-			s.Text = text[:f.ruler.fit(text, f.room-2*BlockPad, styleOf(&s))]
-			l := Line{Runs: []Run{{Span: s}}, Block: true}
-			f.place(&l)
-			f.widest = max(f.widest, l.Width)
-			f.lines = append(f.lines, l)
-			text = text[len(s.Text):]
-			at += len(s.Text)
-			more = text != ""
+		for more := true; more; more = text != "" {
+			n := f.ruler.fit(text, f.room-2*BlockPad, fyne.TextStyle{Monospace: true})
+			if space := strings.LastIndexByte(text[:n], ' '); n < len(text) && space > 0 && strings.TrimSpace(text[:space]) != "" {
+				n = space + 1
+			}
+			f.codeLine(text[:n], p.At+at, tokens[at:at+n])
+			text, at = text[n:], at+n
 		}
 		at++ // the line break
 	}
 	f.lines[from].First, f.lines[len(f.lines)-1].Last = true, true
+}
+
+// codeLine adds one line of a block, with a run for each token. An empty line has one run.
+func (f *flow) codeLine(text string, at int, tokens []markup.Token) {
+	l := Line{Block: true, Width: BlockPad}
+	for from, to := 0, 0; from < len(text) || l.Runs == nil; from = to {
+		r := Run{X: l.Width}
+		for ; to < len(text) && tokens[to] == tokens[from]; to++ {
+			r.Token = tokens[to]
+		}
+		r.Span = markup.Span{Text: text[from:to], At: at + from, Manner: markup.MannerBlock}
+		f.measure(&r)
+		l.Runs, l.Width = append(l.Runs, r), l.Width+r.Width
+	}
+	l.Width += BlockPad
+	f.lines, f.widest = append(f.lines, l), max(f.widest, l.Width)
 }
 
 // arranged cuts the runs of a line, which stand as they were written, so that

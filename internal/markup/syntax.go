@@ -1,0 +1,61 @@
+package markup
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Token is what a piece of a block of code is.
+type Token uint8
+
+// The tokens.
+const (
+	TokenPlain Token = iota
+	TokenComment
+	TokenString
+	TokenNumber
+	TokenKeyword
+)
+
+// keywords are common to many languages.
+const keywords = `and|as|async|await|break|case|catch|class|const|continue|def|default|defer|do|done|elif|else|end|enum|except|export|` +
+	`extends|false|False|fi|finally|fn|for|from|func|function|go|if|impl|import|in|interface|lambda|let|match|mut|new|nil|None|not|` +
+	`null|or|package|private|pub|public|raise|range|return|select|self|static|struct|switch|then|this|throw|true|True|try|type|use|` +
+	`var|void|while|with|yield`
+
+// grammar finds tokens. Its groups are in the order of the tokens.
+func grammar(comment, words string) *regexp.Regexp {
+	const text = `"(?:[^"\\\n]|\\.)*"|\B'(?:[^'\\\n]|\\.)*'\B|` + "`[^`]*`"
+	return regexp.MustCompile(`(` + comment + `)|(` + text + `)|(\b\d\w*(?:\.\d+)?)|\b(` + words + `)\b`)
+}
+
+// grammars have the languages that are coloured, by the way they write comments.
+var grammars = []struct {
+	languages string
+	tokens    *regexp.Regexp
+}{
+	{"c c++ cpp c# cs csharp dart go golang java javascript js json jsx kotlin kt php rs rust scala swift ts tsx typescript",
+		grammar(`//.*|/\*(?s:.*?)\*/`, keywords)},
+	{"bash perl py python r rb ruby sh shell toml yaml yml zsh", grammar(`(?m:^| )#.*`, keywords)},
+	{"lua", grammar(`--.*`, keywords+`|local`)},
+	{"sql", grammar(`--.*`, `(?i:and|as|by|create|delete|from|group|insert|into|join|limit|not|null|on|or|order|select|set|table|update|values|where)`)},
+}
+
+// Tokens returns the token of each byte of a block of code. All are plain unless the block names a known language.
+func (p *Passage) Tokens() []Token {
+	out := make([]Token, len(p.Text))
+	for _, g := range grammars {
+		if !slices.Contains(strings.Fields(g.languages), strings.ToLower(p.Language)) {
+			continue
+		}
+		for _, at := range g.tokens.FindAllStringSubmatchIndex(p.Text, -1) {
+			for t := TokenComment; t <= TokenKeyword; t++ {
+				for i := at[2*t]; i < at[2*t+1]; i++ {
+					out[i] = t
+				}
+			}
+		}
+	}
+	return out
+}
