@@ -195,10 +195,18 @@ func (r *ringed) Objects() []fyne.CanvasObject {
 	return append(slices.Clone(r.WidgetRenderer.Objects()), r.button.ring)
 }
 
+// TypedRune implements fyne.Focusable.
+func (b *Button) TypedRune(r rune) {
+	if r == ' ' {
+		b.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+	}
+}
+
 // TypedKey implements fyne.Focusable.
 func (b *Button) TypedKey(k *fyne.KeyEvent) {
 	switch k.Name {
-	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
+	case fyne.KeySpace: // its character follows, and would go to whatever gets the focus
+	case fyne.KeyReturn, fyne.KeyEnter:
 		if !b.Disabled() {
 			b.untip()
 			b.OnTapped() // Tapped takes the focus away, and with it the place among the fields
@@ -447,12 +455,17 @@ func (b *CardButton) FocusGained() { b.light(true) }
 func (b *CardButton) FocusLost() { b.light(false) }
 
 // TypedRune implements fyne.Focusable.
-func (b *CardButton) TypedRune(rune) {}
+func (b *CardButton) TypedRune(r rune) {
+	if r == ' ' {
+		b.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+	}
+}
 
 // TypedKey implements fyne.Focusable.
 func (b *CardButton) TypedKey(k *fyne.KeyEvent) {
 	switch k.Name {
-	case fyne.KeyReturn, fyne.KeyEnter, fyne.KeySpace:
+	case fyne.KeySpace: // its character follows, and would go to whatever gets the focus
+	case fyne.KeyReturn, fyne.KeyEnter:
 		b.OnTap()
 	default:
 		PassOn(b, k)
