@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/storage"
@@ -92,6 +93,9 @@ func unalarmed(log *alarms, nodes ...*rig) {
 	}
 }
 
+// pledgeEvery is the pause between two pledges of a member (docs/protocol.md#pledge).
+const pledgeEvery = 100 * time.Millisecond
+
 func TestARestoredServerRaisesNoAlarm(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -119,10 +123,15 @@ func TestARestoredServerRaisesNoAlarm(t *testing.T) {
 				total := 1
 				sameFinals(total, nodes...)
 				was, dir := nodes[0].host.Opened, nodes[0].backup()
-				if c.writer > 0 {
-					nodes[c.writer-1].say("after the backup")
+				// A loss is found by a pledge, and an Ack has a new one only if the last is old enough.
+				for began, more := time.Now(), c.writer > 0; more; {
+					more = c.lost && time.Since(began) < 2*pledgeEvery
+					nodes[c.writer-1].say(fmt.Sprint("after the backup ", total))
 					total++
 					sameFinals(total, nodes...)
+					if total == 2 {
+						began = time.Now()
+					}
 				}
 				if c.handOver {
 					nodes[0].stop()
