@@ -74,7 +74,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Warnings: []chat.Warning{{Kind: chat.WarnDisk, Room: "x", RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf"}},
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true, Unlinked: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true,
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Phone: true, Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Phone: true, Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
-			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9, Pinned: true, Archived: true, MarkedUnread: true},
+			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9, Pinned: true, Archived: true, MarkedUnread: true, MutedUntil: 5},
 			Phones: 3, PhonesHere: 2, Seen: at, Mentioned: true, Mentions: []string{"n2/4"}, Kind: chat.Direct, With: ana, Outsiders: []string{"Eve"}, Merges: []chat.Merge{{From: at, To: at.Add(time.Minute), Before: "n2/4", Count: 5}}}},
 	}
 	n.Answers.Status = chat.Status{
@@ -169,7 +169,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	same("space", must(c.Space(ctx))(t), n.Answers.Space)
 	same("cleared", must(c.SetFileLimits(ctx, n.Answers.Space.Limits))(t), n.Answers.Cleared)
 	same("calls", n.Calls(), []string{"join user Ana", "leave user Ana", "username Eva", "read lobby \xff", "leave room two", "switch lobby to leader",
-		"confirm lobby Ana n1/1", "rename lobby to foyer", "settings lobby {Notify: HideRead:true Nearby:false KeepDays:0 FetchBelow:0 Pinned:false Archived:false MarkedUnread:false}", "typing lobby", "revoke ab12 of lobby", "info lobby n2/1", "compare Bob with Ana in lobby", "Ana of lobby is verified: true", "import old", "confirmations lobby Ana n2/1", "limits {6 7}"})
+		"confirm lobby Ana n1/1", "rename lobby to foyer", "settings lobby {Notify: HideRead:true Nearby:false KeepDays:0 FetchBelow:0 Pinned:false Archived:false MarkedUnread:false MutedUntil:0}", "typing lobby", "revoke ab12 of lobby", "info lobby n2/1", "compare Bob with Ana in lobby", "Ana of lobby is verified: true", "import old", "confirmations lobby Ana n2/1", "limits {6 7}"})
 }
 
 // noneMissing fails the test if a field in v or below is zero: if it got lost on

@@ -166,10 +166,11 @@ func (s *service) Nearby(ctx context.Context, _ *connect.Request[pb.NearbyReques
 
 func (s *service) SetRoomSettings(ctx context.Context, req *connect.Request[pb.SetRoomSettingsRequest]) (*connect.Response[pb.SetRoomSettingsResponse], error) {
 	node, room, given := s.node(ctx), roomRef(req.Msg.GetRoom()), cmp.Or(req.Msg.GetSettings(), new(pb.RoomSettings))
-	if given.Pinned == nil || given.Archived == nil || given.MarkedUnread == nil { // an earlier client knows none of them
+	if given.Pinned == nil || given.Archived == nil || given.MarkedUnread == nil || given.MutedUntilUnixMs == nil { // an earlier client knows none of them
 		r, _ := node.Room(ctx, room) // the call below tells of an error
 		was := &r.Settings
 		given.Pinned, given.Archived, given.MarkedUnread = cmp.Or(given.Pinned, &was.Pinned), cmp.Or(given.Archived, &was.Archived), cmp.Or(given.MarkedUnread, &was.MarkedUnread)
+		given.MutedUntilUnixMs = cmp.Or(given.MutedUntilUnixMs, &was.MutedUntil)
 	}
 	err := node.SetRoomSettings(ctx, room, schema.ChatRoomSettings(given))
 	return connect.NewResponse(&pb.SetRoomSettingsResponse{}), err

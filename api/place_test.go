@@ -19,15 +19,15 @@ type placed struct{ *apitest.Node }
 
 func (n placed) Room(ctx context.Context, ref string) (chat.Room, error) {
 	r, err := n.Node.Room(ctx, ref)
-	r.Settings = chat.RoomSettings{Pinned: true, Archived: true, MarkedUnread: true, KeepDays: 7}
+	r.Settings = chat.RoomSettings{Pinned: true, Archived: true, MarkedUnread: true, KeepDays: 7, MutedUntil: 5}
 	return r, err
 }
 
 func TestAClientThatOmitsThePlaceOfARoomLeavesItAsItIs(t *testing.T) {
 	for given, want := range map[string]chat.RoomSettings{
-		`{"hideRead":true}`:  {HideRead: true, Pinned: true, Archived: true, MarkedUnread: true},
-		`{"archived":false}`: {Pinned: true, MarkedUnread: true},
-		`{"pinned":false,"archived":false,"markedUnread":false}`: {},
+		`{"hideRead":true}`:  {HideRead: true, Pinned: true, Archived: true, MarkedUnread: true, MutedUntil: 5},
+		`{"archived":false}`: {Pinned: true, MarkedUnread: true, MutedUntil: 5},
+		`{"pinned":false,"archived":false,"markedUnread":false,"mutedUntilUnixMs":0}`: {},
 	} {
 		n := placed{apitest.New()}
 		w, r := httptest.NewRecorder(), httptest.NewRequest("POST", "http://localhost/tertulia.v1.ChatService/SetRoomSettings", strings.NewReader(`{"room":"lobby","settings":`+given+`}`))

@@ -80,6 +80,9 @@ type RoomSettings struct {
 	Pinned       bool // it stands at the top of the list
 	Archived     bool // it is put away from the list. This has nothing to do with the state of an imported room.
 	MarkedUnread bool // it is shown as unread until it is opened
+
+	// MutedUntil is when the node ends NotifyNone, in Unix milliseconds; 0: never. Notify is then as it was before.
+	MutedUntil int64
 }
 
 // Notify says which messages show a notification.

@@ -11,6 +11,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/node/internal/unarchive"
+	"tertulia/node/internal/unmute"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
@@ -105,8 +106,20 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	if s.KeepDays < 0 {
 		return chat.Errorf(chat.CodeInvalid, "Texts are kept for a number of days, or 0 for ever.")
 	}
+	if s.Notify != chat.NotifyNone || s.MutedUntil < 0 {
+		s.MutedUntil = 0
+	}
+	if err := unmute.Prepare(ctx, r, s); err != nil {
+		return err
+	}
 	if err := unarchive.Prepare(ctx, r, s); err != nil {
 		return err
 	}
-	return r.SetSettings(ctx, s)
+	if err := r.SetSettings(ctx, s); err != nil {
+		return err
+	}
+	if !s.Nearby && !slices.Contains(r.View().Room.Rules, chat.RuleAsk) { // newcomers that wait for approval still need theirs
+		n.offers.Withdraw(r.ID)
+	}
+	return nil
 }

@@ -38,6 +38,7 @@ import (
 	"tertulia/node/internal/roomview"
 	"tertulia/node/internal/status"
 	"tertulia/node/internal/unarchive"
+	"tertulia/node/internal/unmute"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
 	"tertulia/storage"
@@ -253,6 +254,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.cache.KeepLimits(roomsCtx) })
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
 	rooms.Go(func() error { return unarchive.Run(roomsCtx, n.host, n.rooms, n.history) })
+	rooms.Go(func() error { return unmute.Run(roomsCtx, n.host, n.rooms) })
 
 	err := n.greet(roomsCtx)
 	if err == nil {

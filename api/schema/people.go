@@ -51,7 +51,7 @@ func ChatComparison(c *pb.CompareResponse) chat.Comparison {
 func RoomSettings(s chat.RoomSettings) *pb.RoomSettings {
 	return &pb.RoomSettings{
 		Notify: string(s.Notify), HideRead: s.HideRead, Nearby: s.Nearby, KeepDays: int64(s.KeepDays), FetchBelow: s.FetchBelow,
-		Pinned: &s.Pinned, Archived: &s.Archived, MarkedUnread: &s.MarkedUnread,
+		Pinned: &s.Pinned, Archived: &s.Archived, MarkedUnread: &s.MarkedUnread, MutedUntilUnixMs: &s.MutedUntil,
 	}
 }
 
@@ -59,7 +59,7 @@ func RoomSettings(s chat.RoomSettings) *pb.RoomSettings {
 func ChatRoomSettings(s *pb.RoomSettings) chat.RoomSettings {
 	return chat.RoomSettings{
 		Notify: chat.Notify(s.GetNotify()), HideRead: s.GetHideRead(), Nearby: s.GetNearby(), KeepDays: int(s.GetKeepDays()), FetchBelow: s.GetFetchBelow(),
-		Pinned: s.GetPinned(), Archived: s.GetArchived(), MarkedUnread: s.GetMarkedUnread(),
+		Pinned: s.GetPinned(), Archived: s.GetArchived(), MarkedUnread: s.GetMarkedUnread(), MutedUntil: s.GetMutedUntilUnixMs(),
 	}
 }
 

@@ -2746,11 +2746,13 @@ type RoomSettings struct {
 	// Files below so many bytes are fetched at once; 0 = 8 MiB, -1 = none.
 	FetchBelow int64 `protobuf:"varint,5,opt,name=fetch_below,json=fetchBelow,proto3" json:"fetch_below,omitempty"`
 	// The room's place in the list. SetRoomSettings keeps what it is not given of these.
-	Pinned        *bool `protobuf:"varint,6,opt,name=pinned,proto3,oneof" json:"pinned,omitempty"`
-	Archived      *bool `protobuf:"varint,7,opt,name=archived,proto3,oneof" json:"archived,omitempty"`
-	MarkedUnread  *bool `protobuf:"varint,8,opt,name=marked_unread,json=markedUnread,proto3,oneof" json:"marked_unread,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Pinned       *bool `protobuf:"varint,6,opt,name=pinned,proto3,oneof" json:"pinned,omitempty"`
+	Archived     *bool `protobuf:"varint,7,opt,name=archived,proto3,oneof" json:"archived,omitempty"`
+	MarkedUnread *bool `protobuf:"varint,8,opt,name=marked_unread,json=markedUnread,proto3,oneof" json:"marked_unread,omitempty"`
+	// With notify "none": when the node ends that; 0 = never. SetRoomSettings keeps it if it is not given.
+	MutedUntilUnixMs *int64 `protobuf:"varint,9,opt,name=muted_until_unix_ms,json=mutedUntilUnixMs,proto3,oneof" json:"muted_until_unix_ms,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *RoomSettings) Reset() {
@@ -2837,6 +2839,13 @@ func (x *RoomSettings) GetMarkedUnread() bool {
 		return *x.MarkedUnread
 	}
 	return false
+}
+
+func (x *RoomSettings) GetMutedUntilUnixMs() int64 {
+	if x != nil && x.MutedUntilUnixMs != nil {
+		return *x.MutedUntilUnixMs
+	}
+	return 0
 }
 
 // Merge is the end of a separation.
@@ -11673,7 +11682,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\bR\x04here\"J\n" +
 	"\x06Reader\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
-	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\xab\x02\n" +
+	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\xf7\x02\n" +
 	"\fRoomSettings\x12\x16\n" +
 	"\x06notify\x18\x01 \x01(\tR\x06notify\x12\x1b\n" +
 	"\thide_read\x18\x02 \x01(\bR\bhideRead\x12\x16\n" +
@@ -11683,10 +11692,12 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"fetchBelow\x12\x1b\n" +
 	"\x06pinned\x18\x06 \x01(\bH\x00R\x06pinned\x88\x01\x01\x12\x1f\n" +
 	"\barchived\x18\a \x01(\bH\x01R\barchived\x88\x01\x01\x12(\n" +
-	"\rmarked_unread\x18\b \x01(\bH\x02R\fmarkedUnread\x88\x01\x01B\t\n" +
+	"\rmarked_unread\x18\b \x01(\bH\x02R\fmarkedUnread\x88\x01\x01\x122\n" +
+	"\x13muted_until_unix_ms\x18\t \x01(\x03H\x03R\x10mutedUntilUnixMs\x88\x01\x01B\t\n" +
 	"\a_pinnedB\v\n" +
 	"\t_archivedB\x10\n" +
-	"\x0e_marked_unread\"u\n" +
+	"\x0e_marked_unreadB\x16\n" +
+	"\x14_muted_until_unix_ms\"u\n" +
 	"\x05Merge\x12 \n" +
 	"\ffrom_unix_ms\x18\x01 \x01(\x03R\n" +
 	"fromUnixMs\x12\x1c\n" +

@@ -60,7 +60,9 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	for _, r := range ds.rooms.All() {
 		if v := r.View(); v.Inside() {
 			b.Observe(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, now)
-			b.Observe(people.ChoiceOf(people.ChoiceNotify, r.ID), string(v.Room.Settings.Notify), now)
+			if s := v.Room.Settings; s.MutedUntil == 0 { // else another device would stay muted while this one is off
+				b.Observe(people.ChoiceOf(people.ChoiceNotify, r.ID), string(s.Notify), now)
+			}
 		}
 	}
 	verified := make(map[ordering.PersonKey]string)
@@ -126,7 +128,7 @@ func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err
 		return true, ds.node.Block(ctx, id, naming.Shown(value, ""))
 	case kind == people.ChoiceNotify && inside:
 		s := r.View().Room.Settings
-		s.Notify = chat.Notify(value)
+		s.Notify, s.MutedUntil = chat.Notify(value), 0
 		return true, ds.node.SetRoomSettings(ctx, about, s)
 	case kind == people.ChoiceRoom && value == people.Chosen:
 		return inside, nil // talk asks for an invite

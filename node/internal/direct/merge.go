@@ -115,6 +115,9 @@ func (ds *Conversations) copyTo(ctx context.Context, r, to *replica.Room, row *s
 // handSettings gives another room those settings of r that were not chosen there.
 func (ds *Conversations) handSettings(ctx context.Context, r, to *replica.Room) error {
 	old, s := r.View().Room.Settings, to.View().Room.Settings
+	if s.Notify == chat.NotifyAll {
+		s.MutedUntil = old.MutedUntil
+	}
 	s.Notify, s.HideRead = cmp.Or(s.Notify, old.Notify), s.HideRead || old.HideRead
 	s.KeepDays, s.FetchBelow = cmp.Or(s.KeepDays, old.KeepDays), cmp.Or(s.FetchBelow, old.FetchBelow)
 	s.Pinned, s.MarkedUnread = s.Pinned || old.Pinned, s.MarkedUnread || old.MarkedUnread

@@ -1,0 +1,14 @@
+package access
+
+import (
+	"maps"
+
+	"tertulia/ordering"
+)
+
+// Withdraw ends the offers of a room that were handed out so far.
+func (f *Offers) Withdraw(room ordering.RoomID) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	maps.DeleteFunc(f.made, func(_ ordering.InviteKey, o offer) bool { return o.link.Room == room })
+}
