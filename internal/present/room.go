@@ -336,3 +336,13 @@ func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Ton
 	}
 	return who, text, TonePlain
 }
+
+// LastStanding says how far the last message of a room has come, if it is the person's own.
+func LastStanding(lang locale.Language, r *chat.Room) Standing {
+	if r.Last == nil || !Spoken(r.Last) || r.Last.Deleted() || !MayWrite(r) {
+		return StandingNone
+	}
+	var row Row
+	Stretch{lang: lang, Room: *r}.receipts(&row, r.Last)
+	return row.Stand
+}

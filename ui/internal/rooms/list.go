@@ -292,6 +292,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	upper := (size.Height - high - kit.TextHeight(kit.TextSizeSmall)) / 2
 	lower := upper + high
 	room := size.Width - left - right - gap - s.Ending(c.when, clock, size.Width-right, upper+(high-clock.Height())/2)
+	room -= drawStanding(s, present.LastStanding(kit.Lang(), r), left+room+gap/2, upper+high/2)
 	muted := r.Settings.Notify == chat.NotifyNone
 	if muted {
 		room -= kit.SizeMark + gap

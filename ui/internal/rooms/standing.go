@@ -1,0 +1,38 @@
+package rooms
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// drawStanding draws the clock or the ticks that a message has in its bubble. They end at right, and y is their middle.
+// It returns the width that they take.
+func drawStanding(s *kit.Sketch, stand present.Standing, right, y float32) float32 {
+	const radius = 4.5 // of the clock
+	ink := theme.Color(kit.ColorMuted)
+	strokes := func(from, corner, to fyne.Position, width float32) {
+		s.Objects = append(s.Objects,
+			&canvas.Line{Position1: from, Position2: corner, StrokeColor: ink, StrokeWidth: width},
+			&canvas.Line{Position1: corner, Position2: to, StrokeColor: ink, StrokeWidth: width})
+	}
+	tick := func(x float32) { strokes(fyne.NewPos(x, y+0.5), fyne.NewPos(x+3, y+3.5), fyne.NewPos(x+9, y-3.5), 1.5) }
+	switch stand {
+	case present.StandingHere:
+		x := right - radius
+		s.Add(&canvas.Circle{StrokeColor: ink, StrokeWidth: 1.2}, x-radius, y-radius, 2*radius, 2*radius)
+		strokes(fyne.NewPos(x, y-2.5), fyne.NewPos(x, y+0.5), fyne.NewPos(x+2, y+0.5), 1.2)
+	case present.StandingReceived:
+		tick(right - 9)
+	case present.StandingRead:
+		ink = theme.Color(theme.ColorNamePrimary)
+		tick(right - 14)
+		tick(right - 9)
+	case present.StandingNone:
+		return 0
+	}
+	return 14
+}
