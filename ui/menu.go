@@ -17,6 +17,7 @@ type roomMenus struct {
 	dialogs *dialogs
 	pages   *pages
 	shown   *present.Snapshot // the snapshot in the window
+	at      fyne.Position     // of the menu that was opened last
 }
 
 // showForOpen offers what can be done with the open room, below its menu button.
@@ -32,6 +33,7 @@ func (m *roomMenus) show(room chat.Room, at fyne.Position) { m.pop(true, room, a
 // pop opens the menu of a room. Only admins see the actions that need an admin.
 func (m *roomMenus) pop(listed bool, room chat.Room, at fyne.Position) {
 	m.dialogs.members.WithMembers(room.ID, func(members []chat.Member) {
+		m.at = at
 		kit.PopMenu(m.dialogs.Win.Canvas(), at, m.itemsAt(listed, room, present.IsAdmin(members))...)
 	})
 }
@@ -51,14 +53,15 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	}
 	place := func(offered bool, icon fyne.Resource, a rooms.Action) { add(offered, a.Label, icon, a.Do) }
 	places, sound := m.dialogs.places, theme.VolumeMuteIcon()
+	mute := rooms.Action{Label: phrase.Mute, Do: func() { m.askMute(&room) }}
 	if room.Settings.Notify == chat.NotifyNone {
-		sound = theme.VolumeUpIcon()
+		sound, mute = theme.VolumeUpIcon(), places.Mute(&room)
 	}
 	if listed {
 		place(true, rooms.ArchiveIcon, places.Archive(&room))
 		place(true, kit.PinIcon, places.Pin(&room))
 		place(true, theme.ConfirmIcon(), places.Read(&room))
-		place(!archive, sound, places.Mute(&room))
+		place(!archive, sound, mute)
 		items = append(items, fyne.NewMenuItemSeparator())
 	}
 	add(true, phrase.About, theme.InfoIcon(), func() { m.dialogs.rooms.ShowRoom(room) })
@@ -68,9 +71,18 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() { m.dialogs.members.ShowMembers(room) })
 	add(present.MayInvite(&room), phrase.Invite, rooms.InviteIcon, func() { m.dialogs.invites.ShowInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())
-	place(!listed && !archive, sound, places.Mute(&room))
+	place(!listed && !archive, sound, mute)
 	add(room.Kind == chat.Direct, members.BlockName(&room.With), theme.CancelIcon(), func() { m.dialogs.members.ToggleBlock(room.With) })
 	add(rules, phrase.Rename, theme.DocumentCreateIcon(), func() { m.dialogs.rooms.AskRename(room) })
 	add(room.Total > 0, phrase.Export, theme.DownloadIcon(), func() { m.dialogs.archive.AskExport(room) })
 	return append(items, kit.DangerItem(present.LeaveLabel(kit.Lang(), &room), theme.LogoutIcon(), func() { m.dialogs.rooms.AskLeave(room) }))
+}
+
+// askMute asks for how long a room is muted, in place of its menu.
+func (m *roomMenus) askMute(room *chat.Room) {
+	var items []*fyne.MenuItem
+	for _, a := range m.dialogs.places.MuteTimes(room) {
+		items = append(items, kit.Item(kit.Tr(a.Label), theme.VolumeMuteIcon(), a.Do))
+	}
+	kit.PopMenu(m.dialogs.Win.Canvas(), m.at, items...)
 }

@@ -330,6 +330,7 @@ func TestTheMenuOfARoomMutesIt(t *testing.T) {
 		return func(m *fyne.MenuItem) bool { return m.Label == label }
 	}
 	items[slices.IndexFunc(items, labelled(phrase.Mute))].Action()
+	s.chooseInMenu(3) // forever
 	s.Said(n, "settings", fmt.Sprintf("settings b %+v", chat.RoomSettings{Notify: chat.NotifyNone}))
 	s.Until("the mark", func() bool { return s.room("b").Settings.Notify == chat.NotifyNone })
 	if !slices.ContainsFunc(s.win.menu.items(*s.room("b"), false), labelled(phrase.Unmute)) {

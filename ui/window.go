@@ -170,6 +170,9 @@ func (w *Window) buildMain() {
 	w.pages.connectSearch(w.rooms, w.shortcut, w.openRoom, func(person string) { w.dialogs.members.OpenDirect(person, w.notice.Fail) })
 	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, shown: &w.shown}
 	w.room.Header.OnMenu, w.room.Header.OnPhones = w.menu.showForOpen, w.forOpen(w.dialogs.invites.OnPhones)
+	if d := w.dialogs; d.phones != nil { // unlike the header's button, this way has a step before it
+		d.invites.OnPhones = func(room chat.Room) { d.phones.ShowStep(room, func() { d.invites.ShowInvite(room) }) }
+	}
 
 	w.rooms.OnOpen = w.openRoom
 	w.rooms.OnNotes = func() { w.dialogs.members.OpenDirect("", w.notice.Fail) }

@@ -126,7 +126,6 @@ const (
 	OfferAsk         = "People on the same network can ask to join. An admin then lets them in."
 	OfferStart       = "Make visible"
 	OfferStop        = "Hide again"
-	OfferHidden      = "“{{.Room}}” is not visible on this network."
 	OfferShown       = "“{{.Room}}” is visible on this network. Ask the others to open Tertulia, choose “Join with an invite” and click Join."
 	TellRead         = "Read receipts"
 	Notify           = "Notifications"

@@ -103,6 +103,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 			ask() // for another in its place
 		}
 	}
+	s.OfferBack(func() { d.ShowInvite(room) })
 	s.Show()
 	ask()
 }

@@ -17,6 +17,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
+	"tertulia/internal/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 )
@@ -220,7 +221,19 @@ func offeredBy(name string) string {
 	return kit.Tr(phrase.OfferedBy, locale.Args{"Name": markup.VisibleLine(name)})
 }
 
-// JoinRoom joins a room by an invite, and opens it.
+// JoinRoom joins a room by an invite, and opens it. It says so if the person is in that room already.
 func (d *Dialogs) JoinRoom(invite string, done func(error)) {
-	d.Enter(func(ctx context.Context) (chat.Room, error) { return d.Node.JoinRoom(ctx, invite) }, done)
+	before := d.Rooms()
+	var joined chat.Room
+	d.Enter(func(ctx context.Context) (_ chat.Room, err error) {
+		joined, err = d.Node.JoinRoom(ctx, invite)
+		return joined, err
+	}, func(err error) {
+		if done(err); err != nil {
+			return
+		}
+		if was, ok := present.FindRoom(before, joined.ID); ok && present.MayWrite(&was) {
+			d.Notice.Tell(kit.Tr(phrase.AlreadyIn, locale.Args{"Room": markup.VisibleLine(was.Name)}), "", d.Calls.Post)
+		}
+	})
 }

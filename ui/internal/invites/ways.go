@@ -43,14 +43,16 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 
 // showNearby says whether computers on this network see a room, and offers to change that.
 func (d *Dialogs) showNearby(room chat.Room) {
-	about := phrase.OfferAbout
+	about, offer := phrase.OfferAbout, phrase.OfferIf
 	if slices.Contains(room.Rules, chat.RuleAsk) {
-		about = phrase.OfferAsk
+		about, offer = phrase.OfferAsk, phrase.OfferIfAsk
 	}
 	var s *kit.Sheet
 	state := kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
+	who := kit.Small(kit.Tr(about))
 	draw := func() {
-		words, act, importance := phrase.OfferHidden, phrase.OfferStart, widget.HighImportance
+		kit.SetVisible(who, room.Settings.Nearby)
+		words, act, importance := offer, phrase.OfferStart, widget.HighImportance
 		if room.Settings.Nearby {
 			words, act, importance = phrase.OfferShown, phrase.OfferStop, widget.MediumImportance
 		}
@@ -60,7 +62,7 @@ func (d *Dialogs) showNearby(room chat.Room) {
 		kit.Relayout(s.Buttons)
 		s.Fit()
 	}
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.ByNetwork), kit.Tr(phrase.Close), kit.Tr(phrase.OfferStart), kit.Column(-6, state, kit.Small(kit.Tr(about))), func() {
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.ByNetwork), kit.Tr(phrase.Close), kit.Tr(phrase.OfferStart), kit.Column(-6, state, who), func() {
 		if !s.Begin() {
 			return
 		}
@@ -74,6 +76,7 @@ func (d *Dialogs) showNearby(room chat.Room) {
 			}
 		})
 	})
+	s.OfferBack(func() { d.ShowInvite(room) })
 	draw()
 	s.Show()
 }

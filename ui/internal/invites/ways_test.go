@@ -45,7 +45,7 @@ func TestARoomIsShownOnTheNetworkAndHiddenAgain(t *testing.T) {
 	n.Fail = nil
 	n.Mu.Unlock()
 	s.Press(phrase.OfferStop)
-	s.Until("it is hidden", func() bool { return !s.Room("a").Settings.Nearby && s.Reads("is not visible") })
+	s.Until("it is hidden", func() bool { return !s.Room("a").Settings.Nearby && s.Reads("Make “") })
 }
 
 func TestAllWaysAreInSightInTheSmallestWindow(t *testing.T) {

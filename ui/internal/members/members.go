@@ -221,19 +221,6 @@ func (d *Dialogs) askDemote(room chat.Room, m *chat.Member) {
 	})
 }
 
-// AskRemove asks before somebody is removed.
-func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
-	about := locale.Args{"Name": markup.VisibleLine(m.Title), "Room": markup.VisibleLine(room.Name)}
-	title := about
-	if also := present.AliasText(kit.Lang(), m); also != "" {
-		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), also)}
-	}
-	d.AskSure(kit.Tr(phrase.RemoveTitle, title), kit.Tr(phrase.RemoveSure, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
-		s.Action.Disable()
-		d.Calls.Do(func(ctx context.Context) error { return d.Node.RemoveMember(ctx, room.ID, m.PeerID) }, s.Done)
-	})
-}
-
 // Dialogs are the sheets about the members of a room and the people who write there.
 type Dialogs struct {
 	*sheets.Host
@@ -250,6 +237,7 @@ type Node interface {
 	SetVerified(ctx context.Context, room, person string, verified bool) error
 	SetBlocked(ctx context.Context, room, person string, blocked bool) error
 	present.DirectNode
+	present.SettingsNode
 	PromoteMember(ctx context.Context, room, member string) error
 	DemoteMember(ctx context.Context, room, member string) error
 	RemoveMember(ctx context.Context, room, member string) error

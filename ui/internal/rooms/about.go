@@ -123,7 +123,11 @@ func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) (usual, joinin
 		set()
 		save()
 	}
-	notify := kit.Selection(notifies, wanted.Notify, kit.Lang().NotifyName, func(n chat.Notify) { change(func() { wanted.Notify = n }) })
+	notify := kit.Selection(notifies, wanted.Notify, kit.Lang().NotifyName, func(n chat.Notify) {
+		if n != wanted.Notify { // else it was drawn
+			change(func() { wanted.Notify, wanted.MutedUntil = n, 0 })
+		}
+	})
 	times := sheets.KeepTimes(wanted.KeepDays)
 	keep := kit.Selection(times, wanted.KeepDays, sheets.KeepName, func(days int) {
 		keep := func() { change(func() { wanted.KeepDays = days }) }

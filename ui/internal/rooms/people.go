@@ -83,6 +83,7 @@ func (g guests) people(s *kit.Sheet) (people []chat.Person, ok bool) {
 // AskPeople asks which of the people whom one knows are invited to a room.
 func (d *Dialogs) AskPeople(room chat.Room) {
 	const inSight = 5 // people
+	back := func() { d.Members.OnInvite(room) }
 	WithContacts(d.Calls, d.Node, d.Rooms(), func(contacts []present.Contact, err error) {
 		g := newGuests(inSight)
 		switch {
@@ -91,7 +92,9 @@ func (d *Dialogs) AskPeople(room chat.Room) {
 			return
 		case !g.offer(contacts, room.ID):
 			none := kit.Paragraph(kit.Tr(phrase.InviteKnownNone), theme.SizeNameText, kit.ColorMuted, false)
-			kit.NewSheet(d.Win, kit.Tr(phrase.InviteKnown), kit.Tr(phrase.Close), "", none, nil).Show()
+			s := kit.NewSheet(d.Win, kit.Tr(phrase.InviteKnown), kit.Tr(phrase.Close), "", none, nil)
+			s.OfferBack(back)
+			s.Show()
 			return
 		}
 		var s *kit.Sheet
@@ -103,6 +106,7 @@ func (d *Dialogs) AskPeople(room chat.Room) {
 		})
 		g.connect(s, func() { kit.SetEnabled(s.Action, len(g.Ticked) > 0) })
 		s.Action.Disable()
+		s.OfferBack(back)
 		s.First = g.Entry
 		s.Show()
 	})

@@ -1,6 +1,8 @@
 package rooms
 
 import (
+	"time"
+
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
@@ -46,7 +48,20 @@ func (p *Places) Mute(r *chat.Room) Action {
 	if r.Settings.Notify == chat.NotifyNone {
 		return p.change(r, phrase.Unmute, func(s *chat.RoomSettings) { s.Notify = chat.NotifyAll })
 	}
-	return p.change(r, phrase.Mute, func(s *chat.RoomSettings) { s.Notify = chat.NotifyNone })
+	return p.change(r, phrase.Mute, muteForEver)
+}
+
+func muteForEver(s *chat.RoomSettings) { s.Notify, s.MutedUntil = chat.NotifyNone, 0 }
+
+// MuteTimes returns an action for each time for which a room can be muted.
+func (p *Places) MuteTimes(r *chat.Room) []Action {
+	lasting := func(label string, d time.Duration) Action {
+		return p.change(r, label, func(s *chat.RoomSettings) { s.Notify, s.MutedUntil = chat.NotifyNone, time.Now().Add(d).UnixMilli() })
+	}
+	return []Action{
+		lasting(phrase.MuteHour, time.Hour), lasting(phrase.MuteHours, 8*time.Hour), lasting(phrase.MuteDays, 48*time.Hour),
+		p.change(r, phrase.MuteForEver, muteForEver),
+	}
 }
 
 // Read marks a room as read if it is unread, and else as unread.

@@ -1,0 +1,16 @@
+package phrase
+
+// Muting a room, and the ways into it.
+const (
+	MuteHour      = "For 1 hour"
+	MuteHours     = "For 8 hours"
+	MuteDays      = "For 2 days"
+	MuteForEver   = "Forever"
+	AlreadyIn     = "You are already in “{{.Room}}”."
+	OfferIf       = "Make “{{.Room}}” visible, and anybody on this network can join without an invite."
+	OfferIfAsk    = "Make “{{.Room}}” visible, and anybody on this network can ask to join. An admin then lets them in."
+	RemoveHide    = "Hide the conversation from this network"
+	RemoveHideWhy = "It is visible on this network, so {{.Name}} could come back under another name."
+	RemoveStop    = "Stop the code for phones"
+	RemoveStopWhy = "{{.Name}} could come back by that code. Stopping it also disconnects everybody who uses it."
+)

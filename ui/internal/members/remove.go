@@ -1,0 +1,81 @@
+package members
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// door is a way into a room that a removal leaves open.
+type door struct {
+	tick *kit.Toggle
+	shut func(ctx context.Context, room string) error
+}
+
+// AskRemove asks before somebody is removed. It offers to shut the ways by which that person could come back through
+// this computer.
+func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
+	about := locale.Args{"Name": markup.VisibleLine(m.Title), "Room": markup.VisibleLine(room.Name)}
+	title := about
+	if also := present.AliasText(kit.Lang(), m); also != "" {
+		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), also)}
+	}
+	var doors []door
+	ticks := kit.Column(2)
+	s := d.AskSure(kit.Tr(phrase.RemoveTitle, title), kit.Tr(phrase.RemoveSure, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
+		s.Action.Disable()
+		ticked := slices.DeleteFunc(slices.Clone(doors), func(o door) bool { return !o.tick.Checked })
+		d.Calls.Do(func(ctx context.Context) error {
+			for _, o := range ticked { // first, so that no removal seems complete while a door is open
+				if err := o.shut(ctx, room.ID); err != nil {
+					return err
+				}
+			}
+			return d.Node.RemoveMember(ctx, room.ID, m.PeerID)
+		}, s.Done)
+	}, ticks)
+	offer := func(label, why string, shut func(context.Context, string) error) {
+		tick := kit.NewToggle(kit.Tr(label), true)
+		doors = append(doors, door{tick, shut})
+		ticks.Add(kit.Column(2, tick, kit.Padded(-8, 0, 28, 0, kit.Small(kit.Tr(why, about)))))
+		s.Fit()
+	}
+	if now, _ := present.FindRoom(d.Rooms(), room.ID); now.Settings.Nearby {
+		offer(phrase.RemoveHide, phrase.RemoveHideWhy, d.hide)
+	}
+	phones, ok := d.Node.(chat.Phones)
+	if !ok {
+		return
+	}
+	present.Fetch(d.Calls, phones.PhoneAddresses, func(all []chat.PhoneAddress, _ error) { // a node that refuses this lets us stop no code
+		if codes := slices.DeleteFunc(all, func(a chat.PhoneAddress) bool { return a.RoomID != room.ID }); len(codes) > 0 {
+			offer(phrase.RemoveStop, phrase.RemoveStopWhy, func(ctx context.Context, _ string) error { return stopCodes(ctx, phones, codes) })
+		}
+	})
+}
+
+// hide ends that a room is visible on the network.
+func (d *Dialogs) hide(ctx context.Context, room string) error {
+	r, err := d.Node.Room(ctx, room)
+	if err != nil {
+		return err
+	}
+	r.Settings.Nearby = false
+	return d.Node.SetRoomSettings(ctx, room, r.Settings)
+}
+
+// stopCodes ends codes for phones. Those that have ended already are no error.
+func stopCodes(ctx context.Context, node chat.Phones, codes []chat.PhoneAddress) error {
+	for i := range codes {
+		if err := node.RevokePhones(ctx, codes[i].ID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+			return err
+		}
+	}
+	return nil
+}
