@@ -175,7 +175,7 @@ func (f *finding) findsBruno() {
 	w.read("To: Bruno")
 	w.picture("forward")
 	w.clickOn(phrase.Send)
-	w.shows("Bruno")
+	w.read("Forwarded to Bruno")
 	direct := f.has("Ana", "the forwarded message", func(m chat.Message) bool { return m.Text == "bring bread" && m.Forwarded != "" }).RoomID
 	f.must(f.bruno.AnswerRequest(f.t.Context(), direct, true))
 

@@ -45,6 +45,8 @@ func TestAWindowLeadsToAMentionAndReadsOnlyWhatItShowed(t *testing.T) {
 	w.write("later")
 	w.keys("Return")
 	other.has("lobby", "later")
+	unread(92)
+	w.keys("ctrl+End")
 	unread(0)
 	w.close()
 	w.open()

@@ -8,9 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
@@ -21,11 +19,13 @@ type memory struct {
 	work    *composer.UnsentWork
 	places  map[string]present.Place // by room: where the person stopped reading
 	advised map[string]advised       // by room
+
+	OnMembers, OnAbout func() // open the sheets that advice leads to
 }
 
 // recall returns the memory that s has.
 func recall(s *State) *memory {
-	m := &memory{&composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji}, map[string]present.Place{}, map[string]advised{}}
+	m := &memory{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji}, places: map[string]present.Place{}, advised: map[string]advised{}}
 	for id, r := range s.Rooms {
 		if r.Draft != "" || r.ReplyTo != "" {
 			to := present.QuoteOf(kit.Lang(), r.ReplyTo, nil)
@@ -125,18 +125,19 @@ type advised struct{ admin, class bool }
 const adviceAfter = 50
 
 // advise asks the only admin of an open room with several members and some history to name a second one, until
-// there is one or the person closes the notice. Then it tells admins of a large room that not everybody
+// there is one or the person closes the bar. Then it tells admins of a large room that not everybody
 // needs to invite people.
-func (m *memory) advise(bar *kit.Notice, room *chat.Room) {
-	id, about, heard := room.ID, locale.Args{"Room": markup.VisibleLine(room.Name)}, m.advised[room.ID]
+func (m *memory) advise(notice *kit.Notice, room *chat.Room) {
+	id, heard := room.ID, m.advised[room.ID]
+	note := func() { m.advised[id] = heard }
 	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {
 	case room.LoneAdmin && !heard.admin && (room.Total >= adviceAfter || room.Members >= chat.ManyMembers):
 		heard.admin = true
-		bar.Advise(kit.Tr(phrase.LoneAdmin, about), kit.Tr(phrase.LoneAdminHint), func() { m.advised[id] = heard })
+		notice.Advice.Set(kit.Advice{Text: kit.Tr(phrase.LoneAdmin), Action: kit.Tr(phrase.Members), Do: m.OnMembers, Heard: note})
 	case large && !heard.class:
 		heard.class = true
-		bar.Advise(kit.Tr(phrase.LargeRoom, about), kit.Tr(phrase.LargeRoomHint), func() { m.advised[id] = heard })
+		notice.Advice.Set(kit.Advice{Text: kit.Tr(phrase.LargeRoom), Action: kit.Tr(phrase.About), Do: m.OnAbout, Heard: note})
 	default:
-		bar.Advise("", "", nil)
+		notice.Advice.Set(kit.Advice{})
 	}
 }

@@ -31,6 +31,13 @@ func (w *Window) shortcuts() []shortcut {
 			}
 		}
 	}
+	inRoom := func(do func()) func() {
+		return func() {
+			if w.atRoom() {
+				do()
+			}
+		}
+	}
 	all := []shortcut{
 		{fyne.KeyF, kit.Ctrl, w.pages.openFinder},
 		{fyne.KeyK, kit.Ctrl, w.pages.openSearch},
@@ -54,6 +61,8 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyDown, kit.Ctrl, func() { w.room.StepMessage(1) }},
 		{fyne.KeyUp, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(-1) }},
 		{fyne.KeyDown, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(1) }},
+		{fyne.KeyEnd, kit.Ctrl, inRoom(func() { w.room.ToNewest() })},
+		{fyne.KeyM, fyne.KeyModifierControl, inRoom(func() { w.room.ToMention() })}, // Command+M minimizes
 		{fyne.KeyP, kit.Ctrl, func() { w.room.Pins.Next() }},
 		{fyne.KeyT, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Pin)},
 		{fyne.KeyA, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Archive)},

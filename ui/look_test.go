@@ -204,8 +204,8 @@ func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 	if got := line(); got != "m/41" {
 		t.Errorf("what came while history was read has the line above %q, want m/41", got)
 	}
-	if !s.win.room.Newest.Visible() || s.win.room.Newest.Text != "1 new" {
-		t.Errorf("the way to the newest says %q", s.win.room.Newest.Text)
+	if !s.win.room.Newest.Visible() || s.win.room.Newest.Label != "1 new" {
+		t.Errorf("the way to the newest says %q", s.win.room.Newest.Label)
 	}
 	s.win.room.Editor.Send("seen")
 	s.Until("no line", func() bool { return line() == "" && s.win.room.List.Stuck })

@@ -150,8 +150,8 @@ func TestInviteIsLargeOnlyWhileOneIsAloneInAWideWindow(t *testing.T) {
 func TestTheOnlyAdminOfAYoungRoomGetsNoAdvice(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.LoneAdmin, r.Total = true, adviceAfter-1 })
-	if s.win.notice.Root.Visible() {
-		t.Errorf("it says %q", s.win.notice.Text.String())
+	if s.win.room.Advice.Root.Visible() {
+		t.Errorf("it says %q", s.win.room.Advice.Text.String())
 	}
 }
 

@@ -480,9 +480,7 @@ func TestOnlyWhatChangedIsRead(t *testing.T) {
 
 func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 	n, s := inRooms(t)
-	said := func(room string) bool {
-		return strings.Contains(s.win.notice.Text.String(), "Only you can remove members of “"+room) && s.win.notice.Root.Visible()
-	}
+	bar := s.win.room.Advice
 	change := func(f func(*chat.Room)) {
 		n.Mu.Lock()
 		n.ChangeRoom("a", f)
@@ -495,20 +493,18 @@ func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 		s.Until("the change", func() bool { return s.win.room.Header.Room.Name == name })
 	}
 	alone(true)
-	s.Until("the question", func() bool { return s.win.notice.Root.Visible() })
-	rename("Evening circle")
-	s.Until("the question with the new name", func() bool { return said("Evening circle") })
+	s.Until("the question", bar.Root.Visible)
 	alone(false)
-	s.Until("the end of the question, as there is another one", func() bool { return !s.win.notice.Root.Visible() })
+	s.Until("the end of the question, as there is another one", func() bool { return !bar.Root.Visible() })
 	alone(true)
-	s.Until("the question, as that one has gone", func() bool { return said("Evening circle") })
+	s.Until("the question, as that one has gone", bar.Root.Visible)
 
-	s.win.notice.Dismiss()
+	bar.Close.OnTapped()
 	if !s.stateNow().Rooms["a"].Advised {
 		t.Error("that the person has closed it is not kept")
 	}
 	rename("Morning circle")
-	if s.win.notice.Root.Visible() {
+	if bar.Root.Visible() {
 		t.Error("it is asked again")
 	}
 }

@@ -63,7 +63,7 @@ func TestWhereOnlyAdminsInviteOthersAreToldWho(t *testing.T) {
 func TestAdminsOfALargeRoomAreToldOnceThatNotAllNeedToInvite(t *testing.T) {
 	n, s := inRooms(t)
 	advised := func() bool {
-		return s.win.notice.Root.Visible() && strings.Contains(s.win.notice.Text.String(), "has many members")
+		return s.win.room.Advice.Root.Visible() && strings.Contains(s.win.room.Advice.Text.String(), "Every member can invite")
 	}
 	s.change(n, func(r *chat.Room) { r.Members = chat.ManyMembers })
 	if advised() {
@@ -73,14 +73,14 @@ func TestAdminsOfALargeRoomAreToldOnceThatNotAllNeedToInvite(t *testing.T) {
 	if advised() {
 		t.Error("it is told before the person is asked to name another admin")
 	}
-	s.win.notice.Dismiss()
+	s.win.room.Advice.Close.OnTapped()
 	s.change(n, func(r *chat.Room) { r.LoneAdmin = false })
 	s.Until("the advice", advised)
 	s.change(n, func(r *chat.Room) { r.Rules = []chat.Rule{chat.RuleClass} })
 	s.Until("its end", func() bool { return !advised() })
 	s.change(n, func(r *chat.Room) { r.Rules = nil })
 	s.Until("the advice again", advised)
-	s.win.notice.Dismiss()
+	s.win.room.Advice.Close.OnTapped()
 	s.change(n, func(r *chat.Room) { r.Members++ })
 	if advised() || s.stateNow().Rooms["a"] != (RoomState{Advised: true, AdvisedClass: true}) {
 		t.Errorf("it is forgotten that the person knows: %+v", s.stateNow().Rooms["a"])

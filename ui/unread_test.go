@@ -101,8 +101,8 @@ func TestAMentionIsOfferedUntilItWasInView(t *testing.T) {
 	n.Mu.Unlock()
 	n.Signal()
 	s.Until("the node has none", func() bool { return s.room("lobby").Unread == 0 })
-	if b := s.win.room.Mention; !b.Visible() || b.Text != "@ 1 for you" || !s.room("lobby").Mentioned {
-		t.Fatalf("the mention is gone: the button says %q", b.Text)
+	if b := s.win.room.Mention; !b.Visible() || b.Label != "@ 1 for you" || !s.room("lobby").Mentioned {
+		t.Fatalf("the mention is gone: the button says %q", b.Label)
 	}
 	test.Tap(s.win.room.Mention)
 	s.untilInView("m/70")

@@ -97,6 +97,7 @@ func (w *Window) buildChat() {
 
 	c.Back.OnTapped = w.panes.showRooms
 	c.Header.OnInvite, c.Header.OnAbout = w.forOpen(d.invites.ShowInvite), w.forOpen(d.rooms.ShowRoom)
+	w.memory.OnMembers, w.memory.OnAbout = w.forOpen(d.members.ShowMembers), c.Header.OnAbout
 	c.Closed.OnInvite, c.Closed.OnRemove = func() { d.invites.AskJoin("") }, w.forOpen(d.rooms.AskLeave)
 	c.Closed.Direct.Connect(d.rooms, w.forOpen)
 	c.Door.OnAnswer = func(who chat.Newcomer, yes bool, done func()) { d.rooms.Answer(w.shown.Room, who, yes, done) }

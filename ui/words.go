@@ -34,6 +34,8 @@ func (w *Window) Words() []Word {
 			text = strings.TrimSpace(o.Text)
 		case *kit.Button:
 			text = o.Label
+		case *kit.Round:
+			text = o.Label
 		}
 		middle := at.AddXY(o.Size().Width/2, o.Size().Height/2)
 		in := middle.Subtract(clipAt)

@@ -55,9 +55,12 @@ func (r *reading) miss(messages []chat.Message) {
 	}
 }
 
-// answer marks all held messages as read, because the person has written one.
+// answer marks all held messages as read, because the person has written one. Messages that a jump has led past
+// stay unread.
 func (r *reading) answer(messages []chat.Message) {
-	r.line, r.skipped, r.upTo = false, false, max(r.upTo, newestArrival(messages))
+	if !r.skipped {
+		r.line, r.upTo = false, max(r.upTo, newestArrival(messages))
+	}
 }
 
 // firstUnread is the ID of the message above which the unread line stands, ""

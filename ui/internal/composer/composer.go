@@ -70,6 +70,11 @@ func (c *Field) TypedKey(e *fyne.KeyEvent) {
 	case fyne.KeyEscape:
 		c.OnEscape()
 		return
+	case fyne.KeyEnd:
+		if c.Text == "" {
+			c.OnPage(e)
+			return
+		}
 	case fyne.KeyUp:
 		if c.Text == "" && !c.Disabled() {
 			c.OnEditLast()
@@ -94,7 +99,12 @@ func (c *Field) TypedRune(r rune) {
 
 // TypedShortcut implements fyne.Shortcutable.
 func (c *Field) TypedShortcut(s fyne.Shortcut) {
-	if key, ok := s.(*desktop.CustomShortcut); ok && c.formatBy(*key) || c.OnShortcut(s) {
+	key, ok := s.(*desktop.CustomShortcut)
+	if from, _ := c.Selection(); ok && key.KeyName == fyne.KeyEnd && from < len(c.Text) { // first to the end of the text
+		c.Area.TypedShortcut(s)
+		return
+	}
+	if ok && c.formatBy(*key) || c.OnShortcut(s) {
 		return
 	}
 	switch s := s.(type) {

@@ -49,6 +49,7 @@ type View struct {
 	Pins    *messages.PinBar
 	Waiting *kit.Strip
 	Door    *rooms.Door
+	Advice  *kit.AdviceBar
 	List    *messages.List
 	hint    *widget.RichText // in place of messages where there are none
 	Invite  *kit.Button      // below the hint, where the person is alone
@@ -67,7 +68,7 @@ type View struct {
 func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, thumbnails pictures.PictureNode) *View {
 	c := &View{
 		Host: d.Host, Editor: e, Search: s, Downloads: files, session: l, shown: shown, dialogs: d,
-		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewDoor(), List: messages.NewList(),
+		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewDoor(), Advice: kit.NewAdviceBar(), List: messages.NewList(),
 		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewClosed(),
 	}
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
@@ -89,7 +90,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
 	bottom := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
-	c.Root = container.New(kit.Frame{}, kit.Column(0, c.head, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Search.InRoom.Root), middle, bottom)
+	c.Root = container.New(kit.Frame{}, kit.Column(0, c.head, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Advice.Root, c.Search.InRoom.Root), middle, bottom)
 	c.connect()
 	return c
 }
@@ -100,19 +101,21 @@ func (c *View) connect() {
 		kit.Relayout(c.Root)
 		c.Notice.Follow()
 	}
-	c.Notice.Over = c.List
-	c.Editor.OnResize, c.Search.InRoom.OnSize, c.Door.OnResize = resize, resize, resize
-	c.Editor.OnSent = func() {
-		c.session.NoteAnswer()
-		c.ToNewest()
+	c.Notice.Over, c.Notice.Advice = c.List, c.Advice
+	c.Advice.OnSize = func() {
+		if resize(); c.Win.Canvas().Focused() == c.Advice.Close {
+			c.OnDone()
+		}
 	}
+	c.Editor.OnResize, c.Search.InRoom.OnSize, c.Door.OnResize = resize, resize, resize
+	c.Editor.OnSent = c.sent
 	c.Editor.Field.OnCopy, c.Editor.Field.OnPage = c.List.Copy, c.Paging
 	c.Editor.Field.OnTyped = func() { c.session.Typing(c.shown.Room) }
 	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
 	c.Search.OnHit, c.dialogs.OnMessage = c.GoTo, c.GoTo
 	c.buildSeveral()
 
-	c.List.OnOlder, c.List.OnNewer, c.List.OnEnd = c.session.LoadOlder, c.session.LoadNewer, c.session.GoToNewest
+	c.List.OnOlder, c.List.OnNewer, c.List.OnEnd = c.session.LoadOlder, c.session.LoadNewer, c.toEnd
 	c.List.OnHome = func() { c.session.GoToPage(chat.PageQuery{After: chat.BeforeAll}) }
 	c.List.OnSeek = func(n uint64) {
 		if room, ok := c.shown.OpenedRoom(); ok && room.Total > 0 && room.FinalIndex > room.Total { // corrections and reactions have an index, too
@@ -167,8 +170,9 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 			c.Editor.Field.SetText("")
 			c.Editor.Answer(present.Quote{})
 		}
-		c.session.NoteAnswer()
-		c.session.GoToNewest()
+		if c.session.NoteAnswer(); !c.shown.Skipped {
+			c.session.GoToNewest()
+		}
 	}
 }
 
@@ -208,10 +212,26 @@ func (c *View) AllowWriting(r *chat.Room, whyNot string) (again bool) {
 	return again
 }
 
-// ToNewest goes to the end of the room.
+// sent shows the message that the person has sent. After a jump past unread messages the list stays where it is.
+func (c *View) sent() {
+	c.session.NoteAnswer()
+	if !c.shown.Skipped {
+		c.ToNewest()
+		return
+	}
+	if c.OnDone(); !c.List.Stuck {
+		c.Notice.Tell(kit.Tr(phrase.SentBelow), "", c.Calls.Post)
+	}
+}
+
+// ToNewest goes to the end of the room, where all counts as read.
 func (c *View) ToNewest() {
-	c.Win.Canvas().Focus(c.Editor.Field)
-	if c.shown.Newer {
+	c.OnDone()
+	c.toEnd()
+}
+
+func (c *View) toEnd() {
+	if c.shown.Newer || c.shown.Skipped {
 		c.session.GoToNewest()
 		return
 	}

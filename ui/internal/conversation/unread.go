@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/layout"
 	"fyne.io/fyne/v2/theme"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -18,44 +17,45 @@ import (
 
 // ways are the buttons that lead to what is unread.
 type ways struct {
-	Newest  *widget.Button
-	Skipped *widget.Button // back to the messages that a jump has led past
-	Mention *widget.Button
+	Newest  *kit.Round
+	Skipped *kit.Round // back to the messages that a jump has led past
+	Mention *kit.Round
 	corner  fyne.CanvasObject // of the buttons
 	jumping bool              // the list has the rows of a jump, but not its place
 	Seeking bool              // the list is on its way to the first unread message, so nothing counts as read
 }
 
 func (c *View) buildWays() {
-	c.Newest = widget.NewButtonWithIcon(kit.Tr(phrase.NewMessages), theme.MoveDownIcon(), c.toNew)
-	c.Mention = widget.NewButton("", c.toMention)
-	c.Mention.Importance = widget.HighImportance
-	c.Skipped = widget.NewButtonWithIcon("", theme.MoveUpIcon(), c.toSkipped)
-	c.Newest.Hide()
-	c.Skipped.Hide()
-	c.Mention.Hide()
-	right := func(b *widget.Button) fyne.CanvasObject { return container.NewHBox(layout.NewSpacer(), b) }
-	c.corner = kit.Padded(0, 10, 0, 22, container.NewVBox(layout.NewSpacer(), right(c.Mention), right(c.Skipped), right(c.Newest)))
+	c.Newest, c.Skipped, c.Mention = kit.NewRound(theme.MoveDownIcon(), c.toNew), kit.NewRound(theme.MoveUpIcon(), c.toSkipped), kit.NewRound(nil, c.ToMention)
+	c.Newest.Label = kit.Tr(phrase.NewMessages)
+	c.corner = kit.Padded(0, 10, 0, 16, container.NewHBox(layout.NewSpacer(), kit.Column(2, layout.NewSpacer(), c.Mention, c.Skipped, c.Newest)))
 }
 
 // TellNew says on the buttons how many messages are new, and how many of them are for the person.
 func (c *View) TellNew(r *chat.Room) {
-	newest, skipped, mention := kit.Tr(phrase.NewMessages), "", ""
-	switch {
-	case c.shown.Skipped:
-		skipped = kit.Lang().NewMessages(r.Unread)
-	case r.Unread > 0:
-		newest = kit.Lang().NewMessages(r.Unread)
+	news, count := kit.Lang().NewMessages(r.Unread), kit.Lang().Unread(r.Unread)
+	newest, below := kit.Tr(phrase.NewMessages), ""
+	if !c.shown.Skipped && r.Unread > 0 {
+		newest, below = news, count
 	}
-	if n := len(c.unseen(r)); n > 0 {
-		mention = kit.Lang().Plural(phrase.PluralMentions, n, locale.Args{"Count": n})
-	}
-	if c.Newest.Text != newest || c.Skipped.Text != skipped || c.Mention.Text != mention {
-		c.Newest.Text, c.Skipped.Text, c.Mention.Text = newest, skipped, mention
-		kit.SetVisible(c.Skipped, skipped != "")
-		kit.SetVisible(c.Mention, mention != "")
+	n := len(c.unseen(r))
+	if slices.Contains([]bool{
+		c.Newest.Set(newest, below), c.Skipped.Set(news, count), c.showWay(c.Skipped, c.shown.Skipped),
+		c.Mention.Set(kit.Lang().Plural(phrase.PluralMentions, n, locale.Args{"Count": n}), kit.Lang().Unread(n)), c.showWay(c.Mention, n > 0),
+	}, true) {
 		c.corner.Refresh()
 	}
+}
+
+// showWay shows or hides a button, and reports whether that is a change. A hidden button gives up the focus.
+func (c *View) showWay(b *kit.Round, visible bool) bool {
+	if visible == b.Visible() {
+		return false
+	}
+	if kit.SetVisible(b, visible); c.Win.Canvas().Focused() == b {
+		c.OnDone()
+	}
+	return true
 }
 
 func (c *View) toSkipped() {
@@ -71,7 +71,8 @@ func (c *View) unseen(r *chat.Room) []string {
 	return slices.DeleteFunc(slices.Clone(r.Mentions), func(id string) bool { return slices.Contains(viewed, id) })
 }
 
-func (c *View) toMention() {
+// ToMention goes to the oldest mention that the person has not seen.
+func (c *View) ToMention() {
 	room, _ := c.shown.OpenedRoom()
 	if ids := c.unseen(&room); len(ids) > 0 {
 		c.GoTo(ids[0])
@@ -99,8 +100,7 @@ func (c *View) Stuck(stuck bool) {
 	if c.isSteady() && c.session.Follow(room) != room && stuck {
 		c.session.LookAgain()
 	}
-	if stuck == c.Newest.Visible() {
-		kit.SetVisible(c.Newest, !stuck)
+	if c.showWay(c.Newest, !stuck) {
 		c.corner.Refresh()
 	}
 }
@@ -133,13 +133,8 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 // toNew goes to the first unread message. From the unread line on, it goes to the newest.
 func (c *View) toNew() {
 	room, _ := c.shown.OpenedRoom()
-	if c.shown.Skipped {
-		c.OnDone()
-		c.session.GoToNewest()
-		return
-	}
 	line, viewed := c.List.Find(present.UnreadKey), c.session.IdsInView()
-	if room.FirstUnread == "" || line >= 0 && slices.ContainsFunc(viewed, func(id string) bool { return c.List.Find(id) > line }) {
+	if c.shown.Skipped || room.FirstUnread == "" || line >= 0 && slices.ContainsFunc(viewed, func(id string) bool { return c.List.Find(id) > line }) {
 		c.ToNewest()
 		return
 	}

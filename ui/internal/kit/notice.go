@@ -21,6 +21,8 @@ type Notice struct {
 	OnSize func() // called when the notice comes, goes or changes height; may be nil
 	// Over is what the notice of the window floats over while that is in view.
 	Over fyne.CanvasObject
+	// Advice is where the window says what stays for long.
+	Advice *AdviceBar
 
 	Root    *fyne.Container
 	Text    *widget.RichText
@@ -28,8 +30,6 @@ type Notice struct {
 	dismiss *Button
 	fill    fyne.ThemeColorName
 	wide    float32 // the width of the words on one line
-	advice  string  // the advice that is shown; "" if it is something else
-	heard   func()  // called when the person closes the advice
 }
 
 const (
@@ -66,8 +66,7 @@ type noticeLayout struct {
 func (l noticeLayout) Layout(o []fyne.CanvasObject, size fyne.Size) { l.stack.Layout(o, size) }
 func (l noticeLayout) MinSize(o []fyne.CanvasObject) fyne.Size      { return l.stack.MinSize(o) }
 
-// float puts the notice at the foot of Over, or else of a window of a size. Advice stays for long, so it goes to
-// the top, where it does not cover the newest messages.
+// float puts the notice at the foot of Over, or else of a window of a size.
 func (l noticeLayout) float(area fyne.Size) {
 	const gap = 10
 	n, corner := l.notice, fyne.Position{}
@@ -80,9 +79,6 @@ func (l noticeLayout) float(area fyne.Size) {
 	n.Root.Resize(fyne.NewSize(width, n.Root.MinSize().Height)) // wrapped text is as high as its width makes it
 	height := n.Root.MinSize().Height
 	y := area.Height - height - gap
-	if n.advice != "" && !corner.IsZero() {
-		y = min(y, gap+TextHeight(TextSizeSmall)) // below the name of the topmost author
-	}
 	Put(n.Root, corner.X+(area.Width-width)/2, max(corner.Y+y, 0), width, height)
 }
 
@@ -101,22 +97,6 @@ func (n *Notice) Fail(err error) {
 	}
 	slog.Warn("a person was told that something failed", "err", err)
 	n.Warn(Lang().Explain(err))
-}
-
-// Advise shows advice until the person closes it, or another one is given; "" is none. Anything else
-// that the notice says comes first.
-func (n *Notice) Advise(message, hint string, heard func()) {
-	if message == n.advice {
-		return
-	}
-	if n.advice != "" {
-		n.Hide()
-	}
-	if message != "" && !n.Root.Visible() {
-		n.Say(message, hint)
-		n.advice, n.heard = message, heard
-		n.sized()
-	}
 }
 
 // Say shows a message in bold letters, and a hint after it, until they are closed or others take their place.
@@ -149,7 +129,7 @@ func (n *Notice) expiry() func() {
 }
 
 func (n *Notice) show(message, hint string, fill, ink fyne.ThemeColorName) {
-	n.advice, n.fill, n.wide = "", fill, 0
+	n.fill, n.wide = fill, 0
 	part := func(text string, bold bool) widget.RichTextSegment {
 		style := fyne.TextStyle{Bold: bold}
 		n.wide += fyne.MeasureText(text, TextSizeBody, style).Width
@@ -164,16 +144,10 @@ func (n *Notice) show(message, hint string, fill, ink fyne.ThemeColorName) {
 }
 
 // Dismiss is the person's click.
-func (n *Notice) Dismiss() {
-	if n.advice != "" {
-		n.heard()
-	}
-	n.Hide()
-}
+func (n *Notice) Dismiss() { n.Hide() }
 
 // Hide takes the notice away.
 func (n *Notice) Hide() {
-	n.advice = ""
 	if n.Root.Visible() {
 		n.Root.Hide()
 		n.sized()

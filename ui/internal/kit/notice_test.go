@@ -37,10 +37,6 @@ func TestANoticeFloatsOverTheMessagesAndMovesNothing(t *testing.T) {
 	if expire(); !n.Root.Visible() || n.fill != ColorNotice {
 		t.Error("trouble goes with the news before it, or looks like it")
 	}
-	n.Hide()
-	if n.Advise("Name an admin.", "", nil); n.Root.Position().Y > 100 {
-		t.Error("advice covers the newest messages")
-	}
 }
 
 func TestAMenuHasRedItemsAndReadableKeys(t *testing.T) {

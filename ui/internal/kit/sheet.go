@@ -2,6 +2,7 @@ package kit
 
 import (
 	"slices"
+	_ "unsafe" // for go:linkname
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -35,6 +36,7 @@ type Popup struct {
 	*widget.PopUp
 	layer   fyne.CanvasObject // among the overlays of the window
 	covered bool
+	sheet   *Sheet
 }
 
 // popupIn has the open sheets by their layers. It belongs to the toolkit's goroutine.
@@ -53,6 +55,7 @@ func coverTop(c fyne.Canvas, covered bool) {
 		p.BaseWidget.Hide() // it keeps its layer, and its focus
 	} else {
 		p.BaseWidget.Show()
+		p.sheet.keepFocus()
 	}
 }
 
@@ -79,7 +82,7 @@ func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObjec
 	s.Title = Paragraph(title, theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
 	s.Content = container.New(FixedWidth(width), Column(6, s.Title, Padded(0, 0, 0, -barWidth, s.scroll), s.Notice.Root, Padded(8, 0, 0, 0, s.Buttons)))
 	s.Notice.OnSize = s.Fit
-	s.Popup = &Popup{PopUp: widget.NewModalPopUp(Padded(10, 14, 14, 14, s.Content), s.Canvas)}
+	s.Popup = &Popup{PopUp: widget.NewModalPopUp(Padded(10, 14, 14, 14, s.Content), s.Canvas), sheet: s}
 	s.Popup.Hide()
 	return s
 }
@@ -93,6 +96,13 @@ func (s *Sheet) Widen(width float32) {
 func (s *Sheet) Pin(o fyne.CanvasObject) {
 	parts := s.Content.Objects[0].(*fyne.Container)
 	parts.Objects = slices.Insert(parts.Objects, slices.Index(parts.Objects, fyne.CanvasObject(s.Notice.Root)), o)
+}
+
+// PinBeside puts a caption into the line of the buttons, for a window that is too low for Pin.
+func (s *Sheet) PinBeside(e *CaptionEntry) {
+	e.least, e.most, e.Rows = 1, 1, 1
+	buttons := container.NewHBox(s.Buttons.Objects...)
+	s.Buttons.Layout, s.Buttons.Objects = layout.NewBorderLayout(nil, nil, nil, buttons), []fyne.CanvasObject{e, buttons}
 }
 
 // Show opens the sheet. It gets the window's keys until it is closed.
@@ -138,7 +148,26 @@ func (s *Sheet) Fit() {
 	if s.Popup.Visible() { // else it is put in the middle when it comes
 		s.Popup.Move(fyne.NewPos((s.Canvas.Size().Width-size.Width)/2, (s.Canvas.Size().Height-size.Height)/2))
 	}
+	if s.Canvas.Focused() != nil {
+		s.keepFocus()
+	}
 }
+
+// keepFocus gives Dismiss the focus if the sheet is on top, and nothing that it shows has the focus.
+func (s *Sheet) keepFocus() {
+	if popupIn[s.Canvas.Overlays().Top()] != s.Popup {
+		return
+	}
+	focused, _ := s.Canvas.Focused().(fyne.CanvasObject)
+	if !walkVisible(s.Content, func(o fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool { return o == focused }, nil) {
+		s.Canvas.Focus(s.Dismiss)
+	}
+}
+
+// walkVisible visits all that is drawn of an object, and reports whether a visit returned true.
+//
+//go:linkname walkVisible fyne.io/fyne/v2/internal/driver.WalkVisibleObjectTree
+func walkVisible(o fyne.CanvasObject, before func(fyne.CanvasObject, fyne.Position, fyne.Position, fyne.Size) bool, after func(fyne.CanvasObject, fyne.Position, fyne.CanvasObject)) bool
 
 // scrolls reports whether the body is higher than its place.
 func (s *Sheet) scrolls() bool { return s.body.MinSize().Height > s.scroll.MinSize().Height+1 }
@@ -193,6 +222,9 @@ func (s *Sheet) Hide() {
 func (s *Sheet) Offer(act bool) {
 	SetVisible(s.Action, act)
 	Relayout(s.Buttons)
+	if s.Canvas.Focused() != nil {
+		s.keepFocus()
+	}
 }
 
 // Begin says that Action may do what it is for: it is not under way yet.

@@ -18,7 +18,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// AskForward asks to which conversations and people messages go, and sends them after the comment. If it is one, it is opened.
+// AskForward asks to which conversations and people messages go, and sends them after the comment.
 func (d *Dialogs) AskForward(from, username string, messages []chat.Message, done func()) {
 	messages = slices.DeleteFunc(slices.Clone(messages), func(m chat.Message) bool { return !present.HasContent(m) })
 	if len(messages) == 0 || !d.haveFiles(from, messages) {
@@ -47,15 +47,14 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 			return
 		}
 		s.Hide()
+		done()
 		for _, draft := range drafts {
 			if !d.Say(draft) {
 				d.Notice.Fail(present.Busy())
-				break
+				return
 			}
 		}
-		if done(); len(ids) == 1 {
-			d.OnEnter(ids[0])
-		}
+		d.Notice.Tell(to.forwarded(), "", d.Calls.Post)
 	}
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.ForwardTo), kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), to.Root, func() {
 		if s.Begin() {
@@ -64,10 +63,15 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	})
 	to.OnShortcut = s.CtrlEnter
 	names := kit.SmallLine(to.names())
-	about := kit.Column(-12, names, kit.SmallLine(forwardedText(messages)))
-	const low = 26 // times the size of text; in a lower window the list needs the space
-	kit.SetVisible(about, s.Canvas.Size().Height >= low*kit.TextSizeBody)
-	s.Pin(kit.Column(0, about, comment))
+	const low = 30 // times the size of text; in a lower window the list needs the space
+	if s.Canvas.Size().Height >= low*kit.TextSizeBody {
+		s.Pin(kit.Column(0, kit.Column(-12, names, kit.SmallLine(forwardedText(messages))), comment))
+	} else {
+		s.Title.Hide()
+		to.Entry.SetPlaceHolder(kit.Tr(phrase.ForwardTo))
+		comment.PlaceHolder = kit.Tr(phrase.CommentShort)
+		s.PinBeside(comment)
+	}
 	s.Action.Disable()
 	to.OnClose, to.OnSize, s.First = s.Hide, s.Fit, to.Entry
 	to.OnTick = func() {

@@ -69,13 +69,12 @@ func (l *List) TypedKey(e *fyne.KeyEvent) {
 	case fyne.KeyEnd:
 		if !l.newer {
 			l.Follow()
-			return
 		}
 		if l.OnEnd != nil {
 			l.OnEnd()
-			return
+		} else if l.newer {
+			l.Jump(len(l.Rows) - 1)
 		}
-		l.Jump(len(l.Rows) - 1)
 	case fyne.KeyF3:
 		kit.PassOn(l, e)
 	case fyne.KeyEscape:

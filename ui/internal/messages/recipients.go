@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
@@ -66,6 +67,19 @@ func (p recipients) prepare(l *present.Calls, node Node, done func(rooms []strin
 		}
 		return nil
 	}, func(err error) { done(ids, err) })
+}
+
+// forwarded says where messages went.
+func (p recipients) forwarded() string {
+	const most = 3 // names
+	var names []string
+	for i := range p.Ticked[:min(len(p.Ticked), most)] {
+		names = append(names, p.Ticked[i].Title)
+	}
+	if len(p.Ticked) > most {
+		names = append(names, "…")
+	}
+	return kit.Tr(phrase.ForwardedTo, locale.Args{"Names": strings.Join(names, ", ")})
 }
 
 // names says which are ticked.

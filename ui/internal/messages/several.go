@@ -183,17 +183,21 @@ func (s *Several) hasAll(ids []string) bool {
 	return !slices.ContainsFunc(ids, func(id string) bool { return !s.Has(id) })
 }
 
-// step lights up the next message, or the one before, and returns its id. At the end, the light stays.
+// step lights up the next message, or the one before, and returns its id. It passes notices. At the end, the light stays.
 func (s *Several) step(by int) string {
 	l := s.list
 	if l.Lit == "" && s.Active() {
 		l.Lit = s.last
 	}
-	if was := l.Lit; l.Step(by) == "" {
-		l.Lit = was
-		l.settle()
+	was := l.Lit
+	for from := was; l.Step(by) != "" && l.Lit != from; from = l.Lit {
+		if i := present.IndexOf(s.held, l.Lit); i >= 0 && present.Spoken(&s.held[i]) {
+			return l.Lit
+		}
 	}
-	return l.Lit
+	l.Lit = was
+	l.settle()
+	return was
 }
 
 // Extend steps, and selects on the way.

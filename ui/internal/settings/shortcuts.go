@@ -29,6 +29,8 @@ var allKeyHelp = []keyHelp{
 	{"↑", phrase.KeyEdit},
 	{"Ctrl+↑  Ctrl+↓", phrase.KeyMessage},
 	{"Ctrl+Shift+↑  Ctrl+Shift+↓", phrase.KeySelect},
+	{"Ctrl+End", phrase.KeyNewest},
+	{"Ctrl+M", phrase.KeyNextMention},
 	{"Ctrl+P", phrase.KeyPins},
 	{"Ctrl+F", phrase.SearchHint},
 	{"F3  Shift+F3", phrase.OlderHit},
@@ -67,7 +69,7 @@ func drawKeyHelp(s *kit.Sketch) {
 	left += 2 * gap
 	for _, h := range allKeyHelp {
 		names := h.keys
-		if runtime.GOOS == "darwin" && !strings.Contains(names, "Tab") {
+		if runtime.GOOS == "darwin" && !strings.Contains(names, "Tab") && names != "Ctrl+M" {
 			names = strings.ReplaceAll(names, "Ctrl+", "⌘")
 		}
 		s.Word(names, keys, 0, s.Y, left)

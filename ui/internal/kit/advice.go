@@ -1,0 +1,63 @@
+package kit
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/locale/phrase"
+)
+
+// Advice is what a bar suggests, and the button that leads there.
+type Advice struct {
+	Text, Action string
+	Do           func()
+	Heard        func() // called when the person closes the bar
+}
+
+// AdviceBar is a slim bar that takes its own space, and stays until it is closed.
+type AdviceBar struct {
+	OnSize func() // called when the bar comes, goes or has other words
+
+	Root          *fyne.Container
+	Text          *widget.RichText
+	Action, Close *Button
+	advice        Advice
+}
+
+// NewAdviceBar returns a bar that is hidden.
+func NewAdviceBar() *AdviceBar {
+	b := &AdviceBar{Text: Paragraph("", theme.SizeNameCaptionText, ColorText, false)}
+	b.Action = NewButton("", nil, func() { b.advice.Do() })
+	b.Action.Importance = widget.LowImportance
+	b.Close = NewIconButton(Tr(phrase.Close), theme.CancelIcon(), func() {
+		b.advice.Heard()
+		b.Set(Advice{})
+	})
+	words := container.New(middle{}, b.Text)
+	line := container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.Action, b.Close)), Padded(-4, -4, 0, 0, words))
+	b.Root = container.NewStack(NewGround(theme.ColorNameHeaderBackground, 0), Column(0, Padded(0, 0, PadEdge-8, PadEdge, line), widget.NewSeparator()))
+	b.Root.Hide()
+	return b
+}
+
+// Set shows advice. Advice without a text hides the bar.
+func (b *AdviceBar) Set(a Advice) {
+	if b.advice = a; SetParagraph(b.Text, a.Text) {
+		b.Action.SetText(a.Action)
+		SetVisible(b.Root, a.Text != "")
+		b.Root.Refresh()
+		b.OnSize()
+	}
+}
+
+// middle gives wrapped text the whole width, and centres it in the height.
+type middle struct{}
+
+func (middle) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinSize() }
+
+func (middle) Layout(o []fyne.CanvasObject, size fyne.Size) {
+	o[0].Resize(size)
+	o[0].Move(fyne.NewPos(0, max(size.Height-o[0].MinSize().Height, 0)/2))
+}

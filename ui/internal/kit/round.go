@@ -1,0 +1,132 @@
+package kit
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/theme"
+)
+
+// Round is a round button that floats over the messages, with a count on its upper edge.
+type Round struct {
+	Tappable
+	Label string // a tip says it, under the pointer and with the focus
+	Count string // "" = no badge
+
+	icon             fyne.Resource // nil for the sign @
+	hovered, focused bool
+}
+
+const sizeRound = 42 // points across
+
+// NewRound returns a button that is hidden. Without an icon it shows the sign of a mention.
+func NewRound(icon fyne.Resource, tap func()) *Round {
+	b := &Round{icon: icon}
+	b.OnTap = func() {
+		b.hovered = false // the button may go away under the pointer
+		b.tell(false)
+		tap()
+	}
+	b.Min, b.Place = fyne.NewSize(sizeRound, sizeRound+TextHeight(TextSizeTiny)-2), b.draw
+	b.ExtendBaseWidget(b)
+	b.Hide()
+	return b
+}
+
+// Set changes the label and the count, and reports whether one of them is new.
+func (b *Round) Set(label, count string) bool {
+	changed := b.Label != label || b.Count != count
+	b.Label, b.Count = label, count
+	return changed
+}
+
+func (b *Round) draw(size fyne.Size) []fyne.CanvasObject {
+	const icon = 22
+	s, top := &Sketch{}, size.Height-sizeRound
+	disc := &canvas.Rectangle{
+		FillColor: theme.Color(ColorBubble), CornerRadius: sizeRound / 2, StrokeColor: theme.Color(theme.ColorNameInputBorder), StrokeWidth: 1,
+		Shadow: canvas.Shadow{Color: theme.Color(theme.ColorNameShadow), BlurRadius: 4, Offset: fyne.NewPos(0, 1)},
+	}
+	if b.focused {
+		disc.StrokeColor, disc.StrokeWidth = theme.Color(theme.ColorNamePrimary), 3
+	}
+	s.Add(disc, 0, top, sizeRound, sizeRound)
+	if b.hovered {
+		s.Add(canvas.NewCircle(theme.Color(theme.ColorNameHover)), 0, top, sizeRound, sizeRound)
+	}
+	if b.icon != nil {
+		s.Add(canvas.NewImageFromResource(b.icon), (sizeRound-icon)/2, top+(sizeRound-icon)/2, icon, icon)
+	} else {
+		s.Emoji("@", icon-2, sizeRound/2, top+sizeRound/2-1)
+	}
+	if b.Count != "" {
+		wide := new(Sketch).Badge(b.Count, false, 0, 0)
+		s.Badge(b.Count, false, (sizeRound+wide)/2, 0)
+	}
+	return s.Objects
+}
+
+// tell draws the button anew, and shows or hides its tip.
+func (b *Round) tell(on bool) {
+	b.Refresh()
+	driver := fyne.CurrentApp().Driver()
+	c := driver.CanvasForObject(b)
+	if c == nil || wholeOf(c) == nil {
+		return
+	}
+	if tip := wholeOf(c).Tip; on {
+		tip.Show(b.Label, driver.AbsolutePositionForObject(b).AddXY(-8, b.Size().Height-sizeRound+4), c.Content())
+	} else {
+		tip.Hide()
+	}
+}
+
+// AccessibilityLabel implements fyne.Accessible.
+func (b *Round) AccessibilityLabel() string { return b.Label }
+
+// AccessibilityRole implements fyne.Accessible.
+func (b *Round) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleButton }
+
+// MouseIn implements desktop.Hoverable.
+func (b *Round) MouseIn(*desktop.MouseEvent) {
+	b.hovered = true
+	b.tell(true)
+}
+
+// MouseMoved implements desktop.Hoverable.
+func (b *Round) MouseMoved(*desktop.MouseEvent) {}
+
+// MouseOut implements desktop.Hoverable.
+func (b *Round) MouseOut() {
+	b.hovered = false
+	b.tell(false)
+}
+
+// FocusGained implements fyne.Focusable.
+func (b *Round) FocusGained() {
+	b.focused = true
+	b.tell(true)
+}
+
+// FocusLost implements fyne.Focusable.
+func (b *Round) FocusLost() {
+	b.focused = false
+	b.tell(false)
+}
+
+// TypedRune implements fyne.Focusable. The space bar presses by its character, not by its key: the character comes
+// last, and would go to whatever got the focus.
+func (b *Round) TypedRune(r rune) {
+	if r == ' ' {
+		b.OnTap()
+	}
+}
+
+// TypedKey implements fyne.Focusable.
+func (b *Round) TypedKey(k *fyne.KeyEvent) {
+	if k.Name == fyne.KeyReturn || k.Name == fyne.KeyEnter {
+		b.OnTap()
+		return
+	}
+	PassOn(b, k)
+}
