@@ -50,7 +50,8 @@ func (w *Window) keep() {
 	}
 	w.memory.places[w.shown.Room] = w.room.List.Place()
 	s := w.memory.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Draft())
-	if was := w.session.kept.Load(); s.Width == was.Width && s.Height == was.Height && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
+	s.ListWidth = w.panes.width
+	if was := w.session.kept.Load(); s.Width == was.Width && s.Height == was.Height && s.ListWidth == was.ListWidth && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
 		slices.Equal(s.Emoji, was.Emoji) {
 		return
 	}
