@@ -71,7 +71,7 @@ func (c *Field) TypedKey(e *fyne.KeyEvent) {
 		c.OnEscape()
 		return
 	case fyne.KeyEnd:
-		if c.Text == "" {
+		if c.Text == "" && c.OnPage != nil {
 			c.OnPage(e)
 			return
 		}
