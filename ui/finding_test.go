@@ -102,6 +102,11 @@ func TestAMessageIsForwardedToAPersonWithoutAConversation(t *testing.T) {
 	s.Until("her", func() bool { return len(field.Picker.Items) == 1 })
 	press(field, fyne.KeyReturn)
 	s.Press(phrase.Send)
+	s.Until("the notice", func() bool { return s.says("Forwarded to Zoe") })
+	if s.win.shown.Room != "a" {
+		t.Errorf("%s is open", s.win.shown.Room)
+	}
+	s.win.openRoom("with-zoe")
 	s.Until("the message there", func() bool {
 		return s.win.shown.Room == "with-zoe" && len(s.win.shown.Messages) == 1 && s.win.shown.Messages[0].Text == "plan"
 	})
