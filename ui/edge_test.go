@@ -16,6 +16,11 @@ func TestTheListIsDraggedWiderWithinLimitsAndKeepsItsWidth(t *testing.T) {
 			t.Errorf("dragged to %v, the list is %v wide, want %v", c[0], got, c[1])
 		}
 	}
+	var kept State
+	w.session.source.KeepState = func(s State) { kept = s }
+	if w.panes.edge.(fyne.Draggable).DragEnd(); kept.ListWidth != 450 {
+		t.Errorf("a width of %v is kept", kept.ListWidth)
+	}
 	w.win.Resize(fyne.NewSize(700, 680))
 	if got := w.panes.room.Size().Width; got != minRoomWidth {
 		t.Errorf("a small window leaves the room %v", got)

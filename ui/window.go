@@ -191,6 +191,7 @@ func (w *Window) show(s *present.Snapshot) {
 	before := w.shown
 	w.shown = *s
 	pictures.Portraits.Set(s.View.Portraits)
+	kit.Seating = s.Seating()
 	if s.Looks != before.Looks || !slices.EqualFunc(s.View.Rooms, before.View.Rooms, samePhones) {
 		w.dialogs.MembersChanged()
 	}

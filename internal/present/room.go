@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/face"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
@@ -148,7 +149,12 @@ func privateState(lang locale.Language, r *chat.Room) string {
 
 // RoomFace returns the key that a room's face derives from. A direct conversation has the face of the other
 // person.
-func RoomFace(r *chat.Room) string { return cmp.Or(r.With.ID, r.ID) }
+func RoomFace(r *chat.Room) string {
+	if r.Kind == chat.Notes {
+		return face.Notes
+	}
+	return cmp.Or(r.With.ID, r.ID)
+}
 
 // SuccessorOf returns the id of the room that has taken the place of one that is gone, "" if there is none.
 // That happens when two people ask each other at once.

@@ -77,7 +77,7 @@ func NewList() *List {
 	}
 	l.List.Begin = func() int { return max(l.index(l.open), 0) }
 	create := kit.NewIconButton(kit.Tr(phrase.NewRoom), theme.ContentAddIcon(), func() { l.OnNew() })
-	notes := kit.NewIconButton(kit.Tr(phrase.Notes), theme.DocumentIcon(), func() { l.OnNotes() })
+	notes := kit.NewIconButton(kit.Tr(phrase.Notes), kit.NotesIcon, func() { l.OnNotes() })
 	settings := kit.NewIconButton(kit.Tr(phrase.Settings), theme.SettingsIcon(), func() { l.OnSettings() })
 	join := kit.NewButton(kit.Tr(phrase.JoinRoom), theme.LoginIcon(), func() { l.OnJoin() })
 	title := kit.ParagraphOff(kit.Tr(phrase.Rooms), theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
@@ -282,7 +282,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 		ground = theme.ColorNameSelection
 		s.Objects = append(s.Objects, kit.ChosenGround(size))
 	}
-	s.Objects = append(s.Objects, kit.Face(present.RoomFace(r), r.Name, 6, (size.Height-kit.SizeAvatarRoom)/2, kit.SizeAvatarRoom)...)
+	s.Objects = append(s.Objects, kit.RoomFace(present.RoomFace(r), r.Name, 6, (size.Height-kit.SizeAvatarRoom)/2, kit.SizeAvatarRoom)...)
 	if r.State == chat.Joined && present.OthersOnline(r) {
 		s.Objects = append(s.Objects, kit.Presence(kit.ColorOnline, ground, 6+kit.SizeAvatarRoom, (size.Height+kit.SizeAvatarRoom)/2)...)
 	}
