@@ -37,16 +37,16 @@ type Entry struct{ widget.Entry }
 func NewEntry(hint string) *Entry {
 	e := &Entry{}
 	e.ExtendBaseWidget(e)
-	e.SetPlaceHolder(hint)
+	e.SetPlaceHolder(Hint(hint))
 	return e
 }
 
-// SetPlaceHolder shows a hint in the empty line. A space keeps it clear of the caret.
-func (e *Entry) SetPlaceHolder(hint string) {
-	if hint != "" {
-		hint = " " + hint
+// Hint returns the placeholder of one of the toolkit's lines. A space keeps it clear of the caret.
+func Hint(text string) string {
+	if text == "" {
+		return ""
 	}
-	e.Entry.SetPlaceHolder(hint)
+	return " " + text
 }
 
 // TypedKey implements fyne.Focusable.

@@ -67,7 +67,7 @@ func NewPicker(hint string, most int) *Picker {
 	p := &Picker{Most: most}
 	p.Entry = &PickerEntry{Picker: p}
 	p.Entry.ExtendBaseWidget(p.Entry)
-	p.Entry.SetPlaceHolder(hint)
+	p.Entry.SetPlaceHolder(Hint(hint))
 	p.Entry.OnChanged = func(text string) {
 		p.stale, p.eager = true, false
 		p.OnType(strings.TrimSpace(text))
