@@ -31,7 +31,7 @@ func showEmojiPicker(c fyne.Canvas, corner fyne.Position, last []string, pick fu
 	const air = 8
 	p := &EmojiPicker{Grid: newEmojiGrid(append([][]*catalog.Emoji{favourites(last)}, catalog.Groups()...))}
 	p.ExtendBaseWidget(p)
-	p.SetPlaceHolder(kit.Tr(phrase.EmojiHint))
+	p.SetPlaceHolder(kit.Hint(kit.Tr(phrase.EmojiHint)))
 	p.OnChanged = func(text string) { p.Grid.find(strings.TrimSpace(text)) }
 	p.Grid.OnPick = func(e *catalog.Emoji) {
 		p.close()

@@ -68,7 +68,7 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		s.Pin(kit.Column(0, kit.Column(-12, names, kit.SmallLine(forwardedText(messages))), comment))
 	} else {
 		s.Title.Hide()
-		to.Entry.SetPlaceHolder(kit.Tr(phrase.ForwardTo))
+		to.Entry.SetPlaceHolder(kit.Hint(kit.Tr(phrase.ForwardTo)))
 		comment.PlaceHolder = kit.Tr(phrase.CommentShort)
 		s.PinBeside(comment)
 	}
