@@ -127,8 +127,8 @@ func TestAProfilePictureComesAndGoes(t *testing.T) {
 	n, s := inGallery(t, 6, nil, nil)
 	has := func(id string) (has bool) {
 		drawtest.Each(s.win.room.List.Views[id].Root, func(o fyne.CanvasObject) {
-			_, is := o.(*canvas.Image)
-			has = has || is
+			p, is := o.(*canvas.Image)
+			has = has || is && p.CornerRadius > 0
 		})
 		return has
 	}

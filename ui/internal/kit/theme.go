@@ -158,7 +158,7 @@ func palettes(shades map[fyne.ThemeColorName]shade) (light, dark palette) {
 // AvatarColors tell authors apart; white text is readable on all of them.
 var AvatarColors = [face.Colors]color.NRGBA{
 	rgb(0xcc3b33), rgb(0x00808c), rgb(0x2d6bd8), rgb(0x8a4fd3),
-	rgb(0xad6200), rgb(0xc8358f), rgb(0x35841f), rgb(0x666b73),
+	rgb(0xa85c00), rgb(0xc8358f), rgb(0x35841f), rgb(0x666b73),
 }
 
 // OnAvatar is the colour of the letter on a face.
