@@ -119,7 +119,7 @@ func unreadableIn(o fyne.CanvasObject, origin fyne.Position, left, right float32
 		return nil
 	case *canvas.Text:
 		over := o.Alignment == fyne.TextAlignLeading && (at.X < left-1 || at.X+o.MinSize().Width > right+1)
-		if over || strings.HasSuffix(o.Text, "…") && !strings.Contains(string(kit.Lang().Catalog()), o.Text+`"`) && !strings.HasPrefix(o.Text, "Bob:") { // a quote may be cut
+		if over || strings.HasSuffix(o.Text, "…") && !strings.Contains(string(kit.Lang().Catalog()), strings.TrimSpace(o.Text)+`"`) && !strings.HasPrefix(o.Text, "Bob:") { // a quote may be cut
 			cut = append(cut, o.Text)
 		}
 	case *kit.Dropdown:
