@@ -147,7 +147,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		return Head{}
 	}
 	h := Head{
-		Room: r.ID, Title: markup.VisibleLine(r.Name), Face: FaceOf(s, present.RoomFace(r), r.Name), State: present.TypingText(sc.Lang, r.Typing),
+		Room: r.ID, Title: markup.VisibleLine(r.Name), Face: roomFace(s, r), State: present.TypingText(sc.Lang, r.Typing),
 		Older: s.Older, Newer: s.Newer, Skipped: s.Skipped, Unread: sc.unread(r), Mentioned: r.Mentioned, MayPin: present.MayPin(r),
 	}
 	if h.Typing = h.State != ""; !h.Typing {
@@ -182,7 +182,7 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 	for i := range all {
 		r := &all[i]
 		line := Room{
-			ID: r.ID, Title: markup.VisibleLine(r.Name), Face: FaceOf(s, present.RoomFace(r), r.Name),
+			ID: r.ID, Title: markup.VisibleLine(r.Name), Face: roomFace(s, r),
 			Unread: sc.unread(r), Mentioned: r.Mentioned, Muted: r.Settings.Notify == chat.NotifyNone,
 			Pinned: r.Settings.Pinned, Archived: r.Settings.Archived, Marked: r.Settings.MarkedUnread,
 		}
@@ -201,9 +201,16 @@ func (sc *Screen) unread(r *chat.Room) string {
 	return sc.Lang.Unread(r.Unread)
 }
 
-// FaceOf returns the face of a person or a room with an id.
+// roomFace has the usual colour, whichever room is open.
+func roomFace(s *present.Snapshot, r *chat.Room) Face {
+	f := FaceOf(s, present.RoomFace(r), r.Name)
+	f.Color = face.Color(present.RoomFace(r))
+	return f
+}
+
+// FaceOf returns the face of a person in the open room.
 func FaceOf(s *present.Snapshot, id, name string) Face {
-	f := Face{Color: face.Color(id), Letter: face.Letter(name)}
+	f := Face{Color: s.Seating().Color(id), Letter: face.Letter(name)}
 	if i := slices.IndexFunc(s.View.Portraits, func(p chat.Portrait) bool { return p.Person == id }); i >= 0 {
 		f.Portrait = id + "." + strconv.FormatInt(s.View.Portraits[i].Version, 10)
 	}
