@@ -170,3 +170,15 @@ func TestNamesakesWhoWereThereBeforeAreNotWarnedOf(t *testing.T) {
 	other.untilShown(said)
 	bob.expectWarned("two of one name from the beginning")
 }
+
+func TestAComputerIsNoNamesakeOfItsOwnProgram(t *testing.T) {
+	t.Parallel()
+	nodes := party(t, "n1", "carla")
+	said := must(nodes[1].Send(t.Context(), chat.Draft{Room: lobby, Username: "Carla", Text: "beep", Bot: true}))(t)
+	nodes[0].untilShown(said.ID)
+	nodes[0].until("it has its own name", func() bool {
+		return slices.ContainsFunc(must(nodes[0].Members(t.Context(), lobby))(t), func(m chat.Member) bool {
+			return len(m.People) == 1 && m.People[0].Bot && m.Title == "carla" && m.Namesake() == ""
+		})
+	})
+}

@@ -23,6 +23,8 @@ func TestTwoPartsThatTalkedSeparatelyAreToldOf(t *testing.T) {
 	b.stop()
 	a, b = a.again(), b.again()
 	sameLists(4, a, b)
+	b.stop() // as a window does that has waited to quit
+	b = b.again()
 	for _, x := range []struct {
 		r     *rig
 		count int

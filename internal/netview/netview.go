@@ -332,6 +332,9 @@ func (m *Member) connection() string {
 	if m.apart {
 		return m.lang.Tr(phrase.Apart)
 	}
+	if !m.seen.IsZero() {
+		return m.lang.Tr(phrase.Away)
+	}
 	return m.lang.Tr(phrase.NeverMet)
 }
 

@@ -65,6 +65,8 @@ func DeliveryText(lang locale.Language, s *Snapshot) string {
 		return ""
 	case last.Received <= 1:
 		return lang.Tr(phrase.LastToNobody)
+	case last.Received == 2 && r.Online <= 1 && r.Kind != chat.Direct: // after a start, it is not known who had it
+		return lang.Tr(phrase.LastToOne)
 	case last.Received >= r.Members:
 		return lang.Tr(phrase.LastToAll)
 	}

@@ -52,7 +52,7 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 	held, others := "", slices.DeleteFunc(slices.Clone(info.Holders), func(title string) bool { return title == info.Author.Title })
 	if n := len(others); n > 0 {
 		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + strings.Join(others, ", ")
-	} else if len(info.Missing) > 0 {
+	} else if len(info.Missing) > 0 && len(info.Readers) == 0 { // a reader may have left
 		held = lang.Tr(phrase.InfoNobody)
 	}
 	add(phrase.InfoHolders, held)

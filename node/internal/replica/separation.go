@@ -27,7 +27,7 @@ func (s *separation) save() {
 	}
 }
 
-// settle tells of a merge, if those on this side had talked meanwhile too.
+// settle ends a merge to which nothing more comes.
 func (s *separation) settle(now time.Time) {
 	due := s.Due()
 	if due.IsZero() || now.Before(due) {
@@ -37,11 +37,16 @@ func (s *separation) settle(now time.Time) {
 		s.Open.Last = now
 		return
 	}
+	s.tell()
+}
+
+// tell ends the merge, and tells of it if those on this side had talked meanwhile too.
+func (s *separation) tell() {
 	done := s.Close()
 	if done == nil {
 		return
 	}
-	writers, err := s.Host.Store.Writers(s.ctx, s.ID, done.From)
+	writers, err := s.Host.Store.Writers(context.WithoutCancel(s.ctx), s.ID, done.From)
 	if err != nil {
 		s.Log.Warn("could not tell of a merge", "err", err)
 		return
@@ -73,6 +78,9 @@ func (s *separation) look(accepted []dag.Accepted, pulled time.Time) {
 
 // part notes that all are out of reach from here on: the node ends.
 func (s *separation) part() {
+	if s.Open != nil {
+		s.tell()
+	}
 	now := time.Now()
 	for d := range s.peers {
 		s.Gone(now, d)

@@ -24,7 +24,8 @@ func (vs *views) titles(members []dag.Member, nodes map[ordering.DeviceKey]strin
 	titles, taken := make(map[ordering.DeviceKey]string, len(members)), make(map[string]bool, len(members))
 	for _, m := range byClaim {
 		title := nodes[m.Device]
-		_, named := keepers[naming.Outline(title)]
+		keeper, named := keepers[naming.Outline(title)]
+		named = named && !vs.lines.Authors.IsProgramOf(m.Device, keeper)
 		if owner, known := vs.lines.Authors.Owner(m.Device); known {
 			title, named = chat.Called(owner.Name, keepers.TagOf(owner.Person, owner.Name)), false
 		}

@@ -32,6 +32,12 @@ func (as Authors) Find(d ordering.DeviceKey, p ordering.PersonKey) int {
 	return slices.IndexFunc(as[d], func(a storage.Author) bool { return a.Person == p })
 }
 
+// IsProgramOf reports whether a person writes at a device as a program alone.
+func (as Authors) IsProgramOf(d ordering.DeviceKey, p ordering.PersonKey) bool {
+	i := as.Find(d, p)
+	return i >= 0 && as[d][i].Marks&(storage.AuthorProgram|storage.AuthorHuman) == storage.AuthorProgram
+}
+
 // NameOf returns the name under which a person writes, at a device or else at any other. It reports
 // whether the person has written at all.
 func (as Authors) NameOf(d ordering.DeviceKey, p ordering.PersonKey) (name string, known bool) {
