@@ -19,6 +19,7 @@ type memory struct {
 	work    *composer.UnsentWork
 	places  map[string]present.Place // by room: where the person stopped reading
 	advised map[string]advised       // by room
+	advice  string                   // the text of the advice that is shown
 
 	OnMembers, OnAbout func() // open the sheets that advice leads to
 }
@@ -127,18 +128,22 @@ const adviceAfter = 50
 
 // advise asks the only admin of an open room with several members and some history to name a second one, until
 // there is one or the person closes the bar. Then it tells admins of a large room that not everybody
-// needs to invite people.
-func (m *memory) advise(notice *kit.Notice, room *chat.Room) {
+// needs to invite people. Advice appears only when the room is opened, and gives way to a bar of trouble.
+func (m *memory) advise(bar *kit.AdviceBar, room *chat.Room, opened, trouble bool) {
 	id, heard := room.ID, m.advised[room.ID]
 	note := func() { m.advised[id] = heard }
+	var a kit.Advice
 	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {
 	case room.LoneAdmin && !heard.admin && (room.Total >= adviceAfter || room.Members >= chat.ManyMembers):
 		heard.admin = true
-		notice.Advice.Set(kit.Advice{Text: kit.Tr(phrase.LoneAdmin), Action: kit.Tr(phrase.Members), Do: m.OnMembers, Heard: note})
+		a = kit.Advice{Text: kit.Tr(phrase.LoneAdmin), Action: kit.Tr(phrase.Members), Do: m.OnMembers, Heard: note}
 	case large && !heard.class:
 		heard.class = true
-		notice.Advice.Set(kit.Advice{Text: kit.Tr(phrase.LargeRoom), Action: kit.Tr(phrase.About), Do: m.OnAbout, Heard: note})
-	default:
-		notice.Advice.Set(kit.Advice{})
+		a = kit.Advice{Text: kit.Tr(phrase.LargeRoom), Action: kit.Tr(phrase.About), Do: m.OnAbout, Heard: note}
 	}
+	if trouble || !opened && a.Text != m.advice {
+		a = kit.Advice{}
+	}
+	m.advice = a.Text
+	bar.Set(a)
 }

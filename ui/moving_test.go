@@ -150,6 +150,7 @@ func TestInviteIsLargeOnlyWhileOneIsAloneInAWideWindow(t *testing.T) {
 func TestTheOnlyAdminOfAYoungRoomGetsNoAdvice(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.LoneAdmin, r.Total = true, adviceAfter-1 })
+	s.reopen()
 	if s.win.room.Advice.Root.Visible() {
 		t.Errorf("it says %q", s.win.room.Advice.Text.String())
 	}

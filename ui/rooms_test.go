@@ -487,16 +487,18 @@ func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 		n.Mu.Unlock()
 		n.Signal()
 	}
-	alone := func(is bool) { change(func(r *chat.Room) { r.LoneAdmin, r.Total = is, adviceAfter }) }
+	alone := func(is bool) { s.change(n, func(r *chat.Room) { r.LoneAdmin, r.Total = is, adviceAfter }) }
 	rename := func(name string) {
 		change(func(r *chat.Room) { r.Name = name })
 		s.Until("the change", func() bool { return s.win.room.Header.Room.Name == name })
 	}
 	alone(true)
+	s.reopen()
 	s.Until("the question", bar.Root.Visible)
 	alone(false)
 	s.Until("the end of the question, as there is another one", func() bool { return !bar.Root.Visible() })
 	alone(true)
+	s.reopen()
 	s.Until("the question, as that one has gone", bar.Root.Visible)
 
 	bar.Close.OnTapped()
@@ -504,7 +506,7 @@ func TestTheOnlyAdminIsAskedToNameAnother(t *testing.T) {
 		t.Error("that the person has closed it is not kept")
 	}
 	rename("Morning circle")
-	if bar.Root.Visible() {
+	if s.reopen(); bar.Root.Visible() {
 		t.Error("it is asked again")
 	}
 }

@@ -66,23 +66,25 @@ func TestAdminsOfALargeRoomAreToldOnceThatNotAllNeedToInvite(t *testing.T) {
 		return s.win.room.Advice.Root.Visible() && strings.Contains(s.win.room.Advice.Text.String(), "Every member can invite")
 	}
 	s.change(n, func(r *chat.Room) { r.Members = chat.ManyMembers })
-	if advised() {
+	if s.reopen(); advised() {
 		t.Error("a member without the right is told")
 	}
 	s.change(n, func(r *chat.Room) { r.Admin, r.LoneAdmin = true, true })
-	if advised() {
+	if s.reopen(); advised() {
 		t.Error("it is told before the person is asked to name another admin")
 	}
 	s.win.room.Advice.Close.OnTapped()
 	s.change(n, func(r *chat.Room) { r.LoneAdmin = false })
+	s.reopen()
 	s.Until("the advice", advised)
 	s.change(n, func(r *chat.Room) { r.Rules = []chat.Rule{chat.RuleClass} })
 	s.Until("its end", func() bool { return !advised() })
 	s.change(n, func(r *chat.Room) { r.Rules = nil })
+	s.reopen()
 	s.Until("the advice again", advised)
 	s.win.room.Advice.Close.OnTapped()
 	s.change(n, func(r *chat.Room) { r.Members++ })
-	if advised() || s.stateNow().Rooms["a"] != (RoomState{Advised: true, AdvisedClass: true}) {
+	if s.reopen(); advised() || s.stateNow().Rooms["a"] != (RoomState{Advised: true, AdvisedClass: true}) {
 		t.Errorf("it is forgotten that the person knows: %+v", s.stateNow().Rooms["a"])
 	}
 }

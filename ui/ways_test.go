@@ -101,6 +101,7 @@ func TestASheetWhoseFocusedPartIsGoneFocusesClose(t *testing.T) {
 func TestAdviceCoversNoMessageAndLeadsToTheMembers(t *testing.T) {
 	n, s := inRooms(t)
 	s.change(n, func(r *chat.Room) { r.LoneAdmin, r.Total = true, adviceAfter })
+	s.reopen()
 	bar, at := s.win.room.Advice, s.win.app.Driver().AbsolutePositionForObject
 	s.pictureIfAsked("advice")
 	if !bar.Root.Visible() || at(bar.Root).Y+bar.Root.Size().Height > at(s.win.room.List).Y {

@@ -113,7 +113,7 @@ func (w *Window) build() {
 	w.buildOnboarding()
 	w.buildAbsence()
 	root := &kit.Whole{Tip: kit.NewTip(), OnSize: func() { w.keep() }, OnBare: w.home}
-	content := container.New(root, container.NewStack(w.main, w.onboarding.Root, w.absence.Root), w.notice.Root, root.Tip.Root)
+	content := container.New(root, container.NewStack(w.main, w.onboarding.Root, w.absence.Root), w.notice.Root, kit.NewHover(root.Tip.Root, w.covered))
 	w.revealed = func() { kit.Relayout(content) }
 	w.notice.OnSize = w.revealed
 	w.main.Hide()
@@ -189,6 +189,9 @@ func (w *Window) buildMain() {
 // show brings every widget up to the snapshot s.
 func (w *Window) show(s *present.Snapshot) {
 	before := w.shown
+	if s.Room != before.Room { // before the bars of the next room move the list
+		w.memory.places[before.Room] = w.room.List.Place()
+	}
 	w.shown = *s
 	pictures.Portraits.Set(s.View.Portraits)
 	kit.Seating = s.Seating()
@@ -238,7 +241,6 @@ func (w *Window) show(s *present.Snapshot) {
 	}
 	w.room.Listed = s.Room
 	if s.Room != before.Room {
-		w.memory.places[before.Room] = w.room.List.Place()
 		w.room.List.Several.Clear()
 		w.room.List.Clear(s.Jumps == before.Jumps || s.Aim.Kind == present.AimEnd)
 		if s.Room == present.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
@@ -256,6 +258,9 @@ func (w *Window) show(s *present.Snapshot) {
 		w.session.GoToNewest()
 		return
 	}
+	// All that takes height from the list comes before the list goes to its place.
+	w.memory.advise(w.notice.Advice, &room, entered, trouble != "")
+	writesAgain := w.room.AllowWriting(&room, whyClosed)
 	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
 	if s.Room != before.Room || s.Jumps != before.Jumps && s.Aim.Kind == present.AimMessage {
 		w.pages.closeShared()
@@ -264,7 +269,7 @@ func (w *Window) show(s *present.Snapshot) {
 	w.room.TellNew(&room)
 	w.room.Stuck(w.room.List.Stuck)
 	w.room.ShowHint(&room, len(s.Rows) == 0)
-	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); w.room.AllowWriting(&room, whyClosed) && !searches {
+	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); writesAgain && !searches {
 		w.win.Canvas().Focus(w.room.Editor.Field)
 	}
 	if field := w.room.Editor.Field; field.Disabled() && w.win.Canvas().Focused() == field {
@@ -275,7 +280,6 @@ func (w *Window) show(s *present.Snapshot) {
 		w.home()
 		w.welcome(false)
 	}
-	w.memory.advise(w.notice, &room)
 	w.keep()
 }
 

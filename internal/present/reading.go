@@ -72,6 +72,9 @@ func (r *reading) firstUnread(messages []chat.Message) string {
 	if r.lineID != "" && IndexOf(messages, r.lineID) >= 0 {
 		return r.lineID
 	}
+	if r.lineID != "" && len(messages) > 0 && messages[0].Arrival > r.lineAt { // the line is above the held messages
+		return ""
+	}
 	for i := range messages {
 		if m := &messages[i]; m.Arrival > r.lineAt && !Own(m) {
 			if i == 0 {

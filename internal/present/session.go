@@ -369,15 +369,25 @@ func (s *Session) room(id string) chat.Room {
 	return r
 }
 
-// enter opens a room at its first unread message, else where it was left.
+// enter opens a room where it was left. A room that was left at its end, or whose place is gone, opens at its first
+// unread message.
 func (s *Session) enter(ctx context.Context, room string, left Place) error {
 	unread := s.room(room).FirstUnread
 	to := Aim{Kind: AimPlace, Key: left.ID, Bottom: left.Bottom}
-	if unread != "" && !left.stay {
+	if unread != "" && left.ID == "" {
 		to = Aim{Kind: AimUnread, Key: unread}
 	}
 	id, err := s.feed.Open(ctx, room, to.Key)
+	if err == nil && id == "" && left.ID != "" && unread != "" {
+		return s.enter(ctx, room, Place{})
+	}
 	s.read.open(s.feed.Messages, unread)
+	if id != "" && unread != "" && to.Kind == AimPlace {
+		if first, err := s.feed.find(ctx, unread); err == nil { // it may be far from the held messages
+			s.read.open([]chat.Message{first}, first.ID)
+		}
+		s.read.skipped = !left.stay && s.feed.isBehind(ctx, id, unread)
+	}
 	s.Follow("")
 	if id == "" {
 		s.Follow(room)

@@ -8,11 +8,11 @@ import (
 )
 
 // Place is where the view of a room stands: the lower edge of a message below
-// the upper edge of the view. The zero place is the end of the room.
+// the room's header. The zero place is the end of the room.
 type Place struct {
 	ID     string
 	Bottom float32
-	stay   bool // also if there are unread messages
+	stay   bool // reading goes on here, also if there are unread messages above
 }
 
 // Aim says where the list is to go.

@@ -90,7 +90,10 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
 	bottom := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
-	c.Root = container.New(kit.Frame{}, kit.Column(0, c.head, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Advice.Root, c.Search.InRoom.Root), middle, bottom)
+	top := kit.Column(0, c.head, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Advice.Root, c.Search.InRoom.Root)
+	c.Root = container.New(kit.Frame{}, top, middle, bottom)
+	c.List.Bars = func() float32 { return top.Size().Height - c.head.Size().Height }
+	c.List.Covered = func() bool { return c.Win.Canvas().Overlays().Top() != nil }
 	c.connect()
 	return c
 }

@@ -1,7 +1,7 @@
 package messages
 
 import (
-	"image/color"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -13,7 +13,7 @@ import (
 )
 
 // The face of an author stands beside the end of a run, and the name above its beginning. Where these are out of
-// view, they stay at the edge of the view. Direct conversations and notes have neither.
+// view, the face stays at the edge of the view, and the name stands above the face. Direct conversations and notes have neither.
 
 // hasFace reports whether row i carries its author's face. end is the row after the last in view.
 func (l *List) hasFace(i, end int) bool {
@@ -53,72 +53,81 @@ func (v *rowView) bindFace(r *present.Row) {
 	v.show(v.face, kit.PadEdge, 0, kit.SizeAvatar, kit.SizeAvatar)
 }
 
-// nameplate names the author in a pill that floats at the top of the view.
+// nameplate names an author in small letters above the face. It stays in the margin, so it covers no message.
 type nameplate struct {
-	root   *fyne.Container
-	ground *canvas.Rectangle
-	text   *canvas.Text
-	shows  plateWords
-	row    int // of that author
+	root      *fyne.Container
+	text, tag *canvas.Text
+	shows     plateWords
+	row       int // that carries the face
 }
 
 // plateWords is all that a nameplate is drawn from.
 type plateWords struct {
-	name  string
-	ink   color.NRGBA
-	width float32
-	look  int
+	name, tag   string
+	color, look int
 }
 
+// plateWidth leaves a little air on both sides of the margin.
+const plateWidth = BubbleLeft - 6
+
 func newNameplate() *nameplate {
-	p := &nameplate{ground: canvas.NewRectangle(color.Transparent), text: kit.NewText(kit.TextSizeSmall)}
+	p := &nameplate{text: kit.NewText(kit.TextSizeTiny), tag: kit.NewText(kit.TextSizeTiny)}
 	p.text.TextStyle.Bold = true
-	p.root = kit.Bare(p.ground, p.text)
+	p.root = kit.Bare(p.text, p.tag)
 	p.root.Hidden = true
 	return p
 }
 
-// namelessRun returns a row of the run that fills the upper half of the view, if its name is above the view, or -1.
-func (l *List) namelessRun() int {
-	if len(l.Views) == 0 {
-		return -1
+// namelessRun returns the row with the face of the run whose name is above the view, and its upper edge. The row is -1
+// if there is no such run.
+func (l *List) namelessRun() (i int, y float32) {
+	if len(l.Views) == 0 || l.Several.Active() { // circles fill the margin
+		return -1, 0
 	}
-	i, y := l.rowAt(l.Size().Height / 2)
-	if i < 0 || l.Rows[i].Kind != present.RowMessage || l.Rows[i].Mine || l.Rows[i].Private {
-		return -1
+	i, y = l.Anchor, l.Offset
+	if r := &l.Rows[i]; r.Kind != present.RowMessage || r.Mine || r.Private || r.First && y+kit.PadGroup+kit.PadBubbleTop+l.Metrics.small/2 >= 0 {
+		return -1, 0
 	}
-	for ; i > l.Anchor && !l.Rows[i].First; i-- {
-		y -= l.Height(i - 1)
+	for ; i < l.Last; i, y = i+1, y+l.Height(i) {
+		if l.hasFace(i, l.Last) {
+			return i, y
+		}
 	}
-	if l.Rows[i].First && y+kit.PadGroup+kit.PadBubbleTop+l.Metrics.small/2 >= 0 {
-		return -1
-	}
-	return i
+	return -1, 0
 }
 
-// drawName shows the nameplate above a run whose name has scrolled away.
+// drawName shows the nameplate of a run whose name has scrolled away.
 func (l *List) drawName() {
-	const top, padSide, padTop = 8, 12, 4
 	p := l.plate
-	p.row = l.namelessRun()
-	if p.root.Hidden = p.row < 0; p.root.Hidden {
+	i, y := l.namelessRun()
+	if p.row, p.root.Hidden = i, i < 0; i < 0 {
 		return
 	}
-	r := &l.Rows[p.row]
-	words := plateWords{present.WithTag(r.Name, r.Tag), kit.AuthorColor(r.Who), l.Size().Width, l.look}
+	r, line := &l.Rows[i], l.Metrics.tiny
+	height := line
+	if r.Tag != "" {
+		height += line
+	}
+	kit.Put(p.root, 0, l.faceTop(i, y)-height-2, BubbleLeft, height)
+	words := plateWords{r.Name, r.Tag, kit.Seating.Color(r.Who), l.look}
 	if words == p.shows {
 		return
 	}
-	p.shows, p.text.TextSize = words, kit.TextSizeSmall
-	kit.SetText(p.text, typeset.FitLine(words.name, words.width/2, kit.TextSizeSmall, true), words.ink).Refresh()
-	width, height := p.text.MinSize().Width, l.Metrics.small+2*padTop
-	p.ground.FillColor, p.ground.CornerRadius = theme.Color(theme.ColorNameMenuBackground), height/2
-	p.ground.Shadow = canvas.Shadow{Color: theme.Color(theme.ColorNameShadow), BlurRadius: 6, Offset: fyne.NewPos(0, 1)}
-	kit.Put(p.text, (words.width-width)/2, top+padTop, width, l.Metrics.small)
-	kit.Put(p.ground, (words.width-width)/2-padSide, top, width+2*padSide, height).Refresh()
+	p.shows = words
+	name := r.Name
+	if typeset.TextWidth(name, kit.TextSizeTiny, p.text.TextStyle) > plateWidth {
+		name, _, _ = strings.Cut(name, " ")
+	}
+	kit.SetText(p.text, typeset.FitLine(name, plateWidth, kit.TextSizeTiny, true), kit.AuthorColor(r.Who))
+	kit.SetText(p.tag, typeset.FitLine(r.Tag, plateWidth, kit.TextSizeTiny, false), theme.Color(kit.ColorMuted))
+	for n, t := range []*canvas.Text{p.text, p.tag} {
+		t.TextSize = kit.TextSizeTiny
+		width := t.MinSize().Width
+		kit.Put(t, min(kit.PadEdge+(kit.SizeAvatar-width)/2, BubbleLeft-3-width), float32(n)*line, width, line).Refresh()
+	}
 }
 
 // has reports whether the nameplate is at a place of the list.
 func (p *nameplate) has(at fyne.Position) bool {
-	return !p.root.Hidden && inside(at, p.ground.Position(), p.ground.Size())
+	return !p.root.Hidden && inside(at, p.root.Position(), p.root.Size())
 }

@@ -129,7 +129,7 @@ func (r *listRenderer) Layout(size fyne.Size) {
 func (r *listRenderer) MinSize() fyne.Size { return fyne.NewSize(200, 80) }
 
 func (r *listRenderer) Objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.list.content, r.list.Selection.layer, r.list.plate.root, r.list.Bar, r.list.offer.root, r.list.Tip.Root}
+	return []fyne.CanvasObject{r.list.content, r.list.Selection.layer, r.list.plate.root, r.list.Bar, r.list.hover}
 }
 
 // Refresh is called when the theme changes: everything is measured and drawn anew.

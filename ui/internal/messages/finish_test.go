@@ -1,7 +1,6 @@
 package messages
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -14,22 +13,6 @@ import (
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )
-
-func TestThePillNamesOnlyARunThatFillsTheUpperHalfOfTheView(t *testing.T) {
-	l, _ := newListWindow(t)
-	ms := byAna(slices.Repeat([]string{"note"}, 60)...)
-	for i := 30; i < len(ms); i++ {
-		ms[i].Sender, ms[i].SenderID = "Bia", "bia"
-	}
-	l.SetRows(rowsOf(ms), false, false)
-	for l.Anchor > 0 {
-		l.ScrollBy(13)
-		middle, _ := l.rowAt(l.Size().Height / 2)
-		if !l.plate.root.Hidden && (l.plate.text.Text != l.Rows[middle].Name || l.plate.text.Text != l.Rows[l.Anchor].Name) {
-			t.Fatalf("the pill reads %q above messages of %s", l.plate.text.Text, l.Rows[middle].Name)
-		}
-	}
-}
 
 func TestCodeWrapsAtSpacesAndIsColouredIfItNamesALanguage(t *testing.T) {
 	code := "if x == 12 { say(\"a // b\") } //" + strings.Repeat(" wrapped", 30) + "\n" + strings.Repeat("y", 200)

@@ -79,6 +79,11 @@ type List struct {
 	OnTyped func(rune)
 	// OnShortcut is called for shortcuts that are not the list's.
 	OnShortcut func(fyne.Shortcut)
+	// Bars returns the height of the bars between the header and the list. A place is measured from the header,
+	// so it holds whichever bars come or go.
+	Bars func() float32
+	// Covered reports whether a menu or a sheet is over the window.
+	Covered func() bool
 
 	Rows         []present.Row
 	Older, newer bool   // there is more beyond the loaded rows
@@ -110,8 +115,9 @@ type List struct {
 	Tip     *kit.Tip
 	plate   *nameplate
 	offer   offer
-	Lit     string // ID of the message that was jumped to
-	Last    int    // index after the last row in view
+	hover   *kit.Hover // the offer and the tip
+	Lit     string     // ID of the message that was jumped to
+	Last    int        // index after the last row in view
 
 	Selection marking
 	Several   *Several // may be nil
@@ -122,6 +128,8 @@ type List struct {
 // NewList returns an empty list that follows the end.
 func NewList() *List {
 	l := &List{
+		Bars:    func() float32 { return 0 },
+		Covered: func() bool { return false },
 		Stuck:   true,
 		shapes:  map[string]Shape{},
 		Views:   map[string]*rowView{},
@@ -134,6 +142,7 @@ func NewList() *List {
 		later:   func(d time.Duration, do func()) { time.AfterFunc(d, func() { fyne.Do(do) }) },
 	}
 	l.Selection.layer = kit.Bare()
+	l.hover = kit.NewHover(kit.Bare(l.offer.root, l.Tip.Root), func() bool { return l.Covered() })
 	l.Bar.CornerRadius = 3
 	l.ExtendBaseWidget(l)
 	return l

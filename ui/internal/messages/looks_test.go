@@ -24,13 +24,22 @@ func byAna(texts ...string) []chat.Message {
 	return ms
 }
 
-func TestTheNameOfALongRunFloatsInAPill(t *testing.T) {
-	l, win := newListWindow(t)
-	l.SetRows(rowsOf(byAna(slices.Repeat([]string{"note 1989"}, 40)...)), false, false)
-	drawtest.SavePicture(t, "run", win.Canvas().Capture())
-	_, _, _, alpha := l.plate.ground.FillColor.RGBA()
-	if l.plate.root.Hidden || alpha != 0xffff || l.plate.has(fyne.NewPos(BubbleLeft, 15)) || !l.plate.has(fyne.NewPos(l.Size().Width/2, 15)) {
-		t.Errorf("the name lies on a ground of %v", l.plate.ground.Size())
+func TestTheNameOfALongRunStandsInTheMarginAndIsWholeInATip(t *testing.T) {
+	for name, want := range map[string]string{"Ana Li": "Ana Li", "Carla Nascimento": "Carla", "Maximiliana-Theodora": "Max"} {
+		l, win := newListWindow(t)
+		ms := byAna(slices.Repeat([]string{"note 1989"}, 40)...)
+		for i := range ms {
+			ms[i].Sender = name
+		}
+		l.SetRows(rowsOf(ms), false, false)
+		drawtest.SavePicture(t, "run-"+want, win.Canvas().Capture())
+		text := l.plate.text
+		if l.plate.root.Hidden || !strings.HasPrefix(text.Text, want) || text.Position().X < 0 || text.Position().X+text.MinSize().Width > BubbleLeft {
+			t.Errorf("%s is named %q at %v", name, text.Text, text.Position())
+		}
+		if (mouse{t, l}).move(l.plate.root.Position().AddXY(30, 35)); !l.Tip.Root.Visible() || l.Tip.Text.Text != name {
+			t.Errorf("the tip of the face of %s is %q", name, l.Tip.Text.Text)
+		}
 	}
 }
 

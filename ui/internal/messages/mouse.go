@@ -179,7 +179,7 @@ func (l *List) MouseIn(e *desktop.MouseEvent) {
 }
 
 // MouseMoved implements desktop.Hoverable: over the foot of a message a tip
-// says where it stands, over the mark after a name what that means, and over a named link where that leads.
+// says where it stands, over a face whose it is, over the mark after a name what that means, and over a named link where that leads.
 func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	l.offerAt(e.Position)
 	what, link, i, y := l.SpotAt(e.Position)
@@ -199,6 +199,8 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	switch {
 	case what == SpotName && s.row.Verified:
 		tip = kit.Tr(phrase.VerifiedTip)
+	case what == SpotFace:
+		tip = present.WithTag(s.row.Name, s.row.Tag)
 	case what == SpotReaction:
 		tip = s.chipAt(e.Position.SubtractXY(0, y), l.Metrics).names
 	case what == SpotCopy:

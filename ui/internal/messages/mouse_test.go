@@ -120,9 +120,8 @@ func TestNameAndFaceStayInViewInALongRun(t *testing.T) {
 	l.OnPerson = func(_, name string) { who = name }
 	for l.Anchor > 0 {
 		l.ScrollBy(17)
-		middle, _ := l.rowAt(l.Size().Height / 2)
 		top, low := &l.Rows[l.Anchor], &l.Rows[l.Last-1]
-		if top.IsMessage() && !top.First && top.Name == l.Rows[middle].Name && (l.plate.root.Hidden || l.plate.text.Text != top.Name) {
+		if top.IsMessage() && !top.First && (l.plate.root.Hidden || l.plate.text.Text != top.Name) {
 			t.Fatalf("above a message of %s, the plate reads %q", top.Name, l.plate.text.Text)
 		}
 		if low.First || l.Rows[l.Last-2].First {

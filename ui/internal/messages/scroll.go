@@ -113,7 +113,7 @@ func (l *List) put(key string, top func(i int) float32) bool {
 // Place is the place of the view.
 func (l *List) Place() present.Place {
 	if edges := l.Reference(); !l.Stuck && len(edges) > 0 {
-		return present.Place{ID: edges[0].Key, Bottom: edges[0].Bottom}
+		return present.Place{ID: edges[0].Key, Bottom: edges[0].Bottom + l.Bars()}
 	}
 	return present.Place{}
 }
@@ -134,7 +134,7 @@ func (l *List) GoTo(a present.Aim) {
 			return y
 		})
 	case present.AimPlace:
-		l.put(a.Key, func(i int) float32 { return a.Bottom - l.Height(i) })
+		l.put(a.Key, func(i int) float32 { return a.Bottom - l.Bars() - l.Height(i) })
 	case present.AimEnd:
 		l.Follow()
 	}
