@@ -34,7 +34,7 @@ func TestOnALightDesktopAPersonInvitesInEachWayAndIsAskedBeforeQuittingTooEarly(
 	if r, _ := w.room("lobby"); !r.Settings.Nearby {
 		t.Error("the room is not visible on the network")
 	}
-	w.clickOn(phrase.Close)
+	w.clickOn(phrase.Done)
 	setTheme("Greybird")
 	w.clickOn(phrase.Invite)
 	w.clickOn(phrase.ByPhone)

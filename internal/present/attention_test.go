@@ -161,7 +161,7 @@ func TestANameIsNoPartOfTheSentence(t *testing.T) {
 func TestANewcomerWithTheNameOfSomebodyElseIsMarked(t *testing.T) {
 	other := fakenode.Ben
 	other.Namesake = chat.NamesakeKnown
-	if got := NewcomerText(locale.English, &other); got != "“Ben” (perhaps not the one you know) would like to join, invited by Ana." {
+	if got := NewcomerText(locale.English, &other); got != "“Ben” (may be somebody else) would like to join, invited by Ana." {
 		t.Errorf("it says %q", got)
 	}
 }

@@ -15,7 +15,9 @@ import (
 
 // Transcribed returns a message in the words of its row.
 func Transcribed(lang locale.Language, m *chat.Message) transcript.Told {
-	r := RowOf(lang, m)
+	theirs := *m
+	theirs.Mine = false // others read the file, so it calls nobody "you"
+	r := RowOf(lang, &theirs)
 	told := transcript.Told{Name: markup.VisibleLine(m.Author()), Text: r.Text}
 	if r.Note != "" {
 		told.Text = "(" + r.Note + ")"

@@ -41,7 +41,7 @@ func TestAPieceOfTheKeyStandsAfterTheNameThatItBelongsTo(t *testing.T) {
 		ms[i].Sender, ms[i].Tag = "Helga", "44c1 2d13"
 	}
 	ms[0].Kind, ms[0].Change = chat.KindRemoved, chat.Change{Who: "root", By: "Helga"}
-	ms[1].Kind, ms[1].Change = chat.KindJoined, chat.Change{Who: "Helga"}
+	ms[1].Kind, ms[1].Mine, ms[1].Change = chat.KindJoined, false, chat.Change{Who: "Helga"}
 	ms[2].Kind, ms[2].Change = chat.KindRenamed, chat.Change{Who: "Helga", Old: "Eva", New: "Helga"}
 	var got []string
 	for _, r := range rowsOf(ms) {

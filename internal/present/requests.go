@@ -33,8 +33,8 @@ func (s *Session) MarkRoomRead(room string) { s.ask(want{kind: wantAllRead, room
 // OpenFirst chooses the room that is opened first, and the place in it. It is called before Run.
 func (s *Session) OpenFirst(room string, at Place) { s.begin = want{room: room, at: at} }
 
-// Resume is OpenFirst for a reader who was there a moment ago: a message at the top of the view counts for more than
-// the unread ones. Both may be "".
+// Resume is OpenFirst for a reader who was there a moment ago: reading goes on at the message top.
+// Both may be "".
 func (s *Session) Resume(room, top string) { s.OpenFirst(room, Place{ID: top, stay: top != ""}) }
 
 // Owe takes up what an earlier session had in Snapshot.Passed. It is called before Run.
@@ -45,7 +45,7 @@ func (s *Session) Owe(room string, mentions []string) {
 // SetPageSize says how many messages are read at once, in place of PageMessages. It is called before Run.
 func (s *Session) SetPageSize(messages int) { s.feed.size = messages }
 
-// OpenRoom opens a room at its first unread message, else at a place. "" is any room.
+// OpenRoom opens a room at a place; without one, at its first unread message. "" is any room.
 func (s *Session) OpenRoom(room string, at Place) { s.ask(want{kind: wantRoom, room: room, at: at}) }
 
 // GoToMessage goes to a message, and opens its room if that is another.

@@ -345,7 +345,7 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	}
 	switch m.Kind {
 	case chat.KindJoined:
-		return lang.Tr(joinedText(c), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
+		return lang.Tr(joinedText(m), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
 	case chat.KindLeft:
 		return lang.Tr(phrase.LeftRoom, locale.Args{"Name": author})
 	case chat.KindPortrait: // only an earlier version stores it as a line
@@ -378,8 +378,17 @@ func changeText(lang locale.Language, m *chat.Message) string {
 }
 
 // joinedText chooses the line that says how somebody came.
-func joinedText(c *chat.Change) string {
+func joinedText(m *chat.Message) string {
+	c := &m.Change
+	const afterGenesis = 2 // everybody else is admitted first, and so has a later clock
+	created := m.Index == 1 && m.Lamport == afterGenesis && !c.Phone && c.At == ""
 	switch {
+	case created && Own(m):
+		return phrase.YouCreated
+	case created:
+		return phrase.CreatedRoom
+	case Own(m) && (c.Phone || c.At == ""):
+		return phrase.YouJoined
 	case c.Phone && c.At != "":
 		return phrase.JoinedPhoneAt
 	case c.Phone:

@@ -11,7 +11,7 @@ const (
 	WebNamesake    = "This may not be the {{.Name}} whom you know."
 	WebCodeOpen    = "Anyone on this network who scans the code can join, and read the whole conversation."
 	WebCodeAsk     = "Anyone on this network who scans the code can ask to join. An admin then lets them in."
-	WebCodeCame    = "People who have come by it: {{.Count}}."
+	WebCodeCame    = "People who joined with this code: {{.Count}}."
 	WebManyFiles   = "Too many files are on their way."
 	WebMoreMembers = "There are {{.Count}} more. Type a name to find them."
 )

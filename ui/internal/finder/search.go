@@ -79,9 +79,11 @@ func (s *Search) mark(text string) {
 	}
 }
 
-// whyMore says why a search may have more hits than it lists, or "".
+// whyMore says why a search may not list all that the person looks for, or "".
 func (s *Search) whyMore(h *present.Hits) string {
 	switch {
+	case h.Query.Text != "" && len(search.Words(h.Query.Text)) == 0:
+		return kit.Tr(phrase.HitsNoWords)
 	case searchesLoading(h, s.shown.View.Rooms):
 		return kit.Tr(phrase.HitsLoading)
 	case h.Full():

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -50,31 +50,42 @@ func (d *Dialogs) showNearby(room chat.Room) {
 	var s *kit.Sheet
 	state := kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
 	who := kit.Small(kit.Tr(about))
+	hide := kit.NewButton(kit.Tr(phrase.OfferStop), nil, nil) // apart from Action, so that a second click undoes nothing
+	shown := kit.Column(2, who, kit.Padded(0, 2, 8, 0, container.NewHBox(hide)))
 	draw := func() {
-		kit.SetVisible(who, room.Settings.Nearby)
-		words, act, importance := offer, phrase.OfferStart, widget.HighImportance
+		words, act := offer, phrase.OfferStart
 		if room.Settings.Nearby {
-			words, act, importance = phrase.OfferShown, phrase.OfferStop, widget.MediumImportance
+			words, act = phrase.OfferShown, phrase.Done
 		}
+		kit.SetVisible(shown, room.Settings.Nearby)
+		kit.SetVisible(s.Dismiss, !room.Settings.Nearby)
 		kit.SetParagraph(state, kit.Tr(words, locale.Args{"Room": markup.VisibleLine(room.Name)}))
-		s.Action.Importance = importance
 		s.Action.SetText(kit.Tr(act))
 		kit.Relayout(s.Buttons)
 		s.Fit()
 	}
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.ByNetwork), kit.Tr(phrase.Close), kit.Tr(phrase.OfferStart), kit.Column(-6, state, who), func() {
+	change := func(wanted bool) {
 		if !s.Begin() {
 			return
 		}
-		wanted := !room.Settings.Nearby
 		(&present.Settings{Calls: d.Calls, Node: d.Node}).Change(room.ID, func(now *chat.RoomSettings) { now.Nearby = wanted }, func(err error) {
 			s.Action.Enable()
-			if s.Fail(err); err == nil {
+			if s.Fail(err); err == nil && s.Popup.Visible() {
 				s.Notice.Hide()
 				room.Settings.Nearby = wanted
-				draw()
+				if draw(); wanted {
+					s.Canvas.Focus(s.Action)
+				}
 			}
 		})
+	}
+	hide.OnTapped = func() { change(false) }
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.ByNetwork), kit.Tr(phrase.Close), kit.Tr(phrase.OfferStart), kit.Column(-6, state, shown), func() {
+		if room.Settings.Nearby {
+			s.Hide()
+			return
+		}
+		change(true)
 	})
 	s.OfferBack(func() { d.ShowInvite(room) })
 	draw()

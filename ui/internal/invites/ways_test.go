@@ -56,3 +56,14 @@ func TestAllWaysAreInSightInTheSmallestWindow(t *testing.T) {
 		t.Errorf("the ways need %v, and have %v", view.Content.MinSize(), view.Size())
 	}
 }
+
+func TestASecondEnterLeavesTheRoomVisible(t *testing.T) {
+	_, s := open(t)
+	s.dialogs.showNearby(*s.Room("a"))
+	enter := func() { s.Host.Win.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn}) }
+	enter()
+	s.Until("it is visible", func() bool { return s.Room("a").Settings.Nearby && s.Reads("” is visible") })
+	if enter(); s.SheetOpen() {
+		t.Errorf("the sheet says %q", s.Words())
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 )
@@ -23,11 +24,15 @@ func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Mes
 		body.Add(kit.Paragraph("“"+who+text+"”", theme.SizeNameText, theme.ColorNameForeground, false))
 	}
 	may := present.MayWrite(&room) && !slices.ContainsFunc(messages, func(m chat.Message) bool { return !present.CanRead(&m) || !present.Own(&m) && !room.Admin })
-	forAll := kit.NewToggle(kit.Tr(phrase.DeleteForAll), may && !slices.ContainsFunc(messages, func(m chat.Message) bool { return !present.Own(&m) }))
+	label := kit.Tr(phrase.DeleteForAll)
+	if room.Kind == chat.Direct {
+		label = kit.Tr(phrase.DeleteForBoth)
+	}
+	forAll := kit.NewToggle(label, may && !slices.ContainsFunc(messages, func(m chat.Message) bool { return !present.Own(&m) }))
 	if may {
 		body.Add(forAll)
 	}
-	about := kit.Paragraph(deleteWords(messages, forAll.Checked), theme.SizeNameText, kit.ColorMuted, false)
+	about := kit.Paragraph(deleteWords(&room, messages, forAll.Checked), theme.SizeNameText, kit.ColorMuted, false)
 	body.Add(about)
 	ids := make([]string, len(messages))
 	for i := range messages {
@@ -47,7 +52,7 @@ func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Mes
 		}
 	})
 	forAll.OnChanged = func(on bool) {
-		kit.SetParagraph(about, deleteWords(messages, on))
+		kit.SetParagraph(about, deleteWords(&room, messages, on))
 		s.Fit()
 	}
 	s.Action.Importance, s.First = widget.DangerImportance, s.Dismiss
@@ -55,14 +60,20 @@ func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Mes
 }
 
 // deleteWords says what deleting does.
-func deleteWords(messages []chat.Message, forAll bool) string {
+func deleteWords(room *chat.Room, messages []chat.Message, forAll bool) string {
+	about := kit.Tr(phrase.DeleteAbout)
+	if room.Kind == chat.Direct {
+		about = kit.Tr(phrase.DeleteDirect, locale.Args{"Name": markup.VisibleLine(room.With.Called())})
+	} else if room.Kind == chat.Notes {
+		about = kit.Tr(phrase.DeleteNote)
+	}
 	switch {
 	case !forAll:
 		return kit.Tr(phrase.DeleteForMe)
 	case slices.ContainsFunc(messages, func(m chat.Message) bool { return m.File != nil }):
-		return kit.Tr(phrase.DeleteAbout) + " " + kit.Tr(phrase.DeleteFiles)
+		return about + " " + kit.Tr(phrase.DeleteFiles)
 	}
-	return kit.Tr(phrase.DeleteAbout)
+	return about
 }
 
 func (d *Dialogs) deleteForAll(room, username string, ids []string) error {
