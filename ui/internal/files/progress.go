@@ -7,7 +7,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// progress shows how far a file is sent. It has the focus meanwhile, because the toolkit pastes nothing into the
+// progress shows how far the files are sent. It has the focus meanwhile, because the toolkit pastes nothing into the
 // disabled caption.
 type progress struct {
 	widget.ProgressBar

@@ -27,7 +27,7 @@ import (
 const previewWidth, previewHeight = 280, 190
 
 // SendSheet shows files before they are sent. Each becomes a message, the first with the caption, and pictures in a row
-// become albums. A file leaves the sheet when it is sent, so after a failure the sheet has what is left to do.
+// become albums. After a failure the sheet has what is left to do.
 type SendSheet struct {
 	*kit.Sheet
 	OnSent func() // called for each file
@@ -56,7 +56,7 @@ func newSendSheet(win fyne.Window, l *present.Calls, node Node, d chat.Draft) *S
 		Metadata: kit.NewToggle(kit.Tr(phrase.KeepMetadata), false), Progress: &progress{}, waiting: kit.Small(""), more: kit.NewButton(kit.Tr(phrase.FileAdd), nil, nil),
 	}
 	s.Previews = &pictures.Album[*Upload]{OnRead: func(*Upload) { s.list.Refresh() }, Calls: l, Most: maxUploads, Read: previewOf}
-	s.Sheet = kit.NewSheet(win, "", kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), s.list, s.sendFirst)
+	s.Sheet = kit.NewSheet(win, "", kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), s.list, s.send)
 	s.Progress.caption = s.Caption
 	s.Progress.ExtendBaseWidget(s.Progress)
 	s.Progress.Hide()
@@ -156,9 +156,9 @@ func (s *SendSheet) line(u *Upload) fyne.CanvasObject {
 	return line
 }
 
-// chooseAlbum puts the first file into the album of the picture before it, into a new one, or into none.
-func (s *SendSheet) chooseAlbum() {
-	isPicture := func(i int) bool { return i < len(s.Files) && present.IsPicture(&s.Files[i].File) }
+// chooseAlbum puts the first of files into the album of the picture before it, into a new one, or into none.
+func (s *SendSheet) chooseAlbum(files []*Upload) {
+	isPicture := func(i int) bool { return i < len(files) && present.IsPicture(&files[i].File) }
 	if isPicture(0) && s.draft.Album != "" && s.inAlbum < chat.MaxAlbum {
 		return
 	}
@@ -167,36 +167,59 @@ func (s *SendSheet) chooseAlbum() {
 	}
 }
 
-// sendFirst sends the first file, and then the others.
-func (s *SendSheet) sendFirst() {
-	s.chooseAlbum()
+// send sends all files. The sheet keeps its look until the node has them, or one fails.
+func (s *SendSheet) send() {
 	s.Caption.EndWord()
-	u, d, o := s.Files[0], s.draft, chat.FileOptions{KeepMetadata: s.Metadata.Checked}
-	d.Text = strings.TrimSpace(s.Caption.Text)
 	s.Notice.Hide()
 	s.Progress.SetValue(0)
 	s.Progress.Show()
 	s.update()
+	s.sendFrom(0)
+}
+
+// sendFrom sends file i, and then those after it.
+func (s *SendSheet) sendFrom(i int) {
+	s.chooseAlbum(s.Files[i:])
+	u, d, o := s.Files[i], s.draft, chat.FileOptions{KeepMetadata: s.Metadata.Checked}
+	if d.Text = ""; i == 0 {
+		d.Text = strings.TrimSpace(s.Caption.Text)
+	}
+	before, all := sizeOf(s.Files[:i]), max(sizeOf(s.Files), 1)
 	s.stop = s.calls.Try(func(ctx context.Context) error {
 		return u.send(ctx, s.node, d, o, func(bytes int64) {
-			s.calls.Post(func() { s.Progress.SetValue(float64(bytes) / float64(max(u.Size, 1))) })
+			s.calls.Post(func() { s.Progress.SetValue(float64(before+bytes) / float64(all)) })
 		})
 	}, func(err error) {
 		if err != nil {
-			telling := errors.Is(err, errTelling) // the sheet warns of it, and the person decides
-			u.Telling = u.Telling || telling
-			s.Progress.Hide()
-			if s.update(); !telling {
-				s.Notice.Fail(sheets.ReadError(err))
-			}
+			s.failAt(i, err)
 			return
 		}
 		s.draft.ReplyTo = ""
 		s.inAlbum++
-		s.Caption.SetText("")
-		s.OnSent()
-		if s.Remove(u); len(s.Files) > 0 {
-			s.sendFirst()
+		if s.OnSent(); i+1 < len(s.Files) {
+			s.sendFrom(i + 1)
+		} else {
+			s.Hide()
 		}
 	})
+}
+
+// failAt leaves file i and those after it in the sheet, and says why it was not sent.
+func (s *SendSheet) failAt(i int, err error) {
+	if s.Files = s.Files[i:]; i > 0 {
+		s.Caption.SetText("") // it went with the first file
+	}
+	telling := errors.Is(err, errTelling) // the sheet warns of it, and the person decides
+	s.Files[0].Telling = s.Files[0].Telling || telling
+	s.Progress.Hide()
+	if s.update(); !telling {
+		s.Notice.Fail(sheets.ReadError(err))
+	}
+}
+
+func sizeOf(files []*Upload) (bytes int64) {
+	for _, u := range files {
+		bytes += u.Size
+	}
+	return bytes
 }

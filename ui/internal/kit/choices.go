@@ -74,6 +74,8 @@ func (l *Choices) TypedKey(e *fyne.KeyEvent) {
 		l.List.TypedKey(&fyne.KeyEvent{Name: fyne.KeySpace})
 	case fyne.KeyEscape:
 		PassOn(l, e)
+	case fyne.KeyPageUp, fyne.KeyPageDown, fyne.KeyHome, fyne.KeyEnd:
+		scrollSheet(l, e)
 	default:
 		l.List.TypedKey(e)
 	}

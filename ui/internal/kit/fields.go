@@ -51,9 +51,14 @@ func Hint(text string) string {
 
 // TypedKey implements fyne.Focusable.
 func (e *Entry) TypedKey(k *fyne.KeyEvent) {
-	if k.Name == fyne.KeyEscape {
+	switch k.Name {
+	case fyne.KeyEscape:
 		PassOn(e, k)
 		return
+	case fyne.KeyUp, fyne.KeyDown, fyne.KeyPageUp, fyne.KeyPageDown:
+		if !e.MultiLine {
+			scrollSheet(e, k)
+		}
 	}
 	TypeKey(&e.Entry, k)
 }
@@ -214,7 +219,7 @@ func (b *Button) TypedKey(k *fyne.KeyEvent) {
 	case fyne.KeyEscape:
 		PassOn(b, k)
 	default:
-		b.Button.TypedKey(k)
+		scrollSheet(b, k)
 	}
 }
 
@@ -288,6 +293,8 @@ func (d *Dropdown) TypedKey(k *fyne.KeyEvent) {
 		PassOn(d, k)
 	case fyne.KeyReturn, fyne.KeyEnter:
 		d.Select.TypedKey(&fyne.KeyEvent{Name: fyne.KeySpace})
+	case fyne.KeyPageUp, fyne.KeyPageDown, fyne.KeyHome, fyne.KeyEnd:
+		scrollSheet(d, k)
 	default:
 		d.Select.TypedKey(k)
 	}

@@ -53,6 +53,7 @@ type Picker struct {
 	Limit  string // why there may be more than items; none says it
 	Items  []PickItem
 	chosen int
+	bare   bool // the chosen item is not marked, because Enter does not pick it
 	Most   int  // items in sight at once
 	stale  bool // the matches are not known yet
 	more   bool // a call of OnMore is due
@@ -76,7 +77,7 @@ func NewPicker(hint string, most int) *Picker {
 		func() int { return len(p.Items) },
 		func() fyne.CanvasObject { return NewPickCell() },
 		func(i widget.ListItemID, o fyne.CanvasObject) {
-			o.(*PickCell).set(p.Items[i], i == p.chosen)
+			o.(*PickCell).set(p.Items[i], i == p.chosen && !p.bare)
 			p.reached(i)
 		},
 	)

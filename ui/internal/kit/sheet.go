@@ -185,6 +185,28 @@ func (s *Sheet) typed(e *fyne.KeyEvent) {
 		if s.Action != nil && !s.Action.Disabled() {
 			s.Action.OnTapped()
 		}
+	default:
+		s.scrollBy(e.Name)
+	}
+}
+
+// scrollBy moves the body if key is an arrow up or down, a page key, Home or End.
+func (s *Sheet) scrollBy(key fyne.KeyName) {
+	const line = 40
+	view, all := s.scroll.Size().Height, s.body.Size().Height
+	page := max(view-line, line)
+	by, ok := map[fyne.KeyName]float32{
+		fyne.KeyUp: -line, fyne.KeyDown: line, fyne.KeyPageUp: -page, fyne.KeyPageDown: page, fyne.KeyHome: -all, fyne.KeyEnd: all,
+	}[key]
+	if ok {
+		s.scroll.ScrollToOffset(fyne.NewPos(0, max(min(s.scroll.Offset.Y+by, all-view), 0)))
+	}
+}
+
+// scrollSheet lets a key that a widget has no use for scroll the sheet on top, if there is one.
+func scrollSheet(from fyne.CanvasObject, k *fyne.KeyEvent) {
+	if c := fyne.CurrentApp().Driver().CanvasForObject(from); c != nil && popupIn[c.Overlays().Top()] != nil {
+		popupIn[c.Overlays().Top()].sheet.scrollBy(k.Name)
 	}
 }
 

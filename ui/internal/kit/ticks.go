@@ -7,9 +7,12 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/locale/phrase"
 )
 
 // Ticks is a picker in which several items are ticked. What is typed narrows the list, by the items' titles.
+// After a tick no item is marked, and Enter goes to the sheet, until the person types or uses the arrows.
 // Its height does not change with what is typed or ticked.
 type Ticks struct {
 	*Picker
@@ -17,7 +20,9 @@ type Ticks struct {
 
 	Ticked []PickItem // in the order of ticking
 	all    []PickItem
-	space  Tall // for the list
+	space  Tall   // for the list
+	last   string // the key of the item that was ticked or unticked last
+	hint   string // of the field while nothing is ticked
 }
 
 // NewTicks returns a picker without items.
@@ -25,8 +30,42 @@ func NewTicks(hint string, most int) *Ticks {
 	t := &Ticks{Picker: NewPicker(hint, most)}
 	t.Root = Column(4, t.Entry, container.NewStack(container.New(&t.space), t.Box, t.None))
 	t.OnPick = t.toggle
-	t.OnType = func(text string) { t.Set(t.matching(text), true) }
+	t.OnKey = t.key
+	t.OnType = func(text string) {
+		t.rest(text == "")
+		t.Set(t.matching(text), true)
+	}
 	return t
+}
+
+// rest takes the mark away if that is wanted and something is ticked, and otherwise shows it. The field says so.
+func (t *Ticks) rest(wanted bool) {
+	bare := wanted && len(t.Ticked) > 0
+	if bare == t.bare {
+		return
+	}
+	hint := t.hint
+	if t.bare = bare; bare {
+		t.hint, hint = t.Entry.PlaceHolder, Hint(Tr(phrase.TicksEnter))
+	}
+	t.Entry.SetPlaceHolder(hint)
+	t.List.RefreshItem(t.chosen)
+}
+
+// key takes the keys that do something else while no item is marked.
+func (t *Ticks) key(k *fyne.KeyEvent) bool {
+	if !t.bare {
+		return false
+	}
+	switch k.Name {
+	case fyne.KeyReturn, fyne.KeyEnter:
+		PassOn(t.Entry, k)
+		return true
+	case fyne.KeyUp, fyne.KeyDown, fyne.KeyPageUp, fyne.KeyPageDown:
+		t.rest(false)
+		return t.chosen >= len(t.Items) || t.Items[t.chosen].Key != t.last // after a search the mark begins at the top
+	}
+	return false
 }
 
 // Offer sets the items. Their keys differ.
@@ -69,6 +108,7 @@ func (t *Ticks) index(key string) int {
 func (t *Ticks) toggle(i int) {
 	item := &t.Items[i]
 	at := t.index(item.Key)
+	t.last = item.Key
 	if item.Ticked = at < 0; item.Ticked {
 		t.Ticked = append(t.Ticked, *item)
 	} else {
@@ -78,5 +118,6 @@ func (t *Ticks) toggle(i int) {
 	if t.Entry.Text != "" {
 		t.Entry.SetText("")
 	}
+	t.rest(true)
 	t.OnTick()
 }

@@ -1,0 +1,105 @@
+package ui
+
+import (
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
+)
+
+func TestEnterAfterATickForwardsUnlessTheArrowsHaveMarkedARow(t *testing.T) {
+	for want, keys := range map[int][]fyne.KeyName{1: nil, 2: {fyne.KeyDown, fyne.KeyReturn}} {
+		_, s := inRooms(t)
+		s.win.room.List.Several.OnForward([]chat.Message{*s.win.shown.Message(s.writes("plan")[0])})
+		field := sheetstest.OnTop[*kit.PickerEntry](s)[0]
+		test.Type(field, phrase.Notes)
+		press(field, fyne.KeyReturn)
+		press(field, keys...)
+		if field.PlaceHolder != kit.Hint(phrase.TicksEnter) {
+			t.Errorf("the field says %q", field.PlaceHolder)
+		}
+		if ticked := slices.DeleteFunc(slices.Clone(field.Picker.Items), func(i kit.PickItem) bool { return !i.Ticked }); len(ticked) != want {
+			t.Errorf("%d are ticked, want %d", len(ticked), want)
+		}
+		press(field, fyne.KeyReturn)
+		s.Until("the notice", func() bool { return s.says("Forwarded to Notes") })
+	}
+}
+
+func TestKeysScrollASheet(t *testing.T) {
+	_, s := inRooms(t)
+	s.win.dialogs.settings.ShowShortcuts()
+	view := sheetstest.OnTop[*kit.Scroll](s)[0]
+	after := func(key fyne.KeyName) float32 {
+		press(s.win.win.Canvas().Focused(), key)
+		return view.Offset.Y
+	}
+	line, page, end, home := after(fyne.KeyDown), after(fyne.KeyPageDown), after(fyne.KeyEnd), after(fyne.KeyHome)
+	if line <= 0 || page <= line || end != view.Content.Size().Height-view.Size().Height || home != 0 {
+		t.Errorf("Down leads to %v, Page Down to %v, End to %v and Home to %v", line, page, end, home)
+	}
+}
+
+func TestADropdownOfTheSettingsObeysTheKeys(t *testing.T) {
+	_, s := inRooms(t)
+	s.win.showSettings()
+	c, sheet := s.win.win.Canvas(), s.Top()
+	lists := s.Selects()
+	look := lists[slices.IndexFunc(lists, func(d *kit.Dropdown) bool { return slices.Contains(d.Options, phrase.Dark) })]
+	c.Focus(look)
+	for _, key := range []fyne.KeyName{fyne.KeyReturn, fyne.KeyEscape, fyne.KeyReturn, fyne.KeyDown, fyne.KeyDown, fyne.KeyReturn} {
+		if press(c.Focused(), key); key == fyne.KeyEscape && s.Top() != sheet {
+			t.Fatal("Escape does not lead back to the settings")
+		}
+	}
+	if look.SelectedIndex() != 1 {
+		t.Errorf("%q is chosen", look.Selected)
+	}
+}
+
+func TestTheSheetKeepsItsFilesAndCaptionWhileTheyAreSent(t *testing.T) {
+	_, s := inGallery(t, 3, nil, nil)
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "slow"), tempFile(t, "b"), tempFile(t, "c")})
+	sheet := s.untilAttached(4)
+	test.Type(sheet.Caption, "look")
+	s.Press(phrase.Send)
+	s.Until("half is sent", func() bool { return sheet.Progress.Value == 0.5 })
+	if !s.Reads("Send 4 files") || sheet.Caption.Text != "look" {
+		t.Errorf("the sheet says %q, with the caption %q", s.Words(), sheet.Caption.Text)
+	}
+	s.Press(phrase.Cancel)
+}
+
+func TestAFailureLeavesOnlyWhatWasNotSent(t *testing.T) {
+	n, s := inGallery(t, 3, nil, nil)
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "cut")})
+	test.Type(s.untilAttached(2).Caption, "look")
+	s.Press(phrase.Send)
+	s.untilAttached(1)
+	s.Press(phrase.Send)
+	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
+	s.Said(n, "send", "send look", "send ")
+}
+
+func TestASearchForAnEmojiSaysThatItNeedsAWord(t *testing.T) {
+	_, s := inRooms(t)
+	p := s.win.rooms.Search
+	test.Type(p.Entry, "🍕")
+	s.Until("the reason", func() bool { return p.None.Visible() && p.None.String() == phrase.HitsNoWords })
+}
+
+func TestDeletingInADirectConversationNamesTheOtherPerson(t *testing.T) {
+	_, s := inRooms(t)
+	m, room := *s.win.shown.Message(s.writes("plan")[0]), chat.Room{Kind: chat.Direct, State: chat.Joined, Members: 2}
+	room.With.Name = "Bruno"
+	s.win.dialogs.messages.AskDelete(room, "Ana", []chat.Message{m}, func() {})
+	if !s.Reads("for you and for Bruno") {
+		t.Errorf("the sheet says %q", s.Words())
+	}
+}
