@@ -253,7 +253,7 @@ const (
 	FileCancel     = "Cancel the download"
 	FileAgain      = "Download again"
 	FileSave       = "Save to Downloads"
-	Upload         = "{{.File}} is still being sent. Keep Tertulia open and online until somebody has received it."
+	Upload         = "{{.File}} is still being sent. Stay online with Tertulia open until somebody has received it."
 	FileAwaited    = "waiting for somebody who has it"
 	FileDiskFull   = "Disk full. Free some space."
 	FileDisk       = "Disk error. Try again."

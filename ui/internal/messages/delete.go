@@ -64,7 +64,8 @@ func deleteWords(room *chat.Room, messages []chat.Message, forAll bool) string {
 	about := kit.Tr(phrase.DeleteAbout)
 	if room.Kind == chat.Direct {
 		about = kit.Tr(phrase.DeleteDirect, locale.Args{"Name": markup.VisibleLine(room.With.Called())})
-	} else if room.Kind == chat.Notes {
+	}
+	if room.Kind == chat.Notes {
 		about = kit.Tr(phrase.DeleteNote)
 	}
 	switch {
