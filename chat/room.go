@@ -30,7 +30,7 @@ type Room struct {
 	Unread      int       // up to MaxUnread
 	Mentioned   bool      // an unread message names the person, or answers them
 	Mentions    []string  // the IDs of the newest such messages, oldest first
-	Last        *Message  // newest in predicted order, nil if there is none; a KindRenamed only after a run of them
+	Last        *Message  // newest in predicted order, nil if there is none; a KindRenamed only after a run of them. Of an album, it has the caption
 	Total       uint64    // messages on this node
 	FinalIndex  uint64
 	Waiting     Waiting  // why State is not Joined, or what is wrong in a Joined room

@@ -133,3 +133,16 @@ func TestAnImportedPictureKeepsWhatItsExportHasOrGetsItsSize(t *testing.T) {
 		t.Errorf("the picture of another program is %+v", f)
 	}
 }
+
+func TestTheListHasTheCaptionOfAnAlbum(t *testing.T) {
+	t.Parallel()
+	a := party(t, "n1")[0]
+	file := must(a.AddFile(t.Context(), "f.png", bytes.NewReader(pngOf(t, 3, 4)), chat.FileOptions{}))(t)
+	must(a.Send(t.Context(), chat.Draft{Room: lobby, File: file, Album: "trip", Text: "The venue"}))(t)
+	for _, c := range []struct{ album, want string }{{"trip", "The venue"}, {"party", ""}} {
+		id := a.sendsIn(c.album, pngOf(t, 4, 3))
+		if last := a.state(lobby).Last; last.ID != id || last.Text != c.want {
+			t.Errorf("the last of %s is %+v", c.album, last)
+		}
+	}
+}

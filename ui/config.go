@@ -188,7 +188,7 @@ type RoomState struct {
 	Edits   bool    `toml:"edits"`    // or corrects
 	Before  string  `toml:"before"`   // the draft from before the edit began
 	Top     string  `toml:"top"`      // ID of the message at the top of the view, "" at the end
-	Bottom  float32 `toml:"bottom"`   // of its lower edge below the upper edge of the view, in pixels
+	Bottom  float32 `toml:"bottom"`   // of its lower edge below the header, in pixels
 	Advised bool    `toml:"advised"`  // the person was asked to name a second admin
 
 	Mentions string `toml:"mentions,omitempty"` // IDs of messages for the person that were not seen, with spaces between them

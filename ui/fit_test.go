@@ -153,3 +153,14 @@ func unreadableIn(o fyne.CanvasObject, origin fyne.Position, left, right float32
 	}
 	return cut
 }
+
+func TestAnOpenSheetFollowsTheWindowsHeight(t *testing.T) {
+	_, s := inRooms(t)
+	s.win.win.Resize(fyne.NewSize(900, 800))
+	s.win.showSettings()
+	s.win.win.Resize(fyne.NewSize(900, 400))
+	b := s.Button(kit.Tr(phrase.Close))
+	if at := fyne.CurrentApp().Driver().AbsolutePositionForObject(b); at.Y <= 0 || at.Y+b.Size().Height > 400 {
+		t.Errorf("Close stands at %v", at)
+	}
+}

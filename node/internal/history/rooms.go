@@ -87,10 +87,24 @@ func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Messa
 		for _, row := range slices.Backward(rows) {
 			m := h.MessageOf(ctx, r, row)
 			if m.Kind != chat.KindRenamed && !m.Change.OwnDevice && !m.Deleted() {
-				return &m, nil
+				return &m, h.caption(ctx, r, &m)
 			}
 			last = cmp.Or(last, &m)
 		}
 	}
 	return last, nil
+}
+
+// caption gives the last picture of an album the text of the album, which its first one has.
+func (h *History) caption(ctx context.Context, r *replica.Room, last *chat.Message) error {
+	if last.Album == "" || last.Text != "" {
+		return nil
+	}
+	rows, _, _, err := h.host.Store.Page(ctx, r.ID, storage.Query{Limit: chat.MaxAlbum})
+	for _, m := range h.messagesOf(ctx, r, rows) {
+		if m.Album == last.Album && m.SenderID == last.SenderID {
+			last.Text = cmp.Or(last.Text, m.Text)
+		}
+	}
+	return err
 }

@@ -305,6 +305,11 @@ func (l *Whole) Layout(o []fyne.CanvasObject, size fyne.Size) {
 	if size != l.size {
 		l.size = size
 		l.OnSize()
+		for _, p := range popupIn {
+			if wholeOf(p.sheet.Canvas) == l {
+				p.sheet.Fit()
+			}
+		}
 	}
 }
 
