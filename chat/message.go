@@ -99,7 +99,7 @@ type Message struct {
 	// from 1.
 	Arrival uint64
 	// Received is how many of Room.Members are known to have the message, this node
-	// included; 0 unless Mine.
+	// included; 0 unless it is Mine, or a removal that this node made.
 	Received int
 }
 

@@ -36,7 +36,7 @@ func TestContactsAreThePeopleToWhomOneCanWriteAndNamesakesDiffer(t *testing.T) {
 	for _, c := range contacts {
 		got = append(got, c.Title()+"/"+c.Known(locale.English)+"/"+c.Direct)
 	}
-	want := []string{"Bob/In Choir, Garden/with Bob", "Clara (cccc 1111)/In Choir/", "clara (cccc 2222)/In Garden/", "Eva/You write to each other/with Eva"}
+	want := []string{"Bob/In Choir, Garden/with Bob", "Clara (cccc 1111)/In Choir/", "clara (cccc 2222)/In Garden/", "Eva/You have a direct conversation/with Eva"}
 	if err != nil || !slices.Equal(got, want) {
 		t.Errorf("the contacts are %q, %v", got, err)
 	}

@@ -18,7 +18,7 @@ func hasAudience(r *chat.Room) bool {
 // of one computer arrive in order, so the newest speaks for all.
 func lastUndelivered(r *chat.Room) bool {
 	m := r.Last
-	return m != nil && m.Mine && m.Received <= 1 && m.Kind != chat.KindJoined
+	return m != nil && (m.Mine || m.Kind == chat.KindRemoved && m.Received > 0) && m.Received <= 1 && m.Kind != chat.KindJoined
 }
 
 // waitsForOthers reports whether the person's messages cannot be delivered now.

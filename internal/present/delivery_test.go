@@ -34,6 +34,8 @@ func TestMessagesAreUndeliveredOnlyWhereSomebodyWaitsForThem(t *testing.T) {
 		{"notes", func(_ *chat.View, r *chat.Room) { r.Kind, r.Members, r.Waiting.Reason = chat.Notes, 1, "" }, false, ""},
 		{"alone", func(_ *chat.View, r *chat.Room) { r.Members, r.Waiting.Reason = 1, chat.WaitAlone }, false, ""},
 		{"removed", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = chat.WaitRemoved }, false, ""},
+		{"a removal made here", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Kind: chat.KindRemoved, Received: 1} }, true, "Not delivered"},
+		{"another's removal", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Kind: chat.KindRemoved} }, false, ""},
 		{"empty", func(_ *chat.View, r *chat.Room) { r.Last = nil }, false, ""},
 	} {
 		v := chat.View{NodeID: "here", Rooms: []chat.Room{{

@@ -58,7 +58,7 @@ func TestADraftThatIsSentAgainAfterAReloadIsThereOnce(t *testing.T) {
 	kim.final("end")
 	var texts []string
 	for _, r := range kim.Rows {
-		if r.Mine || strings.Contains(r.Text, "Kim") {
+		if r.Mine || r.Text == "You joined" {
 			texts = append(texts, r.Text)
 		}
 	}

@@ -580,9 +580,9 @@ const (
 	ImportPart     = "Only a part is imported"
 	ImportNoNews   = "All messages were here already."
 
-	ExportPage     = "Your browser opens the page, and can print it or save it as a PDF."
+	ExportPage     = "Open the file in a browser to read it, print it or save it as a PDF."
 	ExportText     = "Every text editor opens the file."
-	ExportNotFinal = "Messages that may still change places are marked: {{.Count}}."
+	ExportNotFinal = "The members have not yet confirmed the order of the newest messages ({{.Count}}). They are marked."
 	Format         = "Format"
 	FormatPage     = "Page to read and print"
 	FormatText     = "Plain text"

@@ -27,7 +27,7 @@ const (
 // People whom one knows.
 const (
 	KnownFrom         = "In {{.Rooms}}"
-	KnownDirectly     = "You write to each other"
+	KnownDirectly     = "You have a direct conversation"
 	SearchPeople      = "Search people"
 	InviteKnown       = "Invite people you know"
 	InviteKnownHow    = "Each gets an invite as a direct message. It works for 7 days."

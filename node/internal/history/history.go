@@ -194,7 +194,8 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 			m.Kind, m.Change, m.Unreadable = chat.KindUnknown, chat.Change{}, false
 		}
 	}
-	if m.Mine = h.isMine(ctx, row.ClientKey); m.Mine || onPhone && host.PhoneOf(ctx) != nil {
+	removal := row.Kind == ordering.LineRemoved && row.ID.Origin.Device == v.Origin.Device && host.PhoneOf(ctx) == nil // which no person signs
+	if m.Mine = h.isMine(ctx, row.ClientKey); m.Mine || removal || onPhone && host.PhoneOf(ctx) != nil {
 		m.Received = 1
 		if row.ID.Origin.Device != v.Origin.Device {
 			m.Received = 2 // the person wrote it at another node, which has it, too

@@ -139,7 +139,7 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	}
 	sure := kit.NewWay(theme.ComputerIcon(), kit.Tr(phrase.Fingerprint), kit.Tr(phrase.FingerprintWhy), func() { d.showFingerprint(m) })
 	if present.PersonOf(m) != nil && !m.Self {
-		sure = kit.NewWay(theme.ConfirmIcon(), kit.Tr(phrase.Compare), compareText(m), func() { d.showCode(room.ID, *present.PersonOf(m)) })
+		sure = kit.NewWay(theme.AccountIcon(), kit.Tr(phrase.Compare), compareText(m), func() { d.showCode(room.ID, *present.PersonOf(m)) })
 	}
 	body.Add(sure)
 	d.offerContact(s, body, &room, m)

@@ -110,6 +110,8 @@ func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
 		ground, ink := kit.ColorNotice, kit.ColorNoticeText
 		if s.row.Alarm {
 			ground, ink = kit.ColorAlarm, kit.ColorAlarmText
+		} else if s.row.Kind == present.RowMerge { // all is well again
+			ground, ink = kit.ColorDay, kit.ColorDayText
 		}
 		v.fill(v.ground, theme.Color(ground), 2*kit.RadiusBubble)
 		v.ground.Shadow = canvas.Shadow{}
