@@ -41,6 +41,7 @@ const (
 	KindUnreacted Kind = "unreacted" // and takes it away
 	KindPinned    Kind = "pinned"    // it is pinned for everybody
 	KindUnpinned  Kind = "unpinned"  // and no longer
+	KindMove      Kind = "move"      // it is a card, and may read otherwise: see Cards
 )
 
 // Said reports whether a message is what a person said, and no system line.
@@ -48,7 +49,7 @@ func (k Kind) Said() bool { return k == KindText }
 
 // Changes reports whether a message only changes another one.
 func (k Kind) Changes() bool {
-	return k == KindEdited || k == KindDeleted || k == KindReacted || k == KindUnreacted || k.Pins()
+	return k == KindEdited || k == KindDeleted || k == KindReacted || k == KindUnreacted || k.Pins() || k == KindMove
 }
 
 // Written reports whether a person wrote a message or changed one, as its sender asks for.
@@ -74,6 +75,7 @@ type Message struct {
 	Tag        string   // the first 8 digits of SenderID where another has that name, or one like it, with a better claim
 	File       *File    // that comes with it, or nil
 	Album      string   // the same in messages whose pictures one person sent together, else ""
+	Card       CardType // "" unless it is a card, which Text says in words
 	Edited     bool     // its author has corrected it: Info.Earlier has what it said before
 	DeletedBy  Person   // who deleted it for everybody; nobody while it is there
 	Reactions  []Reaction
@@ -116,7 +118,7 @@ func (m *Message) Deleted() bool { return m.DeletedBy.Name != "" }
 
 // AsDrafted reports whether Text is that of the Draft.
 func (m *Message) AsDrafted() bool {
-	return !m.Edited && !m.Deleted() && !m.Hidden && m.Forwarded == ""
+	return !m.Edited && !m.Deleted() && !m.Hidden && m.Forwarded == "" && m.Card == ""
 }
 
 // Positions that no message has.
@@ -147,11 +149,13 @@ type Draft struct {
 	Kind     Kind // what it does to the message ReplyTo; KindText, or nothing: it is a message itself
 	Text     string
 	ReplyTo  string
-	File     string // as AddFile of the node returned it; "" for none
-	Album    string // with a picture: any name that those sent together share, at most MaxAlbum of them
-	Forward  Source // the message that it repeats; then it has no Text, File or ReplyTo
-	Bot      bool   // a program writes it
-	ClientID string // unique for the person; the node makes one if it is empty
+	File     string    // as AddFile of the node returned it; "" for none
+	Album    string    // with a picture: any name that those sent together share, at most MaxAlbum of them
+	Forward  Source    // the message that it repeats; then it has no Text, File or ReplyTo
+	Card     *CardSpec // the card that it opens; then it has no Text, File or Forward
+	Move     *Move     // of a KindMove: what it does on the card ReplyTo
+	Bot      bool      // a program writes it
+	ClientID string    // unique for the person; the node makes one if it is empty
 	// Written is when the person wrote it, which may be long before a node takes it. A time
 	// that is zero, in the future or more than MaxWaited ago counts as now.
 	Written time.Time

@@ -22,6 +22,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/access"
+	"tertulia/node/internal/cards"
 	"tertulia/node/internal/compose"
 	"tertulia/node/internal/devices"
 	"tertulia/node/internal/direct"
@@ -84,6 +85,7 @@ type Node struct {
 	cache    *filecache.Cache
 	history  *history.History
 	sender   *compose.Sender
+	cards    *cards.Keeper
 	eraser   *erasure.Eraser
 	reporter *status.Reporter
 	archives *portable.Archives
@@ -167,10 +169,15 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.eraser = erasure.New(h, rooms, n.history, n.cache)
 	n.directs = direct.New(h, p, rooms, n.history, backend{n, rooms})
 	n.devices = devices.New(h, p, rooms, backend{n, rooms})
-	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.directs.Successor)
+	n.cards = cards.New(h, p, rooms, n.history)
+	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap)
 	n.env = &replica.Env{
-		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnCommit: n.cache.Came, OnDeletion: n.eraser.LookAtTexts,
+		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnDeletion: n.eraser.LookAtTexts,
+		OnCommit: func(r *replica.Room, w *storage.Write) {
+			n.cache.Came(r, w)
+			n.cards.Came(r, w)
+		},
 		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
 	}
 	n.archives = portable.NewArchives(n.env, rooms, n.cache, n.eraser.Erase)
@@ -253,6 +260,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.cache.KeepLimits(roomsCtx) })
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
+	rooms.Go(func() error { return n.cards.Run(roomsCtx, n.ready, n.Send) })
 	rooms.Go(func() error { return unarchive.Run(roomsCtx, n.host, n.rooms, n.history) })
 	rooms.Go(func() error { return unmute.Run(roomsCtx, n.host, n.rooms) })
 

@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"crypto/sha256"
 	"fmt"
+	"strings"
 )
 
 // Limits of an entry.
@@ -52,7 +53,19 @@ const (
 	LineUnpinned  Kind = 29 // Payload: it is pinned no longer
 
 	LinePortrait Kind = 30 // Payload: Text is the profile picture of the person in base64, or empty for none
+
+	// LineMove has a Payload whose Text is a move on the card ReplyTo. It shares the number of a line that earlier
+	// versions pass over in silence; the client id tells the two apart.
+	LineMove = LinePortrait
 )
+
+// ClientPortrait begins the client id of a profile picture.
+const ClientPortrait = "tertulia/portrait/"
+
+// IsMove reports whether a line of this kind, with a client id, is a move on a card.
+func (k Kind) IsMove(clientID string) bool {
+	return k == LineMove && !strings.HasPrefix(clientID, ClientPortrait)
+}
 
 // IsLine reports whether the kind is a line of the history.
 func (k Kind) IsLine() bool { return k >= 16 }

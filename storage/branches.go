@@ -24,13 +24,14 @@ type stored struct {
 	final  sql.NullInt64
 	branch int64
 	lines  int // 1, or 0 for one that changes another and is not counted
+	move   Move
 }
 
 // at returns the entries of an origin with one seq, the chain's first.
 func (x *emission) at(origin int64, seq uint64) []stored {
-	return query.FindAll(x.Writer, `SELECT num, place, hidden, was_read, stamp, payload, final, branch, about IS NULL
+	return query.FindAll(x.Writer, `SELECT num, place, hidden, was_read, stamp, payload, final, branch, about IS NULL, move
 		FROM entries WHERE room = ? AND origin = ? AND seq = ? ORDER BY branch`, args{x.room, origin, query.Number(seq)}, func(e *stored) []any {
-		return []any{&e.num, &e.place, &e.hidden, &e.read, &e.stamp.client, &e.stamp.payload, &e.final, &e.branch, &e.lines}
+		return []any{&e.num, &e.place, &e.hidden, &e.read, &e.stamp.client, &e.stamp.payload, &e.final, &e.branch, &e.lines, (*int)(&e.move)}
 	})
 }
 

@@ -15,7 +15,7 @@ import (
 // a text, or of what has changed it: those behind a Row.Arrival, in the order they came.
 func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
-		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL
+		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL AND move = 0
 			AND EXISTS (SELECT 1 FROM entries t WHERE t.room = e.room AND (t.text <> '' OR t.file IS NOT NULL) AND (t.origin = e.about AND t.seq = e.about_seq
 				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
 }
@@ -36,7 +36,7 @@ const maxChanges = 4096
 // administrators count first, then what its own author wrote, and then the last of the rest.
 func (s *Store) Changes(ctx context.Context, room ordering.RoomID, id ordering.EntryID, author [32]byte) ([]Row, error) {
 	rows, err := query.All(ctx, s.stmts, "changes", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
-		WHERE room = `+roomNum+` AND about = `+originNum+` AND about_seq = ?3 AND about IS NOT NULL AND hidden = 0
+		WHERE room = `+roomNum+` AND about = `+originNum+` AND about_seq = ?3 AND move <= 0 AND about IS NOT NULL AND hidden = 0
 		ORDER BY sender_key IS NULL DESC, sender_key = ?4 DESC, place DESC LIMIT ?5`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq), author[:], maxChanges}, (*Row).columns)
 	slices.SortFunc(rows, func(a, b Row) int { return bytes.Compare(a.Place(), b.Place()) })
 	return rows, err

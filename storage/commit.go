@@ -65,6 +65,7 @@ type Line struct {
 	Changes   bool           // it changes the line ReplyTo, and is none to read itself
 	KeyID     ordering.KeyID // the room key that sealed it
 
+	Move     Move      // only with Changes; rows need not have it
 	Portrait *Portrait // only with Changes; Store.Portrait reads it, and rows need not have it
 }
 

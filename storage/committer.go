@@ -110,6 +110,7 @@ func (c *committer) commit(group []*job) {
 	var err error
 	if !c.toJournal(group) {
 		err = c.toDatabase(group)
+		c.editions.Add(1)
 	}
 	c.Commits.Observe(time.Since(began).Seconds())
 	if err == nil {

@@ -77,7 +77,7 @@ func (t *writer) keepEntry(id ordering.RoomID, room int64, x *Entry) (num int64,
 			t.keepPortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
 			shown = 1 + t.settle(room, num, r.place, r.stamp)
 			if x.Line.Changes {
-				shown, t.now.others, t.changes = 0, true, true
+				shown, t.now.others, t.changes = 0, true, t.changes || x.Line.Move != OtherMove
 			}
 		}
 	} else if r.branch = t.freeBranch(room, origin, x); r.branch > 0 {
@@ -106,7 +106,7 @@ func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
 	}
 	r.place, r.stamp = tailPlace(x.Entry.Key()), stampOf(x.Entry.Client, x.Line)
 	if x.Line.Changes {
-		r.read, r.lines = true, 0
+		r.read, r.lines, r.move = true, 0, x.Line.Move
 	}
 	t.dropPreviewsOf(room, r.place, r.stamp)
 	return r
@@ -120,11 +120,11 @@ func (t *writer) insert(room int64, r *newRow) int64 {
 		sig = r.Sig[:]
 	}
 	about, aboutSeq := t.about(r.Line)
-	values := append(make(args, 0, 34), r.num, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, e.Bytes(), r.place, r.stamp.client, r.stamp.payload,
-		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq, pinOf(e.Kind))
+	values := append(make(args, 0, 35), r.num, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, e.Bytes(), r.place, r.stamp.client, r.stamp.payload,
+		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq, pinOf(e.Kind), int(r.move))
 	_, num := t.Exec(`INSERT OR IGNORE INTO entries (num, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
-			record, about, about_seq, pin, `+lineColumns+`, `+finalColumns+`)
-		VALUES (nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+			record, about, about_seq, pin, move, `+lineColumns+`, `+finalColumns+`)
+		VALUES (nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
 		t.appendFinal(append(values, lineValues(r.Line)...), r.emitted)...)
 	return num
 }
@@ -186,8 +186,8 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	t.keepPortrait(room, o.ID.Origin.Device, o.Line.Portrait)
 	t.now.others = true
 	about, aboutSeq := t.about(&o.Line)
-	t.Exec(`UPDATE entries SET (stamp, payload, about, about_seq, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
-		append(append(args{st.client, st.payload, about, aboutSeq}, lineValues(&o.Line)...), num)...)
+	t.Exec(`UPDATE entries SET (stamp, payload, about, about_seq, move, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
+		append(append(args{st.client, st.payload, about, aboutSeq, int(o.Line.Move)}, lineValues(&o.Line)...), num)...)
 	if !hidden {
 		if fewer := t.settle(room, num, place, st); !o.Line.Changes {
 			t.count(room, fewer)

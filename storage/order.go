@@ -68,7 +68,7 @@ func (x *emission) emitAll(finals []linear.Final) {
 func (x *emission) emit(f *linear.Final) {
 	e := x.choose(f)
 	if e != nil && e.place != nil && e.lines == 0 {
-		x.now.others, x.changes = true, true
+		x.now.others, x.changes = true, x.changes || e.move != OtherMove
 	}
 	switch {
 	case e == nil: // it failed

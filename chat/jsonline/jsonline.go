@@ -246,7 +246,7 @@ func changed(m *chat.Message) string {
 		} else if words := ruleWords[chat.Rule(c.Old)]; words.off != "" {
 			return by + " decided: " + words.off
 		}
-	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
+	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
 	return "this line needs a newer version"
 }
@@ -259,7 +259,7 @@ func ChangeWordsOf(m *chat.Message, message string) string {
 		return m.Author() + " corrected " + message + ": " + m.Text
 	case chat.KindDeleted:
 		return m.Author() + " deleted " + message
-	case chat.KindPinned, chat.KindUnpinned:
+	case chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 		if m.Change.Overruled {
 			message += " (without effect: in a class, only administrators pin)"
 		}

@@ -319,7 +319,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		if r.Kind, r.Text = RowSystem, changeText(lang, m); m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
-	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned: // pages have no changes
+	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove: // pages have no changes
 		r.Note = lang.Tr(phrase.Unknown)
 	}
 	return r
@@ -372,7 +372,7 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	case chat.KindTitle:
 		who["Name"] = markup.VisibleLine(c.New)
 		return lang.Tr(phrase.TitleSet, who)
-	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
+	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
 	return ""
 }

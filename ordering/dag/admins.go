@@ -201,6 +201,16 @@ func (g *Graph) Decided(r ordering.Ref) bool {
 	})
 }
 
+// HadOffice reports whether the author of an accepted entry was an administrator in its causal past. Nothing that
+// comes later changes the answer.
+func (g *Graph) HadOffice(r ordering.Ref) bool {
+	v, is := g.find(r)
+	if is {
+		_, is = g.members.officeOf(v.past, r.Origin.Device)
+	}
+	return is
+}
+
 // ByAdministrator reports whether the author of an accepted entry was an administrator in its causal past. The answer
 // is no if it has lost that right at a lower ts without knowing: it may only pretend not to know.
 func (g *Graph) ByAdministrator(r ordering.Ref) bool {

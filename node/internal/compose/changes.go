@@ -29,6 +29,8 @@ func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, 
 		return entrytext.ChangeKinds[d.Kind], s.history.MayPin(ctx, r, d.Kind == chat.KindPinned && !m.Pinned, decides)
 	case d.Kind == chat.KindEdited && m.Forwarded != "":
 		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be corrected.")
+	case d.Kind == chat.KindEdited && m.Card != "":
+		return 0, chat.Errorf(chat.CodeForbidden, "A poll, a list or minutes cannot be corrected.").WithHint("Close it, and open a new one.")
 	case d.Kind == chat.KindEdited && !own:
 		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can correct this message.", m.Author())
 	case d.Kind == chat.KindDeleted && !own && !decides:

@@ -12,6 +12,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji"
+	"tertulia/node/internal/cards"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
@@ -29,12 +30,13 @@ type Sender struct {
 	rooms     *registry.Registry
 	history   *history.History
 	cache     *filecache.Cache
+	cards     *cards.Keeper
 	successor func(room string) string
 }
 
 // New returns a sender to some rooms. successor returns the id of the room that has taken the place of one, or the same id.
-func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, cache *filecache.Cache, successor func(room string) string) *Sender {
-	return &Sender{host: h, people: p, rooms: rooms, history: lines, cache: cache, successor: successor}
+func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, cache *filecache.Cache, keeper *cards.Keeper, successor func(room string) string) *Sender {
+	return &Sender{host: h, people: p, rooms: rooms, history: lines, cache: cache, cards: keeper, successor: successor}
 }
 
 // sendBatch takes some messages, at least one, which are said at once.
@@ -44,7 +46,11 @@ func (s *Sender) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outc
 	if err == nil {
 		err = r.View().MayTalk()
 	}
-	if err == nil {
+	switch {
+	case err != nil:
+	case isOfCard(&drafts[0]):
+		outcomes[0].Sent, err = s.sendOfCard(ctx, r, drafts[0])
+	default:
 		err = s.sendAll(ctx, r, drafts, outcomes)
 	}
 	for i := range outcomes {
@@ -188,7 +194,7 @@ func (s *Sender) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 	outcomes := make([]chat.Outcome, 0, len(drafts))
 	for len(drafts) > 0 {
 		batch := drafts[:min(len(drafts), replica.PaceBatch)]
-		batch = batch[:beforeDeletion(batch)]
+		batch = batch[:together(batch)]
 		drafts = drafts[len(batch):]
 		said := s.sendBatch(ctx, batch)
 		outcomes = append(outcomes, said...)
@@ -202,12 +208,13 @@ func (s *Sender) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 	return outcomes
 }
 
-// beforeDeletion returns how many drafts may be said together. A deletion has to find the corrections before it on the disk.
-func beforeDeletion(drafts []chat.Draft) int {
+// together returns how many drafts may be said together. A deletion has to find the corrections before it on the disk,
+// and a move the moves before it.
+func together(drafts []chat.Draft) int {
 	edited := false
 	for i := range drafts {
-		if edited && drafts[i].Kind == chat.KindDeleted {
-			return i
+		if edited && drafts[i].Kind == chat.KindDeleted || isOfCard(&drafts[i]) {
+			return max(i, 1)
 		}
 		edited = edited || drafts[i].Kind == chat.KindEdited
 	}

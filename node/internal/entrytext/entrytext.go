@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat/picture"
+	"tertulia/internal/card"
 	"tertulia/node/internal/naming"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -36,7 +37,7 @@ const parentBytes = 120
 // with the history. Its version is part of the client id: the person signs it, and a room takes it only once.
 
 // ClientPortrait begins the client id of a profile picture.
-const ClientPortrait = "tertulia/portrait/" // + version
+const ClientPortrait = ordering.ClientPortrait // + version
 
 // AuthorOf returns what a line says of its author, if it says anything. The author is nobody's
 // namesake yet, but if he is one, this is the line.
@@ -96,7 +97,13 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 			l.Forwarded = naming.Shown(p.From, "?")
 		}
 	}
-	if e.Kind == ordering.LinePortrait { // nothing to search, to fetch or to change
+	switch {
+	case e.Kind.IsMove(e.Client.ID):
+		l.File, l.Move = nil, storage.OtherMove
+		if m := card.Decode(l.Text); m.Frames() {
+			l.Move = storage.FramingMove
+		}
+	case e.Kind == ordering.LinePortrait: // nothing to search, to fetch or to change
 		l.Text, l.File, l.ReplyTo = "", nil, nil
 	}
 	return l

@@ -83,6 +83,8 @@ func Changes(c, of *storage.Row) bool {
 		return emoji.IsOne(c.Line.Text)
 	case ordering.LinePinned, ordering.LineUnpinned:
 		return true // unless the view overrules it
+	case ordering.LineMove:
+		return own && c.Line.Text != "" // it may open the card
 	}
 	return c.Line.Changes // a decision of an administrator
 }
@@ -103,7 +105,7 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 			return chat.Change{New: rule}
 		}
 		return chat.Change{Old: strings.TrimSuffix(l.Text, ruleOff)}
-	case chat.KindText, chat.KindRevoked, chat.KindNotice, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned:
+	case chat.KindText, chat.KindRevoked, chat.KindNotice, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
 	return chat.Change{}
 }

@@ -99,7 +99,7 @@ func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[or
 		var texts []storage.Row
 		for _, row := range old {
 			from = row.Final.Index
-			if (row.Kind.Said() || row.Kind == ordering.LineEdited) && (row.Line.Text != "" || row.Line.File != nil) {
+			if (row.Kind.Said() || row.Kind == ordering.LineEdited || row.Kind == ordering.LineMove) && (row.Line.Text != "" || row.Line.File != nil) {
 				texts = append(texts, row)
 			}
 		}

@@ -52,10 +52,16 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 			}
 		default:
 			all, err := x.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey) // also those without effect
-			if err := errors.Join(err, x.collectReleased(ctx, r, &d, &of, released)); err != nil {
+			moves, unread := x.host.Store.Moves(ctx, r.ID, of.ID, storage.FinalPlace(0))
+			if err := errors.Join(err, unread, x.collectReleased(ctx, r, &d, &of, released)); err != nil {
 				return false, err
 			}
 			texts = append(append(texts, of), all...)
+			for _, m := range moves {
+				if m.Line.Readable && m.Line.Text != "" {
+					texts = append(texts, m)
+				}
+			}
 		}
 	}
 	if err := r.EraseBodies(ctx, released); err != nil {

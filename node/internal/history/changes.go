@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/card"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -45,6 +46,12 @@ func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Ro
 func (h *History) asChanged(ctx context.Context, r *replica.Room, m *chat.Message, of *storage.Row) {
 	v := r.View()
 	for _, c := range h.changesOf(ctx, r, of) {
+		if c.Kind == ordering.LineMove {
+			if move := card.Decode(c.Line.Text); m.Card == "" && m.Text != "" {
+				m.Card = move.Opens()
+			}
+			continue
+		}
 		if c.Kind == ordering.LineReacted && h.people.Blocks.Hides(ctx, c.ClientKey) {
 			continue
 		}

@@ -164,6 +164,8 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.ReplyTo = row.Line.ReplyTo.String()
 	}
 	switch {
+	case row.Kind.IsMove(row.ClientID):
+		m.Kind, m.Text = chat.KindMove, ""
 	case m.Kind.Changes():
 		h.asChange(ctx, r, &m, &row)
 	case row.IsNotice() && r.IsArchive():

@@ -211,6 +211,8 @@ func (ls *lines) reopen() {
 	for _, id := range ids {
 		if k, ok := ls.keys.Ring.Get(id); ok {
 			ls.AddKey(k)
+		} else if id == storage.ReadAgain {
+			ls.openSealed(id)
 		} else {
 			ls.wantKey(id)
 		}

@@ -195,7 +195,7 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 			return a.Marks&storage.AuthorPhone == 0 && (ref == v.Names[d] || ref == v.Titles[d])
 		},
 	} {
-		if called = v.writers(match); len(called) > 0 {
+		if called = v.Writers(match); len(called) > 0 {
 			break
 		}
 	}
@@ -215,8 +215,8 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 	return key, name, nil
 }
 
-// writers returns those who write at members, as far as match takes them, with their names.
-func (v *View) writers(match func(ordering.DeviceKey, storage.Author) bool) map[ordering.PersonKey]string {
+// Writers returns those who write at members, as far as match takes them, with their names.
+func (v *View) Writers(match func(ordering.DeviceKey, storage.Author) bool) map[ordering.PersonKey]string {
 	found := make(map[ordering.PersonKey]string)
 	for d := range v.Member {
 		for _, a := range v.Authors[d] {

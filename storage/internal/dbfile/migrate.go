@@ -37,6 +37,7 @@ var Migrations = []string{
 	mustRead("migrations/0019.sql"),
 	mustRead("migrations/0020.sql"),
 	mustRead("migrations/0021.sql"),
+	mustRead("migrations/0022.sql"),
 }
 
 func mustRead(name string) string {

@@ -1,0 +1,186 @@
+package card
+
+import (
+	"encoding/base64"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// doOpen makes a message a card. Only its author can.
+const doOpen chat.Action = "open"
+
+// Move is the text of a move's entry, as JSON. The person signs it, with the id of the card.
+type Move struct {
+	Do chat.Action `json:"do"`
+	// Counter orders what one person says about one thing, whichever nodes it came by. A lower one has no effect.
+	Counter int64    `json:"n,omitempty"`
+	Choices []int    `json:"choices,omitempty"`
+	Item    string   `json:"item,omitempty"`
+	Text    string   `json:"text,omitempty"`
+	Seconds int      `json:"seconds,omitempty"`
+	Card    *Opening `json:"card,omitempty"`
+}
+
+// Opening is a chat.CardSpec as the room keeps it.
+type Opening struct {
+	Type       chat.CardType `json:"type"`
+	Title      string        `json:"title"`
+	UntilMS    int64         `json:"until,omitempty"`
+	Language   string        `json:"language,omitempty"`
+	HideNames  bool          `json:"hide_names,omitempty"`
+	Options    []string      `json:"options,omitempty"`
+	Several    bool          `json:"several,omitempty"`
+	HideCounts bool          `json:"hide_counts,omitempty"`
+	Answer     []int         `json:"answer,omitempty"`
+	Majority   chat.Majority `json:"majority,omitempty"`
+	Voters     []Voter       `json:"voters,omitempty"`
+	Quorum     int           `json:"quorum,omitempty"`
+}
+
+// Voter is a person who makes moves, or may.
+type Voter struct {
+	Key  ordering.PersonKey
+	Name string
+}
+
+// Limits of numbers in a move. JSON has only times of four-digit years, and a counter must have a next one.
+const (
+	maxMS       = 253402214400000
+	maxLanguage = 35 // bytes
+)
+
+// MoveOf returns a person's move, without its counter.
+func MoveOf(m *chat.Move) Move {
+	move := Move{Do: m.Do, Choices: m.Choices, Item: m.Item, Text: strings.TrimSpace(m.Text), Seconds: m.Seconds}
+	if m.Do == chat.DoVote || m.Do == chat.DoHand {
+		move.Item = ""
+	}
+	return move
+}
+
+// OpeningOf returns the opening of a card, without its voters.
+func OpeningOf(s *chat.CardSpec) *Opening {
+	o := &Opening{
+		Type: s.Type, Title: strings.TrimSpace(s.Title), Language: s.Language, HideNames: s.HideNames,
+		Several: s.Several, HideCounts: s.HideCounts, Answer: s.Answer, Majority: s.Majority, Quorum: s.Quorum,
+	}
+	for _, option := range s.Options {
+		o.Options = append(o.Options, strings.TrimSpace(option))
+	}
+	if !s.Until.IsZero() {
+		o.UntilMS = s.Until.UnixMilli()
+	}
+	return o
+}
+
+// Move returns the move that opens the card, or says what is wrong with it.
+func (o *Opening) Move() (Move, error) {
+	m := Move{Do: doOpen, Card: o}
+	if _, err := o.rules(new(journal)); err != nil {
+		return m, err
+	}
+	if len(m.Encode()) > ordering.MaxText {
+		return m, chat.Errorf(chat.CodeInvalid, "The list of voters is too long.").WithHint("Name fewer people.")
+	}
+	return m, nil
+}
+
+func (o *Opening) rules(j *journal) (rules, error) {
+	t, known := types[o.Type]
+	switch {
+	case !known:
+		return nil, chat.Errorf(chat.CodeInvalid, "There is no card of the type %q.", o.Type)
+	case o.UntilMS < 0 || o.UntilMS > maxMS || len(o.Language) > maxLanguage:
+		return nil, chat.Errorf(chat.CodeInvalid, "The closing time or the language cannot be used.")
+	case o.Type != chat.CardPoll && (len(o.Options)+len(o.Answer)+len(o.Voters) > 0 || o.Several || o.HideCounts || o.Majority != "" || o.Quorum != 0):
+		return nil, chat.Errorf(chat.CodeInvalid, "Only a poll has options, voters and counts.")
+	}
+	if err := checkText(o.Title, chat.MaxCardText); err != nil {
+		return nil, err
+	}
+	return t.open(o, j)
+}
+
+func checkText(s string, limit int) error {
+	switch {
+	case strings.Trim(s, " \t\r\n") == "":
+		return chat.Errorf(chat.CodeInvalid, "A title, option or question is empty.")
+	case !utf8.ValidString(s):
+		return chat.Errorf(chat.CodeInvalid, "The message is not UTF-8 text.").WithHint("Convert it to UTF-8.")
+	case len(s) > limit:
+		return chat.Errorf(chat.CodeInvalid, "A text has %d bytes; at most %d are allowed here.", len(s), limit).WithHint("Make it shorter.")
+	}
+	return nil
+}
+
+// Encode returns the text of the move's entry.
+func (m *Move) Encode() string {
+	var text strings.Builder
+	e := json.NewEncoder(&text)
+	e.SetEscapeHTML(false)
+	_ = e.Encode(m) // it has nothing that JSON lacks
+	return strings.TrimSuffix(text.String(), "\n")
+}
+
+// Decode reads the text of an entry. What is malformed is a move that no card knows.
+func Decode(text string) (m Move) {
+	if json.Unmarshal([]byte(text), &m) != nil || m.Counter < 0 || m.Counter > maxMS {
+		return Move{}
+	}
+	if m.Do == chat.DoVote || m.Do == chat.DoHand {
+		m.Item = ""
+	}
+	return m
+}
+
+// Opens returns the type of card that the move opens if it is its author's, and else "".
+func (m *Move) Opens() chat.CardType {
+	if m.Do != doOpen || m.Card == nil {
+		return ""
+	}
+	if _, err := m.Card.rules(new(journal)); err != nil {
+		return ""
+	}
+	return m.Card.Type
+}
+
+// Frames reports whether the move may open or close a card. These alone tell which cards are open.
+func (m *Move) Frames() bool { return m.Do == doOpen || m.Do == chat.DoClose }
+
+// OfChair reports whether the effect of the move may depend on Played.Admin.
+func (m *Move) OfChair() bool {
+	return !m.counted() && m.Do != doOpen && m.Do != chat.DoAsk && m.Do != chat.DoSign && m.Do != ""
+}
+
+func (m *Move) counted() bool {
+	return m.Do == chat.DoVote || m.Do == chat.DoHand || m.Do == chat.DoLower && m.Item == "" || m.Do == chat.DoUpvote || m.Do == chat.DoUnvote
+}
+
+// ID returns the person's chat.Person.ID.
+func (v Voter) ID() string { return hex.EncodeToString(v.Key[:8]) }
+
+// Person returns the voter by name and id.
+func (v Voter) Person() chat.Person { return chat.Person{Name: v.Name, ID: v.ID()} }
+
+// MarshalText writes the key in base64, a space and the name.
+func (v Voter) MarshalText() ([]byte, error) {
+	return fmt.Appendf(nil, "%s %s", base64.RawURLEncoding.EncodeToString(v.Key[:]), v.Name), nil
+}
+
+// UnmarshalText reads what MarshalText writes.
+func (v *Voter) UnmarshalText(text []byte) error {
+	digits, name, _ := strings.Cut(string(text), " ")
+	key, err := base64.RawURLEncoding.DecodeString(digits)
+	if err != nil || len(key) != len(v.Key) || name == "" || len(name) > ordering.MaxName {
+		return errors.New("card: malformed voter")
+	}
+	v.Key, v.Name = ordering.PersonKey(key), name
+	return nil
+}

@@ -1,0 +1,173 @@
+package card
+
+import (
+	"slices"
+	"strconv"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// poll counts the last vote of each person.
+type poll struct {
+	*Opening
+	journal *journal
+	listed  map[ordering.PersonKey]bool // nil unless it is a decision
+
+	counts  []int // by option
+	ballots map[ordering.PersonKey]ballot
+	voters  []ordering.PersonKey // in the order of their first votes
+	voted   int                  // ballots that are not empty
+}
+
+// ballot is the vote of one person.
+type ballot struct {
+	name    string
+	choices []int
+}
+
+func newPoll(o *Opening, j *journal) (rules, error) {
+	p := &poll{Opening: o, journal: j, counts: make([]int, len(o.Options)), ballots: map[ordering.PersonKey]ballot{}}
+	if o.Majority != "" {
+		return p, p.decide()
+	}
+	switch {
+	case len(o.Voters) > 0 || o.Quorum != 0:
+		return nil, chat.Errorf(chat.CodeInvalid, "Only a decision has voters and a quorum.")
+	case len(o.Options) < 2 || len(o.Options) > chat.MaxOptions:
+		return nil, chat.Errorf(chat.CodeInvalid, "A poll has 2 to %d options.", chat.MaxOptions)
+	}
+	for i, option := range o.Options {
+		if err := checkText(option, chat.MaxOptionText); err != nil {
+			return nil, err
+		}
+		if slices.Contains(o.Options[:i], option) {
+			return nil, chat.Errorf(chat.CodeInvalid, "The option %q is there twice.", option)
+		}
+	}
+	return p, p.checkChoices(o.Answer)
+}
+
+// decide makes the poll a decision.
+func (p *poll) decide() error {
+	p.counts, p.listed = make([]int, chat.VoteAbstain), map[ordering.PersonKey]bool{}
+	for _, v := range p.Voters {
+		p.listed[v.Key] = true
+	}
+	switch {
+	case !slices.Contains([]chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}, p.Majority):
+		return chat.Errorf(chat.CodeInvalid, "There is no majority %q.", p.Majority).WithHint("It is simple, two-thirds, absolute or unanimous.")
+	case len(p.Options)+len(p.Answer) > 0 || p.Several:
+		return chat.Errorf(chat.CodeInvalid, "In a decision, people vote for, vote against or abstain.").WithHint("For other options, open a poll.")
+	case len(p.Voters) == 0 || len(p.Voters) > chat.MaxVoters || len(p.listed) < len(p.Voters):
+		return chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.", chat.MaxVoters)
+	case p.Quorum < 0 || p.Quorum > len(p.Voters):
+		return chat.Errorf(chat.CodeInvalid, "The quorum is %d, but the list of voters has %d.", p.Quorum, len(p.Voters))
+	}
+	return nil
+}
+
+func (p *poll) checkChoices(choices []int) error {
+	if len(choices) > 1 && !p.Several {
+		return chat.Errorf(chat.CodeInvalid, "Only one option can be chosen.")
+	}
+	for i, c := range choices {
+		if c < 1 || c > len(p.counts) || slices.Contains(choices[:i], c) {
+			return chat.Errorf(chat.CodeInvalid, "The options have the numbers 1 to %d, and each is chosen once.", len(p.counts))
+		}
+	}
+	return nil
+}
+
+func (p *poll) play(m *Played) error {
+	was, known := p.ballots[m.By.Key]
+	switch {
+	case m.Do != chat.DoVote:
+		return errNoSuchMove
+	case p.listed != nil && !p.listed[m.By.Key]:
+		return chat.Errorf(chat.CodeForbidden, "You are not on the list of those who may vote.").WithHint("The list was fixed when the vote began.")
+	case !known && len(p.voters) >= chat.MaxBallots:
+		return errFull
+	}
+	if err := p.checkChoices(m.Choices); err != nil {
+		return err
+	}
+	if !known {
+		set(p.journal, &p.voters, append(p.voters, m.By.Key))
+	}
+	p.count(was.choices, -1)
+	p.count(m.Choices, 1)
+	put(p.journal, p.ballots, m.By.Key, ballot{m.By.Name, m.Choices})
+	return nil
+}
+
+func (p *poll) count(choices []int, by int) {
+	for _, c := range choices {
+		set(p.journal, &p.counts[c-1], p.counts[c-1]+by)
+	}
+	if len(choices) > 0 {
+		set(p.journal, &p.voted, p.voted+by)
+	}
+}
+
+func (p *poll) show(c *chat.Card, to *Reader) {
+	c.Options, c.Several, c.HideCounts, c.Answer, c.Voted = p.Options, p.Several, p.HideCounts, p.Answer, p.voted
+	if p.listed != nil {
+		p.showDecision(c, to)
+	}
+	counted := c.Closed || !p.HideCounts
+	for i, option := range c.Options {
+		item := chat.CardItem{ID: strconv.Itoa(i + 1), Text: option, Chosen: slices.Contains(p.ballots[to.Key].choices, i+1)}
+		if counted {
+			item.Count = p.counts[i]
+		}
+		c.Items = append(c.Items, item)
+	}
+	if !counted || p.HideNames || p.voted > chat.MaxNamed && !to.Names {
+		return
+	}
+	for _, key := range p.voters {
+		for _, choice := range p.ballots[key].choices {
+			item := &c.Items[choice-1]
+			item.People = append(item.People, to.Person(Voter{key, p.ballots[key].name}))
+		}
+	}
+}
+
+func (p *poll) showDecision(c *chat.Card, to *Reader) {
+	c.Options = slices.Clone(wordsOf(p.Language).choices[:])
+	c.Majority, c.Quorum, c.Listed, c.Barred = p.Majority, p.Quorum, len(p.Voters), !p.listed[to.Key]
+	for _, v := range p.Voters {
+		if len(c.Missing) == chat.MaxNamed && !to.Names {
+			break
+		}
+		if len(p.ballots[v.Key].choices) == 0 {
+			c.Missing = append(c.Missing, to.Person(v))
+		}
+	}
+	if c.Closed {
+		c.Verdict = p.verdict()
+	}
+}
+
+func (p *poll) verdict() chat.Verdict {
+	if p.voted < p.Quorum {
+		return chat.NoQuorum
+	}
+	yes, no := p.counts[chat.VoteFor-1], p.counts[chat.VoteAgainst-1]
+	var enough bool
+	switch p.Majority {
+	case chat.MajoritySimple:
+		enough = yes > no
+	case chat.MajorityTwoThirds:
+		enough = yes >= 2*no
+	case chat.MajorityAbsolute:
+		enough = 2*yes > len(p.Voters)
+	case chat.MajorityUnanimous:
+		enough = no == 0
+	}
+	if enough && yes > 0 {
+		return chat.Carried
+	}
+	return chat.NotCarried
+}

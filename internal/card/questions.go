@@ -1,0 +1,100 @@
+package card
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// questions keeps what the audience asks, and who wants each answered.
+type questions struct {
+	journal *journal
+	unnamed bool
+	list    []*question // in the order of the room
+	asked   map[ordering.PersonKey]int
+}
+
+type question struct {
+	id, text string
+	by       Voter
+	at       time.Time
+	votes    map[ordering.PersonKey]bool
+	count    int
+	answered bool
+}
+
+func newQuestions(o *Opening, j *journal) (rules, error) {
+	return &questions{journal: j, unnamed: o.HideNames, asked: map[ordering.PersonKey]int{}}, nil
+}
+
+func (qs *questions) play(m *Played) error {
+	i := slices.IndexFunc(qs.list, func(q *question) bool { return q.id == m.Item })
+	switch {
+	case m.Do == chat.DoAsk:
+		return qs.ask(m)
+	case !slices.Contains([]chat.Action{chat.DoUpvote, chat.DoUnvote, chat.DoAnswer, chat.DoReopen, chat.DoRemove}, m.Do):
+		return errNoSuchMove
+	case i < 0:
+		return errNoSuchItem
+	}
+	switch q := qs.list[i]; {
+	case m.Do == chat.DoUpvote && !q.votes[m.By.Key]:
+		put(qs.journal, q.votes, m.By.Key, true)
+		set(qs.journal, &q.count, q.count+1)
+	case m.Do == chat.DoUnvote && q.votes[m.By.Key]:
+		put(qs.journal, q.votes, m.By.Key, false)
+		set(qs.journal, &q.count, q.count-1)
+	case m.Do == chat.DoUpvote || m.Do == chat.DoUnvote:
+	case m.Do == chat.DoRemove && (m.chair || q.by.Key == m.By.Key):
+		set(qs.journal, &qs.list, slices.Concat(qs.list[:i], qs.list[i+1:]))
+	case !m.chair:
+		return errNotChair
+	default:
+		set(qs.journal, &q.answered, m.Do == chat.DoAnswer)
+	}
+	return nil
+}
+
+// ask names a question by its author and its text, so that it is the same one by whichever node it came.
+func (qs *questions) ask(m *Played) error {
+	if err := checkText(m.Text, chat.MaxCardText); err != nil {
+		return err
+	}
+	sum := sha256.Sum256(append(m.By.Key[:], m.Text...))
+	id := hex.EncodeToString(sum[:8])
+	switch {
+	case slices.ContainsFunc(qs.list, func(q *question) bool { return q.id == id }):
+		return chat.Errorf(chat.CodeInvalid, "You have asked that already.")
+	case qs.asked[m.By.Key] >= chat.MaxAsked:
+		return chat.Errorf(chat.CodeInvalid, "One person asks at most %d questions.", chat.MaxAsked)
+	case len(qs.list) >= chat.MaxCardItems:
+		return errFull
+	}
+	put(qs.journal, qs.asked, m.By.Key, qs.asked[m.By.Key]+1)
+	set(qs.journal, &qs.list, append(qs.list, &question{id: id, text: m.Text, by: m.By, at: m.Time, votes: map[ordering.PersonKey]bool{}}))
+	return nil
+}
+
+func (qs *questions) show(c *chat.Card, to *Reader) {
+	var answered []chat.CardItem
+	for _, q := range qs.list {
+		item := chat.CardItem{ID: q.id, Text: q.text, Time: q.at, Count: q.count, Chosen: q.votes[to.Key], Own: q.by.Key == to.Key, Done: q.answered}
+		if !qs.unnamed {
+			item.By = to.Person(q.by)
+		}
+		if q.answered {
+			answered = append(answered, item)
+		} else {
+			c.Items = append(c.Items, item)
+		}
+	}
+	for _, part := range [][]chat.CardItem{c.Items, answered} {
+		slices.SortStableFunc(part, func(a, b chat.CardItem) int { return cmp.Compare(b.Count, a.Count) })
+	}
+	c.Items = append(c.Items, answered...)
+}

@@ -1,0 +1,117 @@
+package card
+
+import (
+	"slices"
+	"time"
+
+	"tertulia/chat"
+)
+
+// speakers keeps raised hands in the order of the room, as the chair changes it.
+type speakers struct {
+	journal *journal
+	waiting []Voter
+	now     *turn // nil while nobody speaks
+	done    []turn
+	seconds int
+}
+
+// turn is a speaker who was called.
+type turn struct {
+	Voter
+	since time.Time
+}
+
+func newSpeakers(_ *Opening, j *journal) (rules, error) { return &speakers{journal: j}, nil }
+
+func (s *speakers) play(m *Played) error {
+	own := m.Item == "" || m.Item == m.By.ID()
+	switch {
+	case m.Do == chat.DoHand:
+		return s.raise(m.By)
+	case m.Do == chat.DoLower && own:
+		return s.lower(func(v Voter) bool { return v.Key == m.By.Key })
+	case m.Do != chat.DoLower && m.Do != chat.DoNext && m.Do != chat.DoUp && m.Do != chat.DoTime:
+		return errNoSuchMove
+	case !m.chair:
+		return errNotChair
+	}
+	named := func(v Voter) bool { return v.ID() == m.Item }
+	switch i := slices.IndexFunc(s.waiting, named); {
+	case m.Do == chat.DoTime:
+		if m.Seconds < 0 || m.Seconds > int(chat.MaxSpeakTime.Seconds()) {
+			return chat.Errorf(chat.CodeInvalid, "A speaker has at most %d minutes.", int(chat.MaxSpeakTime.Minutes()))
+		}
+		set(s.journal, &s.seconds, m.Seconds)
+	case m.Do == chat.DoLower:
+		return s.lower(named)
+	case m.Do == chat.DoNext && (i >= 0 || m.Item == ""):
+		s.call(max(i, 0), m.Time)
+	case i < 0:
+		return errNoSuchItem
+	case i > 0:
+		waiting := slices.Clone(s.waiting)
+		waiting[i-1], waiting[i] = waiting[i], waiting[i-1]
+		set(s.journal, &s.waiting, waiting)
+	}
+	return nil
+}
+
+// raise leaves a hand that is up where it is.
+func (s *speakers) raise(by Voter) error {
+	switch {
+	case slices.ContainsFunc(s.waiting, func(v Voter) bool { return v.Key == by.Key }):
+	case len(s.waiting) >= chat.MaxCardItems:
+		return errFull
+	default:
+		set(s.journal, &s.waiting, append(s.waiting, by))
+	}
+	return nil
+}
+
+func (s *speakers) lower(is func(Voter) bool) error {
+	switch i := slices.IndexFunc(s.waiting, is); {
+	case i >= 0:
+		set(s.journal, &s.waiting, slices.Concat(s.waiting[:i], s.waiting[i+1:]))
+	case s.now != nil && is(s.now.Voter):
+		s.endTurn()
+	default:
+		return errNoSuchItem
+	}
+	return nil
+}
+
+// call gives the word to one who waits, if there is one.
+func (s *speakers) call(i int, at time.Time) {
+	s.endTurn()
+	if i < len(s.waiting) {
+		set(s.journal, &s.now, &turn{s.waiting[i], at})
+		set(s.journal, &s.waiting, slices.Concat(s.waiting[:i], s.waiting[i+1:]))
+	}
+}
+
+func (s *speakers) endTurn() {
+	if s.now != nil {
+		set(s.journal, &s.done, append(s.done[max(0, len(s.done)+1-chat.MaxCardItems):], *s.now))
+		set(s.journal, &s.now, nil)
+	}
+}
+
+func (s *speakers) show(c *chat.Card, to *Reader) {
+	add := func(t turn, now, done bool) {
+		c.Items = append(c.Items, chat.CardItem{ID: t.ID(), By: to.Person(t.Voter), Time: t.since, Own: t.Key == to.Key, Now: now, Done: done})
+	}
+	c.Seconds = s.seconds
+	if s.now != nil && !c.Closed {
+		add(*s.now, true, false)
+	}
+	for _, v := range s.waiting {
+		add(turn{Voter: v}, false, false)
+	}
+	for _, t := range s.done {
+		add(t, false, true)
+	}
+	if s.now != nil && c.Closed {
+		add(*s.now, false, true)
+	}
+}

@@ -1,0 +1,75 @@
+package card
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// A card and its result are also messages in words. Search, quotes and earlier versions show those.
+
+// words are what the node itself says about a card, in the card's language.
+type words struct {
+	result, closed string
+	choices        [chat.VoteAbstain]string
+	verdicts       map[chat.Verdict]string
+}
+
+var (
+	english = words{
+		"Result", "Closed", [...]string{"For", "Against", "Abstain"},
+		map[chat.Verdict]string{chat.Carried: "Carried", chat.NotCarried: "Not carried", chat.NoQuorum: "Not carried: too few voted"},
+	}
+	portuguese = words{
+		"Resultado", "Encerrado", [...]string{"A favor", "Contra", "Abstenção"},
+		map[chat.Verdict]string{chat.Carried: "Aprovada", chat.NotCarried: "Rejeitada", chat.NoQuorum: "Não aprovada: faltou quórum"},
+	}
+)
+
+func wordsOf(language string) *words {
+	if strings.HasPrefix(language, "pt") {
+		return &portuguese
+	}
+	return &english
+}
+
+// Text returns the message of a card.
+func (o *Opening) Text() string {
+	lines, options := []string{types[o.Type].sign + " " + o.Title}, o.Options
+	if o.Majority != "" {
+		options = wordsOf(o.Language).choices[:]
+	}
+	for i, option := range options {
+		lines = append(lines, fmt.Sprintf("%d. %s", i+1, option))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Result returns the message that tells how a closed card has ended, with its first chat.MaxOptions items.
+func Result(c *chat.Card) string {
+	w := wordsOf(c.Language)
+	head := w.closed
+	if c.Type == chat.CardPoll {
+		head = w.result
+	}
+	lines := []string{fmt.Sprintf("%s %s: %s", types[c.Type].sign, head, c.Title)}
+	for i, item := range c.Items[:min(len(c.Items), chat.MaxOptions)] {
+		line := fmt.Sprintf("%s: %d", item.Text, item.Count)
+		if item.Text == "" {
+			line = item.By.Called()
+		}
+		if item.Done || slices.Contains(c.Answer, i+1) {
+			line += " ✓"
+		}
+		lines = append(lines, line)
+	}
+	if len(c.Items) > chat.MaxOptions {
+		lines = append(lines, "…")
+	}
+	if c.Verdict != "" {
+		lines = append(lines, w.verdicts[c.Verdict])
+	}
+	return strings.Join(lines, "\n")
+}

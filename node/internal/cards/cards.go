@@ -1,0 +1,128 @@
+// Package cards keeps the cards of a node's rooms up to date with their moves, and checks a move before it is made.
+// The rules are those of package card.
+package cards
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/node/internal/history"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+)
+
+// Keeper has the cards that were asked for lately.
+type Keeper struct {
+	host    *host.Host
+	people  *people.People
+	rooms   *registry.Registry
+	history *history.History
+
+	mu     sync.Mutex
+	tables map[ordering.RoomID]*table
+	due    map[ordering.RoomID]bool // rooms where something may have to be closed or posted
+	owing  map[ordering.RoomID]bool // rooms where a close of this node's is not final yet
+	wake   chan struct{}
+}
+
+// New returns the keeper of some rooms' cards.
+func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History) *Keeper {
+	return &Keeper{
+		host: h, people: p, rooms: rooms, history: lines, wake: make(chan struct{}, 1),
+		tables: map[ordering.RoomID]*table{}, due: map[ordering.RoomID]bool{}, owing: map[ordering.RoomID]bool{},
+	}
+}
+
+// Cards returns cards of a room, oldest first.
+func (k *Keeper) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card, err error) {
+	r, err := k.rooms.Find(ctx, q.Room)
+	if err != nil {
+		return nil, err
+	}
+	if len(q.IDs) > chat.MaxCards || q.Newest < 0 || q.Newest > chat.MaxCards {
+		return nil, chat.Errorf(chat.CodeInvalid, "At most %d cards can be read at once.", chat.MaxCards)
+	}
+	reader := k.reader(ctx, r, q.Username)
+	reader.Names = q.Names
+	err = k.at(ctx, r, func(t *table) error {
+		ids, err := t.named(ctx, q)
+		if err != nil {
+			return err
+		}
+		var boards []*board
+		for _, id := range ids {
+			b, err := t.board(ctx, id)
+			if err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+				return err
+			}
+			if err == nil && !slices.Contains(boards, b) {
+				boards = append(boards, b)
+			}
+		}
+		slices.SortFunc(boards, func(a, b *board) int { return slices.Compare(a.message.Place(), b.message.Place()) })
+		for _, b := range boards {
+			c, _ := b.Show(reader)
+			c.RoomID = r.ID.String()
+			list = append(list, c)
+		}
+		return nil
+	})
+	return list, err
+}
+
+// Look calls f with the board of a card, which f must not keep.
+func (k *Keeper) Look(ctx context.Context, r *replica.Room, id string, f func(*card.Board) error) error {
+	return k.at(ctx, r, func(t *table) error {
+		b, err := t.board(ctx, id)
+		if err != nil {
+			return err
+		}
+		return f(b.Board)
+	})
+}
+
+// reader returns for whom a call reads. Somebody who has never written has made no move.
+func (k *Keeper) reader(ctx context.Context, r *replica.Room, username string) card.Reader {
+	v := r.View()
+	to := card.Reader{Admin: v.Room.Admin && host.MayKnow(ctx), Person: func(p card.Voter) chat.Person {
+		return v.PersonOf(p.Key, naming.Shown(p.Name, "?"))
+	}}
+	username, _ = k.people.Person(ctx, username)
+	if name, err := r.AuthorIn(ctx, cmp.Or(username, "?")); err == nil {
+		if key, ok := k.people.UsedKey(ctx, name); ok {
+			to.Key = people.PersonKey(key)
+		}
+	}
+	return to
+}
+
+// at calls f when it is the caller's turn at the table of a room.
+func (k *Keeper) at(ctx context.Context, r *replica.Room, f func(*table) error) error {
+	k.mu.Lock()
+	t := k.tables[r.ID]
+	if t == nil || t.room != r {
+		for id, other := range k.tables {
+			if !other.room.IsArchive() && k.rooms.Room(id) == nil {
+				delete(k.tables, id)
+			}
+		}
+		t = &table{room: r, store: k.host.Store, history: k.history, turn: make(chan struct{}, 1), boards: map[string]*board{}}
+		k.tables[r.ID] = t
+	}
+	k.mu.Unlock()
+	select {
+	case t.turn <- struct{}{}:
+		defer func() { <-t.turn }()
+		return f(t)
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

@@ -1,0 +1,191 @@
+package cards
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/storage"
+)
+
+// What a node does about cards by itself: it closes them when their time is up, and says the result in words once
+// its close is final.
+
+const (
+	// standIn is how long an administrator's node leaves a close to the node that wrote the card.
+	standIn = 5 * time.Second
+	// longestWait bounds a wait, since timers stand still while a computer sleeps. It is also the pause after a failure.
+	longestWait = 30 * time.Second
+)
+
+// How the client ids of these lines begin. The id of the card follows.
+const (
+	clientClose  = "tertulia/close/"
+	clientResult = "tertulia/result/"
+)
+
+// Came is told of each commit, on the room's goroutine.
+func (k *Keeper) Came(r *replica.Room, w *storage.Write) {
+	frames := len(w.Opened) > 0 || w.Meta != nil ||
+		slices.ContainsFunc(w.Entries, func(e storage.Entry) bool { return e.Line != nil && e.Line.Move == storage.FramingMove })
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if frames || k.owing[r.ID] && len(w.Finals) > 0 {
+		k.due[r.ID], k.owing[r.ID] = true, true // until it is known that nothing is owed
+		select {
+		case k.wake <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// Run looks after the cards of all rooms from when ready is closed, until ctx ends.
+func (k *Keeper) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+	select {
+	case <-ready:
+	case <-ctx.Done():
+	}
+	next := map[*replica.Room]time.Time{}
+	for _, r := range k.rooms.All() {
+		next[r] = time.Now()
+	}
+	for ctx.Err() == nil {
+		var timer <-chan time.Time
+		wait := longestWait
+		for _, r := range k.rooms.All() {
+			if at, timed := next[r]; k.takeDue(r) || timed && !time.Now().Round(0).Before(at) {
+				if next[r] = k.tend(ctx, r, send); next[r].IsZero() {
+					delete(next, r)
+				}
+			}
+		}
+		for r, at := range next {
+			if k.rooms.Room(r.ID) != r {
+				delete(next, r)
+			}
+			wait = min(wait, time.Until(at))
+		}
+		if len(next) > 0 {
+			timer = time.After(wait)
+		}
+		select {
+		case <-k.wake:
+		case <-timer:
+		case <-ctx.Done():
+		}
+	}
+	return nil
+}
+
+func (k *Keeper) takeDue(r *replica.Room) bool {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	due := k.due[r.ID]
+	delete(k.due, r.ID)
+	return due
+}
+
+// owe notes whether commits of finals concern a room's cards. What came meanwhile is still to be looked at.
+func (k *Keeper) owe(r *replica.Room, owes bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.owing[r.ID] = true; !owes && !k.due[r.ID] {
+		delete(k.owing, r.ID)
+	}
+}
+
+// tend does what is due in a room, and returns when something will be, or zero.
+func (k *Keeper) tend(ctx context.Context, r *replica.Room, send func(context.Context, chat.Draft) (chat.Sent, error)) time.Time {
+	if v := r.View(); v == nil || v.Room.State != chat.Joined && v.Meta.State != string(chat.Joining) {
+		k.owe(r, false)
+		return time.Time{}
+	}
+	k.owe(r, true)
+	var work chores
+	err := k.at(ctx, r, func(t *table) error { return k.findChores(ctx, t, &work) })
+	k.owe(r, work.waits)
+	for _, d := range work.drafts {
+		if _, failed := send(ctx, d); chat.Temporary(failed) {
+			err = failed
+		}
+	}
+	if err != nil && ctx.Err() == nil {
+		r.Log.Warn("could not close a card or tell its result", "err", err)
+		work.at(time.Now().Add(longestWait))
+	}
+	return work.next
+}
+
+// chores is what a node has to do about the cards of one room.
+type chores struct {
+	drafts []chat.Draft
+	next   time.Time
+	waits  bool // for a close to become final
+}
+
+func (c *chores) at(t time.Time) {
+	if c.next.IsZero() || t.Before(c.next) {
+		c.next = t
+	}
+}
+
+func (k *Keeper) findChores(ctx context.Context, t *table, work *chores) error {
+	list, err := t.listed(ctx)
+	for _, b := range list {
+		id, home := b.message.ID.String(), b.message.ID.Origin.Device == k.host.Device
+		until := b.Until()
+		if !home {
+			until = until.Add(standIn)
+		}
+		switch end := b.Close(); {
+		case end != nil && end.Index == 0:
+			work.waits = true // it may yet be void
+		case end != nil && b.closer == k.host.Device:
+			if err := k.tellResult(ctx, t, id, end.By, work); err != nil {
+				return err
+			}
+		case end != nil, b.Until().IsZero(), !home && !t.room.View().Room.Admin:
+		case time.Now().Before(until):
+			work.at(until)
+		default:
+			work.drafts = append(work.drafts, chat.Draft{
+				Room: t.room.ID.String(), Username: k.speaker(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
+				Move: &chat.Move{Do: chat.DoClose}, ClientID: clientClose + id,
+			})
+		}
+	}
+	return err
+}
+
+// tellResult drafts the result of a card whose close is final, unless this node has told it.
+func (k *Keeper) tellResult(ctx context.Context, t *table, id string, closer card.Voter, work *chores) error {
+	name := k.speaker(ctx, closer)
+	if key, ok := k.people.UsedKey(ctx, name); ok {
+		if _, told, err := t.store.Client(ctx, t.room.ID, people.PersonKey(key), clientResult+id); told || err != nil {
+			return err
+		}
+	}
+	b, err := t.board(ctx, id)
+	if chat.CodeOf(err) == chat.CodeNotFound {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final {
+		work.drafts = append(work.drafts, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: clientResult + id})
+	}
+	return nil
+}
+
+// speaker returns under which name the node acts for somebody: theirs if it has their key, and else its own person's.
+func (k *Keeper) speaker(ctx context.Context, who card.Voter) string {
+	if own, ok := k.people.ProfileOf(who.Key); ok {
+		return own.Name
+	}
+	name, _ := k.people.Person(ctx, "")
+	return name
+}

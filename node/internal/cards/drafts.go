@@ -1,0 +1,89 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Opening returns the move that opens a card in a room now, for a person who may not have written there yet.
+func (k *Keeper) Opening(_ context.Context, r *replica.Room, by card.Voter, spec *chat.CardSpec) (card.Move, error) {
+	o := card.OpeningOf(spec)
+	switch {
+	case !spec.Until.IsZero() && spec.Until.Before(time.Now()):
+		return card.Move{}, chat.Errorf(chat.CodeInvalid, "The closing time has passed.")
+	case len(spec.Voters) > chat.MaxVoters:
+		return card.Move{}, chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.", chat.MaxVoters)
+	}
+	v := r.View()
+	for _, ref := range spec.Voters {
+		key, name, err := v.PersonCalled(ref)
+		if chat.CodeOf(err) == chat.CodeNotFound && ref == by.Name {
+			key, name, err = by.Key, by.Name, nil
+		}
+		if err != nil {
+			return card.Move{}, err
+		}
+		o.Voters = append(o.Voters, card.Voter{Key: key, Name: name})
+	}
+	if spec.Majority != "" && len(spec.Voters) == 0 {
+		o.Voters = everybody(v, by)
+	}
+	return o.Move()
+}
+
+// Move returns what a person signs to make a move on a card, or says why it would have no effect.
+func (k *Keeper) Move(ctx context.Context, r *replica.Room, by card.Voter, d *chat.Draft) (m card.Move, err error) {
+	m = card.MoveOf(d.Move)
+	made := time.Now()
+	if !d.Written.IsZero() && d.Written.Before(made) {
+		made = d.Written
+	}
+	err = k.at(ctx, r, func(t *table) error {
+		b, err := t.board(ctx, d.ReplyTo)
+		if err != nil {
+			return err
+		}
+		m.Counter = b.Counter(by.Key, &m, made)
+		over := !b.Until().IsZero() && !time.Now().Before(b.Until())
+		switch {
+		case over && m.Do == chat.DoVote:
+			return card.ErrLate
+		case over && m.Do != chat.DoClose:
+			return card.ErrClosed
+		case len(m.Encode()) > ordering.MaxText:
+			return chat.Errorf(chat.CodeInvalid, "The move is too long.")
+		}
+		return b.Try(card.Played{
+			Move: m, By: by, Admin: r.View().Room.Admin && host.MayKnow(ctx), Home: over && b.message.ID.Origin.Device == k.host.Device,
+		})
+	})
+	return m, err
+}
+
+// everybody returns the people of a room by name, without programs.
+func everybody(v *roomview.View, author card.Voter) (all []card.Voter) {
+	found := v.Writers(func(_ ordering.DeviceKey, a storage.Author) bool {
+		return a.Marks&(storage.AuthorProgram|storage.AuthorHuman) != storage.AuthorProgram
+	})
+	if _, wrote := v.Authors.NameOf(v.Origin.Device, author.Key); !wrote {
+		found[author.Key] = author.Name
+	}
+	for key, name := range found {
+		all = append(all, card.Voter{Key: key, Name: name})
+	}
+	slices.SortFunc(all, func(a, b card.Voter) int {
+		return cmp.Or(strings.Compare(a.Name, b.Name), strings.Compare(a.ID(), b.ID()))
+	})
+	return all
+}
