@@ -148,7 +148,8 @@ type Card struct {
 	// Items are the options of a poll; the speakers, first the one who speaks, then those who wait, then those who
 	// have spoken; the questions, those with most votes first and answered ones last; or the signatures of minutes.
 	Items []CardItem
-	Voted int // people who count in a poll
+	Voted int  // people who count in a poll
+	Quiz  bool // it has an Answer
 
 	Closed   bool
 	ClosedBy Person

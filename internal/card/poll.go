@@ -112,6 +112,7 @@ func (p *poll) count(choices []int, by int) {
 
 func (p *poll) show(c *chat.Card, to *Reader) {
 	c.Options, c.Several, c.HideCounts, c.Answer, c.Voted = p.Options, p.Several, p.HideCounts, p.Answer, p.voted
+	c.Quiz = len(p.Answer) > 0
 	if p.listed != nil {
 		p.showDecision(c, to)
 	}

@@ -141,7 +141,7 @@ func (s *Session) onTheWay() []chat.Message {
 	}
 	var coming []chat.Message
 	for _, d := range s.outbox.in(s.feed.room) {
-		if d.Kind.Changes() || d.Forward.ID != "" || slices.ContainsFunc(held, func(m chat.Message) bool { return m.ClientID == d.ClientID }) {
+		if d.Kind.Changes() || d.Card != nil || d.Forward.ID != "" || slices.ContainsFunc(held, func(m chat.Message) bool { return m.ClientID == d.ClientID }) {
 			continue
 		}
 		m := sending.Tentative(d.Draft)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
@@ -74,9 +75,10 @@ type Row struct {
 	Quote    Quote
 	Named    markup.Mentions
 
-	File      RowFile    // of the message Key
-	Album     List[Tile] // the pictures that are shown in place of File
-	ids       string     // of the messages, if they are several: one on each line
+	Card      *cardview.View // is shown in place of Body; the same pointer while it reads the same
+	File      RowFile        // of the message Key
+	Album     List[Tile]     // the pictures that are shown in place of File
+	ids       string         // of the messages, if they are several: one on each line
 	Reactions Reactions
 	Forwarded string // says whose message it was
 	// The readers of an own message.
@@ -98,6 +100,7 @@ type Stretch struct {
 	Room     chat.Room
 	Now      time.Time
 	names    NameBook
+	cards    map[string]*cardview.View
 	me       string          // the name of the person who reads
 	admins   map[string]bool // keys of the people whose messages have the admin mark
 }
@@ -156,6 +159,9 @@ func (l Stretch) row(m *chat.Message) Row {
 		r.Private = l.Room.Private()
 		r.Quote = QuoteOf(l.lang, m.ReplyTo, l.captioned(l.quotes[m.ReplyTo]))
 		r.Named = l.names.mentionedIn(m.Text, l.me)
+		if m.Card != "" {
+			r.Card = l.cards[m.ID]
+		}
 		l.receipts(&r, m)
 	}
 	return r

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 )
@@ -72,6 +73,7 @@ type Session struct {
 	looks int          // how often the whole view was read
 	read  reading
 	owed  owed
+	cards cardview.Shelf
 
 	aim       Aim
 	newest    int // of the feed, when it was last looked at
@@ -297,6 +299,7 @@ func (s *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
 // refresh reads the new changes, and retries the earlier ones that could not be read.
 func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	s.watch.poke()
+	s.cards.Changed(c)
 	s.due = s.due.And(c)
 	if s.noteLost(s.due.Lost) {
 		return nil
@@ -550,13 +553,14 @@ func (s *Session) hand(ctx context.Context) {
 			quotes[id] = &book.Of([]chat.Message{*m})[0]
 		}
 	}
+	cards := s.readCards(ctx, &room)
 	seen := Stretch{
 		lang:     s.language(),
 		Messages: append(slices.Clip(messages), s.onTheWay()...), quotes: quotes, Unread: s.read.firstUnread(f.Messages), Room: room, Now: s.Now(),
-		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username,
+		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username, cards: cards.ByID,
 	}
 	s.deliver(&Snapshot{
-		Pins: f.pinned(ctx), Revisions: f.revisions,
+		Pins: f.pinned(ctx), Revisions: f.revisions, Cards: cards,
 		View: s.owed.addTo(s.view), Skipped: s.read.skipped, Passed: s.owed.passed(), Looks: s.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
 		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.aim, Before: f.before(&room), Names: book, Members: f.members,
 	})

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 )
 
 // Place is where the view of a room stands: the lower edge of a message below
@@ -42,6 +43,7 @@ type Snapshot struct {
 	Rows         []Row
 	Messages     []chat.Message
 	Pins         []chat.Message
+	Cards        cardview.Shown
 	Revisions    int // counts the times when any message may have changed
 	Older, Newer bool
 	Skipped      bool                // a jump has led past unread messages, and nothing counts as read until the first was in view

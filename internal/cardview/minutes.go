@@ -1,0 +1,32 @@
+package cardview
+
+import (
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+)
+
+// signingTime is how long minutes stay within reach of those who have not signed.
+const signingTime = 24 * time.Hour
+
+func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
+	v.Kind, v.Status = r.tr(phrase.CardMinutes), r.tr(phrase.MinutesNone)
+	signers := make([]chat.Person, len(c.Items))
+	for i := range c.Items {
+		signers[i] = c.Items[i].By
+	}
+	if len(signers) > 0 {
+		v.Status, v.Notes = r.count(phrase.PluralSignatures, len(signers)), []string{r.names(signers, len(signers))}
+	}
+	read := Action{Label: r.tr(phrase.MinutesRead), Needs: NeedsReading}
+	if open && !slices.ContainsFunc(c.Items, func(s chat.CardItem) bool { return s.Own }) {
+		read.Label, read.Do, read.Primary, v.Due = r.tr(phrase.MinutesReadSign), chat.DoSign, true, true
+	}
+	v.Docked = v.Due && r.Now.Sub(c.Time) < signingTime
+	v.Actions = []Action{read, {Label: r.tr(phrase.MinutesSave), Needs: NeedsPage}}
+	if len(signers) > maxNames {
+		v.More = []Action{{Label: r.tr(phrase.MinutesSigners), Needs: NeedsNames}}
+	}
+}

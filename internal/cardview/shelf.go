@@ -1,0 +1,100 @@
+package cardview
+
+import (
+	"context"
+	"reflect"
+	"slices"
+
+	"tertulia/chat"
+)
+
+// Node is what has the cards.
+type Node interface {
+	Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error)
+}
+
+// Shown are the cards that one reader sees in a room. A view keeps its pointer while it reads the same.
+type Shown struct {
+	ByID   map[string]*View
+	Docked []*View // the newest first
+}
+
+// Shelf reads the cards of the room that one reader has open, when they may have changed.
+type Shelf struct {
+	room  string
+	held  []string // the cards among the reader's messages
+	cards []chat.Card
+	fresh bool
+	shown Shown
+
+	// awaited has the room of each poll that was seen before it was final: a vote in it may yet come late.
+	awaited map[string]string
+}
+
+// Changed takes what reads otherwise at the node.
+func (s *Shelf) Changed(c chat.Changes) {
+	s.fresh = s.fresh && !c.All && !c.Node && c.Rooms[s.room] == ""
+}
+
+// Read returns the open cards of a room, and those among some of its messages. late names the polls of which it has
+// just become certain that the reader's vote does not count. After an error, it returns what it had.
+func (s *Shelf) Read(ctx context.Context, node Node, room string, messages []chat.Message, r Reader) (_ Shown, late []string, err error) {
+	if room != s.room {
+		s.room, s.cards, s.shown, s.fresh = room, nil, Shown{}, false
+	}
+	var held []string
+	for i := range messages {
+		if messages[i].Card != "" {
+			held = append(held, messages[i].ID)
+		}
+	}
+	if !s.fresh || !slices.Equal(held, s.held) {
+		if late, err = s.fetch(ctx, node, held); err != nil {
+			return s.shown, nil, err
+		}
+	}
+	next := Shown{ByID: make(map[string]*View, len(s.cards))}
+	for i := len(s.cards) - 1; i >= 0; i-- {
+		v := Of(&s.cards[i], r)
+		if v == nil {
+			continue
+		}
+		if was := s.shown.ByID[v.ID]; reflect.DeepEqual(was, v) {
+			v = was
+		}
+		if next.ByID[v.ID] = v; v.Docked {
+			next.Docked = append(next.Docked, v)
+		}
+	}
+	s.shown = next
+	return next, late, nil
+}
+
+func (s *Shelf) fetch(ctx context.Context, node Node, held []string) (late []string, err error) {
+	ids := slices.Clone(held)
+	for id, room := range s.awaited {
+		if room == s.room && !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+	}
+	cards, err := node.Cards(ctx, chat.CardQuery{Room: s.room, IDs: ids[max(0, len(ids)-chat.MaxCards):], Open: true})
+	if err != nil {
+		return nil, err
+	}
+	awaited := map[string]string{}
+	for id, room := range s.awaited {
+		if room != s.room {
+			awaited[id] = room
+		}
+	}
+	for i := range cards {
+		switch c := &cards[i]; {
+		case c.Type == chat.CardPoll && c.State != chat.Final:
+			awaited[c.ID] = s.room
+		case c.Late && s.awaited[c.ID] == s.room:
+			late = append(late, c.ID)
+		}
+	}
+	s.held, s.cards, s.awaited, s.fresh = held, cards, awaited, true
+	return late, nil
+}

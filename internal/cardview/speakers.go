@@ -1,0 +1,86 @@
+package cardview
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
+	v.Kind, v.Notes = r.tr(phrase.CardSpeakers), []string{r.tr(phrase.SpeakOrder)}
+	own := Action{Label: r.tr(phrase.SpeakRaise), Do: chat.DoHand, Primary: !c.Chair}
+	var (
+		next            Action
+		spoke           []chat.Person
+		waiting         int
+		speaks, ownTurn string
+	)
+	for i := range c.Items {
+		s := &c.Items[i]
+		item := Item{ID: s.ID, Text: nameOf(&s.By), Chosen: s.Own, Strong: s.Now}
+		switch {
+		case s.Done:
+			spoke = append(spoke, s.By)
+			continue
+		case s.Now:
+			item.Heading, speaks = r.tr(phrase.SpeakNow), r.tr(phrase.SpeakSpeaks, locale.Args{"Name": item.Text})
+			next = Action{Label: r.tr(phrase.SpeakEndTurn), Do: chat.DoLower, Item: s.ID}
+			if c.Seconds > 0 {
+				item.EndsMS = s.Time.Add(time.Duration(c.Seconds) * time.Second).UnixMilli()
+			}
+			if s.Own {
+				own, speaks, v.Due = Action{Label: r.tr(phrase.SpeakDone), Do: chat.DoLower}, r.tr(phrase.SpeakYourTurn), true
+			}
+			item.More = []Action{next}
+		default:
+			waiting++
+			item.Text = fmt.Sprintf("%d. %s", waiting, item.Text)
+			item.More = []Action{{Label: r.tr(phrase.SpeakCall), Do: chat.DoNext, Item: s.ID}, {Label: r.tr(phrase.SpeakLower), Do: chat.DoLower, Item: s.ID}}
+			if waiting == 1 {
+				item.Heading = r.tr(phrase.SpeakWaiting)
+				next = Action{Label: r.tr(phrase.SpeakNext, locale.Args{"Name": nameOf(&s.By)}), Do: chat.DoNext, Item: s.ID, Primary: true}
+			} else {
+				item.More = append([]Action{{Label: r.tr(phrase.SpeakUp), Do: chat.DoUp, Item: s.ID}}, item.More...)
+			}
+			if s.Own {
+				own, ownTurn = Action{Label: r.tr(phrase.SpeakLower), Do: chat.DoLower}, r.tr(phrase.SpeakYourPlace, locale.Args{"Count": r.number(waiting)})
+			}
+		}
+		if !open || !c.Chair {
+			item.More = nil
+		}
+		v.Items = append(v.Items, item)
+	}
+	if waiting > 0 && ownTurn == "" {
+		ownTurn = r.count(phrase.PluralHands, waiting)
+	}
+	v.Status = cmp.Or(join(speaks, ownTurn), r.tr(phrase.SpeakNobody))
+	if c.Seconds > 0 {
+		v.Kind = join(v.Kind, r.tr(phrase.SpeakEach, locale.Args{"Time": Clock(time.Duration(c.Seconds) * time.Second)}))
+	}
+	if len(spoke) > 0 {
+		v.Notes = append([]string{r.tr(phrase.SpeakSpoke, locale.Args{"Names": r.names(spoke, len(spoke))})}, v.Notes...)
+	}
+	if open && c.Chair && next.Do != "" {
+		v.Actions = append(v.Actions, next)
+	}
+	if open {
+		v.Actions = append(v.Actions, own)
+	}
+	if open && c.Chair {
+		v.More = append(v.More, Action{Label: r.tr(phrase.SpeakTime), Do: chat.DoTime, Needs: NeedsSeconds})
+	}
+}
+
+// Clock writes the time that a speaker has left, or has gone over, in minutes and seconds.
+func Clock(left time.Duration) string {
+	sign := ""
+	if left = left.Round(time.Second); left < 0 {
+		sign, left = "+", -left
+	}
+	return fmt.Sprintf("%s%d:%02d", sign, left/time.Minute, left%time.Minute/time.Second)
+}

@@ -1,0 +1,104 @@
+package phrase
+
+// What a card is.
+const (
+	CardPoll      = "Poll"
+	CardQuiz      = "Quiz"
+	CardDecision  = "Decision"
+	CardSpeakers  = "List of speakers"
+	CardQuestions = "Questions"
+	CardMinutes   = "Minutes"
+	CardSeveral   = "several answers"
+	CardUnnamed   = "names not shown"
+)
+
+// How far a card is.
+const (
+	CardCloses         = "Closes: {{.When}}"
+	CardClosed         = "Closed"
+	CardFinal          = "Final result"
+	CardProvisional    = "Provisional result"
+	CardProvisionalWhy = "It becomes final when enough members' computers have confirmed it."
+	CardLate           = "Your last vote arrived after the close and does not count."
+	CardEnd            = "Close it"
+	CardEndSure        = "Close it for everybody? It cannot be opened again."
+)
+
+// Polls and decisions.
+const (
+	PollVote          = "Vote"
+	PollRetract       = "Retract vote"
+	PollNames         = "Who voted"
+	PollCSV           = "Save as CSV"
+	PollEnd           = "Close the vote"
+	PollNoVotes       = "No votes"
+	PollVotedOf       = "{{.Some}} of {{.All}} have voted"
+	PollHidden        = "Results are shown after the close."
+	PollNotSecret     = "This is no secret ballot: members' computers keep the signed votes."
+	PollRight         = "Right answer"
+	PollFor           = "For"
+	PollAgainst       = "Against"
+	PollAbstain       = "Abstain"
+	PollMissing       = "Not voted: {{.Names}}"
+	PollBarred        = "You are not on the list of voters. It was fixed when the vote began, so that nobody votes under several names."
+	PollNeeds         = "Needs: {{.Majority}}"
+	PollQuorum        = "at least {{.Count}} must vote"
+	MajoritySimple    = "More for than against"
+	MajorityTwoThirds = "Two thirds of the votes for and against"
+	MajorityAbsolute  = "More than half of all voters"
+	MajorityUnanimous = "No vote against"
+	Carried           = "Carried"
+	NotCarried        = "Not carried"
+	NoQuorum          = "Not carried: too few voted"
+)
+
+// Speakers.
+const (
+	SpeakRaise     = "Raise hand"
+	SpeakLower     = "Lower hand"
+	SpeakDone      = "I have finished"
+	SpeakNext      = "Call {{.Name}}"
+	SpeakEndTurn   = "End the turn"
+	SpeakCall      = "Call now"
+	SpeakUp        = "Move up"
+	SpeakTime      = "Speaking time"
+	SpeakEach      = "{{.Time}} for each speaker"
+	SpeakNow       = "Speaking now"
+	SpeakWaiting   = "Waiting"
+	SpeakSpoke     = "Have spoken: {{.Names}}"
+	SpeakSpeaks    = "{{.Name}} is speaking"
+	SpeakYourTurn  = "It is your turn"
+	SpeakYourPlace = "You are number {{.Count}}"
+	SpeakNobody    = "No hand is up"
+	SpeakOrder     = "Everybody sees the hands in the same order."
+)
+
+// Questions.
+const (
+	AskAsk       = "Ask a question"
+	AskUpvote    = "Upvote"
+	AskUnvote    = "Take back upvote"
+	AskAnswer    = "Mark as answered"
+	AskReopen    = "Mark as open"
+	AskAnswered  = "Answered"
+	AskNone      = "No questions yet"
+	AskNotSecret = "Names are not shown, but members' computers keep who asked."
+)
+
+// Minutes.
+const (
+	MinutesSign     = "Sign"
+	MinutesReadSign = "Read and sign"
+	MinutesRead     = "Read them"
+	MinutesSave     = "Save as a page"
+	MinutesSigners  = "Who signed"
+	MinutesNone     = "No signatures yet"
+)
+
+// Counts.
+const (
+	PluralVotes      = "votes cast"
+	PluralHands      = "hands up"
+	PluralQuestions  = "questions open"
+	PluralSignatures = "signatures given"
+)
