@@ -23,6 +23,7 @@ func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
 	read := Action{Label: r.tr(phrase.MinutesRead), Needs: NeedsReading}
 	if open && !slices.ContainsFunc(c.Items, func(s chat.CardItem) bool { return s.Own }) {
 		read.Label, read.Do, read.Primary, v.Due = r.tr(phrase.MinutesReadSign), chat.DoSign, true, true
+		read.Submit = r.tr(phrase.MinutesSign)
 	}
 	v.Docked = v.Due && r.Now.Sub(c.Time) < signingTime
 	v.Actions = []Action{read, {Label: r.tr(phrase.MinutesSave), Needs: NeedsPage}}

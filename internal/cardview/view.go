@@ -82,7 +82,8 @@ type Action struct {
 	Choices []int       `json:"choices,omitempty"`
 	Item    string      `json:"item,omitempty"`
 	Needs   Needs       `json:"needs,omitempty"`
-	Sure    string      `json:"sure,omitempty"` // a question to be answered first
+	Submit  string      `json:"submit,omitempty"` // the label of the button that makes the move after a reading
+	Sure    string      `json:"sure,omitempty"`   // a question to be answered first
 	Primary bool        `json:"primary,omitempty"`
 }
 
