@@ -31,6 +31,10 @@ type PhoneOptions struct {
 	Mine    bool
 	Local   bool          // with Mine: for a browser on the node's computer. Each call lets one browser in.
 	Expires time.Duration // 0: InviteLife for a room, and never for Mine; NeverExpires
+
+	// Projector, with Room, opens a view for a wall: the code to join and the open cards. It joins nobody, can write
+	// nothing, and is sent no messages.
+	Projector bool
 }
 
 // PhoneAddress is an address at which a node serves its page.
@@ -45,6 +49,7 @@ type PhoneAddress struct {
 	Expires    time.Time // zero: never
 	People     []Visitor // who came by it, the first one first
 	Installers string    // the folder of OfferInstallers, or ""
+	Projector  bool      // it opens the view for a wall, and has no People
 }
 
 // Visitor is a person who came by a [PhoneAddress]. With Mine, it is one browser of the node's own person.
@@ -77,6 +82,8 @@ type Door struct {
 	Host   string // as Member.Title of this node
 	Mine   bool
 	Name   string // with Mine: the name of the node's person, "" if it has none yet
+
+	Projector bool // its Visit has no Person, and a Guest without a key
 }
 
 // Visit is the time for which a page is in.

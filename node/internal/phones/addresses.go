@@ -40,6 +40,8 @@ type address struct {
 	Made    time.Time
 	Expires time.Time // zero: never
 
+	Projector bool `json:",omitempty"` // other members are not told of it
+
 	visitors map[ordering.PersonKey]*visitor
 	tickets  []time.Time // of a local address: until when one browser may come, for each that may
 }
@@ -102,7 +104,7 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 	s.tidy(ctx)
 	a := want
 	for _, old := range s.addresses {
-		if o.Expires == 0 && old.Room == want.Room && old.Local == want.Local {
+		if o.Expires == 0 && old.Room == want.Room && old.Local == want.Local && old.Projector == want.Projector {
 			a = old
 		}
 	}
@@ -129,13 +131,13 @@ func (s *Service) draft(ctx context.Context, o chat.PhoneOptions) (*address, err
 	switch {
 	case !host.MayKnow(ctx):
 		return nil, errGuest
-	case o.Mine == (o.Room != ""), o.Local && !o.Mine:
+	case o.Mine == (o.Room != ""), o.Local && !o.Mine, o.Projector && o.Mine:
 		return nil, chat.Errorf(chat.CodeInvalid, "An address opens either one room or all of your own.")
 	}
 	var id [6]byte
 	rand.Read(id[:])
 	a := &address{
-		ID: hex.EncodeToString(id[:]), Secret: strings.ToLower(rand.Text()), Mine: o.Mine, Local: o.Local, Made: time.Now(),
+		ID: hex.EncodeToString(id[:]), Secret: strings.ToLower(rand.Text()), Mine: o.Mine, Local: o.Local, Projector: o.Projector, Made: time.Now(),
 		visitors: make(map[ordering.PersonKey]*visitor),
 	}
 	if !o.Mine {
@@ -282,7 +284,7 @@ func spell(name [10]byte) string { return strings.ToLower(base32.StdEncoding.Enc
 
 // shown returns an address as people see it. mu is held.
 func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
-	c := chat.PhoneAddress{ID: a.ID, Mine: a.Mine, Local: a.Local, Expires: a.Expires, Installers: s.folder}
+	c := chat.PhoneAddress{ID: a.ID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Expires: a.Expires, Installers: s.folder}
 	if a.Local {
 		bases = []string{s.place.urlAt(loopback)}
 	}

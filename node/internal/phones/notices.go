@@ -189,7 +189,7 @@ func (s *Service) sign(rm *room, now time.Time) {
 		says.Answers = append(says.Answers, a.Answer)
 	}
 	for _, a := range s.addresses {
-		if a.Room == rm.id {
+		if a.Room == rm.id && !a.Projector {
 			says.Page = ordering.Page{Key: s.keyName, Port: uint16(s.place.port.Load()), TLS: s.place.scheme == "https", URL: s.place.named()} //nolint:gosec // a port
 			says.Addresses = append(says.Addresses, ordering.Address{Hash: hashIn(rm.id, a.Secret), ExpiresMS: uint64(max(0, a.Expires.UnixMilli()))})
 		}

@@ -36,7 +36,7 @@ var (
 type visit struct {
 	secret  string
 	address *address // under which the person is listed
-	visitor *visitor
+	visitor *visitor // nil for a projector
 	person  ordering.PersonKey
 	end     context.CancelCauseFunc
 	online  bool
@@ -51,7 +51,7 @@ func (s *Service) opens(secret string, now time.Time) *address {
 		}
 	}
 	for _, a := range slices.Backward(s.addresses) {
-		if r, rm := s.rooms.Room(a.Room), s.served[a.Room]; r != nil && rm != nil && !s.hasEnded(a, now) && rm.opensElsewhere(r.View(), secret, now) {
+		if r, rm := s.rooms.Room(a.Room), s.served[a.Room]; r != nil && rm != nil && !a.Projector && !s.hasEnded(a, now) && rm.opensElsewhere(r.View(), secret, now) {
 			return a
 		}
 	}
@@ -72,7 +72,7 @@ func (s *Service) Door(secret string, local bool) (chat.Door, error) {
 func (s *Service) doorOf(a *address) chat.Door {
 	if r := s.rooms.Room(a.Room); r != nil {
 		v := r.View()
-		return chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(s.host.Device)}
+		return chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(s.host.Device), Projector: a.Projector}
 	}
 	name := cmp.Or(s.people.Chosen(), s.people.Only())
 	return chat.Door{Host: cmp.Or(name, s.host.NodeID), Mine: a.Mine, Name: name}
@@ -81,6 +81,9 @@ func (s *Service) doorOf(a *address) chat.Door {
 // Visit lets a page in. It returns when the room has the person's line, and calls waiting until then, if an
 // administrator has to answer first.
 func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error) {
+	if in, ok := s.project(ctx, pass.Secret); ok {
+		return in, nil
+	}
 	key := ed25519.NewKeyFromSeed(pass.Seed[:])
 	ended, end := context.WithCancelCause(ctx)
 	x := &visit{secret: pass.Secret, person: people.PersonKey(key), end: end}
@@ -118,6 +121,29 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 	return in, nil
 }
 
+// project begins the visit of a projector, if that is what a secret opens.
+func (s *Service) project(ctx context.Context, secret string) (chat.Visit, bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	a := s.opens(secret, time.Now())
+	if a == nil || !a.Projector {
+		return chat.Visit{}, false
+	}
+	ended, end := context.WithCancelCause(ctx)
+	x := &visit{secret: secret, address: a, end: end}
+	s.note(x)
+	context.AfterFunc(ended, func() { s.leave(x) })
+	return chat.Visit{Door: s.doorOf(a), Guest: &chat.Guest{Grant: chat.Grant{ID: a.ID, Kind: chat.GrantPhone, Room: a.Room.String()}}, Ended: ended}, true
+}
+
+// note keeps a visit, so that it ends with its address. mu is held.
+func (s *Service) note(x *visit) {
+	if s.visits[x.secret] == nil {
+		s.visits[x.secret] = make(map[*visit]bool)
+	}
+	s.visits[x.secret][x] = true
+}
+
 // arrive gives a visit its place. It returns the room and the person's name there; for the node's own person,
 // nil and the name that is still to be chosen.
 func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string, err error) {
@@ -125,7 +151,7 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	defer s.mu.Unlock()
 	now := time.Now()
 	a := s.opens(x.secret, now)
-	if a == nil || a.Local && !pass.Local {
+	if a == nil || a.Projector || a.Local && !pass.Local {
 		return nil, "", errExpired
 	}
 	switch r = s.rooms.Room(a.Room); {
@@ -159,10 +185,7 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 		a.tickets = a.tickets[1:]
 	}
 	x.visitor.visits++
-	if s.visits[x.secret] == nil {
-		s.visits[x.secret] = make(map[*visit]bool)
-	}
-	s.visits[x.secret][x] = true
+	s.note(x)
 	return r, name, nil
 }
 
@@ -264,6 +287,9 @@ func (s *Service) leave(x *visit) {
 	defer s.mu.Unlock()
 	if delete(s.visits[x.secret], x); len(s.visits[x.secret]) == 0 {
 		delete(s.visits, x.secret)
+	}
+	if x.visitor == nil {
+		return
 	}
 	if x.visitor.visits--; x.visitor.visits == 0 && !x.visitor.kept {
 		delete(x.address.visitors, x.person)
