@@ -62,7 +62,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	last.Pinned, last.PinnedBy, last.Forwarded, last.Hidden = true, ana, "Eve", true
 	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone = true, true, true, true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true, Width: 3, Height: 4, Blur: "00TI:j"}
-	last.Album = "a1"
+	last.Album, last.Card = "a1", chat.CardPoll
 	n.Answers.Space = chat.Space{
 		Used: 1, Free: 2, Rooms: []chat.RoomSpace{{ID: "ab", Name: "lobby", Left: true, Messages: 3, Files: 4}},
 		Largest: []chat.KeptFile{{Room: "lobby", RoomID: "ab", Message: "n1/1", Name: "plan.pdf", Size: 5}}, Limits: chat.FileLimits{Days: 6, Bytes: 7},

@@ -24,6 +24,7 @@ var mainMethod = map[string]string{"SendMessage": "Send", "SendMessages": "SendA
 func guestGate(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		call := strings.TrimPrefix(r.URL.Path, "/"+tertuliav1connect.ChatServiceName+"/")
+		call = strings.TrimPrefix(call, "/"+tertuliav1connect.CardServiceName+"/")
 		if guest.May(chat.GuestOf(r.Context()), cmp.Or(mainMethod[call], call)) {
 			next.ServeHTTP(w, r)
 			return

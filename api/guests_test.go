@@ -14,8 +14,8 @@ import (
 )
 
 var guestCalls = strings.Fields(`
-	AddFile CancelFile Changes Compare ConfirmRead Confirmations Events Export FetchFile Finals History Info
-	JoinUser LeaveUser Members Messages Page Pins Portrait ReadFile Readers Room Rooms Search SendMessage
+	AddFile CancelFile Cards Changes Compare ConfirmRead Confirmations Events Export FetchFile Finals History Info
+	JoinUser LeaveUser Members Messages Minutes Page Pins Portrait ReadFile Readers Room Rooms Search SendMessage
 	SendMessages SetPortrait Since Status View`)
 
 func TestAGuestIsRefusedEveryOtherRequestBeforeItIsRead(t *testing.T) {

@@ -33,7 +33,7 @@ type Node interface {
 	chat.Node
 }
 
-// NewHandler returns the service of n, which includes the calls of [chat.Phones] if n has them.
+// NewHandler returns the service of n, which includes the calls of [chat.Phones] and [chat.Cards] if n has them.
 // It logs the errors that are the node's own fault.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
@@ -45,6 +45,8 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	mux.Handle(path, textCalls(calls))
 	mux.Handle(tertuliav1connect.ChatServiceMessagesProcedure, batched(calls))
 	path, calls = tertuliav1connect.NewPhoneServiceHandler(newPhoneService(n), options)
+	mux.Handle(path, textCalls(calls))
+	path, calls = tertuliav1connect.NewCardServiceHandler(newCardService(s, n), options)
 	mux.Handle(path, textCalls(calls))
 	s.handlePlain(mux)
 	return guestGate(textAddresses(mux))

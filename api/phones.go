@@ -31,7 +31,7 @@ func (s phoneService) OpenPhones(ctx context.Context, req *connect.Request[pb.Op
 		return nil, schema.ErrNoPhones
 	}
 	o := chat.PhoneOptions{
-		Room: req.Msg.GetRoom(), Mine: req.Msg.GetMine(), Local: req.Msg.GetLocal(),
+		Room: req.Msg.GetRoom(), Mine: req.Msg.GetMine(), Local: req.Msg.GetLocal(), Projector: req.Msg.GetProjector(),
 		Expires: time.Duration(req.Msg.GetExpiresMs()) * time.Millisecond,
 	}
 	if o.Local && !isHere(ctx, req.Peer().Addr) {

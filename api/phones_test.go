@@ -43,7 +43,7 @@ func TestTheCallsForPhonesReachTheNodeAndComeBackWhole(t *testing.T) {
 		t.Error(err)
 	}
 	want := []string{
-		"open phones {Room:lobby Mine:false Local:false Expires:1h0m0s}", "open phones {Room: Mine:true Local:true Expires:-1ms}",
+		"open phones {Room:lobby Mine:false Local:false Expires:1h0m0s Projector:false}", "open phones {Room: Mine:true Local:true Expires:-1ms Projector:false}",
 		`offer "/srv"`, "revoke phones ab12",
 	}
 	if got := n.Calls(); !slices.Equal(got, want) {

@@ -32,6 +32,7 @@ type Client struct {
 	service   tertuliav1connect.ChatServiceClient
 	files     tertuliav1connect.ChatServiceClient // the same without compression: most files are compressed
 	phones    tertuliav1connect.PhoneServiceClient
+	cards     tertuliav1connect.CardServiceClient
 	transport *http.Transport
 	unsent    unsent
 	mover     *mover  // nil for a client of one node
@@ -66,6 +67,7 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 		service:   service(),
 		files:     service(connect.WithAcceptCompression("gzip", nil, nil)),
 		phones:    tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
+		cards:     tertuliav1connect.NewCardServiceClient(calls, base, limit),
 		transport: transport,
 	}
 }

@@ -14,7 +14,10 @@ var _ chat.Phones = (*Client)(nil)
 
 // OpenPhones returns an address at which the node serves its page.
 func (c *Client) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
-	resp, err := call(ctx, c.phones.OpenPhones, &pb.OpenPhonesRequest{Room: o.Room, Mine: o.Mine, Local: o.Local, ExpiresMs: o.Expires.Milliseconds()})
+	resp, err := call(ctx, c.phones.OpenPhones, &pb.OpenPhonesRequest{Room: o.Room, Mine: o.Mine, Local: o.Local, Projector: o.Projector, ExpiresMs: o.Expires.Milliseconds()})
+	if err == nil && o.Projector && !resp.GetAddress().GetProjector() { // an older node has answered with the address for phones
+		return chat.PhoneAddress{}, schema.ErrNoCards
+	}
 	return schema.ChatPhoneAddress(resp.GetAddress()), orNoPhones(err)
 }
 

@@ -54,6 +54,7 @@ func Message(m chat.Message) *pb.Message {
 		}),
 		ForwardedFrom: m.Forwarded,
 		Album:         m.Album,
+		Card:          string(m.Card),
 	}
 	if f := m.File; f != nil {
 		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur}
@@ -110,6 +111,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		PinnedBy:   chatPerson(m.GetPinnedBy()),
 		Forwarded:  m.GetForwardedFrom(),
 		Album:      m.GetAlbum(),
+		Card:       chat.CardType(m.GetCard()),
 		Hidden:     m.GetHidden(),
 		DeletedBy:  chatPerson(m.GetDeletedBy()),
 		Reactions: each(m.GetReactions(), func(r *pb.Reaction) chat.Reaction {

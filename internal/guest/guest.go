@@ -48,13 +48,14 @@ func Limit(n chat.Node, g *chat.Guest) chat.Node {
 	return limited{allowed: allowed{n, g}}
 }
 
-// May reports whether [Limit] lets g call the method of that name.
+// May reports whether [Limit] or [LimitCards] lets g call the method of that name.
 func May(g *chat.Guest, method string) bool {
 	if g == nil || g.Owner {
 		return true
 	}
 	_, open := reflect.TypeFor[allowed]().MethodByName(method)
-	return open
+	_, ofCards := reflect.TypeFor[cards]().MethodByName(method)
+	return open || ofCards
 }
 
 // MarkOwn corrects Mine in m and its reactions for the guest whose SenderID is person. A node

@@ -5,6 +5,7 @@ package sending
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -19,11 +20,25 @@ const (
 func Batch(drafts []chat.Draft) []chat.Draft {
 	size := 0
 	for i, d := range drafts {
-		if size += len(d.Text); i > 0 && (d.Room != drafts[0].Room || i == maxBatch || size > maxBatchBytes) {
+		if size += sizeOf(d); i > 0 && (d.Room != drafts[0].Room || i == maxBatch || size > maxBatchBytes) {
 			return drafts[:i]
 		}
 	}
 	return drafts
+}
+
+// sizeOf returns the bytes of the texts in d.
+func sizeOf(d chat.Draft) int {
+	size := len(d.Text)
+	if d.Move != nil {
+		size += len(d.Move.Text)
+	}
+	if d.Card != nil {
+		for _, text := range slices.Concat(d.Card.Options, d.Card.Voters, []string{d.Card.Title}) {
+			size += len(text)
+		}
+	}
+	return size
 }
 
 // Retry calls try, and calls it again while it asks for that and ctx lasts. The pause between

@@ -179,7 +179,7 @@ type Message struct {
 	Room   string `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
 	RoomId string `protobuf:"bytes,3,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
 	// text, joined, left, renamed, removed, ordering, title, promoted, demoted, revoked,
-	// rule, notice, unknown. Those that change the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned.
+	// rule, notice, unknown. Those that change the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move.
 	Kind string `protobuf:"bytes,4,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The node that wrote it.
 	Origin string `protobuf:"bytes,5,opt,name=origin,proto3" json:"origin,omitempty"`
@@ -248,7 +248,9 @@ type Message struct {
 	// Who pinned it last; absent unless it is pinned.
 	PinnedBy *Person `protobuf:"bytes,38,opt,name=pinned_by,json=pinnedBy,proto3" json:"pinned_by,omitempty"`
 	// The same in messages whose pictures one person sent together.
-	Album         string `protobuf:"bytes,39,opt,name=album,proto3" json:"album,omitempty"`
+	Album string `protobuf:"bytes,39,opt,name=album,proto3" json:"album,omitempty"`
+	// The CardSpec.type of a card, which text says in words; empty in other messages.
+	Card          string `protobuf:"bytes,40,opt,name=card,proto3" json:"card,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -552,6 +554,13 @@ func (x *Message) GetPinnedBy() *Person {
 func (x *Message) GetAlbum() string {
 	if x != nil {
 		return x.Album
+	}
+	return ""
+}
+
+func (x *Message) GetCard() string {
+	if x != nil {
+		return x.Card
 	}
 	return ""
 }
@@ -3812,7 +3821,7 @@ type SendMessageRequest struct {
 	Bot bool `protobuf:"varint,6,opt,name=bot,proto3" json:"bot,omitempty"`
 	// When the person wrote it, if that was before now: at most 30 days.
 	WrittenUnixMs int64 `protobuf:"varint,7,opt,name=written_unix_ms,json=writtenUnixMs,proto3" json:"written_unix_ms,omitempty"`
-	// What it does to the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned. Empty or text: it is
+	// What it does to the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move. Empty or text: it is
 	// a message itself.
 	Kind string `protobuf:"bytes,8,opt,name=kind,proto3" json:"kind,omitempty"`
 	// A file that comes with it, as AddFile returned it.
@@ -3821,7 +3830,11 @@ type SendMessageRequest struct {
 	ForwardRoom string `protobuf:"bytes,10,opt,name=forward_room,json=forwardRoom,proto3" json:"forward_room,omitempty"`
 	ForwardId   string `protobuf:"bytes,11,opt,name=forward_id,json=forwardId,proto3" json:"forward_id,omitempty"`
 	// With file: the same for all pictures that are sent together.
-	Album         string `protobuf:"bytes,12,opt,name=album,proto3" json:"album,omitempty"`
+	Album string `protobuf:"bytes,12,opt,name=album,proto3" json:"album,omitempty"`
+	// The card that it opens, in place of text and file.
+	Card *CardSpec `protobuf:"bytes,13,opt,name=card,proto3" json:"card,omitempty"`
+	// With the kind move: what it does on the card reply_to.
+	Move          *Move `protobuf:"bytes,14,opt,name=move,proto3" json:"move,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3938,6 +3951,20 @@ func (x *SendMessageRequest) GetAlbum() string {
 		return x.Album
 	}
 	return ""
+}
+
+func (x *SendMessageRequest) GetCard() *CardSpec {
+	if x != nil {
+		return x.Card
+	}
+	return nil
+}
+
+func (x *SendMessageRequest) GetMove() *Move {
+	if x != nil {
+		return x.Move
+	}
+	return nil
 }
 
 type SendMessageResponse struct {
@@ -10911,7 +10938,9 @@ type PhoneAddress struct {
 	// Who came by it, the first one first.
 	People []*Visitor `protobuf:"bytes,9,rep,name=people,proto3" json:"people,omitempty"`
 	// The folder of OfferInstallers; may be empty.
-	Installers    string `protobuf:"bytes,10,opt,name=installers,proto3" json:"installers,omitempty"`
+	Installers string `protobuf:"bytes,10,opt,name=installers,proto3" json:"installers,omitempty"`
+	// As in OpenPhonesRequest.
+	Projector     bool `protobuf:"varint,11,opt,name=projector,proto3" json:"projector,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11016,6 +11045,13 @@ func (x *PhoneAddress) GetInstallers() string {
 	return ""
 }
 
+func (x *PhoneAddress) GetProjector() bool {
+	if x != nil {
+		return x.Projector
+	}
+	return false
+}
+
 // Visitor is a person who came by a PhoneAddress. With mine, it is one browser.
 type Visitor struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -11097,7 +11133,9 @@ type OpenPhonesRequest struct {
 	// computer may ask for it.
 	Local bool `protobuf:"varint,3,opt,name=local,proto3" json:"local,omitempty"`
 	// Milliseconds; 0 = 7 days for a room and never for mine, below 0 = never expires.
-	ExpiresMs     int64 `protobuf:"varint,4,opt,name=expires_ms,json=expiresMs,proto3" json:"expires_ms,omitempty"`
+	ExpiresMs int64 `protobuf:"varint,4,opt,name=expires_ms,json=expiresMs,proto3" json:"expires_ms,omitempty"`
+	// The address shows the room's cards on a wall, and has no controls.
+	Projector     bool `protobuf:"varint,5,opt,name=projector,proto3" json:"projector,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11158,6 +11196,13 @@ func (x *OpenPhonesRequest) GetExpiresMs() int64 {
 		return x.ExpiresMs
 	}
 	return 0
+}
+
+func (x *OpenPhonesRequest) GetProjector() bool {
+	if x != nil {
+		return x.Projector
+	}
+	return false
 }
 
 type OpenPhonesResponse struct {
@@ -11454,6 +11499,814 @@ func (x *OfferInstallersResponse) GetNames() []string {
 	return nil
 }
 
+// CardSpec is what is fixed when a card opens.
+type CardSpec struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// poll (also a quiz and a decision), speakers, questions or minutes.
+	Type  string `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"`
+	Title string `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`
+	// When it closes by itself; 0 = never.
+	UntilUnixMs int64 `protobuf:"varint,3,opt,name=until_unix_ms,json=untilUnixMs,proto3" json:"until_unix_ms,omitempty"`
+	// Of the result that is posted as a message, and of minutes: en or pt-BR.
+	Language string `protobuf:"bytes,4,opt,name=language,proto3" json:"language,omitempty"`
+	// Of voters, or of those who ask. Members' computers have them all the same.
+	HideNames bool `protobuf:"varint,5,opt,name=hide_names,json=hideNames,proto3" json:"hide_names,omitempty"`
+	// Of a poll. A decision has none: they are for, against and abstention.
+	Options []string `protobuf:"bytes,6,rep,name=options,proto3" json:"options,omitempty"`
+	// A person may choose several.
+	Several bool `protobuf:"varint,7,opt,name=several,proto3" json:"several,omitempty"`
+	// Until it is closed.
+	HideCounts bool `protobuf:"varint,8,opt,name=hide_counts,json=hideCounts,proto3" json:"hide_counts,omitempty"`
+	// The right options of a quiz, from 1. A Card has them once it is closed, or for its author.
+	Answer []int64 `protobuf:"varint,9,rep,packed,name=answer,proto3" json:"answer,omitempty"`
+	// Makes a poll a decision: simple, two-thirds, absolute or unanimous.
+	Majority string `protobuf:"bytes,10,opt,name=majority,proto3" json:"majority,omitempty"`
+	// Who may vote in a decision, by name or id; none = all people of the room. A Card has none.
+	Voters []string `protobuf:"bytes,11,rep,name=voters,proto3" json:"voters,omitempty"`
+	// How many of them have to vote, abstentions included.
+	Quorum int64 `protobuf:"varint,12,opt,name=quorum,proto3" json:"quorum,omitempty"`
+	// The ids of the messages with which minutes begin and end; empty = today's first, and the newest final one.
+	First         string `protobuf:"bytes,13,opt,name=first,proto3" json:"first,omitempty"`
+	Last          string `protobuf:"bytes,14,opt,name=last,proto3" json:"last,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CardSpec) Reset() {
+	*x = CardSpec{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CardSpec) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CardSpec) ProtoMessage() {}
+
+func (x *CardSpec) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CardSpec.ProtoReflect.Descriptor instead.
+func (*CardSpec) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
+}
+
+func (x *CardSpec) GetType() string {
+	if x != nil {
+		return x.Type
+	}
+	return ""
+}
+
+func (x *CardSpec) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *CardSpec) GetUntilUnixMs() int64 {
+	if x != nil {
+		return x.UntilUnixMs
+	}
+	return 0
+}
+
+func (x *CardSpec) GetLanguage() string {
+	if x != nil {
+		return x.Language
+	}
+	return ""
+}
+
+func (x *CardSpec) GetHideNames() bool {
+	if x != nil {
+		return x.HideNames
+	}
+	return false
+}
+
+func (x *CardSpec) GetOptions() []string {
+	if x != nil {
+		return x.Options
+	}
+	return nil
+}
+
+func (x *CardSpec) GetSeveral() bool {
+	if x != nil {
+		return x.Several
+	}
+	return false
+}
+
+func (x *CardSpec) GetHideCounts() bool {
+	if x != nil {
+		return x.HideCounts
+	}
+	return false
+}
+
+func (x *CardSpec) GetAnswer() []int64 {
+	if x != nil {
+		return x.Answer
+	}
+	return nil
+}
+
+func (x *CardSpec) GetMajority() string {
+	if x != nil {
+		return x.Majority
+	}
+	return ""
+}
+
+func (x *CardSpec) GetVoters() []string {
+	if x != nil {
+		return x.Voters
+	}
+	return nil
+}
+
+func (x *CardSpec) GetQuorum() int64 {
+	if x != nil {
+		return x.Quorum
+	}
+	return 0
+}
+
+func (x *CardSpec) GetFirst() string {
+	if x != nil {
+		return x.First
+	}
+	return ""
+}
+
+func (x *CardSpec) GetLast() string {
+	if x != nil {
+		return x.Last
+	}
+	return ""
+}
+
+// Move is what a person does on a card.
+type Move struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// close; vote; hand, lower, next, up, time; ask, upvote, unvote, answer, reopen, remove; sign.
+	Do string `protobuf:"bytes,1,opt,name=do,proto3" json:"do,omitempty"`
+	// Of a vote, from 1; none takes it back.
+	Choices []int64 `protobuf:"varint,2,rep,packed,name=choices,proto3" json:"choices,omitempty"`
+	// A CardItem.id.
+	Item string `protobuf:"bytes,3,opt,name=item,proto3" json:"item,omitempty"`
+	// Of ask.
+	Text string `protobuf:"bytes,4,opt,name=text,proto3" json:"text,omitempty"`
+	// Of time; 0 = no limit.
+	Seconds       int64 `protobuf:"varint,5,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Move) Reset() {
+	*x = Move{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Move) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Move) ProtoMessage() {}
+
+func (x *Move) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Move.ProtoReflect.Descriptor instead.
+func (*Move) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
+}
+
+func (x *Move) GetDo() string {
+	if x != nil {
+		return x.Do
+	}
+	return ""
+}
+
+func (x *Move) GetChoices() []int64 {
+	if x != nil {
+		return x.Choices
+	}
+	return nil
+}
+
+func (x *Move) GetItem() string {
+	if x != nil {
+		return x.Item
+	}
+	return ""
+}
+
+func (x *Move) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *Move) GetSeconds() int64 {
+	if x != nil {
+		return x.Seconds
+	}
+	return 0
+}
+
+// Card is a card as one person reads it.
+type Card struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Of its message.
+	Id         string    `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	RoomId     string    `protobuf:"bytes,2,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
+	Spec       *CardSpec `protobuf:"bytes,3,opt,name=spec,proto3" json:"spec,omitempty"`
+	Author     *Person   `protobuf:"bytes,4,opt,name=author,proto3" json:"author,omitempty"`
+	TimeUnixMs int64     `protobuf:"varint,5,opt,name=time_unix_ms,json=timeUnixMs,proto3" json:"time_unix_ms,omitempty"`
+	// Options, speakers, questions or signatures, in the order in which they are shown.
+	Items []*CardItem `protobuf:"bytes,6,rep,name=items,proto3" json:"items,omitempty"`
+	// People who count in a poll.
+	Voted int64 `protobuf:"varint,7,opt,name=voted,proto3" json:"voted,omitempty"`
+	// It has a right answer.
+	Quiz     bool    `protobuf:"varint,8,opt,name=quiz,proto3" json:"quiz,omitempty"`
+	Closed   bool    `protobuf:"varint,9,opt,name=closed,proto3" json:"closed,omitempty"`
+	ClosedBy *Person `protobuf:"bytes,10,opt,name=closed_by,json=closedBy,proto3" json:"closed_by,omitempty"`
+	// final once its close is: then it never changes again. Else tentative.
+	State string `protobuf:"bytes,11,opt,name=state,proto3" json:"state,omitempty"`
+	// The place of a final close.
+	Index uint64 `protobuf:"varint,12,opt,name=index,proto3" json:"index,omitempty"`
+	// The reader may close it.
+	Chair bool `protobuf:"varint,13,opt,name=chair,proto3" json:"chair,omitempty"`
+	// The reader is not on the list of a decision.
+	Barred bool `protobuf:"varint,14,opt,name=barred,proto3" json:"barred,omitempty"`
+	// The reader's last move came behind the close, and does not count.
+	Late bool `protobuf:"varint,15,opt,name=late,proto3" json:"late,omitempty"`
+	// How many may vote in a decision, and who of them has not.
+	Listed  int64     `protobuf:"varint,16,opt,name=listed,proto3" json:"listed,omitempty"`
+	Missing []*Person `protobuf:"bytes,17,rep,name=missing,proto3" json:"missing,omitempty"`
+	// Of a closed decision: carried, not-carried or no-quorum.
+	Verdict string `protobuf:"bytes,18,opt,name=verdict,proto3" json:"verdict,omitempty"`
+	// That each speaker has; 0 = no limit.
+	Seconds       int64 `protobuf:"varint,19,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Card) Reset() {
+	*x = Card{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Card) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Card) ProtoMessage() {}
+
+func (x *Card) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Card.ProtoReflect.Descriptor instead.
+func (*Card) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
+}
+
+func (x *Card) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Card) GetRoomId() string {
+	if x != nil {
+		return x.RoomId
+	}
+	return ""
+}
+
+func (x *Card) GetSpec() *CardSpec {
+	if x != nil {
+		return x.Spec
+	}
+	return nil
+}
+
+func (x *Card) GetAuthor() *Person {
+	if x != nil {
+		return x.Author
+	}
+	return nil
+}
+
+func (x *Card) GetTimeUnixMs() int64 {
+	if x != nil {
+		return x.TimeUnixMs
+	}
+	return 0
+}
+
+func (x *Card) GetItems() []*CardItem {
+	if x != nil {
+		return x.Items
+	}
+	return nil
+}
+
+func (x *Card) GetVoted() int64 {
+	if x != nil {
+		return x.Voted
+	}
+	return 0
+}
+
+func (x *Card) GetQuiz() bool {
+	if x != nil {
+		return x.Quiz
+	}
+	return false
+}
+
+func (x *Card) GetClosed() bool {
+	if x != nil {
+		return x.Closed
+	}
+	return false
+}
+
+func (x *Card) GetClosedBy() *Person {
+	if x != nil {
+		return x.ClosedBy
+	}
+	return nil
+}
+
+func (x *Card) GetState() string {
+	if x != nil {
+		return x.State
+	}
+	return ""
+}
+
+func (x *Card) GetIndex() uint64 {
+	if x != nil {
+		return x.Index
+	}
+	return 0
+}
+
+func (x *Card) GetChair() bool {
+	if x != nil {
+		return x.Chair
+	}
+	return false
+}
+
+func (x *Card) GetBarred() bool {
+	if x != nil {
+		return x.Barred
+	}
+	return false
+}
+
+func (x *Card) GetLate() bool {
+	if x != nil {
+		return x.Late
+	}
+	return false
+}
+
+func (x *Card) GetListed() int64 {
+	if x != nil {
+		return x.Listed
+	}
+	return 0
+}
+
+func (x *Card) GetMissing() []*Person {
+	if x != nil {
+		return x.Missing
+	}
+	return nil
+}
+
+func (x *Card) GetVerdict() string {
+	if x != nil {
+		return x.Verdict
+	}
+	return ""
+}
+
+func (x *Card) GetSeconds() int64 {
+	if x != nil {
+		return x.Seconds
+	}
+	return 0
+}
+
+type CardItem struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// What a Move names; of an option, its number.
+	Id string `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	// Of an option or a question.
+	Text string `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`
+	// Who speaks, asks or signs.
+	By *Person `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`
+	// When they were called, asked or signed.
+	TimeUnixMs int64 `protobuf:"varint,4,opt,name=time_unix_ms,json=timeUnixMs,proto3" json:"time_unix_ms,omitempty"`
+	// Votes.
+	Count int64 `protobuf:"varint,5,opt,name=count,proto3" json:"count,omitempty"`
+	// Who voted for an option.
+	People []*Person `protobuf:"bytes,6,rep,name=people,proto3" json:"people,omitempty"`
+	// The reader voted for it.
+	Chosen bool `protobuf:"varint,7,opt,name=chosen,proto3" json:"chosen,omitempty"`
+	// It is by the reader.
+	Own bool `protobuf:"varint,8,opt,name=own,proto3" json:"own,omitempty"`
+	// They are speaking.
+	Now bool `protobuf:"varint,9,opt,name=now,proto3" json:"now,omitempty"`
+	// They have spoken, or the question is answered.
+	Done          bool `protobuf:"varint,10,opt,name=done,proto3" json:"done,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CardItem) Reset() {
+	*x = CardItem{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CardItem) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CardItem) ProtoMessage() {}
+
+func (x *CardItem) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CardItem.ProtoReflect.Descriptor instead.
+func (*CardItem) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
+}
+
+func (x *CardItem) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *CardItem) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *CardItem) GetBy() *Person {
+	if x != nil {
+		return x.By
+	}
+	return nil
+}
+
+func (x *CardItem) GetTimeUnixMs() int64 {
+	if x != nil {
+		return x.TimeUnixMs
+	}
+	return 0
+}
+
+func (x *CardItem) GetCount() int64 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *CardItem) GetPeople() []*Person {
+	if x != nil {
+		return x.People
+	}
+	return nil
+}
+
+func (x *CardItem) GetChosen() bool {
+	if x != nil {
+		return x.Chosen
+	}
+	return false
+}
+
+func (x *CardItem) GetOwn() bool {
+	if x != nil {
+		return x.Own
+	}
+	return false
+}
+
+func (x *CardItem) GetNow() bool {
+	if x != nil {
+		return x.Now
+	}
+	return false
+}
+
+func (x *CardItem) GetDone() bool {
+	if x != nil {
+		return x.Done
+	}
+	return false
+}
+
+type CardsRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// For whom they read; empty = the node's person, or the guest.
+	Username string `protobuf:"bytes,2,opt,name=username,proto3" json:"username,omitempty"`
+	// Of messages, at most 100. Those that are no cards are left out.
+	Ids []string `protobuf:"bytes,3,rep,name=ids,proto3" json:"ids,omitempty"`
+	// Those that are not closed.
+	Open bool `protobuf:"varint,4,opt,name=open,proto3" json:"open,omitempty"`
+	// So many, open or not; at most 100.
+	Newest int64 `protobuf:"varint,5,opt,name=newest,proto3" json:"newest,omitempty"`
+	// Name all people, also where they are more than 50.
+	Names         bool `protobuf:"varint,6,opt,name=names,proto3" json:"names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CardsRequest) Reset() {
+	*x = CardsRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CardsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CardsRequest) ProtoMessage() {}
+
+func (x *CardsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CardsRequest.ProtoReflect.Descriptor instead.
+func (*CardsRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
+}
+
+func (x *CardsRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *CardsRequest) GetUsername() string {
+	if x != nil {
+		return x.Username
+	}
+	return ""
+}
+
+func (x *CardsRequest) GetIds() []string {
+	if x != nil {
+		return x.Ids
+	}
+	return nil
+}
+
+func (x *CardsRequest) GetOpen() bool {
+	if x != nil {
+		return x.Open
+	}
+	return false
+}
+
+func (x *CardsRequest) GetNewest() int64 {
+	if x != nil {
+		return x.Newest
+	}
+	return 0
+}
+
+func (x *CardsRequest) GetNames() bool {
+	if x != nil {
+		return x.Names
+	}
+	return false
+}
+
+type CardsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Cards         []*Card                `protobuf:"bytes,1,rep,name=cards,proto3" json:"cards,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CardsResponse) Reset() {
+	*x = CardsResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CardsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CardsResponse) ProtoMessage() {}
+
+func (x *CardsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CardsResponse.ProtoReflect.Descriptor instead.
+func (*CardsResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
+}
+
+func (x *CardsResponse) GetCards() []*Card {
+	if x != nil {
+		return x.Cards
+	}
+	return nil
+}
+
+type MinutesRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	Id    string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	// html: one page that carries its evidence, and the default. text: what that page says.
+	Form          string `protobuf:"bytes,3,opt,name=form,proto3" json:"form,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MinutesRequest) Reset() {
+	*x = MinutesRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MinutesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MinutesRequest) ProtoMessage() {}
+
+func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MinutesRequest.ProtoReflect.Descriptor instead.
+func (*MinutesRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
+}
+
+func (x *MinutesRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *MinutesRequest) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *MinutesRequest) GetForm() string {
+	if x != nil {
+		return x.Form
+	}
+	return ""
+}
+
+type MinutesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Data          []byte                 `protobuf:"bytes,1,opt,name=data,proto3" json:"data,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MinutesResponse) Reset() {
+	*x = MinutesResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MinutesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MinutesResponse) ProtoMessage() {}
+
+func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MinutesResponse.ProtoReflect.Descriptor instead.
+func (*MinutesResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
+}
+
+func (x *MinutesResponse) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
 
 const file_tertulia_v1_tertulia_proto_rawDesc = "" +
@@ -11468,7 +12321,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xd0\b\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xe4\b\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -11515,7 +12368,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\ablocked\x18$ \x01(\bR\ablocked\x12\x18\n" +
 	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
 	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\x12\x14\n" +
-	"\x05album\x18' \x01(\tR\x05album\"\xf4\x01\n" +
+	"\x05album\x18' \x01(\tR\x05album\x12\x12\n" +
+	"\x04card\x18( \x01(\tR\x04card\"\xf4\x01\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -11795,7 +12649,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x0fJoinUserRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\"\x12\n" +
-	"\x10JoinUserResponse\"\xca\x02\n" +
+	"\x10JoinUserResponse\"\x9c\x03\n" +
 	"\x12SendMessageRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\x12\x12\n" +
@@ -11810,7 +12664,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\tR\vforwardRoom\x12\x1d\n" +
 	"\n" +
 	"forward_id\x18\v \x01(\tR\tforwardId\x12\x14\n" +
-	"\x05album\x18\f \x01(\tR\x05album\"`\n" +
+	"\x05album\x18\f \x01(\tR\x05album\x12)\n" +
+	"\x04card\x18\r \x01(\v2\x15.tertulia.v1.CardSpecR\x04card\x12%\n" +
+	"\x04move\x18\x0e \x01(\v2\x11.tertulia.v1.MoveR\x04move\"`\n" +
 	"\x13SendMessageResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1b\n" +
 	"\tclient_id\x18\x02 \x01(\tR\bclientId\x12\x1c\n" +
@@ -12231,7 +13087,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data\"\x95\x02\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\"\xb3\x02\n" +
 	"\fPhoneAddress\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03url\x18\x02 \x01(\tR\x03url\x12\x16\n" +
@@ -12245,19 +13101,21 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"installers\x18\n" +
 	" \x01(\tR\n" +
-	"installers\"\x8a\x01\n" +
+	"installers\x12\x1c\n" +
+	"\tprojector\x18\v \x01(\bR\tprojector\"\x8a\x01\n" +
 	"\aVisitor\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12 \n" +
 	"\fcame_unix_ms\x18\x02 \x01(\x03R\n" +
 	"cameUnixMs\x12\x16\n" +
 	"\x06online\x18\x03 \x01(\bR\x06online\x12\x18\n" +
-	"\awaiting\x18\x04 \x01(\bR\awaiting\"p\n" +
+	"\awaiting\x18\x04 \x01(\bR\awaiting\"\x8e\x01\n" +
 	"\x11OpenPhonesRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x12\n" +
 	"\x04mine\x18\x02 \x01(\bR\x04mine\x12\x14\n" +
 	"\x05local\x18\x03 \x01(\bR\x05local\x12\x1d\n" +
 	"\n" +
-	"expires_ms\x18\x04 \x01(\x03R\texpiresMs\"I\n" +
+	"expires_ms\x18\x04 \x01(\x03R\texpiresMs\x12\x1c\n" +
+	"\tprojector\x18\x05 \x01(\bR\tprojector\"I\n" +
 	"\x12OpenPhonesResponse\x123\n" +
 	"\aaddress\x18\x01 \x01(\v2\x19.tertulia.v1.PhoneAddressR\aaddress\"\x1b\n" +
 	"\x19ListPhoneAddressesRequest\"U\n" +
@@ -12269,7 +13127,81 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x16OfferInstallersRequest\x12\x16\n" +
 	"\x06folder\x18\x01 \x01(\tR\x06folder\"/\n" +
 	"\x17OfferInstallersResponse\x12\x14\n" +
-	"\x05names\x18\x01 \x03(\tR\x05names2\xff'\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names\"\xf6\x02\n" +
+	"\bCardSpec\x12\x12\n" +
+	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
+	"\x05title\x18\x02 \x01(\tR\x05title\x12\"\n" +
+	"\runtil_unix_ms\x18\x03 \x01(\x03R\vuntilUnixMs\x12\x1a\n" +
+	"\blanguage\x18\x04 \x01(\tR\blanguage\x12\x1d\n" +
+	"\n" +
+	"hide_names\x18\x05 \x01(\bR\thideNames\x12\x18\n" +
+	"\aoptions\x18\x06 \x03(\tR\aoptions\x12\x18\n" +
+	"\aseveral\x18\a \x01(\bR\aseveral\x12\x1f\n" +
+	"\vhide_counts\x18\b \x01(\bR\n" +
+	"hideCounts\x12\x16\n" +
+	"\x06answer\x18\t \x03(\x03R\x06answer\x12\x1a\n" +
+	"\bmajority\x18\n" +
+	" \x01(\tR\bmajority\x12\x16\n" +
+	"\x06voters\x18\v \x03(\tR\x06voters\x12\x16\n" +
+	"\x06quorum\x18\f \x01(\x03R\x06quorum\x12\x14\n" +
+	"\x05first\x18\r \x01(\tR\x05first\x12\x12\n" +
+	"\x04last\x18\x0e \x01(\tR\x04last\"r\n" +
+	"\x04Move\x12\x0e\n" +
+	"\x02do\x18\x01 \x01(\tR\x02do\x12\x18\n" +
+	"\achoices\x18\x02 \x03(\x03R\achoices\x12\x12\n" +
+	"\x04item\x18\x03 \x01(\tR\x04item\x12\x12\n" +
+	"\x04text\x18\x04 \x01(\tR\x04text\x12\x18\n" +
+	"\aseconds\x18\x05 \x01(\x03R\aseconds\"\xb3\x04\n" +
+	"\x04Card\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
+	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
+	"\x04spec\x18\x03 \x01(\v2\x15.tertulia.v1.CardSpecR\x04spec\x12+\n" +
+	"\x06author\x18\x04 \x01(\v2\x13.tertulia.v1.PersonR\x06author\x12 \n" +
+	"\ftime_unix_ms\x18\x05 \x01(\x03R\n" +
+	"timeUnixMs\x12+\n" +
+	"\x05items\x18\x06 \x03(\v2\x15.tertulia.v1.CardItemR\x05items\x12\x14\n" +
+	"\x05voted\x18\a \x01(\x03R\x05voted\x12\x12\n" +
+	"\x04quiz\x18\b \x01(\bR\x04quiz\x12\x16\n" +
+	"\x06closed\x18\t \x01(\bR\x06closed\x120\n" +
+	"\tclosed_by\x18\n" +
+	" \x01(\v2\x13.tertulia.v1.PersonR\bclosedBy\x12\x14\n" +
+	"\x05state\x18\v \x01(\tR\x05state\x12\x14\n" +
+	"\x05index\x18\f \x01(\x04R\x05index\x12\x14\n" +
+	"\x05chair\x18\r \x01(\bR\x05chair\x12\x16\n" +
+	"\x06barred\x18\x0e \x01(\bR\x06barred\x12\x12\n" +
+	"\x04late\x18\x0f \x01(\bR\x04late\x12\x16\n" +
+	"\x06listed\x18\x10 \x01(\x03R\x06listed\x12-\n" +
+	"\amissing\x18\x11 \x03(\v2\x13.tertulia.v1.PersonR\amissing\x12\x18\n" +
+	"\averdict\x18\x12 \x01(\tR\averdict\x12\x18\n" +
+	"\aseconds\x18\x13 \x01(\x03R\aseconds\"\x88\x02\n" +
+	"\bCardItem\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
+	"\x04text\x18\x02 \x01(\tR\x04text\x12#\n" +
+	"\x02by\x18\x03 \x01(\v2\x13.tertulia.v1.PersonR\x02by\x12 \n" +
+	"\ftime_unix_ms\x18\x04 \x01(\x03R\n" +
+	"timeUnixMs\x12\x14\n" +
+	"\x05count\x18\x05 \x01(\x03R\x05count\x12+\n" +
+	"\x06people\x18\x06 \x03(\v2\x13.tertulia.v1.PersonR\x06people\x12\x16\n" +
+	"\x06chosen\x18\a \x01(\bR\x06chosen\x12\x10\n" +
+	"\x03own\x18\b \x01(\bR\x03own\x12\x10\n" +
+	"\x03now\x18\t \x01(\bR\x03now\x12\x12\n" +
+	"\x04done\x18\n" +
+	" \x01(\bR\x04done\"\x92\x01\n" +
+	"\fCardsRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
+	"\busername\x18\x02 \x01(\tR\busername\x12\x10\n" +
+	"\x03ids\x18\x03 \x03(\tR\x03ids\x12\x12\n" +
+	"\x04open\x18\x04 \x01(\bR\x04open\x12\x16\n" +
+	"\x06newest\x18\x05 \x01(\x03R\x06newest\x12\x14\n" +
+	"\x05names\x18\x06 \x01(\bR\x05names\"8\n" +
+	"\rCardsResponse\x12'\n" +
+	"\x05cards\x18\x01 \x03(\v2\x11.tertulia.v1.CardR\x05cards\"H\n" +
+	"\x0eMinutesRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x12\n" +
+	"\x04form\x18\x03 \x01(\tR\x04form\"%\n" +
+	"\x0fMinutesResponse\x12\x12\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data2\xff'\n" +
 	"\vChatService\x12G\n" +
 	"\bJoinUser\x12\x1c.tertulia.v1.JoinUserRequest\x1a\x1d.tertulia.v1.JoinUserResponse\x12P\n" +
 	"\vSendMessage\x12\x1f.tertulia.v1.SendMessageRequest\x1a .tertulia.v1.SendMessageResponse\x12S\n" +
@@ -12354,7 +13286,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"OpenPhones\x12\x1e.tertulia.v1.OpenPhonesRequest\x1a\x1f.tertulia.v1.OpenPhonesResponse\x12e\n" +
 	"\x12ListPhoneAddresses\x12&.tertulia.v1.ListPhoneAddressesRequest\x1a'.tertulia.v1.ListPhoneAddressesResponse\x12S\n" +
 	"\fRevokePhones\x12 .tertulia.v1.RevokePhonesRequest\x1a!.tertulia.v1.RevokePhonesResponse\x12\\\n" +
-	"\x0fOfferInstallers\x12#.tertulia.v1.OfferInstallersRequest\x1a$.tertulia.v1.OfferInstallersResponseB%Z#tertulia/api/tertulia/v1;tertuliav1b\x06proto3"
+	"\x0fOfferInstallers\x12#.tertulia.v1.OfferInstallersRequest\x1a$.tertulia.v1.OfferInstallersResponse2\x95\x01\n" +
+	"\vCardService\x12>\n" +
+	"\x05Cards\x12\x19.tertulia.v1.CardsRequest\x1a\x1a.tertulia.v1.CardsResponse\x12F\n" +
+	"\aMinutes\x12\x1b.tertulia.v1.MinutesRequest\x1a\x1c.tertulia.v1.MinutesResponse0\x01B%Z#tertulia/api/tertulia/v1;tertuliav1b\x06proto3"
 
 var (
 	file_tertulia_v1_tertulia_proto_rawDescOnce sync.Once
@@ -12368,7 +13303,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 188)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 196)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -12554,10 +13489,18 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*RevokePhonesResponse)(nil),       // 181: tertulia.v1.RevokePhonesResponse
 	(*OfferInstallersRequest)(nil),     // 182: tertulia.v1.OfferInstallersRequest
 	(*OfferInstallersResponse)(nil),    // 183: tertulia.v1.OfferInstallersResponse
-	nil,                                // 184: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 185: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 186: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 187: tertulia.v1.ChangesResponse.RoomsEntry
+	(*CardSpec)(nil),                   // 184: tertulia.v1.CardSpec
+	(*Move)(nil),                       // 185: tertulia.v1.Move
+	(*Card)(nil),                       // 186: tertulia.v1.Card
+	(*CardItem)(nil),                   // 187: tertulia.v1.CardItem
+	(*CardsRequest)(nil),               // 188: tertulia.v1.CardsRequest
+	(*CardsResponse)(nil),              // 189: tertulia.v1.CardsResponse
+	(*MinutesRequest)(nil),             // 190: tertulia.v1.MinutesRequest
+	(*MinutesResponse)(nil),            // 191: tertulia.v1.MinutesResponse
+	nil,                                // 192: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 193: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 194: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 195: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -12586,214 +13529,228 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	31,  // 23: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
 	31,  // 24: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	31,  // 25: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	184, // 26: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	192, // 26: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	40,  // 27: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	35,  // 28: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	36,  // 29: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	185, // 30: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	44,  // 31: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	48,  // 32: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	45,  // 33: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 34: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	49,  // 35: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	51,  // 36: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	2,   // 37: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	52,  // 38: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	32,  // 39: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	2,   // 40: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 41: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	31,  // 42: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	61,  // 43: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	32,  // 44: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	2,   // 45: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 46: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	37,  // 47: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	65,  // 48: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	31,  // 49: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	25,  // 50: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	33,  // 51: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	78,  // 52: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	2,   // 53: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	31,  // 54: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	29,  // 55: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
-	37,  // 56: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	29,  // 57: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	29,  // 58: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	29,  // 59: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	29,  // 60: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	123, // 61: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	128, // 62: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	137, // 63: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	137, // 64: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	38,  // 65: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	41,  // 66: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	186, // 67: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	39,  // 68: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	146, // 69: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	29,  // 70: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	38,  // 71: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	163, // 72: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	31,  // 73: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	146, // 74: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	187, // 75: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 76: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 77: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 78: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	29,  // 79: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	27,  // 80: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	175, // 81: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	31,  // 82: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	174, // 83: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	174, // 84: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	42,  // 85: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	44,  // 86: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	46,  // 87: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	4,   // 88: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	6,   // 89: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	8,   // 90: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	22,  // 91: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	50,  // 92: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	54,  // 93: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	56,  // 94: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	58,  // 95: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	60,  // 96: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	63,  // 97: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	81,  // 98: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	93,  // 99: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	83,  // 100: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	91,  // 101: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	85,  // 102: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	87,  // 103: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	89,  // 104: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	95,  // 105: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	97,  // 106: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	99,  // 107: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	101, // 108: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	103, // 109: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	10,  // 110: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	12,  // 111: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	18,  // 112: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	20,  // 113: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	105, // 114: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	107, // 115: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	109, // 116: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	111, // 117: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	113, // 118: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	115, // 119: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	117, // 120: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	119, // 121: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	121, // 122: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	124, // 123: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	126, // 124: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	129, // 125: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	131, // 126: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	133, // 127: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	135, // 128: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	138, // 129: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	140, // 130: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	142, // 131: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	144, // 132: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	147, // 133: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	149, // 134: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	151, // 135: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	153, // 136: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	155, // 137: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	157, // 138: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	159, // 139: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	161, // 140: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	164, // 141: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	70,  // 142: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	66,  // 143: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	68,  // 144: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	72,  // 145: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	74,  // 146: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	76,  // 147: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	79,  // 148: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	172, // 149: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	166, // 150: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	168, // 151: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	170, // 152: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	176, // 153: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	178, // 154: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	180, // 155: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	182, // 156: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	43,  // 157: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	45,  // 158: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	47,  // 159: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	5,   // 160: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	7,   // 161: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	9,   // 162: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	23,  // 163: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	53,  // 164: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	55,  // 165: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	57,  // 166: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	59,  // 167: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	62,  // 168: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	64,  // 169: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	82,  // 170: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	94,  // 171: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	84,  // 172: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	92,  // 173: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	86,  // 174: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	88,  // 175: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	90,  // 176: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	96,  // 177: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	98,  // 178: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	100, // 179: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	102, // 180: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	104, // 181: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	11,  // 182: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	13,  // 183: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	19,  // 184: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	21,  // 185: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	106, // 186: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	108, // 187: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	110, // 188: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	112, // 189: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	114, // 190: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	116, // 191: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	118, // 192: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	120, // 193: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	122, // 194: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	125, // 195: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	127, // 196: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	130, // 197: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	132, // 198: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	134, // 199: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	136, // 200: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	139, // 201: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	141, // 202: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	143, // 203: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	145, // 204: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	148, // 205: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	150, // 206: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	152, // 207: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	154, // 208: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	156, // 209: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	158, // 210: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	160, // 211: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	162, // 212: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	165, // 213: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	71,  // 214: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	67,  // 215: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	69,  // 216: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	73,  // 217: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	75,  // 218: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	77,  // 219: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	80,  // 220: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	173, // 221: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	167, // 222: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	169, // 223: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	171, // 224: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	177, // 225: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	179, // 226: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	181, // 227: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	183, // 228: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	157, // [157:229] is the sub-list for method output_type
-	85,  // [85:157] is the sub-list for method input_type
-	85,  // [85:85] is the sub-list for extension type_name
-	85,  // [85:85] is the sub-list for extension extendee
-	0,   // [0:85] is the sub-list for field type_name
+	193, // 30: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	184, // 31: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	185, // 32: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	44,  // 33: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	48,  // 34: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	45,  // 35: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 36: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	49,  // 37: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	51,  // 38: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	2,   // 39: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	52,  // 40: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	32,  // 41: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	2,   // 42: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 43: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	31,  // 44: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	61,  // 45: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	32,  // 46: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	2,   // 47: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 48: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	37,  // 49: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	65,  // 50: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	31,  // 51: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	25,  // 52: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	33,  // 53: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	78,  // 54: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	2,   // 55: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	31,  // 56: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	29,  // 57: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	37,  // 58: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	29,  // 59: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	29,  // 60: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	29,  // 61: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	29,  // 62: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	123, // 63: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	128, // 64: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	137, // 65: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	137, // 66: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	38,  // 67: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	41,  // 68: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	194, // 69: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	39,  // 70: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	146, // 71: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	29,  // 72: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	38,  // 73: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	163, // 74: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	31,  // 75: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	146, // 76: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	195, // 77: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 78: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 79: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 80: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	29,  // 81: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	27,  // 82: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	175, // 83: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	31,  // 84: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	174, // 85: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	174, // 86: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	184, // 87: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	31,  // 88: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	187, // 89: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	31,  // 90: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	31,  // 91: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	31,  // 92: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	31,  // 93: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	186, // 94: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	42,  // 95: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	44,  // 96: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	46,  // 97: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	4,   // 98: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	6,   // 99: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	8,   // 100: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	22,  // 101: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	50,  // 102: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	54,  // 103: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	56,  // 104: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	58,  // 105: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	60,  // 106: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	63,  // 107: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	81,  // 108: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	93,  // 109: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	83,  // 110: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	91,  // 111: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	85,  // 112: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	87,  // 113: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	89,  // 114: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	95,  // 115: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	97,  // 116: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	99,  // 117: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	101, // 118: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	103, // 119: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	10,  // 120: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	12,  // 121: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	18,  // 122: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	20,  // 123: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	105, // 124: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	107, // 125: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	109, // 126: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	111, // 127: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	113, // 128: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	115, // 129: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	117, // 130: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	119, // 131: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	121, // 132: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	124, // 133: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	126, // 134: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	129, // 135: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	131, // 136: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	133, // 137: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	135, // 138: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	138, // 139: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	140, // 140: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	142, // 141: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	144, // 142: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	147, // 143: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	149, // 144: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	151, // 145: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	153, // 146: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	155, // 147: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	157, // 148: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	159, // 149: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	161, // 150: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	164, // 151: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	70,  // 152: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	66,  // 153: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	68,  // 154: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	72,  // 155: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	74,  // 156: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	76,  // 157: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	79,  // 158: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	172, // 159: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	166, // 160: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	168, // 161: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	170, // 162: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	176, // 163: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	178, // 164: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	180, // 165: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	182, // 166: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	188, // 167: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	190, // 168: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	43,  // 169: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	45,  // 170: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	47,  // 171: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	5,   // 172: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	7,   // 173: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	9,   // 174: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	23,  // 175: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	53,  // 176: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	55,  // 177: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	57,  // 178: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	59,  // 179: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	62,  // 180: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	64,  // 181: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	82,  // 182: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	94,  // 183: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	84,  // 184: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	92,  // 185: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	86,  // 186: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	88,  // 187: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	90,  // 188: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	96,  // 189: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	98,  // 190: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	100, // 191: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	102, // 192: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	104, // 193: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	11,  // 194: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	13,  // 195: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	19,  // 196: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	21,  // 197: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	106, // 198: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	108, // 199: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	110, // 200: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	112, // 201: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	114, // 202: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	116, // 203: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	118, // 204: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	120, // 205: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	122, // 206: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	125, // 207: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	127, // 208: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	130, // 209: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	132, // 210: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	134, // 211: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	136, // 212: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	139, // 213: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	141, // 214: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	143, // 215: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	145, // 216: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	148, // 217: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	150, // 218: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	152, // 219: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	154, // 220: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	156, // 221: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	158, // 222: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	160, // 223: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	162, // 224: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	165, // 225: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	71,  // 226: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	67,  // 227: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	69,  // 228: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	73,  // 229: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	75,  // 230: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	77,  // 231: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	80,  // 232: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	173, // 233: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	167, // 234: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	169, // 235: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	171, // 236: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	177, // 237: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	179, // 238: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	181, // 239: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	183, // 240: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	189, // 241: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	191, // 242: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	169, // [169:243] is the sub-list for method output_type
+	95,  // [95:169] is the sub-list for method input_type
+	95,  // [95:95] is the sub-list for extension type_name
+	95,  // [95:95] is the sub-list for extension extendee
+	0,   // [0:95] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -12815,9 +13772,9 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   188,
+			NumMessages:   196,
 			NumExtensions: 0,
-			NumServices:   2,
+			NumServices:   3,
 		},
 		GoTypes:           file_tertulia_v1_tertulia_proto_goTypes,
 		DependencyIndexes: file_tertulia_v1_tertulia_proto_depIdxs,

@@ -25,7 +25,7 @@ func TestOpenPrintsTheAddressAlsoWithoutABrowser(t *testing.T) {
 	if status != command.ExitDone || out != link+"\n" || !strings.HasPrefix(told, "No browser could be started") {
 		t.Errorf("exits %d, prints %q and tells %q", status, out, told)
 	}
-	if asked := n.Calls(); !slices.Equal(asked, []string{"open phones {Room: Mine:true Local:true Expires:0s}"}) {
+	if asked := n.Calls(); !slices.Equal(asked, []string{"open phones {Room: Mine:true Local:true Expires:0s Projector:false}"}) {
 		t.Errorf("asks %q", asked)
 	}
 	if _, out, _ := commands.Ask(t, n, "open", "--json"); out != `{"url":"`+link+`","id":"ab12"}`+"\n" {

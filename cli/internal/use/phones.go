@@ -38,6 +38,7 @@ func phonesCommand(env command.Env) *cobra.Command {
 	roomArgument(cmd, &o.Room)
 	cmd.Flags().Var(&expires, "expires", "`TIME` a new address is good for, as 2h or 30d; 0 = for ever, which is the default of --mine")
 	cmd.Flags().BoolVar(&o.Mine, "mine", false, "for your own phone: the address opens all your conversations, as you")
+	cmd.Flags().BoolVar(&o.Projector, "projector", false, "for a wall: the address shows the code to join, the open poll, the speakers and the questions")
 	command.PathFlag(cmd, &folder, "installers", "", "the page offers the installers in this `DIR`; empty = none any more; without a room, no address is made")
 	var named bool // the command line has a room; that of the environment is only a default
 	takeRoom := cmd.PreRunE
@@ -49,6 +50,9 @@ func phonesCommand(env command.Env) *cobra.Command {
 		if o.Mine && named {
 			return chat.Errorf(chat.CodeInvalid, "--mine opens all your conversations, not only %s.", o.Room).WithHint("Leave out the room, or else --mine.")
 		}
+		if o.Mine && o.Projector {
+			return chat.Errorf(chat.CodeInvalid, "--projector shows one room, and --mine opens all your conversations.").WithHint("Leave out one of them.")
+		}
 		if flags.given("expires") {
 			o.Expires = time.Duration(expires)
 		}
@@ -57,7 +61,7 @@ func phonesCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		defer c.Close()
-		onlyOffer := flags.given("installers") && !named && !o.Mine && !flags.given("expires")
+		onlyOffer := flags.given("installers") && !named && !o.Mine && !o.Projector && !flags.given("expires")
 		if o.Mine {
 			o.Room = ""
 		} else if !onlyOffer {
@@ -121,10 +125,12 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if err := writeQR(env.Out, a.URL, command.IsTerminal(env.Out) && kind != "dumb"); err != nil {
 		return err
 	}
-	if u, err := url.Parse(a.URL); err == nil && isNearby(u.Hostname()) {
+	if u, err := url.Parse(a.URL); err == nil && isNearby(u.Hostname()) && !a.Projector {
 		fmt.Fprintln(env.Out, wifiAdvice)
 	}
-	if !a.Mine {
+	if a.Projector {
+		env.Tell("Open it in a browser on the projector's computer. It shows the code by which anybody can join. The node must keep running.", "")
+	} else if !a.Mine {
 		env.Tell("Anybody who has the code can join and read the whole room, unless newcomers are approved. The node must keep running.", "")
 	}
 	for _, other := range a.Others {
@@ -184,6 +190,7 @@ type addressLine struct {
 	RoomID     string        `json:"room_id,omitempty"`
 	Mine       bool          `json:"mine,omitempty"`
 	Local      bool          `json:"local,omitempty"`
+	Projector  bool          `json:"projector,omitempty"`
 	Expires    string        `json:"expires,omitempty"` // absent: never
 	Installers string        `json:"installers,omitempty"`
 	People     []visitorLine `json:"people"`
@@ -201,7 +208,7 @@ type visitorLine struct {
 func addressLines(all []chat.PhoneAddress) []addressLine {
 	lines := make([]addressLine, len(all))
 	for i, a := range all {
-		l := addressLine{URL: a.URL, ID: a.ID, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Installers: a.Installers, People: []visitorLine{}}
+		l := addressLine{URL: a.URL, ID: a.ID, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Installers: a.Installers, People: []visitorLine{}}
 		if !a.Expires.IsZero() {
 			l.Expires = jsonline.Time(a.Expires)
 		}
@@ -222,6 +229,8 @@ func addressWords(a chat.PhoneAddress) string {
 		opens = "all your conversations, in this computer's browser"
 	case a.Mine:
 		opens = "all your conversations"
+	case a.Projector:
+		opens += ", on a projector"
 	}
 	if !a.Expires.IsZero() {
 		end = "ends on " + zone.Local(a.Expires).Format(minuteLayout)

@@ -74,16 +74,17 @@ func TestPhonesAsksTheNodeForWhatItsFlagsSay(t *testing.T) {
 		args, told string
 		asked      []string
 	}{
-		{"", "until it is revoked", []string{lobby + "0s}"}},
-		{"lobby --expires 2h", "", []string{lobby + "2h0m0s}"}},
-		{"--room lobby --expires 0", "", []string{lobby + "-1ms}"}},
-		{"--mine", "it opens all your conversations", []string{"open phones {Room: Mine:true Local:false Expires:0s}"}},
+		{"", "until it is revoked", []string{lobby + "0s Projector:false}"}},
+		{"lobby --expires 2h", "", []string{lobby + "2h0m0s Projector:false}"}},
+		{"--room lobby --expires 0", "", []string{lobby + "-1ms Projector:false}"}},
+		{"--mine", "it opens all your conversations", []string{"open phones {Room: Mine:true Local:false Expires:0s Projector:false}"}},
+		{"lobby --projector", "", []string{lobby + "0s Projector:true}"}},
 		{"--installers dist", `The page offers: a.deb, b\x1b.exe`, []string{offer}},
 		{"--installers=", "no installers any more", []string{`offer ""`}},
-		{"lobby --installers dist", "", []string{offer, lobby + "0s}"}},
+		{"lobby --installers dist", "", []string{offer, lobby + "0s Projector:false}"}},
 		{"revoke ab12", "", []string{"revoke phones ab12"}},
 	} {
-		n, room := withPhones(t, chat.PhoneAddress{URL: pageURL, Mine: c.args == "--mine"})
+		n, room := withPhones(t, chat.PhoneAddress{URL: pageURL, Mine: c.args == "--mine", Projector: c.args == "lobby --projector"})
 		status, _, told := commands.Ask(t, n, strings.Fields("phones "+c.args)...)
 		asked := strings.Split(strings.ReplaceAll(strings.Join(n.Calls(), "\n"), room, "LOBBY"), "\n")
 		if status != command.ExitDone || !strings.Contains(told, c.told) || !slices.Equal(asked, c.asked) {

@@ -37,6 +37,8 @@ const (
 	ChatServiceName = "tertulia.v1.ChatService"
 	// PhoneServiceName is the fully-qualified name of the PhoneService service.
 	PhoneServiceName = "tertulia.v1.PhoneService"
+	// CardServiceName is the fully-qualified name of the CardService service.
+	CardServiceName = "tertulia.v1.CardService"
 )
 
 // These constants are the fully-qualified names of the RPCs defined in this package. They're
@@ -206,6 +208,10 @@ const (
 	// PhoneServiceOfferInstallersProcedure is the fully-qualified name of the PhoneService's
 	// OfferInstallers RPC.
 	PhoneServiceOfferInstallersProcedure = "/tertulia.v1.PhoneService/OfferInstallers"
+	// CardServiceCardsProcedure is the fully-qualified name of the CardService's Cards RPC.
+	CardServiceCardsProcedure = "/tertulia.v1.CardService/Cards"
+	// CardServiceMinutesProcedure is the fully-qualified name of the CardService's Minutes RPC.
+	CardServiceMinutesProcedure = "/tertulia.v1.CardService/Minutes"
 )
 
 // ChatServiceClient is a client for the tertulia.v1.ChatService service.
@@ -2356,4 +2362,104 @@ func (UnimplementedPhoneServiceHandler) RevokePhones(context.Context, *connect.R
 
 func (UnimplementedPhoneServiceHandler) OfferInstallers(context.Context, *connect.Request[v1.OfferInstallersRequest]) (*connect.Response[v1.OfferInstallersResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.PhoneService.OfferInstallers is not implemented"))
+}
+
+// CardServiceClient is a client for the tertulia.v1.CardService service.
+type CardServiceClient interface {
+	// Cards returns the cards of a room that one of the request's fields names, oldest first.
+	Cards(context.Context, *connect.Request[v1.CardsRequest]) (*connect.Response[v1.CardsResponse], error)
+	// Minutes sends what a card of minutes stands for, in parts.
+	Minutes(context.Context, *connect.Request[v1.MinutesRequest]) (*connect.ServerStreamForClient[v1.MinutesResponse], error)
+}
+
+// NewCardServiceClient constructs a client for the tertulia.v1.CardService service. By default, it
+// uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses, and sends
+// uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the connect.WithGRPC() or
+// connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewCardServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) CardServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	cardServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("CardService").Methods()
+	return &cardServiceClient{
+		cards: connect.NewClient[v1.CardsRequest, v1.CardsResponse](
+			httpClient,
+			baseURL+CardServiceCardsProcedure,
+			connect.WithSchema(cardServiceMethods.ByName("Cards")),
+			connect.WithClientOptions(opts...),
+		),
+		minutes: connect.NewClient[v1.MinutesRequest, v1.MinutesResponse](
+			httpClient,
+			baseURL+CardServiceMinutesProcedure,
+			connect.WithSchema(cardServiceMethods.ByName("Minutes")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// cardServiceClient implements CardServiceClient.
+type cardServiceClient struct {
+	cards   *connect.Client[v1.CardsRequest, v1.CardsResponse]
+	minutes *connect.Client[v1.MinutesRequest, v1.MinutesResponse]
+}
+
+// Cards calls tertulia.v1.CardService.Cards.
+func (c *cardServiceClient) Cards(ctx context.Context, req *connect.Request[v1.CardsRequest]) (*connect.Response[v1.CardsResponse], error) {
+	return c.cards.CallUnary(ctx, req)
+}
+
+// Minutes calls tertulia.v1.CardService.Minutes.
+func (c *cardServiceClient) Minutes(ctx context.Context, req *connect.Request[v1.MinutesRequest]) (*connect.ServerStreamForClient[v1.MinutesResponse], error) {
+	return c.minutes.CallServerStream(ctx, req)
+}
+
+// CardServiceHandler is an implementation of the tertulia.v1.CardService service.
+type CardServiceHandler interface {
+	// Cards returns the cards of a room that one of the request's fields names, oldest first.
+	Cards(context.Context, *connect.Request[v1.CardsRequest]) (*connect.Response[v1.CardsResponse], error)
+	// Minutes sends what a card of minutes stands for, in parts.
+	Minutes(context.Context, *connect.Request[v1.MinutesRequest], *connect.ServerStream[v1.MinutesResponse]) error
+}
+
+// NewCardServiceHandler builds an HTTP handler from the service implementation. It returns the path
+// on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewCardServiceHandler(svc CardServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	cardServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("CardService").Methods()
+	cardServiceCardsHandler := connect.NewUnaryHandler(
+		CardServiceCardsProcedure,
+		svc.Cards,
+		connect.WithSchema(cardServiceMethods.ByName("Cards")),
+		connect.WithHandlerOptions(opts...),
+	)
+	cardServiceMinutesHandler := connect.NewServerStreamHandler(
+		CardServiceMinutesProcedure,
+		svc.Minutes,
+		connect.WithSchema(cardServiceMethods.ByName("Minutes")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.CardService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case CardServiceCardsProcedure:
+			cardServiceCardsHandler.ServeHTTP(w, r)
+		case CardServiceMinutesProcedure:
+			cardServiceMinutesHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedCardServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedCardServiceHandler struct{}
+
+func (UnimplementedCardServiceHandler) Cards(context.Context, *connect.Request[v1.CardsRequest]) (*connect.Response[v1.CardsResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.CardService.Cards is not implemented"))
+}
+
+func (UnimplementedCardServiceHandler) Minutes(context.Context, *connect.Request[v1.MinutesRequest], *connect.ServerStream[v1.MinutesResponse]) error {
+	return connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.CardService.Minutes is not implemented"))
 }

@@ -1,0 +1,145 @@
+package api_test
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"reflect"
+	"strings"
+	"testing"
+
+	"connectrpc.com/connect"
+
+	"tertulia/api"
+	"tertulia/api/apitest"
+	"tertulia/api/schema"
+	"tertulia/api/tertulia/v1/tertuliav1connect"
+	"tertulia/chat"
+	"tertulia/client"
+	"tertulia/internal/guest"
+)
+
+// cardNode has one card, and keeps what it was asked.
+type cardNode struct {
+	*apitest.Node
+	card   chat.Card
+	query  chat.CardQuery
+	guest  *chat.Guest
+	drafts []chat.Draft
+}
+
+var longMinutes = strings.Repeat("minutes ", 100_000)
+
+func (n *cardNode) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
+	n.query, n.guest = q, chat.GuestOf(ctx)
+	return []chat.Card{n.card}, nil
+}
+
+func (n *cardNode) Minutes(_ context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
+	_, err := io.WriteString(w, room+id+string(form)+longMinutes)
+	return err
+}
+
+func (n *cardNode) SendAll(_ context.Context, drafts []chat.Draft) []chat.Outcome {
+	n.drafts = drafts
+	return make([]chat.Outcome, len(drafts))
+}
+
+// clientOf returns a client of a handler.
+func clientOf(t *testing.T, h http.HandlerFunc) *client.Client {
+	s := httptest.NewUnstartedServer(h)
+	s.Config.Protocols = new(http.Protocols)
+	s.Config.Protocols.SetUnencryptedHTTP2(true)
+	s.Start()
+	t.Cleanup(s.Close)
+	c := client.New(func(ctx context.Context) (net.Conn, error) {
+		return new(net.Dialer).DialContext(ctx, "tcp", s.Listener.Addr().String())
+	})
+	t.Cleanup(c.Close)
+	return c
+}
+
+func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
+	kim := chat.Person{Name: "Kim", ID: "00ff"}
+	spec := chat.CardSpec{
+		Type: chat.CardPoll, Title: "Lunch?", Until: apitest.Start, Language: "pt-BR", HideNames: true, Options: []string{"a", "b"}, Several: true,
+		HideCounts: true, Answer: []int{2}, Majority: chat.MajoritySimple, Voters: []string{"Kim"}, Quorum: 3, First: "f", Last: "l",
+	}
+	n := &cardNode{Node: apitest.New(), card: chat.Card{
+		ID: "c", RoomID: "r", CardSpec: spec, Author: kim, Time: apitest.Start, Voted: 1, Quiz: true, Closed: true, ClosedBy: kim, State: chat.Final, Index: 9,
+		Chair: true, Barred: true, Late: true, Listed: 4, Missing: []chat.Person{kim}, Verdict: chat.Carried, Seconds: 60,
+		Items: []chat.CardItem{{ID: "1", Text: "a", By: kim, Time: apitest.Start, Count: 1, People: []chat.Person{kim}, Chosen: true, Own: true, Now: true, Done: true}},
+	}}
+	c := clientOf(t, api.NewHandler(n, slog.New(slog.DiscardHandler)).ServeHTTP)
+	q := chat.CardQuery{Room: "club", Username: "Kim", IDs: []string{"c"}, Open: true, Newest: 2, Names: true}
+	if got, err := c.Cards(t.Context(), q); err != nil || !reflect.DeepEqual(got, []chat.Card{n.card}) || !reflect.DeepEqual(n.query, q) {
+		t.Errorf("%+v gives %+v, %v", n.query, got, err)
+	}
+	drafts := []chat.Draft{
+		{Room: "club", Card: &spec},
+		{Room: "club", Kind: chat.KindMove, ReplyTo: "c", Move: &chat.Move{Do: chat.DoVote, Choices: []int{1, 2}, Item: "i", Text: "t", Seconds: 5}},
+	}
+	if o := c.SendAll(t.Context(), drafts); !reflect.DeepEqual(n.drafts, drafts) {
+		t.Errorf("the node got %+v: %v", n.drafts, o)
+	}
+	var page bytes.Buffer
+	if err := c.Minutes(t.Context(), "club", "c", chat.MinutesText, &page); err != nil || page.String() != "clubctext"+longMinutes {
+		t.Errorf("the minutes have %d bytes: %v", page.Len(), err)
+	}
+	if got := schema.ChatMessage(schema.Message(chat.Message{Card: chat.CardPoll})).Card; got != chat.CardPoll {
+		t.Errorf("the message is a card of the type %q", got)
+	}
+}
+
+func TestAGuestReadsCardsAsItsOwnPersonUnlessItIsTheOwner(t *testing.T) {
+	for _, c := range []struct {
+		owner       bool
+		asked, want string
+	}{{false, "Ana", "Gil"}, {false, "", "Gil"}, {true, "", "Gil"}, {true, "Ana", "Ana"}} {
+		n, g := &cardNode{Node: apitest.New()}, &chat.Guest{Grant: chat.Grant{Username: "Gil", Owner: c.owner}}
+		handler := api.NewHandler(n, slog.New(slog.DiscardHandler))
+		_, err := clientOf(t, func(w http.ResponseWriter, r *http.Request) {
+			handler.ServeHTTP(w, r.WithContext(chat.WithGuest(r.Context(), g)))
+		}).Cards(t.Context(), chat.CardQuery{Username: c.asked})
+		if err != nil || n.query.Username != c.want || n.guest != g {
+			t.Errorf("%+v reads as %q, and the node is told of %v: %v", c, n.query.Username, n.guest, err)
+		}
+	}
+}
+
+// cardless takes a card for an empty message.
+type cardless struct{ *apitest.Node }
+
+func (cardless) SendAll(context.Context, []chat.Draft) []chat.Outcome {
+	return []chat.Outcome{{Err: chat.Errorf(chat.CodeInvalid, "The message is empty.")}}
+}
+
+func TestANodeWithoutCardsAsksForANewerVersion(t *testing.T) {
+	handler := api.NewHandler(cardless{apitest.New()}, slog.New(slog.DiscardHandler))
+	for name, cards := range map[string]http.HandlerFunc{
+		"without the calls": handler.ServeHTTP,
+		"older":             http.NotFound,
+		"older, to a guest": func(w http.ResponseWriter, r *http.Request) {
+			_ = connect.NewErrorWriter().Write(w, r, schema.Error(guest.ErrRefused))
+		},
+	} {
+		c := clientOf(t, func(w http.ResponseWriter, r *http.Request) {
+			if strings.Contains(r.URL.Path, tertuliav1connect.CardServiceName) {
+				cards(w, r)
+			} else {
+				handler.ServeHTTP(w, r)
+			}
+		})
+		_, read := c.Cards(t.Context(), chat.CardQuery{})
+		_, sent := c.Send(t.Context(), chat.Draft{Username: "Ana", Card: &chat.CardSpec{Type: chat.CardSpeakers, Title: "Budget"}})
+		for _, err := range []error{read, sent, c.Minutes(t.Context(), "", "c", chat.MinutesPage, io.Discard)} {
+			if chat.CodeOf(err) != chat.CodeLater {
+				t.Errorf("%s: %v", name, err)
+			}
+		}
+	}
+}

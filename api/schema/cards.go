@@ -1,0 +1,100 @@
+package schema
+
+import (
+	pb "tertulia/api/tertulia/v1"
+	"tertulia/chat"
+)
+
+// ErrNoCards is the error of a node that lacks the calls of [chat.Cards].
+var ErrNoCards error = chat.Errorf(chat.CodeLater, "The node that runs has no polls.").
+	WithHint("Install a newer version on its computer, and start it again.")
+
+// CardSpec returns s, which may be nil, as the service sends it.
+func CardSpec(s *chat.CardSpec) *pb.CardSpec {
+	if s == nil {
+		return nil
+	}
+	return &pb.CardSpec{
+		Type: string(s.Type), Title: s.Title, UntilUnixMs: UnixMS(s.Until), Language: s.Language, HideNames: s.HideNames,
+		Options: s.Options, Several: s.Several, HideCounts: s.HideCounts, Answer: numbers[int64](s.Answer),
+		Majority: string(s.Majority), Voters: s.Voters, Quorum: int64(s.Quorum), First: s.First, Last: s.Last,
+	}
+}
+
+// ChatCardSpec is the inverse of CardSpec.
+func ChatCardSpec(s *pb.CardSpec) *chat.CardSpec {
+	if s == nil {
+		return nil
+	}
+	return new(chatCardSpec(s))
+}
+
+func chatCardSpec(s *pb.CardSpec) chat.CardSpec {
+	return chat.CardSpec{
+		Type: chat.CardType(s.GetType()), Title: s.GetTitle(), Until: ChatTime(s.GetUntilUnixMs()), Language: s.GetLanguage(), HideNames: s.GetHideNames(),
+		Options: s.GetOptions(), Several: s.GetSeveral(), HideCounts: s.GetHideCounts(), Answer: numbers[int](s.GetAnswer()),
+		Majority: chat.Majority(s.GetMajority()), Voters: s.GetVoters(), Quorum: int(s.GetQuorum()), First: s.GetFirst(), Last: s.GetLast(),
+	}
+}
+
+// Move returns m, which may be nil, as the service sends it.
+func Move(m *chat.Move) *pb.Move {
+	if m == nil {
+		return nil
+	}
+	return &pb.Move{Do: string(m.Do), Choices: numbers[int64](m.Choices), Item: m.Item, Text: m.Text, Seconds: int64(m.Seconds)}
+}
+
+// ChatMove is the inverse of Move.
+func ChatMove(m *pb.Move) *chat.Move {
+	if m == nil {
+		return nil
+	}
+	return &chat.Move{Do: chat.Action(m.GetDo()), Choices: numbers[int](m.GetChoices()), Item: m.GetItem(), Text: m.GetText(), Seconds: int(m.GetSeconds())}
+}
+
+// Cards returns cards as the service sends them.
+func Cards(cards []chat.Card) []*pb.Card { return each(cards, card) }
+
+// ChatCards is the inverse of Cards.
+func ChatCards(cards []*pb.Card) []chat.Card { return each(cards, chatCard) }
+
+func card(c chat.Card) *pb.Card {
+	return &pb.Card{
+		Id: c.ID, RoomId: c.RoomID, Spec: CardSpec(&c.CardSpec), Author: somebody(c.Author), TimeUnixMs: UnixMS(c.Time),
+		Voted: int64(c.Voted), Quiz: c.Quiz, Closed: c.Closed, ClosedBy: somebody(c.ClosedBy), State: string(c.State), Index: c.Index,
+		Chair: c.Chair, Barred: c.Barred, Late: c.Late,
+		Listed: int64(c.Listed), Missing: each(c.Missing, person), Verdict: string(c.Verdict), Seconds: int64(c.Seconds),
+		Items: each(c.Items, func(i chat.CardItem) *pb.CardItem {
+			return &pb.CardItem{
+				Id: i.ID, Text: i.Text, By: somebody(i.By), TimeUnixMs: UnixMS(i.Time), Count: int64(i.Count), People: each(i.People, person),
+				Chosen: i.Chosen, Own: i.Own, Now: i.Now, Done: i.Done,
+			}
+		}),
+	}
+}
+
+func chatCard(c *pb.Card) chat.Card {
+	return chat.Card{
+		ID: c.GetId(), RoomID: c.GetRoomId(), CardSpec: chatCardSpec(c.GetSpec()), Author: chatPerson(c.GetAuthor()), Time: ChatTime(c.GetTimeUnixMs()),
+		Voted: int(c.GetVoted()), Quiz: c.GetQuiz(), Closed: c.GetClosed(), ClosedBy: chatPerson(c.GetClosedBy()), State: chat.State(c.GetState()), Index: c.GetIndex(),
+		Chair: c.GetChair(), Barred: c.GetBarred(), Late: c.GetLate(),
+		Listed: int(c.GetListed()), Missing: each(c.GetMissing(), chatPerson), Verdict: chat.Verdict(c.GetVerdict()), Seconds: int(c.GetSeconds()),
+		Items: each(c.GetItems(), func(i *pb.CardItem) chat.CardItem {
+			return chat.CardItem{
+				ID: i.GetId(), Text: i.GetText(), By: chatPerson(i.GetBy()), Time: ChatTime(i.GetTimeUnixMs()), Count: int(i.GetCount()), People: each(i.GetPeople(), chatPerson),
+				Chosen: i.GetChosen(), Own: i.GetOwn(), Now: i.GetNow(), Done: i.GetDone(),
+			}
+		}),
+	}
+}
+
+// somebody leaves out a person who is nobody.
+func somebody(p chat.Person) *pb.Person {
+	if p == (chat.Person{}) {
+		return nil
+	}
+	return person(p)
+}
+
+func numbers[B, A int | int64](list []A) []B { return each(list, func(a A) B { return B(a) }) }

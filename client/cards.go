@@ -1,0 +1,52 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"io"
+	"sync"
+
+	"connectrpc.com/connect"
+
+	"tertulia/api/schema"
+	pb "tertulia/api/tertulia/v1"
+	"tertulia/chat"
+	"tertulia/internal/guest"
+)
+
+var _ chat.Cards = (*Client)(nil)
+
+// Cards returns polls, lists of speakers, questions and minutes of a room, oldest first. A node from before
+// cards answers with chat.CodeLater.
+func (c *Client) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
+	resp, err := call(ctx, c.cards.Cards, &pb.CardsRequest{Room: q.Room, Username: q.Username, Ids: q.IDs, Open: q.Open, Newest: int64(q.Newest), Names: q.Names})
+	return schema.ChatCards(resp.GetCards()), orNoCards(err)
+}
+
+// Minutes writes what a card of chat.CardMinutes stands for.
+func (c *Client) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
+	return orNoCards(download(ctx, c.cards.Minutes, &pb.MinutesRequest{Room: room, Id: id, Form: string(form)}, writeTo[*pb.MinutesResponse](w)))
+}
+
+// orNoCards explains the answer of an older node, which does not know the service. It refuses the service
+// to a guest, which a node with cards never does.
+func orNoCards(err error) error {
+	told, _ := errors.AsType[*chat.Error](err)
+	if connect.CodeOf(err) == connect.CodeUnimplemented || told != nil && told.Message == schema.Detail(guest.ErrRefused).GetMessage() {
+		return schema.ErrNoCards
+	}
+	return err
+}
+
+// explainCards corrects the refusals of an older node, which takes a card for an empty message.
+func (c *Client) explainCards(ctx context.Context, drafts []chat.Draft, outcomes []chat.Outcome) {
+	older := sync.OnceValue(func() bool {
+		_, err := c.Cards(ctx, chat.CardQuery{Room: drafts[0].Room})
+		return chat.CodeOf(err) == chat.CodeLater
+	})
+	for i, d := range drafts {
+		if err := outcomes[i].Err; err != nil && (d.Card != nil || d.Move != nil) && chat.CodeOf(err) == chat.CodeInvalid && older() {
+			outcomes[i].Err = schema.ErrNoCards
+		}
+	}
+}
