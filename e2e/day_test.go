@@ -251,6 +251,11 @@ func (d *day) isToldFromTheTray() {
 func (d *day) startsAgain() {
 	t, w := d.t, d.w
 	w.do("windowactivate", "--sync", w.id, "windowsize", w.id, "940", "640")
+	for _, name := range []string{"lobby", "Garden"} { // advice comes when a conversation is opened, as it is by a start
+		room, _ := w.room(name)
+		w.keys("alt+Down")
+		eventually(t, name+" is open", func() bool { return w.state().Room == room.ID })
+	}
 	w.write("here I am") // which ends what is new
 	w.keys("Return")
 	d.n1.has("Garden", "here I am")

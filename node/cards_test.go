@@ -1,12 +1,16 @@
 package node
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
 )
 
 // meeting returns Ana, who administers the room, Bob and Cid.
@@ -218,4 +222,66 @@ func TestADeletedCardIsGoneWithItsMoves(t *testing.T) {
 		}
 		return ana.inner().View().Order.Tentative == 0
 	})
+}
+
+func TestACloseStaysWhenItsAdministratorIsNoneAnyMore(t *testing.T) {
+	t.Parallel()
+	ana, bob, cid := meeting(t)
+	id := cid.openCard(lunch())
+	must(0, ana.PromoteMember(t.Context(), lobby, "Bob"))(t)
+	bob.until("he administers", func() bool { return bob.state(lobby).Admin })
+	must(0, bob.move(id, chat.Move{Do: chat.DoClose}))(t)
+	ana.untilResult(id, 0, 0)
+	must(0, ana.DemoteMember(t.Context(), lobby, "Bob"))(t)
+	ana.stop()
+	ana.again().untilResult(id, 0, 0)
+}
+
+func TestWhatAChangedProgramMovesWithoutTheRightCountsNowhere(t *testing.T) {
+	t.Parallel()
+	ana, bob, cid := meeting(t)
+	id := ana.openCard(chat.CardSpec{Type: chat.CardPoll, Title: "Sell it?", Majority: chat.MajoritySimple, Voters: []string{"Ana", "Bob"}})
+	cid.untilShown(id)
+	room, of := cid.inner(), must(cid.Node.history.Row(t.Context(), cid.inner(), id))(t)
+	for i, text := range []string{`{"do":"vote","choices":[2]}`, `{"do":"close"}`, `{"do":"vote","choices":"all"}`, "\x00"} {
+		key := must(cid.people.ClientKey(t.Context(), "Cid"))(t)
+		must(0, room.SayAndWait(t.Context(), room.Person(key, ordering.LineMove, fmt.Sprint("forged ", i), ordering.Payload{Name: "Bob", ReplyTo: &of.ID, Text: text})))(t)
+	}
+	last := cid.say("done").ID
+	ana.untilShown(last)
+	ana.vote(id, chat.VoteFor)
+	must(0, ana.move(id, chat.Move{Do: chat.DoClose}))(t)
+	for _, r := range []*rig{ana, bob, cid} {
+		if c := r.untilResult(id, 1, 0, 0); c.ClosedBy.Name != "Ana" {
+			t.Errorf("%s has %+v", r.NodeID(), c)
+		}
+	}
+}
+
+// BenchmarkAVote measures a vote until it is final and the poll is read again, behind few votes and behind many.
+func BenchmarkAVote(b *testing.B) {
+	for _, before := range []int{5, 5000} {
+		b.Run(fmt.Sprint("after-", before), func(b *testing.B) {
+			r := party(b, "n1")[0]
+			id := r.openCard(lunch())
+			room, of := r.inner(), must(r.Node.history.Row(b.Context(), r.inner(), id))(b)
+			var votes []replica.Message
+			for i := range before {
+				key, p := people.NewClientKey(), ordering.Payload{Name: "Ana", ReplyTo: &of.ID, Text: `{"do":"vote","choices":[1]}`}
+				own := must(r.people.ClientKey(b.Context(), "n1"))(b) // so that nobody joins
+				votes = append(votes, replica.Message{Saying: room.Person(key, ordering.LineMove, "vote", p), Name: "n1", Key: own, Outcome: new(chat.Outcome)})
+				if len(votes) == 100 || i == before-1 {
+					must(0, room.Send(b.Context(), time.Now(), votes))(b)
+					votes = nil
+				}
+			}
+			r.untilCard(id, "all have voted", func(c chat.Card) bool { return c.Voted == before })
+			for i := 0; b.Loop(); i++ {
+				must(r.Send(b.Context(), chat.Draft{Room: lobby, Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{1 + i%2}}, UntilFinal: true}))(b)
+				if c := r.cardsOf(chat.CardQuery{Open: true})[0]; !c.Items[i%2].Chosen {
+					b.Fatalf("the poll reads %+v", c)
+				}
+			}
+		})
+	}
 }
