@@ -1,0 +1,55 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/client"
+)
+
+func TestTheNodeOfAReleaseReadsAPollAsTextAndCountsItAfterItsUpgrade(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release string) {
+		old, ana := newMember(t, "old").with(release), newMember(t, "ana")
+		ana.up("--join", old.up("--bootstrap").Invite)
+		old.shares("Bob", "lobby", writtenFile(t, "menu.txt", []byte("soup, salad")), "the menu")
+		ana.settles("lobby", "the menu")
+		node, err := client.Local(ana.dir)
+		must(t, err)
+		defer node.Close()
+		send := func(d chat.Draft) string {
+			d.Room, d.UntilFinal = "lobby", true
+			sent, err := node.Send(t.Context(), d)
+			must(t, err)
+			return sent.ID
+		}
+		id := send(chat.Draft{Username: "Ana", Card: &chat.CardSpec{Type: chat.CardPoll, Title: "Lunch?", Options: []string{"soup", "salad"}}})
+		old.settles("lobby", "📊 Lunch?\n1. soup\n2. salad")
+		before := old.command("history", "lobby")
+		for i := range 21 {
+			send(chat.Draft{Username: "Ana", Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{2 - i%2}}})
+		}
+		send(chat.Draft{Username: "Ana", Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoClose}})
+		old.settles("lobby", "📊 Result: Lunch?\nsoup: 0\nsalad: 1")
+		if after := old.command("history", "lobby"); strings.Count(after, "\n") != strings.Count(before, "\n")+3 {
+			t.Errorf("beside the result, the release prints more:\n%s", after)
+		}
+		old.refusedNothing()
+
+		ana.stop()
+		old.stop()
+		upgraded := old.with("")
+		upgraded.up()
+		again, err := client.Local(upgraded.dir)
+		must(t, err)
+		defer again.Close()
+		eventually(t, "the upgraded node counts", func() bool {
+			cards, err := again.Cards(t.Context(), chat.CardQuery{Room: "lobby", Newest: 1})
+			must(t, err)
+			return slices.ContainsFunc(cards, func(c chat.Card) bool { return c.State == chat.Final && c.Voted == 1 && c.Items[1].Count == 1 })
+		})
+	})
+}
