@@ -30,7 +30,7 @@ func (v *visit) serveCalls() error {
 			return err
 		}
 		cost := 1
-		if c.Call == "search" || c.Call == "members" {
+		if c.Call == "search" || c.Call == "members" || c.Call == "names" || c.Call == "voters" {
 			cost = costlyCall
 		}
 		if err := v.may.calls.WaitN(v.ctx, cost); err != nil {
@@ -51,7 +51,7 @@ func (v *visit) serveCall(c *call, a *answer) error {
 	shown := v.shown.Load()
 	switch c.Call {
 	case "send":
-		if err := v.spend(len(c.Draft.Text)); err != nil {
+		if err := v.spend(c.Draft.size()); err != nil {
 			return err
 		}
 		return v.say(&c.Draft, "")
@@ -78,6 +78,12 @@ func (v *visit) serveCall(c *call, a *answer) error {
 		return v.search(shown, c, a)
 	case "members":
 		return v.members(shown, c, a)
+	case "names":
+		return v.names(c, a)
+	case "voters":
+		members, err := v.reader.Members(v.ctx, c.Room)
+		a.Voters = view.Voters(members)
+		return err
 	case "mention":
 		a.Words = view.Mentions(shown, c.Text, maxMentions)
 	case "emoji":
@@ -105,8 +111,11 @@ func (v *visit) spend(bytes int) error {
 // say hands a draft to the node, with a file that it has taken or "".
 func (v *visit) say(d *draft, file string) error {
 	kind := chat.Kind(d.Kind)
+	if d.Card != nil {
+		d.Card.Language = string(v.screen.Lang)
+	}
 	_, err := v.node.Send(v.ctx, chat.Draft{
-		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album,
+		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album, Card: d.Card, Move: d.Move,
 		ClientID: view.ClientIDPrefix + d.ClientID, Written: time.UnixMilli(d.Written),
 	})
 	if err == nil && !kind.Changes() {

@@ -53,9 +53,12 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	if err != nil {
 		return err
 	}
-	shown := door{Room: markup.VisibleLine(d.Room), RoomID: d.RoomID, Host: markup.VisibleLine(d.Host), Mine: d.Mine, Name: d.Name, Page: page.Path()}
+	shown := door{Room: markup.VisibleLine(d.Room), RoomID: d.RoomID, Host: markup.VisibleLine(d.Host), Mine: d.Mine, Name: d.Name, Page: page.Path(), Projector: d.Projector}
 	if err := c.Send(frame{Door: &shown}); err != nil {
 		return err
+	}
+	if d.Projector {
+		return s.project(ctx, c, pass, lang, zone.OfReader(h.Zone, h.Offset))
 	}
 	var e enter
 	if err := c.Receive(ctx, maxHelloBytes, &e); err != nil {

@@ -51,7 +51,7 @@ func (v *visit) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
 	if u.Size < 0 || u.Size > maxUpload {
 		return v.tooLarge(maxUpload)
 	}
-	if err := v.spend(int(u.Size) + len(u.Draft.Text)); err != nil {
+	if err := v.spend(int(u.Size) + u.Draft.size()); err != nil {
 		return err
 	}
 	file, err := v.node.AddFile(ctx, u.Name, io.LimitReader(c, u.Size), chat.FileOptions{})
@@ -72,6 +72,9 @@ func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error
 	}
 	if d.As == "blur" {
 		return v.sendBlur(ctx, c, d)
+	}
+	if d.As == "csv" || d.As == string(chat.MinutesPage) || d.As == string(chat.MinutesText) {
+		return v.sendOfCard(ctx, c, d)
 	}
 	f, err := v.fetch(ctx, d)
 	if err != nil {

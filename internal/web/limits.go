@@ -29,6 +29,7 @@ const (
 	costlyCall    = 10          // calls that a search counts as
 	bytesAnHour   = 256_000_000 // of texts and files
 	maxUpload     = 64_000_000  // bytes
+	maxWritten    = 32_000_000  // bytes of minutes, which the node holds in memory
 	maxDownload   = 256_000_000 // bytes: a page holds a file in memory
 )
 

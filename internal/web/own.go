@@ -68,11 +68,11 @@ func (v *visit) openPhones(ref string, a *answer) error {
 	return nil
 }
 
-// stopPhones ends all addresses of a room.
+// stopPhones ends all addresses by which phones join a room.
 func (v *visit) stopPhones(room string) error {
 	addresses, err := v.node.PhoneAddresses(v.ctx)
 	for _, address := range addresses {
-		if !address.Mine && address.RoomID == room {
+		if !address.Mine && !address.Projector && address.RoomID == room {
 			err = errors.Join(err, v.node.RevokePhones(v.ctx, address.ID))
 		}
 	}

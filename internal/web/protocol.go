@@ -2,6 +2,7 @@ package web
 
 import (
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/web/view"
 )
 
@@ -33,6 +34,8 @@ type upload struct {
 type draft struct {
 	ClientID, Room, Kind, Text, ReplyTo, Album string
 	Written                                    int64
+	Card                                       *chat.CardSpec
+	Move                                       *chat.Move
 }
 
 type call struct {
@@ -55,6 +58,9 @@ type frame struct {
 	Others   *others       `json:"others,omitempty"`
 	Notify   *notification `json:"notify,omitempty"`
 	File     *file         `json:"file,omitempty"`
+	Refused  *refusal      `json:"refused,omitempty"`
+	Wall     *view.Wall    `json:"wall,omitempty"`
+	Now      int64         `json:"now,omitempty"`
 	Done     bool          `json:"done,omitempty"`
 }
 
@@ -65,6 +71,8 @@ type door struct {
 	Mine   bool   `json:"mine,omitempty"`
 	Name   string `json:"name,omitempty"`
 	Page   string `json:"page"`
+
+	Projector bool `json:"projector,omitempty"`
 }
 
 type entered struct {
@@ -94,17 +102,19 @@ type otherServer struct {
 }
 
 type answer struct {
-	ID      int           `json:"id"`
-	Error   *refusal      `json:"error,omitempty"`
-	Text    string        `json:"text,omitempty"`
-	About   string        `json:"about,omitempty"`
-	Room    string        `json:"room,omitempty"`
-	Row     *view.Row     `json:"row,omitempty"`
-	Hits    []view.Hit    `json:"hits,omitempty"`
-	Before  uint64        `json:"before,omitempty"`
-	Members []view.Member `json:"members,omitempty"`
-	Words   []string      `json:"words,omitempty"`
-	QR      []string      `json:"qr,omitempty"`
+	ID      int            `json:"id"`
+	Error   *refusal       `json:"error,omitempty"`
+	Text    string         `json:"text,omitempty"`
+	About   string         `json:"about,omitempty"`
+	Room    string         `json:"room,omitempty"`
+	Row     *view.Row      `json:"row,omitempty"`
+	Hits    []view.Hit     `json:"hits,omitempty"`
+	Before  uint64         `json:"before,omitempty"`
+	Members []view.Member  `json:"members,omitempty"`
+	Words   []string       `json:"words,omitempty"`
+	QR      []string       `json:"qr,omitempty"`
+	Card    *cardview.View `json:"card,omitempty"`
+	Voters  []view.Item    `json:"voters,omitempty"`
 }
 
 type notification struct {

@@ -63,7 +63,7 @@ func (v *visit) serve(e *enter) error {
 	ticket := rand.Text()
 	v.visits.Store(ticket, v)
 	defer v.visits.Delete(ticket)
-	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: maxUpload, MaxText: chat.MaxTextBytes}})
+	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: maxUpload, MaxText: chat.MaxTextBytes}, Now: time.Now().UnixMilli()})
 	var group sync.WaitGroup
 	defer group.Wait()
 	group.Go(func() { v.session.Run(v.ctx) })
@@ -94,6 +94,7 @@ func (v *visit) openSession(e *enter) {
 		default:
 		}
 	}
+	s.OnRefused = func(_ chat.Draft, err error) { v.send(frame{Refused: v.explain(v.screen.Lang, err)}) }
 	s.SetPageSize(pageMessages)
 	s.SetSeen(false)
 	s.Resume(e.Room, e.At)

@@ -24,6 +24,7 @@ import (
 type Node interface {
 	chat.Node
 	chat.Phones
+	chat.Cards
 
 	PageListener() net.Listener
 	PageKey() *ecdh.PrivateKey

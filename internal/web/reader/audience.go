@@ -14,11 +14,12 @@ import (
 const (
 	maxAnswers = 64                     // pages kept until the next change
 	pauseEach  = 100 * time.Microsecond // between two changes that are told, for each reader: then more of them come as one
+	lookPause  = 20 * time.Millisecond  // between two looks at changes that wait
 )
 
 // Audiences has the audience of each room that somebody reads on a phone.
 type Audiences struct {
-	Node present.Node
+	Node Node
 
 	mu     sync.Mutex // guards byRoom and the readers of each
 	byRoom map[string]*audience
@@ -66,27 +67,52 @@ func (as *Audiences) join(ctx context.Context, room string) (*audience, <-chan c
 	return a, changes
 }
 
-// follow forgets the answers that a change outdates, and then tells the readers.
+// follow tells the readers of changes. Votes come in bursts, so it gathers those that may wait.
 func (a *audience) follow(changes <-chan chat.Changes) {
-	for c := range changes {
-		if _, here := c.Rooms[a.room]; !here && !c.Node && !c.All {
-			continue
+	var (
+		held  chat.Changes
+		told  outline
+		quiet time.Time        // until then, changes may wait
+		due   <-chan time.Time // while some do
+	)
+	for {
+		select {
+		case c, open := <-changes:
+			if !open {
+				return
+			}
+			if _, here := c.Rooms[a.room]; !here && !c.Node && !c.All {
+				continue
+			}
+			held = held.And(c)
+		case <-due:
 		}
-		if c.Node || c.All {
-			a.ofNode.Store(new(answers))
+		pause := lookPause
+		if now, left := a.outlineAfter(told), time.Until(quiet); left > 0 && now.mayWait(told) {
+			due = time.After(left)
+		} else {
+			pause = a.tell(held)
+			held, told, quiet, due = chat.Changes{}, now, time.Now().Add(movePause), nil
 		}
-		a.ofRoom.Store(new(answers))
-		a.all.mu.Lock()
-		pause := time.Duration(len(a.readers)) * pauseEach
-		for reader := range a.readers {
-			c.Tell(reader)
-		}
-		a.all.mu.Unlock()
 		select {
 		case <-time.After(pause):
 		case <-a.ctx.Done():
 		}
 	}
+}
+
+// tell forgets the answers that a change outdates, and then tells the readers. It returns how long to pause.
+func (a *audience) tell(c chat.Changes) time.Duration {
+	if c.Node || c.All {
+		a.ofNode.Store(new(answers))
+	}
+	a.ofRoom.Store(new(answers))
+	a.all.mu.Lock()
+	defer a.all.mu.Unlock()
+	for reader := range a.readers {
+		c.Tell(reader)
+	}
+	return time.Duration(len(a.readers)) * pauseEach
 }
 
 // answers has what the node said, by question.

@@ -26,7 +26,7 @@ type Phone struct {
 // is known here, the history is no news.
 func (as *Audiences) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
 	a, changes := as.join(ctx, room)
-	p := &Phone{Own: &Own{Node: a, zone: zone, person: who.ID}, audience: a, changes: changes, name: who.Name, unread: unread{of: who}}
+	p := &Phone{Own: &Own{Node: a, cards: as.Node, zone: zone, person: who.ID}, audience: a, changes: changes, name: who.Name, unread: unread{of: who}}
 	if !p.resume(ctx, read) {
 		if newest, _ := p.newest(ctx); len(newest.Messages) > 0 {
 			p.markAt(&newest.Messages[len(newest.Messages)-1])

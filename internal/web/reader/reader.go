@@ -12,12 +12,14 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/present"
 )
 
 // Own is the node as its own person sees it on a page.
 type Own struct {
 	present.Node
+	cards  cardview.Node
 	zone   *time.Location
 	person string // id of a person on a phone, else ""
 
@@ -39,7 +41,7 @@ func ParseMark(text string) Mark {
 }
 
 // NewOwn returns the node for a page in a time zone.
-func NewOwn(n present.Node, zone *time.Location) *Own { return &Own{Node: n, zone: zone} }
+func NewOwn(n Node, zone *time.Location) *Own { return &Own{Node: n, cards: n, zone: zone} }
 
 // MarkRead implements present.Node. It does not tell the node: a phone that has lost the network reads nothing,
 // though its session goes on for a while.

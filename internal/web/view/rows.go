@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/weblink"
+	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
@@ -20,34 +21,35 @@ const ClientIDPrefix = "page/"
 
 // Row is a line of the message list.
 type Row struct {
-	Key       string     `json:"key"`
-	Kind      string     `json:"kind"`
-	Text      string     `json:"text,omitempty"`
-	Body      []Passage  `json:"body,omitempty"`
-	More      string     `json:"more,omitempty"`
-	Note      string     `json:"note,omitempty"`
-	Blocked   bool       `json:"blocked,omitempty"`
-	Name      string     `json:"name,omitempty"`
-	Tag       string     `json:"tag,omitempty"`
-	Face      *Face      `json:"face,omitempty"`
-	Clock     string     `json:"clock,omitempty"`
-	Tip       string     `json:"tip,omitempty"`
-	Mine      bool       `json:"mine,omitempty"`
-	ClientID  string     `json:"clientId,omitempty"`
-	First     bool       `json:"first,omitempty"`
-	Last      bool       `json:"last,omitempty"`
-	Tail      bool       `json:"tail,omitempty"`
-	Stand     int        `json:"stand,omitempty"`
-	Pinned    bool       `json:"pinned,omitempty"`
-	Forwarded string     `json:"forwarded,omitempty"`
-	Quote     *Quote     `json:"quote,omitempty"`
-	File      *File      `json:"file,omitempty"`
-	Album     *Album     `json:"album,omitempty"`
-	Summary   string     `json:"summary,omitempty"`
-	Reactions []Reaction `json:"reactions,omitempty"`
-	MayReply  bool       `json:"mayReply,omitempty"`
-	MayEdit   bool       `json:"mayEdit,omitempty"`
-	MayDelete bool       `json:"mayDelete,omitempty"`
+	Key       string         `json:"key"`
+	Kind      string         `json:"kind"`
+	Text      string         `json:"text,omitempty"`
+	Body      []Passage      `json:"body,omitempty"`
+	More      string         `json:"more,omitempty"`
+	Note      string         `json:"note,omitempty"`
+	Blocked   bool           `json:"blocked,omitempty"`
+	Name      string         `json:"name,omitempty"`
+	Tag       string         `json:"tag,omitempty"`
+	Face      *Face          `json:"face,omitempty"`
+	Clock     string         `json:"clock,omitempty"`
+	Tip       string         `json:"tip,omitempty"`
+	Mine      bool           `json:"mine,omitempty"`
+	ClientID  string         `json:"clientId,omitempty"`
+	First     bool           `json:"first,omitempty"`
+	Last      bool           `json:"last,omitempty"`
+	Tail      bool           `json:"tail,omitempty"`
+	Stand     int            `json:"stand,omitempty"`
+	Pinned    bool           `json:"pinned,omitempty"`
+	Forwarded string         `json:"forwarded,omitempty"`
+	Quote     *Quote         `json:"quote,omitempty"`
+	File      *File          `json:"file,omitempty"`
+	Album     *Album         `json:"album,omitempty"`
+	Card      *cardview.View `json:"card,omitempty"`
+	Summary   string         `json:"summary,omitempty"`
+	Reactions []Reaction     `json:"reactions,omitempty"`
+	MayReply  bool           `json:"mayReply,omitempty"`
+	MayEdit   bool           `json:"mayEdit,omitempty"`
+	MayDelete bool           `json:"mayDelete,omitempty"`
 }
 
 // Quote is what a row shows of the message that it answers.
@@ -130,7 +132,7 @@ func (sc *Screen) Whole(s *present.Snapshot, id string) *Row {
 }
 
 func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
-	row := &Row{Key: r.Key, Kind: kinds[r.Kind], Text: r.Text}
+	row := &Row{Key: r.Key, Kind: kinds[r.Kind], Text: r.Text, Card: r.Card}
 	if r.Kind == present.RowNamesake { // a page has no codes to compare
 		row.Text = sc.Lang.Tr(phrase.WebNamesake, locale.Args{"Name": r.Name})
 	}
@@ -148,7 +150,9 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	if r.Mine {
 		row.ClientID = strings.TrimPrefix(m.ClientID, ClientIDPrefix)
 	}
-	if !r.File.Alone && r.Body != "" {
+	if r.Card != nil {
+		row.Text = r.Card.Title
+	} else if !r.File.Alone && r.Body != "" {
 		row.Text = markup.Cut(r.Body, limit)
 		row.Body = sc.passagesOf(markup.Fold(markup.Visible(r.Body), limit), r.Named)
 	}
@@ -170,7 +174,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 		row.Reactions = append(row.Reactions, Reaction{reaction.Emoji, reaction.Count, reaction.Names, reaction.Mine, r.ReactionTo(reaction.Emoji)})
 	}
 	if room, _ := s.OpenedRoom(); present.CanRead(m) && present.MayWrite(&room) {
-		row.MayReply, row.MayEdit, row.MayDelete = true, present.Own(m) && m.Forwarded == "", present.Own(m) || room.Admin
+		row.MayReply, row.MayEdit, row.MayDelete = true, present.Own(m) && m.Forwarded == "" && m.Card == "", present.Own(m) || room.Admin
 	}
 	return row
 }

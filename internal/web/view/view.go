@@ -21,11 +21,12 @@ const (
 
 // Update has what reads otherwise than in the update before.
 type Update struct {
-	Head  *Head  `json:"head,omitempty"`
-	Rooms *Rooms `json:"rooms,omitempty"`
-	Rows  []any  `json:"rows,omitzero"` // each a *Row, or the place and the number of rows in the last list
-	Aim   *Aim   `json:"aim,omitempty"`
-	Read  string `json:"read,omitempty"`
+	Head   *Head   `json:"head,omitempty"`
+	Rooms  *Rooms  `json:"rooms,omitempty"`
+	Rows   []any   `json:"rows,omitzero"` // each a *Row, or the place and the number of rows in the last list
+	Docked *Docked `json:"docked,omitempty"`
+	Aim    *Aim    `json:"aim,omitempty"`
+	Read   string  `json:"read,omitempty"`
 }
 
 // Aim says where the list is to go.
@@ -132,11 +133,16 @@ func (sc *Screen) Update(s *present.Snapshot) *Update {
 	} else if !slices.Equal(was.Rows, s.Rows) {
 		u.Rows = sc.rowsOf(s, was.Rows)
 	}
+	if sc.shown == nil {
+		u.Docked = dockedOf(s, nil)
+	} else if had := sc.shown.Cards.Docked; !slices.Equal(had, s.Cards.Docked) {
+		u.Docked = dockedOf(s, had)
+	}
 	if sc.shown == nil || sc.shown.Jumps != s.Jumps {
 		u.Aim = &Aim{Jump: s.Jumps, Kind: aims[s.Aim.Kind], Key: keyOf(s, s.Aim.Key)}
 	}
 	sc.shown, sc.admin = s, room.Admin
-	if u.Head == nil && u.Rooms == nil && u.Rows == nil && u.Aim == nil {
+	if u.Head == nil && u.Rooms == nil && u.Rows == nil && u.Docked == nil && u.Aim == nil {
 		return nil
 	}
 	return &u

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/web/view"
 )
 
@@ -34,6 +35,8 @@ type Answer struct {
 	Row               *view.Row
 	Hits              []view.Hit
 	Members           []view.Member
+	Card              *cardview.View
+	Voters            []view.Item
 	Words, QR         []string
 }
 
@@ -42,7 +45,7 @@ type Page struct {
 	*Channel
 	Door struct {
 		Room, RoomID, Host, Name, Page string
-		Mine                           bool
+		Mine, Projector                bool
 	}
 	Entered struct{ Name, Ticket string }
 	Waiting string
@@ -53,12 +56,15 @@ type Page struct {
 	Bytes   []byte // of the file
 	Done    bool
 	Ended   *Refusal
+	Refused *Refusal // of a move that the node had taken
+	Wall    view.Wall
 
-	Head  view.Head
-	Rooms []view.Room
-	Rows  []view.Row
-	Aim   view.Aim
-	Mark  string // View.read
+	Head   view.Head
+	Rooms  []view.Room
+	Rows   []view.Row
+	Docked []*cardview.View
+	Aim    view.Aim
+	Mark   string // View.read
 
 	key   string
 	calls int
@@ -89,15 +95,19 @@ func (p *Page) Next() error {
 	frame := struct {
 		*Page
 		View *struct {
-			Head  *view.Head
-			Rooms *view.Rooms
-			Rows  []json.RawMessage
-			Aim   *view.Aim
-			Read  string
+			Head   *view.Head
+			Rooms  *view.Rooms
+			Rows   []json.RawMessage
+			Docked *struct{ List []json.RawMessage }
+			Aim    *view.Aim
+			Read   string
 		}
 	}{Page: p}
 	if p.Answer = (Answer{}); strings.HasPrefix(string(message), `{"others"`) {
 		p.Others.Servers = nil
+	}
+	if strings.HasPrefix(string(message), `{"wall"`) {
+		p.Wall = view.Wall{}
 	}
 	if err := json.Unmarshal(message, &frame); err != nil {
 		return err
@@ -118,7 +128,10 @@ func (p *Page) Next() error {
 	if v.Aim != nil {
 		p.Aim = *v.Aim
 	}
-	return p.setRows(v.Rows)
+	if err := p.setRows(v.Rows); err != nil || v.Docked == nil {
+		return err
+	}
+	return p.setDocked(v.Docked.List)
 }
 
 func (p *Page) setRows(list []json.RawMessage) (err error) {

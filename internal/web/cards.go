@@ -1,0 +1,84 @@
+package web
+
+import (
+	"bytes"
+	"context"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/internal/cardview"
+	"tertulia/internal/web/sealed"
+)
+
+// size returns how many bytes of a draft the person has written.
+func (d *draft) size() int {
+	n := len(d.Text)
+	if d.Move != nil {
+		n += len(d.Move.Text)
+	}
+	if c := d.Card; c != nil {
+		n += len(c.Title) + len(strings.Join(c.Options, "")) + len(strings.Join(c.Voters, ""))
+	}
+	return n
+}
+
+// wholeCard returns a card with the names of all its people.
+func (v *visit) wholeCard(ctx context.Context, room, id string) (*chat.Card, error) {
+	cards, err := v.marks.Cards(ctx, chat.CardQuery{Room: room, IDs: []string{id}, Names: true})
+	if err != nil {
+		return nil, err
+	}
+	if len(cards) == 0 {
+		return nil, card.ErrNoCard
+	}
+	return &cards[0], nil
+}
+
+func (v *visit) names(c *call, a *answer) error {
+	whole, err := v.wholeCard(v.ctx, c.Room, c.Key)
+	if err == nil {
+		a.Card = cardview.Whole(whole, cardview.Reader{Lang: v.screen.Lang, Now: v.screen.Now()})
+	}
+	return err
+}
+
+// sendOfCard sends the result of a card, or minutes, as a file.
+func (v *visit) sendOfCard(ctx context.Context, c *sealed.Conn, d *download) error {
+	if err := v.may.calls.WaitN(ctx, costlyCall); err != nil {
+		return err
+	}
+	whole, err := v.wholeCard(ctx, d.Room, d.ID)
+	if err != nil {
+		return err
+	}
+	out := &capped{full: v.tooLarge(maxWritten)}
+	if d.As == "csv" {
+		err = card.CSV(out, whole)
+	} else {
+		err = v.node.Minutes(ctx, d.Room, d.ID, chat.MinutesForm(d.As), out)
+	}
+	if err != nil {
+		return err
+	}
+	name := string(whole.Type) + "-" + whole.Time.In(v.zone).Format("2006-01-02-1504") + "." + d.As
+	if err := c.Send(frame{File: &file{Name: name, Type: "application/octet-stream", Size: int64(out.data.Len())}}); err != nil {
+		return err
+	}
+	_, err = out.data.WriteTo(c)
+	return err
+}
+
+// capped holds at most maxWritten bytes.
+type capped struct {
+	data bytes.Buffer
+	full error
+}
+
+// Write implements io.Writer.
+func (c *capped) Write(p []byte) (int, error) {
+	if c.data.Len()+len(p) > maxWritten {
+		return 0, c.full
+	}
+	return c.data.Write(p)
+}

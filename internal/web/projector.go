@@ -1,0 +1,96 @@
+package web
+
+import (
+	"context"
+	"crypto/sha256"
+	"reflect"
+	"slices"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/web/sealed"
+	"tertulia/internal/web/view"
+)
+
+// wallCards is among how many of the newest cards a projector looks for the last result.
+const wallCards = 20
+
+// project serves a projector. It has no session and no ticket: it is sent its wall whenever that reads otherwise.
+func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, lang locale.Language, zone *time.Location) error {
+	may := s.people.of(sha256.Sum256([]byte("projector " + pass.Secret)))
+	if !may.pages.take() {
+		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.WebManyPages)}
+	}
+	defer may.pages.give()
+	in, err := s.node.Visit(ctx, pass, nil)
+	if err != nil {
+		return err
+	}
+	var group sync.WaitGroup
+	defer group.Wait()
+	ctx, end := context.WithCancelCause(in.Ended)
+	defer end(nil)
+	group.Go(func() { end(refuseCalls(ctx, c, may, lang)) })
+	changes := s.audiences.Watch(ctx, in.RoomID)
+	var shown view.Wall
+	for changed := (chat.Changes{All: true}); ctx.Err() == nil; {
+		wall, err := s.wallAfter(ctx, &in, shown, changed, cardview.Reader{Lang: lang, Now: time.Now().In(zone)})
+		if err == nil && !reflect.DeepEqual(wall, shown) {
+			shown, err = wall, c.Send(frame{Wall: &wall, Now: time.Now().UnixMilli()})
+		}
+		if err != nil {
+			end(err)
+		}
+		select {
+		case changed = <-changes:
+		case <-ctx.Done():
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// wallAfter brings a wall up to date. Only the code to join is read with the rights of the node's person.
+func (s *server) wallAfter(ctx context.Context, in *chat.Visit, wall view.Wall, changed chat.Changes, r cardview.Reader) (view.Wall, error) {
+	if changed.All || changed.Node {
+		addresses, err := s.node.PhoneAddresses(ctx)
+		if err != nil {
+			return wall, err
+		}
+		addresses = slices.DeleteFunc(addresses, func(a chat.PhoneAddress) bool { return a.Mine || a.Projector || a.RoomID != in.RoomID })
+		if wall.Address = ""; len(addresses) > 0 {
+			wall.Address = addresses[len(addresses)-1].URL
+		}
+		wall.QR = squaresOf(wall.Address)
+	}
+	ctx = chat.WithGuest(ctx, in.Guest)
+	room, err := s.node.Room(ctx, in.RoomID)
+	if err != nil {
+		return wall, err
+	}
+	cards, err := s.node.Cards(ctx, chat.CardQuery{Room: in.RoomID, Open: true, Newest: wallCards})
+	for i := range cards {
+		cards[i].Until = cards[i].Until.In(r.Now.Location())
+	}
+	wall.Room = markup.VisibleLine(room.Name)
+	wall.SetCards(cards, r)
+	return wall, err
+}
+
+// refuseCalls answers each call of a projector with a refusal, until the channel fails.
+func refuseCalls(ctx context.Context, conn *sealed.Conn, may *allowance, lang locale.Language) (err error) {
+	for err == nil {
+		var c call
+		if err = conn.Receive(ctx, maxHelloBytes, &c); err == nil {
+			err = may.calls.Wait(ctx)
+		}
+		if err == nil && c.ID > 0 {
+			err = conn.Send(frame{Answer: &answer{ID: c.ID, Error: &refusal{Code: chat.CodeForbidden, Text: lang.Tr(phrase.WebUnknown)}}})
+		}
+	}
+	return err
+}

@@ -1,0 +1,62 @@
+package view
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/cardview"
+)
+
+// Limits of a wall, in lines.
+const (
+	wallSpeakers  = 4
+	wallQuestions = 4
+)
+
+// Wall is all that a projector shows.
+type Wall struct {
+	Room      string         `json:"room"`
+	Address   string         `json:"address,omitempty"`
+	QR        []string       `json:"qr,omitempty"`
+	Poll      *cardview.View `json:"poll,omitempty"`
+	Speakers  *cardview.View `json:"speakers,omitempty"`
+	Questions *cardview.View `json:"questions,omitempty"`
+}
+
+// SetCards chooses among cards, which are oldest first: the newest open one of each type, or else the poll that
+// closed last.
+func (w *Wall) SetCards(cards []chat.Card, r cardview.Reader) {
+	chosen := map[chat.CardType]*chat.Card{}
+	for i := range cards {
+		c := &cards[i]
+		if was := chosen[c.Type]; !c.Closed || c.Type == chat.CardPoll && (was == nil || closedLater(c, was)) {
+			chosen[c.Type] = c
+		}
+	}
+	w.Poll = onWall(chosen[chat.CardPoll], r, chat.MaxOptions)
+	w.Speakers = onWall(chosen[chat.CardSpeakers], r, wallSpeakers)
+	w.Questions = onWall(chosen[chat.CardQuestions], r, wallQuestions)
+}
+
+// closedLater compares a closed card with an older one. A close that is not final has no place yet.
+func closedLater(c, older *chat.Card) bool {
+	return older.Closed && (c.Index == 0 || older.Index > 0 && c.Index > older.Index)
+}
+
+// onWall draws the first lines of a card, without the names of voters and without controls.
+func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
+	if c == nil {
+		return nil
+	}
+	bare := *c
+	bare.Missing, bare.Items = nil, slices.Clone(c.Items)
+	for i := range bare.Items {
+		bare.Items[i].People = nil
+	}
+	v := cardview.Whole(&bare, r)
+	v.Items = slices.DeleteFunc(v.Items, func(i cardview.Item) bool { return i.Faint })
+	if v.Items = v.Items[:min(len(v.Items), lines)]; c.Type != chat.CardPoll {
+		v.Notes = nil
+	}
+	return v
+}

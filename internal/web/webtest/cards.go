@@ -1,0 +1,52 @@
+package webtest
+
+import (
+	"crypto/rand"
+	"encoding/json"
+	"fmt"
+
+	"tertulia/chat"
+	"tertulia/internal/cardview"
+)
+
+// Card returns a card as a row or the bar above the conversation has it, or nil.
+func (p *Page) Card(id string) *cardview.View {
+	for i := range p.Rows {
+		if c := p.Rows[i].Card; c != nil && c.ID == id {
+			return c
+		}
+	}
+	for _, c := range p.Docked {
+		if c.ID == id {
+			return c
+		}
+	}
+	return nil
+}
+
+// Move returns the call that makes a move on a card of the open room. Each has a client id of its own.
+func (p *Page) Move(card string, m chat.Move) Object {
+	return Object{"call": "send", "draft": Object{"clientId": rand.Text(), "room": p.Head.Room, "kind": chat.KindMove, "replyTo": card, "move": m}}
+}
+
+// Vote returns the call that votes in a poll.
+func (p *Page) Vote(card string, choices ...int) Object {
+	return p.Move(card, chat.Move{Do: chat.DoVote, Choices: choices})
+}
+
+// setDocked follows setRows.
+func (p *Page) setDocked(list []json.RawMessage) error {
+	docked := make([]*cardview.View, len(list))
+	for i, raw := range list {
+		var id string
+		if json.Unmarshal(raw, &id) != nil {
+			if err := json.Unmarshal(raw, &docked[i]); err != nil {
+				return err
+			}
+		} else if docked[i] = p.Card(id); docked[i] == nil {
+			return fmt.Errorf("the page was never sent the card %s", id)
+		}
+	}
+	p.Docked = docked
+	return nil
+}
