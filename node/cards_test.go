@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomkey"
 	"tertulia/ordering"
 )
 
@@ -256,6 +257,28 @@ func TestWhatAChangedProgramMovesWithoutTheRightCountsNowhere(t *testing.T) {
 			t.Errorf("%s has %+v", r.NodeID(), c)
 		}
 	}
+}
+
+func TestAResultIsProvisionalWhileAMoveWaitsForItsKey(t *testing.T) {
+	t.Parallel()
+	ana := party(t, "n1")[0]
+	id, key := ana.openCard(lunch()), roomkey.New()
+	of := must(ana.Node.history.Row(t.Context(), ana.inner(), id))(t)
+	inRoom(ana, func(r *replica.Room) bool {
+		stamp, plain := roomkey.Stamped(people.NewClientKey(), r.ID, ana.device(), "vote", ordering.Payload{Name: "Bob", ReplyTo: &of.ID, Text: `{"do":"vote","choices":[2]}`})
+		e := r.Probe().Core().Graph().Next(r.Host.Opened)
+		e.Kind, e.Client = ordering.LineMove, stamp
+		e.Body = roomkey.Seal(key, plain, roomkey.Place(r.ID, 0, e.ID(), e.Kind))
+		r.Probe().Core().Receive(time.Now(), r.Host.Device, ordering.SignRun(r.Host.Key, ordering.Seal(e)))
+		return true
+	})
+	must(ana.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoClose}, UntilFinal: true}))(t)
+	if c := ana.untilCard(id, "it is closed", func(c chat.Card) bool { return c.Closed }); c.State == chat.Final || c.Voted > 0 {
+		t.Errorf("without the key, it is %+v", c)
+	}
+	inRoom(ana, func(r *replica.Room) bool { r.Probe().Lines.AddKey(key); return true })
+	ana.untilResult(id, 0, 1)
+	ana.untilTold(id, "📊 Result: Lunch?\nsoup: 0\nsalad: 1")
 }
 
 // BenchmarkAVote measures a vote until it is final and the poll is read again, behind few votes and behind many.
