@@ -39,7 +39,7 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 
 .PHONY: help run three quick check compat cross test race e2e sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build \
-	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare transfer classroom phones measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare transfer classroom phones vote measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -194,6 +194,10 @@ classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle nod
 phones: N = 300
 phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, and how soon they have a message
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasurePhones$$' -phones $(N)
+
+vote: N = 500
+vote: bin/tertulia-headless ## how soon N (500) simulated phones at three nodes have voted, and have the result
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAVote$$' -phones $(N)
 
 measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
 	@.ci/packages test

@@ -19,7 +19,7 @@ import (
 	"tertulia/internal/web/webtest"
 )
 
-var phonesMeasured = flag.Int("phones", 0, "how many simulated phones TestMeasurePhones opens")
+var phonesMeasured = flag.Int("phones", 0, "how many simulated phones a measurement opens")
 
 // audience is a number of simulated phones at one node. They make the calls that the page makes.
 type audience struct {
@@ -42,18 +42,10 @@ func (a *audience) join(urls []string, n int) time.Duration {
 	var joining sync.WaitGroup
 	for i := first; i < first+n; i++ {
 		joining.Go(func() {
-			from := &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(i/250), byte(i%250+1))}}
-			who := webtest.Person{Name: fmt.Sprintf("Pupil %d", i), Zone: "America/Sao_Paulo", Client: &http.Client{Transport: &http.Transport{DialContext: from.DialContext}}}
-			p, err := webtest.Open(a.ctx, urls[i%len(urls)], who)
-			if err == nil {
-				err = p.Until(func() bool { return p.Aim.Kind != "" })
-			}
-			if err == nil {
-				err = p.Say(p.Look())
-			}
+			p, err := openPupil(a.ctx, urls[i%len(urls)], i)
 			if a.pages[i] = p; err != nil {
-				a.t.Errorf("%s: %v", who.Name, err)
-			} else if beat(p); i%10 != 9 {
+				a.t.Errorf("pupil %d: %v", i, err)
+			} else if i%10 != 9 {
 				a.readers.Go(func() { a.read(p) })
 			}
 		})
@@ -62,6 +54,21 @@ func (a *audience) join(urls []string, n int) time.Duration {
 		a.t.FailNow()
 	}
 	return time.Since(began)
+}
+
+// openPupil opens a page from an address of its own, and has it look at the room.
+func openPupil(ctx context.Context, url string, i int) (*webtest.Page, error) {
+	from := &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(i/250), byte(i%250+1))}}
+	who := webtest.Person{Name: fmt.Sprintf("Pupil %d", i), Zone: "America/Sao_Paulo", Client: &http.Client{Transport: &http.Transport{DialContext: from.DialContext}}}
+	p, err := webtest.Open(ctx, url, who)
+	if err == nil {
+		err = p.Until(func() bool { return p.Aim.Kind != "" })
+	}
+	if err != nil {
+		return nil, err
+	}
+	beat(p)
+	return p, p.Say(p.Look())
 }
 
 // beat sends the heartbeats of a page.

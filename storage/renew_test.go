@@ -22,7 +22,7 @@ const indexOfVersion19 = `DROP TABLE words; DROP TABLE old_words;
 	);
 	INSERT INTO words (rowid, text, room) SELECT num, text, room FROM entries WHERE text <> '';
 	ALTER TABLE searchable DROP COLUMN old_up_to; ALTER TABLE searchable DROP COLUMN folding;
-	PRAGMA user_version = 19;`
+	` + withoutMoves + `PRAGMA user_version = 19;`
 
 // indexOfAnotherFolding has tokens that today's program does not make.
 const indexOfAnotherFolding = `INSERT INTO words (words) VALUES ('delete-all');
@@ -214,3 +214,7 @@ func TestTheFoldingMayChangeWhileRenewing(t *testing.T) {
 		t.Error("a token of the other folding is still on the disk")
 	}
 }
+
+// withoutMoves takes back version 22.
+const withoutMoves = `DROP INDEX lines_framing; DROP INDEX lines_changing; ALTER TABLE entries DROP COLUMN move;
+	CREATE INDEX lines_changing ON entries (room, about, about_seq, place) WHERE about IS NOT NULL AND hidden = 0;`

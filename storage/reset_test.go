@@ -170,7 +170,7 @@ func TestWhatIsSetAsideIsDroppedInParts(t *testing.T) {
 }
 
 // Version 4 had words of the text alone.
-const wordsOfVersionFour = `DROP TABLE dismissed; DROP INDEX lines_pinning; DROP INDEX lines_twins; ALTER TABLE entries DROP COLUMN pin;
+const wordsOfVersionFour = withoutMoves + `DROP TABLE dismissed; DROP INDEX lines_pinning; DROP INDEX lines_twins; ALTER TABLE entries DROP COLUMN pin;
 	ALTER TABLE entries DROP COLUMN forwarded; ALTER TABLE previews DROP COLUMN forwarded;
 	DROP TABLE journaled; DROP TABLE portraits; DROP TABLE outlines;
 	DROP TABLE words; DROP TABLE old_words;
