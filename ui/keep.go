@@ -103,7 +103,7 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 	maps.Copy(out.Rooms, s.Rooms)
 	texts := map[string][]string{}
 	for _, d := range unsent {
-		if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" {
+		if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" || d.Card != nil {
 			continue
 		}
 		texts[d.Room] = append(texts[d.Room], d.Text)

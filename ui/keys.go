@@ -63,6 +63,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyDown, kit.Ctrl | kit.Shift, func() { w.room.List.Several.Extend(1) }},
 		{fyne.KeyEnd, kit.Ctrl, inRoom(func() { w.room.ToNewest() })},
 		{fyne.KeyM, fyne.KeyModifierControl, inRoom(func() { w.room.ToMention() })}, // Command+M minimizes
+		{fyne.KeyG, kit.Ctrl, inRoom(func() { w.room.Cards.ShowOpen() })},
 		{fyne.KeyP, kit.Ctrl, func() { w.room.Pins.Next() }},
 		{fyne.KeyT, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Pin)},
 		{fyne.KeyA, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Archive)},

@@ -68,6 +68,9 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	add(open && !archive && !room.Private(), phrase.Network, kit.NetworkIcon, m.pages.openNetwork)
 	add(open, phrase.Search, theme.SearchIcon(), m.pages.openFinder)
 	add(open, phrase.SharedPage, theme.FolderIcon(), m.pages.openShared)
+	desk := m.pages.room.Cards
+	add(open && desk.Offered(&room), phrase.MeetMenu, kit.PollIcon, func() { kit.PopMenu(m.dialogs.Win.Canvas(), m.at, desk.NewItems()...) })
+	add(open && m.dialogs.phones != nil && present.MayInvite(&room), phrase.MeetWall, theme.ComputerIcon(), func() { m.dialogs.phones.ShowProjector(room) })
 	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() { m.dialogs.members.ShowMembers(room) })
 	add(present.MayInvite(&room), phrase.Invite, rooms.InviteIcon, func() { m.dialogs.invites.ShowInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())

@@ -68,6 +68,7 @@ func (p *pages) openFinder() {
 		p.room.Search.Everywhere.Clear()
 	}
 	p.room.Pins.MakeWay(true)
+	p.room.Cards.Bar.MakeWay(true)
 	p.room.Search.InRoom.Open()
 }
 
@@ -86,6 +87,7 @@ func (p *pages) closeFinder() {
 	}
 	p.room.Search.EndRoomSearch()
 	p.room.Pins.MakeWay(false)
+	p.room.Cards.Bar.MakeWay(false)
 	if p.room.List.Lit != p.room.Editor.Reply.To.ID { // the last hit
 		p.room.List.Unlight()
 	}

@@ -52,7 +52,13 @@ func (w *Window) connect(s Source) {
 		l.OnNotify = func(n present.Notification) { notify(Notification(n)) }
 	}
 	// The views are made anew from time to time, so each call looks for the one there is.
-	l.OnRefused = func(d chat.Draft, err error) { w.room.Editor.Unsent(d, err) }
+	l.OnRefused = func(d chat.Draft, err error) {
+		if d.Kind == chat.KindMove {
+			w.room.Cards.Refused(err)
+			return
+		}
+		w.room.Editor.Unsent(d, err)
+	}
 	l.OnFailure = func(err error) { w.notice.Fail(err) }
 	l.OnNetwork = func(g *present.NetworkStatus, err error) { w.pages.seen(g, err) }
 	l.OnSnapshot = func(s *present.Snapshot) {

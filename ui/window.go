@@ -236,7 +236,7 @@ func (w *Window) show(s *present.Snapshot) {
 	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized {
 		kit.Relayout(w.room.Root)
 	}
-	if w.room.Pins.Set(s.Pins, present.MayPin(&room)) {
+	if docked := w.room.Cards.Follow(); w.room.Pins.Set(s.Pins, present.MayPin(&room)) || docked {
 		kit.Relayout(w.room.Root)
 	}
 	w.room.Listed = s.Room

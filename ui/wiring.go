@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/archive"
+	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/files"
@@ -78,7 +79,9 @@ func (w *Window) buildChat() {
 	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.keep, w.listRooms, w.home
 	s := finder.New(d.Host, &w.shown, node, w.rooms.Search)
 	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture, Open: w.config.OpenFile, Reveal: w.config.ShowInFolder}
-	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, node)
+	desk := cards.New(d.Host, node, &w.shown, w.session.Send)
+	desk.Hidden = func() bool { return w.hidden }
+	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
 	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.keep, w.look, w.home
 	c.OnInvite = func(link string) {
 		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) { // from somebody whom one has accepted

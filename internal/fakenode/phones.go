@@ -14,13 +14,13 @@ import (
 func (n *Node) OpenPhones(_ context.Context, o chat.PhoneOptions) (a chat.PhoneAddress, err error) {
 	err = n.Do(fmt.Sprintf("phones open %s %v", cmp.Or(o.Room, "mine"), o.Expires), func() {
 		for _, a = range slices.Backward(n.Addresses) {
-			if o.Expires == 0 && a.RoomID == o.Room && a.Mine == o.Mine {
+			if o.Expires == 0 && a.RoomID == o.Room && a.Mine == o.Mine && a.Projector == o.Projector {
 				return
 			}
 		}
 		code := "/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pg" + string(rune('a'+len(n.Addresses)))
 		a = chat.PhoneAddress{
-			ID: fmt.Sprint("p", len(n.Addresses)+1), RoomID: o.Room, Mine: o.Mine,
+			ID: fmt.Sprint("p", len(n.Addresses)+1), RoomID: o.Room, Mine: o.Mine, Projector: o.Projector,
 			URL: "http://192.168.1.7:23456" + code, Others: []string{"http://10.42.0.1:23456" + code},
 		}
 		if o.Expires > 0 || o.Expires == 0 && !o.Mine {

@@ -78,7 +78,7 @@ func (e *Editor) Send(text string) {
 // Unsent gives a message that could not be sent back to its author.
 func (e *Editor) Unsent(d chat.Draft, err error) {
 	e.Notice.Fail(err)
-	if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" {
+	if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" || d.Card != nil {
 		return
 	}
 	to := present.QuoteOf(kit.Lang(), d.ReplyTo, nil)
@@ -149,6 +149,7 @@ type Editor struct {
 	Root   *fyne.Container // all of the following
 	Field  *Field
 	Clip   *kit.Button // sends a file
+	Cards  *kit.Button // opens a poll or another card; hidden at first
 	Smiley *kit.Button // writes an emoji
 	Reply  *ReplyBar
 	Left   *counter
@@ -167,8 +168,10 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	send := kit.NewIconButton(kit.Tr(phrase.Send), theme.MailSendIcon(), e.Field.send)
 	send.Importance = widget.HighImportance
 	e.Clip = kit.NewIconButton(kit.Tr(phrase.SendFile), theme.MailAttachmentIcon(), nil)
+	e.Cards = kit.NewIconButton(kit.Tr(phrase.MeetMenu), kit.PollIcon, nil)
+	e.Cards.Hide()
 	e.Smiley = kit.NewIconButton(kit.Tr(phrase.Emoji), smileyIcon, nil)
-	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), e.Clip), container.NewVBox(layout.NewSpacer(), container.NewHBox(e.Smiley, send)), e.Field)
+	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), container.New(layout.NewCustomPaddedHBoxLayout(0), e.Clip, e.Cards)), container.NewVBox(layout.NewSpacer(), container.NewHBox(e.Smiley, send)), e.Field)
 	e.Root = kit.Column(6, e.Reply.Root, write, e.Left.Root)
 
 	e.Reply.OnCancel = func() { e.Answer(present.Quote{}) }

@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/internal/zone"
+	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/finder"
@@ -33,6 +34,7 @@ type View struct {
 	Editor    *composer.Editor
 	Search    *finder.Search
 	Downloads *files.Downloads
+	Cards     *cards.Desk
 	session   *present.Session
 	shown     *present.Snapshot // the snapshot in the window
 	dialogs   *messages.Dialogs
@@ -65,9 +67,9 @@ type View struct {
 }
 
 // New lays out the open room of shown around its parts. Its callbacks are yet to be set.
-func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, thumbnails pictures.PictureNode) *View {
+func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, desk *cards.Desk, thumbnails pictures.PictureNode) *View {
 	c := &View{
-		Host: d.Host, Editor: e, Search: s, Downloads: files, session: l, shown: shown, dialogs: d,
+		Host: d.Host, Editor: e, Search: s, Downloads: files, Cards: desk, session: l, shown: shown, dialogs: d,
 		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewDoor(), Advice: kit.NewAdviceBar(), List: messages.NewList(),
 		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewClosed(),
 	}
@@ -90,7 +92,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
 	bottom := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
-	top := kit.Column(0, c.head, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Advice.Root, c.Search.InRoom.Root)
+	top := kit.Column(0, c.head, c.Cards.Bar.Root, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Advice.Root, c.Search.InRoom.Root)
 	c.Root = container.New(kit.Frame{}, top, middle, bottom)
 	c.List.Bars = func() float32 { return top.Size().Height - c.head.Size().Height }
 	c.List.Covered = func() bool { return c.Win.Canvas().Overlays().Top() != nil }
@@ -117,6 +119,8 @@ func (c *View) connect() {
 	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
 	c.Search.OnHit, c.dialogs.OnMessage = c.GoTo, c.GoTo
 	c.buildSeveral()
+	c.List.Cards, c.Cards.OnRedraw, c.Cards.OnOpened = c.Cards, c.List.Redraw, c.sent
+	c.Editor.Cards.OnTapped = c.cardsMenu
 
 	c.List.OnOlder, c.List.OnNewer, c.List.OnEnd = c.session.LoadOlder, c.session.LoadNewer, c.toEnd
 	c.List.OnHome = func() { c.session.GoToPage(chat.PageQuery{After: chat.BeforeAll}) }
@@ -155,6 +159,7 @@ func (c *View) SetFront(front bool) {
 	c.away = !front
 	c.List.Animate()
 	c.Downloads.SetFront(front)
+	c.Cards.Redraw()
 }
 
 // Caption returns the message that files are sent with, and a function to call for each file that is sent.
@@ -201,6 +206,10 @@ func (c *View) ShowHint(r *chat.Room, empty bool) {
 // again.
 func (c *View) AllowWriting(r *chat.Room, whyNot string) (again bool) {
 	may := present.MayWrite(r)
+	if offered := c.Cards.Offered(r); offered != c.Editor.Cards.Visible() {
+		kit.SetVisible(c.Editor.Cards, offered)
+		c.Editor.Root.Refresh()
+	}
 	if c.Closed.Set(r, whyNot) {
 		kit.SetVisible(c.Editor.Root, may)
 		kit.Relayout(c.Root)

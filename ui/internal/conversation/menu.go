@@ -66,6 +66,11 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	add(present.CanRead(m) && m.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() { c.App.Clipboard().SetContent(m.Text) })
 	add(link != "", phrase.CopyLink, theme.MailAttachmentIcon(), func() { c.App.Clipboard().SetContent(link) })
 	items = append(items, c.fileItems(m)...)
+	var selected []chat.Message
+	if c.List.Several.Has(id) {
+		selected = c.List.Several.Messages
+	}
+	items = append(items, c.Cards.MessageItems(m, selected)...)
 	room, _ := c.shown.OpenedRoom()
 	if items = append(items, c.List.Several.Items(m, &room)...); len(items) > 0 {
 		items = append(items, fyne.NewMenuItemSeparator())
@@ -90,6 +95,11 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 		hide()
 		c.List.Animate()
 	}
+}
+
+// cardsMenu offers the forms of cards above their button.
+func (c *View) cardsMenu() {
+	kit.PopMenu(c.Win.Canvas(), c.App.Driver().AbsolutePositionForObject(c.Editor.Cards), c.Cards.NewItems()...)
 }
 
 // fileItems are the items for the file of a message, with their icons.
@@ -153,7 +163,7 @@ func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 		return nil
 	}
 	var items []*fyne.MenuItem
-	if present.Own(m) && m.Forwarded == "" {
+	if present.Own(m) && m.Forwarded == "" && m.Card == "" {
 		items = append(items, kit.Item(kit.Tr(phrase.Edit), theme.DocumentCreateIcon(), func() { c.Editor.StartEdit(m) }))
 	}
 	if room.MayPin() && !m.Forgotten() {

@@ -45,6 +45,9 @@ var popupIn = map[fyne.CanvasObject]*Popup{}
 // Visible reports whether the sheet is open, also below another one.
 func (p *Popup) Visible() bool { return p.covered || p.PopUp.Visible() }
 
+// OnTop reports whether nothing lies on the sheet.
+func (p *Popup) OnTop() bool { return p.layer != nil && p.sheet.Canvas.Overlays().Top() == p.layer }
+
 // coverTop stops or resumes drawing the topmost overlay of c, if that is a sheet.
 func coverTop(c fyne.Canvas, covered bool) {
 	p := popupIn[c.Overlays().Top()]
@@ -120,14 +123,17 @@ func (s *Sheet) Show() {
 
 // reveal scrolls down to a line of the body that has the cursor, if a low window hides it.
 func (s *Sheet) reveal(focused fyne.Focusable) {
-	line, ok := focused.(*Entry)
-	if !ok {
-		return
+	if line, ok := focused.(*Entry); ok {
+		s.Reveal(line, 0, line.Size().Height)
 	}
+}
+
+// Reveal scrolls as far as it takes to show a stretch of an object in the body.
+func (s *Sheet) Reveal(o fyne.CanvasObject, top, height float32) {
 	driver := fyne.CurrentApp().Driver()
-	top := driver.AbsolutePositionForObject(line).Y - driver.AbsolutePositionForObject(s.body).Y
-	if hidden := top + line.Size().Height - s.scroll.Size().Height; hidden > 0 {
-		s.scroll.ScrollToOffset(fyne.NewPos(0, hidden))
+	top += driver.AbsolutePositionForObject(o).Y - driver.AbsolutePositionForObject(s.body).Y
+	if to := max(min(s.scroll.Offset.Y, top), top+height-s.scroll.Size().Height, 0); to != s.scroll.Offset.Y {
+		s.scroll.ScrollToOffset(fyne.NewPos(0, to))
 	}
 }
 

@@ -37,6 +37,7 @@ func (l *List) draw(top, end int, y float32) {
 		view := area{-y, l.Size().Height - y}
 		state := rowState{width: width, left: s.Top.X, look: l.look, open: s.open, uncovered: l.uncovered[s.row.Key], found: l.found, face: l.hasFace(i, end)}
 		state.colors = [2]int{kit.Seating.Color(s.row.Who), kit.Seating.Color(s.row.Quote.Who)}
+		state.card = l.Cards.Look(s.row.Card)
 		if s.row.Has(l.Lit) {
 			state.lit = l.Lit
 		}

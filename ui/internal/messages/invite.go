@@ -31,7 +31,7 @@ func (s *Shape) layInvite(room float32, m Metrics) float32 {
 func joinHeight(m Metrics) float32 { return m.body + 12 }
 
 func (v *rowView) bindInvite(s *Shape, m Metrics) {
-	if s.card == 0 {
+	if s.invite.Link == "" {
 		return
 	}
 	x, y := s.Top.X+kit.PadBubbleSide, s.ChipsTop(m)-s.card+inviteGap

@@ -14,6 +14,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/internal/present"
+	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
 )
 
@@ -84,6 +85,8 @@ type List struct {
 	Bars func() float32
 	// Covered reports whether a menu or a sheet is over the window.
 	Covered func() bool
+	// Cards does what is pressed on a card. It may be nil if no row has one.
+	Cards *cards.Desk
 
 	Rows         []present.Row
 	Older, newer bool   // there is more beyond the loaded rows

@@ -37,7 +37,7 @@ func (l *List) MouseDown(e *desktop.MouseEvent) {
 			s.blank = shape.runAt(e.Position.SubtractXY(0, y), l.Metrics) == nil
 		}
 	}
-	if what == SpotOffer || s.blank && s.unit != unitCharacter {
+	if what == SpotOffer || what == SpotCard || s.blank && s.unit != unitCharacter {
 		return
 	}
 	l.press(e.Position, e.Modifier&fyne.KeyModifierShift != 0)
@@ -142,6 +142,9 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 	case SpotCopy:
 		s := l.Shape(i)
 		tell(l.OnCode, s.code(s.copyAt(e.Position.SubtractXY(0, y), l.Metrics)))
+	case SpotCard:
+		s := l.Shape(i)
+		l.Cards.Press(s.row.Card, s.cardSpotAt(e.Position.SubtractXY(0, y), l.Metrics), e.AbsolutePosition)
 	case SpotFold:
 		l.unfold(i, y)
 	case SpotSpoiler:

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/internal/present"
+	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/typeset"
@@ -53,6 +54,7 @@ type rowState struct {
 	lit       string  // its message that was jumped to
 	colors    [2]int  // of its author, and of the quoted one
 	found     string  // the query whose hits are marked
+	card      cards.Look
 }
 
 func newRowView() *rowView {

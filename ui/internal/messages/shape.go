@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/internal/present"
+	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )
@@ -38,7 +39,10 @@ type Shape struct {
 	overlaid bool    // the clock stands on them
 
 	invite present.Invite
-	card   float32 // its height with the gaps, 0 = none
+	card   float32 // the height of its card, or of the row's, with the gaps; 0 = none
+
+	cardWidth float32 // of the row's card, 0 = none
+	cardSpots []cards.Spot
 
 	forwarded float32 // height of the line that says so, 0 = none
 }

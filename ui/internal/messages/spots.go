@@ -26,6 +26,7 @@ const (
 	SpotSpoiler // that is covered
 	SpotOffer   // a cell of the usual reactions
 	SpotCopy    // the button of a block of code
+	SpotCard    // a control of a card
 )
 
 // SpotAt finds it, in row i, whose upper edge is at y; i is -1 where there is
@@ -76,7 +77,9 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 		what = SpotQuote
 	case s.Fold != "" && in.Y >= text+s.text && in.Y < text+s.text+l.Metrics.body:
 		what = SpotFold
-	case in.Y >= s.ChipsTop(l.Metrics)-s.card && in.Y < s.ChipsTop(l.Metrics):
+	case s.cardSpotAt(in, l.Metrics) != nil:
+		what = SpotCard
+	case s.invite.Link != "" && in.Y >= s.ChipsTop(l.Metrics)-s.card && in.Y < s.ChipsTop(l.Metrics):
 		what, link = SpotLink, s.invite.Link
 	case s.copyAt(in, l.Metrics) >= 0:
 		what = SpotCopy

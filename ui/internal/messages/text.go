@@ -41,6 +41,9 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 	case r.Note != "" && !(r.Blocked && open):
 		s.Whole = r.Note
 		passages = []markup.Passage{{Text: r.Note, Spans: []markup.Span{{Text: r.Note, Emphasis: markup.Italic}}}}
+	case r.Card != nil:
+		s.Lines = []typeset.Line{{}}
+		return s.layCard(room)
 	case r.File.Alone:
 		s.Lines = []typeset.Line{{}}
 		return 0

@@ -52,7 +52,7 @@ func (d *Dialogs) FindOpen(use func(rooms []string)) {
 		if d.reading = false; err == nil { // else the next change asks again
 			var rooms []string
 			for i := range all {
-				if !all[i].Mine {
+				if !all[i].Mine && !all[i].Projector {
 					rooms = append(rooms, all[i].RoomID)
 				}
 			}
@@ -133,6 +133,9 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 		act = ""
 	}
 	words.Objects = append(words.Objects, v.code.trouble.Text, v.access.Text, kit.Small(kit.Tr(phrase.PhonesAdvice)), v.code.address, v.limit)
+	if !v.mine {
+		words.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MeetWall), theme.ComputerIcon(), func() { d.project(room, v.Notice) }))))
+	}
 	v.top, v.words = container.NewStack(), words
 	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // at the right is the bar that scrolls
 	v.Sheet = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), act, v.body, v.print)
@@ -167,7 +170,9 @@ func (v *view) arrange() {
 // read returns the addresses of the sheet's purpose.
 func (v *view) read(ctx context.Context) ([]chat.PhoneAddress, error) {
 	all, err := v.dialogs.Node.PhoneAddresses(ctx)
-	return slices.DeleteFunc(all, func(a chat.PhoneAddress) bool { return a.Local || a.Mine != v.mine || a.RoomID != v.room.ID }), err
+	return slices.DeleteFunc(all, func(a chat.PhoneAddress) bool {
+		return a.Local || a.Projector || a.Mine != v.mine || a.RoomID != v.room.ID
+	}), err
 }
 
 // open asks the node for the code. With a life it is a new one, which replaces those before.

@@ -32,6 +32,7 @@ var allKeyHelp = []keyHelp{
 	{"Ctrl+End", phrase.KeyNewest},
 	{"Ctrl+M", phrase.KeyNextMention},
 	{"Ctrl+P", phrase.KeyPins},
+	{"Ctrl+G", phrase.MeetMenu},
 	{"Ctrl+F", phrase.SearchHint},
 	{"F3  Shift+F3", phrase.OlderHit},
 	{"Ctrl+Shift+F", phrase.SharedPage},

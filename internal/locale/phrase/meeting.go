@@ -1,0 +1,66 @@
+package phrase
+
+// Cards in the window.
+const (
+	Meeting      = "Meeting"
+	MeetMenu     = "Polls and meetings"
+	MeetOpen     = "Show all that is open"
+	MeetNew      = "New"
+	MeetNone     = "Nothing is open now."
+	MeetMore     = "{{.Count}} more"
+	MeetShowAll  = "Show all {{.Count}}"
+	MeetEach     = "Each speaker has"
+	MeetMinutes  = "{{.Count}} min"
+	MeetSeconds  = "{{.Count}} seconds"
+	MeetPage     = "Page {{.Some}} of {{.All}}"
+	MeetResult   = "Result"
+	MeetCSVAbout = "The file opens in a spreadsheet."
+)
+
+// The forms that open cards.
+const (
+	MeetNewPoll        = "New poll"
+	MeetNewDecision    = "New decision"
+	MeetQuestion       = "Question"
+	MeetProposal       = "Proposal"
+	MeetTopic          = "Topic"
+	MeetTitle          = "Title"
+	MeetEmpty          = "Write something here."
+	MeetTooLong        = "This is too long. Make it shorter."
+	MeetOptions        = "Options"
+	MeetAddOption      = "Add an option"
+	MeetTwoOptions     = "A poll needs at least two options."
+	MeetTwice          = "This option is there twice."
+	MeetSeveral        = "Several answers"
+	MeetQuizAbout      = "Tick the right answer. It is shown after the close."
+	MeetTickRight      = "Tick which answer is right."
+	MeetHideCounts     = "Show results only after the close"
+	MeetHideNames      = "Do not show names"
+	MeetCloses         = "Closes after"
+	MeetMajority       = "Majority needed"
+	MeetVoters         = "Who may vote"
+	MeetVotersWhy      = "The list is fixed when the vote begins. It is what stops one phone from voting under ten names."
+	MeetEverybody      = "Everybody"
+	MeetTicked         = "{{.Some}} of {{.All}} may vote"
+	MeetSilent         = "Not on the list until they write something here: {{.Names}}"
+	MeetNoVoters       = "Tick at least one person who may vote."
+	MeetQuorum         = "Quorum"
+	MeetQuorumHint     = "How many must vote (optional)"
+	MeetQuorumWrong    = "Write a number up to {{.Count}}, or nothing."
+	MeetDiscussion     = "Discussion"
+	MeetSpeakersAbout  = "People raise their hands, and you call them."
+	MeetYourQuestions  = "Your questions"
+	MeetQuestionsAbout = "People ask and upvote. The questions with most votes come first."
+	MeetToday          = "They cover today's messages and decisions, up to now."
+	MeetSelect         = "To begin elsewhere, select a message and choose Minutes in its menu."
+	MeetFrom           = "They cover everything from “{{.First}}” up to now."
+	MeetFromTo         = "They cover everything from “{{.First}}” to “{{.Last}}”."
+	MeetEvidence       = "The page of the minutes carries every signed vote. Whoever gets it can see who voted how, also where names are not shown."
+)
+
+// The projector.
+const (
+	MeetWall      = "Show on a projector"
+	MeetWallAbout = "Your browser shows the open poll, the speakers and the top questions, and the code to join while phones can join. Move it to the projector, or open this address on the computer there."
+	MeetWallWho   = "Anybody on this network who has the address sees the same."
+)

@@ -1,0 +1,123 @@
+package cards
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// maxBarLabel is how wide the label of the bar's button may be, in points.
+const maxBarLabel = 150
+
+// Bar shows one of the open cards above the conversation: the newest that waits for the reader, or else the newest
+// on which the reader can act. A click opens them all.
+type Bar struct {
+	Root   *fyne.Container
+	Line   *kit.Tappable
+	Action *kit.Button
+	All    *kit.Button
+
+	desk  *Desk
+	view  *cardview.View
+	count int
+	clock string
+	away  bool // it makes way for the search
+}
+
+func newBar(d *Desk) *Bar {
+	b := &Bar{desk: d, Action: kit.NewButton("", nil, nil), All: kit.NewIconButton(kit.Tr(phrase.MeetOpen), theme.MenuDropDownIcon(), d.ShowOpen)}
+	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place}, OnTap: d.ShowOpen}
+	b.Line.ExtendBaseWidget(b.Line)
+	line := container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.Action, b.All)), b.Line)
+	b.Root = container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(0, 0, kit.PadEdge, 8, line), widget.NewSeparator()))
+	b.Root.Hide()
+	return b
+}
+
+// MakeWay hides the bar while something else needs its space.
+func (b *Bar) MakeWay(away bool) {
+	b.away = away
+	b.desk.Follow()
+}
+
+// set reports whether the bar has come or gone.
+func (b *Bar) set(docked []*cardview.View) bool {
+	was := b.Root.Visible()
+	if len(docked) == 0 || b.away {
+		b.view = nil
+		kit.SetVisible(b.Root, false)
+		return was
+	}
+	at := slices.IndexFunc(docked, func(v *cardview.View) bool { return v.Due })
+	if at < 0 {
+		at = slices.IndexFunc(docked, func(v *cardview.View) bool { return firstAction(v) != nil })
+	}
+	v := docked[max(at, 0)]
+	clock := b.desk.Look(v).clock
+	if v == b.view && len(docked) == b.count {
+		if clock != b.clock {
+			b.clock = clock
+			b.Line.Refresh()
+		}
+		return false
+	}
+	b.view, b.count, b.clock = v, len(docked), clock
+	a := firstAction(v)
+	label, primary := kit.Tr(phrase.PollVote), true // a vote needs the options
+	b.Action.OnTapped = func() { b.desk.Show(v.ID) }
+	if a != nil {
+		label, primary, b.Action.OnTapped = a.Label, a.Primary, func() { b.desk.do(v, a) }
+	}
+	b.Action.Text, b.Action.Importance = typeset.FitLine(label, maxBarLabel, kit.TextSizeBody, true), widget.MediumImportance
+	if primary {
+		b.Action.Importance = widget.HighImportance
+	}
+	kit.SetVisible(b.Action, a != nil || v.Due)
+	b.Root.Show()
+	b.Root.Refresh()
+	return !was
+}
+
+// firstAction returns the first action of a view that makes a move, needs no ticks and ends nothing, or nil.
+func firstAction(v *cardview.View) *cardview.Action {
+	for i := range v.Actions {
+		if a := &v.Actions[i]; a.Do != "" && a.Sure == "" && a.Needs != cardview.NeedsChoices {
+			return a
+		}
+	}
+	return nil
+}
+
+func (b *Bar) place(size fyne.Size) []fyne.CanvasObject {
+	v := b.view
+	if v == nil {
+		return nil
+	}
+	const left, side = 30, 20
+	s, high := &kit.Sketch{}, kit.TextHeight(kit.TextSizeSmall)
+	top, right := size.Height/2-high, size.Width-gap
+	s.Add(canvas.NewImageFromResource(theme.NewColoredResource(iconOf(v.Type), theme.ColorNamePrimary)), 0, (size.Height-side)/2, side, side)
+	if ink := clockInk(b.clock); b.clock != "" {
+		right -= s.Ending(b.clock, ink, right, (size.Height-ink.Height())/2) + gap
+	}
+	end := right
+	if b.count > 1 {
+		end -= s.Ending(kit.Tr(phrase.MeetMore, locale.Args{"Count": b.count - 1}), small(kit.ColorMuted), right, top) + gap
+	}
+	x := left + s.Word(v.Title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, left, top, end-left) + gap
+	if end-x > 40 && v.Kind != v.Title {
+		s.Word(v.Kind, small(kit.ColorMuted), x, top, end-x)
+	}
+	s.Word(v.Status, small(kit.ColorText), left, top+high, right-left)
+	return s.Objects
+}

@@ -1,0 +1,121 @@
+package cards
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2/container"
+
+	"tertulia/chat"
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// votersInSight is how many people the form of a decision shows at once.
+const votersInSight = 4
+
+var majorities = []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}
+
+func (d *Desk) askDecision() {
+	room := d.shown.Room
+	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) { return d.node.Members(ctx, room) }, func(members []chat.Member, err error) {
+		if err != nil {
+			d.Refused(err)
+		} else if d.shown.Room == room {
+			d.showDecision(members)
+		}
+	})
+}
+
+func (d *Desk) showDecision(members []chat.Member) {
+	f := d.newForm(chat.CardPoll, phrase.MeetNewDecision, phrase.MeetProposal, "")
+	f.spec.Majority = chat.MajoritySimple
+	people, silent := votersOf(members, d.shown.View.Username)
+	ticks, count := kit.NewTicks(kit.Tr(phrase.SearchPeople), votersInSight), kit.SmallLine("")
+	ticks.OnShortcut, ticks.OnClose, ticks.OnSize = f.CtrlEnter, f.Hide, f.Fit
+	all := kit.NewToggle(kit.Tr(phrase.MeetEverybody), false)
+	tickAll := func(on bool) {
+		if ticks.Ticked = nil; on {
+			ticks.Ticked = slices.Clone(people)
+		}
+		ticks.Offer(people)
+		ticks.OnType(ticks.Entry.Text)
+		ticks.OnTick()
+	}
+	all.OnChanged = tickAll
+	ticks.OnTick = func() {
+		kit.SetParagraph(count, kit.Tr(phrase.MeetTicked, locale.Args{"Some": len(ticks.Ticked), "All": len(people)}))
+		all.Checked = len(ticks.Ticked) == len(people)
+		all.Refresh()
+	}
+	tickAll(true)
+
+	quorum, wrong := kit.NewEntry(kit.Tr(phrase.MeetQuorumHint)), kit.NewRemark()
+	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Say("", false) }, f.title.OnSubmitted, f.fit
+	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(cardview.Majorities[m]) }, func(m chat.Majority) { f.spec.Majority = m })
+	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority), kit.Labelled(kit.Tr(phrase.MeetVoters), kit.Small(kit.Tr(phrase.MeetVotersWhy))),
+		container.NewBorder(nil, nil, all, nil, count), ticks.Root)
+	if len(silent) > 0 {
+		f.add(kit.Small(kit.Tr(phrase.MeetSilent, locale.Args{"Names": kit.Lang().Names(silent)})))
+	}
+	f.add(kit.Setting(kit.Tr(phrase.MeetQuorum), quorum), wrong.Text)
+	start := f.voting(d.Calls.Now)
+	f.fill = func() bool {
+		start()
+		f.spec.Voters, f.spec.Quorum = nil, 0
+		for _, p := range people {
+			if slices.ContainsFunc(ticks.Ticked, func(t kit.PickItem) bool { return t.Key == p.Key }) {
+				f.spec.Voters = append(f.spec.Voters, p.Key)
+			}
+		}
+		if len(f.spec.Voters) == 0 { // which the node would take for everybody
+			f.Notice.Warn(kit.Tr(phrase.MeetNoVoters), "")
+			return false
+		}
+		if text := strings.TrimSpace(quorum.Text); text != "" {
+			n, err := strconv.Atoi(text)
+			if f.spec.Quorum = n; err != nil || n < 0 || n > len(f.spec.Voters) {
+				wrong.Say(kit.Tr(phrase.MeetQuorumWrong, locale.Args{"Count": len(f.spec.Voters)}), true)
+				focus(f.Sheet, quorum)
+				return false
+			}
+		}
+		return true
+	}
+	f.show()
+}
+
+// votersOf returns the people of a room by name, without programs. silent are the members where nobody has
+// written yet: they have no key that a list could name.
+func votersOf(members []chat.Member, username string) (people []kit.PickItem, silent []string) {
+	seen := map[string]bool{}
+	for _, m := range chat.ByPerson(members) {
+		owned := slices.ContainsFunc(m.People, func(p chat.Person) bool { return !p.Phone })
+		if m.Self && !slices.ContainsFunc(m.People, func(p chat.Person) bool { return !p.Phone && p.Name == username }) {
+			people = append(people, kit.PickItem{Key: username, Title: markup.VisibleLine(username), Who: present.FaceKey(&m), Face: true})
+		} else if !owned {
+			silent = append(silent, markup.VisibleLine(m.Title))
+		}
+		for _, p := range m.People {
+			if p.Bot || seen[p.ID] {
+				continue
+			}
+			seen[p.ID] = true
+			item := kit.PickItem{Key: p.ID, Title: markup.VisibleLine(p.Called()), Who: p.ID, Face: true}
+			if p.Phone {
+				item.Text = kit.Tr(phrase.OnPhone)
+			}
+			people = append(people, item)
+		}
+	}
+	slices.SortStableFunc(people, func(a, b kit.PickItem) int {
+		return strings.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title))
+	})
+	return people, silent
+}

@@ -1,0 +1,301 @@
+package cards
+
+import (
+	"cmp"
+	"fmt"
+	"image/color"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// How many items a card shows until all are asked for.
+const (
+	maxChoices = 10
+	maxItems   = 5
+)
+
+// Sizes in points.
+const (
+	gap        float32 = 6
+	sizeMark   float32 = kit.SizeCheck
+	sizeMenu   float32 = 26
+	sizeUpvote float32 = 38
+	radius     float32 = 8
+)
+
+// Width returns how wide a card is in a bubble that has room.
+func Width() float32 { return 24 * kit.TextSizeBody }
+
+// Look is what the window adds to a view. The ticks and the clock change no size.
+type Look struct {
+	ticks uint32 // a bit for each item
+	clock string
+	whole bool // no item is left out
+}
+
+// Drawing is a card at one width.
+type Drawing struct {
+	kit.Sketch
+	Spots []Spot // in the order in which keys reach them
+
+	view *cardview.View
+	look Look
+}
+
+// Spot is a part of a drawing that can be pressed. One of its last four fields is set.
+type Spot struct {
+	At   fyne.Position
+	Size fyne.Size
+	key  string // stays the same while the items change places
+
+	action *cardview.Action
+	menu   []cardview.Action
+	tick   uint32 // the bit of an item
+	all    bool
+}
+
+// SpotAt returns the index of the spot at a place, or -1. A later spot may lie on an earlier one.
+func SpotAt(spots []Spot, at fyne.Position) int {
+	for i := len(spots) - 1; i >= 0; i-- {
+		if in := at.Subtract(spots[i].At); in.X >= 0 && in.Y >= 0 && in.X < spots[i].Size.Width && in.Y < spots[i].Size.Height {
+			return i
+		}
+	}
+	return -1
+}
+
+func small(c fyne.ThemeColorName) kit.Ink { return kit.Ink{Size: kit.TextSizeSmall, Color: c} }
+func bold(c fyne.ThemeColorName) kit.Ink {
+	return kit.Ink{Size: kit.TextSizeBody, Color: c, Bold: true}
+}
+
+// Draw draws a view. Y of the result is its height.
+func Draw(v *cardview.View, width float32, look Look) *Drawing {
+	d := &Drawing{Sketch: kit.Sketch{Width: width}, view: v, look: look}
+	head := width
+	if len(v.More) > 0 {
+		head -= sizeMenu
+	}
+	d.Prose(v.Kind, small(kit.ColorClock), 0, head)
+	d.Prose(v.Title, bold(kit.ColorText), 0, head)
+	d.Y += gap / 2
+	d.items()
+	d.Y += gap / 2
+	if v.Verdict != "" {
+		ink := bold(theme.ColorNameError)
+		if v.Carried {
+			ink.Color = theme.ColorNameHyperlink
+		}
+		d.Prose(v.Verdict, ink, 0, width)
+	}
+	d.Prose(v.Status, small(kit.ColorText), 0, width)
+	if v.Warning != "" {
+		d.Prose(v.Warning, small(theme.ColorNameError), 0, width)
+	}
+	for _, note := range v.Notes {
+		d.Prose(note, kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}, 0, width)
+	}
+	d.buttons()
+	d.menu("menu", v.More, 0)
+	d.Y += gap / 2
+	return d
+}
+
+func (d *Drawing) items() {
+	items, most := d.view.Items, maxItems
+	if len(items) > 0 && (items[0].Mark == cardview.MarkRadio || items[0].Mark == cardview.MarkCheck) {
+		most = maxChoices
+	}
+	if !d.look.whole && len(items) > most+1 { // the link takes the room of an item
+		items = items[:most]
+	}
+	for i := range items {
+		d.item(&items[i], 1<<i)
+	}
+	if all := len(d.view.Items); len(items) < all {
+		ink := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameHyperlink}
+		d.Word(kit.Tr(phrase.MeetShowAll, locale.Args{"Count": kit.Lang().Number(uint64(all))}), ink, 0, d.Y+gap/2, d.Width)
+		d.spot(Spot{key: "all", all: true}, 0, d.Y, d.Width, ink.Height()+gap)
+		d.Y += ink.Height() + gap
+	}
+}
+
+func (d *Drawing) item(item *cardview.Item, bit uint32) {
+	if item.Heading != "" {
+		d.Y += gap / 2
+		d.Prose(item.Heading, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, 0, d.Width)
+	}
+	top := d.Y
+	d.Y += gap * 2 / 3
+	ink := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: item.Strong}
+	switch {
+	case item.Faint:
+		ink.Color = kit.ColorClock
+	case item.Chosen && item.Mark == "":
+		ink.Color = theme.ColorNameHyperlink
+	}
+	left, least := d.mark(item, bit, ink.Height())
+	right := d.Width
+	if len(item.More) > 0 {
+		right -= sizeMenu
+	}
+	d.Prose(item.Text, ink, left, right-left-d.figure(item, ink, right))
+	if item.Bar {
+		d.Y += 2
+		d.patch(theme.ColorNamePressed, 2.5, left, d.Y, right-left, 5)
+		if item.Percent > 0 {
+			d.patch(theme.ColorNamePrimary, 2.5, left, d.Y, max((right-left)*float32(min(item.Percent, 100))/100, 5), 5)
+		}
+		d.Y += 7
+	}
+	if item.Detail != "" {
+		d.Prose(item.Detail, kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}, left, right-left)
+	}
+	d.Y = max(d.Y, least) + gap*2/3
+	switch {
+	case item.Mark == cardview.MarkCheck && takesChoices(d.view):
+		d.spot(Spot{key: "item " + item.ID, tick: bit}, 0, top, right, d.Y-top)
+	case item.Mark != cardview.MarkUpvote && item.Tap != nil:
+		d.spot(Spot{key: "item " + item.ID, action: item.Tap}, 0, top, right, d.Y-top)
+	}
+	d.menu("menu "+item.ID, item.More, top+gap/6)
+}
+
+// mark draws the control before an item. It returns where the text begins, and where the control ends below.
+func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bottom float32) {
+	y := d.Y + (line-sizeMark)/2
+	switch item.Mark {
+	case cardview.MarkRadio:
+		if item.Chosen || item.Tap != nil {
+			d.Check(fyne.NewPos(0, y), item.Chosen)
+		}
+	case cardview.MarkCheck:
+		open := takesChoices(d.view)
+		if open && d.look.ticks&bit != 0 || !open && item.Chosen {
+			d.patch(theme.ColorNamePrimary, 5, 0, y, sizeMark, sizeMark)
+			d.icon(theme.ConfirmIcon(), theme.ColorNameForegroundOnPrimary, 2, y+2, sizeMark-4)
+		} else if open {
+			d.Add(&canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(kit.ColorMuted), StrokeWidth: 2, CornerRadius: 5}, 0, y, sizeMark, sizeMark)
+		}
+	case cardview.MarkUpvote:
+		ground, ink := theme.ColorNamePressed, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}
+		if item.Tap == nil {
+			ground, ink.Color = theme.ColorNameHover, kit.ColorClock
+		} else if item.Chosen {
+			ground, ink.Color = theme.ColorNamePrimary, theme.ColorNameForegroundOnPrimary
+		}
+		high := ink.Height() + 19
+		d.patch(ground, radius, 0, d.Y, sizeUpvote, high)
+		d.icon(theme.MenuDropUpIcon(), ink.Color, (sizeUpvote-24)/2, d.Y-2, 24)
+		d.Centred(item.Count, ink, sizeUpvote/2, d.Y+16, sizeUpvote)
+		if item.Tap != nil {
+			d.spot(Spot{key: "item " + item.ID, action: item.Tap}, 0, d.Y, sizeUpvote, high)
+		}
+		return sizeUpvote + 10, d.Y + high
+	default:
+		return 0, 0
+	}
+	return sizeMark + 10, 0
+}
+
+// figure draws the clock or the count at the end of an item's first line, and returns the room that it takes.
+func (d *Drawing) figure(item *cardview.Item, ink kit.Ink, right float32) float32 {
+	switch {
+	case item.EndsMS != 0:
+		d.Ending(d.look.clock, clockInk(d.look.clock), right, d.Y)
+		return typeset.TextWidth("+00:00", ink.Size, fyne.TextStyle{Bold: true}) + gap
+	case item.Mark == cardview.MarkUpvote || item.Count == "":
+		return 0
+	}
+	wide := d.Ending(item.Count, bold(kit.ColorText), right, d.Y) + gap
+	if item.Bar {
+		share := small(kit.ColorClock)
+		wide += d.Ending(fmt.Sprintf("%d%%", item.Percent), share, right-wide, d.Y+ink.Height()-share.Height()-1) + gap
+	}
+	return wide
+}
+
+// clockInk is red once the time is over.
+func clockInk(clock string) kit.Ink {
+	if clock != "" && clock[0] == '+' {
+		return bold(theme.ColorNameError)
+	}
+	return bold(kit.ColorText)
+}
+
+// buttons draws the actions side by side if their labels fit, and else one below the other.
+func (d *Drawing) buttons() {
+	actions, high := d.view.Actions, kit.TextHeight(kit.TextSizeBody)+12
+	across := max(len(actions), 1)
+	wide := (d.Width+gap)/float32(across) - gap
+	for i := range actions {
+		if typeset.TextWidth(actions[i].Label, kit.TextSizeBody, fyne.TextStyle{Bold: true})+2*gap > wide {
+			across, wide = 1, d.Width
+		}
+	}
+	for i := range actions {
+		a := &actions[i]
+		if i%across == 0 {
+			d.Y += gap + high
+		}
+		x, y, ground, ink := float32(i%across)*(wide+gap), d.Y-high, theme.ColorNamePressed, bold(kit.ColorText)
+		idle := a.Needs == cardview.NeedsChoices && d.look.ticks == chosen(d.view) // it would change nothing
+		if idle {
+			ground, ink.Color = theme.ColorNameHover, kit.ColorClock
+		} else if a.Primary {
+			ground, ink.Color = theme.ColorNamePrimary, theme.ColorNameForegroundOnPrimary
+		}
+		d.patch(ground, radius, x, y, wide, high)
+		d.Centred(a.Label, ink, x+wide/2, y+6, wide-gap)
+		d.spot(Spot{key: fmt.Sprint("button ", len(actions)-i, cmp.Or(a.Sure, string(a.Needs))), action: a}, x, y, wide, high)
+	}
+}
+
+// menu draws the button of a menu at the right edge, unless the menu is empty.
+func (d *Drawing) menu(key string, actions []cardview.Action, y float32) {
+	if len(actions) > 0 {
+		d.icon(theme.MoreVerticalIcon(), kit.ColorClock, d.Width-sizeMenu+4, y+4, sizeMenu-8)
+		d.spot(Spot{key: key, menu: actions}, d.Width-sizeMenu, y, sizeMenu, sizeMenu)
+	}
+}
+
+func (d *Drawing) spot(s Spot, x, y, w, h float32) {
+	s.At, s.Size = fyne.NewPos(x, y), fyne.NewSize(w, h)
+	d.Spots = append(d.Spots, s)
+}
+
+func (d *Drawing) patch(fill fyne.ThemeColorName, corner, x, y, w, h float32) {
+	d.Add(&canvas.Rectangle{FillColor: theme.Color(fill), CornerRadius: corner}, x, y, w, h)
+}
+
+func (d *Drawing) icon(icon fyne.Resource, ink fyne.ThemeColorName, x, y, size float32) {
+	d.Add(canvas.NewImageFromResource(theme.NewColoredResource(icon, ink)), x, y, size, size)
+}
+
+// takesChoices reports whether the reader can tick items of a view.
+func takesChoices(v *cardview.View) bool {
+	for i := range v.Actions {
+		if v.Actions[i].Needs == cardview.NeedsChoices {
+			return true
+		}
+	}
+	return false
+}
+
+// chosen returns a bit for each item that the reader has voted for.
+func chosen(v *cardview.View) (bits uint32) {
+	for i := range v.Items {
+		if v.Items[i].Mark == cardview.MarkCheck && v.Items[i].Chosen {
+			bits |= 1 << i
+		}
+	}
+	return bits
+}

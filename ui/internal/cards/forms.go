@@ -1,0 +1,177 @@
+package cards
+
+import (
+	"crypto/rand"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// The icons of the types. Icon also stands for cards of all types.
+var (
+	Icon          fyne.Resource = kit.PollIcon
+	speakersIcon  fyne.Resource = kit.PathIcon("card-speakers", `M9 5a3 3 0 0 1 6 0v6a3 3 0 0 1-6 0z M5 11h2a5 5 0 0 0 10 0h2a7 7 0 0 1-6 6.9V22h-2v-4.1A7 7 0 0 1 5 11z`)
+	minutesIcon   fyne.Resource = kit.PathIcon("card-minutes", `M4 4h16v2H4z M4 9h16v2H4z M4 14h16v2H4z M4 19h9v2H4z`)
+	questionsIcon fyne.Resource = kit.PathIcon("card-questions", `M6.5 8.5a5.5 5.5 0 1 1 8.6 4.5c-1.2 0.9-1.7 1.5-1.7 3h-2.8c0-2.7 1.2-4 2.8-5.2a2.7 2.7 0 1 0-4.1-2.3z M10.5 18h3v3h-3z`)
+)
+
+func iconOf(t chat.CardType) fyne.Resource {
+	if icon := map[chat.CardType]fyne.Resource{chat.CardSpeakers: speakersIcon, chat.CardQuestions: questionsIcon, chat.CardMinutes: minutesIcon}[t]; icon != nil {
+		return icon
+	}
+	return Icon
+}
+
+// Offered reports whether the person can open cards in a room.
+func (d *Desk) Offered(room *chat.Room) bool { return d.cards != nil && present.MayWrite(room) }
+
+// NewItems is the menu of the forms.
+func (d *Desk) NewItems() []*fyne.MenuItem {
+	return []*fyne.MenuItem{
+		kit.Item(kit.Tr(phrase.MeetNewPoll), Icon, d.askPoll),
+		kit.Item(kit.Tr(phrase.MeetNewDecision), theme.ConfirmIcon(), d.askDecision),
+		kit.Item(kit.Tr(phrase.CardSpeakers), speakersIcon, d.askSpeakers),
+		kit.Item(kit.Tr(phrase.CardQuestions), questionsIcon, d.askQuestions),
+		kit.Item(kit.Tr(phrase.CardMinutes), minutesIcon, func() { d.askMinutes(nil) }),
+	}
+}
+
+// field is a line of a form that must not be empty.
+type field struct {
+	*kit.Entry
+	root   fyne.CanvasObject
+	remark *kit.Remark
+	limit  int // bytes
+}
+
+func newField(label, text string, limit int) *field {
+	f := &field{Entry: kit.NewEntry(""), remark: kit.NewRemark(), limit: limit}
+	f.SetText(text)
+	f.OnChanged = func(string) { f.remark.Say("", false) }
+	f.root = kit.Asking(kit.Tr(label), f.Entry, nil, f.remark)
+	return f
+}
+
+func (f *field) value() string { return strings.TrimSpace(f.Text) }
+
+// check reports whether the text can be used. If not, it says why below the line, and puts the cursor there.
+func (f *field) check(s *kit.Sheet) bool {
+	switch {
+	case f.value() == "":
+		f.remark.Say(kit.Tr(phrase.MeetEmpty), true)
+	case len(f.value()) > f.limit:
+		f.remark.Say(kit.Tr(phrase.MeetTooLong), true)
+	default:
+		return true
+	}
+	focus(s, f.Entry)
+	return false
+}
+
+// focus puts the cursor into a line of a sheet, and scrolls there.
+func focus(s *kit.Sheet, e *kit.Entry) {
+	s.Canvas.Focus(e)
+	s.Reveal(e, 0, e.Size().Height)
+}
+
+// form is the sheet that opens a card.
+type form struct {
+	*kit.Sheet
+	title *field
+	body  *fyne.Container
+	spec  chat.CardSpec
+	fill  func() bool // completes spec, and reports whether it can be sent; may be nil
+}
+
+// newForm returns a form that has the field of the title so far.
+func (d *Desk) newForm(t chat.CardType, heading, label, title string) *form {
+	f := &form{title: newField(label, title, chat.MaxCardText), spec: chat.CardSpec{Type: t, Language: string(kit.Lang())}}
+	f.body = kit.Column(2, f.title.root)
+	draft := chat.Draft{Room: d.shown.Room, Username: d.shown.View.Username, ClientID: rand.Text()} // a second try opens no second card
+	f.Sheet = kit.NewSheet(d.Win, kit.Tr(heading), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), f.body, func() {
+		if f.Notice.Hide(); !f.title.check(f.Sheet) || f.fill != nil && !f.fill() {
+			return
+		}
+		spec := f.spec
+		spec.Title, draft.Card = f.title.value(), &spec
+		d.submit(f.Sheet, draft, d.OnOpened)
+	})
+	f.First, f.title.remark.OnSize, f.title.OnSubmitted = f.title.Entry, f.fit, func(string) { f.Action.OnTapped() }
+	return f
+}
+
+func (f *form) add(parts ...fyne.CanvasObject) { f.body.Objects = append(f.body.Objects, parts...) }
+
+// fit lays the form out again. Wrapped text knows its height only once it has its width.
+func (f *form) fit() {
+	f.Fit()
+	kit.Relayout(f.body)
+	f.Fit()
+}
+
+func (f *form) show() {
+	f.fit()
+	f.Show()
+	f.title.TypedShortcut(&fyne.ShortcutSelectAll{})
+}
+
+// toggle adds a check box for a field of the spec. While it is on, a note stands below it, unless that is "".
+func (f *form) toggle(label, note string, on *bool) *kit.Toggle {
+	t, remark := kit.NewToggle(kit.Tr(label), *on), kit.NewRemark()
+	remark.OnSize = f.fit
+	t.OnChanged = func(now bool) {
+		if *on = now; now && note != "" {
+			remark.Say(kit.Tr(note), false)
+		} else {
+			remark.Say("", false)
+		}
+	}
+	f.add(kit.Padded(-3, -3, 0, 0, t), remark.Text)
+	return t
+}
+
+func (d *Desk) askSpeakers() {
+	f := d.newForm(chat.CardSpeakers, phrase.CardSpeakers, phrase.MeetTopic, kit.Tr(phrase.MeetDiscussion))
+	f.add(kit.Small(kit.Tr(phrase.MeetSpeakersAbout) + " " + kit.Tr(phrase.SpeakOrder)))
+	f.show()
+}
+
+func (d *Desk) askQuestions() {
+	f := d.newForm(chat.CardQuestions, phrase.CardQuestions, phrase.MeetTopic, kit.Tr(phrase.MeetYourQuestions))
+	f.add(kit.Small(kit.Tr(phrase.MeetQuestionsAbout)))
+	f.toggle(phrase.MeetHideNames, phrase.AskNotSecret, &f.spec.HideNames)
+	f.show()
+}
+
+// askMinutes opens minutes of today, or from one selected message on, or from the first to the last of several.
+func (d *Desk) askMinutes(selected []chat.Message) {
+	room, _ := d.shown.OpenedRoom()
+	f := d.newForm(chat.CardMinutes, phrase.CardMinutes, phrase.MeetTitle, room.Name)
+	covers, how := kit.Tr(phrase.MeetToday), kit.Tr(phrase.MeetSelect)+" "
+	quote := func(m *chat.Message) string {
+		q := []rune(present.QuoteOf(kit.Lang(), m.ID, m).Text)
+		if len(q) > maxQuoted {
+			q = append(q[:maxQuoted], '…')
+		}
+		return string(q)
+	}
+	if n := len(selected); n > 0 {
+		f.spec.First, how = selected[0].ID, ""
+		ends := locale.Args{"First": quote(&selected[0]), "Last": quote(&selected[n-1])}
+		if covers = kit.Tr(phrase.MeetFrom, ends); n > 1 {
+			f.spec.Last, covers = selected[n-1].ID, kit.Tr(phrase.MeetFromTo, ends)
+		}
+	}
+	f.add(kit.Paragraph(covers, theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(how+kit.Tr(phrase.MeetEvidence)))
+	f.show()
+}
+
+// maxQuoted is how many letters of a message the form of minutes repeats.
+const maxQuoted = 60

@@ -1,0 +1,207 @@
+package cards
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+func (d *Desk) askText(v *cardview.View, a *cardview.Action, move chat.Draft) {
+	var s *kit.Sheet
+	text := newField(phrase.MeetQuestion, "", chat.MaxCardText)
+	submit := func() {
+		if move.Move.Text = text.value(); text.check(s) {
+			d.submit(s, move, nil)
+		}
+	}
+	body := kit.Column(0, text.root)
+	for _, note := range v.Notes {
+		body.Add(kit.Small(note))
+	}
+	s = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), body, submit)
+	s.First, text.OnSubmitted, text.remark.OnSize = text.Entry, func(string) { submit() }, s.Fit
+	s.Show()
+}
+
+// speakingTimes are the choices of how long each speaker has.
+var speakingTimes = []time.Duration{0, 30 * time.Second, time.Minute, 90 * time.Second, 2 * time.Minute, 3 * time.Minute, 5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 30 * time.Minute}
+
+func (d *Desk) askSeconds(a *cardview.Action, move chat.Draft) {
+	each := 2 * time.Minute
+	list := kit.Selection(speakingTimes, each, timeName, func(t time.Duration) { each = t })
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Cancel), kit.Tr(phrase.Save), kit.Setting(kit.Tr(phrase.MeetEach), list), func() {
+		move.Move.Seconds = int(each.Seconds())
+		d.submit(s, move, nil)
+	})
+	s.First = list
+	s.Show()
+}
+
+// timeName names a span of time; 0 is no limit.
+func timeName(t time.Duration) string {
+	switch {
+	case t == 0:
+		return kit.Tr(phrase.AnyTimes)
+	case t%(24*time.Hour) == 0:
+		return kit.Lang().Days(int(t.Hours() / 24))
+	case t == time.Hour:
+		return kit.Tr(phrase.Hour)
+	case t%time.Minute == 0:
+		return kit.Tr(phrase.MeetMinutes, locale.Args{"Count": int(t.Minutes())})
+	}
+	return kit.Tr(phrase.MeetSeconds, locale.Args{"Count": int(t.Seconds())})
+}
+
+// pageLines is how many lines of minutes the sheet shows at once. All are drawn, so their number has a limit.
+const pageLines = 200
+
+// read shows minutes as text, and offers the move if there is one.
+func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
+	var lines []string
+	page := 0
+	board := kit.NewBoard(func(k *kit.Sketch) {
+		for _, line := range lines[page*pageLines : min((page+1)*pageLines, len(lines))] {
+			k.Prose(line, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}, 8, max(k.Width-8, 100))
+		}
+	})
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Close), a.Submit, board, func() { d.submit(s, move, nil) })
+	s.Widen(min(d.Win.Canvas().Size().Width-50, 680))
+	back, on := kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil), kit.NewIconButton(kit.Tr(phrase.More), theme.NavigateNextIcon(), nil)
+	place := kit.ParagraphOff("", theme.SizeNameText, kit.ColorMuted, false)
+	turn := func(by int) {
+		pages := (len(lines) + pageLines - 1) / pageLines
+		page = max(min(page+by, pages-1), 0)
+		kit.SetParagraph(place, kit.Tr(phrase.MeetPage, locale.Args{"Some": page + 1, "All": pages}))
+		board.Refresh()
+		s.Fit()
+		s.Reveal(board, 0, 0)
+	}
+	back.OnTapped, on.OnTapped = func() { turn(-1) }, func() { turn(1) }
+	if s.First = s.Dismiss; s.Action != nil {
+		s.Action.Disable() // nobody signs what was not shown
+	}
+	s.Notice.Say(kit.Tr(phrase.TakesLong), "")
+	s.Show()
+	present.Fetch(d.Calls, func(ctx context.Context) ([]string, error) {
+		var text strings.Builder
+		err := d.cards.Minutes(ctx, move.Room, v.ID, chat.MinutesText, &text)
+		return strings.Split(markup.Visible(strings.TrimSpace(text.String())), "\n"), err
+	}, func(got []string, err error) {
+		if s.Notice.Hide(); err != nil {
+			s.Fail(err)
+			return
+		}
+		if lines = got; len(lines) > pageLines {
+			s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, []fyne.CanvasObject{back, place, on}...)
+		}
+		if s.Action != nil {
+			s.Action.Enable()
+		}
+		turn(0)
+		kit.Relayout(s.Buttons)
+	})
+}
+
+// whole reads a card with all its names.
+func (d *Desk) whole(ctx context.Context, room, id string) (*chat.Card, error) {
+	found, err := d.cards.Cards(ctx, chat.CardQuery{Room: room, IDs: []string{id}, Names: true})
+	if err != nil {
+		return nil, err
+	}
+	if len(found) == 0 {
+		return nil, card.ErrNoCard
+	}
+	return &found[0], nil
+}
+
+func (d *Desk) showNames(v *cardview.View, a *cardview.Action) {
+	room := d.shown.Room
+	present.Fetch(d.Calls, func(ctx context.Context) (*chat.Card, error) { return d.whole(ctx, room, v.ID) }, func(c *chat.Card, err error) {
+		if err != nil {
+			d.Refused(err)
+			return
+		}
+		face := newFace(d, nil, cardview.Whole(c, cardview.Reader{Lang: kit.Lang(), Now: d.Calls.Now()}), true)
+		face.sheet = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Close), "", face, nil)
+		face.sheet.Show()
+	})
+}
+
+func (d *Desk) saveCSV(v *cardview.View, a *cardview.Action) {
+	room := d.shown.Room
+	d.save(a.Label, kit.Tr(phrase.MeetCSVAbout), kit.FreeName(kit.Tr(phrase.MeetResult), d.Calls.Now(), ".csv"), func(ctx context.Context, w io.Writer) error {
+		c, err := d.whole(ctx, room, v.ID)
+		if err != nil {
+			return err
+		}
+		return card.CSV(w, c)
+	})
+}
+
+func (d *Desk) savePage(v *cardview.View, a *cardview.Action) {
+	room := d.shown.Room
+	d.save(a.Label, kit.Tr(phrase.MeetEvidence), kit.FreeName(kit.Tr(phrase.CardMinutes), d.Calls.Now(), ".html"), func(ctx context.Context, w io.Writer) error {
+		return d.cards.Minutes(ctx, room, v.ID, chat.MinutesPage, w)
+	})
+}
+
+// save asks for a new file, has write fill it, and offers to open it.
+func (d *Desk) save(title, about, name string, write func(context.Context, io.Writer) error) {
+	d.AskFile(title, about, kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
+		d.Calls.Do(func(ctx context.Context) error {
+			var all bytes.Buffer
+			if err := write(ctx, &all); err != nil {
+				return err
+			}
+			return create(path, all.Bytes())
+		}, func(err error) {
+			if done(err); err == nil {
+				d.offerFile(path)
+			}
+		})
+	})
+}
+
+// create writes a file that does not exist yet. It leaves none after an error.
+func create(path string, data []byte) error {
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(data)
+	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
+		os.Remove(path)
+	}
+	return err
+}
+
+func (d *Desk) offerFile(path string) {
+	var s *kit.Sheet
+	where := kit.Paragraph(markup.VisibleLine(kit.ToHome(path)), theme.SizeNameText, theme.ColorNameForeground, false)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.PassphraseSaved), kit.Tr(phrase.Close), kit.Tr(phrase.Open), where, func() {
+		s.Done(d.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}))
+	})
+	s.Show()
+}

@@ -1,0 +1,224 @@
+package cards
+
+import (
+	"image/color"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+)
+
+// panel is a sheet of cards that follow the room. A card that ends while it is open stays, with its result.
+type panel struct {
+	*kit.Sheet
+	desk  *Desk
+	room  string
+	only  string // the ID of its one card; "" for all that are open
+	faces []*Face
+	body  *fyne.Container
+	none  *widget.RichText
+}
+
+// ShowOpen opens the sheet of all open cards.
+func (d *Desk) ShowOpen() {
+	if room, ok := d.shown.OpenedRoom(); ok && (d.Offered(&room) || len(d.shown.Cards.Docked) > 0) {
+		d.Show("")
+	}
+}
+
+// Show opens a card in a sheet, with all its items.
+func (d *Desk) Show(id string) {
+	if d.panel != nil {
+		d.panel.Hide()
+	}
+	p := &panel{desk: d, room: d.shown.Room, only: id, body: kit.Column(gap), none: kit.Small(kit.Tr(phrase.MeetNone))}
+	p.Sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Meeting), kit.Tr(phrase.Close), "", p.body, nil)
+	kit.SetVisible(p.Title, id == "")
+	if room, _ := d.shown.OpenedRoom(); id == "" && d.Offered(&room) {
+		more := kit.NewMenuButton(d.NewItems)
+		more.SetText(kit.Tr(phrase.MeetNew))
+		p.Buttons.Objects = slices.Insert(p.Buttons.Objects, 0, fyne.CanvasObject(more))
+	}
+	d.panel, p.OnHide = p, func() { d.panel = nil }
+	if p.follow(); len(p.faces) > 0 {
+		p.First = p.faces[0]
+	}
+	p.Show()
+}
+
+func (p *panel) follow() {
+	shown := p.desk.shown
+	if shown.Room != p.room {
+		if p.Popup.OnTop() {
+			p.Hide()
+		}
+		return
+	}
+	views, before := shown.Cards.Docked, len(p.faces)
+	if v := shown.Cards.ByID[p.only]; v != nil {
+		views = []*cardview.View{v}
+	} else if p.only != "" {
+		views = nil
+	}
+	p.faces = slices.DeleteFunc(p.faces, func(f *Face) bool { return shown.Cards.ByID[f.View.ID] == nil })
+	changed := len(p.faces) != before || len(p.body.Objects) == 0
+	for _, v := range views { // a new card comes last, so that no button moves under the pointer
+		if !slices.ContainsFunc(p.faces, func(f *Face) bool { return f.View.ID == v.ID }) {
+			p.faces, changed = append(p.faces, newFace(p.desk, p.Sheet, v, p.only != "")), true
+		}
+	}
+	p.body.Objects = nil
+	for _, f := range p.faces {
+		changed = f.set(shown.Cards.ByID[f.View.ID]) || changed
+		p.body.Objects = append(p.body.Objects, f)
+	}
+	if len(p.faces) == 0 {
+		p.body.Objects = []fyne.CanvasObject{p.none}
+	}
+	if changed {
+		p.Fit()
+		kit.Relayout(p.body)
+	}
+}
+
+// facePad is the space around the drawing in a Face, in points.
+const facePad float32 = 12
+
+// Face is a card in a sheet. The arrows choose one of its spots, and Enter or the space bar presses it.
+type Face struct {
+	kit.Paint
+	View *cardview.View
+
+	desk    *Desk
+	sheet   *kit.Sheet
+	look    Look
+	spots   []Spot
+	chosen  string // the key of the spot that the keys have chosen
+	focused bool
+	pointed int // the index of the spot under the pointer, or -1
+}
+
+func newFace(d *Desk, s *kit.Sheet, v *cardview.View, whole bool) *Face {
+	f := &Face{View: v, desk: d, sheet: s, look: Look{whole: whole}, pointed: -1}
+	f.Place = f.place
+	f.ExtendBaseWidget(f)
+	return f
+}
+
+// set reports whether the height has changed.
+func (f *Face) set(v *cardview.View) bool {
+	look, high := f.desk.Look(v), f.Min.Height
+	if look.whole = f.look.whole; v != f.View || look != f.look {
+		f.View, f.look = v, look
+		f.Refresh()
+	}
+	return f.Min.Height != high
+}
+
+func (f *Face) place(size fyne.Size) []fyne.CanvasObject {
+	if size.Width < 4*facePad {
+		size.Width = kit.SizeForm
+	}
+	d := Draw(f.View, size.Width-2*facePad, f.look)
+	f.spots, f.Min.Height = d.Spots, d.Y+2*facePad
+	if i := f.index(); f.focused && i >= 0 {
+		s := &f.spots[i]
+		d.Add(&canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(theme.ColorNamePrimary), StrokeWidth: 2, CornerRadius: radius + 2},
+			s.At.X-4, s.At.Y-3, s.Size.Width+8, s.Size.Height+6)
+	}
+	drawn := kit.Put(kit.Bare(d.Objects...), facePad, facePad, d.Width, d.Y)
+	ground := &canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: kit.RadiusBubble}
+	return []fyne.CanvasObject{kit.Put(ground, 0, 0, size.Width, f.Min.Height), drawn}
+}
+
+// index returns the index of the chosen spot, or -1.
+func (f *Face) index() int {
+	return slices.IndexFunc(f.spots, func(s Spot) bool { return s.key == f.chosen })
+}
+
+func (f *Face) press(i int) {
+	if i < 0 {
+		return
+	}
+	s := &f.spots[i]
+	if s.all {
+		f.look.whole = true
+		f.Refresh()
+		f.sheet.Fit()
+		return
+	}
+	f.desk.Press(f.View, s, f.desk.App.Driver().AbsolutePositionForObject(f).Add(s.At).AddXY(facePad, facePad+s.Size.Height))
+}
+
+// Tapped implements fyne.Tappable.
+func (f *Face) Tapped(e *fyne.PointEvent) {
+	f.press(SpotAt(f.spots, e.Position.SubtractXY(facePad, facePad)))
+}
+
+// Cursor implements desktop.Cursorable.
+func (f *Face) Cursor() desktop.Cursor {
+	if f.pointed < 0 {
+		return desktop.DefaultCursor
+	}
+	return desktop.PointerCursor
+}
+
+// MouseIn implements desktop.Hoverable.
+func (f *Face) MouseIn(e *desktop.MouseEvent) { f.MouseMoved(e) }
+
+// MouseMoved implements desktop.Hoverable.
+func (f *Face) MouseMoved(e *desktop.MouseEvent) {
+	f.pointed = SpotAt(f.spots, e.Position.SubtractXY(facePad, facePad))
+}
+
+// MouseOut implements desktop.Hoverable.
+func (f *Face) MouseOut() {}
+
+// FocusGained implements fyne.Focusable.
+func (f *Face) FocusGained() {
+	f.focused = true
+	f.choose(max(f.index(), 0))
+}
+
+// FocusLost implements fyne.Focusable.
+func (f *Face) FocusLost() {
+	f.focused = false
+	f.Refresh()
+}
+
+// choose marks a spot and scrolls to it. It reports whether there is such a spot.
+func (f *Face) choose(i int) bool {
+	if i < 0 || i >= len(f.spots) {
+		return false
+	}
+	s := f.spots[i]
+	f.chosen = s.key
+	f.Refresh()
+	f.sheet.Reveal(f, s.At.Y, s.Size.Height+2*facePad)
+	return true
+}
+
+// TypedRune implements fyne.Focusable.
+func (f *Face) TypedRune(r rune) {
+	if r == ' ' {
+		f.press(f.index())
+	}
+}
+
+// TypedKey implements fyne.Focusable.
+func (f *Face) TypedKey(k *fyne.KeyEvent) {
+	by := map[fyne.KeyName]int{fyne.KeyDown: 1, fyne.KeyRight: 1, fyne.KeyUp: -1, fyne.KeyLeft: -1}[k.Name]
+	switch {
+	case k.Name == fyne.KeyReturn, k.Name == fyne.KeyEnter:
+		f.press(f.index())
+	case by == 0 || !f.choose(f.index()+by): // beyond its ends, the sheet scrolls
+		kit.PassOn(f, k)
+	}
+}

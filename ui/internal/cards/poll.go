@@ -1,0 +1,131 @@
+package cards
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+)
+
+// closingTimes are the choices of how long a vote stays open.
+var closingTimes = []time.Duration{0, 30 * time.Second, time.Minute, 2 * time.Minute, 5 * time.Minute, 15 * time.Minute, time.Hour, 24 * time.Hour, 7 * 24 * time.Hour}
+
+// voting adds what polls and decisions have in common. It returns a function that sets the time of the close.
+func (f *form) voting(now func() time.Time) (start func()) {
+	f.toggle(phrase.MeetHideCounts, "", &f.spec.HideCounts)
+	f.toggle(phrase.MeetHideNames, phrase.PollNotSecret, &f.spec.HideNames)
+	var life time.Duration
+	f.add(kit.Setting(kit.Tr(phrase.MeetCloses), kit.Selection(closingTimes, 0, timeName, func(t time.Duration) { life = t })))
+	return func() {
+		if f.spec.Until = (time.Time{}); life > 0 {
+			f.spec.Until = now().Add(life)
+		}
+	}
+}
+
+// options are the lines of a poll's options. There is always an empty one at the end, up to chat.MaxOptions.
+type options struct {
+	form   *form
+	root   *fyne.Container
+	remark *kit.Remark
+	lines  []*kit.Entry
+	right  []*kit.Toggle // of each line
+	quiz   bool
+}
+
+func (d *Desk) askPoll() {
+	f := d.newForm(chat.CardPoll, phrase.MeetNewPoll, phrase.MeetQuestion, "")
+	o := &options{form: f, root: kit.Column(4), remark: kit.NewRemark()}
+	o.remark.OnSize = f.fit
+	o.grow()
+	o.grow()
+	f.title.OnSubmitted = func(string) { focus(f.Sheet, o.lines[0]) }
+	f.add(kit.Labelled(kit.Tr(phrase.MeetOptions), o.root), o.remark.Text)
+	f.toggle(phrase.MeetSeveral, "", &f.spec.Several)
+	quiz := f.toggle(phrase.CardQuiz, phrase.MeetQuizAbout, &o.quiz)
+	note := quiz.OnChanged
+	quiz.OnChanged = func(on bool) {
+		for _, right := range o.right {
+			kit.SetVisible(right, on)
+		}
+		o.root.Refresh()
+		note(on)
+	}
+	start := f.voting(d.Calls.Now)
+	f.fill = func() bool {
+		start()
+		return o.fill()
+	}
+	f.show()
+}
+
+// grow adds a line.
+func (o *options) grow() {
+	i, line, right := len(o.lines), kit.NewEntry(kit.Tr(phrase.MeetAddOption)), kit.NewToggle(kit.Tr(phrase.PollRight), false)
+	o.lines, o.right = append(o.lines, line), append(o.right, right)
+	kit.SetVisible(right, o.quiz)
+	o.root.Add(container.NewBorder(nil, nil, nil, right, line))
+	line.OnChanged = func(text string) {
+		o.remark.Say("", false)
+		if i == len(o.lines)-1 && text != "" && len(o.lines) < chat.MaxOptions {
+			o.grow()
+			o.form.fit()
+		}
+	}
+	line.OnSubmitted = func(text string) {
+		if text == "" || i == len(o.lines)-1 {
+			o.form.Action.OnTapped()
+			return
+		}
+		focus(o.form.Sheet, o.lines[i+1])
+	}
+	right.OnChanged = func(on bool) {
+		o.remark.Say("", false)
+		for _, other := range o.right {
+			if on && other != right && !o.form.spec.Several {
+				other.SetChecked(false)
+			}
+		}
+	}
+}
+
+// fill puts the lines that are not empty into the spec, and reports whether they will do.
+func (o *options) fill() bool {
+	spec := &o.form.spec
+	spec.Options, spec.Answer = nil, nil
+	refuse := func(why string, i int) bool {
+		o.remark.Say(kit.Tr(why), true)
+		focus(o.form.Sheet, o.lines[i])
+		return false
+	}
+	empty := -1
+	for i, line := range o.lines {
+		switch text := strings.TrimSpace(line.Text); {
+		case text == "":
+			if empty < 0 {
+				empty = i
+			}
+		case len(text) > chat.MaxOptionText:
+			return refuse(phrase.MeetTooLong, i)
+		case slices.Contains(spec.Options, text):
+			return refuse(phrase.MeetTwice, i)
+		default:
+			if spec.Options = append(spec.Options, text); o.quiz && o.right[i].Checked {
+				spec.Answer = append(spec.Answer, len(spec.Options))
+			}
+		}
+	}
+	switch {
+	case len(spec.Options) < 2:
+		return refuse(phrase.MeetTwoOptions, empty)
+	case o.quiz && (len(spec.Answer) == 0 || len(spec.Answer) > 1 && !spec.Several):
+		return refuse(phrase.MeetTickRight, 0)
+	}
+	return true
+}

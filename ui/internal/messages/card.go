@@ -1,0 +1,39 @@
+package messages
+
+import (
+	"fyne.io/fyne/v2"
+
+	"tertulia/ui/internal/cards"
+	"tertulia/ui/internal/kit"
+)
+
+// A card, such as a poll, stands in its bubble in place of the text.
+
+// layCard measures the card, and returns its width.
+func (s *Shape) layCard(room float32) float32 {
+	d := cards.Draw(s.row.Card, min(room, cards.Width()), cards.Look{})
+	s.card, s.cardWidth, s.cardSpots = d.Y, d.Width, d.Spots
+	return d.Width
+}
+
+func (s *Shape) cardCorner(m Metrics) fyne.Position {
+	return fyne.NewPos(s.Top.X+kit.PadBubbleSide, s.ChipsTop(m)-s.card)
+}
+
+// cardSpotAt returns the spot of the card at a place in the row, or nil.
+func (s *Shape) cardSpotAt(at fyne.Position, m Metrics) *cards.Spot {
+	if i := cards.SpotAt(s.cardSpots, at.Subtract(s.cardCorner(m))); i >= 0 {
+		return &s.cardSpots[i]
+	}
+	return nil
+}
+
+func (v *rowView) bindCard(s *Shape, m Metrics) {
+	if s.cardWidth > 0 {
+		at := s.cardCorner(m)
+		v.show(kit.Bare(cards.Draw(s.row.Card, s.cardWidth, v.state.card).Objects...), at.X, at.Y, s.cardWidth, s.card)
+	}
+}
+
+// Redraw brings the ticks and the clocks of the cards in view up to date.
+func (l *List) Redraw() { l.draw(l.Anchor, l.Anchor+len(l.Views), l.Offset) }

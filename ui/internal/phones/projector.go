@@ -1,0 +1,64 @@
+package phones
+
+import (
+	"context"
+	"net/url"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/poster"
+)
+
+// ShowProjector opens the view of a room for a wall in the browser, and shows its address for another computer.
+func (d *Dialogs) ShowProjector(room chat.Room) { d.project(room, d.Notice) }
+
+// project says in notice what fails before there is a sheet.
+func (d *Dialogs) project(room chat.Room, notice *kit.Notice) {
+	present.Fetch(d.Calls, func(ctx context.Context) (chat.PhoneAddress, error) {
+		return d.Node.OpenPhones(ctx, chat.PhoneOptions{Room: room.ID, Projector: true})
+	}, func(a chat.PhoneAddress, err error) {
+		switch {
+		case err != nil:
+			notice.Fail(err)
+		case a.URL == "":
+			notice.Warn(kit.Tr(phrase.PhonesNoNetwork), "")
+		default:
+			d.showProjector(&a)
+		}
+	})
+}
+
+func (d *Dialogs) showProjector(a *chat.PhoneAddress) {
+	var s *kit.Sheet
+	open := func() {
+		to, err := url.Parse(a.URL)
+		if err != nil || to.Scheme != "http" && to.Scheme != "https" || d.App.OpenURL(to) != nil {
+			s.Notice.Warn(kit.Tr(phrase.LinkFailed), "")
+		}
+	}
+	copier := kit.NewIconButton(kit.Tr(phrase.PhonesCopy), theme.ContentCopyIcon(), nil)
+	copier.OnTapped = func() {
+		d.App.Clipboard().SetContent(a.URL)
+		copier.SetIcon(theme.ConfirmIcon())
+	}
+	typed := kit.Mono("")
+	kit.SetParagraph(typed, strings.Join(poster.Typed(a.URL), "\n"))
+	address := container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), container.NewBorder(nil, nil, nil, container.NewCenter(copier), typed))
+	body := kit.Column(4, kit.Small(kit.Tr(phrase.MeetWallAbout)), kit.Padded(0, 0, 8, 0, address), kit.Small(kit.Tr(phrase.MeetWallWho)))
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.MeetWall), kit.Tr(phrase.Close), kit.Tr(phrase.Open), body, open)
+	stop := kit.NewButton(kit.Tr(phrase.PhonesStop), theme.MediaStopIcon(), func() {
+		d.Calls.Do(func(ctx context.Context) error { return d.Node.RevokePhones(ctx, a.ID) }, s.Done)
+	})
+	s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(stop))
+	s.First = s.Dismiss
+	s.Show()
+	open()
+}
