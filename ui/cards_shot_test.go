@@ -3,6 +3,7 @@ package ui
 import (
 	"cmp"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -28,7 +29,9 @@ func TestCardsAndTheirSheetsFitASmallWindow(t *testing.T) {
 		if b := cmp.Or(s.Button("Close"), s.Button("Create")); b != nil && s.win.app.Driver().AbsolutePositionForObject(b).Y+b.Size().Height > c.Size().Height {
 			t.Errorf("%s: the button is below the window", name)
 		}
-		drawtest.SavePicture(t, "cards-"+name, c.Capture())
+		if os.Getenv("TERTULIA_SHOTS") != "" {
+			drawtest.SavePicture(t, "cards-"+name, c.Capture())
+		}
 		for s.SheetOpen() {
 			c.OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
 		}

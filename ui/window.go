@@ -323,6 +323,7 @@ func (w *Window) openRoom(room string) {
 // home puts the cursor into the composer, or into the view that replaces it.
 func (w *Window) home() {
 	w.room.List.Animate()
+	w.room.Cards.Redraw()
 	var to fyne.Focusable = w.room.Editor.Field
 	switch {
 	case !w.main.Visible():

@@ -112,7 +112,7 @@ func (b *Bar) place(size fyne.Size) []fyne.CanvasObject {
 	}
 	end := right
 	if b.count > 1 {
-		end -= s.Ending(kit.Tr(phrase.MeetMore, locale.Args{"Count": b.count - 1}), small(kit.ColorMuted), right, top) + gap
+		end -= s.Ending(kit.Tr(phrase.MeetMore, locale.Args{"Count": b.count - 1}), small(kit.ColorMuted), right-gap, top) + 2*gap
 	}
 	x := left + s.Word(v.Title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, left, top, end-left) + gap
 	if end-x > 40 && v.Kind != v.Title {

@@ -29,7 +29,7 @@ type Desk struct {
 	*sheets.Host
 	OnRedraw func()      // a tick or a clock has changed
 	OnOpened func()      // the person has opened a card
-	Hidden   func() bool // reports whether the window is in the tray
+	Hidden   func() bool // reports whether no card can be seen; call Redraw when that ends
 
 	Bar *Bar
 

@@ -145,7 +145,7 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 	left, least := d.mark(item, bit, ink.Height())
 	right := d.Width
 	if len(item.More) > 0 {
-		right -= sizeMenu
+		right -= sizeMenu + gap
 	}
 	d.Prose(item.Text, ink, left, right-left-d.figure(item, ink, right))
 	if item.Bar {

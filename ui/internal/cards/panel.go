@@ -184,7 +184,9 @@ func (f *Face) MouseOut() {}
 // FocusGained implements fyne.Focusable.
 func (f *Face) FocusGained() {
 	f.focused = true
-	f.choose(max(f.index(), 0))
+	if !f.choose(f.index()) {
+		f.choose(max(slices.IndexFunc(f.spots, func(s Spot) bool { return s.menu == nil }), 0))
+	}
 }
 
 // FocusLost implements fyne.Focusable.

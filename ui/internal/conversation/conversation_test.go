@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"tertulia/internal/locale"
+	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/finder"
@@ -17,7 +18,7 @@ func TestWhatIsWrittenBecomesTheCaptionAndStaysUntilAFileIsSent(t *testing.T) {
 	editor := composer.New(s.Host, s.Node, &s.Shown, s.Session.Send, &composer.UnsentWork{})
 	editor.OnChange = func() {}
 	search := finder.New(s.Host, &s.Shown, s.Node, kit.NewPicker("", 1))
-	c := New(s.Session, &s.Shown, editor, search, &files.Downloads{}, &messages.Dialogs{Host: s.Host}, s.Node)
+	c := New(s.Session, &s.Shown, editor, search, &files.Downloads{}, &messages.Dialogs{Host: s.Host}, cards.New(s.Host, s.Node, &s.Shown, s.Session.Send), s.Node)
 
 	editor.StartReply(s.Shown.Message("m/0"))
 	editor.Field.SetText("look")

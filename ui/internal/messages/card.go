@@ -28,7 +28,7 @@ func (s *Shape) cardSpotAt(at fyne.Position, m Metrics) *cards.Spot {
 	return nil
 }
 
-func (v *rowView) bindCard(s *Shape, m Metrics) {
+func (v *rowView) bindRowCard(s *Shape, m Metrics) {
 	if s.cardWidth > 0 {
 		at := s.cardCorner(m)
 		v.show(kit.Bare(cards.Draw(s.row.Card, s.cardWidth, v.state.card).Objects...), at.X, at.Y, s.cardWidth, s.card)
@@ -36,4 +36,11 @@ func (v *rowView) bindCard(s *Shape, m Metrics) {
 }
 
 // Redraw brings the ticks and the clocks of the cards in view up to date.
-func (l *List) Redraw() { l.draw(l.Anchor, l.Anchor+len(l.Views), l.Offset) }
+func (l *List) Redraw() {
+	for _, v := range l.Views {
+		if l.Cards.Look(v.row.Card) != v.state.card {
+			l.draw(l.Anchor, l.Anchor+len(l.Views), l.Offset)
+			return
+		}
+	}
+}

@@ -1,0 +1,46 @@
+package cards
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/drawtest"
+	"tertulia/ui/internal/sheetstest"
+)
+
+func TestAClockHasOneTimerAndOnlyWhileItIsSeen(t *testing.T) {
+	s := sheetstest.New(t, locale.English)
+	now, hidden := time.UnixMilli(1e12), false
+	host := *s.Host
+	host.Calls = &present.Calls{Now: func() time.Time { return now }}
+	d := New(&host, s.Node, &s.Shown, s.Session.Send)
+	var timers []func()
+	d.later, d.Hidden = func(_ time.Duration, do func()) { timers = append(timers, do) }, func() bool { return hidden }
+	speaking := &cardview.View{ID: "c", Items: []cardview.Item{{Text: "Ana", EndsMS: now.Add(time.Minute).UnixMilli()}}}
+	s.Shown.Cards.Docked = []*cardview.View{speaking}
+	d.Follow()
+	d.Look(speaking)
+	pass := func(by time.Duration, clock string, want int) {
+		t.Helper()
+		now = now.Add(by)
+		due := timers
+		timers = nil
+		for _, do := range due {
+			do()
+		}
+		if words := drawtest.WordsIn(d.Bar.Line); len(due) != 1 || len(timers) != want || d.Bar.clock != clock || !strings.Contains(words, clock) {
+			t.Fatalf("%d timers made %d, and the bar says %q; want %d and %q", len(due), len(timers), words, want, clock)
+		}
+	}
+	pass(time.Second, "0:59", 1)
+	pass(time.Minute, "+0:01", 1)
+	hidden = true
+	pass(time.Second, "+0:02", 0)
+	hidden = false
+	d.Redraw()
+	pass(2*time.Hour, "", 0)
+}
