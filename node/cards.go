@@ -5,7 +5,6 @@ import (
 	"io"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
 )
 
 var _ chat.Cards = (*Node)(nil)
@@ -16,6 +15,6 @@ func (n *Node) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error)
 }
 
 // Minutes writes what a card of chat.CardMinutes stands for.
-func (n *Node) Minutes(context.Context, string, string, chat.MinutesForm, io.Writer) error {
-	return card.ErrNoCard
+func (n *Node) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
+	return n.cards.Minutes(ctx, room, id, form, w)
 }

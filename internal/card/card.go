@@ -25,6 +25,7 @@ var types = map[chat.CardType]struct {
 	chat.CardPoll:      {"📊", newPoll},
 	chat.CardSpeakers:  {"✋", newSpeakers},
 	chat.CardQuestions: {"❓", newQuestions},
+	chat.CardMinutes:   {"📝", newMinutes},
 }
 
 // Played is a move as the room has it.

@@ -26,6 +26,8 @@ type Move struct {
 	Text    string   `json:"text,omitempty"`
 	Seconds int      `json:"seconds,omitempty"`
 	Card    *Opening `json:"card,omitempty"`
+	Digest  string   `json:"digest,omitempty"` // of a signature, as in Stretch
+	Order   string   `json:"order,omitempty"`
 }
 
 // Opening is a chat.CardSpec as the room keeps it.
@@ -42,6 +44,7 @@ type Opening struct {
 	Majority   chat.Majority `json:"majority,omitempty"`
 	Voters     []Voter       `json:"voters,omitempty"`
 	Quorum     int           `json:"quorum,omitempty"`
+	Stretch    *Stretch      `json:"stretch,omitempty"`
 }
 
 // Voter is a person who makes moves, or may.

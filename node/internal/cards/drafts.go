@@ -17,7 +17,7 @@ import (
 )
 
 // Opening returns the move that opens a card in a room now, for a person who may not have written there yet.
-func (k *Keeper) Opening(_ context.Context, r *replica.Room, by card.Voter, spec *chat.CardSpec) (card.Move, error) {
+func (k *Keeper) Opening(ctx context.Context, r *replica.Room, by card.Voter, spec *chat.CardSpec) (card.Move, error) {
 	o := card.OpeningOf(spec)
 	switch {
 	case !spec.Until.IsZero() && spec.Until.Before(time.Now()):
@@ -39,12 +39,22 @@ func (k *Keeper) Opening(_ context.Context, r *replica.Room, by card.Voter, spec
 	if spec.Majority != "" && len(spec.Voters) == 0 {
 		o.Voters = everybody(v, by)
 	}
+	if spec.Type == chat.CardMinutes {
+		if err := k.clerk(r).DrawUp(ctx, by.Key, o, spec.First, spec.Last); err != nil {
+			return card.Move{}, err
+		}
+	}
 	return o.Move()
 }
 
 // Move returns what a person signs to make a move on a card, or says why it would have no effect.
 func (k *Keeper) Move(ctx context.Context, r *replica.Room, by card.Voter, d *chat.Draft) (m card.Move, err error) {
 	m = card.MoveOf(d.Move)
+	if m.Do == chat.DoSign {
+		if m, err = k.signature(ctx, r, d.ReplyTo); err != nil {
+			return m, err
+		}
+	}
 	made := time.Now()
 	if !d.Written.IsZero() && d.Written.Before(made) {
 		made = d.Written

@@ -36,6 +36,7 @@ type board struct {
 	gone    bool   // its message was deleted or forgotten
 	settled []byte // the place of its last final move
 	edition uint64
+	agreed  bool               // it is minutes, and this node has worked out the same
 	closer  ordering.DeviceKey // that wrote its close
 }
 

@@ -1,0 +1,70 @@
+package card
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// maxZone is the largest offset of a time zone, in seconds.
+const maxZone = 24 * 60 * 60
+
+// Stretch is the part of the final order that minutes stand for. Its hashes are in hex.
+type Stretch struct {
+	Version int    `json:"version"` // of the rules and words of package minutes
+	Room    string `json:"room"`    // its name when the minutes were drawn up
+	First   uint64 `json:"first"`
+	Last    uint64 `json:"last"`
+	Before  string `json:"before"` // the order hash before First
+	Order   string `json:"order"`  // the order hash at Last
+	Zone    int    `json:"zone"`   // seconds east of UTC
+	Digest  string `json:"digest"` // of what the minutes say
+}
+
+// Signature returns the move that signs the minutes.
+func (s *Stretch) Signature() Move { return Move{Do: chat.DoSign, Digest: s.Digest, Order: s.Order} }
+
+// SignedBy reports whether a move signs these minutes.
+func (s *Stretch) SignedBy(m *Move) bool {
+	return m.Do == chat.DoSign && m.Digest == s.Digest && m.Order == s.Order
+}
+
+// minutes keeps the first signature of each person.
+type minutes struct {
+	journal *journal
+	stretch *Stretch
+	signed  map[ordering.PersonKey]bool
+	list    []*Played
+}
+
+func newMinutes(o *Opening, j *journal) (rules, error) {
+	s := o.Stretch
+	noHash := func(h string) bool { return len(h) != 2*ordering.HashSize || strings.Trim(h, "0123456789abcdef") != "" }
+	if s == nil || s.Version < 1 || s.First == 0 || s.Last < s.First || s.Last-s.First >= chat.MaxMinutes || s.Zone < -maxZone || s.Zone > maxZone ||
+		len(s.Room) > ordering.MaxName || slices.ContainsFunc([]string{s.Before, s.Order, s.Digest}, noHash) {
+		return nil, errNoSuchMove
+	}
+	return &minutes{journal: j, stretch: s, signed: map[ordering.PersonKey]bool{}}, nil
+}
+
+func (ms *minutes) play(m *Played) error {
+	switch {
+	case !ms.stretch.SignedBy(&m.Move):
+		return errNoSuchMove
+	case ms.signed[m.By.Key]:
+		return chat.Errorf(chat.CodeInvalid, "You have signed these minutes already.")
+	case len(ms.list) >= chat.MaxBallots:
+		return errFull
+	}
+	put(ms.journal, ms.signed, m.By.Key, true)
+	set(ms.journal, &ms.list, append(ms.list, m))
+	return nil
+}
+
+func (ms *minutes) show(c *chat.Card, to *Reader) {
+	for _, m := range ms.list {
+		c.Items = append(c.Items, chat.CardItem{ID: m.By.ID(), By: to.Person(m.By), Time: m.Time, Own: m.By.Key == to.Key})
+	}
+}

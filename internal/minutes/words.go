@@ -1,0 +1,88 @@
+package minutes
+
+import (
+	"strings"
+
+	"tertulia/chat"
+)
+
+// words are all that minutes of version 1 say by themselves. A change makes every saved page fail.
+type words struct {
+	language, minutes, room, when, author                   string
+	present, results, conversation, signatures, proof       string
+	deleted, later, unread, edited, file, forwarded, answer string
+	unshown, unsigned, absent, nobody, bot                  string
+
+	poll, decision, speakers, questions                string
+	open, closed, hidden, voted, listed, quorum, needs string
+	missing, right, answered, spoke, waited            string
+	choices                                            [chat.VoteAbstain]string
+	majorities                                         map[chat.Majority]string
+	verdicts                                           map[chat.Verdict]string
+
+	proves                        []string
+	roomID, places, order, digest string
+}
+
+var english = words{
+	language: "en", minutes: "Minutes", room: "Conversation", when: "Time", author: "Drawn up by",
+	present: "Present", results: "Votes and lists", conversation: "What was said", signatures: "Signatures", proof: "What this page proves",
+	deleted: "Deleted.", later: "Deleted later.", unread: "Cannot be read.", edited: "edited", file: "File: %s", forwarded: "forwarded from %s", answer: "answers %d",
+	unshown:  "Entries left out: %d. They cannot be read, correct an earlier message, or belong to a poll or list that was deleted while open.",
+	unsigned: "Nobody has signed these minutes.", absent: "wrote nothing in this stretch", nobody: "Nobody.", bot: "program",
+
+	poll: "Poll", decision: "Decision", speakers: "Speakers", questions: "Questions",
+	open: "Still open at the end of these minutes.", closed: "Closed by %s.", hidden: "The counts are shown after the close.",
+	voted: "Voted: %d.", listed: "Voted: %d of %d.", quorum: "Quorum: %d.", needs: "Majority needed: %s.",
+	missing: "Did not vote", right: "right answer", answered: "answered", spoke: "spoke", waited: "was not called",
+	choices: [...]string{"For", "Against", "Abstain"},
+	majorities: map[chat.Majority]string{
+		chat.MajoritySimple: "more for than against", chat.MajorityTwoThirds: "two thirds of the votes for and against",
+		chat.MajorityAbsolute: "more than half of those who may vote", chat.MajorityUnanimous: "nobody against",
+	},
+	verdicts: map[chat.Verdict]string{chat.Carried: "Carried", chat.NotCarried: "Not carried", chat.NoQuorum: "Not carried: too few voted"},
+
+	proves: []string{
+		"This file carries the signed messages and votes. The command “tertulia verify FILE” counts the votes again and finds any change. A printout proves nothing.",
+		"Each message and vote was signed with its author’s key. Those who signed the minutes confirm these messages, their order and the results.",
+		"Keys are not passports. Anybody can make a key under any name, and one person can have several. Ask the signers for the digits of their keys, and compare them.",
+		"Votes are no secret. The file has each vote and question with its author, also where the page names nobody, and the earlier wordings of edited messages.",
+		"The page cannot show that nothing was left out before or after this stretch, that it has all signatures, or who was an administrator at the time. Times come from the authors’ clocks.",
+	},
+	roomID: "Id of the conversation", places: "Places in its order", order: "Order hash", digest: "Digest",
+}
+
+var portuguese = words{
+	language: "pt-BR", minutes: "Ata", room: "Conversa", when: "Horário", author: "Lavrada por",
+	present: "Presentes", results: "Votações e listas", conversation: "O que foi dito", signatures: "Assinaturas", proof: "O que esta página prova",
+	deleted: "Apagada.", later: "Apagada depois.", unread: "Não pode ser lida.", edited: "editada", file: "Arquivo: %s", forwarded: "encaminhada de %s", answer: "responde a %d",
+	unshown:  "Registros omitidos: %d. Eles não podem ser lidos, corrigem uma mensagem anterior ou pertencem a uma enquete ou lista apagada enquanto estava aberta.",
+	unsigned: "Ninguém assinou esta ata.", absent: "não escreveu neste trecho", nobody: "Ninguém.", bot: "programa",
+
+	poll: "Enquete", decision: "Deliberação", speakers: "Oradores", questions: "Perguntas",
+	open: "Ainda aberta no fim desta ata.", closed: "Encerrada por %s.", hidden: "A contagem aparece após o encerramento.",
+	voted: "Votaram: %d.", listed: "Votaram: %d de %d.", quorum: "Quórum: %d.", needs: "Maioria necessária: %s.",
+	missing: "Não votaram", right: "resposta certa", answered: "respondida", spoke: "falou", waited: "não teve a palavra",
+	choices: [...]string{"A favor", "Contra", "Abstenção"},
+	majorities: map[chat.Majority]string{
+		chat.MajoritySimple: "mais votos a favor do que contra", chat.MajorityTwoThirds: "dois terços dos votos a favor e contra",
+		chat.MajorityAbsolute: "mais da metade de quem pode votar", chat.MajorityUnanimous: "nenhum voto contra",
+	},
+	verdicts: map[chat.Verdict]string{chat.Carried: "Aprovada", chat.NotCarried: "Rejeitada", chat.NoQuorum: "Não aprovada: faltou quórum"},
+
+	proves: []string{
+		"Este arquivo contém as mensagens e os votos assinados. O comando “tertulia verify ARQUIVO” reconta os votos e encontra qualquer alteração. Uma cópia impressa não prova nada.",
+		"Cada mensagem e cada voto foi assinado com a chave de seu autor. Quem assinou a ata confirma estas mensagens, sua ordem e os resultados.",
+		"Chaves não são passaportes. Qualquer pessoa pode criar uma chave com qualquer nome, e pode ter várias. Peça a quem assinou os dígitos de sua chave e compare-os.",
+		"Os votos não são secretos. O arquivo contém cada voto e cada pergunta com seu autor, mesmo onde a página não mostra nomes, e as versões anteriores das mensagens editadas.",
+		"A página não mostra se algo ficou de fora antes ou depois deste trecho, se ela tem todas as assinaturas, nem quem era administrador na ocasião. Os horários vêm dos relógios dos autores.",
+	},
+	roomID: "Id da conversa", places: "Posições na ordem", order: "Hash da ordem", digest: "Resumo",
+}
+
+func (m *Minutes) words() *words {
+	if strings.HasPrefix(m.Opening.Language, "pt") {
+		return &portuguese
+	}
+	return &english
+}

@@ -1,0 +1,48 @@
+package cards
+
+import (
+	"context"
+	"io"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/node/internal/minutes"
+	"tertulia/node/internal/replica"
+	"tertulia/storage"
+)
+
+// Minutes writes what a card of chat.CardMinutes stands for.
+func (k *Keeper) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
+	r, err := k.rooms.Find(ctx, room)
+	if err != nil {
+		return err
+	}
+	return k.clerk(r).Write(ctx, id, form, w)
+}
+
+// signature returns the move that signs minutes, if this node's history says the same. It works that out once.
+func (k *Keeper) signature(ctx context.Context, r *replica.Room, id string) (m card.Move, err error) {
+	var of *board
+	agreed := false
+	err = k.at(ctx, r, func(t *table) (err error) {
+		if of, err = t.board(ctx, id); err == nil && of.Opening().Type == chat.CardMinutes {
+			m, agreed = of.Opening().Stretch.Signature(), of.agreed
+		}
+		return err
+	})
+	if err != nil || agreed {
+		return m, err
+	}
+	if err := k.clerk(r).Check(ctx, id); err != nil {
+		return m, err
+	}
+	return m, k.at(ctx, r, func(*table) error { of.agreed = true; return nil })
+}
+
+func (k *Keeper) clerk(r *replica.Room) *minutes.Clerk {
+	return &minutes.Clerk{
+		Room: r, Store: k.host.Store, History: k.history,
+		Look:  func(ctx context.Context, id string, f func(*card.Board) error) error { return k.Look(ctx, r, id, f) },
+		Admin: func(ctx context.Context, move *storage.Row) (bool, error) { return ByAdministrator(ctx, r, move) },
+	}
+}

@@ -1,0 +1,233 @@
+// Package minutes chooses the stretch of minutes, and gathers their evidence from a room's history. What they say is
+// worked out by tertulia/internal/minutes.
+package minutes
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/internal/minutes"
+	"tertulia/internal/zone"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/history"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Clerk keeps the minutes of one room.
+type Clerk struct {
+	Room    *replica.Room
+	Store   *storage.Store
+	History *history.History
+	Look    func(ctx context.Context, id string, f func(*card.Board) error) error // calls f with the board of a card
+	Admin   func(ctx context.Context, move *storage.Row) (bool, error)            // returns card.Played.Admin
+}
+
+var (
+	errNotFinal = chat.Errorf(chat.CodeInvalid, "The order of the last messages is not final yet.").WithHint("Try again in a moment.")
+	errNotHere  = chat.Errorf(chat.CodeInvalid, "This computer does not have all messages of these minutes yet.").WithHint("Try again in a moment.")
+	errTooLong  = chat.Errorf(chat.CodeInvalid, "That is too much for one set of minutes.").WithHint("Begin them with a later message.")
+	errArchive  = chat.Errorf(chat.CodeInvalid, "An archive lacks the evidence for minutes.").WithHint("Ask a member for the saved page.")
+	errDiffer   = chat.Errorf(chat.CodeInvalid, "These minutes do not agree with the history on this computer.").WithHint("Ask for new minutes.")
+)
+
+// DrawUp fills in the stretch of an opening, from and to the messages with these ids. See chat.CardSpec.First.
+func (c *Clerk) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Opening, first, last string) (err error) {
+	if c.Room.IsArchive() {
+		return errArchive
+	}
+	s := &card.Stretch{Version: minutes.Version, Room: c.Room.View().Meta.Name}
+	if s.Last, err = c.end(ctx, last); err != nil {
+		return err
+	}
+	if s.First, err = c.beginning(ctx, first); err != nil {
+		return err
+	}
+	if s.First > s.Last {
+		return chat.Errorf(chat.CodeInvalid, "The minutes would end before they begin.")
+	}
+	if err := c.goBack(ctx, s); err != nil {
+		return err
+	}
+	f, err := c.gather(ctx, s)
+	if err != nil {
+		return err
+	}
+	_, s.Zone = zone.Local(entrytext.WrittenAt(f.rows[0].WallMS)).Zone()
+	s.Before, s.Order, o.Stretch = f.before.String(), f.rows[len(f.rows)-1].OrderHash.String(), s
+	m, err := minutes.Read(c.Room.ID, card.Voter{Key: by}, o, slices.Concat(f.places, f.deletions))
+	if err != nil {
+		return fmt.Errorf("node: draw up minutes: %w", err)
+	}
+	s.Digest = m.Digest
+	return nil
+}
+
+func (c *Clerk) indexOf(ctx context.Context, id string) (uint64, error) {
+	row, err := c.History.Row(ctx, c.Room, id)
+	if err == nil && row.Index == 0 {
+		err = errNotFinal
+	}
+	return row.Index, err
+}
+
+// end returns the index of the last message. Minutes up to now wait for every close that was made.
+func (c *Clerk) end(ctx context.Context, id string) (uint64, error) {
+	if id != "" {
+		return c.indexOf(ctx, id)
+	}
+	last := c.Room.View().Order.FinalIndex
+	tail, err := c.Store.LinesAfter(ctx, c.Room.ID, storage.FinalPlace(last))
+	for _, row := range tail {
+		if last = max(last, row.Index); row.Index == 0 && isClose(&row) {
+			return 0, errNotFinal
+		}
+	}
+	return last, err
+}
+
+func isClose(row *storage.Row) bool {
+	return row.Kind.IsMove(row.ClientID) && row.Line.ReplyTo != nil && card.Decode(row.Line.Text).Do == chat.DoClose
+}
+
+func (c *Clerk) beginning(ctx context.Context, id string) (uint64, error) {
+	if id != "" {
+		return c.indexOf(ctx, id)
+	}
+	year, month, day := zone.Now().Date()
+	midnight := time.Date(year, month, day, 0, 0, 0, 0, zone.Here())
+	rows, _, _, err := c.Store.Page(ctx, c.Room.ID, storage.Query{At: midnight, Limit: 1})
+	switch {
+	case err != nil:
+		return 0, err
+	case len(rows) == 0 || rows[0].WallMS < midnight.UnixMilli():
+		return 0, chat.Errorf(chat.CodeInvalid, "Nothing was said today.").WithHint("Choose the message with which the minutes begin.")
+	case rows[0].Index == 0:
+		return 0, errNotFinal
+	}
+	return rows[0].Index, nil
+}
+
+// goBack moves the beginning of a stretch to the message of every poll that closes within it.
+func (c *Clerk) goBack(ctx context.Context, s *card.Stretch) error {
+	for end := s.Last; end >= s.First; {
+		if s.Last-s.First >= chat.MaxMinutes {
+			return errTooLong
+		}
+		rows, err := c.finals(ctx, s.First, end)
+		if err != nil {
+			return err
+		}
+		end = s.First - 1
+		for i := range rows {
+			if isClose(&rows[i]) {
+				if err := c.include(ctx, s, &rows[i]); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+					return err
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// include extends a stretch to the poll that a move has closed, if it has.
+func (c *Clerk) include(ctx context.Context, s *card.Stretch, move *storage.Row) error {
+	message, err := c.History.Row(ctx, c.Room, move.Line.ReplyTo.String())
+	if err != nil || message.Index == 0 || message.Index >= s.First {
+		return err
+	}
+	return c.Look(ctx, message.ID.String(), func(b *card.Board) error {
+		if b.Opening().Type == chat.CardPoll && b.Close() != nil && b.Close().Index == move.Index {
+			s.First = message.Index
+		}
+		return nil
+	})
+}
+
+// finals returns the lines from one final index to another.
+func (c *Clerk) finals(ctx context.Context, first, last uint64) (rows []storage.Row, err error) {
+	for after := first - 1; after < last; after = first - 1 + uint64(len(rows)) {
+		page, err := c.Store.Finals(ctx, c.Room.ID, after, int(min(chat.MaxPage, last-after)))
+		if err != nil {
+			return nil, err
+		}
+		if len(page) == 0 || page[len(page)-1].Index != after+uint64(len(page)) {
+			return nil, errNotHere
+		}
+		rows = append(rows, page...)
+	}
+	return rows, nil
+}
+
+// Check works out the minutes of a card from this node's history, and fails if the card says otherwise.
+func (c *Clerk) Check(ctx context.Context, id string) error {
+	_, err := c.read(ctx, id, false)
+	return err
+}
+
+// Write writes the minutes of a card, or nothing if Check fails.
+func (c *Clerk) Write(ctx context.Context, id string, form chat.MinutesForm, w io.Writer) error {
+	if form != chat.MinutesPage && form != chat.MinutesText {
+		return chat.Errorf(chat.CodeInvalid, "Minutes are written as html or as text.")
+	}
+	m, err := c.read(ctx, id, form == chat.MinutesPage)
+	if err != nil {
+		return err
+	}
+	if form == chat.MinutesText {
+		_, err = io.WriteString(w, m.Text())
+		return err
+	}
+	page := m.Page()
+	if _, err := minutes.Verify(page); err != nil {
+		return fmt.Errorf("node: the page of the minutes would not verify: %w", err)
+	}
+	_, err = w.Write(page)
+	return err
+}
+
+// read works out the minutes of a card. Only with offices does their evidence show who may delete.
+func (c *Clerk) read(ctx context.Context, id string, offices bool) (*minutes.Minutes, error) {
+	var o *card.Opening
+	var shown chat.Card
+	err := c.Look(ctx, id, func(b *card.Board) error {
+		o = b.Opening()
+		shown, _ = b.Show(card.Reader{})
+		return nil
+	})
+	switch {
+	case err != nil:
+		return nil, err
+	case o.Type != chat.CardMinutes:
+		return nil, chat.Errorf(chat.CodeInvalid, "This message is no minutes.")
+	case c.Room.IsArchive():
+		return nil, errArchive
+	case o.Stretch.Version != minutes.Version:
+		return nil, chat.Errorf(chat.CodeInvalid, "A later version of Tertulia has drawn up these minutes.")
+	}
+	f, err := c.gather(ctx, o.Stretch)
+	if err != nil {
+		return nil, err
+	}
+	author, err := f.addMoves(ctx, &shown, o.Stretch)
+	if err == nil && offices {
+		err = f.addOffices(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	m, err := minutes.Read(c.Room.ID, author, o, f.evidence())
+	if err != nil {
+		return nil, fmt.Errorf("node: read minutes: %w", err)
+	}
+	if s := o.Stretch; m.Digest != s.Digest || f.before.String() != s.Before || f.rows[len(f.rows)-1].OrderHash.String() != s.Order {
+		return nil, errDiffer
+	}
+	return m, nil
+}

@@ -1,0 +1,128 @@
+package node
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/minutes"
+)
+
+// says sends a draft, and waits until it is final.
+func (r *rig) says(d chat.Draft) string {
+	r.t.Helper()
+	d.Room, d.UntilFinal = lobby, true
+	return must(r.Send(r.t.Context(), d))(r.t).ID
+}
+
+// caughtUp waits until all have, as final, what each has written.
+func caughtUp(all ...*rig) {
+	for _, writer := range all {
+		id := writer.says(chat.Draft{Text: "Here."})
+		for _, r := range all {
+			r.until("a message is final", func() bool {
+				return slices.ContainsFunc(r.history(), func(m chat.Message) bool { return m.ID == id && m.State == chat.Final })
+			})
+		}
+	}
+}
+
+func (r *rig) minutesAs(id string, form chat.MinutesForm) []byte {
+	r.t.Helper()
+	var out bytes.Buffer
+	must(0, r.Minutes(r.t.Context(), lobby, id, form, &out))(r.t)
+	return out.Bytes()
+}
+
+// payloadsIn returns all plaintexts in the evidence of a page.
+func payloadsIn(t *testing.T, page []byte) (all string) {
+	t.Helper()
+	for line := range bytes.Lines(page) {
+		var x minutes.Exhibit
+		if json.Unmarshal(line, &x) == nil {
+			all += string(x.Payload)
+		}
+	}
+	return all
+}
+
+func TestMinutesAreTheSameForEverybodyAndOutliveDeletions(t *testing.T) {
+	t.Parallel()
+	ana, bob, cid := meeting(t)
+	caughtUp(ana, bob, cid)
+	roof := bob.openCard(chat.CardSpec{Type: chat.CardPoll, Title: "Mend the roof?", Majority: chat.MajoritySimple, Quorum: 2})
+	first := ana.says(chat.Draft{Text: "Welcome."})
+	secret := cid.says(chat.Draft{Text: "My PIN is 1234"})
+	cid.says(chat.Draft{Kind: chat.KindEdited, ReplyTo: secret, Text: "My PIN is 4321"})
+	rude := bob.says(chat.Draft{Text: "Something rude"})
+	typo := bob.says(chat.Draft{Text: "It costs 90"})
+	bob.says(chat.Draft{Kind: chat.KindEdited, ReplyTo: typo, Text: "It costs 900"})
+	slip := bob.openCard(chat.CardSpec{Type: chat.CardPoll, Title: "A slip", Options: []string{"a", "b"}})
+	bob.says(chat.Draft{Kind: chat.KindDeleted, ReplyTo: slip})
+	ana.vote(roof, chat.VoteFor)
+	bob.vote(roof, chat.VoteFor)
+	caughtUp(ana, bob, cid)
+	must(0, ana.move(roof, chat.Move{Do: chat.DoClose}))(t)
+	ana.untilResult(roof, 2, 0, 0)
+	caughtUp(ana, bob, cid)
+	must(0, bob.SetBlocked(t.Context(), lobby, bob.person("Cid").ID, true))(t)
+	must(0, cid.Hide(t.Context(), lobby, []string{typo}))(t)
+
+	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first})
+	if text := string(ana.minutesAs(id, chat.MinutesText)); !strings.Contains(text, "Nobody has signed") {
+		t.Errorf("before anybody signs:\n%s", text)
+	}
+	for _, r := range []*rig{bob, cid} {
+		must(0, r.move(id, chat.Move{Do: chat.DoSign}))(t)
+	}
+	wantCode(t, bob.move(id, chat.Move{Do: chat.DoSign}), chat.CodeInvalid)
+	samePage := func() ([]byte, *minutes.Minutes) {
+		caughtUp(ana, bob, cid)
+		page := ana.minutesAs(id, chat.MinutesPage)
+		for _, r := range []*rig{bob, cid} {
+			if other := r.minutesAs(id, chat.MinutesPage); !bytes.Equal(page, other) {
+				t.Fatalf("%s has another page:\n%s\nthan Ana:\n%s", r.NodeID(), other, page)
+			}
+		}
+		m := must(minutes.Verify(page))(t)
+		if len(m.Signers) != 2 || len(m.Present) != 3 || len(m.Cards) != 1 || m.Cards[0].Verdict != chat.Carried || m.Cards[0].Missing[0].Name != "Cid" {
+			t.Fatalf("the minutes say:\n%s", m.Text())
+		}
+		return page, m
+	}
+	page, signed := samePage()
+	if text := signed.Text(); !strings.Contains(text, "Bob: It costs 900 (edited)") || !strings.Contains(text, "4321") || strings.Contains(payloadsIn(t, page), "A slip") {
+		t.Errorf("the minutes say:\n%s", text)
+	}
+
+	must(0, ana.PromoteMember(t.Context(), lobby, "n3"))(t)
+	caughtUp(ana, cid)
+	cid.says(chat.Draft{Kind: chat.KindDeleted, ReplyTo: secret})
+	cid.says(chat.Draft{Kind: chat.KindDeleted, ReplyTo: rude})
+	bob.says(chat.Draft{Kind: chat.KindDeleted, ReplyTo: roof})
+	page, later := samePage()
+	if all := string(page) + payloadsIn(t, page); later.Digest != signed.Digest || later.Later != 3 || strings.Contains(all, "My PIN") || strings.Contains(all, "Something rude") {
+		t.Errorf("after deletions:\n%s", later.Text())
+	}
+	must(0, ana.move(id, chat.Move{Do: chat.DoSign}))(t)
+}
+
+func TestMinutesRefuseAStretchThatCannotBe(t *testing.T) {
+	t.Parallel()
+	ana, _, _ := meeting(t)
+	one, two := ana.says(chat.Draft{Text: "one"}), ana.says(chat.Draft{Text: "two"})
+	for code, spec := range map[chat.Code]chat.CardSpec{chat.CodeInvalid: {First: two, Last: one}, chat.CodeNotFound: {First: "nothing"}} {
+		spec.Type, spec.Title = chat.CardMinutes, "Assembly"
+		_, err := ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec})
+		wantCode(t, err, code)
+	}
+	wantCode(t, ana.move(ana.openCard(lunch()), chat.Move{Do: chat.DoSign}), chat.CodeInvalid)
+	today := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Today"})
+	wantCode(t, ana.Minutes(t.Context(), lobby, today, "pdf", new(bytes.Buffer)), chat.CodeInvalid)
+	if m := must(minutes.Verify(ana.minutesAs(today, chat.MinutesPage)))(t); !strings.Contains(m.Text(), "Ana: one") || !strings.Contains(m.Text(), "Ana: two") {
+		t.Errorf("today's minutes say:\n%s", m.Text())
+	}
+}
