@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/client/terminal"
 	"tertulia/node"
@@ -19,16 +20,35 @@ import (
 
 func verifyCommand(env command.Env) *cobra.Command {
 	var phrase string
+	var asJSON, askedJSON bool
 	cmd := &cobra.Command{
 		Use:   "verify DIR|FILE [OTHER]",
-		Short: "Check data or an export, and compare it with another",
+		Short: "Check data, an export or minutes, or compare two histories",
 		Long: `Checks that nothing was changed or lost in a data directory that no node uses, or in a file of
 tertulia export. With OTHER it compares the two, and names the first message that differs. The exit
 status is 0 if all is sound and nothing differs, otherwise 1. After a crash it first completes the
-database from the files beside it, as a start of the node does.`,
+database from the files beside it, as a start of the node does.
+
+Of a page of minutes, it counts the votes again, names who signed, and finds the line that was
+changed. That needs no node and no data.`,
 	}
 	command.PathFlag(cmd, &phrase, "passphrase-file", "", "open a data directory with the passphrase in this `FILE`")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print what minutes prove as JSON")
+	cmd.PreRun = func(*cobra.Command, []string) { askedJSON = asJSON } // and not by the environment
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
+		for _, path := range args {
+			switch page, err := readMinutes(path); {
+			case err != nil:
+				return err
+			case page != nil && len(args) > 1:
+				return chat.Errorf(chat.CodeInvalid, "%s has minutes, which are checked by themselves.", path).WithHint("Name only that file.")
+			case page != nil:
+				return verifyMinutes(env, path, page, asJSON)
+			}
+		}
+		if askedJSON {
+			return chat.Errorf(chat.CodeInvalid, "--json is for a page of minutes, and %s is none.", args[0])
+		}
 		saved := make([][]*node.SavedRoom, len(args))
 		for i, path := range args {
 			rooms, done, err := openSaved(ctx, env, path, phrase)

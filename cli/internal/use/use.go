@@ -17,7 +17,7 @@ import (
 // Commands returns the commands that use a node.
 func Commands(env command.Env) []*cobra.Command {
 	return []*cobra.Command{
-		chatCommand(env), statusCommand(env), historyCommand(env), searchCommand(env), exportCommand(env), importCommand(env),
+		chatCommand(env), statusCommand(env), historyCommand(env), searchCommand(env), exportCommand(env), importCommand(env), minutesCommand(env),
 		roomsCommand(env), membersCommand(env), inviteCommand(env), phonesCommand(env), devicesCommand(env), pictureCommand(env),
 		attachLinkCommand(env), webhookCommand(env), spaceCommand(env),
 	}

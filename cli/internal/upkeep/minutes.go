@@ -1,0 +1,151 @@
+package upkeep
+
+import (
+	"bufio"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client/terminal"
+	"tertulia/internal/minutes"
+)
+
+// readMinutes returns a file if it is a page of minutes, and else nil. It leaves a file that cannot be opened to the
+// check of exports.
+func readMinutes(path string) ([]byte, error) {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() {
+		return nil, nil //nolint:nilerr // see above
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, nil //nolint:nilerr // see above
+	}
+	defer f.Close()
+	in := bufio.NewReaderSize(f, minutes.Beginning)
+	if beginning, _ := in.Peek(minutes.Beginning); !minutes.IsPage(beginning) {
+		return nil, nil
+	}
+	if info.Size() > minutes.MaxPage {
+		return nil, command.InFile(chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", path, minutes.MaxPage))
+	}
+	return io.ReadAll(io.LimitReader(in, minutes.MaxPage))
+}
+
+// verifyMinutes prints what a page of minutes proves, or where it was changed.
+func verifyMinutes(env command.Env, path string, page []byte, asJSON bool) error {
+	m, err := minutes.Verify(page)
+	fault, refused := errors.AsType[*minutes.Fault](err)
+	switch {
+	case refused && asJSON:
+		if err := jsonline.Write(env.Out, faultLine{false, fault.Line, fault.Message, fault.Part, fault.Reason}); err != nil {
+			return err
+		}
+		return terminal.ErrRefused // it was said already
+	case refused:
+		fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf("%s: not sound. %v", path, fault)))
+		return terminal.ErrRefused
+	case err != nil:
+		return err
+	case asJSON:
+		return jsonline.Write(env.Out, lineOfMinutes(m))
+	}
+	signed := "Nobody has signed them."
+	if len(m.Signers) > 0 {
+		signed = "Signed with " + command.Count(len(m.Signers), "key") + "."
+	}
+	fmt.Fprintf(env.Out, "%s: the minutes are sound, and the votes were counted again. %s\n\n", terminal.Escape(path), signed)
+	for line := range strings.SplitSeq(m.Summary(), "\n") {
+		fmt.Fprintln(env.Out, terminal.Escape(line))
+	}
+	if m.Later > 0 {
+		fmt.Fprintf(env.Out, "Deleted later, by the author or an administrator: %s.\n", command.Count(m.Later, "message"))
+	}
+	if m.Unshown > 0 {
+		fmt.Fprintf(env.Out, "Entries whose text the minutes leave out: %d.\n", m.Unshown)
+	}
+	fmt.Fprintln(env.Out, "Keys are not passports: anybody can make minutes with new keys under these names.\nAsk the people for the digits of their keys, and compare them.")
+	return nil
+}
+
+// faultLine is a minutes.Fault as JSON.
+type faultLine struct {
+	Sound   bool   `json:"sound"`
+	Line    int    `json:"line"`
+	Message uint64 `json:"message,omitempty"`
+	Part    string `json:"part,omitempty"`
+	Reason  string `json:"reason"`
+}
+
+// minutesLine is sound minutes as JSON.
+type minutesLine struct {
+	Sound     bool         `json:"sound"`
+	Title     string       `json:"title"`
+	Room      string       `json:"room"`
+	RoomID    string       `json:"room_id"`
+	First     uint64       `json:"first"`
+	Last      uint64       `json:"last"`
+	OrderHash string       `json:"order_hash"`
+	Digest    string       `json:"digest"`
+	Author    keyLine      `json:"author"`
+	Present   []keyLine    `json:"present"`
+	Results   []resultLine `json:"results"`
+	Signers   []keyLine    `json:"signers"`
+	Later     int          `json:"deleted_later"`
+	Unshown   int          `json:"left_out"`
+}
+
+type keyLine struct {
+	Name string    `json:"name"`
+	Key  string    `json:"key"`
+	Time time.Time `json:"time,omitzero"`
+}
+
+type resultLine struct {
+	ID       string        `json:"id"`
+	Type     chat.CardType `json:"type"`
+	Title    string        `json:"title"`
+	Closed   bool          `json:"closed"`
+	Items    []string      `json:"items"`
+	Counts   []int         `json:"counts,omitempty"`
+	Voted    int           `json:"voted"`
+	Listed   int           `json:"listed,omitempty"`
+	Quorum   int           `json:"quorum,omitempty"`
+	Majority chat.Majority `json:"majority,omitempty"`
+	Verdict  chat.Verdict  `json:"verdict,omitempty"`
+}
+
+func lineOfMinutes(m *minutes.Minutes) minutesLine {
+	s := m.Opening.Stretch
+	l := minutesLine{
+		Sound: true, Title: m.Opening.Title, Room: s.Room, RoomID: m.Room.String(), First: s.First, Last: s.Last, OrderHash: s.Order, Digest: m.Digest,
+		Author:  keyLine{Name: m.Author.Name, Key: hex.EncodeToString(m.Author.Key[:])},
+		Present: []keyLine{}, Results: []resultLine{}, Signers: []keyLine{}, Later: m.Later, Unshown: m.Unshown,
+	}
+	for _, v := range m.Present {
+		l.Present = append(l.Present, keyLine{Name: v.Name, Key: hex.EncodeToString(v.Key[:])})
+	}
+	for _, v := range m.Signers {
+		l.Signers = append(l.Signers, keyLine{v.Name, hex.EncodeToString(v.Key[:]), v.Time.UTC()})
+	}
+	for _, c := range m.Cards {
+		r := resultLine{c.ID, c.Type, c.Title, c.Closed, []string{}, nil, c.Voted, c.Listed, c.Quorum, c.Majority, c.Verdict}
+		for _, item := range c.Items {
+			if c.Type == chat.CardSpeakers {
+				item.Text = item.By.Name
+			} else if c.Closed || !c.HideCounts {
+				r.Counts = append(r.Counts, item.Count)
+			}
+			r.Items = append(r.Items, item.Text)
+		}
+		l.Results = append(l.Results, r)
+	}
+	return l
+}

@@ -1,0 +1,146 @@
+package use
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+func minutesCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "minutes [ROOM] [ID]",
+		Short: "Show, draw up, sign and save the minutes of a meeting",
+		Long:  "Shows the newest minutes of a room, or those with this ID. tertulia cards lists the ids.",
+	}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
+		var text strings.Builder
+		if err := c.Minutes(ctx, m.RoomID, m.ID, chat.MinutesText, &text); err != nil {
+			return err
+		}
+		if flags.json {
+			return jsonline.Write(env.Out, minutesLine{m.ID, text.String()})
+		}
+		for line := range strings.Lines(text.String()) {
+			fmt.Fprintln(env.Out, terminal.Escape(strings.TrimSuffix(line, "\n")))
+		}
+		env.Tell("If they are right, sign them.", fmt.Sprintf("tertulia minutes sign %.12s %s", m.RoomID, m.ID))
+		return nil
+	})
+	cmd.AddCommand(minutesNewCommand(env), minutesSignCommand(env), minutesSaveCommand(env))
+	return cmd
+}
+
+// minutesLine is what the commands for minutes print as JSON.
+type minutesLine struct {
+	ID   string `json:"id"`
+	Text string `json:"text,omitempty"`
+}
+
+// withMinutes returns an action on the minutes that the arguments name by room and id. Without an id, they are the newest.
+func withMinutes(env command.Env, f *clientFlags, do func(context.Context, *client.Client, *chat.Card) error) func(*cobra.Command, []string) error {
+	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
+		room, err := roomID(ctx, env, c, append(args, "")[0])
+		if err != nil {
+			return err
+		}
+		q, missing := chat.CardQuery{Room: room, Newest: chat.MaxCards}, chat.Errorf(chat.CodeNotFound, "There are no minutes among the newest cards of this room.")
+		if len(args) > 1 {
+			q.Newest, q.IDs, missing = 0, []string{strings.TrimPrefix(args[1], "#")}, chat.Errorf(chat.CodeNotFound, "This room has no minutes with the id %q.", args[1])
+		}
+		found, err := c.Cards(ctx, q)
+		if err != nil {
+			return err
+		}
+		for _, m := range slices.Backward(found) {
+			if m.Type == chat.CardMinutes {
+				return do(ctx, c, &m)
+			}
+		}
+		return missing.WithHint("`tertulia cards` lists ids, and `tertulia minutes new ROOM TITLE` draws up minutes.")
+	})
+}
+
+func minutesNewCommand(env command.Env) *cobra.Command {
+	spec := chat.CardSpec{Type: chat.CardMinutes}
+	var username string
+	cmd := &cobra.Command{Use: "new ROOM TITLE", Short: "Draw up minutes, which the members can then sign"}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&spec.First, "first", "", "the `ID` of the message with which they begin; empty = the first one of today")
+	cmd.Flags().StringVar(&spec.Last, "last", "", "the `ID` of the message with which they end; empty = the newest final one")
+	cmd.Flags().StringVar(&spec.Language, "language", "en", "their `LANGUAGE`: en or pt-BR")
+	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+		if spec.Language != "en" && spec.Language != "pt-BR" {
+			return chat.Errorf(chat.CodeInvalid, "--language is `en` or `pt-BR`, not `%s`.", spec.Language)
+		}
+		name, err := writer(ctx, c, room, username)
+		if err != nil {
+			return err
+		}
+		spec.Title, spec.First, spec.Last = args[0], strings.TrimPrefix(spec.First, "#"), strings.TrimPrefix(spec.Last, "#")
+		sent, err := c.Send(ctx, chat.Draft{Room: room, Username: name, Card: &spec})
+		if err != nil {
+			return err
+		}
+		if flags.json {
+			return jsonline.Write(env.Out, minutesLine{ID: sent.ID})
+		}
+		fmt.Fprintln(env.Out, sent.ID)
+		env.Tell("The minutes are drawn up. Read them before you sign.", fmt.Sprintf("tertulia minutes %.12s %s", room, sent.ID))
+		return nil
+	})
+	return cmd
+}
+
+func minutesSignCommand(env command.Env) *cobra.Command {
+	var username string
+	cmd := &cobra.Command{Use: "sign ROOM ID", Short: "Sign minutes that you have read; that cannot be taken back"}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
+	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
+		name, err := writer(ctx, c, m.RoomID, username)
+		if err != nil {
+			return err
+		}
+		if _, err := c.Send(ctx, chat.Draft{Room: m.RoomID, Username: name, Kind: chat.KindMove, ReplyTo: m.ID, Move: &chat.Move{Do: chat.DoSign}}); err != nil {
+			return err
+		}
+		if flags.json {
+			return jsonline.Write(env.Out, minutesLine{ID: m.ID})
+		}
+		fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf("%s has signed “%s”.", name, m.Title)))
+		return nil
+	})
+	return cmd
+}
+
+func minutesSaveCommand(env command.Env) *cobra.Command {
+	var output string
+	cmd := &cobra.Command{Use: "save [ROOM] [ID]", Short: "Save minutes as a page that anybody can check with tertulia verify"}
+	flags := addClientFlags(cmd)
+	command.PathFlag(cmd, &output, "output", "", "write to this `FILE`, all or nothing; empty = to stdout")
+	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
+		var page bytes.Buffer
+		if err := c.Minutes(ctx, m.RoomID, m.ID, chat.MinutesPage, &page); err != nil {
+			return err
+		}
+		err := writeTo(env, output, func(out io.Writer) error { _, err := page.WriteTo(out); return err })
+		if err == nil && len(m.Items) == 0 {
+			env.Tell("Nobody has signed these minutes yet.", "Save them again when they are signed.")
+		}
+		return err
+	})
+	return cmd
+}
