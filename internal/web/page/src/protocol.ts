@@ -28,8 +28,8 @@ export interface Enter {
 export interface Transfer {
   /** `Entered.ticket` of a channel that is still open at the same node. */
   ticket: string;
-  /** The node answers with `file`, the bytes and `done`; or with `ended` at any time. */
-  download?: { as: "blur" | "thumbnail" | "picture" | "file" | "portrait"; room?: string; id: string };
+  /** The node answers with `file`, the bytes and `done`; or with `ended` at any time. The last three are of a card. */
+  download?: { as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text"; room?: string; id: string };
   /** The node sends the message once it has `size` bytes, and answers with `done` or `ended`. */
   upload?: { name: string; size: number; draft: Draft };
 }
@@ -39,7 +39,10 @@ export interface Draft {
   clientId: string;
   room: string;
   /** All kinds but "text" change the message `replyTo`. */
-  kind: "text" | "edited" | "deleted" | "reacted" | "unreacted" | "pinned" | "unpinned";
+  kind: "text" | "edited" | "deleted" | "reacted" | "unreacted" | "pinned" | "unpinned" | "move";
+  /** In place of a text: the card that it opens. */
+  card?: CardSpec;
+  move?: Move;
   text?: string;
   replyTo?: string;
   /** The same for pictures that are sent together. */
@@ -70,6 +73,10 @@ export type Call = { id?: number } & (
   | { call: "members"; room: string; text?: string }
   /** Answers with `words`: names that complete "@" and the text, or emoji that the text finds. */
   | { call: "mention" | "emoji"; text: string }
+  /** Answers with `card`, which names all its people. */
+  | { call: "names"; room: string; key: string }
+  /** Answers with `voters`: who can be on the list of a decision. */
+  | { call: "voters"; room: string }
   // The rest is for a Door with `mine`.
   /** The text is a name, or an invite. The room is opened, and the answer has `room`. */
   | { call: "create" | "join"; text: string }
@@ -83,7 +90,7 @@ export type Call = { id?: number } & (
   | { call: "remove"; room: string; key: string }
 );
 
-/** What a node sends. It has one field, but for `declined`. */
+/** What a node sends. It has one field, but for `declined` and `now`. */
 export interface Frame {
   door?: Door;
   /** Says why the person is not in yet. `entered` or `ended` follows by itself. */
@@ -102,6 +109,12 @@ export interface Frame {
   /** `type` is that of a checked picture, or "application/octet-stream". */
   file?: { name?: string; type: string; size: number };
   done?: boolean;
+  /** A vote that the node had taken has come behind the close. */
+  refused?: Refusal;
+  /** For a projector. It replaces the last one. */
+  wall?: Wall;
+  /** With `entered` and `wall`: the node's Unix time in ms. */
+  now?: number;
 }
 
 export interface Door {
@@ -115,6 +128,8 @@ export interface Door {
   name?: string;
   /** The path of this node's page. It changes with the page's code. */
   page: string;
+  /** The page sends no Enter. It gets `wall`, and its calls are refused. */
+  projector?: boolean;
 }
 
 export interface Entered {
@@ -156,6 +171,8 @@ export interface Answer {
   words?: string[];
   /** Lines of "0" and "1", without a quiet zone. */
   qr?: string[];
+  card?: Card;
+  voters?: { key: string; text: string }[];
 }
 
 /** What has changed since the last view on this channel. The first has all fields. */
@@ -165,6 +182,8 @@ export interface View {
   rooms?: { list?: Room[] };
   /** The whole list. A pair stands for `count` rows of the last list, from the index `from` on. */
   rows?: (Row | [from: number, count: number])[];
+  /** The cards above the conversation, newest first. An id stands for the card of a row, or else of the last list. */
+  docked?: { list?: (Card | string)[] };
   aim?: Aim;
   /** How far the person has read once this view is drawn. */
   read?: string;
@@ -267,6 +286,8 @@ export interface Row {
   pinned?: boolean;
   forwarded?: string;
   quote?: { key: string; name?: string; text: string; color?: number };
+  /** In place of `body`. */
+  card?: Card;
   file?: Attachment;
   /** In place of `file`. A box has the left, top, width and height of a tile within the album's size. */
   album?: { width: number; height: number; tiles: Tile[] };
@@ -346,4 +367,86 @@ export interface Member {
   mayRemove?: boolean;
   /** What removing this member does, if that is not the usual. */
   removeAbout?: string;
+}
+
+/** A card as it is drawn. `View` of internal/cardview says what each field means. */
+export interface Card {
+  id: string;
+  type: string;
+  kind: string;
+  title: string;
+  items?: CardItem[];
+  verdict?: string;
+  carried?: boolean;
+  status: string;
+  warning?: string;
+  notes?: string[];
+  actions?: Action[];
+  more?: Action[];
+  closed?: boolean;
+  due?: boolean;
+}
+
+export interface CardItem {
+  id: string;
+  heading?: string;
+  mark?: "radio" | "check" | "upvote";
+  chosen?: boolean;
+  text: string;
+  detail?: string;
+  count?: string;
+  bar?: boolean;
+  percent?: number;
+  strong?: boolean;
+  faint?: boolean;
+  ends?: number;
+  tap?: Action;
+  more?: Action[];
+}
+
+export interface Action {
+  label: string;
+  do?: string;
+  choices?: number[];
+  item?: string;
+  needs?: "choices" | "text" | "seconds" | "reading" | "names" | "csv" | "page";
+  submit?: string;
+  sure?: string;
+  primary?: boolean;
+}
+
+/** As `Move` of package chat. */
+export interface Move {
+  do: string;
+  choices?: number[];
+  item?: string;
+  text?: string;
+  seconds?: number;
+}
+
+/** As `CardSpec` of package chat. */
+export interface CardSpec {
+  type: "poll" | "speakers" | "questions" | "minutes";
+  title?: string;
+  /** As in RFC 3339. */
+  until?: string;
+  hideNames?: boolean;
+  options?: string[];
+  several?: boolean;
+  hideCounts?: boolean;
+  answer?: number[];
+  majority?: string;
+  voters?: string[];
+  quorum?: number;
+}
+
+/** All that a projector shows. */
+export interface Wall {
+  room: string;
+  /** By which phones join, if there is one. */
+  address?: string;
+  qr?: string[];
+  poll?: Card;
+  speakers?: Card;
+  questions?: Card;
 }

@@ -129,7 +129,8 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
     } finally {
       channel.close();
       // A line that breaks at once is not tried again at once.
-      if (line?.channel === channel) connect(Date.now() - began < nodeBeatMs ? nodeBeatMs / 2 : 0);
+      if (line?.channel === channel || (state.stage === "wall" && state.online && !signal.aborted))
+        connect(Date.now() - began < nodeBeatMs ? nodeBeatMs / 2 : 0);
     }
     if (signal.aborted) return;
     if (server === own && (Date.now() - since > quietMs || state.stage !== "in")) {
@@ -159,6 +160,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
   for (;;) {
     const frame = (await channel.next()) as Frame;
     if (frame.ended) return frame.ended;
+    if (frame.now) update({ skew: frame.now - Date.now() });
     if (frame.door) {
       host = frame.door.host ?? host;
       await knock(channel, frame.door);
@@ -174,7 +176,9 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
       applyView(frame.view);
       if (changed) toast(t("PageThrough", { Name: state.head.host || host }));
       changed = false;
-    } else if (frame.answer) answered(frame.answer);
+    } else if (frame.wall) update({ stage: "wall", wall: frame.wall, online: true });
+    else if (frame.refused) toast(reason(frame.refused));
+    else if (frame.answer) answered(frame.answer);
     else if (frame.notify) void showNotification(frame.notify);
     else if (frame.others) saved.set("others", [...(last === own ? [] : [last]), ...(frame.others.servers ?? [])]);
     else rest();
@@ -182,7 +186,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
 }
 
 function useDoor(door: Door) {
-  choosePerson(secret, door.roomId ?? own.key);
+  choosePerson(secret, door.projector ? "projector" : (door.roomId ?? own.key));
   loadOutbox();
   update({ door });
 }
@@ -193,6 +197,7 @@ async function knock(channel: Channel, door: Door) {
     common.set(`door/${secret}`, door);
     useDoor(door);
     if (movedTo(door.page)) return stop();
+    if (door.projector) return;
   } else if (door.roomId !== state.door?.roomId) throw new Error("another room");
   else verdicts.set(channel.server.origin, "");
   const name = wanted ?? (door.mine ? "" : saved.get<string>("name"));

@@ -4,7 +4,7 @@ import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { ask, line, temporary } from "../net/calls";
 import { sleep } from "../net/channel";
 import { pictureTypes, upload } from "../net/transfer";
-import type { Draft, Refusal, Row } from "../protocol";
+import type { Draft, Move, Refusal, Row } from "../protocol";
 import { t } from "../words";
 import { deleteBlob, getBlob, putBlob } from "./blobs";
 import { giveBack } from "./compose";
@@ -17,8 +17,11 @@ const keepTextMs = 24 * 3600_000;
 const keepChangeMs = 30_000;
 /** How long a taken draft stands in for a row that does not come. */
 const standInMs = 10_000;
+/** How long a taken move stands in for the card that shows it. */
+const moveMs = 2000;
 const maxRetryMs = 8000;
 export const idPrefix = "page-";
+export const newId = () => idPrefix + bytesToHex(randomBytes(16));
 
 interface Stored {
   draft: Draft;
@@ -74,7 +77,7 @@ export async function post(what: Omit<Draft, "clientId" | "written">, quote?: Ro
     return false;
   }
   lastWritten = Math.max(Date.now(), lastWritten + 1);
-  const draft = { ...what, clientId: idPrefix + bytesToHex(randomBytes(16)), written: lastWritten };
+  const draft = { clientId: newId(), ...what, written: lastWritten };
   const item: Item = {
     draft,
     quote,
@@ -104,6 +107,12 @@ export function unsent(): Item[] {
   const shown = ({ taken }: Item) => !taken || ((!state.head.newer || state.seeksEnd) && Date.now() - taken < standInMs);
   return items.filter((item) => item.draft.kind === "text" && item.draft.room === state.head.room && !item.hasRow && shown(item));
 }
+
+/** Returns the moves on a card that it may not show yet. */
+export const movesOn = (card: string): Move[] =>
+  items.flatMap(({ draft, taken }) => (draft.replyTo === card && (!taken || Date.now() - taken < moveMs) && draft.move) || []);
+
+export const waitsOn = (card: string) => items.some(({ draft, taken }) => draft.move && draft.replyTo === card && !taken);
 
 export function dropAll(): void {
   loadOutbox();
@@ -152,7 +161,7 @@ async function sendAll(lane: string) {
       failures = 0;
       Object.assign(item, { sentOn: on, by: on?.channel.server.key, taken: item.taken ?? Date.now() });
       store(item);
-      setTimeout(update, standInMs);
+      setTimeout(update, item.draft.move ? moveMs : standInMs);
     } else if (!temporary(refusal)) refuse(item, refusal);
     else if (on === line) {
       if (failures === 2 && refusal.code === "busy") toast(reason(refusal));
@@ -174,9 +183,12 @@ async function sendFile(item: Item, name: string) {
 }
 
 function refuse(item: Item, refusal: Refusal) {
-  const { kind, room, text } = item.draft;
-  if (!item.hasRow && (!item.taken || kind === "text")) {
-    if (text && (kind === "text" || kind === "edited")) giveBack(room, text);
+  const { kind, room, card, move, replyTo = "" } = item.draft;
+  const text = card ? [card.title, ...(card.options ?? [])].join("\n") : (move?.text ?? item.draft.text);
+  const vote = move?.do === "vote";
+  if (vote) update({ refused: { ...state.refused, [replyTo]: reason(refusal) } });
+  if (!item.hasRow && (!item.taken || kind === "text" || vote)) {
+    if (text && (kind === "text" || kind === "edited" || move)) giveBack(room, text);
     toast(reason(refusal));
   }
   drop(item);

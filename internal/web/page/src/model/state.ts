@@ -1,13 +1,13 @@
 // All that the page shows. Whoever changes it calls update.
 import type { VNode } from "preact";
-import type { Aim, Door, Head, Refusal, Room, Row } from "../protocol";
+import type { Aim, Card, Door, Head, Refusal, Room, Row, Wall } from "../protocol";
 import { t } from "../words";
 
 const toastMs = 6000;
 
 export interface State {
   /** "ended" is final. */
-  stage: "opening" | "name" | "waiting" | "in" | "ended";
+  stage: "opening" | "name" | "waiting" | "in" | "wall" | "ended";
   /** Why the person is not in. */
   notice?: string;
   /** An administrator has refused or removed the person. */
@@ -28,6 +28,12 @@ export interface State {
   head: Head;
   rows: Row[];
   rooms: Room[];
+  docked: Card[];
+  /** Why the person's last vote was refused, by card. */
+  refused: Record<string, string | undefined>;
+  wall?: Wall;
+  /** By how many ms the node's clock is ahead. */
+  skew: number;
   /** The last aim on this line, and the last read mark. */
   aim?: Aim;
   read?: string;
@@ -57,6 +63,9 @@ export const state: State = {
   head: {},
   rows: [],
   rooms: [],
+  docked: [],
+  refused: {},
+  skew: 0,
   listing: true,
   text: "",
   news: [],
@@ -69,6 +78,14 @@ export function onUpdate(redraw: () => void): void {
   draw = redraw;
 }
 
+const listeners = new Set<() => void>();
+
+/** Calls a function after each drawing, until the one that it returns is called. */
+export function onEachUpdate(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
 /** Draws once for all changes of one event. */
 export function update(change?: Partial<State>): void {
   Object.assign(state, change);
@@ -77,6 +94,7 @@ export function update(change?: Partial<State>): void {
   queueMicrotask(() => {
     due = false;
     draw();
+    for (const listener of listeners) listener();
   });
 }
 

@@ -1,6 +1,7 @@
 // Takes the node's views into the state, and opens rooms.
 import { ask } from "../net/calls";
 import type { Answer, Call, Head, Row, View } from "../protocol";
+import { cardOf } from "./cards";
 import { savedText } from "./compose";
 import { flush, settle } from "./outbox";
 import { saved } from "./saved";
@@ -14,7 +15,7 @@ let opening: string | undefined;
 
 export function setHead(head: Head): void {
   if (head.room !== state.head.room) {
-    update({ text: savedText(head.room), about: undefined, at: undefined, seeksEnd: false, rows: [] });
+    update({ text: savedText(head.room), about: undefined, at: undefined, seeksEnd: false, rows: [], docked: [] });
     saved.set("room", head.room);
   }
   if (!head.room || head.room === opening) update({ listing: !head.room });
@@ -30,6 +31,8 @@ export function applyView(view: View): void {
     if (state.online && head.room === state.head.room && !head.newer && !state.head.newer) announce(before, rows);
     update({ rows });
   }
+  if (view.docked)
+    update({ docked: (view.docked.list ?? []).flatMap((card) => (typeof card === "string" ? (cardOf(card) ?? []) : card)) });
   update({ online: true, rooms: view.rooms ? (view.rooms.list ?? []) : state.rooms });
   update({ aim: view.aim ?? state.aim, read: view.read ?? state.read });
   settle();

@@ -7,6 +7,7 @@ import { Door } from "./door";
 import { Rooms } from "./rooms";
 import { signature } from "./row";
 import { restoreFocus } from "./sheet";
+import { WallView } from "./wall";
 
 export function App() {
   const { stage, door, head, sheet } = state;
@@ -21,7 +22,7 @@ export function App() {
     <>
       <div class="screens" inert={!!sheet} aria-hidden={!!sheet || undefined}>
         {stage === "in" && door?.mine && (wide.matches || !chatShown()) && <Rooms />}
-        {stage === "in" ? <Chat /> : <Door />}
+        {stage === "in" ? <Chat /> : stage === "wall" && state.wall ? <WallView wall={state.wall} /> : <Door />}
       </div>
       {sheet}
       <div class="toast" role="status">

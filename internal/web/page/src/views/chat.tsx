@@ -5,6 +5,7 @@ import { act, go } from "../model/view";
 import type { Head } from "../protocol";
 import { t } from "../words";
 import { attach } from "./attach";
+import { Dock } from "./cardacts";
 import { Composer } from "./composer";
 import { Avatar } from "./face";
 import { Icon, IconButton } from "./icons";
@@ -59,6 +60,7 @@ export function Chat() {
         <IconButton icon="more" label={t("PageMenu")} onClick={(event) => openSheet(<MainMenu at={below(event)} />)} />
       </header>
       <Pins key={`pins ${room}`} room={room} pins={head.pins ?? []} />
+      <Dock room={room} />
       <div role="status">
         <Banner text={state.online ? head.banner : state.expired ? "" : state.notice} />
       </div>

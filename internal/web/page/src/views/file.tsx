@@ -21,6 +21,13 @@ interface Props {
   local?: string;
 }
 
+/** Hands a file to the browser. */
+export function saveFile(file: File, name: string): void {
+  const href = URL.createObjectURL(file);
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), saveMs);
+}
+
 /** Saves a file. `toggle` starts and cancels; `share` is set in between. A download goes on when its row leaves the list. */
 function useSave({ room, id, file }: Props) {
   const [share, setShare] = useState<number>();
@@ -40,9 +47,7 @@ function useSave({ room, id, file }: Props) {
     if (signal.aborted) return;
     end();
     if (!(got instanceof File)) return toast(reason(got));
-    const href = URL.createObjectURL(got);
-    Object.assign(document.createElement("a"), { href, download: got.name || file.name }).click();
-    setTimeout(() => URL.revokeObjectURL(href), saveMs);
+    saveFile(got, got.name || file.name);
   };
   return { share, toggle };
 }

@@ -21,6 +21,8 @@ const paths = {
   photo: "M3 4h18v16H3zm0 13 6-6 5 5 3-3 4 4M16 8v.5",
   pin: "M8 3h8m-7 0v7l-3 5h12l-3-5V3m-3 12v6",
   plus: "M12 5v14M5 12h14",
+  poll: "M5 20v-9m7 9V4m7 16v-6",
+  question: "M8 8a4 4 0 1 1 6 3.5c-1.5 1-2 1.5-2 3.5m0 4v.5",
   reply: "m9 5-6 6 6 6m-6-6h10c5 0 8 3 8 8",
   save: "M12 4v11m-5-5 5 5 5-5M5 20h14",
   search: "M10.5 4a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13m5 11.5L20 20",
@@ -28,6 +30,7 @@ const paths = {
   tick: "m5 13 4 4L19 7",
   ticks: "m1 13 4 4L15 7m-3 9 1 1L23 7",
   trash: "M4 7h16M9 7V4h6v3M6 7l1 14h10l1-14",
+  up: "m5 15 7-7 7 7",
 };
 
 export type IconName = keyof typeof paths;

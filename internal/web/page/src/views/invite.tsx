@@ -66,7 +66,7 @@ function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
   );
 }
 
-function QR({ lines }: { lines: string[] }) {
+export function QR({ lines }: { lines: string[] }) {
   const quiet = 4;
   const side = lines.length + 2 * quiet;
   const path = lines.map((line, y) => line.replace(/./g, (bit, x) => (bit === "1" ? `M${x} ${y}h1v1h-1z` : ""))).join("");

@@ -41,13 +41,14 @@ export function unfold(key: string): void {
 }
 
 function rowOf({ draft, quote, file }: Item, first: boolean, last: boolean): Row {
+  const text = draft.card?.title ?? draft.text;
   return {
     key: "",
     kind: "message",
     mine: true,
     clientId: draft.clientId,
-    text: draft.text,
-    body: draft.text ? draft.text.split("\n").map((text) => ({ spans: [{ text }] })) : undefined,
+    text,
+    body: text ? text.split("\n").map((text) => ({ spans: [{ text }] })) : undefined,
     clock: new Date(draft.written).toLocaleTimeString(lang, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" }),
     file: file && { name: file.name, status: sizeInWords(file.size), picture: file.picture },
     quote,
@@ -175,7 +176,7 @@ function onKey(event: KeyboardEvent) {
     const next = row || !event.key.startsWith("Arrow") ? all[to] : scroller.visible().pop();
     next?.focus({ preventScroll: true });
     next?.scrollIntoView({ block: "nearest" });
-  } else if (step && row) stepFocus([row, ...row.querySelectorAll("a, button")], step);
+  } else if (step && row) stepFocus([row, ...row.querySelectorAll("a, button:enabled")], step);
   else return;
   event.preventDefault();
 }

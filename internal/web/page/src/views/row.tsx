@@ -6,6 +6,7 @@ import { act, go } from "../model/view";
 import type { Row } from "../protocol";
 import { t } from "../words";
 import { MessageMenu, react, reply } from "./actions";
+import { CardView } from "./card";
 import { Avatar, useLocalPicture } from "./face";
 import { Album, boxOf, FileView, Upload } from "./file";
 import { gestures } from "./gestures";
@@ -68,7 +69,7 @@ function Message({ room, row: given, item }: Props) {
   const inline = body.length > 0 && !body[body.length - 1]?.block && !row.more && !row.blocked && reactions.length === 0;
   const flags = (["mine", "first", "last", "tail"] as const).filter((flag) => row[flag]).join(" ");
   const { text = "" } = row;
-  const large = !note && !row.file && !row.album && text.length <= maxEmojiChars && fewEmoji.test(text);
+  const large = !note && !row.file && !row.album && !row.card && text.length <= maxEmojiChars && fewEmoji.test(text);
   const bare = !text && !quote && !row.forwarded && reactions.length === 0;
   const picture = !note && (row.album ?? (row.file?.picture && row.file));
   const shape = picture ? `pictured ${bare ? "bare" : ""}` : large ? "emojis" : "";
@@ -99,6 +100,7 @@ function Message({ room, row: given, item }: Props) {
             <FileView room={room} id={row.key} file={row.file} local={local} />
           ))}
         {row.album && <Album room={room} album={row.album} />}
+        {row.card && !note && <CardView room={room} card={row.card} inRow />}
         <Body body={body} end={inline && <Meta row={row} />} />
         {(note ? row.blocked : row.more) && (
           <button type="button" class="link" tabIndex={-1} onClick={note ? reveal : showAll}>

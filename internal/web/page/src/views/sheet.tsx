@@ -64,7 +64,7 @@ export function Sheet({ title, at, kind, children }: Props) {
       const arrow = at && { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
       const step = event.key === "Tab" ? (event.shiftKey ? -1 : 1) : arrow;
       if (event.key === "Escape" && !event.isComposing) closeSheet();
-      else if (step) stepFocus(sheet.querySelectorAll("a, button:enabled, input:not([hidden]), [tabindex='0']"), step);
+      else if (step) stepFocus(sheet.querySelectorAll("a, button:enabled, input:not([hidden]), select, [tabindex='0']"), step);
       else return;
       event.preventDefault();
     };

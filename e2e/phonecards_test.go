@@ -1,0 +1,129 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+var dock = named("region", "Meeting")
+
+func choice(role, text string) part { return part{{Role: role, Begins: text}} }
+
+// projector shows the lobby on a wall.
+func (h *hall) projector() *webPage {
+	h.t.Helper()
+	wall := h.opens(h.host.phoneAddress("lobby", "--projector").URL, device{Desktop: true})
+	wall.do("resize", 1280, 720)
+	wall.sees(wording(h.address))
+	return wall
+}
+
+// starts opens the form of a card, and gives the card a title.
+func (p *webPage) starts(kind, field, title string) {
+	p.t.Helper()
+	p.taps(button("Send a file"), button(kind))
+	p.do("fill", named("textbox", field), title)
+}
+
+func (p *webPage) picture(name string) {
+	p.t.Helper()
+	p.do("shot", filepath.Join(p.t.ArtifactDir(), name+".png"))
+}
+
+func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	wall := h.projector()
+	chair := h.joins(h.address, "Caio")
+	chair.starts("Poll", "Question", "Lunch?")
+	chair.do("fill", named("textbox", "Option 1"), "Soup")
+	chair.do("fill", named("textbox", "Option 2"), "<b>Salad</b>")
+	chair.isAccessible("the form of a poll")
+	chair.picture("form")
+	chair.taps(button("Create"))
+
+	far := h.village.laptop(2)
+	bia := far.browser("chromium").joins(h.address, "Bia")
+	bia.taps(dock.with(button("Vote")), named("dialog", "Poll").with(choice("radio", "Soup")))
+	wall.sees(wording("1 vote"))
+	bia.taps(button("Close"))
+	far.plug(false)
+	bia.taps(choice("radio", "<b>Salad</b>"))
+	bia.do("holds", `document.querySelector('[aria-checked="true"]').textContent.includes("Salad")`)
+	chair.taps(button("Close the vote"), openDialog.with(button("Close the vote")))
+	wall.sees(wording("Final result · 1 vote"), wording("Soup 1 100%"))
+	far.plug(true)
+	bia.sees(row("Final result").with(saying("status", "does not count")))
+	bia.do("holds", `document.querySelector('[aria-checked="true"]').textContent.includes("Soup")`)
+	bia.isAccessible("a closed poll")
+	bia.picture("late")
+
+	saved := filepath.Join(t.TempDir(), "result")
+	bia.taps(button("More: Lunch?"))
+	if name := ask[string](bia, "download", button("Save as CSV"), saved); !strings.HasSuffix(name, ".csv") || !strings.Contains(string(contents(t, saved)), "Soup") {
+		t.Errorf("%s has %q", name, contents(t, saved))
+	}
+}
+
+func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	wall := h.projector()
+	h.host.command("rooms", "rename", "lobby", "Garden club")
+	wall.picture("wall-idle")
+	chair, bia := h.joins(h.address, "Caio"), h.joins(h.address, "Bia")
+
+	chair.starts("Questions", "Title", "Questions to the board")
+	chair.taps(button("Create"))
+	for _, question := range []string{"Who waters in August?", "What will the pond cost?"} {
+		bia.taps(dock.with(button("Ask a question")))
+		bia.do("fill", named("textbox", "Question"), question)
+		bia.taps(openDialog.with(button("Send")))
+	}
+	chair.taps(choice("button", "Upvote: What will"))
+	chair.starts("List of speakers", "Title", "Debate")
+	chair.taps(button("Create"))
+	bia.taps(dock.with(button("Raise hand")))
+	chair.taps(button("More: Debate"), button("Speaking time"), button("2 minutes"), dock.with(button("Call Bia")), button("Raise hand"))
+	bia.sees(dock.with(wording("It is your turn")))
+	wall.sees(saying("timer", ":"), wording("1. Caio"))
+
+	chair.starts("Decision", "Question", "Shall we dig a pond this spring?")
+	chair.taps(named("checkbox", "Who may vote: Everybody"), named("checkbox", "Bia"), named("checkbox", "Caio"))
+	chair.isAccessible("the form of a decision")
+	chair.taps(button("Create"), choice("radio", "For"))
+	bia.taps(choice("radio", "For"))
+	wall.sees(wording("2 of 2 have voted"))
+	bia.picture("phone")
+	bia.taps(dock.with(choice("button", "Debate")))
+	bia.isAccessible("the open cards")
+	bia.picture("sheet")
+	bia.taps(button("Close"))
+	chair.taps(button("Close the vote"), openDialog.with(button("Close the vote")))
+	wall.sees(wording("Carried"), wording("Final result"))
+	wall.do("resize", 1920, 1080)
+	wall.picture("wall")
+	wall.isAccessible("the projector")
+	wall.do("holds", `!document.querySelector("button, a") && [...document.querySelectorAll(".column")].every((c) => c.scrollHeight <= c.clientHeight)`)
+
+	chair.starts("Minutes", "Title", "Spring meeting")
+	chair.taps(button("Create"))
+	bia.taps(messageList.with(button("Read and sign")))
+	bia.sees(named("region", "Minutes").with(wording("Shall we dig a pond")))
+	bia.taps(button("Sign"))
+	chair.sees(row("1 signature"))
+	saved := filepath.Join(t.TempDir(), "minutes.html")
+	bia.do("download", button("Save as a page"), saved)
+	if page := string(contents(t, saved)); !strings.Contains(page, "Shall we dig a pond") {
+		t.Errorf("the saved minutes are %s", page)
+	}
+
+	h.host.kill()
+	wall.sees(saying("status", "Connecting"))
+	h.host.up()
+	h.host.command("rooms", "rename", "Garden club", "Pond club")
+	wall.sees(named("heading", "Pond club"))
+}

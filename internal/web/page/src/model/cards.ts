@@ -1,0 +1,32 @@
+// The cards that the page has, and the moves on them that are on their way.
+import { ask, temporary } from "../net/calls";
+import type { Card, Draft, Move, Refusal } from "../protocol";
+import { movesOn, post } from "./outbox";
+import { state, update } from "./state";
+
+/** Returns a card as a row has it, or else the bar above the conversation. */
+export const cardOf = (id: string) =>
+  state.rows.find((row) => row.card?.id === id)?.card ?? state.docked.find((card) => card.id === id);
+
+export function play(room: string, card: string, move: Move): Promise<boolean> {
+  update({ refused: { ...state.refused, [card]: undefined } });
+  return post({ room, kind: "move", replyTo: card, move });
+}
+
+/** Sends what a form holds. A refusal goes back to the form; without a line, the draft waits like a message. */
+export async function submit(draft: Omit<Draft, "written">): Promise<Refusal | undefined> {
+  const { error } = await ask({ call: "send", draft: { ...draft, written: Date.now() } });
+  if (error && temporary(error) && (await post(draft))) return;
+  return error;
+}
+
+/** Returns the ids of the chosen items, as they will be once the node has the person's moves. */
+export function chosenIn(card: Card): string[] {
+  let chosen = (card.items ?? []).filter((item) => item.chosen).map((item) => item.id);
+  for (const { do: does, choices = [], item = "" } of card.closed ? [] : movesOn(card.id)) {
+    if (does === "vote") chosen = choices.map(String);
+    else if (does === "upvote") chosen = [...chosen, item];
+    else if (does === "unvote") chosen = chosen.filter((id) => id !== item);
+  }
+  return chosen;
+}

@@ -1,0 +1,187 @@
+// A card of any type, as the node has drawn it.
+import { useEffect, useState } from "preact/hooks";
+import { chosenIn } from "../model/cards";
+import { waitsOn } from "../model/outbox";
+import { onEachUpdate, state } from "../model/state";
+import type { Action, Card, CardItem } from "../protocol";
+import { t } from "../words";
+import { openCards, perform } from "./cardacts";
+import { Icon, IconButton } from "./icons";
+
+/** Of a list that can grow, a row shows so many items. */
+const rowItems = 5;
+
+/** Draws a component anew with each update, though its row or its sheet stays the same. */
+export function useUpdates(): void {
+  const [, setCount] = useState(0);
+  useEffect(() => {
+    setCount(1);
+    return onEachUpdate(() => setCount((count) => count + 1));
+  }, []);
+}
+
+interface Props {
+  room: string;
+  card: Card;
+  /** It is in the list, which is one tab stop. */
+  inRow?: boolean;
+}
+
+export function CardView({ room, card, inRow }: Props) {
+  useUpdates();
+  const [ticked, setTicked] = useState<string[]>();
+  const [menu, setMenu] = useState<string>();
+  const { items = [], actions = [], more = [] } = card;
+  const tabIndex = inRow ? -1 : undefined;
+  const ticks = actions.some((action) => action.needs === "choices");
+  const chosen = (ticks && ticked) || chosenIn(card);
+  const options = items.some(({ mark }) => mark === "radio" || mark === "check");
+  const shown = inRow && !options ? items.slice(0, rowItems) : items;
+  const run = (action: Action) => {
+    const choices =
+      action.needs === "choices" ? items.flatMap(({ id }, i) => (chosen.includes(id) ? i + 1 : [])) : action.choices;
+    perform(room, card, { ...action, choices });
+    setTicked(undefined);
+    setMenu(undefined);
+  };
+  const tapOf = ({ id, mark, tap }: CardItem) => {
+    if (mark === "check" && ticks)
+      return () => setTicked(chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id]);
+    return tap && (() => run(mark === "upvote" ? { ...tap, do: chosen.includes(id) ? "unvote" : "upvote" } : tap));
+  };
+  const buttons = (list: Action[]) =>
+    list.map((action) => (
+      <button
+        key={action.label}
+        type="button"
+        class={action.primary ? "button primary" : "button"}
+        tabIndex={tabIndex}
+        disabled={action.needs === "choices" && chosen.length === 0}
+        onClick={() => run(action)}
+      >
+        {action.label}
+      </button>
+    ));
+  const opener = (id: string, of: string) => (
+    <IconButton
+      icon="more"
+      label={`${t("More")}: ${of}`}
+      tabIndex={tabIndex}
+      aria-expanded={menu === id}
+      onClick={() => setMenu(menu === id ? undefined : id)}
+    />
+  );
+  return (
+    <div class="card">
+      <div class="listed">
+        <Heading card={card} />
+        {more.length > 0 && opener("", card.title || card.kind)}
+      </div>
+      {menu === "" && <div class="buttons">{buttons(more)}</div>}
+      {/* biome-ignore lint/a11y/useAriaPropsSupportedByRole: both roles take a label */}
+      <div role={items[0]?.mark === "radio" ? "radiogroup" : "group"} aria-label={card.title || card.kind}>
+        {shown.map((item) => (
+          <div key={item.id}>
+            {item.heading && <small class="heading">{item.heading}</small>}
+            <div class="listed">
+              <Item item={item} chosen={chosen.includes(item.id)} tap={tapOf(item)} tabIndex={tabIndex} />
+              {item.more && opener(item.id, item.text)}
+            </div>
+            {menu === item.id && item.more && <div class="buttons">{buttons(item.more)}</div>}
+          </div>
+        ))}
+      </div>
+      {shown.length < items.length && (
+        <button type="button" class="button" tabIndex={tabIndex} onClick={() => openCards(room, [card.id])}>
+          {t("MeetShowAll", { Count: items.length })}
+        </button>
+      )}
+      <Outcome card={card} />
+      <p class="warning" role="status">
+        {state.refused[card.id] ?? card.warning ?? (!state.online && waitsOn(card.id) && t("PageWaits"))}
+      </p>
+      {actions.length > 0 && <div class="buttons">{buttons(actions)}</div>}
+    </div>
+  );
+}
+
+export const Heading = ({ card }: { card: Card }) => (
+  <div class="grows">
+    <small>{card.kind}</small>
+    <p class="title" dir="auto">
+      {card.title}
+    </p>
+  </div>
+);
+
+export const Outcome = ({ card }: { card: Card }) => (
+  <div class="outcome">
+    {card.verdict && <p class={card.carried ? "verdict accent" : "verdict error"}>{card.verdict}</p>}
+    <p class="status">{card.status}</p>
+    {card.notes?.map((note) => (
+      <small key={note}>{note}</small>
+    ))}
+  </div>
+);
+
+function Item({ item, chosen, tap, tabIndex }: { item: CardItem; chosen: boolean; tap?: () => void; tabIndex?: number }) {
+  const control = { tabIndex, onClick: tap, "aria-disabled": !tap };
+  if (!item.mark) return <ItemLines item={item} />;
+  if (item.mark === "upvote") {
+    return (
+      <>
+        <button
+          type="button"
+          class="upvote"
+          aria-pressed={chosen}
+          aria-label={`${t("AskUpvote")}: ${item.text}, ${item.count}`}
+          {...control}
+        >
+          <Icon name="up" />
+          {item.count}
+        </button>
+        <ItemLines item={{ ...item, count: undefined }} />
+      </>
+    );
+  }
+  // These are buttons, since the arrow keys would vote as they pass over the browser's own radios.
+  const marked = { role: item.mark === "radio" ? "radio" : "checkbox", "aria-checked": chosen } as const;
+  return (
+    <button type="button" class="option" {...marked} {...control}>
+      <span class="mark">{chosen && <Icon name="tick" />}</span>
+      <ItemLines item={item} />
+    </button>
+  );
+}
+
+export const ItemLines = ({ item }: { item: CardItem }) => (
+  <span class={`says ${item.strong ? "strong" : ""} ${item.faint ? "muted" : ""}`}>
+    <span class="top">
+      <bdi class="grows">{item.text}</bdi> {item.count && <b>{item.count}</b>} {item.bar && <small>{item.percent ?? 0}%</small>}
+      {item.ends && <Countdown ends={item.ends} />}
+    </span>
+    {item.bar && (
+      <span class="share">
+        <span style={{ width: `${item.percent ?? 0}%` }} />
+      </span>
+    )}
+    {item.detail && <small dir="auto">{item.detail}</small>}
+  </span>
+);
+
+/** Counts down by the node's clock, and then up. */
+export function Countdown({ ends }: { ends: number }) {
+  const [ticks, setTicks] = useState(0);
+  const leftMs = ends - Date.now() - state.skew;
+  useEffect(() => {
+    const timer = setTimeout(() => setTicks(ticks + 1), (((leftMs % 1000) + 1000) % 1000) + 10);
+    return () => clearTimeout(timer);
+  }, [ticks, ends]);
+  const left = Math.ceil(leftMs / 1000);
+  const seconds = Math.abs(left);
+  return (
+    <b role="timer" class={left < 0 ? "error" : ""}>
+      {`${left < 0 ? "+" : ""}${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`}
+    </b>
+  );
+}

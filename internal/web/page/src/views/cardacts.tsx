@@ -1,0 +1,152 @@
+// What the actions of a card need, and the bar that keeps open cards within reach.
+import { useEffect, useRef, useState } from "preact/hooks";
+import { cardOf, play, submit } from "../model/cards";
+import { newId } from "../model/outbox";
+import { reason, state, toast } from "../model/state";
+import { line, offline } from "../net/calls";
+import { download } from "../net/transfer";
+import type { Action, Card, Move } from "../protocol";
+import { t } from "../words";
+import { CardView, Countdown, useUpdates } from "./card";
+import { saveFile } from "./file";
+import { useAnswer } from "./search";
+import { Choice, closeSheet, confirm, openSheet, Prompt, Sheet } from "./sheet";
+
+const speakingSeconds = [30, 60, 120, 180, 300, 600];
+
+export function perform(room: string, card: Card, action: Action): void {
+  const { label, choices, item, sure } = action;
+  const { id } = card;
+  const moveWith = (more?: Partial<Move>) => ({ do: action.do ?? "", choices, item, ...more });
+  const move = (more?: Partial<Move>) => void play(room, id, moveWith(more));
+  const needs = {
+    choices: () => (sure ? confirm(card.title || card.kind, sure, label, move) : move()),
+    text: () => {
+      const ask = (text: string) => submit({ clientId: newId(), room, kind: "move", replyTo: id, move: moveWith({ text }) });
+      openSheet(<Prompt title={label} label={t("MeetQuestion")} button={t("Send")} submit={ask} />);
+    },
+    seconds: () =>
+      openSheet(
+        <Sheet title={label}>
+          {speakingSeconds.map((seconds) => (
+            <Choice key={seconds} icon="clock" label={duration(seconds)} run={() => move({ seconds })} />
+          ))}
+          <Choice icon="close" label={t("AnyTimes")} run={() => move({ seconds: 0 })} />
+        </Sheet>,
+      ),
+    reading: () => openSheet(<Reading room={room} card={card} submit={action.do && action.submit} sign={move} />),
+    names: () => openSheet(<Names room={room} id={id} title={label} />),
+    csv: () => save("csv", room, id),
+    page: () => save("html", room, id),
+  };
+  needs[action.needs ?? "choices"]?.();
+}
+
+export function duration(seconds: number): string {
+  const [unit, size] = seconds < 60 ? ["second", 1] : seconds < 3600 ? ["minute", 60] : ["hour", 3600];
+  return (seconds / size).toLocaleString(document.documentElement.lang, { style: "unit", unit, unitDisplay: "long" });
+}
+
+async function save(as: "csv" | "html", room: string, id: string) {
+  const got = line ? await download({ as, room, id }, new AbortController().signal) : offline();
+  if (got instanceof File) saveFile(got, got.name);
+  else toast(reason(got));
+}
+
+/** Shows minutes. They can be signed once their text is there. */
+function Reading({ room, card, submit, sign }: { room: string; card: Card; submit?: string; sign: () => void }) {
+  const [read, setRead] = useState<{ text?: string; error?: string }>({});
+  useEffect(() => {
+    const running = new AbortController();
+    void download({ as: "text", room, id: card.id }, running.signal).then(async (got) =>
+      setRead(got instanceof File ? { text: await got.text() } : { error: reason(got) }),
+    );
+    return () => running.abort();
+  }, []);
+  const agree = () => {
+    closeSheet();
+    sign();
+  };
+  return (
+    <Sheet title={card.title || card.kind} kind="tall">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys scroll it */}
+      <div class="scrolls reading" role="region" aria-label={card.kind} tabIndex={0}>
+        {read.text ?? read.error ?? <div class="spinner" />}
+      </div>
+      {submit && (
+        <div class="buttons">
+          <button type="button" class="button primary" disabled={!read.text} onClick={agree}>
+            {submit}
+          </button>
+        </div>
+      )}
+    </Sheet>
+  );
+}
+
+function Names({ room, id, title }: { room: string; id: string; title: string }) {
+  const { card, error } = useAnswer({ call: "names", room, key: id }) ?? {};
+  return (
+    <Sheet title={title}>
+      {error && <p role="alert">{reason(error)}</p>}
+      {card && <CardView room={room} card={{ ...card, id: "" }} />}
+    </Sheet>
+  );
+}
+
+export const openCards = (room: string, ids: string[]) => openSheet(<Cards room={room} ids={ids} />);
+
+/** A card that closes meanwhile stays, with its result. */
+function Cards({ room, ids }: { room: string; ids: string[] }) {
+  useUpdates();
+  const cards = ids.flatMap((id) => cardOf(id) ?? []);
+  const title = useRef(ids.length > 1 ? t("Meeting") : (cards[0]?.kind ?? ""));
+  useEffect(() => {
+    if (cards.length === 0) closeSheet();
+  }, [cards.length]);
+  return (
+    <Sheet title={title.current}>
+      <div class="scrolls">
+        {cards.map((card) => (
+          <CardView key={card.id} room={room} card={card} />
+        ))}
+      </div>
+    </Sheet>
+  );
+}
+
+/** Shows the card that waits for the person, or else the newest. A tap opens all. */
+export function Dock({ room }: { room: string }) {
+  const { docked } = state;
+  const card = docked.find((card) => card.due) ?? docked[0];
+  if (!card) return null;
+  const open = () =>
+    openCards(
+      room,
+      [...new Set([card, ...docked])].map(({ id }) => id),
+    );
+  const primary = card.actions?.find((action) => action.primary);
+  const label = (primary ?? (card.due ? card.items?.[0]?.tap : undefined))?.label;
+  const ends = card.items?.find((item) => item.ends)?.ends;
+  return (
+    <section class="dock" aria-label={t("Meeting")}>
+      <button type="button" class="entry" onClick={open}>
+        <span class="lines marked">
+          <b dir="auto">{card.title || card.kind}</b>
+          <bdi>{card.status}</bdi>
+        </span>
+        {ends && <Countdown ends={ends} />}
+        {docked.length > 1 && <span class="badge quiet">+{docked.length - 1}</span>}
+      </button>
+      {label && (
+        <button
+          type="button"
+          class="button primary"
+          onClick={primary && primary.needs !== "choices" ? () => perform(room, card, primary) : open}
+        >
+          <span>{label}</span>
+        </button>
+      )}
+    </section>
+  );
+}

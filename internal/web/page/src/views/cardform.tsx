@@ -1,0 +1,214 @@
+// The forms that open a card.
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { submit } from "../model/cards";
+import { newId } from "../model/outbox";
+import { reason, state } from "../model/state";
+import type { CardSpec } from "../protocol";
+import { t } from "../words";
+import { duration } from "./cardacts";
+import { toEnd } from "./list";
+import { useAnswer } from "./search";
+import { Choice, closeSheet, openSheet, Sheet } from "./sheet";
+
+const maxOptions = 20;
+const closingSeconds = [60, 120, 300, 600, 1800, 3600, 24 * 3600];
+
+/** The entries of a menu that lead to the forms. */
+export const NewCards = () => (
+  <>
+    <Choice icon="poll" label={t("CardPoll")} run={() => openSheet(<Poll />)} />
+    <Choice icon="tick" label={t("CardDecision")} run={() => openSheet(<Decision />)} />
+    <Choice
+      icon="people"
+      label={t("CardSpeakers")}
+      run={() => openSheet(<Form name={t("CardSpeakers")} spec={{ type: "speakers" }} />)}
+    />
+    <Choice icon="question" label={t("CardQuestions")} run={() => openSheet(<Questions />)} />
+    <Choice icon="edit" label={t("CardMinutes")} run={() => openSheet(<Minutes />)} />
+  </>
+);
+
+interface Props {
+  name: string;
+  spec: CardSpec;
+  /** Something that the card needs is missing. */
+  lacking?: boolean;
+  children?: ComponentChildren;
+}
+
+/** A poll needs its question and can close by itself. The other cards are called what they are, at first. */
+function Form({ name, spec, lacking, children }: Props) {
+  const poll = spec.type === "poll";
+  const [title, setTitle] = useState(poll ? "" : name);
+  const [seconds, setSeconds] = useState(0);
+  const [error, setError] = useState("");
+  const [busy, setBusy] = useState(false);
+  const send = async (event: Event) => {
+    event.preventDefault();
+    const { sheet, head, skew } = state;
+    const until = seconds ? new Date(Date.now() + skew + seconds * 1000).toISOString() : undefined;
+    setBusy(true);
+    const refusal = await submit({ clientId: newId(), room: head.room ?? "", kind: "text", card: { ...spec, title, until } });
+    setBusy(false);
+    if (refusal) return setError(reason(refusal));
+    if (state.sheet === sheet) closeSheet();
+    toEnd();
+  };
+  return (
+    <Sheet title={name}>
+      <form class="fields" onSubmit={send}>
+        <label>
+          {poll ? t("MeetQuestion") : t("MeetTitle")}
+          <input
+            dir="auto"
+            data-focus
+            autocomplete="off"
+            value={title}
+            onInput={(event) => setTitle(event.currentTarget.value)}
+          />
+        </label>
+        {children}
+        {poll && (
+          <label>
+            {t("MeetCloses")}
+            <select onChange={(event) => setSeconds(Number(event.currentTarget.value))}>
+              <option value={0}>{t("AnyTimes")}</option>
+              {closingSeconds.map((seconds) => (
+                <option key={seconds} value={seconds}>
+                  {duration(seconds)}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        <p class="error" role="alert">
+          {error}
+        </p>
+        <button type="submit" class="button primary" disabled={busy || lacking || !title.trim()}>
+          {t("Start")}
+        </button>
+      </form>
+    </Sheet>
+  );
+}
+
+const Tick = ({ label, on, set }: { label: string; on?: boolean; set: (on: boolean) => void }) => (
+  <label class="tick">
+    <input type="checkbox" checked={!!on} onChange={(event) => set(event.currentTarget.checked)} />
+    <bdi>{label}</bdi>
+  </label>
+);
+
+function useSpec(first: CardSpec) {
+  const [spec, setSpec] = useState(first);
+  return [spec, (change: Partial<CardSpec>) => setSpec((spec) => ({ ...spec, ...change }))] as const;
+}
+
+const Hiding = ({ spec, change }: { spec: CardSpec; change: (change: Partial<CardSpec>) => void }) => (
+  <>
+    <Tick label={t("MeetHideCounts")} on={spec.hideCounts} set={(hideCounts) => change({ hideCounts })} />
+    <Tick label={t("MeetHideNames")} on={spec.hideNames} set={(hideNames) => change({ hideNames })} />
+    {spec.hideNames && <small>{t("PollNotSecret")}</small>}
+  </>
+);
+
+const toggled = <T,>(list: T[], one: T, on: boolean) => (on ? [...list, one] : list.filter((other) => other !== one));
+
+function Poll() {
+  const [spec, change] = useSpec({ type: "poll" });
+  const [texts, setTexts] = useState(["", ""]);
+  const [quiz, setQuiz] = useState(false);
+  const [right, setRight] = useState<number[]>([]);
+  const write = (at: number, text: string) => {
+    const next = texts.map((old, i) => (i === at ? text : old));
+    setTexts(next[next.length - 1] && next.length < maxOptions ? [...next, ""] : next);
+  };
+  const filled = texts.flatMap((text, i) => (text.trim() ? { text, i } : []));
+  const answer = quiz ? filled.flatMap(({ i }, at) => (right.includes(i) ? at + 1 : [])) : undefined;
+  return (
+    <Form
+      name={t("CardPoll")}
+      spec={{ ...spec, options: filled.map(({ text }) => text), answer }}
+      lacking={filled.length < 2 || answer?.length === 0}
+    >
+      {texts.map((text, i) => {
+        const label = t("PageOption", { Count: i + 1 });
+        return (
+          <div key={label} class="tick">
+            <input
+              dir="auto"
+              aria-label={label}
+              placeholder={label}
+              value={text}
+              onInput={(event) => write(i, event.currentTarget.value)}
+            />
+            {quiz && (
+              <input
+                type="checkbox"
+                aria-label={`${t("PollRight")}: ${label}`}
+                checked={right.includes(i)}
+                onChange={(event) => setRight(toggled(spec.several ? right : [], i, event.currentTarget.checked))}
+              />
+            )}
+          </div>
+        );
+      })}
+      <Tick label={t("MeetSeveral")} on={spec.several} set={(several) => change({ several })} />
+      <Tick label={t("CardQuiz")} on={quiz} set={setQuiz} />
+      {quiz && <small>{t("MeetQuizAbout")}</small>}
+      <Hiding spec={spec} change={change} />
+    </Form>
+  );
+}
+
+function Decision() {
+  const [spec, change] = useSpec({ type: "poll", majority: "simple" });
+  const { voters } = spec;
+  const people = useAnswer(voters && { call: "voters", room: state.head.room ?? "" });
+  return (
+    <Form name={t("CardDecision")} spec={spec} lacking={voters?.length === 0}>
+      <label>
+        {t("MeetMajority")}
+        <select onChange={(event) => change({ majority: event.currentTarget.value })}>
+          <option value="simple">{t("MajoritySimple")}</option>
+          <option value="two-thirds">{t("MajorityTwoThirds")}</option>
+          <option value="absolute">{t("MajorityAbsolute")}</option>
+          <option value="unanimous">{t("MajorityUnanimous")}</option>
+        </select>
+      </label>
+      <label>
+        {t("MeetQuorumHint")}
+        <input type="number" min={0} max={9999} onInput={(event) => change({ quorum: Number(event.currentTarget.value) })} />
+      </label>
+      <Tick
+        label={`${t("MeetVoters")}: ${t("MeetEverybody")}`}
+        on={!voters}
+        set={(all) => change({ voters: all ? undefined : [] })}
+      />
+      <small>{people?.error ? reason(people.error) : t("MeetVotersWhy")}</small>
+      {voters &&
+        people?.voters?.map(({ key, text }) => (
+          <Tick key={key} label={text} on={voters.includes(key)} set={(on) => change({ voters: toggled(voters, key, on) })} />
+        ))}
+      <Hiding spec={spec} change={change} />
+    </Form>
+  );
+}
+
+function Questions() {
+  const [spec, change] = useSpec({ type: "questions" });
+  return (
+    <Form name={t("CardQuestions")} spec={spec}>
+      <Tick label={t("MeetHideNames")} on={spec.hideNames} set={(hideNames) => change({ hideNames })} />
+      {spec.hideNames && <small>{t("AskNotSecret")}</small>}
+    </Form>
+  );
+}
+
+const Minutes = () => (
+  <Form name={t("CardMinutes")} spec={{ type: "minutes" }}>
+    <small>{t("MeetToday")}</small>
+    <small>{t("MeetEvidence")}</small>
+  </Form>
+);

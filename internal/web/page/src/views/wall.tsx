@@ -1,0 +1,80 @@
+// The projector: the cards of a room and its code, without controls.
+import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { state } from "../model/state";
+import type { Card, Wall } from "../protocol";
+import { t } from "../words";
+import { Heading, ItemLines, Outcome } from "./card";
+import { Icon } from "./icons";
+import { QR } from "./invite";
+
+/** The sizes of a column's letters, in percent. */
+const [largest, smallest, step] = [150, 30, 5];
+
+export function WallView({ wall }: { wall: Wall }) {
+  const { poll, speakers, questions, address, qr } = wall;
+  const main = [poll, questions, speakers].flatMap((card) => card ?? []);
+  const side = main.splice(2);
+  return (
+    <main class={main.length > 0 ? "wall" : "wall idle"}>
+      <header>
+        <h1 dir="auto">{wall.room}</h1>
+        <p class="error" role="status">
+          {!state.online && t("NodeSeeking")}
+        </p>
+      </header>
+      {main.length > 0 && <Column cards={main} />}
+      {(qr || side.length > 0) && (
+        <Column cards={side} narrow={main.length > 0}>
+          {qr && (
+            <section class="join">
+              <QR lines={qr} />
+              <b>{t("ProjectorJoin")}</b>
+              <code>{address}</code>
+            </section>
+          )}
+        </Column>
+      )}
+    </main>
+  );
+}
+
+/** Its letters are as large as lets all of it fit. */
+function Column({ cards, narrow, children }: { cards: Card[]; narrow?: boolean; children?: ComponentChildren }) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const fit = () => {
+      const column = box.current;
+      for (let size = narrow ? 100 : largest; column && size >= smallest; size -= step) {
+        column.style.fontSize = `${size}%`;
+        if (column.scrollHeight <= column.clientHeight) break;
+      }
+    };
+    fit();
+    const watcher = new ResizeObserver(fit);
+    if (box.current) watcher.observe(box.current);
+    return () => watcher.disconnect();
+  });
+  return (
+    <div class={narrow ? "column narrow" : "column"} ref={box}>
+      {children}
+      {cards.map((card) => (
+        <section key={card.id} class={`card ${card.type}`} aria-label={card.title || card.kind}>
+          <Heading card={card} />
+          <div class={(card.items?.length ?? 0) > 8 ? "many" : ""}>
+            {card.items?.map((item) => (
+              <div key={item.id}>
+                {item.heading && <small class="heading">{item.heading}</small>}
+                <div class="listed">
+                  {item.mark === "upvote" && <Icon name="up" />}
+                  <ItemLines item={item} />
+                </div>
+              </div>
+            ))}
+          </div>
+          {(card.type === "poll" || !card.items) && <Outcome card={card} />}
+        </section>
+      ))}
+    </div>
+  );
+}
