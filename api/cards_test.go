@@ -143,3 +143,25 @@ func TestANodeWithoutCardsAsksForANewerVersion(t *testing.T) {
 		}
 	}
 }
+
+func TestThePlainFormOpensCardsAndMakesMoves(t *testing.T) {
+	n := apitest.New()
+	var got chat.Draft
+	n.OnSend = func(d chat.Draft) error { got = d; return nil }
+	post := func(body string) int {
+		w := httptest.NewRecorder()
+		r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, plainURL+"?username=Ana", strings.NewReader(body))
+		r.Header.Set("Content-Type", "application/json")
+		api.NewHandler(n, slog.New(slog.DiscardHandler)).ServeHTTP(w, r)
+		return w.Code
+	}
+	if status := post(`{"poll":"Lunch?","options":["a","b"],"until":"2030-01-01T00:00:00Z"}`); status != http.StatusOK || got.Card == nil || got.Card.Until.Year() != 2030 || got.Text != "" {
+		t.Errorf("%d: %+v", status, got)
+	}
+	if post(`{"ask":"c","text":"Why?","until":"final"}`); got.Move == nil || got.Move.Text != "Why?" || got.Text != "" || got.ReplyTo != "c" || got.Username != "Ana" || !got.UntilFinal {
+		t.Errorf("the question is %+v", got)
+	}
+	if status := post(`{"vote":"c","choices":"2"}`); status != http.StatusBadRequest {
+		t.Errorf("a wrong vote has the status %d", status)
+	}
+}

@@ -111,7 +111,7 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	switch room := r.PathValue("room"); {
-	case d.Forward.ID == "" && (d.Kind == "" || d.Kind == chat.KindEdited) && strings.TrimSpace(d.Text) == "":
+	case d.Card == nil && d.Forward.ID == "" && (d.Kind == "" || d.Kind == chat.KindEdited) && strings.TrimSpace(d.Text) == "":
 		return errEmpty
 	case d.Forward.ID == "":
 		d.Room = room
@@ -166,17 +166,30 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 	if err != nil {
 		return chat.Draft{}, err
 	}
+	var ofCard *chat.Draft
 	if f != nil || isJSON(r, body, saying) {
 		said.Text = ""
 		if err := json.Unmarshal(body, &asked); err != nil {
 			return chat.Draft{}, notJSON(err)
+		}
+		var problem *chat.Error
+		if ofCard, problem = jsonline.OfCard(body, time.Now()); problem != nil {
+			return chat.Draft{}, problem
 		}
 	}
 	if asked.File != nil && asked.File != "" {
 		return chat.Draft{}, errFile
 	}
 	said.ClientID, said.ReplyTo = cmp.Or(said.ClientID, asked.ClientID), cmp.Or(said.ReplyTo, asked.ReplyTo)
-	return botDraft(said, asked.Until)
+	if ofCard == nil {
+		return botDraft(said, asked.Until)
+	}
+	if ofCard.Card != nil && asked.Until != "final" && !ofCard.Card.Until.IsZero() {
+		asked.Until = q.Get("until") // that of the body is when the card closes
+	}
+	d, err := botDraft(said, asked.Until)
+	d.Kind, d.Text, d.ReplyTo, d.Card, d.Move = ofCard.Kind, "", cmp.Or(ofCard.ReplyTo, d.ReplyTo), ofCard.Card, ofCard.Move
+	return d, err
 }
 
 func botDraft(said jsonline.Said, until string) (chat.Draft, error) {

@@ -59,6 +59,9 @@ type line struct {
 	Bot      bool   `json:"bot"`
 	To       string `json:"to"` // which command a reply is to
 	File     any    `json:"file"`
+	Card     string `json:"card"`
+	Counts   [2]int `json:"counts"` // of the first options
+	Closed   bool   `json:"closed"`
 
 	at time.Time // when it was read
 }

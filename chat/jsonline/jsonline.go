@@ -57,7 +57,7 @@ func Time(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z0
 
 // Message is a message or a system line. A tentative one lacks what only final ones have.
 type Message struct {
-	Event     string `json:"event,omitempty"` // message, system, edited, deleted, reaction or pin
+	Event     string `json:"event,omitempty"` // message, system, edited, deleted, reaction, pin or move
 	ID        string `json:"id"`
 	Room      string `json:"room"`
 	RoomID    string `json:"room_id"`
@@ -76,8 +76,9 @@ type Message struct {
 	Reactions []reaction `json:"reactions,omitempty"`
 	File      *file      `json:"file,omitempty"`
 	Album     string     `json:"album,omitempty"`
+	Card      string     `json:"card,omitempty"` // its type, if it is one
 
-	// Of edited, deleted, reaction and pin. ID is the message that is changed.
+	// Of edited, deleted, reaction, pin and move. ID is the message that is changed.
 	ChangeID string `json:"change_id,omitempty"`
 	By       string `json:"by,omitempty"`
 	Emoji    string `json:"emoji,omitempty"`
@@ -147,6 +148,7 @@ func MessageOf(m chat.Message) Message {
 		Pinned:     m.Pinned,
 		Forwarded:  m.Forwarded,
 		Hidden:     m.Hidden,
+		Card:       string(m.Card),
 	}
 	if f := m.File; f != nil {
 		l.File, l.Album = &file{f.Name, f.Type, f.Size, f.ID, f.Width, f.Height, f.Blur}, m.Album
@@ -259,7 +261,9 @@ func ChangeWordsOf(m *chat.Message, message string) string {
 		return m.Author() + " corrected " + message + ": " + m.Text
 	case chat.KindDeleted:
 		return m.Author() + " deleted " + message
-	case chat.KindPinned, chat.KindUnpinned, chat.KindMove:
+	case chat.KindMove:
+		return m.Author() + " took part in " + message
+	case chat.KindPinned, chat.KindUnpinned:
 		if m.Change.Overruled {
 			message += " (without effect: in a class, only administrators pin)"
 		}

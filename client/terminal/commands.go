@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/search"
 	"tertulia/client"
+	"tertulia/client/terminal/cards"
 	"tertulia/internal/zone"
 )
 
@@ -16,7 +17,18 @@ const (
 	searchLines  = 20 // messages that /search shows
 )
 
-var commandHelp = [...]struct{ usage, what string }{
+type helpLine struct{ usage, what string }
+
+// commandHelp has all commands, those of cards before the last two.
+var commandHelp = func() []helpLine {
+	all := slices.Clone(messageHelp)
+	for _, c := range cards.Commands {
+		all = slices.Insert(all, len(all)-2, helpLine{c.Usage, c.What})
+	}
+	return all
+}()
+
+var messageHelp = []helpLine{
 	{"/reply MESSAGE TEXT", "answer a message, named by its number"},
 	{"/edit MESSAGE TEXT", "correct what you wrote"},
 	{"/delete MESSAGE", "delete a message for everybody"},

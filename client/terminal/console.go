@@ -11,6 +11,7 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/emoji/catalog"
 	"tertulia/client"
+	"tertulia/client/terminal/internal/lineedit"
 	"tertulia/internal/fold"
 	"tertulia/internal/sending"
 	"tertulia/internal/words"
@@ -290,7 +291,7 @@ func (c *console) complete(before, word string) []string {
 // prompt says in which room the person writes.
 func prompt(room chat.Room) string {
 	const longest = 20 // characters of a name
-	name := characters(room.Name)
+	name := lineedit.Characters(room.Name)
 	if len(name) > longest {
 		name = append(name[:longest], "…")
 	}

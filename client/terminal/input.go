@@ -31,10 +31,12 @@ type input struct {
 	command  string // with its slash
 	argument string
 	problem  *chat.Error
-	transfer *transfer // of a command that moves a file
-	exact    bool      // the path in argument is from JSON, and so has no quotes
-	number   string    // by which a person has named the message of a /get
-	album    string    // of a file
+	transfer *transfer      // of a command that moves a file
+	exact    bool           // the path in argument is from JSON, and so has no quotes
+	number   string         // by which a person has named the message of a /get
+	card     *chat.CardSpec // that it opens
+	move     *chat.Move
+	album    string // of a file
 }
 
 // quits reports whether the line ends the conversation.
@@ -73,6 +75,9 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		if bad, ok := errors.AsType[*chat.Error](charset.CheckJSON([]byte(line))); ok {
 			in = notText(line, bad)
 			in.clientID = said.ClientID
+			return in, true
+		}
+		if in, ok := parseCard(line, &said.Said); ok {
 			return in, true
 		}
 		actions := []string{said.Hide, said.Forward, said.File, said.Cancel, said.Get, said.Edit, said.Delete, said.React, said.Pin}

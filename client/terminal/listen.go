@@ -14,12 +14,13 @@ const maxReaders = 10_000 // entries of listener.readers
 // listener follows one room at a time, and prints what happens there.
 type listener struct {
 	*loop
-	node      *client.Client
-	print     *Printer
-	cfg       Config
-	console   *console // nil unless a person types
-	stall     *stall   // nil unless a person reads without a console
-	onMessage func(chat.Message)
+	node       *client.Client
+	print      *Printer
+	cfg        Config
+	console    *console // nil unless a person types
+	stall      *stall   // nil unless a person reads without a console
+	onMessage  func(chat.Message)
+	onCaughtUp func()
 
 	room      chat.Room
 	successor *chat.Room                // has taken its place, and is not entered yet
@@ -133,7 +134,7 @@ func (l *listener) event(ctx context.Context, stream *client.Stream) func() {
 	}
 	m, known, tentative := stream.Message, stream.Known, stream.Tentative()
 	var about *chat.Message
-	if m.ReplyTo != "" && !known && l.console == nil && !l.cfg.JSON && !l.cfg.Quiet {
+	if m.ReplyTo != "" && m.Kind != chat.KindMove && !known && l.console == nil && !l.cfg.JSON && !l.cfg.Quiet {
 		if info, err := l.node.Info(ctx, m.RoomID, m.ReplyTo); err == nil {
 			about = &info.Message
 		}
@@ -166,6 +167,7 @@ func (l *listener) detached(why error) {
 
 func (l *listener) nowCaughtUp() {
 	l.caughtUp = true
+	l.onCaughtUp()
 	if l.console != nil {
 		l.console.shown = true
 		l.console.scheduleNews()

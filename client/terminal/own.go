@@ -84,7 +84,7 @@ func (o *ownLines) came(m chat.Message) bool {
 	} else if o.personID == "" || m.SenderID != o.personID {
 		return false // another person has used the same client id
 	}
-	if m.ID != l.sentID && m.AsDrafted() && sha256.Sum256([]byte(m.Text)) != l.digest {
+	if m.ID != l.sentID && m.AsDrafted() && l.card == nil && sha256.Sum256([]byte(m.Text)) != l.digest {
 		return false // so has this person, at another node
 	}
 	if m.State == chat.Final {

@@ -22,6 +22,8 @@ type reply struct {
 	Confirmations []confirmationLine `json:"confirmations,omitzero"`
 	Rooms         []RoomLine         `json:"rooms,omitzero"`
 	Commands      []string           `json:"commands,omitzero"`
+	Cards         []jsonline.Card    `json:"cards,omitzero"`
+	Text          string             `json:"text,omitempty"` // of minutes
 	More          bool               `json:"more,omitempty"` // a search found older messages, too
 }
 

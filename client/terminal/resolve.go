@@ -5,11 +5,15 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/client/terminal/cards"
 )
 
 // resolve finds the message that a command names: a person names it by its number on
 // the screen, a program by its id. It turns /reply into a message. p is nil without a screen.
 func (in *input) resolve(p *pane) (problem *chat.Error) {
+	if c := cards.Find(in.command); c != nil {
+		return in.resolveCard(c, p)
+	}
 	switch in.command {
 	case "/read", "/confirmations":
 		if p != nil && (in.argument != "" || in.command == "/read") {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"tertulia/client/terminal/internal/lineedit"
 )
 
 // maxBlocks is how many blocks above the line being typed can be drawn again.
@@ -16,7 +18,7 @@ type screen struct {
 	columns int
 	rows    int
 	prompt  string
-	editor  editor
+	editor  lineedit.Editor
 	blocks  []*block // newest last, at most maxBlocks
 	above   int      // rows of the line being typed above the cursor
 }
@@ -132,12 +134,12 @@ func (s *screen) layout() (lines []string, cursor int, before string) {
 	const spare = 1 // column, for a cursor behind the last character
 	e := &s.editor
 	row, used := s.prompt, columns(s.prompt)
-	for i, char := range e.text {
+	for i, char := range e.Text {
 		text := Escape(strings.ReplaceAll(char, "\t", tab))
 		if char != "\n" && used > 0 && used+columns(text) > s.columns-spare {
 			lines, row, used = append(lines, row), "", 0
 		}
-		if i == e.at {
+		if i == e.At {
 			cursor, before = len(lines), row
 		}
 		if char == "\n" {
@@ -147,7 +149,7 @@ func (s *screen) layout() (lines []string, cursor int, before string) {
 		row += text
 		used += columns(text)
 	}
-	if e.at == len(e.text) {
+	if e.At == len(e.Text) {
 		cursor, before = len(lines), row
 	}
 	lines = append(lines, row)

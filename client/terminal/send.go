@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/client/terminal/cards"
 	"tertulia/internal/sending"
 )
 
@@ -61,7 +62,7 @@ func (s *session) take(in input) {
 			return
 		}
 	}
-	if in.command == "" && in.kind == "" && s.console != nil {
+	if in.command == "" && in.kind == "" && in.card == nil && s.console != nil {
 		m := sending.Tentative(d)
 		m.Sender, m.SenderID = s.own.name, s.own.personID
 		s.print.pane.add(m)
@@ -75,7 +76,7 @@ func (s *session) moving() bool {
 }
 
 func (s *session) draft(in input, room chat.Room) chat.Draft {
-	return chat.Draft{Room: room.ID, Username: s.cfg.Username, Kind: in.kind, Text: in.text, ReplyTo: in.replyTo, ClientID: in.clientID, Bot: s.cfg.Bot, Written: in.written}
+	return chat.Draft{Room: room.ID, Username: s.cfg.Username, Kind: in.kind, Text: in.text, ReplyTo: in.replyTo, Card: in.card, Move: in.move, ClientID: in.clientID, Bot: s.cfg.Bot, Written: in.written}
 }
 
 // refuse tells why a line was not taken.
@@ -136,6 +137,9 @@ func (s *session) command(in input, room chat.Room) (show func(), err error) {
 	case "/cancel":
 		return s.transfers.cancelFile(strings.TrimSpace(in.argument), room)
 	}
+	if c := cards.Find(in.command); c != nil {
+		return s.cardCommand(c, in, room)
+	}
 	return s.commands.do(in, room)
 }
 
@@ -180,6 +184,7 @@ func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
 	} else {
 		s.print.sent(o.Sent)
 		s.own.sent(in, room, o.ID, finalID)
+		s.cards.sent(in, o.ID)
 	}
 	if s.console != nil {
 		s.console.sent(in.clientID, o)
@@ -192,6 +197,7 @@ func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
 // messageCame takes a message of the room after it was printed.
 func (s *session) messageCame(m chat.Message) {
 	s.came++
+	s.cards.Came(&m)
 	if !s.listener.caughtUp {
 		s.waitFrom = time.Now()
 	}

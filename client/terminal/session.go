@@ -11,6 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/client/terminal/internal/lineedit"
 )
 
 const showWait = 1 * time.Second // at the end, for the next message to come from the node
@@ -27,8 +28,9 @@ type session struct {
 	listener  listener
 	commands  commands
 	transfers transfers
+	cards     cardReader
 	console   *console // nil unless a person types
-	keyboard  keyboard
+	keyboard  lineedit.Keyboard
 	lines     chan input // from In; a person's lines come from the keyboard
 
 	sendQueue
@@ -55,8 +57,9 @@ func newSession(ctx context.Context, c *client.Client, cfg Config, print *Printe
 	}
 	s.commands = commands{ctx: ctx, node: c, print: print, username: cfg.Username, enter: s.enter}
 	s.transfers = transfers{loop: l, node: c, print: print, silence: max(cfg.Wait, cmp.Or(cfg.silence, transferSilence)), watching: cfg.JSON || cfg.Quiet}
+	s.cards = cardReader{loop: l, node: c, print: print, cfg: cfg, refuse: s.refuse}
 	s.listener = listener{
-		loop: l, node: c, print: print, cfg: cfg, onMessage: s.messageCame,
+		loop: l, node: c, print: print, cfg: cfg, onMessage: s.messageCame, onCaughtUp: func() { s.cards.Attached() },
 		cursors: make(map[string]*client.Cursor), readers: make(map[readerKey]uint64),
 	}
 	if cfg.Console != nil {
@@ -73,6 +76,7 @@ func newSession(ctx context.Context, c *client.Client, cfg Config, print *Printe
 func (s *session) enter(room chat.Room) {
 	if room.ID != s.listener.room.ID {
 		s.awaited = ""
+		s.cards.enter(room)
 		s.listener.enter(room, s.cfg.Replay, s.cfg.From)
 	}
 }
@@ -104,6 +108,7 @@ func (s *session) run() error {
 		case !s.over:
 			s.moveOn()
 			s.sendNext()
+			s.cards.read()
 			s.finish()
 		}
 	}
@@ -136,13 +141,15 @@ func (s *session) finish() {
 	case s.cfg.UntilFinal && len(s.own.lines) > 0:
 		s.returnToUnfinal()
 	case s.awaited == "":
-		s.over = true
+		s.over = s.cards.settled() || !s.listener.attached
 	case !s.lastWait: // the last message has not come back yet
 		s.lastWait = true
 		before := s.came
 		s.after(showWait, func() {
 			s.lastWait = false
-			s.over = s.came == before
+			if s.came == before {
+				s.awaited = ""
+			}
 		})
 	}
 }

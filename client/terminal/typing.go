@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/client/terminal/internal/lineedit"
 )
 
 // openConsole takes the terminal for the person, until s.restore is called.
@@ -20,7 +21,7 @@ func (s *session) openConsole(c *Console) error {
 		loop: s.loop, node: s.node, print: s.print, pane: s.print.pane, username: s.cfg.Username,
 		stuck: stuck{loop: s.loop, node: s.node, print: s.print}, unread: make(map[string]int),
 	}
-	s.listener.console, screen.editor.complete = s.console, s.console.complete
+	s.listener.console, screen.editor.Complete = s.console, s.console.complete
 	s.print.write("\x1b[?2004h") // mark what is pasted
 	s.restore = func() {
 		s.print.write(upwards(screen.above) + "\r\x1b[J\x1b[?2004l")
@@ -51,19 +52,19 @@ func (s *session) readKeys() {
 // press handles the bytes that some keys have sent.
 func (s *session) press(typed []byte) {
 	screen := s.print.pane.screen
-	for _, k := range s.keyboard.keys(typed) {
-		empty := len(screen.editor.text) == 0
+	for _, k := range s.keyboard.Keys(typed) {
+		empty := len(screen.editor.Text) == 0
 		switch {
-		case k.press == pressInterrupt && (empty || s.ended):
+		case k.Press == lineedit.PressInterrupt && (empty || s.ended):
 			s.over = true
 			return
 		case s.ended:
-		case k.press == pressClose && empty:
+		case k.Press == lineedit.PressClose && empty:
 			s.end(true)
-		case k.press == pressRedraw:
+		case k.Press == lineedit.PressRedraw:
 			screen.redraw()
 		default:
-			if line, entered := screen.editor.press(k); entered {
+			if line, entered := screen.editor.Press(k); entered {
 				s.enterLine(line)
 			}
 		}

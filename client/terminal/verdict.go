@@ -132,6 +132,11 @@ func list(names []string, count int) string {
 // named returns the beginning of a line, as an error names it.
 func (s *session) named(in input) string {
 	text := quote(in.text)
+	if in.card != nil {
+		text = quote(in.card.Title)
+	} else if in.move != nil {
+		text = string(in.move.Do) + " " + quote(in.replyTo)
+	}
 	if in.command != "" { // a path is named whole: its end tells files apart
 		text = strings.TrimSpace(fmt.Sprintf("%s %.*s", in.command, maxArgumentRunes, in.argument))
 	}

@@ -43,16 +43,6 @@ func wrap(text string, width int) []string {
 	return rows
 }
 
-// characters splits text into what a person sees as one character each: a letter
-// with its accents, or a whole emoji.
-func characters(text string) []string {
-	var all []string
-	for char := graphemes.FromString(text); char.Next(); {
-		all = append(all, char.Value())
-	}
-	return all
-}
-
 // columnsOf returns how many columns r takes at most. Terminals differ: some give an
 // accent a column of its own, draw the parts of an emoji side by side, or know
 // emoji that are newer than the library.

@@ -1,4 +1,4 @@
-package terminal
+package lineedit
 
 import (
 	"bytes"
@@ -6,70 +6,70 @@ import (
 	"unicode/utf8"
 )
 
-// press is a key that a person pressed.
-type press int
+// Press is a key that a person pressed.
+type Press int
 
 // The keys that the line editor knows. It ignores all others, so that their codes never
 // get into a message.
 const (
-	pressText press = iota // one or more characters, typed or pasted
-	pressEnter
-	pressNewLine // Alt and Enter: a new line within the message
-	pressTab
-	pressLeft
-	pressRight
-	pressWordLeft
-	pressWordRight
-	pressHome
-	pressEnd
-	pressUp
-	pressDown
-	pressBackspace
-	pressDelete
-	pressDeleteWord  // before the cursor
-	pressDeleteStart // everything before the cursor
-	pressDeleteEnd   // everything after it
-	pressRedraw
-	pressInterrupt // Ctrl-C
-	pressClose     // Ctrl-D
+	PressText Press = iota // one or more characters, typed or pasted
+	PressEnter
+	PressNewLine // Alt and Enter: a new line within the message
+	PressTab
+	PressLeft
+	PressRight
+	PressWordLeft
+	PressWordRight
+	PressHome
+	PressEnd
+	PressUp
+	PressDown
+	PressBackspace
+	PressDelete
+	PressDeleteWord  // before the cursor
+	PressDeleteStart // everything before the cursor
+	PressDeleteEnd   // everything after it
+	PressRedraw
+	PressInterrupt // Ctrl-C
+	PressClose     // Ctrl-D
 )
 
-// key is a press; text belongs to pressText.
-type key struct {
-	press press
+// Key is a press; text belongs to PressText.
+type Key struct {
+	Press Press
 	text  string
 }
 
 // controls are the keys that arrive as one byte.
-var controls = map[byte]press{
-	'A' - '@': pressHome, 'B' - '@': pressLeft, 'C' - '@': pressInterrupt, 'D' - '@': pressClose, 'E' - '@': pressEnd, 'F' - '@': pressRight,
-	'H' - '@': pressBackspace, 'I' - '@': pressTab, 'J' - '@': pressEnter, 'K' - '@': pressDeleteEnd, 'L' - '@': pressRedraw, 'M' - '@': pressEnter,
-	'N' - '@': pressDown, 'P' - '@': pressUp, 'U' - '@': pressDeleteStart, 'W' - '@': pressDeleteWord, 0x7f: pressBackspace,
+var controls = map[byte]Press{
+	'A' - '@': PressHome, 'B' - '@': PressLeft, 'C' - '@': PressInterrupt, 'D' - '@': PressClose, 'E' - '@': PressEnd, 'F' - '@': PressRight,
+	'H' - '@': PressBackspace, 'I' - '@': PressTab, 'J' - '@': PressEnter, 'K' - '@': PressDeleteEnd, 'L' - '@': PressRedraw, 'M' - '@': PressEnter,
+	'N' - '@': PressDown, 'P' - '@': PressUp, 'U' - '@': PressDeleteStart, 'W' - '@': PressDeleteWord, 0x7f: PressBackspace,
 }
 
 // sequences are the keys that arrive as ESC and some more bytes, which are the keys of
 // the map. xterm, the Linux console and tmux send these.
-var sequences = map[string]press{
-	"[A": pressUp, "[B": pressDown, "[C": pressRight, "[D": pressLeft, "[H": pressHome, "[F": pressEnd,
-	"OA": pressUp, "OB": pressDown, "OC": pressRight, "OD": pressLeft, "OH": pressHome, "OF": pressEnd,
-	"[1~": pressHome, "[7~": pressHome, "[4~": pressEnd, "[8~": pressEnd, "[3~": pressDelete,
-	"[1;5C": pressWordRight, "[1;5D": pressWordLeft, "[1;3C": pressWordRight, "[1;3D": pressWordLeft,
-	"f": pressWordRight, "b": pressWordLeft, "\x7f": pressDeleteWord, "\b": pressDeleteWord, "\r": pressNewLine, "\n": pressNewLine,
+var sequences = map[string]Press{
+	"[A": PressUp, "[B": PressDown, "[C": PressRight, "[D": PressLeft, "[H": PressHome, "[F": PressEnd,
+	"OA": PressUp, "OB": PressDown, "OC": PressRight, "OD": PressLeft, "OH": PressHome, "OF": PressEnd,
+	"[1~": PressHome, "[7~": PressHome, "[4~": PressEnd, "[8~": PressEnd, "[3~": PressDelete,
+	"[1;5C": PressWordRight, "[1;5D": PressWordLeft, "[1;3C": PressWordRight, "[1;3D": PressWordLeft,
+	"f": PressWordRight, "b": PressWordLeft, "\x7f": PressDeleteWord, "\b": PressDeleteWord, "\r": PressNewLine, "\n": PressNewLine,
 }
 
 // A terminal puts these around pasted text when it was asked to.
 var pasteBegin, pasteEnd = []byte("\x1b[200~"), []byte("\x1b[201~")
 
-// keyboard turns the bytes that a terminal sends into keys.
-type keyboard struct {
+// Keyboard turns the bytes that a terminal sends into keys.
+type Keyboard struct {
 	rest    []byte // an incomplete key, or an incomplete end of a paste
 	pasting bool
 }
 
-// keys returns the keys that typed completes.
-func (k *keyboard) keys(typed []byte) []key {
+// Keys returns the keys that typed completes.
+func (k *Keyboard) Keys(typed []byte) []Key {
 	k.rest = append(k.rest, typed...)
-	var keys []key
+	var keys []Key
 	for len(k.rest) > 0 {
 		next, size := k.next()
 		if size == 0 {
@@ -79,7 +79,7 @@ func (k *keyboard) keys(typed []byte) []key {
 		if next == nil {
 			continue
 		}
-		if last := len(keys) - 1; last >= 0 && next.press == pressText && keys[last].press == pressText {
+		if last := len(keys) - 1; last >= 0 && next.Press == PressText && keys[last].Press == PressText {
 			keys[last].text += next.text
 			continue
 		}
@@ -90,7 +90,7 @@ func (k *keyboard) keys(typed []byte) []key {
 
 // next returns the first key of rest and how many bytes it has: 0 while it is incomplete.
 // For a key that the editor does not know it returns nil.
-func (k *keyboard) next() (*key, int) {
+func (k *Keyboard) next() (*Key, int) {
 	if k.pasting {
 		return k.pasted()
 	}
@@ -100,7 +100,7 @@ func (k *keyboard) next() (*key, int) {
 		return k.sequence()
 	case b < 0x20 || b == 0x7f:
 		if p, ok := controls[b]; ok {
-			return &key{press: p}, 1
+			return &Key{Press: p}, 1
 		}
 		return nil, 1
 	case !utf8.FullRune(k.rest):
@@ -110,12 +110,12 @@ func (k *keyboard) next() (*key, int) {
 	if r == utf8.RuneError || r >= 0x80 && r < 0xa0 {
 		return nil, size
 	}
-	return &key{pressText, string(r)}, size
+	return &Key{PressText, string(r)}, size
 }
 
 // sequence reads a key that begins with ESC. That is a letter with Alt, or [ or O, then
 // parameters, and a last byte from @ to ~.
-func (k *keyboard) sequence() (*key, int) {
+func (k *Keyboard) sequence() (*Key, int) {
 	if len(k.rest) < 2 {
 		return nil, 0
 	}
@@ -134,7 +134,7 @@ func (k *keyboard) sequence() (*key, int) {
 		return nil, end
 	}
 	if p, ok := sequences[string(k.rest[1:end])]; ok {
-		return &key{press: p}, end
+		return &Key{Press: p}, end
 	}
 	if end == 2 {
 		return nil, 1 // Escape alone, then another key
@@ -144,7 +144,7 @@ func (k *keyboard) sequence() (*key, int) {
 
 // pasted reads the part of a paste that has arrived. It keeps line breaks and tabs, and
 // drops other controls.
-func (k *keyboard) pasted() (*key, int) {
+func (k *Keyboard) pasted() (*Key, int) {
 	end := bytes.Index(k.rest, pasteEnd)
 	k.pasting = end < 0
 	if k.pasting {
@@ -164,7 +164,7 @@ func (k *keyboard) pasted() (*key, int) {
 	if text == "" {
 		return nil, end
 	}
-	return &key{pressText, text}, end
+	return &Key{PressText, text}, end
 }
 
 // unfinished returns how many bytes at the end of b may belong together with bytes that

@@ -1,0 +1,116 @@
+package jsonline
+
+import (
+	"time"
+
+	"tertulia/chat"
+)
+
+// Card is a card as one person reads it. It has no field index: programs take that for the place of a line.
+type Card struct {
+	Event     string `json:"event,omitempty"` // its type: poll, speakers, questions or minutes
+	ID        string `json:"id"`
+	Room      string `json:"room"`
+	RoomID    string `json:"room_id"`
+	Title     string `json:"title"`
+	Sender    string `json:"sender"`
+	SenderID  string `json:"sender_id"`
+	Time      string `json:"time"`
+	Until     string `json:"until,omitempty"`
+	HideNames bool   `json:"hide_names,omitempty"`
+
+	Options    []string   `json:"options,omitempty"`
+	Counts     []int      `json:"counts,omitempty"` // none while they are hidden
+	Names      [][]string `json:"names,omitempty"`  // of those who chose each option
+	Voted      *int       `json:"voted,omitempty"`
+	Chosen     []int      `json:"chosen,omitempty"` // by the reader
+	Several    bool       `json:"several,omitempty"`
+	HideCounts bool       `json:"hide_counts,omitempty"`
+	Quiz       bool       `json:"quiz,omitempty"`
+	Answer     []int      `json:"answer,omitempty"`
+
+	Majority chat.Majority `json:"majority,omitempty"`
+	Quorum   int           `json:"quorum,omitempty"`
+	Listed   int           `json:"listed,omitempty"`
+	Missing  []string      `json:"missing,omitzero"`
+	Verdict  chat.Verdict  `json:"verdict,omitempty"`
+
+	Items   []cardItem `json:"items,omitzero"` // of every type but a poll
+	Seconds int        `json:"seconds,omitempty"`
+	First   string     `json:"first,omitempty"`
+	Last    string     `json:"last,omitempty"`
+
+	Chair      bool   `json:"chair,omitempty"`
+	Barred     bool   `json:"barred,omitempty"`
+	Late       bool   `json:"late,omitempty"`
+	Closed     bool   `json:"closed"`
+	ClosedBy   string `json:"closed_by,omitempty"`
+	CloseIndex uint64 `json:"close_index,omitempty"`
+	State      string `json:"state"`
+}
+
+type cardItem struct {
+	ID     string `json:"id"`
+	Text   string `json:"text,omitempty"`
+	By     string `json:"by,omitempty"`
+	ByID   string `json:"by_id,omitempty"`
+	Time   string `json:"time,omitempty"`
+	Count  *int   `json:"count,omitempty"`
+	Chosen bool   `json:"chosen,omitempty"`
+	Own    bool   `json:"own,omitempty"`
+	Now    bool   `json:"now,omitempty"`
+	Done   bool   `json:"done,omitempty"`
+}
+
+// CardOf returns the line of c, which is in the room with that name.
+func CardOf(c *chat.Card, room string) Card {
+	l := Card{
+		Event: string(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
+		Time: Time(c.Time), Until: timeOrNone(c.Until), HideNames: c.HideNames, Seconds: c.Seconds, First: c.First, Last: c.Last,
+		Chair: c.Chair, Barred: c.Barred, Late: c.Late, Closed: c.Closed, ClosedBy: c.ClosedBy.Name, CloseIndex: c.Index, State: string(c.State),
+	}
+	if c.Type == chat.CardPoll {
+		l.poll(c)
+		return l
+	}
+	l.Items = make([]cardItem, len(c.Items))
+	for i, it := range c.Items {
+		l.Items[i] = cardItem{ID: it.ID, Text: it.Text, By: it.By.Name, ByID: it.By.ID, Time: timeOrNone(it.Time), Chosen: it.Chosen, Own: it.Own, Now: it.Now, Done: it.Done}
+		if it.Text != "" {
+			l.Items[i].Count = new(it.Count)
+		}
+	}
+	return l
+}
+
+func (l *Card) poll(c *chat.Card) {
+	l.Voted, l.Several, l.HideCounts, l.Quiz, l.Answer = new(c.Voted), c.Several, c.HideCounts, c.Quiz, c.Answer
+	var names [][]string
+	for i, option := range c.Items {
+		l.Options, names = append(l.Options, option.Text), append(names, namesOf(option.People))
+		if c.Closed || !c.HideCounts {
+			l.Counts = append(l.Counts, option.Count)
+		}
+		if option.Chosen {
+			l.Chosen = append(l.Chosen, i+1)
+		}
+	}
+	for _, some := range names {
+		if len(some) > 0 {
+			l.Names = names
+		}
+	}
+	if c.Majority != "" {
+		l.Majority, l.Quorum, l.Listed, l.Missing, l.Verdict = c.Majority, c.Quorum, c.Listed, namesOf(c.Missing), c.Verdict
+	}
+}
+
+// namesOf never returns nil.
+func namesOf(people []chat.Person) []string { return append([]string{}, chat.NamesOf(people)...) }
+
+func timeOrNone(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return Time(t)
+}

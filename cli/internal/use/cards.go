@@ -1,0 +1,78 @@
+package use
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+	"tertulia/client/terminal/cards"
+	"tertulia/internal/card"
+)
+
+func cardsCommand(env command.Env) *cobra.Command {
+	var q chat.CardQuery
+	var csv bool
+	cmd := &cobra.Command{
+		Use:   "cards [ROOM] [ID]",
+		Short: "List the polls, speakers, questions and minutes of a room, or show one",
+		Long:  fmt.Sprintf("List the open polls, speakers, questions and minutes of a room and the newest %d, or show one with all names.", chat.MaxCards),
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().BoolVar(&csv, "csv", false, "print the card with this ID for a spreadsheet")
+	cmd.Flags().StringVar(&q.Username, "username", "", "the `NAME` whose votes are marked; empty = that of the node's person")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		one := len(args) == 2
+		if csv && (!one || flags.json) {
+			return chat.Errorf(chat.CodeInvalid, "--csv needs a room and the id of a card, and goes without --json.").WithHint("tertulia cards ROOM lists the ids.")
+		}
+		id, err := roomID(ctx, env, c, append(args, "")[0])
+		if err != nil {
+			return err
+		}
+		room, err := c.Room(ctx, id)
+		if err != nil {
+			return err
+		}
+		if q.Room = id; one {
+			q.IDs, q.Names = []string{strings.TrimPrefix(args[1], "#")}, true
+		} else {
+			q.Open, q.Newest = true, chat.MaxCards
+		}
+		found, err := c.Cards(ctx, q)
+		switch {
+		case err != nil:
+			return err
+		case one && len(found) == 0:
+			return card.ErrNoCard
+		case csv:
+			return card.CSV(env.Out, &found[0])
+		case len(found) == 0 && !flags.json:
+			env.Tell("The room has no polls, lists or minutes.", "")
+		}
+		return printAll(env, flags.json, found, func(c chat.Card) string { return cardWords(&c, one) }, func(all []chat.Card) (lines []jsonline.Card) {
+			for i := range all {
+				lines = append(lines, jsonline.CardOf(&all[i], room.Name))
+			}
+			return lines
+		})
+	})
+	return cmd
+}
+
+func cardWords(c *chat.Card, whole bool) string {
+	if !whole {
+		return terminal.Escape(cards.Head(c, c.ID+" "))
+	}
+	lines := cards.Whole(c, c.ID+" ")
+	for i := range lines {
+		lines[i] = terminal.Escape(lines[i])
+	}
+	return strings.Join(lines, "\n")
+}

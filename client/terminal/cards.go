@@ -1,0 +1,168 @@
+package terminal
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/client"
+	"tertulia/client/terminal/cards"
+	"tertulia/internal/card"
+	"tertulia/internal/sending"
+)
+
+const cardPause = 50 * time.Millisecond // between two reads of cards, so that one covers many votes
+
+// cardReader prints the cards of the present room when they appear or change.
+type cardReader struct {
+	*loop
+	*cards.Watch // nil until a room is entered
+	node         *client.Client
+	print        *Printer
+	cfg          Config
+	refuse       func(input, error)
+
+	votes   map[string]input // the last one that was sent on each card
+	reading bool
+	readAt  time.Time
+}
+
+func (r *cardReader) enter(room chat.Room) {
+	r.Watch, r.votes = cards.NewWatch(room, r.print.cardName), make(map[string]input)
+}
+
+// sent takes a line that the node has under an id.
+func (r *cardReader) sent(in input, id string) {
+	r.Sent(&chat.Draft{Card: in.card, Move: in.move, ReplyTo: in.replyTo}, id)
+	if in.move != nil && in.move.Do == chat.DoVote && len(r.votes) < maxRemembered {
+		r.votes[in.replyTo] = in
+	}
+}
+
+// read asks the node for the cards that may have changed. It makes one request at a time.
+func (r *cardReader) read() {
+	if r.reading {
+		return
+	}
+	watch := r.Watch
+	q, due := watch.Next()
+	if !due {
+		return
+	}
+	q.Username, r.reading = r.cfg.Username, true
+	pause := time.Until(r.readAt.Add(cardPause))
+	r.spawn(func() {
+		var found []chat.Card
+		var err error
+		sending.Wait(r.ctx, pause)
+		sending.Retry(r.ctx, minPause, maxPause, func() bool {
+			found, err = r.node.Cards(r.ctx, q)
+			return chat.Temporary(err)
+		})
+		r.post(r.ctx, func() {
+			r.reading, r.readAt = false, time.Now()
+			if err != nil && chat.CodeOf(err) != chat.CodeLater && !errors.Is(err, client.ErrOver) {
+				r.print.problem(err, "")
+			}
+			if watch == r.Watch {
+				r.show(watch.Take(q, found))
+			}
+		})
+	})
+}
+
+func (r *cardReader) show(all []cards.News) {
+	for _, news := range all {
+		if r.cfg.JSON {
+			r.print.json(news.Line)
+		} else if !r.cfg.Quiet {
+			r.print.statusLines(news.Words)
+		}
+		if vote, sent := r.votes[news.Line.ID]; news.Late && sent {
+			r.refuse(vote, card.ErrLate)
+		} else if news.Late && !r.cfg.JSON && !r.cfg.Quiet {
+			r.print.problem(card.ErrLate, "")
+		}
+	}
+}
+
+// settled reports whether all is printed that the lines have done to cards.
+func (r *cardReader) settled() bool {
+	defer r.read()
+	return r.Settle() && !r.reading
+}
+
+func (p *Printer) statusLines(lines []string) {
+	for _, line := range lines {
+		p.status(line)
+	}
+}
+
+// cardName returns what commands call a card: a person names its message by number, and a program by id.
+func (p *Printer) cardName(id string) string {
+	if p.pane != nil {
+		id = strconv.Itoa(p.pane.numberOf(id))
+	}
+	return "#" + id
+}
+
+// resolveCard puts the id of a card in the place of its number. Its message may never have been on the screen.
+func (in *input) resolveCard(c *cards.Command, p *pane) *chat.Error {
+	number, rest := c.Split(in.argument)
+	if p == nil || number == "" {
+		return nil
+	}
+	n, _ := strconv.Atoi(number)
+	if n < 1 || n > lastNumber || p.ids[n].ID == "" || p.ids[n].Room != p.room {
+		return chat.Errorf(chat.CodeNotFound, "No message here has the number %s.", number).WithHint("/cards lists the open ones.")
+	}
+	in.argument = "#" + p.ids[n].ID + " " + rest
+	return nil
+}
+
+// cardCommand is session.command for the commands of cards. What one of them sends is the next line.
+func (s *session) cardCommand(c *cards.Command, in input, room chat.Room) (show func(), err error) {
+	asked, err := c.Ask(s.ctx, s.node, chat.CardQuery{Room: room.ID, Username: s.cfg.Username}, in.argument)
+	return func() {
+		switch a, err := s.cards.Answer(asked); {
+		case err != nil:
+			s.refuse(in, err)
+		case a.Draft != nil:
+			line := inputOfCard(a.Draft, uuid.NewString())
+			line.written = in.written
+			s.queue = slices.Insert(s.queue, 0, line)
+		case !s.cfg.JSON:
+			s.print.statusLines(a.Words)
+		case a.Cards == nil:
+			s.print.reply(in.command[1:], room, reply{Text: strings.Join(a.Words, "\n")})
+		default:
+			lines := make([]jsonline.Card, len(a.Cards))
+			for i := range lines {
+				lines[i] = jsonline.CardOf(&a.Cards[i], room.Name)
+			}
+			s.print.reply(in.command[1:], room, reply{Cards: lines})
+		}
+	}, err
+}
+
+func inputOfCard(d *chat.Draft, clientID string) input {
+	return input{kind: d.Kind, replyTo: d.ReplyTo, card: d.Card, move: d.Move, clientID: clientID}
+}
+
+// parseCard reads a JSON line that opens a card or makes a move, and reports whether it is one.
+func parseCard(line string, said *jsonline.Said) (input, bool) {
+	d, problem := jsonline.OfCard([]byte(line), time.Now())
+	if problem != nil || d == nil {
+		return input{text: quote(line), clientID: said.ClientID, problem: problem}, problem != nil
+	}
+	if d.Card != nil {
+		d.ReplyTo = said.ReplyTo
+	}
+	return inputOfCard(d, said.ClientID), true
+}

@@ -1,0 +1,121 @@
+package cards
+
+import (
+	"context"
+	"io"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
+
+// shelf is a node with some cards.
+type shelf []chat.Card
+
+func (s shelf) Cards(_ context.Context, q chat.CardQuery) ([]chat.Card, error) {
+	return slices.DeleteFunc(slices.Clone(s), func(c chat.Card) bool { return (!q.Open || c.Closed) && !slices.Contains(q.IDs, c.ID) }), nil
+}
+
+func (shelf) Minutes(_ context.Context, _, _ string, _ chat.MinutesForm, w io.Writer) error {
+	_, err := io.WriteString(w, "We met.")
+	return err
+}
+
+func cardOf(id string, of chat.CardType, items ...chat.CardItem) chat.Card {
+	return chat.Card{ID: id, CardSpec: chat.CardSpec{Type: of, Title: "T"}, State: chat.Tentative, Items: items}
+}
+
+func lunch(id string) chat.Card {
+	return cardOf(id, chat.CardPoll, chat.CardItem{ID: "1", Text: "soup"}, chat.CardItem{ID: "2", Text: "salad"})
+}
+
+func watch() *Watch { return NewWatch(chat.Room{}, func(id string) string { return "#" + id }) }
+
+func (s shelf) run(t *testing.T, w *Watch, line string) (Answer, error) {
+	t.Helper()
+	name, argument, _ := strings.Cut(line, " ")
+	asked, err := Find(name).Ask(t.Context(), s, chat.CardQuery{}, argument)
+	if err != nil {
+		return Answer{}, err
+	}
+	return w.Answer(asked)
+}
+
+// moved returns the news after a move on c.
+func moved(w *Watch, c chat.Card) []News {
+	w.Came(&chat.Message{Kind: chat.KindMove, ReplyTo: c.ID})
+	q, _ := w.Next()
+	return w.Take(q, []chat.Card{c})
+}
+
+func TestACommandMeansTheOnlyOpenCardOfItsType(t *testing.T) {
+	old := lunch("old")
+	old.Closed = true
+	s := shelf{old, lunch("p"), cardOf("s", chat.CardSpeakers, chat.CardItem{ID: "a", By: chat.Person{Name: "Ana"}, Now: true}, chat.CardItem{ID: "b", By: chat.Person{Name: "Bob"}})}
+	for line, want := range map[string]chat.Draft{
+		"/vote 1, 2":   {ReplyTo: "p", Move: &chat.Move{Do: chat.DoVote, Choices: []int{1, 2}}},
+		"/vote Salad":  {ReplyTo: "p", Move: &chat.Move{Do: chat.DoVote, Choices: []int{2}}},
+		"/vote none":   {ReplyTo: "p", Move: &chat.Move{Do: chat.DoVote}},
+		"/vote #old 1": {ReplyTo: "old", Move: &chat.Move{Do: chat.DoVote, Choices: []int{1}}},
+		"/close s":     {ReplyTo: "s", Move: &chat.Move{Do: chat.DoClose}},
+		"/next 1":      {ReplyTo: "s", Move: &chat.Move{Do: chat.DoNext, Item: "b"}},
+		"/lower ana":   {ReplyTo: "s", Move: &chat.Move{Do: chat.DoLower, Item: "a"}},
+		"/time 2m":     {ReplyTo: "s", Move: &chat.Move{Do: chat.DoTime, Seconds: 120}},
+	} {
+		want.Kind = chat.KindMove
+		if a, err := s.run(t, watch(), line); err != nil || !reflect.DeepEqual(a.Draft, &want) {
+			t.Errorf("%s: %+v, %v", line, a.Draft, err)
+		}
+	}
+	for line, want := range map[string]chat.Code{
+		"/close": chat.CodeAmbiguous, "/ask Why?": chat.CodeNotFound, "/vote #s 1": chat.CodeNotFound, "/up Cid": chat.CodeNotFound,
+		"/vote": chat.CodeInvalid, "/vote fish": chat.CodeInvalid, "/poll --secret T | a | b": chat.CodeInvalid, "/decide": chat.CodeInvalid,
+	} {
+		if _, err := s.run(t, watch(), line); chat.CodeOf(err) != want {
+			t.Errorf("%s: %v", line, err)
+		}
+	}
+}
+
+func TestAQuestionKeepsItsNumberWhenTheListSortsItself(t *testing.T) {
+	w := watch()
+	first, second := chat.CardItem{ID: "a", Text: "A?", Time: time.Unix(1, 0)}, chat.CardItem{ID: "b", Text: "B?", Time: time.Unix(2, 0)}
+	moved(w, cardOf("q", chat.CardQuestions, first, second))
+	if a, err := (shelf{cardOf("q", chat.CardQuestions, second)}).run(t, w, "/upvote 2"); err != nil || a.Draft.Move.Item != "b" {
+		t.Errorf("%+v, %v", a, err)
+	}
+}
+
+func TestMinutesAreShownBeforeTheyAreSigned(t *testing.T) {
+	w, s := watch(), shelf{cardOf("m", chat.CardMinutes)}
+	if a, err := s.run(t, w, "/sign"); err != nil || a.Draft != nil || a.Words[0] != "We met." {
+		t.Fatalf("%+v, %v", a, err)
+	}
+	if a, err := s.run(t, w, "/sign"); err != nil || a.Draft.Move.Do != chat.DoSign {
+		t.Errorf("%+v, %v", a, err)
+	}
+}
+
+func TestProgramsAreToldOfEachChangeAndPeopleOfTheClose(t *testing.T) {
+	w, c := watch(), lunch("p")
+	moved(w, c)
+	if news := moved(w, c); news != nil {
+		t.Errorf("nothing differs: %+v", news)
+	}
+	c.Voted, c.Items[1].Count = 1, 1
+	if news := moved(w, c); len(news) != 1 || news[0].Words != nil {
+		t.Errorf("another has voted: %+v", news)
+	}
+	w.Sent(&chat.Draft{ReplyTo: "p", Move: &chat.Move{Do: chat.DoClose}}, "")
+	c.Closed, c.Late = true, true
+	if news := moved(w, c); len(news) != 1 || !slices.Contains(news[0].Words, "  2. salad — 1") || news[0].Late || w.Settle() {
+		t.Errorf("the close is not final: %+v", news)
+	}
+	c.State = chat.Final
+	if news := moved(w, c); len(news) != 1 || len(news[0].Words) != 1 || !news[0].Late || !w.Settle() {
+		t.Errorf("the close is final: %+v", news)
+	}
+}

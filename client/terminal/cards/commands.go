@@ -1,0 +1,282 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/cardview"
+	"tertulia/internal/fold"
+	"tertulia/internal/typed"
+)
+
+// Command opens a card, makes a move on one, or shows cards.
+type Command struct {
+	Usage, What string
+
+	of    chat.CardType // "": any
+	opens func(s *chat.CardSpec, parts []string)
+	do    chat.Action
+	reads func(m *chat.Move, c *chat.Card, n numbers, argument string) error // nil: it takes no argument
+}
+
+// Commands are all of them, in the order of the help.
+var Commands = []Command{
+	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", of: chat.CardPoll, opens: options},
+	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", of: chat.CardPoll, opens: voters},
+	{Usage: "/vote NUMBERS", What: "vote, or take it back with /vote none", of: chat.CardPoll, do: chat.DoVote, reads: choices},
+	{Usage: "/close", What: "end a poll or a list", do: chat.DoClose},
+	{Usage: "/speakers [TITLE]", What: "open a list of speakers, or show the open one", of: chat.CardSpeakers, opens: titled},
+	{Usage: "/hand", What: "raise your hand", of: chat.CardSpeakers, do: chat.DoHand},
+	{Usage: "/lower [NAME]", What: "lower it, or that of another", of: chat.CardSpeakers, do: chat.DoLower, reads: speaker},
+	{Usage: "/next [NAME]", What: "call the next speaker", of: chat.CardSpeakers, do: chat.DoNext, reads: speaker},
+	{Usage: "/up NAME", What: "move a speaker up", of: chat.CardSpeakers, do: chat.DoUp, reads: speaker},
+	{Usage: "/time TIME", What: "give each speaker a time, as 2m; 0 = no limit", of: chat.CardSpeakers, do: chat.DoTime, reads: seconds},
+	{Usage: "/questions [TITLE]", What: "open a list of questions, or show the open one", of: chat.CardQuestions, opens: titled},
+	{Usage: "/ask TEXT", What: "ask a question", of: chat.CardQuestions, do: chat.DoAsk, reads: text},
+	{Usage: "/upvote NUMBER", What: "support a question", of: chat.CardQuestions, do: chat.DoUpvote, reads: numbered},
+	{Usage: "/unvote NUMBER", What: "take that back", of: chat.CardQuestions, do: chat.DoUnvote, reads: numbered},
+	{Usage: "/answered NUMBER", What: "mark a question as answered", of: chat.CardQuestions, do: chat.DoAnswer, reads: numbered},
+	{Usage: "/minutes TITLE", What: "make minutes of today's messages", of: chat.CardMinutes, opens: titled},
+	{Usage: "/sign", What: "read minutes; a second /sign signs them", of: chat.CardMinutes, do: chat.DoSign},
+	{Usage: "/cards [#MESSAGE]", What: "show the open polls and lists; if there are several, name one as in /vote #12 1"},
+}
+
+// Find returns the command with a name, which begins with a slash, or nil.
+func Find(name string) *Command {
+	i := slices.IndexFunc(Commands, func(c Command) bool { return c.name() == name })
+	if i < 0 {
+		return nil
+	}
+	return &Commands[i]
+}
+
+func (c *Command) name() string {
+	name, _, _ := strings.Cut(c.Usage, " ")
+	return name
+}
+
+// Split returns the card that an argument names, or "", and the rest. The card has a # before it, unless the
+// command takes nothing else.
+func (c *Command) Split(argument string) (card, rest string) {
+	first, rest, _ := strings.Cut(argument, " ")
+	if card, marked := strings.CutPrefix(first, "#"); c.opens == nil && card != "" && (marked || c.reads == nil) {
+		return card, strings.TrimSpace(rest)
+	}
+	return "", argument
+}
+
+// Asked is a command with all that it needs from the node.
+type Asked struct {
+	*Command
+	argument string
+	cards    []chat.Card // those that it shows, or the one on which it moves
+	minutes  string
+}
+
+// Ask reads what the command needs, on any goroutine. q has the room and the reader.
+func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, argument string) (*Asked, error) {
+	id, rest := c.Split(argument)
+	a := &Asked{Command: c, argument: rest}
+	optional := strings.Contains(c.Usage, " [") && !strings.Contains(c.Usage, "|")
+	switch takes := c.opens != nil || c.reads != nil; {
+	case takes && !optional && rest == "", !takes && rest != "":
+		return nil, chat.Errorf(chat.CodeInvalid, "The command is written like this: %s", c.Usage)
+	case c.opens != nil && rest != "":
+		return a, nil
+	}
+	if q.Open = id == ""; id != "" {
+		q.IDs = []string{id}
+	}
+	found, err := node.Cards(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool { return c.of != "" && card.Type != c.of || id == "" && !c.mayMean(&card) })
+	if id != "" && len(a.cards) == 0 {
+		return nil, chat.Errorf(chat.CodeNotFound, "That message is no %s.", c.noun()).WithHint("/cards lists the open ones.")
+	}
+	if c.do == chat.DoSign && len(a.cards) == 1 {
+		var text strings.Builder
+		err = node.Minutes(ctx, q.Room, a.cards[0].ID, chat.MinutesText, &text)
+		a.minutes = text.String()
+	}
+	return a, err
+}
+
+// mayMean reports whether the command may mean an open card that it does not name. Minutes stay open for good.
+func (c *Command) mayMean(card *chat.Card) bool {
+	signed := slices.ContainsFunc(card.Items, func(i chat.CardItem) bool { return i.Own })
+	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed
+}
+
+func (c *Command) noun() string { return cmp.Or(types[c.of].noun, "poll or list") }
+
+// Answer is what comes of a command: a draft to send, or something to show.
+type Answer struct {
+	Draft *chat.Draft // without its room and its author
+	Cards []chat.Card // for programs
+	Words []string    // for people; for programs too, if there are no Cards
+}
+
+// Answer carries out a command.
+func (w *Watch) Answer(a *Asked) (Answer, error) {
+	switch {
+	case a.opens != nil && len(a.cards) == 0:
+		spec, err := a.spec()
+		return Answer{Draft: &chat.Draft{Card: spec}}, err
+	case a.do == "" && len(a.cards) == 0:
+		return Answer{Cards: []chat.Card{}, Words: []string{"no poll or list is open"}}, nil
+	case a.do == "":
+		shown := Answer{Cards: a.cards}
+		for i := range a.cards {
+			shown.Words = append(shown.Words, w.full(&a.cards[i], cardview.Of(&a.cards[i], reader()))...)
+		}
+		return shown, nil
+	case len(a.cards) == 0:
+		return Answer{}, chat.Errorf(chat.CodeNotFound, "No %s is open.", a.noun()).WithHint("/help says how to open one.")
+	case len(a.cards) > 1:
+		var names []string
+		for _, c := range a.cards {
+			names = append(names, w.name(c.ID)+" “"+c.Title+"”")
+		}
+		return Answer{}, chat.Errorf(chat.CodeAmbiguous, "Several are open: %s.", strings.Join(names, ", ")).
+			WithHint("Name one, as in: %s", strings.TrimSpace(a.name()+" "+w.name(a.cards[0].ID)+" "+a.argument))
+	}
+	c, m := &a.cards[0], &chat.Move{Do: a.do}
+	k := w.of(c)
+	if k.minutes != a.minutes && a.do == chat.DoSign {
+		k.minutes = a.minutes
+		return Answer{Words: append(strings.Split(strings.TrimSpace(a.minutes), "\n"), "To sign this text, write: /sign "+w.name(c.ID))}, nil
+	}
+	if a.argument != "" {
+		if err := a.reads(m, c, k.numbers, a.argument); err != nil {
+			return Answer{}, err
+		}
+	}
+	return Answer{Draft: &chat.Draft{Kind: chat.KindMove, ReplyTo: c.ID, Move: m}}, nil
+}
+
+// spec reads the switches of a new card, and then its parts. The node says which of them do not go together.
+func (a *Asked) spec() (*chat.CardSpec, error) {
+	s, rest := &chat.CardSpec{Type: a.of}, a.argument
+	for strings.HasPrefix(rest, "--") {
+		word, after, _ := strings.Cut(rest, " ")
+		if err := setSwitch(s, word); err != nil {
+			return nil, err
+		}
+		rest = strings.TrimSpace(after)
+	}
+	a.opens(s, strings.Split(cmp.Or(rest, types[a.of].title), "|"))
+	return s, nil
+}
+
+func setSwitch(s *chat.CardSpec, word string) (err error) {
+	name, value, _ := strings.Cut(word, "=")
+	if on := map[string]*bool{"--several": &s.Several, "--hide-counts": &s.HideCounts, "--hide-names": &s.HideNames}[word]; on != nil {
+		*on = true
+		return nil
+	}
+	switch {
+	case value == "":
+	case name == "--majority":
+		s.Majority = chat.Majority(value)
+		return nil
+	case name == "--answer":
+		s.Answer, err = numbersIn(value)
+		return err
+	case name == "--closes-in":
+		d, err := typed.Duration(value)
+		s.Until = time.Now().Add(d)
+		return err
+	case name == "--quorum":
+		if s.Quorum, err = strconv.Atoi(value); err == nil {
+			return nil
+		}
+	}
+	return chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).
+		WithHint("There are --several, --hide-counts, --hide-names, --answer=2, --closes-in=5m, --quorum=5 and --majority=two-thirds.")
+}
+
+func titled(s *chat.CardSpec, parts []string) { s.Title = strings.Join(parts, "|") }
+
+func options(s *chat.CardSpec, parts []string) { s.Title, s.Options = parts[0], parts[1:] }
+
+func voters(s *chat.CardSpec, parts []string) {
+	s.Title, s.Majority = parts[0], cmp.Or(s.Majority, chat.MajoritySimple)
+	for _, name := range parts[1:] {
+		s.Voters = append(s.Voters, strings.TrimSpace(name))
+	}
+}
+
+// choices takes numbers, or else the text of an option.
+func choices(m *chat.Move, c *chat.Card, _ numbers, argument string) (err error) {
+	if m.Choices, err = numbersIn(argument); err == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(c.Items, func(o chat.CardItem) bool { return fold.String(o.Text) == fold.String(argument) }); i >= 0 {
+		m.Choices = []int{i + 1}
+	} else if argument != "none" {
+		return err
+	}
+	return nil
+}
+
+func numbersIn(text string) (all []int, err error) {
+	wrong := chat.Errorf(chat.CodeInvalid, "%q is not the number of an option.", text).WithHint("Write 2, or 1,3 for several.")
+	for _, word := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
+		n, err := strconv.Atoi(word)
+		if err != nil {
+			return nil, wrong
+		}
+		all = append(all, n)
+	}
+	if all == nil {
+		return nil, wrong
+	}
+	return all, nil
+}
+
+// speaker takes a name, or a place among those who wait.
+func speaker(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
+	place := 0
+	for _, s := range c.Items {
+		if !s.Now && !s.Done {
+			place++
+		}
+		named := fold.String(s.By.Called()) == fold.String(strings.TrimPrefix(argument, "@"))
+		if !s.Done && (named || !s.Now && argument == strconv.Itoa(place)) {
+			m.Item = s.ID
+			return nil
+		}
+	}
+	return errNotListed(argument)
+}
+
+func numbered(m *chat.Move, _ *chat.Card, n numbers, argument string) error {
+	i, err := strconv.Atoi(argument)
+	if err != nil || i < 1 || i > len(n) {
+		return errNotListed(argument)
+	}
+	m.Item = n[i-1]
+	return nil
+}
+
+func errNotListed(argument string) error {
+	return chat.Errorf(chat.CodeNotFound, "%q is not on the list.", argument).WithHint("/cards shows it.")
+}
+
+func seconds(m *chat.Move, _ *chat.Card, _ numbers, argument string) error {
+	d, err := typed.Duration(argument)
+	m.Seconds = int(d.Seconds())
+	return err
+}
+
+func text(m *chat.Move, _ *chat.Card, _ numbers, argument string) error {
+	m.Text = argument
+	return nil
+}

@@ -1,0 +1,127 @@
+// Package cards has what the terminal does with polls, lists of speakers, questions and minutes: its commands, how
+// a card reads, and when it is shown again. It starts no goroutine and writes no output.
+package cards
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/cardview"
+	"tertulia/internal/zone"
+)
+
+// types has, for each type of card, what it is called, its title if it may have none, how people take part, and whether its items get numbers.
+var types = map[chat.CardType]struct {
+	noun, title, how string
+	numbered         bool
+}{
+	chat.CardPoll:      {"poll", "", "/vote NUMBER votes; /close ends it", true},
+	chat.CardSpeakers:  {"list of speakers", "Speakers", "/hand raises your hand, /lower lowers it; the chair has /next, /up and /time", false},
+	chat.CardQuestions: {"list of questions", "Questions", "/ask TEXT asks, /upvote NUMBER supports a question; the chair has /answered", true},
+	chat.CardMinutes:   {"record of minutes", "", "/sign shows them, and signs them the second time", false},
+}
+
+// numbers has the ids of a card's items, in the order of their numbers. An item keeps its number when the list
+// sorts itself, so that a command means what the person saw.
+type numbers []string
+
+// add numbers the new items of c, the oldest first.
+func (n *numbers) add(c *chat.Card) {
+	for _, item := range slices.SortedStableFunc(slices.Values(c.Items), func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) }) {
+		if types[c.Type].numbered && !slices.Contains(*n, item.ID) {
+			*n = append(*n, item.ID)
+		}
+	}
+}
+
+func reader() cardview.Reader { return cardview.Reader{Now: zone.Now(), Plays: true} }
+
+// Head returns a card in one line, which begins with its name.
+func Head(c *chat.Card, name string) string { return head(c, cardview.Of(c, reader()), name) }
+
+// Whole returns all lines of a card that was read with chat.CardQuery.Names.
+func Whole(c *chat.Card, name string) []string {
+	var n numbers
+	n.add(c)
+	v := cardview.Whole(c, reader())
+	if v == nil {
+		return []string{head(c, v, name)}
+	}
+	return slices.Concat([]string{head(c, v, name)}, items(v.Items, n), notes(v))
+}
+
+func head(c *chat.Card, v *cardview.View, name string) string {
+	if v == nil {
+		return name + " needs a newer version: " + strings.Join(strings.Fields(c.Title), " ")
+	}
+	return strings.TrimSuffix(fmt.Sprintf("%s “%s” · %s · %s · %s", name, v.Title, v.Kind, v.Status, v.Verdict), " · ")
+}
+
+func items(all []cardview.Item, n numbers) (lines []string) {
+	for _, item := range all {
+		if item.Heading != "" {
+			lines = append(lines, "  "+item.Heading+":")
+		}
+		line := "  " + item.Text
+		if i := slices.Index(n, item.ID); i >= 0 {
+			line = fmt.Sprintf("  %d. %s", i+1, item.Text)
+		}
+		if item.Count != "" {
+			line += " — " + item.Count
+		}
+		if item.Detail != "" {
+			line += " (" + item.Detail + ")"
+		}
+		if item.Chosen {
+			line += " ← you"
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+func notes(v *cardview.View) (lines []string) {
+	for _, note := range append(slices.Clone(v.Notes), v.Warning) {
+		if note != "" {
+			lines = append(lines, "  "+note)
+		}
+	}
+	return lines
+}
+
+// marks is what people are told of an item when it changes. The votes of others are not among it.
+type marks struct{ strong, chosen, faint, asked bool }
+
+// gist is what people are told of a card when it changes.
+type gist struct {
+	kind          string
+	closed, final bool
+	due           bool
+	items         map[string]marks // without those that have none
+}
+
+func gistOf(v *cardview.View) gist {
+	g := gist{kind: v.Kind, closed: v.Closed, final: v.Final, due: v.Due, items: map[string]marks{}}
+	for _, item := range v.Items {
+		if m := (marks{item.Strong, item.Chosen, item.Faint, item.Mark == cardview.MarkUpvote}); m != (marks{}) {
+			g.items[item.ID] = m
+		}
+	}
+	return g
+}
+
+// news returns the items that are worth a line since was, and reports whether the card is.
+func (g gist) news(was gist, v *cardview.View) (changed []cardview.Item, worth bool) {
+	for _, item := range v.Items {
+		m, marked := g.items[item.ID]
+		if marked && m != was.items[item.ID] || g.closed && !was.closed && item.Bar {
+			if item.Heading = ""; item.Faint {
+				item.Text += " ✓"
+			}
+			changed = append(changed, item)
+		}
+	}
+	return changed, len(changed) > 0 || len(g.items) != len(was.items) || g.kind != was.kind || g.closed != was.closed || g.final != was.final || g.due != was.due
+}

@@ -1,0 +1,37 @@
+package terminal_test
+
+import (
+	"context"
+	"io"
+	"testing"
+
+	"tertulia/api/apitest"
+	"tertulia/chat"
+)
+
+// polling is a node with two open polls, whose messages are long past.
+type polling struct{ *apitest.Node }
+
+func (polling) Cards(_ context.Context, q chat.CardQuery) (found []chat.Card, _ error) {
+	for _, title := range []string{"Lunch?", "Dinner?"} {
+		if q.Open || len(q.IDs) > 0 && q.IDs[0] == title {
+			found = append(found, chat.Card{ID: title, CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: title}, Items: []chat.CardItem{{ID: "1", Text: "soup"}}})
+		}
+	}
+	return found, nil
+}
+
+func (polling) Minutes(context.Context, string, string, chat.MinutesForm, io.Writer) error { return nil }
+
+func TestAPersonNamesOneOfSeveralPollsByItsNumber(t *testing.T) {
+	n, sent := polling{apitest.New()}, make(chan chat.Draft, 1)
+	n.OnSend = func(d chat.Draft) error { sent <- d; return nil }
+	p := sit(t, apitest.Serve(t, n), 100, 30)
+	p.until("#2 “Dinner?” · Poll")
+	p.press("/vote 1" + enter)
+	p.until("Name one, as in: /vote #1 1")
+	p.press("/vote #2 1" + enter)
+	if d := <-sent; d.ReplyTo != "Dinner?" || d.Move == nil || d.Move.Choices[0] != 1 {
+		t.Errorf("the node gets %+v", d)
+	}
+}
