@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 )
 
@@ -15,22 +16,18 @@ func TestAPersonHoldsAVoteAndRaisesAHandWithTheMouse(t *testing.T) {
 	w.write("Ana")
 	w.clickOn(phrase.Continue)
 	w.shows("lobby")
-	sees := func(what, command, text string) {
-		t.Helper()
-		eventually(t, what+" at the other member", func() bool { return strings.Contains(witness.command(command), text) })
-	}
 
 	w.choose(phrase.MeetMenu, leftButton, phrase.MeetNewDecision)
 	w.read("1 of 1 may vote")
 	w.write("Mend the roof")
-	w.picture("decision")
 	w.clickOn(phrase.Start)
 	w.clickOn(phrase.PollAgainst)
 	w.read("1 of 1 have voted")
 	w.clickOn(phrase.PollEnd)
 	w.read("Close it for everybody?")
 	w.clickOn(phrase.PollEnd)
-	sees("the verdict", "history", phrase.NotCarried)
+	eventually(t, "the verdict at the other member", func() bool { return strings.Contains(witness.command("history"), phrase.NotCarried) })
+	w.read("Against: 1")
 
 	w.choose(phrase.MeetMenu, leftButton, phrase.MeetNewPoll)
 	w.read(phrase.MeetOptions)
@@ -41,7 +38,6 @@ func TestAPersonHoldsAVoteAndRaisesAHandWithTheMouse(t *testing.T) {
 	w.clickOn(phrase.Start)
 	w.gone(phrase.MeetOptions)
 	w.read(phrase.PollNoVotes)
-	w.still()
 	w.clickOn("salad")
 	w.read("1 vote")
 
@@ -49,12 +45,16 @@ func TestAPersonHoldsAVoteAndRaisesAHandWithTheMouse(t *testing.T) {
 	w.clickOn(phrase.Start)
 	w.clickOn(phrase.SpeakRaise)
 	w.read("1. Ana")
-	sees("the hand", "cards", "1. Ana")
-	w.picture("cards")
+	other := witness.listens(false).client
+	eventually(t, "the vote and the hand at the other member", func() bool {
+		open, err := other.Cards(t.Context(), chat.CardQuery{Room: chat.DefaultRoom, Open: true})
+		return err == nil && len(open) == 2 && open[0].Items[1].Count == 1 && len(open[1].Items) == 1 && open[1].Items[0].By.Name == "Ana"
+	})
 	w.clickOn(phrase.MeetOpen)
 	w.read(phrase.Meeting)
 	w.clickOn("Call Ana")
 	w.read(phrase.SpeakYourTurn)
+	w.still()
 	w.picture("meeting")
 	w.clickOn(phrase.Close)
 	w.gone(phrase.Meeting)

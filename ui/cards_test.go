@@ -328,3 +328,33 @@ func TestTheProjectorHasAnAddressThatIsNoCodeToJoin(t *testing.T) {
 	s.Press(phrase.PhonesStop)
 	s.Said(s.node.Node, "phones revoke", "phones revoke p1")
 }
+
+func TestTheMenuOfACardNamesTheVotersSavesTheResultAndSetsTheTime(t *testing.T) {
+	poll, speakers := cardOf(chat.CardPoll, "Lunch?", "soup", "salad"), cardOf(chat.CardSpeakers, "Debate")
+	poll.Voted, poll.Items[0].Count, poll.Items[0].People, speakers.Chair = 20, 20, fakenode.OnPhones(20), true
+	s := newMeeting(t, poll, speakers)
+	choose := func(card, item int) {
+		v := s.win.shown.Cards.ByID[s.win.shown.Messages[card+1].ID]
+		spots := cards.Draw(v, 300, cards.Look{}).Spots
+		s.win.room.Cards.Press(v, &spots[len(spots)-1], fyne.Position{})
+		s.press(append(slices.Repeat([]fyne.KeyName{fyne.KeyDown}, item+1), fyne.KeyReturn)...)
+	}
+	choose(0, 0)
+	s.Until("the last voter", func() bool { return s.SheetOpen() && strings.Contains(drawtest.WordsIn(s.Top()), "Otto 20") })
+	s.Press("Close")
+
+	choose(0, 1)
+	path := filepath.Join(t.TempDir(), "result.csv")
+	sheetstest.OnTop[*kit.Entry](s)[0].SetText(path)
+	s.Press("Save")
+	s.Until("the offer to open it", func() bool { return s.Button("Open") != nil })
+	if got, err := os.ReadFile(path); !strings.Contains(string(got), "soup") {
+		t.Errorf("the file has %q, %v", got, err)
+	}
+	s.Press("Close")
+
+	choose(1, 0)
+	s.Selects()[0].SetSelected("5 min")
+	s.Press("Save")
+	s.moved(chat.Move{Do: chat.DoTime, Seconds: 300})
+}

@@ -76,7 +76,10 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	label, primary := kit.Tr(phrase.PollVote), true // a vote needs the options
 	b.Action.OnTapped = func() { b.desk.Show(v.ID) }
 	if a != nil {
-		label, primary, b.Action.OnTapped = a.Label, a.Primary, func() { b.desk.do(v, a) }
+		label, primary, b.Action.OnTapped = a.Label, a.Primary, func() {
+			b.desk.do(v, a)
+			kit.Uncover(b.desk.Win.Canvas()) // the cursor goes back, unless a sheet has opened
+		}
 	}
 	b.Action.Text, b.Action.Importance = typeset.FitLine(label, maxBarLabel, kit.TextSizeBody, true), widget.MediumImportance
 	if primary {
