@@ -6,9 +6,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/card"
 	"tertulia/internal/minutes"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
 )
 
 // says sends a draft, and waits until it is final.
@@ -124,5 +129,51 @@ func TestMinutesRefuseAStretchThatCannotBe(t *testing.T) {
 	wantCode(t, ana.Minutes(t.Context(), lobby, today, "pdf", new(bytes.Buffer)), chat.CodeInvalid)
 	if m := must(minutes.Verify(ana.minutesAs(today, chat.MinutesPage)))(t); !strings.Contains(m.Text(), "Ana: one") || !strings.Contains(m.Text(), "Ana: two") {
 		t.Errorf("today's minutes say:\n%s", m.Text())
+	}
+}
+
+func TestAnExportWithCardsIsSoundAndImported(t *testing.T) {
+	t.Parallel()
+	ana, bob, _ := meeting(t)
+	poll, slip := ana.openCard(lunch()), ana.openCard(lunch())
+	bob.vote(poll, 2)
+	bob.vote(slip, 1)
+	caughtUp(ana, bob)
+	ana.says(chat.Draft{Kind: chat.KindMove, ReplyTo: poll, Move: &chat.Move{Do: chat.DoClose}})
+	ana.says(chat.Draft{Kind: chat.KindDeleted, ReplyTo: slip})
+	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Lunch", First: poll})
+	must(0, bob.move(id, chat.Move{Do: chat.DoSign}))(t)
+	caughtUp(ana, bob)
+	lines := ana.exported(lobby)
+	if found := checked(t, lines...); found.Err != nil || found.Messages != uint64(len(lines)) {
+		t.Errorf("%d lines: %+v", len(lines), found)
+	}
+	eva := start(t, loopback(t, "n4"))
+	archive, added, err := eva.Import(t.Context(), "file", bytes.NewReader(bytes.Join(lines, []byte("\n"))))
+	if err != nil || added != uint64(len(lines)) {
+		t.Fatalf("%d of %d lines are imported: %v", added, len(lines), err)
+	}
+	if list := must(eva.Cards(t.Context(), chat.CardQuery{Room: archive.ID, IDs: []string{poll, slip, id}}))(t); len(list) != 2 || !slices.Equal(countsOf(list[0]), []int{0, 1}) || len(list[1].Items) != 1 {
+		t.Errorf("the archive has %+v", list)
+	}
+	wantCode(t, eva.Minutes(t.Context(), archive.ID, id, chat.MinutesPage, new(bytes.Buffer)), chat.CodeInvalid)
+}
+
+func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
+	t.Parallel()
+	ana, bob, _ := meeting(t)
+	ana.says(chat.Draft{Text: "one"})
+	r, key := ana.inner(), must(ana.people.ClientKey(t.Context(), "Ana"))(t)
+	opening := must(ana.cards.Opening(t.Context(), r, card.Voter{Key: people.PersonKey(key), Name: "Ana"}, &chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly"}))(t)
+	opening.Card.Stretch.Digest = strings.Repeat("0", 64)
+	id := ana.says(chat.Draft{Text: opening.Card.Text()})
+	row := must(ana.Node.history.Row(t.Context(), r, id))(t)
+	saying := r.Person(key, ordering.LineMove, "opening", ordering.Payload{Name: "Ana", ReplyTo: &row.ID, Text: opening.Encode()})
+	must(0, r.Send(t.Context(), time.Now(), []replica.Message{{Saying: saying, Name: "Ana", Key: key, Outcome: new(chat.Outcome)}}))(t)
+	caughtUp(ana, bob)
+	for _, err := range []error{bob.move(id, chat.Move{Do: chat.DoSign}), bob.Minutes(t.Context(), lobby, id, chat.MinutesText, new(bytes.Buffer))} {
+		if err == nil || !strings.Contains(err.Error(), "do not agree") {
+			t.Errorf("got %v", err)
+		}
 	}
 }

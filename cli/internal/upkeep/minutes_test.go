@@ -1,0 +1,37 @@
+package upkeep
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"tertulia/cli/internal/command"
+)
+
+func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
+	const signed, unsigned = "../../../internal/minutes/testdata/v1.en.html", "../../../internal/minutes/testdata/v1.pt-BR.html"
+	page, err := os.ReadFile(signed)
+	changed := filepath.Join(t.TempDir(), "changed.html")
+	if err != nil || os.WriteFile(changed, bytes.Replace(page, []byte("costs 900"), []byte("costs 100"), 1), 0o600) != nil {
+		t.Fatal("could not copy the page", err)
+	}
+	for _, c := range []struct {
+		args   []string
+		status int
+		says   string
+	}{
+		{[]string{signed}, 0, "Signed with 3 keys."},
+		{[]string{signed, "--json"}, 0, `"counts":[2,1,0],"voted":3,"listed":4,"quorum":3,"majority":"two-thirds","verdict":"carried"`},
+		{[]string{unsigned}, 0, "Nobody has signed them."},
+		{[]string{changed}, command.ExitFailed, ", message 12: It says"},
+		{[]string{changed, "--json"}, command.ExitFailed, `{"sound":false,"line":`},
+		{[]string{signed, changed}, command.ExitUsage, "checked by themselves"},
+		{[]string{"minutes.go", "--json"}, command.ExitUsage, "is for a page of minutes"},
+	} {
+		if status, out, told := commands.Run(t, append([]string{"verify"}, c.args...)...); status != c.status || !strings.Contains(out+told, c.says) {
+			t.Errorf("%v: status %d, and\n%s%s", c.args, status, out, told)
+		}
+	}
+}
