@@ -153,10 +153,9 @@ func TestAnExportWithCardsIsSoundAndImported(t *testing.T) {
 	if err != nil || added != uint64(len(lines)) {
 		t.Fatalf("%d of %d lines are imported: %v", added, len(lines), err)
 	}
-	if list := must(eva.Cards(t.Context(), chat.CardQuery{Room: archive.ID, IDs: []string{poll, slip, id}}))(t); len(list) != 2 || !slices.Equal(countsOf(list[0]), []int{0, 1}) || len(list[1].Items) != 1 {
-		t.Errorf("the archive has %+v", list)
+	if again := eva.exported(archive.ID); !slices.EqualFunc(again, lines, bytes.Equal) {
+		t.Error("the archive is exported otherwise than it came")
 	}
-	wantCode(t, eva.Minutes(t.Context(), archive.ID, id, chat.MinutesPage, new(bytes.Buffer)), chat.CodeInvalid)
 }
 
 func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
@@ -174,6 +173,24 @@ func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
 	for _, err := range []error{bob.move(id, chat.Move{Do: chat.DoSign}), bob.Minutes(t.Context(), lobby, id, chat.MinutesText, new(bytes.Buffer))} {
 		if err == nil || !strings.Contains(err.Error(), "do not agree") {
 			t.Errorf("got %v", err)
+		}
+	}
+}
+
+func TestMinutesWaitUntilTheirEndAndEachCloseIsFinal(t *testing.T) {
+	t.Parallel()
+	ana, bob, cid := meeting(t)
+	poll := ana.openCard(lunch())
+	caughtUp(ana, bob, cid)
+	ana.until("three have seats", func() bool { o := ana.inner().View().Order; return len(o.Voters) == 3 && len(o.Outgoing) == 0 })
+	bob.stop()
+	cid.stop()
+	last := must(ana.Send(t.Context(), chat.Draft{Room: lobby, Text: "alone"}))(t).ID
+	must(0, ana.move(poll, chat.Move{Do: chat.DoClose}))(t)
+	for _, end := range []string{last, ""} {
+		_, err := ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &chat.CardSpec{Type: chat.CardMinutes, Title: "Lunch", First: poll, Last: end}})
+		if err == nil || !strings.Contains(err.Error(), "not final yet") {
+			t.Errorf("with the end %q: %v", end, err)
 		}
 	}
 }

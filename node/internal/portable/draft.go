@@ -67,6 +67,9 @@ func (d *draft) copy(ctx context.Context, from *oldArchive, l *oldLine) error {
 	if err != nil {
 		return err
 	}
+	if e.Client != nil && e.Kind.IsMove(e.Client.ID) { // a row does not say which move it is
+		l.row.Line.Move = entrytext.LineOf(e, &ordering.Payload{Text: l.row.Line.Text}).Move
+	}
 	return d.put(ctx, &l.Line, *e, &l.row.Line)
 }
 
