@@ -94,7 +94,7 @@ func cardOf(t chat.CardType, title string, items ...string) chat.Card {
 }
 
 // findDrawn returns where a text is drawn in an object, from the corner of that.
-func findDrawn(o fyne.CanvasObject, text string) (at fyne.Position, ok bool) {
+func findDrawn(o fyne.CanvasObject, text string) (fyne.Position, bool) {
 	if t, is := o.(*canvas.Text); is {
 		return fyne.NewPos(4, 8), t.Text == text
 	}
@@ -103,7 +103,7 @@ func findDrawn(o fyne.CanvasObject, text string) (at fyne.Position, ok bool) {
 			return at.Add(c.Position()), true
 		}
 	}
-	return at, false
+	return fyne.Position{}, false
 }
 
 // click clicks on a text in the list of messages.
