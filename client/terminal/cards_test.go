@@ -21,7 +21,9 @@ func (polling) Cards(_ context.Context, q chat.CardQuery) (found []chat.Card, _ 
 	return found, nil
 }
 
-func (polling) Minutes(context.Context, string, string, chat.MinutesForm, io.Writer) error { return nil }
+func (polling) Minutes(context.Context, string, string, chat.MinutesForm, io.Writer) error {
+	return nil
+}
 
 func TestAPersonNamesOneOfSeveralPollsByItsNumber(t *testing.T) {
 	n, sent := polling{apitest.New()}, make(chan chat.Draft, 1)
