@@ -52,6 +52,7 @@ var english = words{
 	roomID: "Id of the conversation", places: "Places in its order", order: "Order hash", digest: "Digest",
 }
 
+//nolint:misspell // it is not English
 var portuguese = words{
 	language: "pt-BR", minutes: "Ata", room: "Conversa", when: "Horário", author: "Lavrada por",
 	present: "Presentes", results: "Votações e listas", conversation: "O que foi dito", signatures: "Assinaturas", proof: "O que esta página prova",

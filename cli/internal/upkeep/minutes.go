@@ -22,11 +22,11 @@ import (
 func readMinutes(path string) ([]byte, error) {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() {
-		return nil, nil //nolint:nilerr // see above
+		return nil, nil
 	}
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, nil //nolint:nilerr // see above
+		return nil, nil
 	}
 	defer f.Close()
 	in := bufio.NewReaderSize(f, minutes.Beginning)
