@@ -156,6 +156,26 @@ func TestAnExportWithCardsIsSoundAndImported(t *testing.T) {
 	if again := eva.exported(archive.ID); !slices.EqualFunc(again, lines, bytes.Equal) {
 		t.Error("the archive is exported otherwise than it came")
 	}
+	cards := must(eva.Cards(t.Context(), chat.CardQuery{Room: archive.ID, IDs: []string{poll, slip, id}}))(t)
+	if len(cards) != 2 || !slices.Equal(countsOf(cards[0]), []int{0, 1}) || len(cards[1].Items) != 1 {
+		t.Errorf("the archive has the cards %+v", cards)
+	}
+}
+
+func TestMinutesDoNotGiveAwayWhatAnOpenPollHides(t *testing.T) {
+	t.Parallel()
+	ana := party(t, "n1")[0]
+	for _, hide := range []func(*chat.CardSpec){func(s *chat.CardSpec) { s.Answer = []int{1} }, func(s *chat.CardSpec) { s.HideCounts = true }} {
+		spec := lunch()
+		hide(&spec)
+		id := ana.openCard(spec)
+		ana.says(chat.Draft{Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{1}}})
+		minutes := chat.Draft{Room: lobby, Card: &chat.CardSpec{Type: chat.CardMinutes, Title: "A look at the votes", First: id}}
+		_, err := ana.Send(t.Context(), minutes)
+		wantCode(t, err, chat.CodeInvalid)
+		ana.says(chat.Draft{Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoClose}})
+		must(ana.Send(t.Context(), minutes))(t)
+	}
 }
 
 func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {

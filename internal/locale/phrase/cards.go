@@ -34,7 +34,7 @@ const (
 	PollNoVotes       = "No votes"
 	PollVotedOf       = "{{.Some}} of {{.All}} have voted"
 	PollHidden        = "Results are shown after the close."
-	PollNotSecret     = "This is no secret ballot: members' computers keep the signed votes."
+	PollNotSecret     = "This is no secret ballot: members' computers keep the signed votes, and minutes carry them."
 	PollRight         = "Right answer"
 	PollFor           = "For"
 	PollAgainst       = "Against"

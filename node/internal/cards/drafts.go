@@ -43,8 +43,23 @@ func (k *Keeper) Opening(ctx context.Context, r *replica.Room, by card.Voter, sp
 		if err := k.clerk(r).DrawUp(ctx, by.Key, o, spec.First, spec.Last); err != nil {
 			return card.Move{}, err
 		}
+		if err := k.at(ctx, r, func(t *table) error { return t.hidesNothingUpTo(ctx, o.Stretch.Last) }); err != nil {
+			return card.Move{}, err
+		}
 	}
 	return o.Move()
+}
+
+// hidesNothingUpTo returns an error if a poll up to an index is open and hides its counts or its answer. Minutes carry both.
+func (t *table) hidesNothingUpTo(ctx context.Context, index uint64) error {
+	list, err := t.listed(ctx)
+	for _, b := range list {
+		o, at := b.Opening(), b.message.Index
+		if b.Close() == nil && (o.HideCounts || len(o.Answer) > 0) && at > 0 && at <= index && !t.isGone(ctx, &b.message) {
+			return chat.Errorf(chat.CodeInvalid, "The poll %q is still open, and minutes would show what it hides.", o.Title).WithHint("Close the poll first.")
+		}
+	}
+	return err
 }
 
 // Move returns what a person signs to make a move on a card, or says why it would have no effect.
