@@ -165,7 +165,7 @@ func TestTheNodeOfAReleaseReadsAnAlbumAsPicturesUntilItsUpgrade(t *testing.T) {
 			_, err = node.Send(t.Context(), chat.Draft{Room: "lobby", Username: "Ana", File: file, Album: "trip"})
 			must(t, err)
 		}
-		if p := ana.pictures(3)[0]; p.Album != "" || p.File.Width != 0 {
+		if p := ana.pictures(3)[0]; p.Album != "" || (p.File.Width == 0) != (filepath.Base(release) == "0.2.0") { // later ones tell the size
 			t.Errorf("the picture of the release reads %+v", p)
 		}
 		ana.saves("Ana", "lobby", first, path)
