@@ -74,10 +74,10 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 	words.Card, words.Text, words.UntilFinal = nil, opening.Card.Text(), false
 	sent, err := s.sendOne(ctx, r, words)
 	if err == nil && !repeat {
-		ctx := context.WithoutCancel(ctx)
+		steady := context.WithoutCancel(ctx) // else the words could stay without their card
 		var message storage.Row
-		if message, err = s.history.Row(ctx, r, sent.ID); err == nil {
-			_, err = s.sayMove(ctx, r, by, &chat.Draft{ClientID: id}, ordering.Payload{Name: by.Name, ReplyTo: &message.ID, Text: opening.Encode()})
+		if message, err = s.history.Row(steady, r, sent.ID); err == nil {
+			_, err = s.sayMove(steady, r, by, &chat.Draft{ClientID: id}, ordering.Payload{Name: by.Name, ReplyTo: &message.ID, Text: opening.Encode()})
 		}
 	}
 	if words.UntilFinal = d.UntilFinal; err == nil && d.UntilFinal {
