@@ -42,7 +42,7 @@ type object map[string]json.RawMessage
 // any other line. The draft lacks what [Said] has: the username, the client id, and the message that a card answers.
 func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 	var o object
-	_ = json.Unmarshal(line, &o) // what is no object has no verb
+	_ = json.Unmarshal(line, &o) // a line that is not an object names no action
 	maps.DeleteFunc(o, func(_ string, value json.RawMessage) bool { return string(value) == "null" })
 	names := o.verbs()
 	switch {

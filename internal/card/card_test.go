@@ -270,7 +270,7 @@ func TestACardDependsOnItsFinalMovesAloneAndNeverChangesOnceFinal(t *testing.T) 
 		calm, shaken := opened(t, cards[seed%5]), opened(t, cards[seed%5])
 		var result *chat.Card
 		for index := range uint64(60) {
-			for range r.IntN(5) { // what comes and goes again in the tentative order
+			for range r.IntN(5) { // tentative moves, which are taken back
 				_ = shaken.Play(anyMove(r, shaken.shownTo(0).Items))
 				_ = shaken.Try(anyMove(r, shaken.shownTo(0).Items))
 			}

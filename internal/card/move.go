@@ -132,7 +132,7 @@ func (m *Move) Encode() string {
 	return strings.TrimSuffix(text.String(), "\n")
 }
 
-// Decode reads the text of an entry. What is malformed is a move that no card knows.
+// Decode reads the text of an entry. A malformed text gives a move without effect.
 func Decode(text string) (m Move) {
 	if json.Unmarshal([]byte(text), &m) != nil || m.Counter < 0 || m.Counter > maxMS {
 		return Move{}
