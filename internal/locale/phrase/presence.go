@@ -1,6 +1,6 @@
 package phrase
 
-// Who is there, and what has reached them.
+// Texts about presence and delivery.
 const (
 	LastSeen      = "last seen {{.When}}"
 	LastToOne     = "Your last message has reached at least one other computer."
