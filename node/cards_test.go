@@ -203,6 +203,20 @@ func TestARepeatedCardOrMoveIsOne(t *testing.T) {
 	ana.untilResult(id, 0, 1)
 }
 
+func TestACardComesWithItsWords(t *testing.T) {
+	t.Parallel()
+	ana := start(t, loopback(t, "n1"))
+	ana.create(lobby)
+	words := must(ana.Node.history.Row(t.Context(), ana.inner(), ana.openCard(lunch())))(t)
+	for run, err := range ana.store.Runs(t.Context(), ana.inner().ID, []ordering.Want{{Origin: words.ID.Origin, After: words.ID.Seq - 1}}, 1) {
+		if last := must(run, err)(t).Last(); last.Kind != ordering.LineMove || last.Seq != words.ID.Seq+1 {
+			t.Errorf("the run of the words ends with entry %d of kind %d; the words are entry %d", last.Seq, last.Kind, words.ID.Seq)
+		}
+		return
+	}
+	t.Error("the words are in no run")
+}
+
 func TestADeletedCardIsGoneWithItsMoves(t *testing.T) {
 	t.Parallel()
 	ana := start(t, loopback(t, "n1"))

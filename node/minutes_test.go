@@ -113,6 +113,36 @@ func TestMinutesAreTheSameForEverybodyAndOutliveDeletions(t *testing.T) {
 		t.Errorf("after deletions:\n%s", later.Text())
 	}
 	must(0, ana.move(id, chat.Move{Do: chat.DoSign}))(t)
+
+	dan := start(t, loopback(t, "n4")) // never had the texts that were deleted
+	must(0, dan.SetUsername(t.Context(), "Dan"))(t)
+	dan.join(ana.invite(chat.InviteOptions{}))
+	caughtUp(ana, dan)
+	if m := must(minutes.Verify(dan.minutesAs(id, chat.MinutesPage)))(t); m.Digest != signed.Digest || len(m.Signers) != 3 {
+		t.Errorf("for a newcomer, the minutes say:\n%s", m.Text())
+	}
+}
+
+// BenchmarkMinutes measures the longest minutes: to draw them up, to write their page, and to verify that.
+func BenchmarkMinutes(b *testing.B) {
+	r := party(b, "n1")[0]
+	first := r.says(chat.Draft{Text: "Welcome."})
+	r.SendAll(b.Context(), slices.Repeat([]chat.Draft{{Room: lobby, Text: "A sentence of the kind that people say in a meeting."}}, chat.MaxMinutes-2))
+	spec := chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first, Last: r.says(chat.Draft{Text: "Good night."})}
+	id := r.openCard(spec)
+	page := r.minutesAs(id, chat.MinutesPage)
+	for name, step := range map[string]func(){
+		"draw-up": func() { r.openCard(spec) },
+		"write":   func() { r.minutesAs(id, chat.MinutesPage) },
+		"verify":  func() { must(minutes.Verify(page))(b) },
+	} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				step()
+			}
+			b.ReportMetric(float64(len(page))/1e6, "MB")
+		})
+	}
 }
 
 func TestMinutesRefuseAStretchThatCannotBe(t *testing.T) {

@@ -16,7 +16,6 @@ import (
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
-	"tertulia/storage"
 )
 
 // clientOpening begins the client id of the move that opens a card. A hash of the message's client id follows.
@@ -54,7 +53,7 @@ func (s *Sender) sendOfCard(ctx context.Context, r *replica.Room, d chat.Draft) 
 	return s.move(ctx, r, by, d)
 }
 
-// open says a card in words, and then makes the move that opens it. A repeat makes up for what is missing.
+// open says a card in words, and makes the move that opens it in the same commit.
 func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Draft) (chat.Sent, error) {
 	sum := sha256.Sum256([]byte(d.ClientID))
 	id := clientOpening + hex.EncodeToString(sum[:16])
@@ -70,22 +69,17 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 	} else if earlier.Line.Empty() { // deleted since
 		return chat.Sent{ID: earlier.Line.ReplyTo.String(), ClientID: d.ClientID, Duplicate: true}, nil
 	}
-	words := d
-	words.Card, words.Text, words.UntilFinal = nil, opening.Card.Text(), false
-	sent, err := s.sendOne(ctx, r, words)
-	if err == nil && !repeat {
-		steady := context.WithoutCancel(ctx) // else the words could stay without their card
-		var message storage.Row
-		if message, err = s.history.Row(steady, r, sent.ID); err == nil {
-			_, err = s.sayMove(steady, r, by, &chat.Draft{ClientID: id}, ordering.Payload{Name: by.Name, ReplyTo: &message.ID, Text: opening.Encode()})
-		}
+	d.Card, d.Text = nil, opening.Card.Text()
+	m, err := s.messageFrom(ctx, r, d)
+	if err != nil {
+		return chat.Sent{}, err
 	}
-	if words.UntilFinal = d.UntilFinal; err == nil && d.UntilFinal {
-		var again chat.Sent
-		again, err = s.sendOne(ctx, r, words)
-		sent.Index = again.Index
+	m.Then = func(words ordering.EntryID) *replica.Saying {
+		move := r.Person(by.key, ordering.LineMove, id, ordering.Payload{Name: by.Name, ReplyTo: &words, Text: opening.Encode()})
+		move.Reply = func(ordering.Ref, bool, error) {} // the outcome of the words is that of both
+		return move
 	}
-	return sent, err
+	return sendOne(ctx, r, m)
 }
 
 // move makes a move that has an effect as far as this node knows. A repeat is answered as such, also behind the close.
@@ -111,21 +105,16 @@ func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Dr
 	if err != nil {
 		return chat.Sent{}, err
 	}
-	return s.sayMove(ctx, r, by, &d, ordering.Payload{Name: by.Name, ReplyTo: &of.ID, Text: m.Encode()})
-}
-
-func (s *Sender) sayMove(ctx context.Context, r *replica.Room, by player, d *chat.Draft, p ordering.Payload) (chat.Sent, error) {
-	var o chat.Outcome
-	m := replica.Message{Saying: r.Person(by.key, ordering.LineMove, d.ClientID, p), Name: by.Name, Key: by.key, Outcome: &o}
+	p := ordering.Payload{Name: by.Name, ReplyTo: &of.ID, Text: m.Encode()}
+	message := replica.Message{Saying: r.Person(by.key, ordering.LineMove, d.ClientID, p), Name: by.Name, Key: by.key}
 	if d.UntilFinal {
-		m.Final = make(chan uint64, 1)
+		message.Final = make(chan uint64, 1)
 	}
-	err := r.Send(ctx, time.Now(), []replica.Message{m})
-	return o.Sent, cmp.Or(o.Err, err)
+	return sendOne(ctx, r, message)
 }
 
-func (s *Sender) sendOne(ctx context.Context, r *replica.Room, d chat.Draft) (chat.Sent, error) {
-	var o [1]chat.Outcome
-	err := s.sendAll(ctx, r, []chat.Draft{d}, o[:])
-	return o[0].Sent, cmp.Or(o[0].Err, err)
+func sendOne(ctx context.Context, r *replica.Room, m replica.Message) (chat.Sent, error) {
+	m.Outcome = new(chat.Outcome)
+	err := r.Send(ctx, time.Now(), []replica.Message{m})
+	return m.Outcome.Sent, cmp.Or(m.Outcome.Err, err)
 }

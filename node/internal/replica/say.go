@@ -40,6 +40,9 @@ type Saying struct {
 	Payload []byte
 	Reply   func(ref ordering.Ref, duplicate bool, err error) // nil: a failure is only logged
 	Final   chan uint64                                       // one place, for its index; nil: nobody waits for that
+
+	// Then, if it is set, makes an encrypted line that is said next, in the same commit. It is told the id of this one.
+	Then func(ordering.EntryID) *Saying
 }
 
 // Act makes an entry whose body is plain.
@@ -95,7 +98,7 @@ func (o *outbox) Speak() {
 			continue
 		}
 		_, removes := (&ordering.Entry{Kind: says[0].Kind, Body: says[0].Body}).Removes()
-		says = says[o.sayRun(says, key):]
+		says = o.sayRun(says, key)
 		if removes {
 			key, err = o.rekey()
 			ok = err == nil
@@ -169,8 +172,8 @@ func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
 	return false
 }
 
-// sayRun says as many as fit one run, at least one, and returns how many. The key seals them.
-func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) int {
+// sayRun says as many as fit one run, at least one, and returns the others. The key seals them.
+func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
 	seq := o.core.NextSeq()
 	var drafts []core.Draft
 	size, n := 0, 0
@@ -185,6 +188,9 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) int {
 		if s.Kind.Encrypted() {
 			id := ordering.EntryID{Origin: o.self, Seq: seq + uint64(n)}
 			d.Body = roomkey.Seal(key, s.Payload, roomkey.Place(o.ID, 0, id, s.Kind))
+			if s.Then != nil {
+				says = slices.Insert(says, n+1, s.Then(id))
+			}
 		}
 		drafts = append(drafts, d)
 		if alone {
@@ -203,7 +209,7 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) int {
 		for _, s := range said {
 			s.Reply(ordering.Ref{}, false, err)
 		}
-		return n
+		return says[n:]
 	}
 	for i, ref := range refs {
 		o.Log.Debug("said", "entry", ref.EntryID.String())
@@ -213,7 +219,7 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) int {
 		}
 		o.waits = append(o.waits, func(err error) { s.Reply(ref, false, err) })
 	}
-	return n
+	return says[n:]
 }
 
 // answer tells those who wait for the last commit how it went.
