@@ -102,7 +102,7 @@ var closed = []struct {
 	{"internal/fold", nil, []string{"golang.org/x/text"}},
 	{"chat/lookalike", nil, []string{"golang.org/x/text"}},
 	{"chat/picture", []string{"chat"}, []string{"golang.org/x/image", "github.com/bbrks/go-blurhash"}},
-	{"chat/jsonline", []string{"chat"}, nil},
+	{"chat/jsonline", []string{"chat", "internal/card"}, nil},
 	{"internal/transcript", []string{"chat", "chat/folder", "chat/jsonline", "internal/markup", "internal/zone"}, nil},
 	{"chat/folder", []string{"chat", "internal/received"}, nil},
 	{"internal/markup", []string{"chat", "chat/emoji", "chat/weblink"}, []string{"github.com/clipperhouse/uax29/"}},
