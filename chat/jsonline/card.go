@@ -8,7 +8,7 @@ import (
 
 // Card is a card as one person reads it. It has no field index: programs take that for the place of a line.
 type Card struct {
-	Event     string `json:"event,omitempty"` // its type: poll, speakers, questions or minutes
+	Event     string `json:"event,omitempty"` // its chat.CardType
 	ID        string `json:"id"`
 	Room      string `json:"room"`
 	RoomID    string `json:"room_id"`

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/card"
 )
 
 // verb is a field that opens a card, and has its title, or makes a move, and has the id of its card.
@@ -23,17 +24,26 @@ const (
 	anyCard = "closes_in language reply_to replyTo"
 )
 
-var verbs = map[string]verb{
-	"poll":      {chat.CardPoll, "options", "several hide_counts hide_names answer"},
-	"decision":  {chat.CardPoll, "", "voters quorum majority hide_counts hide_names"},
-	"speakers":  {opens: chat.CardSpeakers},
-	"questions": {opens: chat.CardQuestions, takes: "hide_names"},
-	"minutes":   {opens: chat.CardMinutes, takes: "first last"},
-
-	"close": {}, "vote": {needs: "choices"}, "sign": {},
-	"hand": {}, "lower": {takes: "item"}, "next": {takes: "item"}, "up": {needs: "item"}, "time": {needs: "seconds"},
-	"ask": {needs: "text"}, "upvote": {needs: "item"}, "unvote": {needs: "item"}, "answer": {needs: "item"}, "reopen": {needs: "item"}, "remove": {needs: "item"},
-}
+// verbs has the name of each type and of each action.
+var verbs = func() map[string]verb {
+	all := map[string]verb{
+		"poll":     {chat.CardPoll, "options", "several hide_counts hide_names answer"},
+		"decision": {chat.CardPoll, "", "voters quorum majority hide_counts hide_names"},
+		"minutes":  {opens: chat.CardMinutes, takes: "first last"},
+		"close":    {},
+	}
+	for name, t := range card.Types {
+		opening := verb{opens: name}
+		if t.Unnamed {
+			opening.takes = "hide_names"
+		}
+		all[string(name)] = cmp.Or(all[string(name)], opening)
+		for do, f := range t.Moves {
+			all[string(do)] = verb{needs: f.Needs, takes: f.Takes}
+		}
+	}
+	return all
+}()
 
 // object is a line whose fields are not read yet. It has none that are null.
 type object map[string]json.RawMessage

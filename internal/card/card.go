@@ -1,4 +1,4 @@
-// Package card has the rules of polls, lists of speakers, questions and minutes (docs/protocol.md#cards). A card is a
+// Package card has the rules of polls, lists and minutes (docs/protocol.md#cards). A card is a
 // pure function of its moves in the order of the room. The package knows no disk, network or clock.
 package card
 
@@ -17,16 +17,36 @@ type rules interface {
 	show(c *chat.Card, to *Reader)
 }
 
-// types has the sign of each type, and what makes its rules if it accepts an opening. The rules of a released type never change.
-var types = map[chat.CardType]struct {
-	sign string
-	open func(*Opening, *journal) (rules, error)
-}{
-	chat.CardPoll:      {"📊", newPoll},
-	chat.CardSpeakers:  {"✋", newSpeakers},
-	chat.CardQuestions: {"❓", newQuestions},
-	chat.CardMinutes:   {"📝", newMinutes},
+// Type describes a type of card. The rules of a released type never change, nor do its words in minutes.
+type Type struct {
+	Moves   map[chat.Action]Fields // all but chat.DoClose. No two types share an action
+	Unnamed bool                   // it heeds Opening.HideNames
+	// Since is the first version of minutes that has such cards; 0: none. A version never gains a type.
+	Since int
+	// Record returns what minutes say of a list. called names people.
+	Record func(c *chat.Card, say Say, called func(...chat.Person) string) (heading string, lines []Line)
+
+	sign  string                                  // begins its messages
+	open  func(*Opening, *journal) (rules, error) // makes its rules, if it accepts the opening
+	table func(c *chat.Card, say Say) [][]string  // its CSV, with the head
 }
+
+// Fields says what a move has beside its action. Fields have their names in JSON.
+type Fields struct {
+	Needs, Takes string // a field that it must have, and one that it may
+
+	counted bool // see Move.Counter
+	anybody bool // the chair makes it as all others do, which also holds if it is counted
+}
+
+// Line is an item of a list in minutes.
+type Line struct {
+	Label, Value string
+	Notes        []string
+}
+
+// Types has all types. The file of each adds it, and nothing changes it later.
+var Types = map[chat.CardType]Type{}
 
 // Played is a move as the room has it.
 type Played struct {

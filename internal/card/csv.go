@@ -3,8 +3,6 @@ package card
 import (
 	"encoding/csv"
 	"io"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -12,34 +10,13 @@ import (
 	"tertulia/chat"
 )
 
-// columns are the words of a table of results.
-type columns struct {
-	title, option, votes, voters, right, result, missing string
-	question, name, id, time, state                      string
-	open, provisional, answered, waiting, speaking, done string
-}
-
-var (
-	englishColumns = columns{
-		"Title", "Option", "Votes", "Voters", "Right answer", "Result", "Did not vote",
-		"Question", "Name", "Key", "Time (UTC)", "State",
-		"Open", "provisional", "Answered", "Waiting", "Speaking", "Has spoken",
-	}
-	portugueseColumns = columns{
-		"Título", "Opção", "Votos", "Votantes", "Resposta certa", "Resultado", "Não votaram",
-		"Pergunta", "Nome", "Chave", "Hora (UTC)", "Situação",
-		"Em aberto", "provisório", "Respondida", "Aguardando", "Falando", "Já falou",
-	}
-)
-
 // CSV writes the results of a card as one table for a spreadsheet, in the card's language. It names the people that
 // the card names: see chat.CardQuery.Names.
 func CSV(w io.Writer, c *chat.Card) error {
-	say := &englishColumns
-	if wordsOf(c.Language) == &portuguese {
-		say = &portugueseColumns
+	var rows [][]string
+	if t, known := Types[c.Type]; known {
+		rows = t.table(c, In(c.Language))
 	}
-	rows := say.table(c)
 	for _, row := range rows {
 		for i := range row {
 			row[i] = plainCell(row[i])
@@ -51,53 +28,6 @@ func CSV(w io.Writer, c *chat.Card) error {
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	return out.WriteAll(rows)
-}
-
-func (say *columns) table(c *chat.Card) [][]string {
-	var rows [][]string
-	switch c.Type {
-	case chat.CardPoll:
-		return say.poll(c)
-	case chat.CardQuestions:
-		rows = append(rows, []string{say.title, say.question, say.votes, say.name, say.time, say.state})
-		for _, q := range c.Items {
-			rows = append(rows, []string{c.Title, q.Text, strconv.Itoa(q.Count), q.By.Called(), timeCell(q.Time), pick(q.Done, say.answered, say.open)})
-		}
-	case chat.CardSpeakers:
-		rows = append(rows, []string{say.title, say.name, say.time, say.state})
-		for _, s := range c.Items {
-			rows = append(rows, []string{c.Title, s.By.Called(), timeCell(s.Time), pick(s.Done, say.done, pick(s.Now, say.speaking, say.waiting))})
-		}
-	case chat.CardMinutes:
-		rows = append(rows, []string{say.title, say.name, say.id, say.time})
-		for _, s := range c.Items {
-			rows = append(rows, []string{c.Title, s.By.Called(), "#" + s.By.ID, timeCell(s.Time)}) // bare digits would become a number
-		}
-	}
-	return rows
-}
-
-func (say *columns) poll(c *chat.Card) [][]string {
-	w := wordsOf(c.Language)
-	result := say.open
-	if c.Closed {
-		result = pick(c.Verdict != "", w.verdicts[c.Verdict], w.closed) + pick(c.State == chat.Final, "", " ("+say.provisional+")")
-	}
-	rows := [][]string{{say.title, say.option, say.votes, say.voters, say.result}}
-	if c.Quiz {
-		rows[0] = append(rows[0], say.right)
-	}
-	for i, item := range c.Items {
-		row := []string{c.Title, item.Text, pick(c.Closed || !c.HideCounts, strconv.Itoa(item.Count), ""), namesCell(item.People), result}
-		if c.Quiz {
-			row = append(row, pick(slices.Contains(c.Answer, i+1), "✓", ""))
-		}
-		rows = append(rows, row)
-	}
-	if c.Majority != "" {
-		rows = append(rows, []string{c.Title, say.missing, strconv.Itoa(c.Listed - c.Voted), namesCell(c.Missing), result})
-	}
-	return rows
 }
 
 func pick(first bool, a, b string) string {

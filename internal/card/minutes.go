@@ -8,6 +8,10 @@ import (
 	"tertulia/ordering"
 )
 
+func init() {
+	Types[chat.CardMinutes] = Type{sign: "📝", open: newMinutes, table: minutesTable, Moves: map[chat.Action]Fields{chat.DoSign: {anybody: true}}}
+}
+
 // maxZone is the largest offset of a time zone, in seconds.
 const maxZone = 24 * 60 * 60
 
@@ -67,4 +71,12 @@ func (ms *minutes) show(c *chat.Card, to *Reader) {
 	for _, m := range ms.list {
 		c.Items = append(c.Items, chat.CardItem{ID: m.By.ID(), By: to.Person(m.By), Time: m.Time, Own: m.By.Key == to.Key})
 	}
+}
+
+func minutesTable(c *chat.Card, say Say) [][]string {
+	rows := [][]string{{say("Title", "Título"), say("Name", "Nome"), say("Key", "Chave"), say("Time (UTC)", "Hora (UTC)")}}
+	for _, s := range c.Items {
+		rows = append(rows, []string{c.Title, s.By.Called(), "#" + s.By.ID, timeCell(s.Time)}) // bare digits would become a number
+	}
+	return rows
 }

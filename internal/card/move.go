@@ -96,7 +96,7 @@ func (o *Opening) Move() (Move, error) {
 }
 
 func (o *Opening) rules(j *journal) (rules, error) {
-	t, known := types[o.Type]
+	t, known := Types[o.Type]
 	switch {
 	case !known:
 		return nil, chat.Errorf(chat.CodeInvalid, "There is no card of the type %q.", o.Type)
@@ -159,11 +159,18 @@ func (m *Move) Frames() bool { return m.Do == doOpen || m.Do == chat.DoClose }
 
 // OfChair reports whether the effect of the move may depend on Played.Admin.
 func (m *Move) OfChair() bool {
-	return !m.counted() && m.Do != doOpen && m.Do != chat.DoAsk && m.Do != chat.DoSign && m.Do != ""
+	return !m.counted() && !m.fields().anybody && m.Do != doOpen && m.Do != ""
 }
 
-func (m *Move) counted() bool {
-	return m.Do == chat.DoVote || m.Do == chat.DoHand || m.Do == chat.DoLower && m.Item == "" || m.Do == chat.DoUpvote || m.Do == chat.DoUnvote
+func (m *Move) counted() bool { return m.fields().counted || m.Do == chat.DoLower && m.Item == "" }
+
+func (m *Move) fields() Fields {
+	for _, t := range Types {
+		if f, has := t.Moves[m.Do]; has {
+			return f
+		}
+	}
+	return Fields{}
 }
 
 // ID returns the person's chat.Person.ID.

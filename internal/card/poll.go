@@ -8,6 +8,13 @@ import (
 	"tertulia/ordering"
 )
 
+func init() {
+	Types[chat.CardPoll] = Type{
+		sign: "📊", open: newPoll, table: pollTable, Unnamed: true, Since: 1,
+		Moves: map[chat.Action]Fields{chat.DoVote: {Needs: "choices", counted: true}},
+	}
+}
+
 // poll counts the last vote of each person.
 type poll struct {
 	*Opening
@@ -171,4 +178,27 @@ func (p *poll) verdict() chat.Verdict {
 		return chat.Carried
 	}
 	return chat.NotCarried
+}
+
+func pollTable(c *chat.Card, say Say) [][]string {
+	w := wordsOf(c.Language)
+	result := say("Open", "Em aberto")
+	if c.Closed {
+		result = pick(c.Verdict != "", w.verdicts[c.Verdict], w.closed) + pick(c.State == chat.Final, "", " ("+say("provisional", "provisório")+")")
+	}
+	rows := [][]string{{say("Title", "Título"), say("Option", "Opção"), say("Votes", "Votos"), say("Voters", "Votantes"), say("Result", "Resultado")}}
+	if c.Quiz {
+		rows[0] = append(rows[0], say("Right answer", "Resposta certa"))
+	}
+	for i, item := range c.Items {
+		row := []string{c.Title, item.Text, pick(c.Closed || !c.HideCounts, strconv.Itoa(item.Count), ""), namesCell(item.People), result}
+		if c.Quiz {
+			row = append(row, pick(slices.Contains(c.Answer, i+1), "✓", ""))
+		}
+		rows = append(rows, row)
+	}
+	if c.Majority != "" {
+		rows = append(rows, []string{c.Title, say("Did not vote", "Não votaram"), strconv.Itoa(c.Listed - c.Voted), namesCell(c.Missing), result})
+	}
+	return rows
 }

@@ -5,11 +5,22 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
+	"strconv"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/ordering"
 )
+
+func init() {
+	Types[chat.CardQuestions] = Type{
+		sign: "❓", open: newQuestions, table: questionsTable, Unnamed: true, Since: 1, Record: questionsRecord,
+		Moves: map[chat.Action]Fields{
+			chat.DoAsk: {Needs: "text", anybody: true}, chat.DoUpvote: {Needs: "item", counted: true}, chat.DoUnvote: {Needs: "item", counted: true},
+			chat.DoAnswer: {Needs: "item"}, chat.DoReopen: {Needs: "item"}, chat.DoRemove: {Needs: "item"},
+		},
+	}
+}
 
 // questions keeps what the audience asks, and who wants each answered.
 type questions struct {
@@ -97,4 +108,22 @@ func (qs *questions) show(c *chat.Card, to *Reader) {
 		slices.SortStableFunc(part, func(a, b chat.CardItem) int { return cmp.Compare(b.Count, a.Count) })
 	}
 	c.Items = append(c.Items, answered...)
+}
+
+func questionsTable(c *chat.Card, say Say) [][]string {
+	rows := [][]string{{
+		say("Title", "Título"), say("Question", "Pergunta"), say("Votes", "Votos"), say("Name", "Nome"), say("Time (UTC)", "Hora (UTC)"), say("State", "Situação"),
+	}}
+	for _, q := range c.Items {
+		state := pick(q.Done, say("Answered", "Respondida"), say("Open", "Em aberto"))
+		rows = append(rows, []string{c.Title, q.Text, strconv.Itoa(q.Count), q.By.Called(), timeCell(q.Time), state})
+	}
+	return rows
+}
+
+func questionsRecord(c *chat.Card, say Say, called func(...chat.Person) string) (heading string, lines []Line) {
+	for _, q := range c.Items {
+		lines = append(lines, Line{q.Text, strconv.Itoa(q.Count), []string{pick(c.HideNames, "", called(q.By)), pick(q.Done, say("answered", "respondida"), "")}})
+	}
+	return say("Questions", "Perguntas"), lines
 }

@@ -7,6 +7,15 @@ import (
 	"tertulia/chat"
 )
 
+func init() {
+	Types[chat.CardSpeakers] = Type{
+		sign: "✋", open: newSpeakers, table: speakersTable, Since: 1, Record: speakersRecord,
+		Moves: map[chat.Action]Fields{
+			chat.DoHand: {counted: true}, chat.DoLower: {Takes: "item"}, chat.DoNext: {Takes: "item"}, chat.DoUp: {Needs: "item"}, chat.DoTime: {Needs: "seconds"},
+		},
+	}
+}
+
 // speakers keeps raised hands in the order of the room, as the chair changes it.
 type speakers struct {
 	journal *journal
@@ -114,4 +123,29 @@ func (s *speakers) show(c *chat.Card, to *Reader) {
 	if s.now != nil && c.Closed {
 		add(*s.now, false, true)
 	}
+}
+
+func speakersTable(c *chat.Card, say Say) [][]string {
+	rows := [][]string{{say("Title", "Título"), say("Name", "Nome"), say("Time (UTC)", "Hora (UTC)"), say("State", "Situação")}}
+	for _, s := range c.Items {
+		state := pick(s.Done, say("Has spoken", "Já falou"), pick(s.Now, say("Speaking", "Falando"), say("Waiting", "Aguardando")))
+		rows = append(rows, []string{c.Title, s.By.Called(), timeCell(s.Time), state})
+	}
+	return rows
+}
+
+func speakersRecord(c *chat.Card, say Say, called func(...chat.Person) string) (string, []Line) {
+	var done, others []Line
+	for _, s := range c.Items {
+		line := Line{called(s.By), "", []string{say("was not called", "não teve a palavra")}}
+		if s.Done || s.Now {
+			line.Value, line.Notes = s.Time.Format("15:04"), []string{say("spoke", "falou")}
+		}
+		if s.Done {
+			done = append(done, line)
+		} else {
+			others = append(others, line)
+		}
+	}
+	return say("Speakers", "Oradores"), append(done, others...)
 }

@@ -35,9 +35,17 @@ func wordsOf(language string) *words {
 	return &english
 }
 
+// Say chooses between the wordings of a text.
+type Say func(english, portuguese string) string
+
+// In returns the Say of a language.
+func In(language string) Say {
+	return func(en, pt string) string { return pick(wordsOf(language) == &english, en, pt) }
+}
+
 // Text returns the message of a card.
 func (o *Opening) Text() string {
-	lines, options := []string{types[o.Type].sign + " " + o.Title}, o.Options
+	lines, options := []string{Types[o.Type].sign + " " + o.Title}, o.Options
 	if o.Majority != "" {
 		options = wordsOf(o.Language).choices[:]
 	}
@@ -54,7 +62,7 @@ func Result(c *chat.Card) string {
 	if c.Type == chat.CardPoll {
 		head = w.result
 	}
-	lines := []string{fmt.Sprintf("%s %s: %s", types[c.Type].sign, head, c.Title)}
+	lines := []string{fmt.Sprintf("%s %s: %s", Types[c.Type].sign, head, c.Title)}
 	for i, item := range c.Items[:min(len(c.Items), chat.MaxOptions)] {
 		line := fmt.Sprintf("%s: %d", item.Text, item.Count)
 		if item.Text == "" {

@@ -8,6 +8,13 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
+func init() {
+	Looks[chat.CardMinutes] = Look{
+		draw: drawMinutes, Noun: "record of minutes", How: "/sign shows them, and signs them the second time",
+		Icon: "M4 4h16v2H4z M4 9h16v2H4z M4 14h16v2H4z M4 19h9v2H4z",
+	}
+}
+
 // signingTime is how long minutes stay within reach of those who have not signed.
 const signingTime = 24 * time.Hour
 

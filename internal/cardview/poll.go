@@ -9,6 +9,10 @@ import (
 	"tertulia/internal/markup"
 )
 
+func init() {
+	Looks[chat.CardPoll] = Look{draw: drawPoll, Noun: "poll", How: "/vote NUMBER votes; /close ends it", Numbered: true}
+}
+
 // Majorities has the phrase of each majority.
 var Majorities = map[chat.Majority]string{
 	chat.MajoritySimple: phrase.MajoritySimple, chat.MajorityTwoThirds: phrase.MajorityTwoThirds,

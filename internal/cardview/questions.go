@@ -6,6 +6,24 @@ import (
 	"tertulia/internal/markup"
 )
 
+func init() {
+	Looks[chat.CardQuestions] = Look{
+		draw: drawQuestions, Noun: "list of questions", How: "/ask TEXT asks, /upvote NUMBER supports a question; the chair has /answered", Numbered: true,
+		Icon: "M6.5 8.5a5.5 5.5 0 1 1 8.6 4.5c-1.2 0.9-1.7 1.5-1.7 3h-2.8c0-2.7 1.2-4 2.8-5.2a2.7 2.7 0 1 0-4.1-2.3z M10.5 18h3v3h-3z",
+		List: &List{
+			Type: chat.CardQuestions, Menu: 2, Wall: 1, Title: "Questions",
+			Name: phrase.CardQuestions, Topic: phrase.AskTopic, About: []string{phrase.AskAbout}, Unnamed: phrase.AskNotSecret,
+			Outline: "M8 8a4 4 0 1 1 6 3.5c-1.5 1-2 1.5-2 3.5m0 4v.5",
+			Commands: []Command{
+				{chat.DoAsk, "/ask TEXT", "ask a question"},
+				{chat.DoUpvote, "/upvote NUMBER", "support a question"},
+				{chat.DoUnvote, "/unvote NUMBER", "take that back"},
+				{chat.DoAnswer, "/answered NUMBER", "mark a question as answered"},
+			},
+		},
+	}
+}
+
 func drawQuestions(v *View, c *chat.Card, r Reader, open bool) {
 	v.Kind, v.Status = r.tr(phrase.CardQuestions), r.tr(phrase.AskNone)
 	unanswered := 0

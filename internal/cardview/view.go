@@ -100,17 +100,9 @@ type Reader struct {
 	whole bool
 }
 
-// drawers fill in what each type shows. open says that the reader can make moves.
-var drawers = map[chat.CardType]func(v *View, c *chat.Card, r Reader, open bool){
-	chat.CardPoll:      drawPoll,
-	chat.CardSpeakers:  drawSpeakers,
-	chat.CardQuestions: drawQuestions,
-	chat.CardMinutes:   drawMinutes,
-}
-
 // Of returns how a card looks, or nil for a type of a later version.
 func Of(c *chat.Card, r Reader) *View {
-	draw := drawers[c.Type]
+	draw := Looks[c.Type].draw
 	if draw == nil {
 		return nil
 	}

@@ -129,24 +129,10 @@ func (m *Minutes) result(w *words, c *chat.Card) []block {
 	if c.Type == chat.CardPoll {
 		return m.poll(w, c, state)
 	}
-	list := []block{{shape: subject, label: w.questions, text: c.Title}}
-	if c.Type == chat.CardSpeakers {
-		list[0].label = w.speakers
-		var done, others []block
-		for _, s := range c.Items {
-			called := s.Done || s.Now
-			b := block{shape: count, label: m.calledAll(s.By), text: when(called, s.Time.Format("15:04")), note: cmp.Or(when(called, w.spoke), w.waited)}
-			if s.Done {
-				done = append(done, b)
-			} else {
-				others = append(others, b)
-			}
-		}
-		list = slices.Concat(list, done, others)
-	} else {
-		for _, q := range c.Items {
-			list = append(list, block{shape: count, label: q.Text, text: strconv.Itoa(q.Count), note: notes(when(!c.HideNames, m.calledAll(q.By)), when(q.Done, w.answered))})
-		}
+	heading, lines := card.Types[c.Type].Record(c, card.In(w.language), m.calledAll)
+	list := []block{{shape: subject, label: heading, text: c.Title}}
+	for _, l := range lines {
+		list = append(list, block{shape: count, label: l.Label, text: l.Value, note: notes(l.Notes...)})
 	}
 	if len(c.Items) == 0 {
 		state = w.nobody + " " + state

@@ -8,7 +8,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -187,7 +186,7 @@ func (r *reading) say(s *said) {
 func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
 	move := card.Decode(text)
 	if of.board == nil {
-		if of.Entry.Client.Key != by.Key || !slices.Contains([]chat.CardType{chat.CardPoll, chat.CardSpeakers, chat.CardQuestions}, move.Opens()) {
+		if since := card.Types[move.Opens()].Since; of.Entry.Client.Key != by.Key || since == 0 || since > Version {
 			return
 		}
 		of.board = card.New(of.Entry.ID().String(), by.Key)

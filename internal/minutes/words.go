@@ -6,16 +6,17 @@ import (
 	"tertulia/chat"
 )
 
-// words are all that minutes of version 1 say by themselves. A change makes every saved page fail.
+// words are all that minutes of version 1 say by themselves, beside the card.Type.Record of each list.
+// A change makes every saved page fail.
 type words struct {
 	language, minutes, room, when, author                   string
 	present, results, conversation, signatures, proof       string
 	deleted, later, unread, edited, file, forwarded, answer string
 	unshown, unsigned, absent, nobody, bot                  string
 
-	poll, decision, speakers, questions                string
+	poll, decision                                     string
 	open, closed, hidden, voted, listed, quorum, needs string
-	missing, right, answered, spoke, waited            string
+	missing, right                                     string
 	choices                                            [chat.VoteAbstain]string
 	majorities                                         map[chat.Majority]string
 	verdicts                                           map[chat.Verdict]string
@@ -31,10 +32,10 @@ var english = words{
 	unshown:  "Entries left out: %d. They cannot be read, correct an earlier message, or belong to a poll or list that was deleted while open.",
 	unsigned: "Nobody has signed these minutes.", absent: "wrote nothing in this stretch", nobody: "Nobody.", bot: "program",
 
-	poll: "Poll", decision: "Decision", speakers: "Speakers", questions: "Questions",
+	poll: "Poll", decision: "Decision",
 	open: "Still open at the end of these minutes.", closed: "Closed by %s.", hidden: "The counts are shown after the close.",
 	voted: "Voted: %d.", listed: "Voted: %d of %d.", quorum: "Quorum: %d.", needs: "Majority needed: %s.",
-	missing: "Did not vote", right: "right answer", answered: "answered", spoke: "spoke", waited: "was not called",
+	missing: "Did not vote", right: "right answer",
 	choices: [...]string{"For", "Against", "Abstain"},
 	majorities: map[chat.Majority]string{
 		chat.MajoritySimple: "more for than against", chat.MajorityTwoThirds: "two thirds of the votes for and against",
@@ -60,10 +61,10 @@ var portuguese = words{
 	unshown:  "Registros omitidos: %d. Eles não podem ser lidos, corrigem uma mensagem anterior ou pertencem a uma enquete ou lista apagada enquanto estava aberta.",
 	unsigned: "Ninguém assinou esta ata.", absent: "não escreveu neste trecho", nobody: "Ninguém.", bot: "programa",
 
-	poll: "Enquete", decision: "Deliberação", speakers: "Oradores", questions: "Perguntas",
+	poll: "Enquete", decision: "Deliberação",
 	open: "Ainda aberta no fim desta ata.", closed: "Encerrada por %s.", hidden: "A contagem aparece após o encerramento.",
 	voted: "Votaram: %d.", listed: "Votaram: %d de %d.", quorum: "Quórum: %d.", needs: "Maioria necessária: %s.",
-	missing: "Não votaram", right: "resposta certa", answered: "respondida", spoke: "falou", waited: "não teve a palavra",
+	missing: "Não votaram", right: "resposta certa",
 	choices: [...]string{"A favor", "Contra", "Abstenção"},
 	majorities: map[chat.Majority]string{
 		chat.MajoritySimple: "mais votos a favor do que contra", chat.MajorityTwoThirds: "dois terços dos votos a favor e contra",

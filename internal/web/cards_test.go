@@ -133,7 +133,7 @@ func TestAProjectorShowsTheCodeAndTheCardsAndNamesNoVoter(t *testing.T) {
 	h.move(first, chat.Move{Do: chat.DoClose})
 	h.move(h.open(h.room.ID, chat.CardSpec{Type: chat.CardSpeakers, Title: "Debate"}), chat.Move{Do: chat.DoHand})
 	p.until("the last result and the hand", func() bool {
-		return p.Wall.Speakers != nil && len(p.Wall.Speakers.Items) == 1 && p.Wall.Poll.ID == first && p.Wall.Poll.Final
+		return len(p.Wall.Lists) == 1 && len(p.Wall.Lists[0].Items) == 1 && p.Wall.Poll.ID == first && p.Wall.Poll.Final
 	})
 	if soup := p.Wall.Poll.Items[0]; soup.Count != "1" || soup.Detail != "" || len(p.Wall.Poll.More) > 0 {
 		t.Errorf("the poll is %+v", p.Wall.Poll)

@@ -20,31 +20,38 @@ type Command struct {
 
 	of    chat.CardType // "": any
 	opens func(s *chat.CardSpec, parts []string)
+	title string // if none is given
 	do    chat.Action
 	reads func(m *chat.Move, c *chat.Card, n numbers, argument string) error // nil: it takes no argument
 }
 
 // Commands are all of them, in the order of the help.
-var Commands = []Command{
+var Commands = slices.Concat([]Command{
 	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", of: chat.CardPoll, opens: options},
 	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", of: chat.CardPoll, opens: voters},
 	{Usage: "/vote NUMBERS", What: "vote, or take it back with /vote none", of: chat.CardPoll, do: chat.DoVote, reads: choices},
 	{Usage: "/close", What: "end a poll or a list", do: chat.DoClose},
-	{Usage: "/speakers [TITLE]", What: "open a list of speakers, or show the open one", of: chat.CardSpeakers, opens: titled},
-	{Usage: "/hand", What: "raise your hand", of: chat.CardSpeakers, do: chat.DoHand},
-	{Usage: "/lower [NAME]", What: "lower it, or that of another", of: chat.CardSpeakers, do: chat.DoLower, reads: speaker},
-	{Usage: "/next [NAME]", What: "call the next speaker", of: chat.CardSpeakers, do: chat.DoNext, reads: speaker},
-	{Usage: "/up NAME", What: "move a speaker up", of: chat.CardSpeakers, do: chat.DoUp, reads: speaker},
-	{Usage: "/time TIME", What: "give each speaker a time, as 2m; 0 = no limit", of: chat.CardSpeakers, do: chat.DoTime, reads: seconds},
-	{Usage: "/questions [TITLE]", What: "open a list of questions, or show the open one", of: chat.CardQuestions, opens: titled},
-	{Usage: "/ask TEXT", What: "ask a question", of: chat.CardQuestions, do: chat.DoAsk, reads: text},
-	{Usage: "/upvote NUMBER", What: "support a question", of: chat.CardQuestions, do: chat.DoUpvote, reads: numbered},
-	{Usage: "/unvote NUMBER", What: "take that back", of: chat.CardQuestions, do: chat.DoUnvote, reads: numbered},
-	{Usage: "/answered NUMBER", What: "mark a question as answered", of: chat.CardQuestions, do: chat.DoAnswer, reads: numbered},
+}, ofLists(), []Command{
 	{Usage: "/minutes TITLE", What: "make minutes of today's messages", of: chat.CardMinutes, opens: titled},
 	{Usage: "/sign", What: "read minutes; a second /sign signs them", of: chat.CardMinutes, do: chat.DoSign},
 	{Usage: "/cards [#MESSAGE]", What: "show the open polls and lists; if there are several, name one as in /vote #12 1"},
+})
+
+// ofLists returns the commands that the lists describe.
+func ofLists() (all []Command) {
+	for _, l := range cardview.Lists() {
+		what := "open a " + cardview.Looks[l.Type].Noun + ", or show the open one"
+		all = append(all, Command{Usage: "/" + string(l.Type) + " [TITLE]", What: what, of: l.Type, opens: titled, title: l.Title})
+		for _, c := range l.Commands {
+			_, argument, _ := strings.Cut(c.Usage, " ")
+			all = append(all, Command{Usage: c.Usage, What: c.What, of: l.Type, do: c.Do, reads: readers[strings.Trim(argument, "[]")]})
+		}
+	}
+	return all
 }
+
+// readers has what reads each argument of a cardview.Command.
+var readers = map[string]func(*chat.Move, *chat.Card, numbers, string) error{"NAME": person, "NUMBER": numbered, "TEXT": text, "TIME": seconds}
 
 // Find returns the command with a name, which begins with a slash, or nil.
 func Find(name string) *Command {
@@ -114,7 +121,7 @@ func (c *Command) mayMean(card *chat.Card) bool {
 	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed
 }
 
-func (c *Command) noun() string { return cmp.Or(types[c.of].noun, "poll or list") }
+func (c *Command) noun() string { return cmp.Or(cardview.Looks[c.of].Noun, "poll or list") }
 
 // Answer is what comes of a command: a draft to send, or something to show.
 type Answer struct {
@@ -171,7 +178,7 @@ func (a *Asked) spec() (*chat.CardSpec, error) {
 		}
 		rest = strings.TrimSpace(after)
 	}
-	a.opens(s, strings.Split(cmp.Or(rest, types[a.of].title), "|"))
+	a.opens(s, strings.Split(cmp.Or(rest, a.title), "|"))
 	return s, nil
 }
 
@@ -241,8 +248,8 @@ func numbersIn(text string) (all []int, err error) {
 	return all, nil
 }
 
-// speaker takes a name, or a place among those who wait.
-func speaker(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
+// person takes a name, or a place among those who wait.
+func person(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 	place := 0
 	for _, s := range c.Items {
 		if !s.Now && !s.Done {

@@ -169,7 +169,7 @@ func (w *Watch) full(c *chat.Card, v *cardview.View) []string {
 	}
 	lines = slices.Concat(lines, items(v.Items, w.of(c).numbers), notes(v))
 	if !c.Closed {
-		lines = append(lines, "  "+types[c.Type].how)
+		lines = append(lines, "  "+cardview.Looks[c.Type].How)
 	}
 	return lines
 }

@@ -1,4 +1,4 @@
-// Package cards has what the terminal does with polls, lists of speakers, questions and minutes: its commands, how
+// Package cards has what the terminal does with polls, lists and minutes: its commands, how
 // a card reads, and when it is shown again. It starts no goroutine and writes no output.
 package cards
 
@@ -12,17 +12,6 @@ import (
 	"tertulia/internal/zone"
 )
 
-// types has, for each type of card, what it is called, its title if it may have none, how people take part, and whether its items get numbers.
-var types = map[chat.CardType]struct {
-	noun, title, how string
-	numbered         bool
-}{
-	chat.CardPoll:      {"poll", "", "/vote NUMBER votes; /close ends it", true},
-	chat.CardSpeakers:  {"list of speakers", "Speakers", "/hand raises your hand, /lower lowers it; the chair has /next, /up and /time", false},
-	chat.CardQuestions: {"list of questions", "Questions", "/ask TEXT asks, /upvote NUMBER supports a question; the chair has /answered", true},
-	chat.CardMinutes:   {"record of minutes", "", "/sign shows them, and signs them the second time", false},
-}
-
 // numbers has the ids of a card's items, in the order of their numbers. An item keeps its number when the list
 // sorts itself, so that a command means what the person saw.
 type numbers []string
@@ -30,7 +19,7 @@ type numbers []string
 // add numbers the new items of c, the oldest first.
 func (n *numbers) add(c *chat.Card) {
 	for _, item := range slices.SortedStableFunc(slices.Values(c.Items), func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) }) {
-		if types[c.Type].numbered && !slices.Contains(*n, item.ID) {
+		if cardview.Looks[c.Type].Numbered && !slices.Contains(*n, item.ID) {
 			*n = append(*n, item.ID)
 		}
 	}

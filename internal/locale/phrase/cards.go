@@ -54,6 +54,8 @@ const (
 
 // Speakers.
 const (
+	SpeakTopic     = "Discussion"
+	SpeakAbout     = "People raise their hands, and you call them."
 	SpeakRaise     = "Raise hand"
 	SpeakLower     = "Lower hand"
 	SpeakDone      = "I have finished"
@@ -75,6 +77,8 @@ const (
 
 // Questions.
 const (
+	AskTopic     = "Your questions"
+	AskAbout     = "People ask and upvote. The questions with most votes come first."
 	AskAsk       = "Ask a question"
 	AskUpvote    = "Upvote"
 	AskUnvote    = "Take back upvote"

@@ -6,15 +6,26 @@ import (
 	"regexp"
 	"strings"
 
+	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 )
 
 var blank = regexp.MustCompile(`\{\{\.(\w+)\}\}`)
 
-// withWords puts the labels of all languages into the HTML. A blank such as {{.Name}} becomes {Name}.
+// list is what the page needs of a cardview.List.
+type list struct {
+	Type    chat.CardType `json:"type"`
+	Name    string        `json:"name"`
+	Icon    string        `json:"icon"`
+	Unnamed string        `json:"unnamed,omitempty"`
+}
+
+// withWords puts the labels and the lists of all languages into the HTML. A blank such as {{.Name}} becomes {Name}.
 func withWords(page []byte) []byte {
 	all := map[locale.Language]map[string]string{}
+	lists := map[locale.Language][]list{}
 	var noScript []string
 	for _, lang := range []locale.Language{locale.English, locale.Portuguese} {
 		all[lang] = map[string]string{}
@@ -25,10 +36,14 @@ func withWords(page []byte) []byte {
 			}
 			all[lang][name] = lang.Tr(text, blanks)
 		}
+		for _, l := range cardview.Lists() {
+			lists[lang] = append(lists[lang], list{l.Type, lang.Tr(l.Name), l.Outline, lang.Tr(l.Unnamed)})
+		}
 		noScript = append(noScript, html.EscapeString(lang.Tr(phrase.PageScript)))
 	}
 	data, _ := json.Marshal(all) // strings always encode, and "<" is escaped
-	return []byte(strings.NewReplacer("WORDS", string(data), "NOSCRIPT", strings.Join(noScript, " ")).Replace(string(page)))
+	listed, _ := json.Marshal(lists)
+	return []byte(strings.NewReplacer("WORDS", string(data), "LISTS", string(listed), "NOSCRIPT", strings.Join(noScript, " ")).Replace(string(page)))
 }
 
 // words are the labels, by the names that the function t in src/words.ts takes.
@@ -159,14 +174,11 @@ var words = map[string]string{
 	"You":               phrase.You,
 	"YourName":          phrase.YourName,
 
-	"AskNotSecret":      phrase.AskNotSecret,
 	"AskUpvote":         phrase.AskUpvote,
 	"CardDecision":      phrase.CardDecision,
 	"CardMinutes":       phrase.CardMinutes,
 	"CardPoll":          phrase.CardPoll,
-	"CardQuestions":     phrase.CardQuestions,
 	"CardQuiz":          phrase.CardQuiz,
-	"CardSpeakers":      phrase.CardSpeakers,
 	"MajorityAbsolute":  phrase.MajorityAbsolute,
 	"MajoritySimple":    phrase.MajoritySimple,
 	"MajorityTwoThirds": phrase.MajorityTwoThirds,

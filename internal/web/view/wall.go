@@ -7,20 +7,16 @@ import (
 	"tertulia/internal/cardview"
 )
 
-// Limits of a wall, in lines.
-const (
-	wallSpeakers  = 4
-	wallQuestions = 4
-)
+// wallLines is how many items of a list a wall shows.
+const wallLines = 4
 
 // Wall is all that a projector shows.
 type Wall struct {
-	Room      string         `json:"room"`
-	Address   string         `json:"address,omitempty"`
-	QR        []string       `json:"qr,omitempty"`
-	Poll      *cardview.View `json:"poll,omitempty"`
-	Speakers  *cardview.View `json:"speakers,omitempty"`
-	Questions *cardview.View `json:"questions,omitempty"`
+	Room    string           `json:"room"`
+	Address string           `json:"address,omitempty"`
+	QR      []string         `json:"qr,omitempty"`
+	Poll    *cardview.View   `json:"poll,omitempty"`
+	Lists   []*cardview.View `json:"lists,omitempty"`
 }
 
 // SetCards chooses among cards, which are oldest first: the newest open one of each type, or else the poll that
@@ -33,9 +29,14 @@ func (w *Wall) SetCards(cards []chat.Card, r cardview.Reader) {
 			chosen[c.Type] = c
 		}
 	}
-	w.Poll = onWall(chosen[chat.CardPoll], r, chat.MaxOptions)
-	w.Speakers = onWall(chosen[chat.CardSpeakers], r, wallSpeakers)
-	w.Questions = onWall(chosen[chat.CardQuestions], r, wallQuestions)
+	w.Poll, w.Lists = onWall(chosen[chat.CardPoll], r, chat.MaxOptions), nil
+	lists := cardview.Lists()
+	slices.SortStableFunc(lists, func(a, b *cardview.List) int { return a.Wall - b.Wall })
+	for _, l := range lists {
+		if v := onWall(chosen[l.Type], r, wallLines); v != nil {
+			w.Lists = append(w.Lists, v)
+		}
+	}
 }
 
 // closedLater compares a closed card with an older one. A close that is not final has no place yet.

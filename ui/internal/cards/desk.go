@@ -204,7 +204,7 @@ func (d *Desk) MessageItems(m *chat.Message, selected []chat.Message) (items []*
 		items = append(items, kit.Item(kit.Tr(phrase.Open), Icon, func() { d.Show(v.ID) }))
 	}
 	if room, _ := d.shown.OpenedRoom(); d.Offered(&room) && len(selected) > 0 {
-		items = append(items, kit.Item(kit.Tr(phrase.CardMinutes)+"…", minutesIcon, func() { d.askMinutes(selected) }))
+		items = append(items, kit.Item(kit.Tr(phrase.CardMinutes)+"…", iconOf(chat.CardMinutes), func() { d.askMinutes(selected) }))
 	}
 	return items
 }

@@ -8,23 +8,19 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 )
 
-// The icons of the types. Icon also stands for cards of all types.
-var (
-	Icon          fyne.Resource = kit.PollIcon
-	speakersIcon  fyne.Resource = kit.PathIcon("card-speakers", `M9 5a3 3 0 0 1 6 0v6a3 3 0 0 1-6 0z M5 11h2a5 5 0 0 0 10 0h2a7 7 0 0 1-6 6.9V22h-2v-4.1A7 7 0 0 1 5 11z`)
-	minutesIcon   fyne.Resource = kit.PathIcon("card-minutes", `M4 4h16v2H4z M4 9h16v2H4z M4 14h16v2H4z M4 19h9v2H4z`)
-	questionsIcon fyne.Resource = kit.PathIcon("card-questions", `M6.5 8.5a5.5 5.5 0 1 1 8.6 4.5c-1.2 0.9-1.7 1.5-1.7 3h-2.8c0-2.7 1.2-4 2.8-5.2a2.7 2.7 0 1 0-4.1-2.3z M10.5 18h3v3h-3z`)
-)
+// Icon stands for polls, and for cards of all types.
+var Icon fyne.Resource = kit.PollIcon
 
 func iconOf(t chat.CardType) fyne.Resource {
-	if icon := map[chat.CardType]fyne.Resource{chat.CardSpeakers: speakersIcon, chat.CardQuestions: questionsIcon, chat.CardMinutes: minutesIcon}[t]; icon != nil {
-		return icon
+	if path := cardview.Looks[t].Icon; path != "" {
+		return kit.PathIcon("card-"+string(t), path)
 	}
 	return Icon
 }
@@ -34,13 +30,14 @@ func (d *Desk) Offered(room *chat.Room) bool { return d.cards != nil && present.
 
 // NewItems is the menu of the forms.
 func (d *Desk) NewItems() []*fyne.MenuItem {
-	return []*fyne.MenuItem{
+	items := []*fyne.MenuItem{
 		kit.Item(kit.Tr(phrase.MeetNewPoll), Icon, d.askPoll),
 		kit.Item(kit.Tr(phrase.MeetNewDecision), theme.ConfirmIcon(), d.askDecision),
-		kit.Item(kit.Tr(phrase.CardSpeakers), speakersIcon, d.askSpeakers),
-		kit.Item(kit.Tr(phrase.CardQuestions), questionsIcon, d.askQuestions),
-		kit.Item(kit.Tr(phrase.CardMinutes), minutesIcon, func() { d.askMinutes(nil) }),
 	}
+	for _, l := range cardview.Lists() {
+		items = append(items, kit.Item(kit.Tr(l.Name), iconOf(l.Type), func() { d.askList(l) }))
+	}
+	return append(items, kit.Item(kit.Tr(phrase.CardMinutes), iconOf(chat.CardMinutes), func() { d.askMinutes(nil) }))
 }
 
 // field is a line of a form that must not be empty.
@@ -137,16 +134,16 @@ func (f *form) toggle(label, note string, on *bool) *kit.Toggle {
 	return t
 }
 
-func (d *Desk) askSpeakers() {
-	f := d.newForm(chat.CardSpeakers, phrase.CardSpeakers, phrase.MeetTopic, kit.Tr(phrase.MeetDiscussion))
-	f.add(kit.Small(kit.Tr(phrase.MeetSpeakersAbout) + " " + kit.Tr(phrase.SpeakOrder)))
-	f.show()
-}
-
-func (d *Desk) askQuestions() {
-	f := d.newForm(chat.CardQuestions, phrase.CardQuestions, phrase.MeetTopic, kit.Tr(phrase.MeetYourQuestions))
-	f.add(kit.Small(kit.Tr(phrase.MeetQuestionsAbout)))
-	f.toggle(phrase.MeetHideNames, phrase.AskNotSecret, &f.spec.HideNames)
+func (d *Desk) askList(l *cardview.List) {
+	f := d.newForm(l.Type, l.Name, phrase.MeetTopic, kit.Tr(l.Topic))
+	var about []string
+	for _, sentence := range l.About {
+		about = append(about, kit.Tr(sentence))
+	}
+	f.add(kit.Small(strings.Join(about, " ")))
+	if l.Unnamed != "" {
+		f.toggle(phrase.MeetHideNames, l.Unnamed, &f.spec.HideNames)
+	}
 	f.show()
 }
 

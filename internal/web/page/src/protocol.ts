@@ -426,7 +426,7 @@ export interface Move {
 
 /** As `CardSpec` of package chat. */
 export interface CardSpec {
-  type: "poll" | "speakers" | "questions" | "minutes";
+  type: string;
   title?: string;
   /** As in RFC 3339. */
   until?: string;
@@ -447,6 +447,14 @@ export interface Wall {
   address?: string;
   qr?: string[];
   poll?: Card;
-  speakers?: Card;
-  questions?: Card;
+  lists?: Card[];
+}
+
+/** A type of card that needs only a title, as `list` in ../words.go. */
+export interface List {
+  type: string;
+  name: string;
+  icon: `M${string}`;
+  /** The warning if names are left off. Without it, the form does not offer that. */
+  unnamed?: string;
 }

@@ -4,8 +4,8 @@ import { useState } from "preact/hooks";
 import { submit } from "../model/cards";
 import { newId } from "../model/outbox";
 import { reason, state } from "../model/state";
-import type { CardSpec } from "../protocol";
-import { t } from "../words";
+import type { CardSpec, List } from "../protocol";
+import { lang, t } from "../words";
 import { duration } from "./cardacts";
 import { toEnd } from "./list";
 import { useAnswer } from "./search";
@@ -13,18 +13,16 @@ import { Choice, closeSheet, openSheet, Sheet } from "./sheet";
 
 const maxOptions = 20;
 const closingSeconds = [60, 120, 300, 600, 1800, 3600, 24 * 3600];
+const lists: List[] = JSON.parse(document.getElementById("lists")?.textContent ?? "{}")[lang] ?? [];
 
 /** The entries of a menu that lead to the forms. */
 export const NewCards = () => (
   <>
     <Choice icon="poll" label={t("CardPoll")} run={() => openSheet(<Poll />)} />
     <Choice icon="tick" label={t("CardDecision")} run={() => openSheet(<Decision />)} />
-    <Choice
-      icon="people"
-      label={t("CardSpeakers")}
-      run={() => openSheet(<Form name={t("CardSpeakers")} spec={{ type: "speakers" }} />)}
-    />
-    <Choice icon="question" label={t("CardQuestions")} run={() => openSheet(<Questions />)} />
+    {lists.map((list) => (
+      <Choice key={list.type} icon={list.icon} label={list.name} run={() => openSheet(<Titled {...list} />)} />
+    ))}
     <Choice icon="edit" label={t("CardMinutes")} run={() => openSheet(<Minutes />)} />
   </>
 );
@@ -196,12 +194,12 @@ function Decision() {
   );
 }
 
-function Questions() {
-  const [spec, change] = useSpec({ type: "questions" });
+function Titled({ type, name, unnamed }: List) {
+  const [spec, change] = useSpec({ type });
   return (
-    <Form name={t("CardQuestions")} spec={spec}>
-      <Tick label={t("MeetHideNames")} on={spec.hideNames} set={(hideNames) => change({ hideNames })} />
-      {spec.hideNames && <small>{t("AskNotSecret")}</small>}
+    <Form name={name} spec={spec}>
+      {unnamed && <Tick label={t("MeetHideNames")} on={spec.hideNames} set={(hideNames) => change({ hideNames })} />}
+      {spec.hideNames && <small>{unnamed}</small>}
     </Form>
   );
 }

@@ -22,7 +22,6 @@ const paths = {
   pin: "M8 3h8m-7 0v7l-3 5h12l-3-5V3m-3 12v6",
   plus: "M12 5v14M5 12h14",
   poll: "M5 20v-9m7 9V4m7 16v-6",
-  question: "M8 8a4 4 0 1 1 6 3.5c-1.5 1-2 1.5-2 3.5m0 4v.5",
   reply: "m9 5-6 6 6 6m-6-6h10c5 0 8 3 8 8",
   save: "M12 4v11m-5-5 5 5 5-5M5 20h14",
   search: "M10.5 4a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13m5 11.5L20 20",
@@ -33,11 +32,12 @@ const paths = {
   up: "m5 15 7-7 7 7",
 };
 
-export type IconName = keyof typeof paths;
+/** A name, or else a path. */
+export type IconName = keyof typeof paths | `M${string}`;
 
 export const Icon = ({ name }: { name: IconName }) => (
   <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
-    <path d={paths[name]} stroke-width={name === "more" ? 3 : undefined} />
+    <path d={paths[name as keyof typeof paths] ?? name} stroke-width={name === "more" ? 3 : undefined} />
   </svg>
 );
 

@@ -12,8 +12,8 @@ import { QR } from "./invite";
 const [largest, smallest, step] = [150, 30, 5];
 
 export function WallView({ wall }: { wall: Wall }) {
-  const { poll, speakers, questions, address, qr } = wall;
-  const main = [poll, questions, speakers].flatMap((card) => card ?? []);
+  const { poll, lists = [], address, qr } = wall;
+  const main = [poll ?? [], lists].flat();
   const side = main.splice(2);
   return (
     <main class={main.length > 0 ? "wall" : "wall idle"}>
