@@ -17,6 +17,15 @@ const (
 	MeetCSVAbout = "The file opens in a spreadsheet."
 )
 
+// What a meeting says in the window and on the page.
+const (
+	MeetUnsent    = "Your vote waits to be sent. Nobody else has it yet."
+	MeetNoQuorum  = "The quorum is not reached: {{.Some}} of the {{.All}} votes needed."
+	MeetNotVoted  = "Not voted yet: {{.Some}} of {{.All}}."
+	MeetSignFinal = "A signature cannot be taken back."
+	MeetAtLeast   = "at least {{.Count}} online"
+)
+
 // The forms that open cards.
 const (
 	MeetNewPoll     = "New poll"

@@ -1,0 +1,19 @@
+package cardview
+
+import (
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+// closeQuestion is what the chair is asked before a vote closes. It says first what a decision still lacks.
+func closeQuestion(c *chat.Card, r Reader) string {
+	question := r.tr(phrase.CardEndSure)
+	if c.Voted < c.Listed {
+		question = r.tr(phrase.MeetNotVoted, locale.Args{"Some": r.number(c.Listed - c.Voted), "All": r.number(c.Listed)}) + " " + question
+	}
+	if c.Voted < c.Quorum {
+		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.number(c.Voted), "All": r.number(c.Quorum)}) + " " + question
+	}
+	return question
+}
