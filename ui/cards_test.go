@@ -236,13 +236,13 @@ func TestOneBarLeadsToAllCardsWhereKeysReachThem(t *testing.T) {
 func TestTheFormOfAPollGrowsAndLosesNothing(t *testing.T) {
 	s := newMeeting(t)
 	lines := s.form(0)
-	test.Type(lines[0], "Capital?")
-	test.Type(lines[1], "Rio")
+	test.Type(s.win.win.Canvas().Focused(), "Capital?")
+	test.Type(lines[0], "Rio")
 	if s.Press("Create"); !s.Reads("at least two options") {
 		t.Errorf("the form says %q", s.Words())
 	}
-	test.Type(lines[2], " ")
-	test.Type(sheetstest.OnTop[*kit.Entry](s)[3], "Brasília")
+	test.Type(lines[1], " ")
+	test.Type(sheetstest.OnTop[*kit.Entry](s)[2], "Brasília")
 	s.tick("Quiz", 0)
 	s.tick("Do not show names", 0)
 	if s.Press("Create"); !s.Reads("which answer is right") || !s.Reads("no secret ballot") {
@@ -255,7 +255,7 @@ func TestTheFormOfAPollGrowsAndLosesNothing(t *testing.T) {
 	s.Until("the refusal", func() bool { return s.Reads("Not now.") })
 	s.node.change(func() { s.node.refuse = nil })
 	s.Press("Create")
-	want := chat.CardSpec{Type: chat.CardPoll, Title: "Capital?", Language: "en", HideNames: true, Options: []string{"Rio", "Brasília"}, Answer: []int{2}}
+	want := chat.CardSpec{Type: chat.CardPoll, Title: "Capital?", Language: "en", HideNames: true, HideCounts: true, Options: []string{"Rio", "Brasília"}, Answer: []int{2}}
 	if got := *s.sent().Card; !reflect.DeepEqual(got, want) {
 		t.Errorf("opened %+v, want %+v", got, want)
 	}
@@ -267,20 +267,20 @@ func TestADecisionNamesThePeopleWhoAreTicked(t *testing.T) {
 	if !s.Reads("ten names") || !s.Reads("until they write something here: Carla") {
 		t.Errorf("the form says %q", s.Words())
 	}
-	test.Type(lines[0], "Buy it")
+	test.Type(s.win.win.Canvas().Focused(), "Buy it")
 	s.tick("Everybody", 0)
 	if s.Press("Create"); !s.Reads("at least one person") {
 		t.Errorf("the form says %q", s.Words())
 	}
 	s.tick("Everybody", 0)
-	search := sheetstest.OnTop[*kit.PickerEntry](s)[0]
+	search := lines[1]
 	test.Type(search, "kim")
 	search.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	lines[1].SetText("3")
+	lines[0].SetText("3")
 	if s.Press("Create"); !s.Reads("up to 2") {
 		t.Errorf("the form says %q", s.Words())
 	}
-	lines[1].SetText("2")
+	lines[0].SetText("2")
 	s.Press("Create")
 	got := s.sent().Card
 	if slices.Sort(got.Voters); !slices.Equal(got.Voters, []string{"ana", "bruno"}) || got.Quorum != 2 || got.Majority != chat.MajoritySimple {
@@ -295,6 +295,9 @@ func TestMinutesAreReadBeforeTheyAreSignedAndCanBeSaved(t *testing.T) {
 		t.Error("minutes can be signed before they are shown")
 	}
 	s.Until("the text", func() bool { return strings.Contains(drawtest.WordsIn(s.Top()), "The minutes as text") })
+	if !s.Reads("cannot be taken back") {
+		t.Errorf("the sheet says %q", s.Words())
+	}
 	s.Press("Sign")
 	s.moved(chat.Move{Do: chat.DoSign})
 	s.Until("no sheet", func() bool { return !s.SheetOpen() })

@@ -19,8 +19,8 @@ import (
 // maxBarLabel is how wide the label of the bar's button may be, in points.
 const maxBarLabel = 150
 
-// Bar shows one of the open cards above the conversation: the newest that waits for the reader, or else the newest
-// on which the reader can act. A click opens them all.
+// Bar shows one of the open cards above the conversation: the most urgent that waits for the reader, or on which the
+// reader can act. A click opens them all.
 type Bar struct {
 	Root   *fyne.Container
 	Line   *kit.Tappable
@@ -58,10 +58,7 @@ func (b *Bar) set(docked []*cardview.View) bool {
 		kit.SetVisible(b.Root, false)
 		return was
 	}
-	at := slices.IndexFunc(docked, func(v *cardview.View) bool { return v.Due })
-	if at < 0 {
-		at = slices.IndexFunc(docked, func(v *cardview.View) bool { return firstAction(v) != nil })
-	}
+	at := slices.IndexFunc(docked, func(v *cardview.View) bool { return v.Due || firstAction(v) != nil })
 	v := docked[max(at, 0)]
 	clock := b.desk.Look(v).clock
 	if v == b.view && len(docked) == b.count {

@@ -6,8 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"fyne.io/fyne/v2/container"
-
 	"tertulia/chat"
 	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
@@ -16,9 +14,6 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 )
-
-// votersInSight is how many people the form of a decision shows at once.
-const votersInSight = 4
 
 var majorities = []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}
 
@@ -37,43 +32,19 @@ func (d *Desk) showDecision(members []chat.Member) {
 	f := d.newForm(chat.CardPoll, phrase.MeetNewDecision, phrase.MeetProposal, "")
 	f.spec.Majority = chat.MajoritySimple
 	people, silent := votersOf(members, d.shown.View.Username)
-	ticks, count := kit.NewTicks(kit.Tr(phrase.SearchPeople), votersInSight), kit.SmallLine("")
-	ticks.OnShortcut, ticks.OnClose, ticks.OnSize = f.CtrlEnter, f.Hide, f.Fit
-	all := kit.NewToggle(kit.Tr(phrase.MeetEverybody), false)
-	tickAll := func(on bool) {
-		if ticks.Ticked = nil; on {
-			ticks.Ticked = slices.Clone(people)
-		}
-		ticks.Offer(people)
-		ticks.OnType(ticks.Entry.Text)
-		ticks.OnTick()
-	}
-	all.OnChanged = tickAll
-	ticks.OnTick = func() {
-		kit.SetParagraph(count, kit.Tr(phrase.MeetTicked, locale.Args{"Some": len(ticks.Ticked), "All": len(people)}))
-		all.Checked = len(ticks.Ticked) == len(people)
-		all.Refresh()
-	}
-	tickAll(true)
-
 	quorum, wrong := kit.NewEntry(kit.Tr(phrase.MeetQuorumHint)), kit.NewRemark()
-	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Say("", false) }, f.title.OnSubmitted, f.fit
+	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Say("", false) }, func(string) { f.Action.OnTapped() }, f.fit
 	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(cardview.Majorities[m]) }, func(m chat.Majority) { f.spec.Majority = m })
-	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority), kit.Labelled(kit.Tr(phrase.MeetVoters), kit.Small(kit.Tr(phrase.MeetVotersWhy))),
-		container.NewBorder(nil, nil, all, nil, count), ticks.Root)
+	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority), kit.Padded(6, 0, 0, 0, kit.Setting(kit.Tr(phrase.MeetQuorum), quorum)), wrong.Text)
+	_, start := f.voting(d.Calls.Now)
+	f.add(kit.Labelled(kit.Tr(phrase.MeetVoters), kit.Small(kit.Tr(phrase.MeetVotersWhy))))
 	if len(silent) > 0 {
 		f.add(kit.Small(kit.Tr(phrase.MeetSilent, locale.Args{"Names": kit.Lang().Names(silent)})))
 	}
-	f.add(kit.Setting(kit.Tr(phrase.MeetQuorum), quorum), wrong.Text)
-	start := f.voting(d.Calls.Now)
+	list := f.addVoters(people) // last, because it may be long
 	f.fill = func() bool {
 		start()
-		f.spec.Voters, f.spec.Quorum = nil, 0
-		for _, p := range people {
-			if slices.ContainsFunc(ticks.Ticked, func(t kit.PickItem) bool { return t.Key == p.Key }) {
-				f.spec.Voters = append(f.spec.Voters, p.Key)
-			}
-		}
+		f.spec.Voters, f.spec.Quorum = list.keys(), 0
 		if len(f.spec.Voters) == 0 { // which the node would take for everybody
 			f.Notice.Warn(kit.Tr(phrase.MeetNoVoters), "")
 			return false
@@ -82,7 +53,7 @@ func (d *Desk) showDecision(members []chat.Member) {
 			n, err := strconv.Atoi(text)
 			if f.spec.Quorum = n; err != nil || n < 0 || n > len(f.spec.Voters) {
 				wrong.Say(kit.Tr(phrase.MeetQuorumWrong, locale.Args{"Count": len(f.spec.Voters)}), true)
-				focus(f.Sheet, quorum)
+				blame(f.Sheet, quorum, wrong)
 				return false
 			}
 		}
@@ -98,7 +69,7 @@ func votersOf(members []chat.Member, username string) (people []kit.PickItem, si
 	for _, m := range chat.ByPerson(members) {
 		owned := slices.ContainsFunc(m.People, func(p chat.Person) bool { return !p.Phone })
 		if m.Self && !slices.ContainsFunc(m.People, func(p chat.Person) bool { return !p.Phone && p.Name == username }) {
-			people = append(people, kit.PickItem{Key: username, Title: markup.VisibleLine(username), Who: present.FaceKey(&m), Face: true})
+			people = append(people, kit.PickItem{Key: username, Title: markup.VisibleLine(username)})
 		} else if !owned {
 			silent = append(silent, markup.VisibleLine(m.Title))
 		}
@@ -107,7 +78,7 @@ func votersOf(members []chat.Member, username string) (people []kit.PickItem, si
 				continue
 			}
 			seen[p.ID] = true
-			item := kit.PickItem{Key: p.ID, Title: markup.VisibleLine(p.Called()), Who: p.ID, Face: true}
+			item := kit.PickItem{Key: p.ID, Title: markup.VisibleLine(p.Called())}
 			if p.Phone {
 				item.Text = kit.Tr(phrase.OnPhone)
 			}

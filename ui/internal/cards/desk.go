@@ -176,7 +176,7 @@ func (d *Desk) Refused(err error) {
 		d.panel.Fail(err)
 		return
 	}
-	d.Notice.Fail(err)
+	d.Notice.FailBriefly(err, d.later) // it lies over the buttons of the newest card
 }
 
 // submit sends the draft of a sheet. The sheet stays until the node has taken it. then may be nil.

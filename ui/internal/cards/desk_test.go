@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/internal/card"
 	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/present"
@@ -43,4 +44,16 @@ func TestAClockHasOneTimerAndOnlyWhileItIsSeen(t *testing.T) {
 	hidden = false
 	d.Redraw()
 	pass(2*time.Hour, "", 0)
+}
+
+func TestARefusalGoesByItself(t *testing.T) {
+	s := sheetstest.New(t, locale.English)
+	d, expire := New(s.Host, s.Node, &s.Shown, s.Session.Send), func() {}
+	d.later = func(_ time.Duration, do func()) { expire = do }
+	if d.Refused(card.ErrLate); !d.Notice.Root.Visible() {
+		t.Fatal("nothing is said")
+	}
+	if expire(); d.Notice.Root.Visible() {
+		t.Error("the refusal stays over the cards")
+	}
 }

@@ -40,23 +40,22 @@ func (d *Desk) NewItems() []*fyne.MenuItem {
 	return append(items, kit.Item(kit.Tr(phrase.CardMinutes), iconOf(chat.CardMinutes), func() { d.askMinutes(nil) }))
 }
 
-// field is a line of a form that must not be empty.
+// field is a sentence of a form that must not be empty.
 type field struct {
-	*kit.Entry
+	*kit.WrappedEntry
 	root   fyne.CanvasObject
 	remark *kit.Remark
 	limit  int // bytes
 }
 
 func newField(label, text string, limit int) *field {
-	f := &field{Entry: kit.NewEntry(""), remark: kit.NewRemark(), limit: limit}
-	f.SetText(text)
-	f.OnChanged = func(string) { f.remark.Say("", false) }
-	f.root = kit.Asking(kit.Tr(label), f.Entry, nil, f.remark)
+	f := &field{WrappedEntry: kit.NewWrappedEntry(text), remark: kit.NewRemark(), limit: limit}
+	f.OnChanged = func() { f.remark.Say("", false) }
+	f.root = kit.Asking(kit.Tr(label), f.WrappedEntry, nil, f.remark)
 	return f
 }
 
-func (f *field) value() string { return strings.TrimSpace(f.Text) }
+func (f *field) value() string { return strings.TrimSpace(strings.ReplaceAll(f.Text, "\n", " ")) }
 
 // check reports whether the text can be used. If not, it says why below the line, and puts the cursor there.
 func (f *field) check(s *kit.Sheet) bool {
@@ -68,14 +67,15 @@ func (f *field) check(s *kit.Sheet) bool {
 	default:
 		return true
 	}
-	focus(s, f.Entry)
+	blame(s, f.WrappedEntry, f.remark)
 	return false
 }
 
-// focus puts the cursor into a line of a sheet, and scrolls there.
-func focus(s *kit.Sheet, e *kit.Entry) {
-	s.Canvas.Focus(e)
-	s.Reveal(e, 0, e.Size().Height)
+// blame puts the cursor into a field of a sheet, and scrolls to it and to the remark that says what is wrong.
+func blame(s *kit.Sheet, field fyne.Widget, why *kit.Remark) {
+	s.Canvas.Focus(field.(fyne.Focusable))
+	s.Reveal(field, 0, field.Size().Height)
+	s.Reveal(why.Text, 0, why.Text.Size().Height)
 }
 
 // form is the sheet that opens a card.
@@ -100,7 +100,8 @@ func (d *Desk) newForm(t chat.CardType, heading, label, title string) *form {
 		spec.Title, draft.Card = f.title.value(), &spec
 		d.submit(f.Sheet, draft, d.OnOpened)
 	})
-	f.First, f.title.remark.OnSize, f.title.OnSubmitted = f.title.Entry, f.fit, func(string) { f.Action.OnTapped() }
+	f.First, f.title.remark.OnSize, f.title.OnSubmitted = f.title.WrappedEntry, f.fit, func() { f.Action.OnTapped() }
+	f.title.OnGrow = f.fit
 	return f
 }
 
@@ -126,6 +127,7 @@ func (f *form) toggle(label, note string, on *bool) *kit.Toggle {
 	t.OnChanged = func(now bool) {
 		if *on = now; now && note != "" {
 			remark.Say(kit.Tr(note), false)
+			f.Reveal(remark.Text, 0, remark.Text.Size().Height)
 		} else {
 			remark.Say("", false)
 		}

@@ -39,7 +39,11 @@ func (d *Desk) askText(v *cardview.View, a *cardview.Action, move chat.Draft) {
 		body.Add(kit.Small(note))
 	}
 	s = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), body, submit)
-	s.First, text.OnSubmitted, text.remark.OnSize = text.Entry, func(string) { submit() }, s.Fit
+	fit := func() {
+		s.Fit()
+		kit.Relayout(body)
+	}
+	s.First, text.OnSubmitted, text.OnGrow, text.remark.OnSize = text.WrappedEntry, submit, fit, fit
 	s.Show()
 }
 
@@ -101,6 +105,7 @@ func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	back.OnTapped, on.OnTapped = func() { turn(-1) }, func() { turn(1) }
 	if s.First = s.Dismiss; s.Action != nil {
 		s.Action.Disable() // nobody signs what was not shown
+		s.Pin(kit.Small(kit.Tr(phrase.MeetSignFinal)))
 	}
 	s.Notice.Say(kit.Tr(phrase.TakesLong), "")
 	s.Show()

@@ -16,13 +16,14 @@ import (
 // closingTimes are the choices of how long a vote stays open.
 var closingTimes = []time.Duration{0, 30 * time.Second, time.Minute, 2 * time.Minute, 5 * time.Minute, 15 * time.Minute, time.Hour, 24 * time.Hour, 7 * 24 * time.Hour}
 
-// voting adds what polls and decisions have in common. It returns a function that sets the time of the close.
-func (f *form) voting(now func() time.Time) (start func()) {
-	f.toggle(phrase.MeetHideCounts, "", &f.spec.HideCounts)
+// voting adds what polls and decisions have in common. It returns the box that hides the counts, and a function that
+// sets the time of the close.
+func (f *form) voting(now func() time.Time) (hide *kit.Toggle, start func()) {
+	hide = f.toggle(phrase.MeetHideCounts, "", &f.spec.HideCounts)
 	f.toggle(phrase.MeetHideNames, phrase.PollNotSecret, &f.spec.HideNames)
 	var life time.Duration
 	f.add(kit.Setting(kit.Tr(phrase.MeetCloses), kit.Selection(closingTimes, 0, timeName, func(t time.Duration) { life = t })))
-	return func() {
+	return hide, func() {
 		if f.spec.Until = (time.Time{}); life > 0 {
 			f.spec.Until = now().Add(life)
 		}
@@ -45,19 +46,23 @@ func (d *Desk) askPoll() {
 	o.remark.OnSize = f.fit
 	o.grow()
 	o.grow()
-	f.title.OnSubmitted = func(string) { focus(f.Sheet, o.lines[0]) }
+	f.title.OnSubmitted = func() { f.Canvas.Focus(o.lines[0]) }
 	f.add(kit.Labelled(kit.Tr(phrase.MeetOptions), o.root), o.remark.Text)
 	f.toggle(phrase.MeetSeveral, "", &f.spec.Several)
 	quiz := f.toggle(phrase.CardQuiz, phrase.MeetQuizAbout, &o.quiz)
-	note := quiz.OnChanged
+	hide, start := f.voting(d.Calls.Now)
+	note, hidden := quiz.OnChanged, false // hidden is the person's choice before the quiz
 	quiz.OnChanged = func(on bool) {
+		if on {
+			hidden = hide.Checked
+		}
+		hide.SetChecked(on || hidden) // counts would give the answer away
 		for _, right := range o.right {
 			kit.SetVisible(right, on)
 		}
 		o.root.Refresh()
 		note(on)
 	}
-	start := f.voting(d.Calls.Now)
 	f.fill = func() bool {
 		start()
 		return o.fill()
@@ -83,7 +88,7 @@ func (o *options) grow() {
 			o.form.Action.OnTapped()
 			return
 		}
-		focus(o.form.Sheet, o.lines[i+1])
+		o.form.Canvas.Focus(o.lines[i+1])
 	}
 	right.OnChanged = func(on bool) {
 		o.remark.Say("", false)
@@ -101,7 +106,7 @@ func (o *options) fill() bool {
 	spec.Options, spec.Answer = nil, nil
 	refuse := func(why string, i int) bool {
 		o.remark.Say(kit.Tr(why), true)
-		focus(o.form.Sheet, o.lines[i])
+		blame(o.form.Sheet, o.lines[i], o.remark)
 		return false
 	}
 	empty := -1

@@ -41,6 +41,12 @@ func NewEntry(hint string) *Entry {
 	return e
 }
 
+// FocusGained implements fyne.Focusable.
+func (e *Entry) FocusGained() {
+	e.Entry.FocusGained()
+	followFocus(e, labelHeight())
+}
+
 // Hint returns the placeholder of one of the toolkit's lines. A space keeps it clear of the caret.
 func Hint(text string) string {
 	if text == "" {
@@ -161,6 +167,7 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 func (b *Button) FocusGained() {
 	b.mark(true)
 	b.Button.FocusGained()
+	followFocus(b, 0)
 }
 
 // FocusLost implements fyne.Focusable.
@@ -275,6 +282,12 @@ func (t *Toggle) TypedKey(k *fyne.KeyEvent) {
 	PassOn(t, k)
 }
 
+// FocusGained implements fyne.Focusable.
+func (t *Toggle) FocusGained() {
+	t.Check.FocusGained()
+	followFocus(t, 0)
+}
+
 // Dropdown offers texts to choose one of.
 type Dropdown struct{ widget.Select }
 
@@ -298,6 +311,12 @@ func (d *Dropdown) TypedKey(k *fyne.KeyEvent) {
 	default:
 		d.Select.TypedKey(k)
 	}
+}
+
+// FocusGained implements fyne.Focusable.
+func (d *Dropdown) FocusGained() {
+	d.Select.FocusGained()
+	followFocus(d, 0)
 }
 
 // Fold is a part of a form that few people need: a click opens it.
@@ -456,7 +475,10 @@ func (b *CardButton) MouseMoved(*desktop.MouseEvent) {}
 func (b *CardButton) MouseOut() { b.light(false) }
 
 // FocusGained implements fyne.Focusable.
-func (b *CardButton) FocusGained() { b.light(true) }
+func (b *CardButton) FocusGained() {
+	b.light(true)
+	followFocus(b, 0)
+}
 
 // FocusLost implements fyne.Focusable.
 func (b *CardButton) FocusLost() { b.light(false) }
@@ -533,7 +555,7 @@ func NewMenuButton(items func() []*fyne.MenuItem) *Button {
 
 // Asking is an entry under its label, with a button at its end, unless that is nil,
 // and a remark below.
-func Asking(label string, e *Entry, end fyne.CanvasObject, r *Remark) fyne.CanvasObject {
+func Asking(label string, e, end fyne.CanvasObject, r *Remark) fyne.CanvasObject {
 	return Column(-4, Labelled(label, container.NewBorder(nil, nil, nil, end, e)), r.Text)
 }
 

@@ -34,6 +34,7 @@ type Notice struct {
 
 const (
 	newsTime               = 5 * time.Second // for which good news is shown
+	refusalTime            = 8 * time.Second // for which FailBriefly shows an error
 	maxNoticeWidth float32 = 560
 )
 
@@ -97,6 +98,12 @@ func (n *Notice) Fail(err error) {
 	}
 	slog.Warn("a person was told that something failed", "err", err)
 	n.Warn(Lang().Explain(err))
+}
+
+// FailBriefly is Fail for an error that goes by itself. later runs a function on the toolkit's goroutine after a time.
+func (n *Notice) FailBriefly(err error, later func(time.Duration, func())) {
+	n.Fail(err)
+	later(refusalTime, n.expiry())
 }
 
 // Say shows a message in bold letters, and a hint after it, until they are closed or others take their place.

@@ -114,10 +114,10 @@ func (s *Sheet) Show() {
 	coverTop(s.Canvas, true)
 	s.Popup.Show()
 	s.Popup.layer = s.Canvas.Overlays().Top()
-	popupIn[s.Popup.layer] = s.Popup
 	s.below = s.Canvas.OnTypedKey()
 	s.Canvas.SetOnTypedKey(s.typed)
 	s.Canvas.Focus(s.First)
+	popupIn[s.Popup.layer] = s.Popup // only now, so that a button with the first focus scrolls nothing
 	s.reveal(s.First)
 }
 
@@ -127,6 +127,29 @@ func (s *Sheet) reveal(focused fyne.Focusable) {
 		s.Reveal(line, 0, line.Size().Height)
 	}
 }
+
+// sheetOf returns the sheet on top if its body has an object, or nil.
+func sheetOf(o fyne.CanvasObject) *Sheet {
+	c := fyne.CurrentApp().Driver().CanvasForObject(o)
+	if c == nil {
+		return nil
+	}
+	p := popupIn[c.Overlays().Top()]
+	if p == nil || !walkVisible(p.sheet.body, func(in fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool { return in == o }, nil) {
+		return nil
+	}
+	return p.sheet
+}
+
+// followFocus scrolls a sheet to a control that has got the focus, and to so many points above it.
+func followFocus(o fyne.CanvasObject, above float32) {
+	if s := sheetOf(o); s != nil {
+		s.Reveal(o, -above, above+o.Size().Height)
+	}
+}
+
+// labelHeight is the space of a label above its field.
+func labelHeight() float32 { return TextHeight(TextSizeSmall) + theme.InnerPadding() }
 
 // Reveal scrolls as far as it takes to show a stretch of an object in the body.
 func (s *Sheet) Reveal(o fyne.CanvasObject, top, height float32) {

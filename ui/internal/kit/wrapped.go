@@ -1,0 +1,57 @@
+package kit
+
+import (
+	"fyne.io/fyne/v2"
+
+	"tertulia/ui/internal/textedit"
+)
+
+// maxWrappedRows is how high a WrappedEntry grows before it scrolls.
+const maxWrappedRows = 8
+
+// WrappedEntry is a field of a sheet for one long sentence. It grows with its text, and Enter breaks no line.
+type WrappedEntry struct {
+	Area
+	OnSubmitted func() // called for Enter
+}
+
+// NewWrappedEntry returns a field with a text.
+func NewWrappedEntry(text string) *WrappedEntry {
+	e := &WrappedEntry{}
+	e.Init(e, 1, maxWrappedRows, maxCaptionBytes)
+	e.SetText(text)
+	return e
+}
+
+// TypedRune implements fyne.Focusable. Emoticons stay as they are typed.
+func (e *WrappedEntry) TypedRune(r rune) {
+	from, to := e.Selection()
+	e.write(from, to, string(r), textedit.Typed)
+}
+
+// TypedKey implements fyne.Focusable.
+func (e *WrappedEntry) TypedKey(k *fyne.KeyEvent) {
+	switch k.Name {
+	case fyne.KeyReturn, fyne.KeyEnter:
+		e.OnSubmitted()
+	case fyne.KeyEscape, fyne.KeyPageUp, fyne.KeyPageDown:
+		PassOn(e, k)
+	default:
+		e.Area.TypedKey(k)
+	}
+}
+
+// FocusGained implements fyne.Focusable.
+func (e *WrappedEntry) FocusGained() {
+	e.Area.FocusGained()
+	followFocus(e, labelHeight())
+}
+
+// Scrolled implements fyne.Scrollable. The wheel moves the sheet while the whole text is in sight.
+func (e *WrappedEntry) Scrolled(ev *fyne.ScrollEvent) {
+	if s := sheetOf(e); s != nil && len(e.lines().Lines) <= e.Rows {
+		s.scroll.Scrolled(ev)
+		return
+	}
+	e.Area.Scrolled(ev)
+}
