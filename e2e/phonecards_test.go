@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -17,7 +18,9 @@ func (h *hall) projector() *webPage {
 	h.t.Helper()
 	wall := h.opens(h.host.phoneAddress("lobby", "--projector").URL, device{Desktop: true})
 	wall.do("resize", 1280, 720)
-	wall.sees(wording(h.address))
+	wall.sees(wording("Scan to join"))
+	wall.do("holds", fmt.Sprintf(`document.querySelector("code").textContent.replace(/[-\n]/g, "") === %q`, h.address))
+	wall.do("holds", `/#\n(\w{4}-){4}\n/.test(document.querySelector("code").textContent)`)
 	return wall
 }
 
@@ -83,6 +86,14 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 		bia.do("fill", named("textbox", "Question"), question)
 		bia.taps(openDialog.with(button("Send")))
 	}
+	// A long label takes two lines in the bar.
+	bia.do("holds", `((label) => {
+		const text = label.firstChild, was = text.data;
+		text.data = "Chamar Maria Aparecida";
+		const fits = label.scrollWidth <= label.clientWidth && label.scrollHeight <= label.clientHeight + 2;
+		text.data = was;
+		return fits;
+	})(document.querySelector(".dock .button span"))`)
 	chair.taps(choice("button", "Upvote: What will"))
 	chair.starts("List of speakers", "Title", "Debate")
 	chair.taps(button("Create"))
@@ -109,10 +120,28 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	wall.isAccessible("the projector")
 	wall.do("holds", `!document.querySelector("button, a") && [...document.querySelectorAll(".column")].every((c) => c.scrollHeight <= c.clientHeight)`)
 
+	chair.starts("Poll", "Question", "How many plots?")
+	chair.do("fill", named("textbox", "Option 1"), "Twelve")
+	chair.do("fill", named("textbox", "Option 2"), "Twenty")
+	chair.taps(named("checkbox", "Quiz"), named("checkbox", "Right answer: Option 2"), button("Create"))
+	wall.sees(wording("Results are shown after the close"))
+	bia.taps(choice("radio", "Twelve"))
+	wall.sees(wording("1 vote"))
+	chair.taps(button("Close the vote"), openDialog.with(button("Close the vote")))
+	for _, p := range []*webPage{wall, bia} {
+		p.do("holds", `document.querySelector(".mark.right + .says")?.textContent.startsWith("Twenty · Right answer")`)
+	}
+	bia.do("holds", `document.querySelector(".mark.wrong + .says").textContent.startsWith("Twelve · Your answer is wrong")`)
+	bia.isAccessible("a closed quiz")
+	bia.picture("quiz")
+	wall.picture("wall-quiz")
+
 	chair.starts("Minutes", "Title", "Spring meeting")
 	chair.taps(button("Create"))
 	bia.taps(messageList.with(button("Read and sign")))
 	bia.sees(named("region", "Minutes").with(wording("Shall we dig a pond")))
+	bia.sees(wording("cannot be taken back"), wording("Your key in minutes"))
+	bia.picture("signing")
 	bia.taps(button("Sign"))
 	chair.sees(row("1 signature"))
 	saved := filepath.Join(t.TempDir(), "minutes.html")

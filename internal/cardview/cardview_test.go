@@ -116,3 +116,34 @@ func TestALateVoteIsToldOnceAndOnlyWhenThatIsCertain(t *testing.T) {
 		node.State = chat.Final
 	}
 }
+
+func TestAClosedQuizSaysWhatIsRightAndThatTheOwnAnswerIsWrong(t *testing.T) {
+	c := poll()
+	c.Quiz, c.Answer = true, []int{1}
+	if open := Of(&c, member).Items; open[0].Grade != "" || open[1].Grade != "" {
+		t.Errorf("open, it has %+v", open)
+	}
+	c.Closed = true
+	if got := Of(&c, member).Items; got[0].Grade != Right || got[0].Text != "soup · Right answer" || got[1].Grade != Wrong || got[1].Text != "salad · Your answer is wrong" {
+		t.Errorf("closed, it has %+v", got)
+	}
+}
+
+func TestADecisionHasCountsWithoutShares(t *testing.T) {
+	c := poll()
+	if got := Of(&c, member).Items[1]; got.Share != "67%" {
+		t.Errorf("a poll has %+v", got)
+	}
+	c.Majority = chat.MajorityTwoThirds
+	if got := Of(&c, member).Items[1]; got.Share != "" || got.Count != "2" {
+		t.Errorf("a decision has %+v", got)
+	}
+}
+
+func TestTheButtonThatClosesADecisionWarnsOfItsQuorum(t *testing.T) {
+	c := poll()
+	c.Majority, c.Chair, c.Listed, c.Quorum = chat.MajoritySimple, true, 9, 5
+	if sure := Of(&c, member).Actions[0].Sure; sure == phrase.CardEndSure || sure != closeQuestion(&c, member) {
+		t.Errorf("it asks %q", sure)
+	}
+}

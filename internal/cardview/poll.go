@@ -2,6 +2,7 @@ package cardview
 
 import (
 	"slices"
+	"strconv"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -61,7 +62,7 @@ func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
 		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Needs: NeedsChoices, Primary: true})
 	}
 	if open && c.Chair {
-		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollEnd), Do: chat.DoClose, Sure: r.tr(phrase.CardEndSure)})
+		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollEnd), Do: chat.DoClose, Sure: closeQuestion(c, r)})
 	}
 	if votes && voted {
 		v.More = append(v.More, Action{Label: r.tr(phrase.PollRetract), Do: chat.DoVote})
@@ -85,14 +86,25 @@ func option(c *chat.Card, i int, r Reader, votes, counted bool) Item {
 	if counted {
 		item.Count, item.Percent = r.number(o.Count), (200*o.Count+c.Voted)/(2*max(c.Voted, 1))
 	}
+	if counted && c.Majority == "" { // a share that includes abstentions is not what a majority is measured by
+		item.Share = strconv.Itoa(item.Percent) + "%"
+	}
 	if len(o.People) > 0 {
 		item.Detail = r.names(o.People, o.Count)
 	}
 	switch {
 	case !c.Closed:
 	case c.Quiz && slices.Contains(c.Answer, i+1):
-		item.Strong, item.Detail = true, join(r.tr(phrase.PollRight), item.Detail)
-	case !c.Quiz && c.Majority == "":
+		says := phrase.PollRight
+		if o.Chosen {
+			says = phrase.PollOwnRight
+		}
+		item.Grade, item.Strong, item.Text = Right, true, join(item.Text, r.tr(says))
+	case c.Quiz:
+		if item.Grade = Wrong; o.Chosen {
+			item.Text = join(item.Text, r.tr(phrase.PollOwnWrong))
+		}
+	case c.Majority == "":
 		item.Strong = o.Count > 0 && !slices.ContainsFunc(c.Items, func(other chat.CardItem) bool { return other.Count > o.Count })
 	}
 	return item

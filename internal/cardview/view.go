@@ -43,15 +43,27 @@ const (
 	MarkUpvote Mark = "upvote" // a button with Count in it, which does Tap
 )
 
+// Grade says of an option of a closed quiz whether it is right. A right one has a tick in place of its mark, and a
+// wrong one that was chosen a cross.
+type Grade string
+
+// The grades.
+const (
+	Right Grade = "right"
+	Wrong Grade = "wrong"
+)
+
 // Item is an option, a speaker, a question or a signature.
 type Item struct {
 	ID      string   `json:"id"`
 	Heading string   `json:"heading,omitempty"` // stands above it
 	Mark    Mark     `json:"mark,omitempty"`
 	Chosen  bool     `json:"chosen,omitempty"`
+	Grade   Grade    `json:"grade,omitempty"`
 	Text    string   `json:"text"`
 	Detail  string   `json:"detail,omitempty"` // small, below the text
 	Count   string   `json:"count,omitempty"`  // at its end
+	Share   string   `json:"share,omitempty"`  // small, beside the count
 	Bar     bool     `json:"bar,omitempty"`
 	Percent int      `json:"percent,omitempty"` // the length of the bar
 	Strong  bool     `json:"strong,omitempty"`  // it has won, is right, or speaks now

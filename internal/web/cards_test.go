@@ -164,3 +164,21 @@ func TestAProjectorJoinsNobodyAndCanNeitherWriteNorRead(t *testing.T) {
 		t.Errorf("a projector for all conversations: %v", err)
 	}
 }
+
+func TestAPhoneHasTheDigitsThatMinutesGiveItsPerson(t *testing.T) {
+	h := newHost(t)
+	kim := h.phone("Kim")
+	kim.send("hello")
+	kim.final("hello")
+	id := h.open(h.room.ID, chat.CardSpec{Type: chat.CardMinutes, Title: "Today"})
+	kim.until("the minutes are there", func() bool { return kim.Card(id) != nil })
+	text, err := kim.Transfer(object{"download": object{"as": "text", "room": h.room.ID, "id": id}}, nil)
+	h.ok(err)
+	own := h.mine()
+	for _, p := range []phone{kim, own} {
+		p.until("it has its digits", func() bool { return p.Head.Digits != "" })
+		if len(p.Head.Digits) != 19 || !strings.Contains(string(text.Bytes), p.Head.Digits) || kim.Head.Digits == own.Head.Digits {
+			t.Errorf("%s has %q, and the minutes say %s", p.Entered.Name, p.Head.Digits, text.Bytes)
+		}
+	}
+}

@@ -38,15 +38,22 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 	group.Go(func() { end(refuseCalls(ctx, c, may, lang)) })
 	changes := s.audiences.Watch(ctx, in.RoomID)
 	var shown view.Wall
+	var results view.Results
 	for changed := (chat.Changes{All: true}); ctx.Err() == nil; {
-		wall, err := s.wallAfter(ctx, &in, shown, changed, cardview.Reader{Lang: lang, Now: time.Now().In(zone)})
+		wall, err := s.wallAfter(ctx, &in, shown, &results, changed, cardview.Reader{Lang: lang, Now: time.Now().In(zone)})
 		if err == nil && !reflect.DeepEqual(wall, shown) {
 			shown, err = wall, c.Send(frame{Wall: &wall, Now: time.Now().UnixMilli()})
 		}
 		if err != nil {
 			end(err)
 		}
+		var over <-chan time.Time
+		if !results.Until.IsZero() {
+			over = time.After(time.Until(results.Until))
+		}
 		select {
+		case <-over:
+			changed = chat.Changes{}
 		case changed = <-changes:
 		case <-ctx.Done():
 		}
@@ -55,7 +62,7 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 }
 
 // wallAfter brings a wall up to date. Only the code to join is read with the rights of the node's person.
-func (s *server) wallAfter(ctx context.Context, in *chat.Visit, wall view.Wall, changed chat.Changes, r cardview.Reader) (view.Wall, error) {
+func (s *server) wallAfter(ctx context.Context, in *chat.Visit, wall view.Wall, results *view.Results, changed chat.Changes, r cardview.Reader) (view.Wall, error) {
 	if changed.All || changed.Node {
 		addresses, err := s.node.PhoneAddresses(ctx)
 		if err != nil {
@@ -77,7 +84,7 @@ func (s *server) wallAfter(ctx context.Context, in *chat.Visit, wall view.Wall, 
 		cards[i].Until = cards[i].Until.In(r.Now.Location())
 	}
 	wall.Room = markup.VisibleLine(room.Name)
-	wall.SetCards(cards, r)
+	wall.SetCards(cards, results, r)
 	return wall, err
 }
 

@@ -51,7 +51,7 @@ func (s *server) newVisit(c *sealed.Conn, in chat.Visit, may *allowance, lang lo
 	if in.Guest != nil {
 		v.ctx = chat.WithGuest(v.ctx, in.Guest)
 	}
-	v.screen = &view.Screen{Lang: lang, Mine: in.Mine, Now: func() time.Time { return time.Now().In(zone) }}
+	v.screen = &view.Screen{Lang: lang, Mine: in.Mine, Guest: in.Person.ID, Now: func() time.Time { return time.Now().In(zone) }}
 	v.shown.Store(&present.Snapshot{})
 	return v
 }

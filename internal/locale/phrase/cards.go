@@ -36,6 +36,8 @@ const (
 	PollHidden        = "Results are shown after the close."
 	PollNotSecret     = "This is no secret ballot: members' computers keep the signed votes, and minutes carry them."
 	PollRight         = "Right answer"
+	PollOwnRight      = "Your answer is right"
+	PollOwnWrong      = "Your answer is wrong"
 	PollFor           = "For"
 	PollAgainst       = "Against"
 	PollAbstain       = "Abstain"

@@ -3,6 +3,7 @@
 package view
 
 import (
+	"bytes"
 	"reflect"
 	"slices"
 	"strconv"
@@ -45,6 +46,7 @@ type Head struct {
 	Room       string `json:"room,omitempty"`
 	Title      string `json:"title,omitempty"`
 	Host       string `json:"host,omitempty"`
+	Digits     string `json:"digits,omitempty"`
 	Face       Face   `json:"face"`
 	State      string `json:"state,omitempty"`
 	Typing     bool   `json:"typing,omitempty"`
@@ -101,9 +103,10 @@ type Face struct {
 
 // Screen knows what one page shows. One goroutine calls Update; any may call the other methods.
 type Screen struct {
-	Lang locale.Language
-	Now  func() time.Time
-	Mine bool // the page is that of the node's own person
+	Lang  locale.Language
+	Now   func() time.Time
+	Mine  bool   // the page is that of the node's own person
+	Guest string // else the id of its person
 
 	shown *present.Snapshot
 	head  Head
@@ -168,8 +171,14 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	}
 	if i := slices.IndexFunc(s.Members, func(m chat.Member) bool { return m.Self }); i >= 0 {
 		h.Host = markup.VisibleLine(s.Members[i].Title)
+		for _, p := range s.Members[i].People {
+			if p.Owner {
+				h.Digits = digitsOf(p.ID)
+			}
+		}
 	}
 	if !sc.Mine {
+		h.Digits = digitsOf(sc.Guest)
 		return h
 	}
 	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
@@ -178,6 +187,11 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		h.Newcomers = append(h.Newcomers, Item{r.Newcomers[i].PeerID, present.NewcomerText(sc.Lang, &r.Newcomers[i])})
 	}
 	return h
+}
+
+// digitsOf writes a person's id as minutes do.
+func digitsOf(id string) string {
+	return string(bytes.Join(slices.Collect(slices.Chunk([]byte(id), 4)), []byte(" ")))
 }
 
 func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {

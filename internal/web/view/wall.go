@@ -2,13 +2,18 @@ package view
 
 import (
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 )
 
-// wallLines is how many items of a list a wall shows.
-const wallLines = 4
+const (
+	wallLines  = 4           // how many items of a list a wall shows
+	resultTime = time.Minute // how long a result stands before the polls that are still open
+)
 
 // Wall is all that a projector shows.
 type Wall struct {
@@ -19,15 +24,49 @@ type Wall struct {
 	Lists   []*cardview.View `json:"lists,omitempty"`
 }
 
+// Results knows which poll has just closed. A card does not say when it did, so that is when the wall sees it.
+type Results struct {
+	Until time.Time // when the wall has to choose again; zero: never
+
+	closed map[string]bool // of each poll that was seen last; nil before the first look
+	id     string
+}
+
+// fresh returns the poll that has closed within resultTime, unless another has opened since.
+func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
+	was := rs.closed
+	rs.closed = map[string]bool{}
+	for i := range cards {
+		c := &cards[i]
+		if c.Type != chat.CardPoll {
+			continue
+		}
+		rs.closed[c.ID] = c.Closed
+		if closed, seen := was[c.ID]; c.Closed && !closed && was != nil {
+			rs.id, rs.Until = c.ID, now.Add(resultTime)
+		} else if !c.Closed && !seen {
+			rs.id = ""
+		}
+	}
+	if i := slices.IndexFunc(cards, func(c chat.Card) bool { return c.ID == rs.id && c.Closed }); i >= 0 && now.Before(rs.Until) {
+		return &cards[i]
+	}
+	rs.id, rs.Until = "", time.Time{}
+	return nil
+}
+
 // SetCards chooses among cards, which are oldest first: the newest open one of each type, or else the poll that
-// closed last.
-func (w *Wall) SetCards(cards []chat.Card, r cardview.Reader) {
+// closed last. A fresh result goes before an open poll.
+func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) {
 	chosen := map[chat.CardType]*chat.Card{}
 	for i := range cards {
 		c := &cards[i]
 		if was := chosen[c.Type]; !c.Closed || c.Type == chat.CardPoll && (was == nil || closedLater(c, was)) {
 			chosen[c.Type] = c
 		}
+	}
+	if result := results.fresh(cards, r.Now); result != nil && !chosen[chat.CardPoll].Closed {
+		chosen[chat.CardPoll] = result
 	}
 	w.Poll, w.Lists = onWall(chosen[chat.CardPoll], r, chat.MaxOptions), nil
 	lists := cardview.Lists()
@@ -52,11 +91,15 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	bare := *c
 	bare.Missing, bare.Items = nil, slices.Clone(c.Items)
 	for i := range bare.Items {
-		bare.Items[i].People = nil
+		bare.Items[i].People, bare.Items[i].Chosen = nil, false
 	}
 	v := cardview.Whole(&bare, r)
 	v.Items = slices.DeleteFunc(v.Items, func(i cardview.Item) bool { return i.Faint })
-	if v.Items = v.Items[:min(len(v.Items), lines)]; c.Type != chat.CardPoll {
+	if more := len(v.Items) - lines; more > 0 {
+		rest := r.Lang.Tr(phrase.ProjectorMore, locale.Args{"Count": r.Lang.Number(uint64(more))})
+		v.Items = append(v.Items[:lines], cardview.Item{ID: "more", Text: rest, Faint: true})
+	}
+	if c.Type != chat.CardPoll {
 		v.Notes = nil
 	}
 	return v

@@ -172,12 +172,19 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 // mark draws the control before an item. It returns where the text begins, and where the control ends below.
 func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bottom float32) {
 	y := d.Y + (line-sizeMark)/2
-	switch item.Mark {
-	case cardview.MarkRadio:
+	switch {
+	case item.Grade == cardview.Right:
+		d.Check(fyne.NewPos(0, y), true)
+	case item.Grade == cardview.Wrong:
+		if item.Chosen {
+			d.patch(theme.ColorNameError, sizeMark/2, 0, y, sizeMark, sizeMark)
+			d.icon(theme.CancelIcon(), theme.ColorNameForegroundOnError, 2, y+2, sizeMark-4)
+		}
+	case item.Mark == cardview.MarkRadio:
 		if item.Chosen || item.Tap != nil {
 			d.Check(fyne.NewPos(0, y), item.Chosen)
 		}
-	case cardview.MarkCheck:
+	case item.Mark == cardview.MarkCheck:
 		open := takesChoices(d.view)
 		if open && d.look.ticks&bit != 0 || !open && item.Chosen {
 			d.patch(theme.ColorNamePrimary, 5, 0, y, sizeMark, sizeMark)
@@ -185,7 +192,7 @@ func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bot
 		} else if open {
 			d.Add(&canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(kit.ColorMuted), StrokeWidth: 2, CornerRadius: 5}, 0, y, sizeMark, sizeMark)
 		}
-	case cardview.MarkUpvote:
+	case item.Mark == cardview.MarkUpvote:
 		ground, ink := theme.ColorNamePressed, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}
 		if item.Tap == nil {
 			ground, ink.Color = theme.ColorNameHover, kit.ColorClock

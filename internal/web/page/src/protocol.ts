@@ -197,6 +197,8 @@ export interface Aim {
 }
 
 export interface Head {
+  /** The beginning of the person's key, as minutes write it. */
+  digits?: string;
   /** The open room; left out if there is none. */
   room?: string;
   title?: string;
@@ -392,9 +394,11 @@ export interface CardItem {
   heading?: string;
   mark?: "radio" | "check" | "upvote";
   chosen?: boolean;
+  grade?: "right" | "wrong";
   text: string;
   detail?: string;
   count?: string;
+  share?: string;
   bar?: boolean;
   percent?: number;
   strong?: boolean;

@@ -148,16 +148,22 @@ function Item({ item, chosen, tap, tabIndex }: { item: CardItem; chosen: boolean
   const marked = { role: item.mark === "radio" ? "radio" : "checkbox", "aria-checked": chosen } as const;
   return (
     <button type="button" class="option" {...marked} {...control}>
-      <span class="mark">{chosen && <Icon name="tick" />}</span>
+      <Mark item={item} chosen={chosen} />
       <ItemLines item={item} />
     </button>
   );
 }
 
+/** In a closed quiz, the tick is for what is right. */
+export function Mark({ item: { grade }, chosen }: { item: CardItem; chosen?: boolean }) {
+  const shown = chosen || grade === "right";
+  return <span class={`mark ${(shown && grade) || ""}`}>{shown && <Icon name={grade === "wrong" ? "close" : "tick"} />}</span>;
+}
+
 export const ItemLines = ({ item }: { item: CardItem }) => (
-  <span class={`says ${item.strong ? "strong" : ""} ${item.faint ? "muted" : ""}`}>
+  <span class={`says ${item.strong ? "strong" : ""} ${item.faint ? "muted" : ""} ${item.grade ?? ""}`}>
     <span class="top">
-      <bdi class="grows">{item.text}</bdi> {item.count && <b>{item.count}</b>} {item.bar && <small>{item.percent ?? 0}%</small>}
+      <bdi class="grows">{item.text}</bdi> {item.count && <b>{item.count}</b>} {item.share && <small>{item.share}</small>}
       {item.ends && <Countdown ends={item.ends} />}
     </span>
     {item.bar && (

@@ -53,6 +53,12 @@ async function save(as: "csv" | "html", room: string, id: string) {
   else toast(reason(got));
 }
 
+/** Whoever checks minutes asks the signers for these digits. */
+export function OwnKey() {
+  const { digits } = state.head;
+  return digits ? <p>{t("PageKey", { Digits: digits.replace(/ /g, "\u00a0") })}</p> : null;
+}
+
 /** Shows minutes. They can be signed once their text is there. */
 function Reading({ room, card, submit, sign }: { room: string; card: Card; submit?: string; sign: () => void }) {
   const [read, setRead] = useState<{ text?: string; error?: string }>({});
@@ -72,6 +78,10 @@ function Reading({ room, card, submit, sign }: { room: string; card: Card; submi
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys scroll it */}
       <div class="scrolls reading" role="region" aria-label={card.kind} tabIndex={0}>
         {read.text ?? read.error ?? <div class="spinner" />}
+      </div>
+      <div class="facts">
+        {submit && <p>{t("MeetSignFinal")}</p>}
+        <OwnKey />
       </div>
       {submit && (
         <div class="buttons">

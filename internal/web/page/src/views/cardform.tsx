@@ -122,6 +122,11 @@ function Poll() {
     const next = texts.map((old, i) => (i === at ? text : old));
     setTexts(next[next.length - 1] && next.length < maxOptions ? [...next, ""] : next);
   };
+  // Counts that show give the answer away.
+  const tickQuiz = (on: boolean) => {
+    setQuiz(on);
+    if (on) change({ hideCounts: true });
+  };
   const filled = texts.flatMap((text, i) => (text.trim() ? { text, i } : []));
   const answer = quiz ? filled.flatMap(({ i }, at) => (right.includes(i) ? at + 1 : [])) : undefined;
   return (
@@ -153,7 +158,7 @@ function Poll() {
         );
       })}
       <Tick label={t("MeetSeveral")} on={spec.several} set={(several) => change({ several })} />
-      <Tick label={t("CardQuiz")} on={quiz} set={setQuiz} />
+      <Tick label={t("CardQuiz")} on={quiz} set={tickQuiz} />
       {quiz && <small>{t("MeetQuizAbout")}</small>}
       <Hiding spec={spec} change={change} />
     </Form>

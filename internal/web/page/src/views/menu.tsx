@@ -4,6 +4,7 @@ import { mayNotify, notifying, toggleNotifications } from "../model/notify";
 import { state, update } from "../model/state";
 import { act } from "../model/view";
 import { t } from "../words";
+import { OwnKey } from "./cardacts";
 import { Installers, useInstallers } from "./installers";
 import { invite } from "./invite";
 import { Members } from "./members";
@@ -56,6 +57,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
         <p>
           {t("PageYouAre", { Name: state.name })} {!door?.mine && host && t("PageThrough", { Name: host })}
         </p>
+        <OwnKey />
       </div>
     </Sheet>
   );

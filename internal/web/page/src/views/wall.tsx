@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { state } from "../model/state";
 import type { Card, Wall } from "../protocol";
 import { t } from "../words";
-import { Heading, ItemLines, Outcome } from "./card";
+import { Heading, ItemLines, Mark, Outcome } from "./card";
 import { Icon } from "./icons";
 import { QR } from "./invite";
 
@@ -30,13 +30,19 @@ export function WallView({ wall }: { wall: Wall }) {
             <section class="join">
               <QR lines={qr} />
               <b>{t("ProjectorJoin")}</b>
-              <code>{address}</code>
+              <code>{typed(address ?? "")}</code>
             </section>
           )}
         </Column>
       )}
     </main>
   );
+}
+
+/** Returns an address as lines to type, with its code in groups of four. The page ignores the dashes. */
+function typed(address: string): string {
+  const [front, code = ""] = address.split("#");
+  return `${front}#\n${code.replace(/.{4}(?!$)/g, "$&-").replace(/.{20}/g, "$&\n")}`;
 }
 
 /** Its letters are as large as lets all of it fit. */
@@ -67,6 +73,7 @@ function Column({ cards, narrow, children }: { cards: Card[]; narrow?: boolean; 
                 {item.heading && <small class="heading">{item.heading}</small>}
                 <div class="listed">
                   {item.mark === "upvote" && <Icon name="up" />}
+                  {item.grade && <Mark item={item} />}
                   <ItemLines item={item} />
                 </div>
               </div>
