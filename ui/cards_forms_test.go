@@ -35,8 +35,12 @@ func TestTheFormOfADecisionScrollsAsOneAndFollowsTheFocus(t *testing.T) {
 			drawtest.SavePicture(t, "decision-"+what, c.Capture())
 		}
 	}
-	if title.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -25)}); scroll.Offset.Y == 0 || len(sheetstest.OnTop[*kit.Choices](s)) > 0 {
-		t.Error("a part of the form keeps the wheel")
+	for i, o := range []fyne.CanvasObject{title, lines[0], lines[1], sheetstest.OnTop[*kit.Toggle](s)[9]} {
+		c.Focus(o.(fyne.Focusable))
+		was := scroll.Offset.Y
+		if test.Scroll(c, s.win.app.Driver().AbsolutePositionForObject(o).AddXY(20, 15), 0, -10); scroll.Offset.Y <= was {
+			t.Errorf("part %d of the form keeps the wheel", i)
+		}
 	}
 	motion := strings.Repeat("Build a new shed :) ", 8) + "now"
 	if test.Type(title, motion); title.Rows < 3 || title.Size().Height < title.MinSize().Height {

@@ -2,10 +2,11 @@ package present
 
 import (
 	"context"
+	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
 	"tertulia/internal/cardview"
+	"tertulia/internal/locale/phrase"
 )
 
 // readCards returns the cards of the open room, and tells the reader of a vote that has come too late.
@@ -19,7 +20,33 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 		s.report(ctx, err)
 	}
 	for _, id := range late {
-		s.refuse(chat.Draft{Room: room.ID, Kind: chat.KindMove, ReplyTo: id}, card.ErrLate)
+		if v := shown.ByID[id]; v != nil {
+			s.refuse(chat.Draft{Room: room.ID, Kind: chat.KindMove, ReplyTo: id}, lateVote(v))
+		}
 	}
+	if node, ok := s.node.(informer); ok {
+		shown.ByID = s.votes.mark(ctx, node, room, shown.ByID, s.language().Tr(phrase.MeetUnsent))
+	}
+	shown.Docked = slices.Clone(shown.Docked)
+	for i, v := range shown.Docked {
+		shown.Docked[i] = shown.ByID[v.ID]
+	}
+	slices.SortStableFunc(shown.Docked, func(a, b *cardview.View) int { return urgency(b) - urgency(a) })
 	return shown
+}
+
+// urgency orders the open cards: a vote, then a list on which somebody speaks or waits, then the others. Within
+// each, a card that waits for the reader comes first.
+func urgency(v *cardview.View) (rank int) {
+	switch {
+	case v.Closed:
+	case v.Type == chat.CardPoll:
+		rank = 4
+	case v.Type == chat.CardSpeakers && len(v.Items) > 0:
+		rank = 2
+	}
+	if v.Due {
+		rank++
+	}
+	return rank
 }

@@ -47,7 +47,7 @@ func TestWithPhonesHereNobodyIsAlone(t *testing.T) {
 	if _, text, _ := RoomPreview(locale.English, &r); text != "32 members" {
 		t.Errorf("the preview is %q", text)
 	}
-	if got := RoomState(locale.English, &r); got != "32 members, 13 online" {
+	if got := RoomState(locale.English, &r); got != "32 members, at least 13 online" {
 		t.Errorf("the state is %q", got)
 	}
 	r.Last = &chat.Message{Mine: true, Received: 1}

@@ -118,6 +118,9 @@ func (s *Session) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
 // refuse gives a message back to its author.
 func (s *Session) refuse(d chat.Draft, err error) {
 	s.outbox.remove(d.ClientID)
+	if snap := s.latest.Load(); isVote(&d) && chat.CodeOf(err) == chat.CodeExpired && snap != nil && snap.Cards.ByID[d.ReplyTo] != nil {
+		err = lateVote(snap.Cards.ByID[d.ReplyTo])
+	}
 	s.Post(func() { s.OnRefused(d, err) })
 }
 
@@ -125,7 +128,10 @@ func (s *Session) refuse(d chat.Draft, err error) {
 // elsewhere and will answer again.
 func (s *Session) handIn(ctx, last context.Context, d chat.Draft) (err error) {
 	sending.Retry(ctx, againAfter, againAfter, func() bool {
-		_, err = s.node.Send(last, d)
+		var sent chat.Sent
+		if sent, err = s.node.Send(last, d); err == nil && isVote(&d) {
+			s.votes.add(&d, sent.ID, func() { s.ask(want{kind: wantCards}) })
+		}
 		snap := s.latest.Load()
 		return err != nil && s.hold != nil && (chat.Temporary(err) || snap != nil && snap.Link.Lost != "")
 	})

@@ -201,7 +201,11 @@ func RoomState(lang locale.Language, r *chat.Room) string {
 	case !MayWrite(r):
 		return lang.Tr(phrase.Removed)
 	case OthersOnline(r):
-		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(phrase.Online, locale.Args{"Count": lang.Number(uint64(r.Online + r.PhonesHere))})
+		online := phrase.Online
+		if r.Phones > r.PhonesHere { // only the computer that serves a phone knows whether it is online
+			online = phrase.MeetAtLeast
+		}
+		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(online, locale.Args{"Count": lang.Number(uint64(r.Online + r.PhonesHere))})
 	}
 	return lang.Members(r.Members + r.Phones)
 }

@@ -57,6 +57,7 @@ const (
 	wantPage    // go to the first message of a page
 	wantUnread  // go to the first unread message
 	wantAllRead // all of a room counts as read
+	wantCards   // a vote may have to be marked as waiting
 )
 
 // Session carries snapshots from the node to one reader, and calls the other way.
@@ -83,6 +84,7 @@ type Session struct {
 	wants     chan want
 	drafts    chan chat.Draft
 	outbox    outbox
+	votes     votes
 	inherited []chat.Draft                // from the source before, whose nodes did not take them
 	lang      atomic.Value                // a locale.Language
 	followed  atomic.Pointer[string]      // the room whose end the list shows and follows, "" = none
@@ -493,6 +495,7 @@ func (s *Session) serve(ctx context.Context, w want) error {
 			s.goTo(Aim{Kind: AimTop, Key: id})
 			s.read.skipped = !w.page.At.IsZero() && s.feed.isBehind(ctx, id, s.room(s.feed.room).FirstUnread)
 		}
+	case wantCards: // the snapshot reads them
 	case wantLook:
 		s.attend(ctx)
 	case wantRead:

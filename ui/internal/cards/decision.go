@@ -35,7 +35,7 @@ func (d *Desk) showDecision(members []chat.Member) {
 	quorum, wrong := kit.NewEntry(kit.Tr(phrase.MeetQuorumHint)), kit.NewRemark()
 	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Say("", false) }, func(string) { f.Action.OnTapped() }, f.fit
 	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(cardview.Majorities[m]) }, func(m chat.Majority) { f.spec.Majority = m })
-	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority), kit.Padded(6, 0, 0, 0, kit.Setting(kit.Tr(phrase.MeetQuorum), quorum)), wrong.Text)
+	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority), kit.Padded(6, 0, 0, 0, kit.Setting(kit.Tr(phrase.MeetQuorum), kit.WheelPast(quorum))), wrong.Text)
 	_, start := f.voting(d.Calls.Now)
 	f.add(kit.Labelled(kit.Tr(phrase.MeetVoters), kit.Small(kit.Tr(phrase.MeetVotersWhy))))
 	if len(silent) > 0 {

@@ -75,7 +75,7 @@ func (o *options) grow() {
 	i, line, right := len(o.lines), kit.NewEntry(kit.Tr(phrase.MeetAddOption)), kit.NewToggle(kit.Tr(phrase.PollRight), false)
 	o.lines, o.right = append(o.lines, line), append(o.right, right)
 	kit.SetVisible(right, o.quiz)
-	o.root.Add(container.NewBorder(nil, nil, nil, right, line))
+	o.root.Add(container.NewBorder(nil, nil, nil, right, kit.WheelPast(line)))
 	line.OnChanged = func(text string) {
 		o.remark.Say("", false)
 		if i == len(o.lines)-1 && text != "" && len(o.lines) < chat.MaxOptions {

@@ -40,7 +40,7 @@ func (f *form) addVoters(people []kit.PickItem) *voters {
 	v.more.Importance = widget.LowImportance
 	v.all.OnChanged = func(on bool) { v.tick(on, people...) }
 	v.find.OnChanged, v.find.OnSubmitted = func(string) { v.show(kit.CardsAtOnce) }, v.enter
-	f.add(container.NewBorder(nil, nil, v.all, nil, v.count), v.find, v.column, v.none, v.more)
+	f.add(container.NewBorder(nil, nil, v.all, nil, v.count), kit.WheelPast(v.find), v.column, v.none, v.more)
 	v.show(kit.CardsAtOnce)
 	return v
 }
@@ -76,7 +76,8 @@ func (v *voters) show(limit int) {
 	v.refresh()
 	kit.Relayout(v.column)
 	v.form.fit()
-	if v.find.Text != "" { // the first matches come into sight
+	v.form.Content.Refresh() // the scroll bar
+	if v.find.Text != "" {   // the first matches come into sight
 		v.form.Reveal(v.find, 0, min(5*v.find.Size().Height, v.form.Canvas.Size().Height/3))
 	}
 }

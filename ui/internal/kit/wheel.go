@@ -71,3 +71,20 @@ func (w *Wheel) CreateRenderer() fyne.WidgetRenderer {
 func (w *Wheel) Scrolled(e *fyne.ScrollEvent) {
 	w.list.ScrollToOffset(w.list.GetScrollOffset() - Notched(e).Scrolled.DY)
 }
+
+// WheelPast returns a line over which the wheel moves the sheet. The toolkit's line would keep the wheel.
+func WheelPast(e *Entry) fyne.CanvasObject {
+	w := &sheetWheel{}
+	w.Place = func(fyne.Size) []fyne.CanvasObject { return nil }
+	w.ExtendBaseWidget(w)
+	return container.NewStack(e, w)
+}
+
+type sheetWheel struct{ Paint }
+
+// Scrolled implements fyne.Scrollable.
+func (w *sheetWheel) Scrolled(e *fyne.ScrollEvent) {
+	if s := sheetOf(w); s != nil {
+		s.scroll.Scrolled(e)
+	}
+}
