@@ -73,3 +73,12 @@ func TestTheFormOfADecisionScrollsAsOneAndFollowsTheFocus(t *testing.T) {
 		t.Errorf("opened %q for %d people", got.Title, len(got.Voters))
 	}
 }
+
+func TestTheBarKeepsTheSpeakerWhileNewerQuestionsAreOpen(t *testing.T) {
+	speakers := cardOf(chat.CardSpeakers, "Budget", "Dora", "Emil")
+	speakers.Chair, speakers.Items[0].Now = true, true
+	bar := newMeeting(t, speakers, cardOf(chat.CardQuestions, "Ask")).win.room.Cards.Bar
+	if words := drawtest.WordsIn(bar.Line); !strings.Contains(words, "Dora is speaking") || bar.Action.Text != "Call Emil" {
+		t.Errorf("the bar says %q and %q", words, bar.Action.Text)
+	}
+}

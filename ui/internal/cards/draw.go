@@ -223,9 +223,9 @@ func (d *Drawing) figure(item *cardview.Item, ink kit.Ink, right float32) float3
 		return 0
 	}
 	wide := d.Ending(item.Count, bold(kit.ColorText), right, d.Y) + gap
-	if item.Bar {
+	if item.Share != "" {
 		share := small(kit.ColorClock)
-		wide += d.Ending(fmt.Sprintf("%d%%", item.Percent), share, right-wide, d.Y+ink.Height()-share.Height()-1) + gap
+		wide += d.Ending(item.Share, share, right-wide, d.Y+ink.Height()-share.Height()-1) + gap
 	}
 	return wide
 }
