@@ -2,6 +2,8 @@ package cards
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"io"
 	"reflect"
 	"slices"
@@ -19,8 +21,8 @@ func (s shelf) Cards(_ context.Context, q chat.CardQuery) ([]chat.Card, error) {
 	return slices.DeleteFunc(slices.Clone(s), func(c chat.Card) bool { return (!q.Open || c.Closed) && !slices.Contains(q.IDs, c.ID) }), nil
 }
 
-func (shelf) Minutes(_ context.Context, _, _ string, _ chat.MinutesForm, w io.Writer) error {
-	_, err := io.WriteString(w, "We met.")
+func (s shelf) Minutes(_ context.Context, _, _ string, _ chat.MinutesForm, w io.Writer) error {
+	_, err := io.WriteString(w, "We met."+strings.Repeat("\nSigned.", len(s[0].Items)))
 	return err
 }
 
@@ -94,7 +96,8 @@ func TestMinutesAreShownBeforeTheyAreSigned(t *testing.T) {
 	if a, err := s.run(t, w, "/sign"); err != nil || a.Draft != nil || a.Words[0] != "We met." {
 		t.Fatalf("%+v, %v", a, err)
 	}
-	if a, err := s.run(t, w, "/sign"); err != nil || a.Draft.Move.Do != chat.DoSign {
+	s[0].Items = []chat.CardItem{{By: chat.Person{Name: "Ana"}}} // who signs meanwhile
+	if a, err := s.run(t, w, "/sign"); err != nil || a.Draft == nil || a.Draft.Move.Do != chat.DoSign {
 		t.Errorf("%+v, %v", a, err)
 	}
 }
@@ -117,5 +120,21 @@ func TestProgramsAreToldOfEachChangeAndPeopleOfTheClose(t *testing.T) {
 	c.State = chat.Final
 	if news := moved(w, c); len(news) != 1 || len(news[0].Words) != 1 || !news[0].Late || !w.Settle() {
 		t.Errorf("the close is final: %+v", news)
+	}
+}
+
+func TestAVoteFindsItsPollAndItsOptionByTheText(t *testing.T) {
+	plots := cardOf("n", chat.CardPoll, chat.CardItem{Text: "12"}, chat.CardItem{Text: "24"}, chat.CardItem{Text: "36"})
+	s := shelf{lunch("p"), cardOf("d", chat.CardPoll, chat.CardItem{Text: "For"}, chat.CardItem{Text: "Against"}), plots}
+	for line, want := range map[string]string{"/vote for": "d[1]", "/vote #n 24": "n[2]", "/vote #n 36, 12": "n[3 1]", "/vote #n 3": "n[3]"} {
+		if a, err := s.run(t, watch(), line); err != nil || fmt.Sprint(a.Draft.ReplyTo, a.Draft.Move.Choices) != want {
+			t.Errorf("%s: %+v, %v", line, a.Draft, err)
+		}
+	}
+	for line, want := range map[string]string{"/vote 24": "/vote #n 24", "/vote 3": "/vote #n 3", "/vote 1": "/vote #p 1"} {
+		_, err := s.run(t, watch(), line)
+		if e, ok := errors.AsType[*chat.Error](err); !ok || !strings.HasSuffix(e.Hint, want) {
+			t.Errorf("%s: %#v", line, err)
+		}
 	}
 }

@@ -107,12 +107,33 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	if id != "" && len(a.cards) == 0 {
 		return nil, chat.Errorf(chat.CodeNotFound, "That message is no %s.", c.noun()).WithHint("/cards lists the open ones.")
 	}
+	if c.do == chat.DoVote {
+		a.chooseByOption()
+	}
 	if c.do == chat.DoSign && len(a.cards) == 1 {
 		var text strings.Builder
 		err = node.Minutes(ctx, q.Room, a.cards[0].ID, chat.MinutesText, &text)
 		a.minutes = text.String()
 	}
 	return a, err
+}
+
+// chooseByOption keeps the polls that have the option which a vote names in words, if there are any. A number never
+// chooses a poll, since it may be a slip.
+func (a *Asked) chooseByOption() {
+	having := slices.DeleteFunc(slices.Clone(a.cards), func(c chat.Card) bool { return optionCalled(&c, a.argument) == 0 })
+	if _, err := numbersIn(a.argument); err != nil && a.argument != "none" && len(having) > 0 {
+		a.cards = having
+	}
+}
+
+// example returns the first of several cards that takes the argument, or else the first.
+func (w *Watch) example(a *Asked) *chat.Card {
+	i := slices.IndexFunc(a.cards, func(c chat.Card) bool {
+		var m chat.Move
+		return a.argument != "" && a.reads(&m, &c, w.of(&c).numbers, a.argument) == nil && hasAll(&c, m.Choices)
+	})
+	return &a.cards[max(i, 0)]
 }
 
 // mayMean reports whether the command may mean an open card that it does not name. Minutes stay open for good.
@@ -152,12 +173,12 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 			names = append(names, w.name(c.ID)+" “"+c.Title+"”")
 		}
 		return Answer{}, chat.Errorf(chat.CodeAmbiguous, "Several are open: %s.", strings.Join(names, ", ")).
-			WithHint("Name one, as in: %s", strings.TrimSpace(a.name()+" "+w.name(a.cards[0].ID)+" "+a.argument))
+			WithHint("Name one, as in: %s", strings.TrimSpace(a.name()+" "+w.name(w.example(a).ID)+" "+a.argument))
 	}
 	c, m := &a.cards[0], &chat.Move{Do: a.do}
 	k := w.of(c)
-	if k.minutes != a.minutes && a.do == chat.DoSign {
-		k.minutes = a.minutes
+	if !k.read && a.do == chat.DoSign {
+		k.read = true
 		return Answer{Words: append(strings.Split(strings.TrimSpace(a.minutes), "\n"), "To sign this text, write: /sign "+w.name(c.ID))}, nil
 	}
 	if a.argument != "" {
@@ -220,17 +241,34 @@ func voters(s *chat.CardSpec, parts []string) {
 	}
 }
 
-// choices takes numbers, or else the text of an option.
+// choices takes the numbers of options, or else their texts, which may be numbers too.
 func choices(m *chat.Move, c *chat.Card, _ numbers, argument string) (err error) {
-	if m.Choices, err = numbersIn(argument); err == nil {
+	if m.Choices, err = numbersIn(argument); err == nil && hasAll(c, m.Choices) {
 		return nil
 	}
-	if i := slices.IndexFunc(c.Items, func(o chat.CardItem) bool { return fold.String(o.Text) == fold.String(argument) }); i >= 0 {
-		m.Choices = []int{i + 1}
-	} else if argument != "none" {
-		return err
+	for _, texts := range [][]string{{argument}, strings.Split(argument, ",")} {
+		var named []int
+		for _, text := range texts {
+			named = append(named, optionCalled(c, strings.TrimSpace(text)))
+		}
+		if hasAll(c, named) {
+			m.Choices = named
+			return nil
+		}
 	}
-	return nil
+	if argument == "none" {
+		return nil
+	}
+	return err // the node says which numbers there are
+}
+
+// optionCalled returns the number of the option with a text, or 0.
+func optionCalled(c *chat.Card, text string) int {
+	return 1 + slices.IndexFunc(c.Items, func(o chat.CardItem) bool { return fold.String(o.Text) == fold.String(text) })
+}
+
+func hasAll(c *chat.Card, choices []int) bool {
+	return !slices.ContainsFunc(choices, func(n int) bool { return n < 1 || n > len(c.Items) })
 }
 
 func numbersIn(text string) (all []int, err error) {

@@ -33,8 +33,8 @@ type known struct {
 	line    jsonline.Card
 	gist    gist
 	numbers numbers
-	late    bool   // the reader was told
-	minutes string // the text that the reader has seen
+	late    bool // the reader was told
+	read    bool // it is minutes, and the reader has seen them. Later signatures do not change what is signed
 }
 
 // News is what has become of a card.
