@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"tertulia/chat"
@@ -69,10 +70,27 @@ func (c *Clerk) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Openi
 	return nil
 }
 
+// notFinal returns errNotFinal with the computers that the order waits for, if any.
+func (c *Clerk) notFinal() error {
+	v := c.Room.View()
+	w := v.Waiting()
+	if away, enough := v.VotersAway(v.Online); w.Reason == chat.WaitNobody && len(away) > 0 {
+		w.Members, w.Enough = v.TitlesOf(away), enough
+	}
+	switch names := strings.Join(w.Members, ", "); {
+	case !slices.Contains([]chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer}, w.Reason):
+		return errNotFinal
+	case w.Enough > 0 && w.Enough < len(w.Members):
+		return errNotFinal.WithHint("It waits for %d of these to be online: %s. Until then, minutes can end with an earlier message.", w.Enough, names)
+	default:
+		return errNotFinal.WithHint("It waits for %s to be online. Until then, minutes can end with an earlier message.", names)
+	}
+}
+
 func (c *Clerk) indexOf(ctx context.Context, id string) (uint64, error) {
 	row, err := c.History.Row(ctx, c.Room, id)
 	if err == nil && row.Index == 0 {
-		err = errNotFinal
+		err = c.notFinal()
 	}
 	return row.Index, err
 }
@@ -86,7 +104,7 @@ func (c *Clerk) end(ctx context.Context, id string) (uint64, error) {
 	tail, err := c.Store.LinesAfter(ctx, c.Room.ID, storage.FinalPlace(last))
 	for _, row := range tail {
 		if last = max(last, row.Index); row.Index == 0 && isClose(&row) {
-			return 0, errNotFinal
+			return 0, c.notFinal()
 		}
 	}
 	return last, err
@@ -109,7 +127,7 @@ func (c *Clerk) beginning(ctx context.Context, id string) (uint64, error) {
 	case len(rows) == 0 || rows[0].WallMS < midnight.UnixMilli():
 		return 0, chat.Errorf(chat.CodeInvalid, "Nothing was said today.").WithHint("Choose the message with which the minutes begin.")
 	case rows[0].Index == 0:
-		return 0, errNotFinal
+		return 0, c.notFinal()
 	}
 	return rows[0].Index, nil
 }
