@@ -33,7 +33,7 @@ func TestTheNodeOfAReleaseReadsAPollAsTextAndCountsItAfterItsUpgrade(t *testing.
 			send(chat.Draft{Username: "Ana", Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{2 - i%2}}})
 		}
 		send(chat.Draft{Username: "Ana", Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoClose}})
-		old.settles("lobby", "📊 Result: Lunch?\nsoup: 0\nsalad: 1")
+		old.settles("lobby", "📊 Result\nsoup: 0\nsalad: 1")
 		if after := old.command("history", "lobby"); strings.Count(after, "\n") != strings.Count(before, "\n")+3 {
 			t.Errorf("beside the result, the release prints more:\n%s", after)
 		}

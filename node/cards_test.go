@@ -104,7 +104,7 @@ func TestAPollHasOneResultForEverybody(t *testing.T) {
 		if c := r.untilResult(id, 1, 2); c.ClosedBy.Name != "Ana" || len(c.Items[1].People) != 2 || len(r.cardsOf(chat.CardQuery{Open: true})) > 0 {
 			t.Errorf("%s has %+v", r.NodeID(), c)
 		}
-		r.untilTold(id, "📊 Result: Lunch?\nsoup: 1\nsalad: 2")
+		r.untilTold(id, "📊 Result\nsoup: 1\nsalad: 2")
 	}
 	wantCode(t, cid.move(id, chat.Move{Do: chat.DoVote, Choices: []int{1}}), chat.CodeExpired)
 	if m := cid.untilShown(id); m.Card != chat.CardPoll || m.Text != "📊 Lunch?\n1. soup\n2. salad" {
@@ -159,7 +159,7 @@ func TestACardClosesAtItsTime(t *testing.T) {
 		sent, err = bob.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec})
 	}
 	ana.untilResult(sent.ID, 0, 0)
-	ana.untilTold(sent.ID, "📊 Result: Lunch?\nsoup: 0\nsalad: 0")
+	ana.untilTold(sent.ID, "📊 Result\nsoup: 0\nsalad: 0")
 }
 
 func TestADecisionCountsThoseOnItsListAlone(t *testing.T) {
@@ -292,7 +292,7 @@ func TestAResultIsProvisionalWhileAMoveWaitsForItsKey(t *testing.T) {
 	}
 	inRoom(ana, func(r *replica.Room) bool { r.Probe().Lines.AddKey(key); return true })
 	ana.untilResult(id, 0, 1)
-	ana.untilTold(id, "📊 Result: Lunch?\nsoup: 0\nsalad: 1")
+	ana.untilTold(id, "📊 Result\nsoup: 0\nsalad: 1")
 }
 
 // BenchmarkAVote measures a vote until it is final and the poll is read again, behind few votes and behind many.

@@ -3,6 +3,7 @@ package node
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -243,4 +244,32 @@ func TestMinutesWaitUntilTheirEndAndEachCloseIsFinal(t *testing.T) {
 			t.Errorf("with the end %q: %v", end, err)
 		}
 	}
+	draft := chat.Draft{Room: lobby, Card: &chat.CardSpec{Type: chat.CardMinutes, Title: "Lunch", First: poll}}
+	ana.until("the refusal names who is needed", func() bool {
+		_, err := ana.Send(t.Context(), draft)
+		e, ok := errors.AsType[*chat.Error](err)
+		return ok && strings.Contains(e.Hint, "1 of these") && strings.Contains(e.Hint, "Bob") && strings.Contains(e.Hint, "Cid")
+	})
+	draft.Card.Last = poll
+	must(ana.Send(t.Context(), draft))(t)
+}
+
+func TestWhoOnlyJoinedIsPresent(t *testing.T) {
+	t.Parallel()
+	ana := party(t, "n1")[0]
+	first := ana.says(chat.Draft{Text: "Welcome."})
+	kim := start(t, loopback(t, "n2"))
+	must(0, kim.SetUsername(t.Context(), "Kim"))(t)
+	kim.join(ana.invite(chat.InviteOptions{}))
+	ana.until("Kim's joining is final", func() bool {
+		return slices.ContainsFunc(ana.lines(), func(m chat.Message) bool {
+			return m.Kind == chat.KindJoined && m.Sender == "Kim" && m.State == chat.Final
+		})
+	})
+	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first})
+	if m := must(minutes.Verify(ana.minutesAs(id, chat.MinutesPage)))(t); len(m.Present) != 2 || m.Present[0].Name != "Kim" {
+		t.Errorf("the minutes say:\n%s", m.Text())
+	}
+	caughtUp(ana, kim)
+	must(0, kim.move(id, chat.Move{Do: chat.DoSign}))(t)
 }

@@ -3,6 +3,7 @@ package card
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 )
@@ -10,8 +11,8 @@ import (
 func TestResultsAreOneTableForASpreadsheet(t *testing.T) {
 	people := []chat.Person{{Name: "=Ana"}, {Name: "Bob"}}
 	for want, c := range map[string]chat.Card{
-		"Title,Option,Votes,Voters,Result\r\n\"A \"\"roof\"\"\",For,2,\"'=Ana, Bob\",Carried\r\n\"A \"\"roof\"\"\",Did not vote,1,Bob,Carried\r\n": {
-			CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: `A "roof"`, Majority: chat.MajoritySimple}, Closed: true, State: chat.Final, Verdict: chat.Carried,
+		"Title,Option,Votes,Voters,Result,May vote,Quorum,Majority needed,Opened (UTC)\r\n\"A \"\"roof\"\"\",For,2,\"'=Ana, Bob\",Carried,3,2,more for than against,1970-01-01 01:00:00\r\n\"A \"\"roof\"\"\",Did not vote,1,Bob,Carried,3,2,more for than against,1970-01-01 01:00:00\r\n": {
+			CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: `A "roof"`, Majority: chat.MajoritySimple, Quorum: 2}, Time: time.Unix(3600, 0), Closed: true, State: chat.Final, Verdict: chat.Carried,
 			Items: []chat.CardItem{{Text: "For", Count: 2, People: people}}, Voted: 2, Listed: 3, Missing: people[1:],
 		},
 		"Title,Option,Votes,Voters,Result\r\nLunch,soup,,,Open\r\n": {

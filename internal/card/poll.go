@@ -199,6 +199,21 @@ func pollTable(c *chat.Card, say Say) [][]string {
 	}
 	if c.Majority != "" {
 		rows = append(rows, []string{c.Title, say("Did not vote", "Não votaram"), strconv.Itoa(c.Listed - c.Voted), namesCell(c.Missing), result})
+		addTerms(rows, c, say)
 	}
 	return rows
+}
+
+// addTerms adds to each row of a decision when it was opened, and what it needs to be carried.
+func addTerms(rows [][]string, c *chat.Card, say Say) {
+	majority := map[chat.Majority]string{
+		chat.MajoritySimple:    say("more for than against", "mais votos a favor do que contra"),
+		chat.MajorityTwoThirds: say("two thirds of the votes for and against", "dois terços dos votos a favor e contra"),
+		chat.MajorityAbsolute:  say("more than half of those who may vote", "mais da metade de quem pode votar"),
+		chat.MajorityUnanimous: say("nobody against", "nenhum voto contra"),
+	}[c.Majority]
+	rows[0] = append(rows[0], say("May vote", "Podem votar"), say("Quorum", "Quórum"), say("Majority needed", "Maioria necessária"), say("Opened (UTC)", "Aberta em (UTC)"))
+	for i := 1; i < len(rows); i++ {
+		rows[i] = append(rows[i], strconv.Itoa(c.Listed), pick(c.Quorum > 0, strconv.Itoa(c.Quorum), ""), majority, timeCell(c.Time))
+	}
 }

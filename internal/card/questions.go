@@ -123,7 +123,8 @@ func questionsTable(c *chat.Card, say Say) [][]string {
 
 func questionsRecord(c *chat.Card, say Say, called func(...chat.Person) string) (heading string, lines []Line) {
 	for _, q := range c.Items {
-		lines = append(lines, Line{q.Text, strconv.Itoa(q.Count), []string{pick(c.HideNames, "", called(q.By)), pick(q.Done, say("answered", "respondida"), "")}})
+		votes := pick(q.Count == 0, "", strconv.Itoa(q.Count)+say(" vote", " voto")+pick(q.Count == 1, "", "s"))
+		lines = append(lines, Line{q.Text, "", []string{pick(c.HideNames, "", called(q.By)), votes, pick(q.Done, say("answered", "respondida"), "")}})
 	}
 	return say("Questions", "Perguntas"), lines
 }

@@ -9,6 +9,7 @@ import (
 )
 
 // A card and its result are also messages in words. Search, quotes and earlier versions show those.
+// Minutes shorten the messages that have these very words, so a change here makes saved pages fail.
 
 // words are what the node itself says about a card, in the card's language.
 type words struct {
@@ -55,14 +56,15 @@ func (o *Opening) Text() string {
 	return strings.Join(lines, "\n")
 }
 
-// Result returns the message that tells how a closed card has ended, with its first chat.MaxOptions items.
+// Result returns the message that tells how a closed card has ended, with its first chat.MaxOptions items. It is sent as
+// a reply to the card, whose quotation has the title.
 func Result(c *chat.Card) string {
 	w := wordsOf(c.Language)
 	head := w.closed
 	if c.Type == chat.CardPoll {
 		head = w.result
 	}
-	lines := []string{fmt.Sprintf("%s %s: %s", Types[c.Type].sign, head, c.Title)}
+	lines := []string{Types[c.Type].sign + " " + head}
 	for i, item := range c.Items[:min(len(c.Items), chat.MaxOptions)] {
 		line := fmt.Sprintf("%s: %d", item.Text, item.Count)
 		if item.Text == "" {

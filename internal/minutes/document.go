@@ -22,6 +22,7 @@ const (
 	section   shape = "section"
 	subject   shape = "subject"
 	paragraph shape = "text"
+	roll      shape = "roll" // names; it is indented in a text, so that none passes for a verdict
 	verdict   shape = "verdict"
 	fact      shape = "fact"    // label: text
 	person    shape = "person"  // label is a name, and text a key
@@ -51,12 +52,13 @@ func (m *Minutes) document() []part {
 		{shape: title, label: w.minutes, text: m.Opening.Title},
 		{shape: fact, label: w.room, text: s.Room},
 		{shape: fact, label: w.when, text: m.From.Format(minute) + " – " + end + m.From.Format(" (UTC-07:00)")},
-		{shape: fact, label: w.author, text: m.Author.Name, note: Digits(m.Author.Key)},
+		{shape: fact, label: w.author, text: m.Author.Name, note: when(m.isShared(m.Author), Digits(m.Author.Key))},
 	}
-	present := []block{{shape: section, text: fmt.Sprintf("%s (%d)", w.present, len(m.Present))}}
+	keys, names := []block{{shape: section, text: w.keys}}, []string{}
 	for _, v := range m.Present {
-		present = append(present, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)})
+		keys, names = append(keys, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)}), append(names, m.called(v))
 	}
+	present := []block{{shape: section, text: fmt.Sprintf("%s (%d)", w.present, len(names))}, {shape: roll, text: cmp.Or(strings.Join(names, ", "), w.nobody)}}
 	signed := []block{{shape: section, text: w.signatures}}
 	for _, v := range m.Signers {
 		signed = append(signed, block{shape: person, label: v.Name, text: Digits(v.Key), note: notes(v.Time.Format(minute), when(!v.Present, w.absent))})
@@ -68,34 +70,50 @@ func (m *Minutes) document() []part {
 	for _, text := range w.proves {
 		proof = append(proof, block{shape: paragraph, text: text})
 	}
-	proof = append(proof,
+	proof = append(proof, m.authorsKey(),
 		block{shape: fact, label: w.roomID, text: m.Room.String()}, block{shape: fact, label: w.places, text: fmt.Sprintf("%d – %d", s.First, s.Last)},
 		block{shape: fact, label: w.order, text: s.Order}, block{shape: fact, label: w.digest, text: m.Digest})
-	return []part{{"heading", head}, {"present", present}, {"results", m.results(w)}, {"conversation", m.conversation(w)}, {"signatures", signed}, {"proof", proof}}
+	return []part{
+		{"heading", head}, {"present", present}, {"decisions", m.results(w, w.decisions, true)}, {"results", m.results(w, w.results, false)},
+		{"conversation", m.conversation(w)}, {"signatures", signed}, {"keys", keys}, {"proof", proof},
+	}
+}
+
+func (m *Minutes) authorsKey() block {
+	return block{shape: fact, label: m.words().authorsKey, text: Digits(m.Author.Key)}
 }
 
 func (m *Minutes) conversation(w *words) []block {
 	list := []block{{shape: section, text: w.conversation}}
-	day, indexes := m.From.Format(time.DateOnly), map[ordering.EntryID]uint64{}
+	day, earlier, told := m.From.Format(time.DateOnly), map[ordering.EntryID]*said{}, map[*said]bool{}
 	for _, s := range m.said {
-		p, at, key := &s.payload, m.timeOf(s.Exhibit), s.Entry.Client.Key
+		p, at := &s.payload, m.timeOf(s.Exhibit)
+		var of *said
+		if p.ReplyTo != nil {
+			of = earlier[*p.ReplyTo]
+		}
+		if earlier[s.Entry.ID()] = s; of != nil && !told[of] && m.tellsResult(s, of) {
+			told[of] = true
+			continue
+		}
 		if at.Format(time.DateOnly) != day {
 			day = at.Format(time.DateOnly)
 			list = append(list, block{shape: subject, text: day, index: s.Index})
 		}
-		var answers uint64
-		if indexes[s.Entry.ID()] = s.Index; p.ReplyTo != nil {
-			answers = indexes[*p.ReplyTo]
-		}
 		b := block{
-			shape: message, index: s.Index, lead: fmt.Sprintf("%d · %s", s.Index, at.Format("15:04")),
-			label: m.called(card.Voter{Key: key, Name: cmp.Or(p.Name, m.names[key])}), text: p.Text,
+			shape: message, index: s.Index, lead: fmt.Sprintf("%d · %s", s.Index, at.Format("15:04")), label: m.writer(s), text: p.Text,
 			note: notes(
 				when(s.Gone, w.deleted), when(s.deleted && !s.Gone, w.later), when(s.Unread && !s.deleted, w.unread), when(p.Bot, w.bot),
-				when(answers > 0, fmt.Sprintf(w.answer, answers)), when(p.From != "", fmt.Sprintf(w.forwarded, p.From)), when(s.edited, w.edited)),
+				when(p.From != "", fmt.Sprintf(w.forwarded, p.From)), when(s.edited, w.edited)),
+		}
+		if of != nil {
+			b.note = notes(fmt.Sprintf(w.answer, m.writer(of), m.timeOf(of.Exhibit).Format("15:04"), of.Index), b.note)
 		}
 		if p.File != nil {
 			b.note = notes(fmt.Sprintf(w.file, p.File.Name), b.note)
+		}
+		if s.board != nil && p.Text == s.board.Opening().Text() { // the results have all of it
+			b.text, b.note = "", notes(fmt.Sprintf(w.opened, m.Cards[s.card].Title), b.note)
 		}
 		list = append(list, b)
 	}
@@ -105,15 +123,30 @@ func (m *Minutes) conversation(w *words) []block {
 	return list
 }
 
-func (m *Minutes) results(w *words) (list []block) {
+func (m *Minutes) writer(s *said) string {
+	key := s.Entry.Client.Key
+	return m.called(card.Voter{Key: key, Name: cmp.Or(s.payload.Name, m.names[key])})
+}
+
+// tellsResult reports whether a message is, to the letter, the result that a node posts after it has closed a card.
+func (m *Minutes) tellsResult(s, of *said) bool {
+	if of.board == nil || s.board != nil || s.edited || s.payload.File != nil || s.payload.From != "" {
+		return false
+	}
+	c := &m.Cards[of.card]
+	return c.Closed && c.Index < s.Index && s.Entry.Origin.Device == of.closer && s.payload.Text == card.Result(c)
+}
+
+// results returns the section of the decisions, or that of all other cards.
+func (m *Minutes) results(w *words, heading string, decisions bool) (list []block) {
 	for _, s := range m.said {
-		if s.board == nil {
+		if s.board == nil || (m.Cards[s.card].Majority != "") != decisions {
 			continue
 		}
 		if list == nil {
-			list = []block{{shape: section, text: w.results}}
+			list = []block{{shape: section, text: heading}}
 		}
-		for _, b := range m.result(w, &m.Cards[s.card]) {
+		for _, b := range m.result(w, &m.Cards[s.card], lateOn(s)) {
 			b.index = s.Index
 			list = append(list, b)
 		}
@@ -121,13 +154,37 @@ func (m *Minutes) results(w *words) (list []block) {
 	return list
 }
 
-func (m *Minutes) result(w *words, c *chat.Card) []block {
+// latecomers are the people who may vote in a poll, and did so behind its close.
+type latecomers struct {
+	uncounted []chat.Person
+	changed   []chat.Person // an earlier vote of theirs counts
+}
+
+func lateOn(s *said) (late latecomers) {
+	seen := map[ordering.PersonKey]bool{}
+	for _, v := range s.late {
+		if seen[v.Key] {
+			continue
+		}
+		seen[v.Key] = true
+		switch c, _ := s.board.Show(card.Reader{Key: v.Key}); {
+		case c.Barred:
+		case slices.ContainsFunc(c.Items, func(i chat.CardItem) bool { return i.Chosen }):
+			late.changed = append(late.changed, personOf(v))
+		default:
+			late.uncounted = append(late.uncounted, personOf(v))
+		}
+	}
+	return late
+}
+
+func (m *Minutes) result(w *words, c *chat.Card, late latecomers) []block {
 	state := w.open
 	if c.Closed {
 		state = fmt.Sprintf(w.closed, m.calledAll(c.ClosedBy))
 	}
 	if c.Type == chat.CardPoll {
-		return m.poll(w, c, state)
+		return m.poll(w, c, state, late)
 	}
 	heading, lines := card.Types[c.Type].Record(c, card.In(w.language), m.calledAll)
 	list := []block{{shape: subject, label: heading, text: c.Title}}
@@ -140,7 +197,7 @@ func (m *Minutes) result(w *words, c *chat.Card) []block {
 	return append(list, block{shape: paragraph, text: state})
 }
 
-func (m *Minutes) poll(w *words, c *chat.Card, state string) []block {
+func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []block {
 	list, counted := []block{{shape: subject, label: w.poll, text: c.Title}}, c.Closed || !c.HideCounts
 	for i, item := range c.Items {
 		if c.Majority != "" {
@@ -151,11 +208,20 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string) []block {
 			note: notes(when(slices.Contains(c.Answer, i+1), w.right), m.calledAll(item.People...)),
 		})
 	}
+	if n := len(late.uncounted); n > 0 {
+		list = append(list, block{shape: count, label: w.late, text: strconv.Itoa(n), note: when(!c.HideNames, m.calledAll(late.uncounted...))})
+	}
 	facts := fmt.Sprintf(w.voted, c.Voted)
 	if c.Majority != "" {
 		list[0].label = w.decision
-		list = append(list, block{shape: count, label: w.missing, text: strconv.Itoa(len(c.Missing)), note: m.calledAll(c.Missing...)})
-		facts = fmt.Sprintf(w.listed+" "+w.quorum+" "+w.needs, c.Voted, c.Listed, c.Quorum, w.majorities[c.Majority])
+		missing := slices.DeleteFunc(slices.Clone(c.Missing), func(p chat.Person) bool {
+			return slices.ContainsFunc(late.uncounted, func(l chat.Person) bool { return l.ID == p.ID })
+		})
+		list = append(list, block{shape: count, label: w.missing, text: strconv.Itoa(len(missing)), note: m.calledAll(missing...)})
+		facts = fmt.Sprintf(w.listed, c.Voted, c.Listed) + when(c.Quorum > 0, " "+fmt.Sprintf(w.quorum, c.Quorum)) + " " + fmt.Sprintf(w.needs, w.majorities[c.Majority])
+	}
+	if n := len(late.changed); n > 0 {
+		state += " " + fmt.Sprintf(w.changed, cmp.Or(when(!c.HideNames, m.calledAll(late.changed...)), strconv.Itoa(n)))
 	}
 	list = append(list, block{shape: paragraph, text: facts + " " + state + when(!counted, " "+w.hidden)})
 	if c.Verdict != "" {
@@ -177,14 +243,42 @@ func (m *Minutes) called(v card.Voter) string {
 	return cmp.Or(v.Name, "?") + " (" + Digits(v.Key) + ")"
 }
 
+// isShared reports whether somebody else in the minutes has a person's name.
+func (m *Minutes) isShared(v card.Voter) bool {
+	bearer, known := m.bearers[folded(v.Name)]
+	return known && bearer != v.Key
+}
+
+// calledAll names people in the order of the alphabet.
 func (m *Minutes) calledAll(people ...chat.Person) string {
-	names := make([]string, len(people))
+	voters, names := make([]card.Voter, len(people)), make([]string, len(people))
 	for i, p := range people {
-		v := card.Voter{Name: p.Name}
-		_, _ = hex.Decode(v.Key[:], []byte(p.ID)) // showCards wrote it
+		voters[i].Name = p.Name
+		_, _ = hex.Decode(voters[i].Key[:], []byte(p.ID)) // personOf wrote it
+	}
+	slices.SortFunc(voters, byName)
+	for i, v := range voters {
 		names[i] = m.called(v)
 	}
 	return strings.Join(names, ", ")
+}
+
+func byName(a, b card.Voter) int {
+	return cmp.Or(strings.Compare(sortKey(a.Name), sortKey(b.Name)), slices.Compare(a.Key[:], b.Key[:]))
+}
+
+// sortKey returns a name without case, and without the accents of Latin-1. Like folded, it uses no table of Unicode.
+func sortKey(name string) string {
+	const plain = "aaaaaaaceeeeiiiidnoooooxouuuuyts" + "aaaaaaaceeeeiiiidnooooo/ouuuuyty" // from À to ÿ
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r >= 'A' && r <= 'Z':
+			return r + 'a' - 'A'
+		case r >= 'À' && r <= 'ÿ':
+			return rune(plain[r-'À'])
+		}
+		return r
+	}, name)
 }
 
 // folded returns what is equal in names that collide. It uses no table of Unicode, since those change.

@@ -7,7 +7,9 @@ package minutes
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -65,7 +67,7 @@ type Minutes struct {
 	Digest  string
 
 	From, To time.Time
-	Present  []card.Voter // in the order of their first entries; without a name if all of these were deleted
+	Present  []card.Voter // who joined, wrote or moved, by name; without one if all their entries were deleted
 	Cards    []chat.Card  // as they stand at the end of the stretch. A person's ID is the whole key
 	Signers  []Signer
 	Later    int // messages that were deleted after the stretch
@@ -89,8 +91,10 @@ type said struct {
 	*Exhibit
 	payload         ordering.Payload
 	edited, deleted bool
-	board           *card.Board // nil unless it is a card
-	card            int         // its place in Minutes.Cards
+	board           *card.Board        // nil unless it is a card
+	card            int                // its place in Minutes.Cards
+	closer          ordering.DeviceKey // that wrote its close
+	late            []card.Voter       // who voted behind its close
 }
 
 // Read works out minutes from evidence whose signatures are trusted. It ignores the opening's digest. The error is a *Fault.
@@ -113,6 +117,7 @@ func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []E
 	for i := range m.Present {
 		m.Present[i].Name = m.names[m.Present[i].Key]
 	}
+	slices.SortFunc(m.Present, byName)
 	m.showCards()
 	m.Digest = m.digest()
 	return m, nil
@@ -139,8 +144,8 @@ func (r *reading) take(x *Exhibit) error {
 	if r.To = r.timeOf(x); x.Index == r.Opening.Stretch.First {
 		r.From = r.To
 	}
-	message, edit := x.Is(ordering.LineMessage), x.Is(ordering.LineEdited)
-	shown := message && !x.Unread && !r.deleted[x.Index] || x.IsMove() && !x.Unread || edit && x.About > 0 && !r.deleted[x.About]
+	message, edit, acts := x.Is(ordering.LineMessage), x.Is(ordering.LineEdited), x.IsMove() || x.Is(ordering.LineJoined)
+	shown := message && !x.Unread && !r.deleted[x.Index] || acts && !x.Unread || edit && x.About > 0 && !r.deleted[x.About]
 	switch {
 	case shown && err != nil, x.Gone && !r.deleted[x.Index]:
 		return x.fault("Its text is missing, and nothing shows that it was deleted.")
@@ -149,7 +154,7 @@ func (r *reading) take(x *Exhibit) error {
 	case x.Unread, edit && x.About == 0:
 		r.Unshown++
 	}
-	if !message && !edit && !x.IsMove() {
+	if !message && !edit && !acts {
 		return nil
 	}
 	by := card.Voter{Key: x.Entry.Client.Key, Name: p.Name}
@@ -167,7 +172,7 @@ func (r *reading) take(x *Exhibit) error {
 		return x.fault("It corrects another message.")
 	case edit && shown && p.Text != "":
 		of.payload.Text, of.edited = p.Text, true
-	case !edit && of != nil:
+	case x.IsMove() && of != nil:
 		r.play(of, x, by, p.Text)
 	}
 	return nil
@@ -191,9 +196,15 @@ func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
 		}
 		of.board = card.New(of.Entry.ID().String(), by.Key)
 	}
-	_ = of.board.Play(card.Played{
+	err := of.board.Play(card.Played{
 		Move: move, By: by, Time: r.timeOf(x), Admin: x.Admin, Home: x.Entry.Origin.Device == of.Entry.Origin.Device, Index: x.Index,
 	})
+	switch {
+	case err == nil && move.Do == chat.DoClose:
+		of.closer = x.Entry.Origin.Device
+	case errors.Is(err, card.ErrLate) && move.Do == chat.DoVote && len(move.Choices) > 0:
+		of.late = append(of.late, by)
+	}
 }
 
 // meet notes the name under which a person appears.
@@ -208,10 +219,14 @@ func (m *Minutes) meet(v card.Voter) {
 	m.bearers[folded(v.Name)] = v.Key
 }
 
+func personOf(v card.Voter) chat.Person {
+	return chat.Person{Name: v.Name, ID: hex.EncodeToString(v.Key[:])}
+}
+
 func (m *Minutes) showCards() {
 	reader := card.Reader{Names: true, Person: func(v card.Voter) chat.Person {
 		m.meet(v)
-		return chat.Person{Name: v.Name, ID: hex.EncodeToString(v.Key[:])}
+		return personOf(v)
 	}}
 	for _, s := range m.said {
 		if s.board != nil {

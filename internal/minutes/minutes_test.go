@@ -144,6 +144,9 @@ func assembly() *room {
 	r.move(bob, quiz, vote(2))
 	r.move(cid, quiz, card.Move{Do: chat.DoClose})
 	r.open(ana, card.Opening{Type: chat.CardPoll, Title: "Next time?", Options: []string{"May", "June"}, HideCounts: true})
+	r.say(newMember("Álvaro", "f"), ordering.LineJoined, nil, "")
+	r.move(bob, roof, vote(chat.VoteAgainst))
+	r.say(ana, ordering.LineMessage, roof, "📊 Result\nFor: 2\nAgainst: 1\nAbstain: 0\nCarried")
 	return r
 }
 
@@ -193,7 +196,7 @@ func TestPagesOfVersion1StayAsTheyAre(t *testing.T) {
 
 // The saved pages do not show every word.
 func TestTheWordsOfVersion1StayAsTheyAre(t *testing.T) {
-	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, english, portuguese))); got != "2db480497e441b0695e1fd50499a74c8eb5dbb69a73c925bb2259a93a42bc0a1" {
+	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, english, portuguese))); got != "1cd20b023338dc482296a5b0fe1c7ac90297f279980b3c8454019a6d90d6da4b" {
 		t.Errorf("the words have the hash %s", got)
 	}
 }
@@ -205,8 +208,8 @@ func TestMinutesSayWhatHappened(t *testing.T) {
 	}
 	first, second := "Ana ("+Digits(ana.voter().Key)+")", "ana ("+Digits(otherAna.voter().Key)+")"
 	for _, want := range []string{
-		"(UTC-03:00)", "PRESENT (4)", "Bob: It costs 900. (edited)", "For: 2 (" + first + ", Bob)", "Against: 1 (" + second + ")", "Did not vote: 1 (Cid)",
-		"Voted: 3 of 4. Quorum: 3.", "\nCarried\n", "Bob (was not called)", "Who pays?: 0\n", "80: 1 (right answer · Bob)", "  May\n", "wrote nothing in this stretch",
+		"(UTC-03:00)", "PRESENT (5)", "Bob: It costs 900. (edited)", "For: 2 (" + first + ", Bob)", "Against: 1 (" + second + ")", "Voted too late, not counted: 1 (Cid)", "Did not vote: 0\n",
+		"Voted: 3 of 4. Quorum: 3.", "\nCarried\n", "Bob (was not called)", "  Who pays?\n", "80: 1 (right answer · Bob)", "  May\n", "not among those present",
 	} {
 		if !strings.Contains(m.Text(), want) {
 			t.Errorf("%q is not in:\n%s", want, m.Text())

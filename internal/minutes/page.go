@@ -26,7 +26,7 @@ const pageHead = `<!DOCTYPE html>
 @page { margin: 18mm }
 body { max-width: 46em; margin: 2.5em auto; padding: 0 1em; font: 11pt/1.45 system-ui, sans-serif; color: #111; background: #fff; overflow-wrap: anywhere }
 @media print { body { max-width: none; margin: 0; padding: 0; font-size: 10pt } }
-h1, h2, h3 { line-height: 1.25; break-after: avoid }
+h1, h2, h3 { line-height: 1.25; break-inside: avoid; break-after: avoid }
 h1 { margin: 0 0 .6em; font-size: 1.9em }
 h2 { margin: 1.7em 0 .6em; padding-bottom: .25em; border-bottom: 1.5px solid #111; font-size: 1.2em }
 h3 { margin: 1.3em 0 .4em; font-size: 1.05em }
@@ -35,19 +35,21 @@ p { margin: .3em 0 }
 b, span, small { unicode-bidi: isolate }
 time, small { font-size: .88em; color: #555 }
 .fact, .person, .count, .message { display: grid; column-gap: 1em; align-items: baseline; overflow: clip }
-.fact, .person, .count, .verdict, .proof p, .signatures p { break-inside: avoid }
+.fact, .person, .count, .verdict, .message, .proof p, .signatures p { break-inside: avoid }
 .fact { grid-template-columns: 11em auto 1fr }
 .fact b { font-weight: 400; color: #555 }
 .person { grid-template-columns: 1fr 12em 1fr }
 .person span { font-family: ui-monospace, monospace; font-size: .92em }
 .count { grid-template-columns: 1fr 3em 1fr; margin: 0; padding: .25em 0; border-bottom: 1px solid #ddd }
+.count, .count + .text { break-before: avoid }
 .count b { font-weight: 400 }
 .count span { font-weight: 700; text-align: right }
 .verdict { width: fit-content; margin: .5em 0; padding: .15em .7em; border: 1.5px solid #111; font-weight: 700; break-before: avoid }
 .message { grid-template-columns: 6.5em 1fr; margin: .55em 0 }
 .message span, .message small { grid-column: 2; justify-self: start }
 .message span { white-space: pre-wrap }
-.proof p { font-size: .88em }
+@media (min-width: 38em) { .message { grid-template-columns: 6.5em 9em 1fr; margin: .35em 0 } .message span, .message small { grid-column: 3 } }
+.keys p, .proof p { font-size: .88em }
 .proof .fact span { font-family: ui-monospace, monospace }
 </style>
 </head>
@@ -75,6 +77,9 @@ func (m *Minutes) pageLines() (lines []line) {
 		lines = append(lines, line{text: text, part: "head"})
 	}
 	for _, p := range m.document() {
+		if len(p.blocks) == 0 {
+			continue
+		}
 		lines = append(lines, line{text: `<section class="` + p.name + `">`, part: p.name})
 		for _, b := range p.blocks {
 			lines = append(lines, line{b.html(), b.index, p.name})
@@ -105,7 +110,7 @@ func (b *block) html() string {
 		tag = "h3"
 	case count:
 		text = "<span>" + escaped(b.text) + "</span>" // it keeps its column when it is empty
-	case paragraph, verdict, fact, person, message:
+	case paragraph, roll, verdict, fact, person, message:
 	}
 	label := when(b.label != "", "<b>"+escaped(oneLine(b.label))+"</b>")
 	note := when(b.note != "", "<small>"+escaped(oneLine(b.note))+"</small>")
@@ -131,8 +136,17 @@ func (m *Minutes) Text() string {
 
 // Summary returns the heading, the results and the signatures of Text.
 func (m *Minutes) Summary() string {
-	parts := m.document()
-	return parts[0].text() + parts[2].text() + parts[4].text()
+	var text strings.Builder
+	for _, p := range m.document() {
+		switch p.name {
+		case "heading":
+			p.blocks = append(p.blocks, m.authorsKey())
+			text.WriteString(p.text())
+		case "decisions", "results", "signatures":
+			text.WriteString(p.text())
+		}
+	}
+	return text.String()
 }
 
 func (p *part) text() string {
@@ -148,6 +162,8 @@ func (p *part) text() string {
 			text.WriteString(label + ": " + body + note)
 		case paragraph, verdict:
 			text.WriteString(body)
+		case roll:
+			text.WriteString("  " + body)
 		case person, count:
 			text.WriteString("  " + label + when(body != "", ": "+body) + note)
 		case message: // its further lines are indented, so that none passes for another message

@@ -6,6 +6,8 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"html"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -80,14 +82,26 @@ func Verify(page []byte) (*Minutes, error) {
 	return m, nil
 }
 
-// difference quotes two lines around where they first differ.
+var markup = regexp.MustCompile(`<[^<>]*>`)
+
+// readable returns what a person reads of a line of a page.
+func readable(line string) string {
+	return html.UnescapeString(strings.Join(strings.Fields(markup.ReplaceAllString(line, " ")), " "))
+}
+
+// difference quotes two lines around where they first differ. It quotes markup only if their words do not show that.
 func difference(got, want string) string {
-	const around = 30 // bytes
+	const around = 40 // bytes
+	if g, w := readable(got), readable(want); g != w && g != "" && w != "" {
+		got, want = g, w
+	}
 	at := 0
 	for at < min(len(got), len(want)) && got[at] == want[at] {
 		at++
 	}
-	cut := func(s string) string { return strings.ToValidUTF8(s[max(0, at-around):min(len(s), at+around)], "") }
+	cut := func(s string) string {
+		return when(at > around, "…") + oneLine(strings.ToValidUTF8(s[max(0, at-around):min(len(s), at+around)], "")) + when(len(s) > at+around, "…")
+	}
 	return fmt.Sprintf("It says “%s” where the evidence gives “%s”.", cut(got), cut(want))
 }
 

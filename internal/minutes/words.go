@@ -12,6 +12,7 @@ type words struct {
 	language, minutes, room, when, author                   string
 	present, results, conversation, signatures, proof       string
 	deleted, later, unread, edited, file, forwarded, answer string
+	decisions, keys, authorsKey, opened, late, changed      string
 	unshown, unsigned, absent, nobody, bot                  string
 
 	poll, decision                                     string
@@ -27,10 +28,12 @@ type words struct {
 
 var english = words{
 	language: "en", minutes: "Minutes", room: "Conversation", when: "Time", author: "Drawn up by",
-	present: "Present", results: "Votes and lists", conversation: "What was said", signatures: "Signatures", proof: "What this page proves",
-	deleted: "Deleted.", later: "Deleted later.", unread: "Cannot be read.", edited: "edited", file: "File: %s", forwarded: "forwarded from %s", answer: "answers %d",
+	present: "Present", results: "Polls and lists", conversation: "What was said", signatures: "Signatures", proof: "What this page proves",
+	deleted: "Deleted.", later: "Deleted later.", unread: "Cannot be read.", edited: "edited", file: "File: %s", forwarded: "forwarded from %s", answer: "in reply to %s at %s (no. %d)",
+	decisions: "Decisions", keys: "Keys of those present", authorsKey: "Drawn up with the key", opened: "opened “%s”",
+	late: "Voted too late, not counted", changed: "Voted again too late, so the earlier vote counts: %s.",
 	unshown:  "Entries left out: %d. They cannot be read, correct an earlier message, or belong to a poll or list that was deleted while open.",
-	unsigned: "Nobody has signed these minutes.", absent: "wrote nothing in this stretch", nobody: "Nobody.", bot: "program",
+	unsigned: "Nobody has signed these minutes.", absent: "not among those present", nobody: "Nobody.", bot: "program",
 
 	poll: "Poll", decision: "Decision",
 	open: "Still open at the end of these minutes.", closed: "Closed by %s.", hidden: "The counts are shown after the close.",
@@ -46,6 +49,7 @@ var english = words{
 	proves: []string{
 		"This file carries the signed messages and votes. The command “tertulia verify FILE” counts the votes again and finds any change. A printout proves nothing.",
 		"Each message and vote was signed with its author’s key. Those who signed the minutes confirm these messages, their order and the results.",
+		"Present is whoever joined, wrote, voted or took part in a list during this time. Somebody who only read is not named.",
 		"Keys are not passports. Anybody can make a key under any name, and one person can have several. Ask the signers for the digits of their keys, and compare them.",
 		"Votes are no secret. The file has each vote and question with its author, also where the page names nobody, and the earlier wordings of edited messages.",
 		"The page cannot show that nothing was left out before or after this stretch, that it has all signatures, or who was an administrator at the time. Times come from the authors’ clocks.",
@@ -56,10 +60,12 @@ var english = words{
 //nolint:misspell // it is not English
 var portuguese = words{
 	language: "pt-BR", minutes: "Ata", room: "Conversa", when: "Horário", author: "Lavrada por",
-	present: "Presentes", results: "Votações e listas", conversation: "O que foi dito", signatures: "Assinaturas", proof: "O que esta página prova",
-	deleted: "Apagada.", later: "Apagada depois.", unread: "Não pode ser lida.", edited: "editada", file: "Arquivo: %s", forwarded: "encaminhada de %s", answer: "responde a %d",
+	present: "Presentes", results: "Enquetes e listas", conversation: "O que foi dito", signatures: "Assinaturas", proof: "O que esta página prova",
+	deleted: "Apagada.", later: "Apagada depois.", unread: "Não pode ser lida.", edited: "editada", file: "Arquivo: %s", forwarded: "encaminhada de %s", answer: "em resposta a %s às %s (nº %d)",
+	decisions: "Deliberações", keys: "Chaves dos presentes", authorsKey: "Lavrada com a chave", opened: "abriu “%s”",
+	late: "Votos atrasados, não contados", changed: "Votaram de novo tarde demais, e vale o voto anterior: %s.",
 	unshown:  "Registros omitidos: %d. Eles não podem ser lidos, corrigem uma mensagem anterior ou pertencem a uma enquete ou lista apagada enquanto estava aberta.",
-	unsigned: "Ninguém assinou esta ata.", absent: "não escreveu neste trecho", nobody: "Ninguém.", bot: "programa",
+	unsigned: "Ninguém assinou esta ata.", absent: "não está entre os presentes", nobody: "Ninguém.", bot: "programa",
 
 	poll: "Enquete", decision: "Deliberação",
 	open: "Ainda aberta no fim desta ata.", closed: "Encerrada por %s.", hidden: "A contagem aparece após o encerramento.",
@@ -75,6 +81,7 @@ var portuguese = words{
 	proves: []string{
 		"Este arquivo contém as mensagens e os votos assinados. O comando “tertulia verify ARQUIVO” reconta os votos e encontra qualquer alteração. Uma cópia impressa não prova nada.",
 		"Cada mensagem e cada voto foi assinado com a chave de seu autor. Quem assinou a ata confirma estas mensagens, sua ordem e os resultados.",
+		"Presente é quem entrou, escreveu, votou ou participou de uma lista neste período. Quem apenas leu não aparece.",
 		"Chaves não são passaportes. Qualquer pessoa pode criar uma chave com qualquer nome, e pode ter várias. Peça a quem assinou os dígitos de sua chave e compare-os.",
 		"Os votos não são secretos. O arquivo contém cada voto e cada pergunta com seu autor, mesmo onde a página não mostra nomes, e as versões anteriores das mensagens editadas.",
 		"A página não mostra se algo ficou de fora antes ou depois deste trecho, se ela tem todas as assinaturas, nem quem era administrador na ocasião. Os horários vêm dos relógios dos autores.",

@@ -2,6 +2,7 @@ package upkeep
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -30,7 +31,11 @@ func readMinutes(path string) ([]byte, error) {
 	}
 	defer f.Close()
 	in := bufio.NewReaderSize(f, minutes.Beginning)
-	if beginning, _ := in.Peek(minutes.Beginning); !minutes.IsPage(beginning) {
+	switch beginning, _ := in.Peek(minutes.Beginning); {
+	case bytes.HasPrefix(beginning, []byte("%PDF-")):
+		return nil, command.InFile(chat.Errorf(chat.CodeInvalid, "%s is a PDF, and a PDF cannot be checked.", path).
+			WithHint("Ask for the .html file of the minutes. Only that has the evidence."))
+	case !minutes.IsPage(beginning):
 		return nil, nil
 	}
 	if info.Size() > minutes.MaxPage {
@@ -138,7 +143,7 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 	for _, c := range m.Cards {
 		r := resultLine{c.ID, c.Type, c.Title, c.Closed, []string{}, nil, c.Voted, c.Listed, c.Quorum, c.Majority, c.Verdict}
 		for _, item := range c.Items {
-			if c.Type == chat.CardSpeakers {
+			if item.Text == "" {
 				item.Text = item.By.Name
 			} else if c.Closed || !c.HideCounts {
 				r.Counts = append(r.Counts, item.Count)

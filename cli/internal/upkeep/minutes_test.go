@@ -17,6 +17,10 @@ func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
 	if err != nil || os.WriteFile(changed, bytes.Replace(page, []byte("costs 900"), []byte("costs 100"), 1), 0o600) != nil {
 		t.Fatal("could not copy the page", err)
 	}
+	printed := filepath.Join(t.TempDir(), "printed")
+	if err := os.WriteFile(printed, []byte("%PDF-1.4\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	for _, c := range []struct {
 		args   []string
 		status int
@@ -27,6 +31,7 @@ func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
 		{[]string{unsigned}, 0, "Nobody has signed them."},
 		{[]string{changed}, command.ExitFailed, ", message 12: It says"},
 		{[]string{changed, "--json"}, command.ExitFailed, `{"sound":false,"line":`},
+		{[]string{printed}, command.ExitFailed, "Ask for the .html file"},
 		{[]string{signed, changed}, command.ExitUsage, "checked by themselves"},
 		{[]string{"minutes.go", "--json"}, command.ExitUsage, "is for a page of minutes"},
 	} {

@@ -92,7 +92,7 @@ func (f *folder) exhibit(ctx context.Context, role minutes.Role, id ordering.Ent
 	x := minutes.Exhibit{Role: role, Entry: e, Hash: hash[:]}
 	if e.Kind == ordering.LineDecision {
 		x.Payload = e.Body
-	} else if x.Is(ordering.LineMessage) || x.Is(ordering.LineEdited) || x.Is(ordering.LineDeleted) || x.IsMove() {
+	} else if x.Is(ordering.LineMessage) || x.Is(ordering.LineEdited) || x.Is(ordering.LineDeleted) || x.Is(ordering.LineJoined) || x.IsMove() {
 		plain, err := f.Room.Keyring().Open(e)
 		if errors.Is(err, roomkey.ErrNoKey) && !e.Erased {
 			return x, errNotHere
@@ -133,7 +133,7 @@ func (f *folder) addPlace(ctx context.Context, row *storage.Row) error {
 		if move.OfChair() && row.ClientKey != of.row.ClientKey {
 			x.Admin, err = f.Admin(ctx, row)
 		}
-	case x.IsMove():
+	case x.IsMove(), x.Is(ordering.LineJoined):
 		x.Unread = x.Payload == nil
 	default:
 		x.Payload = nil
