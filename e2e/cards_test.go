@@ -82,7 +82,7 @@ func TestAPersonHoldsAMeetingInTheTerminal(t *testing.T) {
 		cmd := exec.Command(n1.program(), "chat", "--data", n1.dir, "--username", "Ana")
 		cmd.Env, cmd.Stdin = cleanEnv(), strings.NewReader(step.lines)
 		out, err := cmd.CombinedOutput()
-		if err != nil || !strings.Contains(string(out), step.want) || strings.Contains(string(out), "took part") {
+		if err != nil || !strings.Contains(string(out), step.want) || strings.Contains(string(out), "Ana took part in ") {
 			t.Errorf("%q does not show %q: %v\n%s", step.lines, step.want, err, out)
 		}
 	}

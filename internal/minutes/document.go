@@ -183,6 +183,9 @@ func (m *Minutes) result(w *words, c *chat.Card, late latecomers) []block {
 	if c.Closed {
 		state = fmt.Sprintf(w.closed, m.calledAll(c.ClosedBy))
 	}
+	if !c.Until.IsZero() {
+		state = fmt.Sprintf(w.until, m.local(c.Until.UnixMilli()).Format("15:04")) + " " + state
+	}
 	if c.Type == chat.CardPoll {
 		return m.poll(w, c, state, late)
 	}
@@ -198,7 +201,7 @@ func (m *Minutes) result(w *words, c *chat.Card, late latecomers) []block {
 }
 
 func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []block {
-	list, counted := []block{{shape: subject, label: w.poll, text: c.Title}}, c.Closed || !c.HideCounts
+	list, counted := []block{{shape: subject, label: cmp.Or(when(c.Quiz, w.quiz), w.poll), text: c.Title}}, c.Closed || !c.HideCounts
 	for i, item := range c.Items {
 		if c.Majority != "" {
 			item.Text = w.choices[i]
@@ -211,7 +214,7 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []
 	if n := len(late.uncounted); n > 0 {
 		list = append(list, block{shape: count, label: w.late, text: strconv.Itoa(n), note: when(!c.HideNames, m.calledAll(late.uncounted...))})
 	}
-	facts := fmt.Sprintf(w.voted, c.Voted)
+	facts := fmt.Sprintf(w.voted, c.Voted) + when(c.Several, " "+w.several)
 	if c.Majority != "" {
 		list[0].label = w.decision
 		missing := slices.DeleteFunc(slices.Clone(c.Missing), func(p chat.Person) bool {

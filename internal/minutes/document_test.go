@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/card"
@@ -34,7 +35,7 @@ func TestNamesAndDecisionsComeFirstAndKeysLast(t *testing.T) {
 	rest := text
 	for _, want := range []string{
 		"Drawn up by: Ana\n", "  Ana, Ângela, Bob, Cid, Eve\n", "Decision: Roof?", "Voted too late, not counted: 1 (Bob)", "Did not vote: 1 (Cid)",
-		"Voted: 1 of 3. Majority", "the earlier vote counts: Ana.", "Poll: Lunch?", "Cid: (opened “Lunch?”)\n", "Too fast. (in reply to Ana at ", "KEYS",
+		"Voted: 1 of the 3 who had a vote when it began. Majority", "the earlier vote counts: Ana.", "Poll: Lunch?", "Cid: (opened “Lunch?”)\n", "Too fast. (in reply to Ana at ", "KEYS",
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {
@@ -43,6 +44,18 @@ func TestNamesAndDecisionsComeFirstAndKeysLast(t *testing.T) {
 	}
 	if key := Digits(ana.voter().Key); strings.Count(text, key) != strings.Count(rest, key) {
 		t.Errorf("a key stands before the end:\n%s", text)
+	}
+}
+
+func TestMinutesSayHowAPollWasHeld(t *testing.T) {
+	r := newRoom()
+	spec := chat.CardSpec{Type: chat.CardPoll, Title: "Primes?", Options: []string{"2", "3", "4"}, Several: true, Answer: []int{1, 2}, Until: time.Unix(1, 0)}
+	r.move(ana, r.open(ana, *card.OpeningOf(&spec)), card.Move{Do: chat.DoClose})
+	text := r.text(t)
+	for _, want := range []string{"Quiz: Primes?", "Several answers were possible.", "It was set to close at "} {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q is not in:\n%s", want, text)
+		}
 	}
 }
 

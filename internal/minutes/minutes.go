@@ -256,7 +256,10 @@ func (m *Minutes) digest() string {
 }
 
 // timeOf returns what the author's clock showed, in the zone of the minutes and with a year of four digits.
-func (m *Minutes) timeOf(x *Exhibit) time.Time {
+func (m *Minutes) timeOf(x *Exhibit) time.Time { return m.local(x.Entry.WallMS) }
+
+// local returns a Unix time in milliseconds in the zone of the minutes.
+func (m *Minutes) local(ms int64) time.Time {
 	const latest = 253370764800000 // the year 9999
-	return time.UnixMilli(min(max(x.Entry.WallMS, 0), latest)).In(time.FixedZone("", m.Opening.Stretch.Zone/60*60))
+	return time.UnixMilli(min(max(ms, 0), latest)).In(time.FixedZone("", m.Opening.Stretch.Zone/60*60))
 }

@@ -196,7 +196,7 @@ func TestPagesOfVersion1StayAsTheyAre(t *testing.T) {
 
 // The saved pages do not show every word.
 func TestTheWordsOfVersion1StayAsTheyAre(t *testing.T) {
-	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, english, portuguese))); got != "1cd20b023338dc482296a5b0fe1c7ac90297f279980b3c8454019a6d90d6da4b" {
+	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, english, portuguese))); got != "45524c23855990f070dff4c094dfdb1137d29f0c8c7c3cdd82ed50ce26c1d115" {
 		t.Errorf("the words have the hash %s", got)
 	}
 }
@@ -209,7 +209,7 @@ func TestMinutesSayWhatHappened(t *testing.T) {
 	first, second := "Ana ("+Digits(ana.voter().Key)+")", "ana ("+Digits(otherAna.voter().Key)+")"
 	for _, want := range []string{
 		"(UTC-03:00)", "PRESENT (5)", "Bob: It costs 900. (edited)", "For: 2 (" + first + ", Bob)", "Against: 1 (" + second + ")", "Voted too late, not counted: 1 (Cid)", "Did not vote: 0\n",
-		"Voted: 3 of 4. Quorum: 3.", "\nCarried\n", "Bob (was not called)", "  Who pays?\n", "80: 1 (right answer · Bob)", "  May\n", "not among those present",
+		"Voted: 3 of the 4 who had a vote when it began. Quorum: 3.", "\nCarried\n", "Bob (was not called)", "  Who pays?\n", "80: 1 (right answer · Bob)", "  May\n", "not among those present",
 	} {
 		if !strings.Contains(m.Text(), want) {
 			t.Errorf("%q is not in:\n%s", want, m.Text())

@@ -15,7 +15,7 @@ type words struct {
 	decisions, keys, authorsKey, opened, late, changed      string
 	unshown, unsigned, absent, nobody, bot                  string
 
-	poll, decision                                     string
+	poll, quiz, decision, several, until               string
 	open, closed, hidden, voted, listed, quorum, needs string
 	missing, right                                     string
 	choices                                            [chat.VoteAbstain]string
@@ -35,9 +35,9 @@ var english = words{
 	unshown:  "Entries left out: %d. They cannot be read, correct an earlier message, or belong to a poll or list that was deleted while open.",
 	unsigned: "Nobody has signed these minutes.", absent: "not among those present", nobody: "Nobody.", bot: "program",
 
-	poll: "Poll", decision: "Decision",
+	poll: "Poll", quiz: "Quiz", decision: "Decision", several: "Several answers were possible.", until: "It was set to close at %s.",
 	open: "Still open at the end of these minutes.", closed: "Closed by %s.", hidden: "The counts are shown after the close.",
-	voted: "Voted: %d.", listed: "Voted: %d of %d.", quorum: "Quorum: %d.", needs: "Majority needed: %s.",
+	voted: "Voted: %d.", listed: "Voted: %d of the %d who had a vote when it began.", quorum: "Quorum: %d.", needs: "Majority needed: %s.",
 	missing: "Did not vote", right: "right answer",
 	choices: [...]string{"For", "Against", "Abstain"},
 	majorities: map[chat.Majority]string{
@@ -47,9 +47,9 @@ var english = words{
 	verdicts: map[chat.Verdict]string{chat.Carried: "Carried", chat.NotCarried: "Not carried", chat.NoQuorum: "Not carried: too few voted"},
 
 	proves: []string{
-		"This file carries the signed messages and votes. The command “tertulia verify FILE” counts the votes again and finds any change. A printout proves nothing.",
+		"This file carries the signed messages and votes. It comes from the chat program Tertulia, whose command “tertulia verify FILE” needs no account or network. That counts the votes again and finds any change. A printout proves nothing.",
 		"Each message and vote was signed with its author’s key. Those who signed the minutes confirm these messages, their order and the results.",
-		"Present is whoever joined, wrote, voted or took part in a list during this time. Somebody who only read is not named.",
+		"Present is whoever joined, wrote, voted or took part in a list during this time. Somebody who only read is not named. Votes have numbers too, so those of the messages have gaps.",
 		"Keys are not passports. Anybody can make a key under any name, and one person can have several. Ask the signers for the digits of their keys, and compare them.",
 		"Votes are no secret. The file has each vote and question with its author, also where the page names nobody, and the earlier wordings of edited messages.",
 		"The page cannot show that nothing was left out before or after this stretch, that it has all signatures, or who was an administrator at the time. Times come from the authors’ clocks.",
@@ -67,9 +67,9 @@ var portuguese = words{
 	unshown:  "Registros omitidos: %d. Eles não podem ser lidos, corrigem uma mensagem anterior ou pertencem a uma enquete ou lista apagada enquanto estava aberta.",
 	unsigned: "Ninguém assinou esta ata.", absent: "não está entre os presentes", nobody: "Ninguém.", bot: "programa",
 
-	poll: "Enquete", decision: "Deliberação",
+	poll: "Enquete", quiz: "Quiz", decision: "Deliberação", several: "Era possível marcar várias respostas.", until: "O encerramento estava marcado para as %s.",
 	open: "Ainda aberta no fim desta ata.", closed: "Encerrada por %s.", hidden: "A contagem aparece após o encerramento.",
-	voted: "Votaram: %d.", listed: "Votaram: %d de %d.", quorum: "Quórum: %d.", needs: "Maioria necessária: %s.",
+	voted: "Votaram: %d.", listed: "Votaram: %d de %d com direito a voto na abertura.", quorum: "Quórum: %d.", needs: "Maioria necessária: %s.",
 	missing: "Não votaram", right: "resposta certa",
 	choices: [...]string{"A favor", "Contra", "Abstenção"},
 	majorities: map[chat.Majority]string{
@@ -79,9 +79,9 @@ var portuguese = words{
 	verdicts: map[chat.Verdict]string{chat.Carried: "Aprovada", chat.NotCarried: "Rejeitada", chat.NoQuorum: "Não aprovada: faltou quórum"},
 
 	proves: []string{
-		"Este arquivo contém as mensagens e os votos assinados. O comando “tertulia verify ARQUIVO” reconta os votos e encontra qualquer alteração. Uma cópia impressa não prova nada.",
+		"Este arquivo contém as mensagens e os votos assinados. Ele vem do programa de conversas Tertulia, cujo comando “tertulia verify ARQUIVO” não precisa de conta nem de rede. O comando reconta os votos e encontra qualquer alteração. Uma cópia impressa não prova nada.",
 		"Cada mensagem e cada voto foi assinado com a chave de seu autor. Quem assinou a ata confirma estas mensagens, sua ordem e os resultados.",
-		"Presente é quem entrou, escreveu, votou ou participou de uma lista neste período. Quem apenas leu não aparece.",
+		"Presente é quem entrou, escreveu, votou ou participou de uma lista neste período. Quem apenas leu não aparece. Os votos também são numerados, por isso há lacunas nos números das mensagens.",
 		"Chaves não são passaportes. Qualquer pessoa pode criar uma chave com qualquer nome, e pode ter várias. Peça a quem assinou os dígitos de sua chave e compare-os.",
 		"Os votos não são secretos. O arquivo contém cada voto e cada pergunta com seu autor, mesmo onde a página não mostra nomes, e as versões anteriores das mensagens editadas.",
 		"A página não mostra se algo ficou de fora antes ou depois deste trecho, se ela tem todas as assinaturas, nem quem era administrador na ocasião. Os horários vêm dos relógios dos autores.",

@@ -53,6 +53,14 @@ func moved(w *Watch, c chat.Card) []News {
 	return w.Take(q, []chat.Card{c})
 }
 
+func TestASwitchStandsAtEitherEndOfACard(t *testing.T) {
+	want := &chat.CardSpec{Type: chat.CardPoll, Title: "Flag?", Options: []string{"-v", "--verbose"}, Several: true, HideNames: true}
+	a, err := shelf{}.run(t, watch(), "/poll --hide-names Flag?|-v|--verbose --several")
+	if err != nil || !reflect.DeepEqual(a.Draft.Card, want) {
+		t.Errorf("%+v, %v", a.Draft.Card, err)
+	}
+}
+
 func TestACommandMeansTheOnlyOpenCardOfItsType(t *testing.T) {
 	old := lunch("old")
 	old.Closed = true

@@ -199,6 +199,13 @@ func (a *Asked) spec() (*chat.CardSpec, error) {
 		}
 		rest = strings.TrimSpace(after)
 	}
+	for { // a switch may also stand at the end; any other word there is text
+		at, tried := strings.LastIndex(rest, " "), *s
+		if at < 0 || setSwitch(&tried, rest[at+1:]) != nil {
+			break
+		}
+		*s, rest = tried, strings.TrimSpace(rest[:at])
+	}
 	a.opens(s, strings.Split(cmp.Or(rest, a.title), "|"))
 	return s, nil
 }
