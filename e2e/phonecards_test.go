@@ -63,12 +63,36 @@ func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
 	bia.do("holds", `document.querySelector('[aria-checked="true"]').textContent.includes("Soup")`)
 	bia.isAccessible("a closed poll")
 	bia.picture("late")
+	notice := saying("alert", "Lunch?")
+	bia.sees(notice.with(wording("came too late")))
+	bia.taps(notice.with(button("Close")))
+	bia.do("holds", `!document.querySelector(".missed")`)
 
 	saved := filepath.Join(t.TempDir(), "result")
 	bia.taps(button("More: Lunch?"))
 	if name := ask[string](bia, "download", button("Save as CSV"), saved); !strings.HasSuffix(name, ".csv") || !strings.Contains(string(contents(t, saved)), "Soup") {
 		t.Errorf("%s has %q", name, contents(t, saved))
 	}
+}
+
+func TestAPhoneTellsTicksFromAVoteAndCountsDownToTheClose(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	wall, p := h.projector(), h.joins(h.address, "Caio")
+	p.starts("Poll", "Question", "Lunch?")
+	p.do("fill", named("textbox", "Option 1"), "Soup")
+	p.do("fill", named("textbox", "Option 2"), "Salad")
+	p.do("holds", `((s) => { s.value = "300"; return s.dispatchEvent(new Event("change")) })(document.querySelector("form select"))`)
+	p.taps(named("checkbox", "Several answers"), button("Create"), choice("checkbox", "Soup"))
+	p.sees(wording("Not sent yet"), dock.with(saying("timer", "4:")))
+	wall.sees(saying("timer", "4:"))
+	p.taps(messageList.with(button("Vote")))
+	p.sees(wording("You voted"))
+	p.do("holds", `document.querySelector(".card .primary").disabled && !document.querySelector(".dock .primary")`)
+	p.picture("voted")
+	p.taps(choice("checkbox", "Salad"))
+	p.sees(wording("Not sent yet"))
+	p.do("holds", `!document.querySelector(".card .primary").disabled`)
 }
 
 func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
@@ -102,12 +126,13 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	bia.sees(dock.with(wording("It is your turn")))
 	wall.sees(saying("timer", ":"), wording("1. Caio"))
 
-	chair.starts("Decision", "Question", "Shall we dig a pond this spring?")
+	chair.starts("Decision", "Proposal", "Shall we dig a pond this spring?")
 	chair.taps(named("checkbox", "Who may vote: Everybody"), named("checkbox", "Bia"), named("checkbox", "Caio"))
 	chair.isAccessible("the form of a decision")
 	chair.taps(button("Create"), choice("radio", "For"))
 	bia.taps(choice("radio", "For"))
 	wall.sees(wording("2 of 2 have voted"))
+	bia.sees(dock.with(wording("It is your turn")), dock.with(saying("timer", ":")))
 	bia.picture("phone")
 	bia.taps(dock.with(choice("button", "Debate")))
 	bia.isAccessible("the open cards")

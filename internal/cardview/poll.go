@@ -56,7 +56,7 @@ func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
 		v.Notes = append(v.Notes, r.tr(phrase.PollHidden))
 	}
 	if c.Late {
-		v.Warning = r.tr(phrase.CardLate)
+		v.Warning, v.Late = r.tr(phrase.CardLate), v.Final
 	}
 	if votes && c.Several {
 		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Needs: NeedsChoices, Primary: true})
@@ -124,7 +124,10 @@ func drawDecision(v *View, c *chat.Card, r Reader) {
 		v.Notes = append(v.Notes, r.tr(phrase.PollMissing, locale.Args{"Names": r.names(c.Missing, c.Listed-c.Voted)}))
 	}
 	if c.Barred && r.Plays && !c.Closed {
-		v.Warning = r.tr(phrase.PollBarred)
+		v.Warning = r.tr(phrase.PollBarred, locale.Args{"Count": r.number(c.Listed)})
+		if c.Listed == 1 {
+			v.Warning = r.tr(phrase.PollBarredOne)
+		}
 	}
 	if c.Verdict != "" {
 		v.Verdict, v.Carried = r.tr(verdicts[c.Verdict]), c.Verdict == chat.Carried

@@ -74,10 +74,12 @@ func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
 		}
 		v.Items = append(v.Items, item)
 	}
+	var hands string
 	if waiting > 0 && ownTurn == "" {
-		ownTurn = r.count(phrase.PluralHands, waiting)
+		hands = r.count(phrase.PluralHands, waiting)
 	}
-	v.Status = cmp.Or(join(speaks, ownTurn), r.tr(phrase.SpeakNobody))
+	// The own place comes first, since a narrow bar cuts off the end.
+	v.Status = cmp.Or(join(ownTurn, speaks, hands), r.tr(phrase.SpeakNobody))
 	if c.Seconds > 0 {
 		v.Kind = join(v.Kind, r.tr(phrase.SpeakEach, locale.Args{"Time": Clock(time.Duration(c.Seconds) * time.Second)}))
 	}

@@ -31,7 +31,13 @@ type View struct {
 	Final  bool `json:"final,omitempty"`
 	Docked bool `json:"docked,omitempty"` // it stays within reach above the conversation
 	Due    bool `json:"due,omitempty"`    // it waits for the reader
+	Late   bool `json:"late,omitempty"`   // it is certain that the reader's last vote does not count, as Warning says
+
+	ClosesMS int64 `json:"closes,omitempty"` // the Unix time at which it closes by itself
 }
+
+// Countdown is for how long before a card closes a clock counts down to that. The page has the same time.
+const Countdown = 10 * time.Minute
 
 // Mark is the control before an item.
 type Mark string
@@ -126,6 +132,7 @@ func Of(c *chat.Card, r Reader) *View {
 		v.Status = r.tr(phrase.CardClosed)
 	case !c.Closed && !c.Until.IsZero():
 		v.Status = join(v.Status, r.tr(phrase.CardCloses, locale.Args{"When": r.Lang.Time(c.Until, r.Now)}))
+		v.ClosesMS = c.Until.UnixMilli()
 	}
 	if open && c.Chair && c.Type != chat.CardPoll {
 		v.More = append(v.More, Action{Label: r.tr(phrase.CardEnd), Do: chat.DoClose, Sure: r.tr(phrase.CardEndSure)})

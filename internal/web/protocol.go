@@ -59,9 +59,16 @@ type frame struct {
 	Notify   *notification `json:"notify,omitempty"`
 	File     *file         `json:"file,omitempty"`
 	Refused  *refusal      `json:"refused,omitempty"`
+	Missed   *missed       `json:"missed,omitempty"`
 	Wall     *view.Wall    `json:"wall,omitempty"`
 	Now      int64         `json:"now,omitempty"`
 	Done     bool          `json:"done,omitempty"`
+}
+
+// missed names the card of a refused move.
+type missed struct {
+	Room string `json:"room"`
+	Card string `json:"card"`
 }
 
 type door struct {

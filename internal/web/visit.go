@@ -94,7 +94,13 @@ func (v *visit) openSession(e *enter) {
 		default:
 		}
 	}
-	s.OnRefused = func(_ chat.Draft, err error) { v.send(frame{Refused: v.explain(v.screen.Lang, err)}) }
+	s.OnRefused = func(d chat.Draft, err error) {
+		f := frame{Refused: v.explain(v.screen.Lang, err)}
+		if d.Kind == chat.KindMove {
+			f.Missed = &missed{Room: d.Room, Card: d.ReplyTo}
+		}
+		v.send(f)
+	}
 	s.SetPageSize(pageMessages)
 	s.SetSeen(false)
 	s.Resume(e.Room, e.At)

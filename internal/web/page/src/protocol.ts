@@ -111,6 +111,8 @@ export interface Frame {
   done?: boolean;
   /** A vote that the node had taken has come behind the close. */
   refused?: Refusal;
+  /** With `refused`: the card of that vote. */
+  missed?: { room: string; card: string };
   /** For a projector. It replaces the last one. */
   wall?: Wall;
   /** With `entered` and `wall`: the node's Unix time in ms. */
@@ -387,6 +389,8 @@ export interface Card {
   more?: Action[];
   closed?: boolean;
   due?: boolean;
+  late?: boolean;
+  closes?: number;
 }
 
 export interface CardItem {

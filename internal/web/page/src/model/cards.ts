@@ -1,6 +1,7 @@
 // The cards that the page has, and the moves on them that are on their way.
 import { ask, temporary } from "../net/calls";
 import type { Card, Draft, Move, Refusal } from "../protocol";
+import { forgetMissed } from "./missed";
 import { movesOn, post } from "./outbox";
 import { state, update } from "./state";
 
@@ -10,7 +11,8 @@ export const cardOf = (id: string) =>
 
 export function play(room: string, card: string, move: Move): Promise<boolean> {
   update({ refused: { ...state.refused, [card]: undefined } });
-  return post({ room, kind: "move", replyTo: card, move });
+  forgetMissed(card);
+  return post({ room, kind: "move", replyTo: card, move }, undefined, undefined, cardOf(card)?.title);
 }
 
 /** Sends what a form holds. A refusal goes back to the form; without a line, the draft waits like a message. */

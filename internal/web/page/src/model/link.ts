@@ -6,6 +6,7 @@ import type { Code } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
 import { lang, t } from "../words";
 import { addressAt, choosePerson } from "./carry";
+import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
 import { allTaken, dropAll, loadOutbox, sending, unsent } from "./outbox";
 import { common, saved } from "./saved";
@@ -177,6 +178,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
       if (changed) toast(t("PageThrough", { Name: state.head.host || host }));
       changed = false;
     } else if (frame.wall) update({ stage: "wall", wall: frame.wall, online: true });
+    else if (frame.refused && frame.missed) miss(frame.missed.room, frame.missed.card, reason(frame.refused));
     else if (frame.refused) toast(reason(frame.refused));
     else if (frame.answer) answered(frame.answer);
     else if (frame.notify) void showNotification(frame.notify);

@@ -8,6 +8,7 @@ import type { Draft, Move, Refusal, Row } from "../protocol";
 import { t } from "../words";
 import { deleteBlob, getBlob, putBlob } from "./blobs";
 import { giveBack } from "./compose";
+import { miss } from "./missed";
 import { saved } from "./saved";
 import { reason, state, toast, update } from "./state";
 
@@ -26,6 +27,8 @@ export const newId = () => idPrefix + bytesToHex(randomBytes(16));
 interface Stored {
   draft: Draft;
   quote?: Row["quote"];
+  /** Of the card of a move. */
+  title?: string;
   file?: { name: string; size: number; picture: boolean };
   /** When a node first took it, and the key of the last node that did. */
   taken?: number;
@@ -46,8 +49,8 @@ let items: Item[] = [];
 let lastWritten = 0;
 const sendingIn = new Set<string>();
 
-function store({ draft, quote, file, taken, by }: Item) {
-  saved.set(`out/${draft.clientId}`, { draft, quote, file, taken, by });
+function store({ draft, quote, title, file, taken, by }: Item) {
+  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, taken, by });
 }
 
 /** Adds what an earlier page or another tab has stored. */
@@ -71,7 +74,12 @@ addEventListener("storage", ({ key, newValue }) => {
 });
 
 /** Stores a draft, shows it and sends it. Returns false if too many wait, or the code has ended. */
-export async function post(what: Omit<Draft, "clientId" | "written">, quote?: Row["quote"], file?: File): Promise<boolean> {
+export async function post(
+  what: Omit<Draft, "clientId" | "written">,
+  quote?: Row["quote"],
+  file?: File,
+  title?: string,
+): Promise<boolean> {
   if (state.expired || items.filter((item) => !item.taken).length >= maxWaiting) {
     toast(state.expired ?? t("PageOutboxFull"));
     return false;
@@ -81,6 +89,7 @@ export async function post(what: Omit<Draft, "clientId" | "written">, quote?: Ro
   const item: Item = {
     draft,
     quote,
+    title,
     blob: file,
     file: file && { name: file.name, size: file.size, picture: pictureTypes.test(file.type) },
   };
@@ -185,9 +194,10 @@ async function sendFile(item: Item, name: string) {
 function refuse(item: Item, refusal: Refusal) {
   const { kind, room, card, move, replyTo = "" } = item.draft;
   const text = card ? [card.title, ...(card.options ?? [])].join("\n") : (move?.text ?? item.draft.text);
-  const vote = move?.do === "vote";
-  if (vote) update({ refused: { ...state.refused, [replyTo]: reason(refusal) } });
-  if (!item.hasRow && (!item.taken || kind === "text" || vote)) {
+  if (move?.do === "vote") {
+    update({ refused: { ...state.refused, [replyTo]: reason(refusal) } });
+    miss(room, replyTo, reason(refusal), item.title);
+  } else if (!item.hasRow && (!item.taken || kind === "text")) {
     if (text && (kind === "text" || kind === "edited" || move)) giveBack(room, text);
     toast(reason(refusal));
   }

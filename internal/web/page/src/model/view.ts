@@ -3,6 +3,7 @@ import { ask } from "../net/calls";
 import type { Answer, Call, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
 import { savedText } from "./compose";
+import { miss } from "./missed";
 import { flush, settle } from "./outbox";
 import { saved } from "./saved";
 import { reason, state, toast, update } from "./state";
@@ -30,6 +31,7 @@ export function applyView(view: View): void {
     const rows = view.rows.flatMap((row) => (Array.isArray(row) ? before.slice(row[0], row[0] + row[1]) : row));
     if (state.online && head.room === state.head.room && !head.newer && !state.head.newer) announce(before, rows);
     update({ rows });
+    for (const { card } of rows) if (card?.late) miss(state.head.room ?? "", card.id, card.warning ?? "", card.title);
   }
   if (view.docked)
     update({ docked: (view.docked.list ?? []).flatMap((card) => (typeof card === "string" ? (cardOf(card) ?? []) : card)) });

@@ -10,6 +10,8 @@ import { Icon, IconButton } from "./icons";
 
 /** Of a list that can grow, a row shows so many items. */
 const rowItems = 5;
+/** As `Countdown` of internal/cardview. */
+const countdownMs = 600_000;
 
 /** Draws a component anew with each update, though its row or its sheet stays the same. */
 export function useUpdates(): void {
@@ -34,8 +36,11 @@ export function CardView({ room, card, inRow }: Props) {
   const { items = [], actions = [], more = [] } = card;
   const tabIndex = inRow ? -1 : undefined;
   const ticks = actions.some((action) => action.needs === "choices");
-  const chosen = (ticks && ticked) || chosenIn(card);
+  const vote = chosenIn(card);
+  const chosen = (ticks && ticked) || vote;
+  const changed = chosen.length > 0 && (chosen.length !== vote.length || chosen.some((id) => !vote.includes(id)));
   const options = items.some(({ mark }) => mark === "radio" || mark === "check");
+  const unsent = changed || waitsOn(card.id);
   const shown = inRow && !options ? items.slice(0, rowItems) : items;
   const run = (action: Action) => {
     const choices =
@@ -56,7 +61,7 @@ export function CardView({ room, card, inRow }: Props) {
         type="button"
         class={action.primary ? "button primary" : "button"}
         tabIndex={tabIndex}
-        disabled={action.needs === "choices" && chosen.length === 0}
+        disabled={action.needs === "choices" && !changed}
         onClick={() => run(action)}
       >
         {action.label}
@@ -96,6 +101,11 @@ export function CardView({ room, card, inRow }: Props) {
           {t("MeetShowAll", { Count: items.length })}
         </button>
       )}
+      {options && !card.closed && (
+        <p class={unsent ? "own error" : "own accent"} aria-live="polite">
+          {unsent ? t("PollNotSent") : vote.length > 0 && !card.warning && t("PollYouVoted")}
+        </p>
+      )}
       <Outcome card={card} />
       <p class="warning" role="status">
         {state.refused[card.id] ?? card.warning ?? (!state.online && waitsOn(card.id) && t("PageWaits"))}
@@ -117,7 +127,9 @@ export const Heading = ({ card }: { card: Card }) => (
 export const Outcome = ({ card }: { card: Card }) => (
   <div class="outcome">
     {card.verdict && <p class={card.carried ? "verdict accent" : "verdict error"}>{card.verdict}</p>}
-    <p class="status">{card.status}</p>
+    <p class="status">
+      {card.status} {card.closes && <Closing at={card.closes} />}
+    </p>
     {card.notes?.map((note) => (
       <small key={note}>{note}</small>
     ))}
@@ -175,15 +187,28 @@ export const ItemLines = ({ item }: { item: CardItem }) => (
   </span>
 );
 
-/** Counts down by the node's clock, and then up. */
-export function Countdown({ ends }: { ends: number }) {
+/** Counts down the last minutes of a card. Before them it shows nothing, and sleeps. */
+export function Closing({ at }: { at: number }) {
+  const [wakes, setWakes] = useState(0);
+  const earlyMs = at - countdownMs - Date.now() - state.skew;
+  useEffect(() => {
+    if (earlyMs <= 0) return;
+    const timer = setTimeout(() => setWakes(wakes + 1), Math.min(earlyMs, countdownMs));
+    return () => clearTimeout(timer);
+  });
+  return earlyMs > 0 ? null : <Countdown ends={at} stops />;
+}
+
+/** Counts down by the node's clock, and then up unless it stops. */
+export function Countdown({ ends, stops }: { ends: number; stops?: boolean }) {
   const [ticks, setTicks] = useState(0);
   const leftMs = ends - Date.now() - state.skew;
   useEffect(() => {
+    if (stops && leftMs <= 0) return;
     const timer = setTimeout(() => setTicks(ticks + 1), (((leftMs % 1000) + 1000) % 1000) + 10);
     return () => clearTimeout(timer);
   }, [ticks, ends]);
-  const left = Math.ceil(leftMs / 1000);
+  const left = Math.max(Math.ceil(leftMs / 1000), stops ? 0 : -Infinity);
   const seconds = Math.abs(left);
   return (
     <b role="timer" class={left < 0 ? "error" : ""}>

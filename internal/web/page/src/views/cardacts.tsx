@@ -1,14 +1,16 @@
 // What the actions of a card need, and the bar that keeps open cards within reach.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { cardOf, play, submit } from "../model/cards";
+import { dismiss, missedIn } from "../model/missed";
 import { newId } from "../model/outbox";
 import { reason, state, toast } from "../model/state";
 import { line, offline } from "../net/calls";
 import { download } from "../net/transfer";
 import type { Action, Card, Move } from "../protocol";
 import { t } from "../words";
-import { CardView, Countdown, useUpdates } from "./card";
+import { CardView, Closing, Countdown, useUpdates } from "./card";
 import { saveFile } from "./file";
+import { IconButton } from "./icons";
 import { useAnswer } from "./search";
 import { Choice, closeSheet, confirm, openSheet, Prompt, Sheet } from "./sheet";
 
@@ -125,17 +127,34 @@ function Cards({ room, ids }: { room: string; ids: string[] }) {
   );
 }
 
-/** Shows the card that waits for the person, or else the newest. A tap opens all. */
+/** Says which votes do not count, wherever their cards are. */
+export const Missed = ({ room }: { room: string }) => (
+  <>
+    {missedIn(room)
+      .slice(-1)
+      .map(({ card, text }) => (
+        <div key={card} class="banner missed" role="alert">
+          <p dir="auto">{text}</p>
+          <IconButton icon="close" label={t("Close")} onClick={() => dismiss(card)} />
+        </div>
+      ))}
+  </>
+);
+
+/** Reports whether an action makes a move that needs no ticks and ends nothing. */
+const direct = (action: Action) => action.do && !action.sure && action.needs !== "choices";
+
+/** Shows the most urgent card that waits for the person, or on which the person can act. A tap opens all. */
 export function Dock({ room }: { room: string }) {
   const { docked } = state;
-  const card = docked.find((card) => card.due) ?? docked[0];
+  const card = docked.find((card) => card.due || card.actions?.some(direct)) ?? docked[0];
   if (!card) return null;
   const open = () =>
     openCards(
       room,
       [...new Set([card, ...docked])].map(({ id }) => id),
     );
-  const primary = card.actions?.find((action) => action.primary);
+  const primary = card.actions?.find((action) => action.primary && (card.due || direct(action)));
   const label = (primary ?? (card.due ? card.items?.[0]?.tap : undefined))?.label;
   const ends = card.items?.find((item) => item.ends)?.ends;
   return (
@@ -145,7 +164,7 @@ export function Dock({ room }: { room: string }) {
           <b dir="auto">{card.title || card.kind}</b>
           <bdi>{card.status}</bdi>
         </span>
-        {ends && <Countdown ends={ends} />}
+        {ends ? <Countdown ends={ends} /> : card.closes && <Closing at={card.closes} />}
         {docked.length > 1 && <span class="badge quiet">+{docked.length - 1}</span>}
       </button>
       {label && (

@@ -57,7 +57,7 @@ function Form({ name, spec, lacking, children }: Props) {
     <Sheet title={name}>
       <form class="fields" onSubmit={send}>
         <label>
-          {poll ? t("MeetQuestion") : t("MeetTitle")}
+          {spec.majority ? t("MeetProposal") : poll ? t("MeetQuestion") : t("MeetTitle")}
           <input
             dir="auto"
             data-focus
@@ -181,8 +181,14 @@ function Decision() {
         </select>
       </label>
       <label>
-        {t("MeetQuorumHint")}
-        <input type="number" min={0} max={9999} onInput={(event) => change({ quorum: Number(event.currentTarget.value) })} />
+        {t("MeetQuorum")}
+        <input
+          type="number"
+          placeholder={t("MeetQuorumHint")}
+          min={0}
+          max={9999}
+          onInput={(event) => change({ quorum: Number(event.currentTarget.value) })}
+        />
       </label>
       <Tick
         label={`${t("MeetVoters")}: ${t("MeetEverybody")}`}

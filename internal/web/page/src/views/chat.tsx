@@ -5,7 +5,7 @@ import { act, go } from "../model/view";
 import type { Head } from "../protocol";
 import { t } from "../words";
 import { attach } from "./attach";
-import { Dock } from "./cardacts";
+import { Dock, Missed } from "./cardacts";
 import { Composer } from "./composer";
 import { Avatar } from "./face";
 import { Icon, IconButton } from "./icons";
@@ -61,6 +61,7 @@ export function Chat() {
       </header>
       <Pins key={`pins ${room}`} room={room} pins={head.pins ?? []} />
       <Dock room={room} />
+      <Missed room={room} />
       <div role="status">
         <Banner text={state.online ? head.banner : state.expired ? "" : state.notice} />
       </div>

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { state } from "../model/state";
 import type { Card, Wall } from "../protocol";
 import { t } from "../words";
-import { Heading, ItemLines, Mark, Outcome } from "./card";
+import { Closing, Heading, ItemLines, Mark, Outcome } from "./card";
 import { Icon } from "./icons";
 import { QR } from "./invite";
 
@@ -79,7 +79,7 @@ function Column({ cards, narrow, children }: { cards: Card[]; narrow?: boolean; 
               </div>
             ))}
           </div>
-          {(card.type === "poll" || !card.items) && <Outcome card={card} />}
+          {card.type === "poll" || !card.items ? <Outcome card={card} /> : card.closes && <Closing at={card.closes} />}
         </section>
       ))}
     </div>
