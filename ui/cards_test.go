@@ -188,7 +188,7 @@ func TestTicksBecomeOneVote(t *testing.T) {
 	poll := cardOf(chat.CardPoll, "Days?", "Monday", "Tuesday", "Friday")
 	poll.Several, poll.Items[1].Chosen = true, true
 	s := newMeeting(t, poll)
-	for _, text := range []string{"Vote", "Monday", "Tuesday", "Friday", "Vote"} {
+	for _, text := range []string{"You voted", "Monday", "Tuesday", "Friday", "Vote"} {
 		s.click(text)
 	}
 	s.moved(chat.Move{Do: chat.DoVote, Choices: []int{1, 3}})

@@ -150,7 +150,12 @@ func (w *Window) typedShortcut(s fyne.Shortcut) {
 // atRoom says that the messages of a room are in the window, and nothing over
 // them.
 func (w *Window) atRoom() bool {
-	return w.main.Visible() && w.room.Root.Visible() && !(w.panes.narrow && w.panes.rooms) && !w.covered()
+	return w.roomShown() && !w.covered()
+}
+
+// roomShown reports whether the conversation is drawn, if only behind a sheet.
+func (w *Window) roomShown() bool {
+	return w.main.Visible() && w.room.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
 }
 
 // escape closes or cancels the topmost thing that is open, and puts the cursor back into the composer.

@@ -80,7 +80,7 @@ func (w *Window) buildChat() {
 	s := finder.New(d.Host, &w.shown, node, w.rooms.Search)
 	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture, Open: w.config.OpenFile, Reveal: w.config.ShowInFolder}
 	desk := cards.New(d.Host, node, &w.shown, w.session.Send)
-	desk.Hidden = func() bool { return w.hidden || w.room.Cards != desk || !w.atRoom() && !w.covered() }
+	desk.Hidden = func() bool { return w.hidden || w.room.Cards != desk || !w.roomShown() }
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
 	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.keep, w.look, w.home
 	c.OnInvite = func(link string) {

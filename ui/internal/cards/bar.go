@@ -31,7 +31,12 @@ type Bar struct {
 	view  *cardview.View
 	count int
 	clock string
+	dial  dial
 	away  bool // it makes way for the search
+
+	floor     string // who speaks on another card
+	floorTime string
+	floorDial dial
 }
 
 func newBar(d *Desk) *Bar {
@@ -61,14 +66,21 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	at := slices.IndexFunc(docked, func(v *cardview.View) bool { return v.Due || firstAction(v) != nil })
 	v := docked[max(at, 0)]
 	clock := b.desk.Look(v).clock
+	floor, floorTime := "", ""
+	if i := slices.IndexFunc(docked, func(o *cardview.View) bool { return o != v && speaker(o) != nil }); i >= 0 {
+		floor, floorTime = speaker(docked[i]).Text, b.desk.clock(docked[i])
+	}
+	sameRoom := floor == b.floor && (clock == "") == (b.clock == "") && (floorTime == "") == (b.floorTime == "")
+	b.clock, b.floor, b.floorTime = clock, floor, floorTime
 	if v == b.view && len(docked) == b.count {
-		if clock != b.clock {
-			b.clock = clock
+		b.dial.set(clock)
+		b.floorDial.set(floorTime)
+		if !sameRoom {
 			b.Line.Refresh()
 		}
 		return false
 	}
-	b.view, b.count, b.clock = v, len(docked), clock
+	b.view, b.count = v, len(docked)
 	a := firstAction(v)
 	label, primary := kit.Tr(phrase.PollVote), true // a vote needs the options
 	b.Action.OnTapped = func() { b.desk.Show(v.ID) }
@@ -107,8 +119,9 @@ func (b *Bar) place(size fyne.Size) []fyne.CanvasObject {
 	s, high := &kit.Sketch{}, kit.TextHeight(kit.TextSizeSmall)
 	top, right := size.Height/2-high, size.Width-gap
 	s.Add(canvas.NewImageFromResource(theme.NewColoredResource(iconOf(v.Type), theme.ColorNamePrimary)), 0, (size.Height-side)/2, side, side)
+	b.dial, b.floorDial = dial{}, dial{}
 	if ink := clockInk(b.clock); b.clock != "" {
-		right -= s.Ending(b.clock, ink, right, (size.Height-ink.Height())/2) + gap
+		right -= b.dial.draw(s, b.clock, ink.Size, right, (size.Height-ink.Height())/2)
 	}
 	end := right
 	if b.count > 1 {
@@ -117,6 +130,16 @@ func (b *Bar) place(size fyne.Size) []fyne.CanvasObject {
 	x := left + s.Word(v.Title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, left, top, end-left) + gap
 	if end-x > 40 && v.Kind != v.Title {
 		s.Word(v.Kind, small(kit.ColorMuted), x, top, end-x)
+	}
+	if b.floorTime != "" {
+		right -= b.floorDial.draw(s, b.floorTime, kit.TextSizeSmall, right-gap, top+high)
+	}
+	if room := (right - left) / 2; b.floor != "" && room > 40 {
+		words := kit.Tr(phrase.SpeakSpeaks, locale.Args{"Name": b.floor})
+		if typeset.TextWidth(words, kit.TextSizeSmall, fyne.TextStyle{}) > room {
+			words = typeset.FitLine(b.floor, room, kit.TextSizeSmall, false)
+		}
+		right -= s.Ending(words, small(kit.ColorMuted), right-gap, top+high) + 2*gap
 	}
 	s.Word(v.Status, small(kit.ColorText), left, top+high, right-left)
 	return s.Objects

@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
+	"tertulia/ui/internal/typeset"
 )
 
 // Node is what cards need of a node. It may also be a chat.Cards.
@@ -38,17 +39,17 @@ type Desk struct {
 	shown *present.Snapshot     // the snapshot in the window
 	say   func(chat.Draft) bool // queues a move, and reports whether there was room for it
 
-	ticks  map[string]uint32 // by card: the ticks that are no vote yet
-	panel  *panel            // nil unless it is open
-	timing bool              // a clock waits for its next second
-	later  func(time.Duration, func())
+	ticks map[string]uint32 // by card: the ticks that are no vote yet
+	panel *panel            // nil unless it is open
+	wakes map[int64]bool    // the Unix times for which clocks wait
+	later func(time.Duration, func())
 }
 
 // New returns a desk for the open room of shown.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool) *Desk {
 	d := &Desk{
 		Host: h, OnRedraw: func() {}, OnOpened: func() {}, Hidden: func() bool { return false },
-		node: node, shown: shown, say: say, ticks: map[string]uint32{},
+		node: node, shown: shown, say: say, ticks: map[string]uint32{}, wakes: map[int64]bool{},
 		later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { h.Calls.Post(do) }) },
 	}
 	d.cards, _ = node.(chat.Cards)
@@ -83,27 +84,7 @@ func (d *Desk) Look(v *cardview.View) Look {
 	if !ok {
 		ticks = chosen(v)
 	}
-	look := Look{ticks: ticks}
-	for i := range v.Items {
-		if ends := v.Items[i].EndsMS; ends != 0 {
-			look.clock = d.clock(time.UnixMilli(ends).Sub(d.Calls.Now()))
-		}
-	}
-	return look
-}
-
-func (d *Desk) clock(left time.Duration) string {
-	if left < -chat.MaxSpeakTime { // the list was forgotten
-		return ""
-	}
-	if !d.timing && !d.Hidden() {
-		d.timing = true
-		d.later(time.Second+(left-left.Round(time.Second)), func() {
-			d.timing = false
-			d.Redraw()
-		})
-	}
-	return cardview.Clock(left)
+	return Look{ticks: ticks, clock: d.clock(v)}
 }
 
 // Press does what a spot of a view is for. A menu opens at a place of the window.
@@ -120,6 +101,11 @@ func (d *Desk) Press(v *cardview.View, s *Spot, at fyne.Position) {
 		items := make([]*fyne.MenuItem, len(s.menu))
 		for i := range s.menu {
 			items[i] = fyne.NewMenuItem(s.menu[i].Label, func() { d.do(v, &s.menu[i]) })
+		}
+		if s.about != "" { // the items may have moved just before the click
+			name := bold(kit.ColorText).Text(typeset.FitLine(s.about, maxMenuHead, kit.TextSizeBody, true))
+			kit.PopMenuBelow(d.Win.Canvas(), at, kit.Padded(gap, gap, 2*gap, 2*gap, name), items...)
+			return
 		}
 		kit.PopMenu(d.Win.Canvas(), at, items...)
 	}

@@ -43,7 +43,7 @@ func TestAClockHasOneTimerAndOnlyWhileItIsSeen(t *testing.T) {
 	pass(time.Second, "+0:02", 0)
 	hidden = false
 	d.Redraw()
-	pass(2*time.Hour, "", 0)
+	pass(maxOvertime, "", 0)
 }
 
 func TestARefusalGoesByItself(t *testing.T) {

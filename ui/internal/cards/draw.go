@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"image/color"
+	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -29,6 +30,8 @@ const (
 	sizeMenu   float32 = 26
 	sizeUpvote float32 = 38
 	radius     float32 = 8
+
+	maxMenuHead float32 = 220
 )
 
 // Width returns how wide a card is in a bubble that has room.
@@ -48,13 +51,15 @@ type Drawing struct {
 
 	view *cardview.View
 	look Look
+	dial dial
 }
 
 // Spot is a part of a drawing that can be pressed. One of its last four fields is set.
 type Spot struct {
-	At   fyne.Position
-	Size fyne.Size
-	key  string // stays the same while the items change places
+	At    fyne.Position
+	Size  fyne.Size
+	key   string // stays the same while the items change places
+	about string // the text of the item whose menu it opens
 
 	action *cardview.Action
 	menu   []cardview.Action
@@ -96,7 +101,11 @@ func Draw(v *cardview.View, width float32, look Look) *Drawing {
 		}
 		d.Prose(v.Verdict, ink, 0, width)
 	}
-	d.Prose(v.Status, small(kit.ColorText), 0, width)
+	status := width
+	if v.ClosesMS != 0 && d.dial.text == nil {
+		status -= d.dial.draw(&d.Sketch, look.clock, kit.TextSizeSmall, width, d.Y)
+	}
+	d.Prose(v.Status, small(kit.ColorText), 0, status)
 	if v.Warning != "" {
 		d.Prose(v.Warning, small(theme.ColorNameError), 0, width)
 	}
@@ -104,7 +113,7 @@ func Draw(v *cardview.View, width float32, look Look) *Drawing {
 		d.Prose(note, kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}, 0, width)
 	}
 	d.buttons()
-	d.menu("menu", v.More, 0)
+	d.menu("menu", "", v.More, 0)
 	d.Y += gap / 2
 	return d
 }
@@ -156,8 +165,12 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 		}
 		d.Y += 7
 	}
-	if item.Detail != "" {
-		d.Prose(item.Detail, kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}, left, right-left)
+	detail := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}
+	if item.Bar && voting(d.view) && !slices.Contains(d.view.Notes, kit.Tr(phrase.PollNotSecret)) { // one line waits for the names
+		d.Word(item.Detail, detail, left, d.Y, right-left)
+		d.Y += detail.Height()
+	} else if item.Detail != "" {
+		d.Prose(item.Detail, detail, left, right-left)
 	}
 	d.Y = max(d.Y, least) + gap*2/3
 	switch {
@@ -166,7 +179,7 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 	case item.Mark != cardview.MarkUpvote && item.Tap != nil:
 		d.spot(Spot{key: "item " + item.ID, action: item.Tap}, 0, top, right, d.Y-top)
 	}
-	d.menu("menu "+item.ID, item.More, top+gap/6)
+	d.menu("menu "+item.ID, item.Text, item.More, top+gap/6)
 }
 
 // mark draws the control before an item. It returns where the text begins, and where the control ends below.
@@ -186,11 +199,17 @@ func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bot
 		}
 	case item.Mark == cardview.MarkCheck:
 		open := takesChoices(d.view)
-		if open && d.look.ticks&bit != 0 || !open && item.Chosen {
+		box := &canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(kit.ColorMuted), StrokeWidth: 2, CornerRadius: 5}
+		switch ticked := d.look.ticks&bit != 0; {
+		case item.Chosen && (ticked || !open): // only a vote fills the box
 			d.patch(theme.ColorNamePrimary, 5, 0, y, sizeMark, sizeMark)
 			d.icon(theme.ConfirmIcon(), theme.ColorNameForegroundOnPrimary, 2, y+2, sizeMark-4)
-		} else if open {
-			d.Add(&canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(kit.ColorMuted), StrokeWidth: 2, CornerRadius: 5}, 0, y, sizeMark, sizeMark)
+		case open && ticked:
+			box.StrokeColor = theme.Color(theme.ColorNamePrimary)
+			d.Add(box, 0, y, sizeMark, sizeMark)
+			d.icon(theme.ConfirmIcon(), theme.ColorNamePrimary, 2, y+2, sizeMark-4)
+		case open:
+			d.Add(box, 0, y, sizeMark, sizeMark)
 		}
 	case item.Mark == cardview.MarkUpvote:
 		ground, ink := theme.ColorNamePressed, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}
@@ -217,8 +236,7 @@ func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bot
 func (d *Drawing) figure(item *cardview.Item, ink kit.Ink, right float32) float32 {
 	switch {
 	case item.EndsMS != 0:
-		d.Ending(d.look.clock, clockInk(d.look.clock), right, d.Y)
-		return typeset.TextWidth("+00:00", ink.Size, fyne.TextStyle{Bold: true}) + gap
+		return d.dial.draw(&d.Sketch, d.look.clock, ink.Size, right, d.Y)
 	case item.Mark == cardview.MarkUpvote || item.Count == "":
 		return 0
 	}
@@ -226,6 +244,9 @@ func (d *Drawing) figure(item *cardview.Item, ink kit.Ink, right float32) float3
 	if item.Share != "" {
 		share := small(kit.ColorClock)
 		wide += d.Ending(item.Share, share, right-wide, d.Y+ink.Height()-share.Height()-1) + gap
+	}
+	if item.Share != "" { // the text wraps the same whatever the figures are
+		return max(wide, typeset.TextWidth("100% 000", ink.Size, fyne.TextStyle{Bold: true}))
 	}
 	return wide
 }
@@ -261,16 +282,20 @@ func (d *Drawing) buttons() {
 			ground, ink.Color = theme.ColorNamePrimary, theme.ColorNameForegroundOnPrimary
 		}
 		d.patch(ground, radius, x, y, wide, high)
-		d.Centred(a.Label, ink, x+wide/2, y+6, wide-gap)
+		label := a.Label
+		if idle && d.look.ticks != 0 {
+			label = kit.Tr(phrase.PollYouVoted)
+		}
+		d.Centred(label, ink, x+wide/2, y+6, wide-gap)
 		d.spot(Spot{key: fmt.Sprint("button ", len(actions)-i, cmp.Or(a.Sure, string(a.Needs))), action: a}, x, y, wide, high)
 	}
 }
 
 // menu draws the button of a menu at the right edge, unless the menu is empty.
-func (d *Drawing) menu(key string, actions []cardview.Action, y float32) {
+func (d *Drawing) menu(key, about string, actions []cardview.Action, y float32) {
 	if len(actions) > 0 {
 		d.icon(theme.MoreVerticalIcon(), kit.ColorClock, d.Width-sizeMenu+4, y+4, sizeMenu-8)
-		d.spot(Spot{key: key, menu: actions}, d.Width-sizeMenu, y, sizeMenu, sizeMenu)
+		d.spot(Spot{key: key, about: about, menu: actions}, d.Width-sizeMenu, y, sizeMenu, sizeMenu)
 	}
 }
 
@@ -285,6 +310,12 @@ func (d *Drawing) patch(fill fyne.ThemeColorName, corner, x, y, w, h float32) {
 
 func (d *Drawing) icon(icon fyne.Resource, ink fyne.ThemeColorName, x, y, size float32) {
 	d.Add(canvas.NewImageFromResource(theme.NewColoredResource(icon, ink)), x, y, size, size)
+}
+
+// voting reports whether a view is a vote that is open. It keeps its height, so that nothing moves under the pointer.
+// The list of all its voters, which has no menu, is none.
+func voting(v *cardview.View) bool {
+	return !v.Closed && len(v.More) > 0 && len(v.Items) > 0 && v.Items[0].Bar
 }
 
 // takesChoices reports whether the reader can tick items of a view.

@@ -69,9 +69,13 @@ func (p *panel) follow() {
 	}
 	p.faces = slices.DeleteFunc(p.faces, func(f *Face) bool { return shown.Cards.ByID[f.View.ID] == nil })
 	changed := len(p.faces) != before || len(p.body.Objects) == 0
+	var due *Face
 	for _, v := range views { // a new card comes last, so that no button moves under the pointer
 		if !slices.ContainsFunc(p.faces, func(f *Face) bool { return f.View.ID == v.ID }) {
 			p.faces, changed = append(p.faces, newFace(p.desk, p.Sheet, v, p.only != "")), true
+			if due == nil && (v.Due || voting(v)) {
+				due = p.faces[len(p.faces)-1]
+			}
 		}
 	}
 	p.body.Objects = nil
@@ -86,6 +90,10 @@ func (p *panel) follow() {
 		p.Fit()
 		kit.Relayout(p.body)
 	}
+	if due != nil && p.Popup.Visible() { // but a vote must not be missed
+		p.Reveal(due, 0, due.Min.Height)
+		p.Reveal(due, 0, 0) // its top, if it does not fit
+	}
 }
 
 // facePad is the space around the drawing in a Face, in points.
@@ -99,6 +107,7 @@ type Face struct {
 	desk    *Desk
 	sheet   *kit.Sheet
 	look    Look
+	drawn   *Drawing
 	spots   []Spot
 	chosen  string // the key of the spot that the keys have chosen
 	focused bool
@@ -115,8 +124,9 @@ func newFace(d *Desk, s *kit.Sheet, v *cardview.View, whole bool) *Face {
 // set reports whether the height has changed.
 func (f *Face) set(v *cardview.View) bool {
 	look, high := f.desk.Look(v), f.Min.Height
-	if look.whole = f.look.whole; v != f.View || look != f.look {
-		f.View, f.look = v, look
+	look.whole = f.look.whole
+	same := v == f.View && f.drawn.Tick(look)
+	if f.View, f.look = v, look; !same {
 		f.Refresh()
 	}
 	return f.Min.Height != high
@@ -127,7 +137,11 @@ func (f *Face) place(size fyne.Size) []fyne.CanvasObject {
 		size.Width = kit.SizeForm
 	}
 	d := Draw(f.View, size.Width-2*facePad, f.look)
-	f.spots, f.Min.Height = d.Spots, d.Y+2*facePad
+	high := d.Y + 2*facePad
+	if voting(f.View) && f.drawn != nil && f.drawn.Width == d.Width { // the note of who has not voted gets shorter
+		high = max(high, f.Min.Height)
+	}
+	f.drawn, f.spots, f.Min.Height = d, d.Spots, high
 	if i := f.index(); f.focused && i >= 0 {
 		s := &f.spots[i]
 		d.Add(&canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(theme.ColorNamePrimary), StrokeWidth: 2, CornerRadius: radius + 2},

@@ -31,16 +31,19 @@ func (s *Shape) cardSpotAt(at fyne.Position, m Metrics) *cards.Spot {
 func (v *rowView) bindRowCard(s *Shape, m Metrics) {
 	if s.cardWidth > 0 {
 		at := s.cardCorner(m)
-		v.show(kit.Bare(cards.Draw(s.row.Card, s.cardWidth, v.state.card).Objects...), at.X, at.Y, s.cardWidth, s.card)
+		v.card = cards.Draw(s.row.Card, s.cardWidth, v.state.card)
+		v.show(kit.Bare(v.card.Objects...), at.X, at.Y, s.cardWidth, s.card)
 	}
 }
 
 // Redraw brings the ticks and the clocks of the cards in view up to date.
 func (l *List) Redraw() {
 	for _, v := range l.Views {
-		if l.Cards.Look(v.row.Card) != v.state.card {
+		look := l.Cards.Look(v.row.Card)
+		if look != v.state.card && !v.card.Tick(look) {
 			l.draw(l.Anchor, l.Anchor+len(l.Views), l.Offset)
 			return
 		}
+		v.state.card = look
 	}
 }

@@ -16,6 +16,8 @@ import (
 
 // rowView draws one row. Views are recycled: bind makes one show another row.
 type rowView struct {
+	card *cards.Drawing // nil unless the row has one
+
 	Root     *fyne.Container
 	ground   *canvas.Rectangle
 	name     *canvas.Text
@@ -89,7 +91,7 @@ const spareLines = 20
 
 // bind makes v show a row measured as s, of which the stretch in view is given.
 func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
-	v.row, v.state = s.row, state
+	v.row, v.state, v.card = s.row, state, nil
 	width := state.width
 	v.used.texts, v.used.patches, v.Shown = 0, 0, 0
 	v.dropPictures(len(s.tiles))

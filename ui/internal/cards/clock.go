@@ -1,0 +1,97 @@
+package cards
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"tertulia/internal/cardview"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// maxOvertime is how long a speaker's clock runs on after the time is over. Then it was forgotten.
+const maxOvertime = 10 * time.Minute
+
+// clock returns what the clock of a view says, or "", and has Redraw called when that changes. All clocks move on
+// the whole second, because each change paints the whole window.
+func (d *Desk) clock(v *cardview.View) string {
+	ends, closes := v.ClosesMS, v.ClosesMS != 0
+	if s := speaker(v); s != nil && s.EndsMS != 0 {
+		ends, closes = s.EndsMS, false
+	}
+	now, end := d.Calls.Now().Truncate(time.Second), time.UnixMilli(ends).Truncate(time.Second)
+	left := end.Sub(now)
+	switch {
+	case ends == 0, left < -maxOvertime, closes && left < 0:
+		return ""
+	case closes && left > cardview.Countdown:
+		d.wake(end.Add(-cardview.Countdown))
+		return ""
+	}
+	d.wake(now.Add(time.Second))
+	return cardview.Clock(left)
+}
+
+// wake has Redraw called once at a whole second, however many ask for it.
+func (d *Desk) wake(at time.Time) {
+	if d.wakes[at.Unix()] || d.Hidden() {
+		return
+	}
+	d.wakes[at.Unix()] = true
+	d.later(at.Sub(d.Calls.Now()), func() {
+		delete(d.wakes, at.Unix())
+		d.Redraw()
+	})
+}
+
+// speaker returns the item of who speaks now, or nil.
+func speaker(v *cardview.View) *cardview.Item {
+	for i := range v.Items {
+		if s := &v.Items[i]; s.EndsMS != 0 || s.Strong && s.Mark == "" && !v.Closed {
+			return s
+		}
+	}
+	return nil
+}
+
+// dial is a drawn clock. It changes in place, so that a second lays out nothing around it.
+type dial struct {
+	text     *canvas.Text // nil if none is drawn
+	size     float32
+	right, y float32
+}
+
+// draw adds a clock that ends at right, and returns the room that any time takes.
+func (c *dial) draw(s *kit.Sketch, clock string, size, right, y float32) float32 {
+	*c = dial{size: size, right: right, y: y}
+	c.text = c.ink(clock).Text(clock)
+	s.Line(c.text, right-c.text.MinSize().Width, y)
+	return typeset.TextWidth("+00:00", size, fyne.TextStyle{Bold: true}) + gap
+}
+
+func (c *dial) ink(clock string) kit.Ink {
+	ink := clockInk(clock)
+	ink.Size = c.size
+	return ink
+}
+
+func (c *dial) set(clock string) {
+	if c.text == nil || c.text.Text == clock {
+		return
+	}
+	c.text.Text, c.text.Color = clock, c.ink(clock).Text(clock).Color
+	size := c.text.MinSize()
+	kit.Put(c.text, c.right-size.Width, c.y, size.Width, size.Height)
+	c.text.Refresh()
+}
+
+// Tick brings the clock up to a look. It reports false if more has changed, so that the card must be drawn anew.
+func (d *Drawing) Tick(look Look) bool {
+	if d == nil || look.ticks != d.look.ticks {
+		return false
+	}
+	d.dial.set(look.clock)
+	return true
+}
