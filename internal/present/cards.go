@@ -42,7 +42,7 @@ func urgency(v *cardview.View) (rank int) {
 	case v.Closed:
 	case v.Type == chat.CardPoll:
 		rank = 4
-	case v.Type == chat.CardSpeakers && len(v.Items) > 0:
+	case len(v.Items) > 0 && v.Items[0].Mark == "": // people in a queue
 		rank = 2
 	}
 	if v.Due {
