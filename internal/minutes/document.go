@@ -146,7 +146,7 @@ func (m *Minutes) results(w *words, heading string, decisions bool) (list []bloc
 		if list == nil {
 			list = []block{{shape: section, text: heading}}
 		}
-		for _, b := range m.result(w, &m.Cards[s.card], lateOn(s)) {
+		for _, b := range m.result(w, s) {
 			b.index = s.Index
 			list = append(list, b)
 		}
@@ -178,16 +178,17 @@ func lateOn(s *said) (late latecomers) {
 	return late
 }
 
-func (m *Minutes) result(w *words, c *chat.Card, late latecomers) []block {
-	state := w.open
-	if c.Closed {
+func (m *Minutes) result(w *words, s *said) []block {
+	c, state := &m.Cards[s.card], w.open
+	switch {
+	case !c.Closed:
+	case !c.Until.IsZero() && !s.closed.Before(c.Until):
+		state = fmt.Sprintf(w.until, m.local(c.Until.UnixMilli()).Format("15:04"))
+	default:
 		state = fmt.Sprintf(w.closed, m.calledAll(c.ClosedBy))
 	}
-	if !c.Until.IsZero() {
-		state = fmt.Sprintf(w.until, m.local(c.Until.UnixMilli()).Format("15:04")) + " " + state
-	}
 	if c.Type == chat.CardPoll {
-		return m.poll(w, c, state, late)
+		return m.poll(w, c, state, lateOn(s))
 	}
 	heading, lines := card.Types[c.Type].Record(c, card.In(w.language), m.calledAll)
 	list := []block{{shape: subject, label: heading, text: c.Title}}

@@ -52,7 +52,7 @@ func TestMinutesSayHowAPollWasHeld(t *testing.T) {
 	spec := chat.CardSpec{Type: chat.CardPoll, Title: "Primes?", Options: []string{"2", "3", "4"}, Several: true, Answer: []int{1, 2}, Until: time.Unix(1, 0)}
 	r.move(ana, r.open(ana, *card.OpeningOf(&spec)), card.Move{Do: chat.DoClose})
 	text := r.text(t)
-	for _, want := range []string{"Quiz: Primes?", "Several answers were possible.", "It was set to close at "} {
+	for _, want := range []string{"Quiz: Primes?", "Several answers were possible.", "Closed after its time ran out at "} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is not in:\n%s", want, text)
 		}

@@ -94,6 +94,7 @@ type said struct {
 	board           *card.Board        // nil unless it is a card
 	card            int                // its place in Minutes.Cards
 	closer          ordering.DeviceKey // that wrote its close
+	closed          time.Time          // by that device's clock
 	late            []card.Voter       // who voted behind its close
 }
 
@@ -201,7 +202,7 @@ func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
 	})
 	switch {
 	case err == nil && move.Do == chat.DoClose:
-		of.closer = x.Entry.Origin.Device
+		of.closer, of.closed = x.Entry.Origin.Device, r.timeOf(x)
 	case errors.Is(err, card.ErrLate) && move.Do == chat.DoVote && len(move.Choices) > 0:
 		of.late = append(of.late, by)
 	}

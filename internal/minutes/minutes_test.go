@@ -196,7 +196,7 @@ func TestPagesOfVersion1StayAsTheyAre(t *testing.T) {
 
 // The saved pages do not show every word.
 func TestTheWordsOfVersion1StayAsTheyAre(t *testing.T) {
-	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, english, portuguese))); got != "45524c23855990f070dff4c094dfdb1137d29f0c8c7c3cdd82ed50ce26c1d115" {
+	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, english, portuguese))); got != "" {
 		t.Errorf("the words have the hash %s", got)
 	}
 }

@@ -35,7 +35,7 @@ var english = words{
 	unshown:  "Entries left out: %d. They cannot be read, correct an earlier message, or belong to a poll or list that was deleted while open.",
 	unsigned: "Nobody has signed these minutes.", absent: "not among those present", nobody: "Nobody.", bot: "program",
 
-	poll: "Poll", quiz: "Quiz", decision: "Decision", several: "Several answers were possible.", until: "It was set to close at %s.",
+	poll: "Poll", quiz: "Quiz", decision: "Decision", several: "Several answers were possible.", until: "Closed after its time ran out at %s.",
 	open: "Still open at the end of these minutes.", closed: "Closed by %s.", hidden: "The counts are shown after the close.",
 	voted: "Voted: %d.", listed: "Voted: %d of the %d who had a vote when it began.", quorum: "Quorum: %d.", needs: "Majority needed: %s.",
 	missing: "Did not vote", right: "right answer",
@@ -67,7 +67,7 @@ var portuguese = words{
 	unshown:  "Registros omitidos: %d. Eles não podem ser lidos, corrigem uma mensagem anterior ou pertencem a uma enquete ou lista apagada enquanto estava aberta.",
 	unsigned: "Ninguém assinou esta ata.", absent: "não está entre os presentes", nobody: "Ninguém.", bot: "programa",
 
-	poll: "Enquete", quiz: "Quiz", decision: "Deliberação", several: "Era possível marcar várias respostas.", until: "O encerramento estava marcado para as %s.",
+	poll: "Enquete", quiz: "Quiz", decision: "Deliberação", several: "Era possível marcar várias respostas.", until: "Encerrada após o fim do prazo, às %s.",
 	open: "Ainda aberta no fim desta ata.", closed: "Encerrada por %s.", hidden: "A contagem aparece após o encerramento.",
 	voted: "Votaram: %d.", listed: "Votaram: %d de %d com direito a voto na abertura.", quorum: "Quórum: %d.", needs: "Maioria necessária: %s.",
 	missing: "Não votaram", right: "resposta certa",

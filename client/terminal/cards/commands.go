@@ -199,15 +199,19 @@ func (a *Asked) spec() (*chat.CardSpec, error) {
 		}
 		rest = strings.TrimSpace(after)
 	}
-	for { // a switch may also stand at the end; any other word there is text
-		at, tried := strings.LastIndex(rest, " "), *s
-		if at < 0 || setSwitch(&tried, rest[at+1:]) != nil {
-			break
-		}
-		*s, rest = tried, strings.TrimSpace(rest[:at])
-	}
+	rest = withoutSwitches(s, rest)
 	a.opens(s, strings.Split(cmp.Or(rest, a.title), "|"))
 	return s, nil
+}
+
+// withoutSwitches sets the switches at the end of a text, and returns the rest. Any other word there is text.
+func withoutSwitches(s *chat.CardSpec, text string) string {
+	at, tried := strings.LastIndex(text, " "), *s
+	if at < 0 || setSwitch(&tried, text[at+1:]) != nil {
+		return text
+	}
+	*s = tried
+	return withoutSwitches(s, strings.TrimSpace(text[:at]))
 }
 
 func setSwitch(s *chat.CardSpec, word string) (err error) {
