@@ -75,24 +75,28 @@ func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
 	}
 }
 
-func TestAPhoneTellsTicksFromAVoteAndCountsDownToTheClose(t *testing.T) {
+func TestAPhoneVotesWithEachTickAndCountsDownToTheClose(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
-	wall, p := h.projector(), h.joins(h.address, "Caio")
+	far := h.village.laptop(2)
+	wall, p := h.projector(), far.browser("chromium").joins(h.address, "Caio")
 	p.starts("Poll", "Question", "Lunch?")
 	p.do("fill", named("textbox", "Option 1"), "Soup")
 	p.do("fill", named("textbox", "Option 2"), "Salad")
 	p.do("holds", `((s) => { s.value = "300"; return s.dispatchEvent(new Event("change")) })(document.querySelector("form select"))`)
-	p.taps(named("checkbox", "Several answers"), button("Create"), choice("checkbox", "Soup"))
-	p.sees(wording("Not sent yet"), dock.with(saying("timer", "4:")))
-	wall.sees(saying("timer", "4:"))
-	p.taps(messageList.with(button("Vote")))
+	p.taps(named("checkbox", "Several answers"), button("Create"))
+	p.sees(choice("checkbox", "Soup"), dock.with(saying("timer", "4:")))
+	const places = `[...document.querySelectorAll(".option")].map((o) => Math.round(o.getBoundingClientRect().top)).join()`
+	p.do("holds", `window.places = `+places+`, !document.querySelector(".card .primary")`)
+	p.do("holds", `[0, 1, 0].every((i) => !document.querySelectorAll(".option")[i].click())`)
+	wall.sees(saying("timer", "4:"), wording("Soup 0 0%"), wording("Salad 1 100%"))
 	p.sees(wording("You voted"))
-	p.do("holds", `document.querySelector(".card .primary").disabled && !document.querySelector(".dock .primary")`)
-	p.picture("voted")
-	p.taps(choice("checkbox", "Salad"))
-	p.sees(wording("Not sent yet"))
-	p.do("holds", `!document.querySelector(".card .primary").disabled`)
+	p.do("holds", `!document.querySelector(".dock .primary") && window.places === `+places)
+	far.plug(false)
+	p.taps(choice("checkbox", "Salad"), choice("checkbox", "Soup"))
+	p.sees(wording("Waiting to be sent"))
+	far.plug(true)
+	wall.sees(wording("Soup 1 100%"), wording("Salad 0 0%"))
 }
 
 func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
@@ -130,10 +134,10 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	chair.taps(named("checkbox", "Who may vote: Everybody"), named("checkbox", "Bia"), named("checkbox", "Caio"))
 	chair.isAccessible("the form of a decision")
 	chair.taps(button("Create"), choice("radio", "For"))
+	bia.sees(dock.with(button("Vote")), dock.with(wording("It is your turn")), dock.with(saying("timer", ":")))
+	bia.picture("floor")
 	bia.taps(choice("radio", "For"))
 	wall.sees(wording("2 of 2 have voted"))
-	bia.sees(dock.with(wording("It is your turn")), dock.with(saying("timer", ":")))
-	bia.picture("phone")
 	bia.taps(dock.with(choice("button", "Debate")))
 	bia.isAccessible("the open cards")
 	bia.picture("sheet")

@@ -45,7 +45,6 @@ const (
 	PollBarred        = "Only the {{.Count}} people on the list vote on this. You are not on it."
 	PollBarredOne     = "Only the one person on the list votes on this. You are not on it."
 	PollYouVoted      = "You voted"
-	PollNotSent       = "Not sent yet"
 	PollNeeds         = "Needs: {{.Majority}}"
 	PollQuorum        = "at least {{.Count}} must vote"
 	MajoritySimple    = "More for than against"

@@ -206,7 +206,6 @@ var words = map[string]string{
 	"PageKey":           phrase.PageKey,
 	"PageOption":        phrase.PageOption,
 	"PollNotSecret":     phrase.PollNotSecret,
-	"PollNotSent":       phrase.PollNotSent,
 	"PollRight":         phrase.PollRight,
 	"PollYouVoted":      phrase.PollYouVoted,
 	"ProjectorJoin":     phrase.ProjectorJoin,

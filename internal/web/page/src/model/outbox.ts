@@ -96,6 +96,11 @@ export async function post(
   if (file) await putBlob(draft.clientId, file);
   store(item);
   items.push(item);
+  // A vote replaces those that still wait, so the last one is not held up behind them.
+  if (draft.move?.do === "vote")
+    items
+      .filter((old) => old !== item && !old.taken && old.draft.move?.do === "vote" && old.draft.replyTo === draft.replyTo)
+      .forEach(drop);
   if (!line && draft.kind !== "text") toast(t("PageLater"));
   update();
   flush();

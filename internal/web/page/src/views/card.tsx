@@ -31,27 +31,27 @@ interface Props {
 
 export function CardView({ room, card, inRow }: Props) {
   useUpdates();
-  const [ticked, setTicked] = useState<string[]>();
   const [menu, setMenu] = useState<string>();
-  const { items = [], actions = [], more = [] } = card;
+  const { items = [], more = [] } = card;
   const tabIndex = inRow ? -1 : undefined;
-  const ticks = actions.some((action) => action.needs === "choices");
-  const vote = chosenIn(card);
-  const chosen = (ticks && ticked) || vote;
-  const changed = chosen.length > 0 && (chosen.length !== vote.length || chosen.some((id) => !vote.includes(id)));
+  // Each tick is a vote, so the action that sends ticks has no button.
+  const vote = card.actions?.find((action) => action.needs === "choices");
+  const actions = card.actions?.filter((action) => action !== vote) ?? [];
+  const chosen = chosenIn(card);
   const options = items.some(({ mark }) => mark === "radio" || mark === "check");
-  const unsent = changed || waitsOn(card.id);
+  const waits = waitsOn(card.id);
   const shown = inRow && !options ? items.slice(0, rowItems) : items;
   const run = (action: Action) => {
-    const choices =
-      action.needs === "choices" ? items.flatMap(({ id }, i) => (chosen.includes(id) ? i + 1 : [])) : action.choices;
-    perform(room, card, { ...action, choices });
-    setTicked(undefined);
+    perform(room, card, action);
     setMenu(undefined);
   };
+  // A second tap may come before the first is drawn, so this reads what is chosen anew.
+  const toggled = (id: string) => {
+    const now = chosenIn(card);
+    return items.flatMap((item, i) => (now.includes(item.id) !== (item.id === id) ? i + 1 : []));
+  };
   const tapOf = ({ id, mark, tap }: CardItem) => {
-    if (mark === "check" && ticks)
-      return () => setTicked(chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id]);
+    if (mark === "check" && vote) return () => run({ ...vote, choices: toggled(id) });
     return tap && (() => run(mark === "upvote" ? { ...tap, do: chosen.includes(id) ? "unvote" : "upvote" } : tap));
   };
   const buttons = (list: Action[]) =>
@@ -61,7 +61,6 @@ export function CardView({ room, card, inRow }: Props) {
         type="button"
         class={action.primary ? "button primary" : "button"}
         tabIndex={tabIndex}
-        disabled={action.needs === "choices" && !changed}
         onClick={() => run(action)}
       >
         {action.label}
@@ -77,7 +76,7 @@ export function CardView({ room, card, inRow }: Props) {
     />
   );
   return (
-    <div class="card">
+    <div class={vote ? "card ticking" : "card"}>
       <div class="listed">
         <Heading card={card} />
         {more.length > 0 && opener("", card.title || card.kind)}
@@ -102,13 +101,13 @@ export function CardView({ room, card, inRow }: Props) {
         </button>
       )}
       {options && !card.closed && (
-        <p class={unsent ? "own error" : "own accent"} aria-live="polite">
-          {unsent ? t("PollNotSent") : vote.length > 0 && !card.warning && t("PollYouVoted")}
+        <p class={waits ? "own muted" : "own accent"} aria-live="polite">
+          {waits ? t("PageWaits") : chosen.length > 0 && !card.warning && t("PollYouVoted")}
         </p>
       )}
       <Outcome card={card} />
       <p class="warning" role="status">
-        {state.refused[card.id] ?? card.warning ?? (!state.online && waitsOn(card.id) && t("PageWaits"))}
+        {state.refused[card.id] ?? card.warning ?? (!options && !state.online && waits && t("PageWaits"))}
       </p>
       {actions.length > 0 && <div class="buttons">{buttons(actions)}</div>}
     </div>
@@ -156,12 +155,14 @@ function Item({ item, chosen, tap, tabIndex }: { item: CardItem; chosen: boolean
       </>
     );
   }
+  // The name that a tick adds must not move the next option.
+  const keepsRoom = item.mark === "check" && item.bar && tap;
   // These are buttons, since the arrow keys would vote as they pass over the browser's own radios.
   const marked = { role: item.mark === "radio" ? "radio" : "checkbox", "aria-checked": chosen } as const;
   return (
     <button type="button" class="option" {...marked} {...control}>
       <Mark item={item} chosen={chosen} />
-      <ItemLines item={item} />
+      <ItemLines item={keepsRoom ? { ...item, detail: item.detail ?? "\u00a0" } : item} />
     </button>
   );
 }

@@ -144,6 +144,8 @@ export const Missed = ({ room }: { room: string }) => (
 /** Reports whether an action makes a move that needs no ticks and ends nothing. */
 const direct = (action: Action) => action.do && !action.sure && action.needs !== "choices";
 
+const speakerOf = (card: Card) => card.items?.find((item) => item.ends || (item.strong && !item.mark && !card.closed));
+
 /** Shows the most urgent card that waits for the person, or on which the person can act. A tap opens all. */
 export function Dock({ room }: { room: string }) {
   const { docked } = state;
@@ -156,13 +158,22 @@ export function Dock({ room }: { room: string }) {
     );
   const primary = card.actions?.find((action) => action.primary && (card.due || direct(action)));
   const label = (primary ?? (card.due ? card.items?.[0]?.tap : undefined))?.label;
-  const ends = card.items?.find((item) => item.ends)?.ends;
+  const ends = speakerOf(card)?.ends;
+  const floor = docked.find((other) => other !== card && speakerOf(other));
+  const floorEnds = floor && speakerOf(floor)?.ends;
+  // The bar is as high whichever card it shows, so that a vote moves nothing under the finger.
+  const tall = docked.length > 1 && docked.some(speakerOf);
   return (
-    <section class="dock" aria-label={t("Meeting")}>
+    <section class={tall ? "dock with-floor" : "dock"} aria-label={t("Meeting")}>
       <button type="button" class="entry" onClick={open}>
         <span class="lines marked">
           <b dir="auto">{card.title || card.kind}</b>
           <bdi>{card.status}</bdi>
+          {floor && (
+            <small class={floor.due ? "split floor accent" : "split floor"}>
+              <bdi>{floor.status}</bdi> {floorEnds && <Countdown ends={floorEnds} />}
+            </small>
+          )}
         </span>
         {ends ? <Countdown ends={ends} /> : card.closes && <Closing at={card.closes} />}
         {docked.length > 1 && <span class="badge quiet">+{docked.length - 1}</span>}
