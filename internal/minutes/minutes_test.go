@@ -196,7 +196,7 @@ func TestPagesOfVersion1StayAsTheyAre(t *testing.T) {
 
 // The saved pages do not show every word.
 func TestTheWordsOfVersion1StayAsTheyAre(t *testing.T) {
-	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, english, portuguese))); got != "" {
+	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, english, portuguese))); got != "77baa0129c33ad6d0cb2d9d1f21342f9b694687486d53646e368a53f03743cce" {
 		t.Errorf("the words have the hash %s", got)
 	}
 }
