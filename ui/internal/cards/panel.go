@@ -138,7 +138,7 @@ func (f *Face) place(size fyne.Size) []fyne.CanvasObject {
 	}
 	d := Draw(f.View, size.Width-2*facePad, f.look)
 	high := d.Y + 2*facePad
-	if voting(f.View) && f.drawn != nil && f.drawn.Width == d.Width { // the note of who has not voted gets shorter
+	if voting(f.View) && f.drawn != nil && f.drawn.Width == d.Width { // an open poll never shrinks, so nothing moves under the pointer
 		high = max(high, f.Min.Height)
 	}
 	f.drawn, f.spots, f.Min.Height = d, d.Spots, high
