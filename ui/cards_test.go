@@ -23,6 +23,7 @@ import (
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/phones"
 	"tertulia/ui/internal/sheetstest"
 )
 
@@ -326,7 +327,8 @@ func TestTheProjectorHasAnAddressThatIsNoCodeToJoin(t *testing.T) {
 	s.win.dialogs.phones.ShowProjector(room)
 	s.Until("the address", func() bool { return s.Reads("192.168.1.7") })
 	open := []string{"not read yet"}
-	s.win.dialogs.phones.FindOpen(func(rooms []string) { open = rooms })
+	finder := &phones.Dialogs{Host: s.win.dialogs.phones.Host, Node: s.node} // the window's own takes turns with its header
+	finder.FindOpen(func(rooms []string) { open = rooms })
 	s.Until("no room that is open to phones", func() bool { return len(open) == 0 })
 	s.Press(phrase.PhonesStop)
 	s.Said(s.node.Node, "phones revoke", "phones revoke p1")

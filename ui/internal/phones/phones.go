@@ -39,15 +39,18 @@ type Dialogs struct {
 
 	open *view // the sheet that was opened last, or nil
 
-	reading, again bool // of FindOpen
+	reading bool                 // FindOpen waits for the node
+	next    func(rooms []string) // who has asked meanwhile
 }
 
-// FindOpen hands over the IDs of the rooms that have a valid code. One read runs at a time.
+// FindOpen hands over the IDs of the rooms that have a valid code. One read runs at a time, and the last
+// who asks meanwhile gets the next.
 func (d *Dialogs) FindOpen(use func(rooms []string)) {
-	if d.again = d.reading; d.reading {
+	if d.reading {
+		d.next = use
 		return
 	}
-	d.reading = true
+	d.reading, d.next = true, nil
 	present.Fetch(d.Calls, d.Node.PhoneAddresses, func(all []chat.PhoneAddress, err error) {
 		if d.reading = false; err == nil { // else the next change asks again
 			var rooms []string
@@ -58,8 +61,8 @@ func (d *Dialogs) FindOpen(use func(rooms []string)) {
 			}
 			use(rooms)
 		}
-		if d.again {
-			d.FindOpen(use)
+		if d.next != nil {
+			d.FindOpen(d.next)
 		}
 	})
 }

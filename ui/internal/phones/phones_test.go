@@ -206,3 +206,11 @@ func TestTheCodeOfOnesOwnConversationsIsHiddenUntilAClick(t *testing.T) {
 	s.Press(phrase.PhonesStop)
 	s.Said(s.Node, "phones revoke", "phones revoke mine")
 }
+
+func TestWhoAsksForOpenRoomsDuringAReadGetsTheNext(t *testing.T) {
+	s, _ := openRoom(t)
+	var first, second []string
+	s.dialogs.FindOpen(func(rooms []string) { first = rooms })
+	s.dialogs.FindOpen(func(rooms []string) { second = rooms })
+	s.Until("both answers", func() bool { return len(first) == 1 && len(second) == 1 })
+}
