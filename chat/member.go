@@ -19,6 +19,7 @@ type Member struct {
 	LinkedTo    string    // the PeerID of an earlier member that is a device of the same person, or ""
 	LetInBy     string    // the administrator that let it in; "" if the room did not ask one
 	Seen        time.Time // when this node was last connected with it; zero while it is, or if it never was
+	Settles     bool      // the votes of the room are to lie with it
 }
 
 // Outranks reports whether m may remove o, or withdraw its right as an administrator.

@@ -31,6 +31,11 @@ const (
 	KindPortrait Kind = "picture"  // a person chose or removed a profile picture; on no page
 	KindNotice   Kind = "notice"   // a system line of another program, in an archive; Text is its sentence
 	KindUnknown  Kind = "unknown"
+
+	KindMailboxAdded   Kind = "mailbox-added"   // an administrator added the mailbox Change.Who
+	KindMailboxRemoved Kind = "mailbox-removed" // and removed it
+	KindSettles        Kind = "settles"         // the votes are to lie with the mailbox or member Change.Who
+	KindUnsettled      Kind = "unsettled"       // and no longer
 )
 
 // These change the message ReplyTo. Pages have only what came of them; Since and Finals return each.
@@ -103,6 +108,8 @@ type Message struct {
 	// Received is how many of Room.Members are known to have the message, this node
 	// included; 0 unless it is Mine, or a removal that this node made.
 	Received int
+	// Mailed says that a mailbox is known to have the message. It is set only where Received is.
+	Mailed bool
 }
 
 // Author returns how people are told of the person that wrote m.

@@ -51,6 +51,9 @@ type Room struct {
 	Kind      RoomKind
 	With      Person   // the other person of a Direct room, after whom it is named
 	Outsiders []string // members of a Private room, also former ones, that belong to neither of its persons
+
+	Mailboxes []Mailbox
+	Settlers  []string // the mailboxes and members with which the votes are to lie, as people call them
 }
 
 // MaxUnread is where the count of a room's unread messages stops. It stands for that many or more.

@@ -38,7 +38,8 @@ type Status struct {
 	Used     uint64            // bytes that the data directory takes
 	Free     uint64            // bytes that its disk still has
 	Outside  Outside
-	Warnings []Warning // of the node, then of each room
+	Warnings []Warning      // of the node, then of each room
+	Mailbox  *MailboxStatus // nil unless the node is one
 }
 
 // Relaying tells what a node passes on between others that do not reach each other directly.

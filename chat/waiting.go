@@ -44,6 +44,7 @@ const (
 	WaitOlder     WaitReason = "older"     // the members that answer have an older program; see WaitNewer
 	WaitCreator   WaitReason = "creator"   // this device was removed: only Members, who are administrators, can admit it again
 	WaitApproval  WaitReason = "approval"  // an administrator must let this device in: one of Members, if they are known
+	WaitMailbox   WaitReason = "mailbox"   // the request waits at a mailbox until a member comes
 	WaitHistory   WaitReason = "history"   // the history is being fetched
 	WaitRestored  WaitReason = "restored"  // the data directory is an older copy: the node fetches what is missing
 )

@@ -16,7 +16,7 @@ import (
 func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.JoinRequest) wire.JoinReply {
 	r := n.rooms.Room(req.Room)
 	name, err := naming.Clean("The node id", req.Name)
-	if r == nil || r.View().Meta.State != string(chat.Joined) || !r.View().Self {
+	if r == nil || r.View().Meta.State != string(chat.Joined) || !r.View().Self && !n.host.Mailbox {
 		return wire.JoinReply{Refused: wire.RefusedNotMember}
 	}
 	if req.Declined {
@@ -32,7 +32,7 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	if passedOn {
 		asked = d
 	}
-	if err != nil || passedOn && !r.View().Member[d] || !ed25519.Verify(req.Invite[:], replica.JoinProof(req, asked), req.Proof[:]) {
+	if err != nil || passedOn && !r.View().Keeps(d) || !ed25519.Verify(req.Invite[:], replica.JoinProof(req, asked), req.Proof[:]) {
 		return wire.JoinReply{Refused: wire.RefusedUnknownInvite}
 	}
 	shown := req.Invite // which may be an offer of this node

@@ -31,6 +31,8 @@ import (
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/mailbox"
+	"tertulia/node/internal/mailing"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/phones"
 	"tertulia/node/internal/portable"
@@ -59,6 +61,7 @@ type Config struct {
 	Listen        []string       // multiaddrs, with port 0 for Port; empty: all interfaces on Port
 	Bootstrap     bool           // serves as bootstrap and relay, and keeps a lobby
 	Relay         bool           // relays for everybody, and is in no room
+	Mailbox       bool           // keeps rooms for their members, and is a member of none; the directory stays a mailbox's
 	UseRelay      []string       // full multiaddrs of such nodes, through which this one can be found; empty: those of the last start
 	Ordering      chat.Order
 	Join          []string // invites
@@ -95,6 +98,8 @@ type Node struct {
 	guests   *access.Guests
 	offers   access.Offers
 	phones   *phones.Service
+	mailbox  *mailbox.Mailbox
+	mailing  *mailing.Client
 
 	nearby    nearby
 	relays    []string // full multiaddrs
@@ -162,6 +167,9 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if err != nil {
 		return err
 	}
+	if h.Mailbox, err = mailbox.Claim(ctx, n.store, n.cfg.Mailbox); err != nil {
+		return err
+	}
 	p, err := people.Load(ctx, h)
 	rooms.Host, n.host, n.people, n.rooms = h, h, p, rooms
 	n.cache = filecache.New(h, p, rooms, sealed)
@@ -169,6 +177,8 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.eraser = erasure.New(h, rooms, n.history, n.cache)
 	n.directs = direct.New(h, p, rooms, n.history, backend{n, rooms})
 	n.devices = devices.New(h, p, rooms, backend{n, rooms})
+	n.mailbox = mailbox.New(h, rooms, backend{n, rooms})
+	n.mailing = mailing.New(h, p, rooms)
 	n.cards = cards.New(h, p, rooms, n.history)
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap)
@@ -228,7 +238,7 @@ func (n *Node) load(ctx context.Context) error {
 		Key: n.host.Key, Instance: n.host.Opened.Instance, Name: n.host.NodeID, Version: n.cfg.Version,
 		Listen: n.cfg.Listen, Bootstrap: n.cfg.Bootstrap || n.cfg.Relay,
 		NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
-		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
+		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, Mail: n.mailbox.Serve, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
 	}
 	if n.cfg.answers != nil {
 		network.Handler = n.cfg.answers(handler{n})

@@ -10,6 +10,8 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/node/invite"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
@@ -35,7 +37,13 @@ func (n *Node) membersChanged() {
 		if via := v.Meta.Via; via != (ordering.DeviceKey{}) && v.Meta.State == string(chat.Joining) {
 			present, ties[via] = append(present, via), max(ties[via], p2p.Calm)
 		}
-		if !v.Private() { // all contacts see who has which topic
+		for _, b := range v.Mailboxes {
+			if !b.Former {
+				ties[b.Device] = max(ties[b.Device], tieWith(v, b.Device))
+				n.host.Net.Remember(b.Device, host.FullAddrs(invite.Peer{Device: b.Device, Addrs: b.Addrs}))
+			}
+		}
+		if !v.Private() && !v.Kept { // all contacts see who has which topic
 			topics[r.ID] = present
 		}
 		for d := range n.directs.Addressees(r) {
@@ -58,6 +66,14 @@ func (n *Node) membersChanged() {
 		n.shareLocked(d)
 	}
 	n.rooms.ReconcileAll()
+}
+
+// tieWith says how closely this node is connected with a mailbox. Only a voter has to notice at once that another fails.
+func tieWith(v *roomview.View, mailbox ordering.DeviceKey) p2p.Tie {
+	if hubs := v.Hubs(); hubs[mailbox] && hubs[v.Origin.Device] {
+		return p2p.Quick
+	}
+	return p2p.Calm
 }
 
 // share tells a peer which rooms we believe to share with it.
@@ -246,7 +262,7 @@ func (n handler) ServeFinals(ctx context.Context, d ordering.DeviceKey, req wire
 }
 
 func (n handler) ServeKeys(_ context.Context, d ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply {
-	if r := n.roomFor(d, req.Room); r != nil {
+	if r := n.roomFor(d, req.Room); r != nil && r.View().Member[d] { // M1
 		return r.ServeKeys(req)
 	}
 	return wire.KeysReply{}
@@ -259,10 +275,10 @@ func (n handler) ServeFile(_ context.Context, d ordering.DeviceKey, req wire.Fil
 	return nil
 }
 
-// roomFor returns the room with an id if a device is a member of it. Otherwise it counts a refusal.
+// roomFor returns the room with an id if a device is a member or a mailbox of it. Otherwise it counts a refusal.
 func (n handler) roomFor(d ordering.DeviceKey, id ordering.RoomID) *replica.Room {
 	r := n.rooms.Room(id)
-	if r == nil || !r.View().Member[d] {
+	if r == nil || !r.View().Keeps(d) {
 		n.host.Count(ordering.NotMember)
 		return nil
 	}

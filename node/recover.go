@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -17,7 +18,7 @@ const (
 	recoverMost = 30 * time.Second
 )
 
-// RecoverRoom lets the creator of a room go on without the members whose computers vote and are lost for
+// RecoverRoom lets the creator of a room, or an administrator who took its votes back, go on without the members whose computers vote and are lost for
 // good (P11). It returns when messages can become final again.
 func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
@@ -25,11 +26,10 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 		return err
 	}
 	v := r.View()
-	if err := v.CreatorAlone("go on without the others"); err != nil {
-		return err
-	}
 	err = r.RecoverOrder(ctx)
 	switch {
+	case errors.Is(err, core.ErrNotCreator):
+		return cmp.Or(v.CreatorAlone("go on without the others"), err)
 	case errors.Is(err, core.ErrNotLost):
 		return chat.Errorf(chat.CodeInvalid, "%s does not need this: enough members can be reached to make messages final.", v.Meta.Name)
 	case err != nil:

@@ -7,14 +7,16 @@ type Deed uint8
 
 // The deeds. A version of the program that does not know a later one ignores it.
 const (
-	Appoint   Deed = 1 // Device becomes an administrator
-	Withdraw  Deed = 2 // Device is no administrator any more
-	Expel     Deed = 3 // Device is removed
-	EndInvite Deed = 4 // Invite is ended
-	Rename    Deed = 5 // the room gets the name Name
-	Reorder   Deed = 6 // the room gets the mode Mode
-	Restrict  Deed = 7 // the room gets the rule Rule, or loses it
-	Delete    Deed = 8 // the message Message is deleted
+	Appoint   Deed = 1  // Device becomes an administrator
+	Withdraw  Deed = 2  // Device is no administrator any more
+	Expel     Deed = 3  // Device is removed
+	EndInvite Deed = 4  // Invite is ended
+	Rename    Deed = 5  // the room gets the name Name
+	Reorder   Deed = 6  // the room gets the mode Mode
+	Restrict  Deed = 7  // the room gets the rule Rule, or loses it
+	Delete    Deed = 8  // the message Message is deleted
+	Mailbox   Deed = 10 // Device becomes a mailbox of the room, or is none any more (M1)
+	Settle    Deed = 11 // Device settles the order, or does so no longer (M3)
 )
 
 // Rule is what a room may ask for beyond the usual. No room begins with one.
@@ -34,17 +36,26 @@ const (
 type Decision struct {
 	Deed   Deed
 	By     string    // name of the person who decides
-	Device DeviceKey // of Appoint, Withdraw and Expel
-	Name   string    // of the person who writes at Device, or of the room
+	Device DeviceKey // of Appoint, Withdraw, Expel, Mailbox and Settle
+	Name   string    // of the person who writes at Device, of the mailbox, or of the room
 	Invite InviteKey // of EndInvite
 	Mode   Mode      // of Reorder
 	Rule   Rule      // of Restrict
-	On     bool      // of Restrict
+	On     bool      // of Restrict, Mailbox and Settle
 
 	Message  EntryID   // of Delete
 	Releases []Release // of Delete, by the device
+	Addrs    []string  // of Mailbox: multiaddrs without the peer's id, at most MaxMailboxAddrs
 	Consent  Consent   // of Expel: with that of Device, the author need not be an administrator
 }
+
+// Limits of mailboxes.
+const (
+	MaxMailboxes    = 4 // of a room
+	MaxSettlers     = 3 // devices that settle the order of a room
+	MaxMailboxAddrs = 4
+	MaxMailboxAddr  = 100 // bytes; with two names, a Decision has room for all
+)
 
 // maxDecision is the most bytes of a Decision, with what later versions add. A longer one has no
 // effect.
@@ -61,6 +72,14 @@ func (d Decision) Encode() []byte {
 		e.Str(d.Name)
 		if d.Consent != (Consent{}) {
 			e.Raw(d.Consent[:])
+		}
+	case Mailbox, Settle:
+		e.Raw(d.Device[:])
+		e.Str(d.Name)
+		e.Flag(d.On)
+		e.U16(uint16(len(d.Addrs)))
+		for _, a := range d.Addrs {
+			e.Str(a)
 		}
 	case EndInvite:
 		e.Raw(d.Invite[:])
@@ -94,6 +113,11 @@ func DecodeDecision(b []byte) (d Decision, err error) {
 		if d.Deed == Expel && len(r.B) >= len(d.Consent) {
 			r.Fill(d.Consent[:])
 		}
+	case Mailbox, Settle:
+		d.Device, d.Name, d.On = r.Device(), r.Name(), r.Flag()
+		for range r.Count(0, MaxMailboxAddrs) {
+			d.Addrs = append(d.Addrs, r.Str(MaxMailboxAddr))
+		}
 	case EndInvite:
 		d.Invite = InviteKey(r.Hash())
 	case Rename:
@@ -125,4 +149,24 @@ func (e *Entry) Removes() (DeviceKey, bool) {
 	}
 	r, err := DecodeRemove(e.Body)
 	return r.Device, e.Kind == KindRemove && err == nil
+}
+
+// Excludes is Removes, but also for an entry that removes a mailbox.
+func (e *Entry) Excludes() (DeviceKey, bool) {
+	if e.Kind == LineDecision {
+		if d, err := DecodeDecision(e.Body); err == nil && d.Deed == Mailbox {
+			return d.Device, !d.On
+		}
+	}
+	return e.Removes()
+}
+
+// Includes returns the device that an entry makes a member or a mailbox; false if there is none.
+func (e *Entry) Includes() (DeviceKey, bool) {
+	if e.Kind == LineDecision {
+		d, err := DecodeDecision(e.Body)
+		return d.Device, err == nil && d.Deed == Mailbox && d.On
+	}
+	a, err := DecodeAdmit(e.Body)
+	return a.Device, e.Kind == KindAdmit && err == nil
 }

@@ -102,6 +102,11 @@ func (c *client) Devices(ctx context.Context, to ordering.DeviceKey, req wire.De
 	return exchange[wire.DevicesReply](ctx, c, to, protocolDevice, &req, admitWait)
 }
 
+// Mail asks something of a mailbox.
+func (c *client) Mail(ctx context.Context, to ordering.DeviceKey, req wire.MailRequest) (wire.MailReply, error) {
+	return exchange[wire.MailReply](ctx, c, to, protocolMail, &req, requestWait)
+}
+
 // Direct asks a member for a direct conversation.
 func (c *client) Direct(ctx context.Context, to ordering.DeviceKey, req wire.DirectRequest) (wire.DirectReply, error) {
 	return exchange[wire.DirectReply](ctx, c, to, protocolDirect, &req, requestWait)

@@ -39,6 +39,7 @@ const (
 	protocolKeys   = "/tertulia/keys/2"
 	protocolDirect = "/tertulia/direct/1"
 	protocolFile   = "/tertulia/file/1"
+	protocolMail   = "/tertulia/mail/1"
 	protocolNearby = "/tertulia/nearby/2"
 	protocolAttach = "/tertulia/attach/1" // for clients, which may have another version
 )

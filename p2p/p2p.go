@@ -38,6 +38,8 @@ type Config struct {
 	Handler        Handler // required
 	// CausesChanged, if set, is called when Offline or Obstacles may read otherwise. It must not wait.
 	CausesChanged func()
+	// Mail, if set, answers anybody who takes this node for a mailbox.
+	Mail func(ctx context.Context, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply
 }
 
 // DownReason says why a peer is gone.

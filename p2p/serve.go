@@ -27,7 +27,7 @@ type server struct {
 
 func newServer(b *base, p *peers) *server {
 	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate.Gate{}, lanes: lanes{of: map[network.Conn]*lane{}}}
-	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolNearby, protocolAttach} {
+	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolMail, protocolNearby, protocolAttach} {
 		s.gates[id] = gate.New()
 	}
 	s.gates[protocolJoin].Seldom, s.gates[protocolNearby].Seldom = true, true
@@ -141,6 +141,12 @@ func (v *server) handleRequests() {
 		return w.Send(&wire.FetchEnd{})
 	})
 	answer(v, protocolFinals, v.members, v.answerFinals)
+	if serve := v.cfg.Mail; serve != nil {
+		answer(v, protocolMail, anybody, func(d ordering.DeviceKey, req *wire.MailRequest, w *wire.Writer) error {
+			reply := serve(v.ctx, d, *req)
+			return w.Send(&reply)
+		})
+	}
 	v.handle(protocolAttach, anybody, v.attach)
 	if !v.cfg.NoMDNS {
 		answer(v, protocolNearby, neighbours, func(d ordering.DeviceKey, _ *wire.NearbyRequest, w *wire.Writer) error {

@@ -5,6 +5,7 @@
 //	tertulia:<base32 of version, room, secret, expiry, name, addresses, checksum>
 //	tertulia-attach:<base32 of version, device, secret, expiry, name, addresses, checksum>
 //	tertulia-device:<the same, to link a device (device.go)>
+//	tertulia-mailbox:<the same, to use a mailbox (mailbox.go)>
 package invite
 
 import (
@@ -80,6 +81,9 @@ func Parse(s string, now time.Time) (Link, error) {
 	if err != nil && len(after(deviceScheme, s)) > 0 {
 		return l, chat.Errorf(chat.CodeInvalid, "This is a link code, not an invite: it links a new device to one that you have.").
 			WithHint("Use it with: tertulia devices join CODE")
+	}
+	if err != nil && len(after(mailboxScheme, s)) > 0 {
+		return l, chat.Errorf(chat.CodeInvalid, "This is a mailbox link, not an invite.").WithHint("Use it with: tertulia mailbox add LINK --room ROOM")
 	}
 	if err == nil {
 		err = expired("invite", l.Expires, now)

@@ -83,11 +83,16 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 	if f.agreed { // it always counts, as leaving does
 		return f.device != f.author && m.isMember(seen, f.author) && m.isMember(seen, f.device)
 	}
-	if f.office, may = m.officeOf(seen, f.author); !may {
+	if m.pair && f.ofMailboxes() { // either person may, and it always counts
+		may = m.isMember(seen, f.author)
+	} else {
+		f.office, may = m.officeOf(seen, f.author)
+	}
+	if !may {
 		return false
 	}
 	made := 0
-	for range m.where(seen, func(g *fact) bool { return g.deed != 0 && g.author == f.author }) {
+	for range m.where(seen, func(g *fact) bool { return g.deed != 0 && g.author == f.author && g.ofMailboxes() == f.ofMailboxes() }) { // earlier versions count only those that they know
 		made++
 	}
 	if made >= maxDecisions {
@@ -104,6 +109,8 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 	case ordering.EndInvite:
 		invite := m.find(seen, f.invite.Key)
 		return invite >= 0 && !m.ended(seen, invite)
+	case ordering.Mailbox, ordering.Settle:
+		return m.mayChangeKeepers(seen, f)
 	case ordering.Rename, ordering.Reorder, ordering.Restrict, ordering.Delete:
 	}
 	return true
@@ -128,7 +135,7 @@ func (m *membership) judgeAdmit(seen *facts, f *fact) {
 //
 //   - that takes away the right of the author, as leaving does;
 //   - that makes the device an administrator, when this one takes away its rights; or
-//   - that gives the room the rule that this one takes away, or the reverse.
+//   - that gives the room the rule, mailbox or settling device that this one takes away, or the reverse.
 //
 // All this depends only on decisions by elders, so it ends.
 func (m *membership) counts(set *facts, i int) bool {

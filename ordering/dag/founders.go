@@ -8,8 +8,10 @@ import (
 )
 
 // IsFounder reports whether a device may have begun the control log anew (P11): that of the creator, and each
-// one that has removed such a device with its consent. Once true, it stays so.
-func (g *Graph) IsFounder(d ordering.DeviceKey) bool { return slices.Contains(g.members.founders(), d) }
+// one that has removed such a device with its consent or has taken the votes back (M5). Once true, it stays so.
+func (g *Graph) IsFounder(d ordering.DeviceKey) bool {
+	return slices.Contains(g.members.founders(), d) || g.members.tookBack(d)
+}
 
 // Founder returns the one device that may do so now: the first such member, else that of the creator.
 func (g *Graph) Founder() ordering.DeviceKey {

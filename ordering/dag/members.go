@@ -54,20 +54,25 @@ func (g *Graph) MembersVersion() int { return len(g.members.list) }
 
 // Admissions returns the Admit entries that introduce a member
 // (docs/protocol.md#introductions), at most limit: its own is the last, before it stands that
-// of the member who admitted it, and so on. The creator has none.
+// of the member who admitted it, and so on. The creator has none. For a mailbox, the last is the decision that added it.
 func (g *Graph) Admissions(d ordering.DeviceKey, limit int) []ordering.Ref {
+	if f := g.members.newest(g.members.all, ordering.Mailbox, d); f != nil && g.IsMailbox(d) {
+		return append(g.members.admissions(f.author, limit-1), f.ref())
+	}
 	return g.members.admissions(d, limit)
 }
 
-// Removal returns the entry that removed a device; false if there is none, or the device was
+// Removal returns the entry that removed a member or a mailbox; false if there is none, or the device was
 // readmitted.
 func (g *Graph) Removal(d ordering.DeviceKey) (at ordering.Ref, removed bool) {
+	if f := g.members.newest(g.members.all, ordering.Mailbox, d); f != nil && !g.Keeps(d) && !f.on {
+		return f.ref(), true
+	}
 	list, out := g.members.removals(g.members.all, d)
 	if !out {
 		return at, false
 	}
-	f := &g.members.list[list[len(list)-1]]
-	return ordering.Ref{EntryID: f.at.EntryID, Hash: f.hash}, true
+	return g.members.list[list[len(list)-1]].ref(), true
 }
 
 // Invite is an invite that was not ended and is not used up. Its time may be over.

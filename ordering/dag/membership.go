@@ -31,6 +31,7 @@ type membership struct {
 	all     *facts                       // all facts of the graph
 	creator ordering.Origin
 	old     bool // the room is from version 1 of entries
+	pair    bool // it is a room of two
 }
 
 // fact is a membership entry.
@@ -43,14 +44,19 @@ type fact struct {
 	invite ordering.Invite    // of KindAdmit and KindRevoke, only the key
 	deed   ordering.Deed      // of LineDecision
 	rule   ordering.Rule      // of the deed Restrict
-	on     bool               // of the deed Restrict
+	on     bool               // of the deeds Restrict, Mailbox and Settle
+	addrs  []string           // of the deed Mailbox
 	ends   bool               // it ends invites
 	name   string
 	past   *facts
 	office int  // of a decision: the fact that makes its author an administrator
 	agreed bool // of the deed Expel: the device has given its consent to the author
 	idle   bool // of KindAdmit: a decision in its causal past forbids it, so it has no effect
+
+	takesBack bool // it ends that its device settles the order (M5)
 }
+
+func (f *fact) ref() ordering.Ref { return ordering.Ref{EntryID: f.at.EntryID, Hash: f.hash} }
 
 // removes reports whether a fact removes its device.
 func (f *fact) removes() bool { return f.kind == ordering.KindRemove || f.deed == ordering.Expel }
@@ -62,6 +68,7 @@ type facts struct {
 	counts    map[int]bool                // results of counts
 	rules     map[ordering.Rule]bool      // results of hasRule
 	known     []Member                    // the result of known
+	keepers   *keepers                    // the result of keepers
 	undecided *facts                      // the result of undecided
 	old       bool                        // undecided has returned it
 }
@@ -186,6 +193,7 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 		var d ordering.Decision
 		d, err = ordering.DecodeDecision(e.Body)
 		f.deed, f.device, f.invite.Key, f.rule, f.on = d.Deed, d.Device, d.Invite, d.Rule, d.On
+		f.name, f.addrs = d.Name, d.Addrs
 		f.agreed = e.Consented() || m.mutant == mutant.AnyConsent && d.Consent != ordering.Consent{}
 		f.ends = d.Deed == ordering.Expel || d.Rule == ordering.Class && d.On
 	}
@@ -203,11 +211,13 @@ func (m *membership) record(seen *facts, e *ordering.Entry) *facts {
 		return seen
 	}
 	if e.Kind == ordering.KindGenesis {
-		m.creator, m.old = e.Origin, e.Version == 1
+		g, _ := ordering.DecodeGenesis(e.Body) // check has read it
+		m.creator, m.old, m.pair = e.Origin, e.Version == 1, g.Pair != ordering.Pair{}
 	}
 	if e.Kind == ordering.KindAdmit {
 		m.judgeAdmit(seen, &f)
 	}
+	f.takesBack = m.takesBack(seen, &f)
 	i := len(m.list)
 	m.list = append(m.list, f)
 	m.about[f.device] = append(m.about[f.device], i)
@@ -320,7 +330,7 @@ func (m *membership) admissions(d ordering.DeviceKey, limit int) (path []orderin
 		if f.kind != ordering.KindAdmit {
 			break
 		}
-		path = append(path, ordering.Ref{EntryID: f.at.EntryID, Hash: f.hash})
+		path = append(path, f.ref())
 		set, d = f.past, f.author
 	}
 	slices.Reverse(path)

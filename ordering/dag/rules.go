@@ -34,7 +34,7 @@ func (m *membership) adminsAdmit(set *facts) bool {
 	return m.hasRule(set, ordering.Ask) || m.hasRule(set, ordering.Class)
 }
 
-// reverses reports whether one of two facts turns a rule on and the other turns it off.
+// reverses reports whether one of two facts turns something on and the other turns it off.
 func (f *fact) reverses(g *fact) bool {
-	return f.deed == ordering.Restrict && g.deed == ordering.Restrict && f.rule == g.rule && f.on != g.on
+	return (f.deed == ordering.Restrict || f.ofMailboxes()) && f.deed == g.deed && f.rule == g.rule && f.device == g.device && f.on != g.on
 }

@@ -23,7 +23,7 @@ func (g *Graph) Strays() (list []ordering.DeviceKey) {
 // decision to have such a rule knows of the other.
 func (m *membership) slipped(admit int) bool {
 	f := &m.list[admit]
-	for i, r := range m.where(m.all, func(f *fact) bool { return f.on }) {
+	for i, r := range m.where(m.all, func(f *fact) bool { return f.deed == ordering.Restrict && f.on }) {
 		if !f.past.has(i) && !r.past.has(admit) && m.counts(m.all, i) && !m.isAdmin(f.past, f.author) {
 			return true
 		}

@@ -210,6 +210,9 @@ func (l *List) openEpoch(c *ordering.Epoch) bool {
 	return true
 }
 
+// AskedMode returns the mode that an administrator has asked for last; 0 if none has.
+func (l *List) AskedMode() ordering.Mode { return l.wanted }
+
 // WantedMode returns the mode that an administrator has asked for, if the open epoch has another
 // one; otherwise 0.
 func (l *List) WantedMode() ordering.Mode {

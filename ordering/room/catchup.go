@@ -54,7 +54,7 @@ func (f *finality) feed() {
 // nothing proves to them the seats that earlier versions gave, and they believe the creator (P9).
 func (f *finality) feeds(v ordering.Origin, k *known) bool {
 	s := k.standing
-	if s == nil || s.Commit == 0 || s.Commit >= f.status.Commit || v == f.cfg.Self || !f.graph.IsMember(v.Device) {
+	if s == nil || s.Commit == 0 || s.Commit >= f.status.Commit || v == f.cfg.Self || !f.keeps(v.Device) {
 		return false
 	}
 	if f.graph.IsFounder(v.Device) && f.peers.hears(v) && len(f.lostVoters()) > 0 {

@@ -220,7 +220,7 @@ func (x *exchange) push(a dag.Accepted) {
 	last, members, all := run.Last(), x.graph.MemberCount(), x.peers.all()
 	met := slices.ContainsFunc(all, func(p *peer) bool { return p.met }) // until then nothing is published either (docs/protocol.md#set-back)
 	spreader, spreads := x.peers.spreader()
-	if met && last.Origin.Device == x.cfg.Self.Device && len(all) < members-1 && !spreads {
+	if met && last.Origin.Device == x.cfg.Self.Device && len(all)-x.peers.mailboxes() < members-1 && !spreads {
 		x.ready.Publish = append(x.ready.Publish, run)
 	}
 	leader := x.peers.leader().Device
@@ -239,10 +239,10 @@ func (x *exchange) push(a dag.Accepted) {
 // leader. Every peer is to have both branches of a fork.
 func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
 	last := a.Run.Run().Last()
-	_, removes := last.Removes()
+	_, removes := last.Excludes()
 	author, sender := last.Origin.Device, x.peers.connected[a.From]
 	switch {
-	case !p.met || p.device == author || p.device == a.From || !x.graph.IsMember(p.device) && !removes:
+	case !p.met || p.device == author || p.device == a.From || !x.keeps(p.device) && !removes:
 		return false
 	case a.Branch != ordering.Hash{}:
 		return true

@@ -48,6 +48,7 @@ type ledger struct {
 	list     *linear.List
 	queue    *sequencer.Queue // runs that wait for a leader
 	holdback *lamport.Queue   // entries that wait for acknowledgements
+	began    ordering.Mode    // with which the room began
 
 	pledged   *ordering.Pledge // the newest of this replica
 	pledgedAt time.Time
@@ -94,7 +95,7 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 		return nil, err
 	}
 	l := &ledger{
-		shared: s, peers: x.peers, exchange: x, log: log, list: list,
+		shared: s, peers: x.peers, exchange: x, log: log, list: list, began: disk.mode,
 		queue:    sequencer.New(sequencer.Config{Self: s.cfg.Self, Mutant: s.cfg.Mutant}),
 		holdback: lamport.New(lamport.Config{Self: s.cfg.Self, Chains: s.graph, Mutant: s.cfg.Mutant}, s.graph.Have(), s.graph.Clock()),
 	}
@@ -372,7 +373,7 @@ func (f *finality) emitted(finals []linear.Final) {
 	for _, o := range f.graph.Forks() {
 		f.holdback.Passed(o, f.list.Emitted()[o])
 	}
-	if f.list.WantedMode() != 0 {
+	if f.nextMode() != f.list.Epoch().Mode {
 		f.wake()
 	}
 }

@@ -46,6 +46,7 @@ func (h *holders) replace(d ordering.DeviceKey, v ordering.Vector) {
 type Held struct {
 	Origin ordering.Origin
 	Seqs   []uint64 // one a member, ascending
+	Mailed uint64   // the highest that a mailbox holds
 }
 
 // By returns how many members hold the entry at seq.
@@ -68,6 +69,8 @@ func (c *Core) Held() []Held {
 		for d, v := range c.exchange.holders.by {
 			if d != c.cfg.Self.Device && c.graph.IsMember(d) {
 				h.Seqs = append(h.Seqs, v[o])
+			} else if c.graph.IsMailbox(d) {
+				h.Mailed = max(h.Mailed, v[o])
 			}
 		}
 		slices.Sort(h.Seqs)

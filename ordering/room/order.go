@@ -131,5 +131,8 @@ func (c *Core) MayLeave() bool {
 	if c.status.Role != control.Leader && (len(conf.Voters) != 2 || !conf.Votes(c.cfg.Self)) { // one of two voters stays until its seat is gone
 		return true
 	}
-	return !slices.ContainsFunc(slices.Concat(conf.Voters, c.peers.instances()), func(v ordering.Origin) bool { return v != c.cfg.Self && c.peers.hears(v) && c.peers.suits(v) })
+	return !slices.ContainsFunc(slices.Concat(conf.Voters, c.peers.instances()), func(v ordering.Origin) bool {
+		heir := c.peers.entitled(v.Device) || !c.peers.entitled(c.cfg.Self.Device) && !c.wasMailbox(v.Device)
+		return v != c.cfg.Self && c.peers.hears(v) && c.peers.trusted(v) && heir
+	})
 }

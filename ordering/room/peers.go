@@ -196,7 +196,8 @@ func (ps *peers) former(d ordering.DeviceKey) bool {
 	if d == ps.cfg.Self.Device && ps.removal != (ordering.Ref{}) && !ps.graph.HoldsRef(ps.removal) {
 		return true
 	}
-	return slices.ContainsFunc(ps.graph.Known(), func(m dag.Member) bool { return m.Former && m.Device == d })
+	return slices.ContainsFunc(ps.graph.Known(), func(m dag.Member) bool { return m.Former && m.Device == d }) && !ps.graph.IsMailbox(d) ||
+		ps.wasMailbox(d) && !ps.graph.IsMailbox(d)
 }
 
 // departs reports whether this replica is about to stop, or is a former member (B9).
@@ -204,20 +205,20 @@ func (ps *peers) departs() bool { return ps.own.Draining || ps.former(ps.cfg.Sel
 
 // trusted reports whether a replica may have a seat and be in the view.
 func (ps *peers) trusted(v ordering.Origin) bool {
-	return ps.graph.IsMember(v.Device) && !ps.graph.Forked(v) && ps.liars[v] == nil
+	return ps.keeps(v.Device) && !ps.graph.Forked(v) && ps.liars[v] == nil
 }
 
-// entitled reports whether the rules of the room let a device vote and be in the view. In a class,
-// that is for administrators (H5).
-func (ps *peers) entitled(d ordering.DeviceKey) bool {
-	return !ps.graph.HasRule(ordering.Class) || ps.graph.IsAdmin(d) ||
+// mayTakePart reports whether the rules of the room let a device be in the view. In a class, that is
+// for administrators (H5), and for devices that settle the order.
+func (ps *peers) mayTakePart(d ordering.DeviceKey) bool {
+	return !ps.graph.HasRule(ordering.Class) || ps.graph.IsAdmin(d) || slices.Contains(ps.graph.Settlers(), d) ||
 		ps.cfg.Mutant == mutant.SelfRank && ps.priority(ps.live[d]) > 0
 }
 
 // suits reports whether a replica may help this one to lead, or take its place. In a class, only
 // administrators help an administrator.
 func (ps *peers) suits(v ordering.Origin) bool {
-	return ps.trusted(v) && (ps.entitled(v.Device) || !ps.entitled(ps.cfg.Self.Device))
+	return ps.trusted(v) && (ps.mayTakePart(v.Device) || !ps.mayTakePart(ps.cfg.Self.Device))
 }
 
 // available reports whether a replica may take part in ordering, and is able to.
@@ -283,5 +284,5 @@ func (ps *peers) hasSeat(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(conf.Voters, is) || slices.ContainsFunc(conf.Outgoing, is) || slices.ContainsFunc(conf.Learners, is)
 }
 
-// mayOrder reports whether a device takes part in ordering: as a member, or by a seat it still has.
-func (ps *peers) mayOrder(d ordering.DeviceKey) bool { return ps.graph.IsMember(d) || ps.hasSeat(d) }
+// mayOrder reports whether a device takes part in ordering: as a member or mailbox, or by a seat it still has.
+func (ps *peers) mayOrder(d ordering.DeviceKey) bool { return ps.keeps(d) || ps.hasSeat(d) }

@@ -1,7 +1,6 @@
 package room
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -91,7 +90,9 @@ func (l *leader) viewOutvotes(ch seats.Change) bool {
 
 // candidates returns the replicas that have a seat or might get one.
 func (l *leader) candidates() []seats.Candidate {
-	spares := slices.DeleteFunc(l.peers.instances(), func(v ordering.Origin) bool { return !l.peers.trusted(v) || l.peers.rank(v).Priority == NoSeat })
+	spares := slices.DeleteFunc(l.peers.instances(), func(v ordering.Origin) bool {
+		return !l.peers.trusted(v) || l.peers.rank(v).Priority == NoSeat || l.waitsForLeader(v)
+	})
 	all := slices.Concat([]ordering.Origin{l.cfg.Self}, l.status.Conf.Voters, l.status.Conf.Learners, spares)
 	var list []seats.Candidate
 	for i, v := range all {
@@ -172,7 +173,7 @@ func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 func (l *leader) planView() bool {
 	is := l.list.Epoch()
 	view, enough := l.withVoters(l.withHeir(l.wantedView(is.View)))
-	mode := cmp.Or(l.list.WantedMode(), is.Mode)
+	mode := l.nextMode()
 	mustEnd := l.isLamport() && (l.holdback.Sealed(l.voters()) || l.ends)
 	if !enough || slices.Equal(view, is.View) && mode == is.Mode && !mustEnd {
 		return false
@@ -220,9 +221,9 @@ func (l *leader) wantedView(is []ordering.Origin) []ordering.Origin {
 	return view
 }
 
-// fitsView reports whether the size of the room lets a replica be in the view (L12).
+// fitsView reports whether the size of the room lets a replica be in the view (L12). A mailbox needs a seat (M4).
 func (l *leader) fitsView(v ordering.Origin) bool {
-	return l.status.Conf.Seats(v) || !l.isLarge() || l.cfg.Mutant == mutant.WideView
+	return l.status.Conf.Seats(v) || !l.wasMailbox(v.Device) && (!l.isLarge() || l.cfg.Mutant == mutant.WideView) || l.cfg.Mutant == mutant.MailboxWithoutLeader
 }
 
 // heardLate is called when nothing becomes final at another replica, because of some members of the

@@ -22,14 +22,14 @@ var (
 	ErrNotLost    = errors.New("room: a majority of the voters is here")
 )
 
-// Recover lets the device that made the room go on without a majority of the voters (P11). They have to
+// Recover lets the device that made the room, or took the votes back (M5), go on without a majority of the voters (P11). They have to
 // be lost for good: if they are not, they begin anew when they return.
 func (c *Core) Recover(now time.Time) error {
 	c.now = now
 	switch f := c.finality; {
 	case c.silent:
 		return ErrSetBack
-	case f == nil || c.cfg.Self.Device != c.graph.Founder():
+	case f == nil || !c.graph.MayRecover(c.cfg.Self.Device, f.lostVoters()):
 		return ErrNotCreator
 	case len(f.lostVoters()) == 0:
 		return ErrNotLost
@@ -52,7 +52,7 @@ func (f *finality) recover() {
 	if since < recoverLeast {
 		return
 	}
-	if len(f.lostVoters()) == 0 || since > recoverEnd || f.graph.Founder() != f.cfg.Self.Device { // they are back, something is never here, or another does it
+	if len(f.lostVoters()) == 0 || since > recoverEnd || !f.graph.MayRecover(f.cfg.Self.Device, f.lostVoters()) { // they are back, something is never here, or another does it
 		f.recovering = time.Time{}
 		return
 	}

@@ -505,6 +505,8 @@ var frames = [...]func() Frame{
 	49: func() Frame { return &DirectReply{} },
 	50: func() Frame { return &DevicesRequest{} },
 	51: func() Frame { return &DevicesReply{} },
+	52: func() Frame { return &MailRequest{} },
+	53: func() Frame { return &MailReply{} },
 }
 
 // kinds are the kinds of frames by typeOf.

@@ -195,6 +195,11 @@ func PlainLine(e *ordering.Entry) *storage.Line {
 		if d.On {
 			l.Text = string(Rules[d.Rule]) + ruleOn
 		}
+	case ordering.Mailbox, ordering.Settle:
+		l.Text = naming.Shown(d.Name, ordering.Origin{Device: d.Device}.Tag()) + ruleOff
+		if d.On {
+			l.Text = strings.TrimSuffix(l.Text, ruleOff) + ruleOn
+		}
 	case ordering.Delete:
 		l.ReplyTo, l.Changes = &d.Message, true
 	case ordering.EndInvite:

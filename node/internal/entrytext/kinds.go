@@ -56,6 +56,8 @@ var deeds = map[ordering.Deed]chat.Kind{
 	ordering.Restrict:  chat.KindRule,
 	ordering.Dismiss:   chat.KindRemoved,
 	ordering.Delete:    chat.KindDeleted,
+	ordering.Mailbox:   chat.KindMailboxAdded,
+	ordering.Settle:    chat.KindSettles,
 }
 
 // Rules of a room, which administrators turn on and off.
@@ -98,6 +100,10 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 		return chat.Change{Who: l.Sender, Old: l.Text, New: l.Sender}
 	case chat.KindRemoved, chat.KindPromoted, chat.KindDemoted:
 		return chat.Change{Who: l.Text}
+	case chat.KindMailboxAdded, chat.KindSettles:
+		return chat.Change{Who: strings.TrimSuffix(l.Text, ruleOn)}
+	case chat.KindMailboxRemoved, chat.KindUnsettled:
+		return chat.Change{Who: strings.TrimSuffix(l.Text, ruleOff)}
 	case chat.KindOrdering, chat.KindTitle:
 		return chat.Change{New: l.Text}
 	case chat.KindRule:
@@ -114,6 +120,17 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 func KindOf(k ordering.Kind, d ordering.Deed) chat.Kind {
 	return cmp.Or(kinds[k], deeds[d], chat.KindUnknown)
 }
+
+// KindOfRow is KindOf for a line that is stored. Its text tells whether a mailbox comes or goes.
+func KindOfRow(row *storage.Row) chat.Kind {
+	kind := KindOf(row.Kind, row.Deed)
+	if off, has := reverses[kind]; has && strings.HasSuffix(row.Line.Text, ruleOff) {
+		return off
+	}
+	return kind
+}
+
+var reverses = map[chat.Kind]chat.Kind{chat.KindMailboxAdded: chat.KindMailboxRemoved, chat.KindSettles: chat.KindUnsettled}
 
 // OrderOf returns a mode as people know it.
 func OrderOf(m ordering.Mode) chat.Order {

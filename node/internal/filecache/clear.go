@@ -144,7 +144,7 @@ func (s *sweep) clear(ctx context.Context, f keptFile) error {
 		return err
 	}
 	lacks := func(r *replica.Room) bool {
-		return !slices.ContainsFunc(r.View().Connected, func(d ordering.DeviceKey) bool { return s.hasWhole(ctx, r, d, f.id) })
+		return !slices.ContainsFunc(r.View().Connected, func(d ordering.DeviceKey) bool { return r.View().Member[d] && s.hasWhole(ctx, r, d, f.id) }) // a mailbox keeps files only for a while
 	}
 	if !s.force && (lacks(f.room) || slices.ContainsFunc(s.sent[f.id], func(r *replica.Room) bool { return r != f.room && lacks(r) })) {
 		s.Kept++

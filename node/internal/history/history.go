@@ -128,7 +128,7 @@ func (h *History) messagesOf(ctx context.Context, r *replica.Room, rows []storag
 func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Row) chat.Message {
 	v := r.View()
 	m := chat.Message{
-		ID: row.ID.String(), Room: v.Meta.Name, RoomID: r.ID.String(), Kind: entrytext.KindOf(row.Kind, row.Deed),
+		ID: row.ID.String(), Room: v.Meta.Name, RoomID: r.ID.String(), Kind: entrytext.KindOfRow(&row),
 		Origin: v.Names[row.ID.Origin.Device], Sender: row.Line.Sender, SenderID: hex.EncodeToString(row.ClientKey[:8]),
 		Text: row.Line.Text, Bot: row.Line.Bot, State: chat.Tentative, Lamport: row.TS, Time: entrytext.WrittenAt(row.WallMS), ClientID: row.ClientID,
 		Unreadable: !row.Line.Readable, Arrival: row.Arrival, Verified: h.people.IsVerified(ctx, row.ClientKey),
@@ -205,6 +205,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		for _, by := range v.Held {
 			if by.Origin == row.ID.Origin {
 				m.Received += by.By(row.ID.Seq)
+				m.Mailed = row.ID.Seq <= by.Mailed
 			}
 		}
 		if r.WasDelivered(row.ID) {

@@ -23,6 +23,7 @@ type Host struct {
 	refusals
 	diskHealth
 
+	Mailbox     bool   // the node is one, and a member of none of its rooms
 	Dir         string // of the data
 	Store       *storage.Store
 	Net         *p2p.Network // nil until the rooms are loaded

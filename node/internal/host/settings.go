@@ -28,6 +28,9 @@ const (
 	SettingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
 	SettingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector
 
+	SettingMailbox     = "mailbox"       // set if the node is one
+	SettingMailboxLink = "mailbox/link/" // + its id: a link of this mailbox, as JSON
+
 	SettingPagePort   = "phones/port"       // of the page, in decimal
 	SettingInstallers = "phones/installers" // the folder whose installers the page offers
 	SettingAddress    = "phones/address/"   // + its id: an address of the page, as JSON

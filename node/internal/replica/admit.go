@@ -92,6 +92,8 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 		r.letIn(c, answer)
 	case problem != "":
 		answer <- wire.JoinReply{Refused: string(problem)}
+	case r.Host.Mailbox: // M1
+		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	case g.HasRule(ordering.Ask):
 		answer <- wire.JoinReply{Refused: r.requests.Note(c, now)}
 	default:

@@ -10,7 +10,7 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// delivered says how far another member held this device's chains when the node last stopped. Members tell that
+// delivered says how far another member or a mailbox held this device's chains when the node last stopped. Members tell that
 // again when they meet; until then, old messages would look as if nobody had them.
 type delivered struct {
 	upTo ordering.Vector // does not change while the room runs
@@ -28,8 +28,8 @@ func (d *delivered) save(r *shared, held []core.Held) {
 	now := ordering.Vector{}
 	maps.Copy(now, d.upTo)
 	for _, h := range held {
-		if h.By(now[h.Origin]+1) > 0 {
-			now[h.Origin] = slices.Max(h.Seqs)
+		if most := slices.Max(append([]uint64{h.Mailed}, h.Seqs...)); most > now[h.Origin] {
+			now[h.Origin] = most
 		}
 	}
 	if maps.Equal(now, d.upTo) {

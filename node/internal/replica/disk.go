@@ -36,7 +36,7 @@ func (r *Room) load(ctx context.Context) error {
 	cfg := r.Order
 	cfg.Room, cfg.Self, cfg.Key, cfg.Seed = r.ID, self, r.Host.Key, rand.Uint64()
 	c := core.New(cfg, saved)
-	r.keys.Grants, r.keys.gone = nil, ordering.Key{}
+	r.keys.Grants, r.keys.gone, r.keys.named = nil, ordering.Key{}, [3]int{}
 	r.pending.at, r.pending.mode = ordering.Key{}, 0
 	clear(r.pending.titles)
 	r.pending.first = ""
@@ -76,9 +76,7 @@ func (r *Room) load(ctx context.Context) error {
 	}
 	clear(r.peers)
 	r.outbox.Timed = nil
-	if r.keys.owed() {
-		r.keys.plan()
-	}
+	r.keys.plan()
 	return nil
 }
 

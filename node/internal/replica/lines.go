@@ -241,7 +241,7 @@ func (ls *lines) wantCurrent() {
 // member is connected.
 func (ls *lines) keysDue() time.Time {
 	var due time.Time
-	if len(ls.peers) == 0 {
+	if len(ls.peers) == 0 || ls.Host.Mailbox {
 		return due
 	}
 	for _, w := range ls.Wanted {
@@ -266,7 +266,7 @@ func (ls *lines) AskKeys(now time.Time) {
 			w.At, w.Pause = now.Add(w.Pause), min(2*w.Pause, keysRarely)
 		}
 	}
-	peers := ls.core.Connected()
+	peers := slices.DeleteFunc(ls.core.Connected(), ls.core.Graph().IsMailbox)
 	ls.Host.Go(func(ctx context.Context) {
 		for _, d := range peers {
 			if len(ids) == 0 {

@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"tertulia/node/internal/ration"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -29,7 +30,7 @@ type Probe struct {
 	Views      *views
 	Joining    *joining
 	Requests   *requests
-	Served     *served
+	Served     *ration.Ration
 
 	Core     func() *core.Core
 	Meta     *storage.Room

@@ -56,7 +56,7 @@ func (s *strangers) showRemovals() {
 	}
 	g := s.core.Graph()
 	for d, p := range s.Host.Connections.Sharing(s.ID) {
-		if g.IsMember(d) || s.expelled[d] == p.Session {
+		if g.Keeps(d) || s.expelled[d] == p.Session {
 			continue
 		}
 		if at, removed := g.Removal(d); removed {
@@ -83,8 +83,8 @@ func (s *strangers) showEntry(at ordering.Ref, to ...ordering.DeviceKey) {
 // administrator that is known here or a device of the same person. Its signature was checked.
 func (s *strangers) removes(v ordering.Verified) bool {
 	e := v.Run().First()
-	gone, removes := e.Removes()
-	return removes && gone == s.Host.Device && e.Room == s.ID && (s.core.Graph().IsAdmin(e.Origin.Device) || s.core.Graph().IsMember(e.Origin.Device) && e.Consented())
+	gone, removes := e.Excludes()
+	return removes && gone == s.Host.Device && e.Room == s.ID && (s.core.Graph().IsAdmin(e.Origin.Device) || s.core.Graph().IsMember(e.Origin.Device) && (e.Consented() || s.Host.Mailbox && s.pair != ordering.Pair{}))
 }
 
 // learnRemoval takes the removal of this device whose past is not here. While it asks to
@@ -143,9 +143,12 @@ func (s *strangers) loadRemoval(ctx context.Context) error {
 }
 
 // IsMember reports whether this device may write, by all that is known here.
-func (r *shared) isMember() bool {
+func (r *shared) isMember() bool { return r.keepsRoom() && r.core.Graph().IsMember(r.Host.Device) }
+
+// keepsRoom reports whether this device is a member or a mailbox, by all that is known here.
+func (r *shared) keepsRoom() bool {
 	g := r.core.Graph()
-	return g.IsMember(r.Host.Device) && (r.removal == ordering.Ref{} || g.HoldsRef(r.removal))
+	return g.Keeps(r.Host.Device) && (r.removal == ordering.Ref{} || g.HoldsRef(r.removal))
 }
 
 // isRemoved reports whether this device was removed, and only an administrator lets it in

@@ -13,6 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/partition"
+	"tertulia/node/internal/ration"
 	"tertulia/node/internal/receipts"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -49,7 +50,7 @@ type Room struct {
 	views      *views          // what others may know of the room (views.go)
 	joining    *joining        // until the history is here (join.go)
 	requests   *requests       // newcomers that people decide about (newcomers.go)
-	served     *served         // what members fetched (serve.go)
+	served     *ration.Ration  // what members fetched (serve.go)
 	delivered  delivered       // which own messages others had before the start (delivered.go)
 
 	started atomic.Bool
@@ -79,11 +80,13 @@ type shared struct {
 	meta     storage.Room
 	pair     ordering.Pair // as the genesis has it
 	settings chat.RoomSettings
-	peers    map[ordering.DeviceKey]uint64 // that share the room, and in which session
-	removal  ordering.Ref                  // by which this device was removed, as it was shown (see learnRemoval)
-	approval chat.Waiting                  // who can let this device in, as a member said last
-	broken   bool                          // the disk took no writes; the core is not to be trusted
-	census   int                           // MembersVersion that the view shows; -1: its titles are out of date
+	peers    map[ordering.DeviceKey]uint64        // that share the room, and in which session
+	removal  ordering.Ref                         // by which this device was removed, as it was shown (see learnRemoval)
+	approval chat.Waiting                         // who can let this device in, as a member said last
+	fullAt   map[ordering.DeviceKey]chat.Fullness // of mailboxes, as they said last
+	full     bool                                 // this node is a mailbox, and takes no more of the room
+	broken   bool                                 // the disk took no writes; the core is not to be trusted
+	census   int                                  // MembersVersion that the view shows; -1: its titles are out of date
 }
 
 // New returns a room that is not loaded yet.
@@ -94,6 +97,7 @@ func New(e *Env, meta storage.Room) *Room {
 		inbox:  make(chan func(), inboxSize),
 		done:   make(chan struct{}),
 		peers:  make(map[ordering.DeviceKey]uint64),
+		fullAt: make(map[ordering.DeviceKey]chat.Fullness),
 		census: -1,
 	}
 	r := &Room{
@@ -104,7 +108,7 @@ func New(e *Env, meta storage.Room) *Room {
 			Vouched: make(map[ordering.DeviceKey]voucher),
 		},
 		presence: &presence{shared: s, Book: receipts.NewBook()}, separation: &separation{shared: s, Tracker: partition.NewTracker()},
-		served: &served{measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
+		served: &ration.Ration{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
 	}
 	s.whole = r
 	r.Deletes.Store(1)
@@ -309,7 +313,11 @@ func (r *Room) flush() {
 func (r *Room) due(now time.Time) {
 	if !r.keys.RekeyAt.IsZero() && !now.Before(r.keys.RekeyAt) {
 		r.keys.RekeyAt = time.Time{}
-		_, _ = r.outbox.rekey() // it logs what fails
+		if r.keys.owed() {
+			_, _ = r.outbox.rekey() // it logs what fails
+		} else {
+			r.outbox.grantAgain()
+		}
 	}
 	r.presence.Tell(now)
 	r.outbox.presentPortraits()

@@ -30,6 +30,7 @@ type keys struct {
 	Grants  []KeyGrant
 	gone    ordering.Key // of the last entry by which somebody left or was removed
 	RekeyAt time.Time    // when to write a new room key unless somebody else did
+	named   [3]int       // how many facts, grants and keys there were when every member was last named for every key (M2)
 }
 
 // KeyGrant says that an entry at a place handed out a room key.
@@ -127,10 +128,10 @@ func (ks *keys) owed() bool {
 	return ks.somebodyWent()
 }
 
-// plan sets the time at which this member writes a new room key, if one is
+// plan sets the time at which this member writes a new room key or repeats a grant, if that is
 // due: the first of those connected soon, the others in turn in case it does not.
 func (ks *keys) plan() {
-	if !ks.isMember() || ks.meta.State != string(chat.Joined) || !ks.owed() {
+	if !ks.isMember() || ks.meta.State != string(chat.Joined) || !ks.owed() && len(ks.ungranted()) == 0 {
 		ks.RekeyAt = time.Time{}
 		return
 	}

@@ -104,6 +104,7 @@ func (o *outbox) Speak() {
 			ok = err == nil
 		}
 	}
+	o.grantAgain()
 }
 
 // WhyClosed returns the error that says why nothing can be said here.

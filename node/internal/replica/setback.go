@@ -52,6 +52,9 @@ func (r *Room) goOnAnew() {
 	put[host.SettingKept+r.ID.String()] = nil
 	m := r.meta
 	m.State, m.Reason, m.Via, m.Target, m.Invite = string(chat.Joining), string(chat.WaitRestored), ordering.DeviceKey{}, nil, r.wayBack()
+	if r.Host.Mailbox { // nobody admits it: members introduce themselves
+		m = r.meta
+	}
 	var entries []storage.Entry
 	if run, ok := r.genesis(); ok {
 		entries = []storage.Entry{{Entry: run.First(), Run: 1, Sig: run.Sig}}
@@ -77,6 +80,7 @@ func (r *Room) goOnAnew() {
 	r.views.show()
 	r.Siblings.MembersChanged()
 	r.Host.Go(r.joining.AskToJoin)
+	r.orphans.salvage()
 	r.tellState()
 }
 

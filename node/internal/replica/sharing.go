@@ -63,7 +63,7 @@ func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
 	if sh.View().Bars(d) {
 		return false
 	}
-	return sh.core.Graph().IsMember(d) || sh.core.HasSeat(d) || sh.strangers.HasVoucher(d) || sh.meta.State == string(chat.Joining) && sh.meta.Via == d
+	return sh.core.Graph().Keeps(d) || sh.core.HasSeat(d) || sh.strangers.HasVoucher(d) || sh.meta.State == string(chat.Joining) && sh.meta.Via == d
 }
 
 // transfers bring entries from peers, and from the own disk.
@@ -101,10 +101,13 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 			return
 		}
 		r.Log.Debug("received", "entry", v.Run().Last().ID().String())
-		if r.strangers.removes(v) && !founded(r.core.Graph(), v.Run()) {
+		if r.strangers.removes(v) && (r.full || !founded(r.core.Graph(), v.Run())) {
 			if r.strangers.learnRemoval(v) {
 				r.views.show()
 			}
+			return
+		}
+		if r.full {
 			return
 		}
 		err := r.core.Receive(time.Now(), from, v)
@@ -131,7 +134,9 @@ func (t *transfers) fetch(f core.Fetch) {
 		useless := 0 // belongs to the room's goroutine
 		checks := t.CheckRuns(cancel, func(v ordering.Verified) error {
 			return t.post(ctx, func() {
-				if !t.broken {
+				if t.full {
+					cancel()
+				} else if !t.broken {
 					t.pulled = time.Now()
 					err := t.core.Pulled(t.pulled, f.From, v)
 					t.refused(err)
@@ -285,7 +290,7 @@ func (r *Room) Hear(d ordering.DeviceKey, m ordering.Message) {
 		r.presence.Heard(d, m)
 	case *ordering.Digest, *ordering.Have, *ordering.Relay, ordering.Signal:
 		r.hint(func() {
-			if r.broken {
+			if _, records := m.(*ordering.Raft); r.broken || records && r.full && !r.core.HasSeat(r.Host.Device) {
 				return
 			}
 			r.sharing.reconcileFor(d)

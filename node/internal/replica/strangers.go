@@ -36,12 +36,12 @@ type strangers struct {
 // once for each of their connections.
 func (s *strangers) introduce() {
 	g := s.core.Graph()
-	if s.meta.State != string(chat.Joined) || !s.isMember() {
+	if s.meta.State != string(chat.Joined) || !s.keepsRoom() {
 		return
 	}
 	var to []ordering.DeviceKey
 	for d, p := range s.Host.Connections.Unaware(s.ID) {
-		if g.IsMember(d) && s.introduced[d] != p.Session {
+		if g.Keeps(d) && s.introduced[d] != p.Session {
 			s.introduced[d] = p.Session
 			to = append(to, d)
 		}
@@ -54,10 +54,11 @@ func (s *strangers) introduce() {
 	}
 }
 
-// meet takes an Admit entry that a stranger shows, and reports whether it was looked
+// meet takes an entry by which a stranger shows that it is a member or a mailbox, and reports whether it was looked
 // at.
 func (r *Room) meet(d ordering.DeviceKey, run ordering.Run) bool {
-	if len(run.Entries) != 1 || run.First().Kind != ordering.KindAdmit || run.First().Room != r.ID {
+	device, includes := run.First().Includes()
+	if len(run.Entries) != 1 || !includes || run.First().Room != r.ID {
 		return false
 	}
 	if r.Host.Connections.CountShown(d) > MaxShown {
@@ -68,12 +69,8 @@ func (r *Room) meet(d ordering.DeviceKey, run ordering.Run) bool {
 		r.refused(err)
 		return true
 	}
-	admit, err := ordering.DecodeAdmit(run.First().Body)
-	if err != nil {
-		return false
-	}
 	return r.post(r.Host.Ctx, func() {
-		if r.strangers.vouch(admit.Device, voucher{v.Run().Origin().Device, v.Run().First().Ref()}) {
+		if r.strangers.vouch(device, voucher{v.Run().Origin().Device, v.Run().First().Ref()}) {
 			r.views.show()
 		}
 	}) == nil
@@ -110,7 +107,7 @@ func (s *strangers) tellsNews(d ordering.DeviceKey, v voucher) bool {
 	if _, removed := g.Removal(d); removed && !g.IsAdmin(v.by) {
 		return false
 	}
-	return !g.IsMember(d) && !g.HoldsRef(v.at) && (g.IsMember(v.by) || s.HasVoucher(v.by))
+	return !g.Keeps(d) && !g.HoldsRef(v.at) && (g.IsMember(v.by) || s.HasVoucher(v.by))
 }
 
 func (s *strangers) HasVoucher(d ordering.DeviceKey) bool {

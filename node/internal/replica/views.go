@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"maps"
@@ -45,7 +46,7 @@ func (vs *views) show() {
 	}
 	v := &roomview.View{
 		Meta: vs.meta, Approval: vs.approval, Entries: g.Have().Count(), Parked: g.Parked(), Refused: maps.Clone(g.Refused()),
-		Self: vs.isMember(), Origin: vs.self, Order: vs.core.Order(), Readers: vs.presence.durable,
+		Self: vs.isMember(), Kept: vs.Host.Mailbox, Origin: vs.self, Order: vs.core.Order(), Readers: vs.presence.durable,
 	}
 	if v.Entries == 0 {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
@@ -56,6 +57,7 @@ func (vs *views) show() {
 	sameMembers := old != nil && vs.census == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {
 		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
+		v.Mailboxes, v.Settlers = old.Mailboxes, old.Settlers
 		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
 	} else {
 		vs.showMembers(v)
@@ -132,7 +134,9 @@ func (vs *views) showMembers(v *roomview.View) {
 	v.Authors, v.Phones = maps.Clone(vs.lines.Authors), vs.lines.Phones
 	v.NameOwners = v.WhoHasNames(vs.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
-	v.Titles = vs.titles(v.Members, v.Names, v.NameOwners)
+	v.Titles = v.MakeTitles(vs.ctx, vs.People, g.Have())
+	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
+	v.NameMailboxes()
 	v.Member = make(map[ordering.DeviceKey]bool)
 	for _, m := range v.Members {
 		if !m.Former {
@@ -178,6 +182,7 @@ func (vs *views) showRoom(v *roomview.View) {
 		v.Room.LoneAdmin = v.Room.Members >= chat.SeveralMembers && v.Room.Admin && !slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Admin > 1 })
 	}
 	vs.requests.show(v)
+	v.ShowMailboxes(vs.fullAt)
 	if v.Private() {
 		v.ShowPair()
 	}
@@ -195,6 +200,9 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 			return chat.BeforeAll
 		}
 		first, last := roomview.Unequal(old[i].Seqs, h.Seqs)
+		if low, high := min(old[i].Mailed, h.Mailed), max(old[i].Mailed, h.Mailed); low < high {
+			first, last = min(cmp.Or(first, high), low+1), max(last, high)
+		}
 		if last-first > maxReceived {
 			return chat.BeforeAll
 		}

@@ -2,6 +2,7 @@ package roomview
 
 import (
 	"maps"
+	"reflect"
 	"slices"
 
 	"tertulia/chat"
@@ -79,7 +80,7 @@ func (v *View) SameCircle(old *View) bool {
 
 // SameTies reports whether the network has to know the same of both views.
 func (v *View) SameTies(old *View) bool {
-	return slices.Equal(v.Members, old.Members) && maps.Equal(v.Guests, old.Guests) && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
+	return slices.Equal(v.Members, old.Members) && reflect.DeepEqual(v.Mailboxes, old.Mailboxes) && maps.Equal(v.Guests, old.Guests) && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 }
 
 // HeardBy returns the members of a large room that are there, but not connected with this device.

@@ -66,11 +66,11 @@ func (v *View) Over() bool {
 func (v *View) ShowPair() {
 	c := &v.Room
 	c.Kind, c.Admin, c.LoneAdmin, c.Merges, c.Rules = v.Pair.Kind, false, false, nil, nil
-	if c.Online = 1; slices.ContainsFunc(v.Online, func(d ordering.DeviceKey) bool { return !v.Ours(d) }) {
+	if c.Online = 1; slices.ContainsFunc(v.Online, func(d ordering.DeviceKey) bool { return v.Member[d] && !v.Ours(d) }) {
 		c.Online++
 	}
 	for d, seen := range v.Seen {
-		if c.Online == 1 && !v.Ours(d) && seen.After(c.Seen) {
+		if c.Online == 1 && v.Member[d] && !v.Ours(d) && seen.After(c.Seen) {
 			c.Seen = seen
 		}
 	}

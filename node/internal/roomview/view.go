@@ -38,6 +38,8 @@ type View struct {
 	Strays     []ordering.DeviceKey                      // members that came in by an invite that had ended
 	Founder    ordering.DeviceKey                        // the one that may recover the room
 	Rules      []chat.Rule
+	Mailboxes  []dag.Mailbox                    // also former ones
+	Settlers   []ordering.DeviceKey             // with which the votes are to lie
 	Connected  []ordering.DeviceKey             // and answering
 	Online     []ordering.DeviceKey             // as people see it: connected, and those not in heard whose silence is brief
 	Seen       map[ordering.DeviceKey]time.Time // when those were heard last who are not now
@@ -45,6 +47,7 @@ type View struct {
 	Parked     int
 	Refused    map[ordering.Reason]uint64 // by the graph, since the room was loaded
 	Self       bool                       // this device may write
+	Kept       bool                       // this node is a mailbox
 	Removed    bool                       // it was removed
 	Remover    ordering.DeviceKey         // the administrator that removed it; zero if it was not
 	Approval   chat.Waiting               // who can let it in
@@ -65,7 +68,7 @@ func (v *View) Mode() ordering.Mode { return cmp.Or(v.Order.Mode, v.Meta.Mode) }
 
 // Eligible reports whether a device may be told of the room.
 func (v *View) Eligible(d ordering.DeviceKey) bool {
-	return v != nil && !v.Bars(d) && (v.Member[d] || v.Guests[d] || v.Meta.State == string(chat.Joining) && v.Meta.Via == d)
+	return v != nil && !v.Bars(d) && (v.Keeps(d) || v.Guests[d] || v.Meta.State == string(chat.Joining) && v.Meta.Via == d)
 }
 
 // Former reports whether a device was a member and is none.
@@ -112,7 +115,7 @@ func (v *View) Waiting() chat.Waiting {
 		return v.Because(chat.WaitRemoved)
 	case others <= 0:
 		return chat.Waiting{Reason: chat.WaitAlone}
-	case v.Present() == 0:
+	case v.Present() == 0 && !slices.ContainsFunc(v.Online, v.IsMailbox):
 		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device)}
 	case len(v.Order.WaitingFor) == 0:
 		return chat.Waiting{}
@@ -235,7 +238,7 @@ func (v *View) ShownTo(ctx context.Context) bool {
 	if g := host.PhoneOf(ctx); g != nil && g.Room != v.Room.ID {
 		return false
 	}
-	return v.Meta.State != StateLeft && (!v.KeptFromGuests() || host.MayKnow(ctx))
+	return !v.Kept && v.Meta.State != StateLeft && (!v.KeptFromGuests() || host.MayKnow(ctx))
 }
 
 // KeptFromGuests reports whether a room is private, or may be. An archive does not say what it was.

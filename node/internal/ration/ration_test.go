@@ -1,4 +1,4 @@
-package replica
+package ration
 
 import (
 	"context"
@@ -10,7 +10,7 @@ import (
 
 func TestAMemberFetchesARoomThreeTimesADayAtFullSpeed(t *testing.T) {
 	size, measured := 100<<20, 0
-	s := served{measure: func(context.Context) (int, error) { measured++; return size, nil }}
+	s := Ration{Measure: func(context.Context) (int, error) { measured++; return size, nil }}
 	now, one, other := time.Unix(1e9, 0), ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	for i := range 400 { // MiB
 		if slow := s.tooMuch(t.Context(), one, 1<<20, now); slow != (i >= 300) {
@@ -31,7 +31,7 @@ func TestAMemberFetchesARoomThreeTimesADayAtFullSpeed(t *testing.T) {
 		t.Error("it is slowed for ever")
 	}
 	size = 1
-	s = served{measure: s.measure}
+	s = Ration{Measure: s.Measure}
 	if s.tooMuch(t.Context(), one, FreeBytes, now) || !s.tooMuch(t.Context(), one, 1, now) {
 		t.Error("a small room may not be fetched often")
 	}

@@ -1,0 +1,120 @@
+// Package mailing is the side of those who use mailboxes: it adds and removes them, and says with whom the votes of a room
+// lie. Entries reach a mailbox as they reach a member, without this package.
+package mailing
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/mailbox"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p"
+)
+
+// Client uses mailboxes for the rooms of a node.
+type Client struct {
+	host   *host.Host
+	people *people.People
+	rooms  *registry.Registry
+}
+
+// New returns the client of a node.
+func New(h *host.Host, p *people.People, rooms *registry.Registry) *Client {
+	return &Client{host: h, people: p, rooms: rooms}
+}
+
+// mayDecide returns an error unless this device may decide about the mailboxes of a room (M1).
+func mayDecide(r *replica.Room) error {
+	if r.View().Private() {
+		return nil
+	}
+	return r.View().Administrator("change its mailboxes")
+}
+
+// Add has a mailbox keep a room, and writes that it does.
+func (c *Client) Add(ctx context.Context, r *replica.Room, l invite.Mailbox) error {
+	if err := mayDecide(r); err != nil {
+		return err
+	}
+	v, d := r.View(), l.Node.Device
+	if !v.IsMailbox(d) && len(v.Room.Mailboxes) >= chat.MaxMailboxes {
+		return chat.Errorf(chat.CodeInvalid, "%s has %d mailboxes already.", v.Meta.Name, chat.MaxMailboxes).WithHint("Remove one first.")
+	}
+	genesis, err := r.Founding(ctx)
+	if err != nil {
+		return err
+	}
+	c.host.Net.Remember(d, host.FullAddrs(l.Node))
+	if _, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, d, r.ID, mailbox.RoomToKeep{Secret: l.Secret, Genesis: genesis.Bytes()}); err != nil {
+		return explain(err, l.Username)
+	}
+	addrs := slices.DeleteFunc(slices.Clone(l.Node.Addrs), func(a string) bool { return len(a) > ordering.MaxMailboxAddr })
+	addrs = addrs[:min(len(addrs), ordering.MaxMailboxAddrs)]
+	for _, b := range v.Mailboxes {
+		if b.Device == d && !b.Former && slices.Equal(b.Addrs, addrs) {
+			return nil
+		}
+	}
+	return decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: l.Username, Addrs: addrs, On: true})
+}
+
+// explain puts into words why a mailbox was asked in vain.
+func explain(err error, name string) error {
+	switch refusal, answered := errors.AsType[mailbox.Refusal](err); {
+	case !answered:
+		return chat.Errorf(chat.CodeBusy, "The mailbox %s cannot be reached.", name).WithCause(err).WithHint("Check that it runs, and that its port is open.")
+	case refusal == mailbox.UnknownLink:
+		return chat.Errorf(chat.CodeForbidden, "The mailbox %s does not accept this link any more.", name).WithHint("Ask its owner for a new one.")
+	}
+	return chat.Errorf(chat.CodeBusy, "The mailbox %s has refused.", name).WithCause(err).WithHint("Ask its owner.")
+}
+
+// Find returns the mailbox of a room that has a name or a peer id.
+func Find(r *replica.Room, name string) (ordering.DeviceKey, bool) {
+	v := r.View()
+	for _, b := range v.Mailboxes {
+		if !b.Former && (name == v.TitleOf(b.Device) || name == p2p.PeerIDOf(b.Device)) {
+			return b.Device, true
+		}
+	}
+	return ordering.DeviceKey{}, false
+}
+
+// Remove writes that a mailbox keeps a room no longer.
+func (c *Client) Remove(ctx context.Context, r *replica.Room, d ordering.DeviceKey) error {
+	if err := mayDecide(r); err != nil {
+		return err
+	}
+	return decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: r.View().TitleOf(d)})
+}
+
+// Settle writes that a mailbox or a member settles the order of a room, or does so no longer (M3).
+func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceKey, on bool) error {
+	v := r.View()
+	switch err := mayDecide(r); {
+	case err != nil || slices.Contains(v.Settlers, d) == on:
+		return err
+	case on && len(v.Settlers) >= chat.MaxSettlers:
+		return chat.Errorf(chat.CodeInvalid, "The votes of %s lie with %d computers already.", v.Meta.Name, chat.MaxSettlers)
+	}
+	return decide(ctx, r, ordering.Decision{Deed: ordering.Settle, Device: d, Name: v.TitleOf(d), On: on})
+}
+
+// decide returns when a decision is durable and the view shows it.
+func decide(ctx context.Context, r *replica.Room, d ordering.Decision) error {
+	s, err := r.Decides(ctx, d, 0, nil)
+	if err == nil {
+		err = r.SayAndWait(ctx, s)
+	}
+	if err != nil {
+		return err
+	}
+	return r.Refresh(ctx)
+}

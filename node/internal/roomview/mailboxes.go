@@ -1,0 +1,49 @@
+package roomview
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/naming"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/p2p"
+)
+
+// IsMailbox reports whether a device is a mailbox of the room now.
+func (v *View) IsMailbox(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(v.Mailboxes, func(b dag.Mailbox) bool { return b.Device == d && !b.Former })
+}
+
+// Keeps reports whether a device is a member or a mailbox. It gets entries and files, and only a member gets keys.
+func (v *View) Keeps(d ordering.DeviceKey) bool { return v.Member[d] || v.IsMailbox(d) }
+
+// NameMailboxes adds the mailboxes to Names and Titles. None passes for a member or for another one.
+func (v *View) NameMailboxes() {
+	for _, b := range v.Mailboxes {
+		tag := ordering.Origin{Device: b.Device}.Tag()
+		name := naming.Shown(b.Name, tag)
+		for d, title := range v.Titles {
+			if d != b.Device && (naming.Outline(title) == naming.Outline(name) || v.Names[d] == name) {
+				name += "~" + tag
+				break
+			}
+		}
+		v.Names[b.Device], v.Titles[b.Device] = name, name
+	}
+}
+
+// ShowMailboxes fills in what a list shows of mailboxes and settling devices.
+func (v *View) ShowMailboxes(full map[ordering.DeviceKey]chat.Fullness) {
+	for _, b := range v.Mailboxes {
+		if d := b.Device; !b.Former {
+			v.Room.Mailboxes = append(v.Room.Mailboxes, chat.Mailbox{
+				Name: v.TitleOf(d), PeerID: p2p.PeerIDOf(d), Online: v.IsOnline(d), Full: full[d], Settles: slices.Contains(v.Settlers, d),
+				Votes: slices.ContainsFunc(v.Order.Voters, func(o ordering.Origin) bool { return o.Device == d }),
+			})
+		}
+	}
+	for _, d := range v.Settlers {
+		v.Room.Settlers = append(v.Room.Settlers, v.TitleOf(d))
+	}
+}

@@ -1,0 +1,63 @@
+package roomview
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/chat/lookalike"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+)
+
+// MakeTitles returns what people call each device: as its owner is called in messages, else by its node id. Where
+// that looks like the name of a person or like another title, it gets an addition.
+func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.Vector) map[ordering.DeviceKey]string {
+	byClaim := slices.Clone(v.Members) // in the order in which they came
+	slices.SortStableFunc(byClaim, func(a, b dag.Member) int { return cmp.Compare(v.claim(ctx, ps, &a), v.claim(ctx, ps, &b)) })
+	titles, taken := make(map[ordering.DeviceKey]string, len(v.Members)), make(map[string]bool, len(v.Members))
+	for _, m := range byClaim {
+		title := v.Names[m.Device]
+		keeper, named := v.NameOwners[naming.Outline(title)]
+		named = named && !v.Authors.IsProgramOf(m.Device, keeper)
+		if owner, known := v.Authors.Owner(m.Device); known {
+			title, named = chat.Called(owner.Name, v.NameOwners.TagOf(owner.Person, owner.Name)), false
+		}
+		if named || taken[naming.Outline(title)] {
+			addition := v.Names[m.Device]
+			if lookalike.Outline(addition) == lookalike.Outline(title) {
+				addition = "~" + naming.TagOf(m.Device, have)
+			}
+			title += " (" + addition + ")"
+		}
+		taken[naming.Outline(title)] = true
+		titles[m.Device] = title
+	}
+	return titles
+}
+
+// claim says how good a claim a member has to its title. The lowest is the best.
+func (v *View) claim(ctx context.Context, ps *people.People, m *dag.Member) int {
+	const (
+		verified = iota
+		administrator
+		member
+		newcomer // took the name of somebody, or has none but the node id
+		former
+	)
+	owner, known := v.Authors.Owner(m.Device)
+	switch {
+	case known && ps.IsVerified(ctx, owner.Person):
+		return verified
+	case m.Admin > 0:
+		return administrator
+	case m.Former:
+		return former
+	case !known || owner.Namesake.SeenMS > 0:
+		return newcomer
+	}
+	return member
+}

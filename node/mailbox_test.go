@@ -1,0 +1,115 @@
+package node
+
+import (
+	"slices"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+)
+
+// postOffice starts a mailbox, and returns it with a link.
+func postOffice(t *testing.T, name string) (*rig, string) {
+	t.Helper()
+	cfg := loopback(t, name)
+	cfg.Mailbox = true
+	box := start(t, cfg)
+	return box, must(box.mailbox.NewLink(t.Context(), ""))(t).Link
+}
+
+// uses adds a mailbox to the lobby, and waits until everybody has met it, and it votes if it is to.
+func (r *rig) uses(link string, settle bool, others ...*rig) {
+	r.t.Helper()
+	added := must(r.AddMailbox(r.t.Context(), chat.MailboxOptions{Room: lobby, Link: link, Settle: settle}))(r.t)
+	for _, m := range append(others, r) {
+		m.until("the mailbox is in use", func() bool {
+			v := m.inner().View()
+			return slices.ContainsFunc(v.Room.Mailboxes, func(b chat.Mailbox) bool { return b.PeerID == added.PeerID && b.Online && b.Votes == settle }) &&
+				(!settle || len(v.Order.Voters) == 1 && len(v.Order.Outgoing) == 0)
+		})
+	}
+}
+
+// untilRead waits until a text can be read here, and something is so of its message.
+func (r *rig) untilRead(text string, so func(chat.Message) bool) {
+	r.t.Helper()
+	r.until("it reads "+text, func() bool {
+		return slices.ContainsFunc(r.history(), func(m chat.Message) bool { return m.Text == text && so(m) })
+	})
+}
+
+func isFinal(m chat.Message) bool  { return m.State == chat.Final }
+func isMailed(m chat.Message) bool { return m.Mailed }
+
+func (r *rig) kept() *replica.Room { return r.rooms.All()[0] }
+
+func TestAMessageWaitsAtAMailboxThatCannotReadIt(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	box, link := postOffice(t, "box")
+	ana.uses(link, false, bob)
+	bob.stop()
+	ana.say("for later")
+	ana.untilRead("for later", isMailed)
+
+	key, _ := ana.inner().Keyring().First()
+	if reply := (handler{ana.Node}).ServeKeys(t.Context(), box.device(), wire.KeysRequest{Room: ana.inner().ID, IDs: []ordering.KeyID{key.ID()}}); len(reply.Keys) > 0 {
+		t.Error("a member gives the mailbox a key")
+	}
+	if len(box.kept().Keyring().All()) > 0 || len(must(box.Rooms(t.Context()))(t)) > 0 || len(box.kept().View().Order.Learners) > 0 {
+		t.Error("the mailbox has a key, lists the room, or has a seat")
+	}
+	ana.stop()
+	bob.again().untilRead("for later", func(chat.Message) bool { return true })
+}
+
+func TestASettlingMailboxMakesFinalWhatIsWrittenAlone(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2", "n3")
+	ana, bob, cid := all[0], all[1], all[2]
+	_, link := postOffice(t, "box")
+	ana.uses(link, true, bob, cid)
+	bob.stop()
+	cid.stop()
+	must(0, ana.RemoveMember(t.Context(), lobby, "n3"))(t)
+	ana.say("under a new key")
+	ana.untilRead("under a new key", isFinal)
+	ana.stop()
+
+	bob = bob.again()
+	bob.untilRead("under a new key", isFinal)
+	bob.say("an answer")
+	bob.untilRead("an answer", isFinal)
+	cid = cid.again()
+	cid.until("it knows of its removal", func() bool { return cid.inner().View().Removed })
+	if slices.ContainsFunc(cid.history(), func(m chat.Message) bool { return m.Text == "under a new key" }) {
+		t.Error("the removed member reads on")
+	}
+
+	ana = ana.again()
+	must(0, ana.RemoveMailbox(t.Context(), lobby, "box"))(t)
+	ana.until("the members order by themselves again", func() bool { return ana.state(lobby).Order == chat.Lamport })
+	bob.say("without it")
+	ana.untilRead("without it", isFinal)
+}
+
+func TestAnAdministratorGoesOnWithoutASettlingMailboxThatIsLost(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	box, link := postOffice(t, "box")
+	must(0, ana.PromoteMember(t.Context(), lobby, "n2"))(t)
+	ana.uses(link, true, bob)
+	box.stop()
+	ana.stop()
+	bob.say("meanwhile")
+	wantCode(t, bob.RecoverRoom(t.Context(), lobby), chat.CodeForbidden)
+	must(0, bob.RemoveMailbox(t.Context(), lobby, "box"))(t)
+	bob.until("it misses the mailbox", func() bool { return len(bob.inner().View().Order.WaitingFor) > 0 })
+	must(0, bob.RecoverRoom(t.Context(), lobby))(t)
+	bob.untilRead("meanwhile", isFinal)
+	ana.again().untilRead("meanwhile", isFinal)
+}

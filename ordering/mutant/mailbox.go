@@ -1,0 +1,15 @@
+package mutant
+
+// Mistakes about mailboxes. Each names the rule, then what goes wrong.
+const (
+	// MailboxUnserved (M1): members take a mailbox for a stranger, so nothing waits there.
+	MailboxUnserved Mutant = "mailbox-unserved"
+	// MailboxVotes (M3): a mailbox gets a seat although it does not settle.
+	MailboxVotes Mutant = "mailbox-votes"
+	// MembersVote (M3): members keep their seats beside a settling device, so nothing is final while they are away.
+	MembersVote Mutant = "members-vote"
+	// MailboxWithoutLeader (M4): a mailbox votes in a Lamport epoch, where it cannot adopt what members write. U8.
+	MailboxWithoutLeader Mutant = "mailbox-without-leader"
+	// NoTakingBack (M5): only the creator can go on without a settling device that is lost. U15.
+	NoTakingBack Mutant = "no-taking-back"
+)

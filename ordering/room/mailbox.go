@@ -1,0 +1,69 @@
+package room
+
+import (
+	"cmp"
+	"slices"
+
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/ordering/mutant"
+)
+
+// A mailbox is a replica that writes nothing. The votes may lie with it (docs/protocol.md#mailboxes).
+
+// keeps reports whether a device is to get the room's entries and records (M1).
+func (s *shared) keeps(d ordering.DeviceKey) bool {
+	return s.graph.IsMember(d) || s.graph.IsMailbox(d) && s.cfg.Mutant != mutant.MailboxUnserved
+}
+
+// wasMailbox reports whether a device is a mailbox, or a former one.
+func (s *shared) wasMailbox(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(s.graph.Mailboxes(), func(b dag.Mailbox) bool { return b.Device == d })
+}
+
+// settlers returns the devices with which the votes lie. One that was shown its removal is none of them (M5).
+func (ps *peers) settlers() []ordering.DeviceKey {
+	list := ps.graph.Settlers()
+	if self := ps.cfg.Self.Device; slices.Contains(list, self) && ps.former(self) {
+		return slices.DeleteFunc(slices.Clone(list), func(d ordering.DeviceKey) bool { return d == self })
+	}
+	return list
+}
+
+// entitled reports whether the rules of the room let a device vote (M3, H5).
+func (ps *peers) entitled(d ordering.DeviceKey) bool {
+	settlers := ps.settlers()
+	switch {
+	case slices.Contains(settlers, d):
+		return true
+	case len(settlers) > 0 && ps.cfg.Mutant != mutant.MembersVote:
+		return false
+	}
+	return ps.mayTakePart(d) && (!ps.wasMailbox(d) || ps.cfg.Mutant == mutant.MailboxVotes)
+}
+
+// nextMode returns the mode that the room should have (M4).
+func (l *ledger) nextMode() ordering.Mode {
+	orders := func(b dag.Mailbox) bool {
+		return l.peers.hasSeat(b.Device) || slices.Contains(l.graph.Settlers(), b.Device)
+	}
+	if slices.ContainsFunc(l.graph.Mailboxes(), orders) && l.cfg.Mutant != mutant.MailboxWithoutLeader {
+		return ordering.Leader
+	}
+	return cmp.Or(l.list.AskedMode(), l.began)
+}
+
+// waitsForLeader reports whether a replica can get no seat in the open epoch (M4).
+func (l *ledger) waitsForLeader(v ordering.Origin) bool {
+	return l.isLamport() && l.wasMailbox(v.Device) && l.cfg.Mutant != mutant.MailboxWithoutLeader
+}
+
+// mailboxes returns how many of the connected peers are mailboxes.
+func (ps *peers) mailboxes() (n int) {
+	for _, b := range ps.graph.Mailboxes() {
+		if ps.connected[b.Device] != nil {
+			n++
+		}
+	}
+	return n
+}
