@@ -17,6 +17,9 @@ type Warning struct {
 	Port    int    // WarnFirewall: of the first that is not reached
 	OwnPort int    // WarnFirewall: of this node
 	File    string // WarnUpload: its name
+
+	OnlyFiles bool // WarnMailboxFull: messages still have space
+	Admin     bool // WarnMailboxAway: this node is an administrator, and can take the votes back
 }
 
 // WarningKind says what a Warning is about. docs/reference.md tells what to do.
@@ -48,10 +51,14 @@ const (
 	WarnTooNew      WarningKind = "too-new"     // this one is too old to talk with theirs
 	WarnStalled     WarningKind = "stalled"     // a majority is present, and nothing has become final for Time; Members has the leader, if it is another node
 	WarnUpload      WarningKind = "upload"      // members are fetching File, which was sent from here, and none has all of it yet
+
+	WarnMailboxFull  WarningKind = "mailbox-full"  // Members are mailboxes without space
+	WarnMailboxAway  WarningKind = "mailbox-away"  // nothing becomes final until Members, which settle the order, can be reached
+	WarnNeedsMailbox WarningKind = "needs-mailbox" // a room has waited for a majority for a day; a mailbox that settles would end that
 )
 
 // WarningKinds lists all kinds.
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
-	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload,
+	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox,
 }
