@@ -19,7 +19,7 @@ type Warning struct {
 	File    string // WarnUpload: its name
 
 	OnlyFiles bool // WarnMailboxFull: messages still have space
-	Admin     bool // WarnMailboxAway: this node is an administrator, and can take the votes back
+	Admin     bool // WarnMailboxAway, WarnNeedsMailbox: this node is an administrator, and can change that
 }
 
 // WarningKind says what a Warning is about. docs/reference.md tells what to do.

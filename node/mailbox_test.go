@@ -3,6 +3,7 @@ package node
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
@@ -106,10 +107,30 @@ func TestAnAdministratorGoesOnWithoutASettlingMailboxThatIsLost(t *testing.T) {
 	box.stop()
 	ana.stop()
 	bob.say("meanwhile")
+	bob.until("it is told whom it waits for", func() bool { return bob.isWarned(chat.WarnMailboxAway, time.Now()) })
 	wantCode(t, bob.RecoverRoom(t.Context(), lobby), chat.CodeForbidden)
 	must(0, bob.RemoveMailbox(t.Context(), lobby, "box"))(t)
 	bob.until("it misses the mailbox", func() bool { return len(bob.inner().View().Order.WaitingFor) > 0 })
 	must(0, bob.RecoverRoom(t.Context(), lobby))(t)
 	bob.untilRead("meanwhile", isFinal)
 	ana.again().untilRead("meanwhile", isFinal)
+}
+
+func (r *rig) isWarned(kind chat.WarningKind, at time.Time) bool {
+	return slices.ContainsFunc(r.reporter.CausesAt(r.t.Context(), at), func(w chat.Warning) bool { return w.Kind == kind })
+}
+
+func TestARoomThatWaitsForADayIsToldOfMailboxes(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	bob.stop()
+	ana.stop() // the only voter, and nobody is there to take over
+	bob = bob.again()
+	bob.say("anybody there?")
+	tomorrow := time.Now().Add(25 * time.Hour)
+	bob.until("it would be told tomorrow", func() bool { return bob.isWarned(chat.WarnNeedsMailbox, tomorrow) })
+	if bob.isWarned(chat.WarnNeedsMailbox, time.Now()) {
+		t.Error("it is told at once")
+	}
 }

@@ -181,7 +181,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.mailing = mailing.New(h, p, rooms)
 	n.cards = cards.New(h, p, rooms, n.history)
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
-	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap)
+	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
 	n.env = &replica.Env{
 		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnDeletion: n.eraser.LookAtTexts,
 		OnCommit: func(r *replica.Room, w *storage.Write) {
@@ -237,7 +237,7 @@ func (n *Node) load(ctx context.Context) error {
 	network := p2p.Config{
 		Key: n.host.Key, Instance: n.host.Opened.Instance, Name: n.host.NodeID, Version: n.cfg.Version,
 		Listen: n.cfg.Listen, Bootstrap: n.cfg.Bootstrap || n.cfg.Relay,
-		NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
+		Mailbox: n.host.Mailbox, NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
 		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, Mail: n.mailbox.Serve, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
 	}
 	if n.cfg.answers != nil {

@@ -18,6 +18,9 @@ import (
 	"tertulia/p2p/wire"
 )
 
+// maxSought is how many members a mailbox dials, those of the newest rooms first. The others dial it.
+const maxSought = 32
+
 // membersChanged tells the network whom to stay connected with, and each peer
 // which rooms we believe to share with it.
 func (n *Node) membersChanged() {
@@ -27,8 +30,8 @@ func (n *Node) membersChanged() {
 	n.telling.Lock()
 	defer n.telling.Unlock()
 	topics := map[ordering.RoomID][]ordering.DeviceKey{}
-	ties := map[ordering.DeviceKey]p2p.Tie{}
-	for _, r := range n.rooms.All() {
+	ties, sought := map[ordering.DeviceKey]p2p.Tie{}, 0
+	for _, r := range slices.Backward(n.rooms.All()) {
 		v := r.View()
 		if v.Meta.State != string(chat.Joined) && v.Meta.State != string(chat.Joining) {
 			continue
@@ -49,7 +52,12 @@ func (n *Node) membersChanged() {
 		for d := range n.directs.Addressees(r) {
 			ties[d] = max(ties[d], p2p.Calm)
 		}
-		for tie, devices := range [...][]ordering.DeviceKey{p2p.Distant: present, p2p.Calm: v.Near, p2p.Quick: v.Quick} {
+		near, quick := v.Near, v.Quick
+		if v.Kept {
+			near, quick = v.Unmet(maxSought-sought), v.OtherVoters()
+			sought += len(near)
+		}
+		for tie, devices := range [...][]ordering.DeviceKey{p2p.Distant: present, p2p.Calm: near, p2p.Quick: quick} {
 			for _, d := range devices {
 				ties[d] = max(ties[d], p2p.Tie(tie))
 			}
@@ -70,7 +78,7 @@ func (n *Node) membersChanged() {
 
 // tieWith says how closely this node is connected with a mailbox. Only a voter has to notice at once that another fails.
 func tieWith(v *roomview.View, mailbox ordering.DeviceKey) p2p.Tie {
-	if hubs := v.Hubs(); hubs[mailbox] && hubs[v.Origin.Device] {
+	if slices.Contains(v.OtherVoters(), mailbox) {
 		return p2p.Quick
 	}
 	return p2p.Calm

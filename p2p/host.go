@@ -57,7 +57,7 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	if err != nil {
 		return nil, fmt.Errorf("p2p: read the device key: %w", err)
 	}
-	resources, err := transports.NewResources()
+	resources, err := transports.NewResources(cfg.Mailbox)
 	if err != nil {
 		return nil, fmt.Errorf("p2p: set limits: %w", err)
 	}

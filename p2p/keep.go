@@ -101,7 +101,7 @@ func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
 		l.member, l.near = true, tie != Distant
 		if l.retry.Wake(); l.near {
 			k.start(l)
-		} else {
+		} else if !k.cfg.Mailbox {
 			k.spawn(func() { k.part(l) })
 		}
 	}

@@ -31,6 +31,8 @@ type Config struct {
 	// Bootstrap makes the node serve others: relay, DHT, NAT checks.
 	Bootstrap     bool
 	NoMDNS, NoDHT bool
+	// Mailbox is for a node that very many members connect with. Distant ones may stay.
+	Mailbox bool
 	// BootstrapAddrs are full multiaddrs, with /p2p/. They come from invites, so those
 	// that cannot be read are left out, and so are those beyond discovery.MaxAddrs.
 	BootstrapAddrs []string

@@ -25,6 +25,7 @@ import (
 // Limits of a relay. Ordinary nodes relay for members, bootstrap nodes for everybody.
 const (
 	relayPlaces        = 128                // nodes that have one
+	mailboxPlaces      = 1024               // the same at a mailbox
 	relayCircuits      = maxHeld            // connections of one node
 	relayCircuitBytes  = 256 << 20          // each way; then the two connect anew
 	relayCircuitLength = 7 * 24 * time.Hour // likewise
@@ -59,9 +60,13 @@ func (r *relay) Relaying() Relaying {
 // newRelay has this node relay for others.
 func newRelay(b *base, p *peers) (r *relay, err error) {
 	r = &relay{}
+	places := relayPlaces
+	if b.cfg.Mailbox {
+		places = mailboxPlaces
+	}
 	r.service, err = relayv2.New(b.host, relayv2.WithACL(relayed{p}), relayv2.WithMetricsTracer(tally{r}), relayv2.WithResources(relayv2.Resources{
 		Limit:          &relayv2.RelayLimit{Duration: relayCircuitLength, Data: relayCircuitBytes},
-		ReservationTTL: placeLasts, MaxReservations: relayPlaces, MaxCircuits: relayCircuits, BufferSize: relayBuffer,
+		ReservationTTL: placeLasts, MaxReservations: places, MaxCircuits: relayCircuits, BufferSize: relayBuffer,
 		MaxReservationsPerIP: relayPlaces, MaxReservationsPerASN: relayPlaces,
 	}))
 	if err != nil {

@@ -74,7 +74,7 @@ func (vs *views) show() {
 	own, _ := vs.People.Profile()
 	vs.presence.Show(v, old, sameMembers, own.Person, vs.People.Blocks.Has)
 	vs.view.Store(v)
-	if old == nil || v.Meta.State != old.Meta.State || !sameMembers && !v.SameTies(old) {
+	if old == nil || v.Meta.State != old.Meta.State || !sameMembers && !v.SameTies(old) || v.TiesToMailboxesMoved(old) {
 		vs.Siblings.MembersChanged()
 	}
 	vs.tellRemoved(old)

@@ -47,3 +47,32 @@ func (v *View) ShowMailboxes(full map[ordering.DeviceKey]chat.Fullness) {
 		v.Room.Settlers = append(v.Room.Settlers, v.TitleOf(d))
 	}
 }
+
+// Unmet returns up to most members that have never shared the room with this mailbox. They may not know of it.
+func (v *View) Unmet(most int) (list []ordering.DeviceKey) {
+	for _, m := range v.Members {
+		if _, seen := v.Seen[m.Device]; !seen && !m.Former && len(list) < most && !slices.Contains(v.Connected, m.Device) {
+			list = append(list, m.Device)
+		}
+	}
+	return list
+}
+
+// OtherVoters returns the others that have a seat, if this device has one.
+func (v *View) OtherVoters() (list []ordering.DeviceKey) {
+	seats := slices.Concat(v.Order.Voters, v.Order.Outgoing, v.Order.Learners)
+	for _, o := range seats {
+		if o.Device != v.Origin.Device && slices.Contains(seats, v.Origin) {
+			list = append(list, o.Device)
+		}
+	}
+	return list
+}
+
+// TiesToMailboxesMoved reports whether other seats, or a member that was met, change whom the network has to keep close.
+func (v *View) TiesToMailboxesMoved(old *View) bool {
+	if len(v.Mailboxes) == 0 {
+		return false
+	}
+	return !slices.Equal(v.OtherVoters(), old.OtherVoters()) || v.Kept && len(v.Connected) > len(old.Connected) && len(v.Unmet(len(v.Members))) < len(old.Unmet(len(v.Members)))
+}

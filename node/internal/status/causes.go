@@ -20,7 +20,10 @@ import (
 const StallAfter = 30 * time.Second
 
 // Causes returns the warnings that say why messages do not arrive or do not become final.
-func (rp *Reporter) Causes(ctx context.Context) (all []chat.Warning) {
+func (rp *Reporter) Causes(ctx context.Context) []chat.Warning { return rp.CausesAt(ctx, time.Now()) }
+
+// CausesAt is Causes at a time.
+func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.Warning) {
 	var views []*roomview.View
 	for _, r := range rp.rooms.All() {
 		if v := r.View(); v.ShownTo(ctx) {
@@ -29,6 +32,9 @@ func (rp *Reporter) Causes(ctx context.Context) (all []chat.Warning) {
 	}
 	if rp.host.Net.Offline() && rp.Online() == 0 { // members on this computer need no network
 		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
+	}
+	for _, v := range views {
+		all = append(all, rp.mailboxWarnings(ctx, v, now)...)
 	}
 	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Uploads.Warnings(views))
 }

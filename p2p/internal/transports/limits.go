@@ -19,13 +19,24 @@ const (
 	newConnsAtOnce    = 256
 )
 
-// NewResources returns the limits of a node's host.
-func NewResources() (network.ResourceManager, error) {
+// What libp2p is told that a node with many connections may use.
+const (
+	manyMemory = 16 << 30
+	manyFiles  = 4096
+)
+
+// NewResources returns the limits of a node's host. They follow from the computer's memory, but with many, even a
+// small one takes about a thousand connections.
+func NewResources(many bool) (network.ResourceManager, error) {
 	limits := rcmgr.DefaultLimits
 	libp2p.SetDefaultServiceLimits(&limits)
 	loopback4, loopback6 := netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")
 	some := rate.Limit{RPS: newConnsPerSecond, Burst: newConnsAtOnce}
-	return rcmgr.NewResourceManager(rcmgr.NewFixedLimiter(limits.AutoScale()),
+	scaled := limits.AutoScale()
+	if many {
+		scaled = limits.Scale(manyMemory, manyFiles)
+	}
+	return rcmgr.NewResourceManager(rcmgr.NewFixedLimiter(scaled),
 		rcmgr.WithMetricsDisabled(),
 		rcmgr.WithNetworkPrefixLimit(
 			[]rcmgr.NetworkPrefixLimit{{Network: loopback4, ConnCount: connsPerLoopback}},

@@ -1,0 +1,56 @@
+package status
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// adviseAfter is how long a line has waited for a majority when people are told of mailboxes.
+const adviseAfter = 24 * time.Hour
+
+// mailboxWarnings lists what is the matter with the mailboxes of a room, or that it needs one.
+func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now time.Time) (all []chat.Warning) {
+	if !v.Inside() {
+		return nil
+	}
+	for _, b := range v.Room.Mailboxes {
+		if b.Full != "" {
+			all = append(all, chat.Warning{Kind: chat.WarnMailboxFull, Members: []string{b.Name}, OnlyFiles: b.Full == chat.FullForFiles})
+		}
+	}
+	switch away, enough := v.VotersAway(v.Online); {
+	case len(away) == 0 || v.Order.Tentative == 0:
+	case settlersAre(v, away):
+		all = append(all, chat.Warning{Kind: chat.WarnMailboxAway, Members: v.TitlesOf(away), Enough: enough, Admin: v.Private() || v.Room.Admin})
+	case !v.Private() && len(v.Settlers) == 0:
+		if since := rp.waitingSince(ctx, v); !since.IsZero() && now.Sub(since) >= adviseAfter {
+			all = append(all, chat.Warning{Kind: chat.WarnNeedsMailbox, Admin: v.Room.Admin})
+		}
+	}
+	for i := range all {
+		all[i].Room, all[i].RoomID = v.Room.Name, v.Room.ID
+	}
+	return all
+}
+
+// settlersAre reports whether all of some voters settle the order, or are mailboxes that did.
+func settlersAre(v *roomview.View, voters []ordering.Origin) bool {
+	return !slices.ContainsFunc(voters, func(o ordering.Origin) bool {
+		return !slices.Contains(v.Settlers, o.Device) && (v.Member[o.Device] || v.Former(o.Device))
+	})
+}
+
+// waitingSince returns when the first line that is not final came here; zero if that is not known.
+func (rp *Reporter) waitingSince(ctx context.Context, v *roomview.View) (arrived time.Time) {
+	rows, _, _, err := rp.host.Store.Page(ctx, v.Meta.ID, storage.Query{After: storage.FinalPlace(v.Order.FinalIndex), Limit: 1})
+	if err == nil && len(rows) > 0 {
+		_, arrived, _ = rp.host.Store.Entry(ctx, v.Meta.ID, rows[0].ID)
+	}
+	return arrived
+}
