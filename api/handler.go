@@ -33,8 +33,8 @@ type Node interface {
 	chat.Node
 }
 
-// NewHandler returns the service of n, which includes the calls of [chat.Phones] and [chat.Cards] if n has them.
-// It logs the errors that are the node's own fault.
+// NewHandler returns the service of n, which includes the calls of [chat.Phones], [chat.Cards], [chat.Mailboxes]
+// and [chat.MailboxAdmin] if n has them. It logs the errors that are the node's own fault.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
 	s := &service{node: limited, log: log, streams: make(chan struct{}, maxStreams)}
@@ -47,6 +47,12 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	path, calls = tertuliav1connect.NewPhoneServiceHandler(newPhoneService(n), options)
 	mux.Handle(path, textCalls(calls))
 	path, calls = tertuliav1connect.NewCardServiceHandler(newCardService(s, n), options)
+	mux.Handle(path, textCalls(calls))
+	mailboxes, _ := n.(chat.Mailboxes)
+	path, calls = tertuliav1connect.NewMailboxServiceHandler(mailboxService{mailboxes}, options)
+	mux.Handle(path, textCalls(calls))
+	admin, _ := n.(chat.MailboxAdmin)
+	path, calls = tertuliav1connect.NewMailboxAdminServiceHandler(mailboxAdminService{admin}, options)
 	mux.Handle(path, textCalls(calls))
 	s.handlePlain(mux)
 	return guestGate(textAddresses(mux))

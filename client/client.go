@@ -29,15 +29,17 @@ var localPatience = patience{15 * time.Second, 15 * time.Second}
 // use. A call returns a *chat.Error when the node refuses or does not answer, and
 // dials again when the connection is broken.
 type Client struct {
-	service   tertuliav1connect.ChatServiceClient
-	files     tertuliav1connect.ChatServiceClient // the same without compression: most files are compressed
-	phones    tertuliav1connect.PhoneServiceClient
-	cards     tertuliav1connect.CardServiceClient
-	transport *http.Transport
-	unsent    unsent
-	mover     *mover  // nil for a client of one node
-	writer    *Client // sends messages; nil: this one does
-	end       func()  // called by Close, if set
+	service      tertuliav1connect.ChatServiceClient
+	files        tertuliav1connect.ChatServiceClient // the same without compression: most files are compressed
+	phones       tertuliav1connect.PhoneServiceClient
+	cards        tertuliav1connect.CardServiceClient
+	mailboxes    tertuliav1connect.MailboxServiceClient
+	mailboxAdmin tertuliav1connect.MailboxAdminServiceClient
+	transport    *http.Transport
+	unsent       unsent
+	mover        *mover  // nil for a client of one node
+	writer       *Client // sends messages; nil: this one does
+	end          func()  // called by Close, if set
 }
 
 // New returns the client of the node that dial connects to.
@@ -64,11 +66,13 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 		return tertuliav1connect.NewChatServiceClient(calls, base, append(o, limit)...)
 	}
 	return &Client{
-		service:   service(),
-		files:     service(connect.WithAcceptCompression("gzip", nil, nil)),
-		phones:    tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
-		cards:     tertuliav1connect.NewCardServiceClient(calls, base, limit),
-		transport: transport,
+		service:      service(),
+		files:        service(connect.WithAcceptCompression("gzip", nil, nil)),
+		phones:       tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
+		cards:        tertuliav1connect.NewCardServiceClient(calls, base, limit),
+		mailboxes:    tertuliav1connect.NewMailboxServiceClient(calls, base, limit),
+		mailboxAdmin: tertuliav1connect.NewMailboxAdminServiceClient(calls, base, limit),
+		transport:    transport,
 	}
 }
 

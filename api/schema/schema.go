@@ -39,6 +39,7 @@ func Message(m chat.Message) *pb.Message {
 		Position:   []byte(m.Position),
 		Arrival:    m.Arrival,
 		Received:   int64(m.Received),
+		Mailed:     m.Mailed,
 		Change:     change(m.Change),
 		Bot:        m.Bot,
 		Verified:   m.Verified,
@@ -99,6 +100,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Position:   string(m.GetPosition()),
 		Arrival:    m.GetArrival(),
 		Received:   int(m.GetReceived()),
+		Mailed:     m.GetMailed(),
 		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt(), OwnDevice: m.GetChange().GetOwnDevice(), Phone: m.GetChange().GetPhone()},
 		Bot:        m.GetBot(),
 		Verified:   m.GetVerified(),
@@ -159,6 +161,8 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Forked:      r.Forked,
 		Kind:        string(r.Kind),
 		Outsiders:   r.Outsiders,
+		Mailboxes:   Mailboxes(r.Mailboxes),
+		Settlers:    r.Settlers,
 	}
 	if r.State == chat.Joining || r.State == chat.Failed {
 		info.Reason = words.Waiting(r.ID, r.Waiting)
@@ -212,6 +216,8 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		Kind:        chat.RoomKind(r.GetKind()),
 		With:        chatPerson(r.GetWith()),
 		Outsiders:   r.GetOutsiders(),
+		Mailboxes:   ChatMailboxes(r.GetMailboxes()),
+		Settlers:    r.GetSettlers(),
 	}
 	if r.GetLast() != nil {
 		last := ChatMessage(r.GetLast())
@@ -245,6 +251,7 @@ func member(m chat.Member) *pb.Member {
 		LetInBy:     m.LetInBy,
 		LinkedTo:    m.LinkedTo,
 		SeenMs:      UnixMS(m.Seen),
+		Settles:     m.Settles,
 	}
 }
 
@@ -267,6 +274,7 @@ func chatMember(m *pb.Member) chat.Member {
 		LetInBy:     m.GetLetInBy(),
 		LinkedTo:    m.GetLinkedTo(),
 		Seen:        ChatTime(m.GetSeenMs()),
+		Settles:     m.GetSettles(),
 	}
 }
 
@@ -330,6 +338,7 @@ func Status(s chat.Status) *pb.StatusResponse {
 		Free:     s.Free,
 		Outside:  string(s.Outside),
 		Warnings: each(s.Warnings, warning),
+		Mailbox:  mailboxStatus(s.Mailbox),
 	}
 }
 
@@ -349,6 +358,7 @@ func ChatStatus(s *pb.StatusResponse) chat.Status {
 		Free:     s.GetFree(),
 		Outside:  chat.Outside(s.GetOutside()),
 		Warnings: each(s.GetWarnings(), chatWarning),
+		Mailbox:  chatMailboxStatus(s.GetMailbox()),
 		Relay: chat.Relaying{
 			Places: int(s.GetRelay().GetPlaces()), Connections: int(s.GetRelay().GetConnections()), Bytes: s.GetRelay().GetBytes(),
 		},
@@ -359,6 +369,7 @@ func warning(w chat.Warning) *pb.Warning {
 	return &pb.Warning{
 		Kind: string(w.Kind), Room: w.Room, RoomId: w.RoomID, Members: w.Members, Bytes: w.Bytes, Index: w.Index, TimeMs: w.Time.Milliseconds(),
 		Enough: int64(w.Enough), Creator: w.Creator, Port: int64(w.Port), OwnPort: int64(w.OwnPort), File: w.File,
+		OnlyFiles: w.OnlyFiles, Admin: w.Admin,
 	}
 }
 
@@ -367,6 +378,7 @@ func chatWarning(w *pb.Warning) chat.Warning {
 		Kind: chat.WarningKind(w.GetKind()), Room: w.GetRoom(), RoomID: w.GetRoomId(), Members: w.GetMembers(), Bytes: w.GetBytes(),
 		Index: w.GetIndex(), Time: time.Duration(w.GetTimeMs()) * time.Millisecond,
 		Enough: int(w.GetEnough()), Creator: w.GetCreator(), Port: int(w.GetPort()), OwnPort: int(w.GetOwnPort()), File: w.GetFile(),
+		OnlyFiles: w.GetOnlyFiles(), Admin: w.GetAdmin(),
 	}
 }
 
@@ -554,6 +566,7 @@ func ChatTime(ms int64) time.Time {
 func kindOf(name string) chat.Kind {
 	switch k := chat.Kind(name); k {
 	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice, chat.KindUnknown,
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled,
 		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 		return k
 	}

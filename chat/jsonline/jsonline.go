@@ -90,6 +90,7 @@ type Message struct {
 	Namesake   string  `json:"namesake,omitempty"` // the same
 	Blocked    bool    `json:"blocked,omitempty"`  // the same
 	Phone      bool    `json:"phone,omitempty"`    // the system line is about a person on a phone
+	Mailed     bool    `json:"mailed,omitempty"`   // see chat.Message
 	Tag        string  `json:"sender_tag,omitempty"`
 	State      string  `json:"state"`
 	Lamport    uint64  `json:"lamport_ts"`
@@ -136,6 +137,7 @@ func MessageOf(m chat.Message) Message {
 		Bot:        m.Bot,
 		Verified:   m.Verified,
 		Blocked:    m.Blocked,
+		Mailed:     m.Mailed,
 		Namesake:   string(m.Namesake),
 		Tag:        m.Tag,
 		State:      string(m.State),
@@ -238,6 +240,14 @@ func changed(m *chat.Message) string {
 		return by + " made " + c.Who + " an administrator"
 	case chat.KindDemoted:
 		return by + " withdrew the rights of " + c.Who + " as an administrator"
+	case chat.KindMailboxAdded:
+		return by + " added the mailbox " + c.Who + ", which keeps messages but cannot read them"
+	case chat.KindMailboxRemoved:
+		return by + " removed the mailbox " + c.Who
+	case chat.KindSettles:
+		return by + " decided: " + c.Who + " settles the order"
+	case chat.KindUnsettled:
+		return by + " decided: " + c.Who + " no longer settles the order"
 	case chat.KindNotice:
 		return m.Text
 	case chat.KindRevoked:

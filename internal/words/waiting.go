@@ -56,6 +56,8 @@ func Waiting(room string, w chat.Waiting) string {
 		return "Only an administrator can let you in again: " + List(w.Members) + "." + continues + "one can be reached."
 	case chat.WaitApproval:
 		return approval(w) + continues + "one lets you in."
+	case chat.WaitMailbox:
+		return "Your request waits at the room's mailbox." + continues + "a member comes online."
 	case chat.WaitHistory:
 		return "Fetching the history."
 	case chat.WaitRestored:

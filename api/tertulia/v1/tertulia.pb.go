@@ -179,7 +179,8 @@ type Message struct {
 	Room   string `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
 	RoomId string `protobuf:"bytes,3,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
 	// text, joined, left, renamed, removed, ordering, title, promoted, demoted, revoked,
-	// rule, notice, unknown. Those that change the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move.
+	// rule, notice, mailbox-added, mailbox-removed, settles, unsettled, unknown.
+	// Those that change the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move.
 	Kind string `protobuf:"bytes,4,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The node that wrote it.
 	Origin string `protobuf:"bytes,5,opt,name=origin,proto3" json:"origin,omitempty"`
@@ -250,7 +251,9 @@ type Message struct {
 	// The same in messages whose pictures one person sent together.
 	Album string `protobuf:"bytes,39,opt,name=album,proto3" json:"album,omitempty"`
 	// The CardSpec.type of a card, which text says in words; empty in other messages.
-	Card          string `protobuf:"bytes,40,opt,name=card,proto3" json:"card,omitempty"`
+	Card string `protobuf:"bytes,40,opt,name=card,proto3" json:"card,omitempty"`
+	// A mailbox is known to hold the message. Only set where `received` is.
+	Mailed        bool `protobuf:"varint,41,opt,name=mailed,proto3" json:"mailed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -563,6 +566,13 @@ func (x *Message) GetCard() string {
 		return x.Card
 	}
 	return ""
+}
+
+func (x *Message) GetMailed() bool {
+	if x != nil {
+		return x.Mailed
+	}
+	return false
 }
 
 // File is a file that comes with a message.
@@ -1989,7 +1999,7 @@ func (x *Change) GetPhone() bool {
 type Waiting struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// joined: alone, nobody, return, answer, differs, removed; joining: admission,
-	// inviters, member, invite, older, newer, creator, approval, history, restored; failed: expired,
+	// inviters, member, invite, older, newer, creator, approval, mailbox, history, restored; failed: expired,
 	// revoked, used-up, unknown-invite, too-often, removed, declined, full, wrong-room, newer, disk;
 	// archive: archive. In a direct conversation that is joined: request, consent, over, blocked.
 	// Empty: nothing is the matter.
@@ -2189,7 +2199,11 @@ type RoomInfo struct {
 	// With mentioned: the ids of the newest such messages, oldest first.
 	Mentions []string `protobuf:"bytes,32,rep,name=mentions,proto3" json:"mentions,omitempty"`
 	// Of a direct conversation: as Member.seen_ms, of the other person.
-	SeenMs        int64 `protobuf:"varint,33,opt,name=seen_ms,json=seenMs,proto3" json:"seen_ms,omitempty"`
+	SeenMs int64 `protobuf:"varint,33,opt,name=seen_ms,json=seenMs,proto3" json:"seen_ms,omitempty"`
+	// The nodes that keep its entries for members who are away.
+	Mailboxes []*Mailbox `protobuf:"bytes,34,rep,name=mailboxes,proto3" json:"mailboxes,omitempty"`
+	// The mailboxes and members with which the votes are to lie, as people call them.
+	Settlers      []string `protobuf:"bytes,35,rep,name=settlers,proto3" json:"settlers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2453,6 +2467,20 @@ func (x *RoomInfo) GetSeenMs() int64 {
 		return x.SeenMs
 	}
 	return 0
+}
+
+func (x *RoomInfo) GetMailboxes() []*Mailbox {
+	if x != nil {
+		return x.Mailboxes
+	}
+	return nil
+}
+
+func (x *RoomInfo) GetSettlers() []string {
+	if x != nil {
+		return x.Settlers
+	}
+	return nil
 }
 
 type Newcomer struct {
@@ -3119,7 +3147,9 @@ type Member struct {
 	// The peer id of an earlier member that is a device of the same person.
 	LinkedTo string `protobuf:"bytes,11,opt,name=linked_to,json=linkedTo,proto3" json:"linked_to,omitempty"`
 	// Unix time when this node was last connected with it; 0 while it is, or if it never was.
-	SeenMs        int64 `protobuf:"varint,12,opt,name=seen_ms,json=seenMs,proto3" json:"seen_ms,omitempty"`
+	SeenMs int64 `protobuf:"varint,12,opt,name=seen_ms,json=seenMs,proto3" json:"seen_ms,omitempty"`
+	// The votes of the room are to lie with it.
+	Settles       bool `protobuf:"varint,13,opt,name=settles,proto3" json:"settles,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3236,6 +3266,13 @@ func (x *Member) GetSeenMs() int64 {
 		return x.SeenMs
 	}
 	return 0
+}
+
+func (x *Member) GetSettles() bool {
+	if x != nil {
+		return x.Settles
+	}
+	return false
 }
 
 type Peer struct {
@@ -9115,8 +9152,10 @@ type StatusResponse struct {
 	Used uint64 `protobuf:"varint,10,opt,name=used,proto3" json:"used,omitempty"`
 	Free uint64 `protobuf:"varint,11,opt,name=free,proto3" json:"free,omitempty"`
 	// Whether other networks can reach the node directly: yes, no, or empty: not known.
-	Outside       string     `protobuf:"bytes,12,opt,name=outside,proto3" json:"outside,omitempty"`
-	Warnings      []*Warning `protobuf:"bytes,13,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	Outside  string     `protobuf:"bytes,12,opt,name=outside,proto3" json:"outside,omitempty"`
+	Warnings []*Warning `protobuf:"bytes,13,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	// Absent unless the node is a mailbox.
+	Mailbox       *MailboxStatus `protobuf:"bytes,31,opt,name=mailbox,proto3" json:"mailbox,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9249,6 +9288,13 @@ func (x *StatusResponse) GetWarnings() []*Warning {
 	return nil
 }
 
+func (x *StatusResponse) GetMailbox() *MailboxStatus {
+	if x != nil {
+		return x.Mailbox
+	}
+	return nil
+}
+
 // Warning is something that an administrator should know.
 type Warning struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -9268,7 +9314,11 @@ type Warning struct {
 	Port    int64 `protobuf:"varint,10,opt,name=port,proto3" json:"port,omitempty"`
 	OwnPort int64 `protobuf:"varint,11,opt,name=own_port,json=ownPort,proto3" json:"own_port,omitempty"`
 	// With upload: the name of the file.
-	File          string `protobuf:"bytes,12,opt,name=file,proto3" json:"file,omitempty"`
+	File string `protobuf:"bytes,12,opt,name=file,proto3" json:"file,omitempty"`
+	// With mailbox-full: messages still have space.
+	OnlyFiles bool `protobuf:"varint,13,opt,name=only_files,json=onlyFiles,proto3" json:"only_files,omitempty"`
+	// With mailbox-away: this node is an administrator, and can take the votes back.
+	Admin         bool `protobuf:"varint,14,opt,name=admin,proto3" json:"admin,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9385,6 +9435,20 @@ func (x *Warning) GetFile() string {
 		return x.File
 	}
 	return ""
+}
+
+func (x *Warning) GetOnlyFiles() bool {
+	if x != nil {
+		return x.OnlyFiles
+	}
+	return false
+}
+
+func (x *Warning) GetAdmin() bool {
+	if x != nil {
+		return x.Admin
+	}
+	return false
 }
 
 type ViewRequest struct {
@@ -12307,6 +12371,1241 @@ func (x *MinutesResponse) GetData() []byte {
 	return nil
 }
 
+// Mailbox is a mailbox as those who use it see it.
+type Mailbox struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Name   string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	PeerId string                 `protobuf:"bytes,2,opt,name=peer_id,json=peerId,proto3" json:"peer_id,omitempty"`
+	Online bool                   `protobuf:"varint,3,opt,name=online,proto3" json:"online,omitempty"`
+	// The votes are to lie with it.
+	Settles bool `protobuf:"varint,4,opt,name=settles,proto3" json:"settles,omitempty"`
+	// They do so by now.
+	Votes bool `protobuf:"varint,5,opt,name=votes,proto3" json:"votes,omitempty"`
+	// What it has no space for: files or all. Empty while it has space.
+	Full          string `protobuf:"bytes,6,opt,name=full,proto3" json:"full,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Mailbox) Reset() {
+	*x = Mailbox{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Mailbox) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Mailbox) ProtoMessage() {}
+
+func (x *Mailbox) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Mailbox.ProtoReflect.Descriptor instead.
+func (*Mailbox) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+}
+
+func (x *Mailbox) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Mailbox) GetPeerId() string {
+	if x != nil {
+		return x.PeerId
+	}
+	return ""
+}
+
+func (x *Mailbox) GetOnline() bool {
+	if x != nil {
+		return x.Online
+	}
+	return false
+}
+
+func (x *Mailbox) GetSettles() bool {
+	if x != nil {
+		return x.Settles
+	}
+	return false
+}
+
+func (x *Mailbox) GetVotes() bool {
+	if x != nil {
+		return x.Votes
+	}
+	return false
+}
+
+func (x *Mailbox) GetFull() string {
+	if x != nil {
+		return x.Full
+	}
+	return ""
+}
+
+type AddMailboxRequest struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Link   string                 `protobuf:"bytes,1,opt,name=link,proto3" json:"link,omitempty"`
+	Room   string                 `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
+	Settle bool                   `protobuf:"varint,3,opt,name=settle,proto3" json:"settle,omitempty"`
+	// As SettleRequest.force.
+	Force         bool `protobuf:"varint,4,opt,name=force,proto3" json:"force,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AddMailboxRequest) Reset() {
+	*x = AddMailboxRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AddMailboxRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AddMailboxRequest) ProtoMessage() {}
+
+func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AddMailboxRequest.ProtoReflect.Descriptor instead.
+func (*AddMailboxRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+}
+
+func (x *AddMailboxRequest) GetLink() string {
+	if x != nil {
+		return x.Link
+	}
+	return ""
+}
+
+func (x *AddMailboxRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *AddMailboxRequest) GetSettle() bool {
+	if x != nil {
+		return x.Settle
+	}
+	return false
+}
+
+func (x *AddMailboxRequest) GetForce() bool {
+	if x != nil {
+		return x.Force
+	}
+	return false
+}
+
+type AddMailboxResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Mailbox       *Mailbox               `protobuf:"bytes,1,opt,name=mailbox,proto3" json:"mailbox,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AddMailboxResponse) Reset() {
+	*x = AddMailboxResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AddMailboxResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AddMailboxResponse) ProtoMessage() {}
+
+func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AddMailboxResponse.ProtoReflect.Descriptor instead.
+func (*AddMailboxResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+}
+
+func (x *AddMailboxResponse) GetMailbox() *Mailbox {
+	if x != nil {
+		return x.Mailbox
+	}
+	return nil
+}
+
+type ListMailboxesRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListMailboxesRequest) Reset() {
+	*x = ListMailboxesRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListMailboxesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListMailboxesRequest) ProtoMessage() {}
+
+func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListMailboxesRequest.ProtoReflect.Descriptor instead.
+func (*ListMailboxesRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+}
+
+func (x *ListMailboxesRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+type ListMailboxesResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Mailboxes     []*Mailbox             `protobuf:"bytes,1,rep,name=mailboxes,proto3" json:"mailboxes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListMailboxesResponse) Reset() {
+	*x = ListMailboxesResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListMailboxesResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListMailboxesResponse) ProtoMessage() {}
+
+func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListMailboxesResponse.ProtoReflect.Descriptor instead.
+func (*ListMailboxesResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+}
+
+func (x *ListMailboxesResponse) GetMailboxes() []*Mailbox {
+	if x != nil {
+		return x.Mailboxes
+	}
+	return nil
+}
+
+type RemoveMailboxRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// Its name or peer id.
+	Mailbox       string `protobuf:"bytes,2,opt,name=mailbox,proto3" json:"mailbox,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemoveMailboxRequest) Reset() {
+	*x = RemoveMailboxRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemoveMailboxRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemoveMailboxRequest) ProtoMessage() {}
+
+func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemoveMailboxRequest.ProtoReflect.Descriptor instead.
+func (*RemoveMailboxRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
+}
+
+func (x *RemoveMailboxRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *RemoveMailboxRequest) GetMailbox() string {
+	if x != nil {
+		return x.Mailbox
+	}
+	return ""
+}
+
+type RemoveMailboxResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemoveMailboxResponse) Reset() {
+	*x = RemoveMailboxResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemoveMailboxResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemoveMailboxResponse) ProtoMessage() {}
+
+func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemoveMailboxResponse.ProtoReflect.Descriptor instead.
+func (*RemoveMailboxResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
+}
+
+type SettleRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// A mailbox or a member.
+	Who string `protobuf:"bytes,2,opt,name=who,proto3" json:"who,omitempty"`
+	On  bool   `protobuf:"varint,3,opt,name=on,proto3" json:"on,omitempty"`
+	// Also if members have to update first. Without it, a `conflict` names them.
+	Force         bool `protobuf:"varint,4,opt,name=force,proto3" json:"force,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SettleRequest) Reset() {
+	*x = SettleRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SettleRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SettleRequest) ProtoMessage() {}
+
+func (x *SettleRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SettleRequest.ProtoReflect.Descriptor instead.
+func (*SettleRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
+}
+
+func (x *SettleRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *SettleRequest) GetWho() string {
+	if x != nil {
+		return x.Who
+	}
+	return ""
+}
+
+func (x *SettleRequest) GetOn() bool {
+	if x != nil {
+		return x.On
+	}
+	return false
+}
+
+func (x *SettleRequest) GetForce() bool {
+	if x != nil {
+		return x.Force
+	}
+	return false
+}
+
+type SettleResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SettleResponse) Reset() {
+	*x = SettleResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SettleResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SettleResponse) ProtoMessage() {}
+
+func (x *SettleResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SettleResponse.ProtoReflect.Descriptor instead.
+func (*SettleResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
+}
+
+// MailboxLink lets people use a mailbox.
+type MailboxLink struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	// For the owner alone.
+	Label      string `protobuf:"bytes,2,opt,name=label,proto3" json:"label,omitempty"`
+	Link       string `protobuf:"bytes,3,opt,name=link,proto3" json:"link,omitempty"`
+	MadeUnixMs int64  `protobuf:"varint,4,opt,name=made_unix_ms,json=madeUnixMs,proto3" json:"made_unix_ms,omitempty"`
+	// How many rooms came by it.
+	Rooms         int64 `protobuf:"varint,5,opt,name=rooms,proto3" json:"rooms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MailboxLink) Reset() {
+	*x = MailboxLink{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MailboxLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MailboxLink) ProtoMessage() {}
+
+func (x *MailboxLink) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MailboxLink.ProtoReflect.Descriptor instead.
+func (*MailboxLink) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
+}
+
+func (x *MailboxLink) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *MailboxLink) GetLabel() string {
+	if x != nil {
+		return x.Label
+	}
+	return ""
+}
+
+func (x *MailboxLink) GetLink() string {
+	if x != nil {
+		return x.Link
+	}
+	return ""
+}
+
+func (x *MailboxLink) GetMadeUnixMs() int64 {
+	if x != nil {
+		return x.MadeUnixMs
+	}
+	return 0
+}
+
+func (x *MailboxLink) GetRooms() int64 {
+	if x != nil {
+		return x.Rooms
+	}
+	return 0
+}
+
+// MailboxLimits say how much a mailbox keeps of a room.
+type MailboxLimits struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Of entries and files together.
+	Bytes int64 `protobuf:"varint,1,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	// After which a file goes; negative: never.
+	FileDays      int64 `protobuf:"varint,2,opt,name=file_days,json=fileDays,proto3" json:"file_days,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MailboxLimits) Reset() {
+	*x = MailboxLimits{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MailboxLimits) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MailboxLimits) ProtoMessage() {}
+
+func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MailboxLimits.ProtoReflect.Descriptor instead.
+func (*MailboxLimits) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
+}
+
+func (x *MailboxLimits) GetBytes() int64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return 0
+}
+
+func (x *MailboxLimits) GetFileDays() int64 {
+	if x != nil {
+		return x.FileDays
+	}
+	return 0
+}
+
+// MailboxStatus is what a mailbox keeps.
+type MailboxStatus struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Of the rooms that have none of their own.
+	Limits        *MailboxLimits `protobuf:"bytes,1,opt,name=limits,proto3" json:"limits,omitempty"`
+	Rooms         []*KeptRoom    `protobuf:"bytes,2,rep,name=rooms,proto3" json:"rooms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MailboxStatus) Reset() {
+	*x = MailboxStatus{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MailboxStatus) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MailboxStatus) ProtoMessage() {}
+
+func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MailboxStatus.ProtoReflect.Descriptor instead.
+func (*MailboxStatus) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
+}
+
+func (x *MailboxStatus) GetLimits() *MailboxLimits {
+	if x != nil {
+		return x.Limits
+	}
+	return nil
+}
+
+func (x *MailboxStatus) GetRooms() []*KeptRoom {
+	if x != nil {
+		return x.Rooms
+	}
+	return nil
+}
+
+// KeptRoom is a room at a mailbox.
+type KeptRoom struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	// Empty for a direct conversation or notes.
+	Name string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	// The id of the link by which it came.
+	Link       string `protobuf:"bytes,3,opt,name=link,proto3" json:"link,omitempty"`
+	Members    int64  `protobuf:"varint,4,opt,name=members,proto3" json:"members,omitempty"`
+	Online     int64  `protobuf:"varint,5,opt,name=online,proto3" json:"online,omitempty"`
+	Entries    uint64 `protobuf:"varint,6,opt,name=entries,proto3" json:"entries,omitempty"`
+	EntryBytes int64  `protobuf:"varint,7,opt,name=entry_bytes,json=entryBytes,proto3" json:"entry_bytes,omitempty"`
+	Files      int64  `protobuf:"varint,8,opt,name=files,proto3" json:"files,omitempty"`
+	FileBytes  int64  `protobuf:"varint,9,opt,name=file_bytes,json=fileBytes,proto3" json:"file_bytes,omitempty"`
+	// Of newcomers, that wait for a member.
+	Requests int64          `protobuf:"varint,10,opt,name=requests,proto3" json:"requests,omitempty"`
+	Limits   *MailboxLimits `protobuf:"bytes,11,opt,name=limits,proto3" json:"limits,omitempty"`
+	// As Mailbox.full.
+	Full string `protobuf:"bytes,12,opt,name=full,proto3" json:"full,omitempty"`
+	// This mailbox votes on its order.
+	Votes         bool `protobuf:"varint,13,opt,name=votes,proto3" json:"votes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KeptRoom) Reset() {
+	*x = KeptRoom{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KeptRoom) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KeptRoom) ProtoMessage() {}
+
+func (x *KeptRoom) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KeptRoom.ProtoReflect.Descriptor instead.
+func (*KeptRoom) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
+}
+
+func (x *KeptRoom) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *KeptRoom) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *KeptRoom) GetLink() string {
+	if x != nil {
+		return x.Link
+	}
+	return ""
+}
+
+func (x *KeptRoom) GetMembers() int64 {
+	if x != nil {
+		return x.Members
+	}
+	return 0
+}
+
+func (x *KeptRoom) GetOnline() int64 {
+	if x != nil {
+		return x.Online
+	}
+	return 0
+}
+
+func (x *KeptRoom) GetEntries() uint64 {
+	if x != nil {
+		return x.Entries
+	}
+	return 0
+}
+
+func (x *KeptRoom) GetEntryBytes() int64 {
+	if x != nil {
+		return x.EntryBytes
+	}
+	return 0
+}
+
+func (x *KeptRoom) GetFiles() int64 {
+	if x != nil {
+		return x.Files
+	}
+	return 0
+}
+
+func (x *KeptRoom) GetFileBytes() int64 {
+	if x != nil {
+		return x.FileBytes
+	}
+	return 0
+}
+
+func (x *KeptRoom) GetRequests() int64 {
+	if x != nil {
+		return x.Requests
+	}
+	return 0
+}
+
+func (x *KeptRoom) GetLimits() *MailboxLimits {
+	if x != nil {
+		return x.Limits
+	}
+	return nil
+}
+
+func (x *KeptRoom) GetFull() string {
+	if x != nil {
+		return x.Full
+	}
+	return ""
+}
+
+func (x *KeptRoom) GetVotes() bool {
+	if x != nil {
+		return x.Votes
+	}
+	return false
+}
+
+type NewMailboxLinkRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Label         string                 `protobuf:"bytes,1,opt,name=label,proto3" json:"label,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NewMailboxLinkRequest) Reset() {
+	*x = NewMailboxLinkRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NewMailboxLinkRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NewMailboxLinkRequest) ProtoMessage() {}
+
+func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NewMailboxLinkRequest.ProtoReflect.Descriptor instead.
+func (*NewMailboxLinkRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
+}
+
+func (x *NewMailboxLinkRequest) GetLabel() string {
+	if x != nil {
+		return x.Label
+	}
+	return ""
+}
+
+type NewMailboxLinkResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Link          *MailboxLink           `protobuf:"bytes,1,opt,name=link,proto3" json:"link,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NewMailboxLinkResponse) Reset() {
+	*x = NewMailboxLinkResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NewMailboxLinkResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NewMailboxLinkResponse) ProtoMessage() {}
+
+func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NewMailboxLinkResponse.ProtoReflect.Descriptor instead.
+func (*NewMailboxLinkResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
+}
+
+func (x *NewMailboxLinkResponse) GetLink() *MailboxLink {
+	if x != nil {
+		return x.Link
+	}
+	return nil
+}
+
+type ListMailboxLinksRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListMailboxLinksRequest) Reset() {
+	*x = ListMailboxLinksRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListMailboxLinksRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListMailboxLinksRequest) ProtoMessage() {}
+
+func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListMailboxLinksRequest.ProtoReflect.Descriptor instead.
+func (*ListMailboxLinksRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
+}
+
+type ListMailboxLinksResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Links         []*MailboxLink         `protobuf:"bytes,1,rep,name=links,proto3" json:"links,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListMailboxLinksResponse) Reset() {
+	*x = ListMailboxLinksResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListMailboxLinksResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListMailboxLinksResponse) ProtoMessage() {}
+
+func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListMailboxLinksResponse.ProtoReflect.Descriptor instead.
+func (*ListMailboxLinksResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
+}
+
+func (x *ListMailboxLinksResponse) GetLinks() []*MailboxLink {
+	if x != nil {
+		return x.Links
+	}
+	return nil
+}
+
+type RevokeMailboxLinkRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RevokeMailboxLinkRequest) Reset() {
+	*x = RevokeMailboxLinkRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RevokeMailboxLinkRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RevokeMailboxLinkRequest) ProtoMessage() {}
+
+func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RevokeMailboxLinkRequest.ProtoReflect.Descriptor instead.
+func (*RevokeMailboxLinkRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
+}
+
+func (x *RevokeMailboxLinkRequest) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+type RevokeMailboxLinkResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RevokeMailboxLinkResponse) Reset() {
+	*x = RevokeMailboxLinkResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RevokeMailboxLinkResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RevokeMailboxLinkResponse) ProtoMessage() {}
+
+func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RevokeMailboxLinkResponse.ProtoReflect.Descriptor instead.
+func (*RevokeMailboxLinkResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
+}
+
+type SetMailboxLimitsRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty: all rooms that have no limits of their own.
+	Room          string         `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	Limits        *MailboxLimits `protobuf:"bytes,2,opt,name=limits,proto3" json:"limits,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetMailboxLimitsRequest) Reset() {
+	*x = SetMailboxLimitsRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetMailboxLimitsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetMailboxLimitsRequest) ProtoMessage() {}
+
+func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetMailboxLimitsRequest.ProtoReflect.Descriptor instead.
+func (*SetMailboxLimitsRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
+}
+
+func (x *SetMailboxLimitsRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *SetMailboxLimitsRequest) GetLimits() *MailboxLimits {
+	if x != nil {
+		return x.Limits
+	}
+	return nil
+}
+
+type SetMailboxLimitsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetMailboxLimitsResponse) Reset() {
+	*x = SetMailboxLimitsResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetMailboxLimitsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetMailboxLimitsResponse) ProtoMessage() {}
+
+func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetMailboxLimitsResponse.ProtoReflect.Descriptor instead.
+func (*SetMailboxLimitsResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
+}
+
+type DropKeptRoomRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DropKeptRoomRequest) Reset() {
+	*x = DropKeptRoomRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DropKeptRoomRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DropKeptRoomRequest) ProtoMessage() {}
+
+func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DropKeptRoomRequest.ProtoReflect.Descriptor instead.
+func (*DropKeptRoomRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
+}
+
+func (x *DropKeptRoomRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+type DropKeptRoomResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DropKeptRoomResponse) Reset() {
+	*x = DropKeptRoomResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DropKeptRoomResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DropKeptRoomResponse) ProtoMessage() {}
+
+func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DropKeptRoomResponse.ProtoReflect.Descriptor instead.
+func (*DropKeptRoomResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
+}
+
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
 
 const file_tertulia_v1_tertulia_proto_rawDesc = "" +
@@ -12321,7 +13620,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xe4\b\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xfc\b\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -12369,7 +13668,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
 	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\x12\x14\n" +
 	"\x05album\x18' \x01(\tR\x05album\x12\x12\n" +
-	"\x04card\x18( \x01(\tR\x04card\"\xf4\x01\n" +
+	"\x04card\x18( \x01(\tR\x04card\x12\x16\n" +
+	"\x06mailed\x18) \x01(\bR\x06mailed\"\xf4\x01\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -12471,7 +13771,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xb5\b\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\x85\t\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -12509,7 +13809,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vphones_here\x18\x1f \x01(\x03R\n" +
 	"phonesHere\x12\x1a\n" +
 	"\bmentions\x18  \x03(\tR\bmentions\x12\x17\n" +
-	"\aseen_ms\x18! \x01(\x03R\x06seenMs\"\xdf\x01\n" +
+	"\aseen_ms\x18! \x01(\x03R\x06seenMs\x122\n" +
+	"\tmailboxes\x18\" \x03(\v2\x14.tertulia.v1.MailboxR\tmailboxes\x12\x1a\n" +
+	"\bsettlers\x18# \x03(\tR\bsettlers\"\xdf\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -12573,7 +13875,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05epoch\x18\x05 \x01(\x04R\x05epoch\x12\x1a\n" +
 	"\bordering\x18\x06 \x01(\tR\bordering\x12\x12\n" +
 	"\x04view\x18\a \x03(\tR\x04view\x12\x16\n" +
-	"\x06reason\x18\b \x01(\tR\x06reason\"\xc6\x02\n" +
+	"\x06reason\x18\b \x01(\tR\x06reason\"\xe0\x02\n" +
 	"\x06Member\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12 \n" +
@@ -12587,7 +13889,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tlet_in_by\x18\n" +
 	" \x01(\tR\aletInBy\x12\x1b\n" +
 	"\tlinked_to\x18\v \x01(\tR\blinkedTo\x12\x17\n" +
-	"\aseen_ms\x18\f \x01(\x03R\x06seenMs\"\xe5\x01\n" +
+	"\aseen_ms\x18\f \x01(\x03R\x06seenMs\x12\x18\n" +
+	"\asettles\x18\r \x01(\bR\asettles\"\xe5\x01\n" +
 	"\x04Peer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x14\n" +
@@ -12953,7 +14256,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x12RevokeGrantRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"\x15\n" +
 	"\x13RevokeGrantResponse\"\x0f\n" +
-	"\rStatusRequest\"\x9c\x04\n" +
+	"\rStatusRequest\"\xd2\x04\n" +
 	"\x0eStatusResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x18\n" +
@@ -12969,10 +14272,11 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\x04R\x04used\x12\x12\n" +
 	"\x04free\x18\v \x01(\x04R\x04free\x12\x18\n" +
 	"\aoutside\x18\f \x01(\tR\aoutside\x120\n" +
-	"\bwarnings\x18\r \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\x1a:\n" +
+	"\bwarnings\x18\r \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\x124\n" +
+	"\amailbox\x18\x1f \x01(\v2\x1a.tertulia.v1.MailboxStatusR\amailbox\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x9e\x02\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xd3\x02\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -12986,7 +14290,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04port\x18\n" +
 	" \x01(\x03R\x04port\x12\x19\n" +
 	"\bown_port\x18\v \x01(\x03R\aownPort\x12\x12\n" +
-	"\x04file\x18\f \x01(\tR\x04file\"\r\n" +
+	"\x04file\x18\f \x01(\tR\x04file\x12\x1d\n" +
+	"\n" +
+	"only_files\x18\r \x01(\bR\tonlyFiles\x12\x14\n" +
+	"\x05admin\x18\x0e \x01(\bR\x05admin\"\r\n" +
 	"\vViewRequest\"\x98\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -13201,7 +14508,82 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x12\n" +
 	"\x04form\x18\x03 \x01(\tR\x04form\"%\n" +
 	"\x0fMinutesResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data2\xff'\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\"\x92\x01\n" +
+	"\aMailbox\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
+	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x16\n" +
+	"\x06online\x18\x03 \x01(\bR\x06online\x12\x18\n" +
+	"\asettles\x18\x04 \x01(\bR\asettles\x12\x14\n" +
+	"\x05votes\x18\x05 \x01(\bR\x05votes\x12\x12\n" +
+	"\x04full\x18\x06 \x01(\tR\x04full\"i\n" +
+	"\x11AddMailboxRequest\x12\x12\n" +
+	"\x04link\x18\x01 \x01(\tR\x04link\x12\x12\n" +
+	"\x04room\x18\x02 \x01(\tR\x04room\x12\x16\n" +
+	"\x06settle\x18\x03 \x01(\bR\x06settle\x12\x14\n" +
+	"\x05force\x18\x04 \x01(\bR\x05force\"D\n" +
+	"\x12AddMailboxResponse\x12.\n" +
+	"\amailbox\x18\x01 \x01(\v2\x14.tertulia.v1.MailboxR\amailbox\"*\n" +
+	"\x14ListMailboxesRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\"K\n" +
+	"\x15ListMailboxesResponse\x122\n" +
+	"\tmailboxes\x18\x01 \x03(\v2\x14.tertulia.v1.MailboxR\tmailboxes\"D\n" +
+	"\x14RemoveMailboxRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x18\n" +
+	"\amailbox\x18\x02 \x01(\tR\amailbox\"\x17\n" +
+	"\x15RemoveMailboxResponse\"[\n" +
+	"\rSettleRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x10\n" +
+	"\x03who\x18\x02 \x01(\tR\x03who\x12\x0e\n" +
+	"\x02on\x18\x03 \x01(\bR\x02on\x12\x14\n" +
+	"\x05force\x18\x04 \x01(\bR\x05force\"\x10\n" +
+	"\x0eSettleResponse\"\x7f\n" +
+	"\vMailboxLink\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
+	"\x05label\x18\x02 \x01(\tR\x05label\x12\x12\n" +
+	"\x04link\x18\x03 \x01(\tR\x04link\x12 \n" +
+	"\fmade_unix_ms\x18\x04 \x01(\x03R\n" +
+	"madeUnixMs\x12\x14\n" +
+	"\x05rooms\x18\x05 \x01(\x03R\x05rooms\"B\n" +
+	"\rMailboxLimits\x12\x14\n" +
+	"\x05bytes\x18\x01 \x01(\x03R\x05bytes\x12\x1b\n" +
+	"\tfile_days\x18\x02 \x01(\x03R\bfileDays\"p\n" +
+	"\rMailboxStatus\x122\n" +
+	"\x06limits\x18\x01 \x01(\v2\x1a.tertulia.v1.MailboxLimitsR\x06limits\x12+\n" +
+	"\x05rooms\x18\x02 \x03(\v2\x15.tertulia.v1.KeptRoomR\x05rooms\"\xde\x02\n" +
+	"\bKeptRoom\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
+	"\x04link\x18\x03 \x01(\tR\x04link\x12\x18\n" +
+	"\amembers\x18\x04 \x01(\x03R\amembers\x12\x16\n" +
+	"\x06online\x18\x05 \x01(\x03R\x06online\x12\x18\n" +
+	"\aentries\x18\x06 \x01(\x04R\aentries\x12\x1f\n" +
+	"\ventry_bytes\x18\a \x01(\x03R\n" +
+	"entryBytes\x12\x14\n" +
+	"\x05files\x18\b \x01(\x03R\x05files\x12\x1d\n" +
+	"\n" +
+	"file_bytes\x18\t \x01(\x03R\tfileBytes\x12\x1a\n" +
+	"\brequests\x18\n" +
+	" \x01(\x03R\brequests\x122\n" +
+	"\x06limits\x18\v \x01(\v2\x1a.tertulia.v1.MailboxLimitsR\x06limits\x12\x12\n" +
+	"\x04full\x18\f \x01(\tR\x04full\x12\x14\n" +
+	"\x05votes\x18\r \x01(\bR\x05votes\"-\n" +
+	"\x15NewMailboxLinkRequest\x12\x14\n" +
+	"\x05label\x18\x01 \x01(\tR\x05label\"F\n" +
+	"\x16NewMailboxLinkResponse\x12,\n" +
+	"\x04link\x18\x01 \x01(\v2\x18.tertulia.v1.MailboxLinkR\x04link\"\x19\n" +
+	"\x17ListMailboxLinksRequest\"J\n" +
+	"\x18ListMailboxLinksResponse\x12.\n" +
+	"\x05links\x18\x01 \x03(\v2\x18.tertulia.v1.MailboxLinkR\x05links\"*\n" +
+	"\x18RevokeMailboxLinkRequest\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\"\x1b\n" +
+	"\x19RevokeMailboxLinkResponse\"a\n" +
+	"\x17SetMailboxLimitsRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x122\n" +
+	"\x06limits\x18\x02 \x01(\v2\x1a.tertulia.v1.MailboxLimitsR\x06limits\"\x1a\n" +
+	"\x18SetMailboxLimitsResponse\")\n" +
+	"\x13DropKeptRoomRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\"\x16\n" +
+	"\x14DropKeptRoomResponse2\xff'\n" +
 	"\vChatService\x12G\n" +
 	"\bJoinUser\x12\x1c.tertulia.v1.JoinUserRequest\x1a\x1d.tertulia.v1.JoinUserResponse\x12P\n" +
 	"\vSendMessage\x12\x1f.tertulia.v1.SendMessageRequest\x1a .tertulia.v1.SendMessageResponse\x12S\n" +
@@ -13289,7 +14671,19 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x0fOfferInstallers\x12#.tertulia.v1.OfferInstallersRequest\x1a$.tertulia.v1.OfferInstallersResponse2\x95\x01\n" +
 	"\vCardService\x12>\n" +
 	"\x05Cards\x12\x19.tertulia.v1.CardsRequest\x1a\x1a.tertulia.v1.CardsResponse\x12F\n" +
-	"\aMinutes\x12\x1b.tertulia.v1.MinutesRequest\x1a\x1c.tertulia.v1.MinutesResponse0\x01B%Z#tertulia/api/tertulia/v1;tertuliav1b\x06proto3"
+	"\aMinutes\x12\x1b.tertulia.v1.MinutesRequest\x1a\x1c.tertulia.v1.MinutesResponse0\x012\xd2\x02\n" +
+	"\x0eMailboxService\x12M\n" +
+	"\n" +
+	"AddMailbox\x12\x1e.tertulia.v1.AddMailboxRequest\x1a\x1f.tertulia.v1.AddMailboxResponse\x12V\n" +
+	"\rListMailboxes\x12!.tertulia.v1.ListMailboxesRequest\x1a\".tertulia.v1.ListMailboxesResponse\x12V\n" +
+	"\rRemoveMailbox\x12!.tertulia.v1.RemoveMailboxRequest\x1a\".tertulia.v1.RemoveMailboxResponse\x12A\n" +
+	"\x06Settle\x12\x1a.tertulia.v1.SettleRequest\x1a\x1b.tertulia.v1.SettleResponse2\xeb\x03\n" +
+	"\x13MailboxAdminService\x12Y\n" +
+	"\x0eNewMailboxLink\x12\".tertulia.v1.NewMailboxLinkRequest\x1a#.tertulia.v1.NewMailboxLinkResponse\x12_\n" +
+	"\x10ListMailboxLinks\x12$.tertulia.v1.ListMailboxLinksRequest\x1a%.tertulia.v1.ListMailboxLinksResponse\x12b\n" +
+	"\x11RevokeMailboxLink\x12%.tertulia.v1.RevokeMailboxLinkRequest\x1a&.tertulia.v1.RevokeMailboxLinkResponse\x12_\n" +
+	"\x10SetMailboxLimits\x12$.tertulia.v1.SetMailboxLimitsRequest\x1a%.tertulia.v1.SetMailboxLimitsResponse\x12S\n" +
+	"\fDropKeptRoom\x12 .tertulia.v1.DropKeptRoomRequest\x1a!.tertulia.v1.DropKeptRoomResponseB%Z#tertulia/api/tertulia/v1;tertuliav1b\x06proto3"
 
 var (
 	file_tertulia_v1_tertulia_proto_rawDescOnce sync.Once
@@ -13303,7 +14697,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 196)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 219)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -13497,10 +14891,33 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*CardsResponse)(nil),              // 189: tertulia.v1.CardsResponse
 	(*MinutesRequest)(nil),             // 190: tertulia.v1.MinutesRequest
 	(*MinutesResponse)(nil),            // 191: tertulia.v1.MinutesResponse
-	nil,                                // 192: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 193: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 194: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 195: tertulia.v1.ChangesResponse.RoomsEntry
+	(*Mailbox)(nil),                    // 192: tertulia.v1.Mailbox
+	(*AddMailboxRequest)(nil),          // 193: tertulia.v1.AddMailboxRequest
+	(*AddMailboxResponse)(nil),         // 194: tertulia.v1.AddMailboxResponse
+	(*ListMailboxesRequest)(nil),       // 195: tertulia.v1.ListMailboxesRequest
+	(*ListMailboxesResponse)(nil),      // 196: tertulia.v1.ListMailboxesResponse
+	(*RemoveMailboxRequest)(nil),       // 197: tertulia.v1.RemoveMailboxRequest
+	(*RemoveMailboxResponse)(nil),      // 198: tertulia.v1.RemoveMailboxResponse
+	(*SettleRequest)(nil),              // 199: tertulia.v1.SettleRequest
+	(*SettleResponse)(nil),             // 200: tertulia.v1.SettleResponse
+	(*MailboxLink)(nil),                // 201: tertulia.v1.MailboxLink
+	(*MailboxLimits)(nil),              // 202: tertulia.v1.MailboxLimits
+	(*MailboxStatus)(nil),              // 203: tertulia.v1.MailboxStatus
+	(*KeptRoom)(nil),                   // 204: tertulia.v1.KeptRoom
+	(*NewMailboxLinkRequest)(nil),      // 205: tertulia.v1.NewMailboxLinkRequest
+	(*NewMailboxLinkResponse)(nil),     // 206: tertulia.v1.NewMailboxLinkResponse
+	(*ListMailboxLinksRequest)(nil),    // 207: tertulia.v1.ListMailboxLinksRequest
+	(*ListMailboxLinksResponse)(nil),   // 208: tertulia.v1.ListMailboxLinksResponse
+	(*RevokeMailboxLinkRequest)(nil),   // 209: tertulia.v1.RevokeMailboxLinkRequest
+	(*RevokeMailboxLinkResponse)(nil),  // 210: tertulia.v1.RevokeMailboxLinkResponse
+	(*SetMailboxLimitsRequest)(nil),    // 211: tertulia.v1.SetMailboxLimitsRequest
+	(*SetMailboxLimitsResponse)(nil),   // 212: tertulia.v1.SetMailboxLimitsResponse
+	(*DropKeptRoomRequest)(nil),        // 213: tertulia.v1.DropKeptRoomRequest
+	(*DropKeptRoomResponse)(nil),       // 214: tertulia.v1.DropKeptRoomResponse
+	nil,                                // 215: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 216: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 217: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 218: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -13527,230 +14944,258 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 21: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
 	30,  // 22: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	31,  // 23: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	31,  // 24: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	31,  // 25: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	192, // 26: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	40,  // 27: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	35,  // 28: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	36,  // 29: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	193, // 30: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	184, // 31: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	185, // 32: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
-	44,  // 33: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	48,  // 34: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	45,  // 35: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 36: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	49,  // 37: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	51,  // 38: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	2,   // 39: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	52,  // 40: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	32,  // 41: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	2,   // 42: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 43: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	31,  // 44: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	61,  // 45: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	32,  // 46: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	2,   // 47: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 48: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	37,  // 49: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	65,  // 50: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	31,  // 51: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	25,  // 52: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	33,  // 53: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	78,  // 54: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	2,   // 55: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	31,  // 56: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	29,  // 57: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
-	37,  // 58: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	29,  // 59: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	29,  // 60: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	29,  // 61: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	29,  // 62: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	123, // 63: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	128, // 64: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	137, // 65: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	137, // 66: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	38,  // 67: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	41,  // 68: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	194, // 69: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	39,  // 70: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	146, // 71: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	29,  // 72: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	38,  // 73: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	163, // 74: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	31,  // 75: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	146, // 76: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	195, // 77: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 78: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 79: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 80: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	29,  // 81: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	27,  // 82: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	175, // 83: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	31,  // 84: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	174, // 85: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	174, // 86: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	184, // 87: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	31,  // 88: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	187, // 89: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	31,  // 90: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	31,  // 91: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	31,  // 92: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	31,  // 93: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	186, // 94: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	42,  // 95: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	44,  // 96: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	46,  // 97: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	4,   // 98: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	6,   // 99: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	8,   // 100: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	22,  // 101: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	50,  // 102: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	54,  // 103: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	56,  // 104: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	58,  // 105: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	60,  // 106: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	63,  // 107: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	81,  // 108: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	93,  // 109: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	83,  // 110: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	91,  // 111: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	85,  // 112: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	87,  // 113: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	89,  // 114: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	95,  // 115: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	97,  // 116: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	99,  // 117: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	101, // 118: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	103, // 119: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	10,  // 120: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	12,  // 121: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	18,  // 122: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	20,  // 123: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	105, // 124: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	107, // 125: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	109, // 126: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	111, // 127: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	113, // 128: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	115, // 129: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	117, // 130: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	119, // 131: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	121, // 132: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	124, // 133: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	126, // 134: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	129, // 135: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	131, // 136: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	133, // 137: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	135, // 138: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	138, // 139: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	140, // 140: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	142, // 141: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	144, // 142: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	147, // 143: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	149, // 144: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	151, // 145: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	153, // 146: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	155, // 147: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	157, // 148: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	159, // 149: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	161, // 150: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	164, // 151: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	70,  // 152: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	66,  // 153: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	68,  // 154: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	72,  // 155: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	74,  // 156: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	76,  // 157: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	79,  // 158: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	172, // 159: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	166, // 160: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	168, // 161: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	170, // 162: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	176, // 163: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	178, // 164: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	180, // 165: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	182, // 166: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	188, // 167: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	190, // 168: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	43,  // 169: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	45,  // 170: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	47,  // 171: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	5,   // 172: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	7,   // 173: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	9,   // 174: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	23,  // 175: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	53,  // 176: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	55,  // 177: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	57,  // 178: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	59,  // 179: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	62,  // 180: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	64,  // 181: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	82,  // 182: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	94,  // 183: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	84,  // 184: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	92,  // 185: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	86,  // 186: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	88,  // 187: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	90,  // 188: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	96,  // 189: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	98,  // 190: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	100, // 191: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	102, // 192: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	104, // 193: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	11,  // 194: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	13,  // 195: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	19,  // 196: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	21,  // 197: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	106, // 198: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	108, // 199: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	110, // 200: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	112, // 201: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	114, // 202: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	116, // 203: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	118, // 204: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	120, // 205: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	122, // 206: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	125, // 207: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	127, // 208: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	130, // 209: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	132, // 210: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	134, // 211: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	136, // 212: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	139, // 213: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	141, // 214: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	143, // 215: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	145, // 216: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	148, // 217: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	150, // 218: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	152, // 219: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	154, // 220: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	156, // 221: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	158, // 222: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	160, // 223: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	162, // 224: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	165, // 225: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	71,  // 226: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	67,  // 227: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	69,  // 228: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	73,  // 229: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	75,  // 230: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	77,  // 231: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	80,  // 232: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	173, // 233: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	167, // 234: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	169, // 235: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	171, // 236: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	177, // 237: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	179, // 238: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	181, // 239: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	183, // 240: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	189, // 241: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	191, // 242: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	169, // [169:243] is the sub-list for method output_type
-	95,  // [95:169] is the sub-list for method input_type
-	95,  // [95:95] is the sub-list for extension type_name
-	95,  // [95:95] is the sub-list for extension extendee
-	0,   // [0:95] is the sub-list for field type_name
+	192, // 24: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	31,  // 25: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	31,  // 26: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	215, // 27: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	40,  // 28: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	35,  // 29: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	36,  // 30: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	216, // 31: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	184, // 32: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	185, // 33: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	44,  // 34: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	48,  // 35: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	45,  // 36: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 37: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	49,  // 38: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	51,  // 39: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	2,   // 40: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	52,  // 41: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	32,  // 42: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	2,   // 43: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 44: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	31,  // 45: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	61,  // 46: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	32,  // 47: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	2,   // 48: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 49: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	37,  // 50: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	65,  // 51: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	31,  // 52: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	25,  // 53: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	33,  // 54: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	78,  // 55: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	2,   // 56: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	31,  // 57: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	29,  // 58: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	37,  // 59: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	29,  // 60: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	29,  // 61: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	29,  // 62: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	29,  // 63: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	123, // 64: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	128, // 65: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	137, // 66: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	137, // 67: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	38,  // 68: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	41,  // 69: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	217, // 70: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	39,  // 71: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	146, // 72: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	203, // 73: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	29,  // 74: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	38,  // 75: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	163, // 76: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	31,  // 77: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	146, // 78: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	218, // 79: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 80: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 81: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 82: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	29,  // 83: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	27,  // 84: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	175, // 85: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	31,  // 86: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	174, // 87: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	174, // 88: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	184, // 89: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	31,  // 90: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	187, // 91: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	31,  // 92: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	31,  // 93: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	31,  // 94: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	31,  // 95: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	186, // 96: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	192, // 97: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	192, // 98: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	202, // 99: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	204, // 100: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	202, // 101: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	201, // 102: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	201, // 103: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	202, // 104: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	42,  // 105: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	44,  // 106: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	46,  // 107: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	4,   // 108: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	6,   // 109: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	8,   // 110: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	22,  // 111: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	50,  // 112: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	54,  // 113: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	56,  // 114: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	58,  // 115: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	60,  // 116: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	63,  // 117: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	81,  // 118: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	93,  // 119: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	83,  // 120: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	91,  // 121: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	85,  // 122: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	87,  // 123: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	89,  // 124: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	95,  // 125: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	97,  // 126: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	99,  // 127: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	101, // 128: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	103, // 129: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	10,  // 130: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	12,  // 131: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	18,  // 132: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	20,  // 133: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	105, // 134: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	107, // 135: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	109, // 136: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	111, // 137: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	113, // 138: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	115, // 139: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	117, // 140: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	119, // 141: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	121, // 142: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	124, // 143: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	126, // 144: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	129, // 145: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	131, // 146: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	133, // 147: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	135, // 148: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	138, // 149: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	140, // 150: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	142, // 151: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	144, // 152: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	147, // 153: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	149, // 154: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	151, // 155: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	153, // 156: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	155, // 157: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	157, // 158: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	159, // 159: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	161, // 160: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	164, // 161: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	70,  // 162: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	66,  // 163: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	68,  // 164: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	72,  // 165: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	74,  // 166: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	76,  // 167: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	79,  // 168: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	172, // 169: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	166, // 170: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	168, // 171: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	170, // 172: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	176, // 173: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	178, // 174: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	180, // 175: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	182, // 176: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	188, // 177: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	190, // 178: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	193, // 179: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	195, // 180: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	197, // 181: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	199, // 182: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	205, // 183: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	207, // 184: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	209, // 185: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	211, // 186: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	213, // 187: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	43,  // 188: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	45,  // 189: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	47,  // 190: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	5,   // 191: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	7,   // 192: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	9,   // 193: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	23,  // 194: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	53,  // 195: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	55,  // 196: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	57,  // 197: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	59,  // 198: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	62,  // 199: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	64,  // 200: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	82,  // 201: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	94,  // 202: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	84,  // 203: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	92,  // 204: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	86,  // 205: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	88,  // 206: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	90,  // 207: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	96,  // 208: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	98,  // 209: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	100, // 210: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	102, // 211: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	104, // 212: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	11,  // 213: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	13,  // 214: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	19,  // 215: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	21,  // 216: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	106, // 217: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	108, // 218: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	110, // 219: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	112, // 220: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	114, // 221: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	116, // 222: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	118, // 223: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	120, // 224: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	122, // 225: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	125, // 226: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	127, // 227: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	130, // 228: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	132, // 229: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	134, // 230: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	136, // 231: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	139, // 232: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	141, // 233: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	143, // 234: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	145, // 235: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	148, // 236: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	150, // 237: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	152, // 238: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	154, // 239: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	156, // 240: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	158, // 241: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	160, // 242: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	162, // 243: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	165, // 244: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	71,  // 245: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	67,  // 246: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	69,  // 247: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	73,  // 248: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	75,  // 249: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	77,  // 250: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	80,  // 251: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	173, // 252: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	167, // 253: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	169, // 254: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	171, // 255: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	177, // 256: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	179, // 257: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	181, // 258: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	183, // 259: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	189, // 260: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	191, // 261: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	194, // 262: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	196, // 263: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	198, // 264: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	200, // 265: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	206, // 266: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	208, // 267: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	210, // 268: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	212, // 269: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	214, // 270: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	188, // [188:271] is the sub-list for method output_type
+	105, // [105:188] is the sub-list for method input_type
+	105, // [105:105] is the sub-list for extension type_name
+	105, // [105:105] is the sub-list for extension extendee
+	0,   // [0:105] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -13772,9 +15217,9 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   196,
+			NumMessages:   219,
 			NumExtensions: 0,
-			NumServices:   3,
+			NumServices:   5,
 		},
 		GoTypes:           file_tertulia_v1_tertulia_proto_goTypes,
 		DependencyIndexes: file_tertulia_v1_tertulia_proto_depIdxs,

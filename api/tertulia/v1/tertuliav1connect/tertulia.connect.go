@@ -39,6 +39,10 @@ const (
 	PhoneServiceName = "tertulia.v1.PhoneService"
 	// CardServiceName is the fully-qualified name of the CardService service.
 	CardServiceName = "tertulia.v1.CardService"
+	// MailboxServiceName is the fully-qualified name of the MailboxService service.
+	MailboxServiceName = "tertulia.v1.MailboxService"
+	// MailboxAdminServiceName is the fully-qualified name of the MailboxAdminService service.
+	MailboxAdminServiceName = "tertulia.v1.MailboxAdminService"
 )
 
 // These constants are the fully-qualified names of the RPCs defined in this package. They're
@@ -212,6 +216,32 @@ const (
 	CardServiceCardsProcedure = "/tertulia.v1.CardService/Cards"
 	// CardServiceMinutesProcedure is the fully-qualified name of the CardService's Minutes RPC.
 	CardServiceMinutesProcedure = "/tertulia.v1.CardService/Minutes"
+	// MailboxServiceAddMailboxProcedure is the fully-qualified name of the MailboxService's AddMailbox
+	// RPC.
+	MailboxServiceAddMailboxProcedure = "/tertulia.v1.MailboxService/AddMailbox"
+	// MailboxServiceListMailboxesProcedure is the fully-qualified name of the MailboxService's
+	// ListMailboxes RPC.
+	MailboxServiceListMailboxesProcedure = "/tertulia.v1.MailboxService/ListMailboxes"
+	// MailboxServiceRemoveMailboxProcedure is the fully-qualified name of the MailboxService's
+	// RemoveMailbox RPC.
+	MailboxServiceRemoveMailboxProcedure = "/tertulia.v1.MailboxService/RemoveMailbox"
+	// MailboxServiceSettleProcedure is the fully-qualified name of the MailboxService's Settle RPC.
+	MailboxServiceSettleProcedure = "/tertulia.v1.MailboxService/Settle"
+	// MailboxAdminServiceNewMailboxLinkProcedure is the fully-qualified name of the
+	// MailboxAdminService's NewMailboxLink RPC.
+	MailboxAdminServiceNewMailboxLinkProcedure = "/tertulia.v1.MailboxAdminService/NewMailboxLink"
+	// MailboxAdminServiceListMailboxLinksProcedure is the fully-qualified name of the
+	// MailboxAdminService's ListMailboxLinks RPC.
+	MailboxAdminServiceListMailboxLinksProcedure = "/tertulia.v1.MailboxAdminService/ListMailboxLinks"
+	// MailboxAdminServiceRevokeMailboxLinkProcedure is the fully-qualified name of the
+	// MailboxAdminService's RevokeMailboxLink RPC.
+	MailboxAdminServiceRevokeMailboxLinkProcedure = "/tertulia.v1.MailboxAdminService/RevokeMailboxLink"
+	// MailboxAdminServiceSetMailboxLimitsProcedure is the fully-qualified name of the
+	// MailboxAdminService's SetMailboxLimits RPC.
+	MailboxAdminServiceSetMailboxLimitsProcedure = "/tertulia.v1.MailboxAdminService/SetMailboxLimits"
+	// MailboxAdminServiceDropKeptRoomProcedure is the fully-qualified name of the MailboxAdminService's
+	// DropKeptRoom RPC.
+	MailboxAdminServiceDropKeptRoomProcedure = "/tertulia.v1.MailboxAdminService/DropKeptRoom"
 )
 
 // ChatServiceClient is a client for the tertulia.v1.ChatService service.
@@ -2462,4 +2492,346 @@ func (UnimplementedCardServiceHandler) Cards(context.Context, *connect.Request[v
 
 func (UnimplementedCardServiceHandler) Minutes(context.Context, *connect.Request[v1.MinutesRequest], *connect.ServerStream[v1.MinutesResponse]) error {
 	return connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.CardService.Minutes is not implemented"))
+}
+
+// MailboxServiceClient is a client for the tertulia.v1.MailboxService service.
+type MailboxServiceClient interface {
+	// AddMailbox returns when the mailbox has agreed. In a group, only an administrator can add
+	// one. Adding it again changes its addresses, or makes it settle.
+	AddMailbox(context.Context, *connect.Request[v1.AddMailboxRequest]) (*connect.Response[v1.AddMailboxResponse], error)
+	// ListMailboxes lists those of a room.
+	ListMailboxes(context.Context, *connect.Request[v1.ListMailboxesRequest]) (*connect.Response[v1.ListMailboxesResponse], error)
+	// RemoveMailbox removes one. If it settles and is lost, RecoverRoom has to follow.
+	RemoveMailbox(context.Context, *connect.Request[v1.RemoveMailboxRequest]) (*connect.Response[v1.RemoveMailboxResponse], error)
+	// Settle gives the votes of a room to a mailbox or a member, or takes them back.
+	Settle(context.Context, *connect.Request[v1.SettleRequest]) (*connect.Response[v1.SettleResponse], error)
+}
+
+// NewMailboxServiceClient constructs a client for the tertulia.v1.MailboxService service. By
+// default, it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses,
+// and sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the
+// connect.WithGRPC() or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewMailboxServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) MailboxServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	mailboxServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("MailboxService").Methods()
+	return &mailboxServiceClient{
+		addMailbox: connect.NewClient[v1.AddMailboxRequest, v1.AddMailboxResponse](
+			httpClient,
+			baseURL+MailboxServiceAddMailboxProcedure,
+			connect.WithSchema(mailboxServiceMethods.ByName("AddMailbox")),
+			connect.WithClientOptions(opts...),
+		),
+		listMailboxes: connect.NewClient[v1.ListMailboxesRequest, v1.ListMailboxesResponse](
+			httpClient,
+			baseURL+MailboxServiceListMailboxesProcedure,
+			connect.WithSchema(mailboxServiceMethods.ByName("ListMailboxes")),
+			connect.WithClientOptions(opts...),
+		),
+		removeMailbox: connect.NewClient[v1.RemoveMailboxRequest, v1.RemoveMailboxResponse](
+			httpClient,
+			baseURL+MailboxServiceRemoveMailboxProcedure,
+			connect.WithSchema(mailboxServiceMethods.ByName("RemoveMailbox")),
+			connect.WithClientOptions(opts...),
+		),
+		settle: connect.NewClient[v1.SettleRequest, v1.SettleResponse](
+			httpClient,
+			baseURL+MailboxServiceSettleProcedure,
+			connect.WithSchema(mailboxServiceMethods.ByName("Settle")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// mailboxServiceClient implements MailboxServiceClient.
+type mailboxServiceClient struct {
+	addMailbox    *connect.Client[v1.AddMailboxRequest, v1.AddMailboxResponse]
+	listMailboxes *connect.Client[v1.ListMailboxesRequest, v1.ListMailboxesResponse]
+	removeMailbox *connect.Client[v1.RemoveMailboxRequest, v1.RemoveMailboxResponse]
+	settle        *connect.Client[v1.SettleRequest, v1.SettleResponse]
+}
+
+// AddMailbox calls tertulia.v1.MailboxService.AddMailbox.
+func (c *mailboxServiceClient) AddMailbox(ctx context.Context, req *connect.Request[v1.AddMailboxRequest]) (*connect.Response[v1.AddMailboxResponse], error) {
+	return c.addMailbox.CallUnary(ctx, req)
+}
+
+// ListMailboxes calls tertulia.v1.MailboxService.ListMailboxes.
+func (c *mailboxServiceClient) ListMailboxes(ctx context.Context, req *connect.Request[v1.ListMailboxesRequest]) (*connect.Response[v1.ListMailboxesResponse], error) {
+	return c.listMailboxes.CallUnary(ctx, req)
+}
+
+// RemoveMailbox calls tertulia.v1.MailboxService.RemoveMailbox.
+func (c *mailboxServiceClient) RemoveMailbox(ctx context.Context, req *connect.Request[v1.RemoveMailboxRequest]) (*connect.Response[v1.RemoveMailboxResponse], error) {
+	return c.removeMailbox.CallUnary(ctx, req)
+}
+
+// Settle calls tertulia.v1.MailboxService.Settle.
+func (c *mailboxServiceClient) Settle(ctx context.Context, req *connect.Request[v1.SettleRequest]) (*connect.Response[v1.SettleResponse], error) {
+	return c.settle.CallUnary(ctx, req)
+}
+
+// MailboxServiceHandler is an implementation of the tertulia.v1.MailboxService service.
+type MailboxServiceHandler interface {
+	// AddMailbox returns when the mailbox has agreed. In a group, only an administrator can add
+	// one. Adding it again changes its addresses, or makes it settle.
+	AddMailbox(context.Context, *connect.Request[v1.AddMailboxRequest]) (*connect.Response[v1.AddMailboxResponse], error)
+	// ListMailboxes lists those of a room.
+	ListMailboxes(context.Context, *connect.Request[v1.ListMailboxesRequest]) (*connect.Response[v1.ListMailboxesResponse], error)
+	// RemoveMailbox removes one. If it settles and is lost, RecoverRoom has to follow.
+	RemoveMailbox(context.Context, *connect.Request[v1.RemoveMailboxRequest]) (*connect.Response[v1.RemoveMailboxResponse], error)
+	// Settle gives the votes of a room to a mailbox or a member, or takes them back.
+	Settle(context.Context, *connect.Request[v1.SettleRequest]) (*connect.Response[v1.SettleResponse], error)
+}
+
+// NewMailboxServiceHandler builds an HTTP handler from the service implementation. It returns the
+// path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewMailboxServiceHandler(svc MailboxServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	mailboxServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("MailboxService").Methods()
+	mailboxServiceAddMailboxHandler := connect.NewUnaryHandler(
+		MailboxServiceAddMailboxProcedure,
+		svc.AddMailbox,
+		connect.WithSchema(mailboxServiceMethods.ByName("AddMailbox")),
+		connect.WithHandlerOptions(opts...),
+	)
+	mailboxServiceListMailboxesHandler := connect.NewUnaryHandler(
+		MailboxServiceListMailboxesProcedure,
+		svc.ListMailboxes,
+		connect.WithSchema(mailboxServiceMethods.ByName("ListMailboxes")),
+		connect.WithHandlerOptions(opts...),
+	)
+	mailboxServiceRemoveMailboxHandler := connect.NewUnaryHandler(
+		MailboxServiceRemoveMailboxProcedure,
+		svc.RemoveMailbox,
+		connect.WithSchema(mailboxServiceMethods.ByName("RemoveMailbox")),
+		connect.WithHandlerOptions(opts...),
+	)
+	mailboxServiceSettleHandler := connect.NewUnaryHandler(
+		MailboxServiceSettleProcedure,
+		svc.Settle,
+		connect.WithSchema(mailboxServiceMethods.ByName("Settle")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.MailboxService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case MailboxServiceAddMailboxProcedure:
+			mailboxServiceAddMailboxHandler.ServeHTTP(w, r)
+		case MailboxServiceListMailboxesProcedure:
+			mailboxServiceListMailboxesHandler.ServeHTTP(w, r)
+		case MailboxServiceRemoveMailboxProcedure:
+			mailboxServiceRemoveMailboxHandler.ServeHTTP(w, r)
+		case MailboxServiceSettleProcedure:
+			mailboxServiceSettleHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedMailboxServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedMailboxServiceHandler struct{}
+
+func (UnimplementedMailboxServiceHandler) AddMailbox(context.Context, *connect.Request[v1.AddMailboxRequest]) (*connect.Response[v1.AddMailboxResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxService.AddMailbox is not implemented"))
+}
+
+func (UnimplementedMailboxServiceHandler) ListMailboxes(context.Context, *connect.Request[v1.ListMailboxesRequest]) (*connect.Response[v1.ListMailboxesResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxService.ListMailboxes is not implemented"))
+}
+
+func (UnimplementedMailboxServiceHandler) RemoveMailbox(context.Context, *connect.Request[v1.RemoveMailboxRequest]) (*connect.Response[v1.RemoveMailboxResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxService.RemoveMailbox is not implemented"))
+}
+
+func (UnimplementedMailboxServiceHandler) Settle(context.Context, *connect.Request[v1.SettleRequest]) (*connect.Response[v1.SettleResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxService.Settle is not implemented"))
+}
+
+// MailboxAdminServiceClient is a client for the tertulia.v1.MailboxAdminService service.
+type MailboxAdminServiceClient interface {
+	// NewMailboxLink returns a link by which people can use this mailbox.
+	NewMailboxLink(context.Context, *connect.Request[v1.NewMailboxLinkRequest]) (*connect.Response[v1.NewMailboxLinkResponse], error)
+	// ListMailboxLinks lists the links, oldest first.
+	ListMailboxLinks(context.Context, *connect.Request[v1.ListMailboxLinksRequest]) (*connect.Response[v1.ListMailboxLinksResponse], error)
+	// RevokeMailboxLink ends a link. The rooms that came by it stay until DropKeptRoom.
+	RevokeMailboxLink(context.Context, *connect.Request[v1.RevokeMailboxLinkRequest]) (*connect.Response[v1.RevokeMailboxLinkResponse], error)
+	// SetMailboxLimits sets those limits that are not zero.
+	SetMailboxLimits(context.Context, *connect.Request[v1.SetMailboxLimitsRequest]) (*connect.Response[v1.SetMailboxLimitsResponse], error)
+	// DropKeptRoom deletes all that this mailbox has of a room.
+	DropKeptRoom(context.Context, *connect.Request[v1.DropKeptRoomRequest]) (*connect.Response[v1.DropKeptRoomResponse], error)
+}
+
+// NewMailboxAdminServiceClient constructs a client for the tertulia.v1.MailboxAdminService service.
+// By default, it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped
+// responses, and sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the
+// connect.WithGRPC() or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewMailboxAdminServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) MailboxAdminServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	mailboxAdminServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("MailboxAdminService").Methods()
+	return &mailboxAdminServiceClient{
+		newMailboxLink: connect.NewClient[v1.NewMailboxLinkRequest, v1.NewMailboxLinkResponse](
+			httpClient,
+			baseURL+MailboxAdminServiceNewMailboxLinkProcedure,
+			connect.WithSchema(mailboxAdminServiceMethods.ByName("NewMailboxLink")),
+			connect.WithClientOptions(opts...),
+		),
+		listMailboxLinks: connect.NewClient[v1.ListMailboxLinksRequest, v1.ListMailboxLinksResponse](
+			httpClient,
+			baseURL+MailboxAdminServiceListMailboxLinksProcedure,
+			connect.WithSchema(mailboxAdminServiceMethods.ByName("ListMailboxLinks")),
+			connect.WithClientOptions(opts...),
+		),
+		revokeMailboxLink: connect.NewClient[v1.RevokeMailboxLinkRequest, v1.RevokeMailboxLinkResponse](
+			httpClient,
+			baseURL+MailboxAdminServiceRevokeMailboxLinkProcedure,
+			connect.WithSchema(mailboxAdminServiceMethods.ByName("RevokeMailboxLink")),
+			connect.WithClientOptions(opts...),
+		),
+		setMailboxLimits: connect.NewClient[v1.SetMailboxLimitsRequest, v1.SetMailboxLimitsResponse](
+			httpClient,
+			baseURL+MailboxAdminServiceSetMailboxLimitsProcedure,
+			connect.WithSchema(mailboxAdminServiceMethods.ByName("SetMailboxLimits")),
+			connect.WithClientOptions(opts...),
+		),
+		dropKeptRoom: connect.NewClient[v1.DropKeptRoomRequest, v1.DropKeptRoomResponse](
+			httpClient,
+			baseURL+MailboxAdminServiceDropKeptRoomProcedure,
+			connect.WithSchema(mailboxAdminServiceMethods.ByName("DropKeptRoom")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// mailboxAdminServiceClient implements MailboxAdminServiceClient.
+type mailboxAdminServiceClient struct {
+	newMailboxLink    *connect.Client[v1.NewMailboxLinkRequest, v1.NewMailboxLinkResponse]
+	listMailboxLinks  *connect.Client[v1.ListMailboxLinksRequest, v1.ListMailboxLinksResponse]
+	revokeMailboxLink *connect.Client[v1.RevokeMailboxLinkRequest, v1.RevokeMailboxLinkResponse]
+	setMailboxLimits  *connect.Client[v1.SetMailboxLimitsRequest, v1.SetMailboxLimitsResponse]
+	dropKeptRoom      *connect.Client[v1.DropKeptRoomRequest, v1.DropKeptRoomResponse]
+}
+
+// NewMailboxLink calls tertulia.v1.MailboxAdminService.NewMailboxLink.
+func (c *mailboxAdminServiceClient) NewMailboxLink(ctx context.Context, req *connect.Request[v1.NewMailboxLinkRequest]) (*connect.Response[v1.NewMailboxLinkResponse], error) {
+	return c.newMailboxLink.CallUnary(ctx, req)
+}
+
+// ListMailboxLinks calls tertulia.v1.MailboxAdminService.ListMailboxLinks.
+func (c *mailboxAdminServiceClient) ListMailboxLinks(ctx context.Context, req *connect.Request[v1.ListMailboxLinksRequest]) (*connect.Response[v1.ListMailboxLinksResponse], error) {
+	return c.listMailboxLinks.CallUnary(ctx, req)
+}
+
+// RevokeMailboxLink calls tertulia.v1.MailboxAdminService.RevokeMailboxLink.
+func (c *mailboxAdminServiceClient) RevokeMailboxLink(ctx context.Context, req *connect.Request[v1.RevokeMailboxLinkRequest]) (*connect.Response[v1.RevokeMailboxLinkResponse], error) {
+	return c.revokeMailboxLink.CallUnary(ctx, req)
+}
+
+// SetMailboxLimits calls tertulia.v1.MailboxAdminService.SetMailboxLimits.
+func (c *mailboxAdminServiceClient) SetMailboxLimits(ctx context.Context, req *connect.Request[v1.SetMailboxLimitsRequest]) (*connect.Response[v1.SetMailboxLimitsResponse], error) {
+	return c.setMailboxLimits.CallUnary(ctx, req)
+}
+
+// DropKeptRoom calls tertulia.v1.MailboxAdminService.DropKeptRoom.
+func (c *mailboxAdminServiceClient) DropKeptRoom(ctx context.Context, req *connect.Request[v1.DropKeptRoomRequest]) (*connect.Response[v1.DropKeptRoomResponse], error) {
+	return c.dropKeptRoom.CallUnary(ctx, req)
+}
+
+// MailboxAdminServiceHandler is an implementation of the tertulia.v1.MailboxAdminService service.
+type MailboxAdminServiceHandler interface {
+	// NewMailboxLink returns a link by which people can use this mailbox.
+	NewMailboxLink(context.Context, *connect.Request[v1.NewMailboxLinkRequest]) (*connect.Response[v1.NewMailboxLinkResponse], error)
+	// ListMailboxLinks lists the links, oldest first.
+	ListMailboxLinks(context.Context, *connect.Request[v1.ListMailboxLinksRequest]) (*connect.Response[v1.ListMailboxLinksResponse], error)
+	// RevokeMailboxLink ends a link. The rooms that came by it stay until DropKeptRoom.
+	RevokeMailboxLink(context.Context, *connect.Request[v1.RevokeMailboxLinkRequest]) (*connect.Response[v1.RevokeMailboxLinkResponse], error)
+	// SetMailboxLimits sets those limits that are not zero.
+	SetMailboxLimits(context.Context, *connect.Request[v1.SetMailboxLimitsRequest]) (*connect.Response[v1.SetMailboxLimitsResponse], error)
+	// DropKeptRoom deletes all that this mailbox has of a room.
+	DropKeptRoom(context.Context, *connect.Request[v1.DropKeptRoomRequest]) (*connect.Response[v1.DropKeptRoomResponse], error)
+}
+
+// NewMailboxAdminServiceHandler builds an HTTP handler from the service implementation. It returns
+// the path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewMailboxAdminServiceHandler(svc MailboxAdminServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	mailboxAdminServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("MailboxAdminService").Methods()
+	mailboxAdminServiceNewMailboxLinkHandler := connect.NewUnaryHandler(
+		MailboxAdminServiceNewMailboxLinkProcedure,
+		svc.NewMailboxLink,
+		connect.WithSchema(mailboxAdminServiceMethods.ByName("NewMailboxLink")),
+		connect.WithHandlerOptions(opts...),
+	)
+	mailboxAdminServiceListMailboxLinksHandler := connect.NewUnaryHandler(
+		MailboxAdminServiceListMailboxLinksProcedure,
+		svc.ListMailboxLinks,
+		connect.WithSchema(mailboxAdminServiceMethods.ByName("ListMailboxLinks")),
+		connect.WithHandlerOptions(opts...),
+	)
+	mailboxAdminServiceRevokeMailboxLinkHandler := connect.NewUnaryHandler(
+		MailboxAdminServiceRevokeMailboxLinkProcedure,
+		svc.RevokeMailboxLink,
+		connect.WithSchema(mailboxAdminServiceMethods.ByName("RevokeMailboxLink")),
+		connect.WithHandlerOptions(opts...),
+	)
+	mailboxAdminServiceSetMailboxLimitsHandler := connect.NewUnaryHandler(
+		MailboxAdminServiceSetMailboxLimitsProcedure,
+		svc.SetMailboxLimits,
+		connect.WithSchema(mailboxAdminServiceMethods.ByName("SetMailboxLimits")),
+		connect.WithHandlerOptions(opts...),
+	)
+	mailboxAdminServiceDropKeptRoomHandler := connect.NewUnaryHandler(
+		MailboxAdminServiceDropKeptRoomProcedure,
+		svc.DropKeptRoom,
+		connect.WithSchema(mailboxAdminServiceMethods.ByName("DropKeptRoom")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.MailboxAdminService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case MailboxAdminServiceNewMailboxLinkProcedure:
+			mailboxAdminServiceNewMailboxLinkHandler.ServeHTTP(w, r)
+		case MailboxAdminServiceListMailboxLinksProcedure:
+			mailboxAdminServiceListMailboxLinksHandler.ServeHTTP(w, r)
+		case MailboxAdminServiceRevokeMailboxLinkProcedure:
+			mailboxAdminServiceRevokeMailboxLinkHandler.ServeHTTP(w, r)
+		case MailboxAdminServiceSetMailboxLimitsProcedure:
+			mailboxAdminServiceSetMailboxLimitsHandler.ServeHTTP(w, r)
+		case MailboxAdminServiceDropKeptRoomProcedure:
+			mailboxAdminServiceDropKeptRoomHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedMailboxAdminServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedMailboxAdminServiceHandler struct{}
+
+func (UnimplementedMailboxAdminServiceHandler) NewMailboxLink(context.Context, *connect.Request[v1.NewMailboxLinkRequest]) (*connect.Response[v1.NewMailboxLinkResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxAdminService.NewMailboxLink is not implemented"))
+}
+
+func (UnimplementedMailboxAdminServiceHandler) ListMailboxLinks(context.Context, *connect.Request[v1.ListMailboxLinksRequest]) (*connect.Response[v1.ListMailboxLinksResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxAdminService.ListMailboxLinks is not implemented"))
+}
+
+func (UnimplementedMailboxAdminServiceHandler) RevokeMailboxLink(context.Context, *connect.Request[v1.RevokeMailboxLinkRequest]) (*connect.Response[v1.RevokeMailboxLinkResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxAdminService.RevokeMailboxLink is not implemented"))
+}
+
+func (UnimplementedMailboxAdminServiceHandler) SetMailboxLimits(context.Context, *connect.Request[v1.SetMailboxLimitsRequest]) (*connect.Response[v1.SetMailboxLimitsResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxAdminService.SetMailboxLimits is not implemented"))
+}
+
+func (UnimplementedMailboxAdminServiceHandler) DropKeptRoom(context.Context, *connect.Request[v1.DropKeptRoomRequest]) (*connect.Response[v1.DropKeptRoomResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.MailboxAdminService.DropKeptRoom is not implemented"))
 }
