@@ -23,6 +23,7 @@ type MemberLine struct {
 	People      []PersonLine `json:"people"` // all who write there
 	LetInBy     string       `json:"let_in_by,omitempty"`
 	LinkedTo    string       `json:"linked_to,omitempty"` // as in chat.Member
+	Settles     bool         `json:"settles,omitempty"`
 }
 
 // PersonLine is a person as JSON.
@@ -42,7 +43,7 @@ type PersonLine struct {
 func MemberLines(ms []chat.Member) []MemberLine {
 	lines := make([]MemberLine, len(ms))
 	for i, m := range ms {
-		lines[i] = MemberLine{m.Name, m.Title, m.PeerID, m.Fingerprint, m.Creator, m.Admin > 0, m.Self, string(m.State), PersonLines(m.People), m.LetInBy, m.LinkedTo}
+		lines[i] = MemberLine{m.Name, m.Title, m.PeerID, m.Fingerprint, m.Creator, m.Admin > 0, m.Self, string(m.State), PersonLines(m.People), m.LetInBy, m.LinkedTo, m.Settles}
 	}
 	return lines
 }
@@ -70,6 +71,9 @@ func MemberWords(m chat.Member) string {
 	}
 	if len(m.People) == 0 {
 		text += doubtWords(m.Name, m.Namesake())
+	}
+	if m.Settles {
+		text += ", settles the order"
 	}
 	if m.LinkedTo != "" {
 		text += ", a linked device"

@@ -21,7 +21,7 @@ type progress int
 const (
 	notOwn      progress = iota // another person wrote it
 	ownStored                   // only this node has it, or not even that
-	ownReceived                 // another member has it
+	ownReceived                 // another member has it, or a mailbox
 	ownRead                     // somebody has read it
 	ownRefused                  // it was not sent
 )
@@ -251,7 +251,7 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 		return notOwn
 	case slices.ContainsFunc(readers, func(r chat.Reader) bool { return m.Index > 0 && r.UpTo >= m.Index && r.ID != m.SenderID }):
 		return ownRead
-	case m.Received > 1:
+	case m.Received > 1 || m.Mailed:
 		return ownReceived
 	}
 	return ownStored

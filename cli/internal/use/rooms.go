@@ -154,6 +154,10 @@ so is final and enough members can be reached.`,
 	return cmd
 }
 
+const recoveryRisk = `If one of them was not lost after all, it takes over the order that the room has
+then. What became final there in the meantime may get another place. No message
+is lost.`
+
 func roomRecoverCommand(env command.Env) *cobra.Command {
 	var sure bool
 	cmd := &cobra.Command{
@@ -161,10 +165,9 @@ func roomRecoverCommand(env command.Env) *cobra.Command {
 		Short: "Go on without computers that are lost for good; only the room's creator can",
 		Long: `Messages only become final while most of the computers that vote can be reached.
 If too many of them are lost for good, this lets the room go on without them.
+An administrator who took the votes back from a lost mailbox can do it, too.
 
-If one of them was not lost after all, it takes over the order that the room has
-then. What became final there in the meantime may get another place. No message
-is lost.`,
+` + recoveryRisk,
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&sure, "yes", false, "do it; without this, the command only tells whom the room waits for")
@@ -173,7 +176,9 @@ is lost.`,
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnMajority && w.RoomID == room })
+		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool {
+			return (w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway) && w.RoomID == room
+		})
 		switch {
 		case i < 0:
 			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")

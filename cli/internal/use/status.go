@@ -83,6 +83,7 @@ type statusLine struct {
 	Peers    []statusPeer      `json:"peers"`
 	Rooms    []statusRoom      `json:"rooms"`
 	Relay    statusRelay       `json:"relay"`
+	Mailbox  *statusMailbox    `json:"mailbox,omitempty"`
 }
 
 type statusWarning struct {
@@ -163,6 +164,7 @@ func newStatusLine(s chat.Status) statusLine {
 		Peers:    []statusPeer{},
 		Rooms:    []statusRoom{},
 		Relay:    statusRelay(s.Relay),
+		Mailbox:  newStatusMailbox(s.Mailbox),
 	}
 	for _, w := range s.Warnings {
 		message, hint := terminal.WarningWords(w)
@@ -276,9 +278,9 @@ func sayWarnings(say func(format string, args ...any), indent string, warnings [
 // statusWords returns the status as text for people. It needs rooms to know which of
 // them removed this device.
 func statusWords(s chat.Status, rooms []chat.Room) string {
-	waiting := make(map[string]chat.Waiting)
+	waiting, mailboxes := make(map[string]chat.Waiting), make(map[string][]mailboxLine)
 	for _, r := range rooms {
-		waiting[r.ID] = r.Waiting
+		waiting[r.ID], mailboxes[r.ID] = r.Waiting, mailboxLines(&r, r.Mailboxes...)
 	}
 	var b strings.Builder
 	say := func(format string, args ...any) {
@@ -291,9 +293,17 @@ func statusWords(s chat.Status, rooms []chat.Room) string {
 	}
 	sayWarnings(say, "  ", s.Warnings, "")
 	reachWords(say, s)
-	say("rooms: %d", len(s.Rooms))
+	if s.Mailbox != nil {
+		sayMailbox(say, s.Mailbox)
+	}
+	if s.Mailbox == nil || len(s.Rooms) > 0 {
+		say("rooms: %d", len(s.Rooms))
+	}
 	for _, r := range s.Rooms {
 		roomWords(say, r, waiting[r.ID])
+		for _, b := range mailboxes[r.ID] {
+			say("    mailbox %s, %s%s", b.Name, b.state(), b.remarks())
+		}
 		sayWarnings(say, "    ", s.Warnings, r.ID)
 	}
 	for _, reason := range slices.Sorted(maps.Keys(s.Refused)) {

@@ -1,0 +1,262 @@
+package use
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+// personal names what a mailbox keeps without --room.
+const personal = "your direct conversations, notes and devices"
+
+func mailboxCommand(env command.Env) *cobra.Command {
+	cmd := mailboxListCommand(env)
+	cmd.Use, cmd.Short = "mailbox", "Use a mailbox, where messages wait for those who are away; or look after your own"
+	cmd.Long = `A mailbox keeps the encrypted messages and files of rooms, so members need not be
+online together. It cannot read them. To run one: tertulia --headless --mailbox
+
+Members use add, list, remove and settle. The owner of a mailbox uses links, rooms,
+limits and drop.`
+	cmd.AddCommand(mailboxAddCommand(env), mailboxListCommand(env), mailboxRemoveCommand(env), settleCommand(env))
+	cmd.AddCommand(mailboxLinksCommand(env), keptRoomsCommand(env), mailboxLimitsCommand(env), dropCommand(env))
+	return cmd
+}
+
+// inRoomOrPersonal adds the flags of a client and --room to cmd, and has it run do. Without --room, do gets a
+// room that has no id.
+func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.Context, m mailboxUser, args []string) error) {
+	var ref string
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&ref, "room", "", "`NAME` of the room, its id or a unique beginning of that; without it: "+personal)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		m := mailboxUser{env: env, node: c, json: flags.json}
+		if flags.given("room") && ref == "" {
+			return chat.Errorf(chat.CodeInvalid, "--room is empty.").WithHint("Name a room. Leave --room out for %s.", personal)
+		}
+		if ref != "" {
+			id, err := roomID(ctx, env, c, ref)
+			if err != nil {
+				return err
+			}
+			if m.room, err = c.Room(ctx, id); err != nil {
+				return err
+			}
+		}
+		return do(ctx, m, args)
+	})
+}
+
+// mailboxUser is a command about the mailboxes of a room, or of the person.
+type mailboxUser struct {
+	env  command.Env
+	node *client.Client
+	room chat.Room // without an ID: the person's
+	json bool
+}
+
+// about returns what the mailboxes keep, for a sentence.
+func (m *mailboxUser) about() string { return cmp.Or(m.room.Name, personal) }
+
+// printResult prints what a command did: a line of JSON, or words.
+func printResult(env command.Env, json bool, line any, format string, args ...any) error {
+	if json {
+		return jsonline.Write(env.Out, line)
+	}
+	_, err := fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf(format, args...)))
+	return err
+}
+
+// mailboxLine is a mailbox of a room as JSON. The person's has no room.
+type mailboxLine struct {
+	Name    string        `json:"name"`
+	PeerID  string        `json:"peer_id"`
+	Room    string        `json:"room"`
+	RoomID  string        `json:"room_id"`
+	Online  bool          `json:"online"`
+	Settles bool          `json:"settles"`
+	Votes   bool          `json:"votes"`
+	Full    chat.Fullness `json:"full"`
+}
+
+func mailboxLines(room *chat.Room, boxes ...chat.Mailbox) (lines []mailboxLine) {
+	for _, b := range boxes {
+		lines = append(lines, mailboxLine{b.Name, b.PeerID, room.Name, room.ID, b.Online, b.Settles, b.Votes, b.Full})
+	}
+	return lines
+}
+
+func (l mailboxLine) words() string {
+	about := personal
+	if l.RoomID != "" {
+		about = fmt.Sprintf("%s (%.12s)", l.Room, l.RoomID)
+	}
+	return terminal.Escape(fmt.Sprintf("%-18s %-7s for %s%s", l.Name, l.state(), about, l.remarks()))
+}
+
+func (l mailboxLine) state() string {
+	if l.Online {
+		return "online"
+	}
+	return "away"
+}
+
+func (l mailboxLine) remarks() string {
+	switch full := fullWords[l.Full]; {
+	case l.Settles && l.Votes:
+		return ", settles the order" + full
+	case l.Settles:
+		return ", is to settle the order, but has no vote yet" + full
+	case l.Votes:
+		return ", still has to hand back its vote" + full
+	default:
+		return full
+	}
+}
+
+var fullWords = map[chat.Fullness]string{chat.FullForFiles: ", no space for files", chat.FullForAll: ", full"}
+
+func mailboxListCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "list", Short: "List the mailboxes of a room; without --room, your own and those of all groups"}
+	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, _ []string) error {
+		boxes, err := m.node.Mailboxes(ctx, m.room.ID)
+		if err != nil {
+			return err
+		}
+		lines := mailboxLines(&m.room, boxes...)
+		if m.room.ID == "" {
+			rooms, err := m.node.Rooms(ctx)
+			if err != nil {
+				return err
+			}
+			for _, r := range slices.DeleteFunc(rooms, func(r chat.Room) bool { return r.Private() }) {
+				lines = append(lines, mailboxLines(&r, r.Mailboxes...)...)
+			}
+		}
+		if len(lines) == 0 && !m.json {
+			env.Tell(cmp.Or(m.room.Name, "This node")+" uses no mailbox.", "Add one: tertulia mailbox add LINK --room ROOM. Without --room, it is for "+personal+".")
+		}
+		return printAll(env, m.json, lines, mailboxLine.words, slices.Clone[[]mailboxLine])
+	})
+	return cmd
+}
+
+func mailboxAddCommand(env command.Env) *cobra.Command {
+	var settle bool
+	var flags settleFlags
+	cmd := &cobra.Command{
+		Use:   "add LINK",
+		Short: "Use a mailbox by its link, by @FILE that has one, or by - for stdin",
+		Long: `With --room, an administrator adds the mailbox to a group, and all members use it.
+Without --room, it keeps ` + personal + `.`,
+	}
+	cmd.Flags().BoolVar(&settle, "settle", false, "give it the room's votes, too; see tertulia mailbox settle --help")
+	flags.add(cmd)
+	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) error {
+		link, err := readMailboxLink(ctx, env, args[0])
+		if err != nil {
+			return err
+		}
+		added, err := m.node.AddMailbox(ctx, chat.MailboxOptions{Link: link, Room: m.room.ID, Settle: settle, Force: flags.force})
+		if err != nil {
+			return err
+		}
+		if settle {
+			if added.Votes, err = m.awaitVotes(ctx, added.PeerID, added.Name, flags.wait); err != nil {
+				return err
+			}
+		}
+		return printResult(env, m.json, mailboxLines(&m.room, added)[0], "%s is a mailbox for %s now. It keeps messages and files, and cannot read them.", added.Name, m.about())
+	})
+	return cmd
+}
+
+func readMailboxLink(ctx context.Context, env command.Env, arg string) (string, error) {
+	if arg != "-" {
+		return command.ReadLink(arg)
+	}
+	link, err := command.ReadLine(ctx, env.In)
+	if errors.Is(err, io.EOF) {
+		return "", chat.Errorf(chat.CodeInvalid, "The input has no link.")
+	}
+	return link, err
+}
+
+func mailboxRemoveCommand(env command.Env) *cobra.Command {
+	var lost bool
+	cmd := &cobra.Command{
+		Use:   "remove NAME",
+		Short: "Stop using a mailbox",
+		Long: `A mailbox that settles the order hands the votes back. If it is lost for good, it
+cannot: --lost lets the room go on without the voters that cannot be reached.
+
+` + recoveryRisk,
+	}
+	cmd.Flags().BoolVar(&lost, "lost", false, lostUsage)
+	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) error {
+		if lost && m.room.ID == "" {
+			return chat.Errorf(chat.CodeInvalid, "--lost needs --room.").WithHint("Each room takes its votes back by itself.")
+		}
+		was, err := m.remove(ctx, args[0], lost)
+		if err != nil {
+			return err
+		}
+		line := removedLine{Name: was.Name, Room: m.room.Name, RoomID: m.room.ID}
+		if lost {
+			if line.Recovered, err = m.recoverOrder(ctx, was.Name); err != nil {
+				return err
+			}
+		} else if was.Votes && !was.Online && m.room.ID != "" {
+			defer m.tellAway(was.Name, "remove "+client.ShellWord(was.Name))
+		}
+		return printResult(env, m.json, line, "%s is no longer a mailbox for %s.", was.Name, m.about())
+	})
+	return cmd
+}
+
+type removedLine struct {
+	Name      string `json:"name"`
+	Room      string `json:"room"`
+	RoomID    string `json:"room_id"`
+	Recovered bool   `json:"recovered"`
+}
+
+// remove removes a mailbox, and returns how it was. One that is lost may have been removed before, and still vote.
+func (m *mailboxUser) remove(ctx context.Context, name string, lost bool) (chat.Mailbox, error) {
+	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
+	if err != nil {
+		return chat.Mailbox{}, err
+	}
+	was, known := mailboxCalled(boxes, name)
+	if !known && slices.Contains(m.room.Settlers, name) {
+		return was, chat.Errorf(chat.CodeNotFound, "%s is a member, not a mailbox.", name).
+			WithHint("Take its votes back: tertulia mailbox settle %s --room %.12s --off. If it is lost for good, add --lost.", client.ShellWord(name), m.room.ID)
+	}
+	if !known && lost {
+		if voters, err := m.voters(ctx); err != nil || slices.Contains(voters, name) {
+			return was, err
+		}
+	}
+	return was, m.node.RemoveMailbox(ctx, m.room.ID, name)
+}
+
+// mailboxCalled returns the mailbox with a name or peer id. If there is none, the result has only that name.
+func mailboxCalled(boxes []chat.Mailbox, name string) (chat.Mailbox, bool) {
+	for _, b := range boxes {
+		if b.PeerID == name || strings.EqualFold(b.Name, name) {
+			return b, true
+		}
+	}
+	return chat.Mailbox{Name: name}, false
+}

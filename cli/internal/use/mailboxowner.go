@@ -1,0 +1,286 @@
+package use
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/chat/jsonline"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+	"tertulia/internal/typed"
+)
+
+// The commands for the owner of a mailbox.
+
+type mailboxLinkLine struct {
+	ID    string `json:"id"`
+	Label string `json:"label"`
+	Link  string `json:"link"`
+	Made  string `json:"made"`
+	Rooms int    `json:"rooms"`
+}
+
+func mailboxLinkLines(links []chat.MailboxLink) (lines []mailboxLinkLine) {
+	for _, l := range links {
+		lines = append(lines, mailboxLinkLine{l.ID, l.Label, l.Link, jsonline.Time(l.Made), l.Rooms})
+	}
+	return lines
+}
+
+func mailboxLinkWords(l chat.MailboxLink) string {
+	return terminal.Escape(fmt.Sprintf("%s  %s, used by %s", l.ID, cmp.Or(l.Label, "no label"), command.Count(l.Rooms, "room"))) + "\n  " + terminal.Escape(l.Link)
+}
+
+func mailboxLinksCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "links", Short: "On a mailbox: list, make and revoke the links by which people use it"}
+	create := &cobra.Command{Use: "new LABEL", Short: "Print a new link; only you see its label"}
+	revoke := &cobra.Command{Use: "revoke ID", Short: "End a link; the rooms that came by it stay"}
+	var flags clientFlags
+	for _, each := range []*cobra.Command{cmd, create, revoke} {
+		flags.add(each)
+	}
+	cmd.RunE = withClient(env, &flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		links, err := c.MailboxLinks(ctx)
+		if err != nil {
+			return err
+		}
+		if len(links) == 0 && !flags.json {
+			env.Tell("This mailbox has no link.", "Make one: tertulia mailbox links new LABEL")
+		}
+		return printAll(env, flags.json, links, mailboxLinkWords, mailboxLinkLines)
+	})
+	create.RunE = withClient(env, &flags, func(ctx context.Context, c *client.Client, args []string) error {
+		link, err := c.NewMailboxLink(ctx, args[0])
+		if err != nil {
+			return err
+		}
+		return printResult(env, flags.json, mailboxLinkLines([]chat.MailboxLink{link})[0], "%s", link.Link)
+	})
+	revoke.RunE = withClient(env, &flags, func(ctx context.Context, c *client.Client, args []string) error {
+		if err := c.RevokeMailboxLink(ctx, args[0]); err != nil {
+			return err
+		}
+		return printResult(env, flags.json, map[string]string{"revoked": args[0]},
+			"The link %s has ended. %s", args[0], env.Adapt("The rooms that came by it stay. To delete one: tertulia mailbox drop ROOM"))
+	})
+	cmd.AddCommand(create, revoke)
+	return cmd
+}
+
+type limitsLine struct {
+	Quota    int64 `json:"quota_bytes"`
+	FileDays int   `json:"file_days"` // 0: for ever
+}
+
+func newLimitsLine(l chat.MailboxLimits) limitsLine { return limitsLine{l.Bytes, max(0, l.FileDays)} }
+
+func mailboxLimitWords(l chat.MailboxLimits) string {
+	if l.FileDays < 0 {
+		return "up to " + chat.SizeText(l.Bytes) + ", and files stay for ever"
+	}
+	return "up to " + chat.SizeText(l.Bytes) + ", and files stay for " + command.Count(l.FileDays, "day")
+}
+
+type keptLine struct {
+	Name       string        `json:"name"`
+	ID         string        `json:"id"`
+	Link       string        `json:"link_id"`
+	Members    int           `json:"members"`
+	Online     int           `json:"online"`
+	Entries    uint64        `json:"entries"`
+	EntryBytes int64         `json:"entry_bytes"`
+	Files      int           `json:"files"`
+	FileBytes  int64         `json:"file_bytes"`
+	Requests   int           `json:"requests"`
+	Full       chat.Fullness `json:"full"`
+	Votes      bool          `json:"votes"`
+	limitsLine
+}
+
+func keptLines(rooms []chat.KeptRoom) []keptLine {
+	lines := make([]keptLine, len(rooms))
+	for i, r := range rooms {
+		lines[i] = keptLine{r.Name, r.ID, r.Link, r.Members, r.Online, r.Entries, r.EntryBytes, r.Files, r.FileBytes, r.Requests, r.Full, r.Votes, newLimitsLine(r.Limits)}
+	}
+	return lines
+}
+
+func keptName(r chat.KeptRoom) string {
+	return fmt.Sprintf("%s (%.12s)", cmp.Or(r.Name, "a private conversation"), r.ID)
+}
+
+func keptWords(r chat.KeptRoom) string {
+	text := fmt.Sprintf("%s: %s of %s%s, %s, %d of %s online, by link %s", keptName(r), chat.SizeText(r.EntryBytes+r.FileBytes), chat.SizeText(r.Limits.Bytes),
+		fullWords[r.Full], command.Count(r.Files, "file"), r.Online, command.Count(r.Members, "member"), r.Link)
+	if r.Requests > 0 {
+		text += ", " + command.Count(r.Requests, "request") + " waiting"
+	}
+	if r.Votes {
+		text += ", settled here"
+	}
+	return text
+}
+
+// statusMailbox is the part of the status that a mailbox has.
+type statusMailbox struct {
+	limitsLine
+	Rooms []keptLine `json:"rooms"`
+}
+
+func newStatusMailbox(s *chat.MailboxStatus) *statusMailbox {
+	if s == nil {
+		return nil
+	}
+	return &statusMailbox{newLimitsLine(s.Limits), keptLines(s.Rooms)}
+}
+
+func sayMailbox(say func(format string, args ...any), s *chat.MailboxStatus) {
+	say("mailbox: keeps %s; each may take %s", command.Count(len(s.Rooms), "room"), mailboxLimitWords(s.Limits))
+	for _, r := range s.Rooms {
+		say("  %s", keptWords(r))
+	}
+}
+
+// kept returns what the node keeps as a mailbox.
+func kept(ctx context.Context, c *client.Client) (*chat.MailboxStatus, error) {
+	status, err := c.Status(ctx)
+	if err == nil && status.Mailbox == nil {
+		err = chat.Errorf(chat.CodeInvalid, "This node is no mailbox.").WithHint("Run this on the mailbox. The mailboxes that this node uses: tertulia mailbox list")
+	}
+	return status.Mailbox, err
+}
+
+// keptRoom returns the room of a mailbox that ref names. An id goes first, because strangers choose the names.
+func keptRoom(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom, error) {
+	box, err := kept(ctx, c)
+	if err != nil {
+		return chat.KeptRoom{}, err
+	}
+	var named, unnamed []chat.Room
+	for _, r := range box.Rooms {
+		named, unnamed = append(named, chat.Room{ID: r.ID, Name: r.Name}), append(unnamed, chat.Room{ID: r.ID})
+	}
+	meant := matching(unnamed, ref)
+	if len(meant) == 0 {
+		meant = matching(named, ref)
+	}
+	switch len(meant) {
+	case 0:
+		return chat.KeptRoom{}, chat.Errorf(chat.CodeNotFound, "This mailbox keeps no room %q.", ref).WithHint("See: tertulia mailbox rooms")
+	case 1:
+		return box.Rooms[slices.IndexFunc(box.Rooms, func(r chat.KeptRoom) bool { return r.ID == meant[0].ID })], nil
+	}
+	return chat.KeptRoom{}, chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(meant), idsOf(meant)).
+		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
+}
+
+func keptRoomsCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{Use: "rooms", Short: "On a mailbox: list the rooms that it keeps"}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		box, err := kept(ctx, c)
+		if err != nil {
+			return err
+		}
+		if len(box.Rooms) == 0 && !flags.json {
+			env.Tell("This mailbox keeps no room yet.", "People need one of its links: tertulia mailbox links")
+		}
+		return printAll(env, flags.json, box.Rooms, func(r chat.KeptRoom) string { return terminal.Escape(keptWords(r)) }, keptLines)
+	})
+	return cmd
+}
+
+func mailboxLimitsCommand(env command.Env) *cobra.Command {
+	var ref, quota string
+	var days int
+	cmd := &cobra.Command{
+		Use:   "limits",
+		Short: "On a mailbox: show or set how much it keeps of each room",
+		Long:  "A room that has reached its quota is told so. The mailbox drops nothing that it has confirmed.",
+	}
+	flags := addClientFlags(cmd)
+	cmd.Flags().StringVar(&ref, "room", "", "`NAME` or id of one room; without it: all rooms that have no limits of their own")
+	cmd.Flags().StringVar(&quota, "quota", "", "the `SIZE` of a room's messages and files together, as 500MB or 2GB")
+	cmd.Flags().IntVar(&days, "file-days", 0, "delete files after so many `DAYS`; 0 = keep them for ever")
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
+		set, err := parseLimits(flags.given, quota, days)
+		if err != nil {
+			return err
+		}
+		room, err := limited(ctx, c, ref)
+		if err == nil && set != (chat.MailboxLimits{}) {
+			if err = c.SetMailboxLimits(ctx, room.ID, set); err == nil {
+				room, err = limited(ctx, c, room.ID)
+			}
+		}
+		if err != nil {
+			return err
+		}
+		subject := "Each room without limits of its own"
+		if room.ID != "" {
+			subject = keptName(room)
+		}
+		return printResult(env, flags.json, struct {
+			RoomID string `json:"room_id"`
+			limitsLine
+		}{room.ID, newLimitsLine(room.Limits)}, "%s may take %s.", subject, mailboxLimitWords(room.Limits))
+	})
+	return cmd
+}
+
+// limited returns the room that ref names. For "", the result has only the limits of all others.
+func limited(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom, error) {
+	if ref != "" {
+		return keptRoom(ctx, c, ref)
+	}
+	box, err := kept(ctx, c)
+	if err != nil {
+		return chat.KeptRoom{}, err
+	}
+	return chat.KeptRoom{Limits: box.Limits}, nil
+}
+
+// parseLimits returns the limits that the flags set; the others are zero.
+func parseLimits(given func(flag string) bool, quota string, days int) (l chat.MailboxLimits, err error) {
+	if days < 0 {
+		return l, chat.Errorf(chat.CodeInvalid, "--file-days cannot be %d.", days).WithHint("To keep files for ever, write 0.")
+	}
+	if given("file-days") {
+		l.FileDays = cmp.Or(days, -1)
+	}
+	if given("quota") {
+		if l.Bytes, err = typed.Size(quota); err == nil && l.Bytes <= 0 {
+			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).WithHint("It takes a size, as 500MB or 2GB.")
+		}
+	}
+	return l, err
+}
+
+func dropCommand(env command.Env) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "drop ROOM",
+		Short: "On a mailbox: delete all that it has of a room",
+		Long:  "Messages and files that no other member has fetched yet are then only with their authors.",
+	}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		room, err := keptRoom(ctx, c, args[0])
+		if err != nil {
+			return err
+		}
+		if err := c.DropKeptRoom(ctx, room.ID); err != nil {
+			return err
+		}
+		if room.Votes {
+			env.Tell("This mailbox settled the order of the room. Tell an administrator of it to remove the mailbox, with --lost.", "")
+		}
+		return printResult(env, flags.json, map[string]string{"dropped": room.ID}, "%s is deleted from this mailbox.", keptName(room))
+	})
+	return cmd
+}

@@ -1,0 +1,172 @@
+package use
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+)
+
+const (
+	votesWait = 15 * time.Second       // by default; a node votes only after --leader-stability
+	votesLook = 250 * time.Millisecond // between two looks at the votes
+
+	lostUsage = "it is lost for good: go on without it, as tertulia rooms recover does"
+)
+
+// settleFlags are the flags of the commands that move a room's votes.
+type settleFlags struct {
+	force bool
+	wait  time.Duration
+}
+
+func (f *settleFlags) add(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&f.force, "force", false, "settle also if members have to update first; until they do, their messages may not show as final")
+	command.DurationFlag(cmd, &f.wait, "wait", votesWait, "`TIME` to wait for the votes to move; they can also move after it")
+}
+
+type settleLine struct {
+	Name      string `json:"name"`
+	Room      string `json:"room"`
+	RoomID    string `json:"room_id"`
+	Settles   bool   `json:"settles"`
+	Votes     bool   `json:"votes"`
+	Recovered bool   `json:"recovered"`
+}
+
+func settleCommand(env command.Env) *cobra.Command {
+	var off, lost bool
+	var flags settleFlags
+	cmd := &cobra.Command{
+		Use:   "settle WHO --room ROOM",
+		Short: "Give a room's votes to a mailbox or a member that is always on; only an administrator can",
+		Long: `Messages become final while most of the computers that vote are online together.
+This gives the votes to a mailbox, or to a member on a server: to one, or to three
+if so many settle. A message is then final as soon as its author reaches them.
+While these nodes cannot be reached, people write and read, and nothing becomes final.`,
+	}
+	cmd.Flags().BoolVar(&off, "off", false, "take the votes back")
+	cmd.Flags().BoolVar(&lost, "lost", false, "with --off: "+lostUsage)
+	flags.add(cmd)
+	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) (err error) {
+		switch {
+		case m.room.ID == "":
+			return chat.Errorf(chat.CodeInvalid, "--room is missing.").WithHint("Write: tertulia mailbox settle WHO --room ROOM")
+		case lost && !off:
+			return chat.Errorf(chat.CodeInvalid, "--lost needs --off.")
+		}
+		who, err := m.settler(ctx, args[0])
+		if err != nil {
+			return err
+		}
+		if err := m.node.Settle(ctx, chat.SettleOptions{Room: m.room.ID, Who: args[0], On: !off, Force: flags.force}); err != nil {
+			return err
+		}
+		line, words := settleLine{Name: who.Name, Room: m.room.Name, RoomID: m.room.ID, Settles: !off}, "%s no longer settles the order of %s."
+		switch {
+		case !off:
+			words = "%s is to settle the order of %s."
+			if line.Votes, err = m.awaitVotes(ctx, who.PeerID, who.Name, flags.wait); line.Votes {
+				words = "%s settles the order of %s."
+			}
+		case lost:
+			line.Recovered, err = m.recoverOrder(ctx, who.Name)
+		case who.Votes && !who.Online:
+			line.Votes = true
+			defer m.tellAway(who.Name, "settle "+client.ShellWord(args[0])+" --off")
+		}
+		if err != nil {
+			return err
+		}
+		return printResult(env, m.json, line, words, who.Name, m.about())
+	})
+	cmd.Flags().Lookup("room").Usage = "`NAME` of the room, its id or a unique beginning of that"
+	return cmd
+}
+
+// settler returns how the mailbox or member with a name or peer id stands now. A member has Votes only
+// once no member votes that does not settle. An unknown name comes back alone.
+func (m *mailboxUser) settler(ctx context.Context, name string) (chat.Mailbox, error) {
+	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
+	box, known := mailboxCalled(boxes, name)
+	if known || err != nil {
+		return box, err
+	}
+	members, err := m.node.Members(ctx, m.room.ID)
+	called := chat.MembersCalled(members, name)
+	if len(called) != 1 {
+		return box, err
+	}
+	who := called[0]
+	voters, err := m.voters(ctx)
+	others := slices.ContainsFunc(members, func(o chat.Member) bool { return !o.Settles && slices.Contains(voters, o.Name) })
+	return chat.Mailbox{
+		Name: who.Title, PeerID: who.PeerID, Online: who.Self || who.State == chat.PeerConnected,
+		Settles: who.Settles, Votes: !others && slices.Contains(voters, who.Name),
+	}, err
+}
+
+// voters returns the node ids of those that vote in the room.
+func (m *mailboxUser) voters(ctx context.Context) ([]string, error) {
+	status, err := m.node.Status(ctx)
+	for _, r := range status.Rooms {
+		if r.ID == m.room.ID {
+			return r.Voters, err
+		}
+	}
+	return nil, err
+}
+
+// awaitVotes says what settling costs, and reports whether a peer has the votes within wait. If not, it says why.
+func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait time.Duration) (bool, error) {
+	m.env.Tell("While the nodes that settle cannot be reached, people write and read, and nothing becomes final.", "")
+	if m.room.ID == "" {
+		return false, nil
+	}
+	for until := time.Now().Add(wait); ; {
+		if who, err := m.settler(ctx, peer); err != nil || who.Votes {
+			return who.Votes, err
+		}
+		if !time.Now().Before(until) {
+			break
+		}
+		if !command.WaitFor(ctx, nil, votesLook) {
+			return false, ctx.Err()
+		}
+	}
+	room, err := m.node.Room(ctx, m.room.ID)
+	if len(room.Settlers) == 2 {
+		m.env.Tell("Of two nodes that settle, only one votes. With a third, all three do.", "")
+	}
+	m.env.Tell(name+" has no vote yet. The votes move once most of those who vote now are online together.",
+		fmt.Sprintf("If that will never be, go on without them: tertulia rooms recover %.12s", m.room.ID))
+	return false, err
+}
+
+// recoverOrder lets the room go on without a voter that is lost, and reports whether the room needed that.
+func (m *mailboxUser) recoverOrder(ctx context.Context, name string) (bool, error) {
+	err := m.node.RecoverRoom(ctx, m.room.ID)
+	switch {
+	case err == nil:
+		m.env.Tell("The room goes on without "+name+". Messages become final again.", "")
+		m.env.Tell("If it was not lost after all, what became final there in the meantime may get another place. No message is lost.", "")
+		return true, nil
+	case chat.CodeOf(err) == chat.CodeInvalid:
+		m.env.Tell("The room did not need --lost: enough voters can be reached.", "")
+		return false, nil
+	}
+	m.env.Tell(name+" no longer settles the order, but the room could not go on without its vote yet.", "")
+	return false, err
+}
+
+// tellAway says that a voter cannot hand back its vote. again is the command that takes --lost.
+func (m *mailboxUser) tellAway(name, again string) {
+	m.env.Tell(name+" has a vote, and cannot be reached. Messages may not become final until it is back and hands the vote over.",
+		fmt.Sprintf("If it is lost for good: tertulia mailbox %s --room %.12s --lost", again, m.room.ID))
+}
