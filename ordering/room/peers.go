@@ -260,6 +260,11 @@ func (ps *peers) rank(v ordering.Origin) election.Rank {
 			r.Name = m.Name
 		}
 	}
+	for _, b := range ps.graph.Mailboxes() {
+		if b.Device == v.Device {
+			r.Name = b.Name
+		}
+	}
 	return r
 }
 

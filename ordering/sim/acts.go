@@ -17,7 +17,7 @@ func (w *World) play() {
 			w.failf(-1, "panic", "%v\n%s", p, debug.Stack())
 		}
 	}()
-	for _, act := range []func(){w.foundRoom, w.writeUnderFaults, w.healSome, w.healAll, w.loseMost} {
+	for _, act := range []func(){w.foundRoom, w.writeUnderFaults, w.healSome, w.healAll, w.takeTurns, w.loseSettlers, w.loseMost} {
 		act()
 		if w.fail != nil || w.stats.Stuck {
 			return
@@ -44,6 +44,7 @@ func (w *World) foundRoom() {
 		}
 	}
 	w.run(w.plan.warm, nil)
+	w.chooseSettlers()
 }
 
 func (w *World) creator() *node {
@@ -54,7 +55,7 @@ func (w *World) creator() *node {
 func (w *World) admit(n *node) {
 	c := w.creator()
 	switch {
-	case n.leaving || c.core != nil && c.core.Graph().IsMember(n.self.Device) && c.saidNothing():
+	case n.leaving || c.core != nil && c.core.Graph().Keeps(n.self.Device) && c.saidNothing():
 		return
 	case c.core != nil && c.saidNothing():
 		c.admits(n)
@@ -67,6 +68,7 @@ func (w *World) writeUnderFaults() {
 	w.act++
 	w.planFaults()
 	w.planEpochs()
+	w.planMailboxes()
 	for range w.plan.messages {
 		w.during(time.Duration(w.load.Int64N(int64(w.plan.safety))), w.talk)
 	}
@@ -104,6 +106,7 @@ func (w *World) draft(n *node, number int) room.Draft {
 func (w *World) healSome() {
 	w.act++
 	w.atHandOver = nil
+	w.healMailboxes()
 	for _, n := range w.nodes {
 		n.forge, n.mute = false, 0
 		if n.leaving && !n.lingers {
@@ -144,6 +147,7 @@ func (w *World) healAll() {
 		return
 	}
 	w.canon.checkAgreement(w, all)
+	w.awaitSettlers(all)
 	w.awaitMode(all)
 	w.awaitClass(all)
 	w.stats.Led = w.await("P-7", w.maxTakeover(), func() string { return w.wrongLeader(all) })

@@ -44,6 +44,9 @@ func newCanon() *canon {
 func (c *canon) checkEntry(n *node, e *ordering.Entry, beside bool) {
 	w := n.w
 	c.entries[e.Hash()] = e
+	if w.isMailbox(e.Origin) {
+		w.failf(n.i, "M1", "a mailbox has written %s", w.id(e.ID()))
+	}
 	first, known := c.firstAt[e.ID()]
 	switch {
 	case !known:

@@ -31,6 +31,7 @@ func (c *canon) event(n *node, e room.Event) {
 		w.note(n.i, "leader of term %d: %s", e.Term, w.who(e.Leader))
 	case room.EpochOpened:
 		w.note(n.i, "epoch %d with %s", e.Epoch, w.whoAll(e.View))
+		w.checkView(n, e)
 	case room.Diverged:
 		w.failf(n.i, "U6", "reports that replicas differ at %d", e.Index)
 	case room.Forked:

@@ -27,7 +27,7 @@ type reign struct {
 // removed from the room, need not wait. Nor does one that may not vote in a class.
 func (c *canon) checkTransfer(n, to *node) {
 	w := n.w
-	if n.wasUnfit || n.leaving || !n.core.Graph().IsMember(n.self.Device) || !n.entitles(n) || to.rank(n) < 0 {
+	if n.wasUnfit || n.leaving || !n.core.Graph().Keeps(n.self.Device) || !n.entitles(n) || to.rank(n) < 0 {
 		return
 	}
 	side := &n.sides[to.i]

@@ -183,6 +183,7 @@ func (c *canon) noteConf(w *World, index uint64, f conf) {
 		return // the same seats
 	}
 	c.confs = slices.Insert(c.confs, k, confAt{index, f})
+	w.checkSeats(f)
 	w.note(-1, "seats at %d: voters %s outgoing %s learners %s", index, w.whoAll(f.voters), w.whoAll(f.outgoing), w.whoAll(f.learners))
 }
 

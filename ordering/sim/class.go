@@ -26,7 +26,12 @@ func (s *strike) changeClass() {
 func (n *node) isClass() bool { return n.core.Graph().HasRule(ordering.Class) }
 
 // entitles reports whether another node may vote, as far as a node knows.
-func (n *node) entitles(m *node) bool { return !n.isClass() || n.isAdmin(m) }
+func (n *node) entitles(m *node) bool {
+	if len(n.core.Graph().Settlers()) > 0 {
+		return n.settles(m)
+	}
+	return !m.mailbox && (!n.isClass() || n.isAdmin(m))
+}
 
 // entitled returns how many nodes may vote. It is not known while the nodes do not agree on that.
 func (w *World) entitled() (k int, known bool) {
@@ -58,7 +63,7 @@ func (w *World) intruder(nodes []*node) string {
 		f := w.canon.newestConfs(1)[0]
 		for _, list := range [][]ordering.Origin{f.voters, f.outgoing, f.learners, n.core.Order().View} {
 			for _, o := range list {
-				if n.isClass() && !n.core.Graph().IsAdmin(o.Device) {
+				if n.isClass() && !n.core.Graph().IsAdmin(o.Device) && len(n.core.Graph().Settlers()) == 0 {
 					return fmt.Sprintf("n%d is in a class with %s%s", n.i, w.who(o), w.describeNodes())
 				}
 			}

@@ -45,6 +45,7 @@ const (
 	ofOrdering = 2000 + iota
 	ofEpochs
 	ofOlder
+	ofMailboxes
 )
 
 // epochs has the faults that concern Lamport epochs. They strike in the second act.
@@ -246,6 +247,9 @@ func (w *World) wrongMode(nodes []*node) string {
 			want = d.Mode
 		}
 	}
+	if w.ledByMailbox(w.creator()) {
+		want = ordering.Leader
+	}
 	for _, n := range nodes {
 		if n.core == nil {
 			return fmt.Sprintf("n%d has no core", n.i)
@@ -260,7 +264,7 @@ func (w *World) wrongMode(nodes []*node) string {
 // awaitMode waits in the last act until the room has the mode that an administrator asked for
 // last.
 func (w *World) awaitMode(all []*node) {
-	if w.opt.Ordering != Mixed || w.fail != nil {
+	if w.opt.Ordering != Mixed && !w.anySettled() || w.fail != nil {
 		return
 	}
 	w.await("U8", 30*time.Second+2*w.stable(), func() string { return w.wrongMode(all) + w.disagreement(all) })

@@ -53,7 +53,7 @@ func (n *node) serve(f room.Fetch) {
 	w.note(n.i, "  fetch from n%d", peer.i)
 	n.ask(peer, func() func() {
 		page := peer.disk.page(f.Wants, 1+w.net.IntN(pageRuns))
-		if peer.shuns(n) {
+		if peer.shuns(n) || peer.hoards || n.crammed {
 			page = nil
 		}
 		return func() {

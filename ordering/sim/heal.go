@@ -120,7 +120,7 @@ func (w *World) chooseMajority(r *rand.Rand) []*node {
 func (w *World) seatsMayChange() bool {
 	want, known := w.entitled()
 	switch {
-	case !known:
+	case !known || w.anySettled():
 		return true
 	case want >= 5:
 		want = 5

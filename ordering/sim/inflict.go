@@ -186,7 +186,7 @@ func (s *strike) changeMembers(x Fault) {
 			}
 		}
 	case Leave:
-		if !n.creator && n.runs() && s.expendable(n) {
+		if !n.creator && !n.mailbox && n.runs() && s.expendable(n) {
 			n.say("leave", room.Draft{Kind: ordering.KindLeave})
 			n.leaving = true
 			n.drain(n.vanish)

@@ -14,6 +14,10 @@ import (
 // admits has a member, mostly the creator, admit a node: by the first invite of the room,
 // or by a new one if a removal has ended that.
 func (n *node) admits(joiner *node) {
+	if joiner.mailbox {
+		n.keepsAt(joiner, true)
+		return
+	}
 	key := invite
 	if n.core.Graph().CheckInvite(key, n.self.Device, joiner.self.Device, 0) != "" {
 		key = ordering.InviteKey{2, byte(n.core.NextSeq()), byte(n.core.NextSeq() >> 8)}
@@ -27,6 +31,10 @@ func (n *node) admitsBy(key ordering.InviteKey, joiner *node) {
 }
 
 func (n *node) removes(member *node) {
+	if member.mailbox {
+		n.keepsAt(member, false)
+		return
+	}
 	n.say("remove", room.Draft{Kind: ordering.KindRemove, Body: ordering.Remove{Device: member.self.Device}.Encode()})
 }
 
@@ -40,7 +48,7 @@ func (w *World) comeBack(n *node) {
 		return
 	}
 	w.note(n.i, "comes back")
-	if !c.core.Graph().IsMember(n.self.Device) {
+	if !c.core.Graph().Keeps(n.self.Device) {
 		c.admits(n)
 	}
 	n.state = dead
@@ -51,7 +59,7 @@ func (w *World) comeBack(n *node) {
 			n.leaving = false
 			return
 		}
-		if c := w.readmitter(n); c.core != nil && c.saidNothing() && !c.core.Graph().IsMember(n.self.Device) {
+		if c := w.readmitter(n); c.core != nil && c.saidNothing() && !c.core.Graph().Keeps(n.self.Device) {
 			c.admits(n) // the first one was removed itself, or has lost the right
 		}
 		again(look)
@@ -63,12 +71,12 @@ func (w *World) comeBack(n *node) {
 func (w *World) known(n *node) bool {
 	var removals []ordering.Ref
 	for _, e := range w.canon.entries {
-		if gone, removes := e.Removes(); removes && gone == n.self.Device {
+		if gone, removes := e.Excludes(); removes && gone == n.self.Device {
 			removals = append(removals, e.Ref())
 		}
 	}
 	return !slices.ContainsFunc(w.staying(), func(m *node) bool {
-		return !m.leaving && (m.core == nil || !m.saidNothing() || !m.core.Graph().IsMember(n.self.Device) ||
+		return !m.leaving && (m.core == nil || !m.saidNothing() || !m.core.Graph().Keeps(n.self.Device) ||
 			slices.ContainsFunc(removals, func(r ordering.Ref) bool { return !m.core.Graph().HoldsRef(r) }))
 	})
 }
@@ -77,7 +85,7 @@ func (w *World) known(n *node) bool {
 func (d *disk) admits(m *node) bool {
 	for _, run := range d.runs {
 		for _, e := range run.Entries() {
-			if a, err := ordering.DecodeAdmit(e.Body); e.Kind == ordering.KindAdmit && err == nil && a.Device == m.self.Device {
+			if device, includes := e.Includes(); includes && device == m.self.Device {
 				return true
 			}
 		}

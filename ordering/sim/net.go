@@ -65,7 +65,7 @@ func (n *node) send(m room.Envelope) {
 		}
 		w.note(n.i, "  -> n%d %s%s", to.i, w.describe(m.Msg), fate)
 	}
-	if s == 0 || n.withholds(m) {
+	if s == 0 || n.withholds(m) || n.keepsBack(m.Msg) {
 		return
 	}
 	m.Msg = n.forgeFor(to, m.Msg)
@@ -116,7 +116,7 @@ func (n *node) hear(from *node, session int, m ordering.Message) {
 		return
 	}
 	n.input(func() {
-		if n.core == nil || n.sides[from.i].session != session {
+		if n.core == nil || n.sides[from.i].session != session || n.refuses(m) {
 			return
 		}
 		if w.tracing() {
@@ -156,7 +156,7 @@ func (n *node) receive(from ordering.DeviceKey, r ordering.Run) {
 		n.w.failf(n.i, "U3", "%s was written by nobody", n.w.id(r.Last().ID()))
 		return
 	}
-	if !n.setsAside(r) {
+	if !n.setsAside(r) && !n.crammed {
 		n.checkRefusal(n.core.Receive(n.clock(), from, v))
 	}
 }
@@ -216,7 +216,7 @@ func (w *World) change(l *link, faults *int, by int) {
 func (n *node) publish(r ordering.Run) {
 	w := n.w
 	for _, to := range w.nodes {
-		if to == n || to.core == nil || n.shuns(to) || !w.reaches(n.i, to.i) || w.net.IntN(3) == 0 {
+		if to == n || to.core == nil || n.shuns(to) || to.mailbox && !n.knows(to) || !w.reaches(n.i, to.i) || w.net.IntN(3) == 0 {
 			continue
 		}
 		w.after(w.flight(w.links[n.i][to.i]), func() {

@@ -71,6 +71,8 @@ type node struct {
 	membersVersion int    // of the members that it has looked at
 	seatedGuests   uint32 // see guests; when it looked last
 
+	box
+
 	// For the checks.
 	said       []saying // not on disk yet
 	leading    bool     // by the core's last status
@@ -98,7 +100,7 @@ type node struct {
 
 // handedOver reports whether the node has handed over the leadership, is about to, or has no right to it (B13).
 func (n *node) handedOver(now time.Duration) bool {
-	return n.draining || n.leaving || !n.diskOK() || n.gaveUp >= 0 && now-n.gaveUp < maxHandOver
+	return n.draining || n.leaving || n.crammed || !n.diskOK() || n.gaveUp >= 0 && now-n.gaveUp < maxHandOver
 }
 
 func (w *World) newNode(i, number int, creator bool) *node {
@@ -169,6 +171,6 @@ func (n *node) updatePeers() {
 // knows reports whether n connects to a peer: it is a member, or a former one with a seat, or n
 // does not know the members yet. A new instance of the creator knows only itself at first.
 func (n *node) knows(peer *node) bool {
-	return n.core == nil || n.creator && n.instance > 0 && n.core.Graph().MemberCount() == 1 || n.core.Graph().MemberCount() == 0 || n.core.Graph().IsMember(peer.self.Device) ||
+	return n.core == nil || n.creator && n.instance > 0 && n.core.Graph().MemberCount() == 1 || n.core.Graph().MemberCount() == 0 || n.core.Graph().Keeps(peer.self.Device) ||
 		n.guests()&(1<<peer.i) != 0
 }

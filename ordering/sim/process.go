@@ -79,7 +79,7 @@ func (n *node) reload() {
 			w.failf(n.i, "U10", "founding: %v", err)
 		}
 	}
-	if n.unfit, n.wasUnfit = false, false; !n.diskOK() || n.draining {
+	if n.unfit, n.wasUnfit = false, false; !n.diskOK() || n.draining || n.crammed {
 		n.tellHealth()
 	}
 	for j, peer := range w.nodes {
@@ -265,7 +265,8 @@ func (n *node) health() {
 }
 
 func (n *node) tellHealth() {
-	n.unfit = !n.diskOK() || n.draining
+	writes := n.diskOK() && !n.yields()
+	n.unfit = !writes || n.draining
 	n.wasUnfit = n.wasUnfit || n.unfit
-	n.core.Health(n.clock(), n.diskOK(), n.draining)
+	n.core.Health(n.clock(), writes, n.draining)
 }

@@ -47,12 +47,21 @@ func (w *World) lingering() []*node {
 
 // shuns reports whether n knows that a peer has left or was removed.
 func (n *node) shuns(peer *node) bool {
+	if n.core != nil && peer.mailbox {
+		_, removed := n.core.Graph().Removal(peer.self.Device)
+		return removed
+	}
 	return n.core != nil && slices.ContainsFunc(n.core.Graph().Known(), func(m dag.Member) bool { return m.Former && m.Device == peer.self.Device })
 }
 
 // guests returns the former members that still have a seat at n, as a set of bits.
 func (n *node) guests() (set uint32) {
 	for _, m := range n.core.Graph().Known() {
+		if m.Former && n.core.HasSeat(m.Device) {
+			set |= 1 << n.w.find(m.Device).i
+		}
+	}
+	for _, m := range n.core.Graph().Mailboxes() {
 		if m.Former && n.core.HasSeat(m.Device) {
 			set |= 1 << n.w.find(m.Device).i
 		}
@@ -79,7 +88,7 @@ func (n *node) showRemoval(peer *node) {
 // setsAside keeps the removal of this node from the graph if its past is missing, and reports whether it did.
 func (n *node) setsAside(r ordering.Run) bool {
 	e, g := r.First(), n.core.Graph()
-	if gone, removes := e.Removes(); !removes || gone != n.self.Device || !g.IsAdmin(e.Origin.Device) && !e.Consented() {
+	if gone, removes := e.Excludes(); !removes || gone != n.self.Device || !g.IsAdmin(e.Origin.Device) && !e.Consented() {
 		return false
 	}
 	if n.stubborn {

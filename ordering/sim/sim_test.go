@@ -31,6 +31,7 @@ var (
 	modeFlag   = flag.String("mode", "", "modes of the rooms: leader, lamport or mixed; empty: the seed chooses")
 	mutantFlag = flag.String("mutant", "", "make this mistake in all replicas and look for a world that shows it")
 	largeFlag  = flag.Bool("large", false, "the rules of large rooms hold in all worlds, not only in every seventh")
+	boxesFlag  = flag.Bool("mailboxes", false, "all rooms have mailboxes")
 	fullFlag   = flag.Bool("full", false, "print the whole trace of a failed world, or of the world of -seed")
 )
 
@@ -44,7 +45,7 @@ func TestMain(m *testing.M) {
 }
 
 func options(t testing.TB, seed uint64) Options {
-	opt := Options{Seed: seed, Ordering: OrderingOf(seed), Large: *largeFlag || seed%7 == 0 && *mutantFlag == ""}
+	opt := Options{Seed: seed, Ordering: OrderingOf(seed), Large: *largeFlag || seed%7 == 0 && *mutantFlag == "", Mailboxes: *boxesFlag}
 	if *modeFlag != "" {
 		o, err := ParseOrdering(*modeFlag)
 		if err != nil {
@@ -241,6 +242,9 @@ func explain(t *testing.T, seed uint64) string {
 	extra := ""
 	if faults != o.Faults {
 		extra = " -faults=" + faults.String()
+	}
+	if *boxesFlag {
+		extra += " -mailboxes"
 	}
 	if *modeFlag != "" {
 		extra += " -mode=" + *modeFlag

@@ -12,6 +12,9 @@
 //     final that they hold (U8).
 //  4. All replicas are healed. They must agree, and the highest voter must lead (P-7).
 //
+// A world with mailboxes has two more: members are online one at a time, and the devices that
+// settle the order are lost.
+//
 // After every commit of a replica, the invariants of docs/protocol.md are checked
 // against one canonical history (see canon). The first that is broken ends the world.
 //
@@ -47,6 +50,8 @@ type Options struct {
 	Large    bool          // the rules of large rooms hold from three members on
 	Walls    bool          // all wall clocks are right, whatever the faults (U13)
 	Nodes    int           // 0: the seed chooses
+
+	Mailboxes bool // the room also has one to three mailboxes
 }
 
 // Outcome is the result of a world.
@@ -61,6 +66,7 @@ type Outcome struct {
 // Stats counts what happened in a world.
 type Stats struct {
 	Steps, Finals, Restarts, Leaders, Commits, Messages, Installs, Refused int
+	TakenBack                                                              int // recoveries by M5
 	Virtual                                                                time.Duration
 	Stuck                                                                  bool          // no nodes with a majority could be healed, so the world ended after the second act
 	Healed                                                                 time.Duration // how long the third act took
@@ -85,6 +91,7 @@ type World struct {
 	canon     *canon
 	net       *rand.Rand
 	load      *rand.Rand
+	boxDice   *rand.Rand                          // nil without mailboxes
 	runs      map[ordering.Hash]ordering.Verified // by the hash of the last entry
 
 	forged  map[ordering.Hash]ordering.Verified // the other branch of a fork, by the hash of the first
@@ -164,7 +171,7 @@ func (l *Lab) begin(opt Options) *World {
 		w.faults = w.faults.With(Return)
 	}
 	w.choosePlan(r)
-	numbers := r.Perm(12)[:n] // so that some names sort differently as strings and as numbers
+	numbers := r.Perm(maxNodes + maxMailboxes) // so that some names sort differently as strings and as numbers
 	creator := r.IntN(n)
 	w.chooseOrdering()
 	w.genes, w.room = l.genesis(creator, numbers[creator]+1, w.epochs.begins)
@@ -176,6 +183,8 @@ func (l *Lab) begin(opt Options) *World {
 	}
 	w.chooseLiars()
 	w.chooseOlder()
+	w.addMailboxes(numbers[n:])
+	n = len(w.nodes)
 	w.links = make([][]*link, n)
 	for i := range n {
 		for j := range n {

@@ -1,0 +1,72 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"tertulia/ordering"
+	"tertulia/ordering/room"
+)
+
+// isMailbox reports whether an origin is that of a mailbox.
+func (w *World) isMailbox(o ordering.Origin) bool {
+	n := w.find(o.Device)
+	return n != nil && n.mailbox
+}
+
+// checkView checks that no mailbox is in the view of a Lamport epoch (M4).
+func (w *World) checkView(n *node, e room.Event) {
+	if e.Mode == ordering.Lamport && slices.ContainsFunc(e.View, w.isMailbox) {
+		w.failf(n.i, "M4", "a mailbox is in the view %s of the Lamport epoch %d", w.whoAll(e.View), e.Epoch)
+	}
+}
+
+// checkSeats checks that a mailbox has no seat unless it was made to settle (M3).
+func (w *World) checkSeats(f conf) {
+	for _, o := range slices.Concat(f.voters, f.learners) {
+		if w.isMailbox(o) && !w.find(o.Device).settled {
+			w.failf(-1, "M3", "the mailbox %s has a seat, but never settled", w.who(o))
+		}
+	}
+}
+
+// wrongSeat says who has a seat that belongs to others; "" if nobody has.
+func (w *World) wrongSeat(all []*node) string {
+	c, f := w.creator(), w.canon.newestConfs(1)[0]
+	if c.core == nil {
+		return "the creator has no core"
+	}
+	there := slices.ContainsFunc(all, func(n *node) bool { return c.settles(n) && n.priority != room.NoSeat })
+	if !there && len(c.core.Graph().Settlers()) > 0 {
+		return "" // the seats stay
+	}
+	for _, o := range slices.Concat(f.voters, f.outgoing, f.learners) {
+		if m := w.find(o.Device); !c.settles(m) && (there || m.mailbox) {
+			return fmt.Sprintf("%s has a seat, but does not settle%s", w.who(o), w.describeNodes())
+		}
+	}
+	return ""
+}
+
+// awaitSettlers waits in the last act until the votes lie where they belong (M3).
+func (w *World) awaitSettlers(all []*node) {
+	if w.anySettled() && w.fail == nil {
+		w.await("M3", 60*time.Second+2*w.hold()+2*w.stable(), func() string { return w.wrongSeat(all) + w.disagreement(all) })
+	}
+}
+
+// ledByMailbox reports whether the room must have a leader, whatever mode was asked for (M4).
+func (w *World) ledByMailbox(n *node) bool {
+	return n.core != nil && slices.ContainsFunc(w.nodes, func(m *node) bool {
+		return m.mailbox && (n.settles(m) || n.core.HasSeat(m.self.Device))
+	})
+}
+
+// unmailed says what is missing until a member and a mailbox hold the same entries; "" if nothing is.
+func (w *World) unmailed(n, mailbox *node) string {
+	if !n.saidNothing() || !n.disk.have.Covers(mailbox.disk.have) || !mailbox.disk.have.Covers(n.disk.have) {
+		return fmt.Sprintf("n%d and the mailbox n%d hold different entries%s", n.i, mailbox.i, w.describeNodes())
+	}
+	return ""
+}

@@ -1,0 +1,258 @@
+package sim
+
+import (
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"tertulia/ordering"
+)
+
+// This file has mailboxes, and the faults that concern them (M1 to M5). A mailbox is a node like the others, so all
+// classes of faults strike it too. Its checks are in check_mailboxes.go.
+
+const (
+	maxMailboxes      = 3  // of a world
+	maxMailboxStrikes = 10 // in the second act
+)
+
+// box is what a node has because of mailboxes.
+type box struct {
+	mailbox bool
+	crammed bool // it has no space for more runs
+	hoards  bool // it hands no entry on
+	settled bool // somebody has made it settle, at some time
+}
+
+// addMailboxes adds one to three mailboxes to the members, and leaves out the faults that only members have.
+func (w *World) addMailboxes(numbers []int) {
+	if !w.opt.Mailboxes {
+		return
+	}
+	w.boxDice = dice(w.opt.Seed, ofMailboxes)
+	w.faults &^= Faults(0).With(OldImage, Fork, Liar, Lose)
+	for _, number := range numbers[:1+w.boxDice.IntN(maxMailboxes)] {
+		n := w.newNode(len(w.nodes), number+1, false)
+		n.mailbox = true
+		w.nodes = append(w.nodes, n)
+	}
+}
+
+// split returns the mailboxes and the members among some nodes.
+func split(nodes []*node) (mailboxes, members []*node) {
+	for _, n := range nodes {
+		if n.mailbox {
+			mailboxes = append(mailboxes, n)
+		} else {
+			members = append(members, n)
+		}
+	}
+	return mailboxes, members
+}
+
+func pick(r *rand.Rand, nodes []*node) *node { return nodes[r.IntN(len(nodes))] }
+
+// keepsAt has an administrator add or remove a mailbox.
+func (n *node) keepsAt(m *node, on bool) {
+	n.decidesOn(ordering.Decision{Deed: ordering.Mailbox, Device: m.self.Device, Name: m.name(), On: on})
+}
+
+// settlesAt has an administrator make a device settle the order, or take that back.
+func (n *node) settlesAt(m *node, on bool) {
+	m.settled = m.settled || on
+	n.decidesOn(ordering.Decision{Deed: ordering.Settle, Device: m.self.Device, Name: m.name(), On: on})
+}
+
+// settles reports whether a device settles the order, as far as a node knows.
+func (n *node) settles(m *node) bool {
+	return slices.Contains(n.core.Graph().Settlers(), m.self.Device)
+}
+
+// anySettled reports whether a device was ever made to settle.
+func (w *World) anySettled() bool {
+	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.settled })
+}
+
+// chooseSettlers ends the first act. In half of the worlds, the mailboxes settle from then on.
+func (w *World) chooseSettlers() {
+	if !w.opt.Mailboxes || w.boxDice.IntN(2) == 0 {
+		return
+	}
+	mailboxes, _ := split(w.nodes)
+	for _, m := range mailboxes {
+		w.creator().settlesAt(m, true)
+	}
+	w.run(within(w.boxDice, 0, 3*w.stable()), nil)
+}
+
+// planMailboxes chooses the times at which the faults of mailboxes strike.
+func (w *World) planMailboxes() {
+	if !w.opt.Mailboxes {
+		return
+	}
+	for range w.boxDice.IntN(maxMailboxStrikes + 1) {
+		w.during(within(w.boxDice, 0, w.plan.safety), w.hitMailbox)
+	}
+}
+
+func (w *World) hitMailbox() {
+	r, admin := w.boxDice, w.creator()
+	mailboxes, members := split(w.nodes)
+	m, brief := pick(r, mailboxes), within(r, 50*time.Millisecond, 6*time.Second)
+	if admins := w.admins(); len(admins) > 0 {
+		admin = pick(r, admins)
+	}
+	decides := admin.runs() && admin.core != nil && !admin.older
+	switch k := r.IntN(10); {
+	case k == 0:
+		m.kill()
+		w.during(brief, m.revive)
+	case k == 1:
+		m.cram(true)
+		w.during(brief, func() { m.cram(false) })
+	case k == 2:
+		m.hoards = true
+		w.during(brief, func() { m.hoards = false })
+	case k == 3: // the members sleep, and wake one at a time
+		for i, n := range members {
+			n.sleep()
+			w.during(time.Duration(i)*brief/2, func() { n.wake(0) })
+			w.during(time.Duration(i+1)*brief/2, n.sleep)
+		}
+	case !decides:
+	case k == 4 && m.runs() && !m.leaving && admin.core.Graph().IsMailbox(m.self.Device):
+		admin.removes(m)
+		if w.expendable(m) {
+			(&strike{World: w, r: r, brief: brief, k: r.IntN(1 << 20)}).goes(m)
+		} else {
+			m.leaving, m.lingers = true, true // it has to hand over
+		}
+	case k == 5:
+		m = pick(r, members)
+		fallthrough
+	default:
+		if !m.older {
+			admin.settlesAt(m, !admin.settles(m))
+		}
+	}
+	w.troubled = true
+}
+
+// cram says whether a mailbox is full. It then takes no runs, and leaves the lead to other voters if there are any.
+func (n *node) cram(full bool) {
+	n.w.note(n.i, "is full: %t", full)
+	n.crammed = full
+	n.health()
+}
+
+// yields reports whether a full mailbox tells its core that it cannot write.
+func (n *node) yields() bool { return n.crammed && len(n.core.Order().Voters) > 1 }
+
+// refuses reports whether a full mailbox drops a signal: records have runs in them.
+func (n *node) refuses(m ordering.Message) bool {
+	_, records := m.(*ordering.Raft)
+	return records && n.crammed && !n.core.HasSeat(n.self.Device)
+}
+
+// keepsBack reports whether a mailbox does not send a message because it hands no entry on.
+func (n *node) keepsBack(m ordering.Message) bool {
+	_, push := m.(*ordering.Push)
+	return push && n.hoards
+}
+
+// healMailboxes ends the faults of mailboxes. If a device has settled, older programs are updated: they need not follow it.
+func (w *World) healMailboxes() {
+	for _, n := range w.nodes {
+		if n.hoards = false; n.crammed {
+			n.cram(false)
+		}
+		if n.older && w.anySettled() {
+			n.kill()
+			n.older = false
+		}
+	}
+}
+
+// takeTurns is one more act: the members are online one at a time. Each gets what the others wrote before (M1). If
+// only mailboxes vote, what it writes becomes final meanwhile (M3).
+func (w *World) takeTurns() {
+	mailboxes, members := split(w.staying())
+	if len(mailboxes) == 0 || w.anyOlder() || !w.creator().core.Graph().IsMailbox(mailboxes[0].self.Device) {
+		return
+	}
+	w.act++
+	w.troubled = true
+	final := !slices.ContainsFunc(w.canon.newestConfs(1)[0].voters, func(o ordering.Origin) bool { return !slices.Contains(mailboxes, w.owner(o)) })
+	for _, n := range members {
+		n.kill()
+	}
+	w.boxDice.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
+	for _, n := range members[:min(len(members), 3)] {
+		w.run(within(w.boxDice, 0, 3*time.Second), nil)
+		n.revive()
+		w.messages++
+		n.say("alone", w.draft(n, w.messages))
+		w.await("M1", 30*time.Second, func() string { return w.unmailed(n, mailboxes[0]) })
+		if final {
+			w.await("M3", 30*time.Second, func() string { return w.disagreement([]*node{n, mailboxes[0]}) })
+		}
+		n.kill()
+	}
+	if w.fail == nil {
+		w.healAll()
+	}
+}
+
+// loseSettlers is the last act: the devices that settle are lost for good. An administrator takes the votes back, and
+// goes on without them (M5).
+func (w *World) loseSettlers() {
+	if !w.anySettled() {
+		return
+	}
+	r, c, voters := w.boxDice, w.creator(), w.canon.newestConfs(1)[0].voters
+	lost := slices.DeleteFunc(w.staying(), func(n *node) bool { return !c.settles(n) })
+	_, heirs := split(slices.DeleteFunc(w.staying(), c.settles))
+	if len(heirs) == 0 || slices.ContainsFunc(voters, func(o ordering.Origin) bool { return !slices.Contains(lost, w.owner(o)) }) {
+		return
+	}
+	w.act++
+	heir := pick(r, heirs)
+	if !c.isAdmin(heir) {
+		c.decides(ordering.Appoint, heir)
+	}
+	w.await("U8", 30*time.Second, func() string { return w.disagreement(w.staying()) })
+	for range r.IntN(8) {
+		w.during(within(r, 0, 50*time.Millisecond), w.talk)
+	}
+	w.run(within(r, 0, 60*time.Millisecond), nil)
+	if !w.run(5*time.Second, func() bool { return !w.onlyThese(voters) }) {
+		return
+	}
+	for _, n := range lost {
+		n.leaving = true
+		n.vanish()
+	}
+	if w.onlyThese(voters) { // by their last commits
+		return
+	}
+	for _, d := range heir.core.Graph().Settlers() {
+		if m := w.find(d); m.mailbox && r.IntN(2) == 0 {
+			heir.removes(m)
+		} else {
+			heir.settlesAt(m, false)
+		}
+	}
+	w.run(time.Second, nil)
+	w.tryToRecover(heir)
+	all := w.staying()
+	w.await("U15", 2*time.Minute+2*w.hold()+2*w.stable(), func() string {
+		if f := w.canon.newestConfs(1)[0]; !slices.Contains(f.voters, heir.self) && slices.Equal(f.voters, voters) {
+			return "the administrator has not gone on yet"
+		}
+		return w.disagreement(all)
+	})
+	if w.fail == nil {
+		w.stats.TakenBack++
+		w.canon.checkAgreement(w, all)
+	}
+}

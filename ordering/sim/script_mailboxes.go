@@ -1,0 +1,40 @@
+package sim
+
+import "fmt"
+
+// mailbox has an administrator add a mailbox that was absent, which starts, or remove one, which goes on running:
+// mailbox n1 n9 on.
+func (s *script) mailbox(args []string) error {
+	n, m, on, err := s.turns(args)
+	if err != nil {
+		return err
+	}
+	m.mailbox, m.leaving = true, !on
+	n.keepsAt(m, on)
+	s.call(n, "mailbox "+m.title()+" "+args[2])
+	if m.state == unborn {
+		m.start()
+	}
+	return nil
+}
+
+// settle has an administrator make a device settle the order, or take that back: settle n1 n9 off.
+func (s *script) settle(args []string) error {
+	n, m, on, err := s.turns(args)
+	if err == nil {
+		n.settlesAt(m, on)
+		s.call(n, "settle "+m.title()+" "+args[2])
+	}
+	return err
+}
+
+// turns reads who turns something on or off for whom.
+func (s *script) turns(args []string) (n, m *node, on bool, err error) {
+	if n, err = s.one(args, 0); err != nil {
+		return nil, nil, false, err
+	}
+	if m, err = s.one(args, 1); err != nil || len(args) != 3 || n.core == nil {
+		return nil, nil, false, fmt.Errorf("want the name of a node that runs, another name, and on or off: %w", err)
+	}
+	return n, m, args[2] == "on", nil
+}
