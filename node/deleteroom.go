@@ -43,14 +43,19 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 		return nil, chat.Errorf(chat.CodeConflict, "This node left %s before others had taken over. They may still need its last messages, or its vote.", v.Meta.Name).
 			WithHint("To delete it all the same: tertulia rooms delete %.12s --force", r.ID.String())
 	}
+	return r, n.endRoom(ctx, r)
+}
+
+// endRoom ends the goroutine of a room, and marks the room on the disk as dropped. The caller holds Entering.
+func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 	ctx = context.WithoutCancel(ctx)
 	if err := r.End(ctx); err != nil {
-		return nil, err
+		return err
 	}
 	n.rooms.Unregister(r) // if the commit fails, the next start lists it again
 	n.history.ForgetRoom(r)
 	n.membersChanged()
-	return r, n.host.Store.Commit(ctx, &storage.Write{
+	return n.host.Store.Commit(ctx, &storage.Write{
 		Room: r.ID, Meta: &storage.Room{ID: r.ID, State: storage.StateDropped}, Put: map[string][]byte{host.SettingDeleted + r.ID.String(): {1}},
 	})
 }

@@ -15,8 +15,8 @@ import (
 func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
-	if n.cfg.Relay {
-		return chat.Room{}, errRelay
+	if err := n.mayEnter(); err != nil {
+		return chat.Room{}, err
 	}
 	name, err := n.directs.Asker(ctx, username)
 	if err != nil {

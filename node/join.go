@@ -29,8 +29,8 @@ const (
 func (n *Node) CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
-	if n.cfg.Relay {
-		return chat.Room{}, errRelay
+	if err := n.mayEnter(); err != nil {
+		return chat.Room{}, err
 	}
 	name, err := naming.Clean("The room's name", name)
 	if err != nil {
@@ -62,7 +62,7 @@ func (n *Node) foundRoom(ctx context.Context, g ordering.Genesis) (chat.Room, er
 
 // open makes a new room durable, and adds it to those that run.
 func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
-	if len(n.rooms.All()) >= registry.MaxRooms {
+	if len(n.rooms.All()) >= registry.MaxRooms && !n.host.Mailbox { // which has its own limit
 		return chat.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d rooms already.", registry.MaxRooms).WithHint("Leave one and delete it first.")
 	}
 	if err := n.afterDeletion(ctx, w); err != nil {
@@ -90,8 +90,8 @@ func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
-	if n.cfg.Relay {
-		return chat.Room{}, errRelay
+	if err := n.mayEnter(); err != nil {
+		return chat.Room{}, err
 	}
 	l, err := readInvite(link)
 	if r := n.rooms.Room(l.Room); r != nil && l.Name != "" {

@@ -9,6 +9,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -126,7 +127,7 @@ func Open(cfg Config) (*Node, error) {
 	if cfg.Ordering == "" {
 		cfg.Ordering = chat.Lamport
 	}
-	if err := checkFirst(cfg); err != nil {
+	if err := cmp.Or(checkMailbox(cfg, cfg.Mailbox), checkFirst(cfg)); err != nil {
 		return nil, err
 	}
 	store, err := storage.Open(cfg.Dir, cfg.Access)
@@ -135,7 +136,7 @@ func Open(cfg Config) (*Node, error) {
 	}
 	n := &Node{
 		Key: store.Key, cfg: cfg, store: store, guests: access.NewGuests(), nearby: nearby{asking: make(chan struct{}, 1)},
-		ready: make(chan struct{}), comparing: make(chan struct{}, 1), runRooms: make(chan *replica.Room, registry.MaxRooms),
+		ready: make(chan struct{}), comparing: make(chan struct{}, 1), runRooms: make(chan *replica.Room, max(registry.MaxRooms, mailbox.MaxRooms)),
 	}
 	sealed, err := files.Open(filepath.Join(cfg.Dir, files.Dir))
 	if err != nil {
@@ -170,6 +171,9 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if h.Mailbox, err = mailbox.Claim(ctx, n.store, n.cfg.Mailbox); err != nil {
 		return err
 	}
+	if err := checkMailbox(n.cfg, h.Mailbox); err != nil {
+		return err
+	}
 	p, err := people.Load(ctx, h)
 	rooms.Host, n.host, n.people, n.rooms = h, h, p, rooms
 	n.cache = filecache.New(h, p, rooms, sealed)
@@ -187,6 +191,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		OnCommit: func(r *replica.Room, w *storage.Write) {
 			n.cache.Came(r, w)
 			n.cards.Came(r, w)
+			n.mailbox.Came(r, w)
 		},
 		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
 	}
@@ -230,6 +235,9 @@ func (n *Node) load(ctx context.Context) error {
 	}
 	if n.cfg.Relay && len(metas) > 0 {
 		return chat.Errorf(chat.CodeInvalid, "A relay is in no room, and this data directory has rooms.").WithHint("Name another directory with --data.")
+	}
+	if err := n.mailbox.Load(ctx); err != nil {
+		return err
 	}
 	if n.relays, err = n.chooseRelays(ctx); err != nil {
 		return err

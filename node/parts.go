@@ -82,7 +82,11 @@ func (n *Node) Portrait(ctx context.Context, person string) ([]byte, error) {
 
 // Status tells how the node is.
 func (n *Node) Status(ctx context.Context) (chat.Status, error) {
-	return n.reporter.Status(ctx)
+	s, err := n.reporter.Status(ctx)
+	if n.owner(ctx) == nil {
+		s.Mailbox = n.mailbox.Status()
+	}
+	return s, err
 }
 
 // Changes returns a channel with one place, for what reads otherwise since the reader took
@@ -138,8 +142,8 @@ func (n *Node) LinkDevice(ctx context.Context, text string) error {
 	if err != nil {
 		return err
 	}
-	if n.cfg.Relay {
-		return errRelay
+	if err := n.mayEnter(); err != nil {
+		return err
 	}
 	return n.devices.LinkDevice(ctx, code)
 }

@@ -21,7 +21,9 @@ const (
 	UnknownCall Refusal = "unknown-call" // of a later version
 	Malformed   Refusal = "malformed"
 	UnknownLink Refusal = "link"
-	Failed      Refusal = "failed" // it may work later
+	UnknownRoom Refusal = "room"     // it is not kept, or the asker is not known as a member
+	NoPlace     Refusal = "no-place" // for one more room
+	Failed      Refusal = "failed"   // it may work later
 )
 
 // Call is something that a mailbox can be asked. Its request and its reply travel as JSON.

@@ -4,14 +4,13 @@ package mailbox
 
 import (
 	"context"
-	"crypto/subtle"
 	"encoding/json"
+	"sync"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
-	"tertulia/node/internal/naming"
 	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 	"tertulia/storage"
@@ -22,20 +21,27 @@ type Mailbox struct {
 	host  *host.Host
 	rooms *registry.Registry
 	node  node
+
+	mu     sync.Mutex
+	limits chat.MailboxLimits // of rooms without their own; zero fields mean the defaults
+	kept   map[ordering.RoomID]*kept
 }
 
 // node makes and ends rooms.
 type node interface {
 	// Open makes a new room durable, and runs it. The caller holds the registry's Entering.
 	Open(context.Context, *storage.Write) (chat.Room, error)
+	// Drop ends a room, and deletes it from the disk. The caller holds the registry's Entering.
+	Drop(context.Context, *replica.Room) error
 }
 
 // New returns the mailbox of a node.
 func New(h *host.Host, rooms *registry.Registry, n node) *Mailbox {
-	return &Mailbox{host: h, rooms: rooms, node: n}
+	return &Mailbox{host: h, rooms: rooms, node: n, kept: make(map[ordering.RoomID]*kept)}
 }
 
-// Claim reports whether a data directory is a mailbox's. With want, one without rooms becomes so for good.
+// Claim reports whether a data directory is a mailbox's. With want, one without rooms becomes so for good, and gets
+// its first link.
 func Claim(ctx context.Context, s *storage.Store, want bool) (bool, error) {
 	set, err := s.Get(ctx, host.SettingMailbox)
 	if err != nil || set != nil || !want {
@@ -48,7 +54,12 @@ func Claim(ctx context.Context, s *storage.Store, want bool) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return true, s.Put(ctx, host.SettingMailbox, []byte{1})
+	first := newLink("")
+	b, err := json.Marshal(first)
+	if err != nil {
+		return false, err
+	}
+	return true, s.Commit(ctx, &storage.Write{Put: map[string][]byte{host.SettingMailbox: {1}, host.SettingMailboxLink + first.ID: b}})
 }
 
 // Serve answers a request.
@@ -63,51 +74,20 @@ func (m *Mailbox) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Mail
 	return answer(ctx, m, d, req)
 }
 
-// KeepRoom asks a mailbox to keep the room that begins with a genesis. Its members bring the rest.
-var KeepRoom = define("keep", (*Mailbox).keep)
-
-// RoomToKeep is the request of KeepRoom.
-type RoomToKeep struct {
-	Secret  string // of a link
-	Genesis []byte // an encoded run
+// put stores a setting as JSON.
+func (m *Mailbox) put(ctx context.Context, key string, value any) error {
+	b, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	return m.host.Store.Put(ctx, key, b)
 }
 
-func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.RoomID, req RoomToKeep) (none struct{}, err error) {
-	if _, err := m.linkWith(ctx, req.Secret); err != nil {
-		return none, err
+// get reads what put has stored, if anything.
+func (m *Mailbox) get(ctx context.Context, key string, value any) error {
+	b, err := m.host.Store.Get(ctx, key)
+	if b == nil {
+		return err
 	}
-	run, err := ordering.DecodeRun(req.Genesis)
-	if err == nil {
-		_, err = ordering.VerifyRun(run)
-	}
-	if err != nil {
-		return none, Malformed
-	}
-	first := run.First()
-	g, err := ordering.DecodeGenesis(first.Body)
-	if err != nil || len(run.Entries) != 1 || first.Kind != ordering.KindGenesis || first.Seq != 1 || first.TS != 1 || len(first.Deps) > 0 || entrytext.RoomOf(first) != id {
-		return none, Malformed
-	}
-	m.rooms.Entering.Lock()
-	defer m.rooms.Entering.Unlock()
-	if m.rooms.Room(id) != nil {
-		return none, nil
-	}
-	meta := storage.Room{ID: id, Name: naming.OfRoom(g.Name, id), State: string(chat.Joined), Mode: g.Mode}
-	_, err = m.node.Open(ctx, &storage.Write{Room: id, Meta: &meta, Entries: []storage.Entry{{Entry: first, Run: 1, Sig: run.Sig}}})
-	return none, err
-}
-
-// linkWith returns the link that has a secret.
-func (m *Mailbox) linkWith(ctx context.Context, secret string) (l link, err error) {
-	all, err := m.host.Store.Settings(ctx, host.SettingMailboxLink)
-	if err != nil {
-		return l, err
-	}
-	for _, b := range all {
-		if json.Unmarshal(b, &l) == nil && subtle.ConstantTimeCompare([]byte(l.Secret), []byte(secret)) == 1 {
-			return l, nil
-		}
-	}
-	return link{}, UnknownLink
+	return json.Unmarshal(b, value)
 }

@@ -1,0 +1,81 @@
+package mailbox
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/registry"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+)
+
+// What the owner of a mailbox sees and changes of its rooms.
+
+// Status says what is kept.
+func (m *Mailbox) Status() *chat.MailboxStatus {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	s := &chat.MailboxStatus{Limits: m.limitsOf(nil)}
+	for _, r := range m.rooms.All() {
+		k, v := m.kept[r.ID], r.View()
+		if k == nil {
+			continue
+		}
+		room := chat.KeptRoom{
+			ID: v.Room.ID, Link: k.Link, Members: v.Room.Members, Online: v.Room.Online, Entries: v.Entries, EntryBytes: k.entryBytes, Limits: m.limitsOf(k),
+			Votes: slices.ContainsFunc(v.Order.Voters, func(o ordering.Origin) bool { return o.Device == m.host.Device }),
+		}
+		if !v.Private() {
+			room.Name = v.Meta.Name
+		}
+		s.Rooms = append(s.Rooms, room)
+	}
+	return s
+}
+
+// SetLimits sets those limits that are not zero: of one room, or with "" of all others.
+func (m *Mailbox) SetLimits(ctx context.Context, room string, l chat.MailboxLimits) error {
+	if l.Bytes < 0 {
+		return chat.Errorf(chat.CodeInvalid, "A quota is a number of bytes above 0.")
+	}
+	m.rooms.Entering.Lock()
+	defer m.rooms.Entering.Unlock()
+	if room != "" {
+		r, err := m.find(room)
+		if err != nil {
+			return err
+		}
+		return m.change(ctx, r.ID, func(r *record) { r.Limits = over(l, r.Limits) })
+	}
+	l = over(l, m.limits)
+	if err := m.put(context.WithoutCancel(ctx), host.SettingMailboxLimits, l); err != nil {
+		return err
+	}
+	m.mu.Lock()
+	m.limits = l
+	m.mu.Unlock()
+	m.host.Notify(chat.Changes{All: true})
+	return nil
+}
+
+// DropRoom deletes all that is here of a room.
+func (m *Mailbox) DropRoom(ctx context.Context, room string) error {
+	m.rooms.Entering.Lock()
+	defer m.rooms.Entering.Unlock()
+	r, err := m.find(room)
+	if err != nil {
+		return err
+	}
+	return m.drop(ctx, r)
+}
+
+// find returns the room with a name, an id or a unique prefix of one.
+func (m *Mailbox) find(ref string) (*replica.Room, error) {
+	r, err := registry.FindAmong(m.rooms.All(), ref)
+	if ref == "" || chat.CodeOf(err) == chat.CodeNotFound {
+		return nil, chat.Errorf(chat.CodeNotFound, "This mailbox keeps no room %q.", ref).WithHint("`tertulia status` lists its rooms.")
+	}
+	return r, err
+}

@@ -1,0 +1,208 @@
+package mailbox
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Limits of the rooms of a mailbox.
+const (
+	MaxRooms   = 1024
+	maxOnTrial = MaxRooms / 4 // of them, that came without a link and are not confirmed
+)
+
+// record is what the disk has of a kept room, beside its entries and files.
+type record struct {
+	Link   string             // the id of the link by which it came; "" while it is on trial
+	Since  time.Time          // when this copy was begun
+	Limits chat.MailboxLimits // zero fields mean those of all rooms
+}
+
+// kept is a room at this mailbox.
+type kept struct {
+	turn sync.Mutex // held while the disk's records of the room change; it comes before Mailbox.mu
+	gone bool       // under turn: the room was dropped
+
+	// Mailbox.mu guards the rest.
+	record
+	entryBytes int64
+}
+
+// Load reads how the rooms are kept. They do not run yet.
+func (m *Mailbox) Load(ctx context.Context) error {
+	if !m.host.Mailbox {
+		return nil
+	}
+	if err := m.get(ctx, host.SettingMailboxLimits, &m.limits); err != nil {
+		return err
+	}
+	for _, r := range m.rooms.All() {
+		size, err := m.host.Store.Size(ctx, r.ID)
+		k := &kept{entryBytes: int64(size)}
+		if err := cmp.Or(err, m.get(ctx, host.SettingMailboxRoom+r.ID.String(), &k.record)); err != nil {
+			return err
+		}
+		m.kept[r.ID] = k
+	}
+	return nil
+}
+
+// KeepRoom asks a mailbox to keep the room that begins with a genesis. Its members bring the rest.
+var KeepRoom = define("keep", (*Mailbox).keep)
+
+// RoomToKeep is the request of KeepRoom.
+type RoomToKeep struct {
+	Secret  string // of a link
+	Genesis []byte // an encoded run
+}
+
+func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.RoomID, req RoomToKeep) (none struct{}, err error) {
+	l, err := m.linkWith(ctx, req.Secret)
+	if err != nil {
+		return none, err
+	}
+	return none, m.open(ctx, id, req.Genesis, l.ID)
+}
+
+// open keeps the room that begins with a genesis, an encoded run, for the link with an id. Without a link the room is
+// on trial until confirm: it has a small quota, and takes no files. A room that is kept already stays as it is, but
+// a link confirms it.
+func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, genesis []byte, link string) error {
+	w, err := founding(id, genesis)
+	if err != nil {
+		return err
+	}
+	m.rooms.Entering.Lock()
+	defer m.rooms.Entering.Unlock()
+	if m.rooms.Room(id) != nil {
+		return m.confirm(ctx, id, link)
+	}
+	k := &kept{record: record{Link: link, Since: time.Now()}, entryBytes: int64(len(w.Entries[0].Entry.Bytes()))}
+	b, err := json.Marshal(k.record)
+	if err != nil {
+		return err
+	}
+	w.Put = map[string][]byte{host.SettingMailboxRoom + id.String(): b}
+	if !m.add(id, k) {
+		m.host.Log.Warn("this mailbox has no place for another room", "most", MaxRooms, "on_trial", link == "")
+		return NoPlace
+	}
+	if _, err = m.node.Open(context.WithoutCancel(ctx), w); err != nil && m.rooms.Room(id) == nil {
+		m.forget(id)
+	}
+	return err
+}
+
+// founding checks a genesis, and returns the first write of its room.
+func founding(id ordering.RoomID, genesis []byte) (*storage.Write, error) {
+	run, err := ordering.DecodeRun(genesis)
+	if err == nil {
+		_, err = ordering.VerifyRun(run)
+	}
+	if err != nil {
+		return nil, Malformed
+	}
+	first := run.First()
+	g, err := ordering.DecodeGenesis(first.Body)
+	if err != nil || len(run.Entries) != 1 || first.Kind != ordering.KindGenesis || first.Seq != 1 || first.TS != 1 || len(first.Deps) > 0 || entrytext.RoomOf(first) != id {
+		return nil, Malformed
+	}
+	meta := storage.Room{ID: id, Name: naming.OfRoom(g.Name, id), State: string(chat.Joined), Mode: g.Mode}
+	return &storage.Write{Room: id, Meta: &meta, Entries: []storage.Entry{{Entry: first, Run: 1, Sig: run.Sig}}}, nil
+}
+
+// add reports whether there was place for a room.
+func (m *Mailbox) add(id ordering.RoomID, k *kept) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	onTrial := 0
+	for _, other := range m.kept {
+		if other.Link == "" {
+			onTrial++
+		}
+	}
+	if len(m.kept) >= MaxRooms || k.Link == "" && onTrial >= maxOnTrial {
+		return false
+	}
+	m.kept[id] = k
+	return true
+}
+
+func (m *Mailbox) forget(id ordering.RoomID) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	delete(m.kept, id)
+}
+
+// confirm ends the trial of a room: it counts for the link with an id from now on.
+func (m *Mailbox) confirm(ctx context.Context, id ordering.RoomID, link string) error {
+	return m.change(ctx, id, func(r *record) { r.Link = cmp.Or(r.Link, link) })
+}
+
+// take returns a room with its turn held. The error is UnknownRoom.
+func (m *Mailbox) take(id ordering.RoomID) (*kept, error) {
+	m.mu.Lock()
+	k := m.kept[id]
+	m.mu.Unlock()
+	if k == nil {
+		return nil, UnknownRoom
+	}
+	if k.turn.Lock(); k.gone {
+		k.turn.Unlock()
+		return nil, UnknownRoom
+	}
+	return k, nil
+}
+
+// change edits the record of a room, on the disk first.
+func (m *Mailbox) change(ctx context.Context, id ordering.RoomID, edit func(*record)) error {
+	k, err := m.take(id)
+	if err != nil {
+		return err
+	}
+	defer k.turn.Unlock()
+	next := k.record
+	if edit(&next); next == k.record {
+		return nil
+	}
+	if err := m.put(context.WithoutCancel(ctx), host.SettingMailboxRoom+id.String(), next); err != nil {
+		return err
+	}
+	m.mu.Lock()
+	k.record = next
+	m.mu.Unlock()
+	m.changed(id)
+	return nil
+}
+
+// changed says that the status of a room reads otherwise.
+func (m *Mailbox) changed(id ordering.RoomID) {
+	m.host.Notify(chat.Changes{Rooms: map[string]string{id.String(): ""}})
+}
+
+// drop deletes all that is here of a room. The caller holds the registry's Entering.
+func (m *Mailbox) drop(ctx context.Context, r *replica.Room) error {
+	k, err := m.take(r.ID)
+	if err != nil {
+		return err
+	}
+	defer k.turn.Unlock()
+	defer m.host.Notify(chat.Changes{All: true})
+	if err = m.node.Drop(ctx, r); m.rooms.Room(r.ID) != nil {
+		return err
+	}
+	k.gone = true
+	m.forget(r.ID)
+	return err
+}

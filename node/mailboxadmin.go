@@ -1,0 +1,102 @@
+package node
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+)
+
+var _ chat.MailboxAdmin = (*Node)(nil)
+
+var errMailbox = chat.Errorf(chat.CodeForbidden, "This node is a mailbox: it is a member of no room.").WithHint("Start another node, with another --data, without --mailbox.")
+
+// checkMailbox refuses a start that would make a mailbox a member.
+func checkMailbox(cfg Config, mailbox bool) error {
+	if mailbox && (cfg.Bootstrap || len(cfg.Join) > 0) {
+		return errMailbox
+	}
+	return nil
+}
+
+// mayEnter returns an error if this node can be a member of no room.
+func (n *Node) mayEnter() error {
+	switch {
+	case n.host.Mailbox:
+		return errMailbox
+	case n.cfg.Relay:
+		return errRelay
+	}
+	return nil
+}
+
+// owner returns an error unless this node is a mailbox, and its owner calls.
+func (n *Node) owner(ctx context.Context) error {
+	switch {
+	case !n.host.Mailbox:
+		return chat.Errorf(chat.CodeInvalid, "This node is no mailbox.").WithHint("Start one with --mailbox and its own --data.")
+	case !host.MayKnow(ctx):
+		return chat.Errorf(chat.CodeForbidden, "Only the owner of this mailbox can do that.")
+	}
+	return nil
+}
+
+// MailboxLink returns the oldest link of this mailbox; "" if all were revoked, or the node is no mailbox.
+func (n *Node) MailboxLink(ctx context.Context) (string, error) {
+	if !n.host.Mailbox {
+		return "", nil
+	}
+	links, err := n.MailboxLinks(ctx)
+	if len(links) == 0 {
+		return "", err
+	}
+	return links[0].Link, err
+}
+
+// NewMailboxLink implements chat.MailboxAdmin.
+func (n *Node) NewMailboxLink(ctx context.Context, label string) (chat.MailboxLink, error) {
+	if err := n.owner(ctx); err != nil {
+		return chat.MailboxLink{}, err
+	}
+	return n.mailbox.NewLink(ctx, label)
+}
+
+// MailboxLinks implements chat.MailboxAdmin.
+func (n *Node) MailboxLinks(ctx context.Context) ([]chat.MailboxLink, error) {
+	if err := n.owner(ctx); err != nil {
+		return nil, err
+	}
+	return n.mailbox.Links(ctx)
+}
+
+// RevokeMailboxLink implements chat.MailboxAdmin.
+func (n *Node) RevokeMailboxLink(ctx context.Context, id string) error {
+	if err := n.owner(ctx); err != nil {
+		return err
+	}
+	return n.mailbox.Revoke(ctx, id)
+}
+
+// SetMailboxLimits implements chat.MailboxAdmin.
+func (n *Node) SetMailboxLimits(ctx context.Context, room string, l chat.MailboxLimits) error {
+	if err := n.owner(ctx); err != nil {
+		return err
+	}
+	return n.mailbox.SetLimits(ctx, room, l)
+}
+
+// DropKeptRoom implements chat.MailboxAdmin.
+func (n *Node) DropKeptRoom(ctx context.Context, room string) error {
+	if err := n.owner(ctx); err != nil {
+		return err
+	}
+	return n.mailbox.DropRoom(ctx, room)
+}
+
+func (b backend) Drop(ctx context.Context, r *replica.Room) error {
+	if err := b.endRoom(ctx, r); err != nil {
+		return err
+	}
+	return b.eraser.Erase(b.host.Ctx, r.ID) // also if the caller does not wait
+}
