@@ -10,6 +10,7 @@ description: |-
   Each member's computer keeps the whole conversation, and the computers talk
   to each other directly, encrypted. A member that is always on passes messages
   to those who come later, and helps the others to find each other.
+  It can also run as a mailbox, which keeps messages without reading them.
 
   This package has the program without its window, and a service for systemd.
 conflicts: [tertulia] # both have /usr/bin/tertulia

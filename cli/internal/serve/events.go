@@ -28,7 +28,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		Addrs:  command.OrEmpty(s.node.Addrs()),
 		API:    address,
 	}
-	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 {
+	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 && !s.flags.mailbox {
 		ready.NoRoom = !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State != chat.Archived })
 	}
 	out, ok := s.env.Out.(*os.File)
@@ -40,6 +40,13 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		}
 		ready.Invite = invite
 	}
+	if s.flags.mailbox && !logged {
+		link, err := s.node.MailboxLink(ctx)
+		if err != nil {
+			s.log.Warn("no link to the mailbox", "err", err)
+		}
+		ready.Mailbox = link
+	}
 	if s.flags.json {
 		if err := jsonline.Write(s.env.Out, ready); err != nil {
 			return err
@@ -50,6 +57,8 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 			s.say("Invite others: " + ready.Invite)
 		}
 		switch data := " --data " + client.ShellWord(s.dir); {
+		case s.flags.mailbox:
+			s.say(mailboxWords(ready, data)...)
 		case s.flags.relay:
 			s.say(relayWords(ready.Addrs)...)
 		case ready.NoRoom:
@@ -116,6 +125,8 @@ type readyLine struct {
 	Invite string   `json:"invite,omitempty"`
 	API    string   `json:"api"`
 	NoRoom bool     `json:"no_room,omitempty"`
+
+	Mailbox string `json:"mailbox,omitempty"` // its link
 }
 
 // eventLine returns the value that is written for e as JSON. Each type of event has its
@@ -238,6 +249,19 @@ func relayWords(addrs []string) []string {
 	words := []string{"It relays for everybody that knows its address. Members use it with: --use-relay " + best}
 	if p2p.ReachOf(best) != p2p.ReachWorld {
 		words = append(words, "That is an address of the local network. For members elsewhere, put this computer's public one in its place.")
+	}
+	return words
+}
+
+// mailboxWords tells the person that started a mailbox how others use it. data is the flag that names the node.
+func mailboxWords(ready readyLine, data string) []string {
+	words := []string{"It is a mailbox. Its link: " + ready.Mailbox}
+	if ready.Mailbox == "" {
+		words[0] = "It is a mailbox. Show its links: tertulia mailbox links" + data
+	}
+	words = append(words, "Members paste the link under Conversation info, or run on their computer: tertulia mailbox add LINK --room ROOM")
+	if !slices.ContainsFunc(ready.Addrs, func(a string) bool { return p2p.ReachOf(a) == p2p.ReachWorld }) {
+		words = append(words, "It has no public address so far. Members in other networks need one to reach it.")
 	}
 	return words
 }

@@ -69,6 +69,30 @@ var (
 	votersDesc   = roomDesc("voters", "Members that vote.")
 )
 
+// Metrics of a mailbox. Those of a room have only the beginning of its id.
+var (
+	keptRoomsDesc = prometheus.NewDesc("tertulia_mailbox_rooms", "Rooms that this mailbox keeps.", nil, nil)
+	keptBytesDesc = prometheus.NewDesc("tertulia_mailbox_room_bytes", "What a room takes, by kind: entries or files.", []string{"room_id", "kind"}, nil)
+	quotaDesc     = prometheus.NewDesc("tertulia_mailbox_room_quota_bytes", "What a room may take.", []string{"room_id"}, nil)
+	fullDesc      = prometheus.NewDesc("tertulia_mailbox_room_full", "0 while a room has space, 1 if it has none for files, 2 if it has none at all.", []string{"room_id"}, nil)
+)
+
+var fullness = map[chat.Fullness]float64{chat.FullForFiles: 1, chat.FullForAll: 2}
+
+func collectMailbox(metrics chan<- prometheus.Metric, s *chat.MailboxStatus) {
+	gauge := func(desc *prometheus.Desc, value float64, labels ...string) {
+		metrics <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, value, labels...)
+	}
+	gauge(keptRoomsDesc, float64(len(s.Rooms)))
+	for _, r := range s.Rooms {
+		id := r.ID[:min(12, len(r.ID))]
+		gauge(keptBytesDesc, float64(r.EntryBytes), id, "entries")
+		gauge(keptBytesDesc, float64(r.FileBytes), id, "files")
+		gauge(quotaDesc, float64(r.Limits.Bytes), id)
+		gauge(fullDesc, fullness[r.Full], id)
+	}
+}
+
 func roomDesc(name, help string) *prometheus.Desc {
 	return prometheus.NewDesc("tertulia_room_"+name, help, []string{"room", "room_id"}, nil)
 }
@@ -109,6 +133,9 @@ func (c nodeCollector) Collect(metrics chan<- prometheus.Metric) {
 	}
 	for state, count := range peers {
 		tell(peersDesc, prometheus.GaugeValue, float64(count), string(state))
+	}
+	if status.Mailbox != nil {
+		collectMailbox(metrics, status.Mailbox)
 	}
 	var messages uint64
 	for _, r := range status.Rooms {

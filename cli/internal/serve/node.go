@@ -41,6 +41,7 @@ type nodeFlags struct {
 	listen    []string
 	bootstrap bool
 	relay     bool
+	mailbox   bool
 	useRelay  []string
 	ordering  string
 	stability time.Duration
@@ -82,6 +83,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.StringArrayVar(&f.listen, "listen", nil, "listen on this `MULTIADDR` instead of all interfaces; may be repeated")
 	flags.BoolVar(&f.bootstrap, "bootstrap", false, "serve as bootstrap and relay; create the room lobby when there is none")
 	flags.BoolVar(&f.relay, "relay", false, "with --headless: only connect others that their routers keep apart; be in no room")
+	flags.BoolVar(&f.mailbox, "mailbox", false, "with --headless: keep the encrypted messages and files of rooms for members who are away, and relay for them; be in no room")
 	flags.StringArrayVar(&f.useRelay, "use-relay", nil, "be found through the relay with this `ADDR`, which it prints; kept for later starts, until you give an empty one; may be repeated")
 	flags.StringVar(&f.ordering, "ordering", string(chat.Lamport), "order of the lobby when it is created: lamport or leader")
 	command.DurationFlag(cmd, &f.stability, "leader-stability", 10*time.Second, "how long a member is up without a break before it may vote in rooms ordered by a leader")
@@ -244,6 +246,7 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 		Listen:    f.listen,
 		Bootstrap: f.bootstrap,
 		Relay:     f.relay,
+		Mailbox:   f.mailbox,
 		UseRelay:  f.useRelay,
 		Ordering:  order,
 		Stability: f.stability,
@@ -256,9 +259,15 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 	}, nil
 }
 
-// checkRelay returns an error unless the flags of relays go together.
+// checkRelay returns an error unless the flags of relays and mailboxes go together.
 func checkRelay(f nodeFlags) error {
 	switch {
+	case f.mailbox && !f.headless:
+		return chat.Errorf(chat.CodeInvalid, "--mailbox needs --headless.").WithHint("A mailbox has no conversations to show. To use one: tertulia mailbox add LINK")
+	case f.mailbox && f.relay:
+		return chat.Errorf(chat.CodeInvalid, "--mailbox and --relay exclude each other.").WithHint("Leave out --relay: a mailbox relays for its rooms.")
+	case f.mailbox && (f.bootstrap || len(f.join) > 0):
+		return chat.Errorf(chat.CodeInvalid, "A mailbox is no member of a room.").WithHint("Leave out --mailbox, or else --bootstrap and --join.")
 	case f.relay && !f.headless:
 		return chat.Errorf(chat.CodeInvalid, "--relay needs --headless.").WithHint("A relay has no conversations to show.")
 	case f.relay && (f.bootstrap || len(f.join) > 0):
