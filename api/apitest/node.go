@@ -126,6 +126,11 @@ func (n *Node) Finalise(name string, ids ...string) {
 	})
 }
 
+// SetMailed says that a mailbox holds a message.
+func (n *Node) SetMailed(name, id string) {
+	n.change(name, func(r *room) { r.arrivals[r.arrivalOf(id)].Mailed = true })
+}
+
 // SetReceived says how many members hold a message.
 func (n *Node) SetReceived(name, id string, members int) {
 	n.change(name, func(r *room) { r.arrivals[r.arrivalOf(id)].Received = members })
