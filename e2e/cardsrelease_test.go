@@ -33,9 +33,13 @@ func TestTheNodeOfAReleaseReadsAPollAsTextAndCountsItAfterItsUpgrade(t *testing.
 			send(chat.Draft{Username: "Ana", Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{2 - i%2}}})
 		}
 		send(chat.Draft{Username: "Ana", Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoClose}})
-		old.settles("lobby", "📊 Result\nsoup: 0\nsalad: 1")
-		if after := old.command("history", "lobby"); strings.Count(after, "\n") != strings.Count(before, "\n")+3 {
-			t.Errorf("beside the result, the release prints more:\n%s", after)
+		if _, err := countedPoll(old); chat.CodeOf(err) == chat.CodeLater { // the release knows no cards
+			old.settles("lobby", "📊 Result\nsoup: 0\nsalad: 1")
+			if after := old.command("history", "lobby"); strings.Count(after, "\n") != strings.Count(before, "\n")+3 {
+				t.Errorf("beside the result, the release prints more:\n%s", after)
+			}
+		} else {
+			awaitCountedPoll(old, "the release counts")
 		}
 		old.refusedNothing()
 
@@ -43,13 +47,23 @@ func TestTheNodeOfAReleaseReadsAPollAsTextAndCountsItAfterItsUpgrade(t *testing.
 		old.stop()
 		upgraded := old.with("")
 		upgraded.up()
-		again, err := client.Local(upgraded.dir)
-		must(t, err)
-		defer again.Close()
-		eventually(t, "the upgraded node counts", func() bool {
-			cards, err := again.Cards(t.Context(), chat.CardQuery{Room: "lobby", Newest: 1})
-			must(t, err)
-			return slices.ContainsFunc(cards, func(c chat.Card) bool { return c.State == chat.Final && c.Voted == 1 && c.Items[1].Count == 1 })
-		})
+		awaitCountedPoll(upgraded, "the upgraded node counts")
+	})
+}
+
+// countedPoll reports whether the newest card at m has its final result, one vote for the second option.
+func countedPoll(m *member) (bool, error) {
+	node, err := client.Local(m.dir)
+	must(m.t, err)
+	defer node.Close()
+	cards, err := node.Cards(m.t.Context(), chat.CardQuery{Room: "lobby", Newest: 1})
+	return slices.ContainsFunc(cards, func(c chat.Card) bool { return c.State == chat.Final && c.Voted == 1 && c.Items[1].Count == 1 }), err
+}
+
+func awaitCountedPoll(m *member, what string) {
+	eventually(m.t, what, func() bool {
+		counted, err := countedPoll(m)
+		must(m.t, err)
+		return counted
 	})
 }
