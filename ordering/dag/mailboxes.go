@@ -44,6 +44,11 @@ func (g *Graph) MayRecover(d ordering.DeviceKey, lost []ordering.Origin) bool {
 	return d == g.Founder() || m.tookBack(d) && (g.IsAdmin(d) || m.pair && g.IsMember(d)) && !slices.ContainsFunc(lost, other)
 }
 
+// TakenBack reports whether anybody has ever ended the role of a settling device (M5).
+func (g *Graph) TakenBack() bool {
+	return slices.ContainsFunc(g.members.list, func(f fact) bool { return f.takesBack })
+}
+
 func (k *keepers) has(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(k.mailboxes, func(b Mailbox) bool { return b.Device == d && !b.Former })
 }
@@ -101,7 +106,7 @@ func (m *membership) keepers(set *facts) *keepers {
 	slices.SortStableFunc(decided, func(a, b *fact) int { return a.at.Compare(b.at) })
 	k := &keepers{}
 	for _, f := range decided {
-		if f.deed == ordering.Mailbox && !m.isMember(set, f.device) {
+		if f.deed == ordering.Mailbox && !m.isMember(set, f.device) && !m.wentSince(set, f) {
 			k.mailboxes = append(k.mailboxes, Mailbox{Device: f.device, Name: f.name, Addrs: f.addrs, Former: !f.on})
 		}
 	}
@@ -112,6 +117,16 @@ func (m *membership) keepers(set *facts) *keepers {
 	}
 	set.keepers = k
 	return k
+}
+
+// wentSince reports whether a mailbox has become a member after a decision about it, and has gone. It is no mailbox then.
+func (m *membership) wentSince(set *facts, decision *fact) bool {
+	for i, f := range m.of(set, decision.device) {
+		if (f.removes() || f.kind == ordering.KindLeave) && m.counts(set, i) && !decision.past.has(i) {
+			return true
+		}
+	}
+	return false
 }
 
 // roleEnded reports whether a device has gone since it was made to settle. It does not settle when it returns.

@@ -65,8 +65,14 @@ func (g *Graph) Admissions(d ordering.DeviceKey, limit int) []ordering.Ref {
 // Removal returns the entry that removed a member or a mailbox; false if there is none, or the device was
 // readmitted.
 func (g *Graph) Removal(d ordering.DeviceKey) (at ordering.Ref, removed bool) {
-	if f := g.members.newest(g.members.all, ordering.Mailbox, d); f != nil && !g.Keeps(d) && !f.on {
-		return f.ref(), true
+	for _, b := range g.Mailboxes() {
+		switch {
+		case b.Device != d:
+		case b.Former:
+			return g.members.newest(g.members.all, ordering.Mailbox, d).ref(), true
+		default:
+			return at, false
+		}
 	}
 	list, out := g.members.removals(g.members.all, d)
 	if !out {
