@@ -78,9 +78,9 @@ type Log struct {
 	ledTerm  uint64 // the term of the last tick
 	ledSince uint64 // the first tick of that term
 	diverged bool
-	recovery uint64 // where the log began anew elsewhere (P11); this one may not be there yet
-	replaced bool   // see Replaced
-	ended    bool   // by Installed
+	recovery Warrant // where the log began anew elsewhere (P11); this one may not be there yet
+	replaced bool    // see Replaced
+	ended    bool    // by Installed
 }
 
 // Envelope is a message for another replica.

@@ -1,6 +1,8 @@
 package control
 
 import (
+	"cmp"
+	"encoding/binary"
 	"slices"
 
 	"go.etcd.io/raft/v3"
@@ -28,7 +30,7 @@ func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 		l.begin(Hard{Term: st.GetTerm(), Vote: l.hard.Vote, Commit: end})
 		return false
 	}
-	term := max(heard, st.GetTerm()) + recoverTerms
+	term := max(heard, st.GetTerm()) + recoverTerms + l.ownTerms()
 	if l.cfg.Mutant == mutant.RecoverInTerm {
 		term = max(heard, st.GetTerm())
 	}
@@ -43,6 +45,14 @@ func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 	l.append(records, &l.pending)
 	l.begin(Hard{Term: term, Vote: l.self, Commit: l.store.last()})
 	return true
+}
+
+// ownTerms returns how much further this device raises the term, so that two which recover at once use different ones.
+func (l *Log) ownTerms() uint64 {
+	if d := l.cfg.Self.Device; d != l.cfg.Creator.Device {
+		return uint64(binary.BigEndian.Uint16(d[:]))
+	}
+	return 0
 }
 
 func (l *Log) mayRecover(d ordering.DeviceKey) bool {
@@ -107,29 +117,41 @@ func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
 // anew there (P11). Its index is zero if it never did.
 func (l *Log) beganAnew(warrants []Warrant) (newest Warrant) {
 	for _, w := range warrants {
-		if w.selfGiven() && l.mayRecover(w.Seat.Device) && w.Index > newest.Index {
+		if w.selfGiven() && l.mayRecover(w.Seat.Device) && l.beats(w, newest) {
 			newest = w
 		}
 	}
 	return newest
 }
 
+// beats reports whether one recovery wins against another: that at the later record does, then that of the higher origin.
+func (l *Log) beats(a, b Warrant) bool {
+	if l.cfg.Mutant == mutant.BothRecover {
+		return a.Index > b.Index
+	}
+	return cmp.Or(cmp.Compare(a.Index, b.Index), a.Seat.Compare(b.Seat)) > 0
+}
+
+// beaten reports whether a seat goes back to a recovery that has lost against the one in this log.
+func (l *Log) beaten(root Warrant) bool {
+	return root.selfGiven() && !slices.Contains(l.conf.Warrants, root) && l.beats(l.beganAnew(l.conf.Warrants), root)
+}
+
 // learnRecovery takes note if another replica's log began anew and this one does not have that.
 func (l *Log) learnRecovery(proof []Warrant) {
 	w := l.beganAnew(proof)
-	if w.Index <= max(l.beganAnew(l.conf.Warrants).Index, l.recovery) || !w.valid(l.cfg.Room) {
+	if !l.beats(w, l.beganAnew(l.conf.Warrants)) || !l.beats(w, l.recovery) || !w.valid(l.cfg.Room) {
 		return
 	}
-	l.recovery = w.Index
-	l.replaced = l.replaced || w.Index <= l.applied
+	l.recovery = w
 	if l.leads() {
 		l.stepDown()
 	}
 }
 
 // Outdated reports whether the seats here are those from before a recovery: nobody votes by them.
-func (l *Log) Outdated() bool { return l.recovery > l.beganAnew(l.conf.Warrants).Index }
+func (l *Log) Outdated() bool { return l.beats(l.recovery, l.beganAnew(l.conf.Warrants)) }
 
-// Replaced reports whether the creator has begun the log anew (P11) before records that are committed
+// Replaced reports whether a founder has begun the log anew (P11) before records that are committed
 // here. This replica has to begin anew, too.
-func (l *Log) Replaced() bool { return l.replaced }
+func (l *Log) Replaced() bool { return l.replaced || l.Outdated() && l.recovery.Index <= l.applied }

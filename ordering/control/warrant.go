@@ -154,13 +154,14 @@ func (l *Log) Learn(o ordering.Origin, proof string) {
 			return
 		}
 	}
-	l.shown[o.Device] = shown{links[0].Index, proof}
+	l.shown[o.Device] = shown{links[0].Index, proof, links[len(links)-1]}
 }
 
 // shown is a seat that this log does not have yet.
 type shown struct {
 	index uint64
 	proof string
+	root  Warrant // the oldest of the proof
 }
 
 // MayHaveSeat reports whether a device has a seat: by this log or, if that is behind, by a proof.
@@ -170,5 +171,6 @@ func (l *Log) MayHaveSeat(d ordering.DeviceKey) bool {
 			return true
 		}
 	}
-	return l.shown[d].index > l.applied
+	s := l.shown[d]
+	return s.index > l.applied && !l.beaten(s.root)
 }

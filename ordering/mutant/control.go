@@ -17,6 +17,7 @@ const (
 	FeedUncommitted  Mutant = "feed-uncommitted"  // P5: observers receive records that are not committed
 	DropAcknowledged Mutant = "drop-acknowledged" // P8: an installed snapshot replaces later records that were acknowledged
 	RecoverInTerm    Mutant = "recover-in-term"   // P11: a recovery uses a term that the lost voters may have, too
+	BothRecover      Mutant = "both-recover"      // P11: of two recoveries at the same record, neither wins
 	ForgetTail       Mutant = "forget-tail"       // P11: a recovery drops records that may have been committed
 	FedIsFollowing   Mutant = "fed-is-following"  // P5: an observer takes the member that feeds it for the leader
 )

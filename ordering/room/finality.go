@@ -155,6 +155,7 @@ func (f *finality) add(accepted []dag.Accepted) {
 	if v := f.graph.MembersVersion(); v != f.members {
 		f.members = v
 		f.wake() // a member that left or was removed loses its seat
+		f.learnFounders()
 	}
 }
 

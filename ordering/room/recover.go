@@ -70,6 +70,19 @@ func (f *finality) recover() {
 	}
 }
 
+// learnFounders looks again at the proofs of connected replicas. The entry that let one of them recover may have
+// come after its standing.
+func (f *finality) learnFounders() {
+	if !f.graph.TakenBack() {
+		return
+	}
+	for _, v := range f.peers.instances() {
+		if s := f.peers.standing(v); s != nil {
+			f.learnSeat(s)
+		}
+	}
+}
+
 // epochAlone returns the next epoch if this replica could not close the open one: no voter would be in
 // its view (L9).
 func (f *finality) epochAlone() *ordering.Epoch {

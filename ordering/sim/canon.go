@@ -1,6 +1,9 @@
 package sim
 
 import (
+	"maps"
+	"slices"
+
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
 )
@@ -37,6 +40,25 @@ func newCanon() *canon {
 		leaders: make(map[uint64]*node), views: make(map[uint64]string),
 		reign: reign{since: -1}, epochal: newEpochal(),
 	}
+}
+
+// branch returns a history that goes its own way from here on. Both have the same entries.
+func (c *canon) branch() *canon {
+	b := *c
+	b.order, b.confs = slices.Clone(c.order), slices.Clone(c.confs)
+	b.fates, b.emitted, b.lost, b.stamps = maps.Clone(c.fates), maps.Clone(c.emitted), maps.Clone(c.lost), maps.Clone(c.stamps)
+	b.records, b.committed, b.views = maps.Clone(c.records), maps.Clone(c.committed), maps.Clone(c.views)
+	x := &b.epochal
+	x.views, x.cuts, x.stable, x.seals = maps.Clone(x.views), maps.Clone(x.cuts), maps.Clone(x.stable), maps.Clone(x.seals)
+	return &b
+}
+
+// history returns the history with which a node is compared.
+func (n *node) history() *canon {
+	if n.doomed != nil {
+		return n.doomed
+	}
+	return n.w.canon
 }
 
 // checkEntry checks an entry that is on n's disk now. With beside, it is not on the branch

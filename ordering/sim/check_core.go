@@ -40,7 +40,7 @@ func (c *canon) event(n *node, e room.Event) {
 			w.failf(n.i, "U12", "reports that %s has forked", w.who(e.Origin))
 		}
 	case room.SetBack:
-		if !n.setback && !w.forger(n.self) && !n.lies {
+		if !n.setback && n.doomed == nil && !w.forger(n.self) && !n.lies {
 			w.failf(n.i, "U12", "reports that its disk was set back, but it was not")
 		}
 		n.setback = false
@@ -71,7 +71,7 @@ func (c *canon) look(n *node) {
 		if other := c.leaders[o.Term]; other != nil && other != n {
 			w.failf(n.i, "P-1", "leads in term %d, as n%d does", o.Term, other.i)
 		}
-		if c.leaders[o.Term] == nil {
+		if c.leaders[o.Term] == nil && n.doomed == nil {
 			w.stats.Leaders++
 			w.checkReplaced(n, o.Term)
 		}

@@ -189,15 +189,15 @@ func (n *node) apply(r *room.Ready) {
 		run := a.Run.Run()
 		w.runs[run.Last().Hash()] = a.Run
 		for _, e := range a.Entries() {
-			w.canon.checkEntry(n, e, a.Branch != ordering.Hash{})
+			n.history().checkEntry(n, e, a.Branch != ordering.Hash{})
 			d.have[e.Origin] = max(d.have[e.Origin], e.Seq)
 			d.clock = max(d.clock, e.TS)
 		}
 	}
 	d.control.Apply(r.Control)
-	w.canon.checkLog(n, &r.Control)
+	n.history().checkLog(n, &r.Control)
 	for i := range r.Final {
-		w.canon.checkFinal(n, &r.Final[i])
+		n.history().checkFinal(n, &r.Final[i])
 	}
 	for _, s := range r.Seen {
 		d.seen[s.Origin] = s
@@ -211,8 +211,8 @@ func (n *node) apply(r *room.Ready) {
 	if r.Install != nil {
 		n.install(r.Install)
 	}
-	w.canon.checkMark(n)
-	w.canon.checkEpochCommit(n, r)
+	n.history().checkMark(n)
+	n.history().checkEpochCommit(n, r)
 }
 
 // install replaces the control log and the mark by those of a snapshot.
@@ -220,5 +220,5 @@ func (n *node) install(i *control.Install) {
 	d := n.disk
 	d.control, d.mark = i.Saved, i.Mark
 	d.control.Log = slices.Clone(i.Saved.Log)
-	n.w.canon.checkInstall(n, i)
+	n.history().checkInstall(n, i)
 }

@@ -71,7 +71,7 @@ func (n *node) serveFinals(f room.FetchFinals) {
 	w, peer := n.w, n.w.find(f.From)
 	w.note(n.i, "  fetch finals after %d from n%d", f.After, peer.i)
 	n.ask(peer, func() func() {
-		part := peer.disk.listed(w.canon, f.After, 1+w.net.IntN(pageFinals))
+		part := peer.disk.listed(peer.history(), f.After, 1+w.net.IntN(pageFinals))
 		if peer.shuns(n) {
 			part = nil
 		}

@@ -56,7 +56,7 @@ func (n *node) send(m room.Envelope) {
 		return
 	}
 	w.stats.Messages++
-	w.canon.checkSent(n, m.Msg)
+	n.history().checkSent(n, m.Msg)
 	s, l := n.sides[to.i].session, w.links[n.i][to.i]
 	if w.tracing() {
 		fate := ""

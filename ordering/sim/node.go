@@ -95,6 +95,7 @@ type node struct {
 	idle       bool               // it sends nothing about the control log
 	mute       uint32             // the nodes to which it does not acknowledge
 	setback    bool               // it has said more than its disk has
+	doomed     *canon             // the history of its side, if that will lose against a recovery; else nil
 	recovers   bool               // it is to go on without the other voters (P11)
 }
 

@@ -203,7 +203,7 @@ func (n *node) finish(r *room.Ready) {
 	setBack := false
 	for _, e := range r.Events {
 		setBack = setBack || e.Kind == room.SetBack
-		w.canon.event(n, e)
+		n.history().event(n, e)
 	}
 	if n.dies(beforeAdvance) {
 		return
@@ -218,7 +218,7 @@ func (n *node) finish(r *room.Ready) {
 		return
 	}
 	n.core.Advance(n.clock())
-	w.canon.look(n)
+	n.history().look(n)
 	n.updatePeers()
 }
 
@@ -245,7 +245,7 @@ func (n *node) breakDown() {
 	n.core, n.busy, n.commit, n.due = nil, false, nil, -1
 	n.said = nil
 	n.generation++
-	n.w.canon.ended(n)
+	n.history().ended(n)
 	n.changed()
 	n.probe()
 }

@@ -224,6 +224,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"settling":       scripted("45_settling_mailbox", "M3"),
 	"settling-mode":  scripted("45_settling_mailbox", "M4"),
 	"lost-mailbox":   scripted("46_lost_mailbox", "U15"),
+	"two-recover":    scripted("47_two_recoveries", "P11"),
 	"claim":          scripted("28_bare_claim", "U12"),
 	"forged":         scripted("29_forged_record", "P-3"),
 	"seatless":       scripted("30_only_seats", "U8"),

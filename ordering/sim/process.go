@@ -47,7 +47,7 @@ func (n *node) reload() {
 	n.core = room.New(room.Config{
 		Room: w.room, Self: n.self, Key: w.lab.devices[n.i], Priority: n.priority,
 		Seed: uint64(n.i)<<32 | uint64(n.life), Waits: w.plan.waits, Keep: w.plan.keep, Small: w.small(), Mutant: n.mistake(),
-	}, n.disk.saved(w.canon))
+	}, n.disk.saved(n.history()))
 	n.generation++
 	n.membersVersion = -1
 	n.said = nil
@@ -68,7 +68,7 @@ func (n *node) reload() {
 		w.failf(n.i, "U7", "it cannot resume from its disk: %v", err)
 		return
 	}
-	w.canon.resumed(n)
+	n.history().resumed(n)
 	if n.copied {
 		n.copied = false
 		n.core.AwaitMember()
@@ -99,7 +99,7 @@ func (n *node) end(s state) {
 	for j := range n.sides {
 		n.sides[j] = side{watch: n.sides[j].watch + 1}
 	}
-	n.w.canon.ended(n)
+	n.history().ended(n)
 	n.w.refreshAll(n.i)
 }
 
@@ -124,7 +124,7 @@ func (n *node) renew() {
 	n.end(dead)
 	n.instance++
 	n.self = n.w.lab.origin(n.i, n.instance)
-	n.disk = newDisk()
+	n.disk, n.doomed = newDisk(), nil
 	n.w.after(100*time.Millisecond, n.start)
 }
 

@@ -154,7 +154,7 @@ var commands = map[string]func(s *script, args []string) error{
 	"copied":   each(func(n *node) { n.copied = true }),
 	"stubborn": each(func(n *node) { n.stubborn = true }),
 	"ask":      restricts(ordering.Ask, "ask"), "class": restricts(ordering.Class, "class"), "claim": (*script).claim, "admit": (*script).admit,
-	"mailbox": (*script).mailbox, "settle": (*script).settle,
+	"mailbox": (*script).mailbox, "settle": (*script).settle, "doomed": (*script).doomed,
 	"finals": (*script).finals, "status": (*script).status, "disk": (*script).disk, "frames": (*script).setFrames,
 }
 

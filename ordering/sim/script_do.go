@@ -268,6 +268,16 @@ func (s *script) recover(args []string) error {
 	return err
 }
 
+// doomed gives nodes a history of their own, until each begins anew. Their side is to lose against a recovery: doomed n2,n4.
+func (s *script) doomed(args []string) error {
+	list, err := s.list(strings.Join(args, ","))
+	side := s.w.canon.branch()
+	for _, n := range list {
+		n.doomed = side
+	}
+	return err
+}
+
 // poison has a member send another an entry with a wrong ts: poison n1 n2
 // 4611686018427387904.
 func (s *script) poison(args []string) error {

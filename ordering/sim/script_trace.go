@@ -111,7 +111,7 @@ func (s *script) traceNode(n *node, was *nodeView) {
 	was.forks = len(o.Forks)
 	s.traceLeader(n, was, &o)
 	if was.index < n.disk.index {
-		s.tell("final "+s.passage(was.index, n.disk.index), me)
+		s.tell("final "+s.passage(n.history(), was.index, n.disk.index), me)
 		was.index = n.disk.index
 	}
 	if seats := s.seatsOf(conf{o.Voters, o.Outgoing, o.Learners}); seats != was.seats && len(o.Voters) > 0 {
@@ -214,7 +214,7 @@ func (s *script) renumber(text string) string {
 
 // passage describes a part of the final list. Numbered messages of one author are joined
 // to a range.
-func (s *script) passage(after, upTo uint64) string {
+func (s *script) passage(c *canon, after, upTo uint64) string {
 	type part struct {
 		from, to, first, last string
 		by                    string
@@ -223,9 +223,9 @@ func (s *script) passage(after, upTo uint64) string {
 	}
 	var parts []part
 	for i := after + 1; i <= upTo; i++ {
-		x := &s.w.canon.order[i-1]
+		x := &c.order[i-1]
 		text, by := s.texts[x.hash], s.name(x.id.Origin)
-		if s.w.canon.fates[x.id].late {
+		if c.fates[x.id].late {
 			by += ", late"
 		}
 		prefix, count := text, 0
