@@ -8,7 +8,7 @@ import (
 
 // MailboxWarning says in English what a warning about mailboxes means, and what to do about it.
 func MailboxWarning(w chat.Warning) (message, hint string) {
-	const owner = "Its owner can give it more space: tertulia mailbox limits --quota SIZE"
+	const owner = "Its owner can raise the quota, on the other computer: tertulia mailbox limits --quota SIZE"
 	names := List(w.Members)
 	switch {
 	case w.Kind == chat.WarnMailboxFull && w.OnlyFiles:

@@ -259,7 +259,7 @@ func mailboxWords(ready readyLine, data string) []string {
 	if ready.Mailbox == "" {
 		words[0] = "It is a mailbox. Show its links: tertulia mailbox links" + data
 	}
-	words = append(words, "Members paste the link under Conversation info, or run on their computer: tertulia mailbox add LINK --room ROOM")
+	words = append(words, "To use it, paste the link under Conversation info, or run on the other computer: tertulia mailbox add LINK --room ROOM")
 	if !slices.ContainsFunc(ready.Addrs, func(a string) bool { return p2p.ReachOf(a) == p2p.ReachWorld }) {
 		words = append(words, "It has no public address so far. Members in other networks need one to reach it.")
 	}
