@@ -71,8 +71,10 @@ type Node struct {
 	Link      string        // answers Invite, unless it is ""
 	Issued    []chat.Invite // of every room
 	Addresses []chat.PhoneAddress
-	Fail      error         // answers every call that does something
-	Hold      chan struct{} // unless nil, SetUsername, JoinRoom and LeaveRoom answer when it is closed
+	Boxes     []chat.Mailbox // of the person
+	Outdated  string         // a member that must update before anything settles the order
+	Fail      error          // answers every call that does something
+	Hold      chan struct{}  // unless nil, SetUsername, JoinRoom and LeaveRoom answer when it is closed
 }
 
 // New returns a node without a name or a room.

@@ -26,7 +26,7 @@ type State struct {
 	room    chat.Room
 	Status  chat.RoomStatus
 	peers   []chat.Peer
-	Members []Member // this node first, then the leader, then the members that are online
+	Members []Member // this node first, then the leader, then the members that are online; mailboxes last
 	Links   []chat.Link
 	wrong   []string // members that sent wrong pieces of a file
 }
@@ -40,6 +40,7 @@ type Member struct {
 	Self    bool
 	remote  bool // with Self: the node is on another computer
 	Leader  bool
+	mailbox bool // it is no member
 	state   chat.PeerState
 	rtt     time.Duration // 0 = not measured
 	relayed bool
@@ -73,8 +74,17 @@ func New(lang locale.Language, room *chat.Room, status *chat.Status, members []c
 	for i := range members {
 		n.Members = append(n.Members, n.member(&members[i], elsewhere))
 	}
+	for _, b := range room.Mailboxes {
+		m := n.member(&chat.Member{Name: b.Name, Title: b.Name, PeerID: b.PeerID}, elsewhere)
+		if m.mailbox, m.state = true, chat.PeerLeft; b.Online {
+			m.state = chat.PeerConnected
+		}
+		n.Members = append(n.Members, m)
+	}
 	rank := func(m *Member) int {
 		switch {
+		case m.mailbox:
+			return 4
 		case m.Self:
 			return 0
 		case m.Leader:
@@ -157,9 +167,13 @@ type agreement struct {
 
 // agreement compares order hashes; lists of different lengths cannot be compared.
 func (n *State) agreement() agreement {
-	a := agreement{all: len(n.Members), at: n.Status.Diverged}
+	a := agreement{at: n.Status.Diverged}
 	for i := range n.Members {
 		m := &n.Members[i]
+		if m.mailbox && !n.Differs(m) {
+			continue
+		}
+		a.all++
 		switch n.standing(m) {
 		case standsSame:
 			a.same++
@@ -237,8 +251,8 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	if !present.MayWrite(r) {
 		return present.RoomState(n.lang, r), present.ClosedText(n.lang, r), present.ToneWaiting
 	}
-	all, online := len(n.Members), 0
-	for i := range n.Members {
+	all, online := len(n.Members)-len(r.Mailboxes), 0
+	for i := range n.Members[:all] {
 		if n.Members[i].Online() {
 			online++
 		}
@@ -254,6 +268,8 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 		how = n.lang.Tr(phrase.BothConnected)
 	case online == all:
 		how = n.lang.Tr(phrase.AllConnected, numbers)
+	case online <= 1 && present.WaitsAtMailbox(r):
+		how, means = n.lang.Tr(phrase.MailboxOnline), n.lang.Tr(phrase.MailboxReach)
 	case online <= 1:
 		how, means, tone = n.lang.Tr(phrase.Nobody), n.lang.Tr(phrase.ReachNobody), present.ToneWaiting
 	default:
@@ -429,6 +445,8 @@ func (m *Member) Caption() string {
 	switch {
 	case m.Self:
 		return m.lang.Tr(phrase.You)
+	case m.mailbox:
+		return m.lang.Tr(phrase.MailboxWord)
 	case m.Online() && m.relayed:
 		return m.way()
 	case m.Online():
@@ -442,10 +460,22 @@ func (m *Member) Presence() string {
 	switch {
 	case m.Self:
 		return m.connection()
+	case m.mailbox && m.Online():
+		return m.withRole(m.lang.Tr(phrase.Present))
+	case m.mailbox:
+		return m.withRole(m.lang.Tr(phrase.Away))
 	case m.Online(), m.apart: // others pass the messages on
 		return m.lang.Tr(phrase.Present)
 	}
 	return m.lang.Absence(m.seen, time.Now())
+}
+
+// withRole puts before words that m is a mailbox, if it is one.
+func (m *Member) withRole(words string) string {
+	if m.mailbox {
+		return m.lang.Tr(phrase.MailboxWord) + ", " + words
+	}
+	return words
 }
 
 // final is how many messages are final at the member.
@@ -502,7 +532,7 @@ type Column struct {
 // Columns returns the columns that follow the members' names. The last one compares orders.
 func (n *State) Columns() []Column {
 	return []Column{
-		{n.lang.Tr(phrase.Connection), false, (*Member).connection},
+		{n.lang.Tr(phrase.Connection), false, func(m *Member) string { return m.withRole(m.connection()) }},
 		{n.lang.Tr(phrase.Clock), true, func(m *Member) string { return n.lang.Number(m.clock) }},
 		{n.lang.Tr(phrase.FinalColumn), true, (*Member).final},
 		{n.lang.Tr(phrase.OrderColumn), false, func(m *Member) string {
@@ -517,7 +547,7 @@ func (n *State) Columns() []Column {
 
 // Row returns a member's cells as one line, for a screen that is too narrow for columns.
 func (n *State) Row(m *Member) string {
-	words := m.connection()
+	words := m.withRole(m.connection())
 	for _, c := range n.Columns()[1:] {
 		words += " · " + c.Title + ": " + c.Text(m)
 	}

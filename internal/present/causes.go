@@ -23,6 +23,10 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 		text = phrase.FirewallInviter
 	case len(w.Members) == 0 && text == phrase.Stalled:
 		text = phrase.StalledHere
+	case w.OnlyFiles && text == phrase.MailboxFull:
+		text = phrase.MailboxFullFiles
+	case w.Admin && text == phrase.MailboxAway:
+		text = phrase.MailboxAwayAdmin
 	}
 	return lang.Tr(text, locale.Args{"Names": lang.Names(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": markup.VisibleLine(w.File)})
 }
@@ -50,6 +54,9 @@ var causeTexts = map[chat.WarningKind]string{
 	chat.WarnTooNew:    phrase.TooNew,
 	chat.WarnStalled:   phrase.Stalled,
 	chat.WarnUpload:    phrase.Upload,
+
+	chat.WarnMailboxFull: phrase.MailboxFull,
+	chat.WarnMailboxAway: phrase.MailboxAway,
 }
 
 // RoomTexts returns the text of the banner above a room, and the one that stands in place of the composer. A known

@@ -14,16 +14,24 @@ func hasAudience(r *chat.Room) bool {
 	return MayWrite(r) && r.Kind != chat.Notes && r.Waiting.Reason != chat.WaitAlone && (r.Members > 1 || r.Kind == chat.Direct)
 }
 
-// lastUndelivered reports whether the newest line of a room is the person's, and no other member has it. The lines
-// of one computer arrive in order, so the newest speaks for all.
+// delivered reports whether another member or a mailbox has an own message.
+func delivered(m *chat.Message) bool { return m.Received > 1 || m.Mailed }
+
+// WaitsAtMailbox reports whether nobody else is online in a room, and a mailbox takes its messages.
+func WaitsAtMailbox(r *chat.Room) bool {
+	return hasAudience(r) && !OthersOnline(r) && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll })
+}
+
+// lastUndelivered reports whether the newest line of a room is the person's, and no other member or mailbox has it. The
+// lines of one computer arrive in order, so the newest speaks for all.
 func lastUndelivered(r *chat.Room) bool {
 	m := r.Last
-	return m != nil && (m.Mine || m.Kind == chat.KindRemoved && m.Received > 0) && m.Received <= 1 && m.Kind != chat.KindJoined
+	return m != nil && (m.Mine || m.Kind == chat.KindRemoved && m.Received > 0) && !delivered(m) && m.Kind != chat.KindJoined
 }
 
 // waitsForOthers reports whether the person's messages cannot be delivered now.
 func waitsForOthers(r *chat.Room) bool {
-	return (r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent) && lastUndelivered(r) && r.PhonesHere == 0
+	return (r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent) && lastUndelivered(r) && r.PhonesHere == 0 && !WaitsAtMailbox(r)
 }
 
 // undeliveredText says whom such messages wait for, and that the program has to stay open.
@@ -42,7 +50,7 @@ func undeliveredText(lang locale.Language, r *chat.Room) string {
 func Undelivered(v *chat.View) []chat.Room {
 	return slices.DeleteFunc(slices.Clone(v.Rooms), func(r chat.Room) bool {
 		// A line that was written here for somebody else, as for a phone, has no count of receivers.
-		written := r.Waiting.Reason == chat.WaitNobody && r.HasTentative() && r.Last != nil && !r.Last.Mine && r.Last.Origin == v.NodeID
+		written := r.Waiting.Reason == chat.WaitNobody && r.HasTentative() && r.Last != nil && !r.Last.Mine && !r.Last.Mailed && r.Last.Origin == v.NodeID
 		uploads := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnUpload && w.RoomID == r.ID })
 		return !hasAudience(&r) || !lastUndelivered(&r) && !written && !uploads
 	})
@@ -63,6 +71,8 @@ func DeliveryText(lang locale.Language, s *Snapshot) string {
 	switch {
 	case !own(last):
 		return ""
+	case last.Received <= 1 && last.Mailed:
+		return lang.Tr(phrase.MailboxHasLast)
 	case last.Received <= 1:
 		return lang.Tr(phrase.LastToNobody)
 	case last.Received == 2 && r.Online <= 1 && r.Kind != chat.Direct: // after a start, it is not known who had it

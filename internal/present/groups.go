@@ -112,7 +112,7 @@ func (l Stretch) albumRow(pictures []*chat.Message) Row {
 		}
 	}
 	whole.ReplyTo, whole.Pinned = pictures[0].ReplyTo, pinned
-	whole.State, whole.Index, whole.Received = last.State, last.Index, last.Received
+	whole.State, whole.Index, whole.Received, whole.Mailed = last.State, last.Index, last.Received, last.Mailed
 	r := l.row(&whole)
 	r.Album, r.ids, r.Reactions = listOf(tiles), idsOf(pictures), reactionsOf(l.lang, pictures...)
 	return r

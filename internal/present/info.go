@@ -22,6 +22,9 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 	if n := len(info.Missing); n > 0 {
 		words = lang.Plural(phrase.PluralInfoMissing, n, locale.Args{"Names": lang.Names(info.Missing)})
 	}
+	if info.Message.Mailed && len(info.Missing) > 0 {
+		words = lang.Tr(phrase.MailboxHasInfo) + " " + words
+	}
 	switch {
 	case info.Message.Late:
 		words += " " + lang.Tr(phrase.InfoLate)
@@ -52,6 +55,8 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 	held, others := "", slices.DeleteFunc(slices.Clone(info.Holders), func(title string) bool { return title == info.Author.Title })
 	if n := len(others); n > 0 {
 		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + strings.Join(others, ", ")
+	} else if m.Mailed {
+		held = lang.Tr(phrase.Mailbox)
 	} else if len(info.Missing) > 0 && len(info.Readers) == 0 { // a reader may have left
 		held = lang.Tr(phrase.InfoNobody)
 	}

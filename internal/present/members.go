@@ -125,3 +125,8 @@ func PersonOf(m *chat.Member) *chat.Person {
 func MayDecide(members []chat.Member, about *chat.Member) bool {
 	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Self && m.Outranks(about) })
 }
+
+// Settles reports whether a member is to settle the order of a room.
+func Settles(r *chat.Room, m *chat.Member) bool {
+	return m.Settles || slices.Contains(r.Settlers, m.Title)
+}

@@ -18,7 +18,7 @@ func LeaveLabel(lang locale.Language, r *chat.Room) string {
 	switch {
 	case r.State == chat.Archived:
 		return lang.Tr(phrase.DeleteArchive)
-	case AwaitsApproval(r):
+	case AwaitsApproval(r), r.Waiting.Reason == chat.WaitMailbox:
 		return lang.Tr(phrase.CancelRequest)
 	case MayWrite(r):
 		return lang.Tr(phrase.Leave)
@@ -105,6 +105,7 @@ var closedTexts = map[chat.WaitReason]string{
 	chat.WaitRemoved:   phrase.WaitRemoved,
 	chat.WaitCreator:   phrase.WaitCreator,
 	chat.WaitApproval:  phrase.WaitApproval,
+	chat.WaitMailbox:   phrase.WaitMailbox,
 	chat.WaitDeclined:  phrase.WaitDeclined,
 	chat.WaitExpired:   phrase.WaitExpired,
 	chat.WaitRevoked:   phrase.WaitRevoked,
@@ -117,10 +118,10 @@ var closedTexts = map[chat.WaitReason]string{
 	chat.WaitDisk:      phrase.WaitDisk,
 }
 
-// nobodyOnline says that there are others in some rooms, and none of them is online.
+// nobodyOnline says that there are others in some rooms, and neither they nor their mailboxes are online.
 func nobodyOnline(rooms []chat.Room) bool {
 	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return MayWrite(&r) && !r.Private() && r.Members > 1 })
-	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return OthersOnline(&r) })
+	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return OthersOnline(&r) || WaitsAtMailbox(&r) })
 }
 
 // OthersOnline reports whether another member of a room is online, or a person on a phone that this node serves.

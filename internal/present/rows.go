@@ -72,6 +72,7 @@ type Row struct {
 	Alarm    bool // of a RowNamesake: the other was verified
 	Blocked  bool // note stands in place of body until it is unfolded
 	Stand    Standing
+	mailed   bool // a mailbox has it
 	Quote    Quote
 	Named    markup.Mentions
 
@@ -210,8 +211,8 @@ func (l Stretch) receipts(r *Row, m *chat.Message) {
 	if !Own(m) || l.Room.State == chat.Archived || l.Room.Kind == chat.Notes {
 		return
 	}
-	r.Stand = StandingHere
-	if m.Received > 1 {
+	r.Stand, r.mailed = StandingHere, m.Mailed
+	if delivered(m) {
 		r.Stand = StandingReceived
 	} else if l.deserted(m) {
 		r.Stand = StandingNone
@@ -321,7 +322,8 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		if m.Blocked && r.Note == "" {
 			return foldBlocked(lang, &r)
 		}
-	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice:
+	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice,
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled:
 		if r.Kind, r.Text = RowSystem, changeText(lang, m); m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
@@ -337,6 +339,8 @@ func TipOf(lang locale.Language, r *Row) string {
 	tip := lang.FullTime(r.at)
 	if r.Readers != "" {
 		tip += " · " + lang.Tr(phrase.TipRead, locale.Args{"Names": r.Readers})
+	} else if r.mailed {
+		tip += " · " + lang.Tr(phrase.MailboxHas)
 	}
 	return tip
 }
@@ -369,6 +373,14 @@ func changeText(lang locale.Language, m *chat.Message) string {
 		return lang.Tr(phrase.Promoted, who)
 	case chat.KindDemoted:
 		return lang.Tr(phrase.Demoted, who)
+	case chat.KindMailboxAdded:
+		return lang.Tr(phrase.MailboxAddedLine, who)
+	case chat.KindMailboxRemoved:
+		return lang.Tr(phrase.MailboxRemovedLine, who)
+	case chat.KindSettles:
+		return lang.Tr(phrase.SettlesLine, who)
+	case chat.KindUnsettled:
+		return lang.Tr(phrase.UnsettledLine, who)
 	case chat.KindNotice:
 		return markup.VisibleLine(m.Text)
 	case chat.KindRevoked:

@@ -56,7 +56,7 @@ func (vs *votes) mark(ctx context.Context, node informer, room *chat.Room, cards
 		}
 		info, err := node.Info(ctx, room.ID, v.id)
 		switch {
-		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, err == nil && info.Message.Received != 1:
+		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, err == nil && (info.Message.Received != 1 || info.Message.Mailed):
 			vs.byCard.CompareAndDelete(key, v)
 		case err == nil && card.Warning == "" && hasAudience(room) && room.PhonesHere == 0: // phones here see the vote
 			if v.plain != card {

@@ -1,0 +1,76 @@
+package fakenode
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/invite"
+)
+
+// MailboxLink is a link to a mailbox named attic.
+func MailboxLink() string { return invite.Mailbox{Username: "attic", Secret: "secret"}.String() }
+
+// changeBoxes notes a call, and changes the mailboxes of a room or, for "", of the person.
+func (n *Node) changeBoxes(call, room string, change func([]chat.Mailbox) []chat.Mailbox) error {
+	return n.Do(call, func() {
+		if room == "" {
+			n.Boxes = change(slices.Clone(n.Boxes))
+			return
+		}
+		n.ChangeRoom(room, func(r *chat.Room) { r.Mailboxes = change(slices.Clone(r.Mailboxes)) })
+	})
+}
+
+// outdated returns the error of a call that needs Force.
+func (n *Node) outdated(settle, force bool) error {
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	if settle && !force && n.Outdated != "" {
+		return chat.Errorf(chat.CodeConflict, "%s must update first.", n.Outdated)
+	}
+	return nil
+}
+
+// AddMailbox implements chat.Mailboxes.
+func (n *Node) AddMailbox(_ context.Context, o chat.MailboxOptions) (chat.Mailbox, error) {
+	b := chat.Mailbox{Name: "attic", PeerID: "peer-attic", Online: true, Settles: o.Settle, Votes: o.Settle}
+	if err := n.outdated(o.Settle, o.Force); err != nil {
+		return b, err
+	}
+	return b, n.changeBoxes(fmt.Sprintf("mailbox add %q %t", o.Room, o.Settle), o.Room, func(all []chat.Mailbox) []chat.Mailbox { return append(all, b) })
+}
+
+// Mailboxes implements chat.Mailboxes.
+func (n *Node) Mailboxes(ctx context.Context, room string) ([]chat.Mailbox, error) {
+	if room != "" {
+		r, err := n.Room(ctx, room)
+		return r.Mailboxes, err
+	}
+	n.Mu.Lock()
+	defer n.Mu.Unlock()
+	return n.Boxes, nil
+}
+
+// RemoveMailbox implements chat.Mailboxes.
+func (n *Node) RemoveMailbox(_ context.Context, room, mailbox string) error {
+	return n.changeBoxes(fmt.Sprintf("mailbox remove %q %s", room, mailbox), room, func(all []chat.Mailbox) []chat.Mailbox {
+		return slices.DeleteFunc(all, func(b chat.Mailbox) bool { return b.PeerID == mailbox })
+	})
+}
+
+// Settle implements chat.Mailboxes.
+func (n *Node) Settle(_ context.Context, o chat.SettleOptions) error {
+	if err := n.outdated(o.On, o.Force); err != nil {
+		return err
+	}
+	return n.changeBoxes(fmt.Sprintf("mailbox settle %q %s %t", o.Room, o.Who, o.On), o.Room, func(all []chat.Mailbox) []chat.Mailbox {
+		for i := range all {
+			if all[i].PeerID == o.Who {
+				all[i].Settles, all[i].Votes = o.On, o.On
+			}
+		}
+		return all
+	})
+}
