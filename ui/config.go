@@ -194,6 +194,8 @@ type RoomState struct {
 	Mentions string `toml:"mentions,omitempty"` // IDs of messages for the person that were not seen, with spaces between them
 
 	AdvisedClass bool `toml:"advised_class"` // and told that not everybody needs to invite people
+
+	AdvisedMailbox bool `toml:"advised_mailbox,omitempty"` // and that a mailbox would make messages final
 }
 
 // Mend drops what no window was like, and tells whether it had to.

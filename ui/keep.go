@@ -12,6 +12,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/mailboxes"
 )
 
 // memory is what the window keeps of each room over a restart.
@@ -22,6 +23,7 @@ type memory struct {
 	advice  string                   // the text of the advice that is shown
 
 	OnMembers, OnAbout func() // open the sheets that advice leads to
+	OnMailbox          func() // the same; nil if the node knows no mailboxes
 }
 
 // recall returns the memory that s has.
@@ -36,7 +38,7 @@ func recall(s *State) *memory {
 		if r.Top != "" {
 			m.places[id] = present.Place{ID: r.Top, Bottom: r.Bottom}
 		}
-		if a := (advised{r.Advised, r.AdvisedClass}); a != (advised{}) {
+		if a := (advised{r.Advised, r.AdvisedClass, r.AdvisedMailbox}); a != (advised{}) {
 			m.advised[id] = a
 		}
 	}
@@ -70,7 +72,7 @@ func (m *memory) stateNow(shown *present.Snapshot, size fyne.Size, writing compo
 	}
 	for id, a := range m.advised {
 		r := s.Rooms[id]
-		r.Advised, r.AdvisedClass = a.admin, a.class
+		r.Advised, r.AdvisedClass, r.AdvisedMailbox = a.admin, a.class, a.mailbox
 		s.Rooms[id] = r
 	}
 	for id, passed := range shown.Passed {
@@ -121,7 +123,7 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 }
 
 // advised says which advice for a room the person has closed.
-type advised struct{ admin, class bool }
+type advised struct{ admin, class, mailbox bool }
 
 // adviceAfter is how many messages a small room has before its admin is asked to name a second one.
 const adviceAfter = 50
@@ -129,11 +131,19 @@ const adviceAfter = 50
 // advise asks the only admin of an open room with several members and some history to name a second one, until
 // there is one or the person closes the bar. Then it tells admins of a large room that not everybody
 // needs to invite people. Advice appears only when the room is opened, and gives way to a bar of trouble.
-func (m *memory) advise(bar *kit.AdviceBar, room *chat.Room, opened, trouble bool) {
+// Before all that, it suggests a mailbox to a room that needs one.
+func (m *memory) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.Warning, opened, trouble bool) {
 	id, heard := room.ID, m.advised[room.ID]
 	note := func() { m.advised[id] = heard }
 	var a kit.Advice
+	needy := slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNeedsMailbox && w.RoomID == id })
 	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {
+	case needy && !heard.mailbox && m.OnMailbox != nil:
+		heard.mailbox = true
+		a = kit.Advice{Text: kit.Tr(phrase.MailboxNeeded), Action: kit.Tr(phrase.MailboxAdd), Do: m.OnMailbox, Heard: note}
+		if !mailboxes.MayChange(room) {
+			a.Text, a.Action, a.Do = a.Text+" "+kit.Tr(phrase.MailboxAskAdmin), kit.Tr(phrase.Members), m.OnMembers
+		}
 	case room.LoneAdmin && !heard.admin && (room.Total >= adviceAfter || room.Members >= chat.ManyMembers):
 		heard.admin = true
 		a = kit.Advice{Text: kit.Tr(phrase.LoneAdmin), Action: kit.Tr(phrase.Members), Do: m.OnMembers, Heard: note}

@@ -49,6 +49,9 @@ func (p *preferences) show() {
 	if p.dialogs.phones != nil {
 		person.Add(opens(phrase.MyPhone, phrase.MyPhoneUse, p.dialogs.phones.ShowMine))
 	}
+	if p.dialogs.mailboxes != nil {
+		person.Add(opens(phrase.Mailbox, phrase.MailboxShow, p.dialogs.mailboxes.ShowMine))
+	}
 	if blocked := p.shown.View.Blocked; len(blocked) > 0 {
 		person.Add(opens(phrase.BlockedPeople, phrase.Reveal, func() { p.dialogs.members.ShowBlocked(blocked) }))
 	}

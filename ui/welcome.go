@@ -95,6 +95,9 @@ func (w *Window) buildOnboarding() {
 		}
 		ways.Show(w.win)
 	}
+	if open := w.dialogs.invites.OnMailbox; open != nil {
+		o.Invite.OnMailbox = func(link string) { open(link) }
+	}
 	o.OnSettings = w.showSettings
 	o.OnImport = w.dialogs.archive.AskImport
 	o.OnFocus = w.win.Canvas().Focus

@@ -195,7 +195,7 @@ func (w *Window) show(s *present.Snapshot) {
 	w.shown = *s
 	pictures.Portraits.Set(s.View.Portraits)
 	kit.Seating = s.Seating()
-	if s.Looks != before.Looks || !slices.EqualFunc(s.View.Rooms, before.View.Rooms, samePhones) {
+	if s.Looks != before.Looks || !slices.EqualFunc(s.View.Rooms, before.View.Rooms, sameCompany) {
 		w.dialogs.MembersChanged()
 	}
 	if s.Looks != before.Looks && w.dialogs.phones != nil {
@@ -259,7 +259,7 @@ func (w *Window) show(s *present.Snapshot) {
 		return
 	}
 	// All that takes height from the list comes before the list goes to its place.
-	w.memory.advise(w.notice.Advice, &room, entered, trouble != "")
+	w.memory.advise(w.notice.Advice, &room, s.View.Warnings, entered, trouble != "")
 	writesAgain := w.room.AllowWriting(&room, whyClosed)
 	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
 	if s.Room != before.Room || s.Jumps != before.Jumps && s.Aim.Kind == present.AimMessage {
@@ -288,9 +288,10 @@ func hasRooms(s *present.Snapshot) bool {
 	return slices.ContainsFunc(s.View.Rooms, func(r chat.Room) bool { return r.ID == s.Room || !present.SilentRequest(r) })
 }
 
-// samePhones reports whether as many people are on phones, or wait to be let in, in both rooms.
-func samePhones(a, b chat.Room) bool {
-	return a.Phones == b.Phones && a.PhonesHere == b.PhonesHere && len(a.Newcomers) == len(b.Newcomers)
+// sameCompany reports whether two rooms have the same mailboxes, and as many people on phones or waiting to be let in.
+func sameCompany(a, b chat.Room) bool {
+	return a.Phones == b.Phones && a.PhonesHere == b.PhonesHere && len(a.Newcomers) == len(b.Newcomers) &&
+		slices.Equal(a.Mailboxes, b.Mailboxes) && slices.Equal(a.Settlers, b.Settlers)
 }
 
 // listRooms brings the list of rooms up to date.

@@ -15,6 +15,8 @@ import (
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/finder"
 	"tertulia/ui/internal/invites"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/mailboxes"
 	"tertulia/ui/internal/members"
 	"tertulia/ui/internal/messages"
 	"tertulia/ui/internal/phones"
@@ -34,6 +36,8 @@ type dialogs struct {
 	messages *messages.Dialogs
 	settings *settings.Dialogs
 	phones   *phones.Dialogs // nil if the node serves no phones
+
+	mailboxes *mailboxes.Dialogs // nil if the node knows none
 }
 
 // newDialogs gives each view's sheets their inputs.
@@ -56,6 +60,11 @@ func newDialogs(w *Window) *dialogs {
 	if serving, ok := node.(chat.Phones); ok {
 		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.elsewhere(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnWaiting: d.rooms.AskAbout, OnPerson: d.members.ShowAuthor}
 		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
+	}
+	if mailing, ok := node.(mailboxes.Node); ok {
+		d.mailboxes = &mailboxes.Dialogs{Host: h, Node: mailing}
+		d.rooms.MailboxPart, d.members.OnSettle = d.mailboxes.Part, d.mailboxes.AskMember
+		d.invites.OnMailbox = func(link string) *kit.Sheet { return d.mailboxes.AskWhere(link, w.shown.Room) }
 	}
 	d.messages = &messages.Dialogs{Host: h, Node: node, Say: l.Send}
 	d.settings = &settings.Dialogs{
@@ -101,6 +110,9 @@ func (w *Window) buildChat() {
 	c.Back.OnTapped = w.panes.showRooms
 	c.Header.OnInvite, c.Header.OnAbout = w.forOpen(d.invites.ShowInvite), w.forOpen(d.rooms.ShowRoom)
 	w.memory.OnMembers, w.memory.OnAbout = w.forOpen(d.members.ShowMembers), c.Header.OnAbout
+	if d.mailboxes != nil {
+		w.memory.OnMailbox = w.forOpen(func(room chat.Room) { d.mailboxes.AskAdd(room.ID, true) })
+	}
 	c.Closed.OnInvite, c.Closed.OnRemove = func() { d.invites.AskJoin("") }, w.forOpen(d.rooms.AskLeave)
 	c.Closed.Direct.Connect(d.rooms, w.forOpen)
 	c.Door.OnAnswer = func(who chat.Newcomer, yes bool, done func()) { d.rooms.Answer(w.shown.Room, who, yes, done) }

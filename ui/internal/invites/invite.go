@@ -179,6 +179,9 @@ func inviteLimits(i *chat.Invite, now time.Time) string {
 // Dialogs are the sheets that make invites and join by one.
 type Dialogs struct {
 	*sheets.Host
+	// OnMailbox opens the sheet for a mailbox link that came in place of an invite. It may be nil.
+	OnMailbox func(link string) *kit.Sheet
+
 	Node Node
 
 	// OnPhones opens a room to phones. It is nil if the node cannot.

@@ -20,6 +20,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
 )
 
 // NearbyEvery is how often rooms nearby are asked for while they are shown.
@@ -28,6 +29,9 @@ const NearbyEvery = 3 * time.Second
 // AskJoin asks for an invite, which may be filled in already, and offers the
 // rooms nearby.
 func (d *Dialogs) AskJoin(link string) *kit.Sheet {
+	if d.OnMailbox != nil && sheets.IsMailboxLink(link) {
+		return d.OnMailbox(link)
+	}
 	var s *kit.Sheet
 	field := NewField(d.Calls.Now)
 	field.SetText(link)
@@ -51,6 +55,12 @@ func (d *Dialogs) AskJoin(link string) *kit.Sheet {
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.JoinRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Join), kit.Column(6, near.Root, about, field.root), submit)
 	field.OnValid = func(valid bool) { kit.SetEnabled(&s.Action.Button, valid) }
 	field.OnValid(field.Link != "")
+	if d.OnMailbox != nil {
+		field.OnMailbox = func(link string) {
+			s.Hide()
+			d.OnMailbox(link)
+		}
+	}
 	field.Remark.OnSize = s.Fit
 	stop := d.WatchNearby(func(rooms []chat.Nearby) {
 		if near.Set(rooms) {
@@ -106,7 +116,8 @@ func (d *Dialogs) notIn(rooms []chat.Nearby) []chat.Nearby {
 // Field is where an invite is pasted. It says what the invite is for, or
 // what is wrong with it, while it is typed.
 type Field struct {
-	OnValid func(valid bool) // called with every change; may be nil
+	OnValid   func(valid bool)  // called with every change; may be nil
+	OnMailbox func(link string) // gets a mailbox link that was pasted; may be nil
 
 	root   fyne.CanvasObject
 	Entry  *kit.Entry
@@ -127,6 +138,11 @@ func NewField(now func() time.Time) *Field {
 func (f *Field) SetText(text string) { f.Entry.SetText(text) }
 
 func (f *Field) check(text string) {
+	if f.OnMailbox != nil && sheets.IsMailboxLink(text) {
+		f.Entry.SetText("")
+		f.OnMailbox(text)
+		return
+	}
 	words, wrong := f.read(text)
 	f.Remark.Say(words, wrong)
 	if f.OnValid != nil {

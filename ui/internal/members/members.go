@@ -143,14 +143,21 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	}
 	body.Add(sure)
 	d.offerContact(s, body, &room, m)
-	if present.MayDecide(members, m) && !m.Self && present.MayWrite(&room) {
+	offer := func(label string, icon fyne.Resource, ask func(chat.Room, *chat.Member)) {
 		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may be a guest there
-		offer := func(label string, icon fyne.Resource, ask func(chat.Room, *chat.Member)) {
-			body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(label), icon, func() {
-				s.Hide()
-				ask(room, &whole)
-			}))))
+		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(label), icon, func() {
+			s.Hide()
+			ask(room, &whole)
+		}))))
+	}
+	if d.OnSettle != nil && present.IsAdmin(members) && present.MayWrite(&room) && !room.Private() {
+		label := phrase.SettleMember
+		if present.Settles(&room, m) {
+			label = phrase.SettleStop
 		}
+		offer(label, nil, d.OnSettle)
+	}
+	if present.MayDecide(members, m) && !m.Self && present.MayWrite(&room) {
 		if m.Admin > 0 {
 			offer(phrase.Demote, nil, d.askDemote)
 		} else {
@@ -228,6 +235,8 @@ type Dialogs struct {
 
 	// OnInvite is called when the person wants to invite somebody to a room.
 	OnInvite func(chat.Room)
+	// OnSettle is called to let a member settle the order, or to end that. It is nil if the node cannot do so.
+	OnSettle func(chat.Room, *chat.Member)
 }
 
 // Node is what the sheets about members need of a node.

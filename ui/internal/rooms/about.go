@@ -76,8 +76,13 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 		return f.Root
 	}
 	usual, joining, rare := d.settingsForm(&room, s.Fail)
+	var mailbox []fyne.CanvasObject
+	if d.MailboxPart != nil && present.MayWrite(&room) {
+		room.Admin = present.IsAdmin(members)
+		mailbox = append(mailbox, fold(phrase.Mailbox, d.MailboxPart(s, room)))
+	}
 	if room.Private() {
-		return []fyne.CanvasObject{kit.Padded(0, 4, 8, 0, card), usual, fold(phrase.Advanced, rare)}
+		return slices.Concat([]fyne.CanvasObject{kit.Padded(0, 4, 8, 0, card), usual}, mailbox, []fyne.CanvasObject{fold(phrase.Advanced, rare)})
 	}
 	rules := present.IsAdmin(members) && present.MayWrite(&room)
 	next := func(ask func(chat.Room)) func() {
@@ -96,7 +101,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 	if stuck(&room) {
 		names, _ := kit.Lang().Enough(&room.Waiting)
 		order.Add(kit.Small(kit.Tr(phrase.RecoverNeeds, locale.Args{"Names": names})))
-		if rules && slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self }) {
+		if rules && mayRecover(&room, members) {
 			order.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Recover), nil, next(d.askRecover)))))
 		}
 	}
@@ -107,7 +112,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 	case present.MayWrite(&room):
 		controls = append(controls, d.ruleForm(&room, members, s.Fail))
 	}
-	return append(controls, fold(phrase.Advanced, rare, order))
+	return append(append(controls, mailbox...), fold(phrase.Advanced, rare, order))
 }
 
 // settingsForm is what this node alone keeps of a room, in three parts. Each change is saved at
@@ -205,6 +210,15 @@ func (d *Dialogs) AskSwitch(room chat.Room) {
 // may be the one who decides.
 func stuck(r *chat.Room) bool {
 	return r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitNobody && r.HasTentative()
+}
+
+// mayRecover reports whether an admin is offered to go on: the creator is, and so is every admin while the room waits
+// for a mailbox that was removed.
+func mayRecover(r *chat.Room, members []chat.Member) bool {
+	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self }) ||
+		r.Waiting.Reason == chat.WaitReturn && slices.ContainsFunc(r.Waiting.Members, func(name string) bool {
+			return !slices.Contains(r.Settlers, name) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Title == name })
+		})
 }
 
 // askRecover goes on without members whose computers are lost, so that messages keep their places again.

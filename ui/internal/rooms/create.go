@@ -3,6 +3,7 @@ package rooms
 import (
 	"context"
 
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
 	"tertulia/chat"
@@ -27,6 +28,8 @@ type Dialogs struct {
 	OnJoin func(invite string)
 	// OnImport is called to import a history in place of a new room.
 	OnImport func()
+	// MailboxPart returns the mailboxes of a room, for the sheet s. It is nil if the node knows none.
+	MailboxPart func(s *kit.Sheet, room chat.Room) fyne.CanvasObject
 }
 
 // Node is what the sheets of a room need of a node.

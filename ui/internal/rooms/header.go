@@ -172,6 +172,9 @@ func (h *Header) state() string {
 	if h.toPhones() {
 		return present.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
 	}
+	if present.WaitsAtMailbox(&h.Room) {
+		return present.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.MailboxKeeps)
+	}
 	return present.RoomState(kit.Lang(), &h.Room)
 }
 

@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
+	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 )
 
@@ -29,7 +30,7 @@ func NewNameField(label, hint string) *NameField {
 	f := &NameField{Entry: kit.NewEntry(hint), Remark: kit.NewRemark()}
 	f.Entry.OnChanged = func(text string) {
 		f.Remark.Say("", false)
-		if f.OnInvite != nil && (strings.Contains(text, present.InviteScheme) || present.InviteName(kit.Lang(), text) != "") {
+		if f.OnInvite != nil && (strings.Contains(text, present.InviteScheme) || present.InviteName(kit.Lang(), text) != "" || IsMailboxLink(text)) {
 			f.Entry.SetText("")
 			f.OnInvite(text)
 		}
@@ -37,6 +38,12 @@ func NewNameField(label, hint string) *NameField {
 	f.Entry.OnSubmitted = func(string) { f.Submit() }
 	f.Root = kit.Asking(label, f.Entry, nil, f.Remark)
 	return f
+}
+
+// IsMailboxLink reports whether text has a mailbox link in it.
+func IsMailboxLink(text string) bool {
+	_, err := invite.ParseMailbox(text)
+	return err == nil
 }
 
 // Submit hands the name over, or says what is wrong with it.

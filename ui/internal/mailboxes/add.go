@@ -1,0 +1,86 @@
+package mailboxes
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
+)
+
+// AskAdd asks for the link of a mailbox for a room. settle says whether the tick is set at first.
+func (d *Dialogs) AskAdd(room string, settle bool) *kit.Sheet {
+	return d.askLink("", &room, kit.NewToggle(kit.Tr(phrase.Settle), settle))
+}
+
+// AskWhere asks what the mailbox of a link is for: the person, or a group that the person is an admin of. It
+// suggests the open room if that is such a group.
+func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
+	rooms, ids := d.Rooms(), []string{""}
+	for i := range rooms {
+		if r := &rooms[i]; MayChange(r) && !r.Private() {
+			ids = append(ids, r.ID)
+		}
+	}
+	if !slices.Contains(ids, open) {
+		open = ""
+	}
+	settle := kit.NewToggle(kit.Tr(phrase.Settle), open == "")
+	name := func(id string) string {
+		if r, ok := present.FindRoom(rooms, id); ok {
+			return present.QuotedName(r.Name)
+		}
+		return kit.Tr(phrase.MailboxForMe)
+	}
+	where := kit.Selection(ids, open, name, func(id string) {
+		open = id
+		settle.SetChecked(id == "")
+	})
+	return d.askLink(link, &open, settle, kit.Labelled(kit.Tr(phrase.MailboxFor), where))
+}
+
+// askLink opens the sheet that adds a mailbox. It reads room when the person submits it.
+func (d *Dialogs) askLink(link string, room *string, settle *kit.Toggle, more ...fyne.CanvasObject) *kit.Sheet {
+	var s *kit.Sheet
+	field, remark := kit.NewEntry(kit.Tr(phrase.MailboxHint)), kit.NewRemark()
+	check := func() (good bool) {
+		l, err := invite.ParseMailbox(field.Text)
+		if err != nil {
+			remark.Say(kit.Explain(err), strings.TrimSpace(field.Text) != "")
+		} else {
+			remark.Say(kit.Tr(phrase.MailboxGood, locale.Args{"Name": markup.VisibleLine(l.Username)}), false)
+		}
+		return err == nil
+	}
+	submit := func() {
+		if !check() || !s.Begin() {
+			return
+		}
+		o := chat.MailboxOptions{Link: field.Text, Room: *room, Settle: settle.Checked}
+		remark.Say(kit.Tr(phrase.MailboxAsking), false)
+		d.insist(s, o.Settle, func(ctx context.Context, force bool) error {
+			o.Force = force
+			_, err := d.Node.AddMailbox(ctx, o)
+			return err
+		}, func() { check() })
+	}
+	field.OnChanged, field.OnSubmitted = func(string) { check() }, func(string) { submit() }
+	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)), kit.Asking(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	body.Objects = append(append(body.Objects, more...), settle, kit.Padded(-10, 0, 28, 0, kit.Small(kit.Tr(phrase.SettleCost))))
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxAdd), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxAddNow), body, submit)
+	if s.First = field; link != "" {
+		field.SetText(link)
+		s.First = s.Action
+	}
+	remark.OnSize = s.Fit
+	s.Show()
+	return s
+}

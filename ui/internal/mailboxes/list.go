@@ -1,0 +1,140 @@
+// Package mailboxes has the sheets about the mailboxes of a room or of the person, and about the computers that
+// settle the order. A room of "" stands for the person.
+package mailboxes
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// Dialogs are the sheets about mailboxes.
+type Dialogs struct {
+	*sheets.Host
+	Node Node
+}
+
+// Node is what the sheets about mailboxes need of a node.
+type Node interface {
+	chat.Mailboxes
+	RecoverRoom(ctx context.Context, room string) error
+}
+
+// MayChange reports whether the person can change the mailboxes of a room.
+func MayChange(r *chat.Room) bool { return present.MayWrite(r) && (r.Admin || r.Private()) }
+
+// Part returns the mailboxes of a room, as they are while the sheet s is open.
+func (d *Dialogs) Part(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
+	may, body := MayChange(&room), kit.Column(2)
+	draw := func() {
+		body.Objects = append([]fyne.CanvasObject{kit.Small(kit.Tr(phrase.MailboxAbout))}, d.rows(room.ID, room.Mailboxes, may, func() {})...)
+		if len(room.Settlers) > 0 { // members may be among them
+			body.Add(kit.Small(kit.Tr(phrase.SettledBy, locale.Args{"Names": kit.Lang().Names(room.Settlers)})))
+		}
+		switch {
+		case may && len(room.Mailboxes) < chat.MaxMailboxes:
+			body.Add(kit.Padded(6, 4, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MailboxAdd), nil, func() { d.AskAdd(room.ID, room.Private()) }))))
+		case len(room.Mailboxes) == 0:
+			body.Add(kit.Small(kit.Tr(phrase.MailboxAskAdmin)))
+		}
+		body.Refresh()
+	}
+	draw()
+	d.WatchMembers(s, func() {
+		if now, ok := present.FindRoom(d.Rooms(), room.ID); ok && (!slices.Equal(now.Mailboxes, room.Mailboxes) || !slices.Equal(now.Settlers, room.Settlers)) {
+			room = now
+			draw()
+			s.Fit()
+		}
+	})
+	return body
+}
+
+// ShowMine lists the person's mailboxes.
+func (d *Dialogs) ShowMine() {
+	read := func(ctx context.Context) ([]chat.Mailbox, error) { return d.Node.Mailboxes(ctx, "") }
+	present.Fetch(d.Calls, read, func(shown []chat.Mailbox, err error) {
+		if err != nil {
+			d.Notice.Fail(err)
+			return
+		}
+		var look func()
+		list := kit.Column(2)
+		s := kit.NewSheet(d.Win, kit.Tr(phrase.Mailbox), kit.Tr(phrase.Close), kit.Tr(phrase.MailboxAdd),
+			kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)+" "+kit.Tr(phrase.MailboxMine)), list), func() { d.AskAdd("", true).OnHide = look })
+		draw := func() {
+			list.Objects = d.rows("", shown, true, look)
+			list.Refresh()
+			s.Offer(len(shown) < chat.MaxMailboxes)
+			s.Fit()
+		}
+		look = sheets.Follow(d.Host, s, read, func(now []chat.Mailbox) {
+			if !slices.Equal(now, shown) {
+				shown = now
+				draw()
+			}
+		})
+		s.Show()
+		draw()
+	})
+}
+
+// rows returns a row for each mailbox, with a menu if the person may change it. changed is called after a change.
+func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func()) (rows []fyne.CanvasObject) {
+	for _, b := range boxes {
+		words := kit.CardWords{Icon: theme.IconNameStorage, Title: markup.VisibleLine(b.Name), Below: stateOf(b)}
+		if b.Online {
+			words.Dot = kit.ColorOnline
+		}
+		var menu fyne.CanvasObject
+		if may {
+			more := kit.NewMenuButton(func() []*fyne.MenuItem { return d.menu(room, b, changed) })
+			more.Label, menu = kit.Tr(phrase.More), container.NewCenter(more)
+		}
+		rows = append(rows, kit.Padded(0, 0, 8, 0, container.NewBorder(nil, nil, nil, menu, kit.NewCard(words))))
+	}
+	return rows
+}
+
+func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) []*fyne.MenuItem {
+	role := kit.Item(kit.Tr(phrase.Settle), theme.ConfirmIcon(), func() { d.askSettle(room, b, kit.Tr(phrase.SettleCost)).OnHide = changed })
+	if b.Settles {
+		role = kit.Item(kit.Tr(phrase.SettleStop), theme.CancelIcon(), func() { d.askUnsettle(room, b).OnHide = changed })
+	}
+	return []*fyne.MenuItem{role, kit.DangerItem(kit.Tr(phrase.Remove), theme.DeleteIcon(), func() { d.askRemove(room, b).OnHide = changed })}
+}
+
+// stateOf says whether a mailbox is online, has space, and settles the order.
+func stateOf(b chat.Mailbox) string {
+	words := []string{kit.Tr(phrase.Away)}
+	if b.Online {
+		words[0] = kit.Tr(phrase.Present)
+	}
+	switch b.Full {
+	case chat.FullForFiles:
+		words = append(words, kit.Tr(phrase.MailboxNoFiles))
+	case chat.FullForAll:
+		words = append(words, kit.Tr(phrase.MailboxNoSpace))
+	}
+	switch {
+	case b.Settles && b.Votes:
+		words = append(words, kit.Tr(phrase.Settles))
+	case b.Settles:
+		words = append(words, kit.Tr(phrase.SettlesSoon))
+	case b.Votes:
+		words = append(words, kit.Tr(phrase.SettlesStill))
+	}
+	return strings.Join(words, " · ")
+}

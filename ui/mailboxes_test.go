@@ -1,0 +1,190 @@
+package ui
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2/test"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/fakenode"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/drawtest"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheetstest"
+)
+
+// withMailboxes returns a window whose person is an admin of the open room "a", which has these mailboxes.
+func withMailboxes(t *testing.T, boxes ...chat.Mailbox) (*stage, *fakenode.Node) {
+	t.Helper()
+	n := fakenode.New()
+	fakenode.Furnish(n)
+	n.People, n.State.Rooms[0].Admin, n.State.Rooms[0].Mailboxes = fakenode.ThreeMembers(), true, boxes
+	s := newStage(t, n)
+	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
+	return s, n
+}
+
+func (s *stage) openMailboxes() {
+	s.win.room.Header.OnAbout()
+	s.Until("the info", s.SheetOpen)
+	s.Press(kit.Tr(phrase.Mailbox))
+}
+
+func (s *stage) untilDrawn(text string) {
+	s.t.Helper()
+	s.Until(text, func() bool { return s.SheetOpen() && strings.Contains(drawtest.WordsIn(s.Top()), text) })
+}
+
+// chooseForMailbox chooses the i-th item in the menu of the first mailbox.
+func (s *stage) chooseForMailbox(i int) {
+	s.t.Helper()
+	for _, b := range sheetstest.OnTop[*kit.Button](s) {
+		if b.Label == kit.Tr(phrase.More) {
+			test.Tap(b)
+			menu := sheetstest.OnTop[*widget.PopUpMenu](s)[0]
+			for range i + 1 {
+				menu.ActivateNext()
+			}
+			menu.TriggerLast()
+			return
+		}
+	}
+	s.t.Fatal("no mailbox has a menu")
+}
+
+func TestAnAdminAddsAMailboxThatSettlesThoughAMemberMustUpdate(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() { n.Outdated = "Bob" })
+	s.openMailboxes()
+	s.Press(phrase.MailboxAdd)
+	field, tick := sheetstest.OnTop[*kit.Entry](s)[0], sheetstest.OnTop[*kit.Toggle](s)[0]
+	field.SetText("no link")
+	if s.Press(phrase.MailboxAddNow); tick.Checked || s.Button(phrase.MailboxAddNow).Disabled() {
+		t.Fatal("the tick is set in a group, or a bad link was sent")
+	}
+	field.SetText(fakenode.MailboxLink())
+	tick.SetChecked(true)
+	s.Press(phrase.MailboxAddNow)
+	s.Until("the question", func() bool { return s.Reads("Bob must update first.") })
+	s.Press(phrase.SettleAnyway)
+	s.Said(n, "mailbox", `mailbox add "a" true`)
+	s.untilDrawn("online · settles the order")
+	s.chooseForMailbox(0)
+	s.Press(phrase.SettleStop)
+	s.Said(n, "mailbox settle", `mailbox settle "a" peer-attic false`)
+	s.Until("the info, without a question", func() bool { return s.Button(phrase.MailboxAdd) != nil })
+}
+
+func TestRemovingALostMailboxOffersToGoOnWithoutIt(t *testing.T) {
+	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Settles: true, Votes: true, Full: chat.FullForFiles})
+	s.openMailboxes()
+	s.untilDrawn("offline · no space for files · settles the order")
+	s.picture("mailbox-info")
+	s.chooseForMailbox(1)
+	s.Press(phrase.Remove)
+	s.Until("the offer", func() bool { return s.Reads("lost for good") })
+	if len(n.Said("recover")) > 0 {
+		t.Error("it went on unasked")
+	}
+	s.Press(phrase.SettleLostGo)
+	s.Said(n, "recover", "recover a")
+}
+
+func TestOnlyAdminsChangeMailboxes(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() { n.People[0].Admin = 0 })
+	if s.openMailboxes(); s.Button(phrase.MailboxAdd) != nil || !s.Reads(phrase.MailboxAskAdmin) {
+		t.Errorf("a member reads %q", s.Words())
+	}
+}
+
+func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
+	s, n := withMailboxes(t)
+	members := fakenode.ThreeMembers()
+	s.win.dialogs.members.ShowPerson(*s.room("a"), members, &members[1], "")
+	s.Press(phrase.SettleMember)
+	s.Press(phrase.Settle)
+	s.Said(n, "mailbox", `mailbox settle "a" peer-n2 true`)
+	s.closeSheets()
+	room := *s.room("a")
+	room.Settlers = []string{"n3"}
+	s.win.dialogs.members.ShowPerson(room, members, &members[2], "")
+	s.Press(phrase.SettleStop)
+	s.Press(phrase.SettleStop)
+	s.Until("the offer to go on", func() bool { return s.Reads("n3 is offline") })
+}
+
+func TestAMailboxLinkInPlaceOfAnInviteAddsAMailbox(t *testing.T) {
+	s, n := withMailboxes(t)
+	for _, open := range []func(){s.win.rooms.OnNew, s.win.rooms.OnJoin} {
+		s.closeSheets()
+		open()
+		if sheetstest.OnTop[*kit.Entry](s)[0].SetText(fakenode.MailboxLink()); !s.Reads("Mailbox attic") {
+			t.Fatalf("the sheet reads %q", s.Words())
+		}
+	}
+	s.picture("mailbox-add")
+	s.Press(phrase.MailboxAddNow)
+	s.Said(n, "mailbox", `mailbox add "a" false`)
+}
+
+func TestThePersonsMailboxSettlesUnlessTheySayNo(t *testing.T) {
+	s, n := withMailboxes(t)
+	s.win.showSettings()
+	s.Press(phrase.MailboxShow)
+	s.Until("the list", s.SheetOpen)
+	s.Press(phrase.MailboxAdd)
+	sheetstest.OnTop[*kit.Entry](s)[0].SetText(fakenode.MailboxLink())
+	s.Press(phrase.MailboxAddNow)
+	s.Said(n, "mailbox", `mailbox add "" true`)
+	s.untilDrawn("online · settles the order")
+	s.picture("mailbox-mine")
+}
+
+func TestAMailboxIsSuggestedOnceInAConversation(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() {
+		n.State.Rooms[1].Admin, n.State.Warnings = true, []chat.Warning{{Kind: chat.WarnNeedsMailbox, RoomID: "b"}}
+	})
+	s.Until("the warning", func() bool { return len(s.win.shown.View.Warnings) > 0 })
+	visit := func(room string) {
+		s.win.openRoom(room)
+		s.Until(room, func() bool { return s.win.shown.Room == room })
+	}
+	bar := s.win.notice.Advice
+	if visit("b"); bar.Text.String() != phrase.MailboxNeeded {
+		t.Fatalf("the advice is %q", bar.Text.String())
+	}
+	s.picture("mailbox-advice")
+	if test.Tap(bar.Action); !sheetstest.OnTop[*kit.Toggle](s)[0].Checked {
+		t.Error("the mailbox would not settle the order")
+	}
+	s.closeSheets()
+	test.Tap(bar.Close)
+	kept := s.stateNow()
+	visit("a")
+	if visit("b"); bar.Root.Visible() || !recall(&kept).advised["b"].mailbox {
+		t.Error("the advice comes again")
+	}
+}
+
+func TestTheWindowClosesOnceAMailboxHasTheMessage(t *testing.T) {
+	s := withUndelivered(t, false)
+	changeNode(s.node, func() {
+		s.node.Messages["b"][0].Mailed, s.node.State.Rooms[1].Mailboxes = true, []chat.Mailbox{{Name: "attic", Online: true}}
+	})
+	s.win.openRoom("b")
+	s.Until("the mailbox", func() bool { return s.win.shown.Room == "b" && s.room("b").Last.Mailed })
+	if header := drawtest.WordsIn(s.win.room.Header.Root); !strings.Contains(header, phrase.MailboxKeeps) {
+		t.Errorf("the header reads %q", header)
+	}
+	s.picture("mailbox-waits")
+	s.win.pages.openNetwork()
+	s.Until("the network", func() bool { return strings.Contains(drawtest.WordsIn(s.win.pages.network), "mailbox, online") })
+	s.picture("mailbox-network")
+	if s.win.quit(); !s.closed {
+		t.Errorf("the window says %q", s.Words())
+	}
+}
