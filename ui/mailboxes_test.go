@@ -188,3 +188,13 @@ func TestTheWindowClosesOnceAMailboxHasTheMessage(t *testing.T) {
 		t.Errorf("the window says %q", s.Words())
 	}
 }
+
+func TestOneCanGoOnLaterWithoutAMailboxThatWasRemoved(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() { n.State.Rooms[0].Waiting = chat.Waiting{Reason: chat.WaitReturn, Members: []string{"attic"}} })
+	s.Until("the wait", func() bool { return s.room("a").Waiting.Reason != "" })
+	s.openMailboxes()
+	s.Press(phrase.Recover)
+	s.Press(phrase.Recover)
+	s.Said(n, "recover", "recover a")
+}

@@ -40,7 +40,7 @@ func TestWarningsAboutMailboxesSayWhatToDo(t *testing.T) {
 		"No space is left at attic":  {Kind: chat.WarnMailboxFull},
 		"Messages still wait there":  {Kind: chat.WarnMailboxFull, OnlyFiles: true},
 		"until attic can be reached": {Kind: chat.WarnMailboxAway},
-		"end that role":              {Kind: chat.WarnMailboxAway, Admin: true},
+		"go on without it":           {Kind: chat.WarnMailboxAway, Admin: true},
 	} {
 		w.Members = []string{"attic"}
 		if text := CauseText(locale.English, []chat.Warning{w}, ""); !strings.Contains(text, want) {

@@ -55,6 +55,6 @@ const (
 	MailboxFull      = "No space is left at {{.Names}}. New messages arrive only while people are online together. Ask the mailbox's owner for more space."
 	MailboxFullFiles = "No space for files is left at {{.Names}}. Messages still wait there. Ask the mailbox's owner for more space."
 	MailboxAway      = "You can write and read, but nothing becomes final until {{.Names}} can be reached again."
-	MailboxAwayAdmin = "You can write and read, but nothing becomes final until {{.Names}} can be reached again. If that will not happen, end that role in the conversation's info."
+	MailboxAwayAdmin = "You can write and read, but nothing becomes final until {{.Names}} can be reached again. If that will not happen, you can go on without it in the conversation's info."
 	MailboxNeeded    = "Too few people are online together for messages to become final. A mailbox that settles the order solves this."
 )

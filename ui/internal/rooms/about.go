@@ -76,21 +76,26 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 		return f.Root
 	}
 	usual, joining, rare := d.settingsForm(&room, s.Fail)
-	var mailbox []fyne.CanvasObject
-	if d.MailboxPart != nil && present.MayWrite(&room) {
-		room.Admin = present.IsAdmin(members)
-		mailbox = append(mailbox, fold(phrase.Mailbox, d.MailboxPart(s, room)))
-	}
-	if room.Private() {
-		return slices.Concat([]fyne.CanvasObject{kit.Padded(0, 4, 8, 0, card), usual}, mailbox, []fyne.CanvasObject{fold(phrase.Advanced, rare)})
-	}
-	rules := present.IsAdmin(members) && present.MayWrite(&room)
 	next := func(ask func(chat.Room)) func() {
 		return func() {
 			s.Hide()
 			ask(room)
 		}
 	}
+	var mailbox []fyne.CanvasObject
+	if d.MailboxPart != nil && present.MayWrite(&room) {
+		room.Admin = present.IsAdmin(members)
+		parts := []fyne.CanvasObject{d.MailboxPart(s, room)}
+		if (room.Admin || room.Private()) && waitsForFormer(&room, members) {
+			parts = append(parts, kit.Small(kit.Tr(phrase.RecoverNeeds, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)})),
+				kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Recover), nil, next(d.askRecover)))))
+		}
+		mailbox = append(mailbox, fold(phrase.Mailbox, parts...))
+	}
+	if room.Private() {
+		return slices.Concat([]fyne.CanvasObject{kit.Padded(0, 4, 8, 0, card), usual}, mailbox, []fyne.CanvasObject{fold(phrase.Advanced, rare)})
+	}
+	rules := present.IsAdmin(members) && present.MayWrite(&room)
 	order := kit.Column(2, kit.Labelled(kit.Tr(phrase.OrderLabel), kit.Paragraph(kit.Lang().OrderName(room.Order), theme.SizeNameText, theme.ColorNameForeground, false)),
 		kit.Small(present.OrderAbout(kit.Lang(), room.Order)))
 	var rename fyne.CanvasObject
@@ -101,7 +106,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 	if stuck(&room) {
 		names, _ := kit.Lang().Enough(&room.Waiting)
 		order.Add(kit.Small(kit.Tr(phrase.RecoverNeeds, locale.Args{"Names": names})))
-		if rules && mayRecover(&room, members) {
+		if rules && slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self }) {
 			order.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Recover), nil, next(d.askRecover)))))
 		}
 	}
@@ -212,13 +217,11 @@ func stuck(r *chat.Room) bool {
 	return r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitNobody && r.HasTentative()
 }
 
-// mayRecover reports whether an admin is offered to go on: the creator is, and so is every admin while the room waits
-// for a mailbox that was removed.
-func mayRecover(r *chat.Room, members []chat.Member) bool {
-	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self }) ||
-		r.Waiting.Reason == chat.WaitReturn && slices.ContainsFunc(r.Waiting.Members, func(name string) bool {
-			return !slices.Contains(r.Settlers, name) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Title == name })
-		})
+// waitsForFormer reports whether nothing becomes final until a mailbox that was removed hands over.
+func waitsForFormer(r *chat.Room, members []chat.Member) bool {
+	return r.Waiting.Reason == chat.WaitReturn && slices.ContainsFunc(r.Waiting.Members, func(name string) bool {
+		return !slices.Contains(r.Settlers, name) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Title == name })
+	})
 }
 
 // askRecover goes on without members whose computers are lost, so that messages keep their places again.
