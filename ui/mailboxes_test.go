@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -81,7 +82,7 @@ func TestRemovingALostMailboxOffersToGoOnWithoutIt(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Settles: true, Votes: true, Full: chat.FullForFiles})
 	s.openMailboxes()
 	s.untilDrawn("offline · no space for files · settles the order")
-	s.picture("mailbox-info")
+	s.pictureIfWanted("mailbox-info")
 	s.chooseForMailbox(1)
 	s.Press(phrase.Remove)
 	s.Until("the offer", func() bool { return s.Reads("lost for good") })
@@ -125,7 +126,7 @@ func TestAMailboxLinkInPlaceOfAnInviteAddsAMailbox(t *testing.T) {
 			t.Fatalf("the sheet reads %q", s.Words())
 		}
 	}
-	s.picture("mailbox-add")
+	s.pictureIfWanted("mailbox-add")
 	s.Press(phrase.MailboxAddNow)
 	s.Said(n, "mailbox", `mailbox add "a" false`)
 }
@@ -140,7 +141,7 @@ func TestThePersonsMailboxSettlesUnlessTheySayNo(t *testing.T) {
 	s.Press(phrase.MailboxAddNow)
 	s.Said(n, "mailbox", `mailbox add "" true`)
 	s.untilDrawn("online · settles the order")
-	s.picture("mailbox-mine")
+	s.pictureIfWanted("mailbox-mine")
 }
 
 func TestAMailboxIsSuggestedOnceInAConversation(t *testing.T) {
@@ -157,7 +158,7 @@ func TestAMailboxIsSuggestedOnceInAConversation(t *testing.T) {
 	if visit("b"); bar.Text.String() != phrase.MailboxNeeded {
 		t.Fatalf("the advice is %q", bar.Text.String())
 	}
-	s.picture("mailbox-advice")
+	s.pictureIfWanted("mailbox-advice")
 	if test.Tap(bar.Action); !sheetstest.OnTop[*kit.Toggle](s)[0].Checked {
 		t.Error("the mailbox would not settle the order")
 	}
@@ -180,10 +181,10 @@ func TestTheWindowClosesOnceAMailboxHasTheMessage(t *testing.T) {
 	if header := drawtest.WordsIn(s.win.room.Header.Root); !strings.Contains(header, phrase.MailboxKeeps) {
 		t.Errorf("the header reads %q", header)
 	}
-	s.picture("mailbox-waits")
+	s.pictureIfWanted("mailbox-waits")
 	s.win.pages.openNetwork()
 	s.Until("the network", func() bool { return strings.Contains(drawtest.WordsIn(s.win.pages.network), "mailbox, online") })
-	s.picture("mailbox-network")
+	s.pictureIfWanted("mailbox-network")
 	if s.win.quit(); !s.closed {
 		t.Errorf("the window says %q", s.Words())
 	}
@@ -197,4 +198,11 @@ func TestOneCanGoOnLaterWithoutAMailboxThatWasRemoved(t *testing.T) {
 	s.Press(phrase.Recover)
 	s.Press(phrase.Recover)
 	s.Said(n, "recover", "recover a")
+}
+
+// pictureIfWanted takes a picture only if it is saved, because that takes seconds.
+func (s *stage) pictureIfWanted(name string) {
+	if os.Getenv("TERTULIA_SHOTS") != "" {
+		s.picture(name)
+	}
 }
