@@ -171,6 +171,10 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 	if err := r.View().Administrator("switch its order"); err != nil {
 		return err
 	}
+	if v := r.View(); mode == ordering.Lamport && slices.ContainsFunc(v.Settlers, v.IsMailbox) { // M4
+		return chat.Errorf(chat.CodeConflict, "While a mailbox settles the order of %s, the room has a leader, and this switch has no effect.", v.Meta.Name).
+			WithHint("Take the votes back from the mailbox first.")
+	}
 	has, err := r.HasOrder(ctx, mode)
 	if err != nil || has {
 		return err

@@ -12,7 +12,7 @@ import (
 )
 
 // AdmitJoin answers a device that asks to become a member. The invite's key must have signed who
-// asks, and which member. That member may pass the question on.
+// asks, and which member. That member, or mailbox, may pass the question on.
 func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.JoinRequest) wire.JoinReply {
 	r := n.rooms.Room(req.Room)
 	name, err := naming.Clean("The node id", req.Name)
@@ -22,6 +22,7 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	if req.Declined {
 		if err == nil && r.View().IsAdmin(d) {
 			r.HearRefusal(ctx, replica.JoinerOf(req, name), d)
+			n.desk.Decline(ctx, req)
 		}
 		return wire.JoinReply{Refused: wire.RefusedDeclined}
 	}
@@ -47,6 +48,8 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 		return wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	case reply.Refused == "":
 		n.offers.Spend(shown)
+	case n.host.Mailbox && !passedOn:
+		return n.desk.Keep(ctx, r, req, reply)
 	case reply.Refused == wire.RefusedNeedsCreator && !passedOn:
 		if reply.Refused = r.PassOn(ctx, req); reply.Refused == wire.RefusedNeedsCreator {
 			reply.Admins, reply.Away = r.View().Doorkeepers()

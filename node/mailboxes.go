@@ -5,12 +5,16 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/mailing"
 	"tertulia/node/invite"
+	"tertulia/ordering"
 	"tertulia/p2p"
 )
 
 var _ chat.Mailboxes = (*Node)(nil)
+
+var errMailboxGuest = chat.Errorf(chat.CodeForbidden, "Only the owner of this node can use its mailboxes.")
 
 // AddMailbox implements chat.Mailboxes.
 func (n *Node) AddMailbox(ctx context.Context, o chat.MailboxOptions) (added chat.Mailbox, err error) {
@@ -18,12 +22,15 @@ func (n *Node) AddMailbox(ctx context.Context, o chat.MailboxOptions) (added cha
 	if err != nil {
 		return added, err
 	}
+	if !host.MayKnow(ctx) {
+		return added, errMailboxGuest
+	}
+	if o.Room == "" {
+		return n.personal.Add(ctx, l, o.Settle, o.Force)
+	}
 	r, err := n.rooms.FindOpen(ctx, o.Room)
 	if err == nil {
-		err = n.mailing.Add(ctx, r, l)
-	}
-	if err == nil && o.Settle {
-		err = n.mailing.Settle(ctx, r, l.Node.Device, true)
+		err = n.mailing.Use(ctx, r, l, o.Settle, o.Force)
 	}
 	if err != nil {
 		return added, err
@@ -37,6 +44,12 @@ func (n *Node) AddMailbox(ctx context.Context, o chat.MailboxOptions) (added cha
 
 // Mailboxes implements chat.Mailboxes.
 func (n *Node) Mailboxes(ctx context.Context, room string) ([]chat.Mailbox, error) {
+	if !host.MayKnow(ctx) {
+		return nil, errMailboxGuest
+	}
+	if room == "" {
+		return n.personal.List(), nil
+	}
 	r, err := n.rooms.FindOpen(ctx, room)
 	if err != nil {
 		return nil, err
@@ -46,6 +59,12 @@ func (n *Node) Mailboxes(ctx context.Context, room string) ([]chat.Mailbox, erro
 
 // RemoveMailbox implements chat.Mailboxes.
 func (n *Node) RemoveMailbox(ctx context.Context, room, mailbox string) error {
+	if !host.MayKnow(ctx) {
+		return errMailboxGuest
+	}
+	if room == "" {
+		return n.personal.Remove(ctx, mailbox)
+	}
 	r, err := n.rooms.FindOpen(ctx, room)
 	if err != nil {
 		return err
@@ -59,6 +78,12 @@ func (n *Node) RemoveMailbox(ctx context.Context, room, mailbox string) error {
 
 // Settle implements chat.Mailboxes.
 func (n *Node) Settle(ctx context.Context, o chat.SettleOptions) error {
+	if !host.MayKnow(ctx) {
+		return errMailboxGuest
+	}
+	if o.Room == "" {
+		return n.personal.Settle(ctx, o)
+	}
 	r, err := n.rooms.FindOpen(ctx, o.Room)
 	if err != nil {
 		return err
@@ -71,5 +96,18 @@ func (n *Node) Settle(ctx context.Context, o chat.SettleOptions) error {
 		}
 		d = devices[0]
 	}
+	if o.On {
+		if err := n.mailing.MaySettle(r, d, o.Force); err != nil {
+			return err
+		}
+	}
 	return n.mailing.Settle(ctx, r, d, o.On)
 }
+
+func (b backend) MailboxFacts() map[ordering.DeviceKey]string { return b.personal.Facts() }
+
+func (b backend) FollowMailbox(ctx context.Context, d ordering.DeviceKey, fact string) error {
+	return b.personal.Follow(ctx, d, fact)
+}
+
+func (b backend) UsesMailbox(d ordering.DeviceKey) bool { return b.personal.Uses(d) }

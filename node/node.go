@@ -73,6 +73,7 @@ type Config struct {
 	Log           *slog.Logger // nil: none
 
 	answers func(handler) p2p.Handler // set by tests, for a member that lies
+	noMail  bool                      // set by tests, for a member whose program has no mailboxes
 }
 
 // Node is a node. Use Open, then Run.
@@ -101,6 +102,8 @@ type Node struct {
 	phones   *phones.Service
 	mailbox  *mailbox.Mailbox
 	mailing  *mailing.Client
+	personal *mailing.Personal
+	desk     *mailbox.Desk
 
 	nearby    nearby
 	relays    []string // full multiaddrs
@@ -183,6 +186,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.devices = devices.New(h, p, rooms, backend{n, rooms})
 	n.mailbox = mailbox.New(h, rooms, backend{n, rooms})
 	n.mailing = mailing.New(h, p, rooms)
+	n.desk = mailbox.NewDesk(h, rooms)
 	n.cards = cards.New(h, p, rooms, n.history)
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
@@ -198,6 +202,13 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.archives = portable.NewArchives(n.env, rooms, n.cache, n.eraser.Erase)
 	if err := errors.Join(err, n.grants.LoadGrants(ctx, n.store)); err != nil {
 		return err
+	}
+	if n.personal, err = mailing.LoadPersonal(ctx, n.mailing, n.directs, n.membersChanged); err != nil {
+		return err
+	}
+	n.directs.OnWake = func() {
+		n.desk.Wake()
+		n.personal.Wake()
 	}
 	n.phones, err = phones.Load(ctx, h, p, rooms, phones.Config(n.cfg.Web), n.SetUsername)
 	n.history.Complete = n.phones.Complete
@@ -248,6 +259,9 @@ func (n *Node) load(ctx context.Context) error {
 		Mailbox: n.host.Mailbox, NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
 		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, Mail: n.mailbox.Serve, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
 	}
+	if n.cfg.noMail {
+		network.Mail = nil
+	}
 	if n.cfg.answers != nil {
 		network.Handler = n.cfg.answers(handler{n})
 	}
@@ -274,6 +288,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.superviseRooms(roomsCtx, rooms) })
 	rooms.Go(func() error { return n.seek(roomsCtx) })
 	rooms.Go(func() error { return n.directs.Run(roomsCtx) })
+	rooms.Go(func() error { return n.desk.Run(roomsCtx) })
 	rooms.Go(func() error { return n.watchClocks(roomsCtx) })
 	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.cache.KeepLimits(roomsCtx) })
@@ -286,6 +301,7 @@ func (n *Node) Run(ctx context.Context) error {
 	if err == nil {
 		close(n.ready)
 		n.host.Go(n.devices.Run)
+		n.host.Go(n.personal.Run)
 		<-roomsCtx.Done()
 	} else if roomsCtx.Err() != nil {
 		err = nil // it was interrupted

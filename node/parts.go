@@ -83,8 +83,9 @@ func (n *Node) Portrait(ctx context.Context, person string) ([]byte, error) {
 // Status tells how the node is.
 func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 	s, err := n.reporter.Status(ctx)
-	if n.owner(ctx) == nil {
+	if err == nil && n.owner(ctx) == nil {
 		s.Mailbox = n.mailbox.Status()
+		err = n.desk.Count(ctx, s.Mailbox.Rooms)
 	}
 	return s, err
 }

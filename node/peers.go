@@ -66,6 +66,10 @@ func (n *Node) membersChanged() {
 	for _, d := range n.people.Linked.Book().Linked() {
 		ties[d.Key] = max(ties[d.Key], p2p.Calm)
 	}
+	for _, b := range n.personal.Peers() {
+		ties[b.Device] = max(ties[b.Device], p2p.Calm)
+		n.host.Net.Remember(b.Device, host.FullAddrs(b))
+	}
 	n.host.Net.Members(ties)
 	n.host.Net.Topics(topics)
 	n.directs.Wake()

@@ -240,6 +240,7 @@ type JoinReply struct {
 	Refused string   // one of the Refused constants, or "": admitted
 	Admins  []string // RefusedNeedsCreator: what people call the administrators
 	Away    bool     // the member that answers reaches none of them
+	Kept    bool     // RefusedNotMember: a mailbox answers, and keeps the request for a member
 	Genesis ordering.Run
 	Heads   ordering.Vector
 	Keys    []ordering.RoomKey
@@ -252,6 +253,9 @@ func (f *JoinReply) fields(c *coder) {
 		if c.out != nil || len(c.in.B) > 0 { // older programs end before it
 			list(c, &f.Admins, MaxAdmins, 4, func(name *string) { c.text(name, MaxTitle) })
 			c.flag(&f.Away)
+		}
+		if c.out != nil && f.Kept || c.out == nil && len(c.in.B) > 0 { // likewise
+			c.flag(&f.Kept)
 		}
 		return
 	}

@@ -55,6 +55,9 @@ type node interface {
 	SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error
 	MarkVerified(ctx context.Context, key ordering.PersonKey, verified bool) error
 	Block(ctx context.Context, p ordering.PersonKey, name string) error
+	// MailboxFacts returns the person's mailboxes as the book has them.
+	MailboxFacts() map[ordering.DeviceKey]string
+	FollowMailbox(ctx context.Context, d ordering.DeviceKey, fact string) error
 	// MembersChanged says that other devices are linked.
 	MembersChanged()
 }

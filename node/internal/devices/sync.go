@@ -69,12 +69,13 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	for _, p := range ds.people.AllVerified() {
 		verified[p] = people.Chosen
 	}
-	observePeople(b, people.ChoiceVerified, verified, now)
-	observePeople(b, people.ChoiceBlocked, ds.people.Blocks.All(), now)
+	observeAll(b, people.ChoiceVerified, verified, now)
+	observeAll(b, people.ChoiceBlocked, ds.people.Blocks.All(), now)
+	observeAll(b, people.ChoiceMailbox, ds.node.MailboxFacts(), now)
 }
 
-// observePeople notes that a choice holds for some people, and for no others.
-func observePeople(b devicebook.Book, kind string, chosen map[ordering.PersonKey]string, now time.Time) {
+// observeAll notes that a choice holds for some people or devices, and for no others.
+func observeAll[ID ~[32]byte](b devicebook.Book, kind string, chosen map[ID]string, now time.Time) {
 	values := make(map[string]string)
 	for key := range b {
 		if strings.HasPrefix(key, kind+"/") {
@@ -126,6 +127,8 @@ func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err
 		return true, ds.node.MarkVerified(ctx, id, value == people.Chosen)
 	case kind == people.ChoiceBlocked:
 		return true, ds.node.Block(ctx, id, naming.Shown(value, ""))
+	case kind == people.ChoiceMailbox:
+		return true, ds.node.FollowMailbox(ctx, id, value)
 	case kind == people.ChoiceNotify && inside:
 		s := r.View().Room.Settings
 		s.Notify, s.MutedUntil = chat.Notify(value), 0

@@ -21,6 +21,7 @@ import (
 
 // How a direct conversation reaches the other person. This node shows its genesis to that person's devices.
 // They ask to join, and are admitted because they are that person's: there is no secret that could be passed on.
+// A mailbox may show the genesis in this node's place, to devices that were admitted in advance.
 
 // Limits of requests for direct conversations.
 const (
@@ -43,6 +44,7 @@ type delivery struct {
 
 // Wake has run look at the rooms again.
 func (ds *Conversations) Wake() {
+	ds.OnWake()
 	select {
 	case ds.news <- struct{}{}:
 	default:
@@ -132,13 +134,33 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	}
 	homes := ds.rooms.HomesOf(g.Pair.From)
 	self, maker := ds.host.Device, first.Origin.Device
+	l := invite.Link{Room: entrytext.RoomOf(first), Name: g.Name, Peers: []invite.Peer{{Device: d}}}
+	rand.Read(l.Secret[:])
+	if ds.node.UsesMailbox(d) { // it stands for the device that made the room
+		if _, own := ds.people.KeyOf(g.Pair.From); own && ds.people.Linked.Has(maker) {
+			return wire.DirectReply{Taken: ds.takeOwn(ctx, run, g, l)}
+		}
+		if r := ds.Between(g.Pair.To, g.Pair.From); r != nil && r.ID != l.Room && ds.delivered(r.View()) || ds.people.Linked.LeftElsewhere(l.Room) {
+			return wire.DirectReply{} // the mailbox may not have heard yet that the room was given up
+		}
+		d = maker
+	}
 	wasHome := func(r *replica.Room) bool { return r.View().Authors.AtHome(maker, g.Pair.From) } // it may have been removed since
 	if homes[d] == "" || !slices.ContainsFunc(ds.rooms.All(), wasHome) || homes[self] != "" || ds.rooms.HomesOf(g.Pair.To)[self] == "" || ds.people.Blocks.Has(g.Pair.From) {
 		return wire.DirectReply{}
 	}
-	l := invite.Link{Room: entrytext.RoomOf(first), Name: homes[d], Peers: []invite.Peer{{Device: d}}}
-	rand.Read(l.Secret[:])
+	l.Name = homes[d]
 	return wire.DirectReply{Taken: ds.take(ctx, run, g, l)}
+}
+
+// takeOwn begins to join a room that a linked device has made, unless the person has left it.
+func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
+	ds.rooms.Entering.Lock()
+	defer ds.rooms.Entering.Unlock()
+	if ds.rooms.Room(l.Room) != nil {
+		return true
+	}
+	return !ds.host.HasDeleted(ctx, l.Room) && !ds.people.Linked.LeftElsewhere(l.Room) && ds.join(ctx, genesis, g, l)
 }
 
 // take begins to join the room of a genuine request, unless it is not wanted.
@@ -164,6 +186,11 @@ func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g order
 		ds.host.Count(ordering.TooMany)
 		return false
 	}
+	return ds.join(ctx, genesis, g, l)
+}
+
+// join makes the room of a genesis, which then asks to be admitted. The caller holds the registry's Entering.
+func (ds *Conversations) join(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
 	meta := replica.Unjoined(l, g.Mode)
 	_, err := ds.node.Open(ctx, &storage.Write{Room: l.Room, Meta: &meta, Entries: []storage.Entry{{Entry: genesis.First(), Run: 1, Sig: genesis.Sig}}})
 	return err == nil

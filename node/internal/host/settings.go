@@ -35,6 +35,11 @@ const (
 	SettingMailboxFile   = "mailbox/file/"  // + room id + "/" + file id: a file that members have offered, as JSON
 	SettingReleased      = "released/"      // + room id + "/" + mailbox in hex: up to where it has the releases of deletions, as JSON
 
+	SettingRequest   = "requests/join/" // + room id + "/" + peer id: a newcomer's request that waits at this mailbox, as JSON
+	SettingUser      = "requests/user/" // + person key in hex: the id of the link by which a person uses this mailbox
+	SettingMailboxes = "mailboxes"      // those of the person, as JSON
+	SettingMailedBy  = "mailboxes/"     // + room id + "/" + peer id: which choice of that mailbox is in force in the room
+
 	SettingPagePort   = "phones/port"       // of the page, in decimal
 	SettingInstallers = "phones/installers" // the folder whose installers the page offers
 	SettingAddress    = "phones/address/"   // + its id: an address of the page, as JSON

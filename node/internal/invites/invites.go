@@ -31,6 +31,9 @@ func Of(r *replica.Room) Book { return Book{r} }
 // its place.
 const inviteRenewed = 1.0 / 7
 
+// mailboxesNamed is how many mailboxes an invite names.
+const mailboxesNamed = 2
+
 // Secret is the seed of an invite's key.
 type Secret [32]byte
 
@@ -153,20 +156,25 @@ func (r Book) Link(i ordering.Invite, secret Secret) invite.Link {
 	return l
 }
 
-// Inviters names this node and other members that are connected, with where they
-// listen: those first that other machines can reach.
+// Inviters names this node, the room's mailboxes, and other members that are connected, with where they
+// listen. Of the members, those come first that other machines can reach.
 func (r Book) Inviters() []invite.Peer {
 	v := r.View()
-	var far, near []invite.Peer
+	var boxes, far, near []invite.Peer
+	for _, b := range v.Mailboxes {
+		if !b.Former && len(boxes) < mailboxesNamed {
+			boxes = append(boxes, invite.Peer{Device: b.Device, Addrs: b.Addrs})
+		}
+	}
 	for _, d := range v.Connected {
 		switch addrs := host.WorthTelling(r.Host.Net.AddrsOf(d)); {
-		case len(addrs) == 0:
+		case len(addrs) == 0 || v.IsMailbox(d):
 		case p2p.ReachOf(addrs[0]) == p2p.ReachMachine:
 			near = append(near, invite.Peer{Device: d, Addrs: addrs})
 		default:
 			far = append(far, invite.Peer{Device: d, Addrs: addrs})
 		}
 	}
-	peers := slices.Concat([]invite.Peer{{Device: r.Host.Device, Addrs: host.WorthTelling(r.Host.Net.Addrs())}}, far, near)
+	peers := slices.Concat([]invite.Peer{{Device: r.Host.Device, Addrs: host.WorthTelling(r.Host.Net.Addrs())}}, boxes, far, near)
 	return peers[:min(len(peers), host.MaxInviters)]
 }

@@ -40,6 +40,14 @@ func mayDecide(r *replica.Room) error {
 
 // Add has a mailbox keep a room, and writes that it does.
 func (c *Client) Add(ctx context.Context, r *replica.Room, l invite.Mailbox) error {
+	return c.add(ctx, r, l, func(genesis []byte) error {
+		_, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, l.Node.Device, r.ID, mailbox.RoomToKeep{Secret: l.Secret, Genesis: genesis})
+		return err
+	})
+}
+
+// add is Add with a way to ask the mailbox.
+func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask func(genesis []byte) error) error {
 	if err := mayDecide(r); err != nil {
 		return err
 	}
@@ -52,13 +60,13 @@ func (c *Client) Add(ctx context.Context, r *replica.Room, l invite.Mailbox) err
 		return err
 	}
 	c.host.Net.Remember(d, host.FullAddrs(l.Node))
-	if _, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, d, r.ID, mailbox.RoomToKeep{Secret: l.Secret, Genesis: genesis.Bytes()}); err != nil {
+	if err := ask(genesis.Bytes()); err != nil {
 		return explain(err, l.Username)
 	}
 	addrs := slices.DeleteFunc(slices.Clone(l.Node.Addrs), func(a string) bool { return len(a) > ordering.MaxMailboxAddr })
 	addrs = addrs[:min(len(addrs), ordering.MaxMailboxAddrs)]
-	for _, b := range v.Mailboxes {
-		if b.Device == d && !b.Former && slices.Equal(b.Addrs, addrs) {
+	for _, b := range r.View().Mailboxes {
+		if b.Device == d && !b.Former && len(addrs) <= len(b.Addrs) && slices.Equal(b.Addrs[:len(addrs)], addrs) { // a linked device knows only the first
 			return nil
 		}
 	}
@@ -70,6 +78,8 @@ func explain(err error, name string) error {
 	switch refusal, answered := errors.AsType[mailbox.Refusal](err); {
 	case !answered:
 		return chat.Errorf(chat.CodeBusy, "The mailbox %s cannot be reached.", name).WithCause(err).WithHint("Check that it runs, and that its port is open.")
+	case refusal == mailbox.NoPlace:
+		return chat.Errorf(chat.CodeBusy, "The mailbox %s has no place for another room.", name).WithHint("Ask its owner.")
 	case refusal == mailbox.UnknownLink:
 		return chat.Errorf(chat.CodeForbidden, "The mailbox %s does not accept this link any more.", name).WithHint("Ask its owner for a new one.")
 	}
@@ -97,12 +107,12 @@ func (c *Client) Remove(ctx context.Context, r *replica.Room, d ordering.DeviceK
 
 // Settle writes that a mailbox or a member settles the order of a room, or does so no longer (M3).
 func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceKey, on bool) error {
-	v := r.View()
-	switch err := mayDecide(r); {
-	case err != nil || slices.Contains(v.Settlers, d) == on:
+	v, err := r.View(), mayDecide(r)
+	if on {
+		err = c.MaySettle(r, d, true)
+	}
+	if err != nil || slices.Contains(v.Settlers, d) == on {
 		return err
-	case on && len(v.Settlers) >= chat.MaxSettlers:
-		return chat.Errorf(chat.CodeInvalid, "The votes of %s lie with %d computers already.", v.Meta.Name, chat.MaxSettlers)
 	}
 	return decide(ctx, r, ordering.Decision{Deed: ordering.Settle, Device: d, Name: v.TitleOf(d), On: on})
 }

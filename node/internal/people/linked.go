@@ -65,6 +65,7 @@ const (
 	ChoiceNotify   = "notify"   // a room's chat.Notify
 	ChoiceVerified = "verified" // chosen while a person is verified
 	ChoiceBlocked  = "blocked"  // the name of a person who is blocked
+	ChoiceMailbox  = "mailbox"  // how the person uses it, and its link
 
 	Chosen = "yes" // else ""
 )

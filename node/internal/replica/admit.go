@@ -42,10 +42,10 @@ func (r *Room) PassOn(ctx context.Context, req wire.JoinRequest) (refused string
 	return reply.Refused
 }
 
-// tellAdmins hands a request to the connected administrators.
+// tellAdmins hands a request to the connected administrators, and a refusal to the mailboxes too.
 func (r *shared) tellAdmins(ctx context.Context, req wire.JoinRequest) (wire.JoinReply, error) {
 	v := r.View()
-	admins := slices.DeleteFunc(slices.Clone(v.Connected), func(d ordering.DeviceKey) bool { return !v.IsAdmin(d) })
+	admins := slices.DeleteFunc(slices.Clone(v.Connected), func(d ordering.DeviceKey) bool { return !v.IsAdmin(d) && (!req.Declined || !v.IsMailbox(d)) })
 	ctx, cancel := context.WithTimeout(ctx, passOnWait)
 	defer cancel()
 	reply, _, err := r.Host.Net.Join(ctx, nil, admins, func(ordering.DeviceKey) wire.JoinRequest { return req })
@@ -85,6 +85,8 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	switch {
 	case r.broken:
 		answer <- wire.JoinReply{Refused: wire.RefusedNotMember}
+	case g.IsMember(c.Device) && r.Host.Mailbox && !slices.ContainsFunc(r.keys.Grants, func(x KeyGrant) bool { return slices.Contains(x.To, c.Device) }):
+		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator} // its keys are not here yet (M2)
 	case g.IsMember(c.Device):
 		answer <- r.welcome()
 	case problem == dag.UnknownInvite && r.Directs.Expects(r, c.Device):
@@ -108,6 +110,9 @@ func (r *Room) letIn(c Joiner, answer chan<- wire.JoinReply) {
 		if err != nil {
 			answer <- wire.JoinReply{Refused: wire.RefusedNotMember}
 			return
+		}
+		if len(r.core.Graph().Mailboxes()) > 0 {
+			r.keys.RekeyAt = time.Now() // this member may be gone in a moment (M2)
 		}
 		r.views.show() // or what it asks for at once would be refused
 		answer <- r.welcome()

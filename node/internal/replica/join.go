@@ -138,6 +138,10 @@ func (j *joining) AskToJoin(ctx context.Context) {
 		case reply.Refused == wire.RefusedNeedsCreator:
 			j.waitForYes(ctx, reply)
 			pause = min(pause, joinWaiting)
+		case reply.Kept:
+			j.wait(ctx, chat.WaitMailbox)
+		case reply.Refused == wire.RefusedNotMember && reply.Away: // a mailbox that cannot keep the request
+			j.wait(ctx, chat.WaitInviters)
 		case reply.Refused == wire.RefusedNotMember:
 			j.noMember(ctx)
 		case reply.Refused == wire.RefusedUnknownInvite: // it may not have reached them yet
@@ -209,7 +213,7 @@ func (j *joining) wait(ctx context.Context, why chat.WaitReason) {
 		if !j.asking() {
 			return
 		}
-		news := why == chat.WaitApproval && j.meta.Reason != string(why)
+		news := (why == chat.WaitApproval || why == chat.WaitMailbox) && j.meta.Reason != string(why)
 		if j.meta.Reason = string(why); news { // people can hurry an administrator
 			j.tellState()
 		}

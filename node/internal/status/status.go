@@ -202,7 +202,7 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 		}
 		c := chat.Member{
 			Name: v.Names[m.Device], Title: v.Titles[m.Device], PeerID: p2p.PeerIDOf(m.Device), Fingerprint: m.Device.Fingerprint(),
-			Creator: m.Creator || m.Device == v.Founder, Admin: m.Admin, Self: m.Device == rp.host.Device,
+			Creator: m.Creator || m.Device == v.Founder, Admin: m.Admin, Self: m.Device == rp.host.Device, Settles: slices.Contains(v.Settlers, m.Device),
 		}
 		if first, linked := v.Firsts[m.Device]; linked {
 			c.LinkedTo = p2p.PeerIDOf(first)

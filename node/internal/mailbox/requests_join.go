@@ -1,0 +1,188 @@
+package mailbox
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	core "tertulia/ordering/room"
+	"tertulia/p2p"
+	"tertulia/p2p/wire"
+	"tertulia/storage"
+)
+
+// passOnAfter is the time in which a newcomer may reach a member by itself. Two members would both admit it.
+const passOnAfter = 2 * time.Second
+
+// newcomer is a request to join, as the disk has it. It stays until its device is admitted, or its invite ends.
+type newcomer struct {
+	Request  wire.JoinRequest
+	Came     time.Time
+	Former   bool // the device had been a member before
+	Declined bool // by an administrator
+}
+
+func keyOf(req wire.JoinRequest) string {
+	return host.SettingRequest + req.Room.String() + "/" + p2p.PeerIDOf(req.Origin.Device)
+}
+
+// newcomers reads the requests whose keys go on with a prefix.
+func newcomers(ctx context.Context, s *storage.Store, prefix string) (map[string]newcomer, error) {
+	stored, err := s.Settings(ctx, host.SettingRequest+prefix)
+	all := make(map[string]newcomer, len(stored))
+	for key, b := range stored {
+		var c newcomer
+		if json.Unmarshal(b, &c) == nil {
+			all[key] = c
+		}
+	}
+	return all, err
+}
+
+// put makes a setting durable as JSON.
+func put(ctx context.Context, s *storage.Store, key string, value any) error {
+	b, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	return s.Put(ctx, key, b)
+}
+
+// Keep answers a newcomer whose proof is checked, and whom the room has refused with a reply. If only a member
+// is missing, the request waits on the disk.
+func (k *Desk) Keep(ctx context.Context, r *replica.Room, req wire.JoinRequest, reply wire.JoinReply) wire.JoinReply {
+	kept := wire.JoinReply{Refused: wire.RefusedNotMember, Kept: true}
+	elsewhere := wire.JoinReply{Refused: wire.RefusedNotMember, Away: true} // the newcomer goes on asking
+	switch v := r.View(); {
+	case reply.Refused == wire.RefusedUnknownInvite || !v.IsMailbox(k.host.Device): // the inviter may know more
+		return elsewhere
+	case reply.Refused != wire.RefusedNeedsCreator:
+		return reply
+	case v.Member[req.Origin.Device]: // its keys are still to come
+		return kept
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	defer k.Wake()
+	all, err := newcomers(ctx, k.host.Store, "")
+	old, known := all[keyOf(req)]
+	same, total := known && old.Request.Invite == req.Invite, len(all)
+	maps.DeleteFunc(all, func(_ string, c newcomer) bool { return c.Request.Room != r.ID })
+	switch {
+	case err != nil || !known && (len(all) >= replica.MaxRequests || total >= storage.MaxSettings):
+		return elsewhere
+	case same && old.Declined:
+		return wire.JoinReply{Refused: wire.RefusedDeclined}
+	case same && old.Request.Person == req.Person:
+		return kept
+	}
+	if err := put(ctx, k.host.Store, keyOf(req), newcomer{Request: req, Came: time.Now(), Former: r.View().Former(req.Origin.Device)}); err != nil {
+		r.Log.Warn("could not keep a newcomer's request", "err", err)
+		return elsewhere
+	}
+	k.host.Notify(chat.Changes{})
+	return kept
+}
+
+// Decline remembers that an administrator has refused a request, if that waits here.
+func (k *Desk) Decline(ctx context.Context, req wire.JoinRequest) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	all, err := newcomers(ctx, k.host.Store, req.Room.String())
+	if c, waits := all[keyOf(req)]; waits && c.Request.Invite == req.Invite && !c.Declined {
+		c.Declined = true
+		err = put(ctx, k.host.Store, keyOf(req), c)
+		k.Wake()
+	}
+	if err != nil {
+		k.host.Log.Warn("could not keep the refusal of a newcomer", "err", err)
+	}
+}
+
+// Count fills in how many newcomers wait for a member of each room.
+func (k *Desk) Count(ctx context.Context, rooms []chat.KeptRoom) error {
+	all, err := newcomers(ctx, k.host.Store, "")
+	for _, c := range all {
+		r := k.rooms.Room(c.Request.Room)
+		if r == nil || c.Declined {
+			continue
+		}
+		i := slices.IndexFunc(rooms, func(x chat.KeptRoom) bool { return x.ID == r.View().Room.ID })
+		if open, _, _ := c.stands(ctx, r, nil); open && i >= 0 { // it is not open in a room that has stopped
+			rooms[i].Requests++
+		}
+	}
+	return err
+}
+
+// stands reports whether a request is still open, and which of some devices are to get it: one that may admit the
+// newcomer, or all of them where people decide.
+func (c newcomer) stands(ctx context.Context, r *replica.Room, among []ordering.DeviceKey) (open bool, to []ordering.DeviceKey, err error) {
+	d, now := c.Request.Origin.Device, time.Now().UnixMilli()
+	if v := r.View(); v.Member[d] || v.Former(d) && !c.Former {
+		return false, nil, nil
+	}
+	type verdict struct {
+		open bool
+		to   []ordering.DeviceKey
+	}
+	found, err := replica.Inspect(ctx, r, func(room *core.Core) (x verdict) {
+		g := room.Graph()
+		problem := g.CheckInvite(c.Request.Invite, r.Host.Device, d, now)
+		x.open = problem == "" || problem == dag.NeedsCreator
+		for _, m := range among {
+			if (len(x.to) == 0 || g.HasRule(ordering.Ask)) && g.IsMember(m) && g.CheckInvite(c.Request.Invite, m, d, now) == "" {
+				x.to = append(x.to, m)
+			}
+		}
+		return x
+	})
+	return found.open, found.to, err
+}
+
+// planNewcomers passes requests on to connected members, and deletes those that are over.
+func (k *Desk) planNewcomers(ctx context.Context, due errands) error {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	all, errs := newcomers(ctx, k.host.Store, "")
+	for key, c := range all {
+		r := k.rooms.Room(c.Request.Room)
+		if r == nil {
+			continue // the request goes with its room
+		}
+		peers := k.host.Connections.Sharing(r.ID)
+		open, to, err := c.stands(ctx, r, slices.SortedFunc(maps.Keys(peers), ordering.DeviceKey.Compare))
+		if err == nil && !open {
+			err = k.host.Store.Put(ctx, key, nil)
+		}
+		if errs = errors.Join(errs, err); !open || c.Declined {
+			continue
+		}
+		for _, d := range to {
+			due[errand{r.ID, d, peers[d].Session, c.Request.Origin.Device, c.Request.Invite}] = func(ctx context.Context) bool { return k.passOn(ctx, c, d) }
+		}
+	}
+	return errs
+}
+
+// passOn hands a request to a member, and reports whether that has dealt with it.
+func (k *Desk) passOn(ctx context.Context, c newcomer, to ordering.DeviceKey) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(min(time.Until(c.Came.Add(passOnAfter)), passOnAfter)):
+	}
+	reply, _, err := k.host.Net.Join(ctx, nil, []ordering.DeviceKey{to}, func(ordering.DeviceKey) wire.JoinRequest { return c.Request })
+	if r := k.rooms.Room(c.Request.Room); err == nil && reply.Refused == wire.RefusedDeclined && r != nil && r.View().IsAdmin(to) {
+		k.Decline(ctx, c.Request)
+	}
+	return err == nil && reply.Refused == wire.RefusedNeedsCreator // it has admitted the newcomer, or asks its person
+}

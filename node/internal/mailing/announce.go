@@ -1,0 +1,101 @@
+package mailing
+
+import (
+	"context"
+	"crypto/ed25519"
+	"encoding/json"
+	"strconv"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+)
+
+// A person tells their groups where requests for them can wait. The line looks like a profile picture without a
+// version, so earlier programs pass over it.
+
+const (
+	clientMailbox = ordering.ClientPortrait + "mailbox/" // + version
+	quietLines    = 64                                   // the newest of a person in a room, among which one is looked for
+)
+
+// announced is a mailbox in such a line.
+type announced struct {
+	Link   string `json:"link"` // with a placeholder for the secret
+	Settle bool   `json:"settle"`
+}
+
+// announcement is the text of such a line, and its version; 0 if there is none.
+type announcement struct {
+	version int64
+	text    string
+}
+
+// announcementOf returns what tells others of a list.
+func announcementOf(l *list) (announcement, error) {
+	all := []announced{}
+	for _, c := range l.used() {
+		c.at.Secret = "none"
+		all = append(all, announced{c.at.String(), c.Settle})
+	}
+	b, err := json.Marshal(all)
+	return announcement{l.Version, string(b)}, err
+}
+
+// choices returns the mailboxes that can be read in an announcement.
+func (a announcement) choices() (found []choice) {
+	var all []announced
+	_ = json.Unmarshal([]byte(a.text), &all) // then there are none
+	for _, x := range all[:min(len(all), chat.MaxMailboxes)] {
+		if l, err := invite.ParseMailbox(x.Link); err == nil {
+			l.Username = naming.Shown(l.Username, "?")
+			found = append(found, choice{at: l, Settle: x.Settle})
+		}
+	}
+	return found
+}
+
+// announcedIn returns the newest announcement of a person in some rooms.
+func announcedIn(ctx context.Context, person ordering.PersonKey, rooms ...*replica.Room) (newest announcement, err error) {
+	for _, r := range rooms {
+		if v := r.View(); v.Private() || !v.Inside() {
+			continue
+		}
+		rows, err := r.Host.Store.QuietLines(ctx, r.ID, person, quietLines)
+		if err != nil {
+			return newest, err
+		}
+		for _, row := range rows {
+			digits, is := strings.CutPrefix(row.ClientID, clientMailbox)
+			version, err := strconv.ParseInt(digits, 10, 63)
+			if !is || err != nil || version <= newest.version {
+				continue
+			}
+			e, _, err := r.Host.Store.Entry(ctx, r.ID, row.ID)
+			if err != nil {
+				return newest, err
+			}
+			if p, _ := r.Keyring().Read(e); p != nil {
+				newest = announcement{version, p.Text}
+			}
+		}
+	}
+	return newest, nil
+}
+
+// announce writes a person's list into a group, unless that has the same, or a newer one.
+func announce(ctx context.Context, r *replica.Room, name string, key ed25519.PrivateKey, l *list) error {
+	now, err := announcementOf(l)
+	if err != nil {
+		return err
+	}
+	old, err := announcedIn(ctx, people.PersonKey(key), r)
+	if err != nil || old.version >= now.version || old.text == now.text || old.version == 0 && len(l.used()) == 0 {
+		return err
+	}
+	return r.SayAndWait(ctx, r.Person(key, ordering.LinePortrait, clientMailbox+strconv.FormatInt(now.version, 10), ordering.Payload{Name: name, Text: now.text}))
+}

@@ -1,0 +1,96 @@
+package mailing
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/mailbox"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+)
+
+// introductionWait is how long a mailbox has to show a member the decision that names it.
+const introductionWait = 15 * time.Second
+
+// AllKnowSettling returns an error that names the members, and the people asked, whose programs are known to lack M3.
+func (c *Client) AllKnowSettling(r *replica.Room) error {
+	v := r.View()
+	var names []string
+	for d := range v.Member {
+		if c.host.Net.LacksMailboxes(d) {
+			names = append(names, v.TitleOf(d))
+		}
+	}
+	if v.Room.Waiting.Reason == chat.WaitConsent {
+		for d, name := range c.rooms.HomesOf(v.Pair.Other) {
+			if !v.Member[d] && c.host.Net.LacksMailboxes(d) {
+				names = append(names, name)
+			}
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	slices.Sort(names)
+	return chat.Errorf(chat.CodeConflict, "These members have to update Tertulia first: %s.", strings.Join(slices.Compact(names), ", ")).
+		WithHint("Until they do, their messages may not become final for them. To go on anyway, add --force.")
+}
+
+// Use adds a mailbox to a room, and has it settle if that is asked for. A member who may not decide that is only
+// connected with a mailbox that the room has.
+func (c *Client) Use(ctx context.Context, r *replica.Room, l invite.Mailbox, settle, force bool) error {
+	d := l.Node.Device
+	if refusal := mayDecide(r); refusal != nil {
+		if !c.meet(ctx, r, l.Node) || settle && !slices.Contains(r.View().Settlers, d) {
+			return refusal
+		}
+		return nil
+	}
+	if settle {
+		if err := c.MaySettle(r, d, force); err != nil {
+			return err
+		}
+	}
+	if err := c.Add(ctx, r, l); err != nil || !settle {
+		return err
+	}
+	return c.Settle(ctx, r, d, true)
+}
+
+// MaySettle returns an error unless a device settles the order of a room, or can be made to.
+func (c *Client) MaySettle(r *replica.Room, d ordering.DeviceKey, force bool) error {
+	v := r.View()
+	switch err := mayDecide(r); {
+	case err != nil || slices.Contains(v.Settlers, d):
+		return err
+	case len(v.Settlers) >= chat.MaxSettlers:
+		return chat.Errorf(chat.CodeInvalid, "The votes of %s lie with %d computers already.", v.Meta.Name, chat.MaxSettlers)
+	case force:
+		return nil
+	}
+	return c.AllKnowSettling(r)
+}
+
+// meet connects with a mailbox, and reports whether it is one of a room. This node may learn that from the mailbox.
+func (c *Client) meet(ctx context.Context, r *replica.Room, at invite.Peer) bool {
+	c.host.Net.Remember(at.Device, host.FullAddrs(at))
+	if r.View().IsMailbox(at.Device) {
+		return true
+	}
+	if keeps, _ := mailbox.Keeps.Ask(ctx, c.host.Net, at.Device, r.ID, struct{}{}); !keeps { // also after an error
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, introductionWait)
+	defer cancel()
+	changes := c.host.Changes(ctx)
+	c.host.Net.Meet(host.FullAddrs(at))
+	for open := true; open && !r.View().IsMailbox(at.Device); {
+		_, open = <-changes
+	}
+	return r.View().IsMailbox(at.Device)
+}

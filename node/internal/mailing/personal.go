@@ -1,0 +1,257 @@
+package mailing
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/direct"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/mailbox"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p"
+	"tertulia/p2p/wire"
+)
+
+// Personal has the mailboxes that a person uses for direct conversations and notes. This file has the list, and
+// rounds.go puts it in force.
+type Personal struct {
+	client  *Client
+	directs *direct.Conversations
+	retie   func()        // says that there are other mailboxes to stay connected with
+	news    chan struct{} // one place: there may be something to do
+
+	mu   sync.Mutex // held while the list changes, across its commit
+	kept atomic.Pointer[list]
+}
+
+// list is the person's mailboxes as the disk has them.
+type list struct {
+	Choices []choice
+	Version int64 // rises when the person changes the list on this device
+}
+
+// choice is a mailbox of the person.
+type choice struct {
+	Link          string
+	Settle, Force bool
+	Removed       bool  // it is still to be taken out of the rooms
+	Made          int64 // in Unix milliseconds; each room follows a choice once
+
+	at invite.Mailbox // the link, parsed
+}
+
+func (c choice) device() ordering.DeviceKey { return c.at.Node.Device }
+
+// used returns the choices that are not removed.
+func (l *list) used() []choice {
+	return slices.DeleteFunc(slices.Clone(l.Choices), func(c choice) bool { return c.Removed })
+}
+
+// LoadPersonal reads the person's mailboxes. They are to run.
+func LoadPersonal(ctx context.Context, c *Client, directs *direct.Conversations, retie func()) (*Personal, error) {
+	p := &Personal{client: c, directs: directs, retie: retie, news: make(chan struct{}, 1)}
+	var l list
+	b, err := c.host.Store.Get(ctx, host.SettingMailboxes)
+	if b != nil {
+		err = json.Unmarshal(b, &l)
+	}
+	for i := 0; i < len(l.Choices) && err == nil; i++ {
+		l.Choices[i].at, err = invite.ParseMailbox(l.Choices[i].Link)
+	}
+	p.kept.Store(&l)
+	return p, err
+}
+
+// edit changes the list, on the disk first.
+func (p *Personal) edit(ctx context.Context, change func(*list) error) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	l := *p.kept.Load()
+	l.Choices = slices.Clone(l.Choices)
+	if err := change(&l); err != nil {
+		return err
+	}
+	b, err := json.Marshal(l)
+	if err == nil {
+		err = p.client.host.Store.Put(ctx, host.SettingMailboxes, b)
+	}
+	if err != nil {
+		return err
+	}
+	p.kept.Store(&l)
+	p.retie()
+	p.Wake()
+	p.client.host.Notify(chat.Changes{Node: true})
+	return nil
+}
+
+// choose puts a choice in the place of the one about the same mailbox. here says that it was made on this device.
+func (p *Personal) choose(ctx context.Context, c choice, here bool) error {
+	return p.edit(ctx, func(l *list) error {
+		same := func(old choice) bool { return old.device() == c.device() }
+		if used := l.used(); !c.Removed && len(used) >= chat.MaxMailboxes && !slices.ContainsFunc(used, same) {
+			return chat.Errorf(chat.CodeInvalid, "You have %d mailboxes already.", chat.MaxMailboxes).WithHint("Remove one first.")
+		}
+		c.Link, c.Made = c.at.String(), time.Now().UnixMilli()
+		if i := slices.IndexFunc(l.Choices, same); i >= 0 {
+			c.Made = max(c.Made, l.Choices[i].Made+1)
+			l.Choices[i] = c
+		} else {
+			l.Choices = append(l.Choices, c)
+		}
+		if l.Version = max(l.Version, 1); here {
+			l.Version = max(l.Version+1, c.Made)
+		}
+		return nil
+	})
+}
+
+// Add makes a mailbox one of the person's, once it has accepted the link. The rooms follow.
+func (p *Personal) Add(ctx context.Context, l invite.Mailbox, settle, force bool) (chat.Mailbox, error) {
+	h := p.client.host
+	if h.Mailbox {
+		return chat.Mailbox{}, chat.Errorf(chat.CodeInvalid, "A mailbox has no mailboxes of its own.")
+	}
+	for _, r := range p.client.rooms.All() {
+		if v := r.View(); settle && !force && v.Private() && v.Inside() && !v.Over() {
+			if err := p.client.AllKnowSettling(r); err != nil {
+				return chat.Mailbox{}, err
+			}
+		}
+	}
+	h.Net.Remember(l.Node.Device, host.FullAddrs(l.Node))
+	if _, err := mailbox.CheckLink.Ask(ctx, h.Net, l.Node.Device, ordering.RoomID{}, l.Secret); err != nil {
+		return chat.Mailbox{}, explain(err, l.Username)
+	}
+	c := choice{at: l, Settle: settle, Force: force}
+	if old, found := p.find(p2p.PeerIDOf(c.device())); found && !settle {
+		c.Settle, c.Force = old.Settle, old.Force
+	}
+	if err := p.choose(ctx, c, true); err != nil {
+		return chat.Mailbox{}, err
+	}
+	return p.show(c), nil
+}
+
+// Remove takes a mailbox off the list, by its name or peer id. The rooms follow.
+func (p *Personal) Remove(ctx context.Context, name string) error {
+	return p.change(ctx, name, func(c *choice) { c.Removed = true })
+}
+
+// Settle says whether a mailbox of the person settles the order. The rooms follow.
+func (p *Personal) Settle(ctx context.Context, o chat.SettleOptions) error {
+	if c, found := p.find(o.Who); found && o.On {
+		_, err := p.Add(ctx, c.at, true, o.Force)
+		return err
+	}
+	return p.change(ctx, o.Who, func(c *choice) { c.Settle = false })
+}
+
+func (p *Personal) change(ctx context.Context, name string, edit func(*choice)) error {
+	c, found := p.find(name)
+	if !found {
+		return chat.Errorf(chat.CodeNotFound, "You have no mailbox %q.", name).WithHint("`tertulia mailbox list` lists them.")
+	}
+	edit(&c)
+	return p.choose(ctx, c, true)
+}
+
+func (p *Personal) find(name string) (choice, bool) {
+	for _, c := range p.kept.Load().used() {
+		if shown := p.show(c); name == shown.Name || name == shown.PeerID {
+			return c, true
+		}
+	}
+	return choice{}, false
+}
+
+func (p *Personal) show(c choice) chat.Mailbox {
+	b := chat.Mailbox{Name: naming.Shown(c.at.Username, "?"), PeerID: p2p.PeerIDOf(c.device()), Online: p.client.host.Connections.SeemsOnline(c.device()), Settles: c.Settle}
+	for _, r := range p.client.rooms.All() {
+		for _, in := range r.View().Room.Mailboxes {
+			if r.View().Private() && in.PeerID == b.PeerID {
+				if b.Votes = b.Votes || in.Votes; in.Full != "" && b.Full != chat.FullForAll {
+					b.Full = in.Full
+				}
+			}
+		}
+	}
+	return b
+}
+
+// List returns the person's mailboxes. Votes and Full say what holds in any of the rooms.
+func (p *Personal) List() (shown []chat.Mailbox) {
+	for _, c := range p.kept.Load().used() {
+		shown = append(shown, p.show(c))
+	}
+	return shown
+}
+
+// Peers returns the person's mailboxes, to stay connected with.
+func (p *Personal) Peers() (peers []invite.Peer) {
+	for _, c := range p.kept.Load().Choices {
+		peers = append(peers, c.at.Node)
+	}
+	return peers
+}
+
+// Uses reports whether a device is a mailbox of the person, or of a room here.
+func (p *Personal) Uses(d ordering.DeviceKey) bool {
+	_, found := p.find(p2p.PeerIDOf(d))
+	return found || slices.ContainsFunc(p.client.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() && r.View().IsMailbox(d) })
+}
+
+// How a choice begins in the book of linked devices. The link follows.
+const (
+	factKeeps   = "k"
+	factSettles = "s"
+	factForced  = "f" // it settles also where members have to update
+)
+
+// Facts returns the choices as the book of linked devices has them. A link loses the addresses that do not fit there.
+func (p *Personal) Facts() map[ordering.DeviceKey]string {
+	facts := make(map[ordering.DeviceKey]string)
+	for _, c := range p.kept.Load().used() {
+		how := factKeeps
+		if c.Settle && c.Force {
+			how = factForced
+		} else if c.Settle {
+			how = factSettles
+		}
+		for l := c.at; len(l.Node.Addrs) > 0; l.Node.Addrs = l.Node.Addrs[:len(l.Node.Addrs)-1] {
+			if fact := how + l.String(); len(fact) <= wire.MaxFactValue {
+				facts[c.device()] = fact
+				break
+			}
+		}
+	}
+	return facts
+}
+
+// Follow takes a fact about a mailbox from a linked device. "" removes it.
+func (p *Personal) Follow(ctx context.Context, d ordering.DeviceKey, fact string) error {
+	if fact == p.Facts()[d] {
+		return nil
+	}
+	if fact == "" {
+		c, found := p.find(p2p.PeerIDOf(d))
+		if c.Removed = true; !found {
+			return nil
+		}
+		return p.choose(ctx, c, false)
+	}
+	how := fact[:1]
+	l, err := invite.ParseMailbox(fact[1:])
+	if err != nil || l.Node.Device != d {
+		return err
+	}
+	return p.choose(ctx, choice{at: l, Settle: how != factKeeps, Force: how == factForced}, false)
+}

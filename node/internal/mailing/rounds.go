@@ -1,0 +1,293 @@
+package mailing
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"crypto/rand"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/mailbox"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/p2p"
+)
+
+// Waits before something that has failed is tried again. A new connection with its mailbox ends the wait.
+const (
+	choreAgain   = time.Second // doubles
+	choreSlowest = 15 * time.Minute
+)
+
+// chore is something that is done once: about a device, in a room or for a person, by a version of a choice.
+type chore struct {
+	what    string
+	where   [32]byte
+	device  ordering.DeviceKey
+	version int64
+}
+
+// outcome is how a chore stands.
+type outcome struct {
+	done    bool
+	session uint64 // of the device when it failed
+	pause   time.Duration
+	again   time.Time
+}
+
+// round is one look at all rooms.
+type round struct {
+	*Personal
+	list      *list
+	before    map[chore]outcome
+	now       map[chore]outcome           // the chores that are still wanted
+	unreached map[ordering.DeviceKey]bool // one attempt to reach a mailbox is enough for a round
+}
+
+// Wake has Run look at the rooms again.
+func (p *Personal) Wake() {
+	select {
+	case p.news <- struct{}{}:
+	default:
+	}
+}
+
+// Run keeps the private rooms at their mailboxes until ctx ends.
+func (p *Personal) Run(ctx context.Context) {
+	var changes <-chan chat.Changes // only with a list: the person may join a group
+	var chores map[chore]outcome
+	for !p.client.host.Mailbox {
+		o := round{p, p.kept.Load(), chores, make(map[chore]outcome), make(map[ordering.DeviceKey]bool)}
+		if changes == nil && o.list.Version > 0 {
+			changes = p.client.host.Changes(ctx)
+		}
+		o.run(ctx)
+		chores = o.now
+		if !p.await(ctx, changes, o.due()) {
+			return
+		}
+	}
+}
+
+// await reports whether there is reason for another round.
+func (p *Personal) await(ctx context.Context, changes <-chan chat.Changes, due <-chan time.Time) bool {
+	for {
+		select {
+		case <-ctx.Done():
+			return false
+		case c, open := <-changes:
+			if !open || c.Node {
+				return open
+			}
+		case <-p.news:
+			return true
+		case <-due:
+			return true
+		}
+	}
+}
+
+// due returns when a chore is to be tried again, nil if none has failed.
+func (o *round) due() <-chan time.Time {
+	var waits []time.Duration
+	for x := range maps.Values(o.now) {
+		if !x.done {
+			waits = append(waits, time.Until(x.again))
+		}
+	}
+	if len(waits) == 0 {
+		return nil
+	}
+	return time.After(slices.Min(waits))
+}
+
+// once does a chore, unless that is done or has to wait. It reports whether it is done.
+func (o *round) once(c chore, do func() error) bool {
+	x, met := o.now[c]
+	if !met {
+		x = o.before[c]
+	}
+	if o.now[c] = x; x.done {
+		return true
+	}
+	session := o.client.host.Connections.Where(func(host.Peer) bool { return true })[c.device].Session
+	if !time.Now().Before(x.again) || session > x.session {
+		err := errUnreached
+		if !o.unreached[c.device] {
+			err = do()
+		}
+		if x.done = err == nil; !x.done {
+			o.client.host.Log.Debug("could not use a mailbox", "chore", c.what, "err", err)
+			x.session, x.pause = session, min(max(2*x.pause, choreAgain), choreSlowest)
+			x.again = time.Now().Add(x.pause)
+			o.unreached[c.device] = session == 0 && c.device != ordering.DeviceKey{}
+		}
+	}
+	o.now[c] = x
+	return x.done
+}
+
+var errUnreached = errors.New("mailing: the mailbox cannot be reached")
+
+func (o *round) run(ctx context.Context) {
+	name, key := o.person(ctx)
+	for _, c := range o.list.Choices {
+		if c.Removed {
+			o.remove(ctx, c, key)
+		} else if key != nil {
+			o.tell(ctx, c, key)
+		}
+	}
+	for _, r := range o.client.rooms.All() {
+		switch v := r.View(); {
+		case !v.Inside() || v.Over() || v.Pair.Blocked:
+		case v.Private():
+			o.keep(ctx, r)
+			o.admit(ctx, r)
+		case o.list.Version > 0 && key != nil && v.Authors.AtHome(v.Origin.Device, people.PersonKey(key)):
+			o.once(chore{what: "announce", where: r.ID, version: o.list.Version}, func() error { return announce(ctx, r, name, key, o.list) })
+		}
+	}
+}
+
+// person returns the person of this node. The key is nil until there is one.
+func (o *round) person(ctx context.Context) (string, ed25519.PrivateKey) {
+	if len(o.list.Choices) == 0 && o.list.Version == 0 {
+		return "", nil
+	}
+	name, err := o.directs.Asker(ctx, "")
+	if err != nil {
+		return "", nil
+	}
+	key, _ := o.client.people.UsedKey(ctx, name)
+	return name, key
+}
+
+// tell tells a mailbox whether the person uses it, and reports whether it knows.
+func (o *round) tell(ctx context.Context, c choice, key ed25519.PrivateKey) bool {
+	h := o.client.host
+	return o.once(chore{"tell", people.PersonKey(key), c.device(), c.Made}, func() error {
+		_, err := mailbox.Use.Ask(ctx, h.Net, c.device(), ordering.RoomID{}, mailbox.NewUser(key, h.Device, c.device(), c.at.Secret, !c.Removed))
+		return err
+	})
+}
+
+// remove takes a mailbox out of the private rooms, and then off the list. One that is lost is not waited for.
+func (o *round) remove(ctx context.Context, c choice, key ed25519.PrivateKey) {
+	removed := o.once(chore{what: "remove", where: c.device(), version: c.Made}, func() (errs error) {
+		for _, r := range o.client.rooms.All() {
+			if v := r.View(); v.Private() && v.Inside() && v.IsMailbox(c.device()) {
+				errs = errors.Join(errs, o.client.Remove(ctx, r, c.device()))
+			}
+		}
+		return errs
+	})
+	if !removed {
+		return
+	}
+	if key != nil {
+		o.tell(ctx, c, key)
+	}
+	o.once(chore{what: "forget", where: c.device(), version: c.Made}, func() error {
+		return o.edit(ctx, func(l *list) error {
+			l.Choices = slices.DeleteFunc(l.Choices, func(x choice) bool { return x.device() == c.device() && x.Made == c.Made })
+			return nil
+		})
+	})
+}
+
+// keep adds the person's mailboxes to a private room, and to a request those of the person who is asked.
+func (o *round) keep(ctx context.Context, r *replica.Room) {
+	if !r.View().Pair.Agreed {
+		return
+	}
+	for _, c := range o.list.used() {
+		o.once(chore{"add", r.ID, c.device(), c.Made}, func() error { return o.add(ctx, r, c) })
+		o.admit(ctx, r) // the next mailbox may take long to fail
+	}
+	if len(o.directs.Addressees(r)) == 0 {
+		return
+	}
+	theirs, err := announcedIn(ctx, r.View().Pair.Other, o.client.rooms.All()...)
+	if err != nil && ctx.Err() == nil {
+		r.Log.Warn("could not read which mailboxes a person uses", "err", err)
+	}
+	for _, c := range theirs.choices() {
+		if !slices.ContainsFunc(r.View().Mailboxes, func(b dag.Mailbox) bool { return b.Device == c.device() }) {
+			o.once(chore{"ask", r.ID, c.device(), theirs.version}, func() error { return o.ask(ctx, r, c) })
+			o.admit(ctx, r)
+		}
+	}
+}
+
+// add puts a choice in force in a room, once: what the two decide there afterwards stays.
+func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
+	store, mark, made := o.client.host.Store, host.SettingMailedBy+r.ID.String()+"/"+p2p.PeerIDOf(c.device()), strconv.FormatInt(c.Made, 10)
+	done, err := store.Get(ctx, mark)
+	if err != nil || string(done) == made {
+		return err
+	}
+	if err := o.client.Add(ctx, r, c.at); err != nil {
+		return err
+	}
+	if c.Settle && (c.Force || o.client.AllKnowSettling(r) == nil) || !c.Settle && done != nil {
+		if err := o.client.Settle(ctx, r, c.device(), c.Settle); err != nil {
+			return err
+		}
+	}
+	return store.Put(ctx, mark, []byte(made))
+}
+
+// ask leaves a request at a mailbox of the person who is asked.
+func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
+	err := o.client.add(ctx, r, c.at, func(genesis []byte) error {
+		_, err := mailbox.AskPerson.Ask(ctx, o.client.host.Net, c.device(), r.ID, genesis)
+		return err
+	})
+	if err != nil || !c.Settle || o.client.AllKnowSettling(r) != nil {
+		return err
+	}
+	return o.client.Settle(ctx, r, c.device(), true)
+}
+
+// admit lets devices that are away into a private room that has a mailbox, so that their keys wait there (M2): those
+// of the person who is asked, and the linked ones. A connected device asks by itself.
+func (o *round) admit(ctx context.Context, r *replica.Room) {
+	h, book := o.client.host, o.client.people.Linked.Book()
+	due := func(d ordering.DeviceKey) bool {
+		v := r.View()
+		return len(v.Room.Mailboxes) > 0 && !v.Member[d] && !v.Former(d) && h.Connections.Silent(d)
+	}
+	for d := range o.directs.Addressees(r) {
+		if due(d) {
+			o.once(chore{"admit", r.ID, d, 0}, func() error {
+				var l invite.Link
+				rand.Read(l.Secret[:])
+				reply := r.AskToAdmit(ctx, replica.Joiner{Device: d, Invite: l.PublicKey(), Node: cmp.Or(o.client.rooms.NameOf(d), "?")})
+				if reply.Refused != "" {
+					return errors.New("mailing: not admitted: " + reply.Refused)
+				}
+				return nil
+			})
+		}
+	}
+	for _, d := range book.Linked() {
+		if _, removable := book.Consent(d.Key, h.Device); removable && r.View().Pair.Agreed && due(d.Key) {
+			o.once(chore{"admit", r.ID, d.Key, 0}, func() error {
+				_, err := invites.Of(r).BringIn(ctx, d.Key, naming.Shown(d.Name, "?"))
+				return cmp.Or(err, r.Refresh(ctx))
+			})
+		}
+	}
+}

@@ -1,0 +1,15 @@
+package p2p
+
+import (
+	"slices"
+
+	"tertulia/ordering"
+)
+
+// LacksMailboxes reports whether a device is known to run a program without mailboxes. Nothing is known of a device
+// that was not connected of late.
+func (b *base) LacksMailboxes(d ordering.DeviceKey) bool {
+	protocols, _ := b.host.Peerstore().GetProtocols(idOf(d)) // nil if nothing is known
+	return slices.Contains(protocols, protocolPeer) && slices.Contains(protocols, protocolJoin) && slices.Contains(protocols, protocolKeys) &&
+		!slices.Contains(protocols, protocolMail)
+}
