@@ -254,7 +254,7 @@ func (f *JoinReply) fields(c *coder) {
 			list(c, &f.Admins, MaxAdmins, 4, func(name *string) { c.text(name, MaxTitle) })
 			c.flag(&f.Away)
 		}
-		if c.out != nil && f.Kept || c.out == nil && len(c.in.B) > 0 { // likewise
+		if c.out != nil || len(c.in.B) > 0 { // likewise
 			c.flag(&f.Kept)
 		}
 		return
