@@ -72,8 +72,9 @@ type Config struct {
 	Version       string
 	Log           *slog.Logger // nil: none
 
-	answers func(handler) p2p.Handler // set by tests, for a member that lies
-	noMail  bool                      // set by tests, for a member whose program has no mailboxes
+	answers  func(handler) p2p.Handler // set by tests, for a member that lies
+	noMail   bool                      // set by tests, for a member whose program has no mailboxes
+	diskFits func(bytes uint64) bool   // set by tests, for a mailbox whose disk fills up
 }
 
 // Node is a node. Use Open, then Run.
@@ -104,6 +105,7 @@ type Node struct {
 	mailing  *mailing.Client
 	personal *mailing.Personal
 	desk     *mailbox.Desk
+	courier  *mailing.Courier
 
 	nearby    nearby
 	relays    []string // full multiaddrs
@@ -184,7 +186,15 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.eraser = erasure.New(h, rooms, n.history, n.cache)
 	n.directs = direct.New(h, p, rooms, n.history, backend{n, rooms})
 	n.devices = devices.New(h, p, rooms, backend{n, rooms})
-	n.mailbox = mailbox.New(h, rooms, backend{n, rooms})
+	n.mailbox = mailbox.New(h, rooms, n.cache, backend{n, rooms})
+	if n.cfg.diskFits != nil {
+		n.mailbox.DiskFits = n.cfg.diskFits
+	}
+	n.courier = mailing.NewCourier(h, rooms, n.cache, n.eraser)
+	n.mailbox.OnNews, n.cache.OnWhole = n.courier.News, n.courier.FileCame
+	if h.Mailbox {
+		n.cache.OnWhole = n.mailbox.FileCame
+	}
 	n.mailing = mailing.New(h, p, rooms)
 	n.desk = mailbox.NewDesk(h, rooms)
 	n.cards = cards.New(h, p, rooms, n.history)
@@ -196,6 +206,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 			n.cache.Came(r, w)
 			n.cards.Came(r, w)
 			n.mailbox.Came(r, w)
+			n.courier.Came(r, w)
 		},
 		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
 	}
@@ -292,6 +303,8 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.watchClocks(roomsCtx) })
 	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.cache.KeepLimits(roomsCtx) })
+	rooms.Go(func() error { return n.mailbox.Run(roomsCtx, n.ready) })
+	rooms.Go(func() error { return n.courier.Run(roomsCtx) })
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
 	rooms.Go(func() error { return n.cards.Run(roomsCtx, n.ready, n.Send) })
 	rooms.Go(func() error { return unarchive.Run(roomsCtx, n.host, n.rooms, n.history) })

@@ -5,6 +5,7 @@ import (
 	"context"
 	"iter"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/ordering"
@@ -18,6 +19,13 @@ func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint6
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL AND move = 0
 			AND EXISTS (SELECT 1 FROM entries t WHERE t.room = e.room AND (t.text <> '' OR t.file IS NOT NULL) AND (t.origin = e.about AND t.seq = e.about_seq
 				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
+}
+
+// AllDeletions is Deletions with those of whose lines no text is left.
+func (s *Store) AllDeletions(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
+	return query.All(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
+		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL AND move = 0
+			AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
 }
 
 // RepeatsOfErased returns up to limit (at most chat.MaxPage) hidden lines that still say what was erased of the line
@@ -61,8 +69,23 @@ func (s *Store) Files(ctx context.Context, room ordering.RoomID, limit int) ([]R
 
 // AllFiles yields the lines of a room that have a file, in the order they came.
 func (s *Store) AllFiles(ctx context.Context, room ordering.RoomID) iter.Seq2[Row, error] {
+	return s.filesAfter(ctx, room, 0)
+}
+
+// FilesSince is AllFiles for the lines that came after the last one with a file that was stored before a time.
+func (s *Store) FilesSince(ctx context.Context, room ordering.RoomID, since time.Time) iter.Seq2[Row, error] {
+	after, err := query.First(ctx, s.stmts, "files", `SELECT num FROM entries INDEXED BY lines_files
+		WHERE room = `+roomNum+` AND file IS NOT NULL AND coalesce(arrived_ms, 0) < ?2 ORDER BY num DESC LIMIT 1`, args{room[:], since.UnixMilli()},
+		func(n *uint64) []any { return []any{(*query.Unsigned)(n)} })
+	if err != nil {
+		return func(yield func(Row, error) bool) { yield(Row{}, err) }
+	}
+	return s.filesAfter(ctx, room, after)
+}
+
+func (s *Store) filesAfter(ctx context.Context, room ordering.RoomID, arrival uint64) iter.Seq2[Row, error] {
 	return func(yield func(Row, error) bool) {
-		for after, more := uint64(0), true; more; {
+		for after, more := arrival, true; more; {
 			rows, err := query.All(ctx, s.stmts, "files", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_files
 				WHERE room = `+roomNum+` AND file IS NOT NULL AND num > ?2 ORDER BY num LIMIT ?3`, args{room[:], query.Number(after), chat.MaxPage}, (*Row).columns)
 			if err != nil {

@@ -84,9 +84,38 @@ func releasesIn(r *replica.Room, e *ordering.Entry) ([]ordering.Release, [32]byt
 	return nil, [32]byte{}
 }
 
-// collectReleased adds the entries that a final deletion has released. Corrections that it did not know of
-// have no release.
+// collectReleased adds the entries that a final deletion has released, and that still have their bodies.
 func (x *Eraser) collectReleased(ctx context.Context, r *replica.Room, deletion, of *storage.Row, into ordering.Released) error {
+	return x.eachReleased(ctx, r, deletion, of, func(e, erased *ordering.Entry) error {
+		may, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return !e.Erased && c.Graph().MayLackBody(erased) })
+		if may {
+			into[e.Hash()] = erased
+		}
+		return err
+	})
+}
+
+// Released returns the entries that a deletion releases, each with its release in place of its body. It does not ask
+// whether the deletion is final, and works after the erasure, too.
+func (x *Eraser) Released(ctx context.Context, r *replica.Room, deletion *storage.Row) (all []*ordering.Entry, err error) {
+	to := deletion.Line.ReplyTo
+	of, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(to.Origin), to.Seq)
+	if errors.Is(err, storage.ErrNotFound) || err == nil && !entrytext.Changes(deletion, &of) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	err = x.eachReleased(ctx, r, deletion, &of, func(_, erased *ordering.Entry) error {
+		all = append(all, erased)
+		return nil
+	})
+	return all, err
+}
+
+// eachReleased calls each for the entries that a deletion has releases for. Corrections that it did not know of
+// have none.
+func (x *Eraser) eachReleased(ctx context.Context, r *replica.Room, deletion, of *storage.Row, each func(e, erased *ordering.Entry) error) error {
 	said, err := x.host.Store.Copies(ctx, deletion.Arrival)
 	if err != nil || len(said) == 0 {
 		return err
@@ -99,13 +128,8 @@ func (x *Eraser) collectReleased(ctx context.Context, r *replica.Room, deletion,
 			continue
 		}
 		for _, e := range copies {
-			erased := e.Release(releases[0])
-			may, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return !e.Erased && c.Graph().MayLackBody(erased) })
-			if err != nil {
+			if err := each(e, e.Release(releases[0])); err != nil {
 				return err
-			}
-			if may {
-				into[e.Hash()] = erased
 			}
 		}
 		releases = releases[1:]

@@ -39,6 +39,12 @@ type Cache struct {
 	places chan struct{} // held by what is fetched now
 	flow   flow          // of all files
 
+	// OnWhole, if set, is told of the rooms of a file that has come.
+	OnWhole func(*replica.Room)
+	// Named is set at a mailbox, which reads no message. It reports whether a room names a file; the zero room stands for any.
+	Named  func(ordering.RoomID, files.ID) bool
+	mailed sync.Map // by room and mailbox: the set of files that are whole there
+
 	Uploads     uploads
 	WrongPieces wrongPieces
 
@@ -150,7 +156,7 @@ func (c *Cache) Drop(ctx context.Context, list []files.ID) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, id := range list {
-		if named[ordering.Hash(id)] {
+		if named[ordering.Hash(id)] || c.Named != nil && c.Named(ordering.RoomID{}, id) {
 			continue
 		}
 		if x := c.fetches[id]; x != nil {

@@ -112,6 +112,11 @@ func (c *Cache) end(x *Fetch) {
 	close(x.ended)
 	c.LookAtLimits()
 	c.tellAll(x)
+	for _, cl := range c.claimsOf(x) {
+		if x.err == nil && c.OnWhole != nil {
+			c.OnWhole(cl.room)
+		}
+	}
 }
 
 // failureOf returns why a fetch has failed, as a fact and in words.

@@ -214,6 +214,9 @@ func (w *wrongPieces) Senders(v *roomview.View) (names []string) {
 
 // Serve gives a member what is here of a file. Whoever knows its id has read the message.
 func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error {
+	if c.Named != nil && !c.Named(r.ID, files.ID(req.File)) {
+		return nil
+	}
 	if req.Count == 0 && req.First == wire.IfWhole && !c.keeps(files.ID(req.File)) {
 		return nil
 	}

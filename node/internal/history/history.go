@@ -205,7 +205,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		for _, by := range v.Held {
 			if by.Origin == row.ID.Origin {
 				m.Received += by.By(row.ID.Seq)
-				m.Mailed = row.ID.Seq <= by.Mailed
+				m.Mailed = row.ID.Seq <= by.Mailed && (row.Line.File == nil || h.cache.IsMailed(v, row.Line.File))
 			}
 		}
 		if r.WasDelivered(row.ID) {

@@ -47,6 +47,13 @@ func (c *Connections) Sharing(id ordering.RoomID) map[ordering.DeviceKey]Peer {
 	return c.Where(func(p Peer) bool { return p.Rooms[id] })
 }
 
+// SessionOf returns the session of a peer, 0 if it is not connected.
+func (c *Connections) SessionOf(d ordering.DeviceKey) uint64 {
+	c.Mu.Lock()
+	defer c.Mu.Unlock()
+	return c.Peers[d].Session
+}
+
 // Unaware returns the connected peers that told which rooms they share, and did not
 // name this one.
 func (c *Connections) Unaware(id ordering.RoomID) map[ordering.DeviceKey]Peer {

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
+	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
@@ -21,9 +22,14 @@ type Mailbox struct {
 	host  *host.Host
 	rooms *registry.Registry
 	node  node
+	cache *filecache.Cache
+
+	DiskFits func(bytes uint64) bool                   // reports whether the disk has so much free
+	OnNews   func(ordering.DeviceKey, ordering.RoomID) // is told at a member that a device has sent news of a room
 
 	mu     sync.Mutex
 	limits chat.MailboxLimits // of rooms without their own; zero fields mean the defaults
+	disk   chat.Fullness
 	kept   map[ordering.RoomID]*kept
 }
 
@@ -36,8 +42,13 @@ type node interface {
 }
 
 // New returns the mailbox of a node.
-func New(h *host.Host, rooms *registry.Registry, n node) *Mailbox {
-	return &Mailbox{host: h, rooms: rooms, node: n, kept: make(map[ordering.RoomID]*kept)}
+func New(h *host.Host, rooms *registry.Registry, cache *filecache.Cache, n node) *Mailbox {
+	m := &Mailbox{cache: cache, host: h, rooms: rooms, node: n, kept: make(map[ordering.RoomID]*kept)}
+	m.DiskFits = func(bytes uint64) bool { return storage.Fits(h.Dir, bytes) }
+	if h.Mailbox {
+		cache.Named = m.Names
+	}
+	return m
 }
 
 // Claim reports whether a data directory is a mailbox's. With want, one without rooms becomes so for good, and gets
@@ -66,6 +77,9 @@ func Claim(ctx context.Context, s *storage.Store, want bool) (bool, error) {
 func (m *Mailbox) Serve(ctx context.Context, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
 	answer := answers[req.Call]
 	switch {
+	case req.Call == news:
+		m.OnNews(d, req.Room)
+		return wire.MailReply{}
 	case !m.host.Mailbox:
 		return wire.MailReply{Refused: string(NoMailbox)}
 	case answer == nil:

@@ -8,6 +8,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
 
@@ -25,7 +26,8 @@ func (m *Mailbox) Status() *chat.MailboxStatus {
 		}
 		room := chat.KeptRoom{
 			ID: v.Room.ID, Link: k.Link, Members: v.Room.Members, Online: v.Room.Online, Entries: v.Entries, EntryBytes: k.entryBytes, Limits: m.limitsOf(k),
-			Votes: slices.ContainsFunc(v.Order.Voters, func(o ordering.Origin) bool { return o.Device == m.host.Device }),
+			Files: len(k.files), FileBytes: k.fileBytes, Full: m.fullness(k),
+			Votes: votes(v, m.host.Device),
 		}
 		if !v.Private() {
 			room.Name = v.Meta.Name
@@ -33,6 +35,11 @@ func (m *Mailbox) Status() *chat.MailboxStatus {
 		s.Rooms = append(s.Rooms, room)
 	}
 	return s
+}
+
+// votes reports whether a device votes, also as one that is about to hand over.
+func votes(v *roomview.View, d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(slices.Concat(v.Order.Voters, v.Order.Outgoing), func(o ordering.Origin) bool { return o.Device == d })
 }
 
 // SetLimits sets those limits that are not zero: of one room, or with "" of all others.
@@ -47,6 +54,7 @@ func (m *Mailbox) SetLimits(ctx context.Context, room string, l chat.MailboxLimi
 		if err != nil {
 			return err
 		}
+		defer m.host.Notify(chat.Changes{All: true}) // files may be too old now
 		return m.change(ctx, r.ID, func(r *record) { r.Limits = over(l, r.Limits) })
 	}
 	l = over(l, m.limits)

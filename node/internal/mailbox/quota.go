@@ -2,13 +2,22 @@ package mailbox
 
 import (
 	"cmp"
+	"context"
+	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
+	"tertulia/ordering"
 	"tertulia/storage"
 )
 
-const trialBytes = 1 << 20 // of a room that came without a link
+// Limits of space, in bytes (M8).
+const (
+	trialBytes     = 1 << 20   // of a room that came without a link
+	spareOfFiles   = 128 << 20 // that files leave free on the disk
+	spareOfEntries = 32 << 20  // that entries leave free, so that erasing and dropping still work
+)
 
 // limitsOf returns the limits that hold for a room. The caller holds mu.
 func (m *Mailbox) limitsOf(k *kept) chat.MailboxLimits {
@@ -40,4 +49,93 @@ func (m *Mailbox) Came(r *replica.Room, w *storage.Write) {
 			k.entryBytes += int64(len(w.Entries[i].Entry.Bytes()))
 		}
 	}
+}
+
+// fileQuota returns up to how many bytes a room takes files. The caller holds mu.
+func (m *Mailbox) fileQuota(k *kept) int64 {
+	if k.Link == "" {
+		return 0
+	}
+	quota := m.limitsOf(k).Bytes
+	return quota - quota/10
+}
+
+// fits reports whether a room has space for more bytes of a file. The caller holds mu.
+func (m *Mailbox) fits(k *kept, bytes int64) bool {
+	return len(k.files) < maxFiles && k.entryBytes+k.fileBytes+bytes <= m.fileQuota(k) && m.disk == "" &&
+		m.DiskFits(uint64(bytes)+spareOfFiles) //nolint:gosec // not negative
+}
+
+// hasSpace is fits for a file that is offered. The room is full for files until a refused one would fit, or is not
+// offered any more.
+func (m *Mailbox) hasSpace(k *kept, bytes int64) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.fits(k, bytes) {
+		return true
+	}
+	if k.refused == 0 || bytes >= k.refused || time.Since(k.refusedAt) > lookEvery {
+		k.refused, k.refusedAt = bytes, time.Now()
+	}
+	return false
+}
+
+// fullness says what a room has no space for. The caller holds mu.
+func (m *Mailbox) fullness(k *kept) chat.Fullness {
+	used := k.entryBytes + k.fileBytes
+	switch {
+	case m.disk == chat.FullForAll || used >= m.limitsOf(k).Bytes:
+		return chat.FullForAll
+	case k.Link == "": // on trial it takes no files, and that is nothing to warn of
+		return ""
+	case m.disk != "" || used >= m.fileQuota(k) || k.refused > 0 && time.Since(k.refusedAt) < lookEvery && !m.fits(k, k.refused):
+		return chat.FullForFiles
+	}
+	return ""
+}
+
+// measureDisk returns what the disk has no space for, and whether that is new.
+func (m *Mailbox) measureDisk() (full chat.Fullness, moved bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.DiskFits(spareOfFiles) {
+		if full = chat.FullForFiles; !m.DiskFits(spareOfEntries) {
+			full = chat.FullForAll
+		}
+	}
+	moved, m.disk = m.disk != full, full
+	return full, moved
+}
+
+// applyQuota stops or resumes the entries of a room, and tells the members what has changed. A removed mailbox takes
+// entries also when it is full: it needs them to hand over.
+func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) error {
+	v := r.View()
+	m.mu.Lock()
+	full := m.fullness(k)
+	if full == "" {
+		k.refused = 0
+	}
+	var tell []ordering.DeviceKey
+	for d, waits := range k.askers {
+		if !v.Member[d] {
+			delete(k.askers, d)
+		} else if (full != k.told || waits && k.fileCame) && slices.Contains(v.Connected, d) {
+			tell, k.askers[d] = append(tell, d), false
+		}
+	}
+	k.fileCame = false
+	m.mu.Unlock()
+	if stop := full == chat.FullForAll && !v.Removed; stop != k.stopped {
+		if err := r.SetFull(ctx, stop); err != nil {
+			return err
+		}
+		k.stopped = stop
+	}
+	if full != k.told && full != "" {
+		r.Log.Warn("this mailbox has no space for a room", "for", string(full))
+	}
+	k.told = full
+	m.tell(r.ID, tell)
+	return nil
 }

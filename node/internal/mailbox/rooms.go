@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -14,6 +16,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
+	"tertulia/storage/files"
 )
 
 // Limits of the rooms of a mailbox.
@@ -24,9 +27,11 @@ const (
 
 // record is what the disk has of a kept room, beside its entries and files.
 type record struct {
-	Link   string             // the id of the link by which it came; "" while it is on trial
-	Since  time.Time          // when this copy was begun
-	Limits chat.MailboxLimits // zero fields mean those of all rooms
+	Link    string             // the id of the link by which it came; "" while it is on trial
+	Since   time.Time          // when this copy was begun
+	Again   time.Time          // when it was last added after a removal; zero: never
+	Removed time.Time          // when this mailbox saw that it is removed; zero: it is not
+	Limits  chat.MailboxLimits // zero fields mean those of all rooms
 }
 
 // kept is a room at this mailbox.
@@ -34,9 +39,23 @@ type kept struct {
 	turn sync.Mutex // held while the disk's records of the room change; it comes before Mailbox.mu
 	gone bool       // under turn: the room was dropped
 
-	// Mailbox.mu guards the rest.
+	// Run alone touches these.
+	told    chat.Fullness // to the members
+	stopped bool          // the replica takes no entries
+	removed bool          // as the record has it
+
+	// Mailbox.mu guards the rest. The record and the files change only with the turn held, too.
 	record
-	entryBytes int64
+	files                 map[files.ID]keptFile
+	entryBytes, fileBytes int64
+	refused               int64 // bytes of the largest file that had no space lately
+	refusedAt             time.Time
+	askers                map[ordering.DeviceKey]bool // members that get news, and whether they wait for a file
+	fileCame              bool                        // and they are not told yet
+}
+
+func newKept(r record, entryBytes int) *kept {
+	return &kept{record: r, entryBytes: int64(entryBytes), files: make(map[files.ID]keptFile), askers: make(map[ordering.DeviceKey]bool)}
 }
 
 // Load reads how the rooms are kept. They do not run yet.
@@ -47,13 +66,17 @@ func (m *Mailbox) Load(ctx context.Context) error {
 	if err := m.get(ctx, host.SettingMailboxLimits, &m.limits); err != nil {
 		return err
 	}
+	m.measureDisk()
 	for _, r := range m.rooms.All() {
 		size, err := m.host.Store.Size(ctx, r.ID)
-		k := &kept{entryBytes: int64(size)}
-		if err := cmp.Or(err, m.get(ctx, host.SettingMailboxRoom+r.ID.String(), &k.record)); err != nil {
+		k := newKept(record{}, size)
+		if err := cmp.Or(err, m.get(ctx, host.SettingMailboxRoom+r.ID.String(), &k.record), m.loadFiles(ctx, r.ID, k)); err != nil {
 			return err
 		}
 		m.kept[r.ID] = k
+		if err := m.applyQuota(ctx, r, k); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -76,8 +99,8 @@ func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.Ro
 }
 
 // open keeps the room that begins with a genesis, an encoded run, for the link with an id. Without a link the room is
-// on trial until confirm: it has a small quota, and takes no files. A room that is kept already stays as it is, but
-// a link confirms it.
+// on trial: it has a small quota, and takes no files. A room that is kept already stays as it is, but
+// a link ends its trial.
 func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, genesis []byte, link string) error {
 	w, err := founding(id, genesis)
 	if err != nil {
@@ -85,10 +108,17 @@ func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, genesis []byte, 
 	}
 	m.rooms.Entering.Lock()
 	defer m.rooms.Entering.Unlock()
-	if m.rooms.Room(id) != nil {
-		return m.confirm(ctx, id, link)
+	if r := m.rooms.Room(id); r != nil {
+		return m.change(ctx, id, func(rec *record) {
+			if rec.Link = cmp.Or(rec.Link, link); link != "" && r.View().Removed {
+				rec.Again, rec.Removed = time.Now(), time.Time{}
+			}
+		})
 	}
-	k := &kept{record: record{Link: link, Since: time.Now()}, entryBytes: int64(len(w.Entries[0].Entry.Bytes()))}
+	k := newKept(record{Link: link, Since: time.Now()}, len(w.Entries[0].Entry.Bytes()))
+	if m.host.HasDeleted(ctx, id) {
+		k.Again = k.Since
+	}
 	b, err := json.Marshal(k.record)
 	if err != nil {
 		return err
@@ -132,7 +162,7 @@ func (m *Mailbox) add(id ordering.RoomID, k *kept) bool {
 			onTrial++
 		}
 	}
-	if len(m.kept) >= MaxRooms || k.Link == "" && onTrial >= maxOnTrial {
+	if len(m.kept) >= MaxRooms || m.disk == chat.FullForAll || k.Link == "" && onTrial >= maxOnTrial {
 		return false
 	}
 	m.kept[id] = k
@@ -143,11 +173,6 @@ func (m *Mailbox) forget(id ordering.RoomID) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	delete(m.kept, id)
-}
-
-// confirm ends the trial of a room: it counts for the link with an id from now on.
-func (m *Mailbox) confirm(ctx context.Context, id ordering.RoomID, link string) error {
-	return m.change(ctx, id, func(r *record) { r.Link = cmp.Or(r.Link, link) })
 }
 
 // take returns a room with its turn held. The error is UnknownRoom.
@@ -204,5 +229,5 @@ func (m *Mailbox) drop(ctx context.Context, r *replica.Room) error {
 	}
 	k.gone = true
 	m.forget(r.ID)
-	return err
+	return cmp.Or(err, m.cache.Drop(context.WithoutCancel(ctx), slices.Collect(maps.Keys(k.files))))
 }

@@ -1,0 +1,80 @@
+package mailbox
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+	"tertulia/storage"
+	"tertulia/storage/files"
+)
+
+// Erase has a mailbox erase the bodies of entries, and the files that only they name (M7). Invalid releases are
+// ignored. The reply reports whether all entries were there; if not, the call has to be repeated.
+var Erase = define("erase", (*Mailbox).erase)
+
+// Release allows that an entry is kept without its body.
+type Release struct {
+	Entry     EntryID
+	Signature []byte // an ordering.Release
+}
+
+func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.RoomID, releases []Release) (all bool, err error) {
+	if len(releases) > MaxOffers || slices.ContainsFunc(releases, func(r Release) bool { return len(r.Signature) != len(ordering.Release{}) }) {
+		return false, Malformed
+	}
+	r, k, err := m.member(d, id)
+	if err != nil {
+		return false, err
+	}
+	defer k.turn.Unlock()
+	all = true
+	released, ids, freed := make(ordering.Released), make(map[EntryID]bool), 0
+	for _, release := range releases {
+		e, _, err := m.host.Store.Entry(ctx, id, ordering.EntryID(release.Entry))
+		if errors.Is(err, storage.ErrNotFound) {
+			all = false
+			continue
+		}
+		if err != nil {
+			return false, err
+		}
+		erased := e.Release(ordering.Release(release.Signature))
+		may, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return c.Graph().MayLackBody(erased) })
+		if err != nil {
+			return false, err
+		}
+		if may && !ids[release.Entry] { // also if it is erased already: the control log may have brought the body again
+			released[e.Hash()], ids[release.Entry] = erased, true
+			freed += max(0, len(e.Bytes())-len(erased.Bytes()))
+		}
+	}
+	if len(released) == 0 {
+		return all, nil
+	}
+	if err := r.EraseBodies(ctx, released); err != nil {
+		return false, err
+	}
+	r.OnDeletion() // for the traces
+	m.mu.Lock()
+	k.entryBytes -= int64(freed)
+	m.mu.Unlock()
+	m.changed(id)
+	return all, m.noteFiles(ctx, id, k, k.without(ids))
+}
+
+// without returns the files that some entries name, as they are without these. The caller holds the turn.
+func (k *kept) without(entries map[EntryID]bool) map[files.ID]keptFile {
+	changed := make(map[files.ID]keptFile)
+	gone := func(e EntryID) bool { return entries[e] }
+	for id, f := range k.files {
+		if slices.ContainsFunc(f.Entries, gone) {
+			f.Entries = slices.DeleteFunc(slices.Clone(f.Entries), gone)
+			changed[id] = f
+		}
+	}
+	return changed
+}

@@ -1,0 +1,73 @@
+package mailing
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/mailbox"
+	"tertulia/ordering"
+	"tertulia/storage/files"
+)
+
+// How long after its message was written a file is offered.
+const (
+	ownFilesFor   = 30 * host.Day
+	otherFilesFor = 7 * host.Day
+)
+
+// offerFiles offers the recent files that are whole here, and reports whether the mailbox still lacks some.
+func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
+	offers, err := t.offers(ctx)
+	if ask := t.ask.Swap(false); err != nil || len(offers) == 0 && !ask {
+		return false, err
+	}
+	for more := true; more; more = len(offers) > 0 {
+		some := offers[:min(len(offers), mailbox.MaxOffers)]
+		offers = offers[len(some):]
+		reply, err := mailbox.OfferFiles.Ask(ctx, t.host.Net, t.mailbox, t.room.ID, some)
+		if err == nil && len(reply.Fates) != len(some) {
+			err = mailbox.Malformed
+		}
+		if err == nil {
+			err = t.note(ctx, reply.Full)
+		}
+		if err != nil {
+			return false, err
+		}
+		if reply.Since != t.since {
+			pending, t.since = pending || t.since != 0, reply.Since
+			t.forget()
+		}
+		for i, fate := range reply.Fates {
+			if fate == mailbox.Whole {
+				t.whole[files.ID(some[i].File)] = true
+			}
+			if fate == mailbox.Whole || fate == mailbox.Obsolete {
+				t.offered[ordering.EntryID(some[i].Entry)] = true
+			} else {
+				pending = true
+			}
+		}
+	}
+	t.cache.NoteMailed(t.room, t.mailbox, maps.Clone(t.whole))
+	return pending, nil
+}
+
+// offers returns what the mailbox has not answered for good, oldest first.
+func (t *route) offers(ctx context.Context) (offers []mailbox.Offer, err error) {
+	for row, err := range t.host.Store.FilesSince(ctx, t.room.ID, time.Now().Add(-ownFilesFor)) {
+		if err != nil {
+			return nil, err
+		}
+		f, age := row.Line.File, time.Since(entrytext.WrittenAt(row.WallMS))
+		if t.offered[row.ID] || f.Size > files.MaxSize || age > otherFilesFor && row.ID.Origin.Device != t.host.Device || !t.cache.Store.Has(files.ID(f.ID)) {
+			continue
+		}
+		offers = append(offers, mailbox.Offer{Entry: mailbox.EntryID(row.ID), File: slices.Clone(f.ID[:]), Size: int64(f.Size)})
+	}
+	return offers, nil
+}
