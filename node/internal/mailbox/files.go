@@ -199,7 +199,7 @@ func (m *Mailbox) loadFiles(ctx context.Context, room ordering.RoomID, k *kept) 
 func (m *Mailbox) expire(ctx context.Context, room ordering.RoomID) error {
 	k, err := m.take(room)
 	if err != nil {
-		return nil //nolint:nilerr // the room was dropped, and its files with it
+		return nil // the room was dropped, and its files with it
 	}
 	defer k.turn.Unlock()
 	days, over := m.fileDays(k), make(map[files.ID]keptFile)

@@ -116,11 +116,11 @@ func (c *Courier) connect(ctx context.Context, r *replica.Room) (routes []*route
 			routes = append(routes, old[i])
 			continue
 		}
-		ctx, end := context.WithCancel(ctx)
+		open, end := context.WithCancel(ctx)
 		t := &route{Courier: c, room: r, mailbox: b.Device, session: session, end: end, due: make(chan struct{}, 1), wrote: make(chan struct{}, 1)}
 		t.forget()
 		routes = append(routes, t)
-		c.host.Go(func(context.Context) { t.run(ctx) })
+		c.host.Go(func(context.Context) { t.run(open) })
 	}
 	return routes
 }
