@@ -109,6 +109,43 @@ func TestVotersThatWentOnWithoutTheCreatorBeginAnew(t *testing.T) {
 	}
 }
 
+func TestOfTwoRecoveriesAtOneRecordTheWinnerBelievesNoSeatOfTheLoser(t *testing.T) {
+	c := newCluster(t, 1)
+	five := c.signers(5)
+	c.elect(five[0])
+	c.tick(1)
+	loser, winner, heir := five[1], five[2], five[3]
+	if loser.self.Compare(winner.self) > 0 {
+		loser, winner = winner, loser
+	}
+	for _, r := range five {
+		c.cut[r.self] = true
+	}
+	for _, r := range []*replica{winner, loser} {
+		c.canon = map[uint64][]byte{} // each has its own
+		r.log.cfg.IsFounder = func(ordering.DeviceKey) bool { return true }
+		if !r.log.Recover(0, nil) {
+			t.Fatal("cannot recover")
+		}
+		c.run()
+	}
+	if winner.log.Status().Term == loser.log.Status().Term {
+		t.Error("both have the same term")
+	}
+
+	// The loser has gone on, and has given a seat.
+	var proof ordering.Encoder
+	encodeWarrants(&proof, []Warrant{loser.log.warrant(heir.self, 100), loser.log.beganAnew(loser.log.conf.Warrants)})
+	winner.log.Learn(heir.self, string(proof.B))
+	if winner.log.MayHaveSeat(heir.self.Device) || winner.log.Outdated() {
+		t.Error("the winner believes the other side")
+	}
+	loser.log.Learn(winner.self, winner.log.Proof())
+	if !loser.log.Replaced() {
+		t.Error("the loser goes on")
+	}
+}
+
 func sorted(list []ordering.Origin) []ordering.Origin {
 	list = slices.Clone(list)
 	slices.SortFunc(list, ordering.Origin.Compare)
