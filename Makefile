@@ -37,7 +37,7 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 	TwoBehindRouters WhatAKilledClientHadTaken TheDataAndThePeersOfEveryVersion APassphraseOpens InstallPutsAll \
 	APhoneScansTheCode | tr ' ' '|')
 
-.PHONY: help run three quick check compat cross test race e2e sim storm build bin/tertulia bin/tertulia-headless bin/empty-window \
+.PHONY: help run three quick check compat cross test race e2e sim storm mailbox build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build \
 	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare transfer classroom phones vote measure size vuln dist dist-test dist-again clean
 
@@ -198,6 +198,10 @@ phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, an
 vote: N = 500
 vote: bin/tertulia-headless ## how soon N (500) simulated phones at three nodes have voted, and have the result
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAVote$$' -phones $(N)
+
+mailbox: N = 20
+mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of ten members costs at rest, and how fast it hands on a history
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasureAMailbox$$' -rooms $(N)
 
 measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
 	@.ci/packages test

@@ -40,6 +40,7 @@ type line struct {
 	PeerID   string `json:"peer_id"`
 	Invite   string `json:"invite"`
 	API      string `json:"api"`
+	Mailbox  string `json:"mailbox"`
 	Room     string `json:"room"`
 	State    string `json:"state"`
 	ID       string `json:"id"`

@@ -57,6 +57,22 @@ func TestInAStormNothingIsLostOrMoved(t *testing.T) {
 	})
 }
 
+// mailboxEvery says which seeds have a mailbox. Every other one of these settles the order.
+const mailboxEvery = 3
+
+// crashes kills a node now and then, and starts it again, until ctx ends.
+func (m *member) crashes(ctx context.Context, dice *rand.Rand) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(between(dice, 3*time.Second, 15*time.Second)):
+			m.kill()
+			m.up()
+		}
+	}
+}
+
 // storm takes five people through a schedule. It returns how long it took after the last
 // fault until all that they had said was final.
 func storm(t *testing.T, seed uint64, s schedule) time.Duration {
@@ -77,6 +93,11 @@ func storm(t *testing.T, seed uint64, s schedule) time.Duration {
 
 	ctx, hush := context.WithCancel(t.Context())
 	var talks sync.WaitGroup
+	if seed%mailboxEvery == 0 {
+		box := village.laptop(stormNodes).member
+		members[0].uses(box.up("--mailbox").Mailbox, seed/mailboxEvery%2 == 1, members[1:]...)
+		talks.Go(func() { box.crashes(ctx, rand.New(rand.NewPCG(seed, stormNodes))) })
+	}
 	for i, v := range people {
 		v.invite = invite
 		v.attach()
