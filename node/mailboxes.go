@@ -110,4 +110,8 @@ func (b backend) FollowMailbox(ctx context.Context, d ordering.DeviceKey, fact s
 	return b.personal.Follow(ctx, d, fact)
 }
 
+func (b backend) MailboxSecret(d ordering.DeviceKey) (string, bool) {
+	return b.personal.Secret(d), b.personal.Uses(d)
+}
+
 func (b backend) UsesMailbox(d ordering.DeviceKey) bool { return b.personal.Uses(d) }

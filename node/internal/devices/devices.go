@@ -28,8 +28,8 @@ import (
 )
 
 // One person on several devices. All have the person's key, and each is a member of its own in the
-// person's rooms. This file links and removes them, sync.go keeps them alike, and rooms.go
-// has what rooms see of them.
+// person's rooms. This file links and removes them, sync.go keeps them alike, letters.go does
+// so through a mailbox, and rooms.go has what rooms see of them.
 
 // Devices are those of this node's person.
 type Devices struct {
@@ -57,6 +57,8 @@ type node interface {
 	Block(ctx context.Context, p ordering.PersonKey, name string) error
 	// MailboxFacts returns the person's mailboxes as the book has them.
 	MailboxFacts() map[ordering.DeviceKey]string
+	// MailboxSecret reports whether a device is a mailbox in use here. One of the person's own has the secret of a link.
+	MailboxSecret(d ordering.DeviceKey) (secret string, used bool)
 	FollowMailbox(ctx context.Context, d ordering.DeviceKey, fact string) error
 	// MembersChanged says that other devices are linked.
 	MembersChanged()

@@ -35,13 +35,16 @@ func (ds *Devices) Run(ctx context.Context) {
 			return
 		}
 	}
-	changes, talks := ds.host.Changes(ctx), make(map[ordering.DeviceKey]talk)
+	changes, talks, posts := ds.host.Changes(ctx), make(map[ordering.DeviceKey]talk), make(map[route]post)
 	for ctx.Err() == nil {
 		if err := errors.Join(ds.Edit(ctx, ds.observe), ds.follow(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)
 		}
 		ds.recoverStranded()
-		again := ds.talkAll(ctx, talks)
+		var again <-chan time.Time
+		if waits := append(ds.talkAll(ctx, talks), ds.postAll(ctx, posts)...); len(waits) > 0 {
+			again = time.After(slices.Min(waits))
+		}
 		select {
 		case <-time.After(syncPause):
 		case <-ctx.Done():
@@ -161,10 +164,9 @@ type talk struct {
 	again   time.Time
 }
 
-// talkAll talks with the connected devices for which there is news. It returns when to do so again, nil
-// if nothing is open.
-func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]talk) <-chan time.Time {
-	var waits []time.Duration
+// talkAll talks with the connected devices for which there is news. It returns the waits until what is open
+// is asked again.
+func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]talk) (waits []time.Duration) {
 	for d, p := range ds.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
 		if !ds.Has(d) {
 			continue
@@ -187,10 +189,7 @@ func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]tal
 			waits = append(waits, time.Until(t.again))
 		}
 	}
-	if len(waits) == 0 {
-		return nil
-	}
-	return time.After(slices.Min(waits))
+	return waits
 }
 
 // talk exchanges books with a device, and joins the rooms to which it invites.
@@ -204,8 +203,12 @@ func (ds *Devices) talk(ctx context.Context, d ordering.DeviceKey, told devicebo
 	case reply.Refused != "":
 		return errors.New("node: the device refuses: " + reply.Refused)
 	}
-	errs := ds.merge(ctx, d, reply.Facts)
-	for _, link := range reply.Invites {
+	return errors.Join(ds.merge(ctx, d, reply.Facts), ds.join(ctx, told, reply.Invites))
+}
+
+// join joins rooms that a book wants.
+func (ds *Devices) join(ctx context.Context, told devicebook.Book, links []string) (errs error) {
+	for _, link := range links {
 		l, err := invite.Parse(link, time.Time{})
 		if err == nil {
 			_, err = ds.node.JoinRoom(ctx, link)

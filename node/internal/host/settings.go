@@ -28,12 +28,14 @@ const (
 	SettingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
 	SettingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector
 
-	SettingMailbox       = "mailbox"        // set if the node is one
-	SettingMailboxLink   = "mailbox/link/"  // + its id: a link of this mailbox, as JSON
-	SettingMailboxLimits = "mailbox/limits" // chat.MailboxLimits as JSON
-	SettingMailboxRoom   = "mailbox/room/"  // + room id: how this mailbox keeps it, as JSON
-	SettingMailboxFile   = "mailbox/file/"  // + room id + "/" + file id: a file that members have offered, as JSON
-	SettingReleased      = "released/"      // + room id + "/" + mailbox in hex: up to where it has the releases of deletions, as JSON
+	SettingMailbox       = "mailbox"         // set if the node is one
+	SettingMailboxLink   = "mailbox/link/"   // + its id: a link of this mailbox, as JSON
+	SettingMailboxLimits = "mailbox/limits"  // chat.MailboxLimits as JSON
+	SettingMailboxRoom   = "mailbox/room/"   // + room id: how this mailbox keeps it, as JSON
+	SettingMailboxFile   = "mailbox/file/"   // + room id + "/" + file id: a file that members have offered, as JSON
+	SettingLetter        = "mailbox/letter/" // + two device keys in hex: what the first has left for the second
+	SettingLetterDate    = "mailbox/dated/"  // + the same: when
+	SettingReleased      = "released/"       // + room id + "/" + mailbox in hex: up to where it has the releases of deletions, as JSON
 
 	SettingRequest   = "requests/join/" // + room id + "/" + peer id: a newcomer's request that waits at this mailbox, as JSON
 	SettingUser      = "requests/user/" // + person key in hex: the id of the link by which a person uses this mailbox

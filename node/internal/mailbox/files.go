@@ -18,7 +18,7 @@ import (
 	"tertulia/storage/files"
 )
 
-// Limits of the files of a room (M6).
+// Limits of the files of a room (M7).
 const (
 	MaxOffers   = 256                 // files or releases in one call
 	maxFiles    = storage.MaxSettings // at a time

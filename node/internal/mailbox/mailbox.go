@@ -27,6 +27,8 @@ type Mailbox struct {
 	DiskFits func(bytes uint64) bool                   // reports whether the disk has so much free
 	OnNews   func(ordering.DeviceKey, ordering.RoomID) // is told at a member that a device has sent news of a room
 
+	posting sync.Mutex // held while the letters on the disk change
+
 	mu     sync.Mutex
 	limits chat.MailboxLimits // of rooms without their own; zero fields mean the defaults
 	disk   chat.Fullness

@@ -12,7 +12,7 @@ import (
 	"tertulia/storage"
 )
 
-// Limits of space, in bytes (M8).
+// Limits of space, in bytes (M9).
 const (
 	trialBytes     = 1 << 20   // of a room that came without a link
 	spareOfFiles   = 128 << 20 // that files leave free on the disk

@@ -12,7 +12,7 @@ import (
 	"tertulia/storage/files"
 )
 
-// Erase has a mailbox erase the bodies of entries, and the files that only they name (M7). Invalid releases are
+// Erase has a mailbox erase the bodies of entries, and the files that only they name (M8). Invalid releases are
 // ignored. The reply reports whether all entries were there; if not, the call has to be repeated.
 var Erase = define("erase", (*Mailbox).erase)
 

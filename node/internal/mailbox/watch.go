@@ -46,6 +46,11 @@ func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 				}
 			}
 		}
+		if all {
+			if err := m.expireLetters(ctx); err != nil && ctx.Err() == nil {
+				m.host.Log.Warn("could not delete old letters", "err", err)
+			}
+		}
 		if all && disk != "" {
 			timer.Reset(lookAtDisk)
 		} else if all {

@@ -29,8 +29,8 @@ const (
 	confirmWait  = 10 * time.Second // for a mailbox to confirm an own entry, before it is asked whether it is full
 )
 
-// Courier tells mailboxes what they cannot read: the files of messages (M6) and the releases of deletions (M7). It
-// also learns whether they are full (M8).
+// Courier tells mailboxes what they cannot read: the files of messages (M7) and the releases of deletions (M8). It
+// also learns whether they are full (M9).
 type Courier struct {
 	host   *host.Host
 	rooms  *registry.Registry

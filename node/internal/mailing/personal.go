@@ -209,6 +209,12 @@ func (p *Personal) Uses(d ordering.DeviceKey) bool {
 	return found || slices.ContainsFunc(p.client.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() && r.View().IsMailbox(d) })
 }
 
+// Secret returns that of the link of one of the person's mailboxes, else "".
+func (p *Personal) Secret(d ordering.DeviceKey) string {
+	c, _ := p.find(p2p.PeerIDOf(d))
+	return c.at.Secret
+}
+
 // How a choice begins in the book of linked devices. The link follows.
 const (
 	factKeeps   = "k"

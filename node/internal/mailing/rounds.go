@@ -174,10 +174,10 @@ func (o *round) person(ctx context.Context) (string, ed25519.PrivateKey) {
 	return name, key
 }
 
-// tell tells a mailbox whether the person uses it, and reports whether it knows.
-func (o *round) tell(ctx context.Context, c choice, key ed25519.PrivateKey) bool {
+// tell tells a mailbox whether the person uses it.
+func (o *round) tell(ctx context.Context, c choice, key ed25519.PrivateKey) {
 	h := o.client.host
-	return o.once(chore{"tell", people.PersonKey(key), c.device(), c.Made}, func() error {
+	o.once(chore{"tell", people.PersonKey(key), c.device(), c.Made}, func() error {
 		_, err := mailbox.Use.Ask(ctx, h.Net, c.device(), ordering.RoomID{}, mailbox.NewUser(key, h.Device, c.device(), c.at.Secret, !c.Removed))
 		return err
 	})

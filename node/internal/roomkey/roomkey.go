@@ -7,13 +7,11 @@ import (
 	"crypto/hmac"
 	"crypto/rand"
 	"crypto/sha256"
-	"crypto/sha512"
 	"errors"
 	"fmt"
 	"maps"
 	"sync/atomic"
 
-	"filippo.io/edwards25519"
 	"golang.org/x/crypto/chacha20poly1305"
 	"golang.org/x/crypto/nacl/box"
 
@@ -155,12 +153,11 @@ func mustAEAD(k ordering.RoomKey) interface {
 func Grant(k ordering.RoomKey, devices []ordering.DeviceKey) (ordering.KeyGrant, error) {
 	g := ordering.KeyGrant{ID: k.ID()}
 	for _, d := range devices {
-		p, err := new(edwards25519.Point).SetBytes(d[:])
+		to, err := publicX(d)
 		if err != nil {
 			continue // no valid key: nobody could open it
 		}
-		to := [32]byte(p.BytesMontgomery())
-		sealed, err := box.SealAnonymous(nil, k[:], &to, rand.Reader)
+		sealed, err := box.SealAnonymous(nil, k[:], to, rand.Reader)
 		if err != nil {
 			return g, fmt.Errorf("node: seal a room key: %w", err)
 		}
@@ -176,15 +173,11 @@ func AcceptGrant(g ordering.KeyGrant, device ed25519.PrivateKey) (ordering.RoomK
 		if s.Device != self {
 			continue
 		}
-		// RFC 7748 and RFC 8032: the X25519 form of an Ed25519 pair.
-		h := sha512.Sum512(device.Seed())
-		private := [32]byte(h[:32])
-		p, err := new(edwards25519.Point).SetBytes(self[:])
+		public, err := publicX(self)
 		if err != nil {
 			return ordering.RoomKey{}, false
 		}
-		public := [32]byte(p.BytesMontgomery())
-		b, ok := box.OpenAnonymous(nil, s.Box[:], &public, &private)
+		b, ok := box.OpenAnonymous(nil, s.Box[:], public, privateX(device))
 		if !ok {
 			return ordering.RoomKey{}, false
 		}

@@ -1,0 +1,142 @@
+package devices
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"tertulia/node/devicebook"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/invites"
+	"tertulia/node/internal/mailbox"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/roomkey"
+	"tertulia/node/invite"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+)
+
+// letter is what a device would tell another one, left at a mailbox while that one is away (M12).
+type letter struct {
+	To      [32]byte
+	Facts   []wire.Fact
+	Invites []string // to the person's groups that have a mailbox
+}
+
+// route leads to another device through a mailbox.
+type route struct{ mailbox, device ordering.DeviceKey }
+
+// post is how a route stands in one session of its mailbox.
+type post struct {
+	session uint64
+	read    bool
+	told    devicebook.Book
+	groups  []ordering.RoomID
+	pause   time.Duration // until again; 0: nothing has failed
+	again   time.Time
+}
+
+// postAll reads and leaves the letters that are due. It returns the waits until what has failed is tried again.
+func (ds *Devices) postAll(ctx context.Context, posts map[route]post) (waits []time.Duration) {
+	for box, peer := range ds.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
+		secret, used := ds.node.MailboxSecret(box)
+		for _, d := range ds.Book().Linked() {
+			if !used || !ds.Has(d.Key) {
+				continue
+			}
+			at := route{box, d.Key}
+			p := posts[at]
+			if p.session != peer.Session {
+				p = post{session: peer.Session}
+			}
+			if !time.Now().Before(p.again) {
+				if err := ds.post(ctx, at, secret, &p); err == nil {
+					p.pause = 0
+				} else {
+					ds.host.Log.Debug("could not reach a linked device through a mailbox", "err", err)
+					p.pause = min(max(2*p.pause, syncAgain), syncRarely)
+				}
+				p.again = time.Now().Add(p.pause)
+			}
+			if posts[at] = p; p.pause > 0 {
+				waits = append(waits, time.Until(p.again))
+			}
+		}
+	}
+	return waits
+}
+
+// post reads the other device's letter once, and leaves one if there is news. That needs the secret of a link.
+func (ds *Devices) post(ctx context.Context, at route, secret string, p *post) (errs error) {
+	if !p.read {
+		errs = ds.read(ctx, at)
+		p.read = errs == nil
+	}
+	b, groups := ds.Book(), ds.mailedGroups()
+	if secret == "" || !ds.Has(at.device) || !ds.host.Connections.Silent(at.device) || maps.Equal(p.told, b) && slices.Equal(p.groups, groups) {
+		return errs
+	}
+	err := ds.write(ctx, at, secret, b, groups)
+	if err == nil {
+		p.told, p.groups = b, groups
+	}
+	return errors.Join(errs, err)
+}
+
+// mailedGroups returns the person's groups that have a mailbox. That shows private rooms by itself (M11).
+func (ds *Devices) mailedGroups() (groups []ordering.RoomID) {
+	for _, r := range ds.rooms.All() {
+		if v := r.View(); v.Inside() && !v.Private() && len(v.Room.Mailboxes) > 0 && !ds.LeftElsewhere(r.ID) {
+			groups = append(groups, r.ID)
+		}
+	}
+	return groups
+}
+
+func (ds *Devices) write(ctx context.Context, at route, secret string, b devicebook.Book, groups []ordering.RoomID) error {
+	l := letter{To: at.device, Facts: b.Facts()}
+	_, removable := b.Consent(at.device, ds.host.Device)
+	for _, id := range groups {
+		r := ds.rooms.Room(id)
+		if r == nil || !removable || r.View().Former(at.device) { // one that has gone comes back only by asking
+			continue
+		}
+		link, err := invites.Of(r).BringIn(ctx, at.device, naming.Shown(b.NameOf(at.device), "?"))
+		if err != nil {
+			r.Log.Warn("could not bring in a linked device", "err", err)
+			continue
+		}
+		l.Invites = append(l.Invites, link.String())
+	}
+	text, err := json.Marshal(l)
+	if err == nil {
+		text, err = roomkey.SealLetter(text, ds.host.Key, at.device)
+	}
+	if err == nil {
+		_, err = mailbox.LeaveLetter.Ask(ctx, ds.host.Net, at.mailbox, ordering.RoomID{}, mailbox.Letter{Secret: secret, To: at.device, Sealed: text})
+	}
+	return err
+}
+
+func (ds *Devices) read(ctx context.Context, at route) error {
+	sealed, err := mailbox.ReadLetter.Ask(ctx, ds.host.Net, at.mailbox, ordering.RoomID{}, at.device)
+	if err != nil || len(sealed) == 0 {
+		return err
+	}
+	var l letter
+	if text, err := roomkey.OpenLetter(sealed, at.device, ds.host.Key); err != nil || json.Unmarshal(text, &l) != nil || l.To != ds.host.Device {
+		return roomkey.ErrLetter
+	}
+	if err := ds.merge(ctx, at.device, l.Facts); err != nil || !ds.Has(at.device) {
+		return err
+	}
+	b := ds.Book()
+	wanted := WantedRooms(b)
+	return ds.join(ctx, b, slices.DeleteFunc(l.Invites, func(link string) bool {
+		to, err := invite.Parse(link, time.Time{})
+		return err != nil || !slices.Contains(wanted, to.Room)
+	}))
+}
