@@ -113,5 +113,3 @@ func (b backend) FollowMailbox(ctx context.Context, d ordering.DeviceKey, fact s
 func (b backend) MailboxSecret(d ordering.DeviceKey) (string, bool) {
 	return b.personal.Secret(d), b.personal.Uses(d)
 }
-
-func (b backend) UsesMailbox(d ordering.DeviceKey) bool { return b.personal.Uses(d) }

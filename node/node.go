@@ -217,6 +217,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if n.personal, err = mailing.LoadPersonal(ctx, n.mailing, n.directs, n.membersChanged); err != nil {
 		return err
 	}
+	n.directs.UsesMailbox = n.personal.Uses
 	n.directs.OnWake = func() {
 		n.desk.Wake()
 		n.personal.Wake()

@@ -136,7 +136,7 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	self, maker := ds.host.Device, first.Origin.Device
 	l := invite.Link{Room: entrytext.RoomOf(first), Name: g.Name, Peers: []invite.Peer{{Device: d}}}
 	rand.Read(l.Secret[:])
-	if ds.node.UsesMailbox(d) { // it stands for the device that made the room
+	if ds.UsesMailbox(d) { // it stands for the device that made the room
 		if _, own := ds.people.KeyOf(g.Pair.From); own && ds.people.Linked.Has(maker) {
 			return wire.DirectReply{Taken: ds.takeOwn(ctx, run, g, l)}
 		}

@@ -24,7 +24,8 @@ import (
 
 // Conversations finds and begins private rooms, and brings them to the other person (delivery.go).
 type Conversations struct {
-	OnWake func() // is called by Wake: a connection, a room's members or a request has changed
+	OnWake      func()                        // is called by Wake: a connection, a room's members or a request has changed
+	UsesMailbox func(ordering.DeviceKey) bool // reports whether a device is a mailbox of the person, or of a room here
 
 	host    *host.Host
 	people  *people.People
@@ -39,15 +40,13 @@ type Conversations struct {
 type node interface {
 	JoinUser(ctx context.Context, room, username string) error
 	LeaveRoom(ctx context.Context, ref string) error
-	// UsesMailbox reports whether a device is a mailbox of the person, or of a room here.
-	UsesMailbox(d ordering.DeviceKey) bool
 	// open makes a new room durable, and runs it. The caller holds the registry's entering.
 	Open(context.Context, *storage.Write) (chat.Room, error)
 }
 
 // New returns the direct conversations among rooms. They are to run.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, node node) *Conversations {
-	return &Conversations{OnWake: func() {}, host: h, people: p, rooms: rooms, history: lines, node: node, news: make(chan struct{}, 1)}
+	return &Conversations{OnWake: func() {}, UsesMailbox: func(ordering.DeviceKey) bool { return false }, host: h, people: p, rooms: rooms, history: lines, node: node, news: make(chan struct{}, 1)}
 }
 
 // Asker returns the name of the person who begins a conversation. By default that is the owner of this device.
