@@ -31,11 +31,11 @@ func (w *World) disagreement(nodes []*node) string {
 	}
 	for _, n := range nodes {
 		for _, o := range want.Origins() {
-			if n.disk.emitted[o].Seq < want[o] {
+			if n.disk.emitted[o].Seq < want[o] && (!n.mayLag() || n.disk.have[o] < want[o]) {
 				return fmt.Sprintf("n%d has made %s final up to %d of %d (holds %d)%s", n.i, w.who(o), n.disk.emitted[o].Seq, want[o], n.disk.have[o], w.describeNodes())
 			}
 		}
-		if n.disk.index != nodes[0].disk.index || len(n.disk.emitted) != len(nodes[0].disk.emitted) {
+		if !n.mayLag() && (n.disk.index != nodes[0].disk.index || len(n.disk.emitted) != len(nodes[0].disk.emitted)) {
 			return fmt.Sprintf("n%d has %d finals, n%d has %d%s", n.i, n.disk.index, nodes[0].i, nodes[0].disk.index, w.describeNodes())
 		}
 	}
@@ -74,7 +74,7 @@ func (w *World) describeNodes() string {
 // equal sets of entries give equal graphs (U9).
 func (c *canon) checkAgreement(w *World, nodes []*node) {
 	for _, n := range nodes {
-		if n.disk.index != uint64(len(c.order)) {
+		if n.disk.index != uint64(len(c.order)) && !n.mayLag() {
 			w.failf(n.i, "U7", "%d finals were shown, but it has %d", len(c.order), n.disk.index)
 		}
 		a, b := n.core.Graph(), nodes[0].core.Graph()

@@ -63,10 +63,17 @@ func (w *World) ledByMailbox(n *node) bool {
 	})
 }
 
-// unmailed says what is missing until a member and a mailbox hold the same entries; "" if nothing is.
+// unmailed says what is missing until a member and a mailbox hold the same entries; "" if nothing is. What a
+// former member wrote last is not asked for.
 func (w *World) unmailed(n, mailbox *node) string {
-	if !n.saidNothing() || !n.disk.have.Covers(mailbox.disk.have) || !mailbox.disk.have.Covers(n.disk.have) {
+	differs := func(o ordering.Origin) bool {
+		return n.disk.have[o] != mailbox.disk.have[o] && !w.find(o.Device).leaving
+	}
+	if !n.saidNothing() || slices.ContainsFunc(slices.Concat(n.disk.have.Origins(), mailbox.disk.have.Origins()), differs) {
 		return fmt.Sprintf("n%d and the mailbox n%d hold different entries%s", n.i, mailbox.i, w.describeNodes())
 	}
 	return ""
 }
+
+// mayLag reports whether a node need not learn what is final: an older member sends a mailbox no Ack.
+func (n *node) mayLag() bool { return n.mailbox && n.w.anyOlder() }

@@ -220,7 +220,12 @@ func (w *World) loseSettlers() {
 	if !c.isAdmin(heir) {
 		c.decides(ordering.Appoint, heir)
 	}
-	w.await("U8", 30*time.Second, func() string { return w.disagreement(w.staying()) })
+	w.await("U8", 30*time.Second, func() string {
+		if !heir.isAdmin(heir) {
+			return "the appointment has not arrived"
+		}
+		return w.disagreement(w.staying())
+	})
 	for range r.IntN(8) {
 		w.during(within(r, 0, 50*time.Millisecond), w.talk)
 	}
