@@ -4,6 +4,8 @@ import (
 	"context"
 	"maps"
 	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -119,7 +121,7 @@ func unreadableIn(o fyne.CanvasObject, origin fyne.Position, left, right float32
 		return nil
 	case *canvas.Text:
 		over := o.Alignment == fyne.TextAlignLeading && (at.X < left-1 || at.X+o.MinSize().Width > right+1)
-		if over || strings.HasSuffix(o.Text, "…") && !strings.Contains(string(kit.Lang().Catalog()), strings.TrimSpace(o.Text)+`"`) && !strings.HasPrefix(o.Text, "Bob:") { // a quote may be cut
+		if over || strings.HasSuffix(o.Text, "…") && !isPhrase(strings.TrimSpace(o.Text)) && !strings.HasPrefix(o.Text, "Bob:") { // a quote may be cut
 			cut = append(cut, o.Text)
 		}
 	case *kit.Dropdown:
@@ -163,4 +165,13 @@ func TestAnOpenSheetFollowsTheWindowsHeight(t *testing.T) {
 	if at := fyne.CurrentApp().Driver().AbsolutePositionForObject(b); at.Y <= 0 || at.Y+b.Size().Height > 400 {
 		t.Errorf("Close stands at %v", at)
 	}
+}
+
+// isPhrase reports whether a text ends as one of the translations does.
+func isPhrase(text string) bool {
+	names, _ := filepath.Glob("../internal/locale/translations/*.json")
+	return slices.ContainsFunc(names, func(name string) bool {
+		all, _ := os.ReadFile(name)
+		return strings.Contains(string(all), text+`"`)
+	})
 }

@@ -4,7 +4,7 @@ package phrase
 const (
 	Mailbox           = "Mailbox"
 	MailboxWord       = "mailbox"
-	MailboxShow       = "Mailboxes…"
+	MailboxShow       = "Your mailboxes…"
 	MailboxAbout      = "A mailbox is an always-on computer that keeps messages for people who are offline, and cannot read them."
 	MailboxMine       = "Yours are used for your direct conversations, your notes and your devices."
 	MailboxAskAdmin   = "An admin can add one."

@@ -40,10 +40,12 @@ func mayDecide(r *replica.Room) error {
 
 // Add has a mailbox keep a room, and writes that it does.
 func (c *Client) Add(ctx context.Context, r *replica.Room, l invite.Mailbox) error {
-	return c.add(ctx, r, l, func(genesis []byte) error {
-		_, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, l.Node.Device, r.ID, mailbox.RoomToKeep{Secret: l.Secret, Genesis: genesis})
-		return err
-	})
+	return c.add(ctx, r, l, func(genesis []byte) error { return c.askToKeep(ctx, r, l, genesis) })
+}
+
+func (c *Client) askToKeep(ctx context.Context, r *replica.Room, l invite.Mailbox, genesis []byte) error {
+	_, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, l.Node.Device, r.ID, mailbox.RoomToKeep{Secret: l.Secret, Genesis: genesis})
+	return err
 }
 
 // add is Add with a way to ask the mailbox.

@@ -153,8 +153,10 @@ func (o *round) run(ctx context.Context) {
 		switch v := r.View(); {
 		case !v.Inside() || v.Over() || v.Pair.Blocked:
 		case v.Private():
+			if len(v.Room.Mailboxes) > 0 {
+				o.admit(ctx, r)
+			}
 			o.keep(ctx, r)
-			o.admit(ctx, r)
 		case o.list.Version > 0 && key != nil && v.Authors.AtHome(v.Origin.Device, people.PersonKey(key)):
 			o.once(chore{what: "announce", where: r.ID, version: o.list.Version}, func() error { return announce(ctx, r, name, key, o.list) })
 		}
@@ -214,7 +216,6 @@ func (o *round) keep(ctx context.Context, r *replica.Room) {
 	}
 	for _, c := range o.list.used() {
 		o.once(chore{"add", r.ID, c.device(), c.Made}, func() error { return o.add(ctx, r, c) })
-		o.admit(ctx, r) // the next mailbox may take long to fail
 	}
 	if len(o.directs.Addressees(r)) == 0 {
 		return
@@ -226,9 +227,20 @@ func (o *round) keep(ctx context.Context, r *replica.Room) {
 	for _, c := range theirs.choices() {
 		if !slices.ContainsFunc(r.View().Mailboxes, func(b dag.Mailbox) bool { return b.Device == c.device() }) {
 			o.once(chore{"ask", r.ID, c.device(), theirs.version}, func() error { return o.ask(ctx, r, c) })
-			o.admit(ctx, r)
 		}
 	}
+}
+
+// mail adds a mailbox that agrees. The devices that are away are admitted first: a message gets its tick when the
+// mailbox has it, and its author may be gone then.
+func (o *round) mail(ctx context.Context, r *replica.Room, l invite.Mailbox, ask func(genesis []byte) error) error {
+	return o.client.add(ctx, r, l, func(genesis []byte) error {
+		err := ask(genesis)
+		if err == nil {
+			o.admit(ctx, r)
+		}
+		return err
+	})
 }
 
 // add puts a choice in force in a room, once: what the two decide there afterwards stays.
@@ -238,7 +250,7 @@ func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
 	if err != nil || string(done) == made {
 		return err
 	}
-	if err := o.client.Add(ctx, r, c.at); err != nil {
+	if err := o.mail(ctx, r, c.at, func(genesis []byte) error { return o.client.askToKeep(ctx, r, c.at, genesis) }); err != nil {
 		return err
 	}
 	if c.Settle && (c.Force || o.client.AllKnowSettling(r) == nil) || !c.Settle && done != nil {
@@ -251,7 +263,7 @@ func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
 
 // ask leaves a request at a mailbox of the person who is asked.
 func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
-	err := o.client.add(ctx, r, c.at, func(genesis []byte) error {
+	err := o.mail(ctx, r, c.at, func(genesis []byte) error {
 		_, err := mailbox.AskPerson.Ask(ctx, o.client.host.Net, c.device(), r.ID, genesis)
 		return err
 	})
@@ -261,13 +273,13 @@ func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
 	return o.client.Settle(ctx, r, c.device(), true)
 }
 
-// admit lets devices that are away into a private room that has a mailbox, so that their keys wait there (M2): those
-// of the person who is asked, and the linked ones. A connected device asks by itself.
+// admit lets devices into a private room, so that their keys wait at its mailbox (M2): those of the person who is
+// asked, and the linked ones that are away.
 func (o *round) admit(ctx context.Context, r *replica.Room) {
 	h, book := o.client.host, o.client.people.Linked.Book()
 	due := func(d ordering.DeviceKey) bool {
 		v := r.View()
-		return len(v.Room.Mailboxes) > 0 && !v.Member[d] && !v.Former(d) && h.Connections.Silent(d)
+		return !v.Member[d] && !v.Former(d)
 	}
 	for d := range o.directs.Addressees(r) {
 		if due(d) {
@@ -283,7 +295,7 @@ func (o *round) admit(ctx context.Context, r *replica.Room) {
 		}
 	}
 	for _, d := range book.Linked() {
-		if _, removable := book.Consent(d.Key, h.Device); removable && r.View().Pair.Agreed && due(d.Key) {
+		if _, removable := book.Consent(d.Key, h.Device); removable && r.View().Pair.Agreed && due(d.Key) && h.Connections.Silent(d.Key) {
 			o.once(chore{"admit", r.ID, d.Key, 0}, func() error {
 				_, err := invites.Of(r).BringIn(ctx, d.Key, naming.Shown(d.Name, "?"))
 				return cmp.Or(err, r.Refresh(ctx))
