@@ -134,3 +134,35 @@ func TestARoomThatWaitsForADayIsToldOfMailboxes(t *testing.T) {
 		t.Error("it is told at once")
 	}
 }
+
+func TestARestoredMailboxSettlesNothingBeforeAllMembersWereThere(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2", "n3")
+	ana, bob, cid := all[0], all[1], all[2]
+	box, link := postOffice(t, "box")
+	must(0, ana.PromoteMember(t.Context(), lobby, "n2"))(t)
+	ana.uses(link, true, bob, cid)
+	ana.stop()
+	cid.stop()
+	box.stop()
+	backup := box.copyDir()
+	box = box.again()
+	bob.say("after the backup")
+	bob.untilRead("after the backup", isFinal)
+	bob.stop()
+	box.stop()
+
+	box.restore(backup)
+	moveToAnotherMachine(t, box.cfg.Dir)
+	box = box.again()
+	was := box.kept().View().Origin
+	cid = cid.again()
+	cid.say("alone")
+	cid.untilRead("alone", isMailed)
+	bob = bob.again()
+	box.until("it learns that it was set back", func() bool { return box.kept().View().Origin != was })
+	must(0, bob.Settle(t.Context(), chat.SettleOptions{Room: lobby, Who: "box"}))(t)
+	bob.until("it goes on", func() bool { return bob.RecoverRoom(t.Context(), lobby) == nil })
+	bob.uses(link, true, cid)
+	sameFinals(2, bob, cid, ana.again())
+}

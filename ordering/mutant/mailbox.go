@@ -12,4 +12,6 @@ const (
 	MailboxWithoutLeader Mutant = "mailbox-without-leader"
 	// NoTakingBack (M5): only the creator can go on without a settling device that is lost. U15.
 	NoTakingBack Mutant = "no-taking-back"
+	// CopySettles (M13): a restored mailbox settles again after one member, which may have missed what it made final.
+	CopySettles Mutant = "copy-settles"
 )

@@ -34,8 +34,8 @@ type finality struct {
 
 	ackedAll ordering.Ack // the last Ack that went to all members
 
-	recovering time.Time // since when this replica tries to go on alone (P11); zero: it does not
-	unchecked  bool      // its disk is a copy, and no member has told yet what it remembers (restored.go)
+	recovering time.Time                   // since when this replica tries to go on alone (P11); zero: it does not
+	checkedBy  map[ordering.DeviceKey]bool // while its disk is a copy that waits: who has told what it remembers (restored.go)
 }
 
 // ledger is the control log, the final list that follows from it, and the entries that wait for

@@ -1,7 +1,10 @@
 package room
 
 import (
+	"slices"
+
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/ordering/mutant"
 )
 
@@ -11,14 +14,30 @@ import (
 // It is called after Resume, before the first Ready.
 func (c *Core) AwaitMember() {
 	if c.finality != nil && c.cfg.Mutant != mutant.CopyLeads {
-		c.finality.unchecked = true
+		c.finality.checkedBy = make(map[ordering.DeviceKey]bool)
 	}
 }
 
-// awaitsMember reports whether the wait of AwaitMember goes on.
+// awaitsMember reports whether the wait of AwaitMember goes on. A device that settles the order waits for every
+// member (M13): each may be the only one that saw what it made final.
 func (f *finality) awaitsMember() bool {
-	f.unchecked = f.unchecked && f.graph.MemberCount() > 1 && !f.peers.metAny()
-	return f.unchecked
+	if f.checkedBy == nil {
+		return false
+	}
+	for d, p := range f.peers.connected {
+		if p.met {
+			f.checkedBy[d] = true
+		}
+	}
+	self := f.cfg.Self.Device
+	waits := slices.ContainsFunc(f.graph.Members(), func(m dag.Member) bool { return m.Device != self && !f.checkedBy[m.Device] })
+	if settles := f.wasMailbox(self) || slices.Contains(f.graph.Settlers(), self); !settles || f.cfg.Mutant == mutant.CopySettles {
+		waits = waits && len(f.checkedBy) == 0
+	}
+	if !waits {
+		f.checkedBy = nil
+	}
+	return waits
 }
 
 // lostRecords reports whether a member has committed records that a waiting copy lacks. Only the original can

@@ -226,6 +226,9 @@ func (w *World) loseSettlers() {
 		}
 		return w.disagreement(w.staying())
 	})
+	if len(voters) == 1 && lost[0].mailbox && w.owner(voters[0]) == lost[0] && r.IntN(2) == 0 && !w.restore(lost[0], heirs) {
+		return
+	}
 	for range r.IntN(8) {
 		w.during(within(r, 0, 50*time.Millisecond), w.talk)
 	}
@@ -260,4 +263,40 @@ func (w *World) loseSettlers() {
 		w.stats.TakenBack++
 		w.canon.checkAgreement(w, all)
 	}
+}
+
+// restore sets the mailbox that votes alone back to a backup. A member that has missed what became final since comes
+// first (M13). It reports whether the mailbox has learned of it from the others.
+func (w *World) restore(m *node, members []*node) bool {
+	if len(members) < 2 || w.fail != nil {
+		return w.fail == nil
+	}
+	r, instance := w.boxDice, m.instance
+	r.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
+	late, writer := members[0], members[1]
+	late.kill()
+	w.run(within(r, 0, 5*time.Second), nil)
+	image := m.disk.image()
+	w.messages++
+	writer.say("after the backup", w.draft(writer, w.messages))
+	w.await("M3", 30*time.Second, func() string { return w.unmailed(writer, m) + w.disagreement([]*node{writer, m}) })
+	for _, n := range w.staying() {
+		n.kill()
+	}
+	w.faults = w.faults.With(OldImage)
+	m.disk, m.setback, m.copied = image, true, true
+	m.revive()
+	late.revive()
+	w.messages++
+	late.say("alone", w.draft(late, w.messages))
+	w.run(within(r, time.Second, 10*time.Second), nil)
+	w.heal(w.staying())
+	w.await("M13", 30*time.Second, func() string {
+		if m.instance == instance {
+			return "the mailbox has not learned that it was set back"
+		}
+		return ""
+	})
+	w.stats.Restored++
+	return w.fail == nil
 }

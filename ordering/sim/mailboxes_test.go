@@ -4,15 +4,16 @@ import "testing"
 
 func TestWorldsWithMailboxesKeepTheInvariants(t *testing.T) {
 	t.Parallel()
-	lab, takenBack := NewLab(), 0
+	lab, takenBack, restored := NewLab(), 0, 0
 	for seed := uint64(1); seed <= 24; seed++ {
 		o := lab.Play(Options{Seed: seed, Ordering: OrderingOf(seed), Large: seed%7 == 0, Mailboxes: true})
 		if o.Failure != nil {
 			t.Errorf("-mailboxes -seed=%d: %v", seed, o.Failure)
 		}
 		takenBack += o.Stats.TakenBack
+		restored += o.Stats.Restored
 	}
-	if takenBack == 0 {
-		t.Error("no world got as far as a recovery by M5")
+	if takenBack == 0 || restored == 0 {
+		t.Errorf("%d worlds got as far as a recovery by M5, and %d as far as M13", takenBack, restored)
 	}
 }

@@ -91,7 +91,7 @@ func (n *node) setsAside(r ordering.Run) bool {
 	if gone, removes := e.Excludes(); !removes || gone != n.self.Device || !g.IsAdmin(e.Origin.Device) && !e.Consented() {
 		return false
 	}
-	if n.stubborn {
+	if n.stubborn && (!n.mailbox || len(n.core.Order().Voters) > 2) { // else there is no majority without it (B13)
 		return true
 	}
 	if g.Have()[e.Origin] >= e.Seq-1 && !slices.ContainsFunc(e.Deps, func(d ordering.Ref) bool { return !g.HoldsRef(d) }) {

@@ -66,7 +66,7 @@ type Outcome struct {
 // Stats counts what happened in a world.
 type Stats struct {
 	Steps, Finals, Restarts, Leaders, Commits, Messages, Installs, Refused int
-	TakenBack                                                              int // recoveries by M5
+	TakenBack, Restored                                                    int // recoveries by M5; mailboxes that were set back (M13)
 	Virtual                                                                time.Duration
 	Stuck                                                                  bool          // no nodes with a majority could be healed, so the world ended after the second act
 	Healed                                                                 time.Duration // how long the third act took

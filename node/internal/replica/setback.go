@@ -92,6 +92,9 @@ func (r *Room) awaitMember() {
 		r.breakDown(err)
 	} else if string(term) == fmt.Sprint(r.core.Order().Term) {
 		r.core.AwaitMember()
+		if r.Host.Mailbox {
+			r.Log.Warn("this mailbox is a copy: it settles the order again when every member has been online")
+		}
 	}
 }
 
