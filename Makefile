@@ -126,9 +126,9 @@ compat: bin/tertulia-headless ## build each release from the git history, and ch
 cross: ## compile and vet the code for Windows and macOS
 	@.ci/cross
 
-sim: ## N (30000) worlds of the simulator from SEED, or a hunt for MUTANT=name; MODE=leader|lamport|mixed
+sim: ## N (30000) worlds of the simulator from SEED, or a hunt for MUTANT=name; MODE=leader|lamport|mixed; MAILBOXES=1
 	$(PLAIN) go test -tags ci -v -count=1 -timeout 24h ./ordering/sim -run 'TestSim$$' -worlds=$(N) -from=$(SEED) \
-		$(if $(MUTANT),-mutant=$(MUTANT)) $(if $(MODE),-mode=$(MODE))
+		$(if $(MUTANT),-mutant=$(MUTANT)) $(if $(MODE),-mode=$(MODE)) $(if $(MAILBOXES),-mailboxes)
 
 storm: N = 50
 storm: bin/tertulia-headless ## N (50) schedules of faults for five real nodes, from SEED; FAULTS=kill,cut for only these; JOBS (1) side by side

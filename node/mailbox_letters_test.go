@@ -2,8 +2,11 @@ package node
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
+	"slices"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
@@ -30,13 +33,18 @@ func TestALinkedDeviceGetsANewGroupAndANewNameFromTheMailbox(t *testing.T) {
 	must(ana.CreateRoom(t.Context(), "choir", chat.Leader))(t)
 	must(ana.AddMailbox(t.Context(), chat.MailboxOptions{Room: "choir", Link: link}))(t)
 	must(ana.Send(t.Context(), chat.Draft{Room: "choir", Text: "at eight"}))(t)
-	box.until("a letter with an invite waits", func() bool {
+	id := ana.replicaOf("choir").ID
+	box.until("a letter waits whose invite names the mailbox", func() bool {
 		for _, sealed := range must(box.host.Store.Settings(t.Context(), host.SettingLetter))(t) {
 			if bytes.Contains(sealed, []byte("Anabela")) {
 				t.Fatal("the mailbox can read a letter")
 			}
-			if text, _ := roomkey.OpenLetter(sealed, laptop.device(), ana.host.Key); bytes.Contains(text, []byte(`"Invites":["`)) {
-				return true
+			var letter struct{ Invites []string }
+			ana.succeeds(json.Unmarshal(must(roomkey.OpenLetter(sealed, laptop.device(), ana.host.Key))(t), &letter))
+			for _, link := range letter.Invites {
+				if l := must(invite.Parse(link, time.Time{}))(t); l.Room == id && slices.ContainsFunc(l.Peers, func(p invite.Peer) bool { return p.Device == box.device() }) {
+					return true
+				}
 			}
 		}
 		return false

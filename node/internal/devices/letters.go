@@ -13,6 +13,7 @@ import (
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/mailbox"
 	"tertulia/node/internal/naming"
+	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
 	"tertulia/node/invite"
 	"tertulia/ordering"
@@ -23,7 +24,7 @@ import (
 type letter struct {
 	To      [32]byte
 	Facts   []wire.Fact
-	Invites []string // to the person's groups that have a mailbox
+	Invites []string // to the person's groups
 }
 
 // route leads to another device through a mailbox.
@@ -34,8 +35,8 @@ type post struct {
 	session uint64
 	read    bool
 	told    devicebook.Book
-	groups  []ordering.RoomID
-	pause   time.Duration // until again; 0: nothing has failed
+	mailed  []ordering.RoomID // the groups that had a mailbox, which their invites name
+	pause   time.Duration     // until again; 0: nothing has failed
 	again   time.Time
 }
 
@@ -75,33 +76,36 @@ func (ds *Devices) post(ctx context.Context, at route, secret string, p *post) (
 		errs = ds.read(ctx, at)
 		p.read = errs == nil
 	}
-	b, groups := ds.Book(), ds.mailedGroups()
-	if secret == "" || !ds.Has(at.device) || !ds.host.Connections.Silent(at.device) || maps.Equal(p.told, b) && slices.Equal(p.groups, groups) {
+	b, mailed := ds.Book(), ds.mailedGroups()
+	if secret == "" || !ds.Has(at.device) || !ds.host.Connections.Silent(at.device) || maps.Equal(p.told, b) && slices.Equal(p.mailed, mailed) {
 		return errs
 	}
-	err := ds.write(ctx, at, secret, b, groups)
+	err := ds.write(ctx, at, secret, b)
 	if err == nil {
-		p.told, p.groups = b, groups
+		p.told, p.mailed = b, mailed
 	}
 	return errors.Join(errs, err)
 }
 
-// mailedGroups returns the person's groups that have a mailbox. That shows private rooms by itself (M11).
-func (ds *Devices) mailedGroups() (groups []ordering.RoomID) {
-	for _, r := range ds.rooms.All() {
-		if v := r.View(); v.Inside() && !v.Private() && len(v.Room.Mailboxes) > 0 && !ds.LeftElsewhere(r.ID) {
-			groups = append(groups, r.ID)
-		}
-	}
-	return groups
+// groups returns those of the person. A mailbox shows private rooms by itself (M11).
+func (ds *Devices) groups() []*replica.Room {
+	return slices.DeleteFunc(slices.Clone(ds.rooms.All()), func(r *replica.Room) bool { return !r.View().Inside() || r.View().Private() || ds.LeftElsewhere(r.ID) })
 }
 
-func (ds *Devices) write(ctx context.Context, at route, secret string, b devicebook.Book, groups []ordering.RoomID) error {
+func (ds *Devices) mailedGroups() (ids []ordering.RoomID) {
+	for _, r := range ds.groups() {
+		if len(r.View().Room.Mailboxes) > 0 {
+			ids = append(ids, r.ID)
+		}
+	}
+	return ids
+}
+
+func (ds *Devices) write(ctx context.Context, at route, secret string, b devicebook.Book) error {
 	l := letter{To: at.device, Facts: b.Facts()}
 	_, removable := b.Consent(at.device, ds.host.Device)
-	for _, id := range groups {
-		r := ds.rooms.Room(id)
-		if r == nil || !removable || r.View().Former(at.device) { // one that has gone comes back only by asking
+	for _, r := range ds.groups() {
+		if !removable || r.View().Former(at.device) { // one that has gone comes back only by asking
 			continue
 		}
 		link, err := invites.Of(r).BringIn(ctx, at.device, naming.Shown(b.NameOf(at.device), "?"))
