@@ -94,7 +94,7 @@ type MailboxLimits struct {
 
 // The limits of a mailbox whose owner has set none.
 const (
-	DefaultMailboxBytes    = 1 << 30
+	DefaultMailboxBytes    = 1_000_000_000
 	DefaultMailboxFileDays = 30
 )
 

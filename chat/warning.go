@@ -20,6 +20,7 @@ type Warning struct {
 
 	OnlyFiles bool // WarnMailboxFull: messages still have space
 	Admin     bool // WarnMailboxAway, WarnNeedsMailbox: this node is an administrator, and can change that
+	Member    bool // WarnMailboxAway: the first of Members is a member, not a mailbox
 }
 
 // WarningKind says what a Warning is about. docs/reference.md tells what to do.
@@ -52,13 +53,17 @@ const (
 	WarnStalled     WarningKind = "stalled"     // a majority is present, and nothing has become final for Time; Members has the leader, if it is another node
 	WarnUpload      WarningKind = "upload"      // members are fetching File, which was sent from here, and none has all of it yet
 
-	WarnMailboxFull  WarningKind = "mailbox-full"  // Members are mailboxes without space
+	WarnMailboxFull  WarningKind = "mailbox-full"  // Members are mailboxes without space; none: this node is the mailbox
 	WarnMailboxAway  WarningKind = "mailbox-away"  // nothing becomes final until Members, which settle the order, can be reached
 	WarnNeedsMailbox WarningKind = "needs-mailbox" // a room has waited for a majority for a day; a mailbox that settles would end that
+
+	// WarnMailboxDropped says that Members are mailboxes that are connected, and keep the room no more. With Enough
+	// above 0, nothing becomes final without their votes.
+	WarnMailboxDropped WarningKind = "mailbox-dropped"
 )
 
 // WarningKinds lists all kinds.
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
-	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox,
+	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"tertulia/chat"
+	"tertulia/node/internal/mailbox"
 	"tertulia/node/invite"
 )
 
@@ -85,6 +86,7 @@ func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 	s, err := n.reporter.Status(ctx)
 	if err == nil && n.owner(ctx) == nil {
 		s.Mailbox = n.mailbox.Status()
+		s.Warnings = append(s.Warnings, mailbox.Warnings(s.Mailbox)...)
 		err = n.desk.Count(ctx, s.Mailbox.Rooms)
 	}
 	return s, err

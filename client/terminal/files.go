@@ -79,8 +79,15 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	}
 	d.File, d.Album = name, in.album
 	sent, err := t.node.Send(t.ctx, d)
+	unmailed := ""
+	if err == nil && !t.print.JSON {
+		unmailed = t.awaitMailbox(d.Room, sent.ID, filepath.Base(path))
+	}
 	return func() {
 		t.print.sentFile(sent, uncleaned)
+		if unmailed != "" {
+			t.print.status(unmailed)
+		}
 		t.watchUploads()
 		done(in, d, sent)
 	}, err

@@ -14,6 +14,10 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 	if c := cards.Find(in.command); c != nil {
 		return in.resolveCard(c, p)
 	}
+	if name, _, _ := strings.Cut(in.argument, " "); p == nil && namesMessage[in.command] && name != "" && strings.Trim(name, "0123456789") == "" {
+		return chat.Errorf(chat.CodeNotFound, "Messages have numbers only at a terminal, so %s names none.", name).
+			WithHint("Name the message by its id, which tertulia history --json shows.")
+	}
 	switch in.command {
 	case "/read", "/confirmations":
 		if p != nil && (in.argument != "" || in.command == "/read") {
@@ -51,6 +55,12 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 		in.kind = chat.KindUnreacted
 	}
 	return problem
+}
+
+// namesMessage has the commands whose first word is a message.
+var namesMessage = map[string]bool{
+	"/read": true, "/confirmations": true, "/reply": true, "/get": true, "/cancel": true, "/hide": true, "/forward": true,
+	"/edit": true, "/delete": true, "/react": true, "/pin": true, "/unpin": true,
 }
 
 // wordless has the commands that change a message and take no text.

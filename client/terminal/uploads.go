@@ -1,14 +1,46 @@
 package terminal
 
 import (
+	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 )
 
 func uploadWarning(file string) (message, hint string) {
 	return fmt.Sprintf("No member has all of %s yet.", file), "Stay online until it has been sent."
+}
+
+// mailWait is how long a mailbox has to take a file, before its sender is told that it is not there.
+const mailWait = 2 * time.Second
+
+// awaitMailbox says why the file of an own message does not wait at a mailbox; "" if it does, or the room has none.
+func (t *transfers) awaitMailbox(ref, id, file string) string {
+	ctx, cancel := context.WithTimeout(t.ctx, mailWait)
+	defer cancel()
+	room, _ := t.node.Room(ctx, ref)
+	if len(room.Mailboxes) == 0 {
+		return ""
+	}
+	hasSpace := func(b chat.Mailbox) bool { return b.Full == "" }
+	for changes, open := t.node.Changes(ctx), true; open; _, open = <-changes {
+		page, _ := t.node.Page(ctx, chat.PageQuery{Room: ref, Around: id, Limit: 1}) // after an error, nothing is known
+		if slices.ContainsFunc(page.Messages, func(m chat.Message) bool { return m.ID == id && m.Mailed }) {
+			return ""
+		}
+		if now, err := t.node.Room(ctx, ref); err == nil {
+			room = now
+		}
+		if !slices.ContainsFunc(room.Mailboxes, func(b chat.Mailbox) bool { return b.Online }) {
+			break
+		}
+	}
+	if !slices.ContainsFunc(room.Mailboxes, hasSpace) {
+		return file + " does not wait at the mailbox: it has no space. Stay online until the others have the file."
+	}
+	return file + " has not reached the mailbox yet. Stay online until it has."
 }
 
 // watchUploads tells a person from now on of the files that need this computer to stay online.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/client"
 	"tertulia/internal/words"
 )
 
@@ -82,8 +83,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return fmt.Sprintf("This Tertulia is too old to talk with the one at %s.", people), "Update this one."
 	case chat.WarnUpload:
 		return uploadWarning(w.File)
-	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnNeedsMailbox:
-		return words.MailboxWarning(w)
+	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnNeedsMailbox, chat.WarnMailboxDropped:
+		return words.MailboxWarning(w, client.ShellWord(words.List(w.Members[:min(1, len(w.Members))])))
 	case chat.WarnStalled:
 		return fmt.Sprintf("Nothing has become final for %s, though enough members are online.", inTime(w.Time)),
 			fmt.Sprintf("No message is lost. Restart Tertulia at %s. If that does not help, report it with: tertulia doctor --bundle FILE", cmp.Or(people, "this computer"))

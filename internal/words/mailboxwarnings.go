@@ -6,11 +6,24 @@ import (
 	"tertulia/chat"
 )
 
-// MailboxWarning says in English what a warning about mailboxes means, and what to do about it.
-func MailboxWarning(w chat.Warning) (message, hint string) {
+// MailboxWarning says in English what a warning about mailboxes means, and what to do about it. first is the first of
+// its members, as a word for a shell.
+func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 	const owner = "Its owner can raise the quota, on the other computer: tertulia mailbox limits --quota SIZE"
 	names := List(w.Members)
+	remove := fmt.Sprintf("tertulia mailbox remove %s --room %.12s", first, w.RoomID)
 	switch {
+	case w.Kind == chat.WarnMailboxFull && len(w.Members) == 0:
+		message = "This mailbox has no space for the room. It keeps what it has, and takes nothing new."
+		if w.OnlyFiles {
+			message = "This mailbox has no space for the room's files. It still takes messages."
+		}
+		return message, fmt.Sprintf("If the disk has space, raise the quota: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
+	case w.Kind == chat.WarnMailboxDropped && w.Enough > 0:
+		return "The mailbox " + names + " does not keep the room any more. It settled the order, so nothing becomes final.",
+			"An administrator takes the votes back, and can then add its link again: " + remove + " --lost"
+	case w.Kind == chat.WarnMailboxDropped:
+		return "The mailbox " + names + " does not keep the room any more.", "An administrator can add its link again, or remove it: " + remove
 	case w.Kind == chat.WarnMailboxFull && w.OnlyFiles:
 		return "There is no space for files at " + names + ". Messages still wait in the mailbox.", owner
 	case w.Kind == chat.WarnMailboxFull:
@@ -21,8 +34,11 @@ func MailboxWarning(w chat.Warning) (message, hint string) {
 				"Then an administrator adds it: tertulia mailbox add LINK --room %.12s --settle", w.RoomID)
 	}
 	hint = "People can go on writing and reading. If it is lost for good, an administrator can take the votes back."
+	if w.Member {
+		remove = fmt.Sprintf("tertulia mailbox settle %s --room %.12s --off", first, w.RoomID)
+	}
 	if w.Admin {
-		hint = fmt.Sprintf("People can go on writing and reading. If it is lost for good, take the votes back: tertulia mailbox remove NAME --room %.12s --lost", w.RoomID)
+		hint = "People can go on writing and reading. If it is lost for good, take the votes back: " + remove + " --lost"
 	}
 	return "Nothing becomes final until " + names + " can be reached, where the order is settled.", hint
 }

@@ -94,7 +94,7 @@ func direct(room string, w chat.Waiting) string {
 	case chat.WaitRequest:
 		return Request(room, other)
 	case chat.WaitConsent:
-		return other + " has not accepted yet. Your messages are saved, and sent when you are both online."
+		return other + " has not accepted yet. Your messages are saved, and sent when you are both online, or through a mailbox if you have one."
 	case chat.WaitBlocked:
 		return "You have blocked " + other + ". To end that: tertulia members unblock PERSON"
 	}

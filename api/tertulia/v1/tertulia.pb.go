@@ -9318,7 +9318,9 @@ type Warning struct {
 	// With mailbox-full: messages still have space.
 	OnlyFiles bool `protobuf:"varint,13,opt,name=only_files,json=onlyFiles,proto3" json:"only_files,omitempty"`
 	// With mailbox-away: this node is an administrator, and can take the votes back.
-	Admin         bool `protobuf:"varint,14,opt,name=admin,proto3" json:"admin,omitempty"`
+	Admin bool `protobuf:"varint,14,opt,name=admin,proto3" json:"admin,omitempty"`
+	// With mailbox-away: the first of the members is a member, not a mailbox.
+	Member        bool `protobuf:"varint,15,opt,name=member,proto3" json:"member,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9447,6 +9449,13 @@ func (x *Warning) GetOnlyFiles() bool {
 func (x *Warning) GetAdmin() bool {
 	if x != nil {
 		return x.Admin
+	}
+	return false
+}
+
+func (x *Warning) GetMember() bool {
+	if x != nil {
+		return x.Member
 	}
 	return false
 }
@@ -14276,7 +14285,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\amailbox\x18\x1f \x01(\v2\x1a.tertulia.v1.MailboxStatusR\amailbox\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xd3\x02\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xeb\x02\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -14293,7 +14302,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04file\x18\f \x01(\tR\x04file\x12\x1d\n" +
 	"\n" +
 	"only_files\x18\r \x01(\bR\tonlyFiles\x12\x14\n" +
-	"\x05admin\x18\x0e \x01(\bR\x05admin\"\r\n" +
+	"\x05admin\x18\x0e \x01(\bR\x05admin\x12\x16\n" +
+	"\x06member\x18\x0f \x01(\bR\x06member\"\r\n" +
 	"\vViewRequest\"\x98\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"tertulia/chat"
+	"tertulia/client"
 	"tertulia/internal/typed"
 )
 
@@ -39,6 +40,9 @@ func takesArguments(cmd *cobra.Command, args []string) error {
 			return Unknown(cmd, args[0])
 		}
 		err := chat.Errorf(chat.CodeInvalid, "%q is one word too many.", args[len(wanted)])
+		if room := cmd.Flags().Lookup("room"); room != nil && !room.Changed && cmd.Parent().Name() == "mailbox" {
+			return err.WithHint("If it is the room, write: --room %s", client.ShellWord(args[len(wanted)]))
+		}
 		if len(wanted) == 0 {
 			return err.WithHint("Write: %s", cmd.CommandPath())
 		}

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -28,7 +29,9 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		Addrs:  command.OrEmpty(s.node.Addrs()),
 		API:    address,
 	}
-	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 && !s.flags.mailbox {
+	_, noMailbox := s.node.MailboxLinks(ctx)
+	s.mailbox = noMailbox == nil // also without the flag: the directory stays a mailbox's
+	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 && !s.mailbox {
 		ready.NoRoom = !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State != chat.Archived })
 	}
 	out, ok := s.env.Out.(*os.File)
@@ -40,7 +43,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		}
 		ready.Invite = invite
 	}
-	if s.flags.mailbox && !logged {
+	if s.mailbox && !logged {
 		link, err := s.node.MailboxLink(ctx)
 		if err != nil {
 			s.log.Warn("no link to the mailbox", "err", err)
@@ -57,7 +60,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 			s.say("Invite others: " + ready.Invite)
 		}
 		switch data := " --data " + client.ShellWord(s.dir); {
-		case s.flags.mailbox:
+		case s.mailbox:
 			s.say(mailboxWords(ready, data)...)
 		case s.flags.relay:
 			s.say(relayWords(ready.Addrs)...)
@@ -80,6 +83,14 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	return nil
 }
 
+// toldAs returns an event as this node tells it. What a room waits for speaks to a member, so a mailbox leaves it out.
+func (s *server) toldAs(e chat.Event) chat.Event {
+	if s.mailbox {
+		e.Waiting = chat.Waiting{}
+	}
+	return e
+}
+
 // say writes lines for people to stdout.
 func (s *server) say(lines ...string) {
 	log := slog.New(newLines(s.env.Out))
@@ -90,7 +101,7 @@ func (s *server) say(lines ...string) {
 
 func (s *server) writeEvents(events <-chan chat.Event) error {
 	for event := range events {
-		if err := jsonline.Write(s.env.Out, eventLine(event)); err != nil {
+		if err := jsonline.Write(s.env.Out, eventLine(s.toldAs(event))); err != nil {
 			return err
 		}
 	}
@@ -106,7 +117,7 @@ func (s *server) tellEvents(events <-chan chat.Event, causes <-chan string) {
 			if !open {
 				return
 			}
-			if words := eventWords(e); words != "" && !held.holdBack(e) {
+			if words := eventWords(s.toldAs(e)); words != "" && !held.holdBack(e) {
 				s.say(words)
 			}
 		case <-held.due():
@@ -215,7 +226,7 @@ func eventWords(e chat.Event) string {
 	case chat.EventRoom:
 		words := terminal.WaitingWords(e.RoomID, e.Waiting)
 		if e.State == chat.StateRemoved {
-			return fmt.Sprintf("Room %s: %s", e.Room, words)
+			return fmt.Sprintf("Room %s: %s", e.Room, cmp.Or(words, "this mailbox was removed. It deletes the room when the members have taken over."))
 		}
 		if words != "" {
 			return fmt.Sprintf("Room %s: %s. %s", e.Room, e.State, words)

@@ -34,15 +34,22 @@ func TestThePackagesSettingsMakeAMailboxByOneLine(t *testing.T) {
 	if err := os.WriteFile(settings, []byte(strings.Replace(string(packaged), "\nbootstrap = true", "\nmailbox = true", 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
+	startsAsMailbox(t, dir, "--config", settings)
+	startsAsMailbox(t, dir) // the directory stays a mailbox's
+}
+
+func startsAsMailbox(t *testing.T, dir string, flags ...string) {
+	t.Helper()
+	var err error
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	printed, out := io.Pipe()
 	go func() {
 		defer out.Close()
-		commands.RunIn(ctx, command.Env{Out: out, Err: io.Discard, Args: []string{
-			"--headless", "--json", "--config", settings, "--data", filepath.Join(dir, "data"),
+		commands.RunIn(ctx, command.Env{Out: out, Err: io.Discard, Args: append([]string{
+			"--headless", "--json", "--data", filepath.Join(dir, "data"),
 			"--no-mdns", "--no-dht", "--port=0", "--metrics=", "--listen", "/ip4/127.0.0.1/tcp/0",
-		}})
+		}, flags...)})
 	}()
 	var ready readyLine
 	for lines := bufio.NewScanner(printed); lines.Scan(); stop() {
@@ -52,6 +59,13 @@ func TestThePackagesSettingsMakeAMailboxByOneLine(t *testing.T) {
 	}
 	if _, wrong := invite.ParseMailbox(ready.Mailbox); err != nil || wrong != nil || ready.Invite != "" || ready.NoRoom {
 		t.Errorf("%+v: %v, %v", ready, err, wrong)
+	}
+}
+
+func TestARemovedMailboxIsNotToldToAskForAnInvite(t *testing.T) {
+	e := chat.Event{Type: chat.EventRoom, State: chat.StateRemoved, Waiting: chat.Waiting{Reason: chat.WaitRemoved}}
+	if words := eventWords((&server{mailbox: true}).toldAs(e)); !strings.Contains(words, "this mailbox was removed") {
+		t.Error(words)
 	}
 }
 

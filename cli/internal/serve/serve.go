@@ -26,6 +26,8 @@ const stopWait = 4 * time.Second
 // server runs a node with its API, its page for phones, its metrics, and either its window
 // or its events on stdout.
 type server struct {
+	mailbox bool // the node is one; announce sets it
+
 	env     command.Env
 	desktop Desktop
 	flags   nodeFlags

@@ -271,13 +271,28 @@ func inRoom(w chat.Warning) string {
 	return "(" + w.Room + ")"
 }
 
-// membersAmong returns the peers without the strangers, which a node meets on the local network.
+// mailboxesOf returns the mailboxes of the person and of all rooms, as far as the node tells them.
+func mailboxesOf(ctx context.Context, c *client.Client) []chat.Mailbox {
+	all, _ := c.Mailboxes(ctx, "")
+	rooms, _ := c.Rooms(ctx)
+	for _, r := range rooms {
+		all = append(all, r.Mailboxes...)
+	}
+	return all
+}
+
+// membersAmong returns the members and mailboxes: the peers without the strangers of the local network.
 func membersAmong(ctx context.Context, c *client.Client, s *chat.Status) (peers []chat.Peer) {
 	states := make(map[string]chat.PeerState) // by peer id
 	for _, r := range s.Rooms {
 		members, _ := c.Members(ctx, r.ID) // a room that is gone meanwhile has none
 		for _, m := range members {
 			states[m.PeerID] = m.State
+		}
+	}
+	for _, b := range mailboxesOf(ctx, c) {
+		if states[b.PeerID] = chat.PeerSuspected; b.Online {
+			states[b.PeerID] = chat.PeerConnected
 		}
 	}
 	for _, p := range s.Peers {
@@ -309,6 +324,8 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 			"Look whether they run, and whether the invite is from this network. "+firewall)
 	}
 	switch {
+	case s.Mailbox != nil:
+		x.well("mailbox", "it keeps %s; their members may be away", command.Count(len(s.Mailbox.Rooms), "room"))
 	case len(members) == 0 && asking >= 0:
 	case len(members) == 0:
 		x.well("members", "nobody else is in a room of this node yet")

@@ -88,11 +88,22 @@ type mailboxLine struct {
 	Settles bool          `json:"settles"`
 	Votes   bool          `json:"votes"`
 	Full    chat.Fullness `json:"full"`
+	Dropped bool          `json:"dropped"`
 }
 
 func mailboxLines(room *chat.Room, boxes ...chat.Mailbox) (lines []mailboxLine) {
 	for _, b := range boxes {
-		lines = append(lines, mailboxLine{b.Name, b.PeerID, room.Name, room.ID, b.Online, b.Settles, b.Votes, b.Full})
+		lines = append(lines, mailboxLine{b.Name, b.PeerID, room.Name, room.ID, b.Online, b.Settles, b.Votes, b.Full, false})
+	}
+	return lines
+}
+
+// markDropped marks the mailboxes that warnings say keep their room no more.
+func markDropped(lines []mailboxLine, warnings []chat.Warning) []mailboxLine {
+	for i, l := range lines {
+		lines[i].Dropped = slices.ContainsFunc(warnings, func(w chat.Warning) bool {
+			return w.Kind == chat.WarnMailboxDropped && w.RoomID == l.RoomID && slices.Contains(w.Members, l.Name)
+		})
 	}
 	return lines
 }
@@ -106,7 +117,7 @@ func (l mailboxLine) words() string {
 }
 
 func (l mailboxLine) state() string {
-	if l.Online {
+	if l.Online || l.Dropped {
 		return "online"
 	}
 	return "away"
@@ -114,6 +125,8 @@ func (l mailboxLine) state() string {
 
 func (l mailboxLine) remarks() string {
 	switch full := fullWords[l.Full]; {
+	case l.Dropped:
+		return ", does not keep the room any more"
 	case l.Settles && l.Votes:
 		return ", settles the order" + full
 	case l.Settles:
@@ -134,22 +147,41 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		lines := mailboxLines(&m.room, boxes...)
+		lines, rooms := mailboxLines(&m.room, boxes...), []chat.Room{m.room}
 		if m.room.ID == "" {
-			rooms, err := m.node.Rooms(ctx)
-			if err != nil {
+			if rooms, err = m.node.Rooms(ctx); err != nil {
 				return err
 			}
-			for _, r := range slices.DeleteFunc(rooms, func(r chat.Room) bool { return r.Private() }) {
+			rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool { return r.Private() })
+			for _, r := range rooms {
 				lines = append(lines, mailboxLines(&r, r.Mailboxes...)...)
 			}
 		}
-		if len(lines) == 0 && !m.json {
+		switch {
+		case m.json || len(lines) > 0:
+		case isMailbox(ctx, m.node):
+			env.Tell("This node is a mailbox, and uses none.", errMailbox.Hint)
+		default:
 			env.Tell(cmp.Or(m.room.Name, "This node")+" uses no mailbox.", "Add one: tertulia mailbox add LINK --room ROOM. Without --room, it is for "+personal+".")
 		}
-		return printAll(env, m.json, lines, mailboxLine.words, slices.Clone[[]mailboxLine])
+		if !m.json {
+			defer tellSettlers(env, rooms)
+		}
+		view, _ := m.node.View(ctx) // without it, one that has dropped the room seems away
+		return printAll(env, m.json, markDropped(lines, view.Warnings), mailboxLine.words, slices.Clone[[]mailboxLine])
 	})
 	return cmd
+}
+
+// tellSettlers names the members that settle the order of some rooms.
+func tellSettlers(env command.Env, rooms []chat.Room) {
+	for _, r := range rooms {
+		for _, name := range r.Settlers {
+			if _, mailbox := mailboxCalled(r.Mailboxes, name); !mailbox {
+				env.Tell(fmt.Sprintf("The member %s settles the order of %s.", name, r.Name), "")
+			}
+		}
+	}
 }
 
 func mailboxAddCommand(env command.Env) *cobra.Command {
@@ -172,12 +204,17 @@ Without --room, it keeps ` + personal + `.`,
 		if err != nil {
 			return err
 		}
+		settles := ""
 		if settle {
 			if added.Votes, err = m.awaitVotes(ctx, added.PeerID, added.Name, flags.wait); err != nil {
 				return err
 			}
+			if settles = " It is to settle the order."; added.Votes {
+				settles = " It settles the order."
+			}
+			defer m.tellCost()
 		}
-		return printResult(env, m.json, mailboxLines(&m.room, added)[0], "%s is a mailbox for %s now. It keeps messages and files, and cannot read them.", added.Name, m.about())
+		return printResult(env, m.json, mailboxLines(&m.room, added)[0], "%s is a mailbox for %s now. It keeps messages and files, and cannot read them.%s", added.Name, m.about(), settles)
 	})
 	return cmd
 }
@@ -205,20 +242,21 @@ cannot: --lost lets the room go on without the voters that cannot be reached.
 	}
 	cmd.Flags().BoolVar(&lost, "lost", false, lostUsage)
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) error {
-		if lost && m.room.ID == "" {
-			return chat.Errorf(chat.CodeInvalid, "--lost needs --room.").WithHint("Each room takes its votes back by itself.")
-		}
-		was, err := m.remove(ctx, args[0], lost)
+		was, private, err := m.remove(ctx, args[0], lost)
 		if err != nil {
 			return err
 		}
 		line := removedLine{Name: was.Name, Room: m.room.Name, RoomID: m.room.ID}
-		if lost {
-			if line.Recovered, err = m.recoverOrder(ctx, was.Name); err != nil {
-				return err
-			}
-		} else if was.Votes && !was.Online && m.room.ID != "" {
+		switch {
+		case lost && m.room.ID == "":
+			line.Recovered, err = m.recoverPrivate(ctx, was, private)
+		case lost:
+			line.Recovered, err = m.recoverOrder(ctx, was.Name)
+		case was.Votes && !was.Online:
 			defer m.tellAway(was.Name, "remove "+client.ShellWord(was.Name))
+		}
+		if err != nil {
+			return err
 		}
 		return printResult(env, m.json, line, "%s is no longer a mailbox for %s.", was.Name, m.about())
 	})
@@ -233,22 +271,27 @@ type removedLine struct {
 }
 
 // remove removes a mailbox, and returns how it was. One that is lost may have been removed before, and still vote.
-func (m *mailboxUser) remove(ctx context.Context, name string, lost bool) (chat.Mailbox, error) {
+// For a lost one of the person, private has the rooms in which it votes.
+func (m *mailboxUser) remove(ctx context.Context, name string, lost bool) (was chat.Mailbox, private []string, err error) {
 	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 	if err != nil {
-		return chat.Mailbox{}, err
+		return was, nil, err
 	}
 	was, known := mailboxCalled(boxes, name)
 	if !known && slices.Contains(m.room.Settlers, name) {
-		return was, chat.Errorf(chat.CodeNotFound, "%s is a member, not a mailbox.", name).
+		return was, nil, chat.Errorf(chat.CodeNotFound, "%s is a member, not a mailbox.", name).
 			WithHint("Take its votes back: tertulia mailbox settle %s --room %.12s --off. If it is lost for good, add --lost.", client.ShellWord(name), m.room.ID)
 	}
-	if !known && lost {
+	if lost && m.room.ID == "" {
+		if private, err = m.privateRoomsOf(ctx, was); err != nil || !known && len(private) > 0 {
+			return was, private, err
+		}
+	} else if !known && lost {
 		if voters, err := m.voters(ctx); err != nil || slices.Contains(voters, name) {
-			return was, err
+			return was, nil, err
 		}
 	}
-	return was, m.node.RemoveMailbox(ctx, m.room.ID, name)
+	return was, private, m.node.RemoveMailbox(ctx, m.room.ID, name)
 }
 
 // mailboxCalled returns the mailbox with a name or peer id. If there is none, the result has only that name.

@@ -40,7 +40,7 @@ func mailboxLinkWords(l chat.MailboxLink) string {
 func mailboxLinksCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "links", Short: "On a mailbox: list, make and revoke the links by which people use it"}
 	create := &cobra.Command{Use: "new LABEL", Short: "Print a new link; only you see its label"}
-	revoke := &cobra.Command{Use: "revoke ID", Short: "End a link; the rooms that came by it stay"}
+	revoke := &cobra.Command{Use: "revoke ID", Short: "End a link, by its id or its label; the rooms that came by it stay"}
 	var flags clientFlags
 	for _, each := range []*cobra.Command{cmd, create, revoke} {
 		flags.add(each)
@@ -63,11 +63,15 @@ func mailboxLinksCommand(env command.Env) *cobra.Command {
 		return printResult(env, flags.json, mailboxLinkLines([]chat.MailboxLink{link})[0], "%s", link.Link)
 	})
 	revoke.RunE = withClient(env, &flags, func(ctx context.Context, c *client.Client, args []string) error {
-		if err := c.RevokeMailboxLink(ctx, args[0]); err != nil {
+		id, err := linkID(ctx, c, args[0])
+		if err != nil {
 			return err
 		}
-		return printResult(env, flags.json, map[string]string{"revoked": args[0]},
-			"The link %s has ended. %s", args[0], env.Adapt("The rooms that came by it stay. To delete one: tertulia mailbox drop ROOM"))
+		if err := c.RevokeMailboxLink(ctx, id); err != nil {
+			return err
+		}
+		return printResult(env, flags.json, map[string]string{"revoked": id},
+			"The link %s has ended. %s", id, env.Adapt("The rooms that came by it stay. To delete one: tertulia mailbox drop ROOM"))
 	})
 	cmd.AddCommand(create, revoke)
 	return cmd
@@ -140,11 +144,35 @@ func newStatusMailbox(s *chat.MailboxStatus) *statusMailbox {
 	return &statusMailbox{newLimitsLine(s.Limits), keptLines(s.Rooms)}
 }
 
-func sayMailbox(say func(format string, args ...any), s *chat.MailboxStatus) {
+func sayMailbox(say func(format string, args ...any), s *chat.MailboxStatus, warnings []chat.Warning) {
 	say("mailbox: keeps %s; each may take %s", command.Count(len(s.Rooms), "room"), mailboxLimitWords(s.Limits))
 	for _, r := range s.Rooms {
 		say("  %s", keptWords(r))
+		sayWarnings(say, "    ", warnings, r.ID)
 	}
+}
+
+var errMailbox = chat.Errorf(chat.CodeNotFound, "This node is a mailbox: it is a member of no room.").WithHint("The rooms that it keeps: tertulia mailbox rooms")
+
+func isMailbox(ctx context.Context, c *client.Client) bool {
+	_, err := kept(ctx, c)
+	return err == nil
+}
+
+// linkID returns the id of the link that has ref as its id, or of the only one that has it as its label.
+func linkID(ctx context.Context, c *client.Client, ref string) (string, error) {
+	links, err := c.MailboxLinks(ctx)
+	if err != nil || slices.ContainsFunc(links, func(l chat.MailboxLink) bool { return l.ID == ref }) {
+		return ref, err
+	}
+	const hint = "Name it by its id. See: tertulia mailbox links"
+	switch links = slices.DeleteFunc(links, func(l chat.MailboxLink) bool { return l.Label != ref }); len(links) {
+	case 0:
+		return "", chat.Errorf(chat.CodeNotFound, "This mailbox has no link %q.", ref).WithHint(hint)
+	case 1:
+		return links[0].ID, nil
+	}
+	return "", chat.Errorf(chat.CodeAmbiguous, "%d links have the label %q.", len(links), ref).WithHint(hint)
 }
 
 // kept returns what the node keeps as a mailbox.
@@ -226,12 +254,28 @@ func mailboxLimitsCommand(env command.Env) *cobra.Command {
 		if room.ID != "" {
 			subject = keptName(room)
 		}
-		return printResult(env, flags.json, struct {
+		err = printResult(env, flags.json, struct {
 			RoomID string `json:"room_id"`
 			limitsLine
 		}{room.ID, newLimitsLine(room.Limits)}, "%s may take %s.", subject, mailboxLimitWords(room.Limits))
+		if err != nil || flags.json || room.ID != "" {
+			return err
+		}
+		return printOwnLimits(ctx, env, c)
 	})
 	return cmd
+}
+
+// printOwnLimits lists the rooms whose limits differ from those of all others.
+func printOwnLimits(ctx context.Context, env command.Env, c *client.Client) error {
+	box, err := kept(ctx, c)
+	if err != nil {
+		return err
+	}
+	own := slices.DeleteFunc(box.Rooms, func(r chat.KeptRoom) bool { return r.Limits == box.Limits })
+	return printAll(env, false, own, func(r chat.KeptRoom) string {
+		return terminal.Escape(keptName(r) + " may take " + mailboxLimitWords(r.Limits) + ".")
+	}, keptLines)
 }
 
 // limited returns the room that ref names. For "", the result has only the limits of all others.
@@ -255,24 +299,34 @@ func parseLimits(given func(flag string) bool, quota string, days int) (l chat.M
 		l.FileDays = cmp.Or(days, -1)
 	}
 	if given("quota") {
-		if l.Bytes, err = typed.Size(quota); err == nil && l.Bytes <= 0 {
-			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).WithHint("It takes a size, as 500MB or 2GB.")
+		if l.Bytes, err = typed.Size(quota); err != nil || l.Bytes <= 0 {
+			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).WithHint("It takes a size above 0, as 500MB or 2GB.")
 		}
 	}
 	return l, err
 }
 
 func dropCommand(env command.Env) *cobra.Command {
+	var sure bool
 	cmd := &cobra.Command{
 		Use:   "drop ROOM",
 		Short: "On a mailbox: delete all that it has of a room",
 		Long:  "Messages and files that no other member has fetched yet are then only with their authors.",
 	}
 	flags := addClientFlags(cmd)
+	cmd.Flags().BoolVar(&sure, "yes", false, "do it; without this, the command only tells what would be lost")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		room, err := keptRoom(ctx, c, args[0])
 		if err != nil {
 			return err
+		}
+		if !sure {
+			cost := "What no member has fetched yet is then only with its author."
+			if room.Votes {
+				cost += " This mailbox settles the order, so nothing becomes final until an administrator removes it."
+			}
+			return chat.Errorf(chat.CodeInvalid, "This would delete %s from the mailbox. %s", keptName(room), cost).
+				WithHint("To do it: tertulia mailbox drop %.12s --yes", room.ID)
 		}
 		if err := c.DropKeptRoom(ctx, room.ID); err != nil {
 			return err

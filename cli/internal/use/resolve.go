@@ -71,6 +71,8 @@ func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) 
 	}
 	meant := roomsCalled(rooms, ref)
 	switch {
+	case len(rooms) == 0 && isMailbox(ctx, c):
+		return "", errMailbox
 	case len(rooms) == 0:
 		return "", chat.Errorf(chat.CodeNotFound, "This node is in no room yet.").
 			WithHint("Join one with `tertulia rooms join INVITE`, or make one with `tertulia rooms create NAME`.")

@@ -177,7 +177,7 @@ An administrator who took the votes back from a lost mailbox can do it, too.
 			return err
 		}
 		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool {
-			return (w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway) && w.RoomID == room
+			return (w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway || w.Kind == chat.WarnMailboxDropped && w.Enough > 0) && w.RoomID == room
 		})
 		switch {
 		case i < 0:

@@ -1,12 +1,15 @@
 package use
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
@@ -16,6 +19,8 @@ import (
 const (
 	votesWait = 15 * time.Second       // by default; a node votes only after --leader-stability
 	votesLook = 250 * time.Millisecond // between two looks at the votes
+
+	recoveriesNow = 16 // rooms at a time; each takes seconds
 
 	lostUsage = "it is lost for good: go on without it, as tertulia rooms recover does"
 )
@@ -84,6 +89,9 @@ While these nodes cannot be reached, people write and read, and nothing becomes 
 		if err != nil {
 			return err
 		}
+		if !off {
+			defer m.tellCost()
+		}
 		return printResult(env, m.json, line, words, who.Name, m.about())
 	})
 	cmd.Flags().Lookup("room").Usage = "`NAME` of the room, its id or a unique beginning of that"
@@ -123,15 +131,31 @@ func (m *mailboxUser) voters(ctx context.Context) ([]string, error) {
 	return nil, err
 }
 
-// awaitVotes says what settling costs, and reports whether a peer has the votes within wait. If not, it says why.
-func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait time.Duration) (bool, error) {
+// tellCost says what settling costs.
+func (m *mailboxUser) tellCost() {
 	m.env.Tell("While the nodes that settle cannot be reached, people write and read, and nothing becomes final.", "")
+}
+
+// awaitVotes reports whether a peer has the votes within wait. If not, it says why.
+func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait time.Duration) (bool, error) {
 	if m.room.ID == "" {
 		return false, nil
+	}
+	room, err := m.node.Room(ctx, m.room.ID)
+	if err != nil {
+		return false, err
+	}
+	votes := func(name string) bool {
+		who, _ := m.settler(ctx, name) // the next look returns the error
+		return who.Votes && who.PeerID != peer
 	}
 	for until := time.Now().Add(wait); ; {
 		if who, err := m.settler(ctx, peer); err != nil || who.Votes {
 			return who.Votes, err
+		}
+		if len(room.Settlers) == 2 && slices.ContainsFunc(room.Settlers, votes) {
+			m.env.Tell("Of two nodes that settle, only one votes. With a third, all three do.", "")
+			return false, nil
 		}
 		if !time.Now().Before(until) {
 			break
@@ -140,21 +164,22 @@ func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait ti
 			return false, ctx.Err()
 		}
 	}
-	room, err := m.node.Room(ctx, m.room.ID)
-	if len(room.Settlers) == 2 {
-		m.env.Tell("Of two nodes that settle, only one votes. With a third, all three do.", "")
-	}
 	m.env.Tell(name+" has no vote yet. The votes move once most of those who vote now are online together.",
 		fmt.Sprintf("If that will never be, go on without them: tertulia rooms recover %.12s", m.room.ID))
-	return false, err
+	return false, nil
 }
 
 // recoverOrder lets the room go on without a voter that is lost, and reports whether the room needed that.
 func (m *mailboxUser) recoverOrder(ctx context.Context, name string) (bool, error) {
-	err := m.node.RecoverRoom(ctx, m.room.ID)
+	return m.tellRecovery(name, m.node.RecoverRoom(ctx, m.room.ID))
+}
+
+// tellRecovery says what came of a recovery that returned err.
+func (m *mailboxUser) tellRecovery(name string, err error) (bool, error) {
+	subject := cmp.Or(m.room.Name, "Each private conversation")
 	switch {
 	case err == nil:
-		m.env.Tell("The room goes on without "+name+". Messages become final again.", "")
+		m.env.Tell(subject+" goes on without "+name+". Messages become final again.", "")
 		m.env.Tell("If it was not lost after all, what became final there in the meantime may get another place. No message is lost.", "")
 		return true, nil
 	case chat.CodeOf(err) == chat.CodeInvalid:
@@ -167,6 +192,62 @@ func (m *mailboxUser) recoverOrder(ctx context.Context, name string) (bool, erro
 
 // tellAway says that a voter cannot hand back its vote. again is the command that takes --lost.
 func (m *mailboxUser) tellAway(name, again string) {
+	if m.room.ID != "" {
+		again += fmt.Sprintf(" --room %.12s", m.room.ID)
+	}
 	m.env.Tell(name+" has a vote, and cannot be reached. Messages may not become final until it is back and hands the vote over.",
-		fmt.Sprintf("If it is lost for good: tertulia mailbox %s --room %.12s --lost", again, m.room.ID))
+		"If it is lost for good: tertulia mailbox "+again+" --lost")
+}
+
+// privateRoomsOf returns the notes and direct conversations in which a mailbox votes, also one that was removed.
+func (m *mailboxUser) privateRoomsOf(ctx context.Context, box chat.Mailbox) (ids []string, err error) {
+	rooms, err := m.node.Rooms(ctx)
+	if err != nil {
+		return nil, err
+	}
+	status, err := m.node.Status(ctx)
+	for _, r := range rooms {
+		in, _ := mailboxCalled(r.Mailboxes, cmp.Or(box.PeerID, box.Name))
+		name := in.Name
+		if in.PeerID == "" {
+			name = box.Name
+		}
+		if !r.Private() || !slices.ContainsFunc(status.Rooms, func(s chat.RoomStatus) bool { return s.ID == r.ID && slices.Contains(s.Voters, name) }) {
+			continue
+		}
+		members, err := m.node.Members(ctx, r.ID)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(members, func(o chat.Member) bool { return o.Name == name }) {
+			ids = append(ids, r.ID)
+		}
+	}
+	return ids, err
+}
+
+// recoverPrivate lets the notes and direct conversations go on without a mailbox that is lost.
+func (m *mailboxUser) recoverPrivate(ctx context.Context, box chat.Mailbox, rooms []string) (bool, error) {
+	var all errgroup.Group
+	var recovered atomic.Bool
+	all.SetLimit(recoveriesNow)
+	for _, id := range rooms {
+		all.Go(func() error {
+			err := m.node.RemoveMailbox(ctx, id, cmp.Or(box.PeerID, box.Name)) // the node does so too, but maybe later
+			if err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+				return err
+			}
+			if err = m.node.RecoverRoom(ctx, id); err == nil {
+				recovered.Store(true)
+			} else if chat.CodeOf(err) != chat.CodeInvalid {
+				return err
+			}
+			return nil
+		})
+	}
+	if err := all.Wait(); err != nil || recovered.Load() {
+		return m.tellRecovery(box.Name, err)
+	}
+	m.env.Tell("No private conversation needed --lost.", "")
+	return false, nil
 }

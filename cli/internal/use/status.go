@@ -280,7 +280,7 @@ func sayWarnings(say func(format string, args ...any), indent string, warnings [
 func statusWords(s chat.Status, rooms []chat.Room) string {
 	waiting, mailboxes := make(map[string]chat.Waiting), make(map[string][]mailboxLine)
 	for _, r := range rooms {
-		waiting[r.ID], mailboxes[r.ID] = r.Waiting, mailboxLines(&r, r.Mailboxes...)
+		waiting[r.ID], mailboxes[r.ID] = r.Waiting, markDropped(mailboxLines(&r, r.Mailboxes...), s.Warnings)
 	}
 	var b strings.Builder
 	say := func(format string, args ...any) {
@@ -294,7 +294,7 @@ func statusWords(s chat.Status, rooms []chat.Room) string {
 	sayWarnings(say, "  ", s.Warnings, "")
 	reachWords(say, s)
 	if s.Mailbox != nil {
-		sayMailbox(say, s.Mailbox)
+		sayMailbox(say, s.Mailbox, s.Warnings)
 	}
 	if s.Mailbox == nil || len(s.Rooms) > 0 {
 		say("rooms: %d", len(s.Rooms))
@@ -337,7 +337,7 @@ func reachWords(say func(format string, args ...any), s chat.Status) {
 		alone = alone && p.State != chat.PeerConnected
 		apart = apart || len(p.HeardBy) > 0
 	}
-	if alone && !reach.NamesCause(s.Warnings) {
+	if alone && s.Mailbox == nil && !reach.NamesCause(s.Warnings) {
 		say("  Nobody answers. Either the others are off, or this computer has no connection to the network.")
 	}
 	if apart {

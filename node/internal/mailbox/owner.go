@@ -25,9 +25,9 @@ func (m *Mailbox) Status() *chat.MailboxStatus {
 			continue
 		}
 		room := chat.KeptRoom{
-			ID: v.Room.ID, Link: k.Link, Members: v.Room.Members, Online: v.Room.Online, Entries: v.Entries, EntryBytes: k.entryBytes, Limits: m.limitsOf(k),
+			ID: v.Room.ID, Link: k.Link, Members: v.Room.Members, Entries: v.Entries, EntryBytes: k.entryBytes, Limits: m.limitsOf(k),
 			Files: len(k.files), FileBytes: k.fileBytes, Full: m.fullness(k),
-			Votes: votes(v, m.host.Device),
+			Online: min(v.Present()-v.OnlineTwice(), v.Room.Members), Votes: votes(v, m.host.Device),
 		}
 		if !v.Private() {
 			room.Name = v.Meta.Name
@@ -35,6 +35,16 @@ func (m *Mailbox) Status() *chat.MailboxStatus {
 		s.Rooms = append(s.Rooms, room)
 	}
 	return s
+}
+
+// Warnings tells the owner of the rooms that are full.
+func Warnings(s *chat.MailboxStatus) (all []chat.Warning) {
+	for _, r := range s.Rooms {
+		if r.Full != "" {
+			all = append(all, chat.Warning{Kind: chat.WarnMailboxFull, Room: r.Name, RoomID: r.ID, OnlyFiles: r.Full == chat.FullForFiles})
+		}
+	}
+	return all
 }
 
 // votes reports whether a device votes, also as one that is about to hand over.

@@ -24,10 +24,21 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 			all = append(all, chat.Warning{Kind: chat.WarnMailboxFull, Members: []string{b.Name}, OnlyFiles: b.Full == chat.FullForFiles})
 		}
 	}
-	switch away, enough := v.VotersAway(v.Online); {
-	case len(away) == 0 || v.Order.Tentative == 0:
+	admin, explained := v.Private() || v.Room.Admin, false
+	away, enough := v.VotersAway(v.Online)
+	for _, d := range rp.dropped(v) {
+		w := chat.Warning{Kind: chat.WarnMailboxDropped, Members: []string{v.TitleOf(d)}, Admin: admin}
+		if slices.ContainsFunc(away, func(o ordering.Origin) bool { return o.Device == d }) {
+			w.Enough, explained = enough, len(away) == 1
+		}
+		all = append(all, w)
+	}
+	switch {
+	case len(away) == 0 || v.Order.Tentative == 0 || explained:
 	case settlersAre(v, away):
-		all = append(all, chat.Warning{Kind: chat.WarnMailboxAway, Members: v.TitlesOf(away), Enough: enough, Admin: v.Private() || v.Room.Admin})
+		names := v.TitlesOf(away)
+		member := slices.ContainsFunc(away, func(o ordering.Origin) bool { return v.Member[o.Device] && v.TitleOf(o.Device) == names[0] })
+		all = append(all, chat.Warning{Kind: chat.WarnMailboxAway, Members: names, Enough: enough, Admin: admin, Member: member})
 	case !v.Private() && len(v.Settlers) == 0:
 		if since := rp.waitingSince(ctx, v); !since.IsZero() && now.Sub(since) >= adviseAfter {
 			all = append(all, chat.Warning{Kind: chat.WarnNeedsMailbox, Admin: v.Room.Admin})
@@ -37,6 +48,20 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 		all[i].Room, all[i].RoomID = v.Room.Name, v.Room.ID
 	}
 	return all
+}
+
+// dropped returns the mailboxes of a room that are connected, and do not share it with this node.
+func (rp *Reporter) dropped(v *roomview.View) (list []ordering.DeviceKey) {
+	if len(v.Room.Mailboxes) == 0 {
+		return nil
+	}
+	unaware := rp.host.Connections.Unaware(v.Meta.ID)
+	for _, b := range v.Mailboxes {
+		if _, connected := unaware[b.Device]; connected && !b.Former {
+			list = append(list, b.Device)
+		}
+	}
+	return list
 }
 
 // settlersAre reports whether all of some voters settle the order, or are mailboxes that did.

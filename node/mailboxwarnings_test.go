@@ -1,0 +1,72 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
+
+// untilWarned waits until the status has a warning of a kind, and returns it.
+func (r *rig) untilWarned(kind chat.WarningKind) (found chat.Warning) {
+	r.t.Helper()
+	r.until("it warns of "+string(kind), func() bool {
+		return slices.ContainsFunc(must(r.Status(r.t.Context()))(r.t).Warnings, func(w chat.Warning) bool {
+			found = w
+			return w.Kind == kind
+		})
+	})
+	return found
+}
+
+func TestAFullMailboxWarnsItsOwnerAndCountsOnlyMembers(t *testing.T) {
+	t.Parallel()
+	ana := party(t, "n1")[0]
+	box, link := postOffice(t, "box")
+	notes := must(ana.OpenDirect(t.Context(), "", "ana", ""))(t)
+	must(ana.AddMailbox(t.Context(), chat.MailboxOptions{Link: link}))(t)
+	box.until("it keeps the notes of one member", func() bool { return len(box.keeps()) == 1 && box.kept().View().Present() == 1 })
+	if k := box.keeps()[0]; k.Online != 1 || k.Members != 1 {
+		t.Errorf("%d of %d are online", k.Online, k.Members)
+	}
+	box.limitsTo(1)
+	if w := box.untilWarned(chat.WarnMailboxFull); w.RoomID != notes.ID || len(w.Members) > 0 {
+		t.Errorf("it warns: %+v", w)
+	}
+}
+
+func TestAMemberIsToldThatAConnectedMailboxHasDroppedTheRoom(t *testing.T) {
+	t.Parallel()
+	for _, settle := range []bool{false, true} {
+		ana := party(t, "n1")[0]
+		box, link := postOffice(t, "box")
+		ana.uses(link, settle)
+		must(ana.AddMailbox(t.Context(), chat.MailboxOptions{Room: ana.create("other").ID, Link: link}))(t)
+		must(0, box.DropKeptRoom(t.Context(), lobby))(t)
+		ana.say("after it")
+		if w := ana.untilWarned(chat.WarnMailboxDropped); w.Room != lobby || w.Enough > 0 != settle || ana.isWarned(chat.WarnMailboxAway, time.Now()) {
+			t.Errorf("it warns: %+v", w)
+		}
+		if !settle {
+			ana.uses(link, false)
+			ana.untilRead("after it", isMailed)
+		}
+	}
+}
+
+func TestTheWarningOfASettlerThatIsAwaySaysThatItIsAMember(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, server := all[0], all[1]
+	must(0, ana.Settle(t.Context(), chat.SettleOptions{Room: lobby, Who: "n2", On: true}))(t)
+	ana.until("the member votes alone", func() bool {
+		o := ana.inner().View().Order
+		return len(o.Voters) == 1 && len(o.Outgoing) == 0 && o.Voters[0].Device == server.device()
+	})
+	server.stop()
+	ana.say("meanwhile")
+	if w := ana.untilWarned(chat.WarnMailboxAway); !w.Member {
+		t.Errorf("it warns: %+v", w)
+	}
+}
