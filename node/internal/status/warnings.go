@@ -178,6 +178,10 @@ func compareVersions(a, b string) int {
 // behind names the members that are connected and have long lacked a message that is final
 // here, and says for how long.
 func (rp *Reporter) behind(ctx context.Context, room ordering.RoomID, v *roomview.View) (names []string, longest time.Duration, err error) {
+	seated := func(o ordering.Origin) bool { return o.Device == v.Origin.Device || v.IsOnline(o.Device) }
+	if len(v.Order.Voters) > 0 && !slices.ContainsFunc(v.Order.Voters, seated) {
+		return nil, 0, nil // only a node with a seat tells others what is final
+	}
 	looked := 0
 	for _, p := range v.Order.Replicas {
 		if p.FinalIndex >= v.Order.FinalIndex || !slices.Contains(v.Connected, p.Origin.Device) || looked == maxLagged {
