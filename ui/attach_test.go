@@ -150,7 +150,7 @@ func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
 	t.Setenv("HOME", home)
 	t.Setenv("USERPROFILE", home)
 	n, s := inGallery(t, 4, []byte("at nine"), map[int]chat.File{
-		0: {Name: "a", State: chat.FileElsewhere}, 1: {Name: "b", State: chat.FileComing, Here: 1500, Size: 177_000},
+		0: {Name: "a", State: chat.FileElsewhere}, 1: {Name: "b", State: chat.FileComing, Arriving: true, Here: 1500, Size: 177_000},
 		2: {Name: "c", State: chat.FileFailed, Failure: chat.FileDiskFull}, 3: {Name: "../plan.txt", State: chat.FileHere},
 	})
 	for _, want := range []string{"1.5 kB / 177 kB", phrase.FileDiskFull} {

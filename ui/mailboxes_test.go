@@ -62,17 +62,17 @@ func TestAnAdminAddsAMailboxThatSettlesThoughAMemberMustUpdate(t *testing.T) {
 	s.Press(phrase.MailboxAdd)
 	field, tick := sheetstest.OnTop[*kit.Entry](s)[0], sheetstest.OnTop[*kit.Toggle](s)[0]
 	field.SetText("no link")
-	if s.Press(phrase.MailboxAddNow); tick.Checked || s.Button(phrase.MailboxAddNow).Disabled() {
-		t.Fatal("the tick is set in a group, or a bad link was sent")
+	if s.Press(phrase.MailboxAddNow); !tick.Checked || s.Button(phrase.MailboxAddNow).Disabled() {
+		t.Fatal("the tick is not set, or a bad link was sent")
 	}
 	field.SetText(fakenode.MailboxLink())
-	tick.SetChecked(true)
 	s.Press(phrase.MailboxAddNow)
 	s.Until("the question", func() bool { return s.Reads("Bob must update first.") })
 	s.Press(phrase.SettleAnyway)
 	s.Said(n, "mailbox", `mailbox add "a" true`)
 	s.untilDrawn("online · settles the order")
 	s.chooseForMailbox(0)
+	s.untilDrawn("Stop attic from settling the order?")
 	s.Press(phrase.SettleStop)
 	s.Said(n, "mailbox settle", `mailbox settle "a" peer-attic false`)
 	s.Until("the info, without a question", func() bool { return s.Button(phrase.MailboxAdd) != nil })
@@ -106,6 +106,7 @@ func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
 	members := fakenode.ThreeMembers()
 	s.win.dialogs.members.ShowPerson(*s.room("a"), members, &members[1], "")
 	s.Press(phrase.SettleMember)
+	s.untilDrawn("Let n2 settle the order?")
 	s.Press(phrase.Settle)
 	s.Said(n, "mailbox", `mailbox settle "a" peer-n2 true`)
 	s.closeSheets()
@@ -128,7 +129,7 @@ func TestAMailboxLinkInPlaceOfAnInviteAddsAMailbox(t *testing.T) {
 	}
 	s.pictureIfWanted("mailbox-add")
 	s.Press(phrase.MailboxAddNow)
-	s.Said(n, "mailbox", `mailbox add "a" false`)
+	s.Said(n, "mailbox", `mailbox add "a" true`)
 }
 
 func TestThePersonsMailboxSettlesUnlessTheySayNo(t *testing.T) {
@@ -198,6 +199,65 @@ func TestOneCanGoOnLaterWithoutAMailboxThatWasRemoved(t *testing.T) {
 	s.Press(phrase.Recover)
 	s.Press(phrase.Recover)
 	s.Said(n, "recover", "recover a")
+}
+
+func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) {
+	lost := []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true, Votes: true}}
+	s, n := withMailboxes(t, lost...)
+	warn := func(admin bool) {
+		changeNode(n, func() {
+			n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxAway, RoomID: "a", Members: []string{"attic"}, Admin: admin}}
+		})
+	}
+	banner := s.win.room.Waiting
+	warn(false)
+	if s.Until("the banner", banner.Root.Visible); banner.Action.Visible() {
+		t.Error("a member is offered to go on")
+	}
+	changeNode(n, func() {
+		n.Boxes, n.State.Rooms[0].Kind, n.State.Rooms[1].Kind, n.State.Rooms[1].Mailboxes = lost, chat.Direct, chat.Notes, lost
+		n.State.Rooms = append(n.State.Rooms, chat.Room{ID: "z", Name: "Choir", State: chat.Joined, Mailboxes: lost})
+	})
+	warn(true)
+	s.Until("the button", banner.Action.Visible)
+	s.pictureIfWanted("mailbox-lost")
+	test.Tap(banner.Action)
+	s.Until("the question", func() bool { return s.Reads(phrase.SettleLostMine) && s.Reads("Also waiting for it: Choir.") })
+	s.Press(phrase.SettleLostGo)
+	s.Said(n, "recover", "recover a", "recover b")
+	s.Said(n, "mailbox", `mailbox settle "" p false`, `mailbox settle "a" p false`, `mailbox settle "b" p false`)
+}
+
+func TestTheBannerFollowsAMailboxThoughOnlyItsRoomIsSaidToHaveChanged(t *testing.T) {
+	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", Online: true})
+	for _, full := range []chat.Fullness{chat.FullForFiles, ""} {
+		n.Mu.Lock()
+		n.State.Rooms[0].Mailboxes, n.State.Warnings = []chat.Mailbox{{Name: "attic", Online: true, Full: full}}, nil
+		if full != "" {
+			n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxFull, RoomID: "a", Members: []string{"attic"}}}
+		}
+		chat.Changes{Rooms: map[string]string{"a": ""}}.Tell(n.Changed)
+		n.Mu.Unlock()
+		s.Until("the banner", func() bool { return s.win.room.Waiting.Root.Visible() == (full != "") })
+	}
+}
+
+func TestAClickOnAMailboxLinkAsksToAddItAlsoInADirectConversation(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() { n.State.Rooms[0].Kind = chat.Direct })
+	s.Until("the kind", func() bool { return s.room("a").Private() })
+	s.win.room.OpenLink(fakenode.MailboxLink())
+	s.Press(phrase.MailboxAddNow)
+	s.Said(n, "mailbox", `mailbox add "" true`)
+}
+
+func TestARequestAtAMailboxNeedsNoOtherInvite(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() { n.State.Rooms[0].State, n.State.Rooms[0].Waiting.Reason = chat.Joining, chat.WaitMailbox })
+	bar := s.win.room.Closed
+	if s.Until("the bar", bar.Root.Visible); bar.Invite.Visible() || !strings.Contains(bar.Why.String(), "can close") {
+		t.Errorf("it offers to join again, or reads %q", bar.Why.String())
+	}
 }
 
 // pictureIfWanted takes a picture only if it is saved, because that takes seconds.

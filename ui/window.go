@@ -233,7 +233,8 @@ func (w *Window) show(s *present.Snapshot) {
 	if s.Link.Differs == room.ID {
 		trouble = kit.Tr(phrase.WaitDiffers)
 	}
-	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized {
+	offered := w.dialogs.mailboxes != nil && w.room.Waiting.Offer(kit.Tr(phrase.SettleLostGo), w.dialogs.mailboxes.GoOn(&room, s.View.Warnings))
+	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized || offered {
 		kit.Relayout(w.room.Root)
 	}
 	if docked := w.room.Cards.Follow(); w.room.Pins.Set(s.Pins, present.MayPin(&room)) || docked {

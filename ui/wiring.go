@@ -93,7 +93,7 @@ func (w *Window) buildChat() {
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
 	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.keep, w.look, w.home
 	c.OnInvite = func(link string) {
-		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) { // from somebody whom one has accepted
+		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) && present.IsInvite(link) { // from somebody whom one has accepted
 			d.invites.JoinRoom(link, w.notice.Fail)
 			return
 		}
@@ -111,7 +111,7 @@ func (w *Window) buildChat() {
 	c.Header.OnInvite, c.Header.OnAbout = w.forOpen(d.invites.ShowInvite), w.forOpen(d.rooms.ShowRoom)
 	w.memory.OnMembers, w.memory.OnAbout = w.forOpen(d.members.ShowMembers), c.Header.OnAbout
 	if d.mailboxes != nil {
-		w.memory.OnMailbox = w.forOpen(func(room chat.Room) { d.mailboxes.AskAdd(room.ID, true) })
+		w.memory.OnMailbox = w.forOpen(func(room chat.Room) { d.mailboxes.AskAdd(room.ID) })
 	}
 	c.Closed.OnInvite, c.Closed.OnRemove = func() { d.invites.AskJoin("") }, w.forOpen(d.rooms.AskLeave)
 	c.Closed.Direct.Connect(d.rooms, w.forOpen)

@@ -25,8 +25,6 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 		text = phrase.StalledHere
 	case w.OnlyFiles && text == phrase.MailboxFull:
 		text = phrase.MailboxFullFiles
-	case w.Admin && text == phrase.MailboxAway:
-		text = phrase.MailboxAwayAdmin
 	}
 	return lang.Tr(text, locale.Args{"Names": lang.Names(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": markup.VisibleLine(w.File)})
 }
@@ -64,6 +62,9 @@ var causeTexts = map[chat.WarningKind]string{
 func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed string) {
 	banner, closed = waitingText(lang, r), ClosedText(lang, r)
 	cause := CauseText(lang, v.Warnings, r.ID)
+	if w := CauseOf(v.Warnings, r.ID); w.Kind == chat.WarnUpload && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full == "" }) {
+		cause = lang.Tr(phrase.MailboxUpload, locale.Args{"File": markup.VisibleLine(w.File)})
+	}
 	offline := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
 	asking := r.Waiting.Reason == chat.WaitInviters || r.Waiting.Reason == chat.WaitAdmission
 	switch {
@@ -77,4 +78,12 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 		banner = cause
 	}
 	return banner, closed
+}
+
+// warnsOtherwise reports whether the warnings about mailboxes may differ for two states of a room. They are read with
+// the whole view, and a node tells only that the room has changed.
+func warnsOtherwise(was, now *chat.Room) bool {
+	settled := slices.ContainsFunc(now.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Votes })
+	return !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) ||
+		len(now.Settlers) > 0 && !settled && (was.Online != now.Online || was.HasTentative() != now.HasTentative())
 }

@@ -40,6 +40,11 @@ func undeliveredText(lang locale.Language, r *chat.Room) string {
 	switch {
 	case r.Waiting.Reason == chat.WaitConsent:
 		text = phrase.WaitConsent
+	case len(r.Mailboxes) > 0: // none of them takes messages
+		if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
+			return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
+		}
+		return lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)})
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
 	}

@@ -31,7 +31,7 @@ func IsPicture(f *chat.File) bool {
 func FileStatus(lang locale.Language, f *chat.File) string {
 	size := lang.FileSize(f.Size)
 	switch {
-	case f.State == chat.FileComing && f.Here == 0 && !f.Arriving:
+	case f.State == chat.FileComing && !f.Arriving:
 		return size + " · " + lang.Tr(phrase.FileAwaited)
 	case f.State == chat.FileComing:
 		return lang.FileSize(f.Here) + " / " + size

@@ -11,7 +11,7 @@ import (
 
 func TestAFileWaitsForAMemberOnlyWhileNoneSendsIt(t *testing.T) {
 	for _, arriving := range []bool{false, true} {
-		status := FileStatus(locale.English, &chat.File{State: chat.FileComing, Size: 9000, Arriving: arriving})
+		status := FileStatus(locale.English, &chat.File{State: chat.FileComing, Size: 9000, Here: 262, Arriving: arriving})
 		if strings.Contains(status, phrase.FileAwaited) == arriving {
 			t.Errorf("arriving is %t, and the row says %q", arriving, status)
 		}

@@ -17,6 +17,9 @@ func TestDecisionsAboutMailboxesAreSystemLines(t *testing.T) {
 		if r := (Stretch{lang: locale.English}).row(&chat.Message{Kind: kind, Change: chat.Change{By: "Ana", Who: "attic"}}); r.Kind != RowSystem || r.Text != want {
 			t.Errorf("%s reads %q", kind, r.Text)
 		}
+		if text := changeText(locale.English, &chat.Message{Kind: kind, Mine: true, Change: chat.Change{By: "Ana", Who: "attic"}}); text != "You"+want[len("Ana"):] {
+			t.Errorf("an own %s reads %q", kind, text)
+		}
 	}
 }
 
@@ -40,11 +43,38 @@ func TestWarningsAboutMailboxesSayWhatToDo(t *testing.T) {
 		"No space is left at attic":  {Kind: chat.WarnMailboxFull},
 		"Messages still wait there":  {Kind: chat.WarnMailboxFull, OnlyFiles: true},
 		"until attic can be reached": {Kind: chat.WarnMailboxAway},
-		"go on without it":           {Kind: chat.WarnMailboxAway, Admin: true},
 	} {
 		w.Members = []string{"attic"}
 		if text := CauseText(locale.English, []chat.Warning{w}, ""); !strings.Contains(text, want) {
 			t.Errorf("%+v reads %q", w, text)
+		}
+	}
+}
+
+func TestTheBannerNamesTheMailboxThatAMessageWaitsFor(t *testing.T) {
+	v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a", File: "big.zip"}}}
+	for want, b := range map[string]chat.Mailbox{
+		"mailbox attic cannot be reached": {Name: "attic"},
+		"mailbox attic is full":           {Name: "attic", Online: true, Full: chat.FullForAll},
+		"until the mailbox has it":        {Name: "attic", Online: true},
+		"until somebody has received it":  {Name: "attic", Online: true, Full: chat.FullForFiles},
+	} {
+		room := chat.Room{
+			ID: "a", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody},
+			Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: 1}, Mailboxes: []chat.Mailbox{b},
+		}
+		if banner, _ := RoomTexts(locale.English, &v, &room); !strings.Contains(banner, want) {
+			t.Errorf("with %+v it reads %q", b, banner)
+		}
+	}
+}
+
+func TestWarningsAreReadAgainForAMessageOnlyWhileNoMailboxSettlesIt(t *testing.T) {
+	for _, online := range []bool{false, true} {
+		was := chat.Room{Settlers: []string{"attic"}, Mailboxes: []chat.Mailbox{{Online: online, Votes: true}}}
+		now := was
+		if now.Last = (&chat.Message{State: chat.Tentative}); warnsOtherwise(&was, &now) == online || warnsOtherwise(&now, &now) {
+			t.Errorf("wrong while online is %t", online)
 		}
 	}
 }

@@ -353,6 +353,9 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	if text, known := ownDeviceTexts[m.Kind]; known && c.OwnDevice {
 		return lang.Tr(text, locale.Args{"Name": author})
 	}
+	if text, known := ownMailboxTexts[m.Kind]; known && Own(m) {
+		return lang.Tr(text, who)
+	}
 	switch m.Kind {
 	case chat.KindJoined:
 		return lang.Tr(joinedText(m), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
@@ -393,6 +396,12 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
 	return ""
+}
+
+// ownMailboxTexts tell the person of their own decisions about mailboxes.
+var ownMailboxTexts = map[chat.Kind]string{
+	chat.KindMailboxAdded: phrase.YouAddedMailbox, chat.KindMailboxRemoved: phrase.YouRemovedMailbox,
+	chat.KindSettles: phrase.YouLetSettle, chat.KindUnsettled: phrase.YouUnsettled,
 }
 
 // joinedText chooses the line that says how somebody came.

@@ -269,7 +269,7 @@ func (s *Session) setRooms(rooms []chat.Room) {
 	})
 }
 
-// lookAt reads some rooms of the view, by ID; all of it when one of them is gone.
+// lookAt reads some rooms of the view, by ID; all of it when one of them is gone, or its warnings may differ.
 func (s *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
 	rooms := slices.Clone(s.view.Rooms)
 	for id := range changed {
@@ -281,6 +281,9 @@ func (s *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
 			return err
 		}
 		i := slices.IndexFunc(rooms, func(o chat.Room) bool { return o.ID == id })
+		if i >= 0 && (warnsOtherwise(&rooms[i], &r) || CauseOf(s.view.Warnings, id).Kind == chat.WarnMailboxAway && !r.HasTentative() && rooms[i].HasTentative()) {
+			return s.look(ctx)
+		}
 		if i >= 0 && chat.ByNewest(rooms[i], r) == 0 {
 			rooms[i] = r
 			continue

@@ -4,6 +4,7 @@
 package conversation
 
 import (
+	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -43,7 +44,7 @@ type View struct {
 	OnChange func()            // other messages are in view
 	OnJump   func()            // the list has gone where the snapshot says
 	OnDone   func()            // the cursor can go back to its usual place
-	OnInvite func(link string) // an invite in a message was clicked
+	OnInvite func(link string) // an invite or a mailbox link in a message was clicked
 
 	Header  *rooms.Header
 	titled  *fyne.Container // header and back
@@ -255,9 +256,9 @@ func (c *View) GoTo(id string) {
 	c.session.GoToMessage(c.shown.Room, id)
 }
 
-// OpenLink opens an address in the browser; an invite asks whether to join.
+// OpenLink opens an address in the browser; an invite or a mailbox link asks whether to use it.
 func (c *View) OpenLink(link string) {
-	if present.IsInvite(link) {
+	if present.IsInvite(link) || strings.HasPrefix(link, messages.MailboxScheme) {
 		c.OnInvite(link)
 		return
 	}

@@ -335,14 +335,18 @@ func (l *Whole) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinSize()
 
 // Strip is a line of calm words across the room; it is gone when there are none.
 type Strip struct {
-	Root *fyne.Container
-	Text *widget.RichText
+	Root   *fyne.Container
+	Text   *widget.RichText
+	Action *Button // beside the words; hidden until Offer
 }
 
 // NewStrip returns a strip without words.
 func NewStrip() *Strip {
 	s := &Strip{Text: Paragraph("", theme.SizeNameCaptionText, ColorNoticeText, false)}
-	s.Root = container.NewStack(NewGround(ColorNotice, 0), Padded(-4, -4, PadEdge-8, PadEdge-8, s.Text))
+	s.Action = NewButton("", nil, nil)
+	s.Action.Hide()
+	line := container.NewBorder(nil, nil, nil, container.NewCenter(s.Action), Padded(-4, -4, 0, 0, container.New(middle{}, s.Text)))
+	s.Root = container.NewStack(NewGround(ColorNotice, 0), Padded(0, 0, PadEdge-8, PadEdge-8, line))
 	s.Root.Hide()
 	return s
 }
@@ -353,6 +357,17 @@ func (s *Strip) Set(text string) bool {
 		return false
 	}
 	s.Root.Hidden = text == ""
+	s.Root.Refresh()
+	return true
+}
+
+// Offer shows a button that calls do, or none if do is nil. It tells whether the button came or went.
+func (s *Strip) Offer(label string, do func()) bool {
+	if s.Action.OnTapped = do; s.Action.Visible() == (do != nil) {
+		return false
+	}
+	s.Action.SetText(label)
+	SetVisible(s.Action, do != nil)
 	s.Root.Refresh()
 	return true
 }

@@ -16,10 +16,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskAdd asks for the link of a mailbox for a room. settle says whether the tick is set at first.
-func (d *Dialogs) AskAdd(room string, settle bool) *kit.Sheet {
-	return d.askLink("", &room, kit.NewToggle(kit.Tr(phrase.Settle), settle))
-}
+// AskAdd asks for the link of a mailbox for a room.
+func (d *Dialogs) AskAdd(room string) *kit.Sheet { return d.askLink("", &room) }
 
 // AskWhere asks what the mailbox of a link is for: the person, or a group that the person is an admin of. It
 // suggests the open room if that is such a group.
@@ -33,23 +31,20 @@ func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 	if !slices.Contains(ids, open) {
 		open = ""
 	}
-	settle := kit.NewToggle(kit.Tr(phrase.Settle), open == "")
 	name := func(id string) string {
 		if r, ok := present.FindRoom(rooms, id); ok {
 			return present.QuotedName(r.Name)
 		}
 		return kit.Tr(phrase.MailboxForMe)
 	}
-	where := kit.Selection(ids, open, name, func(id string) {
-		open = id
-		settle.SetChecked(id == "")
-	})
-	return d.askLink(link, &open, settle, kit.Labelled(kit.Tr(phrase.MailboxFor), where))
+	where := kit.Selection(ids, open, name, func(id string) { open = id })
+	return d.askLink(link, &open, kit.Labelled(kit.Tr(phrase.MailboxFor), where))
 }
 
 // askLink opens the sheet that adds a mailbox. It reads room when the person submits it.
-func (d *Dialogs) askLink(link string, room *string, settle *kit.Toggle, more ...fyne.CanvasObject) *kit.Sheet {
+func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) *kit.Sheet {
 	var s *kit.Sheet
+	settle := kit.NewToggle(kit.Tr(phrase.Settle), true)
 	field, remark := kit.NewEntry(kit.Tr(phrase.MailboxHint)), kit.NewRemark()
 	check := func() (good bool) {
 		l, err := invite.ParseMailbox(field.Text)

@@ -45,7 +45,7 @@ func (d *Dialogs) Part(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 		}
 		switch {
 		case may && len(room.Mailboxes) < chat.MaxMailboxes:
-			body.Add(kit.Padded(6, 4, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MailboxAdd), nil, func() { d.AskAdd(room.ID, room.Private()) }))))
+			body.Add(kit.Padded(6, 4, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MailboxAdd), nil, func() { d.AskAdd(room.ID) }))))
 		case len(room.Mailboxes) == 0:
 			body.Add(kit.Small(kit.Tr(phrase.MailboxAskAdmin)))
 		}
@@ -73,7 +73,7 @@ func (d *Dialogs) ShowMine() {
 		var look func()
 		list := kit.Column(2)
 		s := kit.NewSheet(d.Win, kit.Tr(phrase.Mailbox), kit.Tr(phrase.Close), kit.Tr(phrase.MailboxAdd),
-			kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)+" "+kit.Tr(phrase.MailboxMine)), list), func() { d.AskAdd("", true).OnHide = look })
+			kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)+" "+kit.Tr(phrase.MailboxMine)), list), func() { d.AskAdd("").OnHide = look })
 		draw := func() {
 			list.Objects = d.rows("", shown, true, look)
 			list.Refresh()
@@ -109,8 +109,11 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 }
 
 func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) []*fyne.MenuItem {
-	role := kit.Item(kit.Tr(phrase.Settle), theme.ConfirmIcon(), func() { d.askSettle(room, b, kit.Tr(phrase.SettleCost)).OnHide = changed })
-	if b.Settles {
+	role := kit.Item(kit.Tr(phrase.Settle), theme.ListIcon(), func() { d.askSettle(room, b, kit.Tr(phrase.SettleCost)).OnHide = changed })
+	switch {
+	case !b.Online && b.Votes:
+		role = kit.Item(kit.Tr(phrase.SettleLostGo), theme.MediaSkipNextIcon(), func() { d.askRecover(room, b, changed) })
+	case b.Settles:
 		role = kit.Item(kit.Tr(phrase.SettleStop), theme.CancelIcon(), func() { d.askUnsettle(room, b).OnHide = changed })
 	}
 	return []*fyne.MenuItem{role, kit.DangerItem(kit.Tr(phrase.Remove), theme.DeleteIcon(), func() { d.askRemove(room, b).OnHide = changed })}

@@ -1,12 +1,9 @@
 package mailboxes
 
 import (
-	"cmp"
 	"context"
-	"slices"
 
 	"fyne.io/fyne/v2/theme"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -42,7 +39,7 @@ func (d *Dialogs) ask(title, words, dismiss, act string, do func(*kit.Sheet)) *k
 }
 
 func (d *Dialogs) askSettle(room string, b chat.Mailbox, cost string) *kit.Sheet {
-	return d.ask(markup.VisibleLine(b.Name), cost, phrase.Cancel, phrase.Settle, func(s *kit.Sheet) {
+	return d.ask(kit.Tr(phrase.SettleAsk, named(b)), cost, phrase.Cancel, phrase.Settle, func(s *kit.Sheet) {
 		d.insist(s, true, func(ctx context.Context, force bool) error {
 			return d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: force})
 		}, func() {})
@@ -69,7 +66,7 @@ func (d *Dialogs) insist(s *kit.Sheet, settles bool, call func(ctx context.Conte
 }
 
 func (d *Dialogs) askUnsettle(room string, b chat.Mailbox) *kit.Sheet {
-	return d.ask(markup.VisibleLine(b.Name), kit.Tr(phrase.SettleStopSure, named(b)), phrase.Cancel, phrase.SettleStop, func(s *kit.Sheet) {
+	return d.ask(kit.Tr(phrase.SettleStopAsk, named(b)), kit.Tr(phrase.SettleStopSure, named(b)), phrase.Cancel, phrase.SettleStop, func(s *kit.Sheet) {
 		d.takeBack(s, room, b, func(ctx context.Context) error {
 			return d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
 		})
@@ -86,41 +83,10 @@ func (d *Dialogs) askRemove(room string, b chat.Mailbox) *kit.Sheet {
 
 // takeBack makes a call that ends the role of b. If b cannot hand over its votes, it offers to go on without it.
 func (d *Dialogs) takeBack(s *kit.Sheet, room string, b chat.Mailbox, call func(context.Context) error) {
-	rooms := d.stranded(room, b)
+	rooms := d.Rooms() // a mailbox that is removed is not listed afterwards
 	d.Calls.Do(call, func(err error) {
-		if s.Done(err); err == nil && len(rooms) > 0 {
-			d.askRecover(rooms, b)
+		if s.Done(err); err == nil && !b.Online && (b.Settles || b.Votes) {
+			d.askRecoverIn(rooms, room, b, nil)
 		}
 	})
-}
-
-// stranded returns the rooms that would wait for b to hand over.
-func (d *Dialogs) stranded(room string, b chat.Mailbox) (ids []string) {
-	switch {
-	case b.Online || !b.Settles && !b.Votes:
-		return nil
-	case room != "":
-		return []string{room}
-	}
-	for _, r := range d.Rooms() {
-		if r.Private() && slices.ContainsFunc(r.Mailboxes, func(o chat.Mailbox) bool { return o.PeerID == b.PeerID && o.Votes }) {
-			ids = append(ids, r.ID)
-		}
-	}
-	return ids
-}
-
-func (d *Dialogs) askRecover(rooms []string, b chat.Mailbox) {
-	s := d.ask(kit.Tr(phrase.SettleLost, named(b)), kit.Tr(phrase.SettleLostAbout, named(b)), phrase.SettleLostWait, phrase.SettleLostGo, func(s *kit.Sheet) {
-		d.Calls.Do(func(ctx context.Context) (first error) {
-			for _, room := range rooms {
-				if err := d.Node.RecoverRoom(ctx, room); chat.CodeOf(err) != chat.CodeInvalid { // which says that it goes on already
-					first = cmp.Or(first, err)
-				}
-			}
-			return first
-		}, s.Done)
-	})
-	s.Action.Importance = widget.DangerImportance
-	s.Action.Refresh()
 }

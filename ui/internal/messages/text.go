@@ -64,6 +64,7 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 		passages = markup.Parse(text)
 		s.invite = present.FirstInvite(passages)
 		s.Whole = present.NameInvites(kit.Lang(), text, passages)
+		linkMailboxes(passages)
 		if onlyInvite(r, s.invite) {
 			s.Lines = []typeset.Line{{}}
 			return 0

@@ -46,7 +46,7 @@ func (c *Closed) Set(r *chat.Room, text string) bool {
 		return false
 	}
 	kit.SetParagraph(c.Why, text)
-	kit.SetVisible(c.Invite, r.State != chat.Archived && !present.AwaitsApproval(r) && !r.Private() && !r.Waiting.Unlinked)
+	kit.SetVisible(c.Invite, r.State != chat.Archived && !present.AwaitsApproval(r) && r.Waiting.Reason != chat.WaitMailbox && !r.Private() && !r.Waiting.Unlinked)
 	c.Remove.SetText(present.LeaveLabel(kit.Lang(), r))
 	kit.Relayout(c.Buttons)
 	kit.SetVisible(c.Buttons, !c.Direct.set(r) && text != kit.Tr(phrase.WaitMoment)) // a moment later one can write

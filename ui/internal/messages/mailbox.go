@@ -1,0 +1,37 @@
+package messages
+
+import (
+	"regexp"
+
+	"tertulia/internal/markup"
+)
+
+// MailboxScheme begins a link to a mailbox.
+const MailboxScheme = "tertulia-mailbox:"
+
+var mailboxLink = regexp.MustCompile(`\b` + MailboxScheme + `[0-9A-Za-z]{8,}`) // fewer letters are somebody's words
+
+// linkMailboxes makes links of the mailbox links in plain text. Only the window can open them.
+func linkMailboxes(passages []markup.Passage) {
+	for i := range passages {
+		var spans []markup.Span
+		for _, s := range passages[i].Spans {
+			for s.Manner == markup.MannerPlain {
+				at := mailboxLink.FindStringIndex(s.Text)
+				if at == nil {
+					break
+				}
+				if at[0] > 0 {
+					spans = append(spans, markup.Span{Text: s.Text[:at[0]], At: s.At, Emphasis: s.Emphasis})
+				}
+				link := s.Text[at[0]:at[1]]
+				spans = append(spans, markup.Span{Text: link, At: s.At + at[0], Emphasis: s.Emphasis, Manner: markup.MannerLink, Link: link})
+				s.Text, s.At = s.Text[at[1]:], s.At+at[1]
+			}
+			if s.Text != "" || s.Manner != markup.MannerPlain {
+				spans = append(spans, s)
+			}
+		}
+		passages[i].Spans = spans
+	}
+}
