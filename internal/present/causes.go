@@ -53,8 +53,9 @@ var causeTexts = map[chat.WarningKind]string{
 	chat.WarnStalled:   phrase.Stalled,
 	chat.WarnUpload:    phrase.Upload,
 
-	chat.WarnMailboxFull: phrase.MailboxFull,
-	chat.WarnMailboxAway: phrase.MailboxAway,
+	chat.WarnMailboxFull:    phrase.MailboxFull,
+	chat.WarnMailboxAway:    phrase.MailboxAway,
+	chat.WarnMailboxDropped: phrase.MailboxDropped,
 }
 
 // RoomTexts returns the text of the banner above a room, and the one that stands in place of the composer. A known
@@ -74,7 +75,7 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 		closed = cause
 	case offline && banner == undeliveredText(lang, r):
 		banner = lang.Tr(phrase.NoNetworkWait)
-	case banner == "":
+	case banner == "", banner == undeliveredText(lang, r) && CauseOf(v.Warnings, r.ID).Kind == chat.WarnMailboxDropped:
 		banner = cause
 	}
 	return banner, closed

@@ -43,6 +43,7 @@ func TestWarningsAboutMailboxesSayWhatToDo(t *testing.T) {
 		"No space is left at attic":  {Kind: chat.WarnMailboxFull},
 		"Messages still wait there":  {Kind: chat.WarnMailboxFull, OnlyFiles: true},
 		"until attic can be reached": {Kind: chat.WarnMailboxAway},
+		"attic no longer keeps":      {Kind: chat.WarnMailboxDropped},
 	} {
 		w.Members = []string{"attic"}
 		if text := CauseText(locale.English, []chat.Warning{w}, ""); !strings.Contains(text, want) {

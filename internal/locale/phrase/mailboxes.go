@@ -66,5 +66,6 @@ const (
 	MailboxFull      = "No space is left at {{.Names}}. New messages arrive only while people are online together. Ask the mailbox's owner for more space."
 	MailboxFullFiles = "No space for files is left at {{.Names}}. Messages still wait there. Ask the mailbox's owner for more space."
 	MailboxAway      = "You can write and read, but nothing becomes final until {{.Names}} can be reached again."
+	MailboxDropped   = "The mailbox {{.Names}} no longer keeps this conversation. Ask its owner."
 	MailboxNeeded    = "Too few people are online together for messages to become final. A mailbox that settles the order solves this."
 )

@@ -344,6 +344,7 @@ type Strip struct {
 func NewStrip() *Strip {
 	s := &Strip{Text: Paragraph("", theme.SizeNameCaptionText, ColorNoticeText, false)}
 	s.Action = NewButton("", nil, nil)
+	s.Action.Importance = widget.LowImportance
 	s.Action.Hide()
 	line := container.NewBorder(nil, nil, nil, container.NewCenter(s.Action), Padded(-4, -4, 0, 0, container.New(middle{}, s.Text)))
 	s.Root = container.NewStack(NewGround(ColorNotice, 0), Padded(0, 0, PadEdge-8, PadEdge-8, line))

@@ -18,7 +18,7 @@ import (
 // that settles its order, or the person may not decide that.
 func (d *Dialogs) GoOn(room *chat.Room, warnings []chat.Warning) func() {
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
-		return w.RoomID == room.ID && w.Admin && len(w.Members) > 0 && w.Kind == chat.WarnMailboxAway
+		return w.RoomID == room.ID && w.Admin && len(w.Members) > 0 && (w.Kind == chat.WarnMailboxAway || w.Kind == chat.WarnMailboxDropped && w.Enough > 0)
 	})
 	if i < 0 {
 		return nil
