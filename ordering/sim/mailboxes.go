@@ -281,8 +281,14 @@ func (w *World) restore(m *node, members []*node) bool {
 	writer.say("after the backup", w.draft(writer, w.messages))
 	w.await("M3", 30*time.Second, func() string { return w.unmailed(writer, m) + w.disagreement([]*node{writer, m}) })
 	for _, n := range w.staying() {
-		n.kill()
+		if n != m {
+			n.kill()
+		}
 	}
+	if w.onlyThese([]ordering.Origin{m.self}) { // that would be lost with its disk
+		return false
+	}
+	m.kill()
 	w.faults = w.faults.With(OldImage)
 	m.disk, m.setback, m.copied = image, true, true
 	m.revive()
