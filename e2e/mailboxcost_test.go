@@ -38,8 +38,10 @@ func TestMeasureAMailbox(t *testing.T) {
 		name := fmt.Sprint("room-", i)
 		_, err := nodes[0].CreateRoom(t.Context(), name, chat.Leader)
 		must(t, err)
-		_, err = nodes[0].AddMailbox(t.Context(), chat.MailboxOptions{Room: name, Link: link, Settle: true})
-		must(t, err)
+		eventually(t, "the mailbox answers", func() bool { // eleven nodes may be too much for the machine
+			_, err = nodes[0].AddMailbox(t.Context(), chat.MailboxOptions{Room: name, Link: link, Settle: true})
+			return err == nil
+		})
 		invite, err := nodes[0].Invite(t.Context(), chat.InviteOptions{Room: name})
 		must(t, err)
 		for _, node := range nodes[1:] {
@@ -65,24 +67,32 @@ func TestMeasureAMailbox(t *testing.T) {
 	}
 	rests("nobody online")
 
+	// Whoever hands the messages on has made them final too, so both cases are the same work.
 	ana := members[0]
-	ana.up()
-	for sent := 0; sent < missed; sent += 100 {
-		for _, o := range nodes[0].SendAll(t.Context(), slices.Repeat([]chat.Draft{{Room: "room-0", Username: ana.name, Text: "A sentence of the kind that people write."}}, 100)) {
-			must(t, o.Err)
+	returns := func(room, from string, gone *member) {
+		for sent := 0; sent < missed; sent += 100 {
+			for _, o := range nodes[0].SendAll(t.Context(), slices.Repeat([]chat.Draft{{Room: room, Username: ana.name, Text: "A sentence of the kind that people write."}}, 100)) {
+				must(t, o.Err)
+			}
 		}
+		ana.types(ana.name, room, "The last one.")
+		gone.kill()
+		var took []time.Duration
+		for _, m := range members[1:6] {
+			m.up()
+			began := time.Now()
+			m.untilRoom(room, "it has all", func(r chat.Room) bool { return r.Last.State == chat.Final && r.Last.Text == "The last one." })
+			took = append(took, time.Since(began).Round(10*time.Millisecond))
+			m.kill()
+		}
+		slices.Sort(took)
+		t.Logf("%d messages from %s: median %s of %s", missed, from, took[len(took)/2], took)
 	}
-	ana.types(ana.name, "room-0", "The last one.")
-	returns := func(m *member, from string) {
-		m.up()
-		began := time.Now()
-		m.untilRoom("room-0", "it has all", func(r chat.Room) bool { return r.Total > missed && r.Last.Text == "The last one." })
-		t.Logf("%d messages from %s: %.1f s", missed, from, time.Since(began).Seconds())
-		m.kill()
-	}
-	ana.kill()
-	returns(members[1], "the mailbox")
-	box.kill()
 	ana.up()
-	returns(members[2], "a member")
+	returns("room-0", "the mailbox", ana)
+	ana.up()
+	must(t, nodes[0].Settle(t.Context(), chat.SettleOptions{Room: "room-1", Who: ana.name, On: true}))
+	must(t, nodes[0].Settle(t.Context(), chat.SettleOptions{Room: "room-1", Who: box.name}))
+	ana.untilRoom("room-1", "the mailbox has handed over", func(r chat.Room) bool { return !r.Mailboxes[0].Votes })
+	returns("room-1", "a member", box)
 }

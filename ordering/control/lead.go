@@ -1,6 +1,8 @@
 package control
 
 import (
+	"slices"
+
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -154,4 +156,11 @@ func (l *Log) ProposeChange(c Change) bool {
 // joint.
 func (l *Log) confPending() bool {
 	return l.proposing || l.confLast > l.node.BasicStatus().Applied || l.conf.Joint()
+}
+
+// Unseated reports whether a standing shows that the leader, which is on its way out of the voters, has stepped
+// down. Without a seat it asks for no other leader, and its last commit may not have arrived (B4).
+func (s *Status) Unseated(of *ordering.Standing) bool {
+	led := of.Origin == s.Leader && of.Term == s.Term && of.LastTerm == of.Term
+	return led && of.Leader != of.Origin && s.Role == Follower && !slices.Contains(s.Conf.Voters, s.Leader)
 }

@@ -8,6 +8,8 @@ const (
 	MailboxVotes Mutant = "mailbox-votes"
 	// MembersVote (M3): members keep their seats beside a settling device, so nothing is final while they are away.
 	MembersVote Mutant = "members-vote"
+	// FollowsUnseated (B4): voters go on following a leader that has committed the end of its own seat. U8.
+	FollowsUnseated Mutant = "follows-unseated"
 	// MailboxWithoutLeader (M4): a mailbox votes in a Lamport epoch, where it cannot adopt what members write. U8.
 	MailboxWithoutLeader Mutant = "mailbox-without-leader"
 	// NoTakingBack (M5): only the creator can go on without a settling device that is lost. U15.

@@ -286,6 +286,10 @@ func (f *finality) handleStanding(s *ordering.Standing, news bool) {
 	if s.FinalIndex >= f.install.state.Index && !s.Diverged {
 		f.install.wake()
 	}
+	if f.status.Unseated(s) && f.cfg.Mutant != mutant.FollowsUnseated {
+		f.log.ForgetLeader()
+		f.refresh()
+	}
 	f.feedDue = true
 	if news || f.bully.Suspects() {
 		f.wake()

@@ -50,7 +50,7 @@ func (w *World) allConnected() bool {
 // expendable reports whether the room keeps a majority of the voters if n loses its
 // disk.
 func (w *World) expendable(n *node) bool {
-	if n.leaving || n.setback {
+	if n.leaving || n.setback || n.settled && !n.mailbox { // all votes may be on their way to it (M3)
 		return false
 	}
 	return w.majority(func(m *node) bool { return m != n && !m.leaving && m.state != gone && m.state != unborn })
