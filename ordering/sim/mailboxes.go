@@ -233,14 +233,14 @@ func (w *World) loseSettlers() {
 		w.during(within(r, 0, 50*time.Millisecond), w.talk)
 	}
 	w.run(within(r, 0, 60*time.Millisecond), nil)
-	if !w.run(5*time.Second, func() bool { return !w.onlyThese(voters) }) {
+	if !w.run(5*time.Second, func() bool { return !w.unshared(voters) }) {
 		return
 	}
 	for _, n := range lost {
 		n.leaving = true
 		n.vanish()
 	}
-	if w.onlyThese(voters) { // by their last commits
+	if w.unshared(voters) { // by their last commits
 		return
 	}
 	for _, d := range heir.core.Graph().Settlers() {
@@ -285,7 +285,7 @@ func (w *World) restore(m *node, members []*node) bool {
 			n.kill()
 		}
 	}
-	if w.onlyThese([]ordering.Origin{m.self}) { // that would be lost with its disk
+	if w.unshared([]ordering.Origin{m.self}) { // that would be lost with its disk
 		return false
 	}
 	m.kill()
@@ -305,4 +305,17 @@ func (w *World) restore(m *node, members []*node) bool {
 	})
 	w.stats.Restored++
 	return w.fail == nil
+}
+
+// unshared is onlyThese for voters that may be alone: what such a one has in its log is committed.
+func (w *World) unshared(lost []ordering.Origin) bool {
+	var theirs, ours uint64
+	for _, n := range w.nodes {
+		if slices.Contains(lost, n.self) {
+			theirs = max(theirs, n.disk.last())
+		} else {
+			ours = max(ours, n.disk.control.Hard.Commit)
+		}
+	}
+	return theirs > ours || w.onlyThese(lost)
 }
