@@ -166,3 +166,17 @@ func TestARestoredMailboxSettlesNothingBeforeAllMembersWereThere(t *testing.T) {
 	bob.uses(link, true, cid)
 	sameFinals(2, bob, cid, ana.again())
 }
+
+func TestARepeatedDecisionAboutAMailboxShowsNoLine(t *testing.T) {
+	t.Parallel()
+	ana := party(t, "n1")[0]
+	box, link := postOffice(t, "box")
+	ana.uses(link, false)
+	for range 2 {
+		ana.succeeds(ana.mailing.Remove(t.Context(), ana.inner(), box.device()))
+	}
+	shown := slices.DeleteFunc(ana.lines(), func(m chat.Message) bool { return m.Hidden })
+	if last := shown[len(shown)-1]; last.Kind != chat.KindMailboxRemoved || shown[len(shown)-2].Kind != chat.KindMailboxAdded {
+		t.Errorf("the room ends with %+v", last)
+	}
+}

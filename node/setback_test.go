@@ -8,9 +8,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
@@ -147,6 +149,9 @@ func TestARestoredCopyGoesOnAsANewInstance(t *testing.T) {
 					r.onceEach(append(offline, "before the backup", "goes on")...)
 				}
 				noForks(nodes...)
+				if i := slices.IndexFunc(b.lines(), func(m chat.Message) bool { return strings.HasPrefix(m.ClientID, entrytext.ClientJoined+"/") }); i >= 0 {
+					t.Errorf("somebody who never left has joined again: %+v", b.lines()[i])
+				}
 				now := b.inner().View().Origin
 				b.stop()
 				b = b.again()

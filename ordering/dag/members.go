@@ -62,6 +62,11 @@ func (g *Graph) Admissions(d ordering.DeviceKey, limit int) []ordering.Ref {
 	return g.members.admissions(d, limit)
 }
 
+// EverWent reports whether a device has left or was removed at some time.
+func (g *Graph) EverWent(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(g.members.about[d], func(i int) bool { return g.members.list[i].removes() || g.members.list[i].kind == ordering.KindLeave })
+}
+
 // Removal returns the entry that removed a member or a mailbox; false if there is none, or the device was
 // readmitted.
 func (g *Graph) Removal(d ordering.DeviceKey) (at ordering.Ref, removed bool) {

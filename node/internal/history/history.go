@@ -194,6 +194,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Change.By, m.Change.Overruled = row.Line.Sender, slices.Contains(v.Overruled, row.ID)
 		if !row.Line.Readable { // no decision, or one without the right to it
 			m.Kind, m.Change, m.Unreadable = chat.KindUnknown, chat.Change{}, false
+			m.Hidden = row.Deed == ordering.Mailbox || row.Deed == ordering.Settle // it may only repeat the one before
 		}
 	}
 	removal := row.Kind == ordering.LineRemoved && row.ID.Origin.Device == v.Origin.Device && host.PhoneOf(ctx) == nil // which no person signs

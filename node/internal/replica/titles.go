@@ -52,7 +52,7 @@ func (o *outbox) farewells() (says []*Saying) {
 // have joined again: once for each admission, before anything else is said after it.
 func (o *outbox) PresentAgain() {
 	admitted := o.core.Graph().Admissions(o.Host.Device, 1)
-	if len(admitted) == 0 {
+	if len(admitted) == 0 || !o.core.Graph().EverWent(o.Host.Device) { // it may only have fetched the room anew
 		return
 	}
 	for _, a := range o.lines.Authors[o.Host.Device] {
