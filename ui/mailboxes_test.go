@@ -4,6 +4,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2/test"
 	"fyne.io/fyne/v2/widget"
@@ -11,6 +12,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
@@ -105,7 +107,7 @@ func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
 	s, n := withMailboxes(t)
 	members := fakenode.ThreeMembers()
 	s.win.dialogs.members.ShowPerson(*s.room("a"), members, &members[1], "")
-	s.Press(phrase.SettleMember)
+	s.Press("Let n2's computer settle the order")
 	s.untilDrawn("Let n2 settle the order?")
 	s.Press(phrase.Settle)
 	s.Said(n, "mailbox", `mailbox settle "a" peer-n2 true`)
@@ -116,6 +118,10 @@ func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
 	s.Press(phrase.SettleStop)
 	s.Press(phrase.SettleStop)
 	s.Until("the offer to go on", func() bool { return s.Reads("n3 is offline") })
+	s.Press(phrase.SettleLostGo)
+	if s.Said(n, "recover", "recover a"); len(n.Said("mailbox remove")) > 0 {
+		t.Error("a member was removed as a mailbox")
+	}
 }
 
 func TestAMailboxLinkInPlaceOfAnInviteAddsAMailbox(t *testing.T) {
@@ -209,9 +215,9 @@ func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) 
 			n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxAway, RoomID: "a", Members: []string{"attic"}, Admin: admin}}
 		})
 	}
-	banner := s.win.room.Waiting
+	banner, pass := s.win.room.Waiting, s.holdOutages()
 	warn(false)
-	if s.Until("the banner", banner.Root.Visible); banner.Action.Visible() {
+	if s.Until("the banner", banner.Root.Visible); pass() != 1 || s.win.dialogs.mailboxes.GoOn(s.room("a")) != nil {
 		t.Error("a member is offered to go on")
 	}
 	changeNode(n, func() {
@@ -222,10 +228,12 @@ func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) 
 	s.Until("the button", banner.Action.Visible)
 	s.pictureIfWanted("mailbox-lost")
 	test.Tap(banner.Action)
-	s.Until("the question", func() bool { return s.Reads(phrase.SettleLostMine) && s.Reads("Also waiting for it: Choir.") })
+	s.Until("the question", func() bool {
+		return s.Reads(phrase.SettleLostMine) && s.Reads("It also holds up "+present.QuotedName("Choir"))
+	})
 	s.Press(phrase.SettleLostGo)
 	s.Said(n, "recover", "recover a", "recover b")
-	s.Said(n, "mailbox", `mailbox settle "" p false`, `mailbox settle "a" p false`, `mailbox settle "b" p false`)
+	s.Said(n, "mailbox", `mailbox remove "" p`, `mailbox remove "a" p`, `mailbox remove "b" p`)
 }
 
 func TestTheBannerFollowsAMailboxThoughOnlyItsRoomIsSaidToHaveChanged(t *testing.T) {
@@ -258,6 +266,62 @@ func TestARequestAtAMailboxNeedsNoOtherInvite(t *testing.T) {
 	if s.Until("the bar", bar.Root.Visible); bar.Invite.Visible() || !strings.Contains(bar.Why.String(), "can close") {
 		t.Errorf("it offers to join again, or reads %q", bar.Why.String())
 	}
+}
+
+// holdOutages keeps outages short until pass is called, which returns how many began since its last call.
+func (s *stage) holdOutages() (pass func() int) {
+	var due []func()
+	s.win.dialogs.mailboxes.Later = func(_ time.Duration, do func()) { due = append(due, do) }
+	return func() int {
+		all := due
+		due = nil
+		for _, do := range all {
+			do()
+		}
+		return len(all)
+	}
+}
+
+func TestTheBannerOffersToGoOnOnlyAfterALongOutageOfTheOtherComputer(t *testing.T) {
+	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Settles: true, Votes: true})
+	button, pass := s.win.room.Waiting.Action, s.holdOutages()
+	away := chat.Warning{Kind: chat.WarnMailboxAway, RoomID: "a", Members: []string{"attic"}, Admin: true}
+	for _, warnings := range [][]chat.Warning{{away}, {away, {Kind: chat.WarnNoNetwork}}, {away}} {
+		changeNode(n, func() { n.State.Warnings = warnings })
+		if s.Until("the warnings", func() bool { return len(s.win.shown.View.Warnings) == len(warnings) }); button.Visible() {
+			t.Fatalf("it is offered at once with %v", warnings)
+		}
+		if began := pass(); len(warnings) == 1 {
+			s.Until("the button", button.Visible)
+		} else if began > 0 {
+			t.Error("the time without a network counts")
+		}
+	}
+}
+
+func TestGoingOnInAGroupNamesWhatElseWaitsShowsProgressAndRemovesTheMailbox(t *testing.T) {
+	lost := []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true, Votes: true}}
+	s, n := withMailboxes(t, lost...)
+	changeNode(n, func() {
+		n.State.Rooms[1].Kind, n.State.Rooms[1].Name, n.State.Rooms[1].Mailboxes = chat.Direct, "Ana", lost
+	})
+	s.Until("the direct conversation", func() bool { return s.room("b").Private() })
+	s.openMailboxes()
+	s.chooseForMailbox(0)
+	s.Until("the question", func() bool { return s.Reads("It also holds up your conversation with Ana.") })
+	if test.Tap(s.Button(phrase.SettleLostGo)); !s.Reads("Going on without attic…") || !s.Button(phrase.SettleLostWait).Disabled() {
+		t.Errorf("meanwhile, the sheet reads %q", s.Words())
+	}
+	s.Said(n, "recover", "recover a")
+	s.Said(n, "mailbox", `mailbox remove "a" p`)
+}
+
+func TestTheLinkOfAGroupsMailboxIsSuggestedForThePersonAndAddingIsConfirmed(t *testing.T) {
+	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", Online: true})
+	s.win.room.OpenLink(fakenode.MailboxLink())
+	s.Press(phrase.MailboxAddNow)
+	s.Said(n, "mailbox", `mailbox add "" true`)
+	s.Until("the confirmation", func() bool { return strings.Contains(s.win.notice.Text.String(), "You added the mailbox attic") })
 }
 
 // pictureIfWanted takes a picture only if it is saved, because that takes seconds.

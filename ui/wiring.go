@@ -62,7 +62,10 @@ func newDialogs(w *Window) *dialogs {
 		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
 	}
 	if mailing, ok := node.(mailboxes.Node); ok {
-		d.mailboxes = &mailboxes.Dialogs{Host: h, Node: mailing}
+		d.mailboxes = &mailboxes.Dialogs{
+			Host: h, Node: mailing, Warnings: func() []chat.Warning { return w.shown.View.Warnings }, OnLongOutage: l.LookAgain,
+			Later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { l.Post(do) }) },
+		}
 		d.rooms.MailboxPart, d.members.OnSettle = d.mailboxes.Part, d.mailboxes.AskMember
 		d.invites.OnMailbox = func(link string) *kit.Sheet { return d.mailboxes.AskWhere(link, w.shown.Room) }
 	}

@@ -20,7 +20,7 @@ import (
 func (d *Dialogs) AskAdd(room string) *kit.Sheet { return d.askLink("", &room) }
 
 // AskWhere asks what the mailbox of a link is for: the person, or a group that the person is an admin of. It
-// suggests the open room if that is such a group.
+// suggests the open room if that is such a group, and lacks that mailbox.
 func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 	rooms, ids := d.Rooms(), []string{""}
 	for i := range rooms {
@@ -28,7 +28,7 @@ func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 			ids = append(ids, r.ID)
 		}
 	}
-	if !slices.Contains(ids, open) {
+	if r, _ := present.FindRoom(rooms, open); !slices.Contains(ids, open) || hasMailbox(&r, link) {
 		open = ""
 	}
 	name := func(id string) string {
@@ -39,6 +39,12 @@ func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 	}
 	where := kit.Selection(ids, open, name, func(id string) { open = id })
 	return d.askLink(link, &open, kit.Labelled(kit.Tr(phrase.MailboxFor), where))
+}
+
+// hasMailbox reports whether a room has a mailbox of the name in a link.
+func hasMailbox(r *chat.Room, link string) bool {
+	l, err := invite.ParseMailbox(link)
+	return err == nil && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Name == l.Username })
 }
 
 // askLink opens the sheet that adds a mailbox. It reads room when the person submits it.
@@ -63,7 +69,10 @@ func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) 
 		remark.Say(kit.Tr(phrase.MailboxAsking), false)
 		d.insist(s, o.Settle, func(ctx context.Context, force bool) error {
 			o.Force = force
-			_, err := d.Node.AddMailbox(ctx, o)
+			b, err := d.Node.AddMailbox(ctx, o)
+			if err == nil {
+				d.Calls.Post(func() { d.Notice.Tell(kit.Tr(phrase.YouAddedMailbox, named(b)), "", d.Calls.Post) })
+			}
 			return err
 		}, func() { check() })
 	}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -24,6 +25,14 @@ import (
 type Dialogs struct {
 	*sheets.Host
 	Node Node
+	// Warnings returns those of the node.
+	Warnings func() []chat.Warning
+	// Later runs a function on the toolkit's goroutine after a time.
+	Later func(time.Duration, func())
+	// OnLongOutage is called when GoOn may have another result.
+	OnLongOutage func()
+
+	outages map[string]*outage // by room
 }
 
 // Node is what the sheets about mailboxes need of a node.
@@ -111,7 +120,7 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) []*fyne.MenuItem {
 	role := kit.Item(kit.Tr(phrase.Settle), theme.ListIcon(), func() { d.askSettle(room, b, kit.Tr(phrase.SettleCost)).OnHide = changed })
 	switch {
-	case !b.Online && b.Votes:
+	case !b.Online && b.Votes && !d.offline():
 		role = kit.Item(kit.Tr(phrase.SettleLostGo), theme.MediaSkipNextIcon(), func() { d.askRecover(room, b, changed) })
 	case b.Settles:
 		role = kit.Item(kit.Tr(phrase.SettleStop), theme.CancelIcon(), func() { d.askUnsettle(room, b).OnHide = changed })

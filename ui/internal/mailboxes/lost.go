@@ -4,27 +4,63 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 )
 
+// shortOutage is how long the banner of a room only says to wait.
+const shortOutage = 5 * time.Minute
+
+// outage is a time in which a room waits for a computer that cannot be reached.
+type outage struct{ long bool }
+
+// offline reports whether this computer has no network. It cannot tell then whether another one is lost.
+func (d *Dialogs) offline() bool {
+	return slices.ContainsFunc(d.Warnings(), func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
+}
+
+// followOutages starts the time of each new outage, and forgets those that are over.
+func (d *Dialogs) followOutages() {
+	now := map[string]*outage{}
+	for _, w := range d.Warnings() {
+		if w.Kind != chat.WarnMailboxAway || d.offline() {
+			continue
+		}
+		o := d.outages[w.RoomID]
+		if o == nil {
+			o = &outage{}
+			d.Later(shortOutage, func() {
+				o.long = true
+				d.OnLongOutage()
+			})
+		}
+		now[w.RoomID] = o
+	}
+	d.outages = now
+}
+
 // GoOn returns what asks to go on without the computer that a room waits for. It is nil if the room waits for none
-// that settles its order, or the person may not decide that.
-func (d *Dialogs) GoOn(room *chat.Room, warnings []chat.Warning) func() {
+// that settles its order, the outage is short, or the person may not decide that. It is called for each snapshot.
+func (d *Dialogs) GoOn(room *chat.Room) func() {
+	d.followOutages()
+	warnings, o := d.Warnings(), d.outages[room.ID]
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
-		return w.RoomID == room.ID && w.Admin && len(w.Members) > 0 && (w.Kind == chat.WarnMailboxAway || w.Kind == chat.WarnMailboxDropped && w.Enough > 0)
+		stuck := w.Kind == chat.WarnMailboxAway && o != nil && o.long || w.Kind == chat.WarnMailboxDropped && w.Enough > 0
+		return stuck && w.RoomID == room.ID && w.Admin && len(w.Members) > 0
 	})
 	if i < 0 {
 		return nil
 	}
 	lost := chat.Mailbox{Name: warnings[i].Members[0]} // a member, or a mailbox that was removed
-	if k := slices.IndexFunc(room.Mailboxes, func(b chat.Mailbox) bool { return b.Name == lost.Name }); k >= 0 {
+	if k := slices.IndexFunc(room.Mailboxes, func(b chat.Mailbox) bool { return b.Name == lost.Name }); k >= 0 && !warnings[i].Member {
 		lost = room.Mailboxes[k]
 	}
 	return func() { d.askRecover(room.ID, lost, nil) }
@@ -47,17 +83,23 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 	}, func(mine []chat.Mailbox, _ error) { // a guest has none
 		listed := slices.ContainsFunc(mine, isLost)
 		own := room == "" || listed
+		isMailbox := own || slices.ContainsFunc(open.Mailboxes, isLost)
 		var freed, rest []string
 		for _, r := range rooms {
 			waits := slices.ContainsFunc(r.Mailboxes, func(o chat.Mailbox) bool { return isLost(o) && (o.Votes || o.Settles) })
 			switch {
 			case r.ID == room || waits && own && r.Private():
 				freed = append(freed, r.ID)
+			case waits && r.Kind == chat.Direct:
+				rest = append(rest, kit.Tr(phrase.SettleLostWith, locale.Args{"Name": markup.VisibleLine(r.Name)}))
 			case waits:
-				rest = append(rest, r.Name)
+				rest = append(rest, present.QuotedName(r.Name))
 			}
 		}
 		words := kit.Tr(phrase.SettleLostAbout, named(b))
+		if isMailbox {
+			words += " " + kit.Tr(phrase.SettleLostGone)
+		}
 		if own {
 			words += " " + kit.Tr(phrase.SettleLostMine)
 		}
@@ -65,24 +107,35 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 			words += " " + kit.Tr(phrase.SettleLostRest, locale.Args{"Names": kit.Lang().Names(rest)})
 		}
 		s := d.ask(kit.Tr(phrase.SettleLost, named(b)), words, phrase.SettleLostWait, phrase.SettleLostGo, func(s *kit.Sheet) {
+			s.Dismiss.Disable()
+			s.Notice.Say(kit.Tr(phrase.SettleLostBusy, named(b)), kit.Tr(phrase.TakesLong))
 			d.Calls.Do(func(ctx context.Context) (first error) {
 				if listed {
-					first = d.Node.Settle(ctx, chat.SettleOptions{Who: b.PeerID})
+					first = d.Node.RemoveMailbox(ctx, "", b.PeerID)
 				}
 				for _, id := range freed {
-					first = cmp.Or(first, d.goOn(ctx, id, b))
+					first = cmp.Or(first, d.goOn(ctx, id, b, isMailbox))
 				}
 				return first
-			}, s.Done)
+			}, func(err error) {
+				if s.Dismiss.Enable(); !s.Popup.Visible() { // it was closed by Escape
+					d.Notice.Fail(err)
+				}
+				s.Done(err)
+			})
 		})
 		s.OnHide, s.Action.Importance = closed, widget.DangerImportance
 		s.Action.Refresh()
 	})
 }
 
-// goOn ends the role of b in a room, and takes its votes back.
-func (d *Dialogs) goOn(ctx context.Context, room string, b chat.Mailbox) error {
-	err := d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: cmp.Or(b.PeerID, b.Name)})
+// goOn removes the mailbox b from a room, or ends the role of the member b, and takes its votes back.
+func (d *Dialogs) goOn(ctx context.Context, room string, b chat.Mailbox, isMailbox bool) (err error) {
+	if isMailbox {
+		err = d.Node.RemoveMailbox(ctx, room, b.PeerID)
+	} else {
+		err = d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: cmp.Or(b.PeerID, b.Name)})
+	}
 	if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // which says that b was removed
 		return err
 	}

@@ -85,7 +85,7 @@ func (d *Dialogs) askRemove(room string, b chat.Mailbox) *kit.Sheet {
 func (d *Dialogs) takeBack(s *kit.Sheet, room string, b chat.Mailbox, call func(context.Context) error) {
 	rooms := d.Rooms() // a mailbox that is removed is not listed afterwards
 	d.Calls.Do(call, func(err error) {
-		if s.Done(err); err == nil && !b.Online && (b.Settles || b.Votes) {
+		if s.Done(err); err == nil && !b.Online && (b.Settles || b.Votes) && !d.offline() {
 			d.askRecoverIn(rooms, room, b, nil)
 		}
 	})

@@ -18,6 +18,7 @@ import (
 	"tertulia/internal/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
+	"tertulia/ui/internal/typeset"
 )
 
 // WithMembers asks for the members of a room, then hands them over.
@@ -143,9 +144,10 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	}
 	body.Add(sure)
 	d.offerContact(s, body, &room, m)
+	name := typeset.CutLine(markup.VisibleLine(m.Title), 5*kit.TextSizeBody, kit.TextSizeBody, true) // a button does not wrap
 	offer := func(label string, icon fyne.Resource, ask func(chat.Room, *chat.Member)) {
 		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may be a guest there
-		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(label), icon, func() {
+		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(label, locale.Args{"Name": name}), icon, func() {
 			s.Hide()
 			ask(room, &whole)
 		}))))
@@ -154,6 +156,8 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 		label := phrase.SettleMember
 		if present.Settles(&room, m) {
 			label = phrase.SettleStop
+		} else if m.Self {
+			label = phrase.SettleSelf
 		}
 		offer(label, nil, d.OnSettle)
 	}
