@@ -19,8 +19,8 @@ type Warning struct {
 	File    string // WarnUpload: its name
 
 	OnlyFiles bool // WarnMailboxFull: messages still have space
-	Admin     bool // WarnMailboxAway, WarnNeedsMailbox: this node is an administrator, and can change that
-	Member    bool // WarnMailboxAway: the first of Members is a member, not a mailbox
+	Admin     bool // WarnMailboxAway, WarnMailboxRestored, WarnNeedsMailbox: this node is an administrator, and can change that
+	Member    bool // WarnMailboxAway, WarnMailboxRestored: the first of Members is a member, not a mailbox
 }
 
 // WarningKind says what a Warning is about. docs/reference.md tells what to do.
@@ -60,10 +60,15 @@ const (
 	// WarnMailboxDropped says that Members are mailboxes that are connected, and keep the room no more. With Enough
 	// above 0, nothing becomes final without their votes.
 	WarnMailboxDropped WarningKind = "mailbox-dropped"
+
+	WarnRestored        WarningKind = "restored"         // this node was restored or moved, and settles the order again when Members have been online
+	WarnMailboxWaits    WarningKind = "mailbox-waits"    // Members has the only voter, which is connected and settles nothing: it probably has WarnRestored
+	WarnMailboxRestored WarningKind = "mailbox-restored" // Members settle the order and came back from an older backup: the room waits for their old selves
 )
 
 // WarningKinds lists all kinds.
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
 	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
+	WarnRestored, WarnMailboxWaits, WarnMailboxRestored,
 }

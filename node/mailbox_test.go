@@ -159,12 +159,24 @@ func TestARestoredMailboxSettlesNothingBeforeAllMembersWereThere(t *testing.T) {
 	cid = cid.again()
 	cid.say("alone")
 	cid.untilRead("alone", isMailed)
+	box.until("it names those that it waits for", func() bool { return len(box.untilWarned(chat.WarnRestored).Members) == 2 })
+	cid.untilWarned(chat.WarnMailboxWaits)
 	bob = bob.again()
 	box.until("it learns that it was set back", func() bool { return box.kept().View().Origin != was })
+	if w := bob.untilWarned(chat.WarnMailboxRestored); !w.Admin || !slices.Equal(w.Members, []string{"box"}) {
+		t.Errorf("%+v", w)
+	}
+	if err := bob.RecoverRoom(t.Context(), lobby); chat.CodeOf(err) != chat.CodeForbidden {
+		t.Errorf("before the votes are taken back: %v", err)
+	}
 	must(0, bob.Settle(t.Context(), chat.SettleOptions{Room: lobby, Who: "box"}))(t)
 	bob.until("it goes on", func() bool { return bob.RecoverRoom(t.Context(), lobby) == nil })
+	must(0, bob.Settle(t.Context(), chat.SettleOptions{Room: lobby, Who: "box", On: true, Force: true}))(t)
 	bob.uses(link, true, cid)
 	sameFinals(2, bob, cid, ana.again())
+	bob.until("the warnings are gone", func() bool {
+		return !bob.isWarned(chat.WarnMailboxRestored, time.Now()) && !box.isWarned(chat.WarnRestored, time.Now())
+	})
 }
 
 func TestARepeatedDecisionAboutAMailboxShowsNoLine(t *testing.T) {

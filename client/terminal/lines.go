@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/words"
 )
 
 // Rooms, members and invites as JSON (…Line) and on one line for people (…Words), for
@@ -217,7 +218,7 @@ func RoomLines(rs []chat.Room) []RoomLine {
 		lines[i].Kind, lines[i].WithID, lines[i].Request, lines[i].Outsiders = r.Kind, r.With.ID, r.Waiting.Reason == chat.WaitRequest, r.Outsiders
 		lines[i].Phones, lines[i].PhonesHere = r.Phones, r.PhonesHere
 		if r.State != chat.Archived {
-			lines[i].Waiting = WaitingWords(r.ID, r.Waiting)
+			lines[i].Waiting = words.RoomWaiting(&r)
 		}
 		if r.State != chat.Joined {
 			lines[i].Reason = WaitingWords(r.ID, r.Waiting)
@@ -248,8 +249,8 @@ func RoomWords(r chat.Room) string {
 	if r.State != chat.Joined {
 		text += "  (" + string(r.State) + ")"
 	}
-	if words := WaitingWords(r.ID, r.Waiting); words != "" && !hasPhones(&r) {
-		text += "  " + Escape(words)
+	if waits := words.RoomWaiting(&r); waits != "" && !hasPhones(&r) {
+		text += "  " + Escape(waits)
 	}
 	if len(r.Outsiders) > 0 {
 		text += "  " + Escape(outsiderWords(r.Outsiders))

@@ -1,6 +1,7 @@
 package words
 
 import (
+	"cmp"
 	"fmt"
 
 	"tertulia/chat"
@@ -9,10 +10,22 @@ import (
 // MailboxWarning says in English what a warning about mailboxes means, and what to do about it. first is the first of
 // its members, as a word for a shell.
 func MailboxWarning(w chat.Warning, first string) (message, hint string) {
-	const owner = "Its owner can raise the quota, on the other computer: tertulia mailbox limits --quota SIZE"
+	owner := fmt.Sprintf("Its owner can raise the quota, on the other computer: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
 	names := List(w.Members)
 	remove := fmt.Sprintf("tertulia mailbox remove %s --room %.12s", first, w.RoomID)
 	switch {
+	case w.Kind == chat.WarnRestored:
+		return "This node was restored or moved, and settles " + cmp.Or(w.Room, "a private conversation") + " again when these have been online: " + names + ".",
+			"It keeps messages meanwhile. If one of these devices is lost for good, an administrator removes it from the room."
+	case w.Kind == chat.WarnMailboxWaits:
+		return names + " is online, but makes nothing final. It was probably restored or moved, and waits until every member's device has been online.",
+			"People can go on writing and reading. Its owner sees whom it waits for, on the other computer: tertulia status"
+	case w.Kind == chat.WarnMailboxRestored:
+		if hint = "An administrator can go on without its old self"; w.Admin {
+			hint = "Go on without its old self"
+		}
+		return names + " was restored from an older backup. It settles the order, so nothing becomes final.",
+			fmt.Sprintf("%s, and let it settle again: tertulia mailbox settle %s --room %.12s --lost. Without --room, that is for all direct conversations and notes.", hint, first, w.RoomID)
 	case w.Kind == chat.WarnMailboxFull && len(w.Members) == 0:
 		message = "This mailbox has no space for the room. It keeps what it has, and takes nothing new."
 		if w.OnlyFiles {

@@ -86,6 +86,27 @@ func Waiting(room string, w chat.Waiting) string {
 	return "The room could not be joined (" + string(w.Reason) + ")." + newInvite // by a newer member
 }
 
+// RoomWaiting is Waiting for a room whose mailboxes and last message are known.
+func RoomWaiting(r *chat.Room) string {
+	if r.Waiting.Reason != chat.WaitConsent {
+		return Waiting(r.ID, r.Waiting)
+	}
+	var names []string
+	for _, b := range r.Mailboxes {
+		names = append(names, b.Name)
+	}
+	text := List(r.Waiting.Members) + " has not accepted yet. "
+	switch {
+	case len(names) == 0:
+		return text + "No mailbox keeps this conversation yet. Your messages are saved, and sent when you are both online."
+	case r.Last != nil && r.Last.Mailed:
+		return text + "Your messages wait at the mailbox " + List(names) + "."
+	case r.Last != nil && r.Last.Kind == chat.KindText:
+		return text + "Your last message is saved, and has not reached the mailbox " + List(names) + " yet."
+	}
+	return text + "What you write goes to the mailbox " + List(names) + "."
+}
+
 // direct is Waiting for the reasons of a direct conversation.
 func direct(room string, w chat.Waiting) string {
 	other := List(w.Members)

@@ -31,6 +31,8 @@ type Order struct {
 	SetBack      bool
 	Forks        []ordering.Origin // that signed two entries for one place, or two votes in one term: in no view, with no seat
 	Transferring ordering.Origin   // to whom this replica hands the lead over; zero: nobody
+
+	Awaited []ordering.DeviceKey // members that a copy has not heard yet, while it waits (AwaitMember)
 }
 
 // Replica is what another replica said of its final list.
@@ -64,6 +66,13 @@ func (c *Core) Order() Order {
 	v.Tentative = c.finality.holdback.Len()
 	v.Diverged, _ = list.Diverged()
 	v.Differs = c.finality.differs
+	if checked := c.finality.checkedBy; checked != nil {
+		for _, m := range c.graph.Members() {
+			if p := c.peers.connected[m.Device]; m.Device != c.cfg.Self.Device && !checked[m.Device] && (p == nil || !p.met) {
+				v.Awaited = append(v.Awaited, m.Device)
+			}
+		}
+	}
 	if v.WaitingFor = c.finality.missingVoters(); e.Mode == ordering.Lamport {
 		v.WaitingFor = c.finality.missingMembers()
 	}

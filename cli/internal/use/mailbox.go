@@ -67,7 +67,15 @@ type mailboxUser struct {
 }
 
 // about returns what the mailboxes keep, for a sentence.
-func (m *mailboxUser) about() string { return cmp.Or(m.room.Name, personal) }
+func (m *mailboxUser) about() string { return roomCalled(&m.room) }
+
+// roomCalled returns a room for a sentence. A direct conversation has the name of a person.
+func roomCalled(r *chat.Room) string {
+	if r.Kind == chat.Direct {
+		return "the conversation with " + r.Name
+	}
+	return cmp.Or(r.Name, personal)
+}
 
 // printResult prints what a command did: a line of JSON, or words.
 func printResult(env command.Env, json bool, line any, format string, args ...any) error {
@@ -89,23 +97,42 @@ type mailboxLine struct {
 	Votes   bool          `json:"votes"`
 	Full    chat.Fullness `json:"full"`
 	Dropped bool          `json:"dropped"`
+
+	stopped string // why it settles nothing, though it has the votes
 }
 
 func mailboxLines(room *chat.Room, boxes ...chat.Mailbox) (lines []mailboxLine) {
 	for _, b := range boxes {
-		lines = append(lines, mailboxLine{b.Name, b.PeerID, room.Name, room.ID, b.Online, b.Settles, b.Votes, b.Full, false})
+		lines = append(lines, mailboxLine{b.Name, b.PeerID, room.Name, room.ID, b.Online, b.Settles, b.Votes, b.Full, false, ""})
 	}
 	return lines
 }
 
-// markDropped marks the mailboxes that warnings say keep their room no more.
+// markDropped marks the mailboxes that warnings say keep their room no more, or settle nothing.
 func markDropped(lines []mailboxLine, warnings []chat.Warning) []mailboxLine {
 	for i, l := range lines {
-		lines[i].Dropped = slices.ContainsFunc(warnings, func(w chat.Warning) bool {
-			return w.Kind == chat.WarnMailboxDropped && w.RoomID == l.RoomID && slices.Contains(w.Members, l.Name)
-		})
+		for _, w := range warnings {
+			if w.RoomID == l.RoomID && slices.Contains(w.Members, l.Name) {
+				lines[i].Dropped = lines[i].Dropped || w.Kind == chat.WarnMailboxDropped
+				lines[i].stopped += stoppedWords[w.Kind]
+			}
+		}
 	}
 	return lines
+}
+
+var stoppedWords = map[chat.WarningKind]string{
+	chat.WarnMailboxWaits: ", makes nothing final for now", chat.WarnMailboxRestored: ", was restored from an older backup",
+}
+
+// tellStopped says why a node that settles the order of a room makes nothing final, and what helps. "" is every room.
+func tellStopped(env command.Env, warnings []chat.Warning, room string) {
+	for _, w := range warnings {
+		if (stoppedWords[w.Kind] != "" || w.Kind == chat.WarnRestored) && (room == "" || w.RoomID == room) {
+			message, hint := terminal.WarningWords(w)
+			env.Tell(fmt.Sprintf("%s: %s", cmp.Or(w.Room, w.RoomID[:min(len(w.RoomID), 12)]), message), hint)
+		}
+	}
 }
 
 func (l mailboxLine) words() string {
@@ -127,8 +154,12 @@ func (l mailboxLine) remarks() string {
 	switch full := fullWords[l.Full]; {
 	case l.Dropped:
 		return ", does not keep the room any more"
+	case l.stopped != "":
+		return l.stopped + full
 	case l.Settles && l.Votes:
 		return ", settles the order" + full
+	case l.Settles && l.RoomID == "":
+		return ", will settle the order of your conversations" + full
 	case l.Settles:
 		return ", is to settle the order, but has no vote yet" + full
 	case l.Votes:
@@ -164,10 +195,11 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 		default:
 			env.Tell(cmp.Or(m.room.Name, "This node")+" uses no mailbox.", "Add one: tertulia mailbox add LINK --room ROOM. Without --room, it is for "+personal+".")
 		}
+		view, _ := m.node.View(ctx) // without it, one that has dropped the room seems away
 		if !m.json {
+			defer tellStopped(env, view.Warnings, m.room.ID)
 			defer tellSettlers(env, rooms)
 		}
-		view, _ := m.node.View(ctx) // without it, one that has dropped the room seems away
 		return printAll(env, m.json, markDropped(lines, view.Warnings), mailboxLine.words, slices.Clone[[]mailboxLine])
 	})
 	return cmd
@@ -178,7 +210,7 @@ func tellSettlers(env command.Env, rooms []chat.Room) {
 	for _, r := range rooms {
 		for _, name := range r.Settlers {
 			if _, mailbox := mailboxCalled(r.Mailboxes, name); !mailbox {
-				env.Tell(fmt.Sprintf("The member %s settles the order of %s.", name, r.Name), "")
+				env.Tell(fmt.Sprintf("The member %s settles the order of %s.", name, roomCalled(&r)), "")
 			}
 		}
 	}
@@ -249,7 +281,9 @@ cannot: --lost lets the room go on without the voters that cannot be reached.
 		line := removedLine{Name: was.Name, Room: m.room.Name, RoomID: m.room.ID}
 		switch {
 		case lost && m.room.ID == "":
-			line.Recovered, err = m.recoverPrivate(ctx, was, private)
+			line.Recovered, err = m.recoverPrivate(ctx, was.Name, private, func(room string) error {
+				return m.node.RemoveMailbox(ctx, room, cmp.Or(was.PeerID, was.Name))
+			})
 		case lost:
 			line.Recovered, err = m.recoverOrder(ctx, was.Name)
 		case was.Votes && !was.Online:

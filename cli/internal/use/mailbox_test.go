@@ -124,7 +124,7 @@ func TestTheOwnerLooksAfterAMailbox(t *testing.T) {
 		{"mailbox links", 0, "", "l1  club|used by 1 room|tertulia-mailbox:x"},
 		{"mailbox links new club --json", 0, "new link club", `"link":"tertulia-mailbox:x"`},
 		{"mailbox links revoke l1", 0, "revoke link l1", "stay"},
-		{"mailbox rooms", 0, "", ", full|1 of 3 members online, by link l1, settled here|a private conversation (cccccc33)"},
+		{"mailbox rooms", 0, "", ", full|1 of 3 devices online, by link l1, settled here|a private conversation (cccccc33)"},
 		{"mailbox rooms --json", 0, "", `"quota_bytes":5000000,"file_days":0`},
 		{"mailbox limits", 0, "", "Each room|30 days"},
 		{"mailbox limits --quota 2GB", 0, `limits "" {Bytes:2000000000 FileDays:0}`, "Each room"},

@@ -120,8 +120,11 @@ func keptName(r chat.KeptRoom) string {
 }
 
 func keptWords(r chat.KeptRoom) string {
-	text := fmt.Sprintf("%s: %s of %s%s, %s, %d of %s online, by link %s", keptName(r), chat.SizeText(r.EntryBytes+r.FileBytes), chat.SizeText(r.Limits.Bytes),
-		fullWords[r.Full], command.Count(r.Files, "file"), r.Online, command.Count(r.Members, "member"), r.Link)
+	text := fmt.Sprintf("%s: %s of %s%s, %s, %d of %s online", keptName(r), chat.SizeText(r.EntryBytes+r.FileBytes), chat.SizeText(r.Limits.Bytes),
+		fullWords[r.Full], command.Count(r.Files, "file"), r.Online, command.Count(r.Members, "device"))
+	if r.Link != "" {
+		text += ", by link " + r.Link
+	}
 	if r.Requests > 0 {
 		text += ", " + command.Count(r.Requests, "request") + " waiting"
 	}
@@ -218,6 +221,10 @@ func keptRoomsCommand(env command.Env) *cobra.Command {
 		}
 		if len(box.Rooms) == 0 && !flags.json {
 			env.Tell("This mailbox keeps no room yet.", "People need one of its links: tertulia mailbox links")
+		}
+		if !flags.json {
+			view, _ := c.View(ctx) // the list is right without it
+			defer tellStopped(env, view.Warnings, "")
 		}
 		return printAll(env, flags.json, box.Rooms, func(r chat.KeptRoom) string { return terminal.Escape(keptWords(r)) }, keptLines)
 	})

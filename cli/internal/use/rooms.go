@@ -29,6 +29,13 @@ func roomsCommand(env command.Env) *cobra.Command {
 			}
 			if !flags.json {
 				defer tellJoinCauses(ctx, env, c, rooms) // below the list
+				view, _ := c.View(ctx)                   // without it, the list says what it knows
+				defer tellStopped(env, view.Warnings, "")
+				for i, r := range rooms {
+					if r.Waiting.Reason == chat.WaitAnswer && slices.ContainsFunc(view.Warnings, func(w chat.Warning) bool { return w.RoomID == r.ID && stoppedWords[w.Kind] != "" }) {
+						rooms[i].Waiting = chat.Waiting{} // no answer would help
+					}
+				}
 			}
 			return printRooms(env, flags.json, rooms...)
 		}),
@@ -177,7 +184,7 @@ An administrator who took the votes back from a lost mailbox can do it, too.
 			return err
 		}
 		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool {
-			return (w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway || w.Kind == chat.WarnMailboxDropped && w.Enough > 0) && w.RoomID == room
+			return (w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway || w.Kind == chat.WarnMailboxRestored || w.Kind == chat.WarnMailboxDropped && w.Enough > 0) && w.RoomID == room
 		})
 		switch {
 		case i < 0:

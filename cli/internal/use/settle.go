@@ -49,26 +49,28 @@ func settleCommand(env command.Env) *cobra.Command {
 	var off, lost bool
 	var flags settleFlags
 	cmd := &cobra.Command{
-		Use:   "settle WHO --room ROOM",
+		Use:   "settle WHO",
 		Short: "Give a room's votes to a mailbox or a member that is always on; only an administrator can",
 		Long: `Messages become final while most of the computers that vote are online together.
 This gives the votes to a mailbox, or to a member on a server: to one, or to three
 if so many settle. A message is then final as soon as its author reaches them.
-While these nodes cannot be reached, people write and read, and nothing becomes final.`,
+While these nodes cannot be reached, people write and read, and nothing becomes final.
+
+If one was restored from an older backup, --lost lets the room go on without its
+old self, and it settles again.`,
 	}
 	cmd.Flags().BoolVar(&off, "off", false, "take the votes back")
-	cmd.Flags().BoolVar(&lost, "lost", false, "with --off: "+lostUsage)
+	cmd.Flags().BoolVar(&lost, "lost", false, "go on without its old self, after it was restored; with --off, "+lostUsage)
 	flags.add(cmd)
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) (err error) {
-		switch {
-		case m.room.ID == "":
-			return chat.Errorf(chat.CodeInvalid, "--room is missing.").WithHint("Write: tertulia mailbox settle WHO --room ROOM")
-		case lost && !off:
-			return chat.Errorf(chat.CodeInvalid, "--lost needs --off.")
-		}
 		who, err := m.settler(ctx, args[0])
-		if err != nil {
+		switch {
+		case err != nil:
 			return err
+		case lost && !off:
+			return m.settleAnew(ctx, who.Name)
+		case m.room.ID == "" && who.PeerID == "":
+			return chat.Errorf(chat.CodeInvalid, "--room is missing, or %q is no mailbox of yours.", args[0]).WithHint("Write: tertulia mailbox settle WHO --room ROOM")
 		}
 		if err := m.node.Settle(ctx, chat.SettleOptions{Room: m.room.ID, Who: args[0], On: !off, Force: flags.force}); err != nil {
 			return err
@@ -79,6 +81,13 @@ While these nodes cannot be reached, people write and read, and nothing becomes 
 			words = "%s is to settle the order of %s."
 			if line.Votes, err = m.awaitVotes(ctx, who.PeerID, who.Name, flags.wait); line.Votes {
 				words = "%s settles the order of %s."
+			}
+		case lost && m.room.ID == "":
+			var rooms []string
+			if rooms, err = m.privateRoomsOf(ctx, who); err == nil {
+				line.Recovered, err = m.recoverPrivate(ctx, who.Name, rooms, func(room string) error {
+					return m.node.Settle(ctx, chat.SettleOptions{Room: room, Who: who.PeerID})
+				})
 			}
 		case lost:
 			line.Recovered, err = m.recoverOrder(ctx, who.Name)
@@ -94,7 +103,6 @@ While these nodes cannot be reached, people write and read, and nothing becomes 
 		}
 		return printResult(env, m.json, line, words, who.Name, m.about())
 	})
-	cmd.Flags().Lookup("room").Usage = "`NAME` of the room, its id or a unique beginning of that"
 	return cmd
 }
 
@@ -103,7 +111,7 @@ While these nodes cannot be reached, people write and read, and nothing becomes 
 func (m *mailboxUser) settler(ctx context.Context, name string) (chat.Mailbox, error) {
 	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 	box, known := mailboxCalled(boxes, name)
-	if known || err != nil {
+	if known || err != nil || m.room.ID == "" {
 		return box, err
 	}
 	members, err := m.node.Members(ctx, m.room.ID)
@@ -177,6 +185,9 @@ func (m *mailboxUser) recoverOrder(ctx context.Context, name string) (bool, erro
 // tellRecovery says what came of a recovery that returned err.
 func (m *mailboxUser) tellRecovery(name string, err error) (bool, error) {
 	subject := cmp.Or(m.room.Name, "Each private conversation")
+	if m.room.Kind == chat.Direct {
+		subject = "The conversation with " + subject
+	}
 	switch {
 	case err == nil:
 		m.env.Tell(subject+" goes on without "+name+". Messages become final again.", "")
@@ -226,14 +237,14 @@ func (m *mailboxUser) privateRoomsOf(ctx context.Context, box chat.Mailbox) (ids
 	return ids, err
 }
 
-// recoverPrivate lets the notes and direct conversations go on without a mailbox that is lost.
-func (m *mailboxUser) recoverPrivate(ctx context.Context, box chat.Mailbox, rooms []string) (bool, error) {
+// recoverPrivate lets the notes and direct conversations go on without a mailbox that is lost. takeBack ends its role in one.
+func (m *mailboxUser) recoverPrivate(ctx context.Context, name string, rooms []string, takeBack func(room string) error) (bool, error) {
 	var all errgroup.Group
 	var recovered atomic.Bool
 	all.SetLimit(recoveriesNow)
 	for _, id := range rooms {
 		all.Go(func() error {
-			err := m.node.RemoveMailbox(ctx, id, cmp.Or(box.PeerID, box.Name)) // the node does so too, but maybe later
+			err := takeBack(id) // the node does so too, but maybe later
 			if err != nil && chat.CodeOf(err) != chat.CodeNotFound {
 				return err
 			}
@@ -246,7 +257,7 @@ func (m *mailboxUser) recoverPrivate(ctx context.Context, box chat.Mailbox, room
 		})
 	}
 	if err := all.Wait(); err != nil || recovered.Load() {
-		return m.tellRecovery(box.Name, err)
+		return m.tellRecovery(name, err)
 	}
 	m.env.Tell("No private conversation needed --lost.", "")
 	return false, nil

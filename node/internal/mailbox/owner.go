@@ -1,6 +1,7 @@
 package mailbox
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -34,6 +35,7 @@ func (m *Mailbox) Status() *chat.MailboxStatus {
 		}
 		s.Rooms = append(s.Rooms, room)
 	}
+	slices.SortFunc(s.Rooms, func(a, b chat.KeptRoom) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
 	return s
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
@@ -28,13 +29,15 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 	for _, r := range rp.rooms.All() {
 		if v := r.View(); v.ShownTo(ctx) {
 			views = append(views, v)
+		} else if v.Kept && host.MayKnow(ctx) {
+			all = append(all, restored(v)...)
 		}
 	}
 	if rp.host.Net.Offline() && rp.Online() == 0 { // members on this computer need no network
 		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
 	}
 	for _, v := range views {
-		all = append(all, rp.mailboxWarnings(ctx, v, now)...)
+		all = append(append(all, rp.mailboxWarnings(ctx, v, now)...), restored(v)...)
 	}
 	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Uploads.Warnings(views))
 }
@@ -126,7 +129,7 @@ func (s *Stalls) Warnings(views []*roomview.View) (all []chat.Warning) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, v := range views {
-		if at := s.rooms[v.Room.ID]; at.lasts >= StallAfter && at.final == v.Order.FinalIndex {
+		if at := s.rooms[v.Room.ID]; at.lasts >= StallAfter && at.final == v.Order.FinalIndex && len(restored(v)) == 0 {
 			w := chat.Warning{Kind: chat.WarnStalled, Room: v.Room.Name, RoomID: v.Room.ID, Time: at.lasts}
 			if leader := v.Order.Leader; leader != (ordering.Origin{}) && leader != v.Origin {
 				w.Members = []string{v.TitleOf(leader.Device)}

@@ -1,0 +1,67 @@
+package use
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"tertulia/chat"
+)
+
+// settleAgainWait bounds the call that gives the role back, which also an interrupted command makes.
+const settleAgainWait = 10 * time.Second
+
+// settleAnew lets the room, or all private ones, go on without the old self of a settling node that was restored.
+func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
+	view, err := m.node.View(ctx)
+	if err != nil {
+		return err
+	}
+	rooms := []chat.Room{m.room}
+	if m.room.ID == "" {
+		if rooms, err = m.node.Rooms(ctx); err != nil {
+			return err
+		}
+		rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool { return !r.Private() })
+	}
+	var all errgroup.Group
+	all.SetLimit(recoveriesNow)
+	needed := false
+	for _, w := range view.Warnings {
+		i := slices.IndexFunc(w.Members, func(n string) bool { return strings.EqualFold(n, name) })
+		if w.Kind == chat.WarnMailboxRestored && i >= 0 && slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.ID == w.RoomID }) {
+			needed = true
+			all.Go(func() error { return m.leaveOldSelf(ctx, w.RoomID, w.Members[i]) })
+		}
+	}
+	if !needed {
+		return chat.Errorf(chat.CodeInvalid, "--lost needs --off here: nothing waits for an old self of %s in %s.", name, m.about()).
+			WithHint("To see what a room waits for: tertulia status")
+	}
+	if err := all.Wait(); err != nil {
+		return err
+	}
+	line := settleLine{Name: name, Room: m.room.Name, RoomID: m.room.ID, Settles: true, Recovered: true}
+	return printResult(m.env, m.json, line, "Messages become final again. %s gets back the votes of %s.", name, m.about())
+}
+
+// leaveOldSelf recovers a room. Only its creator may do so without taking the votes back first.
+func (m *mailboxUser) leaveOldSelf(ctx context.Context, room, name string) error {
+	err := m.node.RecoverRoom(ctx, room)
+	if chat.CodeOf(err) == chat.CodeForbidden {
+		if err := m.node.Settle(ctx, chat.SettleOptions{Room: room, Who: name}); err != nil {
+			return err
+		}
+		err = m.node.RecoverRoom(ctx, room)
+	}
+	if chat.CodeOf(err) == chat.CodeInvalid { // another member was quicker
+		err = nil
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), settleAgainWait)
+	defer cancel()
+	return cmp.Or(err, m.node.Settle(ctx, chat.SettleOptions{Room: room, Who: name, On: true, Force: true}))
+}

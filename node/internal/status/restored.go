@@ -1,0 +1,56 @@
+package status
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+)
+
+// restored tells of a room that stands still because a device that settles it was restored or moved (M13).
+func restored(v *roomview.View) []chat.Warning {
+	var w chat.Warning
+	var who []ordering.Origin
+	switch old := oldSelves(v); {
+	case len(v.Order.Awaited) > 0 && (v.Kept || slices.Contains(v.Settlers, v.Origin.Device)):
+		w.Kind = chat.WarnRestored
+		for _, d := range v.Order.Awaited {
+			who = append(who, ordering.Origin{Device: d})
+		}
+	case !v.Inside() || v.Kept:
+		return nil
+	case len(old) > 0:
+		w.Kind, who = chat.WarnMailboxRestored, old
+		w.Admin, w.Member = v.Private() || v.Room.Admin, v.Member[old[0].Device]
+	case settlerWaits(v):
+		w.Kind, who = chat.WarnMailboxWaits, v.Order.Voters
+	default:
+		return nil
+	}
+	w.RoomID, w.Members = v.Room.ID, v.TitlesOf(who)
+	if !v.Kept || !v.Private() {
+		w.Room = v.Room.Name
+	}
+	return []chat.Warning{w}
+}
+
+// oldSelves returns the settling voters whose devices are here as other instances, if the rest are no majority.
+func oldSelves(v *roomview.View) []ordering.Origin {
+	renewed := func(d ordering.DeviceKey) bool {
+		return slices.ContainsFunc(v.Order.Replicas, func(r core.Replica) bool {
+			return r.Origin.Device == d && !slices.Contains(v.Order.Voters, r.Origin) && !slices.Contains(v.Order.Outgoing, r.Origin)
+		})
+	}
+	away, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), renewed))
+	return slices.DeleteFunc(away, func(o ordering.Origin) bool { return !renewed(o.Device) || !settlersAre(v, []ordering.Origin{o}) })
+}
+
+// settlerWaits reports whether entries wait, and the only voter settles the order, is connected, and does not lead.
+func settlerWaits(v *roomview.View) bool {
+	o := &v.Order
+	return o.Tentative > 0 && o.Leader == ordering.Origin{} && len(o.Voters) == 1 && len(o.Outgoing) == 0 &&
+		slices.Contains(v.Settlers, o.Voters[0].Device) && slices.Contains(v.Connected, o.Voters[0].Device) &&
+		slices.ContainsFunc(o.Replicas, func(r core.Replica) bool { return r.Origin == o.Voters[0] })
+}
