@@ -324,6 +324,18 @@ func TestTheLinkOfAGroupsMailboxIsSuggestedForThePersonAndAddingIsConfirmed(t *t
 	s.Until("the confirmation", func() bool { return strings.Contains(s.win.notice.Text.String(), "You added the mailbox attic") })
 }
 
+func TestAnAdminRepairsTheOrderAfterAMailboxWasRestored(t *testing.T) {
+	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Online: true, Settles: true})
+	changeNode(n, func() {
+		n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxRestored, RoomID: "a", Members: []string{"attic"}, Admin: true}}
+	})
+	s.Until("the button", s.win.room.Waiting.Action.Visible)
+	test.Tap(s.win.room.Waiting.Action)
+	s.Press(phrase.Repair)
+	s.Said(n, "recover", "recover a")
+	s.Said(n, "mailbox", `mailbox settle "a" attic true`)
+}
+
 // pictureIfWanted takes a picture only if it is saved, because that takes seconds.
 func (s *stage) pictureIfWanted(name string) {
 	if os.Getenv("TERTULIA_SHOTS") != "" {

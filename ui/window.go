@@ -233,7 +233,7 @@ func (w *Window) show(s *present.Snapshot) {
 	if s.Link.Differs == room.ID {
 		trouble = kit.Tr(phrase.WaitDiffers)
 	}
-	offered := w.dialogs.mailboxes != nil && w.room.Waiting.Offer(kit.Tr(phrase.SettleLostGo), w.dialogs.mailboxes.GoOn(&room))
+	offered := w.dialogs.mailboxes != nil && w.room.Waiting.Offer(w.dialogs.mailboxes.Offer(&room))
 	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized || offered {
 		kit.Relayout(w.room.Root)
 	}

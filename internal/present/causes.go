@@ -56,6 +56,10 @@ var causeTexts = map[chat.WarningKind]string{
 	chat.WarnMailboxFull:    phrase.MailboxFull,
 	chat.WarnMailboxAway:    phrase.MailboxAway,
 	chat.WarnMailboxDropped: phrase.MailboxDropped,
+
+	chat.WarnMailboxWaits:    phrase.MailboxWaits,
+	chat.WarnMailboxRestored: phrase.MailboxRestored,
+	chat.WarnRestored:        phrase.RestoredHere,
 }
 
 // RoomTexts returns the text of the banner above a room, and the one that stands in place of the composer. A known

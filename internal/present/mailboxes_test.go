@@ -40,10 +40,13 @@ func TestAMessageAtAMailboxIsDelivered(t *testing.T) {
 
 func TestWarningsAboutMailboxesSayWhatToDo(t *testing.T) {
 	for want, w := range map[string]chat.Warning{
-		"No space is left at attic":  {Kind: chat.WarnMailboxFull},
-		"Messages still wait there":  {Kind: chat.WarnMailboxFull, OnlyFiles: true},
-		"until attic can be reached": {Kind: chat.WarnMailboxAway},
-		"attic no longer keeps":      {Kind: chat.WarnMailboxDropped},
+		"No space is left at attic":   {Kind: chat.WarnMailboxFull},
+		"Messages still wait there":   {Kind: chat.WarnMailboxFull, OnlyFiles: true},
+		"until attic can be reached":  {Kind: chat.WarnMailboxAway},
+		"attic no longer keeps":       {Kind: chat.WarnMailboxDropped},
+		"attic was probably restored": {Kind: chat.WarnMailboxWaits},
+		"until an admin repairs":      {Kind: chat.WarnMailboxRestored},
+		"once it has met attic":       {Kind: chat.WarnRestored},
 	} {
 		w.Members = []string{"attic"}
 		if text := CauseText(locale.English, []chat.Warning{w}, ""); !strings.Contains(text, want) {

@@ -71,5 +71,11 @@ const (
 	MailboxFullFiles = "No space for files is left at {{.Names}}. Messages still wait there. Ask the mailbox's owner for more space."
 	MailboxAway      = "You can write and read, but nothing becomes final until {{.Names}} can be reached again."
 	MailboxDropped   = "The mailbox {{.Names}} no longer keeps this conversation. Ask its owner."
+	MailboxWaits     = "{{.Names}} was probably restored or moved. Messages become final when every member has been online."
+	MailboxRestored  = "{{.Names}} was restored from an older backup. You can write and read, but nothing becomes final until an admin repairs the order."
+	RestoredHere     = "This computer was restored or moved. It settles the order again once it has met {{.Names}} online."
+	Repair           = "Repair the order"
+	RepairAbout      = "Messages become final again, and {{.Name}} goes on settling the order. Some messages may change places."
+	Repairing        = "Repairing the order…"
 	MailboxNeeded    = "Too few people are online together for messages to become final. A mailbox that settles the order solves this."
 )

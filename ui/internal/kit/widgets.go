@@ -364,7 +364,7 @@ func (s *Strip) Set(text string) bool {
 
 // Offer shows a button that calls do, or none if do is nil. It tells whether the button came or went.
 func (s *Strip) Offer(label string, do func()) bool {
-	if s.Action.OnTapped = do; s.Action.Visible() == (do != nil) {
+	if s.Action.OnTapped = do; s.Action.Visible() == (do != nil) && (do == nil || s.Action.Text == label) {
 		return false
 	}
 	s.Action.SetText(label)

@@ -107,9 +107,7 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 			words += " " + kit.Tr(phrase.SettleLostRest, locale.Args{"Names": kit.Lang().Names(rest)})
 		}
 		s := d.ask(kit.Tr(phrase.SettleLost, named(b)), words, phrase.SettleLostWait, phrase.SettleLostGo, func(s *kit.Sheet) {
-			s.Dismiss.Disable()
-			s.Notice.Say(kit.Tr(phrase.SettleLostBusy, named(b)), kit.Tr(phrase.TakesLong))
-			d.Calls.Do(func(ctx context.Context) (first error) {
+			d.work(s, kit.Tr(phrase.SettleLostBusy, named(b)), func(ctx context.Context) (first error) {
 				if listed {
 					first = d.Node.RemoveMailbox(ctx, "", b.PeerID)
 				}
@@ -117,15 +115,22 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 					first = cmp.Or(first, d.goOn(ctx, id, b, isMailbox))
 				}
 				return first
-			}, func(err error) {
-				if s.Dismiss.Enable(); !s.Popup.Visible() { // it was closed by Escape
-					d.Notice.Fail(err)
-				}
-				s.Done(err)
 			})
 		})
 		s.OnHide, s.Action.Importance = closed, widget.DangerImportance
 		s.Action.Refresh()
+	})
+}
+
+// work makes the slow call of the sheet s, which says so meanwhile.
+func (d *Dialogs) work(s *kit.Sheet, doing string, call func(context.Context) error) {
+	s.Dismiss.Disable()
+	s.Notice.Say(doing, kit.Tr(phrase.TakesLong))
+	d.Calls.Do(call, func(err error) {
+		if s.Dismiss.Enable(); !s.Popup.Visible() { // it was closed by Escape
+			d.Notice.Fail(err)
+		}
+		s.Done(err)
 	})
 }
 

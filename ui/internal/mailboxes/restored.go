@@ -1,0 +1,35 @@
+package mailboxes
+
+import (
+	"cmp"
+	"context"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/ui/internal/kit"
+)
+
+// Offer returns the label and the action of the button on the banner of a room. The action is nil if there is none.
+func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
+	goOn, w := d.GoOn(room), present.CauseOf(d.Warnings(), room.ID)
+	if w.Kind != chat.WarnMailboxRestored || !w.Admin || len(w.Members) == 0 || d.offline() {
+		return kit.Tr(phrase.SettleLostGo), goOn
+	}
+	return kit.Tr(phrase.Repair), func() {
+		d.ask(kit.Tr(phrase.Repair), kit.Tr(phrase.RepairAbout, named(chat.Mailbox{Name: w.Members[0]})), phrase.Cancel, phrase.Repair, func(s *kit.Sheet) {
+			d.work(s, kit.Tr(phrase.Repairing), func(ctx context.Context) error { return d.repair(ctx, w.RoomID, w.Members[0]) })
+		})
+	}
+}
+
+// repair recovers a room whose settling computer was restored. Only the creator may do so without ending its role first.
+func (d *Dialogs) repair(ctx context.Context, room, who string) error {
+	err := d.Node.RecoverRoom(ctx, room)
+	if chat.CodeOf(err) == chat.CodeForbidden {
+		err = d.goOn(ctx, room, chat.Mailbox{Name: who}, false)
+	} else if chat.CodeOf(err) == chat.CodeInvalid { // another member was quicker
+		err = nil
+	}
+	return cmp.Or(err, d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: who, On: true, Force: true}))
+}
