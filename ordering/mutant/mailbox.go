@@ -14,6 +14,8 @@ const (
 	MailboxWithoutLeader Mutant = "mailbox-without-leader"
 	// NoTakingBack (M5): only the creator can go on without a settling device that is lost. U15.
 	NoTakingBack Mutant = "no-taking-back"
+	// RecoverBlind (P11): it cuts a Lamport epoch before entries that the others have made final. U1.
+	RecoverBlind Mutant = "recover-blind"
 	// CopySettles (M13): a restored mailbox settles again after one member, which may have missed what it made final.
 	CopySettles Mutant = "copy-settles"
 )

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/ordering/mutant"
 )
 
 // Waits and limits of a recovery.
@@ -35,8 +36,19 @@ func (c *Core) Recover(now time.Time) error {
 		return ErrNotLost
 	case f.recovering.IsZero():
 		f.recovering = now
+		f.askForEntries()
 	}
 	return nil
+}
+
+// askForEntries has the others say what they hold. Without a leader, entries become final without a record, and the
+// last ones of those who are lost may not have come here.
+func (f *finality) askForEntries() {
+	for _, p := range f.peers.all() {
+		if p.met && f.isLamport() && f.cfg.Mutant != mutant.RecoverBlind {
+			f.exchange.sendVector(p, true)
+		}
+	}
 }
 
 // recover takes the next step of a recovery. First, everything that the others have must be here. Any

@@ -74,7 +74,10 @@ func (w *World) describeNodes() string {
 // equal sets of entries give equal graphs (U9).
 func (c *canon) checkAgreement(w *World, nodes []*node) {
 	for _, n := range nodes {
-		if n.disk.index != uint64(len(c.order)) && !n.mayLag() {
+		if n.mayLag() {
+			continue
+		}
+		if n.disk.index != uint64(len(c.order)) {
 			w.failf(n.i, "U7", "%d finals were shown, but it has %d", len(c.order), n.disk.index)
 		}
 		a, b := n.core.Graph(), nodes[0].core.Graph()

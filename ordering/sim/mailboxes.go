@@ -233,14 +233,14 @@ func (w *World) loseSettlers() {
 		w.during(within(r, 0, 50*time.Millisecond), w.talk)
 	}
 	w.run(within(r, 0, 60*time.Millisecond), nil)
-	if !w.run(5*time.Second, func() bool { return !w.unshared(voters) }) {
+	if !w.run(5*time.Second, func() bool { return !w.unshared(lost...) }) {
 		return
 	}
 	for _, n := range lost {
 		n.leaving = true
 		n.vanish()
 	}
-	if w.unshared(voters) { // by their last commits
+	if w.unshared(lost...) { // by their last commits
 		return
 	}
 	for _, d := range heir.core.Graph().Settlers() {
@@ -285,7 +285,7 @@ func (w *World) restore(m *node, members []*node) bool {
 			n.kill()
 		}
 	}
-	if w.unshared([]ordering.Origin{m.self}) { // that would be lost with its disk
+	if w.unshared(m) { // that would be lost with its disk
 		return false
 	}
 	m.kill()
@@ -307,15 +307,16 @@ func (w *World) restore(m *node, members []*node) bool {
 	return w.fail == nil
 }
 
-// unshared is onlyThese for voters that may be alone: what such a one has in its log is committed.
-func (w *World) unshared(lost []ordering.Origin) bool {
+// unshared reports whether some nodes have finals or records that no other has. A sole voter has committed all its log.
+func (w *World) unshared(lost ...*node) bool {
 	var theirs, ours uint64
+	var origins []ordering.Origin
 	for _, n := range w.nodes {
-		if slices.Contains(lost, n.self) {
-			theirs = max(theirs, n.disk.last())
+		if slices.Contains(lost, n) {
+			theirs, origins = max(theirs, n.disk.last()), append(origins, n.self)
 		} else {
 			ours = max(ours, n.disk.control.Hard.Commit)
 		}
 	}
-	return theirs > ours || w.onlyThese(lost)
+	return theirs > ours || w.onlyThese(origins)
 }

@@ -224,31 +224,30 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"settling":         scripted("45_settling_mailbox", "M3"),
 	"settling-mode":    scripted("45_settling_mailbox", "M4"),
 	"restored-mailbox": scripted("48_restored_mailbox", "P-1"),
-	"unseated": func(lab *Lab, m mutant.Mutant) *Failure {
-		return lab.Play(Options{Seed: 3004736, Ordering: OrderingOf(3004736), Large: true, Mailboxes: true, Mutant: m}).Failure
-	},
-	"lost-mailbox":  scripted("46_lost_mailbox", "U15"),
-	"two-recover":   scripted("47_two_recoveries", "P11"),
-	"claim":         scripted("28_bare_claim", "U12"),
-	"forged":        scripted("29_forged_record", "P-3"),
-	"seatless":      scripted("30_only_seats", "U8"),
-	"silent":        scripted("31_silent_member", "U8"),
-	"idle":          scripted("31_idle_learner", "U8"),
-	"phantoms":      scripted("32_phantoms", "U8"),
-	"asked":         scripted("h06_ask", "H6"),
-	"backdated":     scripted("33_backdated", "L-1"),
-	"large":         scripted("l12_large_room", "U8"),
-	"heir":          scripted("b09_new_heir", "B9"),
-	"lost-device":   scripted("p11_lost_device", "P11"),
-	"pupil":         scripted("34_pupil", "H5"),
-	"twice-voted":   scripted("40_votes_twice", "P-1"),
-	"power-cut":     scripted("p11_power_cut", "P-3"),
-	"newcomer-cut":  scripted("h06_newcomer_in_the_cut", "U8"),
-	"removed-voter": scripted("42_removed_only_voter", "U8"),
-	"sealed-parked": scripted("h06_parked_in_a_seal", "U8"),
-	"removed-seal":  scripted("h06_seal_of_the_removed", "H6"),
-	"campaign":      scripted("b06_second_campaign", "U8"),
-	"crowd":         scripted("l01_crowd", "U10"),
+	"unseated":         withMailboxes(3004736),
+	"recover-blind":    withMailboxes(4003797),
+	"lost-mailbox":     scripted("46_lost_mailbox", "U15"),
+	"two-recover":      scripted("47_two_recoveries", "P11"),
+	"claim":            scripted("28_bare_claim", "U12"),
+	"forged":           scripted("29_forged_record", "P-3"),
+	"seatless":         scripted("30_only_seats", "U8"),
+	"silent":           scripted("31_silent_member", "U8"),
+	"idle":             scripted("31_idle_learner", "U8"),
+	"phantoms":         scripted("32_phantoms", "U8"),
+	"asked":            scripted("h06_ask", "H6"),
+	"backdated":        scripted("33_backdated", "L-1"),
+	"large":            scripted("l12_large_room", "U8"),
+	"heir":             scripted("b09_new_heir", "B9"),
+	"lost-device":      scripted("p11_lost_device", "P11"),
+	"pupil":            scripted("34_pupil", "H5"),
+	"twice-voted":      scripted("40_votes_twice", "P-1"),
+	"power-cut":        scripted("p11_power_cut", "P-3"),
+	"newcomer-cut":     scripted("h06_newcomer_in_the_cut", "U8"),
+	"removed-voter":    scripted("42_removed_only_voter", "U8"),
+	"sealed-parked":    scripted("h06_parked_in_a_seal", "U8"),
+	"removed-seal":     scripted("h06_seal_of_the_removed", "H6"),
+	"campaign":         scripted("b06_second_campaign", "U8"),
+	"crowd":            scripted("l01_crowd", "U10"),
 	"tail": func(l *Lab, m mutant.Mutant) *Failure {
 		w := l.quiet(m, 3)
 		leader := w.leader()
@@ -551,4 +550,11 @@ func (s *soleLog) grow() {
 func (s *soleLog) lead() {
 	s.log.Campaign()
 	s.rest()
+}
+
+// withMailboxes plays the world that -mailboxes gives for a seed.
+func withMailboxes(seed uint64) func(*Lab, mutant.Mutant) *Failure {
+	return func(lab *Lab, m mutant.Mutant) *Failure {
+		return lab.Play(Options{Seed: seed, Ordering: OrderingOf(seed), Large: seed%7 == 0, Mailboxes: true, Mutant: m}).Failure
+	}
 }
