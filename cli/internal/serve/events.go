@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"runtime/debug"
 	"slices"
 	"sync"
 	"time"
@@ -31,6 +32,9 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	}
 	_, noMailbox := s.node.MailboxLinks(ctx)
 	s.mailbox = noMailbox == nil // also without the flag: the directory stays a mailbox's
+	if s.mailbox && os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(mailboxGarbage)
+	}
 	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 && !s.mailbox {
 		ready.NoRoom = !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State != chat.Archived })
 	}
@@ -263,6 +267,9 @@ func relayWords(addrs []string) []string {
 	}
 	return words
 }
+
+// mailboxGarbage is how much garbage a mailbox keeps, in percent of what it uses. A small server lacks memory more than time.
+const mailboxGarbage = 40
 
 // mailboxWords tells the person that started a mailbox how others use it. data is the flag that names the node.
 func mailboxWords(ready readyLine, data string) []string {
