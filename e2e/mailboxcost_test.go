@@ -79,8 +79,8 @@ func TestMeasureAMailbox(t *testing.T) {
 		gone.kill()
 		var took []time.Duration
 		for _, m := range members[1:6] {
-			m.up()
 			began := time.Now()
+			m.up()
 			m.untilRoom(room, "it has all", func(r chat.Room) bool { return r.Last.State == chat.Final && r.Last.Text == "The last one." })
 			took = append(took, time.Since(began).Round(10*time.Millisecond))
 			m.kill()
