@@ -16,6 +16,8 @@ const (
 	NoTakingBack Mutant = "no-taking-back"
 	// RecoverBlind (P11): it cuts a Lamport epoch before entries that the others have made final. U1.
 	RecoverBlind Mutant = "recover-blind"
+	// ApartForEver (L11): it waits for others to fetch a former member's last entries, and asks them for no Ack. U8.
+	ApartForEver Mutant = "apart-for-ever"
 	// CopySettles (M13): a restored mailbox settles again after one member, which may have missed what it made final.
 	CopySettles Mutant = "copy-settles"
 )

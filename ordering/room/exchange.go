@@ -286,10 +286,26 @@ func (x *exchange) handleVector(p *peer, m *ordering.Have) {
 	clear(p.holds)
 	p.holds.Merge(m.Vector)
 	x.holders.replace(p.device, m.Vector)
+	if p.lacks > 0 && x.lacksOnlyFormer(m.Vector) && x.cfg.Mutant != mutant.ApartForEver {
+		p.lacks = 0
+	}
 	if m.Answer {
 		x.sendVector(p, false)
 	}
 	x.scheduleFetch()
+}
+
+// lacksOnlyFormer reports whether a peer lacks entries, and all are those of former members. It will not fetch them, so its
+// clock may stay behind though it has caught up (L11).
+func (x *exchange) lacksOnlyFormer(theirs ordering.Vector) (lacks bool) {
+	for o, seq := range x.graph.Have() {
+		if theirs[o] < seq {
+			if lacks = x.peers.former(o.Device); !lacks {
+				break
+			}
+		}
+	}
+	return lacks
 }
 
 // handleTips notes how far a member holds the chains of a view, and schedules a fetch if it has

@@ -183,6 +183,7 @@ func (w *World) takeTurns() {
 	w.act++
 	w.troubled = true
 	final := !slices.ContainsFunc(w.canon.newestConfs(1)[0].voters, func(o ordering.Origin) bool { return !slices.Contains(mailboxes, w.owner(o)) })
+	final = final && !slices.ContainsFunc(members, w.creator().settles) // or the votes may be on their way to a member
 	for _, n := range members {
 		n.kill()
 	}
