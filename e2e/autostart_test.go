@@ -18,6 +18,7 @@ func TestTheWindowStartsWithTheComputerInTheTray(t *testing.T) {
 	w.introduce("Ana")
 	w.shows("lobby")
 	w.keys("ctrl+comma")
+	w.scrollSettings()
 	w.clickOn(label(t, "textAutostartTray"))
 	var command string
 	eventually(t, "an entry for the desktop", func() bool {

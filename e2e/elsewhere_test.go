@@ -57,9 +57,7 @@ func TestAWindowOutlivesTheNodesThatItUses(t *testing.T) {
 	w.picture("elsewhere")
 
 	w.clickOn(label(t, "textSettings"))
-	w.clickOn(label(t, "textLook")) // the wheel turns what is under the pointer
-	w.do("click", "--repeat", "10", "--delay", "20", wheelDown)
-	w.still()
+	w.scrollSettings()
 	w.clickOn(label(t, "textOwnNode"))
 	w.read(label(t, "textWelcome"))
 	w.close()

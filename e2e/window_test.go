@@ -348,6 +348,14 @@ func (w *window) press(text, button string) {
 	w.do("mousemove", "--window", w.id, fmt.Sprint(at.X), fmt.Sprint(at.Y), "click", button)
 }
 
+// scrollSettings brings the end of the open settings into sight.
+func (w *window) scrollSettings() {
+	w.screen.t.Helper()
+	w.clickOn(label(w.screen.t, "textLook")) // the wheel turns what is under the pointer
+	w.do("click", "--repeat", "20", "--delay", "20", wheelDown)
+	w.still()
+}
+
 // choose clicks on a text and then on an item of the menu that opens.
 func (w *window) choose(text, button, item string) {
 	w.screen.t.Helper()
