@@ -149,6 +149,7 @@ func TestTwoWhoAreNeverOnlineTogetherTalkDirectly(t *testing.T) {
 	ana.command("rooms", "direct", "Bob", "--username", "Ana")
 	ana.types("Ana", "Bob", "a secret question")
 	ana.untilRoom("Bob", "the message has its tick", func(r chat.Room) bool { return r.Last.Mailed })
+	stands(t, "the mailbox votes alone", "Bob", two[:1], ledBy("box", 1))
 	ana.kill()
 	bob.alone(func() {
 		bob.untilRoom("Ana", "the request is here", func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRequest })
