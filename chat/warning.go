@@ -62,7 +62,7 @@ const (
 	WarnMailboxDropped WarningKind = "mailbox-dropped"
 
 	WarnRestored        WarningKind = "restored"         // this node was restored or moved, and settles the order again when Members have been online
-	WarnMailboxWaits    WarningKind = "mailbox-waits"    // Members has the only voter, which is connected and settles nothing: it probably has WarnRestored
+	WarnMailboxWaits    WarningKind = "mailbox-waits"    // Members has the only voter, which is connected and settles nothing; empty at a mailbox that lacks its vote
 	WarnMailboxRestored WarningKind = "mailbox-restored" // Members settle the order and came back from an older backup: the room waits for their old selves
 )
 

@@ -163,6 +163,7 @@ func TestARestoredMailboxSettlesNothingBeforeAllMembersWereThere(t *testing.T) {
 	cid.untilWarned(chat.WarnMailboxWaits)
 	bob = bob.again()
 	box.until("it learns that it was set back", func() bool { return box.kept().View().Origin != was })
+	box.untilWarned(chat.WarnMailboxWaits)
 	if w := bob.untilWarned(chat.WarnMailboxRestored); !w.Admin || !slices.Equal(w.Members, []string{"box"}) {
 		t.Errorf("%+v", w)
 	}
@@ -175,7 +176,7 @@ func TestARestoredMailboxSettlesNothingBeforeAllMembersWereThere(t *testing.T) {
 	bob.uses(link, true, cid)
 	sameFinals(2, bob, cid, ana.again())
 	bob.until("the warnings are gone", func() bool {
-		return !bob.isWarned(chat.WarnMailboxRestored, time.Now()) && !box.isWarned(chat.WarnRestored, time.Now())
+		return !bob.isWarned(chat.WarnMailboxRestored, time.Now()) && !box.isWarned(chat.WarnRestored, time.Now()) && !box.isWarned(chat.WarnMailboxWaits, time.Now())
 	})
 }
 

@@ -17,6 +17,10 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 	case w.Kind == chat.WarnRestored:
 		return "This node was restored or moved, and settles " + cmp.Or(w.Room, "a private conversation") + " again when these have been online: " + names + ".",
 			"It keeps messages meanwhile. If one of these devices is lost for good, an administrator removes it from the room."
+	case w.Kind == chat.WarnMailboxWaits && len(w.Members) == 0:
+		return "This mailbox is to settle " + cmp.Or(w.Room, "a private conversation") + ", but has no vote there, and messages wait.",
+			fmt.Sprintf("It gets the votes when most voters are online together. If it was restored from an older backup, an administrator runs: "+
+				"tertulia mailbox settle NAME --room %.12s --lost", w.RoomID)
 	case w.Kind == chat.WarnMailboxWaits:
 		return names + " is online, but makes nothing final. It was probably restored or moved, and waits until every member's device has been online.",
 			"People can go on writing and reading. Its owner sees whom it waits for, on the other computer: tertulia status"
@@ -25,7 +29,8 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 			hint = "Go on without its old self"
 		}
 		return names + " was restored from an older backup. It settles the order, so nothing becomes final.",
-			fmt.Sprintf("%s, and let it settle again: tertulia mailbox settle %s --room %.12s --lost. Without --room, that is for all direct conversations and notes.", hint, first, w.RoomID)
+			fmt.Sprintf("%s, and let it settle again: tertulia mailbox settle %s --room %.12s --lost. Without --room, that is for all direct conversations and notes. "+
+				"What became final after the backup may get another place.", hint, first, w.RoomID)
 	case w.Kind == chat.WarnMailboxFull && len(w.Members) == 0:
 		message = "This mailbox has no space for the room. It keeps what it has, and takes nothing new."
 		if w.OnlyFiles {
@@ -46,12 +51,13 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 			fmt.Sprintf("A mailbox can settle the order. Start one on a computer that is always on: tertulia --headless --mailbox. "+
 				"Then an administrator adds it: tertulia mailbox add LINK --room %.12s --settle", w.RoomID)
 	}
-	hint = "People can go on writing and reading. If it is lost for good, an administrator can take the votes back."
+	who := "an administrator can take"
+	if w.Admin {
+		who = "take"
+	}
 	if w.Member {
 		remove = fmt.Sprintf("tertulia mailbox settle %s --room %.12s --off", first, w.RoomID)
 	}
-	if w.Admin {
-		hint = "People can go on writing and reading. If it is lost for good, take the votes back: " + remove + " --lost"
-	}
-	return "Nothing becomes final until " + names + " can be reached, where the order is settled.", hint
+	return "Nothing becomes final until " + names + " can be reached, where the order is settled.",
+		"People can go on writing and reading. If it is lost for good, " + who + " the votes back: " + remove + " --lost"
 }

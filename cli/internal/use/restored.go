@@ -45,6 +45,7 @@ func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 	if err := all.Wait(); err != nil {
 		return err
 	}
+	m.env.Tell("What became final after the backup may get another place. No message is lost.", "")
 	line := settleLine{Name: name, Room: m.room.Name, RoomID: m.room.ID, Settles: true, Recovered: true}
 	return printResult(m.env, m.json, line, "Messages become final again. %s gets back the votes of %s.", name, m.about())
 }

@@ -57,7 +57,7 @@ if so many settle. A message is then final as soon as its author reaches them.
 While these nodes cannot be reached, people write and read, and nothing becomes final.
 
 If one was restored from an older backup, --lost lets the room go on without its
-old self, and it settles again.`,
+old self, and it settles again. What became final after the backup may get another place.`,
 	}
 	cmd.Flags().BoolVar(&off, "off", false, "take the votes back")
 	cmd.Flags().BoolVar(&lost, "lost", false, "go on without its old self, after it was restored; with --off, "+lostUsage)

@@ -64,7 +64,7 @@ func (r *Room) goOnAnew() {
 		r.breakDown(err)
 		return
 	}
-	r.Log.Warn("this data directory is older than what members remember of it; it goes on as a new instance",
+	r.Log.Warn("the room is fetched anew: its order was recovered elsewhere, or this data directory is an older copy",
 		"was", r.self.Tag(), "is", ordering.Origin{Device: r.self.Device, Instance: instance}.Tag())
 	r.meta, r.joining.StallAt, r.keys.RekeyAt, r.lines.changedFrom = m, time.Time{}, time.Time{}, chat.BeforeAll
 	r.separation.Forget()

@@ -19,6 +19,8 @@ func restored(v *roomview.View) []chat.Warning {
 		for _, d := range v.Order.Awaited {
 			who = append(who, ordering.Origin{Device: d})
 		}
+	case v.Kept && lacksVote(v):
+		w.Kind = chat.WarnMailboxWaits
 	case !v.Inside() || v.Kept:
 		return nil
 	case len(old) > 0:
@@ -45,6 +47,12 @@ func oldSelves(v *roomview.View) []ordering.Origin {
 	}
 	away, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), renewed))
 	return slices.DeleteFunc(away, func(o ordering.Origin) bool { return !renewed(o.Device) || !settlersAre(v, []ordering.Origin{o}) })
+}
+
+// lacksVote reports whether entries wait at a node that is to settle the order, has no vote, and knows no leader.
+func lacksVote(v *roomview.View) bool {
+	o := &v.Order
+	return o.Tentative > 0 && o.Leader == ordering.Origin{} && slices.Contains(v.Settlers, v.Origin.Device) && !slices.Contains(o.Voters, v.Origin)
 }
 
 // settlerWaits reports whether entries wait, and the only voter settles the order, is connected, and does not lead.
