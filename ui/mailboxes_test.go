@@ -80,15 +80,14 @@ func TestAnAdminAddsAMailboxThatSettlesThoughAMemberMustUpdate(t *testing.T) {
 	s.Until("the info, without a question", func() bool { return s.Button(phrase.MailboxAdd) != nil })
 }
 
-func TestRemovingALostMailboxOffersToGoOnWithoutIt(t *testing.T) {
+func TestNothingChangesBeforeOneSaysToGoOnWithoutALostMailbox(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Settles: true, Votes: true, Full: chat.FullForFiles})
 	s.openMailboxes()
 	s.untilDrawn("offline · no space for files · settles the order")
 	s.pictureIfWanted("mailbox-info")
-	s.chooseForMailbox(1)
-	s.Press(phrase.Remove)
+	s.chooseForMailbox(0)
 	s.Until("the offer", func() bool { return s.Reads("lost for good") })
-	if len(n.Said("recover")) > 0 {
+	if len(n.Said("recover"))+len(n.Said("mailbox")) > 0 {
 		t.Error("it went on unasked")
 	}
 	s.Press(phrase.SettleLostGo)
@@ -341,4 +340,26 @@ func (s *stage) pictureIfWanted(name string) {
 	if os.Getenv("TERTULIA_SHOTS") != "" {
 		s.picture(name)
 	}
+}
+
+func TestGoingOnAlsoEndsThePersonsMailboxThatTheRoomHasRemoved(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() {
+		n.Boxes, n.State.Rooms[0].Kind = []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true}}, chat.Direct
+		n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, RoomID: "a", Members: []string{"attic"}, Admin: true, Enough: 1}}
+	})
+	s.Until("the button", s.win.room.Waiting.Action.Visible)
+	test.Tap(s.win.room.Waiting.Action)
+	s.Until("the question", func() bool { return s.Reads(phrase.SettleLostMine) })
+	s.Press(phrase.SettleLostGo)
+	s.Said(n, "recover", "recover a")
+	s.Said(n, "mailbox", `mailbox remove "" p`, `mailbox remove "a" p`)
+}
+
+func TestAMailboxThatIsOnlineIsRemovedAfterOneQuestion(t *testing.T) {
+	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Online: true, Settles: true, Votes: true})
+	s.openMailboxes()
+	s.chooseForMailbox(1)
+	s.Press(phrase.Remove)
+	s.Said(n, "mailbox", `mailbox remove "a" p`)
 }

@@ -120,8 +120,8 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) []*fyne.MenuItem {
 	role := kit.Item(kit.Tr(phrase.Settle), theme.ListIcon(), func() { d.askSettle(room, b, kit.Tr(phrase.SettleCost)).OnHide = changed })
 	switch {
-	case !b.Online && b.Votes && !d.offline():
-		role = kit.Item(kit.Tr(phrase.SettleLostGo), theme.MediaSkipNextIcon(), func() { d.askRecover(room, b, changed) })
+	case !b.Online && b.Votes && !d.offline(): // it could not hand its votes back
+		return []*fyne.MenuItem{kit.DangerItem(kit.Tr(phrase.SettleLostGo), theme.DeleteIcon(), func() { d.askRecover(room, b, changed) })}
 	case b.Settles:
 		role = kit.Item(kit.Tr(phrase.SettleStop), theme.CancelIcon(), func() { d.askUnsettle(room, b).OnHide = changed })
 	}

@@ -81,6 +81,9 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 		}
 		return d.Node.Mailboxes(ctx, "")
 	}, func(mine []chat.Mailbox, _ error) { // a guest has none
+		if i := slices.IndexFunc(mine, func(o chat.Mailbox) bool { return o.Name == b.Name && !o.Online }); i >= 0 && b.PeerID == "" {
+			b = mine[i] // this room has removed it already
+		}
 		listed := slices.ContainsFunc(mine, isLost)
 		own := room == "" || listed
 		isMailbox := own || slices.ContainsFunc(open.Mailboxes, isLost)
