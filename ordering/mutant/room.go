@@ -20,6 +20,9 @@ const (
 	VoteTwice Mutant = "vote-twice"
 )
 
+// FeedsOnward (P5): an observer that has missed a record gets it again only when the room pauses. U8.
+const FeedsOnward Mutant = "feeds-onward"
+
 // ParkCut (H6): a replica keeps the entries of a removed member parked, though the cut of an epoch names them. U8.
 const ParkCut Mutant = "park-cut"
 

@@ -8,6 +8,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/linear"
+	"tertulia/ordering/mutant"
 )
 
 // Observers are fed committed records. A replica that needs records which the log no longer has
@@ -34,8 +35,12 @@ func (f *finality) feed() {
 			continue
 		}
 		has := k.standing.Commit
-		if k.fed <= has || !f.now.Before(k.fedAt.Add(feedRetry)) {
-			k.fed, k.installs = has, false
+		if has != k.had {
+			k.had, k.hadAt = has, f.now
+		}
+		stuck := !k.at.Before(k.hadAt.Add(feedRetry)) && f.cfg.Mutant != mutant.FeedsOnward // while newer records keep coming
+		if k.fed <= has || stuck || !f.now.Before(k.fedAt.Add(feedRetry)) {
+			k.fed, k.installs, k.hadAt = has, false, f.now
 		}
 		for k.fed < f.status.Commit && k.fed < has+feedAhead && !k.installs {
 			snapshot := f.log.FeedsSnapshot(k.fed)

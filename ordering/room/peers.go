@@ -82,8 +82,10 @@ type known struct {
 	dirty    bool               // seen is newer than the disk
 	fed      uint64             // up to where it was sent the control log (P5)
 	fedAt    time.Time
-	installs bool   // it was sent a snapshot last, and can take no records before it has installed that
-	shown    uint64 // the term in which it was last shown who voted for this replica
+	had      uint64    // its commit, when it was last fed
+	hadAt    time.Time // since when records after that one are on their way
+	installs bool      // it was sent a snapshot last, and can take no records before it has installed that
+	shown    uint64    // the term in which it was last shown who voted for this replica
 }
 
 func newPeers(s *shared) *peers {
