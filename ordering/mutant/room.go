@@ -26,6 +26,9 @@ const FeedsOnward Mutant = "feeds-onward"
 // ParkCut (H6): a replica keeps the entries of a removed member parked, though the cut of an epoch names them. U8.
 const ParkCut Mutant = "park-cut"
 
+// ParkSnapshot (H6): the same, though a snapshot covers them. U8.
+const ParkSnapshot Mutant = "park-snapshot"
+
 // Mistakes about a voter that was removed.
 const (
 	// IgnoreRemoval (B13): a leader goes on as a member while its graph lacks its removal. U8, if it is the only voter.

@@ -162,6 +162,9 @@ func (f *finality) add(accepted []dag.Accepted) {
 // makeReady does all that can be done now, and adds the results to the Ready.
 func (f *finality) makeReady() {
 	f.recover()
+	if f.log.Held() != nil && !f.install.done && f.cfg.Mutant != mutant.ParkSnapshot { // H6: the entries of a removed member may be parked
+		f.acceptNamed(f.install.state.Emitted)
+	}
 	if !f.awaitsMember() {
 		f.elect()
 	}

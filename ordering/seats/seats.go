@@ -173,6 +173,9 @@ func (t *table) next() (Plan, bool) {
 	grown := odd(1 + len(stay) + len(spares))
 	kept := odd(min(1+len(stay)+len(down)+len(spares), len(t.voters)|1))
 	size := max(grown, kept)
+	if size == 1 && t.mustGo(t.find(t.self)) { // all votes would lie with one that may have none
+		return t.seatHeir()
+	}
 	if size < 3 && len(t.voters) >= 3 && t.members() >= 3 {
 		return Plan{}, false
 	}

@@ -130,6 +130,7 @@ func TestNextStep(t *testing.T) {
 		{"one of the others makes room for it", "1 2 3", "4", "1f 2f 3f 4", "promote 4, remove 2"},
 		{"it leads, and the others go", "4 1 3", "", "1f 2f 3f 4", "remove 1 3"},
 		{"while nobody may vote, the seats stay", "1 2 3", "", "1f 2f 3f 4!", ""},
+		{"they stay while the only one that may vote is down", "1 2 3", "", "1f 2f 3!", ""},
 		{"two healthy voters become three", "1 2", "", "1 2 3", "learn 3"},
 		{"two healthy voters become one", "1 2", "", "1 2", "remove 2"},
 		{"a new instance replaces the old one", "1 2 3", "3b", "1 2 3x 3b", "promote 3b, remove 3"},

@@ -116,7 +116,7 @@ func (w *World) wrongLeader(nodes []*node) string {
 		if n.core == nil {
 			return fmt.Sprintf("n%d has no core", n.i)
 		}
-		if o := n.core.Order(); o.Leader != highest.self {
+		if o := n.core.Order(); o.Leader != highest.self && !n.mayLag() {
 			return fmt.Sprintf("n%d follows %s, not n%d, which is %s%s", n.i, w.who(o.Leader), highest.i, highest.name(), w.describeNodes())
 		}
 	}

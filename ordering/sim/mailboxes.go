@@ -131,7 +131,7 @@ func (w *World) hitMailbox() {
 		m = pick(r, members)
 		fallthrough
 	default:
-		if !m.older {
+		if !m.older && !m.leaving { // a full disk may have lost the removal of one that goes
 			admin.settlesAt(m, !admin.settles(m))
 		}
 	}
