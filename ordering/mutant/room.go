@@ -23,6 +23,9 @@ const (
 // FeedsOnward (P5): an observer that has missed a record gets it again only when the room pauses. U8.
 const FeedsOnward Mutant = "feeds-onward"
 
+// StaleStanding (B12): a standing that was long on its way through others replaces a newer one. P-7.
+const StaleStanding Mutant = "stale-standing"
+
 // ParkCut (H6): a replica keeps the entries of a removed member parked, though the cut of an epoch names them. U8.
 const ParkCut Mutant = "park-cut"
 

@@ -96,6 +96,9 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 	if s.Origin.Device != d {
 		return ordering.Refuse(ordering.Malformed, ordering.EntryID{})
 	}
+	if !direct && st.peers.hears(st.peers.live[d]) && st.cfg.Mutant != mutant.StaleStanding {
+		return nil // B12: it may be older than the one that came directly
+	}
 	first, ok := st.peers.learn(s, direct)
 	if !ok {
 		return ordering.Refuse(ordering.TooMany, ordering.EntryID{})

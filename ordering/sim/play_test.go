@@ -225,6 +225,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"settling-mode":    scripted("45_settling_mailbox", "M4"),
 	"restored-mailbox": scripted("48_restored_mailbox", "P-1"),
 	"missed-feed":      scripted("49_missed_record", "U8"),
+	"late-standing":    scripted("50_late_standing", "P-7"),
 	"park-snapshot":    scripted("h06_parked_in_a_snapshot", "U8"),
 	"apart":            withMailboxes(5002859),
 	"unseated":         withMailboxes(3004736),
