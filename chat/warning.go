@@ -21,6 +21,8 @@ type Warning struct {
 	OnlyFiles bool // WarnMailboxFull: messages still have space
 	Admin     bool // WarnMailboxAway, WarnMailboxRestored, WarnNeedsMailbox: this node is an administrator, and can change that
 	Member    bool // WarnMailboxAway, WarnMailboxRestored: the first of Members is a member, not a mailbox
+
+	PeerID string // WarnMailboxAway, WarnMailboxDropped: of the first of Members
 }
 
 // WarningKind says what a Warning is about. docs/reference.md tells what to do.

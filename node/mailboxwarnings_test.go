@@ -66,7 +66,7 @@ func TestTheWarningOfASettlerThatIsAwaySaysThatItIsAMember(t *testing.T) {
 	})
 	server.stop()
 	ana.say("meanwhile")
-	if w := ana.untilWarned(chat.WarnMailboxAway); !w.Member {
+	if w := ana.untilWarned(chat.WarnMailboxAway); !w.Member || w.PeerID == "" {
 		t.Errorf("it warns: %+v", w)
 	}
 }

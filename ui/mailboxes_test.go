@@ -211,7 +211,7 @@ func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) 
 	s, n := withMailboxes(t, lost...)
 	warn := func(admin bool) {
 		changeNode(n, func() {
-			n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxAway, RoomID: "a", Members: []string{"attic"}, Admin: admin}}
+			n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxAway, RoomID: "a", PeerID: "p", Members: []string{"attic"}, Admin: admin}}
 		})
 	}
 	banner, pass := s.win.room.Waiting, s.holdOutages()
@@ -284,7 +284,7 @@ func (s *stage) holdOutages() (pass func() int) {
 func TestTheBannerOffersToGoOnOnlyAfterALongOutageOfTheOtherComputer(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: "p", Settles: true, Votes: true})
 	button, pass := s.win.room.Waiting.Action, s.holdOutages()
-	away := chat.Warning{Kind: chat.WarnMailboxAway, RoomID: "a", Members: []string{"attic"}, Admin: true}
+	away := chat.Warning{Kind: chat.WarnMailboxAway, RoomID: "a", PeerID: "p", Members: []string{"attic"}, Admin: true}
 	for _, warnings := range [][]chat.Warning{{away}, {away, {Kind: chat.WarnNoNetwork}}, {away}} {
 		changeNode(n, func() { n.State.Warnings = warnings })
 		if s.Until("the warnings", func() bool { return len(s.win.shown.View.Warnings) == len(warnings) }); button.Visible() {
@@ -346,7 +346,7 @@ func TestGoingOnAlsoEndsThePersonsMailboxThatTheRoomHasRemoved(t *testing.T) {
 	s, n := withMailboxes(t)
 	changeNode(n, func() {
 		n.Boxes, n.State.Rooms[0].Kind = []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true}}, chat.Direct
-		n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, RoomID: "a", Members: []string{"attic"}, Admin: true, Enough: 1}}
+		n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, RoomID: "a", PeerID: "p", Members: []string{"attic"}, Admin: true, Enough: 1}}
 	})
 	s.Until("the button", s.win.room.Waiting.Action.Visible)
 	test.Tap(s.win.room.Waiting.Action)
@@ -362,4 +362,20 @@ func TestAMailboxThatIsOnlineIsRemovedAfterOneQuestion(t *testing.T) {
 	s.chooseForMailbox(1)
 	s.Press(phrase.Remove)
 	s.Said(n, "mailbox", `mailbox remove "a" p`)
+}
+
+func TestALostComputerIsNotTakenForAMailboxOfTheSameName(t *testing.T) {
+	s, n := withMailboxes(t)
+	changeNode(n, func() {
+		n.Boxes, n.State.Rooms[0].Kind = []chat.Mailbox{{Name: "attic", PeerID: "p", Settles: true}}, chat.Direct
+		n.State.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, RoomID: "a", PeerID: "q", Members: []string{"attic"}, Admin: true, Enough: 1}}
+	})
+	s.Until("the button", s.win.room.Waiting.Action.Visible)
+	test.Tap(s.win.room.Waiting.Action)
+	s.Until("the question", func() bool { return s.Reads("lost for good") })
+	s.Press(phrase.SettleLostGo)
+	s.Said(n, "recover", "recover a")
+	if said := n.Said("mailbox"); len(said) > 0 {
+		t.Errorf("the person's mailbox is touched: %q", said)
+	}
 }

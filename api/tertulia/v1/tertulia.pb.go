@@ -9320,7 +9320,9 @@ type Warning struct {
 	// With mailbox-away: this node is an administrator, and can take the votes back.
 	Admin bool `protobuf:"varint,14,opt,name=admin,proto3" json:"admin,omitempty"`
 	// With mailbox-away: the first of the members is a member, not a mailbox.
-	Member        bool `protobuf:"varint,15,opt,name=member,proto3" json:"member,omitempty"`
+	Member bool `protobuf:"varint,15,opt,name=member,proto3" json:"member,omitempty"`
+	// With mailbox-away and mailbox-dropped: of the first of the members.
+	PeerId        string `protobuf:"bytes,16,opt,name=peer_id,json=peerId,proto3" json:"peer_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9458,6 +9460,13 @@ func (x *Warning) GetMember() bool {
 		return x.Member
 	}
 	return false
+}
+
+func (x *Warning) GetPeerId() string {
+	if x != nil {
+		return x.PeerId
+	}
+	return ""
 }
 
 type ViewRequest struct {
@@ -14285,7 +14294,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\amailbox\x18\x1f \x01(\v2\x1a.tertulia.v1.MailboxStatusR\amailbox\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xeb\x02\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x84\x03\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -14303,7 +14312,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"only_files\x18\r \x01(\bR\tonlyFiles\x12\x14\n" +
 	"\x05admin\x18\x0e \x01(\bR\x05admin\x12\x16\n" +
-	"\x06member\x18\x0f \x01(\bR\x06member\"\r\n" +
+	"\x06member\x18\x0f \x01(\bR\x06member\x12\x17\n" +
+	"\apeer_id\x18\x10 \x01(\tR\x06peerId\"\r\n" +
 	"\vViewRequest\"\x98\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +

@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/p2p"
 	"tertulia/storage"
 )
 
@@ -27,7 +28,7 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 	admin, explained := v.Private() || v.Room.Admin, false
 	away, enough := v.VotersAway(v.Online)
 	for _, d := range rp.dropped(v) {
-		w := chat.Warning{Kind: chat.WarnMailboxDropped, Members: []string{v.TitleOf(d)}, Admin: admin}
+		w := chat.Warning{Kind: chat.WarnMailboxDropped, Members: []string{v.TitleOf(d)}, PeerID: p2p.PeerIDOf(d), Admin: admin}
 		if slices.ContainsFunc(away, func(o ordering.Origin) bool { return o.Device == d }) {
 			w.Enough, explained = enough, len(away) == 1
 		}
@@ -37,8 +38,10 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 	case len(away) == 0 || v.Order.Tentative == 0 || explained:
 	case settlersAre(v, away):
 		names := v.TitlesOf(away)
-		member := slices.ContainsFunc(away, func(o ordering.Origin) bool { return v.Member[o.Device] && v.TitleOf(o.Device) == names[0] })
-		all = append(all, chat.Warning{Kind: chat.WarnMailboxAway, Members: names, Enough: enough, Admin: admin, Member: member})
+		first := away[slices.IndexFunc(away, func(o ordering.Origin) bool { return v.TitleOf(o.Device) == names[0] })].Device
+		all = append(all, chat.Warning{
+			Kind: chat.WarnMailboxAway, Members: names, PeerID: p2p.PeerIDOf(first), Enough: enough, Admin: admin, Member: v.Member[first],
+		})
 	case !v.Private() && len(v.Settlers) == 0:
 		if since := rp.waitingSince(ctx, v); !since.IsZero() && now.Sub(since) >= adviseAfter {
 			all = append(all, chat.Warning{Kind: chat.WarnNeedsMailbox, Admin: v.Room.Admin})

@@ -59,10 +59,7 @@ func (d *Dialogs) GoOn(room *chat.Room) func() {
 	if i < 0 {
 		return nil
 	}
-	lost := chat.Mailbox{Name: warnings[i].Members[0]} // a member, or a mailbox that was removed
-	if k := slices.IndexFunc(room.Mailboxes, func(b chat.Mailbox) bool { return b.Name == lost.Name }); k >= 0 && !warnings[i].Member {
-		lost = room.Mailboxes[k]
-	}
+	lost := chat.Mailbox{Name: warnings[i].Members[0], PeerID: warnings[i].PeerID} // also a member, or a mailbox that was removed
 	return func() { d.askRecover(room.ID, lost, nil) }
 }
 
@@ -81,9 +78,6 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 		}
 		return d.Node.Mailboxes(ctx, "")
 	}, func(mine []chat.Mailbox, _ error) { // a guest has none
-		if i := slices.IndexFunc(mine, func(o chat.Mailbox) bool { return o.Name == b.Name && !o.Online }); i >= 0 && b.PeerID == "" {
-			b = mine[i] // this room has removed it already
-		}
 		listed := slices.ContainsFunc(mine, isLost)
 		own := room == "" || listed
 		isMailbox := own || slices.ContainsFunc(open.Mailboxes, isLost)
