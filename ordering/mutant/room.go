@@ -26,6 +26,9 @@ const FeedsOnward Mutant = "feeds-onward"
 // StaleStanding (B12): a standing that was long on its way through others replaces a newer one. P-7.
 const StaleStanding Mutant = "stale-standing"
 
+// SparesTheView (L11): a member of the view is not asked for its Ack until it has said that it has caught up. U8.
+const SparesTheView Mutant = "spares-the-view"
+
 // ParkCut (H6): a replica keeps the entries of a removed member parked, though the cut of an epoch names them. U8.
 const ParkCut Mutant = "park-cut"
 

@@ -79,7 +79,7 @@ func (f *finality) acknowledge() {
 	}
 	if !f.holdback.Member() {
 		for _, v := range f.holdback.WaitsFor() {
-			if !f.peers.apart(v.Device) {
+			if !f.peers.ahead(v.Device) && (f.cfg.Mutant != mutant.SparesTheView || !f.peers.apart(v.Device)) {
 				f.peers.signal(v.Device, &a)
 			}
 		}

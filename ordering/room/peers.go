@@ -189,7 +189,13 @@ func (ps *peers) catchingUp(d ordering.DeviceKey) bool {
 // needed for that, and neither can use the news of the other yet.
 func (ps *peers) apart(d ordering.DeviceKey) bool {
 	p := ps.connected[d]
-	return p != nil && (p.lacks > 0 || ps.graph.Clock() < p.ahead)
+	return p != nil && p.lacks > 0 || ps.ahead(d)
+}
+
+// ahead reports whether this replica still catches up with a connected one.
+func (ps *peers) ahead(d ordering.DeviceKey) bool {
+	p := ps.connected[d]
+	return p != nil && ps.graph.Clock() < p.ahead
 }
 
 // former reports whether a device is known to have left or to be removed. A device whose Admit is not

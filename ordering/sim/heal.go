@@ -107,7 +107,9 @@ func (w *World) chooseMajority(r *rand.Rand) []*node {
 	}
 	if len(chosen) > 1 { // who has only the beginning of the room knows nobody but its creator
 		chosen = slices.DeleteFunc(slices.Clone(chosen), func(n *node) bool {
-			return !slices.ContainsFunc(chosen, func(m *node) bool { return m != n && n.knows(m) && (n.core != nil || n.disk.admits(m)) })
+			return !slices.ContainsFunc(chosen, func(m *node) bool {
+				return m != n && n.knows(m) && (n.core != nil || n.disk.admits(m)) && (!n.mailbox || !m.older) // an older member uses no mailbox
+			})
 		})
 	}
 	if !enough() {

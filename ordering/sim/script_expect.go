@@ -24,6 +24,7 @@ var conditions = map[string]func(s *script, args []string) (holds, error){
 	"final": (*script).isFinal, "news": (*script).isNews, "once": (*script).isOnce, "all": (*script).isAll, "late": (*script).isLate, "order": (*script).isOrder, "last": (*script).isLast,
 	"finals": (*script).isFinals, "shown": (*script).isShown, "waits": (*script).isWaits, "voters": (*script).isVoters, "joint": (*script).isJoint,
 	"instance": (*script).isInstance, "installs": (*script).isInstalls, "dead": (*script).isDead, "clock": (*script).isClock, "epoch": (*script).isEpoch, "admins": (*script).isAdmins, "members": (*script).isMembers,
+	"caughtup": (*script).isCaughtUp,
 }
 
 var errNotSo = errors.New("does not hold")
@@ -100,6 +101,19 @@ func (s *script) isLeader(args []string) (holds, error) {
 	return func() string {
 		if l := s.leader(); l != n.title() {
 			return "the leader is " + l
+		}
+		return ""
+	}, err
+}
+
+// caughtup n4: it takes no connected replica for one that is catching up (L11).
+func (s *script) isCaughtUp(args []string) (holds, error) {
+	n, err := s.one(args, 0)
+	return func() string {
+		for _, r := range n.core.Order().Replicas {
+			if r.CatchingUp {
+				return "a replica is catching up"
+			}
 		}
 		return ""
 	}, err
