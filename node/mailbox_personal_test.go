@@ -252,3 +252,21 @@ func TestSettlingNamesTheMembersThatHaveToUpdate(t *testing.T) {
 		}
 	}
 }
+
+func TestARequestWaitsAtTheMailboxForEachNameOfANode(t *testing.T) {
+	t.Parallel()
+	all := acquainted(t, "Ana", "Bob")
+	ana, bob := all[0], all[1]
+	box, link := postOffice(t, "box")
+	bob.announces(link, true, ana)
+	must(bob.Send(t.Context(), chat.Draft{Room: lobby, Username: "Roberto", Text: "my other name"}))(t)
+	ana.untilRead("my other name", isFinal)
+	other := ana.rowSaying("my other name").ClientKey
+	ana.until("it is told of the mailbox for that name", func() bool {
+		return len(must(ana.host.Store.QuietLines(t.Context(), ana.inner().ID, other, 1))(t)) > 0
+	})
+	bob.stop()
+	room, _ := ana.writeTo("Roberto", "oi")
+	ana.leavesFor(bob, box, room)
+	bob.again().untilSaid(room, chat.WaitRequest, "oi")
+}

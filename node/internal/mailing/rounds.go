@@ -141,12 +141,12 @@ func (o *round) once(c chore, do func() error) bool {
 var errUnreached = errors.New("mailing: the mailbox cannot be reached")
 
 func (o *round) run(ctx context.Context) {
-	name, key := o.person(ctx)
+	persons := o.persons(ctx)
 	for _, c := range o.list.Choices {
 		if c.Removed {
-			o.remove(ctx, c, key)
-		} else if key != nil {
-			o.tell(ctx, c, key)
+			o.remove(ctx, c, persons)
+		} else {
+			o.tell(ctx, c, persons)
 		}
 	}
 	for _, r := range o.client.rooms.All() {
@@ -157,36 +157,53 @@ func (o *round) run(ctx context.Context) {
 				o.admit(ctx, r)
 			}
 			o.keep(ctx, r)
-		case o.list.Version > 0 && key != nil && v.Authors.AtHome(v.Origin.Device, people.PersonKey(key)):
-			o.once(chore{what: "announce", where: r.ID, version: o.list.Version}, func() error { return announce(ctx, r, name, key, o.list) })
+		case o.list.Version > 0:
+			for name, key := range persons {
+				if v.Authors.AtHome(v.Origin.Device, people.PersonKey(key)) {
+					o.once(chore{what: "announce as " + name, where: r.ID, version: o.list.Version}, func() error { return announce(ctx, r, name, key, o.list) })
+				}
+			}
 		}
 	}
 }
 
-// person returns the person of this node. The key is nil until there is one.
-func (o *round) person(ctx context.Context) (string, ed25519.PrivateKey) {
+// persons returns the keys of all names under which this node can be asked for a direct conversation.
+func (o *round) persons(ctx context.Context) map[string]ed25519.PrivateKey {
 	if len(o.list.Choices) == 0 && o.list.Version == 0 {
-		return "", nil
+		return nil
 	}
-	name, err := o.directs.Asker(ctx, "")
-	if err != nil {
-		return "", nil
+	keys := make(map[string]ed25519.PrivateKey)
+	add := func(name string) {
+		if key, used := o.client.people.UsedKey(ctx, name); used {
+			keys[name] = key
+		}
 	}
-	key, _ := o.client.people.UsedKey(ctx, name)
-	return name, key
+	if name, err := o.directs.Asker(ctx, ""); err == nil {
+		add(name)
+	}
+	for _, r := range o.client.rooms.All() {
+		for _, a := range r.View().Authors[o.client.host.Device] {
+			if a.IsOwner() {
+				add(a.Name)
+			}
+		}
+	}
+	return keys
 }
 
-// tell tells a mailbox whether the person uses it.
-func (o *round) tell(ctx context.Context, c choice, key ed25519.PrivateKey) {
+// tell tells a mailbox whether the persons use it.
+func (o *round) tell(ctx context.Context, c choice, persons map[string]ed25519.PrivateKey) {
 	h := o.client.host
-	o.once(chore{"tell", people.PersonKey(key), c.device(), c.Made}, func() error {
-		_, err := mailbox.Use.Ask(ctx, h.Net, c.device(), ordering.RoomID{}, mailbox.NewUser(key, h.Device, c.device(), c.at.Secret, !c.Removed))
-		return err
-	})
+	for _, key := range persons {
+		o.once(chore{"tell", people.PersonKey(key), c.device(), c.Made}, func() error {
+			_, err := mailbox.Use.Ask(ctx, h.Net, c.device(), ordering.RoomID{}, mailbox.NewUser(key, h.Device, c.device(), c.at.Secret, !c.Removed))
+			return err
+		})
+	}
 }
 
 // remove takes a mailbox out of the private rooms, and then off the list. One that is lost is not waited for.
-func (o *round) remove(ctx context.Context, c choice, key ed25519.PrivateKey) {
+func (o *round) remove(ctx context.Context, c choice, persons map[string]ed25519.PrivateKey) {
 	removed := o.once(chore{what: "remove", where: c.device(), version: c.Made}, func() (errs error) {
 		for _, r := range o.client.rooms.All() {
 			if v := r.View(); v.Private() && v.Inside() && v.IsMailbox(c.device()) {
@@ -198,9 +215,7 @@ func (o *round) remove(ctx context.Context, c choice, key ed25519.PrivateKey) {
 	if !removed {
 		return
 	}
-	if key != nil {
-		o.tell(ctx, c, key)
-	}
+	o.tell(ctx, c, persons)
 	o.once(chore{what: "forget", where: c.device(), version: c.Made}, func() error {
 		return o.edit(ctx, func(l *list) error {
 			l.Choices = slices.DeleteFunc(l.Choices, func(x choice) bool { return x.device() == c.device() && x.Made == c.Made })
