@@ -375,7 +375,5 @@ func TestALostComputerIsNotTakenForAMailboxOfTheSameName(t *testing.T) {
 	s.Until("the question", func() bool { return s.Reads("lost for good") })
 	s.Press(phrase.SettleLostGo)
 	s.Said(n, "recover", "recover a")
-	if said := n.Said("mailbox"); len(said) > 0 {
-		t.Errorf("the person's mailbox is touched: %q", said)
-	}
+	s.Said(n, "mailbox", `mailbox settle "a" q false`)
 }
