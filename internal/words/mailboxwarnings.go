@@ -19,7 +19,7 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 			"It keeps messages meanwhile. If one of these devices is lost for good, an administrator removes it from the room."
 	case w.Kind == chat.WarnMailboxWaits && len(w.Members) == 0:
 		return "This mailbox is to settle " + cmp.Or(w.Room, "a private conversation") + ", but has no vote there, and messages wait.",
-			fmt.Sprintf("It gets the votes when most voters are online together. If it was restored from an older backup, an administrator runs: "+
+			fmt.Sprintf("It gets the votes when most voters are online together. If it was restored from an older backup, an administrator runs this on the other computer: "+
 				"tertulia mailbox settle NAME --room %.12s --lost", w.RoomID)
 	case w.Kind == chat.WarnMailboxWaits:
 		return names + " is online, but makes nothing final. It was probably restored or moved, and waits until every member's device has been online.",

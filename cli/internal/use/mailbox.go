@@ -128,7 +128,7 @@ var stoppedWords = map[chat.WarningKind]string{
 // tellStopped says why a node that settles the order of a room makes nothing final, and what helps. "" is every room.
 func tellStopped(env command.Env, warnings []chat.Warning, room string) {
 	for _, w := range warnings {
-		if (stoppedWords[w.Kind] != "" || w.Kind == chat.WarnRestored) && (room == "" || w.RoomID == room) {
+		if (stoppedWords[w.Kind] != "" || w.Kind == chat.WarnRestored || w.Kind == chat.WarnMailboxDropped && w.Enough > 0) && (room == "" || w.RoomID == room) {
 			message, hint := terminal.WarningWords(w)
 			env.Tell(fmt.Sprintf("%s: %s", cmp.Or(w.Room, w.RoomID[:min(len(w.RoomID), 12)]), message), hint)
 		}
@@ -241,7 +241,7 @@ Without --room, it keeps ` + personal + `.`,
 			if added.Votes, err = m.awaitVotes(ctx, added.PeerID, added.Name, flags.wait); err != nil {
 				return err
 			}
-			if settles = " It is to settle the order."; added.Votes {
+			if settles = " It will get the votes by itself, and then settle the order."; added.Votes {
 				settles = " It settles the order."
 			}
 			defer m.tellCost()

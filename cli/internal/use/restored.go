@@ -3,6 +3,7 @@ package use
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
+	"tertulia/client"
 )
 
 // settleAgainWait bounds the call that gives the role back, which also an interrupted command makes.
@@ -30,24 +32,42 @@ func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 	}
 	var all errgroup.Group
 	all.SetLimit(recoveriesNow)
+	var lacking []string // rooms that the backup does not have
 	needed := false
 	for _, w := range view.Warnings {
 		i := slices.IndexFunc(w.Members, func(n string) bool { return strings.EqualFold(n, name) })
-		if w.Kind == chat.WarnMailboxRestored && i >= 0 && slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.ID == w.RoomID }) {
+		switch {
+		case i < 0 || !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.ID == w.RoomID }):
+		case w.Kind == chat.WarnMailboxRestored:
 			needed = true
 			all.Go(func() error { return m.leaveOldSelf(ctx, w.RoomID, w.Members[i]) })
+		case w.Kind == chat.WarnMailboxDropped:
+			lacking = append(lacking, w.Room)
 		}
 	}
-	if !needed {
+	if !needed && lacking == nil {
 		return chat.Errorf(chat.CodeInvalid, "--lost needs --off here: nothing waits for an old self of %s in %s.", name, m.about()).
 			WithHint("To see what a room waits for: tertulia status")
 	}
 	if err := all.Wait(); err != nil {
 		return err
 	}
+	if lacking != nil {
+		return m.errLacks(name, lacking)
+	}
 	m.env.Tell("What became final after the backup may get another place. No message is lost.", "")
 	line := settleLine{Name: name, Room: m.room.Name, RoomID: m.room.ID, Settles: true, Recovered: true}
 	return printResult(m.env, m.json, line, "Messages become final again. %s gets back the votes of %s.", name, m.about())
+}
+
+// errLacks says how rooms get back to a mailbox that has nothing of them.
+func (m *mailboxUser) errLacks(name string, rooms []string) error {
+	flag := ""
+	if m.room.ID != "" {
+		flag = fmt.Sprintf(" --room %.12s", m.room.ID)
+	}
+	return chat.Errorf(chat.CodeConflict, "%s does not keep these rooms, which may be newer than its backup: %s.", name, strings.Join(rooms, ", ")).
+		WithHint("First: tertulia mailbox remove %s%s --lost. Then: tertulia mailbox add LINK%s --settle", client.ShellWord(name), flag, flag)
 }
 
 // leaveOldSelf recovers a room. Only its creator may do so without taking the votes back first.

@@ -74,3 +74,10 @@ func TestARequestSaysWhetherItsMessagesWaitAtAMailbox(t *testing.T) {
 		}
 	}
 }
+
+func TestAConversationThatIsNewerThanTheBackupIsNamedWithItsRepair(t *testing.T) {
+	n, id := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Direct })
+	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, Room: "Bob", RoomID: id, Members: []string{"pi"}, Enough: 1}}
+	n.says(t, "mailbox settle pi --lost", "newer than its backup: Bob.", "--off")
+	n.says(t, "mailbox list", "Bob: The mailbox pi does not keep", "--off")
+}

@@ -191,7 +191,7 @@ func (m *mailboxUser) tellRecovery(name string, err error) (bool, error) {
 	switch {
 	case err == nil:
 		m.env.Tell(subject+" goes on without "+name+". Messages become final again.", "")
-		m.env.Tell("If it was not lost after all, what became final there in the meantime may get another place. No message is lost.", "")
+		m.env.Tell("If it was not lost after all, what became final there in the meantime may get another place. Messages that only it has may never arrive.", "")
 		return true, nil
 	case chat.CodeOf(err) == chat.CodeInvalid:
 		m.env.Tell("The room did not need --lost: enough voters can be reached.", "")
