@@ -70,3 +70,24 @@ func TestTheWarningOfASettlerThatIsAwaySaysThatItIsAMember(t *testing.T) {
 		t.Errorf("it warns: %+v", w)
 	}
 }
+
+func TestAMailboxThatLostARoomGetsItAgainFromAMemberOtherThanItsCreator(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	box, link := postOffice(t, "box")
+	must(0, ana.PromoteMember(t.Context(), lobby, "n2"))(t)
+	ana.uses(link, true, bob)
+	must(bob.AddMailbox(t.Context(), chat.MailboxOptions{Room: bob.create("other").ID, Link: link}))(t) // keeps the connection
+	ana.stop()
+	must(0, box.DropKeptRoom(t.Context(), lobby))(t)
+	bob.untilWarned(chat.WarnMailboxDropped)
+	must(0, bob.RemoveMailbox(t.Context(), lobby, "box"))(t)
+	bob.until("it misses the mailbox", func() bool { return len(bob.inner().View().Order.WaitingFor) > 0 })
+	must(0, bob.RecoverRoom(t.Context(), lobby))(t)
+	bob.uses(link, true)
+	bob.say("after it")
+	bob.untilRead("after it", func(m chat.Message) bool { return m.Mailed && isFinal(m) })
+	bob.stop()
+	ana.again().untilRead("after it", isFinal)
+}

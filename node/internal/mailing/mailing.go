@@ -65,6 +65,9 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 	if err := ask(genesis.Bytes()); err != nil {
 		return explain(err, l.Username)
 	}
+	if err := r.Reintroduce(ctx, d); err != nil {
+		return err
+	}
 	addrs := slices.DeleteFunc(slices.Clone(l.Node.Addrs), func(a string) bool { return len(a) > ordering.MaxMailboxAddr })
 	addrs = addrs[:min(len(addrs), ordering.MaxMailboxAddrs)]
 	for _, b := range r.View().Mailboxes {

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"context"
 	"maps"
 
 	"tertulia/chat"
@@ -52,6 +53,15 @@ func (s *strangers) introduce() {
 	for _, at := range g.Admissions(s.self.Device, maxIntroduction) {
 		s.showEntry(at, to...)
 	}
+}
+
+// Reintroduce has this device introduce itself to a mailbox once more. One that has just begun to keep the room has
+// ignored an earlier introduction, and knows only the creator.
+func (r *Room) Reintroduce(ctx context.Context, mailbox ordering.DeviceKey) error {
+	return r.post(ctx, func() {
+		delete(r.strangers.introduced, mailbox)
+		r.strangers.introduce()
+	})
 }
 
 // meet takes an entry by which a stranger shows that it is a member or a mailbox, and reports whether it was looked
