@@ -106,7 +106,7 @@ func (vs *views) tellChanges(old, v *roomview.View, members bool) {
 	}
 	switch {
 	case old == nil && v.KeptFromGuests(): // it is not registered yet, so guests would be told
-	case members || from != "" || !v.Room.Equal(&old.Room) || !v.SameForPhones(old):
+	case members || from != "" || !v.Room.Equal(&old.Room) || v.Removed != old.Removed || !v.SameForPhones(old):
 		vs.Host.Notify(chat.Changes{Node: members, Rooms: map[string]string{v.Room.ID: from}})
 	case !v.SameStatus(old):
 		vs.Host.Notify(chat.Changes{})
