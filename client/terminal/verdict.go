@@ -93,6 +93,9 @@ func (s *session) unsent(lines []input, refused string) error {
 		count = fmt.Sprintf("%d messages are", len(lines))
 	}
 	hint := "Send them again with the same client_id: messages that had arrived are not repeated."
+	if !s.cfg.JSON {
+		hint = "See what arrived with: tertulia history --tentative --last 20"
+	}
 	switch {
 	case s.node.Keeps():
 		if s.cfg.UntilFinal {
@@ -102,8 +105,6 @@ func (s *session) unsent(lines []input, refused string) error {
 	case s.cfg.UntilFinal:
 		goal = "final"
 		hint = "A message on the node becomes final when enough members can be reached; see: tertulia status. " + hint
-	case s.console != nil:
-		hint = "See what arrived with: tertulia history --tentative --last 20"
 	}
 	if !s.ended && s.full() && s.console == nil {
 		refused += fmt.Sprintf(" The input after %s was not read.", s.named(lines[len(lines)-1]))

@@ -39,7 +39,8 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 		return message, fmt.Sprintf("If the disk has space, raise the quota: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
 	case w.Kind == chat.WarnMailboxDropped && w.Enough > 0:
 		return "The mailbox " + names + " does not keep the room any more. It settled the order, so nothing becomes final.",
-			"An administrator takes the votes back, and can then add its link again: " + remove + " --lost"
+			"It may have been restored from a backup that is older than the room. An administrator takes the votes back, and can then add its link again with --settle: " +
+				remove + " --lost"
 	case w.Kind == chat.WarnMailboxDropped:
 		return "The mailbox " + names + " does not keep the room any more.", "An administrator can add its link again, or remove it: " + remove
 	case w.Kind == chat.WarnMailboxFull && w.OnlyFiles:

@@ -99,7 +99,7 @@ func searchCommand(env command.Env) *cobra.Command {
 		Example: "  tertulia search soup --from Ana\n  tertulia search --has picture --since 2026-03-01",
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&q.Room, "room", "", "`NAME` of a room, its id or a unique beginning of that; empty = all rooms")
+	cmd.Flags().StringVar(&q.Room, "room", "", "`NAME` of a room, its id or at least 6 characters of that; empty = all rooms")
 	cmd.Flags().IntVar(&q.Limit, "limit", defaultFound, fmt.Sprintf("print at most `N` messages, up to %d", chat.MaxPage))
 	for _, f := range searchFilters {
 		cmd.Flags().String(f.name, "", f.usage)

@@ -39,7 +39,7 @@ limits and drop.`
 func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.Context, m mailboxUser, args []string) error) {
 	var ref string
 	flags := addClientFlags(cmd)
-	cmd.Flags().StringVar(&ref, "room", "", "`NAME` of the room, its id or a unique beginning of that; without it: "+personal)
+	cmd.Flags().StringVar(&ref, "room", "", "`NAME` of the room, its id or at least 6 characters of that; without it: "+personal)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		m := mailboxUser{env: env, node: c, json: flags.json}
 		if flags.given("room") && ref == "" {

@@ -20,7 +20,7 @@ import (
 
 // roomFlag adds --room to a command that concerns one room.
 func roomFlag(cmd *cobra.Command, ref *string) {
-	cmd.Flags().StringVar(ref, "room", "", "`NAME` of the room, its id or a unique beginning of that; empty = the only room, else the lobby")
+	cmd.Flags().StringVar(ref, "room", "", "`NAME` of the room, its id or at least 6 characters of that; empty = the only room, else the lobby")
 }
 
 // roomArgument has a command take the room as its argument, too: most people write it so.

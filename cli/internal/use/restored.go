@@ -55,7 +55,7 @@ func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 	if lacking != nil {
 		return m.errLacks(name, lacking)
 	}
-	m.env.Tell("What became final after the backup may get another place. No message is lost.", "")
+	m.env.Tell("What became final after the backup may get another place. No message is lost: one that only its author has arrives when the author is online.", "")
 	line := settleLine{Name: name, Room: m.room.Name, RoomID: m.room.ID, Settles: true, Recovered: true}
 	return printResult(m.env, m.json, line, "Messages become final again. %s gets back the votes of %s.", name, m.about())
 }
