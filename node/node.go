@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -119,7 +120,9 @@ type Node struct {
 
 	// telling is held from looking at the rooms until the network was told of
 	// them, so that what it was told last is the newest. It comes before the lock of the connections.
-	telling sync.Mutex
+	telling    sync.Mutex
+	tieChanges atomic.Uint64 // calls of membersChanged
+	tiesTold   uint64        // how many of them the network knows of; telling guards it
 }
 
 // Open locks the data directory and reads what is in it. The error is a

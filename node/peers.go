@@ -27,8 +27,14 @@ func (n *Node) membersChanged() {
 	if n.host.Net == nil {
 		return // still loading
 	}
+	change := n.tieChanges.Add(1)
 	n.telling.Lock()
 	defer n.telling.Unlock()
+	if n.tiesTold >= change {
+		return // a peer that comes changes all its rooms at once, and one look serves those that waited
+	}
+	n.tiesTold = n.tieChanges.Load()
+	addrs := map[ordering.DeviceKey][]string{} // of mailboxes, as remembered last
 	topics := map[ordering.RoomID][]ordering.DeviceKey{}
 	ties, sought := map[ordering.DeviceKey]p2p.Tie{}, 0
 	for _, r := range slices.Backward(n.rooms.All()) {
@@ -43,6 +49,9 @@ func (n *Node) membersChanged() {
 		for _, b := range v.Mailboxes {
 			if !b.Former {
 				ties[b.Device] = max(ties[b.Device], tieWith(v, b.Device))
+			}
+			if !b.Former && !slices.Equal(addrs[b.Device], b.Addrs) {
+				addrs[b.Device] = b.Addrs
 				n.host.Net.Remember(b.Device, host.FullAddrs(invite.Peer{Device: b.Device, Addrs: b.Addrs}))
 			}
 		}
