@@ -200,8 +200,8 @@ vote: bin/tertulia-headless ## how soon N (500) simulated phones at three nodes 
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAVote$$' -phones $(N)
 
 mailbox: N = 20
-mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of ten members costs at rest, and how fast it hands on a history
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasureAMailbox$$' -rooms $(N)
+mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (10) costs at rest, and how fast it hands on a history
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasureAMailbox$$' -rooms $(N) -members $(or $(MEMBERS),10)
 
 measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
 	@.ci/packages test

@@ -13,9 +13,12 @@ import (
 	"tertulia/client"
 )
 
-var roomsMeasured = flag.Int("rooms", 0, "how many rooms a measurement gives a mailbox")
+var (
+	roomsMeasured   = flag.Int("rooms", 0, "how many rooms a measurement gives a mailbox")
+	membersMeasured = flag.Int("members", 10, "of each of these rooms; at least 6")
+)
 
-// TestMeasureAMailbox prints what a mailbox costs at rest, with rooms of the same ten members. It also prints how
+// TestMeasureAMailbox prints what a mailbox costs at rest, with rooms of the same members. It also prints how
 // soon a member that returns has 10,000 messages from it, and from another member.
 func TestMeasureAMailbox(t *testing.T) {
 	const rest, settleDown, missed = 2 * time.Minute, 75 * time.Second, 10_000
@@ -26,7 +29,7 @@ func TestMeasureAMailbox(t *testing.T) {
 	link := box.up("--mailbox").Mailbox
 	var members []*member
 	var nodes []*client.Client
-	for i := range 10 {
+	for i := range max(6, *membersMeasured) {
 		m := newMember(t, fmt.Sprint("n", i))
 		m.up()
 		node, err := client.Local(m.dir)
@@ -61,15 +64,26 @@ func TestMeasureAMailbox(t *testing.T) {
 		time.Sleep(rest)
 		t.Logf("%d rooms, %s: %.2f%% of a core, %d MB", *roomsMeasured, online, 100*float64(spent(t, pid)-before)/float64(rest), memory(t, pid))
 	}
-	rests("all ten online")
+	rests("all online")
 	for _, m := range members {
 		m.kill()
 	}
 	rests("nobody online")
 
-	// Whoever hands the messages on has made them final too, so both cases are the same work.
+	// Whoever hands the messages on settles all rooms, and the members have missed nothing else: both cases are the same work.
 	ana := members[0]
+	votes := func(m *member, atMailbox bool) {
+		for i := range *roomsMeasured {
+			m.untilRoom(fmt.Sprint("room-", i), "the votes have moved", func(r chat.Room) bool { return r.Mailboxes[0].Votes == atMailbox })
+		}
+	}
 	returns := func(room, from string, gone *member) {
+		for _, m := range members[1:6] {
+			m.alone(func() {
+				votes(m, gone != box)
+				time.Sleep(5 * time.Second)
+			})
+		}
 		for sent := 0; sent < missed; sent += 100 {
 			for _, o := range nodes[0].SendAll(t.Context(), slices.Repeat([]chat.Draft{{Room: room, Username: ana.name, Text: "A sentence of the kind that people write."}}, 100)) {
 				must(t, o.Err)
@@ -77,6 +91,7 @@ func TestMeasureAMailbox(t *testing.T) {
 		}
 		ana.types(ana.name, room, "The last one.")
 		gone.kill()
+		time.Sleep(15 * time.Second) // the rooms come to rest
 		var took []time.Duration
 		for _, m := range members[1:6] {
 			began := time.Now()
@@ -91,8 +106,10 @@ func TestMeasureAMailbox(t *testing.T) {
 	ana.up()
 	returns("room-0", "the mailbox", ana)
 	ana.up()
-	must(t, nodes[0].Settle(t.Context(), chat.SettleOptions{Room: "room-1", Who: ana.name, On: true}))
-	must(t, nodes[0].Settle(t.Context(), chat.SettleOptions{Room: "room-1", Who: box.name}))
-	ana.untilRoom("room-1", "the mailbox has handed over", func(r chat.Room) bool { return !r.Mailboxes[0].Votes })
+	for i := range *roomsMeasured {
+		must(t, nodes[0].Settle(t.Context(), chat.SettleOptions{Room: fmt.Sprint("room-", i), Who: ana.name, On: true}))
+		must(t, nodes[0].Settle(t.Context(), chat.SettleOptions{Room: fmt.Sprint("room-", i), Who: box.name}))
+	}
+	votes(ana, false)
 	returns("room-1", "a member", box)
 }
