@@ -29,6 +29,9 @@ const StaleStanding Mutant = "stale-standing"
 // SparesTheView (L11): a member of the view is not asked for its Ack until it has said that it has caught up. U8.
 const SparesTheView Mutant = "spares-the-view"
 
+// RestAtOnce (docs/protocol.md#control-log): a leader rests as soon as nothing is pending, and never repeats its last commit. U8.
+const RestAtOnce Mutant = "rest-at-once"
+
 // ParkCut (H6): a replica keeps the entries of a removed member parked, though the cut of an epoch names them. U8.
 const ParkCut Mutant = "park-cut"
 

@@ -6,13 +6,15 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/lamport"
+	"tertulia/ordering/mutant"
 )
 
 // Waits of a leader.
 const (
-	tick         = 100 * time.Millisecond // between ticks of the control log, which only a leader gets
-	restAfter    = 10 * time.Second       // without anything pending, until the ticks end
-	snapshotWait = 5 * time.Second        // for a snapshot to be acknowledged (P13)
+	tick         = 100 * time.Millisecond  // between ticks of the control log, which only a leader gets
+	restAfter    = 10 * time.Second        // from a change of members, seats or connections until the ticks may end
+	restSoon     = 1500 * time.Millisecond // the same after entries or records were pending; long enough for B11
+	snapshotWait = 5 * time.Second         // for a snapshot to be acknowledged (P13)
 )
 
 // leader holds the duties of a replica that leads the control log. It puts runs in order, plans who
@@ -24,7 +26,7 @@ type leader struct {
 	checked uint64                        // index of the last Checkpoint proposed
 	sleptTo time.Time                     // this process slept until then, and heard no quorum since (B10); zero: it did
 	tickAt  time.Time                     // when the next tick is due
-	pending time.Time                     // when something was pending last
+	restAt  time.Time                     // when the ticks end, unless something is pending
 	rests   bool                          // it does not tick, since nothing is pending
 	snaps   map[ordering.Origin]time.Time // since when a snapshot is on its way to a replica
 	planAt  time.Time                     // when to look at seats and the view; zero: when something changes
@@ -45,11 +47,16 @@ func newLeader(l *ledger) *leader {
 // wake ends a rest, and makes the leader look at seats and the view.
 func (l *leader) wake() {
 	l.planAt = l.now
-	l.keepTicking()
+	l.keepTicking(restAfter)
 }
 
-// keepTicking says that something is pending.
-func (l *leader) keepTicking() { l.pending, l.rests = l.now, false }
+// keepTicking has the ticks go on for some time at least.
+func (l *leader) keepTicking(d time.Duration) {
+	if at := l.now.Add(d); at.After(l.restAt) {
+		l.restAt = at
+	}
+	l.rests = false
+}
 
 // lead does everything that a leader has to do now.
 func (f *finality) lead() {
@@ -100,7 +107,7 @@ func (l *leader) proposeBatches() {
 			return
 		}
 		l.queue.Proposed(b)
-		l.keepTicking()
+		l.keepTicking(restSoon)
 	}
 }
 
@@ -112,7 +119,7 @@ func (l *leader) proposeCheckpoint() {
 	}
 	if h, ok := l.list.HashAt(at); ok && l.log.Propose(&ordering.Checkpoint{Index: at, Hash: h}) {
 		l.checked = at
-		l.keepTicking()
+		l.keepTicking(restSoon)
 	}
 }
 
@@ -153,9 +160,9 @@ func (l *leader) restIfIdle() {
 		}
 	}
 	if pending {
-		l.pending = l.now
+		l.keepTicking(restSoon)
 	}
-	l.rests = l.now.Sub(l.pending) >= restAfter
+	l.rests = !l.now.Before(l.restAt) || !pending && l.cfg.Mutant == mutant.RestAtOnce
 }
 
 // deadline returns when the leader has something to do though nothing happens.

@@ -78,7 +78,7 @@ func (l *leader) planSeats() bool {
 	default:
 		l.log.ProposeChange(control.Change{Learn: plan.Change.Learn, Promote: plan.Change.Promote, Remove: plan.Change.Remove})
 	}
-	l.keepTicking()
+	l.keepTicking(restAfter)
 	return true
 }
 
@@ -196,7 +196,7 @@ func (l *leader) proposeEpoch(mode ordering.Mode, view []ordering.Origin, cut []
 		return false
 	}
 	l.epochAt = at
-	l.keepTicking()
+	l.keepTicking(restAfter)
 	return true
 }
 
