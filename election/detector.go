@@ -11,7 +11,8 @@ const Interval = 100 * time.Millisecond
 // What is said on a link says how soon its failure has to be noticed. The first message brings
 // back the fast rate.
 const (
-	idleAfter  = 30 * time.Second // without traffic
+	offerAfter = 2 * time.Second // without traffic; see OfferIdle
+	idleAfter  = 30 * time.Second
 	quietAfter = 3 * time.Minute
 )
 
@@ -38,8 +39,8 @@ const (
 
 // Detector decides whether one peer is suspected. Both sides of a link see the same
 // traffic, so both change the rate of their heartbeats at the same time, and neither
-// has to announce it. They announce only whether the link is calm: nobody needs to know
-// soon if one side fails.
+// has to announce it. They announce only whether the link is idle early, and whether it is calm: nobody
+// needs to know soon if one side fails.
 type Detector struct {
 	alive   time.Time // the last sign of life, or the last restart of the time-out
 	beat    time.Time // the last heartbeat; zero after a change of rate
@@ -49,6 +50,8 @@ type Detector struct {
 	jitter  time.Duration
 	pace    int // of paces
 	calm    bool
+
+	offered, peerOffered bool // the last heartbeat of each side called the link idle, and no traffic has followed
 }
 
 // NewDetector returns a detector for a peer that was heard now.
@@ -87,7 +90,22 @@ func (d *Detector) Heard(now time.Time) {
 // Said records a frame to the peer. It is no sign of life, but it returns the link to
 // the fast rate.
 func (d *Detector) Said(now time.Time) {
-	d.traffic = now
+	d.traffic, d.offered, d.peerOffered = now, false, false
+	d.updateRate(now)
+}
+
+// OfferIdle reports whether the heartbeat that is sent now calls the link idle. The rate slows when both sides have.
+// A peer that is overdue gets no offer, because a new rate restarts the time-out. Neither does a distant one: after
+// the next message, its first fast heartbeat could come too late.
+func (d *Detector) OfferIdle(now time.Time, rtt time.Duration) bool {
+	d.offered = d.offered || now.Sub(d.traffic) >= offerAfter && d.Silence(now) <= 2*Interval && rtt <= Interval
+	d.updateRate(now)
+	return d.offered
+}
+
+// PeerOffersIdle records whether a heartbeat of the peer calls the link idle.
+func (d *Detector) PeerOffersIdle(now time.Time, idle bool) {
+	d.peerOffered = idle
 	d.updateRate(now)
 }
 
@@ -149,7 +167,7 @@ func (d *Detector) Calm(now time.Time, calm bool) { d.setRate(now, calm) }
 
 func (d *Detector) setRate(now time.Time, calm bool) {
 	pace, silent := 0, now.Sub(d.traffic)
-	if silent >= idleAfter {
+	if silent >= idleAfter || d.offered && d.peerOffered {
 		pace++
 	}
 	if silent >= quietAfter {

@@ -21,14 +21,16 @@ func calmPair(t *testing.T) (a, b *node) {
 	return a, b
 }
 
-func (x *node) isCalmWith(y *node) bool {
+func (x *node) isCalmWith(y *node) bool { return x.intervalWith(y) > 10*time.Second }
+
+func (x *node) intervalWith(y *node) time.Duration {
 	s := x.session(y.Self())
 	if s == nil {
-		return false
+		return 0
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.detector.Interval() > 10*time.Second
+	return s.detector.Interval()
 }
 
 // beforeTheNextBeat fails the test if a node has run for so long that a calm link has had a heartbeat anyway.
@@ -157,4 +159,15 @@ func TestAddressesThatComeBeforeTheirMemberAreKept(t *testing.T) {
 	a.learnAll(b.Self(), [][]byte{signed.Bytes})
 	a.keeps([]ordering.DeviceKey{b.Self(), c.Self()})
 	a.await(t, "up", c.Self())
+}
+
+func TestALinkIsIdleSoonAfterAMessageAndQuickWithTheNext(t *testing.T) {
+	a, b := pair(t)
+	both := func(interval time.Duration) func() bool {
+		return func() bool { return a.intervalWith(b) == interval && b.intervalWith(a) == interval }
+	}
+	eventually(t, "the link is idle", both(time.Second))
+	a.beforeTheNextBeat(t)
+	a.Send(b.Self(), testRoom, &ordering.Push{Run: testRun(1, 1, 1)})
+	eventually(t, "the link is quick", both(100*time.Millisecond))
 }

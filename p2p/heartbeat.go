@@ -105,7 +105,10 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.calm(now, s.beat.calm)
+	s.update(func(d *election.Detector) {
+		d.Calm(now, s.beat.calm && s.peerCalm)
+		h.Idle = d.OfferIdle(now, s.state.rtt)
+	})
 	s.window.Probed(now, h.SentNS)
 	s.unasked = s.unasked && !h.Ask
 	if h.EchoNS = s.echo; s.echo > 0 {
@@ -120,7 +123,10 @@ func (s *session) beaten(f *wire.Heartbeat) {
 	health := Health{f.DiskOK, f.Draining}
 	s.mu.Lock()
 	s.peerCalm = f.Calm
-	s.calm(now, s.link.calm())
+	s.update(func(d *election.Detector) {
+		d.Calm(now, s.link.calm() && f.Calm)
+		d.PeerOffersIdle(now, f.Idle)
+	})
 	s.detector.BeatAfter(now, time.Duration(f.SentNS-s.echo))
 	confirmed := s.window.Answered(now, f.EchoNS)
 	s.echo, s.echoAt = f.SentNS, now
@@ -164,10 +170,11 @@ func (s *session) beaten(f *wire.Heartbeat) {
 	}
 }
 
-// calm sets the rate of the heartbeats if both sides want the link calm, or no longer do. mu is held.
-func (s *session) calm(now time.Time, own bool) {
+// update changes the detector. If that changes the rate of the heartbeats, it wakes the writer and the watch, which
+// sleep by the old one. mu is held.
+func (s *session) update(change func(*election.Detector)) {
 	rate := s.detector.Interval()
-	if s.detector.Calm(now, own && s.peerCalm); s.detector.Interval() != rate {
+	if change(s.detector); s.detector.Interval() != rate {
 		s.out.Ready.Wake()
 		s.look.Wake()
 	}
@@ -183,16 +190,11 @@ func traffic(f *wire.Room) bool {
 	return true
 }
 
-// note records an event in the detector. If that changes the rate of the heartbeats, it
-// wakes the writer and the watch, which sleep by the old one.
+// note records an event in the detector.
 func (s *session) note(event func(*election.Detector, time.Time)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	rate := s.detector.Interval()
-	if event(s.detector, time.Now()); s.detector.Interval() != rate {
-		s.out.Ready.Wake()
-		s.look.Wake()
-	}
+	s.update(func(d *election.Detector) { event(d, time.Now()) })
 }
 
 // watch judges the silence until the stream ends. If it lasts, or if the peer seems to be elsewhere, the

@@ -78,6 +78,7 @@ type Heartbeat struct {
 	Twin         bool  // another program runs with the receiver's identity
 	Calm         bool  // the sender is content with few heartbeats
 	Ask          bool  // the receiver is to answer with a heartbeat at once
+	Idle         bool  // the sender has seen no traffic lately, and is content with a heartbeat a second
 }
 
 func (f *Heartbeat) fields(c *coder) {
@@ -100,6 +101,9 @@ func (f *Heartbeat) fields(c *coder) {
 		c.flag(new(bool)) // older programs ask here for a calm link with other time-outs
 		c.flag(&f.Calm)
 		c.flag(&f.Ask)
+	}
+	if c.out != nil || len(c.in.B) > 0 {
+		c.flag(&f.Idle)
 	}
 	c.pad(minHeartbeat)
 }
