@@ -37,7 +37,7 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 	TwoBehindRouters WhatAKilledClientHadTaken TheDataAndThePeersOfEveryVersion APassphraseOpens InstallPutsAll \
 	APhoneScansTheCode | tr ' ' '|')
 
-.PHONY: help run three quick check compat cross test race e2e sim storm mailbox build bin/tertulia bin/tertulia-headless bin/empty-window \
+.PHONY: help run three quick check compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build \
 	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare transfer classroom phones vote measure size vuln dist dist-test dist-again clean
 
@@ -202,6 +202,9 @@ vote: bin/tertulia-headless ## how soon N (500) simulated phones at three nodes 
 mailbox: N = 20
 mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (10) costs at rest, and how fast it hands on a history
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasureAMailbox$$' -rooms $(N) -members $(or $(MEMBERS),10)
+
+history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for a newcomer and for an export
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureAHistory$$' -history $(N)
 
 measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
 	@.ci/packages test

@@ -282,7 +282,7 @@ func TestAResultIsProvisionalWhileAMoveWaitsForItsKey(t *testing.T) {
 		stamp, plain := roomkey.Stamped(people.NewClientKey(), r.ID, ana.device(), "vote", ordering.Payload{Name: "Bob", ReplyTo: &of.ID, Text: `{"do":"vote","choices":[2]}`})
 		e := r.Probe().Core().Graph().Next(r.Host.Opened)
 		e.Kind, e.Client = ordering.LineMove, stamp
-		e.Body = roomkey.Seal(key, plain, roomkey.Place(r.ID, 0, e.ID(), e.Kind))
+		e.Body = roomkey.Seal(key, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
 		r.Probe().Core().Receive(time.Now(), r.Host.Device, ordering.SignRun(r.Host.Key, ordering.Seal(e)))
 		return true
 	})

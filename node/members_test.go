@@ -185,7 +185,7 @@ func TestAnEntryWithoutItsKeyIsUnreadableUntilTheKeyComes(t *testing.T) {
 			stamp, plain := roomkey.Stamped(must(a.people.ClientKey(t.Context(), "Ana"))(t), r.ID, a.device(), text, ordering.Payload{Name: "Ana", Text: text})
 			e := r.Probe().Core().Graph().Next(r.Host.Opened)
 			e.Kind, e.Client = ordering.LineMessage, stamp
-			e.Body = roomkey.Seal(key, plain, roomkey.Place(r.ID, 0, e.ID(), e.Kind))
+			e.Body = roomkey.Seal(key, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
 			v := ordering.SignRun(r.Host.Key, ordering.Seal(e))
 			r.Probe().Core().Receive(time.Now(), r.Host.Device, v)
 			return e.ID()

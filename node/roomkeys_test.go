@@ -119,7 +119,7 @@ func TestAMessageThatComesWithItsKeyIsReadableAtOnce(t *testing.T) {
 		first := ordering.SignRun(b.host.Key, ordering.Seal(handsOut))
 		e := ordering.Entry{Room: r.ID, Origin: b.host.Opened, Seq: handsOut.Seq + 1, TS: handsOut.TS + 1, Prev: first.Run().Last().Hash(), Kind: ordering.LineMessage}
 		stamp, plain := roomkey.Stamped(b.host.Key, r.ID, b.device(), "c1", ordering.Payload{Name: "Bea", Text: "with its key"})
-		e.Client, e.Body = stamp, roomkey.Seal(key, plain, roomkey.Place(r.ID, 0, e.ID(), e.Kind))
+		e.Client, e.Body = stamp, roomkey.Seal(key, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
 		for _, run := range []ordering.Verified{first, ordering.SignRun(b.host.Key, ordering.Seal(e))} {
 			if err := r.Probe().Core().Receive(time.Now(), b.device(), run); err != nil {
 				t.Error(err)

@@ -1,6 +1,7 @@
 package ordering
 
 import (
+	"slices"
 	"unicode/utf8"
 )
 
@@ -103,6 +104,16 @@ func (k RoomKey) ID() KeyID {
 func (id KeyID) Short() (short KeyID) {
 	copy(short[:KeyIDSizeV1], id[:])
 	return short
+}
+
+// BodyPlace returns the additional data of an encrypted body, which binds it to its entry.
+func BodyPlace(room RoomID, gen uint64, id EntryID, kind Kind) []byte {
+	e := Encoder{B: make([]byte, 0, HashSize+8+IDSize+1)}
+	e.Raw(room[:])
+	e.U64(gen)
+	e.ID(id)
+	e.U8(uint8(kind))
+	return e.B
 }
 
 // SealedKey is a room key that only one device can decrypt.
@@ -382,6 +393,7 @@ func DecodeKeyGrant(b []byte) (g KeyGrant, err error) {
 // Encode returns the encoding.
 func (p Payload) Encode() []byte {
 	e := body()
+	e.B = slices.Grow(e.B, 2*SaltSize+len(p.Name)+len(p.Text))
 	e.Raw(p.Salt[:])
 	e.Str(p.Name)
 	e.Flag(p.ReplyTo != nil)

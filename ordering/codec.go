@@ -29,6 +29,9 @@ func (e *Encoder) U32(v uint32) { e.B = binary.BigEndian.AppendUint32(e.B, v) }
 // U64 appends a number.
 func (e *Encoder) U64(v uint64) { e.B = binary.BigEndian.AppendUint64(e.B, v) }
 
+// Uvarint appends a number in as few bytes as it takes. It is for the own disk: such a number has several encodings.
+func (e *Encoder) Uvarint(v uint64) { e.B = binary.AppendUvarint(e.B, v) }
+
 // Flag appends a flag.
 func (e *Encoder) Flag(v bool) {
 	if v {
@@ -182,4 +185,12 @@ func (d *Decoder) Items(most, size int) int {
 		return 0
 	}
 	return n
+}
+
+// Uvarint returns what Encoder.Uvarint appends.
+func (d *Decoder) Uvarint() uint64 {
+	v, n := binary.Uvarint(d.B)
+	d.Check(n > 0)
+	d.Raw(max(n, 0))
+	return v
 }

@@ -58,7 +58,7 @@ func (t *writer) keepLog(room int64, records []*record) {
 		t.keepSeen(room, r.Seen)
 	}
 	sum.Append = appended.Log
-	t.keepControl(room, &sum, mark)
+	t.keepControl(room, &sum, mark, runsOf(records))
 }
 
 // keepRecord stores the entries of a record, and then its finals.

@@ -6,13 +6,14 @@ import (
 	"tertulia/chat"
 	"tertulia/ordering"
 	"tertulia/ordering/control"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
 // Copies returns the entry of a line, named by Row.Arrival, and those that repeat it; at most chat.MaxPage.
 func (s *Store) Copies(ctx context.Context, arrival uint64) ([]*ordering.Entry, error) {
-	return query.All(ctx, s.stmts, "copies", `SELECT bytes FROM entries WHERE num = ?1 UNION ALL
-		SELECT e.bytes FROM entries t CROSS JOIN entries e INDEXED BY lines_twins ON e.room = t.room AND e.stamp = t.stamp AND e.payload = t.payload
+	return query.All(ctx, s.stmts, "copies", `SELECT `+packed.Bytes+` FROM entries e WHERE num = ?1 UNION ALL
+		SELECT `+packed.Bytes+` FROM entries t CROSS JOIN entries e INDEXED BY lines_twins ON e.room = t.room AND e.stamp = t.stamp AND e.payload = t.payload
 		WHERE t.num = ?1 AND e.num <> ?1 AND e.hidden = 1 AND e.stamp IS NOT NULL LIMIT ?2`,
 		args{query.Number(arrival), chat.MaxPage}, func(e **ordering.Entry) []any { return []any{query.Entry(e)} })
 }
@@ -23,10 +24,10 @@ func (s *Store) EraseBodies(ctx context.Context, room ordering.RoomID, released 
 	return s.do(ctx, "erase bodies", func(t *writer) {
 		t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
 		for _, e := range released {
-			t.Exec(`UPDATE entries SET bytes = ?5 `+ofOrigin+`AND seq = ?3 AND substr(bytes, 1, length(?4)) = ?4 AND length(bytes) > length(?5)`,
+			t.Exec(`UPDATE entries AS e SET bytes = ?5 `+ofOrigin+`AND seq = ?3 AND substr(`+packed.Bytes+`, 1, length(?4)) = ?4 AND `+packed.Size+` > length(?5)`,
 				room[:], e.Origin.Bytes(), query.Number(e.Seq), e.Head(), e.Bytes())
 		}
-		records := query.FindAll(t.Writer, `SELECT idx, data FROM control_log WHERE room = `+roomNum+` AND kind = ?2`,
+		records := query.FindAll(t.Writer, `SELECT idx, data FROM control_log WHERE room = `+roomNum+` AND kind = ?2 AND NOT brief`,
 			args{room[:], int(control.KindNormal)}, func(r *control.Record) []any { return []any{&r.Index, &r.Data} })
 		for _, r := range records {
 			if data, changed := released.In(r.Data); changed {

@@ -8,6 +8,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -38,7 +39,7 @@ func (x *emission) at(origin int64, seq uint64) []stored {
 // entry reads an entry; when that fails, it is an empty one.
 func (x *emission) entry(num int64) *ordering.Entry {
 	e := &ordering.Entry{}
-	x.Find(`SELECT bytes FROM entries WHERE num = ?`, args{num}, query.Entry(&e))
+	x.Find(`SELECT `+packed.Bytes+` FROM entries e WHERE num = ?`, args{num}, query.Entry(&e))
 	return e
 }
 

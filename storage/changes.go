@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/ordering"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -45,7 +46,7 @@ const maxChanges = 4096
 func (s *Store) Changes(ctx context.Context, room ordering.RoomID, id ordering.EntryID, author [32]byte) ([]Row, error) {
 	rows, err := query.All(ctx, s.stmts, "changes", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about = `+originNum+` AND about_seq = ?3 AND move <= 0 AND about IS NOT NULL AND hidden = 0
-		ORDER BY sender_key IS NULL DESC, sender_key = ?4 DESC, place DESC LIMIT ?5`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq), author[:], maxChanges}, (*Row).columns)
+		ORDER BY `+packed.SenderKey+` IS NULL DESC, `+packed.SenderKey+` = ?4 DESC, place DESC LIMIT ?5`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq), author[:], maxChanges}, (*Row).columns)
 	slices.SortFunc(rows, func(a, b Row) int { return bytes.Compare(a.Place(), b.Place()) })
 	return rows, err
 }

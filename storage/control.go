@@ -14,8 +14,8 @@ import (
 const cutLog = `DELETE FROM control_log WHERE room = ? AND idx >= ?`
 
 // keepControl does what control.Saved.Apply does, and replaces the mark. nil changes
-// nothing.
-func (t *writer) keepControl(room int64, d *control.Save, mark []byte) {
+// nothing. The runs are stored by the same transaction.
+func (t *writer) keepControl(room int64, d *control.Save, mark []byte, runs storedRuns) {
 	if d == nil {
 		d = &control.Save{}
 	}
@@ -26,8 +26,9 @@ func (t *writer) keepControl(room int64, d *control.Save, mark []byte) {
 		t.Exec(cutLog, room, query.Number(d.Append[0].Index))
 	}
 	for _, r := range d.Append {
-		t.Exec(`INSERT INTO control_log (room, idx, term, kind, data) VALUES (?, ?, ?, ?, ?)`,
-			room, query.Number(r.Index), int64(r.Term), int(r.Kind), r.Data)
+		data, brief := runs.shorten(&r)
+		t.Exec(`INSERT INTO control_log (room, idx, term, kind, data, brief) VALUES (?, ?, ?, ?, ?, ?)`,
+			room, query.Number(r.Index), int64(r.Term), int(r.Kind), data, brief)
 	}
 	if s := d.Snapshot; s != nil {
 		t.Exec(`INSERT OR REPLACE INTO control_snapshots (room, idx, term, conf, state) VALUES (?, ?, ?, ?, ?)`,
@@ -79,12 +80,30 @@ func (s *Store) Control(ctx context.Context, room ordering.RoomID) (saved contro
 	if err != nil {
 		return saved, nil, err
 	}
-	saved.Log, err = query.All(ctx, now, "control records", `SELECT idx, term, kind, data FROM control_log WHERE room = `+roomNum+` ORDER BY idx`,
-		args{room[:]}, func(r *control.Record) []any { return []any{&r.Index, (*query.Unsigned)(&r.Term), &r.Kind, &r.Data} })
+	saved.Log, err = readLog(ctx, now, room)
 	if err == nil && mark != nil {
 		saved.LinApplied, err = linApplied(mark, &saved.Snapshot)
 	}
 	return saved, mark, err
+}
+
+// readLog returns the records of a room's control log.
+func readLog(ctx context.Context, q query.Reader, room ordering.RoomID) (log []control.Record, _ error) {
+	type row struct {
+		control.Record
+		brief bool
+	}
+	rows, err := query.All(ctx, q, "control records", `SELECT idx, term, kind, data, brief FROM control_log WHERE room = `+roomNum+` ORDER BY idx`,
+		args{room[:]}, func(r *row) []any { return []any{&r.Index, (*query.Unsigned)(&r.Term), &r.Kind, &r.Data, &r.brief} })
+	for _, r := range rows {
+		if r.brief {
+			if r.Data, err = wholeBatch(ctx, q, r.Data); err != nil {
+				return nil, err
+			}
+		}
+		log = append(log, r.Record)
+	}
+	return log, err
 }
 
 // linApplied returns how far the linearizer has applied the control log.

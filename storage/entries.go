@@ -7,6 +7,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -120,12 +121,18 @@ func (t *writer) insert(room int64, r *newRow) int64 {
 		sig = r.Sig[:]
 	}
 	about, aboutSeq := t.about(r.Line)
-	values := append(make(args, 0, 35), r.num, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, e.Bytes(), r.place, r.stamp.client, r.stamp.payload,
+	line, signed, context := r.Line, e.Bytes(), int64(0)
+	if line != nil && e.Kind.Encrypted() && e.Client != nil && line.SenderKey == e.Client.Key && line.SenderKey != [32]byte{} {
+		signed, context = t.packer.Pack(room, e, line.words())
+		line = new(*line)
+		line.SenderKey = [32]byte{}
+	}
+	values := append(make(args, 0, 36), r.num, context, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, signed, r.place, r.stamp.client, r.stamp.payload,
 		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq, pinOf(e.Kind), int(r.move))
-	_, num := t.Exec(`INSERT OR IGNORE INTO entries (num, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
+	_, num := t.Exec(`INSERT OR IGNORE INTO entries (num, context, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
 			record, about, about_seq, pin, move, `+lineColumns+`, `+finalColumns+`)
-		VALUES (nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-		t.appendFinal(append(values, lineValues(r.Line)...), r.emitted)...)
+		VALUES (nullif(?, 0), nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+		t.appendFinal(append(values, lineValues(line)...), r.emitted)...)
 	return num
 }
 
@@ -156,8 +163,8 @@ func (t *writer) checkRun(room, origin int64, last uint64, length int) {
 // than the one that was held first.
 func (t *writer) freeBranch(room, origin int64, x *Entry) int64 {
 	var same, last, final int64
-	t.Find(`SELECT count(*) FILTER (WHERE substr(bytes, 1, length(?4)) = ?4), coalesce(max(branch), 0), count(final)
-		FROM entries WHERE room = ?1 AND origin = ?2 AND seq = ?3`, args{room, origin, int64(x.Entry.Seq), x.Entry.Head()}, &same, &last, &final)
+	t.Find(`SELECT count(*) FILTER (WHERE substr(`+packed.Bytes+`, 1, length(?4)) = ?4), coalesce(max(branch), 0), count(final)
+		FROM entries e WHERE room = ?1 AND origin = ?2 AND seq = ?3`, args{room, origin, int64(x.Entry.Seq), x.Entry.Head()}, &same, &last, &final)
 	if same > 0 {
 		return 0
 	}
@@ -174,7 +181,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	var place []byte
 	var hidden, readable bool
 	var e *ordering.Entry
-	if !t.Find(`SELECT num, place, hidden, readable, bytes FROM entries WHERE room = ? AND origin = ? AND seq = ? AND branch = 0 AND place IS NOT NULL`,
+	if !t.Find(`SELECT num, place, hidden, readable, `+packed.Bytes+` FROM entries e WHERE room = ? AND origin = ? AND seq = ? AND branch = 0 AND place IS NOT NULL`,
 		args{room, t.origin(o.ID.Origin), int64(o.ID.Seq)}, &num, &place, &hidden, &readable, query.Entry(&e)) {
 		t.Fail(ErrNotFound)
 	}
@@ -206,6 +213,14 @@ func (t *writer) about(l *Line) (origin, seq any) {
 		return 0, nil
 	}
 	return t.origin(l.ReplyTo.Origin), query.Number(l.ReplyTo.Seq)
+}
+
+// words returns what a packed entry may leave to its row; nil if l may still be opened.
+func (l *Line) words() *packed.Words {
+	if !l.Readable {
+		return nil
+	}
+	return &packed.Words{Sender: l.Sender, Text: l.Text}
 }
 
 // indexedBytes returns how much text the index gets for l.

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -72,7 +73,7 @@ func (s *Store) Emitted(ctx context.Context, room ordering.RoomID) ([]ordering.R
 
 // Recent returns the newest linear.Window finals, ascending.
 func (s *Store) Recent(ctx context.Context, room ordering.RoomID) ([]linear.Recent, error) {
-	all, err := query.All(ctx, s.stmts, "recent finals", `SELECT final, order_hash, bytes`+newestFinals,
+	all, err := query.All(ctx, s.stmts, "recent finals", `SELECT final, order_hash, `+packed.Bytes+newestFinals,
 		args{room[:], linear.Window}, func(r *linear.Recent) []any {
 			return []any{&r.Index, query.Array(r.OrderHash[:]), query.Blob(func(b []byte) error {
 				e, err := ordering.DecodeEntry(b)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/storage/internal/dbfile"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -19,7 +20,7 @@ func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // else the index keeps the words until it is merged
 		for _, num := range arrivals {
 			t.words.Remove(`num = ?`, query.Number(num))
-			t.Exec(`UPDATE entries SET text = '', file = NULL, forwarded = '', was_read = 1 WHERE num = ?`, query.Number(num))
+			t.Exec(`UPDATE entries AS e SET bytes = `+packed.Bytes+`, text = '', file = NULL, forwarded = '', was_read = 1 WHERE num = ?`, query.Number(num))
 		}
 	})
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -233,7 +234,7 @@ func (t *writer) install(room int64, in *control.Install) {
 	}
 	t.Exec(`DELETE FROM control WHERE room = ?`, room)
 	replace := in.Saved.Replace()
-	t.keepControl(room, &replace, in.Mark)
+	t.keepControl(room, &replace, in.Mark, nil)
 	x := t.emission(room)
 	for i, l := range in.Order {
 		x.emit(&linear.Final{
@@ -259,7 +260,7 @@ func (x *emission) consumeChain(tip ordering.Ref) {
 	var done uint64
 	x.Find(`SELECT seq FROM emitted WHERE room = ? AND origin = ?`, args{x.room, origin}, &done)
 	for done < tip.Seq {
-		entries := query.FindAll(x.Writer, `SELECT bytes FROM entries WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ?`,
+		entries := query.FindAll(x.Writer, `SELECT `+packed.Bytes+` FROM entries e WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ?`,
 			args{x.room, origin, query.Number(done + 1), query.Number(tip.Seq), installEntries}, query.OneEntry)
 		if len(entries) == 0 || entries[0].Seq != done+1 {
 			x.Fail(fmt.Errorf("entry %d is not here", done+1))

@@ -4,10 +4,12 @@ import (
 	"context"
 	"database/sql"
 	"iter"
+	"slices"
 
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -32,9 +34,10 @@ func (s *Store) Outlines(ctx context.Context, room ordering.RoomID) iter.Seq2[Ou
 	return func(yield func(Outline, error) bool) {
 		old, err := s.beforeRecent(ctx, room)
 		for o := (Outline{}); err == nil; {
-			o, err = query.First(ctx, s.asIs, "outline", `SELECT up_to, graph, finals FROM outlines JOIN rooms r ON r.num = room
+			o, err = query.First(ctx, s.asIs, "outline", `SELECT up_to, graph, brief, finals FROM outlines JOIN rooms r ON r.num = room
 				WHERE r.id = ? AND up_to > ? AND `+noFork+` ORDER BY up_to LIMIT 1`, args{room[:], query.Number(o.UpTo)}, func(o *Outline) []any {
-				return []any{&o.UpTo, &o.Graph, query.Blob(func(b []byte) error { return o.decodeRecent(b, old) })}
+				var brief bool
+				return []any{&o.UpTo, &o.Graph, &brief, query.Blob(func(b []byte) error { return o.decodeRecent(b, brief, old) })}
 			})
 			if err == nil && (o.UpTo == 0 || !yield(o, nil)) {
 				return
@@ -53,17 +56,42 @@ func (s *Store) beforeRecent(ctx context.Context, room ordering.RoomID) (uint64,
 	return head - min(head, linear.Window), err
 }
 
-func encodeRecent(e *ordering.Encoder, r linear.Recent) {
-	e.U64(r.Index)
-	e.ID(r.ID)
+// recentEncoder writes the finals of an outline in brief: an origin is named once, and has a number from then on.
+type recentEncoder struct {
+	ordering.Encoder
+	origins []ordering.Origin
+}
+
+func (e *recentEncoder) add(r linear.Recent) {
+	n := slices.Index(e.origins, r.ID.Origin)
+	if e.Uvarint(uint64(n + 1)); n < 0 {
+		e.origins = append(e.origins, r.ID.Origin)
+		e.Origin(r.ID.Origin)
+	}
+	e.Uvarint(r.ID.Seq)
+	e.Uvarint(r.Index)
 	e.Raw(r.OrderHash[:])
 	e.Raw(r.Stamp[:])
 }
 
-func (o *Outline) decodeRecent(b []byte, after uint64) error {
+func (o *Outline) decodeRecent(b []byte, brief bool, after uint64) error {
 	d := ordering.Decoder{B: b}
+	var origins []ordering.Origin
+	origin := func() ordering.Origin {
+		n := d.Uvarint()
+		if d.Check(n <= uint64(len(origins))); n > 0 && d.Err == nil {
+			return origins[n-1]
+		}
+		origins = append(origins, d.Origin())
+		return origins[len(origins)-1]
+	}
 	for len(d.B) > 0 && d.Err == nil {
-		r := linear.Recent{Index: d.U64(), ID: d.ID(), OrderHash: d.Hash()}
+		var r linear.Recent
+		if brief {
+			r = linear.Recent{ID: ordering.EntryID{Origin: origin(), Seq: d.Uvarint()}, Index: d.Uvarint(), OrderHash: d.Hash()}
+		} else {
+			r = linear.Recent{Index: d.U64(), ID: d.ID(), OrderHash: d.Hash()}
+		}
 		if d.Fill(r.Stamp[:]); r.Index > after {
 			o.Recent = append(o.Recent, r)
 		}
@@ -83,7 +111,7 @@ func (t *writer) outlineSome() {
 
 // outline reports whether it could make the next outline of a room.
 func (t *writer) outline(room int64) bool {
-	const following = ` FROM entries INDEXED BY entries_room WHERE room = ? AND num > ? ORDER BY num LIMIT `
+	const following = ` FROM entries e INDEXED BY entries_room WHERE room = ? AND num > ? ORDER BY num LIMIT `
 	var upTo, lastFinal int64
 	var final sql.NullInt64
 	if !t.Find(`SELECT (SELECT max(up_to) FROM outlines WHERE room = r.num) FROM rooms r WHERE num = ? AND `+noFork, args{room}, &upTo) ||
@@ -93,21 +121,21 @@ func (t *writer) outline(room int64) bool {
 	var entries []*ordering.Entry
 	var e *ordering.Entry
 	var order ordering.Hash
-	var finals ordering.Encoder
+	var finals recentEncoder
 	size := 0
-	for range t.Each(`SELECT num, final, order_hash, bytes`+following+`?`, args{room, upTo, outlineEntries}, &upTo, &final, query.Array(order[:]), query.Entry(&e)) {
+	for range t.Each(`SELECT num, final, order_hash, `+packed.Bytes+following+`?`, args{room, upTo, outlineEntries}, &upTo, &final, query.Array(order[:]), query.Entry(&e)) {
 		if !final.Valid {
 			return false
 		}
 		if final.Int64 > 0 {
-			encodeRecent(&finals, linear.Recent{Index: uint64(final.Int64), ID: e.ID(), Stamp: linear.DigestOf(e.Client), OrderHash: order})
+			finals.add(linear.Recent{Index: uint64(final.Int64), ID: e.ID(), Stamp: linear.DigestOf(e.Client), OrderHash: order})
 		}
 		entries, lastFinal = append(entries, e), max(lastFinal, final.Int64)
 		if size += len(e.Bytes()); size > outlineBytes {
 			break
 		}
 	}
-	t.Exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals) VALUES (?, ?, ?, ?, ?)`, room, upTo, lastFinal, dag.Outline(entries), finals.B)
+	t.Exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals, brief) VALUES (?, ?, ?, ?, ?, 1)`, room, upTo, lastFinal, dag.Outline(entries), finals.B)
 	t.Exec(`UPDATE outlines SET finals = NULL WHERE room = ? AND last_final <= ? AND finals IS NOT NULL`, room, query.Number(t.emission(room).head)-linear.Window)
 	return t.Err == nil
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"tertulia/ordering"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -67,7 +68,7 @@ func (s *Store) Keys(ctx context.Context, room ordering.RoomID) ([]ordering.Room
 
 // Size returns how many bytes the entries of a room have. It reads all of them.
 func (s *Store) Size(ctx context.Context, room ordering.RoomID) (int, error) {
-	return query.First(ctx, s.stmts, "size", `SELECT coalesce(sum(length(bytes)), 0) FROM entries WHERE room = `+roomNum, args{room[:]}, query.Itself[int])
+	return query.First(ctx, s.stmts, "size", `SELECT coalesce(sum(`+packed.Size+`), 0) FROM entries e WHERE room = `+roomNum, args{room[:]}, query.Itself[int])
 }
 
 // Since returns up to limit (at most chat.MaxPage) lines stored after the one of
@@ -124,7 +125,7 @@ func (s *Store) Entry(ctx context.Context, room ordering.RoomID, id ordering.Ent
 		ms    uint64 // 0: not noted
 		entry *ordering.Entry
 	}
-	found, err := query.First(ctx, s.stmts, "entry", `SELECT arrived_ms, bytes FROM entries `+ofOrigin+`AND seq = ?3 AND branch = 0`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq)},
+	found, err := query.First(ctx, s.stmts, "entry", `SELECT arrived_ms, `+packed.Bytes+` FROM entries e `+ofOrigin+`AND seq = ?3 AND branch = 0`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq)},
 		func(x *stored) []any { return []any{(*query.Unsigned)(&x.ms), query.Entry(&x.entry)} })
 	if err == nil && found.entry == nil {
 		err = ErrNotFound
@@ -204,7 +205,7 @@ func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, err
 // Unreadable returns up to limit (at most chat.MaxPage) entries, in the order of storing, whose lines
 // are not readable and were sealed by the key.
 func (s *Store) Unreadable(ctx context.Context, room ordering.RoomID, key ordering.KeyID, limit int) ([]*ordering.Entry, error) {
-	return query.All(ctx, s.stmts, "unreadable lines", `SELECT bytes FROM entries INDEXED BY lines_sealed
+	return query.All(ctx, s.stmts, "unreadable lines", `SELECT `+packed.Bytes+` FROM entries e INDEXED BY lines_sealed
 		WHERE room = `+roomNum+` AND sealed_by = ?2 AND readable = 0 AND branch = 0 ORDER BY num LIMIT ?3`, args{room[:], key[:], bound(limit)}, query.OneEntry)
 }
 

@@ -215,6 +215,8 @@ func TestTheFoldingMayChangeWhileRenewing(t *testing.T) {
 	}
 }
 
-// withoutMoves takes back version 22.
-const withoutMoves = `DROP INDEX lines_framing; DROP INDEX lines_changing; ALTER TABLE entries DROP COLUMN move;
+// withoutMoves takes back versions 23 and 22.
+const withoutMoves = `DROP TABLE contexts; ALTER TABLE entries DROP COLUMN context;
+	ALTER TABLE control_log DROP COLUMN brief; ALTER TABLE outlines DROP COLUMN brief;
+	DROP INDEX lines_framing; DROP INDEX lines_changing; ALTER TABLE entries DROP COLUMN move;
 	CREATE INDEX lines_changing ON entries (room, about, about_seq, place) WHERE about IS NOT NULL AND hidden = 0;`

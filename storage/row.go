@@ -5,6 +5,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -42,8 +43,8 @@ func (r Row) Place() []byte {
 // What Row.columns scans: of entries e, of previews, and of a SELECT from one of these.
 const (
 	rowColumns = `e.num, e.hidden, e.final, coalesce(e.fate, 0) AS fate, e.order_hash, e.epoch, e.term, ` + leaderBytes + ` AS leader,
-		coalesce(e.late, 0) AS late, e.readable, e.sealed_by, e.sender_key, e.reply, e.sender, e.text, e.bot, e.file, e.forwarded,
-		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + isDismissed + ` AS dismissed, e.bytes`
+		coalesce(e.late, 0) AS late, e.readable, e.sealed_by, ` + packed.SenderKey + ` AS sender_key, e.reply, e.sender, e.text, e.bot, e.file, e.forwarded,
+		e.about IS NOT NULL AS changes, ` + isChanged + ` AS changed, ` + isDismissed + ` AS dismissed, ` + packed.Bytes + ` AS bytes`
 	previewColumns = `0 AS num, 0 AS hidden, NULL AS final, 0 AS fate, NULL AS order_hash, NULL AS epoch, NULL AS term, NULL AS leader,
 		0 AS late, ` + lineColumns + `, 0 AS changes, 0 AS changed, 0 AS dismissed, bytes`
 	rowNames = `num, hidden, final, fate, order_hash, epoch, term, leader, late, ` + lineColumns + `, changes, changed, dismissed, bytes`

@@ -13,6 +13,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 )
 
@@ -97,8 +98,8 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 			return
 		}
 		go func(after int64) {
-			entries, err := query.All(ctx, s.asIs, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), bytes
-				FROM entries INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 AND num <= ?3 ORDER BY num`,
+			entries, err := query.All(ctx, s.asIs, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), `+packed.Bytes+`
+				FROM entries e INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 AND num <= ?3 ORDER BY num`,
 				args{room[:], after, upTo, query.Number(old)}, (*Restored).columns)
 			part <- restoredPart{entries, err}
 		}(after)
@@ -134,7 +135,7 @@ type runEnd struct {
 }
 
 const (
-	selectEnds = `SELECT num, seq, run, sig, iif(run = 1 AND length(bytes) <= 2048, bytes, NULL) FROM entries `
+	selectEnds = `SELECT num, seq, run, sig, iif(run = 1 AND length(bytes) + octet_length(text) <= 2048, ` + packed.Bytes + `, NULL) FROM entries e `
 	ofOrigin   = `WHERE room = ` + roomNum + ` AND origin = ` + originNum + ` `
 )
 
@@ -290,7 +291,7 @@ func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (orderi
 	if e.only != nil {
 		return ordering.Run{Entries: []*ordering.Entry{e.only}, Sig: e.sig}, nil
 	}
-	all, err := query.All(ctx, s.asIs, "run", `SELECT num, bytes FROM entries `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
+	all, err := query.All(ctx, s.asIs, "run", `SELECT num, `+packed.Bytes+` FROM entries e `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
 		args{room[:], e.origin.Bytes(), query.Number(e.seq - uint64(e.length) + 1), query.Number(e.seq)},
 		func(n *accepted) []any { return []any{&n.num, query.Entry(&n.Entry.Entry)} })
 	if err != nil {

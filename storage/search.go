@@ -10,6 +10,7 @@ import (
 	"tertulia/internal/fold"
 	"tertulia/ordering"
 	"tertulia/storage/internal/dbfile"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 	"tertulia/storage/internal/wordindex"
 )
@@ -90,7 +91,7 @@ func (s *Store) Senders(ctx context.Context, room ordering.RoomID) ([]Author, er
 	if err != nil {
 		return nil, err
 	}
-	return query.All(ctx, now, "senders", `SELECT sender_key, sender FROM entries WHERE num IN (SELECT max(num) FROM traits WHERE room = `+roomNum+` GROUP BY person)
+	return query.All(ctx, now, "senders", `SELECT `+packed.SenderKey+`, sender FROM entries e WHERE num IN (SELECT max(num) FROM traits WHERE room = `+roomNum+` GROUP BY person)
 		LIMIT ?2`, args{room[:], MaxAuthors}, func(a *Author) []any { return []any{query.Array(a.Person[:]), &a.Name} })
 }
 

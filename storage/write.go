@@ -11,6 +11,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/storage/internal/datadir"
 	"tertulia/storage/internal/dbfile"
+	"tertulia/storage/internal/packed"
 	"tertulia/storage/internal/query"
 	"tertulia/storage/internal/wordindex"
 )
@@ -26,6 +27,7 @@ type args = []any
 type writer struct {
 	*query.Writer
 	words     wordindex.Index
+	packer    packed.Packer
 	log       *dbfile.Log
 	stamps    *stamps
 	journaled uint64 // the number of the newest record that the database has
@@ -64,6 +66,7 @@ func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
 func (t *writer) forget() {
 	t.rooms = map[ordering.RoomID]int64{}
 	t.origins = map[ordering.Origin]int64{}
+	t.packer = packed.Packer{DB: t.Writer}
 	t.previewed = nil
 	t.asides = map[int64][]int64{}
 	t.words.Unindexed++ // perhaps
@@ -171,7 +174,7 @@ func (t *writer) apply(w *Write) {
 		t.openLine(w.Room, room, &w.Opened[i])
 	}
 	t.keepFinals(room, w.Finals)
-	t.keepControl(room, w.Control, w.Mark)
+	t.keepControl(room, w.Control, w.Mark, nil)
 	t.keepSeen(room, w.Seen)
 	if w.Install != nil {
 		t.install(room, w.Install)

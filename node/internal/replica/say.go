@@ -188,7 +188,7 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
 		d := s.Draft
 		if s.Kind.Encrypted() {
 			id := ordering.EntryID{Origin: o.self, Seq: seq + uint64(n)}
-			d.Body = roomkey.Seal(key, s.Payload, roomkey.Place(o.ID, 0, id, s.Kind))
+			d.Body = roomkey.Seal(key, s.Payload, ordering.BodyPlace(o.ID, 0, id, s.Kind))
 			if s.Then != nil {
 				says = slices.Insert(says, n+1, s.Then(id))
 			}

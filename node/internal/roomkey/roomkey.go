@@ -69,17 +69,7 @@ func (r *Ring) Add(k ordering.RoomKey) {
 // A sealed body is the key's id, a random nonce and the ciphertext. Its place in
 // the order of the author's words is bound to it.
 
-// Place is the additional data of a sealed body: room, gen, origin, seq, kind.
-func Place(room ordering.RoomID, gen uint64, id ordering.EntryID, kind ordering.Kind) []byte {
-	var e ordering.Encoder
-	e.Raw(room[:])
-	e.U64(gen)
-	e.ID(id)
-	e.U8(uint8(kind))
-	return e.B
-}
-
-// Seal returns the body of an entry at a Place.
+// Seal returns the body of an entry at an ordering.BodyPlace.
 func Seal(k ordering.RoomKey, plain, place []byte) []byte {
 	id := k.ID()
 	const before = ordering.KeyIDSize + chacha20poly1305.NonceSizeX
@@ -105,7 +95,7 @@ func (r *Ring) Open(e *ordering.Entry) ([]byte, error) {
 		return nil, ErrNoKey
 	}
 	nonce, text := sealed[:chacha20poly1305.NonceSizeX], sealed[chacha20poly1305.NonceSizeX:]
-	plain, err := mustAEAD(k).Open(nil, nonce, text, Place(e.Room, e.Gen, e.ID(), e.Kind))
+	plain, err := mustAEAD(k).Open(nil, nonce, text, ordering.BodyPlace(e.Room, e.Gen, e.ID(), e.Kind))
 	if err != nil {
 		return nil, fmt.Errorf("node: open %s: %w", e.ID(), err)
 	}

@@ -19,7 +19,7 @@ func TestASealedBodyOpensInItsPlaceAlone(t *testing.T) {
 	k := New()
 	e := ordering.Entry{Room: ordering.RoomID{1}, Origin: ordering.Origin{Device: device}, Seq: 7, TS: 9, Kind: ordering.LineMessage}
 	stamp, plain := Stamped(client, e.Room, device, "c1", ordering.Payload{Name: "Ana", Text: "olá"})
-	e.Version, e.Client, e.Body = 2, stamp, Seal(k, plain, Place(e.Room, e.Gen, e.ID(), e.Kind))
+	e.Version, e.Client, e.Body = 2, stamp, Seal(k, plain, ordering.BodyPlace(e.Room, e.Gen, e.ID(), e.Kind))
 
 	var ring Ring
 	if _, err := ring.Open(&e); !errors.Is(err, ErrNoKey) {

@@ -17,6 +17,7 @@ import (
 	"github.com/ncruces/go-sqlite3/ext/fts5"
 
 	"tertulia/storage/internal/datadir"
+	"tertulia/storage/internal/packed"
 )
 
 // BusyTimeoutMS is how long a connection waits for another.
@@ -42,7 +43,7 @@ func (d File) Open(mode string, pragmas ...string) (*sql.DB, error) {
 		if _, err := c.Config(sqlite3.DBCONFIG_ENABLE_QPSG, true); err != nil {
 			return err
 		}
-		return errors.Join(fts5.Register(c), registerIndexFunctions(c))
+		return errors.Join(fts5.Register(c), packed.Register(c), registerIndexFunctions(c))
 	})
 	if err != nil {
 		return nil, fmt.Errorf("storage: open %s: %w", d.Path, err)

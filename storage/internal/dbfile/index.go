@@ -10,6 +10,7 @@ import (
 	"tertulia/chat/weblink"
 	"tertulia/internal/fold"
 	"tertulia/ordering"
+	"tertulia/storage/internal/packed"
 )
 
 // The bits of traits.content.
@@ -48,7 +49,7 @@ func sqlTokens(ctx sqlite3.Context, arg ...sqlite3.Value) {
 
 // sqlWrittenMS is NULL for all but messages and corrections, which keeps the others out of traits.
 func sqlWrittenMS(ctx sqlite3.Context, arg ...sqlite3.Value) {
-	if e, err := ordering.DecodeEntry(arg[0].RawBlob()); err == nil && (e.Kind.Said() || e.Kind == ordering.LineEdited) {
+	if e, err := packed.HeaderOf(arg[0].RawBlob()); err == nil && (e.Kind.Said() || e.Kind == ordering.LineEdited) {
 		ctx.ResultInt64(e.WallMS)
 	}
 }

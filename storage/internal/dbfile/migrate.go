@@ -38,6 +38,7 @@ var Migrations = []string{
 	mustRead("migrations/0020.sql"),
 	mustRead("migrations/0021.sql"),
 	mustRead("migrations/0022.sql"),
+	mustRead("migrations/0023.sql"),
 }
 
 func mustRead(name string) string {

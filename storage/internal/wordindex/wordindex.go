@@ -3,7 +3,10 @@
 // them. It does not know when a transaction begins, or which lines a person may see.
 package wordindex
 
-import "tertulia/storage/internal/query"
+import (
+	"tertulia/storage/internal/packed"
+	"tertulia/storage/internal/query"
+)
 
 const (
 	upTo    = `(SELECT up_to FROM searchable)`
@@ -47,8 +50,8 @@ func (x *Index) Opened(num int64) {
 }
 
 func (x *Index) addTraits(where string, values ...any) {
-	x.DB.Exec(`INSERT OR IGNORE INTO traits SELECT num, room, substr(sender_key, 1, 8), written_ms(bytes), content_of(text, file), about IS NOT NULL
-		FROM entries WHERE (text <> '' OR file IS NOT NULL) AND `+where, values...)
+	x.DB.Exec(`INSERT OR IGNORE INTO traits SELECT num, room, substr(`+packed.SenderKey+`, 1, 8), written_ms(bytes), content_of(text, file), about IS NOT NULL
+		FROM entries e WHERE (text <> '' OR file IS NOT NULL) AND `+where, values...)
 }
 
 func (x *Index) addWords(where string, values ...any) {

@@ -1,0 +1,84 @@
+package storage
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"slices"
+
+	"tertulia/ordering"
+	"tertulia/ordering/control"
+	"tertulia/storage/internal/packed"
+	"tertulia/storage/internal/query"
+)
+
+// A batch of the control log repeats runs that are rows of entries. If one transaction stores both, the batch is kept
+// in brief: its epoch, its leader, and for each run the number of its first row and its length.
+
+// storedRuns has the runs of some records, by their signatures.
+type storedRuns map[[64]byte]storedRun
+
+type storedRun struct {
+	first   int64
+	entries []Entry
+}
+
+func runsOf(records []*record) storedRuns {
+	runs := make(storedRuns)
+	for _, r := range records {
+		for i := range r.Entries {
+			if x := &r.Entries[i]; x.Run > 0 {
+				from := i + 1 - x.Run // the runs of a routine write are whole
+				runs[x.Sig] = storedRun{r.first + int64(from), r.Entries[from : i+1]}
+			}
+		}
+	}
+	return runs
+}
+
+// shorten returns the data of a record, in brief if it is a batch of these runs. Nobody has verified a batch yet, so
+// every byte is compared.
+func (runs storedRuns) shorten(r *control.Record) (data []byte, brief bool) {
+	if len(runs) == 0 || r.Kind != control.KindNormal {
+		return r.Data, false
+	}
+	command, _ := ordering.DecodeCommand(r.Data)
+	batch, ok := command.(*ordering.Batch)
+	if !ok {
+		return r.Data, false
+	}
+	var w ordering.Encoder
+	w.Uvarint(batch.Epoch)
+	w.Origin(batch.Leader)
+	for _, run := range batch.Runs {
+		held := runs[run.Sig]
+		if !slices.EqualFunc(held.entries, run.Entries, func(x Entry, e *ordering.Entry) bool { return bytes.Equal(x.Entry.Bytes(), e.Bytes()) }) {
+			return r.Data, false
+		}
+		w.Uvarint(uint64(held.first))
+		w.U8(uint8(len(held.entries)))
+	}
+	return w.B, true
+}
+
+// wholeBatch returns the data of a record that is kept in brief.
+func wholeBatch(ctx context.Context, q query.Reader, brief []byte) ([]byte, error) {
+	d := ordering.Decoder{B: brief}
+	batch := ordering.Batch{Epoch: d.Uvarint(), Leader: d.Origin()}
+	for len(d.B) > 0 && d.Err == nil {
+		var run ordering.Run
+		var err error
+		first, length := d.Uvarint(), int(d.U8())
+		run.Entries, err = query.All(ctx, q, "batch", `SELECT sig, `+packed.Bytes+` FROM entries e WHERE num >= ?1 AND num < ?1 + ?2 ORDER BY num`,
+			args{query.Number(first), length}, func(e **ordering.Entry) []any { return []any{query.Array(run.Sig[:]), query.Entry(e)} })
+		if err != nil {
+			return nil, err
+		}
+		d.Check(len(run.Entries) == length)
+		batch.Runs = append(batch.Runs, run)
+	}
+	if d.Err != nil {
+		return nil, errors.New("storage: read batch: entries are missing")
+	}
+	return ordering.EncodeCommand(&batch), nil
+}

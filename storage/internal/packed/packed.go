@@ -1,0 +1,203 @@
+// Package packed stores an entry without the bytes that the database has elsewhere or can work out: what all lines of
+// one author share, two hashes, and the ciphertext of a text that stands in the same row. It owns the table contexts.
+// It does not know what an entry means. Its encoding is on people's disks, and never changes.
+package packed
+
+import (
+	"bytes"
+	"crypto/cipher"
+	"crypto/sha256"
+	"errors"
+	"slices"
+
+	"github.com/google/uuid"
+	"golang.org/x/crypto/chacha20poly1305"
+
+	"tertulia/ordering"
+)
+
+// The bits of the first byte. That of a whole entry is its version.
+const (
+	isPacked = 0x80
+	hasUUID  = 0x01 // the client id is kept as 16 bytes
+	isOpened = 0x02 // nonce and payload stand for the body and its hashes
+	isSimple = 0x04 // the payload has only a salt and the row's Words
+)
+
+const (
+	checkSize = 4 // bytes of the entry's hash
+	nonceEnd  = ordering.KeyIDSize + chacha20poly1305.NonceSizeX
+)
+
+var errDamaged = errors.New("storage: an entry does not fit its row")
+
+// shared is the context of an entry: what the lines of one person at one origin have in common.
+type shared struct {
+	person [32]byte
+	room   ordering.RoomID
+	origin ordering.Origin
+	keyID  ordering.KeyID // zero if the body is kept as it is
+	key    ordering.RoomKey
+}
+
+func (s *shared) encode() []byte {
+	return slices.Concat(s.person[:], s.room[:], s.origin.Bytes(), s.keyID[:], s.key[:])
+}
+
+func decodeShared(b []byte) shared {
+	d := ordering.Decoder{B: b}
+	s := shared{person: d.Hash(), room: ordering.RoomID(d.Hash()), origin: d.Origin()}
+	d.Fill(s.keyID[:])
+	d.Fill(s.key[:])
+	return s
+}
+
+// Words are the columns of a row on which its packed entry may depend.
+type Words struct{ Sender, Text string }
+
+// Header is what a stored entry tells without its context.
+type Header struct {
+	Size   uint64 // bytes of the whole entry
+	Kind   ordering.Kind
+	WallMS int64
+}
+
+// HeaderOf reads a packed entry or a whole one.
+func HeaderOf(stored []byte) (Header, error) {
+	if isWhole(stored) {
+		e, err := ordering.DecodeEntry(stored)
+		if err != nil {
+			return Header{}, err
+		}
+		return Header{uint64(len(stored)), e.Kind, e.WallMS}, nil
+	}
+	d := ordering.Decoder{B: stored[1:]}
+	h := decodeHeader(&d)
+	return h, d.Err
+}
+
+func isWhole(stored []byte) bool { return len(stored) == 0 || stored[0]&isPacked == 0 }
+
+func decodeHeader(d *ordering.Decoder) Header {
+	return Header{d.Uvarint(), ordering.Kind(d.U8()), int64(d.Uvarint())}
+}
+
+// pack returns the short form of an entry with a stamp, or the whole entry if unpack would not restore it.
+func pack(e *ordering.Entry, s *shared, words Words) []byte {
+	w, hash := ordering.Encoder{B: make([]byte, 0, len(e.Head()))}, e.Hash()
+	w.U8(isPacked)
+	w.Uvarint(uint64(len(e.Bytes())))
+	w.U8(uint8(e.Kind))
+	w.Uvarint(uint64(e.WallMS))
+	w.Raw(hash[:checkSize])
+	w.Uvarint(e.Seq)
+	w.Uvarint(e.TS)
+	w.Raw(e.Prev[:])
+	w.U8(uint8(len(e.Deps)))
+	for _, d := range e.Deps {
+		w.Origin(d.Origin)
+		w.Uvarint(d.Seq)
+		w.Raw(d.Hash[:])
+	}
+	if id, err := uuid.Parse(e.Client.ID); err == nil && id.String() == e.Client.ID {
+		w.B[0] |= hasUUID
+		w.Raw(id[:])
+	} else {
+		w.U8(uint8(len(e.Client.ID)))
+		w.Raw([]byte(e.Client.ID))
+	}
+	w.Raw(e.Client.Sig[:])
+	packBody(&w, e, s, words)
+	if again, err := unpack(w.B, s, words); err != nil || !bytes.Equal(again, e.Bytes()) {
+		return e.Bytes()
+	}
+	return w.B
+}
+
+func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
+	var plain []byte
+	if s.keyID != (ordering.KeyID{}) && len(e.Body) > nonceEnd {
+		plain, _ = s.cipher().Open(nil, e.Body[ordering.KeyIDSize:nonceEnd], e.Body[nonceEnd:], placeOf(e)) // nil is no payload
+	}
+	before, after, found := bytes.Cut(plain, []byte(words.Text))
+	if !found || len(plain) <= ordering.SaltSize {
+		w.Raw(e.Client.Hash[:])
+		w.Raw(e.Body)
+		return
+	}
+	w.B[0] |= isOpened
+	w.Raw(e.Body[ordering.KeyIDSize:nonceEnd])
+	if salt := plain[1 : 1+ordering.SaltSize]; bytes.Equal(plain, simplePayload(salt, words)) {
+		w.B[0] |= isSimple
+		w.Raw(salt)
+		return
+	}
+	w.Bytes(before)
+	w.Raw(after)
+}
+
+// unpack returns the bytes of an entry as they were signed. It checks their hash, so other words never leave
+// under the entry's nonce.
+func unpack(stored []byte, s *shared, words Words) ([]byte, error) {
+	if isWhole(stored) {
+		return stored, nil
+	}
+	form, d := stored[0], ordering.Decoder{B: stored[1:]}
+	h, check := decodeHeader(&d), d.Raw(checkSize)
+	e := ordering.Entry{
+		Room: s.room, Origin: s.origin, Kind: h.Kind, WallMS: h.WallMS, Client: &ordering.Stamp{Key: s.person},
+		Seq: d.Uvarint(), TS: d.Uvarint(), Prev: d.Hash(),
+	}
+	for range d.U8() {
+		e.Deps = append(e.Deps, ordering.Ref{EntryID: ordering.EntryID{Origin: d.Origin(), Seq: d.Uvarint()}, Hash: d.Hash()})
+	}
+	if form&hasUUID != 0 {
+		var id uuid.UUID
+		d.Fill(id[:])
+		e.Client.ID = id.String()
+	} else {
+		e.Client.ID = string(d.Raw(int(d.U8())))
+	}
+	d.Fill(e.Client.Sig[:])
+	unpackBody(&d, form, &e, s, words)
+	whole := ordering.Seal(e)
+	if hash := whole.Hash(); d.Err != nil || !bytes.Equal(check, hash[:checkSize]) {
+		return nil, errDamaged
+	}
+	return whole.Bytes(), nil
+}
+
+func unpackBody(d *ordering.Decoder, form byte, e *ordering.Entry, s *shared, words Words) {
+	if form&isOpened == 0 {
+		e.Client.Hash = d.Hash()
+		e.Body = d.B
+		return
+	}
+	var nonce [chacha20poly1305.NonceSizeX]byte
+	d.Fill(nonce[:])
+	var plain []byte
+	if form&isSimple != 0 {
+		plain = simplePayload(d.B, words)
+	} else {
+		before := d.Bytes(ordering.MaxBody)
+		plain = slices.Concat(before, []byte(words.Text), d.B)
+	}
+	body := append(append(make([]byte, 0, nonceEnd+len(plain)+chacha20poly1305.Overhead), s.keyID[:]...), nonce[:]...)
+	e.Client.Hash, e.Body = sha256.Sum256(plain), s.cipher().Seal(body, nonce[:], plain, placeOf(e))
+}
+
+func simplePayload(salt []byte, words Words) []byte {
+	p := ordering.Payload{Name: words.Sender, Text: words.Text}
+	copy(p.Salt[:], salt)
+	return p.Encode()
+}
+
+func placeOf(e *ordering.Entry) []byte { return ordering.BodyPlace(e.Room, e.Gen, e.ID(), e.Kind) }
+
+func (s *shared) cipher() cipher.AEAD {
+	aead, err := chacha20poly1305.NewX(s.key[:])
+	if err != nil {
+		panic(err) // the key's size is its type
+	}
+	return aead
+}
