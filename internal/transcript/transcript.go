@@ -21,6 +21,7 @@ import (
 const (
 	quotable   = 10_000          // newest messages that a Writer can quote in answers to them
 	quoteRunes = 80              // of a quoted text
+	keptBytes  = 1024            // of a text that is kept whole until it is quoted
 	sameBreath = 5 * time.Minute // between two messages that stand under one name
 )
 
@@ -57,8 +58,10 @@ type Writer struct {
 	words Words
 	day   string // of the last message
 	last  chat.Message
-	said  map[string]string // quotes by message id
-	order []string          // its keys, the oldest first
+	said  map[string]func() string // makes the quote of a message, by its id
+	order []string                 // its keys, the oldest first
+
+	article article
 }
 
 //go:embed page.html
@@ -68,7 +71,7 @@ var pageParts = template.Must(template.New("page").Parse(pageText))
 
 // NewWriter writes the beginning of a transcript in the format Page or Text.
 func NewWriter(out io.Writer, f Format, title string, words Words) (*Writer, error) {
-	w := &Writer{out: out, page: f == Page, words: words, said: make(map[string]string)}
+	w := &Writer{out: out, page: f == Page, words: words, said: make(map[string]func() string)}
 	return w, w.write("begin", struct{ Title, Language string }{title, words.Language}, words.Escape(title)+"\n")
 }
 
@@ -94,7 +97,11 @@ func (w *Writer) Add(m chat.Message) error {
 	l := w.line(&m)
 	w.last = m
 	w.remember(&l)
-	return w.write("message", l, l.text(w.words.Escape))
+	if w.page {
+		return w.article.write(w.out, &l)
+	}
+	_, err := io.WriteString(w.out, l.text(w.words.Escape))
+	return err
 }
 
 // isLine reports whether people read a message in a line of its own.
@@ -145,7 +152,7 @@ func (w *Writer) line(m *chat.Message) line {
 	hash.Write([]byte(m.SenderID))
 	l := line{
 		Told: w.words.Tell(m), ID: m.ID, Time: zone.Local(m.Time).Format("15:04"), Hue: hash.Sum32() % 360, System: !m.Kind.Said(),
-		ReplyTo: m.ReplyTo, Quote: w.said[m.ReplyTo],
+		ReplyTo: m.ReplyTo,
 	}
 	if m.Bot {
 		l.Bot = w.words.Bot
@@ -158,7 +165,9 @@ func (w *Writer) line(m *chat.Message) line {
 		l.FileLink = (&url.URL{Path: l.File}).String()
 		l.Picture = !m.Blocked && slices.Contains(pictureTypes, m.File.Type)
 	}
-	if m.ReplyTo != "" && l.Quote == "" {
+	if quote, known := w.said[m.ReplyTo]; known {
+		l.Quote = quote()
+	} else if m.ReplyTo != "" {
 		l.Quote = w.words.Earlier
 	}
 	l.Follows = !l.System && w.last.Kind.Said() && w.last.SenderID == m.SenderID && w.last.Sender == m.Sender && w.last.Bot == m.Bot &&
@@ -166,22 +175,34 @@ func (w *Writer) line(m *chat.Message) line {
 	return l
 }
 
+// remember keeps a message for the answers to it. Most messages get none, so a quote is made when it is needed.
 func (w *Writer) remember(l *line) {
 	if l.System {
 		return
 	}
-	text := []rune(strings.Join(strings.Fields(l.Text), " "))
-	if w.page {
-		text = []rune(markup.Preview(l.Text))
+	name, text := l.Name, l.Text
+	if len(text) <= keptBytes {
+		w.said[l.ID] = func() string { return w.quote(name, text) }
+	} else {
+		quote := w.quote(name, text)
+		w.said[l.ID] = func() string { return quote }
 	}
-	if len(text) > quoteRunes {
-		text = append(text[:quoteRunes], '…')
-	}
-	w.said[l.ID] = l.Name + ": " + string(text)
 	if w.order = append(w.order, l.ID); len(w.order) > quotable {
 		delete(w.said, w.order[0])
 		w.order = w.order[1:]
 	}
+}
+
+// quote returns the beginning of a message on one line.
+func (w *Writer) quote(name, text string) string {
+	if w.page {
+		text = markup.Preview(text)
+	}
+	runes := []rune(strings.Join(strings.Fields(text), " "))
+	if len(runes) > quoteRunes {
+		runes = append(runes[:quoteRunes], '…')
+	}
+	return name + ": " + string(runes)
 }
 
 // text returns the message as lines of plain text. Only the first begins at the left margin.

@@ -1,0 +1,96 @@
+package transcript
+
+import (
+	"bytes"
+	"cmp"
+	"io"
+	"strconv"
+	"strings"
+)
+
+// escaper replaces the characters that html/template replaces in text and in quoted attributes.
+var escaper = strings.NewReplacer("\x00", "\ufffd", `"`, "&#34;", "&", "&amp;", "'", "&#39;", "+", "&#43;", "<", "&lt;", ">", "&gt;")
+
+// tags is HTML of our own. A string variable does not convert to it by itself, so people's text cannot pass for it.
+type tags string
+
+// article writes the messages of a page. A template would take most of an export's time, so templates write only the
+// elements that have an address. A test compares the result with that of testdata/article.html.
+type article struct {
+	buf bytes.Buffer
+	err error // the first of a template
+}
+
+func (a *article) write(out io.Writer, l *line) error {
+	a.buf.Reset()
+	a.text(`<article id="`, l.ID, `" class="`)
+	a.when(l.System, "system")
+	a.when(l.Follows, "follows")
+	a.when(l.NotFinal != "", " tentative")
+	a.add(`">`)
+	if !l.System {
+		a.text(`<b dir="auto" style="--hue: `, strconv.Itoa(int(l.Hue)), `">`)
+		a.text("", l.Name, "")
+		a.optional(" <small>", l.Bot, "</small>")
+		a.add("</b>")
+	}
+	if l.Quote != "" {
+		a.template("quote", *l)
+	}
+	if l.Picture {
+		a.template("picture", l.FileLink)
+	}
+	a.paragraph(l.Parts())
+	a.optional(`<small dir="auto">`, l.Remark, "</small>")
+	if l.File != "" {
+		a.template("file", *l)
+	}
+	a.add("<time>")
+	a.optional("<i>", l.NotFinal, "</i> · ")
+	a.text("", l.Time, "</time></article>\n")
+	_, err := a.buf.WriteTo(out)
+	return cmp.Or(a.err, err)
+}
+
+func (a *article) paragraph(parts []part) {
+	a.add(`<p dir="auto">`)
+	for _, p := range parts {
+		a.optional(`<span class="`, p.Class, `">`)
+		switch {
+		case p.Link != "":
+			a.template("link", p)
+		case p.Code:
+			a.text("<code>", p.Text, "</code>")
+		default:
+			a.text("", p.Text, "")
+		}
+		a.when(p.Class != "", "</span>")
+	}
+	a.add("</p>")
+}
+
+func (a *article) add(t tags) { a.buf.WriteString(string(t)) }
+
+func (a *article) when(applies bool, t tags) {
+	if applies {
+		a.add(t)
+	}
+}
+
+// text escapes s, and adds it between two tags.
+func (a *article) text(before tags, s string, after tags) {
+	a.add(before)
+	a.buf.WriteString(escaper.Replace(s))
+	a.add(after)
+}
+
+// optional is like text, but adds nothing if s is empty.
+func (a *article) optional(before tags, s string, after tags) {
+	if s != "" {
+		a.text(before, s, after)
+	}
+}
+
+func (a *article) template(name string, data any) {
+	a.err = cmp.Or(a.err, pageParts.ExecuteTemplate(&a.buf, name, data))
+}
