@@ -29,30 +29,55 @@ func Name(m *chat.Message) string {
 // Save writes the files of a room's final messages into dir, with tentative those of all messages. It makes dir when it
 // needs it. It fetches nothing: missing counts the files that the node does not have.
 func Save(ctx context.Context, n Node, room string, tentative bool, dir string) (saved, missing int, err error) {
+	var list List
 	q := chat.PageQuery{Room: room, After: chat.BeforeAll, Limit: chat.MaxPage}
 	for {
 		page, err := n.Page(ctx, q)
 		if err != nil {
-			return saved, missing, err
+			return 0, 0, err
 		}
-		for i := range page.Messages {
-			m := &page.Messages[i]
-			q.After = m.Position
-			switch {
-			case m.File == nil || m.State != chat.Final && !tentative:
-			case m.File.State != chat.FileHere:
-				missing++
-			default:
-				if err := save(ctx, n, m, dir); err != nil {
-					return saved, missing, err
-				}
-				saved++
+		for _, m := range page.Messages {
+			if q.After = m.Position; tentative || m.State == chat.Final {
+				list.Add(&m)
 			}
 		}
 		if !page.Newer || len(page.Messages) == 0 {
-			return saved, missing, nil
+			return list.Save(ctx, n, dir)
 		}
 	}
+}
+
+// List collects the files of messages. An export that reads the messages anyway need not read them again for their files.
+type List struct {
+	here    []chat.Message // without their texts
+	missing int
+}
+
+// Add notes the file of m, if it has one.
+func (l *List) Add(m *chat.Message) {
+	switch {
+	case m.File == nil || m.Kind.Changes():
+	case m.File.State != chat.FileHere:
+		l.missing++
+	default:
+		l.here = append(l.here, chat.Message{ID: m.ID, RoomID: m.RoomID, File: m.File})
+	}
+}
+
+// Save writes the files into dir, as the function [Save] does. A file that is gone by now counts as missing.
+func (l *List) Save(ctx context.Context, n Node, dir string) (saved, missing int, err error) {
+	missing = l.missing
+	for i := range l.here {
+		switch err := save(ctx, n, &l.here[i], dir); {
+		case err == nil:
+			saved++
+		case chat.CodeOf(err) == chat.CodeNotFound:
+			missing++
+		default:
+			return saved, missing, err
+		}
+	}
+	return saved, missing, nil
 }
 
 // save writes one file, which gets its name when it is whole.

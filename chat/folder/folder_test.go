@@ -29,3 +29,26 @@ func TestTheFilesOfAnExportAreMarkedAndHaveSafeNames(t *testing.T) {
 	}
 	receivedtest.WantMark(t, filepath.Join(dir, "ana-1_..-a_b.lnk.download"))
 }
+
+// deleting is a node at which the message "deleted" was deleted during an export.
+type deleting struct{ oneFile }
+
+func (n deleting) ReadFile(ctx context.Context, room, id string, w io.Writer) error {
+	if id == "deleted" {
+		return chat.ErrDeleted
+	}
+	return n.oneFile.ReadFile(ctx, room, id, w)
+}
+
+func TestAListCountsTheFilesThatAreAbsentOrDeletedMeanwhile(t *testing.T) {
+	var list List
+	here := &chat.File{Name: "plan.txt", State: chat.FileHere}
+	for _, m := range []chat.Message{
+		{ID: "text"}, {ID: "absent", File: &chat.File{}}, {ID: "deleted", File: here}, {ID: "here", File: here}, {ID: "edit", Kind: chat.KindEdited, File: here},
+	} {
+		list.Add(&m)
+	}
+	if saved, missing, err := list.Save(t.Context(), deleting{}, t.TempDir()); saved != 1 || missing != 2 || err != nil {
+		t.Errorf("Save = %d, %d, %v", saved, missing, err)
+	}
+}

@@ -63,7 +63,7 @@ without signatures. With --output, the files that this node has go into a folder
 		if err != nil {
 			return err
 		}
-		x := export{node: c, room: room, tentative: tentative}
+		x := export{node: c, room: room, tentative: tentative, files: new(folder.List)}
 		if output != "" && !noFiles {
 			x.folder = folder.Beside(output)
 		}
@@ -79,7 +79,7 @@ without signatures. With --output, the files that this node has go into a folder
 		if x.folder == "" {
 			return nil
 		}
-		return exportFiles(ctx, env, x)
+		return exportFiles(ctx, env, x, f)
 	})
 	return cmd
 }
@@ -89,11 +89,17 @@ type export struct {
 	node      *client.Client
 	room      chat.Room
 	tentative bool
-	folder    string // for the files; "" for none
+	folder    string       // for the files; "" for none
+	files     *folder.List // of the messages that were read
 }
 
-func exportFiles(ctx context.Context, env command.Env, x export) error {
-	saved, missing, err := folder.Save(ctx, x.node, x.room.ID, x.tentative, x.folder)
+func exportFiles(ctx context.Context, env command.Env, x export, f transcript.Format) (err error) {
+	var saved, missing int
+	if f == transcript.JSON || f == transcript.JSONLines { // the node wrote these, so no message was read
+		saved, missing, err = folder.Save(ctx, x.node, x.room.ID, x.tentative, x.folder)
+	} else {
+		saved, missing, err = x.files.Save(ctx, x.node, x.folder)
+	}
 	if _, ofFile := errors.AsType[*fs.PathError](err); ofFile {
 		return cannotWrite(x.folder, err)
 	}
@@ -126,7 +132,10 @@ func (x export) write(ctx context.Context, f transcript.Format, out io.Writer) e
 }
 
 func (x export) read(ctx context.Context, each func(chat.Message) error) error {
-	return x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, each)
+	return x.node.History(ctx, client.HistoryQuery{Room: x.room.ID, Tentative: x.tentative}, func(m chat.Message) error {
+		x.files.Add(&m)
+		return each(m)
+	})
 }
 
 func transcribe(ctx context.Context, x export, out io.Writer, page bool) error {
