@@ -25,6 +25,9 @@ type patience struct{ silence, answer time.Duration }
 
 var localPatience = patience{15 * time.Second, 15 * time.Second}
 
+// uncompressed asks for answers without compression. On one computer, compressing takes longer than sending.
+var uncompressed = connect.WithAcceptCompression("gzip", nil, nil)
+
 // Client is a node at the other end of a connection. It is safe for concurrent
 // use. A call returns a *chat.Error when the node refuses or does not answer, and
 // dials again when the connection is broken.
@@ -48,7 +51,7 @@ func New(dial func(ctx context.Context) (net.Conn, error)) *Client {
 }
 
 // newClient sends token, unless it is empty, with every call.
-func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p patience) *Client {
+func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p patience, options ...connect.ClientOption) *Client {
 	var protocols http.Protocols
 	protocols.SetUnencryptedHTTP2(true)
 	transport := &http.Transport{
@@ -66,8 +69,8 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 		return tertuliav1connect.NewChatServiceClient(calls, base, append(o, limit)...)
 	}
 	return &Client{
-		service:      service(),
-		files:        service(connect.WithAcceptCompression("gzip", nil, nil)),
+		service:      service(options...),
+		files:        service(uncompressed),
 		phones:       tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
 		cards:        tertuliav1connect.NewCardServiceClient(calls, base, limit),
 		mailboxes:    tertuliav1connect.NewMailboxServiceClient(calls, base, limit),

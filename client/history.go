@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
@@ -20,21 +21,29 @@ type HistoryQuery struct {
 // History calls each for every message of q, oldest first, until it returns an error.
 func (c *Client) History(ctx context.Context, q HistoryQuery, each func(chat.Message) error) error {
 	req := &pb.HistoryRequest{Room: q.Room, From: q.From, Limit: q.Limit, Tentative: q.Tentative}
-	for {
-		resp, err := call(ctx, c.service.History, req)
-		if err != nil {
-			return err
+	var ahead sync.WaitGroup
+	defer ahead.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	next, err := call(ctx, c.service.History, req)
+	for err == nil {
+		page := next
+		more := len(page.GetNextPageToken()) > 0
+		if more { // the node reads the next page while each gets this one
+			req.PageToken = page.GetNextPageToken()
+			ahead.Go(func() { next, err = call(ctx, c.service.History, req) })
 		}
-		for _, m := range resp.GetMessages() {
+		for _, m := range page.GetMessages() {
 			if err := each(schema.ChatMessage(m)); err != nil {
 				return err
 			}
 		}
-		if len(resp.GetNextPageToken()) == 0 {
+		if !more {
 			return nil
 		}
-		req.PageToken = resp.GetNextPageToken()
+		ahead.Wait()
 	}
+	return err
 }
 
 // Last calls each for the newest n messages of a room, oldest first, until it returns

@@ -51,7 +51,7 @@ func Local(dir string) (*Client, error) {
 		return nil, noNode(dir, err)
 	}
 	if tokenFile == "" {
-		return New(dial), nil
+		return newClient(dial, "", localPatience, uncompressed), nil
 	}
 	token, err := os.ReadFile(tokenFile)
 	if err != nil {
@@ -60,7 +60,7 @@ func Local(dir string) (*Client, error) {
 	if text, err := charset.Decode(token); err == nil && slices.Contains(token, 0) { // UTF-16; nodes of every version take other bytes as they are
 		token = []byte(text)
 	}
-	return newClient(dial, strings.TrimSpace(string(token)), localPatience), nil
+	return newClient(dial, strings.TrimSpace(string(token)), localPatience, uncompressed), nil
 }
 
 // LocalAddress returns where the node that runs on dir serves its API: `unix:` and a path,
