@@ -14,9 +14,12 @@ import (
 	"tertulia/chat"
 )
 
-// pageFinals is how many final messages a page of a history has at most. The tentative
-// ones are read by chat.MaxPage.
-const pageFinals = 100
+// A page of a history grows by pageFinals final messages at a time, until it has chat.MaxPage of them or pageTextBytes of
+// text. The tentative ones are read by chat.MaxPage.
+const (
+	pageFinals    = 100
+	pageTextBytes = 128 << 10
+)
 
 // pageToken says where the next page of a history begins.
 type pageToken struct {
@@ -55,6 +58,7 @@ func history(ctx context.Context, n Node, req *pb.HistoryRequest) (*pb.HistoryRe
 		}
 	}
 	resp := &pb.HistoryResponse{}
+	textBytes := 0
 	// finals adds the next final messages, at most limit, and says whether more may follow.
 	finals := func(limit uint64) (more bool, err error) {
 		limit = min(limit, last-at.index)
@@ -62,11 +66,16 @@ func history(ctx context.Context, n Node, req *pb.HistoryRequest) (*pb.HistoryRe
 		for _, m := range messages {
 			resp.Messages = append(resp.Messages, schema.Message(m))
 			at.index = m.Index
+			textBytes += len(m.Text)
 		}
 		return uint64(len(messages)) == limit && at.index < last, err
 	}
 	if at.tail == "" && at.index < last {
-		if more, err := finals(pageFinals); more || err != nil {
+		more, err := finals(pageFinals)
+		for more && err == nil && len(resp.Messages) < chat.MaxPage && textBytes < pageTextBytes {
+			more, err = finals(pageFinals)
+		}
+		if more || err != nil {
 			resp.NextPageToken = at.encode()
 			return resp, err
 		}
