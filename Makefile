@@ -39,7 +39,7 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 
 .PHONY: help run three quick check compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build \
-	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare transfer classroom phones vote measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones vote measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -180,6 +180,10 @@ compare: N = 5
 compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side by side, ten minutes; ONLY="leader lamport readers etcd nats"
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	bin/compare -rounds $(N) $(ONLY)
+
+compare-jami: bin/tertulia-headless ## Tertulia and Jami side by side in a network of their own, three minutes; needs jami-daemon
+	cd bench && $(PLAIN) go build -o ../bin/compare-jami ./jami
+	bin/compare-jami
 
 transfer: N = 3
 transfer: bin/tertulia-headless ## N (3) times 1 GiB from node to node, and by scp; needs OpenSSH and 5 GB of disk

@@ -1,0 +1,205 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+)
+
+const (
+	size    = 3                   // members, without the newcomer
+	singles = 31                  // messages that are sent one by one
+	burst   = 200                 // messages
+	history = 2 + singles + burst // with the messages of setUp and rest
+	prefix  = "message "
+
+	pause            = 100 * time.Millisecond            // before each single message
+	poll             = 20 * time.Millisecond             // between two tries of await
+	quiet            = 15 * time.Second                  // after the set-up
+	restFrom, restTo = 5 * time.Second, 25 * time.Second // after a message
+)
+
+// program is a chat. Its processes end with the context.
+type program interface {
+	// start starts a member, and returns when it can join. Member 0 makes the room.
+	start(ctx context.Context, m *member) error
+	// join has member 0 invite m. From then on, m.see gets the history and all new messages.
+	join(ctx context.Context, m *member) error
+	// send hands a message to member 0.
+	send(ctx context.Context, text string) error
+}
+
+// steps are the rows of the table, in the order of measuring. Less is better in each.
+var steps = []struct {
+	name string
+	take func(*group, context.Context) (float64, error)
+}{
+	{fmt.Sprintf("a member from %v to %v after a message, %% of a core", restFrom, restTo), (*group).rest},
+	{fmt.Sprintf("send to seen, median of %d, ms", singles), (*group).median},
+	{fmt.Sprintf("a burst of %d, ms", burst), func(g *group, ctx context.Context) (float64, error) { return g.deliver(ctx, burst) }},
+	{fmt.Sprintf("a newcomer has %d messages, ms", history), (*group).newcomer},
+}
+
+// group is the members of one program.
+type group struct {
+	program
+	dir     string
+	fail    context.CancelCauseFunc
+	tasks   sync.WaitGroup
+	members []*member
+	sent    int
+}
+
+// measure returns a figure for each step.
+func measure(ctx context.Context, p program, dir string) (figures []float64, _ error) {
+	ctx, fail := context.WithCancelCause(ctx)
+	g := &group{program: p, dir: dir, fail: fail}
+	defer g.tasks.Wait()
+	defer fail(nil)
+	if err := g.setUp(ctx); err != nil {
+		return nil, fmt.Errorf("set-up: %w; the logs are in %s", err, dir)
+	}
+	for _, s := range steps {
+		figure, err := s.take(g, ctx)
+		if err := cmp.Or(err, context.Cause(ctx)); err != nil {
+			return nil, fmt.Errorf("%s: %w; the logs are in %s", s.name, err, dir)
+		}
+		fmt.Fprintf(os.Stderr, "%s: %s: %.2f\n", filepath.Base(dir), s.name, figure)
+		figures = append(figures, figure)
+	}
+	return figures, nil
+}
+
+func (g *group) setUp(ctx context.Context) error {
+	for range size {
+		if _, err := g.add(ctx); err != nil {
+			return err
+		}
+	}
+	for _, m := range g.members[1:] {
+		if err := g.join(ctx, m); err != nil {
+			return err
+		}
+	}
+	if _, err := g.deliver(ctx, 1); err != nil {
+		return err
+	}
+	return sleep(ctx, quiet)
+}
+
+// add starts the next member.
+func (g *group) add(ctx context.Context) (*member, error) {
+	n := len(g.members)
+	m := &member{number: n, dir: filepath.Join(g.dir, strconv.Itoa(n)), fail: g.fail, tasks: &g.tasks, seen: make(map[string]time.Time)}
+	g.members = append(g.members, m)
+	if err := os.MkdirAll(m.dir, 0o700); err != nil {
+		return nil, err
+	}
+	return m, g.start(ctx, m)
+}
+
+// deliver sends messages of 64 bytes, and returns the milliseconds until the other members have seen them all.
+func (g *group) deliver(ctx context.Context, count int) (float64, error) {
+	start := time.Now()
+	for range count {
+		g.sent++
+		if err := g.send(ctx, fmt.Sprintf("%s%04d of the garden club, which meets on Sunday at eleven", prefix, g.sent)); err != nil {
+			return 0, err
+		}
+	}
+	return g.untilSeen(ctx, start, g.members[1:]...)
+}
+
+// untilSeen returns the milliseconds from start until the readers had seen every message.
+func (g *group) untilSeen(ctx context.Context, start time.Time, readers ...*member) (float64, error) {
+	var longest time.Duration
+	for _, m := range readers {
+		err := await(ctx, func() error {
+			took, err := m.sawAll(g.sent, start)
+			longest = max(longest, took)
+			return err
+		})
+		if err != nil {
+			return 0, err
+		}
+	}
+	return 1000 * longest.Seconds(), nil
+}
+
+func (g *group) rest(ctx context.Context) (float64, error) {
+	start := time.Now()
+	_, err := g.deliver(ctx, 1)
+	if err != nil {
+		return 0, err
+	}
+	if time.Since(start) > restFrom {
+		return 0, fmt.Errorf("the message took more than %v", restFrom)
+	}
+	var times [2]map[string]time.Duration
+	for i, at := range []time.Duration{restFrom, restTo} {
+		if err := sleep(ctx, at-time.Since(start)); err != nil {
+			return 0, err
+		}
+		if times[i], err = threadTimes(g.members); err != nil {
+			return 0, err
+		}
+	}
+	var used time.Duration
+	for thread, ran := range times[1] {
+		used += ran - times[0][thread]
+	}
+	return 100 * used.Seconds() / (restTo - restFrom).Seconds() / size, nil
+}
+
+func (g *group) median(ctx context.Context) (_ float64, err error) {
+	took := make([]float64, singles)
+	for i := range took {
+		if err := sleep(ctx, pause); err != nil {
+			return 0, err
+		}
+		if took[i], err = g.deliver(ctx, 1); err != nil {
+			return 0, err
+		}
+	}
+	slices.Sort(took)
+	return took[singles/2], nil
+}
+
+func (g *group) newcomer(ctx context.Context) (float64, error) {
+	m, err := g.add(ctx)
+	if err != nil {
+		return 0, err
+	}
+	start := time.Now()
+	if err := g.join(ctx, m); err != nil {
+		return 0, err
+	}
+	return g.untilSeen(ctx, start, m)
+}
+
+// await calls try until it returns nil.
+func await(ctx context.Context, try func() error) error {
+	for {
+		err := try()
+		if err == nil {
+			return nil
+		}
+		if ended := sleep(ctx, poll); ended != nil {
+			return fmt.Errorf("%w: %w", ended, err)
+		}
+	}
+}
+
+func sleep(ctx context.Context, d time.Duration) error {
+	select {
+	case <-ctx.Done():
+	case <-time.After(d):
+	}
+	return context.Cause(ctx)
+}

@@ -1,0 +1,91 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+)
+
+// member is one installation of a program.
+type member struct {
+	number int
+	dir    string
+	pid    int                     // of the node or daemon
+	fail   context.CancelCauseFunc // ends the measurement
+	tasks  *sync.WaitGroup
+
+	mu   sync.Mutex
+	seen map[string]time.Time // when each message was first reported, by its text
+}
+
+// command returns a command that knows nothing of the person's home, keyring or proxy.
+func (m *member) command(ctx context.Context, file string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, file, args...)
+	cmd.Env = []string{"HOME=" + m.dir, "XDG_RUNTIME_DIR=" + m.dir, "TMPDIR=/run"}
+	return cmd
+}
+
+// start starts a process that must run until the measurement ends.
+func (m *member) start(cmd *exec.Cmd) (pid int, _ error) {
+	log, err := os.Create(filepath.Join(m.dir, filepath.Base(cmd.Path)+".log"))
+	if err != nil {
+		return 0, err
+	}
+	defer log.Close()
+	cmd.Stdout, cmd.Stderr = log, log
+	if err := cmd.Start(); err != nil {
+		return 0, err
+	}
+	m.tasks.Go(func() {
+		cmd.Wait() //nolint:errcheck // its state says the same
+		m.fail(fmt.Errorf("%s of member %d ended: %s", cmd.Path, m.number, cmd.ProcessState))
+	})
+	return cmd.Process.Pid, nil
+}
+
+// see notes that the program has reported a message. Other lines than our messages do not count.
+func (m *member) see(text string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if _, known := m.seen[text]; !known && strings.HasPrefix(text, prefix) {
+		m.seen[text] = time.Now()
+	}
+}
+
+// sawAll returns how long after start the member saw the last of count messages, or an error if it lacks some.
+func (m *member) sawAll(count int, start time.Time) (took time.Duration, _ error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if len(m.seen) != count {
+		return 0, fmt.Errorf("member %d has %d of %d messages", m.number, len(m.seen), count)
+	}
+	for _, at := range m.seen {
+		took = max(took, at.Sub(start))
+	}
+	return took, nil
+}
+
+// threadTimes returns the processor time of each thread of some members.
+func threadTimes(members []*member) (map[string]time.Duration, error) {
+	times := make(map[string]time.Duration)
+	for _, m := range members {
+		before := len(times)
+		files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", m.pid))
+		for _, file := range files {
+			text, _ := os.ReadFile(file) // the thread may have ended
+			var ran time.Duration
+			if _, err := fmt.Sscan(string(text), &ran); err == nil && ran > 0 {
+				times[file] = ran
+			}
+		}
+		if len(times) == before {
+			return nil, fmt.Errorf("the kernel has no schedstat of member %d", m.number)
+		}
+	}
+	return times, nil
+}

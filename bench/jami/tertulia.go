@@ -1,0 +1,99 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+)
+
+const messages = "/v1/rooms/lobby/messages"
+
+// tertulia is nodes that are used as bots use them: docs/bots.md.
+type tertulia struct {
+	file  string
+	nodes [size + 1]struct{ API, Invite string } // from their first lines
+}
+
+func (t *tertulia) start(ctx context.Context, m *member) (err error) {
+	secret := filepath.Join(m.dir, "passphrase")
+	if err := os.WriteFile(secret, []byte("only for this measurement"), 0o600); err != nil {
+		return err
+	}
+	cmd := m.command(ctx, t.file, "--headless", "--json", "--data", filepath.Join(m.dir, "data"), "--node-id", "n"+strconv.Itoa(m.number),
+		"--passphrase-file", secret, "--listen", "/ip4/"+address+"/tcp/0", "--no-mdns", "--no-dht", "--log", "warn", "--api", "127.0.0.1:0")
+	if m.number == 0 {
+		cmd.Args = append(cmd.Args, "--bootstrap")
+	}
+	if m.pid, err = m.start(cmd); err != nil {
+		return err
+	}
+	return await(ctx, func() error {
+		log, err := os.ReadFile(filepath.Join(m.dir, filepath.Base(t.file)+".log"))
+		if err != nil {
+			return err
+		}
+		for line := range strings.Lines(string(log)) {
+			if n := &t.nodes[m.number]; json.Unmarshal([]byte(line), n) == nil && n.API != "" {
+				return nil
+			}
+		}
+		return fmt.Errorf("member %d is not ready", m.number)
+	})
+}
+
+func (t *tertulia) join(ctx context.Context, m *member) error {
+	out, err := m.command(ctx, t.file, "rooms", "join", t.nodes[0].Invite, "--data", filepath.Join(m.dir, "data")).CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("join: %w: %s", err, out)
+	}
+	body, err := t.request(ctx, m.number, http.MethodGet, "?from=1&tentative=true", "")
+	if err != nil {
+		return err
+	}
+	m.tasks.Go(func() {
+		defer body.Close()
+		for lines := json.NewDecoder(body); ; {
+			var line struct{ Text string }
+			if err := lines.Decode(&line); err != nil {
+				m.fail(fmt.Errorf("read at member %d: %w", m.number, err))
+				return
+			}
+			m.see(line.Text)
+		}
+	})
+	return nil
+}
+
+func (t *tertulia) send(ctx context.Context, text string) error {
+	body, err := t.request(ctx, 0, http.MethodPost, "", text)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	_, err = io.Copy(io.Discard, body)
+	return err
+}
+
+// request reads or writes the room's messages at a node, and returns the body of the answer.
+func (t *tertulia) request(ctx context.Context, node int, method, query, text string) (io.ReadCloser, error) {
+	req, err := http.NewRequestWithContext(ctx, method, "http://"+t.nodes[node].API+messages+query, strings.NewReader(text))
+	if err != nil {
+		return nil, err
+	}
+	req.Header.Set("Content-Type", "text/plain")
+	res, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return nil, err
+	}
+	if res.StatusCode != http.StatusOK {
+		res.Body.Close()
+		return nil, fmt.Errorf("%s at member %d: %s", method, node, res.Status)
+	}
+	return res.Body, nil
+}
