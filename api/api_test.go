@@ -582,3 +582,27 @@ func (w *firstWrite) Write(b []byte) (int, error) {
 	}
 	return len(b), nil
 }
+
+func TestAHistoryOfSeveralPagesComesInOrderUntilItsReaderFails(t *testing.T) {
+	const total = 2*chat.MaxPage + 50
+	n := apitest.New()
+	for range total {
+		n.Put("lobby", chat.Message{Text: "hi", State: chat.Final})
+	}
+	c, _ := start(t, n)
+	for last, want := range map[uint64]error{total: nil, chat.MaxPage + 1: errors.New("enough")} {
+		var read uint64
+		err := c.History(t.Context(), client.HistoryQuery{Room: "lobby"}, func(m chat.Message) error {
+			if read++; m.Index != read {
+				t.Fatalf("message %d has index %d", read, m.Index)
+			}
+			if read == last {
+				return want
+			}
+			return nil
+		})
+		if read != last || !errors.Is(err, want) {
+			t.Errorf("read %d, %v; want %d, %v", read, err, last, want)
+		}
+	}
+}
