@@ -6,27 +6,29 @@
 package signature
 
 import (
-	"bytes"
 	"crypto/ed25519"
 	"crypto/sha512"
+	"slices"
 	"sync"
 	"time"
 
 	"filippo.io/edwards25519"
+
+	"tertulia/ordering"
 )
 
 // Limits of a Verifier.
 const (
-	often     = 24          // valid signatures of a key until it gets a table, which costs as much as five
-	maxTables = 128         // of 220 kB each
+	often     = 64          // valid signatures of a key until it gets a table, which costs as much as forty
+	maxTables = 64          // of 490 kB each
 	maxKeys   = 4096        // whose signatures are counted
 	keptFor   = time.Minute // then all tables and counts are dropped
 )
 
-// Bits of a scalar that one addition covers.
+// Bits of a scalar that one addition covers. They lie within two bytes.
 const (
-	keyBits  = 6
-	baseBits = 8 // its table has 655 kB
+	keyBits  = 8
+	baseBits = 10 // its table has 1.6 MB
 )
 
 var base = sync.OnceValue(func() *table { return newTable(edwards25519.NewGeneratorPoint(), baseBits) })
@@ -42,11 +44,27 @@ type Verifier struct {
 
 // Verify returns what ed25519.Verify does.
 func (v *Verifier) Verify(public ed25519.PublicKey, message, sig []byte) bool {
+	var c claims
+	return v.begin(&c, public, message, sig) && c.hold()
+}
+
+// VerifyRun returns what ordering.VerifyRun does. The signatures share the division that each needs at its end.
+func (v *Verifier) VerifyRun(run ordering.Run) (ordering.Verified, error) {
+	c := claims{make([]point, 0, len(run.Entries)+1), make([][32]byte, 0, len(run.Entries)+1)}
+	verified, err := ordering.VerifyRunBy(func(public ed25519.PublicKey, message, sig []byte) bool { return v.begin(&c, public, message, sig) }, run)
+	if !c.hold() {
+		return ordering.VerifyRunBy(v.Verify, run) // which tells where
+	}
+	return verified, err
+}
+
+// begin reports whether a signature is valid, provided that c holds afterwards.
+func (v *Verifier) begin(c *claims, public, message, sig []byte) bool {
 	v.mu.Lock()
 	t := v.tables[key(public)]
 	v.mu.Unlock()
 	if t != nil {
-		return verify(t, public, message, sig)
+		return c.add(t, public, message, sig)
 	}
 	valid := ed25519.Verify(public, message, sig)
 	if valid {
@@ -86,8 +104,14 @@ func tableOf(k key) *table {
 	return newTable(a.Negate(a), keyBits)
 }
 
-// verify reports whether S is canonical and [S]B - [k]A has the encoding R (RFC 8032, 5.1.7, without the cofactor).
-func verify(minusA *table, public, message, sig []byte) bool {
+// claims are signatures that are valid if each point [S]B - [k]A has the encoding R (RFC 8032, 5.1.7, without the cofactor).
+type claims struct {
+	points      []point
+	commitments [][32]byte
+}
+
+// add reports whether a signature is well-formed, with a canonical S. If so, it adds the claim.
+func (c *claims) add(minusA *table, public, message, sig []byte) bool {
 	if len(sig) != ed25519.SignatureSize {
 		return false
 	}
@@ -103,48 +127,17 @@ func verify(minusA *table, public, message, sig []byte) bool {
 	if err != nil {
 		panic(err) // of the length alone
 	}
-	r := edwards25519.NewIdentityPoint()
-	base().addTimes(r, s)
-	minusA.addTimes(r, k)
-	return bytes.Equal(sig[:32], r.Bytes())
+	r := identity()
+	base().addTimes(&r, s)
+	minusA.addTimes(&r, k)
+	c.points, c.commitments = append(c.points, r), append(c.commitments, [32]byte(sig))
+	return true
 }
 
-// table has multiples of a point P: rows[i][j] is [(j+1) << (i*bits)]P.
-type table struct {
-	bits int
-	rows [][]edwards25519.Point
-}
-
-func newTable(p *edwards25519.Point, bits int) *table {
-	const scalarBits = 253 + 1 // and a carry
-	t := &table{bits, make([][]edwards25519.Point, (scalarBits+bits-1)/bits)}
-	for i := range t.rows {
-		row := make([]edwards25519.Point, 1<<(bits-1))
-		row[0].Set(p)
-		for j := 1; j < len(row); j++ {
-			row[j].Add(&row[j-1], p)
-		}
-		last := &row[len(row)-1]
-		t.rows[i], p = row, new(edwards25519.Point).Add(last, last)
+// hold reports whether every claim holds. It may be called once.
+func (c *claims) hold() bool {
+	if len(c.points) > 0 {
+		normalize(c.points)
 	}
-	return t
-}
-
-// addTimes adds [s]P to sum. Its time depends on s, which is no secret here.
-func (t *table) addTimes(sum *edwards25519.Point, s *edwards25519.Scalar) {
-	var b [33]byte
-	copy(b[:], s.Bytes())
-	carry := 0
-	for i, row := range t.rows {
-		at := i * t.bits
-		digit := (int(b[at/8])|int(b[at/8+1])<<8)>>(at%8)&(1<<t.bits-1) + carry
-		if carry = 0; digit > len(row) {
-			digit, carry = digit-1<<t.bits, 1
-		}
-		if digit > 0 {
-			sum.Add(sum, &row[digit-1])
-		} else if digit < 0 {
-			sum.Subtract(sum, &row[-digit-1])
-		}
-	}
+	return slices.EqualFunc(c.points, c.commitments, func(p point, r [32]byte) bool { return p.encoding() == r })
 }

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"filippo.io/edwards25519"
+
+	"tertulia/ordering"
 )
 
 func signer(n int) (ed25519.PublicKey, ed25519.PrivateKey) {
@@ -32,7 +34,8 @@ func scalar(parts ...[]byte) *edwards25519.Scalar {
 func judge(t *testing.T, of *table, public, message, sig []byte) bool {
 	t.Helper()
 	want := ed25519.Verify(public, message, sig)
-	if got := of != nil && verify(of, public, message, sig); got != want {
+	var c claims
+	if got := of != nil && c.add(of, public, message, sig) && c.hold(); got != want {
 		t.Fatalf("key %x, message %x, signature %x: %t, want %t", public, message, sig, got, want)
 	}
 	return want
@@ -113,8 +116,9 @@ func FuzzATableMultipliesAsTheLibraryDoes(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		s, _ := edwards25519.NewScalar().SetUniformBytes(slices.Concat(b, make([]byte, 64))[:64])
 		for _, of := range tables {
-			got := edwards25519.NewIdentityPoint()
-			if of.addTimes(got, s); got.Equal(new(edwards25519.Point).ScalarBaseMult(s)) == 0 {
+			got := []point{identity()}
+			of.addTimes(&got[0], s)
+			if normalize(got); got[0].encoding() != [32]byte(new(edwards25519.Point).ScalarBaseMult(s).Bytes()) {
 				t.Errorf("%d bits: wrong multiple", of.bits)
 			}
 		}
@@ -146,14 +150,51 @@ func TestOnlyKeysThatSignOftenTakeMemoryAndNotForLong(t *testing.T) {
 	})
 }
 
+// stampedRun returns a run with a signature for each entry, and one for all. That with the number forged is wrong.
+func stampedRun(entries, forged int) ordering.Run {
+	_, person := signer(1)
+	device, deviceKey := signer(2)
+	e := ordering.Entry{Origin: ordering.Origin{Device: ordering.DeviceKey(device)}, Kind: ordering.LineMessage}
+	var all []*ordering.Entry
+	for i := range entries {
+		e.Seq++
+		if e.Client = ordering.SignClient(person, e.Room, 0, e.Origin.Device, fmt.Sprint(i), nil); i == forged {
+			e.Client.Hash[0]++
+		}
+		all = append(all, ordering.Seal(e))
+		e.Prev = all[i].Hash()
+	}
+	run := ordering.SignRun(deviceKey, all...).Run()
+	if forged == entries {
+		run.Sig[0]++
+	}
+	return run
+}
+
+func TestARunIsJudgedAsWithoutTablesWhicheverSignatureIsWrong(t *testing.T) {
+	const entries = 4
+	var v Verifier
+	for range often + 2 { // the person gets a table first, then the device
+		for forged := -1; forged <= entries; forged++ {
+			run := stampedRun(entries, forged)
+			_, want := ordering.VerifyRun(run)
+			if _, got := v.VerifyRun(run); fmt.Sprint(got) != fmt.Sprint(want) || (got == nil) != (forged < 0) {
+				t.Fatalf("signature %d is wrong: %v, want %v", forged, got, want)
+			}
+		}
+	}
+}
+
 func BenchmarkVerify(b *testing.B) {
-	public, private := signer(1)
-	sig := ed25519.Sign(private, nil)
-	for name, by := range map[string]func(ed25519.PublicKey, []byte, []byte) bool{"standard": ed25519.Verify, "table": new(Verifier).Verify} {
+	run := stampedRun(31, -1)
+	for name, by := range map[string]func(ordering.Run) (ordering.Verified, error){"standard": ordering.VerifyRun, "table": new(Verifier).VerifyRun} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				by(public, nil, sig)
+				if _, err := by(run); err != nil {
+					b.Fatal(err)
+				}
 			}
+			b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(32*b.N), "µs/signature")
 		})
 	}
 }

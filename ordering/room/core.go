@@ -57,6 +57,8 @@ type Config struct {
 	Keep     Keep               // zero fields mean the defaults
 	Small    int                // members up to which the room is small; zero means SmallRoom. Only tests set it
 	Mutant   mutant.Mutant      // None but in tests
+
+	Verify func(ordering.Run) (ordering.Verified, error) // a faster ordering.VerifyRun; nil means that one
 }
 
 // NoSeat is the priority of a replica that wants no seat of the control log.
@@ -170,6 +172,9 @@ type storedEntry struct {
 func New(cfg Config, saved Saved) *Core {
 	cfg.Waits, cfg.Keep = cfg.Waits.withDefaults(), cfg.Keep.withDefaults()
 	cfg.Small = cmp.Or(cfg.Small, SmallRoom)
+	if cfg.Verify == nil {
+		cfg.Verify = ordering.VerifyRun
+	}
 	s := &shared{cfg: cfg, graph: dag.New(cfg.Room, cfg.Mutant)}
 	ps := newPeers(s)
 	x := newExchange(ps)

@@ -290,7 +290,7 @@ func (f *finality) takeBatch(b *ordering.Batch) (_ ordering.Command, ok bool) {
 		if f.graph.HoldsRef(run.Last().Ref()) {
 			return false
 		}
-		v, err := ordering.VerifyRun(run)
+		v, err := f.cfg.Verify(run)
 		if err != nil {
 			return true
 		}

@@ -35,6 +35,7 @@ func (r *Room) load(ctx context.Context) error {
 	}
 	cfg := r.Order
 	cfg.Room, cfg.Self, cfg.Key, cfg.Seed = r.ID, self, r.Host.Key, rand.Uint64()
+	cfg.Verify = r.Host.Signatures.VerifyRun
 	c := core.New(cfg, saved)
 	r.keys.Grants, r.keys.gone, r.keys.named = nil, ordering.Key{}, [3]int{}
 	r.pending.at, r.pending.mode = ordering.Key{}, 0

@@ -76,7 +76,7 @@ type transfers struct {
 // verify checks a run from outside and reads what can be read. It is called off the
 // room's goroutine.
 func (t *transfers) verify(run ordering.Run) (ordering.Verified, error) {
-	v, err := ordering.VerifyRunBy(t.Host.Signatures.Verify, run)
+	v, err := t.Host.Signatures.VerifyRun(run)
 	if ref, ok := errors.AsType[*ordering.Refusal](err); ok {
 		t.Host.Count(ref.Reason) // the graph counts what it refuses itself
 	}
