@@ -6,6 +6,8 @@ type Space struct {
 	Rooms      []RoomSpace // the largest first
 	Largest    []KeptFile  // at most MaxLargest, the largest first
 	Limits     FileLimits
+
+	Unconverted int // percent of the work that is left while the messages of an earlier version are converted
 }
 
 // MaxLargest is how many files a Space lists.

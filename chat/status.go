@@ -40,6 +40,8 @@ type Status struct {
 	Outside  Outside
 	Warnings []Warning      // of the node, then of each room
 	Mailbox  *MailboxStatus // nil unless the node is one
+
+	Unconverted int // as in Space
 }
 
 // Relaying tells what a node passes on between others that do not reach each other directly.

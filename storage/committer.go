@@ -17,7 +17,7 @@ const (
 	maxBacklogBytes = 2 << 20
 	tidyPause       = time.Second           // after a write; then its words are indexed, too
 	tidyAgain       = time.Minute           // after the disk did not take that
-	chorePause      = 20 * time.Millisecond // between two outlines while nobody writes, or two steps of renewing the index
+	chorePause      = 20 * time.Millisecond // between two outlines while nobody writes, or two steps of converting
 	busyRecords     = 32                    // in the backlog; then those wait
 )
 
@@ -197,13 +197,13 @@ func (c *committer) plan() {
 		if c.tidyDue && len(r.records) < busyRecords {
 			r.chores = append(r.chores, newJob("make an outline", 0, (*writer).outlineSome))
 		}
-		if c.tidyDue && len(r.records) < busyRecords && c.mayRenew() {
-			r.chores = append(r.chores, newJob("renew the index", 0, func(t *writer) { t.words.Renewing = t.words.Renew() }))
+		if c.tidyDue && len(r.records) < busyRecords && c.mayConvert() {
+			r.chores = append(r.chores, newJob("convert", 0, convertSome))
 		}
 		c.round, c.tidyDue = r, false
 		go func() { c.ended <- c.w.commit(r, r.chores) }()
 	case c.tidyAt != nil:
-	case c.mayRenew():
+	case c.mayConvert():
 		c.tidyAt = time.After(chorePause)
 	case c.journal.End > 0 || c.w.words.Unindexed > 0 || c.w.scrub:
 		c.tidyAt = time.After(tidyPause)
@@ -212,8 +212,8 @@ func (c *committer) plan() {
 	}
 }
 
-// mayRenew reports whether the index is being made anew, and the disk has space for that. No round may be under way.
-func (c *committer) mayRenew() bool { return c.w.words.Renewing && c.hasSpace() }
+// mayConvert reports whether something is left to convert, and the disk has space for that. No round may be under way.
+func (c *committer) mayConvert() bool { return (c.w.words.Renewing || c.w.converting) && c.hasSpace() }
 
 func (c *committer) newRound(synced bool) *round {
 	r := &round{records: c.backlog, upTo: c.journal.Last, readers: c.readers, synced: synced}

@@ -122,7 +122,7 @@ func (t *writer) insert(room int64, r *newRow) int64 {
 	}
 	about, aboutSeq := t.about(r.Line)
 	line, signed, context := r.Line, e.Bytes(), int64(0)
-	if line != nil && e.Kind.Encrypted() && e.Client != nil && line.SenderKey == e.Client.Key && line.SenderKey != [32]byte{} {
+	if line != nil && packed.Fits(e, line.SenderKey) {
 		signed, context = t.packer.Pack(room, e, line.words())
 		line = new(*line)
 		line.SenderKey = [32]byte{}

@@ -52,7 +52,7 @@ func earlier(t *testing.T, script string, writes ...*Write) string {
 // openHeld is open for a store that renews its index only in renewOnce. It is closed by end.
 func openHeld(t *testing.T, dir string) (s *Store, end func()) {
 	s = must(Open(dir, datakey.Access{}))(t)
-	s.committer.w.words.Renewing = false
+	s.committer.w.words.Renewing, s.committer.w.converting = false, false
 	stop := run(t, s)
 	return s, func() { stop(); must(0, s.Close())(t) }
 }
@@ -216,7 +216,9 @@ func TestTheFoldingMayChangeWhileRenewing(t *testing.T) {
 }
 
 // withoutMoves takes back versions 23 and 22.
-const withoutMoves = `DROP TABLE contexts; ALTER TABLE entries DROP COLUMN context;
-	ALTER TABLE control_log DROP COLUMN brief; ALTER TABLE outlines DROP COLUMN brief;
-	DROP INDEX lines_framing; DROP INDEX lines_changing; ALTER TABLE entries DROP COLUMN move;
+const withoutMoves = withoutPacking + `DROP INDEX lines_framing; DROP INDEX lines_changing; ALTER TABLE entries DROP COLUMN move;
 	CREATE INDEX lines_changing ON entries (room, about, about_seq, place) WHERE about IS NOT NULL AND hidden = 0;`
+
+// withoutPacking undoes the tables of version 23.
+const withoutPacking = `DROP TABLE converted; DROP TABLE contexts; ALTER TABLE entries DROP COLUMN context;
+	ALTER TABLE control_log DROP COLUMN brief; ALTER TABLE outlines DROP COLUMN brief;`

@@ -32,16 +32,17 @@ type writer struct {
 	stamps    *stamps
 	journaled uint64 // the number of the newest record that the database has
 
-	rooms     map[ordering.RoomID]int64
-	origins   map[ordering.Origin]int64
-	previewed map[previewOf]bool        // previews that are here, and some that were; nil: not known
-	asides    map[int64][]int64         // by room, its copies that are set aside
-	news      map[ordering.RoomID]*news // of this transaction
-	now       *news                     // of the room that is written to
-	changes   bool                      // so far, the Write has lines that change others
-	grown     map[int64]bool            // rooms that may have enough entries for another outline
-	scrub     bool                      // the log has texts that were erased
-	scrubAt   time.Time                 // not to be tried before
+	rooms      map[ordering.RoomID]int64
+	origins    map[ordering.Origin]int64
+	previewed  map[previewOf]bool        // previews that are here, and some that were; nil: not known
+	asides     map[int64][]int64         // by room, its copies that are set aside
+	news       map[ordering.RoomID]*news // of this transaction
+	now        *news                     // of the room that is written to
+	changes    bool                      // so far, the Write has lines that change others
+	grown      map[int64]bool            // rooms that may have enough entries for another outline
+	converting bool                      // the packer may have rows to convert
+	scrub      bool                      // the log has texts that were erased
+	scrubAt    time.Time                 // not to be tried before
 }
 
 // newWriter takes a connection that nobody else uses until close.
@@ -56,6 +57,7 @@ func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
 	})
 	t.Find(`SELECT up_to FROM journaled`, nil, &t.journaled)
 	t.words.Load()
+	t.Find(packed.Unconverted, nil, &t.converting)
 	for _, room := range query.FindAll(t.Writer, `SELECT room FROM control`, nil, query.Itself[int64]) {
 		t.grown[room] = true
 	}

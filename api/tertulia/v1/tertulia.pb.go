@@ -1131,12 +1131,14 @@ func (*SpaceRequest) Descriptor() ([]byte, []int) {
 
 // All sizes are in bytes. Lists begin with the largest.
 type SpaceResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Used          int64                  `protobuf:"varint,1,opt,name=used,proto3" json:"used,omitempty"`
-	Free          int64                  `protobuf:"varint,2,opt,name=free,proto3" json:"free,omitempty"`
-	Rooms         []*RoomSpace           `protobuf:"bytes,3,rep,name=rooms,proto3" json:"rooms,omitempty"`
-	Largest       []*KeptFile            `protobuf:"bytes,4,rep,name=largest,proto3" json:"largest,omitempty"`
-	Limits        *FileLimits            `protobuf:"bytes,5,opt,name=limits,proto3" json:"limits,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Used    int64                  `protobuf:"varint,1,opt,name=used,proto3" json:"used,omitempty"`
+	Free    int64                  `protobuf:"varint,2,opt,name=free,proto3" json:"free,omitempty"`
+	Rooms   []*RoomSpace           `protobuf:"bytes,3,rep,name=rooms,proto3" json:"rooms,omitempty"`
+	Largest []*KeptFile            `protobuf:"bytes,4,rep,name=largest,proto3" json:"largest,omitempty"`
+	Limits  *FileLimits            `protobuf:"bytes,5,opt,name=limits,proto3" json:"limits,omitempty"`
+	// Percent of the work that is left while the messages of an earlier version are converted; 0: none.
+	Unconverted   int64 `protobuf:"varint,6,opt,name=unconverted,proto3" json:"unconverted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1204,6 +1206,13 @@ func (x *SpaceResponse) GetLimits() *FileLimits {
 		return x.Limits
 	}
 	return nil
+}
+
+func (x *SpaceResponse) GetUnconverted() int64 {
+	if x != nil {
+		return x.Unconverted
+	}
+	return 0
 }
 
 // RoomSpace is what one room takes.
@@ -9155,7 +9164,9 @@ type StatusResponse struct {
 	Outside  string     `protobuf:"bytes,12,opt,name=outside,proto3" json:"outside,omitempty"`
 	Warnings []*Warning `protobuf:"bytes,13,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	// Absent unless the node is a mailbox.
-	Mailbox       *MailboxStatus `protobuf:"bytes,31,opt,name=mailbox,proto3" json:"mailbox,omitempty"`
+	Mailbox *MailboxStatus `protobuf:"bytes,31,opt,name=mailbox,proto3" json:"mailbox,omitempty"`
+	// Percent of the work that is left while the messages of an earlier version are converted; 0: none.
+	Unconverted   int64 `protobuf:"varint,32,opt,name=unconverted,proto3" json:"unconverted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9293,6 +9304,13 @@ func (x *StatusResponse) GetMailbox() *MailboxStatus {
 		return x.Mailbox
 	}
 	return nil
+}
+
+func (x *StatusResponse) GetUnconverted() int64 {
+	if x != nil {
+		return x.Unconverted
+	}
+	return 0
 }
 
 // Warning is something that an administrator should know.
@@ -13720,13 +13738,14 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x14\n" +
 	"\x05force\x18\x02 \x01(\bR\x05force\"\x14\n" +
 	"\x12DeleteRoomResponse\"\x0e\n" +
-	"\fSpaceRequest\"\xc7\x01\n" +
+	"\fSpaceRequest\"\xe9\x01\n" +
 	"\rSpaceResponse\x12\x12\n" +
 	"\x04used\x18\x01 \x01(\x03R\x04used\x12\x12\n" +
 	"\x04free\x18\x02 \x01(\x03R\x04free\x12,\n" +
 	"\x05rooms\x18\x03 \x03(\v2\x16.tertulia.v1.RoomSpaceR\x05rooms\x12/\n" +
 	"\alargest\x18\x04 \x03(\v2\x15.tertulia.v1.KeptFileR\alargest\x12/\n" +
-	"\x06limits\x18\x05 \x01(\v2\x17.tertulia.v1.FileLimitsR\x06limits\"u\n" +
+	"\x06limits\x18\x05 \x01(\v2\x17.tertulia.v1.FileLimitsR\x06limits\x12 \n" +
+	"\vunconverted\x18\x06 \x01(\x03R\vunconverted\"u\n" +
 	"\tRoomSpace\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -14274,7 +14293,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x12RevokeGrantRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"\x15\n" +
 	"\x13RevokeGrantResponse\"\x0f\n" +
-	"\rStatusRequest\"\xd2\x04\n" +
+	"\rStatusRequest\"\xf4\x04\n" +
 	"\x0eStatusResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
 	"\apeer_id\x18\x02 \x01(\tR\x06peerId\x12\x18\n" +
@@ -14291,7 +14310,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04free\x18\v \x01(\x04R\x04free\x12\x18\n" +
 	"\aoutside\x18\f \x01(\tR\aoutside\x120\n" +
 	"\bwarnings\x18\r \x03(\v2\x14.tertulia.v1.WarningR\bwarnings\x124\n" +
-	"\amailbox\x18\x1f \x01(\v2\x1a.tertulia.v1.MailboxStatusR\amailbox\x1a:\n" +
+	"\amailbox\x18\x1f \x01(\v2\x1a.tertulia.v1.MailboxStatusR\amailbox\x12 \n" +
+	"\vunconverted\x18  \x01(\x03R\vunconverted\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x84\x03\n" +

@@ -50,6 +50,9 @@ func spaceLine(s chat.Space) any {
 func printSpace(env command.Env, s chat.Space) error {
 	size := chat.SizeText
 	w := tabwriter.NewWriter(env.Out, 0, 0, 2, ' ', 0)
+	if s.Unconverted > 0 {
+		fmt.Fprintln(w, conversionWords(s.Unconverted))
+	}
 	fmt.Fprintf(w, "This node takes %s, and %s are free.\n%s\n\nMESSAGES\tFILES\tROOM\n", size(s.Used), size(s.Free), limitWords(s.Limits))
 	for _, r := range s.Rooms {
 		name := terminal.Escape(r.Name)
@@ -229,4 +232,8 @@ command says what it is now.`,
 		return nil
 	})
 	return cmd
+}
+
+func conversionWords(percentLeft int) string {
+	return fmt.Sprintf("Converting older messages to take less space: %d%% done. You can use the node, or stop it.", 100-percentLeft)
 }

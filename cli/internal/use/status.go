@@ -84,6 +84,8 @@ type statusLine struct {
 	Rooms    []statusRoom      `json:"rooms"`
 	Relay    statusRelay       `json:"relay"`
 	Mailbox  *statusMailbox    `json:"mailbox,omitempty"`
+
+	Unconverted int `json:"unconverted_percent,omitempty"`
 }
 
 type statusWarning struct {
@@ -165,6 +167,8 @@ func newStatusLine(s chat.Status) statusLine {
 		Rooms:    []statusRoom{},
 		Relay:    statusRelay(s.Relay),
 		Mailbox:  newStatusMailbox(s.Mailbox),
+
+		Unconverted: s.Unconverted,
 	}
 	for _, w := range s.Warnings {
 		message, hint := terminal.WarningWords(w)
@@ -290,6 +294,9 @@ func statusWords(s chat.Status, rooms []chat.Room) string {
 	say("%s (%s), version %s, up %s", s.NodeID, s.PeerID, s.Version, s.Uptime.Round(time.Second))
 	for _, addr := range s.Addrs {
 		say("  listens on %s", addr)
+	}
+	if s.Unconverted > 0 {
+		say("  %s", conversionWords(s.Unconverted))
 	}
 	sayWarnings(say, "  ", s.Warnings, "")
 	reachWords(say, s)

@@ -49,6 +49,9 @@ func (c *Cache) Space(ctx context.Context) (chat.Space, error) {
 		return chat.Space{}, err
 	}
 	s := chat.Space{Used: int64(used), Free: int64(free)}
+	if s.Unconverted, err = c.host.Store.Unconverted(ctx); err != nil {
+		return s, err
+	}
 	var largest []keptFile
 	for _, r := range slices.Concat(c.rooms.All(), c.rooms.Archives()) {
 		meta := r.View().Meta

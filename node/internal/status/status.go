@@ -57,6 +57,9 @@ func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
 	if s.Used, s.Free, err = storage.Space(rp.host.Dir); err != nil {
 		return s, err
 	}
+	if s.Unconverted, err = rp.host.Store.Unconverted(ctx); err != nil {
+		return s, err
+	}
 	if reachable, known := rp.host.Net.Outside(); reachable {
 		s.Outside = chat.OutsideYes
 	} else if known {

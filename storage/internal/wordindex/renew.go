@@ -24,7 +24,7 @@ func (x *Index) state() (oldUpTo int64, hasOldPages, otherFolding bool) {
 // Load sets Renewing from the database.
 func (x *Index) Load() {
 	oldUpTo, hasOldPages, otherFolding := x.state()
-	x.Renewing = oldUpTo > 0 || hasOldPages || otherFolding
+	x.Renewing = oldUpTo > 0 || hasOldPages || otherFolding && x.DB.Find(`SELECT 1 FROM entries`, nil)
 }
 
 // Renew takes one short step towards an index of today's folding. It returns false when no word of another is left.
@@ -35,7 +35,7 @@ func (x *Index) Renew() (more bool) {
 	case hasOldPages:
 		x.freeSome()
 	case otherFolding:
-		x.retire()
+		x.prepare()
 	default:
 		return x.DB.Err != nil
 	}
@@ -47,19 +47,21 @@ func (x *Index) Renew() (more bool) {
 func (x *Index) prepare() {
 	switch oldUpTo, hasOldPages, otherFolding := x.state(); {
 	case !otherFolding:
+	case x.DB.Find(`SELECT 1 FROM searchable WHERE old_up_to = up_to`, nil): // words finds nothing
+		x.begin(`DROP TABLE words;`)
 	case oldUpTo > 0 || hasOldPages:
 		x.DB.Exec(`UPDATE searchable SET folding = ''`)
 	default:
-		x.retire()
+		x.begin(`DROP TABLE old_words; ALTER TABLE words RENAME TO old_words;`)
 	}
 }
 
-// retire makes words the old table, in the place of the empty one.
-func (x *Index) retire() {
-	var create string
-	if x.DB.Find(`SELECT sql FROM sqlite_schema WHERE name = 'words'`, nil, &create) {
-		x.DB.Fail(x.DB.Conn.Exec(`DROP TABLE old_words; ALTER TABLE words RENAME TO old_words; ` + create +
-			`; UPDATE searchable SET old_up_to = up_to, folding = folding()`))
+// begin makes an empty table words, after a script that takes the present one away. Longer prefixes have no index of
+// their own: few words share one.
+func (x *Index) begin(script string) {
+	if x.DB.Err == nil {
+		x.DB.Fail(x.DB.Conn.Exec(script + `CREATE VIRTUAL TABLE words USING fts5 (text, content = '', columnsize = 0, prefix = '1 2', tokenize = 'ascii');
+			UPDATE searchable SET old_up_to = up_to, folding = folding()`))
 	}
 }
 

@@ -1,4 +1,4 @@
--- Version 23. New rows leave out what the database has elsewhere. The rows that are here stay as they are.
+-- Version 23. Rows leave out what the database has elsewhere. Those that are here are converted in the background.
 
 CREATE TABLE contexts (
   num    INTEGER PRIMARY KEY,
@@ -10,3 +10,8 @@ ALTER TABLE entries ADD COLUMN context INTEGER; -- if set, bytes may be packed, 
 
 ALTER TABLE control_log ADD COLUMN brief INTEGER NOT NULL DEFAULT 0; -- 1: data is a batch that names rows of entries
 ALTER TABLE outlines ADD COLUMN brief INTEGER NOT NULL DEFAULT 0;    -- 1: finals has the short encoding
+
+CREATE TABLE converted (done INTEGER NOT NULL, last INTEGER NOT NULL); -- one row: entries after done, up to last, may be whole
+INSERT INTO converted SELECT 0, coalesce(max(num), 0) FROM entries;
+
+UPDATE searchable SET folding = ''; -- has the index of words made anew, with fewer prefixes
