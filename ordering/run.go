@@ -3,6 +3,7 @@ package ordering
 import (
 	"crypto/ed25519"
 	"fmt"
+	"slices"
 )
 
 // Limits of a run.
@@ -45,6 +46,7 @@ func (r Run) Bytes() []byte {
 }
 
 func (e *Encoder) run(r Run) {
+	e.B = slices.Grow(e.B, r.Size())
 	e.U8(runVersion)
 	e.U16(uint16(len(r.Entries)))
 	for _, x := range r.Entries {

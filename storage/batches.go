@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"slices"
 
 	"tertulia/ordering"
 	"tertulia/ordering/control"
@@ -42,21 +41,29 @@ func (runs storedRuns) shorten(r *control.Record) (data []byte, brief bool) {
 	if len(runs) == 0 || r.Kind != control.KindNormal {
 		return r.Data, false
 	}
-	command, _ := ordering.DecodeCommand(r.Data)
-	batch, ok := command.(*ordering.Batch)
-	if !ok {
-		return r.Data, false
-	}
+	d := ordering.Decoder{B: r.Data} // decoding the entries would hash them once more
+	d.U16()                          // version and kind
+	batch := ordering.Batch{Epoch: d.U64(), Leader: d.Origin()}
 	var w ordering.Encoder
 	w.Uvarint(batch.Epoch)
 	w.Origin(batch.Leader)
-	for _, run := range batch.Runs {
-		held := runs[run.Sig]
-		if !slices.EqualFunc(held.entries, run.Entries, func(x Entry, e *ordering.Entry) bool { return bytes.Equal(x.Entry.Bytes(), e.Bytes()) }) {
+	for range d.U16() {
+		var run ordering.Run
+		encoded := d.Bytes(len(d.B))
+		copy(run.Sig[:], encoded[max(0, len(encoded)-len(run.Sig)):])
+		held, ok := runs[run.Sig]
+		if !ok {
 			return r.Data, false
 		}
+		for i := range held.entries {
+			run.Entries = append(run.Entries, held.entries[i].Entry)
+		}
+		batch.Runs = append(batch.Runs, run)
 		w.Uvarint(uint64(held.first))
 		w.U8(uint8(len(held.entries)))
+	}
+	if !bytes.Equal(ordering.EncodeCommand(&batch), r.Data) {
+		return r.Data, false
 	}
 	return w.B, true
 }

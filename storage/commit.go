@@ -139,15 +139,21 @@ func (s *Store) hand(ctx context.Context, j *job) error {
 	}
 	s.waiting = append(s.waiting, j)
 	s.mu.Unlock()
-	select {
-	case s.wake <- struct{}{}:
-	default: // Run is awake, or will be
+	if patient := ctx.Done() == nil; !patient || !s.committer.commitHere() {
+		s.wakeRun()
 	}
 	select {
 	case err := <-j.done:
 		return err
 	case <-ctx.Done():
 		return fmt.Errorf("storage: wait for the disk: %w", ctx.Err())
+	}
+}
+
+func (s *Store) wakeRun() {
+	select {
+	case s.wake <- struct{}{}:
+	default: // Run is awake, or will be
 	}
 }
 
@@ -170,7 +176,7 @@ func (s *Store) stop() {
 }
 
 // takeGroup takes all waiting jobs, up to maxGroupBytes.
-func (s *Store) takeGroup() []*job {
+func (s *Store) takeGroup() (_ []*job, more bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	n, total := 0, 0
@@ -180,5 +186,5 @@ func (s *Store) takeGroup() []*job {
 	}
 	group := s.waiting[:n:n]
 	s.waiting = s.waiting[n:]
-	return group
+	return group, len(s.waiting) > 0
 }

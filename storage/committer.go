@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"tertulia/ordering"
@@ -18,7 +19,7 @@ const (
 	tidyPause       = time.Second           // after a write; then its words are indexed, too
 	tidyAgain       = time.Minute           // after the disk did not take that
 	chorePause      = 20 * time.Millisecond // between two outlines while nobody writes, or two steps of converting
-	busyRecords     = 32                    // in the backlog; then those wait
+	busyRecords     = 32                    // since the last tidying; then those wait
 )
 
 // minFreeBytes is the free space below which the journal is not used: the database must be able to follow.
@@ -26,21 +27,24 @@ const minFreeBytes = 16 * journal.MaxBytes
 
 // committer makes jobs durable. Routine writes (routine.go) go to the journal, and the database catches up
 // with many of them at once, on a goroutine of its own. All other jobs go to the database, after the
-// backlog. It belongs to Run's goroutine.
+// backlog. It belongs to whoever holds turn.
 type committer struct {
 	*Store
+	turn     sync.Mutex // Run holds it unless it sleeps
+	asleep   bool
 	w        *writer // while the database catches up, that goroutine has it
 	journal  *journal.File
 	forecast *forecast
 	direct   bool // the database has failed, so the journal takes nothing more
 
-	backlog []*record // that the database lacks
-	bytes   int       // of those that it has not begun with
-	readers []*job    // that wait for those
-	round   *round    // under way, or nil
-	ended   chan error
-	tidyAt  <-chan time.Time // nil: nothing is planned
-	tidyDue bool
+	backlog  []*record // that the database lacks
+	bytes    int       // of those that it has not begun with
+	readers  []*job    // that wait for those
+	round    *round    // under way, or nil
+	ended    chan error
+	tidyAt   <-chan time.Time // nil: nothing is planned
+	tidyDue  bool
+	tidiedTo uint64 // the number of the newest record at the last tidying
 }
 
 // round is one transaction in which the database catches up.
@@ -68,40 +72,72 @@ func (c *committer) recover() (err error) {
 func (s *Store) Run(ctx context.Context) error {
 	defer s.stop()
 	c := s.committer
-	for {
+	c.turn.Lock()
+	defer c.turn.Unlock()
+	for ctx.Err() == nil {
 		c.plan()
-		select {
-		case <-s.wake:
-			c.commitWaiting()
-		case err := <-c.ended:
-			c.endRound(err)
-		case <-c.tidyAt:
-			c.tidyAt, c.tidyDue = nil, true
-		case <-ctx.Done():
-			s.refuseMore()
-			c.commitWaiting()
-			if c.toDatabase(nil) == nil {
-				_ = c.journal.Remove() // the next start does what fails here
-			}
-			return nil
-		}
+		c.sleep(ctx)
+		c.commitWaiting()
 	}
+	s.refuseMore()
+	c.commitWaiting()
+	if c.toDatabase(nil) == nil {
+		_ = c.journal.Remove() // the next start does what fails here
+	}
+	return nil
+}
+
+// sleep gives up the turn until there may be work.
+func (c *committer) sleep(ctx context.Context) {
+	tidyAt, due := c.tidyAt, false
+	c.asleep = true
+	c.turn.Unlock()
+	select {
+	case <-c.wake:
+	case <-tidyAt:
+		due = true
+	case <-ctx.Done():
+	}
+	c.turn.Lock()
+	if c.asleep = false; due && tidyAt == c.tidyAt {
+		c.tidyAt, c.tidyDue = nil, true
+	}
+}
+
+// commitHere commits a group on the caller's goroutine if Run sleeps, which saves two hand-overs. It reports whether
+// Run may go on sleeping. Jobs that come meanwhile wake it.
+func (c *committer) commitHere() bool {
+	if !c.turn.TryLock() {
+		return false
+	}
+	defer c.turn.Unlock()
+	if !c.asleep {
+		return false
+	}
+	tidyAt := c.tidyAt
+	return !c.commitGroup() && c.tidyAt == tidyAt
 }
 
 // commitWaiting commits everything that waits, a group at a time.
 func (c *committer) commitWaiting() {
-	for group := c.takeGroup(); len(group) > 0; group = c.takeGroup() {
-		group = slices.DeleteFunc(group, func(j *job) bool {
-			if j.apply == nil {
-				c.readers = append(c.readers, j)
-			}
-			return j.apply == nil
-		})
-		if len(group) > 0 {
-			c.commit(group)
-		}
-		c.plan()
+	for c.commitGroup() {
 	}
+}
+
+// commitGroup commits one group, and reports whether it left jobs waiting.
+func (c *committer) commitGroup() (more bool) {
+	group, more := c.takeGroup()
+	group = slices.DeleteFunc(group, func(j *job) bool {
+		if j.apply == nil {
+			c.readers = append(c.readers, j)
+		}
+		return j.apply == nil
+	})
+	if len(group) > 0 {
+		c.commit(group)
+	}
+	c.plan()
+	return more
 }
 
 // commit commits jobs together, and tells those who wait for them.
@@ -191,17 +227,22 @@ func (c *committer) plan() {
 	case c.round != nil:
 	case c.tidyDue || len(c.readers) > 0 || c.bytes >= maxBacklogBytes:
 		r := c.newRound(c.tidyDue)
+		calm := c.tidyDue && r.upTo-c.tidiedTo < busyRecords
 		if c.tidyDue {
+			c.tidiedTo = r.upTo
 			r.chores = append(r.chores, newJob("index words", 0, indexWords))
 		}
-		if c.tidyDue && len(r.records) < busyRecords {
+		if calm {
 			r.chores = append(r.chores, newJob("make an outline", 0, (*writer).outlineSome))
 		}
-		if c.tidyDue && len(r.records) < busyRecords && c.mayConvert() {
+		if calm && c.mayConvert() {
 			r.chores = append(r.chores, newJob("convert", 0, convertSome))
 		}
 		c.round, c.tidyDue = r, false
-		go func() { c.ended <- c.w.commit(r, r.chores) }()
+		go func() {
+			c.ended <- c.w.commit(r, r.chores)
+			c.wakeRun()
+		}()
 	case c.tidyAt != nil:
 	case c.mayConvert():
 		c.tidyAt = time.After(chorePause)

@@ -97,3 +97,18 @@ func checkAgreement(t *testing.T, text, typed string) {
 		end = h.To
 	}
 }
+
+func TestTheQuickCutOfASCIIChangesNoWord(t *testing.T) {
+	r, others := rand.New(rand.NewPCG(1, 2)), []rune("é\u0301\u200d\u20e3\ufe0f书ß ")
+	for range 20_000 {
+		text := make([]rune, r.IntN(12))
+		for i := range text {
+			if text[i] = r.Int32N(128); r.IntN(6) == 0 {
+				text[i] = others[r.IntN(len(others))]
+			}
+		}
+		if got, want := cut(string(text), nil), cut(string(text), new([]Span)); got != want {
+			t.Fatalf("%q: %q, want %q", string(text), got, want)
+		}
+	}
+}

@@ -9,6 +9,9 @@ import (
 // If sources is not nil, it gets the origin in text of each byte.
 func cut(text string, sources *[]Span) string {
 	words := make([]byte, 0, len(text)+1)
+	if sources == nil {
+		words, text = cutASCII(words, text)
+	}
 	var within, wasUnspaced bool
 	for r, from := range folded(text) {
 		if !inWord(r) {
@@ -25,6 +28,25 @@ func cut(text string, sources *[]Span) string {
 		}
 	}
 	return string(words)
+}
+
+// cutASCII is a quick cut of the words before the first one that may have another character. It returns the rest of text.
+func cutASCII(words []byte, text string) (_ []byte, rest string) {
+	begin, before := 0, len(words) // of the present word
+	for i := range len(text) {
+		switch b := text[i]; {
+		case b >= utf8.RuneSelf:
+			return words[:before], text[begin:]
+		case '0' <= b && b <= '9', 'a' <= b && b <= 'z', 'A' <= b && b <= 'Z':
+			if i == begin {
+				words = append(words, ' ')
+			}
+			words = append(words, b|0x20) // digits have this bit of the small letters
+		default:
+			begin, before = i+1, len(words)
+		}
+	}
+	return words, ""
 }
 
 // Words returns the folded words of a text. A row of characters of an unspaced script, such as Chinese, is one word.

@@ -513,7 +513,7 @@ func (f *finality) compact() {
 			}
 		}
 	}
-	if keep > 0 {
+	if first := f.status.LastIndex - min(f.status.LastIndex, uint64(records)); keep > first+f.cfg.Keep.Behind/16 { // else large records have it compact at each step
 		f.log.Compact(keep)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -218,6 +219,7 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 	var given roomkey.Ring
 	for _, a := range accepted {
 		run := a.Run.Run()
+		w.Entries, w.Authors = slices.Grow(w.Entries, len(run.Entries)), slices.Grow(w.Authors, len(run.Entries))
 		for i, e := range run.Entries[a.Skip:] {
 			plain := a.Run.Plain[a.Skip+i]
 			if plain == nil && e.Kind.Encrypted() {

@@ -25,8 +25,9 @@ const (
 )
 
 const (
-	checkSize = 4 // bytes of the entry's hash
-	nonceEnd  = ordering.KeyIDSize + chacha20poly1305.NonceSizeX
+	entryVersion = 2 // as ordering.Seal writes it
+	checkSize    = 4 // bytes of the entry's hash
+	nonceEnd     = ordering.KeyIDSize + chacha20poly1305.NonceSizeX
 )
 
 var errDamaged = errors.New("storage: an entry does not fit its row")
@@ -84,6 +85,9 @@ func decodeHeader(d *ordering.Decoder) Header {
 
 // pack returns the short form of an entry with a stamp, or the whole entry if unpack would not restore it.
 func pack(e *ordering.Entry, s *shared, words Words) []byte {
+	if e.Version != entryVersion || e.Gen != 0 || e.Erased {
+		return e.Bytes()
+	}
 	w, hash := ordering.Encoder{B: make([]byte, 0, len(e.Head()))}, e.Hash()
 	w.U8(isPacked)
 	w.Uvarint(uint64(len(e.Bytes())))
@@ -108,19 +112,16 @@ func pack(e *ordering.Entry, s *shared, words Words) []byte {
 	}
 	w.Raw(e.Client.Sig[:])
 	packBody(&w, e, s, words)
-	if again, err := unpack(w.B, s, words); err != nil || !bytes.Equal(again, e.Bytes()) {
-		return e.Bytes()
-	}
 	return w.B
 }
 
 func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 	var plain []byte
-	if s.keyID != (ordering.KeyID{}) && len(e.Body) > nonceEnd {
+	if s.keyID != (ordering.KeyID{}) && len(e.Body) > nonceEnd && ordering.KeyID(e.Body) == s.keyID {
 		plain, _ = s.cipher().Open(nil, e.Body[ordering.KeyIDSize:nonceEnd], e.Body[nonceEnd:], placeOf(e)) // nil is no payload
 	}
 	before, after, found := bytes.Cut(plain, []byte(words.Text))
-	if !found || len(plain) <= ordering.SaltSize {
+	if !found || len(plain) <= ordering.SaltSize || sha256.Sum256(plain) != e.Client.Hash {
 		w.Raw(e.Client.Hash[:])
 		w.Raw(e.Body)
 		return
