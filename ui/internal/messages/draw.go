@@ -16,6 +16,7 @@ func (l *List) draw(top, end int, y float32) {
 	for i := top; i < end; i++ {
 		wanted[l.Rows[i].Key] = true
 	}
+	had := len(l.Views)
 	for key, v := range l.Views {
 		if !wanted[key] {
 			delete(l.Views, key)
@@ -24,6 +25,9 @@ func (l *List) draw(top, end int, y float32) {
 				l.spare = append(l.spare, v)
 			}
 		}
+	}
+	if len(l.Views) < had {
+		l.sweeper.Refresh()
 	}
 	width := l.Size().Width
 	objects := make([]fyne.CanvasObject, 0, end-top)
@@ -130,7 +134,7 @@ func (r *listRenderer) Layout(size fyne.Size) {
 func (r *listRenderer) MinSize() fyne.Size { return fyne.NewSize(200, 80) }
 
 func (r *listRenderer) Objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.list.content, r.list.Selection.layer, r.list.plate.root, r.list.Bar, r.list.hover}
+	return []fyne.CanvasObject{r.list.content, r.list.Selection.layer, r.list.plate.root, r.list.Bar, r.list.hover, r.list.sweeper}
 }
 
 // Refresh is called when the theme changes: everything is measured and drawn anew.

@@ -14,6 +14,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/internal/present"
+	"tertulia/ui/internal/caches"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
 )
@@ -111,6 +112,7 @@ type List struct {
 	Views   map[string]*rowView // in view, by row key
 	spare   []*rowView
 	content *fyne.Container
+	sweeper fyne.CanvasObject // frees the textures of rows that have left the view
 	Bar     *canvas.Rectangle
 	barDrag bool
 	seek    uint64 // where the bar was dragged to beyond the loaded rows, counted from 1; 0 = nowhere
@@ -147,6 +149,7 @@ func NewList() *List {
 	l.Selection.layer = kit.Bare()
 	l.hover = kit.NewHover(kit.Bare(l.offer.root, l.Tip.Root), func() bool { return l.Covered() })
 	l.Bar.CornerRadius = 3
+	l.sweeper = caches.NewSweeper()
 	l.ExtendBaseWidget(l)
 	return l
 }

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/internal/present"
+	"tertulia/ui/internal/caches"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
@@ -214,4 +215,7 @@ func (v *rowView) patch(ink fyne.ThemeColorName, radius float32) *canvas.Rectang
 
 func (v *rowView) show(o fyne.CanvasObject, x, y, w, h float32) {
 	v.Root.Objects = append(v.Root.Objects, kit.Put(o, x, y, w, h))
+	if t, ok := o.(*canvas.Text); ok {
+		caches.ShareFonts(t.TextStyle)
+	}
 }

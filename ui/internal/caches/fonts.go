@@ -1,0 +1,37 @@
+package caches
+
+import (
+	"reflect"
+	"slices"
+	_ "unsafe" // for go:linkname
+
+	"fyne.io/fyne/v2"
+	"github.com/go-text/typesetting/font"
+	"github.com/go-text/typesetting/shaping"
+)
+
+// ShareFonts makes a style of text use the same fonts of emoji and symbols as plain text. The toolkit reads copies
+// of 8 MB for each style.
+func ShareFonts(style fyne.TextStyle) {
+	if style == (fyne.TextStyle{}) || style.Symbol { // the style of symbols has no fallbacks
+		return
+	}
+	plain := fallbacks(fyne.TextStyle{})
+	for i, own := range fallbacks(style) {
+		if shared := plain[i].Font; own.Font != shared {
+			*own.Font = *shared // the shaper's cache may still point to the copy
+			own.Font = shared
+		}
+	}
+}
+
+// fallbacks returns the faces of emoji and of symbols, which follow each other in the list of a style.
+func fallbacks(style fyne.TextStyle) []*font.Face {
+	fonts := fontsOf(style, nil, nil).Fontmap
+	emoji := fonts.ResolveFace('🎉') // no font of text has it
+	faces := *(*[]*font.Face)(reflect.ValueOf(fonts).Elem().FieldByName("faces").Addr().UnsafePointer())
+	return faces[slices.Index(faces, emoji):][:2]
+}
+
+//go:linkname fontsOf fyne.io/fyne/v2/internal/painter.CachedFontFace
+func fontsOf(style fyne.TextStyle, source fyne.Resource, o fyne.CanvasObject) *struct{ shaping.Fontmap }
