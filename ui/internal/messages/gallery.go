@@ -41,6 +41,24 @@ func (g *gallery) get(f pictures.FileRef, small bool) (p image.Image, broken boo
 	return p, broken
 }
 
+// spareThumbnails is how many thumbnails out of view a list keeps while it scrolls, for the way back.
+const spareThumbnails = 12
+
+// dropThumbnails lets go of the thumbnails that were scrolled far out of view.
+func (l *List) dropThumbnails() {
+	if l.Pictures == nil {
+		return
+	}
+	l.Pictures.Trim(spareThumbnails, func(f pictures.FileRef) bool {
+		for _, v := range l.Views {
+			if v.row.Has(f.ID) {
+				return true
+			}
+		}
+		return false
+	})
+}
+
 // sized gives a picture that does not tell its size that of its thumbnail, if that was read.
 func (g *gallery) sized(r *present.Row) {
 	if f := &r.File; f.Width == 0 && f.Room != "" {

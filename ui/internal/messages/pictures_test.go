@@ -188,6 +188,23 @@ func TestAGIFMovesOnlyWhileItCanBeSeen(t *testing.T) {
 	}
 }
 
+func TestScrollingKeepsTheThumbnailsInViewAndAFewMore(t *testing.T) {
+	l := newShownPictures(t, 48, 27)
+	ms := fakenode.Messages(3 * spareThumbnails)
+	for i := range ms {
+		makePictures(ms[i:i+1], 400, 300)
+		ms[i].Album = ""
+	}
+	l.SetRows(rowsOf(ms), false, false)
+	for l.Anchor > 0 {
+		l.ScrollBy(200)
+		l.until(t, "the thumbnails", func() bool { return l.Pictures.Unread() == nil })
+	}
+	if kept, want := len(l.Pictures.Slots), len(l.Reference())+spareThumbnails; kept != want {
+		t.Errorf("%d thumbnails are kept, want %d", kept, want)
+	}
+}
+
 // A frame scrolls by a quarter of the view. The thumbnails and the frames of GIFs that come meanwhile count for it.
 func BenchmarkAFrameAmong10000MessagesWithAlbumsAndGIFs(b *testing.B) {
 	l := newShownPictures(b, 480, 270)

@@ -73,6 +73,7 @@ func (l *List) ScrollBy(dy float32) {
 	}
 	was := l.Stuck
 	l.settle()
+	l.dropThumbnails()
 	if l.Stuck != was || dy > 0 {
 		l.tellStuck()
 	}

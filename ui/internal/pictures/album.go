@@ -52,6 +52,18 @@ func (a *Album[K]) Get(key K) (p image.Image, broken bool) {
 	return s.picture, s.done && s.picture == nil
 }
 
+// Trim drops the pictures that are out of view, except for so many that were asked for last.
+func (a *Album[K]) Trim(spare int, inView func(K) bool) {
+	for i := len(a.Slots) - 1; i >= 0; i-- {
+		if inView(a.Slots[i].key) {
+			continue
+		}
+		if spare--; spare < 0 {
+			a.Slots = slices.Delete(a.Slots, i, i+1)
+		}
+	}
+}
+
 // Unread returns what is to be read next, or nil.
 func (a *Album[K]) Unread() *Slot[K] {
 	for _, s := range slices.Backward(a.Slots) {
