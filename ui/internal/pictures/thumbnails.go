@@ -5,6 +5,9 @@ import (
 	"image"
 	"image/draw"
 	"io"
+	"runtime/debug"
+	"sync"
+	"time"
 
 	"tertulia/chat/picture"
 	"tertulia/internal/present"
@@ -55,8 +58,15 @@ func ReadPicture(ctx context.Context, node PictureNode, room, id string, most in
 	if err := node.ReadFile(ctx, room, id, &file); err != nil {
 		return nil, err
 	}
+	defer func() { release().Reset(releaseWait) }()
 	return picture.Decode(file, most)
 }
+
+// releaseWait is how long after the last picture the memory for decoding goes back to the system. A photo takes
+// 25 MB or more, which the runtime would keep for minutes.
+const releaseWait = 3 * time.Second
+
+var release = sync.OnceValue(func() *time.Timer { return time.AfterFunc(releaseWait, debug.FreeOSMemory) })
 
 // pictureBytes takes no more than a picture may have: a message can lie about the size of its file.
 type pictureBytes []byte
