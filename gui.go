@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -39,6 +40,10 @@ const (
 	settingsFile = "settings.toml"
 )
 
+// windowGarbage is how far the heap grows between collections, in percent. Most of a window's heap is fonts and
+// pictures, which stay and cost the collector little.
+const windowGarbage = 40
+
 // addWindow gives the program its windows.
 func addWindow(b *cli.Build) {
 	b.OpenWindow, b.AskPassphrase, b.ShowError = openWindow, askPassphrase, showError
@@ -50,6 +55,9 @@ func addWindow(b *cli.Build) {
 // openWindow shows the window until it is closed or ctx ends, then returns nil.
 // It must be called on the main goroutine.
 func openWindow(ctx context.Context, w cli.Window) error {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(windowGarbage)
+	}
 	settings := desktop.Open(filepath.Join(w.Dir, settingsFile), nil, ui.DefaultSettings(), (*ui.Settings).Mend)
 	defer settings.Close()
 	elsewhere, lost := w.Elsewhere(ctx)
