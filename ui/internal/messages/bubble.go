@@ -156,7 +156,6 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 	}
 	right -= ticks
 	v.clock.Text, v.clock.Color = s.row.Clock, muted
-	v.clock.Refresh()
 	v.show(v.clock, right-w, y, w, m.tiny)
 	y += m.tiny / 2
 	switch s.row.Stand {
@@ -181,7 +180,6 @@ func (v *rowView) tick(i int, x, y float32, ink color.Color) {
 func (v *rowView) watch(x, y float32, ink color.Color) {
 	const radius, width = 4.5, 1.2
 	v.dial.StrokeColor, v.dial.StrokeWidth = ink, width
-	v.dial.Refresh()
 	v.show(v.dial, x-radius, y-radius, 2*radius, 2*radius)
 	v.strokes(0, fyne.NewPos(x, y-2.5), fyne.NewPos(x, y+0.5), fyne.NewPos(x+2, y+0.5), width, ink)
 }
@@ -193,7 +191,6 @@ func (v *rowView) strokes(i int, from, corner, to fyne.Position, width float32, 
 	second.Position1, second.Position2 = corner, to
 	for _, stroke := range v.ticks[i] {
 		stroke.StrokeColor, stroke.StrokeWidth = ink, width
-		stroke.Refresh()
 		v.Root.Objects = append(v.Root.Objects, stroke)
 	}
 }

@@ -91,6 +91,7 @@ func newRowView() *rowView {
 const spareLines = 20
 
 // bind makes v show a row measured as s, of which the stretch in view is given.
+// Shapes and the clock need no Refresh, which is slow: they own no texture, and drawBar has the window painted.
 func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
 	v.row, v.state, v.card = s.row, state, nil
 	width := state.width
@@ -187,7 +188,6 @@ func (v *rowView) bindWords(s Shape, width, y float32, m Metrics, ink fyne.Theme
 func (v *rowView) fill(r *canvas.Rectangle, c color.Color, diameter float32) {
 	r.FillColor, r.CornerRadius = c, diameter/2
 	r.TopLeftCornerRadius, r.TopRightCornerRadius, r.BottomLeftCornerRadius, r.BottomRightCornerRadius = 0, 0, 0, 0
-	r.Refresh()
 }
 
 func (v *rowView) word(text string, size float32, c color.Color, style fyne.TextStyle) *canvas.Text {
@@ -209,7 +209,6 @@ func (v *rowView) patch(ink fyne.ThemeColorName, radius float32) *canvas.Rectang
 	r := v.patches[v.used.patches]
 	v.used.patches++
 	r.FillColor, r.CornerRadius = theme.Color(ink), radius
-	r.Refresh()
 	return r
 }
 
