@@ -33,9 +33,9 @@ func NewSweeper() fyne.CanvasObject {
 // freeTexts frees the textures of the texts that were last painted before a time.
 func freeTexts(c fyne.Canvas, before time.Time) {
 	clock := cacheClock
+	defer func() { cacheClock = clock }()
 	cacheClock = func() time.Time { return before.Add(cacheLife) }
 	freeExpired(c, func(fyne.CanvasObject) {})
-	cacheClock = clock
 }
 
 //go:linkname cacheClock fyne.io/fyne/v2/internal/cache.timeNow
