@@ -1,6 +1,7 @@
 package ordering
 
 import (
+	"crypto/sha256"
 	"slices"
 	"unicode/utf8"
 )
@@ -104,6 +105,14 @@ func (k RoomKey) ID() KeyID {
 func (id KeyID) Short() (short KeyID) {
 	copy(short[:KeyIDSizeV1], id[:])
 	return short
+}
+
+// Nonce returns the nonce with which the key seals the payload of a hash at a BodyPlace. It comes again only with the same
+// ciphertext, and whoever has key and payload need not store it. Earlier versions drew it at random, so any is accepted.
+func (k RoomKey) Nonce(place []byte, payload Hash) [24]byte {
+	b := append(append(make([]byte, 0, 192), "tertulia nonce v1\x00"...), k[:]...)
+	sum := sha256.Sum256(append(append(b, payload[:]...), place...)) // the length is fixed, and the hash is cut: it cannot be extended
+	return [24]byte(sum[:])
 }
 
 // BodyPlace returns the additional data of an encrypted body, which binds it to its entry.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"iter"
-	"slices"
 
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -56,49 +55,6 @@ func (s *Store) beforeRecent(ctx context.Context, room ordering.RoomID) (uint64,
 	return head - min(head, linear.Window), err
 }
 
-// recentEncoder writes the finals of an outline in brief: an origin is named once, and has a number from then on.
-type recentEncoder struct {
-	ordering.Encoder
-	origins []ordering.Origin
-}
-
-func (e *recentEncoder) add(r linear.Recent) {
-	n := slices.Index(e.origins, r.ID.Origin)
-	if e.Uvarint(uint64(n + 1)); n < 0 {
-		e.origins = append(e.origins, r.ID.Origin)
-		e.Origin(r.ID.Origin)
-	}
-	e.Uvarint(r.ID.Seq)
-	e.Uvarint(r.Index)
-	e.Raw(r.OrderHash[:])
-	e.Raw(r.Stamp[:])
-}
-
-func (o *Outline) decodeRecent(b []byte, brief bool, after uint64) error {
-	d := ordering.Decoder{B: b}
-	var origins []ordering.Origin
-	origin := func() ordering.Origin {
-		n := d.Uvarint()
-		if d.Check(n <= uint64(len(origins))); n > 0 && d.Err == nil {
-			return origins[n-1]
-		}
-		origins = append(origins, d.Origin())
-		return origins[len(origins)-1]
-	}
-	for len(d.B) > 0 && d.Err == nil {
-		var r linear.Recent
-		if brief {
-			r = linear.Recent{ID: ordering.EntryID{Origin: origin(), Seq: d.Uvarint()}, Index: d.Uvarint(), OrderHash: d.Hash()}
-		} else {
-			r = linear.Recent{Index: d.U64(), ID: d.ID(), OrderHash: d.Hash()}
-		}
-		if d.Fill(r.Stamp[:]); r.Index > after {
-			o.Recent = append(o.Recent, r)
-		}
-	}
-	return d.Err
-}
-
 // outlineSome makes one outline, if a room has enough entries for it.
 func (t *writer) outlineSome() {
 	for room := range t.grown {
@@ -121,21 +77,21 @@ func (t *writer) outline(room int64) bool {
 	var entries []*ordering.Entry
 	var e *ordering.Entry
 	var order ordering.Hash
-	var finals recentEncoder
+	var finals []outlinedFinal
 	size := 0
 	for range t.Each(`SELECT num, final, order_hash, `+packed.Bytes+following+`?`, args{room, upTo, outlineEntries}, &upTo, &final, query.Array(order[:]), query.Entry(&e)) {
 		if !final.Valid {
 			return false
 		}
 		if final.Int64 > 0 {
-			finals.add(linear.Recent{Index: uint64(final.Int64), ID: e.ID(), Stamp: linear.DigestOf(e.Client), OrderHash: order})
+			finals = append(finals, outlinedFinal{uint64(final.Int64), uint64(len(entries)), order})
 		}
 		entries, lastFinal = append(entries, e), max(lastFinal, final.Int64)
 		if size += len(e.Bytes()); size > outlineBytes {
 			break
 		}
 	}
-	t.Exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals, brief) VALUES (?, ?, ?, ?, ?, 1)`, room, upTo, lastFinal, dag.Outline(entries), finals.B)
+	t.Exec(`INSERT INTO outlines (room, up_to, last_final, graph, finals, brief) VALUES (?, ?, ?, ?, ?, 1)`, room, upTo, lastFinal, dag.Outline(entries), encodeFinals(finals, entries))
 	t.Exec(`UPDATE outlines SET finals = NULL WHERE room = ? AND last_final <= ? AND finals IS NOT NULL`, room, query.Number(t.emission(room).head)-linear.Window)
 	return t.Err == nil
 }

@@ -14,6 +14,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/control"
+	"tertulia/ordering/dag"
 	"tertulia/ordering/linear"
 	"tertulia/storage/internal/query"
 )
@@ -25,6 +26,9 @@ func (a *author) encrypted(key ordering.RoomKey, id string, p ordering.Payload, 
 	e := *a.entry(1, ordering.LineMessage, ordering.SignClient(seed(9), a.room, 0, a.origin.Device, id, p.Encode()), "")
 	aead, _ := chacha20poly1305.NewX(key[:])
 	keyID, nonce := key.ID(), e.Client.Sig[:aead.NonceSize()]
+	if e.Seq%2 == 1 { // else as earlier versions draw it
+		nonce = new(key.Nonce(ordering.BodyPlace(a.room, 0, e.ID(), e.Kind), e.Client.Hash))[:]
+	}
 	e.Deps, e.Body = links, aead.Seal(slices.Concat(keyID[:], nonce), nonce, p.Encode(), ordering.BodyPlace(a.room, 0, e.ID(), e.Kind))
 	a.last = ordering.Seal(e)
 	return a.sealRun(Entry{Entry: a.last, Line: &Line{Sender: p.Name, SenderKey: e.Client.Key, Text: p.Text, Readable: true}})[0]
@@ -110,7 +114,7 @@ func TestAPackedEntryIsShortAndNeverLeavesWithOtherWords(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	x := newAuthor(1, room).encrypted(testKey, "1", ordering.Payload{Name: "Ana", Text: strings.Repeat("long ", 200)})
 	keep(t, s, &Write{Room: room, Keys: []ordering.RoomKey{testKey}, Entries: []Entry{x}})
-	if n := must(query.First(t.Context(), s.stmts, "row", `SELECT length(bytes) FROM entries`, nil, query.Itself[int]))(t); n > 160 {
+	if n := must(query.First(t.Context(), s.stmts, "row", `SELECT length(bytes) FROM entries`, nil, query.Itself[int]))(t); n > 136 {
 		t.Errorf("it has %d bytes", n)
 	}
 	check(t, s.do(t.Context(), "damage", func(w *writer) { w.Exec(`UPDATE entries SET text = upper(text)`) }))
@@ -162,18 +166,21 @@ func TestABatchIsKeptInBriefOnlyIfItsRunsAreHereByteForByte(t *testing.T) {
 
 func TestBothEncodingsOfAnOutlinesFinalsAreRead(t *testing.T) {
 	var want []linear.Recent
-	var brief recentEncoder
+	var finals []outlinedFinal
+	var entries []*ordering.Entry
 	var long ordering.Encoder
+	var r linear.Recent
+	authors := []*author{newAuthor(1, testRoom(1)), newAuthor(2, testRoom(1))}
 	for i := range uint64(9) {
-		r := linear.Recent{Index: 1 + 100*i, ID: ordering.EntryID{Origin: newAuthor(i%3, testRoom(1)).origin, Seq: i}, OrderHash: ordering.Hash{1}, Stamp: linear.Digest{2}}
-		want = append(want, r)
-		brief.add(r)
+		e := authors[i%2].say(i+1, "hello").Entry
+		r = linear.Recent{Index: 1 + i + i/4, ID: e.ID(), OrderHash: ordering.NextOrderHash(r.OrderHash, e.Hash()), Stamp: linear.DigestOf(e.Client)}
+		want, entries, finals = append(want, r), append(entries, e), slices.Insert(finals, 0, outlinedFinal{r.Index, i, r.OrderHash})
 		long.U64(r.Index)
 		long.ID(r.ID)
 		long.Raw(slices.Concat(r.OrderHash[:], r.Stamp[:]))
 	}
-	for isBrief, b := range map[bool][]byte{true: brief.B, false: long.B} {
-		var o Outline
+	for isBrief, b := range map[bool][]byte{true: encodeFinals(finals, entries), false: long.B} {
+		o := Outline{Graph: dag.Outline(entries)}
 		if err := o.decodeRecent(b, isBrief, 1); err != nil || !slices.Equal(o.Recent, want[1:]) {
 			t.Errorf("brief %t: %v, %v", isBrief, o.Recent, err)
 		}

@@ -46,7 +46,7 @@ func Fits(dir string, bytes uint64) bool {
 
 const (
 	sampledEntries = 1000 // the newest of a room stand for all
-	rowBytes       = 300  // that an entry takes in other columns and in indexes
+	rowBytes       = 280  // that an entry takes in other columns and in indexes
 )
 
 // Estimate returns about how many bytes a room takes in the database, without reading all of it.

@@ -13,6 +13,13 @@ import (
 // Entries that may change who can do what stay whole. So does the end of each chain from its last line on,
 // so every head of the graph is a whole entry.
 
+// The first byte of an entry in an outline.
+const (
+	formLong  = iota // earlier versions wrote it: numbers have 8 bytes
+	formWhole        // its encoding follows
+	formShort        // plus the number of its links; the ts is given by the bits that differ from the last one
+)
+
 // Outline returns the outline of entries that were accepted one after the other. No origin may have forked.
 func Outline(entries []*ordering.Entry) []byte {
 	lastLine := make(map[ordering.Origin]uint64)
@@ -33,23 +40,34 @@ func Outline(entries []*ordering.Entry) []byte {
 			w.Origin(o)
 		}
 	}
+	var ts uint64
 	for _, e := range entries {
-		whole := !e.Kind.Encrypted() && e.Kind != ordering.KindNull || e.Seq >= lastLine[e.Origin]
-		if w.Flag(whole); whole {
+		if !e.Kind.Encrypted() && e.Kind != ordering.KindNull || e.Seq >= lastLine[e.Origin] {
+			w.U8(formWhole)
 			w.Bytes(e.Bytes())
 			continue
 		}
+		w.U8(formShort + uint8(len(e.Deps)))
 		origin(e.Origin)
 		hash := e.Hash()
 		w.Raw(hash[:])
-		w.U64(e.TS)
-		w.U8(uint8(len(e.Deps)))
+		w.Uvarint(e.TS ^ ts)
+		ts = e.TS
 		for _, d := range e.Deps {
 			origin(d.Origin)
-			w.U64(d.Seq)
+			w.Uvarint(d.Seq)
 		}
 	}
 	return w.B
+}
+
+// OutlineHashes returns the hashes of an outline's entries, in their order.
+func OutlineHashes(outline []byte) (hashes []ordering.Hash, _ error) {
+	r := outlineReader{Decoder: ordering.Decoder{B: outline}}
+	for r.next() {
+		hashes = append(hashes, r.hash)
+	}
+	return hashes, r.Err
 }
 
 // Reserve takes the memory for chains of these lengths at once. It changes nothing else.
@@ -63,14 +81,11 @@ func (g *Graph) Reserve(lengths ordering.Vector) {
 // call Restore.
 func (g *Graph) RestoreOutline(outline []byte, restore func(*ordering.Entry)) error {
 	r := outlineReader{Decoder: ordering.Decoder{B: outline}, graph: g}
-	for len(r.B) > 0 && r.Err == nil {
-		if !r.Flag() {
+	for r.next() {
+		if r.whole == nil {
 			r.add()
-			continue
-		}
-		e, err := ordering.DecodeEntry(slices.Clone(r.Bytes(len(r.B))))
-		if r.Check(err == nil && g.continues(e)); r.Err == nil {
-			restore(e)
+		} else if r.Check(g.continues(r.whole)); r.Err == nil {
+			restore(r.whole)
 		}
 	}
 	if r.Err != nil {
@@ -83,20 +98,52 @@ type outlineReader struct {
 	ordering.Decoder
 	graph   *Graph
 	origins []ordering.Origin // by their numbers
+
+	// The entry that was read last. Of a whole one, only whole and hash are set.
+	whole  *ordering.Entry
+	hash   ordering.Hash
+	author ordering.Origin
+	ts     uint64
+	links  []ordering.EntryID
 }
 
-// add adds the next entry to its chain.
+// next reads an entry, and reports whether there was one.
+func (r *outlineReader) next() bool {
+	if len(r.B) == 0 {
+		return false
+	}
+	form := r.U8()
+	if form == formWhole {
+		e, err := ordering.DecodeEntry(slices.Clone(r.Bytes(len(r.B))))
+		if r.Check(err == nil); r.Err == nil {
+			r.whole, r.hash = e, e.Hash()
+		}
+		return r.Err == nil
+	}
+	r.whole, r.author, r.hash, r.links = nil, r.origin(), r.Hash(), r.links[:0]
+	links, number := form-formShort, r.Uvarint
+	if form == formLong {
+		r.ts, links, number = r.U64(), r.U8(), r.U64
+	} else {
+		r.ts ^= r.Uvarint()
+	}
+	for range links {
+		r.links = append(r.links, ordering.EntryID{Origin: r.origin(), Seq: number()})
+	}
+	return r.Err == nil
+}
+
+// add adds the entry to its chain.
 func (r *outlineReader) add() {
-	o := r.origin()
-	chain := r.graph.chains[o]
-	v := vertex{hash: r.Hash(), ts: r.U64()}
+	chain := r.graph.chains[r.author]
+	v := vertex{hash: r.hash, ts: r.ts}
 	if len(chain) > 0 {
 		r.link(&v, chain, uint64(len(chain)))
 	}
-	for range r.U8() {
-		r.link(&v, r.graph.chains[r.origin()], r.U64())
+	for _, to := range r.links {
+		r.link(&v, r.graph.chains[to.Origin], to.Seq)
 	}
-	r.graph.chains[o] = append(chain, v)
+	r.graph.chains[r.author] = append(chain, v)
 }
 
 func (r *outlineReader) link(v *vertex, chain []vertex, seq uint64) {

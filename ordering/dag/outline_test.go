@@ -25,7 +25,11 @@ func TestOutlinesRestoreTheSameGraphAsTheirEntries(t *testing.T) {
 				outlined++
 			}
 			got.Reserve(want.Have())
-			err := got.RestoreOutline(Outline(part), func(e *ordering.Entry) {
+			outline := Outline(part)
+			if r.Intn(2) == 0 {
+				outline = inLongForm(outline)
+			}
+			err := got.RestoreOutline(outline, func(e *ordering.Entry) {
 				got.Restore(e, false)
 				outlined--
 			})
@@ -42,4 +46,32 @@ func TestOutlinesRestoreTheSameGraphAsTheirEntries(t *testing.T) {
 	if outlined == 0 {
 		t.Error("all entries were whole")
 	}
+}
+
+// inLongForm returns an outline as 0.2.0 wrote it.
+func inLongForm(outline []byte) []byte {
+	var w ordering.Encoder
+	r, named := outlineReader{Decoder: ordering.Decoder{B: outline}}, 0
+	origin := func(o ordering.Origin) {
+		n := slices.Index(r.origins, o)
+		if w.U16(uint16(n)); n == named {
+			w.Origin(o)
+			named++
+		}
+	}
+	for r.next() {
+		if w.Flag(r.whole != nil); r.whole != nil {
+			w.Bytes(r.whole.Bytes())
+			continue
+		}
+		origin(r.author)
+		w.Raw(r.hash[:])
+		w.U64(r.ts)
+		w.U8(uint8(len(r.links)))
+		for _, to := range r.links {
+			origin(to.Origin)
+			w.U64(to.Seq)
+		}
+	}
+	return w.B
 }

@@ -66,7 +66,7 @@ func (r *Ring) Add(k ordering.RoomKey) {
 	r.Keys.Store(&m)
 }
 
-// A sealed body is the key's id, a random nonce and the ciphertext. Its place in
+// A sealed body is the key's id, a nonce and the ciphertext. Its place in
 // the order of the author's words is bound to it.
 
 // Seal returns the body of an entry at an ordering.BodyPlace.
@@ -76,7 +76,7 @@ func Seal(k ordering.RoomKey, plain, place []byte) []byte {
 	b := make([]byte, before, before+len(plain)+chacha20poly1305.Overhead)
 	copy(b, id[:])
 	nonce := b[ordering.KeyIDSize:]
-	rand.Read(nonce)
+	*(*[chacha20poly1305.NonceSizeX]byte)(nonce) = k.Nonce(place, sha256.Sum256(plain))
 	return mustAEAD(k).Seal(b, nonce, plain, place)
 }
 

@@ -20,8 +20,9 @@ import (
 const (
 	isPacked = 0x80
 	hasUUID  = 0x01 // the client id is kept as 16 bytes
-	isOpened = 0x02 // nonce and payload stand for the body and its hashes
+	isOpened = 0x02 // the payload stands for the body and its hashes
 	isSimple = 0x04 // the payload has only a salt and the row's Words
+	hasNonce = 0x08 // it is not the one that follows from key and payload
 )
 
 const (
@@ -94,7 +95,6 @@ func pack(e *ordering.Entry, s *shared, words Words) []byte {
 	w.U8(uint8(e.Kind))
 	w.Uvarint(uint64(e.WallMS))
 	w.Raw(hash[:checkSize])
-	w.Uvarint(e.Seq)
 	w.Uvarint(e.TS)
 	w.Raw(e.Prev[:])
 	w.U8(uint8(len(e.Deps)))
@@ -117,8 +117,9 @@ func pack(e *ordering.Entry, s *shared, words Words) []byte {
 
 func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 	var plain []byte
+	place := placeOf(e)
 	if s.keyID != (ordering.KeyID{}) && len(e.Body) > nonceEnd && ordering.KeyID(e.Body) == s.keyID {
-		plain, _ = s.cipher().Open(nil, e.Body[ordering.KeyIDSize:nonceEnd], e.Body[nonceEnd:], placeOf(e)) // nil is no payload
+		plain, _ = s.cipher().Open(nil, e.Body[ordering.KeyIDSize:nonceEnd], e.Body[nonceEnd:], place) // nil is no payload
 	}
 	before, after, found := bytes.Cut(plain, []byte(words.Text))
 	if !found || len(plain) <= ordering.SaltSize || sha256.Sum256(plain) != e.Client.Hash {
@@ -127,7 +128,10 @@ func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 		return
 	}
 	w.B[0] |= isOpened
-	w.Raw(e.Body[ordering.KeyIDSize:nonceEnd])
+	if nonce := e.Body[ordering.KeyIDSize:nonceEnd]; [chacha20poly1305.NonceSizeX]byte(nonce) != s.key.Nonce(place, e.Client.Hash) {
+		w.B[0] |= hasNonce
+		w.Raw(nonce)
+	}
 	if salt := plain[1 : 1+ordering.SaltSize]; bytes.Equal(plain, simplePayload(salt, words)) {
 		w.B[0] |= isSimple
 		w.Raw(salt)
@@ -139,7 +143,7 @@ func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 
 // unpack returns the bytes of an entry as they were signed. It checks their hash, so other words never leave
 // under the entry's nonce.
-func unpack(stored []byte, s *shared, words Words) ([]byte, error) {
+func unpack(stored []byte, s *shared, seq uint64, words Words) ([]byte, error) {
 	if isWhole(stored) {
 		return stored, nil
 	}
@@ -147,7 +151,7 @@ func unpack(stored []byte, s *shared, words Words) ([]byte, error) {
 	h, check := decodeHeader(&d), d.Raw(checkSize)
 	e := ordering.Entry{
 		Room: s.room, Origin: s.origin, Kind: h.Kind, WallMS: h.WallMS, Client: &ordering.Stamp{Key: s.person},
-		Seq: d.Uvarint(), TS: d.Uvarint(), Prev: d.Hash(),
+		Seq: seq, TS: d.Uvarint(), Prev: d.Hash(),
 	}
 	for range d.U8() {
 		e.Deps = append(e.Deps, ordering.Ref{EntryID: ordering.EntryID{Origin: d.Origin(), Seq: d.Uvarint()}, Hash: d.Hash()})
@@ -175,7 +179,9 @@ func unpackBody(d *ordering.Decoder, form byte, e *ordering.Entry, s *shared, wo
 		return
 	}
 	var nonce [chacha20poly1305.NonceSizeX]byte
-	d.Fill(nonce[:])
+	if form&hasNonce != 0 {
+		d.Fill(nonce[:])
+	}
 	var plain []byte
 	if form&isSimple != 0 {
 		plain = simplePayload(d.B, words)
@@ -183,8 +189,12 @@ func unpackBody(d *ordering.Decoder, form byte, e *ordering.Entry, s *shared, wo
 		before := d.Bytes(ordering.MaxBody)
 		plain = slices.Concat(before, []byte(words.Text), d.B)
 	}
+	place := placeOf(e)
+	if e.Client.Hash = sha256.Sum256(plain); form&hasNonce == 0 {
+		nonce = s.key.Nonce(place, e.Client.Hash)
+	}
 	body := append(append(make([]byte, 0, nonceEnd+len(plain)+chacha20poly1305.Overhead), s.keyID[:]...), nonce[:]...)
-	e.Client.Hash, e.Body = sha256.Sum256(plain), s.cipher().Seal(body, nonce[:], plain, placeOf(e))
+	e.Body = s.cipher().Seal(body, nonce[:], plain, place)
 }
 
 func simplePayload(salt []byte, words Words) []byte {

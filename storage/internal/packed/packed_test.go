@@ -19,7 +19,7 @@ func TestAnEntryWithAnyChangedByteComesBack(t *testing.T) {
 			Deps:   []ordering.Ref{{EntryID: ordering.EntryID{Origin: ordering.Origin{Device: ordering.DeviceKey{1}}, Seq: 1}}},
 			Client: &ordering.Stamp{ID: "00000000-aaaa-4aaa-8aaa-aaaaaaaaaaaa", Hash: sha256.Sum256(plain)},
 		}
-		nonce := make([]byte, nonceEnd-ordering.KeyIDSize)
+		nonce := new(key.Nonce(placeOf(&e), e.Client.Hash))[:]
 		e.Body = s.cipher().Seal(slices.Concat(s.keyID[:], nonce), nonce, plain, placeOf(&e))
 		return e
 	}
@@ -40,7 +40,7 @@ func TestAnEntryWithAnyChangedByteComesBack(t *testing.T) {
 		}
 		s.person, s.room, s.origin = e.Client.Key, e.Room, e.Origin
 		stored := pack(e, &s, words)
-		if again, err := unpack(stored, &s, words); err != nil || !bytes.Equal(again, whole) {
+		if again, err := unpack(stored, &s, e.Seq, words); err != nil || !bytes.Equal(again, whole) {
 			t.Fatalf("%x comes back as %x: %v", whole, again, err)
 		}
 		forms[stored[0]] = true

@@ -12,7 +12,7 @@ import (
 // Expressions for a row of entries that is named e, packed or not. A statement that changes the sender or the text of
 // a readable line must also set bytes to Bytes.
 const (
-	Bytes     = `iif(e.context IS NULL, e.bytes, unpack(e.bytes, (SELECT shared FROM contexts WHERE num = e.context), e.sender, e.text))`
+	Bytes     = `iif(e.context IS NULL, e.bytes, unpack(e.bytes, (SELECT shared FROM contexts WHERE num = e.context), e.sender, e.text, e.seq))`
 	Size      = `iif(e.context IS NULL, length(e.bytes), whole_size(e.bytes))`
 	SenderKey = `coalesce(e.sender_key, (SELECT substr(shared, 1, 32) FROM contexts WHERE num = e.context))`
 )
@@ -20,13 +20,13 @@ const (
 // Register gives a connection the functions of these expressions.
 func Register(c *sqlite3.Conn) error {
 	return errors.Join(
-		c.CreateFunction("unpack", 4, sqlite3.DETERMINISTIC, sqlUnpack),
+		c.CreateFunction("unpack", 5, sqlite3.DETERMINISTIC, sqlUnpack),
 		c.CreateFunction("whole_size", 1, sqlite3.DETERMINISTIC, sqlWholeSize))
 }
 
 func sqlUnpack(ctx sqlite3.Context, arg ...sqlite3.Value) {
 	s, words := decodeShared(arg[1].RawBlob()), Words{arg[2].Text(), arg[3].Text()}
-	if whole, err := unpack(arg[0].Blob(nil), &s, words); err != nil {
+	if whole, err := unpack(arg[0].Blob(nil), &s, uint64(arg[4].Int64()), words); err != nil {
 		ctx.ResultError(err)
 	} else {
 		ctx.ResultBlob(whole)

@@ -56,11 +56,11 @@ func (x *Index) prepare() {
 	}
 }
 
-// begin makes an empty table words, after a script that takes the present one away. Longer prefixes have no index of
-// their own: few words share one.
+// begin makes an empty table words, after a script that takes the present one away. Only prefixes of one character have
+// an index: each length would take as much disk as the words do.
 func (x *Index) begin(script string) {
 	if x.DB.Err == nil {
-		x.DB.Fail(x.DB.Conn.Exec(script + `CREATE VIRTUAL TABLE words USING fts5 (text, content = '', columnsize = 0, prefix = '1 2', tokenize = 'ascii');
+		x.DB.Fail(x.DB.Conn.Exec(script + `CREATE VIRTUAL TABLE words USING fts5 (text, content = '', columnsize = 0, prefix = '1', tokenize = 'ascii');
 			UPDATE searchable SET old_up_to = up_to, folding = folding()`))
 	}
 }

@@ -17,7 +17,8 @@ func ShareFonts(style fyne.TextStyle) {
 		return
 	}
 	plain := fallbacks(fyne.TextStyle{})
-	for i, own := range fallbacks(style) {
+	faces := fallbacks(style)
+	for i, own := range faces[:min(len(faces), len(plain))] {
 		if shared := plain[i].Font; own.Font != shared {
 			*own.Font = *shared // the shaper's cache may still point to the copy
 			own.Font = shared
@@ -30,7 +31,11 @@ func fallbacks(style fyne.TextStyle) []*font.Face {
 	fonts := fontsOf(style, nil, nil).Fontmap
 	emoji := fonts.ResolveFace('🎉') // no font of text has it
 	faces := *(*[]*font.Face)(reflect.ValueOf(fonts).Elem().FieldByName("faces").Addr().UnsafePointer())
-	return faces[slices.Index(faces, emoji):][:2]
+	at := slices.Index(faces, emoji)
+	if at < 1 || at+2 > len(faces) { // the person has chosen other fonts
+		return nil
+	}
+	return faces[at : at+2]
 }
 
 //go:linkname fontsOf fyne.io/fyne/v2/internal/painter.CachedFontFace

@@ -1,0 +1,93 @@
+package storage
+
+import (
+	"cmp"
+	"slices"
+
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/ordering/linear"
+)
+
+// The finals of an outline are kept in brief, by index. An origin is named once, a number is given by the bits that
+// differ from the last one, and an order hash is left out if it follows from the last one.
+
+// outlinedFinal is the place of an outline's entry in the final list.
+type outlinedFinal struct {
+	index, entry uint64
+	order        ordering.Hash
+}
+
+func encodeFinals(finals []outlinedFinal, entries []*ordering.Entry) []byte {
+	slices.SortFunc(finals, func(a, b outlinedFinal) int { return cmp.Compare(a.index, b.index) })
+	var w ordering.Encoder
+	var chains []ordering.EntryID // the last of each origin
+	var last outlinedFinal
+	for _, f := range finals {
+		e := entries[f.entry]
+		n := slices.IndexFunc(chains, func(id ordering.EntryID) bool { return id.Origin == e.Origin })
+		if w.Uvarint(uint64(n + 1)); n < 0 {
+			n, chains = len(chains), append(chains, ordering.EntryID{Origin: e.Origin})
+			w.Origin(e.Origin)
+		}
+		w.Uvarint(e.Seq ^ chains[n].Seq)
+		w.Uvarint(f.entry ^ last.entry)
+		if f.index == last.index+1 && f.order == ordering.NextOrderHash(last.order, e.Hash()) {
+			w.Uvarint(0)
+		} else {
+			w.Uvarint(f.index)
+			w.Raw(f.order[:])
+		}
+		stamp := linear.DigestOf(e.Client)
+		w.Raw(stamp[:])
+		chains[n], last = e.ID(), f
+	}
+	return w.B
+}
+
+// finalsDecoder reads the finals of an outline.
+type finalsDecoder struct {
+	ordering.Decoder
+	hashes []ordering.Hash // of its entries
+	chains []ordering.EntryID
+	last   outlinedFinal
+}
+
+// decodeRecent reads the finals after an index. o must have its Graph.
+func (o *Outline) decodeRecent(b []byte, brief bool, after uint64) error {
+	d := finalsDecoder{Decoder: ordering.Decoder{B: b}}
+	next := d.long
+	if brief && len(b) > 0 {
+		d.hashes, d.Err = dag.OutlineHashes(o.Graph)
+		next = d.brief
+	}
+	for len(d.B) > 0 && d.Err == nil {
+		r := next()
+		if d.Fill(r.Stamp[:]); r.Index > after {
+			o.Recent = append(o.Recent, r)
+		}
+	}
+	return d.Err
+}
+
+// long reads a final of an earlier version.
+func (d *finalsDecoder) long() linear.Recent {
+	return linear.Recent{Index: d.U64(), ID: d.ID(), OrderHash: d.Hash()}
+}
+
+func (d *finalsDecoder) brief() linear.Recent {
+	n := d.Uvarint()
+	if d.Check(n <= uint64(len(d.chains))); n == 0 || d.Err != nil {
+		d.chains = append(d.chains, ordering.EntryID{Origin: d.Origin()})
+		n = uint64(len(d.chains))
+	}
+	id, f := &d.chains[n-1], &d.last
+	id.Seq ^= d.Uvarint()
+	f.entry ^= d.Uvarint()
+	if index := d.Uvarint(); index > 0 {
+		f.index, f.order = index, d.Hash()
+	} else if d.Check(f.entry < uint64(len(d.hashes))); d.Err == nil {
+		f.index, f.order = f.index+1, ordering.NextOrderHash(f.order, d.hashes[f.entry])
+	}
+	return linear.Recent{Index: f.index, ID: *id, OrderHash: f.order}
+}
