@@ -181,7 +181,7 @@ compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side b
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	bin/compare -rounds $(N) $(ONLY)
 
-compare-jami: bin/tertulia-headless ## Tertulia and Jami side by side in a network of their own, three minutes; needs jami-daemon
+compare-jami: bin/tertulia-headless ## Tertulia and Jami side by side in a network of their own, four minutes; needs jami-daemon
 	cd bench && $(PLAIN) go build -o ../bin/compare-jami ./jami
 	bin/compare-jami
 

@@ -260,6 +260,13 @@ func (x *emission) consumeChain(tip ordering.Ref) {
 	var done uint64
 	x.Find(`SELECT seq FROM emitted WHERE room = ? AND origin = ?`, args{x.room, origin}, &done)
 	for done < tip.Seq {
+		var emitted int
+		x.Find(`SELECT count(final) FROM entries WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ?`,
+			args{x.room, origin, query.Number(done + 1), query.Number(min(done+installEntries, tip.Seq-1))}, &emitted)
+		if emitted == installEntries { // as most are: they need not be read
+			done += installEntries
+			continue
+		}
 		entries := query.FindAll(x.Writer, `SELECT `+packed.Bytes+` FROM entries e WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ? ORDER BY seq LIMIT ?`,
 			args{x.room, origin, query.Number(done + 1), query.Number(tip.Seq), installEntries}, query.OneEntry)
 		if len(entries) == 0 || entries[0].Seq != done+1 {

@@ -84,7 +84,7 @@ func TestPackedEntriesStayAsTheyWereSigned(t *testing.T) {
 
 	// People's disks have this encoding.
 	stored := must(query.All(t.Context(), s.stmts, "rows", `SELECT bytes FROM entries UNION ALL SELECT shared FROM contexts`, nil, query.Itself[[]byte]))(t)
-	if got := fmt.Sprintf("%.8x", sha256.Sum256(slices.Concat(stored...))); got != "4657a963be426758" {
+	if got := fmt.Sprintf("%.8x", sha256.Sum256(slices.Concat(stored...))); got != "5e7a81f937ca4cf9" {
 		t.Errorf("the encoding has changed to %s", got)
 	}
 

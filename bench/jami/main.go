@@ -18,7 +18,7 @@ import (
 )
 
 // maxRun limits every wait of a run.
-const maxRun = 235 * time.Second
+const maxRun = 6 * time.Minute
 
 func main() {
 	program := flag.String("program", "bin/tertulia-headless", "the `file` of Tertulia")

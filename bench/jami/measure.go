@@ -21,7 +21,7 @@ const (
 
 	pause            = 100 * time.Millisecond            // before each single message
 	poll             = 20 * time.Millisecond             // between two tries of await
-	quiet            = 15 * time.Second                  // after the set-up
+	quiet            = 45 * time.Second                  // after the set-up: a new room of Tertulia still gives out its seats and elects
 	restFrom, restTo = 5 * time.Second, 25 * time.Second // after a message
 )
 

@@ -96,6 +96,13 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
+// Question returns an Ack that asks for an Answer, though none is due.
+func (q *Queue) Question() ordering.Ack {
+	a := q.currentAck()
+	a.Ask = true
+	return a
+}
+
 // Answer returns the Ack for a replica that asks; false if this replica is not in the view.
 func (q *Queue) Answer() (ordering.Ack, bool) {
 	if !q.Member() {

@@ -29,6 +29,9 @@ const StaleStanding Mutant = "stale-standing"
 // SparesTheView (L11): a member of the view is not asked for its Ack until it has said that it has caught up. U8.
 const SparesTheView Mutant = "spares-the-view"
 
+// AsksLate (L12): a replica that has fetched a long history waits its second before it asks for Acks. U8.
+const AsksLate Mutant = "asks-late"
+
 // RestAtOnce (docs/protocol.md#control-log): a leader rests as soon as nothing is pending, and never repeats its last commit. U8.
 const RestAtOnce Mutant = "rest-at-once"
 

@@ -73,6 +73,7 @@ func (f *finality) acknowledge() {
 	if f.silent {
 		return
 	}
+	f.askAfterHistory()
 	a, ok := f.holdback.Ack(f.now)
 	if !ok {
 		return
@@ -103,6 +104,22 @@ func (f *finality) acknowledge() {
 	for _, v := range view {
 		if f.peers.connected[v.Device] == nil {
 			f.peers.signal(v.Device, &a)
+		}
+	}
+}
+
+// longHistory is by how much the clock of a peer is ahead when its history counts as long.
+const longHistory = 64
+
+// askAfterHistory asks a member of the view for its Ack as soon as its long history is here (L12).
+func (f *finality) askAfterHistory() {
+	if !f.isLamport() || f.holdback.Member() || f.cfg.Mutant == mutant.AsksLate {
+		return
+	}
+	for _, v := range f.list.Epoch().View {
+		if p := f.peers.connected[v.Device]; p != nil && p.farAhead && !f.peers.ahead(v.Device) {
+			p.farAhead = false
+			f.peers.signal(v.Device, new(f.holdback.Question()))
 		}
 	}
 }

@@ -40,14 +40,15 @@ type peers struct {
 
 // peer is a connected member.
 type peer struct {
-	device ordering.DeviceKey
-	vital  Vital
-	hears  map[ordering.DeviceKey]bool // vital.Hears
-	since  time.Time                   // up and unsuspected without a break
-	down   time.Time                   // suspected since then; zero: it is not
-	calm   bool                        // it need not know soon how far this replica is (large.go)
-	lacks  uint64                      // our clock when it connected, until its own has reached that; then 0
-	ahead  uint64                      // its clock when it first told it
+	device   ordering.DeviceKey
+	vital    Vital
+	hears    map[ordering.DeviceKey]bool // vital.Hears
+	since    time.Time                   // up and unsuspected without a break
+	down     time.Time                   // suspected since then; zero: it is not
+	calm     bool                        // it need not know soon how far this replica is (large.go)
+	lacks    uint64                      // our clock when it connected, until its own has reached that; then 0
+	ahead    uint64                      // its clock when it first told it
+	farAhead bool                        // by a long history, and it was not asked for its Ack since (L12)
 
 	// For standings.
 	met      bool // it told what it remembers of us; until then it hears nothing but our standing

@@ -110,7 +110,7 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 		p.lacks = 0
 	}
 	if p != nil && p.ahead == 0 {
-		p.ahead = s.Clock
+		p.ahead, p.farAhead = s.Clock, s.Clock > st.graph.Clock()+longHistory
 	}
 	if s.Seen.Origin == st.cfg.Self {
 		st.exchange.holders.upTo(d, st.cfg.Self, s.Seen.Seq)

@@ -622,6 +622,7 @@ const (
 	Space          = "Storage"
 	SpaceManage    = "Manage storage"
 	SpaceUsed      = "{{.Used}} used · {{.Free}} free"
+	SpaceConverts  = "Converting older messages to take less space: {{.Percent}}% done."
 	SpaceRoom      = "Files {{.Files}} · messages {{.Messages}}"
 	SpaceShared    = "A forwarded file counts in each of its conversations, but takes space only once."
 	SpaceLeft      = "you left"

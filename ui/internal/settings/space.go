@@ -77,6 +77,9 @@ func limitName(bytes int64) string {
 func (p *spacePage) fill(s chat.Space) {
 	kit.SetParagraph(p.total, kit.Tr(phrase.SpaceUsed, locale.Args{"Used": kit.Lang().FileSize(s.Used), "Free": kit.Lang().FileSize(s.Free)}))
 	p.list.Objects = nil
+	if s.Unconverted > 0 {
+		p.list.Add(kit.Small(kit.Tr(phrase.SpaceConverts, locale.Args{"Percent": 100 - s.Unconverted})))
+	}
 	p.addHeading(phrase.Rooms, len(s.Rooms))
 	if len(s.Rooms) > 1 {
 		p.list.Add(kit.Small(kit.Tr(phrase.SpaceShared)))
