@@ -20,14 +20,12 @@ const (
 // watchClocks tells the rooms and the network when the machine slept, and the rooms when the disk is steady. It
 // also looks for rooms that stand still.
 func (n *Node) watchClocks(ctx context.Context) error {
-	ticker := time.NewTicker(sleepLook)
-	defer ticker.Stop()
 	last := time.Now()
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-ticker.C:
+		case <-time.After(n.host.Net.UntilBeat(sleepLook)):
 		}
 		now := time.Now()
 		if n.host.Steady(now) {

@@ -70,7 +70,9 @@ func newGossip(b *base) (g *gossip, err error) {
 	if g.found, err = b.host.EventBus().Emitter(new(event.EvtPeerProtocolsUpdated)); err != nil {
 		return nil, fmt.Errorf("p2p: start gossip: %w", err)
 	}
-	g.ps, err = pubsub.NewGossipSub(b.ctx, b.host,
+	params := pubsub.DefaultGossipSubParams()
+	params.HeartbeatInitialDelay = b.UntilBeat(params.HeartbeatInterval)
+	g.ps, err = pubsub.NewGossipSub(b.ctx, b.host, pubsub.WithGossipSubParams(params),
 		// Runs carry their author's signature; a second one adds nothing.
 		pubsub.WithMessageSignaturePolicy(pubsub.StrictNoSign),
 		pubsub.WithNoAuthor(),

@@ -48,6 +48,12 @@ func (s *session) beatDue() time.Time {
 	return s.k.epoch.Add(s.beat.at.Sub(s.k.epoch).Truncate(pause) + pause)
 }
 
+// UntilBeat returns the time until the heartbeats of an interval are next due. Other routine work waits for that
+// moment too: waking costs an idle node more than the work does.
+func (b *base) UntilBeat(interval time.Duration) time.Duration {
+	return interval - time.Since(b.epoch)%interval
+}
+
 // hasNews reports whether this node may hear other members than it told the peer.
 func (s *session) hasNews() bool {
 	hears := s.k.peers.hears.Load()

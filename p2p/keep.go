@@ -55,7 +55,6 @@ type keeper struct {
 	records *records
 	places  *places
 	hello   wire.Hello    // of this node
-	epoch   time.Time     // SentNS counts from here
 	dials   chan struct{} // one token per dial
 	health  atomic.Pointer[Health]
 }

@@ -53,7 +53,7 @@ func New(cfg Config) (*Network, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	b := &base{cfg: cfg, log: cfg.Log, own: netaddr.NewOwn(), started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
+	b := &base{cfg: cfg, epoch: time.Now(), log: cfg.Log, own: netaddr.NewOwn(), started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
 	copy(b.self[:], cfg.Key.Public().(ed25519.PublicKey))
 	b.ctx, b.cancel = context.WithCancel(context.Background())
 	bootstraps := b.infos(cfg.BootstrapAddrs)
@@ -108,7 +108,7 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	if err != nil {
 		return nil, err
 	}
-	k := &keeper{base: b, peers: p, records: r, places: held, hello: hello, epoch: time.Now(), dials: make(chan struct{}, maxDials)}
+	k := &keeper{base: b, peers: p, records: r, places: held, hello: hello, dials: make(chan struct{}, maxDials)}
 	k.health.Store(&Health{DiskOK: true})
 	s := newServer(b, p)
 	s.handle(protocolPeer, anybody, k.accept)
@@ -187,6 +187,8 @@ type base struct {
 	self ordering.DeviceKey
 	host host.Host
 	dht  discovery.Rendezvous // unless NoDHT
+
+	epoch time.Time // the heartbeats and their SentNS count from here
 
 	own   *netaddr.Own
 	mdns  *discovery.MDNS // it hears nobody with NoMDNS

@@ -20,7 +20,7 @@ func (k *keeper) closeUnused() {
 		select {
 		case <-k.ctx.Done():
 			return
-		case now := <-time.After(unusedAfter - time.Since(k.epoch)%unusedAfter): // when the node wakes for its heartbeats
+		case now := <-time.After(k.UntilBeat(unusedAfter)):
 			k.closeUnusedAt(now)
 		}
 	}
