@@ -39,7 +39,7 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 
 .PHONY: help run three quick check compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build \
-	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones vote measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones vote scroll measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -209,6 +209,12 @@ mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (1
 
 history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for a newcomer and for an export
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureAHistory$$' -history $(N)
+
+scroll: N = 2000
+scroll: build bin/empty-window ## the real window's memory after scrolling through N (2000) messages with pictures
+	@.ci/packages test
+	$(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
+		go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureTheWindow$$' -scrolled $(N)
 
 measure: bin/tertulia bin/empty-window ## the real window with rooms of 1,000 and 100,000 messages: start, idle, memory
 	@.ci/packages test
