@@ -68,24 +68,55 @@ func (runs storedRuns) shorten(r *control.Record) (data []byte, brief bool) {
 	return w.B, true
 }
 
-// wholeBatch returns the data of a record that is kept in brief.
-func wholeBatch(ctx context.Context, q query.Reader, brief []byte) ([]byte, error) {
+// batchReader reads the batches of a room that are kept in brief. One after the other, they mostly name neighbouring rows.
+type batchReader struct {
+	db   query.Reader
+	room ordering.RoomID
+	rows map[uint64]signedRow // those that were read last, by their numbers
+}
+
+type signedRow struct {
+	num   uint64
+	sig   [64]byte
+	entry *ordering.Entry
+}
+
+// whole returns the data of a record.
+func (r *batchReader) whole(ctx context.Context, brief []byte) ([]byte, error) {
 	d := ordering.Decoder{B: brief}
 	batch := ordering.Batch{Epoch: d.Uvarint(), Leader: d.Origin()}
 	for len(d.B) > 0 && d.Err == nil {
 		var run ordering.Run
-		var err error
-		first, length := d.Uvarint(), int(d.U8())
-		run.Entries, err = query.All(ctx, q, "batch", `SELECT sig, `+packed.Bytes+` FROM entries e WHERE num >= ?1 AND num < ?1 + ?2 ORDER BY num`,
-			args{query.Number(first), length}, func(e **ordering.Entry) []any { return []any{query.Array(run.Sig[:]), query.Entry(e)} })
-		if err != nil {
-			return nil, err
+		first := d.Uvarint()
+		for i := range uint64(d.U8()) {
+			row, err := r.row(ctx, first+i)
+			if err != nil {
+				return nil, err
+			}
+			d.Check(row.entry != nil)
+			run.Entries, run.Sig = append(run.Entries, row.entry), row.sig
 		}
-		d.Check(len(run.Entries) == length)
 		batch.Runs = append(batch.Runs, run)
 	}
 	if d.Err != nil {
 		return nil, errors.New("storage: read batch: entries are missing")
 	}
 	return ordering.EncodeCommand(&batch), nil
+}
+
+// row returns zero if the room has no such row. It reads the following ones along.
+func (r *batchReader) row(ctx context.Context, num uint64) (signedRow, error) {
+	if row, ok := r.rows[num]; ok {
+		return row, nil
+	}
+	rows, err := query.All(ctx, r.db, "batch", `SELECT num, sig, `+packed.Bytes+` FROM entries e INDEXED BY entries_room
+		WHERE room = `+roomNum+` AND num >= ?2 ORDER BY num LIMIT ?3`, args{r.room[:], query.Number(num), ordering.MaxRunEntries},
+		func(x *signedRow) []any { return []any{&x.num, query.Array(x.sig[:]), query.Entry(&x.entry)} })
+	if len(r.rows) > 4*ordering.MaxRunEntries {
+		clear(r.rows)
+	}
+	for _, x := range rows {
+		r.rows[x.num] = x
+	}
+	return r.rows[num], err
 }

@@ -95,9 +95,10 @@ func readLog(ctx context.Context, q query.Reader, room ordering.RoomID) (log []c
 	}
 	rows, err := query.All(ctx, q, "control records", `SELECT idx, term, kind, data, brief FROM control_log WHERE room = `+roomNum+` ORDER BY idx`,
 		args{room[:]}, func(r *row) []any { return []any{&r.Index, (*query.Unsigned)(&r.Term), &r.Kind, &r.Data, &r.brief} })
+	batches := batchReader{q, room, make(map[uint64]signedRow)}
 	for _, r := range rows {
 		if r.brief {
-			if r.Data, err = wholeBatch(ctx, q, r.Data); err != nil {
+			if r.Data, err = batches.whole(ctx, r.Data); err != nil {
 				return nil, err
 			}
 		}
