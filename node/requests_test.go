@@ -126,6 +126,7 @@ func TestAnAdministratorReadsWhoAsksFromATerminal(t *testing.T) {
 		t.Fatal(err)
 	}
 	asks("Bob", true)
+	c = c.restart()
 
 	if err := a.AcceptNewcomer(t.Context(), lobby, "Bob"); err != nil {
 		t.Fatal(err)

@@ -20,6 +20,7 @@ const (
 	SettingSeal     = "seal/"     // + room id: what this replica sealed last
 	SettingRoom     = "room/"     // + room id: chat.RoomSettings as JSON
 	SettingSeams    = "seams/"    // + room id: merges, and who was away
+	SettingAsker    = "asker/"    // + room id: the name of the person who waits to be let in
 	SettingRemoval  = "removal/"  // + room id: the run by which this device was removed, where its past is not here
 	SettingLooks    = "looks/"    // + room id: until when this device looks whether it was let in after a refusal, in Unix milliseconds
 	SettingDeleted  = "deleted "  // + room id: this device has deleted a copy of the room; without a slash, so that it outlasts the room

@@ -144,7 +144,7 @@ func (r *Room) loadAside(ctx context.Context) error {
 		return err
 	}
 	r.separation.Decode(b)
-	return nil
+	return r.joining.loadAsker(ctx)
 }
 
 // persist makes durable what a Ready wants durable, in one commit, runs with

@@ -52,32 +52,6 @@ type joining struct {
 	asker     atomic.Pointer[people.Profile] // who asks to be let in, if they said so; the room's goroutine sets it
 }
 
-// NoteAsker notes which person waits for this device to be let in. It reports whether it waits.
-func (j *joining) noteAsker(name string, key ed25519.PrivateKey) bool {
-	if j.meta.State != string(chat.Joining) {
-		return false
-	}
-	j.asker.Store(&people.Profile{Name: name, Key: key, Person: people.PersonKey(key)})
-	return true
-}
-
-// askerName returns the name of the person who asks, "" if this node cannot know it.
-func (j *joining) askerName() string {
-	if who := j.asker.Load(); who != nil {
-		return who.Name
-	}
-	return cmp.Or(j.People.Chosen(), j.People.Only())
-}
-
-// present writes that this node's person, and the one who asked, have joined.
-func (j *joining) present() {
-	j.outbox.PresentSelf()
-	own, _ := j.People.Profile()
-	if who := j.asker.Swap(nil); who != nil && who.Person != own.Person && !j.Knows(who.Key) {
-		j.outbox.Say(j.Person(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
-	}
-}
-
 // AskBy has a room that is here ask by an invite, unless a member admitted this device
 // meanwhile.
 func (j *joining) askBy(l invite.Link) error {
@@ -416,9 +390,4 @@ func (r *Room) KeepInvite(l invite.Link) { r.hint(func() { r.joining.spare = l }
 // AskBy has the room ask to be admitted by an invite, unless a member has admitted this device meanwhile.
 func (r *Room) AskBy(ctx context.Context, l invite.Link) error {
 	return r.do(ctx, func() error { return r.joining.askBy(l) })
-}
-
-// NoteAsker notes which person waits for this device to be let in. It reports whether the device waits.
-func (r *Room) NoteAsker(ctx context.Context, name string, key ed25519.PrivateKey) (bool, error) {
-	return ask(ctx, r.shared, func() bool { return r.joining.noteAsker(name, key) })
 }

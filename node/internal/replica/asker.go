@@ -1,0 +1,67 @@
+package replica
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/ordering"
+)
+
+// NoteAsker notes which person waits for this device to be let in, which may take days. It reports whether the device waits.
+func (r *Room) NoteAsker(ctx context.Context, name string, key ed25519.PrivateKey) (bool, error) {
+	return ask(ctx, r.shared, func() bool {
+		waits := r.meta.State == string(chat.Joining)
+		if waits {
+			r.joining.asker.Store(&people.Profile{Name: name, Key: key, Person: people.PersonKey(key)})
+			r.joining.saveAsker([]byte(name))
+		}
+		return waits
+	})
+}
+
+func (j *joining) saveAsker(name []byte) {
+	if err := j.Host.Store.Put(j.ctx, host.SettingAsker+j.ID.String(), name); err != nil {
+		j.Log.Warn("could not store who asks to be let in", "err", err)
+	}
+}
+
+func (j *joining) loadAsker(ctx context.Context) error {
+	if j.meta.State != string(chat.Joining) {
+		return nil
+	}
+	name, err := j.Host.Store.Get(ctx, host.SettingAsker+j.ID.String())
+	if name == nil {
+		return err
+	}
+	key, err := j.People.ClientKey(ctx, string(name))
+	if err == nil {
+		j.asker.Store(&people.Profile{Name: string(name), Key: key, Person: people.PersonKey(key)})
+	}
+	return err
+}
+
+// askerName returns the name of the person who asks, "" if this node cannot know it.
+func (j *joining) askerName() string {
+	if who := j.asker.Load(); who != nil {
+		return who.Name
+	}
+	return cmp.Or(j.People.Chosen(), j.People.Only())
+}
+
+// present writes that this node's person, and the one who asked, have joined.
+func (j *joining) present() {
+	j.outbox.PresentSelf()
+	who := j.asker.Swap(nil)
+	if who == nil {
+		return
+	}
+	j.saveAsker(nil)
+	if own, _ := j.People.Profile(); who.Person != own.Person && !j.Knows(who.Key) {
+		j.outbox.Say(j.Person(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
+	}
+}
