@@ -26,6 +26,7 @@ type sendQueue struct {
 	queue   []input
 	sending []input // the node has these now: one command, or some messages
 	awaited string  // client id of the newest message that was sent, until the room's stream brings it
+	astray  bool    // the last change of room has failed, and no person has seen that
 
 	refused  []string // the first lines that were refused, as an error names them
 	refusals int
@@ -50,6 +51,9 @@ func (s *session) take(in input) {
 	in.written = time.Now()
 	if in.command == "/get" || in.command == "/file" || in.command == "/original" {
 		in.transfer = new(transfer)
+	}
+	if !s.moving() && s.refuseAstray(in) {
+		return
 	}
 	if in.command == "/get" && !s.moving() {
 		s.get(in)
@@ -87,9 +91,21 @@ func (s *session) refuse(in input, why error) {
 	}
 }
 
+// refuseAstray refuses a message or a file that was meant for another room, and reports whether it did.
+func (s *session) refuseAstray(in input) bool {
+	astray := s.astray && (in.command == "" || in.transfer != nil)
+	if astray {
+		s.refuse(in, chat.Errorf(chat.CodeInvalid, "This line is left out, because the change of room before it has failed."))
+	}
+	return astray
+}
+
 // sendNext gives the next lines to the node once it is done with the ones before. It
 // leaves a room only when the last message that was sent there has come back.
 func (s *session) sendNext() {
+	for len(s.sending) == 0 && len(s.queue) > 0 && s.refuseAstray(s.queue[0]) {
+		s.queue = s.queue[1:]
+	}
 	for len(s.sending) == 0 && len(s.queue) > 0 && s.queue[0].command == "/get" { // it has waited for its room
 		s.get(s.queue[0])
 		s.queue = s.queue[1:]
@@ -104,6 +120,9 @@ func (s *session) sendNext() {
 			show, err := s.command(first, room)
 			s.post(s.ctx, func() {
 				s.sending = nil
+				if first.moves() {
+					s.astray = err != nil && s.console == nil
+				}
 				s.done(first, show, err)
 			})
 		})

@@ -175,6 +175,14 @@ func TestAGetBehindAChangeOfRoomLooksInTheNewRoom(t *testing.T) {
 	}
 }
 
+func TestPipedLinesBehindAFailedChangeOfRoomAreNotSent(t *testing.T) {
+	n := apitest.New()
+	err := pipe(t, apitest.Serve(t, n), terminal.Config{}, "before\n/room nowhere\npsst\n/rooms\npsst\n/room lobby\nafter")
+	if got := said(t, n); !errors.Is(err, terminal.ErrRefused) || strings.Contains(got, "psst") || !strings.Contains(got, "before") || !strings.Contains(got, "after") {
+		t.Errorf("%v, and the lobby has %q", err, got)
+	}
+}
+
 func TestALineThatAsksForTwoThingsIsRefused(t *testing.T) {
 	if err := pipe(t, apitest.Serve(t, apitest.New()), terminal.Config{JSON: true}, `{"hide":"n2/1","file":"a.txt"}`); chat.CodeOf(err) != chat.CodeForbidden {
 		t.Errorf("it ended with %v", err)

@@ -25,12 +25,12 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 		return names + " is online, but makes nothing final. It was probably restored or moved, and waits until every member's device has been online.",
 			"People can go on writing and reading. Its owner sees whom it waits for, on the other computer: tertulia status"
 	case w.Kind == chat.WarnMailboxRestored:
-		if hint = "An administrator can go on without its old self"; w.Admin {
-			hint = "Go on without its old self"
+		if hint = "An administrator can take its votes back"; w.Admin {
+			hint = "Take its votes back"
 		}
 		return names + " was restored from an older backup. It settles the order, so nothing becomes final.",
-			fmt.Sprintf("%s, and let it settle again: tertulia mailbox settle %s --room %.12s --lost. Without --room, that is for all direct conversations and notes. "+
-				"What became final after the backup may get another place.", hint, first, w.RoomID)
+			fmt.Sprintf("What became final after the backup may get another place. Without --room, the command is for all direct conversations and notes. "+
+				"%s, and let it settle again: tertulia mailbox settle %s --room %.12s --lost", hint, first, w.RoomID)
 	case w.Kind == chat.WarnMailboxFull && len(w.Members) == 0:
 		message = "This mailbox has no space for the room. It keeps what it has, and takes nothing new."
 		if w.OnlyFiles {
@@ -39,8 +39,8 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 		return message, fmt.Sprintf("If the disk has space, raise the quota: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
 	case w.Kind == chat.WarnMailboxDropped && w.Enough > 0:
 		return "The mailbox " + names + " does not keep the room any more. It settled the order, so nothing becomes final.",
-			"It may have been restored from a backup that is older than the room. An administrator takes the votes back, and can then add its link again with --settle: " +
-				remove + " --lost"
+			fmt.Sprintf("It may have been restored from a backup that is older than the room. Its owner sees its link with `mailbox links`. "+
+				"To add it again with `mailbox add LINK --room %.12s --settle`, an administrator first takes the votes back: %s --lost", w.RoomID, remove)
 	case w.Kind == chat.WarnMailboxDropped:
 		return "The mailbox " + names + " does not keep the room any more.", "An administrator can add its link again, or remove it: " + remove
 	case w.Kind == chat.WarnMailboxFull && w.OnlyFiles:
