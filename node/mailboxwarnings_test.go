@@ -1,11 +1,13 @@
 package node
 
 import (
+	"encoding/json"
 	"slices"
 	"testing"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 )
 
 // untilWarned waits until the status has a warning of a kind, and returns it.
@@ -90,4 +92,28 @@ func TestAMailboxThatLostARoomGetsItAgainFromAMemberOtherThanItsCreator(t *testi
 	bob.untilRead("after it", func(m chat.Message) bool { return m.Mailed && isFinal(m) })
 	bob.stop()
 	ana.again().untilRead("after it", isFinal)
+}
+
+func TestAMailboxThatNeverSawItsRemovalKeepsTheRoomThatIsAddedAgain(t *testing.T) {
+	t.Parallel()
+	ana := party(t, "n1")[0]
+	box, link := postOffice(t, "box")
+	box.stop()
+	backup := box.copyDir()
+	box = box.again()
+	ana.uses(link, false)
+	box.stop()
+	must(0, ana.RemoveMailbox(t.Context(), lobby, "box"))(t)
+	box.restore(backup)
+	box = box.again()
+	ana.uses(link, false)
+	ana.say("again")
+	ana.untilRead("again", isMailed)
+
+	// It may see the removal long before the decision that follows it.
+	var kept struct{ Again time.Time }
+	must(0, json.Unmarshal(must(box.host.Store.Get(t.Context(), host.SettingMailboxRoom+ana.inner().ID.String()))(t), &kept))(t)
+	if kept.Again.IsZero() {
+		t.Error("it would drop the room at the sight of the old removal")
+	}
 }

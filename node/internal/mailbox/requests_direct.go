@@ -93,7 +93,7 @@ func (m *Mailbox) askPerson(ctx context.Context, _ ordering.DeviceKey, id orderi
 	if m.rooms.Room(id) == nil && !m.hasPlace(g.Pair.To, first.Origin.Device) {
 		return none, NoPlace
 	}
-	return none, m.open(ctx, id, genesis, "")
+	return none, m.open(ctx, id, RoomToKeep{Genesis: genesis}, "")
 }
 
 // asking is held from counting the requests until one more is open.

@@ -88,6 +88,7 @@ var KeepRoom = define("keep", (*Mailbox).keep)
 type RoomToKeep struct {
 	Secret  string // of a link
 	Genesis []byte // an encoded run
+	Again   bool   // the room has removed this mailbox before, which it may not know
 }
 
 func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.RoomID, req RoomToKeep) (none struct{}, err error) {
@@ -95,14 +96,14 @@ func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.Ro
 	if err != nil {
 		return none, err
 	}
-	return none, m.open(ctx, id, req.Genesis, l.ID)
+	return none, m.open(ctx, id, req, l.ID)
 }
 
-// open keeps the room that begins with a genesis, an encoded run, for the link with an id. Without a link the room is
+// open keeps a room for the link with an id. Without a link the room is
 // on trial: it has a small quota, and takes no files. A room that is kept already stays as it is, but
 // a link ends its trial.
-func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, genesis []byte, link string) error {
-	w, err := founding(id, genesis)
+func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, link string) error {
+	w, err := founding(id, req.Genesis)
 	if err != nil {
 		return err
 	}
@@ -110,13 +111,13 @@ func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, genesis []byte, 
 	defer m.rooms.Entering.Unlock()
 	if r := m.rooms.Room(id); r != nil {
 		return m.change(ctx, id, func(rec *record) {
-			if rec.Link = cmp.Or(rec.Link, link); link != "" && r.View().Removed {
+			if rec.Link = cmp.Or(rec.Link, link); link != "" && (req.Again || r.View().Removed) {
 				rec.Again, rec.Removed = time.Now(), time.Time{}
 			}
 		})
 	}
 	k := newKept(record{Link: link, Since: time.Now()}, len(w.Entries[0].Entry.Bytes()))
-	if m.host.HasDeleted(ctx, id) {
+	if req.Again || m.host.HasDeleted(ctx, id) {
 		k.Again = k.Since
 	}
 	b, err := json.Marshal(k.record)

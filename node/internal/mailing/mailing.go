@@ -15,6 +15,7 @@ import (
 	"tertulia/node/internal/replica"
 	"tertulia/node/invite"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/p2p"
 )
 
@@ -44,7 +45,8 @@ func (c *Client) Add(ctx context.Context, r *replica.Room, l invite.Mailbox) err
 }
 
 func (c *Client) askToKeep(ctx context.Context, r *replica.Room, l invite.Mailbox, genesis []byte) error {
-	_, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, l.Node.Device, r.ID, mailbox.RoomToKeep{Secret: l.Secret, Genesis: genesis})
+	again := slices.ContainsFunc(r.View().Mailboxes, func(b dag.Mailbox) bool { return b.Device == l.Node.Device && b.Former })
+	_, err := mailbox.KeepRoom.Ask(ctx, c.host.Net, l.Node.Device, r.ID, mailbox.RoomToKeep{Secret: l.Secret, Genesis: genesis, Again: again})
 	return err
 }
 
