@@ -46,7 +46,7 @@ var reserved = []struct {
 	{"Connect", []string{"connectrpc.com/"}, []string{"api/...", "client"}},
 	{"Raft", []string{"go.etcd.io/raft"}, []string{"ordering/control"}},
 	{"the command line", []string{"github.com/spf13/"}, []string{"cli/...", "packaging/generate"}},
-	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop"}},
+	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop", "bench/jami"}},
 	{"Objective-C", []string{"github.com/ebitengine/purego"}, []string{"internal/shell"}},
 	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop", "desktop/desktoptest", "desktop/clipboard"}},
 }

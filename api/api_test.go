@@ -64,7 +64,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true, Width: 3, Height: 4, Blur: "00TI:j"}
 	last.Album, last.Card, last.Mailed = "a1", chat.CardPoll, true
 	n.Answers.Space = chat.Space{
-		Used: 1, Free: 2, Rooms: []chat.RoomSpace{{ID: "ab", Name: "lobby", Left: true, Messages: 3, Files: 4}},
+		Used: 1, Free: 2, Unconverted: 3, Rooms: []chat.RoomSpace{{ID: "ab", Name: "lobby", Left: true, Messages: 3, Files: 4}},
 		Largest: []chat.KeptFile{{Room: "lobby", RoomID: "ab", Message: "n1/1", Name: "plan.pdf", Size: 5}}, Limits: chat.FileLimits{Days: 6, Bytes: 7},
 	}
 	n.Answers.Cleared = chat.Cleared{Files: 1, Bytes: 2, Kept: 3}
@@ -80,7 +80,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	}
 	n.Answers.Status = chat.Status{
 		NodeID: "n1", PeerID: "12D3a", Version: "v", Uptime: 90 * time.Second, Addrs: []string{"/ip4"}, Peers: peers, Refused: map[string]uint64{"fork": 2}, Relay: chat.Relaying{Places: 1, Connections: 2, Bytes: 3}, Disk: "ok",
-		Used: 1, Free: 2, Outside: chat.OutsideNo, Mailbox: &mailboxStatus,
+		Used: 1, Free: 2, Unconverted: 3, Outside: chat.OutsideNo, Mailbox: &mailboxStatus,
 		Warnings: []chat.Warning{{Kind: chat.WarnClock, Room: "x", RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf", PeerID: "p", OnlyFiles: true, Admin: true, Member: true}},
 		Rooms: []chat.RoomStatus{{Name: "x", ID: "ab", Order: chat.Leader, State: chat.Joined, Epoch: 1, View: []string{"n1"}, Leader: "n1", Leads: true, Term: 2, Voters: []string{"n1"}, FinalIndex: 3, OrderHash: "h", Tentative: 4, WaitingFor: []string{"n2"}, Clocks: map[string]uint64{"n1": 5}, Replicas: []chat.Replica{{NodeID: "n2", FinalIndex: 1, OrderHash: "g", Diverged: true}}, TailHash: "t", Parked: 6, Diverged: 7, Forked: []string{"n4"}, Titles: map[string]string{"n1": "Ana"},
 			Links: []chat.Link{{A: "n1", B: "n2", RTT: 5, Relayed: true}}, Turns: []chat.Turn{{Time: at, Type: chat.EventEpoch, Term: 1, Leader: "n1", Epoch: 2, Order: chat.Leader, View: []string{"n1"}, Reason: "left"}}}},

@@ -125,7 +125,7 @@ func (c *commands) answerNewcomer(in input, room chat.Room) (show func(), err er
 // read tells the room that the person has read up to a message, named by its id or its index.
 func (c *commands) read(id string, room chat.Room) (show func(), err error) {
 	if id == "" {
-		return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id or the index of a message.").WithHint("chat --json shows both.")
+		return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id of a message or, at a terminal, its number.").WithHint("chat --json shows the id.")
 	}
 	if index, err := strconv.ParseUint(id, 10, 63); err == nil && index > 0 {
 		found, err := c.node.Finals(c.ctx, room.ID, index-1, 1)

@@ -48,8 +48,12 @@ func TestASealedBodyOpensInItsPlaceAlone(t *testing.T) {
 			t.Errorf("another %s: %q, %v", what, got, err)
 		}
 	}
-	if again := Seal(k, plain, nil); bytes.Equal(again, Seal(k, plain, nil)) {
-		t.Error("two seals are equal: the nonce repeats")
+	nonces := make(map[[24]byte]bool)
+	for _, body := range [][]byte{Seal(k, plain, nil), Seal(k, plain[1:], nil), Seal(k, plain, []byte{1}), Seal(New(), plain, nil)} {
+		nonces[[24]byte(body[ordering.KeyIDSize:])] = true
+	}
+	if len(nonces) != 4 {
+		t.Error("a nonce comes again with another text, place or key")
 	}
 }
 
