@@ -217,8 +217,9 @@ func TestALongLineLeavesRoomForTheConversation(t *testing.T) {
 
 func TestTicksFollowAMessage(t *testing.T) {
 	n := apitest.New()
+	n.Put("lobby", bob("n3/1", "earlier"))
 	p := sit(t, apitest.Serve(t, n), 60, 12)
-	p.until("-- in lobby") // else it may stand below the message
+	p.until("Bob: earlier") // what is typed before the history is here moves below it
 	p.press("hello" + enter + "typing")
 	p.until("Ana: hello …\nlobby> typing▮\n")
 	awaitSaid(t, n, "Ana: hello")
