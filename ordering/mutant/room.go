@@ -32,6 +32,9 @@ const SparesTheView Mutant = "spares-the-view"
 // AsksLate (L12): a replica that has fetched a long history waits its second before it asks for Acks. U8.
 const AsksLate Mutant = "asks-late"
 
+// OnlyNearVoters (L10): a leader that reaches most voters only through others cannot drop a member from the view. U8.
+const OnlyNearVoters Mutant = "only-near-voters"
+
 // RestAtOnce (docs/protocol.md#control-log): a leader rests as soon as nothing is pending, and never repeats its last commit. U8.
 const RestAtOnce Mutant = "rest-at-once"
 

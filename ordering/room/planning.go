@@ -341,9 +341,11 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 	outvotes := func() bool {
 		return majority(voters, func(v ordering.Origin) bool { return slices.Contains(view, v) })
 	}
-	for _, v := range voters {
-		if !outvotes() && !slices.Contains(view, v) && l.peers.available(v) {
-			view = append(view, v)
+	for _, fits := range []func(ordering.Origin) bool{l.peers.available, l.helpsFromAfar} {
+		for _, v := range voters {
+			if !outvotes() && !slices.Contains(view, v) && fits(v) {
+				view = append(view, v)
+			}
 		}
 	}
 	over := len(view) - ordering.MaxView
@@ -356,4 +358,11 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 	})
 	slices.SortFunc(view, ordering.Origin.Compare)
 	return view, outvotes()
+}
+
+// helpsFromAfar reports whether a voter answers through others, while the view waits for another member (L10).
+func (l *leader) helpsFromAfar(v ordering.Origin) bool {
+	late := l.holdback.Late(l.now)
+	return len(late) > 0 && !slices.Contains(late, v) && !l.peers.hears(v) && l.peers.suits(v) &&
+		l.now.Sub(l.peers.heard[v]) < l.cfg.Waits.Evict && l.cfg.Mutant != mutant.OnlyNearVoters
 }
