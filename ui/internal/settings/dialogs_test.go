@@ -93,3 +93,22 @@ func TestSheetsSayTheSentenceOfAnErrorInBothLanguages(t *testing.T) {
 		}
 	}
 }
+
+// converting is a node whose conversion has come further at each look.
+type converting struct {
+	Node
+	left int
+}
+
+func (c *converting) Space(context.Context) (chat.Space, error) {
+	c.left -= 40
+	return chat.Space{Unconverted: c.left}, nil
+}
+
+func TestTheStoragePageFollowsAConversion(t *testing.T) {
+	_, s := open(t)
+	s.dialogs.Node = &converting{s.dialogs.Node, 80}
+	s.dialogs.ShowSpace()
+	s.Until("the progress", func() bool { return strings.Contains(s.Words(), "60% done") })
+	s.Until("its end", func() bool { return !strings.Contains(s.Words(), "Converting") })
+}

@@ -3,6 +3,7 @@ package settings
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -41,6 +42,7 @@ func (d *Dialogs) ShowSpace() {
 		p.sheet.Widen(sizeSpace)
 		p.fill(s)
 		p.sheet.Show()
+		p.followConversion(s, nil)
 	})
 }
 
@@ -74,12 +76,31 @@ func limitName(bytes int64) string {
 	return kit.Lang().FileSize(bytes)
 }
 
-func (p *spacePage) fill(s chat.Space) {
-	kit.SetParagraph(p.total, kit.Tr(phrase.SpaceUsed, locale.Args{"Used": kit.Lang().FileSize(s.Used), "Free": kit.Lang().FileSize(s.Free)}))
-	p.list.Objects = nil
+func (p *spacePage) showTotal(s chat.Space) {
+	total := kit.Tr(phrase.SpaceUsed, locale.Args{"Used": kit.Lang().FileSize(s.Used), "Free": kit.Lang().FileSize(s.Free)})
 	if s.Unconverted > 0 {
-		p.list.Add(kit.Small(kit.Tr(phrase.SpaceConverts, locale.Args{"Percent": 100 - s.Unconverted})))
+		total += "\n" + kit.Tr(phrase.SpaceConverts, locale.Args{"Percent": 100 - s.Unconverted})
 	}
+	kit.SetParagraph(p.total, total)
+}
+
+// followConversion reads the total each second while messages are converted and the page is open.
+func (p *spacePage) followConversion(s chat.Space, err error) {
+	if err != nil || !p.sheet.Popup.Visible() {
+		return
+	}
+	p.showTotal(s)
+	p.sheet.Fit()
+	if s.Unconverted > 0 {
+		time.AfterFunc(time.Second, func() {
+			p.Calls.Post(func() { present.Fetch(p.Calls, p.Node.Space, p.followConversion) })
+		})
+	}
+}
+
+func (p *spacePage) fill(s chat.Space) {
+	p.showTotal(s)
+	p.list.Objects = nil
 	p.addHeading(phrase.Rooms, len(s.Rooms))
 	if len(s.Rooms) > 1 {
 		p.list.Add(kit.Small(kit.Tr(phrase.SpaceShared)))
