@@ -225,9 +225,9 @@ func TestTicksFollowAMessage(t *testing.T) {
 	awaitSaid(t, n, "Ana: hello")
 	n.Put("lobby", bob("n2/1", "below"))
 	p.until("Bob: below\n")
-	n.SetReceived("lobby", "n1/1", 2)
+	n.SetReceived("lobby", "n1/2", 2)
 	p.until("Ana: hello ✓\n")
-	n.Finalise("lobby", "n1/1")
+	n.Finalise("lobby", "n1/2")
 	n.SetReaders(chat.Reader{Person: chat.Person{Name: "Bob", ID: "00ff"}, UpTo: 1})
 	p.until("Ana: hello ✓✓\n")
 	if got := p.sight(); strings.Count(got, "hello") != 1 || !strings.HasSuffix(got, "Bob: below\nlobby> typing▮\n") {

@@ -13,13 +13,13 @@ func (in input) moves() bool {
 	return in.command == "/room" || in.command == "/direct" || in.command == "/notes"
 }
 
-// changeRoom goes where a line leads. An error says who will read the next line.
+// changeRoom goes where a line leads. An error tells a person who will read the next line.
 func (c *commands) changeRoom(in input, from chat.Room) (show func(), err error) {
 	next, err := c.destination(in, from)
 	if err == nil && next.State != chat.Joined && next.State != chat.Archived {
 		err = chat.Errorf(chat.CodeUnreachable, "The room %s is not joined yet.", next.Name).WithHint("Try again when /rooms shows it joined.")
 	}
-	if e := new(chat.Error); errors.As(err, &e) {
+	if e := new(chat.Error); errors.As(err, &e) && c.print.pane != nil {
 		return nil, chat.Errorf(e.Code, "%s You still write in %s.", e.Message, quoted(from.Name)).WithHint("%s", e.Hint)
 	}
 	return func() {

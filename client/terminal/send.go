@@ -95,7 +95,7 @@ func (s *session) refuse(in input, why error) {
 func (s *session) refuseAstray(in input) bool {
 	astray := s.astray && (in.command == "" || in.transfer != nil)
 	if astray {
-		s.refuse(in, chat.Errorf(chat.CodeInvalid, "This line is left out, because the change of room before it has failed."))
+		s.refuse(in, chat.Errorf(chat.CodeInvalid, "Left out, because the change of room before it has failed: %s", s.named(in)))
 	}
 	return astray
 }
