@@ -3,6 +3,7 @@ package storage
 import (
 	"bytes"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -61,6 +62,35 @@ func TestAnErasedTextIsNowhereOnTheDisk(t *testing.T) {
 	if !bytes.Contains(b, []byte("hello")) {
 		t.Error("the other texts are gone, too")
 	}
+}
+
+// Rows that grow are moved among pages, and SQLite leaves copies of them behind.
+func TestAnErasedTextLeavesNoCopyWhereItsRowWasBefore(t *testing.T) {
+	s, room := open(t, t.TempDir()), testRoom(1)
+	a, chance := newAuthor(1, room), rand.New(rand.NewPCG(1, 2))
+	const lines = 1000
+	var all []uint64
+	for i := range uint64(lines) {
+		x := a.say(i+1, "what is sealed stays")
+		x.Line.Text = strings.Repeat("xyzzy ", 1+chance.IntN(40))
+		commit(t, s, room, x)
+		all = append(all, i+1)
+	}
+	check(t, s.do(t.Context(), "move rows", func(w *writer) {
+		for range 3 * lines {
+			w.Exec(`UPDATE entries SET forwarded = ? WHERE num = ?`, strings.Repeat("a", chance.IntN(400)), int64(1+chance.IntN(lines)))
+		}
+	}))
+	chance.Shuffle(lines, func(i, j int) { all[i], all[j] = all[j], all[i] })
+	check(t, s.Forget(t.Context(), all))
+	wantNone := func(when string) {
+		if n := bytes.Count(plainBytes(t, s), []byte("xyzzy")); n > 0 {
+			t.Errorf("%s, %d places have an erased text", when, n)
+		}
+	}
+	wantNone("at first")
+	check(t, s.do(t.Context(), "write the pages again", func(w *writer) { w.Exec(`UPDATE entries SET was_read = 0`) }))
+	wantNone("after the next change")
 }
 
 func TestTheRepeatOfAnErasedLineIsFound(t *testing.T) {

@@ -78,6 +78,7 @@ func (t *writer) scrubLog() {
 	t.Exec(fmt.Sprintf(`PRAGMA busy_timeout = %d`, scrubWait.Milliseconds()))
 	t.scrub = !t.Find(`PRAGMA wal_checkpoint(TRUNCATE)`, nil, &busy, &pages, &written) || busy > 0
 	t.Exec(fmt.Sprintf(`PRAGMA busy_timeout = %d`, dbfile.BusyTimeoutMS))
+	t.Exec(`PRAGMA shrink_memory`) // pages in memory may have copies of erased rows, and would take them to the log again
 	t.Err = nil
 	if !t.scrub {
 		t.scrubAt = time.Time{}

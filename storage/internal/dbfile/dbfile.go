@@ -59,6 +59,7 @@ func (d File) OpenWriter() (*sql.DB, error) {
 	}
 	db, err := d.Open("", append(first,
 		"journal_mode(WAL)", "synchronous(FULL)", "secure_delete(ON)",
+		fmt.Sprintf("max_page_count(%d)", maxPages),
 		fmt.Sprintf("cache_size(-%d)", writerCacheKiB),
 		fmt.Sprintf("journal_size_limit(%d)", walLimitBytes),
 		fmt.Sprintf("wal_autocheckpoint(%d)", checkpointPages))...)

@@ -18,7 +18,7 @@ const (
 	walPieces    = 1 << 20 // bytes put together at most
 	walBlock     = 4096    // bytes that are encrypted together
 	walHead      = 32
-	walFrame     = 24 + 4096 // a page and what SQLite writes before it
+	walFrame     = 24 + pageBytes // a page and what SQLite writes before it
 )
 
 func init() { vfs.Register(encryptedVFS, encrypted{adiantum.Wrap(vfs.Find(""), nil)}) }
@@ -31,6 +31,9 @@ func (e encrypted) OpenFilename(name *vfs.Filename, flags vfs.OpenFlag) (vfs.Fil
 	f, flags, err := vfsutil.WrapOpenFilename(e.VFS, name, flags)
 	if err == nil && flags&vfs.OPEN_WAL != 0 {
 		f = &Log{File: f}
+	}
+	if db, ok := f.(databaseFile); ok && err == nil && flags&vfs.OPEN_MAIN_DB != 0 {
+		f = &blanked{databaseFile: db}
 	}
 	return f, flags, err
 }
