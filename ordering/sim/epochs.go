@@ -244,7 +244,10 @@ func (w *World) wrongMode(nodes []*node) string {
 			want = s.Mode
 		}
 		if d, err := ordering.DecodeDecision(e.Body); e.Kind == ordering.LineDecision && err == nil && d.Deed == ordering.Reorder {
-			want = d.Mode
+			hadRight := func(n *node) bool { return n.core != nil && n.core.Graph().Decided(e.Ref()) }
+			if slices.ContainsFunc(nodes, hadRight) {
+				want = d.Mode
+			}
 		}
 	}
 	if w.ledByMailbox(w.creator()) {

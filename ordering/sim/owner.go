@@ -72,6 +72,10 @@ func (n *node) drive() {
 		r := n.core.Ready()
 		if r.Empty() {
 			n.core.Advance(n.clock())
+			if n.leading && n.core.Order().Transferring != n.transferee { // a transfer may begin without a message
+				n.decided = n.w.now
+				n.history().look(n)
+			}
 			if len(n.inbox) == 0 {
 				break
 			}
