@@ -24,6 +24,9 @@ func (w *World) disagreement(nodes []*node) string {
 			if w.forger(o) {
 				continue // only one branch becomes final
 			}
+			if w.mayFork(o) && slices.Contains(n.core.Graph().Forks(), o) {
+				seq = n.disk.emitted[o].Seq // the longer branch may be the one that is passed over
+			}
 			if m := w.find(o.Device); m != nil && !m.leaving {
 				want[o] = max(want[o], seq)
 			}
