@@ -255,7 +255,8 @@ func (x *examination) examineWarnings(s *chat.Status) {
 			continue // examineNetwork has said it
 		}
 		message, hint := terminal.WarningWords(w)
-		if w.Kind == chat.WarnMajority && (s.Uptime < lostAfter || reach.NamesCause(s.Warnings)) { // nothing says that they are lost
+		waits := w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway
+		if waits && (s.Uptime < lostAfter || reach.NamesCause(s.Warnings)) { // nothing says that they are lost
 			hint = "People can go on writing. Their messages become final then."
 		}
 		x.findings = append(x.findings, finding{

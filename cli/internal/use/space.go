@@ -171,7 +171,7 @@ their texts.`,
 		if days == 0 {
 			fmt.Fprintf(env.Out, "This node keeps all texts of %s from now on.\n", terminal.Escape(room.Name))
 		} else {
-			fmt.Fprintf(env.Out, "This node erases the texts of %s after %d days. Other members may keep theirs.\n", terminal.Escape(room.Name), days)
+			fmt.Fprintf(env.Out, "This node erases the texts of %s after %s. Other members may keep theirs.\n", terminal.Escape(room.Name), command.Count(days, "day"))
 		}
 		return nil
 	})
