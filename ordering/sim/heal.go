@@ -100,7 +100,7 @@ func (w *World) chooseMajority(r *rand.Rand) []*node {
 	for _, i := range r.Perm(len(w.nodes)) {
 		if n := w.nodes[i]; n.state != gone && n.state != unborn && !n.leaving && !n.setback && len(n.disk.have) > 0 {
 			chosen = append(chosen, n)
-			if !w.seatsMayChange() && enough() {
+			if !w.seatsMayChange() && enough() && !slices.ContainsFunc(chosen, w.convicted) {
 				break
 			}
 		}
@@ -213,4 +213,9 @@ func (w *World) heal(nodes []*node) {
 			}
 		}
 	}
+}
+
+// convicted reports whether somebody has proof that a node has lied. It gets into no view then.
+func (w *World) convicted(n *node) bool {
+	return n.lies && slices.ContainsFunc(w.nodes, func(m *node) bool { return m.core != nil && slices.Contains(m.core.Order().Forks, n.self) })
 }

@@ -52,6 +52,9 @@ func (w *World) loseMost() {
 		if c.recovers {
 			return "the creator has not gone on yet"
 		}
+		if c.disk.index < uint64(len(w.canon.order)) { // a power cut took finals, and their authors are lost
+			return "the creator has not made final again all that was shown"
+		}
 		return w.disagreement(all)
 	})
 	if w.fail == nil {
