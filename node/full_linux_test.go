@@ -57,7 +57,7 @@ func (r *rig) fillDisk() int {
 
 func TestAFullDiskStopsWritingAndNotReading(t *testing.T) {
 	t.Parallel()
-	disk, free := smallDisk(t, 6, 2)
+	disk, free := smallDisk(t, 32, 28)
 	cfg := loopback(t, "n1")
 	cfg.Dir = filepath.Join(disk, "data")
 	nodes := gather(t, cfg, loopback(t, "n2"))

@@ -1,21 +1,30 @@
 package node
 
 import (
+	"context"
 	"path/filepath"
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	core "tertulia/ordering/room"
 )
 
 func TestALeaderWithAFullDiskLeadsNoMore(t *testing.T) {
 	t.Parallel()
-	disk, free := smallDisk(t, 8, 3)
+	disk, free := smallDisk(t, 32, 27) // what is freed must hold the order of all that was sent
 	full := hurried(t, "n3")
 	full.Dir = filepath.Join(disk, "data")
 	nodes, leader := courtOf(t, hurried(t, "n1"), hurried(t, "n2"), full)
 	a, b := nodes[0], nodes[1]
 
+	// The others stand still, so that the most is left to catch up with.
+	filling, filled := context.WithCancel(t.Context())
+	for _, r := range []*rig{a, b} {
+		go replica.Inspect(t.Context(), r.inner(), func(*core.Core) any { return <-filling.Done() })
+	}
 	sent := leader.fillDisk()
+	filled()
 	for _, r := range []*rig{a, b} {
 		r.until("n2 leads", func() bool { return r.inner().View().Order.Leader == b.host.Opened }, nodes...)
 	}

@@ -107,7 +107,7 @@ func (r *rig) until(what string, so func() bool, nodes ...*rig) {
 		if !open {
 			for _, n := range nodes {
 				v := n.inner().View()
-				r.t.Logf("%s: %d members, %d connected, %d entries", n.NodeID(), len(v.Member), len(v.Connected), v.Entries)
+				r.t.Logf("%s: %d members, %d connected, %d entries, disk ok %t", n.NodeID(), len(v.Member), len(v.Connected), v.Entries, n.host.DiskOK())
 				for _, p := range n.host.Net.Peers() {
 					r.t.Logf("  %s %s member %t at %s, knows %v", n.rooms.NameOf(p.Device), p.State, p.Member, p.Addr, n.host.Net.AddrsOf(p.Device))
 				}

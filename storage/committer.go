@@ -10,6 +10,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/storage/internal/datadir"
+	"tertulia/storage/internal/dbfile"
 	"tertulia/storage/internal/journal"
 )
 
@@ -36,6 +37,7 @@ type committer struct {
 	journal  *journal.File
 	forecast *forecast
 	direct   bool // the database has failed, so the journal takes nothing more
+	shortLog bool // the disk was nearly full at the last commit to the database; the same holds
 
 	backlog  []*record // that the database lacks
 	bytes    int       // of those that it has not begun with
@@ -167,7 +169,7 @@ func answer(jobs []*job, disk error) {
 
 // toJournal reports whether the journal took the jobs. If not, toDatabase must follow.
 func (c *committer) toJournal(group []*job) bool {
-	if c.direct || len(c.backlog) == 0 && !c.hasSpace() {
+	if c.direct || c.shortLog || len(c.backlog) == 0 && !c.hasSpace() {
 		return false
 	}
 	records, told := make([]*record, len(group)), make([]*news, len(group))
@@ -202,6 +204,9 @@ func (c *committer) hasSpace() bool {
 func (c *committer) toDatabase(group []*job) error {
 	if c.round != nil {
 		c.endRound(<-c.ended)
+	}
+	if short := !c.hasSpace(); short != c.shortLog && dbfile.LimitLog(c.w.Conn, short) == nil {
+		c.shortLog = short
 	}
 	c.forecast = newForecast(c.asIs, &c.stamps)
 	r := c.newRound(true)

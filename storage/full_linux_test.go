@@ -12,16 +12,35 @@ import (
 	"tertulia/storage/datakey"
 )
 
-func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
+// smallDisk returns a directory with 4 MiB of space.
+func smallDisk(t *testing.T) string {
+	t.Helper()
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=4m"); err != nil {
 		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
 	}
-	defer func() {
+	t.Cleanup(func() {
 		if err := syscall.Unmount(dir, 0); err != nil {
 			t.Error(err)
 		}
-	}()
+	})
+	return dir
+}
+
+func TestTheLastSpaceOfADiskGoesToMessagesAndNotToTheLog(t *testing.T) {
+	s, err := Open(filepath.Join(smallDisk(t), "data"), datakey.Access{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	defer run(t, s)()
+	if n := fillUp(t, s, testRoom(1), nil); n < 500 {
+		t.Errorf("4 MiB took %d messages of 1,000 bytes", n)
+	}
+}
+
+func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
+	dir := smallDisk(t)
 	ballast := filepath.Join(dir, "ballast")
 	if err := os.WriteFile(ballast, make([]byte, 1<<20), 0o600); err != nil {
 		t.Fatal(err)
@@ -55,11 +74,7 @@ func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
 }
 
 func TestAStartOnAFullDiskSaysSo(t *testing.T) {
-	dir := t.TempDir()
-	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=4m"); err != nil {
-		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
-	}
-	defer syscall.Unmount(dir, 0)
+	dir := smallDisk(t)
 	data := filepath.Join(dir, "data")
 	s, err := Open(data, datakey.Access{})
 	if err != nil {

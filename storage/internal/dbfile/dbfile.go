@@ -27,6 +27,7 @@ const (
 	writerCacheKiB  = 8192
 	walLimitBytes   = 64 << 20 // kept of the write-ahead log after a checkpoint
 	checkpointPages = 4000     // of 4 KiB
+	shortLogPages   = 64       // in place of both, on a disk that is nearly full
 )
 
 // File is a SQLite database and what it is encrypted with.
@@ -67,6 +68,16 @@ func (d File) OpenWriter() (*sql.DB, error) {
 		db.SetMaxOpenConns(1)
 	}
 	return db, err
+}
+
+// LimitLog says whether the connection that writes is to keep its log short. That takes more syncs, and leaves the
+// space to the database: the log has several pages for each commit.
+func LimitLog(conn *sqlite3.Conn, short bool) error {
+	pages, bytes := checkpointPages, walLimitBytes
+	if short {
+		pages, bytes = shortLogPages, shortLogPages*walFrame
+	}
+	return conn.Exec(fmt.Sprintf(`PRAGMA wal_autocheckpoint = %d; PRAGMA journal_size_limit = %d`, pages, bytes))
 }
 
 // uri names the database to SQLite.
