@@ -8,9 +8,28 @@ import (
 	"tertulia/chat"
 )
 
-// moves reports whether the line leads to another room.
+// moves reports whether the line leads to another room, or was probably meant to.
 func (in input) moves() bool {
-	return in.command == "/room" || in.command == "/direct" || in.command == "/notes"
+	switch typed := strings.ToLower(in.command); typed {
+	case "", "/rooms":
+		return false
+	case "/msg", "/dm", "/query", "/join":
+		return true
+	default:
+		return nearly(typed, "/room") || nearly(typed, "/direct") || nearly(typed, "/notes")
+	}
+}
+
+// nearly reports whether two words differ by one letter at most, or by two neighbours that are swapped.
+func nearly(typed, word string) bool {
+	a, b := []rune(typed), []rune(word)
+	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
+		a, b = a[1:], b[1:]
+	}
+	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
+		a, b = a[:len(a)-1], b[:len(b)-1]
+	}
+	return len(a) <= 1 && len(b) <= 1 || len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
 }
 
 // changeRoom goes where a line leads. An error tells a person who will read the next line.

@@ -183,6 +183,19 @@ func TestPipedLinesBehindAFailedChangeOfRoomAreNotSent(t *testing.T) {
 	}
 }
 
+func TestAMistypedChangeOfRoomHasFailedToo(t *testing.T) {
+	for command, sent := range map[string]bool{
+		"/driect": false, "/Direct": false, "/rom": false, "/rooom": false, "/nötes": false, "/dm": false,
+		"/rooms": true, "/usr/bin": true, "/hlep": true, "/vote": true,
+	} {
+		n := apitest.New()
+		err := pipe(t, apitest.Serve(t, n), terminal.Config{}, command+" bob\npsst")
+		if got := said(t, n); strings.Contains(got, "psst") != sent || err == nil && !sent {
+			t.Errorf("%s: %v, and the lobby has %q", command, err, got)
+		}
+	}
+}
+
 func TestALineThatAsksForTwoThingsIsRefused(t *testing.T) {
 	if err := pipe(t, apitest.Serve(t, apitest.New()), terminal.Config{JSON: true}, `{"hide":"n2/1","file":"a.txt"}`); chat.CodeOf(err) != chat.CodeForbidden {
 		t.Errorf("it ended with %v", err)
