@@ -176,10 +176,8 @@ func StateWords(s chat.PeerState) string {
 	switch s {
 	case chat.PeerConnected:
 		return "here"
-	case chat.PeerSuspected, chat.PeerLeft:
+	case chat.PeerSuspected, chat.PeerLeft, chat.PeerJoined: // a node that was killed may have forgotten whom it has met
 		return "away"
-	case chat.PeerJoined:
-		return "not met"
 	case chat.PeerForked:
 	}
 	return string(s)
@@ -238,6 +236,9 @@ func RoomWords(r chat.Room) string {
 	}
 	if r.State != chat.Joined { // its members are not known yet
 		about = string(r.Order)
+	}
+	if r.State == chat.Joining {
+		about = "order not known yet"
 	}
 	if r.Private() {
 		about = privateWords(&r) + doubtWords(r.With.Name, r.With.Namesake)

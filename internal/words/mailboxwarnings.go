@@ -3,6 +3,7 @@ package words
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"tertulia/chat"
 )
@@ -15,7 +16,7 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 	remove := fmt.Sprintf("tertulia mailbox remove %s --room %.12s", first, w.RoomID)
 	switch {
 	case w.Kind == chat.WarnRestored:
-		return "This node was restored or moved, and settles " + cmp.Or(w.Room, "a private conversation") + " again when these have been online: " + names + ".",
+		return "This node was restored or moved, and settles " + cmp.Or(w.Room, "a private conversation") + " again when these have been online: " + strings.Join(w.Members, ", ") + ".",
 			"It keeps messages meanwhile. If one of these devices is lost for good, an administrator removes it from the room."
 	case w.Kind == chat.WarnMailboxWaits && len(w.Members) == 0:
 		return "This mailbox is to settle " + cmp.Or(w.Room, "a private conversation") + ", but has no vote there, and messages wait.",

@@ -50,8 +50,8 @@ func TestAPersonTakesTheVotesOfAllConversationsBackAtOnce(t *testing.T) {
 func TestAMailboxSaysWhomItWaitsForAndNamesNoLinkThatIsNone(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
 	n.Answers.Status.Mailbox = &chat.MailboxStatus{Rooms: []chat.KeptRoom{{ID: lobby}}}
-	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnRestored, RoomID: lobby, Members: []string{"Cy"}}}
-	n.says(t, "mailbox rooms", "when these have been online: Cy.", "by link")
+	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnRestored, RoomID: lobby, Members: []string{"Cy", "Di", "Ed", "Flo"}}}
+	n.says(t, "mailbox rooms", "when these have been online: Cy, Di, Ed, Flo.", "by link")
 }
 
 func TestTheHintForAFullMailboxNamesTheRoom(t *testing.T) {

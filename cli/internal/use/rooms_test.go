@@ -108,3 +108,10 @@ func TestTheListOfRoomsNamesWhatHoldsUpJoining(t *testing.T) {
 		t.Errorf("%s%s", out, errs)
 	}
 }
+
+func TestNoOrderIsNamedForARoomThatIsBeingJoined(t *testing.T) {
+	n, _ := changedLobby(t, func(r *chat.Room) { r.State, r.Order = chat.Joining, chat.Lamport })
+	n.Answers.Status.Rooms = []chat.RoomStatus{{Name: "lobby", State: chat.Joining, Order: chat.Lamport}}
+	n.says(t, "rooms", "joining", "lamport")
+	n.says(t, "status", "joining", "lamport")
+}

@@ -227,7 +227,11 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 		say("    %s", terminal.WaitingWords(r.ID, waiting))
 		return
 	}
-	say("  %s (%.12s), %s, %s: %d final, %d not yet", r.Name, r.ID, r.Order, r.State, r.FinalIndex, r.Tentative)
+	about := string(r.State)
+	if r.State != chat.Joining { // else its order is not known yet
+		about = string(r.Order) + ", " + about
+	}
+	say("  %s (%.12s), %s: %d final, %d not yet", r.Name, r.ID, about, r.FinalIndex, r.Tentative)
 	if r.State == chat.Joining && waiting.Reason != "" {
 		say("    %s", terminal.WaitingWords(r.ID, waiting))
 	}
