@@ -14,7 +14,7 @@ const (
 	MailboxWithoutLeader Mutant = "mailbox-without-leader"
 	// NoTakingBack (M5): only the creator can go on without a settling device that is lost. U15.
 	NoTakingBack Mutant = "no-taking-back"
-	// RecoverBlind (P11): it cuts a Lamport epoch before entries that the others have made final. U1.
+	// RecoverBlind (P11): it cuts a Lamport epoch before entries that the others have made final. L-4.
 	RecoverBlind Mutant = "recover-blind"
 	// ApartForEver (L11): it waits for others to fetch a former member's last entries, and asks them for no Ack. U8.
 	ApartForEver Mutant = "apart-for-ever"

@@ -174,12 +174,18 @@ func TestANewPeerIsAskedAtOnceThoughAnotherRests(t *testing.T) {
 	}
 }
 
-func TestAnEmptyVectorIsHeardWithoutHarm(t *testing.T) {
+func TestAnEmptyVectorIsAnsweredOnceItsSenderIsMet(t *testing.T) {
 	w := newNetwork(t, 6, 2)
 	x, y := w.nodes[0], w.nodes[1]
 	x.core.Connect(w.now, y.self.Device)
 	x.core.Hear(w.now, y.self.Device, &ordering.Have{Answer: true})
 	x.say(line)
+	for _, m := range x.take().Send {
+		if _, ok := m.Msg.(*ordering.Standing); !ok {
+			t.Errorf("a %T goes to a peer that is not met", m.Msg)
+		}
+	}
+	x.core.Hear(w.now, y.self.Device, &ordering.Standing{Origin: y.self, Seen: ordering.Seen{Origin: x.self}})
 	var vectors int
 	for _, m := range x.take().Send {
 		if _, ok := m.Msg.(*ordering.Have); ok {

@@ -258,7 +258,7 @@ func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
 
 // compare begins an exchange with a peer: one side sends its vector, the other a digest.
 func (x *exchange) compare(p *peer, answer bool) {
-	if x.opens(p) {
+	if x.opens(p) || p.owed {
 		x.sendVector(p, answer)
 	} else {
 		x.sendDigest(p)
@@ -272,7 +272,12 @@ func (x *exchange) sendDigest(p *peer) {
 	x.send(p.device, &ordering.Digest{Hash: have.Hash(), Count: have.Count()})
 }
 
+// sendVector says what this replica holds. A peer that is not met gets that later: it would fetch
+// what was written on a disk that was set back.
 func (x *exchange) sendVector(p *peer, answer bool) {
+	if p.owed = !p.met && x.cfg.Mutant != mutant.EarlyVector; p.owed {
+		return
+	}
 	x.send(p.device, &ordering.Have{Vector: x.graph.Sync().Clone(), Answer: answer})
 }
 

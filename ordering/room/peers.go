@@ -66,6 +66,7 @@ type peer struct {
 	holds   ordering.Vector // the entries that it holds or was sent
 	digest  time.Time       // when it was last sent a digest, or connected
 	differs bool            // since then, it sent a digest that was not ours
+	owed    bool            // it asked for our vector before it was met
 	failed  time.Time       // no fetch from it before then
 
 	fetched  time.Time // when the last fetch from it began

@@ -225,6 +225,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"settling-mode":    scripted("45_settling_mailbox", "M4"),
 	"restored-mailbox": scripted("48_restored_mailbox", "P-1"),
 	"missed-feed":      scripted("49_missed_record", "U8"),
+	"longer-copy":      scripted("12_longer_copy", "U12"),
 	"late-standing":    scripted("50_late_standing", "P-7"),
 	"unasked-view":     scripted("l11_view_that_was_behind", "U8"),
 	"long-history":     scripted("l12_after_a_long_history", "U8"),
@@ -232,8 +233,8 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"lost-commit":      scripted("51_lost_commit", "U8"),
 	"park-snapshot":    scripted("h06_parked_in_a_snapshot", "U8"),
 	"apart":            scripted("l11_only_a_former_member", "U8"),
-	"unseated":         withMailboxes(3004736),
-	"recover-blind":    withMailboxes(4003797),
+	"unseated":         scripted("b04_unseated_leader", "U8"),
+	"recover-blind":    scripted("p11_missed_entry", "L-4"),
 	"lost-mailbox":     scripted("46_lost_mailbox", "U15"),
 	"two-recover":      scripted("47_two_recoveries", "P11"),
 	"claim":            scripted("28_bare_claim", "U12"),
@@ -558,11 +559,4 @@ func (s *soleLog) grow() {
 func (s *soleLog) lead() {
 	s.log.Campaign()
 	s.rest()
-}
-
-// withMailboxes plays the world that -mailboxes gives for a seed.
-func withMailboxes(seed uint64) func(*Lab, mutant.Mutant) *Failure {
-	return func(lab *Lab, m mutant.Mutant) *Failure {
-		return lab.Play(Options{Seed: seed, Ordering: OrderingOf(seed), Large: seed%7 == 0, Mailboxes: true, Mutant: m}).Failure
-	}
 }

@@ -24,7 +24,7 @@ var conditions = map[string]func(s *script, args []string) (holds, error){
 	"final": (*script).isFinal, "news": (*script).isNews, "once": (*script).isOnce, "all": (*script).isAll, "late": (*script).isLate, "order": (*script).isOrder, "last": (*script).isLast,
 	"finals": (*script).isFinals, "shown": (*script).isShown, "waits": (*script).isWaits, "voters": (*script).isVoters, "joint": (*script).isJoint,
 	"instance": (*script).isInstance, "installs": (*script).isInstalls, "dead": (*script).isDead, "clock": (*script).isClock, "epoch": (*script).isEpoch, "admins": (*script).isAdmins, "members": (*script).isMembers,
-	"caughtup": (*script).isCaughtUp,
+	"caughtup": (*script).isCaughtUp, "forks": (*script).isForks,
 }
 
 var errNotSo = errors.New("does not hold")
@@ -114,6 +114,17 @@ func (s *script) isCaughtUp(args []string) (holds, error) {
 			if r.CatchingUp {
 				return "a replica is catching up"
 			}
+		}
+		return ""
+	}, err
+}
+
+// forks n2: it has the proof that somebody forked.
+func (s *script) isForks(args []string) (holds, error) {
+	n, err := s.one(args, 0)
+	return func() string {
+		if len(n.core.Order().Forks) == 0 {
+			return "it knows no fork"
 		}
 		return ""
 	}, err
