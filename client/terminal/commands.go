@@ -86,6 +86,9 @@ func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 		members, err := c.node.Members(c.ctx, room.ID)
 		return func() { c.print.replyWho(room, members) }, err
 	case "/rooms":
+		if in.argument != "" {
+			return nil, chat.Errorf(chat.CodeInvalid, "/rooms takes no name.").WithHint("/room NAME goes to another room.")
+		}
 		rooms, err := c.node.Rooms(c.ctx)
 		return func() { c.print.replyRooms(rooms) }, err
 	case "/room", "/direct", "/notes":

@@ -11,12 +11,14 @@ import (
 // moves reports whether the line leads to another room, or was probably meant to.
 func (in input) moves() bool {
 	switch typed := strings.ToLower(in.command); typed {
-	case "", "/rooms":
+	case "":
 		return false
+	case "/rooms", "/":
+		return in.argument != ""
 	case "/msg", "/dm", "/query", "/join":
 		return true
 	default:
-		return nearly(typed, "/room") || nearly(typed, "/direct") || nearly(typed, "/notes")
+		return slices.ContainsFunc([]string{"/room", "/direct", "/notes"}, func(c string) bool { return strings.HasPrefix(typed, c) || nearly(typed, c) })
 	}
 }
 

@@ -154,6 +154,13 @@ func TestUntilFinalAlsoHoldsForFilesAndForwards(t *testing.T) {
 	}
 }
 
+func TestADeletionThatIsNotFinalIsNamed(t *testing.T) {
+	err := pipe(t, apitest.Serve(t, apitest.New()), terminal.Config{UntilFinal: true, Wait: shortWait}, "/delete n2/1")
+	if err == nil || !strings.Contains(err.Error(), "n2/1 deleted") {
+		t.Errorf("it ended with %v", err)
+	}
+}
+
 func TestTwoFilesOfOneNameDoNotReplaceEachOther(t *testing.T) {
 	inFolder(t)
 	var both sync.WaitGroup
@@ -186,7 +193,8 @@ func TestPipedLinesBehindAFailedChangeOfRoomAreNotSent(t *testing.T) {
 func TestAMistypedChangeOfRoomHasFailedToo(t *testing.T) {
 	for command, sent := range map[string]bool{
 		"/driect": false, "/Direct": false, "/rom": false, "/rooom": false, "/nötes": false, "/dm": false,
-		"/rooms": true, "/usr/bin": true, "/hlep": true, "/vote": true,
+		"/rooms": false, "/roomclub": false, "/ room": false,
+		"/usr/bin": true, "/hlep": true, "/vote": true,
 	} {
 		n := apitest.New()
 		err := pipe(t, apitest.Serve(t, n), terminal.Config{}, command+" bob\npsst")

@@ -137,6 +137,8 @@ func (s *session) named(in input) string {
 		text = quote(in.card.Title)
 	} else if in.move != nil {
 		text = string(in.move.Do) + " " + quote(in.replyTo)
+	} else if text == "" && in.kind != "" {
+		text = quote(in.replyTo) + " " + string(in.kind)
 	}
 	if in.command != "" { // a path is named whole: its end tells files apart
 		text = strings.TrimSpace(fmt.Sprintf("%s %.*s", in.command, maxArgumentRunes, in.argument))
