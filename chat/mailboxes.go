@@ -92,6 +92,12 @@ type MailboxLimits struct {
 	FileDays int   // after which a file goes; negative: never
 }
 
+// The bytes that a mailbox leaves free on its disk.
+const (
+	MailboxSpareOfFiles   = 128 << 20
+	MailboxSpareOfEntries = 32 << 20 // so that erasing and dropping still work
+)
+
 // The limits of a mailbox whose owner has set none.
 const (
 	DefaultMailboxBytes    = 1_000_000_000

@@ -58,3 +58,17 @@ func TestARoomThatStandsStillWithAMajorityIsNamed(t *testing.T) {
 		})
 	}
 }
+
+func TestAFullMailboxThatSettlesIsNoStall(t *testing.T) {
+	t.Parallel()
+	ana, _, box, _ := mailboxOfTwo(t, true)
+	box.limitsTo(1)
+	ana.untilFull(chat.FullForAll)
+	ana.until("a message waits, and no restart would help", func() bool {
+		v := ana.inner().View()
+		if v.Order.Tentative == 0 {
+			ana.say("too much")
+		}
+		return v.Order.Tentative > 0 && !v.ShouldProgress()
+	})
+}

@@ -11,7 +11,8 @@ import (
 // MailboxWarning says in English what a warning about mailboxes means, and what to do about it. first is the first of
 // its members, as a word for a shell.
 func MailboxWarning(w chat.Warning, first string) (message, hint string) {
-	owner := fmt.Sprintf("Its owner can raise the quota, on the other computer: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
+	disk := fmt.Sprintf("It leaves %d MiB of its disk free, and files leave %d MiB. ", chat.MailboxSpareOfEntries>>20, chat.MailboxSpareOfFiles>>20)
+	owner := disk + fmt.Sprintf("Its owner can free space or raise the quota, on the other computer: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
 	names := List(w.Members)
 	remove := fmt.Sprintf("tertulia mailbox remove %s --room %.12s", first, w.RoomID)
 	switch {
@@ -37,7 +38,7 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 		if w.OnlyFiles {
 			message = "This mailbox has no space for the room's files. It still takes messages."
 		}
-		return message, fmt.Sprintf("If the disk has space, raise the quota: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
+		return message, disk + fmt.Sprintf("If the disk has more, raise the quota: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
 	case w.Kind == chat.WarnMailboxDropped && w.Enough > 0:
 		return "The mailbox " + names + " does not keep the room any more. It settled the order, so nothing becomes final.",
 			fmt.Sprintf("It may have been restored from a backup that is older than the room. Its owner sees its link with `mailbox links`. "+

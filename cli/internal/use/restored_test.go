@@ -55,7 +55,7 @@ func TestAMailboxSaysWhomItWaitsForAndNamesNoLinkThatIsNone(t *testing.T) {
 }
 
 func TestTheHintForAFullMailboxNamesTheRoom(t *testing.T) {
-	if _, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnMailboxFull, RoomID: "ab", Members: []string{"pi"}}); !strings.Contains(hint, "--room ab --quota") {
+	if _, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnMailboxFull, RoomID: "ab", Members: []string{"pi"}}); !strings.Contains(hint, "--room ab --quota") || !strings.Contains(hint, "32 MiB") {
 		t.Error(hint)
 	}
 }

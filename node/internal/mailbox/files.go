@@ -85,7 +85,7 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	}
 	defer k.turn.Unlock()
 	m.mu.Lock()
-	k.askers[d] = k.askers[d] || len(offers) > 0
+	k.askers[d] = asker{k.askers[d].knows, k.askers[d].waits || len(offers) > 0}
 	m.mu.Unlock()
 	for _, o := range offers {
 		fate, err := m.takeFile(ctx, r, k, o)
@@ -103,6 +103,7 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	reply.Full, reply.Since = m.fullness(k), k.Since.UnixNano()
+	k.askers[d] = asker{reply.Full, k.askers[d].waits}
 	return reply, nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -51,7 +52,7 @@ func (m *Mailbox) leaveLetter(ctx context.Context, from ordering.DeviceKey, _ or
 		return none, err
 	}
 	id := between(from, l.To)
-	if dates[host.SettingLetterDate+id] == nil && len(dates) >= maxLetters || !m.DiskFits(spareOfEntries) {
+	if dates[host.SettingLetterDate+id] == nil && len(dates) >= maxLetters || !m.DiskFits(chat.MailboxSpareOfEntries) {
 		return none, NoPlace
 	}
 	now := time.Now().AppendFormat(nil, time.RFC3339)

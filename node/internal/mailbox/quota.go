@@ -12,12 +12,7 @@ import (
 	"tertulia/storage"
 )
 
-// Limits of space, in bytes (M9).
-const (
-	trialBytes     = 1 << 20   // of a room that came without a link
-	spareOfFiles   = 128 << 20 // that files leave free on the disk
-	spareOfEntries = 32 << 20  // that entries leave free, so that erasing and dropping still work
-)
+const trialBytes = 1 << 20 // the quota of a room that came without a link (M9)
 
 // limitsOf returns the limits that hold for a room. The caller holds mu.
 func (m *Mailbox) limitsOf(k *kept) chat.MailboxLimits {
@@ -63,7 +58,7 @@ func (m *Mailbox) fileQuota(k *kept) int64 {
 // fits reports whether a room has space for more bytes of a file. The caller holds mu.
 func (m *Mailbox) fits(k *kept, bytes int64) bool {
 	return len(k.files) < maxFiles && k.entryBytes+k.fileBytes+bytes <= m.fileQuota(k) && m.disk == "" &&
-		m.DiskFits(uint64(bytes)+spareOfFiles) //nolint:gosec // not negative
+		m.DiskFits(uint64(bytes)+chat.MailboxSpareOfFiles) //nolint:gosec // not negative
 }
 
 // hasSpace is fits for a file that is offered. The room is full for files until a refused one would fit, or is not
@@ -98,8 +93,8 @@ func (m *Mailbox) fullness(k *kept) chat.Fullness {
 func (m *Mailbox) measureDisk() (full chat.Fullness, moved bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if !m.DiskFits(spareOfFiles) {
-		if full = chat.FullForFiles; !m.DiskFits(spareOfEntries) {
+	if !m.DiskFits(chat.MailboxSpareOfFiles) {
+		if full = chat.FullForFiles; !m.DiskFits(chat.MailboxSpareOfEntries) {
 			full = chat.FullForAll
 		}
 	}
@@ -117,11 +112,11 @@ func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) erro
 		k.refused = 0
 	}
 	var tell []ordering.DeviceKey
-	for d, waits := range k.askers {
+	for d, a := range k.askers {
 		if !v.Member[d] {
 			delete(k.askers, d)
-		} else if (full != k.told || waits && k.fileCame) && slices.Contains(v.Connected, d) {
-			tell, k.askers[d] = append(tell, d), false
+		} else if (full != a.knows || a.waits && k.fileCame) && slices.Contains(v.Connected, d) {
+			tell, k.askers[d] = append(tell, d), asker{knows: full}
 		}
 	}
 	k.fileCame = false
@@ -132,10 +127,12 @@ func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) erro
 		}
 		k.stopped = stop
 	}
-	if full != k.told && full != "" {
+	if full != k.logged && k.logged != "" && full != chat.FullForAll {
+		r.Log.Info("this mailbox has space for a room again", "files", full == "")
+	} else if full != k.logged {
 		r.Log.Warn("this mailbox has no space for a room", "for", string(full))
 	}
-	k.told = full
+	k.logged = full
 	m.tell(r.ID, tell)
 	return nil
 }

@@ -40,9 +40,9 @@ type kept struct {
 	gone bool       // under turn: the room was dropped
 
 	// Run alone touches these.
-	told    chat.Fullness // to the members
-	stopped bool          // the replica takes no entries
-	removed bool          // as the record has it
+	logged  chat.Fullness
+	stopped bool // the replica takes no entries
+	removed bool // as the record has it
 
 	// Mailbox.mu guards the rest. The record and the files change only with the turn held, too.
 	record
@@ -50,12 +50,18 @@ type kept struct {
 	entryBytes, fileBytes int64
 	refused               int64 // bytes of the largest file that had no space lately
 	refusedAt             time.Time
-	askers                map[ordering.DeviceKey]bool // members that get news, and whether they wait for a file
-	fileCame              bool                        // and they are not told yet
+	askers                map[ordering.DeviceKey]asker // members that get news
+	fileCame              bool                         // and they are not told yet
+}
+
+// asker is a member that has asked how full the mailbox is.
+type asker struct {
+	knows chat.Fullness // by the last answer or news
+	waits bool          // for a file
 }
 
 func newKept(r record, entryBytes int) *kept {
-	return &kept{record: r, entryBytes: int64(entryBytes), files: make(map[files.ID]keptFile), askers: make(map[ordering.DeviceKey]bool)}
+	return &kept{record: r, entryBytes: int64(entryBytes), files: make(map[files.ID]keptFile), askers: make(map[ordering.DeviceKey]asker)}
 }
 
 // Load reads how the rooms are kept. They do not run yet.

@@ -14,6 +14,7 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
+	"tertulia/p2p"
 	"tertulia/storage"
 )
 
@@ -223,7 +224,10 @@ func (v *View) ShouldProgress() bool {
 	if v.Order.Tentative == 0 || !v.Self || v.Room.State != chat.Joined || v.Order.Diverged > 0 {
 		return false
 	}
-	away, _ := v.VotersAway(v.Connected)
+	full := func(d ordering.DeviceKey) bool {
+		return slices.ContainsFunc(v.Room.Mailboxes, func(b chat.Mailbox) bool { return b.Full == chat.FullForAll && b.PeerID == p2p.PeerIDOf(d) })
+	}
+	away, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Connected), full))
 	return len(away) == 0
 }
 
