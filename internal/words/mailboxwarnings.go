@@ -11,7 +11,7 @@ import (
 // MailboxWarning says in English what a warning about mailboxes means, and what to do about it. first is the first of
 // its members, as a word for a shell.
 func MailboxWarning(w chat.Warning, first string) (message, hint string) {
-	disk := fmt.Sprintf("It leaves %d MiB of its disk free, and files leave %d MiB. ", chat.MailboxSpareOfEntries>>20, chat.MailboxSpareOfFiles>>20)
+	disk := fmt.Sprintf("It leaves %d MiB of its disk free, and files leave %d MiB. It notices new space within a minute. ", chat.MailboxSpareOfEntries>>20, chat.MailboxSpareOfFiles>>20)
 	owner := disk + fmt.Sprintf("Its owner can free space or raise the quota, on the other computer: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
 	names := List(w.Members)
 	remove := fmt.Sprintf("tertulia mailbox remove %s --room %.12s", first, w.RoomID)

@@ -74,7 +74,7 @@ func (s *socket) announce(name, text string) error {
 	s.files = append([]string{name}, s.files...)
 	if err := atomic.WriteFile(name, strings.NewReader(text)); err != nil {
 		s.remove()
-		if !storage.Fits(filepath.Dir(name), 1) { // the error has its cause as text only
+		if !storage.Fits(filepath.Dir(name), 1<<20) { // the error has its cause as text only, and removing has freed a little
 			return chat.Errorf(chat.CodeDisk, "The disk is full.").WithHint("Free some space and start again.").WithCause(err)
 		}
 		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err)

@@ -16,7 +16,7 @@ func TestAnAPIThatFindsTheDiskFullSaysSo(t *testing.T) {
 		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
 	}
 	defer syscall.Unmount(dir, 0)
-	if err := os.WriteFile(filepath.Join(dir, "ballast"), make([]byte, 64<<10), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "api"), make([]byte, 64<<10), 0o600); err != nil { // a killed node leaves one
 		t.Fatal(err)
 	}
 	if _, err := listenAPI(dir, "", ""); err == nil || !strings.HasPrefix(err.Error(), "The disk is full.") {

@@ -30,6 +30,7 @@ const (
 	doctorWait  = 10 * time.Second       // for the node to answer
 	durableSize = 4 << 10                // bytes of a write that is timed
 	durableRuns = 9                      // writes that are timed; the median counts
+	fullDisk    = 32 << 20               // bytes free
 	slowDisk    = 100 * time.Millisecond // a durable write that holds up a conversation
 	lostAfter   = time.Hour              // that a node has run before members that it does not reach may be lost
 )
@@ -153,6 +154,10 @@ func (x *examination) examineDisk(dir string) {
 	}
 	if x.write, err = x.machine.durableWrite(dir); err != nil {
 		x.wrong("disk", fmt.Sprintf("The disk takes no writes: %v.", cmp.Or(errors.Unwrap(err), err)), "Free some space, or look at the permissions of "+dir)
+		return
+	}
+	if x.free < fullDisk {
+		x.wrong("disk", fmt.Sprintf("The disk is nearly full: %d MB are free.", x.free/1e6), "Free some space.")
 		return
 	}
 	rounded := x.write.Round(10 * time.Microsecond)
