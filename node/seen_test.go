@@ -23,10 +23,6 @@ func TestAMemberWhoIsAwayWasLastSeen(t *testing.T) {
 	if a = a.again(); seen().IsZero() {
 		t.Error("a restart has forgotten when he was seen")
 	}
-	a.until("he has left, and is no stranger", func() bool {
-		peers := must(a.Status(t.Context()))(t).Peers
-		return len(peers) == 1 && peers[0].State == chat.PeerLeft
-	})
 	b.again()
 	a.until("he is there", func() bool { return seen().IsZero() })
 }

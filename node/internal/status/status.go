@@ -169,7 +169,7 @@ func (rp *Reporter) PeerList() []chat.Peer {
 			c.State = chat.PeerSuspected
 		case p2p.Away:
 			c.State = chat.PeerLeft
-			if p.Name == "" && !rp.wasSeen(p.Device) {
+			if p.Name == "" {
 				c.State = chat.PeerJoined // never met
 			}
 		}
@@ -177,11 +177,6 @@ func (rp *Reporter) PeerList() []chat.Peer {
 	}
 	slices.SortFunc(list, func(a, b chat.Peer) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.PeerID, b.PeerID)) })
 	return list
-}
-
-// wasSeen reports whether a device has shared a room with this one, also before the start.
-func (rp *Reporter) wasSeen(d ordering.DeviceKey) bool {
-	return slices.ContainsFunc(rp.rooms.All(), func(r *replica.Room) bool { return !r.View().Seen[d].IsZero() })
 }
 
 // Members lists the devices that may write in a room.
