@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"tertulia/chat"
@@ -21,15 +20,7 @@ var large = strings.Repeat("full ", 12_000)
 // ballast in it. Sizes are in MiB.
 func smallDisk(t *testing.T, size, ballast int) (dir string, free func()) {
 	t.Helper()
-	dir = t.TempDir()
-	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, fmt.Sprintf("size=%dm", size)); err != nil {
-		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
-	}
-	t.Cleanup(func() {
-		if err := syscall.Unmount(dir, 0); err != nil {
-			t.Error(err)
-		}
-	})
+	dir = testenv.SmallDisk(t, size<<20)
 	file := filepath.Join(dir, "ballast")
 	if err := os.WriteFile(file, make([]byte, ballast<<20), 0o600); err != nil {
 		t.Fatal(err)

@@ -12,7 +12,7 @@ import (
 
 func TestALeaderWithAFullDiskLeadsNoMore(t *testing.T) {
 	t.Parallel()
-	disk, free := smallDisk(t, 32, 27) // what is freed must hold the order of all that was sent
+	disk, free := smallDisk(t, 32, 27) // catching up needs several MiB
 	full := hurried(t, "n3")
 	full.Dir = filepath.Join(disk, "data")
 	nodes, leader := courtOf(t, hurried(t, "n1"), hurried(t, "n2"), full)

@@ -12,23 +12,8 @@ import (
 	"tertulia/storage/datakey"
 )
 
-// smallDisk returns a directory with 4 MiB of space.
-func smallDisk(t *testing.T) string {
-	t.Helper()
-	dir := t.TempDir()
-	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=4m"); err != nil {
-		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
-	}
-	t.Cleanup(func() {
-		if err := syscall.Unmount(dir, 0); err != nil {
-			t.Error(err)
-		}
-	})
-	return dir
-}
-
 func TestTheLastSpaceOfADiskGoesToMessagesAndNotToTheLog(t *testing.T) {
-	s, err := Open(filepath.Join(smallDisk(t), "data"), datakey.Access{})
+	s, err := Open(filepath.Join(testenv.SmallDisk(t, 4<<20), "data"), datakey.Access{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +25,7 @@ func TestTheLastSpaceOfADiskGoesToMessagesAndNotToTheLog(t *testing.T) {
 }
 
 func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
-	dir := smallDisk(t)
+	dir := testenv.SmallDisk(t, 4<<20)
 	ballast := filepath.Join(dir, "ballast")
 	if err := os.WriteFile(ballast, make([]byte, 1<<20), 0o600); err != nil {
 		t.Fatal(err)
@@ -74,7 +59,7 @@ func TestAFullDiskFailsVisiblyAndRecovers(t *testing.T) {
 }
 
 func TestAStartOnAFullDiskSaysSo(t *testing.T) {
-	dir := smallDisk(t)
+	dir := testenv.SmallDisk(t, 4<<20)
 	data := filepath.Join(dir, "data")
 	s, err := Open(data, datakey.Access{})
 	if err != nil {

@@ -272,8 +272,8 @@ func (x *exchange) sendDigest(p *peer) {
 	x.send(p.device, &ordering.Digest{Hash: have.Hash(), Count: have.Count()})
 }
 
-// sendVector says what this replica holds. A peer that is not met gets that later: it would fetch
-// what was written on a disk that was set back.
+// sendVector says what this replica holds. It waits until the peer is met: this disk may be
+// an old copy, and the peer would then fetch a fork.
 func (x *exchange) sendVector(p *peer, answer bool) {
 	if p.owed = !p.met && x.cfg.Mutant != mutant.EarlyVector; p.owed {
 		return

@@ -4,18 +4,13 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"tertulia/internal/testenv"
 )
 
 func TestAnAPIThatFindsTheDiskFullSaysSo(t *testing.T) {
-	dir := t.TempDir()
-	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=64k"); err != nil {
-		testenv.Lacks(t, "a small file system cannot be mounted: %v", err)
-	}
-	defer syscall.Unmount(dir, 0)
+	dir := testenv.SmallDisk(t, 64<<10)
 	if err := os.WriteFile(filepath.Join(dir, "api"), make([]byte, 64<<10), 0o600); err != nil { // a killed node leaves one
 		t.Fatal(err)
 	}

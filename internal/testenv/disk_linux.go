@@ -1,0 +1,22 @@
+package testenv
+
+import (
+	"fmt"
+	"syscall"
+	"testing"
+)
+
+// SmallDisk returns a directory on a file system of its own, with so many bytes of space.
+func SmallDisk(t *testing.T, bytes int) string {
+	t.Helper()
+	dir := t.TempDir()
+	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, fmt.Sprint("size=", bytes)); err != nil {
+		Lacks(t, "a small file system cannot be mounted: %v", err)
+	}
+	t.Cleanup(func() {
+		if err := syscall.Unmount(dir, 0); err != nil {
+			t.Error(err)
+		}
+	})
+	return dir
+}
