@@ -7,7 +7,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/card"
-	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/storage"
 )
@@ -22,11 +21,8 @@ const (
 	longestWait = 30 * time.Second
 )
 
-// How the client ids of these lines begin. The id of the card follows.
-const (
-	clientClose  = "tertulia/close/"
-	clientResult = "tertulia/result/"
-)
+// clientClose begins the client id of a timed close. The id of the card follows.
+const clientClose = "tertulia/close/"
 
 // Came is told of each commit, on the room's goroutine.
 func (k *Keeper) Came(r *replica.Room, w *storage.Write) {
@@ -159,26 +155,6 @@ func (k *Keeper) findChores(ctx context.Context, t *table, work *chores) error {
 		}
 	}
 	return err
-}
-
-// tellResult drafts the result of a card whose close is final, unless this node has told it.
-func (k *Keeper) tellResult(ctx context.Context, t *table, id string, closer card.Voter, work *chores) error {
-	name := k.speaker(ctx, closer)
-	if key, ok := k.people.UsedKey(ctx, name); ok {
-		if _, told, err := t.store.Client(ctx, t.room.ID, people.PersonKey(key), clientResult+id); told || err != nil {
-			return err
-		}
-	}
-	b, err := t.board(ctx, id)
-	if chat.CodeOf(err) == chat.CodeNotFound {
-		return nil
-	} else if err != nil {
-		return err
-	}
-	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final {
-		work.drafts = append(work.drafts, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: clientResult + id})
-	}
-	return nil
 }
 
 // speaker returns under which name the node acts for somebody: theirs if it has their key, and else its own person's.
