@@ -179,6 +179,9 @@ func noneMissing(t *testing.T, name string, v reflect.Value) {
 	t.Helper()
 	switch v.Kind() {
 	case reflect.Pointer:
+		if v.Type() == reflect.TypeFor[*chat.Card]() { // the test of cards has a sample
+			return
+		}
 		v = v.Elem()
 	case reflect.Slice:
 		if v.Len() > 0 {

@@ -70,7 +70,7 @@ func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
 		HideCounts: true, Answer: []int{2}, Majority: chat.MajoritySimple, Voters: []string{"Kim"}, Quorum: 3, First: "f", Last: "l",
 	}
 	n := &cardNode{Node: apitest.New(), card: chat.Card{
-		ID: "c", RoomID: "r", CardSpec: spec, Author: kim, Time: apitest.Start, Voted: 1, Quiz: true, Closed: true, ClosedBy: kim, State: chat.Final, Index: 9,
+		ID: "c", RoomID: "r", CardSpec: spec, Author: kim, Time: apitest.Start, Unofficial: true, Voted: 1, Quiz: true, Closed: true, ClosedBy: kim, State: chat.Final, Index: 9,
 		Chair: true, Barred: true, Late: true, Listed: 4, Missing: []chat.Person{kim}, Verdict: chat.Carried, Seconds: 60,
 		Items: []chat.CardItem{{ID: "1", Text: "a", By: kim, Time: apitest.Start, Count: 1, People: []chat.Person{kim}, Chosen: true, Own: true, Now: true, Done: true}},
 	}}
@@ -90,8 +90,8 @@ func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
 	if err := c.Minutes(t.Context(), "club", "c", chat.MinutesText, &page); err != nil || page.String() != "clubctext"+longMinutes {
 		t.Errorf("the minutes have %d bytes: %v", page.Len(), err)
 	}
-	if got := schema.ChatMessage(schema.Message(chat.Message{Card: chat.CardPoll})).Card; got != chat.CardPoll {
-		t.Errorf("the message is a card of the type %q", got)
+	if got := schema.ChatMessage(schema.Message(chat.Message{Card: chat.CardPoll, Result: &n.card})); got.Card != chat.CardPoll || !reflect.DeepEqual(got.Result, &n.card) {
+		t.Errorf("the message is a card of the type %q, with the result %+v", got.Card, got.Result)
 	}
 }
 

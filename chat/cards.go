@@ -144,6 +144,9 @@ type Card struct {
 	CardSpec
 	Author Person
 	Time   time.Time
+	// Unofficial reports that no administrator opened the card, so its verdict is not a decision of the room.
+	// A person on a phone is never an administrator.
+	Unofficial bool
 
 	// Items are the options of a poll; the speakers, first the one who speaks, then those who wait, then those who
 	// have spoken; the questions, those with most votes first and answered ones last; or the signatures of minutes.

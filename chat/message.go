@@ -81,6 +81,7 @@ type Message struct {
 	File       *File    // that comes with it, or nil
 	Album      string   // the same in messages whose pictures one person sent together, else ""
 	Card       CardType // "" unless it is a card, which Text says in words
+	Result     *Card    // of a posted result: the card ReplyTo as this node counts it. Text is made from that count, too
 	Edited     bool     // its author has corrected it: Info.Earlier has what it said before
 	DeletedBy  Person   // who deleted it for everybody; nobody while it is there
 	Reactions  []Reaction
@@ -125,7 +126,7 @@ func (m *Message) Deleted() bool { return m.DeletedBy.Name != "" }
 
 // AsDrafted reports whether Text is that of the Draft.
 func (m *Message) AsDrafted() bool {
-	return !m.Edited && !m.Deleted() && !m.Hidden && m.Forwarded == "" && m.Card == ""
+	return !m.Edited && !m.Deleted() && !m.Hidden && m.Forwarded == "" && m.Card == "" && m.Result == nil
 }
 
 // Positions that no message has.

@@ -42,7 +42,7 @@ func (m *Message) Hide() {
 
 func (m *Message) empty() {
 	m.Text, m.File, m.Forwarded, m.Edited, m.Reactions = "", nil, "", false, nil
-	m.Album, m.Card, m.Pinned, m.PinnedBy = "", "", false, Person{}
+	m.Album, m.Card, m.Result, m.Pinned, m.PinnedBy = "", "", nil, false, Person{}
 }
 
 func (m *Message) react(emoji string, by Person, mine bool) {

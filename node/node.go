@@ -93,6 +93,7 @@ type Node struct {
 	history  *history.History
 	sender   *compose.Sender
 	cards    *cards.Keeper
+	usher    *cards.Usher
 	eraser   *erasure.Eraser
 	reporter *status.Reporter
 	archives *portable.Archives
@@ -201,6 +202,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.mailing = mailing.New(h, p, rooms)
 	n.desk = mailbox.NewDesk(h, rooms)
 	n.cards = cards.New(h, p, rooms, n.history)
+	n.history.Count, n.usher = n.cards.Count, cards.NewUsher(n.cards)
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
 	n.env = &replica.Env{
@@ -208,12 +210,14 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 		OnCommit: func(r *replica.Room, w *storage.Write) {
 			n.cache.Came(r, w)
 			n.cards.Came(r, w)
+			n.usher.Came(r, w)
 			n.mailbox.Came(r, w)
 			n.courier.Came(r, w)
 		},
 		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
 	}
 	n.archives = portable.NewArchives(n.env, rooms, n.cache, n.eraser.Erase)
+	n.archives.Misstates = n.history.Misstates
 	if err := errors.Join(err, n.grants.LoadGrants(ctx, n.store)); err != nil {
 		return err
 	}
@@ -311,6 +315,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.courier.Run(roomsCtx) })
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
 	rooms.Go(func() error { return n.cards.Run(roomsCtx, n.ready, n.Send) })
+	rooms.Go(func() error { return n.usher.Run(roomsCtx, n.ready, n.Send) })
 	rooms.Go(func() error { return unarchive.Run(roomsCtx, n.host, n.rooms, n.history) })
 	rooms.Go(func() error { return unmute.Run(roomsCtx, n.host, n.rooms) })
 

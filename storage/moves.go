@@ -37,3 +37,11 @@ func (s *Store) FramingMoves(ctx context.Context, room ordering.RoomID, limit in
 	return query.All(ctx, s.stmts, "framing moves", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
 		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 ORDER BY place DESC LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
 }
+
+// ErasedFramingMoves returns up to limit (at most chat.MaxPage) of a room's framing moves whose text was erased with
+// their card: those after a Row.Arrival, in the order of their arrival.
+func (s *Store) ErasedFramingMoves(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
+	return query.All(ctx, s.stmts, "erased framing moves", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
+		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 AND text = '' AND num > ?3 ORDER BY num LIMIT ?2`,
+		args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
+}

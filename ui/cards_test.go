@@ -363,3 +363,24 @@ func TestTheMenuOfACardNamesTheVotersSavesTheResultAndSetsTheTime(t *testing.T) 
 	s.Press("Save")
 	s.moved(chat.Move{Do: chat.DoTime, Seconds: 300})
 }
+
+func TestAPostedResultIsDrawnAsACard(t *testing.T) {
+	poll := cardOf(chat.CardPoll, "Lunch?", "a", "b", "c", "d", "e", "f", "g", "h", "salad")
+	poll.Closed, poll.State, poll.Voted, poll.Items[8].Count = true, chat.Final, 1, 1
+	s := newMeeting(t)
+	s.node.change(func() {
+		all := s.node.Messages[s.node.State.Rooms[0].ID]
+		all[len(all)-1].Kind, all[len(all)-1].Text, all[len(all)-1].Result = chat.KindText, "in words", &poll
+	})
+	s.Until("the result", func() bool { return strings.Contains(drawtest.WordsIn(s.win.room.List), "Final result") })
+	if s.picture("result"); !strings.Contains(drawtest.WordsIn(s.win.room.List), "salad") {
+		t.Errorf("the list has %q", drawtest.WordsIn(s.win.room.List))
+	}
+}
+
+func TestTheQuestionBeforeARemovalSaysThatABallotStillCounts(t *testing.T) {
+	s := newMeeting(t, cardOf(chat.CardPoll, "Lunch?", "soup", "salad"))
+	room, _ := s.win.shown.OpenedRoom()
+	s.win.dialogs.members.AskRemove(room, &chat.Member{Title: "Bruno", PeerID: "2"})
+	s.Until("the note", func() bool { return s.Reads("still counts") })
+}

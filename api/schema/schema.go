@@ -60,6 +60,9 @@ func Message(m chat.Message) *pb.Message {
 	if f := m.File; f != nil {
 		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur}
 	}
+	if m.Result != nil {
+		sent.Result = card(*m.Result)
+	}
 	if m.Deleted() {
 		sent.DeletedBy = person(m.DeletedBy)
 	}
@@ -114,6 +117,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Forwarded:  m.GetForwardedFrom(),
 		Album:      m.GetAlbum(),
 		Card:       chat.CardType(m.GetCard()),
+		Result:     chatResult(m.GetResult()),
 		Hidden:     m.GetHidden(),
 		DeletedBy:  chatPerson(m.GetDeletedBy()),
 		Reactions: each(m.GetReactions(), func(r *pb.Reaction) chat.Reaction {

@@ -8,16 +8,17 @@ import (
 
 // Card is a card as one person reads it. It has no field index: programs take that for the place of a line.
 type Card struct {
-	Event     string `json:"event,omitempty"` // its chat.CardType
-	ID        string `json:"id"`
-	Room      string `json:"room"`
-	RoomID    string `json:"room_id"`
-	Title     string `json:"title"`
-	Sender    string `json:"sender"`
-	SenderID  string `json:"sender_id"`
-	Time      string `json:"time"`
-	Until     string `json:"until,omitempty"`
-	HideNames bool   `json:"hide_names,omitempty"`
+	Event      string `json:"event,omitempty"` // its chat.CardType
+	ID         string `json:"id"`
+	Room       string `json:"room"`
+	RoomID     string `json:"room_id"`
+	Title      string `json:"title"`
+	Sender     string `json:"sender"`
+	SenderID   string `json:"sender_id"`
+	Time       string `json:"time"`
+	Until      string `json:"until,omitempty"`
+	HideNames  bool   `json:"hide_names,omitempty"`
+	Unofficial bool   `json:"unofficial,omitempty"` // no administrator opened it
 
 	Options    []string   `json:"options,omitempty"`
 	Counts     []int      `json:"counts,omitempty"` // none while they are hidden
@@ -66,7 +67,7 @@ type cardItem struct {
 func CardOf(c *chat.Card, room string) Card {
 	l := Card{
 		Event: string(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
-		Time: Time(c.Time), Until: timeOrNone(c.Until), HideNames: c.HideNames, Seconds: c.Seconds, First: c.First, Last: c.Last,
+		Time: Time(c.Time), Until: timeOrNone(c.Until), HideNames: c.HideNames, Unofficial: c.Unofficial, Seconds: c.Seconds, First: c.First, Last: c.Last,
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late, Closed: c.Closed, ClosedBy: c.ClosedBy.Name, CloseIndex: c.Index, State: string(c.State),
 	}
 	if c.Type == chat.CardPoll {

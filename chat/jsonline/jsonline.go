@@ -76,7 +76,8 @@ type Message struct {
 	Reactions []reaction `json:"reactions,omitempty"`
 	File      *file      `json:"file,omitempty"`
 	Album     string     `json:"album,omitempty"`
-	Card      string     `json:"card,omitempty"` // its type, if it is one
+	Card      string     `json:"card,omitempty"`   // its type, if it is one
+	Result    *Card      `json:"result,omitempty"` // of a posted result: the node's own count
 
 	// Of edited, deleted, reaction, pin and move. ID is the message that is changed.
 	ChangeID string `json:"change_id,omitempty"`
@@ -151,6 +152,9 @@ func MessageOf(m chat.Message) Message {
 		Forwarded:  m.Forwarded,
 		Hidden:     m.Hidden,
 		Card:       string(m.Card),
+	}
+	if m.Result != nil {
+		l.Result = new(CardOf(m.Result, m.Room))
 	}
 	if f := m.File; f != nil {
 		l.File, l.Album = &file{f.Name, f.Type, f.Size, f.ID, f.Width, f.Height, f.Blur}, m.Album

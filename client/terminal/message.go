@@ -6,6 +6,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
 	"tertulia/internal/markup"
 	"tertulia/internal/zone"
 )
@@ -55,7 +57,7 @@ func (p *Printer) live(m chat.Message, about *chat.Message) {
 	if about != nil {
 		f.about = escapeName(about.Author()) + "’s message of " + zone.Local(about.Time).Format("15:04")
 		if about.Text != "" && m.Kind != chat.KindEdited {
-			f.about += " “" + Escape(strings.ReplaceAll(excerpt(about.Text), "”", `"`)) + "”" // a text cannot end its quote
+			f.about += " “" + Escape(strings.ReplaceAll(excerpt(cardview.TextOf(about, locale.English)), "”", `"`)) + "”" // a text cannot end its quote
 		}
 		f.to = ", to " + f.about
 	}
@@ -132,7 +134,7 @@ func textOf(m *chat.Message) string {
 	case m.Forgotten():
 		return "(no longer kept on this node)"
 	}
-	text := m.Text
+	text := cardview.TextOf(m, locale.English)
 	if m.File != nil {
 		text = strings.TrimSpace(fileWords(m.File) + " " + text)
 	}
@@ -175,6 +177,7 @@ func (p *Printer) rows(m chat.Message, f frame, width int) []string {
 		rows = wrap("* "+jsonline.ChangeWords(&m), width)
 	default:
 		var styled []markup.Styled
+		m.Text, m.Result = cardview.TextOf(&m, locale.English), nil
 		if p.Colour && f.query == "" {
 			m.Text, styled = markup.ForTerminal(strings.TrimSpace(m.Text))
 		} else if p.Colour && strings.Contains(m.Text, "||") {

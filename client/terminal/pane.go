@@ -159,6 +159,12 @@ func (p *pane) change(m chat.Message, known bool) {
 		i.Take(&m)
 		p.screen.update(i.block)
 	}
+	for _, result := range p.items {
+		if m.Kind == chat.KindDeleted && result.Result != nil && result.ReplyTo == m.ReplyTo { // it is deleted with its card
+			result.Take(&m)
+			p.screen.update(result.block)
+		}
+	}
 	if known || i != nil && p.screen.find(i.block) >= 0 {
 		return
 	}

@@ -10,22 +10,28 @@ import (
 	"tertulia/chat"
 )
 
-// CSV writes the results of a card as one table for a spreadsheet, in the card's language. It names the people that
-// the card names: see chat.CardQuery.Names.
-func CSV(w io.Writer, c *chat.Card) error {
+// CSV writes the results of a card as one table for a spreadsheet, in the given language. It names the people that
+// the card names: see chat.CardQuery.Names. In Portuguese, the comma is the decimal mark, so spreadsheets expect
+// semicolons between cells.
+func CSV(w io.Writer, c *chat.Card, language string) error {
+	out, separators := csv.NewWriter(w), ";\t\r\n"
+	if wordsOf(language) == &portuguese {
+		out.Comma, separators = ';', separators+","
+	}
+	translated := *c
+	translated.Language, translated.Items = language, itemsIn(c, language)
 	var rows [][]string
 	if t, known := Types[c.Type]; known {
-		rows = t.table(c, In(c.Language))
+		rows = t.table(&translated, In(language))
 	}
 	for _, row := range rows {
 		for i := range row {
-			row[i] = plainCell(row[i])
+			row[i] = plainCell(row[i], separators)
 		}
 	}
 	if _, err := io.WriteString(w, "\uFEFF"); err != nil {
 		return err
 	}
-	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	return out.WriteAll(rows)
 }
@@ -47,9 +53,9 @@ func namesCell(people []chat.Person) string {
 	return strings.Join(names, ", ")
 }
 
-// plainCell puts an apostrophe wherever a formula could begin. A spreadsheet that parts cells by semicolons or tabs,
-// as in Brazil, begins one behind those and behind line ends, too.
-func plainCell(text string) string {
+// plainCell puts an apostrophe wherever a formula could begin. A spreadsheet of another locale may split the text
+// at any of the separators, so a formula could begin after those, too.
+func plainCell(text, separators string) string {
 	var cell strings.Builder
 	begins := true
 	for i, r := range text {
@@ -57,7 +63,7 @@ func plainCell(text string) string {
 			cell.WriteByte('\'')
 		}
 		cell.WriteRune(r)
-		begins = strings.ContainsRune(";\t\r\n", r) || begins && (r == '"' || unicode.IsSpace(r) || !unicode.IsGraphic(r))
+		begins = strings.ContainsRune(separators, r) || begins && (r == '"' || unicode.IsSpace(r) || !unicode.IsGraphic(r))
 	}
 	return cell.String()
 }

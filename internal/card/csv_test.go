@@ -18,12 +18,12 @@ func TestResultsAreOneTableForASpreadsheet(t *testing.T) {
 		"Title,Option,Votes,Voters,Result\r\nLunch,soup,,,Open\r\n": {
 			CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: "Lunch", HideCounts: true}, Items: []chat.CardItem{{Text: "soup"}},
 		},
-		"Título,Pergunta,Votos,Nome,Hora (UTC),Situação\r\nPauta,'@todos,3,,,Respondida\r\n": {
+		"Título;Pergunta;Votos;Nome;Hora (UTC);Situação\r\nPauta;'@todos;3;;;Respondida\r\n": {
 			CardSpec: chat.CardSpec{Type: chat.CardQuestions, Title: "Pauta", Language: "pt-BR"}, Items: []chat.CardItem{{Text: "@todos", Count: 3, Done: true}},
 		},
 	} {
 		var got strings.Builder
-		if err := CSV(&got, &c); err != nil || got.String() != "\uFEFF"+want {
+		if err := CSV(&got, &c, c.Language); err != nil || got.String() != "\uFEFF"+want {
 			t.Errorf("got %q, %v; want %q", got.String(), err, want)
 		}
 	}
@@ -34,8 +34,19 @@ func TestNoTextBecomesAFormula(t *testing.T) {
 		"=1+1": "'=1+1", "+1": "'+1", "-1": "'-1", "@a": "'@a", "\ta": "'\ta", "\ra": "'\ra", "＝1": "'＝1", "\u3000 \u200b=1": "\u3000 \u200b'=1",
 		"a;=1": "a;'=1", "a;\"=1": "a;\"'=1", "a\n=1": "a\n'=1", "1+1=2": "1+1=2",
 	} {
-		if got := plainCell(text); got != want {
+		if got := plainCell(text, ";\t\r\n"); got != want {
 			t.Errorf("%q is written as %q, want %q", text, got, want)
 		}
+	}
+}
+
+func TestAPortugueseReaderGetsSemicolonsWhateverTheLanguageOfTheCard(t *testing.T) {
+	c := chat.Card{
+		CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: "a;b,=1", Language: "en", Majority: chat.MajoritySimple},
+		Closed:   true, State: chat.Final, Verdict: chat.Carried, Items: []chat.CardItem{{Text: "For", Count: 2}},
+	}
+	var got strings.Builder
+	if want := "\r\n\"a;b,'=1\";A favor;2;;Aprovada;"; CSV(&got, &c, "pt-BR") != nil || !strings.Contains(got.String(), want) {
+		t.Errorf("got %q, want %q in it", got.String(), want)
 	}
 }

@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
 )
 
 func init() {
@@ -37,4 +39,22 @@ func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
 	if len(signers) > maxNames {
 		v.More = []Action{{Label: r.tr(phrase.MinutesSigners), Needs: NeedsNames}}
 	}
+}
+
+// OpenVoteWarning returns a warning for minutes if one of the cards before them is a poll that is still open, or "".
+func OpenVoteWarning(earlier []chat.Card, lang locale.Language) string {
+	for _, c := range slices.Backward(earlier) {
+		if c.Type == chat.CardPoll && !c.Closed {
+			return lang.Tr(phrase.MinutesOpenVote, locale.Args{"Title": markup.VisibleLine(c.Title)})
+		}
+	}
+	return ""
+}
+
+// warnOfOpenVote adds the OpenVoteWarning to v if it shows minutes that wait for the reader's signature. It returns v.
+func warnOfOpenVote(v *View, earlier []chat.Card, r Reader) *View {
+	if v != nil && v.Type == chat.CardMinutes && v.Docked {
+		v.Warning = OpenVoteWarning(earlier, r.Lang)
+	}
+	return v
 }

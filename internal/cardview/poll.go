@@ -120,6 +120,9 @@ func drawDecision(v *View, c *chat.Card, r Reader) {
 		needs = join(needs, r.tr(phrase.PollQuorum, locale.Args{"Count": r.number(c.Quorum)}))
 	}
 	v.Notes = append(v.Notes, needs)
+	if c.Unofficial {
+		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
+	}
 	if len(c.Missing) > 0 {
 		v.Notes = append(v.Notes, r.tr(phrase.PollMissing, locale.Args{"Names": r.names(c.Missing, c.Listed-c.Voted)}))
 	}

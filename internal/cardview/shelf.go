@@ -36,7 +36,7 @@ func (s *Shelf) Changed(c chat.Changes) {
 	s.fresh = s.fresh && !c.All && !c.Node && c.Rooms[s.room] == ""
 }
 
-// Read returns the open cards of a room, and those among some of its messages. late names the polls of which it has
+// Read returns the open cards of a room, and the cards and results among some of its messages. late names the polls of which it has
 // just become certain that the reader's vote does not count. After an error, it returns what it had.
 func (s *Shelf) Read(ctx context.Context, node Node, room string, messages []chat.Message, r Reader) (_ Shown, late []string, err error) {
 	if room != s.room {
@@ -54,10 +54,9 @@ func (s *Shelf) Read(ctx context.Context, node Node, room string, messages []cha
 		}
 	}
 	next := Shown{ByID: make(map[string]*View, len(s.cards))}
-	for i := len(s.cards) - 1; i >= 0; i-- {
-		v := Of(&s.cards[i], r)
+	add := func(v *View) {
 		if v == nil {
-			continue
+			return
 		}
 		if was := s.shown.ByID[v.ID]; reflect.DeepEqual(was, v) {
 			v = was
@@ -65,6 +64,12 @@ func (s *Shelf) Read(ctx context.Context, node Node, room string, messages []cha
 		if next.ByID[v.ID] = v; v.Docked {
 			next.Docked = append(next.Docked, v)
 		}
+	}
+	for i := len(s.cards) - 1; i >= 0; i-- {
+		add(warnOfOpenVote(Of(&s.cards[i], r), s.cards[:i], r))
+	}
+	for i := range messages {
+		add(resultOf(&messages[i], r))
 	}
 	s.shown = next
 	return next, late, nil

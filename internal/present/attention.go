@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
@@ -96,7 +97,7 @@ func (n *news) forget() bool {
 
 // newsText returns the text of a notification of m.
 func newsText(lang locale.Language, m *chat.Message) string {
-	text := PlainLine(lang, markup.Fold(markup.Visible(m.Text), 2*maxNewsTextBytes))
+	text := PlainLine(lang, markup.Fold(markup.Visible(cardview.TextOf(m, lang)), 2*maxNewsTextBytes))
 	if m.Unreadable {
 		text = lang.Tr(phrase.Unreadable)
 	}

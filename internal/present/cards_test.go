@@ -8,9 +8,11 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/card"
+	"tertulia/internal/cardview"
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/transcript"
 )
 
 // cardNode has cards, and so many members have each move.
@@ -96,6 +98,27 @@ func TestTheCountOfPeopleOnlineSaysWhenPhonesMayBeMissing(t *testing.T) {
 	for here, want := range map[int]string{0: "12 members, at least 3 online", 9: "12 members, 12 online"} {
 		if got := RoomState(locale.English, &chat.Room{State: chat.Joined, Members: 3, Online: 3, Phones: 9, PhonesHere: here}); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAResultIsShownInTheReadersLanguageAndCannotBeEdited(t *testing.T) {
+	decision := cardOf(chat.CardPoll, "Shed", chat.CardItem{Text: "For", Count: 2}, chat.CardItem{Text: "Against"}, chat.CardItem{Text: "Abstain"})
+	decision.Majority, decision.Verdict, decision.Closed, decision.State = chat.MajoritySimple, chat.Carried, true, chat.Final
+	m := chat.Message{ID: "result", Kind: chat.KindText, Mine: true, ReplyTo: "Shed", Text: card.Result(&decision), Result: &decision}
+	lang := locale.Portuguese
+
+	var shelf cardview.Shelf
+	shown, _, _ := shelf.Read(t.Context(), &cardNode{}, "r", []chat.Message{m}, cardview.Reader{Lang: lang, Plays: true})
+	v := Stretch{lang: lang, cards: shown.ByID}.row(&m).Card
+	if v == nil || v.Verdict != "Aprovada" || v.Items[0].Text != "A favor" || len(v.Actions)+len(v.More)+len(shown.Docked) > 0 || MayEdit(&m) {
+		t.Errorf("the row has the card %+v", v)
+	}
+	_, preview := Preview(lang, &m)
+	printed, _ := PinsTranscript(lang, []chat.Message{m}, transcript.Page)
+	for where, text := range map[string]string{"preview": preview, "quote": QuoteOf(lang, m.ID, &m).Text, "notification": newsText(lang, &m), "print": string(printed)} {
+		if !strings.Contains(text, "Resultado: Shed") || !strings.Contains(text, "A favor: 2") || !strings.Contains(text, "Aprovada") {
+			t.Errorf("the %s is %q", where, text)
 		}
 	}
 }

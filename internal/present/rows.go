@@ -160,7 +160,7 @@ func (l Stretch) row(m *chat.Message) Row {
 		r.Private = l.Room.Private()
 		r.Quote = QuoteOf(l.lang, m.ReplyTo, l.captioned(l.quotes[m.ReplyTo]))
 		r.Named = l.names.mentionedIn(m.Text, l.me)
-		if m.Card != "" {
+		if m.Card != "" || m.Result != nil {
 			r.Card = l.cards[m.ID]
 		}
 		l.receipts(&r, m)
@@ -299,7 +299,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 	}
 	switch m.Kind {
 	case chat.KindText:
-		r.Body, r.Reactions = m.Text, reactionsOf(lang, m)
+		r.Body, r.Reactions = cardview.TextOf(m, lang), reactionsOf(lang, m)
 		if m.File != nil {
 			r.File, r.Body = RowFile{*m.File, m.RoomID, m.Text == ""}, cmp.Or(m.Text, m.File.Name)
 		}
@@ -501,6 +501,11 @@ func foldBlocked(lang locale.Language, r *Row) Row {
 
 // CanRead reports whether m was written by somebody, and is neither deleted nor encrypted.
 func CanRead(m *chat.Message) bool { return m.Kind.Said() && !m.Unreadable && !m.Deleted() }
+
+// MayEdit reports whether the reader may edit m.
+func MayEdit(m *chat.Message) bool {
+	return Own(m) && CanRead(m) && m.Forwarded == "" && m.Card == "" && m.Result == nil
+}
 
 // ownDeviceTexts are the lines that tell what a person did with another device of theirs.
 var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: phrase.DeviceLinked, chat.KindRemoved: phrase.DeviceRemoved}

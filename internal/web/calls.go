@@ -179,5 +179,6 @@ func (v *visit) members(shown *present.Snapshot, c *call, a *answer) error {
 		a.Text = v.screen.Lang.Tr(phrase.WebMoreMembers, locale.Args{"Count": v.screen.Lang.Number(uint64(len(a.Members) - maxMembers))})
 		a.Members = a.Members[:maxMembers]
 	}
+	v.noteOpenCards(c.Room, a.Members)
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"tertulia/internal/card"
 	"tertulia/internal/cardview"
 	"tertulia/internal/web/sealed"
+	"tertulia/internal/web/view"
 )
 
 // size returns how many bytes of a draft the person has written.
@@ -35,6 +36,16 @@ func (v *visit) wholeCard(ctx context.Context, room, id string) (*chat.Card, err
 	return &cards[0], nil
 }
 
+// noteOpenCards adds to the question before each removal what it means for an open vote or list of speakers.
+func (v *visit) noteOpenCards(room string, members []view.Member) {
+	notes := cardview.RemovalNotes(v.ctx, v.marks, room, v.screen.Lang)
+	for i := range members {
+		if m := &members[i]; m.MayRemove {
+			m.RemoveAbout = strings.Join(append([]string{m.RemoveAbout}, notes...), " ")
+		}
+	}
+}
+
 func (v *visit) names(c *call, a *answer) error {
 	whole, err := v.wholeCard(v.ctx, c.Room, c.Key)
 	if err == nil {
@@ -54,7 +65,7 @@ func (v *visit) sendOfCard(ctx context.Context, c *sealed.Conn, d *download) err
 	}
 	out := &capped{full: v.tooLarge(maxWritten)}
 	if d.As == "csv" {
-		err = card.CSV(out, whole)
+		err = card.CSV(out, whole, string(v.screen.Lang))
 	} else {
 		err = v.node.Minutes(ctx, d.Room, d.ID, chat.MinutesForm(d.As), out)
 	}

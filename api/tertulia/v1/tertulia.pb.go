@@ -252,6 +252,9 @@ type Message struct {
 	Album string `protobuf:"bytes,39,opt,name=album,proto3" json:"album,omitempty"`
 	// The CardSpec.type of a card, which text says in words; empty in other messages.
 	Card string `protobuf:"bytes,40,opt,name=card,proto3" json:"card,omitempty"`
+	// Set in the posted result of a card: the card `reply_to` as this node counts it.
+	// `text` is made from that count, whatever the sender wrote.
+	Result *Card `protobuf:"bytes,50,opt,name=result,proto3" json:"result,omitempty"`
 	// A mailbox is known to hold the message. Only set where `received` is.
 	Mailed        bool `protobuf:"varint,41,opt,name=mailed,proto3" json:"mailed,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -566,6 +569,13 @@ func (x *Message) GetCard() string {
 		return x.Card
 	}
 	return ""
+}
+
+func (x *Message) GetResult() *Card {
+	if x != nil {
+		return x.Result
+	}
+	return nil
 }
 
 func (x *Message) GetMailed() bool {
@@ -11851,6 +11861,8 @@ type Card struct {
 	Spec       *CardSpec `protobuf:"bytes,3,opt,name=spec,proto3" json:"spec,omitempty"`
 	Author     *Person   `protobuf:"bytes,4,opt,name=author,proto3" json:"author,omitempty"`
 	TimeUnixMs int64     `protobuf:"varint,5,opt,name=time_unix_ms,json=timeUnixMs,proto3" json:"time_unix_ms,omitempty"`
+	// No administrator opened it, so its verdict is not a decision of the room.
+	Unofficial bool `protobuf:"varint,30,opt,name=unofficial,proto3" json:"unofficial,omitempty"`
 	// Options, speakers, questions or signatures, in the order in which they are shown.
 	Items []*CardItem `protobuf:"bytes,6,rep,name=items,proto3" json:"items,omitempty"`
 	// People who count in a poll.
@@ -11943,6 +11955,13 @@ func (x *Card) GetTimeUnixMs() int64 {
 		return x.TimeUnixMs
 	}
 	return 0
+}
+
+func (x *Card) GetUnofficial() bool {
+	if x != nil {
+		return x.Unofficial
+	}
+	return false
 }
 
 func (x *Card) GetItems() []*CardItem {
@@ -13656,7 +13675,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xfc\b\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xa7\t\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -13704,7 +13723,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aimplied\x18% \x01(\bR\aimplied\x120\n" +
 	"\tpinned_by\x18& \x01(\v2\x13.tertulia.v1.PersonR\bpinnedBy\x12\x14\n" +
 	"\x05album\x18' \x01(\tR\x05album\x12\x12\n" +
-	"\x04card\x18( \x01(\tR\x04card\x12\x16\n" +
+	"\x04card\x18( \x01(\tR\x04card\x12)\n" +
+	"\x06result\x182 \x01(\v2\x11.tertulia.v1.CardR\x06result\x12\x16\n" +
 	"\x06mailed\x18) \x01(\bR\x06mailed\"\xf4\x01\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
@@ -14498,14 +14518,17 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\achoices\x18\x02 \x03(\x03R\achoices\x12\x12\n" +
 	"\x04item\x18\x03 \x01(\tR\x04item\x12\x12\n" +
 	"\x04text\x18\x04 \x01(\tR\x04text\x12\x18\n" +
-	"\aseconds\x18\x05 \x01(\x03R\aseconds\"\xb3\x04\n" +
+	"\aseconds\x18\x05 \x01(\x03R\aseconds\"\xd3\x04\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
 	"\x04spec\x18\x03 \x01(\v2\x15.tertulia.v1.CardSpecR\x04spec\x12+\n" +
 	"\x06author\x18\x04 \x01(\v2\x13.tertulia.v1.PersonR\x06author\x12 \n" +
 	"\ftime_unix_ms\x18\x05 \x01(\x03R\n" +
-	"timeUnixMs\x12+\n" +
+	"timeUnixMs\x12\x1e\n" +
+	"\n" +
+	"unofficial\x18\x1e \x01(\bR\n" +
+	"unofficial\x12+\n" +
 	"\x05items\x18\x06 \x03(\v2\x15.tertulia.v1.CardItemR\x05items\x12\x14\n" +
 	"\x05voted\x18\a \x01(\x03R\x05voted\x12\x12\n" +
 	"\x04quiz\x18\b \x01(\bR\x04quiz\x12\x16\n" +
@@ -14967,275 +14990,276 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	24,  // 4: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	3,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
 	31,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	14,  // 7: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
-	15,  // 8: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
-	16,  // 9: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
-	17,  // 10: tertulia.v1.ClearFilesResponse.cleared:type_name -> tertulia.v1.Cleared
-	16,  // 11: tertulia.v1.SetFileLimitsRequest.limits:type_name -> tertulia.v1.FileLimits
-	17,  // 12: tertulia.v1.SetFileLimitsResponse.cleared:type_name -> tertulia.v1.Cleared
-	31,  // 13: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
-	28,  // 14: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
-	2,   // 15: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
-	27,  // 16: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
-	32,  // 17: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
-	31,  // 18: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
-	33,  // 19: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
-	34,  // 20: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
-	30,  // 21: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
-	30,  // 22: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
-	31,  // 23: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	192, // 24: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
-	31,  // 25: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	31,  // 26: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	215, // 27: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	40,  // 28: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	35,  // 29: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	36,  // 30: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	216, // 31: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	184, // 32: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	185, // 33: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
-	44,  // 34: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	48,  // 35: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	45,  // 36: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 37: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	49,  // 38: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	51,  // 39: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	2,   // 40: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	52,  // 41: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	32,  // 42: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	2,   // 43: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 44: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	31,  // 45: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	61,  // 46: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	32,  // 47: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	2,   // 48: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 49: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	37,  // 50: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	65,  // 51: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	31,  // 52: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	25,  // 53: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	33,  // 54: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	78,  // 55: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	2,   // 56: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	31,  // 57: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	29,  // 58: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
-	37,  // 59: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	29,  // 60: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	29,  // 61: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	29,  // 62: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	29,  // 63: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	123, // 64: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	128, // 65: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	137, // 66: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	137, // 67: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	38,  // 68: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	41,  // 69: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	217, // 70: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	39,  // 71: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	146, // 72: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	203, // 73: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
-	29,  // 74: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	38,  // 75: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	163, // 76: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	31,  // 77: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	146, // 78: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	218, // 79: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 80: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 81: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 82: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	29,  // 83: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	27,  // 84: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	175, // 85: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	31,  // 86: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	174, // 87: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	174, // 88: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	184, // 89: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	31,  // 90: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	187, // 91: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	31,  // 92: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	31,  // 93: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	31,  // 94: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	31,  // 95: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	186, // 96: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	192, // 97: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	192, // 98: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	202, // 99: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	204, // 100: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	202, // 101: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	201, // 102: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	201, // 103: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	202, // 104: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	42,  // 105: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	44,  // 106: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	46,  // 107: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	4,   // 108: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	6,   // 109: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	8,   // 110: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	22,  // 111: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	50,  // 112: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	54,  // 113: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	56,  // 114: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	58,  // 115: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	60,  // 116: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	63,  // 117: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	81,  // 118: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	93,  // 119: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	83,  // 120: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	91,  // 121: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	85,  // 122: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	87,  // 123: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	89,  // 124: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	95,  // 125: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	97,  // 126: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	99,  // 127: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	101, // 128: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	103, // 129: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	10,  // 130: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	12,  // 131: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	18,  // 132: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	20,  // 133: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	105, // 134: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	107, // 135: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	109, // 136: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	111, // 137: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	113, // 138: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	115, // 139: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	117, // 140: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	119, // 141: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	121, // 142: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	124, // 143: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	126, // 144: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	129, // 145: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	131, // 146: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	133, // 147: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	135, // 148: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	138, // 149: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	140, // 150: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	142, // 151: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	144, // 152: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	147, // 153: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	149, // 154: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	151, // 155: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	153, // 156: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	155, // 157: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	157, // 158: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	159, // 159: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	161, // 160: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	164, // 161: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	70,  // 162: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	66,  // 163: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	68,  // 164: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	72,  // 165: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	74,  // 166: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	76,  // 167: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	79,  // 168: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	172, // 169: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	166, // 170: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	168, // 171: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	170, // 172: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	176, // 173: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	178, // 174: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	180, // 175: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	182, // 176: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	188, // 177: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	190, // 178: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	193, // 179: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	195, // 180: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	197, // 181: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	199, // 182: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	205, // 183: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	207, // 184: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	209, // 185: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	211, // 186: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	213, // 187: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	43,  // 188: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	45,  // 189: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	47,  // 190: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	5,   // 191: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	7,   // 192: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	9,   // 193: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	23,  // 194: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	53,  // 195: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	55,  // 196: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	57,  // 197: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	59,  // 198: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	62,  // 199: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	64,  // 200: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	82,  // 201: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	94,  // 202: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	84,  // 203: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	92,  // 204: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	86,  // 205: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	88,  // 206: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	90,  // 207: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	96,  // 208: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	98,  // 209: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	100, // 210: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	102, // 211: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	104, // 212: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	11,  // 213: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	13,  // 214: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	19,  // 215: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	21,  // 216: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	106, // 217: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	108, // 218: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	110, // 219: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	112, // 220: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	114, // 221: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	116, // 222: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	118, // 223: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	120, // 224: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	122, // 225: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	125, // 226: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	127, // 227: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	130, // 228: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	132, // 229: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	134, // 230: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	136, // 231: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	139, // 232: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	141, // 233: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	143, // 234: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	145, // 235: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	148, // 236: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	150, // 237: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	152, // 238: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	154, // 239: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	156, // 240: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	158, // 241: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	160, // 242: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	162, // 243: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	165, // 244: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	71,  // 245: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	67,  // 246: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	69,  // 247: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	73,  // 248: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	75,  // 249: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	77,  // 250: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	80,  // 251: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	173, // 252: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	167, // 253: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	169, // 254: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	171, // 255: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	177, // 256: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	179, // 257: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	181, // 258: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	183, // 259: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	189, // 260: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	191, // 261: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	194, // 262: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	196, // 263: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	198, // 264: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	200, // 265: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	206, // 266: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	208, // 267: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	210, // 268: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	212, // 269: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	214, // 270: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	188, // [188:271] is the sub-list for method output_type
-	105, // [105:188] is the sub-list for method input_type
-	105, // [105:105] is the sub-list for extension type_name
-	105, // [105:105] is the sub-list for extension extendee
-	0,   // [0:105] is the sub-list for field type_name
+	186, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	14,  // 8: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
+	15,  // 9: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
+	16,  // 10: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
+	17,  // 11: tertulia.v1.ClearFilesResponse.cleared:type_name -> tertulia.v1.Cleared
+	16,  // 12: tertulia.v1.SetFileLimitsRequest.limits:type_name -> tertulia.v1.FileLimits
+	17,  // 13: tertulia.v1.SetFileLimitsResponse.cleared:type_name -> tertulia.v1.Cleared
+	31,  // 14: tertulia.v1.Reaction.by:type_name -> tertulia.v1.Person
+	28,  // 15: tertulia.v1.RoomInfo.progress:type_name -> tertulia.v1.Progress
+	2,   // 16: tertulia.v1.RoomInfo.last:type_name -> tertulia.v1.Message
+	27,  // 17: tertulia.v1.RoomInfo.waiting:type_name -> tertulia.v1.Waiting
+	32,  // 18: tertulia.v1.RoomInfo.readers:type_name -> tertulia.v1.Reader
+	31,  // 19: tertulia.v1.RoomInfo.typing:type_name -> tertulia.v1.Person
+	33,  // 20: tertulia.v1.RoomInfo.settings:type_name -> tertulia.v1.RoomSettings
+	34,  // 21: tertulia.v1.RoomInfo.merges:type_name -> tertulia.v1.Merge
+	30,  // 22: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
+	30,  // 23: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
+	31,  // 24: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
+	192, // 25: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	31,  // 26: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	31,  // 27: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	215, // 28: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	40,  // 29: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	35,  // 30: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	36,  // 31: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	216, // 32: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	184, // 33: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	185, // 34: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	44,  // 35: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	48,  // 36: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	45,  // 37: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 38: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	49,  // 39: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	51,  // 40: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	2,   // 41: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	52,  // 42: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	32,  // 43: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	2,   // 44: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 45: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	31,  // 46: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	61,  // 47: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	32,  // 48: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	2,   // 49: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 50: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	37,  // 51: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	65,  // 52: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	31,  // 53: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	25,  // 54: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	33,  // 55: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	78,  // 56: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	2,   // 57: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	31,  // 58: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	29,  // 59: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	37,  // 60: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	29,  // 61: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	29,  // 62: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	29,  // 63: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	29,  // 64: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	123, // 65: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	128, // 66: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	137, // 67: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	137, // 68: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	38,  // 69: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	41,  // 70: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	217, // 71: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	39,  // 72: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	146, // 73: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	203, // 74: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	29,  // 75: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	38,  // 76: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	163, // 77: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	31,  // 78: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	146, // 79: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	218, // 80: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 81: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 82: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 83: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	29,  // 84: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	27,  // 85: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	175, // 86: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	31,  // 87: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	174, // 88: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	174, // 89: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	184, // 90: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	31,  // 91: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	187, // 92: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	31,  // 93: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	31,  // 94: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	31,  // 95: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	31,  // 96: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	186, // 97: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	192, // 98: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	192, // 99: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	202, // 100: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	204, // 101: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	202, // 102: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	201, // 103: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	201, // 104: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	202, // 105: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	42,  // 106: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	44,  // 107: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	46,  // 108: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	4,   // 109: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	6,   // 110: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	8,   // 111: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	22,  // 112: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	50,  // 113: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	54,  // 114: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	56,  // 115: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	58,  // 116: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	60,  // 117: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	63,  // 118: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	81,  // 119: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	93,  // 120: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	83,  // 121: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	91,  // 122: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	85,  // 123: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	87,  // 124: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	89,  // 125: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	95,  // 126: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	97,  // 127: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	99,  // 128: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	101, // 129: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	103, // 130: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	10,  // 131: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	12,  // 132: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	18,  // 133: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	20,  // 134: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	105, // 135: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	107, // 136: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	109, // 137: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	111, // 138: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	113, // 139: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	115, // 140: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	117, // 141: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	119, // 142: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	121, // 143: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	124, // 144: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	126, // 145: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	129, // 146: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	131, // 147: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	133, // 148: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	135, // 149: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	138, // 150: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	140, // 151: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	142, // 152: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	144, // 153: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	147, // 154: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	149, // 155: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	151, // 156: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	153, // 157: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	155, // 158: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	157, // 159: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	159, // 160: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	161, // 161: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	164, // 162: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	70,  // 163: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	66,  // 164: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	68,  // 165: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	72,  // 166: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	74,  // 167: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	76,  // 168: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	79,  // 169: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	172, // 170: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	166, // 171: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	168, // 172: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	170, // 173: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	176, // 174: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	178, // 175: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	180, // 176: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	182, // 177: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	188, // 178: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	190, // 179: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	193, // 180: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	195, // 181: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	197, // 182: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	199, // 183: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	205, // 184: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	207, // 185: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	209, // 186: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	211, // 187: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	213, // 188: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	43,  // 189: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	45,  // 190: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	47,  // 191: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	5,   // 192: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	7,   // 193: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	9,   // 194: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	23,  // 195: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	53,  // 196: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	55,  // 197: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	57,  // 198: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	59,  // 199: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	62,  // 200: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	64,  // 201: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	82,  // 202: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	94,  // 203: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	84,  // 204: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	92,  // 205: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	86,  // 206: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	88,  // 207: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	90,  // 208: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	96,  // 209: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	98,  // 210: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	100, // 211: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	102, // 212: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	104, // 213: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	11,  // 214: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	13,  // 215: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	19,  // 216: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	21,  // 217: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	106, // 218: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	108, // 219: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	110, // 220: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	112, // 221: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	114, // 222: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	116, // 223: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	118, // 224: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	120, // 225: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	122, // 226: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	125, // 227: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	127, // 228: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	130, // 229: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	132, // 230: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	134, // 231: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	136, // 232: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	139, // 233: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	141, // 234: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	143, // 235: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	145, // 236: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	148, // 237: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	150, // 238: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	152, // 239: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	154, // 240: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	156, // 241: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	158, // 242: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	160, // 243: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	162, // 244: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	165, // 245: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	71,  // 246: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	67,  // 247: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	69,  // 248: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	73,  // 249: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	75,  // 250: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	77,  // 251: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	80,  // 252: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	173, // 253: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	167, // 254: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	169, // 255: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	171, // 256: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	177, // 257: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	179, // 258: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	181, // 259: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	183, // 260: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	189, // 261: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	191, // 262: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	194, // 263: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	196, // 264: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	198, // 265: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	200, // 266: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	206, // 267: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	208, // 268: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	210, // 269: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	212, // 270: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	214, // 271: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	189, // [189:272] is the sub-list for method output_type
+	106, // [106:189] is the sub-list for method input_type
+	106, // [106:106] is the sub-list for extension type_name
+	106, // [106:106] is the sub-list for extension extendee
+	0,   // [0:106] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }

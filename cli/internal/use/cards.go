@@ -1,6 +1,7 @@
 package use
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -19,6 +20,7 @@ import (
 func cardsCommand(env command.Env) *cobra.Command {
 	var q chat.CardQuery
 	var csv bool
+	var language string
 	cmd := &cobra.Command{
 		Use:   "cards [ROOM] [ID]",
 		Short: "List the polls, speakers, questions and minutes of a room, or show one",
@@ -26,11 +28,15 @@ func cardsCommand(env command.Env) *cobra.Command {
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&csv, "csv", false, "print the card with this ID for a spreadsheet")
+	cmd.Flags().StringVar(&language, "language", "", "the `LANGUAGE` of --csv: en (with commas) or pt-BR (with semicolons); empty = that of the card")
 	cmd.Flags().StringVar(&q.Username, "username", "", "the `NAME` whose votes are marked; empty = that of the node's person")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		one := len(args) == 2
 		if csv && (!one || flags.json) {
 			return chat.Errorf(chat.CodeInvalid, "--csv needs a room and the id of a card, and goes without --json.").WithHint("tertulia cards ROOM lists the ids.")
+		}
+		if err := checkLanguage(cmp.Or(language, "en")); err != nil {
+			return err
 		}
 		id, err := roomID(ctx, env, c, append(args, "")[0])
 		if err != nil {
@@ -52,7 +58,7 @@ func cardsCommand(env command.Env) *cobra.Command {
 		case one && len(found) == 0:
 			return card.ErrNoCard
 		case csv:
-			return card.CSV(env.Out, &found[0])
+			return card.CSV(env.Out, &found[0], cmp.Or(language, found[0].Language))
 		case len(found) == 0 && !flags.json:
 			env.Tell("The room has no polls, lists or minutes.", "")
 		}
@@ -64,6 +70,14 @@ func cardsCommand(env command.Env) *cobra.Command {
 		})
 	})
 	return cmd
+}
+
+// checkLanguage returns an error unless the value of a --language flag names a language of the program.
+func checkLanguage(language string) error {
+	if language != "en" && language != "pt-BR" {
+		return chat.Errorf(chat.CodeInvalid, "--language is `en` or `pt-BR`, not `%s`.", language)
+	}
+	return nil
 }
 
 func cardWords(c *chat.Card, whole bool) string {

@@ -13,6 +13,8 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
 )
 
 func membersCommand(env command.Env) *cobra.Command {
@@ -84,6 +86,9 @@ func removeCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		fmt.Fprintln(env.Out, terminal.Escape(env.Adapt(done)))
+		for _, note := range cardview.RemovalNotes(ctx, c, room, locale.English) {
+			fmt.Fprintln(env.Out, note)
+		}
 		return nil
 	})
 	return cmd

@@ -15,6 +15,8 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale"
 )
 
 func minutesCommand(env command.Env) *cobra.Command {
@@ -82,8 +84,8 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 	cmd.Flags().StringVar(&spec.Language, "language", "en", "their `LANGUAGE`: en or pt-BR")
 	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
-		if spec.Language != "en" && spec.Language != "pt-BR" {
-			return chat.Errorf(chat.CodeInvalid, "--language is `en` or `pt-BR`, not `%s`.", spec.Language)
+		if err := checkLanguage(spec.Language); err != nil {
+			return err
 		}
 		name, err := writer(ctx, c, room, username)
 		if err != nil {
@@ -98,6 +100,10 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, minutesLine{ID: sent.ID})
 		}
 		fmt.Fprintln(env.Out, sent.ID)
+		open, _ := c.Cards(ctx, chat.CardQuery{Room: room, Open: true}) // the minutes exist, so an error only costs the warning
+		if warning := cardview.OpenVoteWarning(open, locale.English); warning != "" {
+			env.Tell(warning, "Close the vote, and draw up the minutes again.")
+		}
 		env.Tell("The minutes are drawn up. Read them before you sign.", fmt.Sprintf("tertulia minutes %.12s %s", room, sent.ID))
 		return nil
 	})

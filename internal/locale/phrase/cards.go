@@ -12,6 +12,19 @@ const (
 	CardUnnamed   = "names not shown"
 )
 
+// Cards that no administrator opened.
+const (
+	CardUnofficial = "Opened by {{.Name}}, not by an administrator."
+	CardOthers     = "Votes that no administrator opened"
+	CardOthersKind = "Not decisions of the group"
+)
+
+// What the removal of a person means for open cards.
+const (
+	RemovalBallot = "A vote is open. A ballot that this person has already cast still counts."
+	RemovalHand   = "A removed person is taken off the list of speakers."
+)
+
 // How far a card is.
 const (
 	CardCloses         = "Closes: {{.When}}"
@@ -101,6 +114,7 @@ const (
 	MinutesSave     = "Save as a page"
 	MinutesSigners  = "Who signed"
 	MinutesNone     = "No signatures yet"
+	MinutesOpenVote = "The vote “{{.Title}}” is still open, so these minutes do not have its result."
 )
 
 // Counts.

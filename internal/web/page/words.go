@@ -148,7 +148,6 @@ var words = map[string]string{
 	"React":             phrase.React,
 	"Refuse":            phrase.Refuse,
 	"Remove":            phrase.Remove,
-	"RemoveSure":        phrase.RemoveSure,
 	"RemoveTitle":       phrase.RemoveTitle,
 	"Reply":             phrase.Reply,
 	"ReplyTo":           phrase.ReplyTo,

@@ -76,8 +76,10 @@ func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed 
 			continue
 		}
 		line := Member{Key: c.ID, Title: c.Title, Face: FaceOf(s, c.Who, c.Title), Note: c.Note, Below: c.Below, Online: c.Online, MayRemove: mayRemove(members, &c)}
-		if line.MayRemove && c.Phone {
-			line.RemoveAbout = sc.Lang.Tr(phrase.PhoneRemoveSure, locale.Args{"Name": c.Title, "Room": markup.VisibleLine(room.Name)})
+		if about := (locale.Args{"Name": c.Title, "Room": markup.VisibleLine(room.Name)}); line.MayRemove && c.Phone {
+			line.RemoveAbout = sc.Lang.Tr(phrase.PhoneRemoveSure, about)
+		} else if line.MayRemove {
+			line.RemoveAbout = sc.Lang.Tr(phrase.RemoveSure, about)
 		}
 		if c.ID == me {
 			line.Note = sc.Lang.Tr(phrase.You)

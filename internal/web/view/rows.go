@@ -150,7 +150,9 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	if r.Mine {
 		row.ClientID = strings.TrimPrefix(m.ClientID, ClientIDPrefix)
 	}
-	if r.Card != nil {
+	if r.Card != nil && m.Result != nil {
+		row.Text = r.Body
+	} else if r.Card != nil {
 		row.Text = r.Card.Title
 	} else if !r.File.Alone && r.Body != "" {
 		row.Text = markup.Cut(r.Body, limit)
@@ -174,7 +176,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 		row.Reactions = append(row.Reactions, Reaction{reaction.Emoji, reaction.Count, reaction.Names, reaction.Mine, r.ReactionTo(reaction.Emoji)})
 	}
 	if room, _ := s.OpenedRoom(); present.CanRead(m) && present.MayWrite(&room) {
-		row.MayReply, row.MayEdit, row.MayDelete = true, present.Own(m) && m.Forwarded == "" && m.Card == "", present.Own(m) || room.Admin
+		row.MayReply, row.MayEdit, row.MayDelete = true, present.MayEdit(m), present.Own(m) || room.Admin
 	}
 	return row
 }

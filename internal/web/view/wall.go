@@ -8,6 +8,7 @@ import (
 	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/markup"
 )
 
 const (
@@ -36,12 +37,17 @@ type Results struct {
 func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 	was := rs.closed
 	rs.closed = map[string]bool{}
+	// A poll that no administrator opened does not end the time of an administrator's result.
+	guarded := now.Before(rs.Until) && slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == rs.id && !c.Unofficial })
 	for i := range cards {
 		c := &cards[i]
 		if c.Type != chat.CardPoll {
 			continue
 		}
 		rs.closed[c.ID] = c.Closed
+		if guarded && c.Unofficial {
+			continue
+		}
 		if closed, seen := was[c.ID]; c.Closed && !closed && was != nil {
 			rs.id, rs.Until = c.ID, now.Add(resultTime)
 		} else if !c.Closed && !seen {
@@ -56,17 +62,21 @@ func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 }
 
 // SetCards chooses among cards, which are oldest first: the newest open one of each type, or else the poll that
-// closed last. A fresh result goes before an open poll.
+// closed last. A fresh result goes before an open poll. Decisions that no administrator opened are only listed.
 func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) {
+	others := othersOf(cards, r)
+	cards = slices.DeleteFunc(slices.Clone(cards), func(c chat.Card) bool { return isOther(&c) })
 	chosen := map[chat.CardType]*chat.Card{}
 	for i := range cards {
 		c := &cards[i]
-		if was := chosen[c.Type]; !c.Closed || c.Type == chat.CardPoll && (was == nil || closedLater(c, was)) {
+		if was := chosen[c.Type]; !c.Closed && !yields(c, was) || c.Type == chat.CardPoll && c.Closed && (was == nil || closedLater(c, was)) {
 			chosen[c.Type] = c
 		}
 	}
-	if result := results.fresh(cards, r.Now); result != nil && !chosen[chat.CardPoll].Closed {
-		chosen[chat.CardPoll] = result
+	if result := results.fresh(cards, r.Now); result != nil {
+		if poll := chosen[chat.CardPoll]; !poll.Closed && !yields(result, poll) || poll.Unofficial && !result.Unofficial {
+			chosen[chat.CardPoll] = result
+		}
 	}
 	w.Poll, w.Lists = onWall(chosen[chat.CardPoll], r, chat.MaxOptions), nil
 	lists := cardview.Lists()
@@ -76,6 +86,33 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 			w.Lists = append(w.Lists, v)
 		}
 	}
+	if others != nil {
+		w.Lists = append(w.Lists, others)
+	}
+}
+
+// yields reports whether c must leave its place on the wall to other, which may be nil. Anybody can open a card, so
+// an unofficial one does not replace an administrator's that is still open.
+func yields(c, other *chat.Card) bool {
+	return c.Unofficial && other != nil && !other.Unofficial && !other.Closed
+}
+
+// isOther reports whether c is a decision that no administrator opened.
+func isOther(c *chat.Card) bool { return c.Majority != "" && c.Unofficial }
+
+// othersOf lists the newest decisions that no administrator opened, by author and title, or returns nil if there are
+// none. The list has no verdicts, because the author also chose who may vote.
+func othersOf(cards []chat.Card, r cardview.Reader) *cardview.View {
+	v := &cardview.View{ID: "others", Type: "others", Kind: r.Lang.Tr(phrase.CardOthersKind), Title: r.Lang.Tr(phrase.CardOthers)}
+	for _, c := range slices.Backward(cards) {
+		if isOther(&c) && len(v.Items) < wallLines {
+			v.Items = append(v.Items, cardview.Item{ID: c.ID, Text: markup.VisibleLine(c.Author.Called() + ": " + c.Title)})
+		}
+	}
+	if v.Items == nil {
+		return nil
+	}
+	return v
 }
 
 // closedLater compares a closed card with an older one. A close that is not final has no place yet.
@@ -101,6 +138,9 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	}
 	if c.Type != chat.CardPoll {
 		v.Notes = nil
+	}
+	if c.Unofficial {
+		v.Kind += " · " + markup.VisibleLine(c.Author.Called())
 	}
 	return v
 }

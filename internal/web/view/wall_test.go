@@ -44,3 +44,33 @@ func TestAWallSaysHowManyItLeavesOut(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnAdministratorsDecisionIsTheWalls(t *testing.T) {
+	decision := chat.CardSpec{Type: chat.CardPoll, Title: "Pay Eve?", Majority: chat.MajoritySimple}
+	eve, r := chat.Person{Name: "Eve"}, cardview.Reader{Lang: locale.English}
+	cards := []chat.Card{
+		{ID: "own", CardSpec: decision, Author: eve, Unofficial: true, Closed: true, Verdict: chat.Carried},
+		{ID: "official", CardSpec: decision},
+		{ID: "poll", CardSpec: chat.CardSpec{Type: chat.CardPoll}, Author: eve, Unofficial: true},
+	}
+	var w Wall
+	if w.SetCards(cards[:1], &Results{}, r); w.Poll != nil || len(w.Lists) != 1 || w.Lists[0].Verdict != "" || w.Lists[0].Items[0].Text != "Eve: Pay Eve?" {
+		t.Errorf("the wall has the poll %+v and the lists %+v", w.Poll, w.Lists)
+	}
+	var results Results
+	shows := func(when, want string) {
+		t.Helper()
+		if w.SetCards(cards, &results, r); w.Poll.ID != want {
+			t.Errorf("%s, the wall shows %s, want %s", when, w.Poll.ID, want)
+		}
+	}
+	shows("while the decision is open", "official")
+	cards[1].Closed = true
+	shows("after its close", "official")
+	cards[2].Closed = true
+	shows("after the close of Eve's poll", "official")
+	cards[2].Closed, r.Now = false, r.Now.Add(resultTime)
+	if shows("a minute later", "poll"); w.Poll.Kind != "Poll · Eve" {
+		t.Errorf("Eve's poll is headed %q", w.Poll.Kind)
+	}
+}

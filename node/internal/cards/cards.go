@@ -69,9 +69,7 @@ func (k *Keeper) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card,
 		}
 		slices.SortFunc(boards, func(a, b *board) int { return slices.Compare(a.message.Place(), b.message.Place()) })
 		for _, b := range boards {
-			c, _ := b.Show(reader)
-			c.RoomID = r.ID.String()
-			list = append(list, c)
+			list = append(list, b.show(r, reader))
 		}
 		return nil
 	})

@@ -5,17 +5,32 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/card"
+	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
 )
 
-// clientResult begins the client id of a posted result. The id of the card follows.
-const clientResult = "tertulia/result/"
+// Count returns a card for the message that posts its result. The card is the same for every reader.
+func (k *Keeper) Count(ctx context.Context, r *replica.Room, id string) (c chat.Card, err error) {
+	v := r.View()
+	reader := card.Reader{Person: func(p card.Voter) chat.Person { return v.PersonOf(p.Key, naming.Shown(p.Name, "?")) }}
+	err = k.at(ctx, r, func(t *table) error {
+		b, err := t.board(ctx, id)
+		if err == nil {
+			c = b.show(r, reader)
+		}
+		return err
+	})
+	c.Barred = false
+	c.Items = c.Items[:min(len(c.Items), chat.MaxOptions+1)] // enough for card.Result to show that a list goes on
+	return c, err
+}
 
 // tellResult drafts the result of a card whose close is final, unless this node has told it.
 func (k *Keeper) tellResult(ctx context.Context, t *table, id string, closer card.Voter, work *chores) error {
 	name := k.speaker(ctx, closer)
 	if key, ok := k.people.UsedKey(ctx, name); ok {
-		if _, told, err := t.store.Client(ctx, t.room.ID, people.PersonKey(key), clientResult+id); told || err != nil {
+		if _, told, err := t.store.Client(ctx, t.room.ID, people.PersonKey(key), card.ResultID(id)); told || err != nil {
 			return err
 		}
 	}
@@ -26,7 +41,7 @@ func (k *Keeper) tellResult(ctx context.Context, t *table, id string, closer car
 		return err
 	}
 	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final {
-		work.drafts = append(work.drafts, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: clientResult + id})
+		work.drafts = append(work.drafts, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: card.ResultID(id)})
 	}
 	return nil
 }

@@ -38,6 +38,8 @@ type board struct {
 	edition uint64
 	agreed  bool               // it is minutes, and this node has worked out the same
 	closer  ordering.DeviceKey // that wrote its close
+
+	office, officeKnown bool // see noteOffice
 }
 
 // edition changes whenever a card may read otherwise. It is never 0.
@@ -74,11 +76,13 @@ func (t *table) board(ctx context.Context, id string) (*board, error) {
 	if b.gone || b.Opening() == nil {
 		return nil, card.ErrNoCard
 	}
-	return b, nil
+	return b, b.noteOffice(ctx, t.room)
 }
 
+// isGone reports whether a message is not a card, or no longer one. A posted result is ruled out first, because reading
+// it would wait for the turn at this table.
 func (t *table) isGone(ctx context.Context, row *storage.Row) bool {
-	return row.Hidden || t.history.MessageOf(ctx, t.room, *row).Card == ""
+	return row.Hidden || entrytext.IsResult(row) || t.history.MessageOf(ctx, t.room, *row).Card == ""
 }
 
 func (t *table) add(id string, row *storage.Row) *board {

@@ -31,6 +31,8 @@ func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, 
 		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be corrected.")
 	case d.Kind == chat.KindEdited && m.Card != "":
 		return 0, chat.Errorf(chat.CodeForbidden, "A poll, a list or minutes cannot be corrected.").WithHint("Close it, and open a new one.")
+	case d.Kind == chat.KindEdited && entrytext.IsResult(of):
+		return 0, chat.Errorf(chat.CodeForbidden, "A result cannot be corrected.").WithHint("Every member counts the votes.")
 	case d.Kind == chat.KindEdited && !own:
 		return 0, chat.Errorf(chat.CodeForbidden, "Only %s can correct this message.", m.Author())
 	case d.Kind == chat.KindDeleted && !own && !decides:

@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"tertulia/chat"
+	"tertulia/internal/card"
 	"tertulia/node/internal/filecache"
 	"tertulia/ordering"
 )
@@ -21,6 +22,9 @@ func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payl
 	}
 	m := s.history.MessageOf(ctx, r, row)
 	p.Text, p.From = m.Text, cmp.Or(m.Forwarded, m.Sender)
+	if m.Result != nil { // the copy is not a reply to the card, so it needs the title
+		p.Text = card.Report(m.Result, m.Result.Language)
+	}
 	switch {
 	case m.Deleted():
 		return chat.ErrDeleted

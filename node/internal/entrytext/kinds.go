@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji"
+	"tertulia/internal/card"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/storage"
@@ -78,7 +79,7 @@ func Changes(c, of *storage.Row) bool {
 	//exhaustive:ignore
 	switch c.Kind {
 	case ordering.LineEdited:
-		return own && c.Line.Text != ""
+		return own && c.Line.Text != "" && !IsResult(of)
 	case ordering.LineDeleted:
 		return own
 	case ordering.LineReacted, ordering.LineUnreacted:
@@ -89,6 +90,12 @@ func Changes(c, of *storage.Row) bool {
 		return own && c.Line.Text != "" // it may open the card
 	}
 	return c.Line.Changes // a decision of an administrator
+}
+
+// IsResult reports whether a line posts the result of a card. Such a line cannot be edited.
+func IsResult(row *storage.Row) bool {
+	_, ok := card.ResultOf(row.ClientID)
+	return ok && row.Kind.Said()
 }
 
 // ChangeOf returns what a line that nobody spoke tells.

@@ -22,6 +22,8 @@ func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message
 	switch {
 	case c.Kind == ordering.LineEdited && of.Line.Empty() && of.Line.Sender == "": // the message came without its body
 		m.Hide()
+	case c.Kind == ordering.LineEdited && entrytext.IsResult(&of): // earlier versions allowed that
+		m.Hide()
 	case entrytext.Changes(c, &of):
 		m.Change.Overruled = r.View().OverrulesPin(c)
 	case c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil, // it came without its body

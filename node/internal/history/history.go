@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/card"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
@@ -32,6 +33,8 @@ type History struct {
 
 	// Complete, if it is set, adds to a room what other parts know of it.
 	Complete func(context.Context, ordering.RoomID, *chat.Room)
+	// Count returns a card for the message that posts its result. It must be set before a message is read.
+	Count func(ctx context.Context, r *replica.Room, id string) (chat.Card, error)
 }
 
 // New returns the history of some rooms.
@@ -179,6 +182,9 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	}
 	if row.Dismissed {
 		m.Hide()
+	}
+	if id, ok := card.ResultOf(row.ClientID); ok && m.Kind.Said() && !m.Unreadable && !m.Deleted() && !m.Hidden {
+		h.asResult(ctx, r, &m, id)
 	}
 	if owner, known := v.Authors.Owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && (onPhone || known && owner.Person != row.ClientKey) {
 		m.Change.At = v.TitleOf(row.ID.Origin.Device)

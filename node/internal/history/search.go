@@ -84,7 +84,7 @@ func (s *sieve) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Messag
 	}
 	if hit.Kind != ordering.LineEdited || hit.Line.ReplyTo == nil {
 		m = s.history.MessageOf(ctx, s.rooms[i], hit.Row)
-		return m, isFindable(&m) && (!m.Edited || search.Matches(s.query, &m))
+		return m, isFindable(&m) && (!m.Edited && m.Result == nil || search.Matches(s.query, &m))
 	}
 	of := messageIn{s.rooms[i], *hit.Line.ReplyTo}
 	if s.known[of] == nil {

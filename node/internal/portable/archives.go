@@ -35,6 +35,9 @@ type Archives struct {
 	cache *filecache.Cache
 	erase func(context.Context, ordering.RoomID) error
 
+	// Misstates reports whether an export must leave out the text of a line. It may be nil.
+	Misstates func(context.Context, *replica.Room, *storage.Row) bool
+
 	importing sync.Mutex // held while an archive is made or removed
 }
 

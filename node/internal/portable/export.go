@@ -40,6 +40,7 @@ func (as *Archives) Export(ctx context.Context, ref string, tentative bool, each
 	}
 	v := r.View()
 	x := NewExporter(as.host.Store, v.Meta, r.Keyring(), v.NameOf)
+	x.withholds = func(row *storage.Row) bool { return as.Misstates != nil && as.Misstates(ctx, r, row) }
 	lines := x.lines(ctx, v.Order.FinalIndex)
 	if tentative && v.Meta.State != string(chat.Joining) { // a preview is shown then, without what it depends on
 		lines = x.withTail(ctx, lines)
@@ -66,6 +67,8 @@ type Exporter struct {
 	ring   *roomkey.Ring
 	name   func(ordering.Origin) string // node ids
 	chains map[ordering.Origin]*exportedChain
+
+	withholds func(*storage.Row) bool // reports whether a line is exported without its text; may be nil
 }
 
 // NewExporter returns an Exporter of a room. name returns the node id of an origin.
@@ -178,7 +181,7 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 	var p *ordering.Payload
 	if e.Kind.Encrypted() {
 		p, _ = x.ring.Read(e) // nil if its key is not here
-		forgotten := p != nil && (p.Text != "" || p.File != nil) && (row.Line.Empty() || row.Dismissed)
+		forgotten := p != nil && (p.Text != "" || p.File != nil) && (row.Line.Empty() || row.Dismissed || x.withholds != nil && x.withholds(&row))
 		if p == nil || e.Client == nil || forgotten {
 			line.Unreadable, line.Sender, line.said = true, row.Line.Sender, &row.Line
 			return line, nil

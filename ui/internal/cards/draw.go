@@ -120,7 +120,7 @@ func Draw(v *cardview.View, width float32, look Look) *Drawing {
 
 func (d *Drawing) items() {
 	items, most := d.view.Items, maxItems
-	if len(items) > 0 && (items[0].Mark == cardview.MarkRadio || items[0].Mark == cardview.MarkCheck) {
+	if len(items) > 0 && (items[0].Bar || items[0].Mark == cardview.MarkRadio || items[0].Mark == cardview.MarkCheck) {
 		most = maxChoices
 	}
 	if !d.look.whole && len(items) > most+1 { // the link takes the room of an item

@@ -161,7 +161,7 @@ func (d *Desk) saveCSV(v *cardview.View, a *cardview.Action) {
 		if err != nil {
 			return err
 		}
-		return card.CSV(w, c)
+		return card.CSV(w, c, string(kit.Lang()))
 	})
 }
 

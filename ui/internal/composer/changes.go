@@ -46,7 +46,7 @@ func (e *Editor) StartEdit(m *chat.Message) {
 // editLast has the last message of one's own corrected.
 func (e *Editor) editLast() {
 	for i := range slices.Backward(e.shown.Messages) {
-		if m := &e.shown.Messages[i]; present.Own(m) && present.CanRead(m) && m.Forwarded == "" && m.Card == "" {
+		if m := &e.shown.Messages[i]; present.MayEdit(m) {
 			e.StartEdit(m)
 			return
 		}

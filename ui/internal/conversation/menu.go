@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
@@ -63,7 +64,7 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	add(c.MayAnswer(m) && byKeys, phrase.React, kit.ReactIcon, func() { c.AskReaction(id) })
 	items = append(items, c.ChangeItems(m)...)
 	add(c.List.IsSelected(id), phrase.CopyPart, theme.ContentCopyIcon(), func() { c.List.Copy(c.App.Clipboard()) })
-	add(present.CanRead(m) && m.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() { c.App.Clipboard().SetContent(m.Text) })
+	add(present.CanRead(m) && m.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() { c.App.Clipboard().SetContent(cardview.TextOf(m, kit.Lang())) })
 	add(link != "", phrase.CopyLink, theme.MailAttachmentIcon(), func() { c.App.Clipboard().SetContent(link) })
 	items = append(items, c.fileItems(m)...)
 	var selected []chat.Message
@@ -163,7 +164,7 @@ func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 		return nil
 	}
 	var items []*fyne.MenuItem
-	if present.Own(m) && m.Forwarded == "" && m.Card == "" {
+	if present.MayEdit(m) {
 		items = append(items, kit.Item(kit.Tr(phrase.Edit), theme.DocumentCreateIcon(), func() { c.Editor.StartEdit(m) }))
 	}
 	if room.MayPin() && !m.Forgotten() {

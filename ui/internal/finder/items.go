@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/markup"
 	"tertulia/internal/present"
 	"tertulia/internal/zone"
@@ -14,7 +15,7 @@ import (
 // hitItem shows a message that was found by a text, in the words around the
 // first of it.
 func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
-	whole := present.PlainLine(kit.Lang(), m.Text)
+	whole := present.PlainLine(kit.Lang(), cardview.TextOf(m, kit.Lang()))
 	if m.File != nil {
 		whole = "📎 " + markup.VisibleLine(m.File.Name) + "  " + whole
 	}

@@ -4,7 +4,10 @@ import (
 	"context"
 	"slices"
 
+	"fyne.io/fyne/v2"
+
 	"tertulia/chat"
+	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/markup"
@@ -27,7 +30,7 @@ func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), also)}
 	}
 	var doors []door
-	ticks := kit.Column(2)
+	notes, ticks := kit.Column(2), kit.Column(2)
 	s := d.AskSure(kit.Tr(phrase.RemoveTitle, title), kit.Tr(phrase.RemoveSure, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
 		s.Action.Disable()
 		ticked := slices.DeleteFunc(slices.Clone(doors), func(o door) bool { return !o.tick.Checked })
@@ -39,7 +42,8 @@ func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 			}
 			return d.Node.RemoveMember(ctx, room.ID, m.PeerID)
 		}, s.Done)
-	}, ticks)
+	}, notes, ticks)
+	d.noteOpenCards(s, notes, room.ID)
 	offer := func(label, why string, shut func(context.Context, string) error) {
 		tick := kit.NewToggle(kit.Tr(label), true)
 		doors = append(doors, door{tick, shut})
@@ -56,6 +60,22 @@ func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 	present.Fetch(d.Calls, phones.PhoneAddresses, func(all []chat.PhoneAddress, _ error) { // a node that refuses this lets us stop no code
 		if codes := slices.DeleteFunc(all, func(a chat.PhoneAddress) bool { return a.RoomID != room.ID }); len(codes) > 0 {
 			offer(phrase.RemoveStop, phrase.RemoveStopWhy, func(ctx context.Context, _ string) error { return stopCodes(ctx, phones, codes) })
+		}
+	})
+}
+
+// noteOpenCards adds to the sheet of a removal what it means for an open vote or list of speakers.
+func (d *Dialogs) noteOpenCards(s *kit.Sheet, notes *fyne.Container, room string) {
+	node, ok := d.Node.(cardview.Node)
+	if notes.Hide(); !ok {
+		return
+	}
+	lang := kit.Lang()
+	present.Fetch(d.Calls, func(ctx context.Context) ([]string, error) { return cardview.RemovalNotes(ctx, node, room, lang), nil }, func(all []string, _ error) {
+		for _, note := range all {
+			notes.Add(kit.Small(note))
+			notes.Show()
+			s.Fit()
 		}
 	})
 }

@@ -369,7 +369,7 @@ export interface Member {
   below?: string;
   online?: boolean;
   mayRemove?: boolean;
-  /** What removing this member does, if that is not the usual. */
+  /** What removing this member does. It comes with `mayRemove`. */
   removeAbout?: string;
 }
 

@@ -38,7 +38,7 @@ export function CardView({ room, card, inRow }: Props) {
   const vote = card.actions?.find((action) => action.needs === "choices");
   const actions = card.actions?.filter((action) => action !== vote) ?? [];
   const chosen = chosenIn(card);
-  const options = items.some(({ mark }) => mark === "radio" || mark === "check");
+  const options = items.some(({ mark, bar }) => bar || mark === "radio" || mark === "check");
   const waits = waitsOn(card.id);
   const shown = inRow && !options ? items.slice(0, rowItems) : items;
   const run = (action: Action) => {

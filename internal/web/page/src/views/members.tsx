@@ -13,11 +13,9 @@ export function Members({ room }: { room: string }) {
   const [text, setText] = useState("");
   const answer = useAnswer({ call: "members", room, text });
   const members = answer?.members ?? [];
-  const remove = ({ key, title, removeAbout }: Member) => {
+  const remove = ({ key, title, removeAbout = "" }: Member) => {
     const blanks = { Name: title, Room: state.head.title };
-    confirm(t("RemoveTitle", blanks), removeAbout ?? t("RemoveSure", blanks), t("Remove"), () =>
-      act({ call: "remove", room, key }),
-    );
+    confirm(t("RemoveTitle", blanks), removeAbout, t("Remove"), () => act({ call: "remove", room, key }));
   };
   return (
     <Sheet title={t("Members")} kind="tall">

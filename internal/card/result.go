@@ -1,0 +1,61 @@
+package card
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// The node that closed a card posts its result as a reply, because earlier versions can only show text. Readers
+// recognize that message by its client id, ignore its text, and show their own count instead.
+
+const resultPrefix = "tertulia/result/"
+
+// ResultID returns the client id of the message that posts the result of a card.
+func ResultID(card string) string { return resultPrefix + card }
+
+// ResultOf returns the id of the card whose result a message with the given client id posts, if it posts one.
+func ResultOf(clientID string) (card string, ok bool) {
+	return strings.CutPrefix(clientID, resultPrefix)
+}
+
+// Report returns the result of a card as text for people, in the given language. Unlike Result, it has the title and
+// says whether the count is final, so it can be read without the card. Its wording may change between versions.
+func Report(c *chat.Card, language string) string {
+	say, w := In(language), wordsOf(language)
+	head := Types[c.Type].sign + " "
+	switch {
+	case !c.Closed:
+		return head + say("Still open", "Ainda em aberto") + ": " + oneLine(c.Title)
+	case c.State != chat.Final:
+		head += say("Provisional result", "Resultado provisório")
+	default:
+		head += pick(c.Type == chat.CardPoll, w.result, w.closed)
+	}
+	translated := *c
+	translated.Language, translated.Items = language, itemsIn(c, language)
+	for i := range translated.Items {
+		translated.Items[i].Text = oneLine(translated.Items[i].Text) // an option must not pass for a verdict
+	}
+	lines := strings.Split(Result(&translated), "\n")
+	lines[0] = head + ": " + oneLine(c.Title)
+	if c.Verdict != "" && c.Unofficial {
+		lines = append(lines, fmt.Sprintf(say("Opened by %s, not by an administrator.", "Aberta por %s, não por um administrador."), c.Author.Called()))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// itemsIn returns a copy of a card's items, in which the choices of a decision are in the given language.
+func itemsIn(c *chat.Card, language string) []chat.CardItem {
+	items := slices.Clone(c.Items)
+	if c.Majority != "" {
+		for i := range min(len(items), chat.VoteAbstain) {
+			items[i].Text = wordsOf(language).choices[i]
+		}
+	}
+	return items
+}
+
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

@@ -1,0 +1,23 @@
+package cardview
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+// RemovalNotes returns sentences about what the removal of a person means for the open cards of a room. There are
+// none if the cards cannot be read, since that must not prevent a removal.
+func RemovalNotes(ctx context.Context, node Node, room string, lang locale.Language) (notes []string) {
+	open, _ := node.Cards(ctx, chat.CardQuery{Room: room, Open: true})
+	if slices.ContainsFunc(open, func(c chat.Card) bool { return c.Type == chat.CardPoll }) {
+		notes = append(notes, lang.Tr(phrase.RemovalBallot))
+	}
+	if slices.ContainsFunc(open, func(c chat.Card) bool { return c.Type == chat.CardSpeakers }) {
+		notes = append(notes, lang.Tr(phrase.RemovalHand))
+	}
+	return notes
+}

@@ -1,0 +1,117 @@
+package cards
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// Usher takes people who were removed from a room, or left it, off its open lists of speakers. The rules of a card
+// know nothing of membership and cannot change, so the usher makes the ordinary move by which a chair lowers a hand.
+// Every node that chairs a list does so. Earlier versions and minutes then have the same list.
+type Usher struct {
+	keeper *Keeper
+	due    sync.Map      // has the id of each room that somebody may have left
+	wake   chan struct{} // signals that due has grown
+}
+
+// NewUsher returns an usher for the rooms of a keeper.
+func NewUsher(k *Keeper) *Usher { return &Usher{keeper: k, wake: make(chan struct{}, 1)} }
+
+// Came is called for each commit, on the room's goroutine.
+func (u *Usher) Came(r *replica.Room, w *storage.Write) {
+	if !slices.ContainsFunc(w.Entries, func(e storage.Entry) bool {
+		return e.Entry.Kind == ordering.LineRemoved || e.Entry.Kind == ordering.LineDecision || e.Entry.Kind == ordering.LineLeft
+	}) {
+		return
+	}
+	u.due.Store(r.ID, true)
+	select {
+	case u.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Run lowers hands from when ready is closed until ctx ends. It first checks all rooms, in case the node stopped
+// between a removal and its move.
+func (u *Usher) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+	select {
+	case <-ready:
+	case <-ctx.Done():
+	}
+	for first := true; ctx.Err() == nil; first = false {
+		for _, r := range u.keeper.rooms.All() {
+			if _, due := u.due.LoadAndDelete(r.ID); !due && !first || !r.Running() || u.keeper.host.Mailbox {
+				continue
+			}
+			if err := u.lowerHands(ctx, r, send); err != nil && ctx.Err() == nil {
+				r.Log.Debug("could not take a removed person off a list of speakers", "err", err)
+			}
+		}
+		select {
+		case <-u.wake:
+		case <-ctx.Done():
+		}
+	}
+	return nil
+}
+
+func (u *Usher) lowerHands(ctx context.Context, r *replica.Room, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+	var lists []*board
+	err := u.keeper.at(ctx, r, func(t *table) error {
+		all, err := t.listed(ctx)
+		lists = slices.DeleteFunc(slices.Clone(all), func(b *board) bool { return b.Opening().Type != chat.CardSpeakers || b.Close() != nil })
+		return err
+	})
+	if err != nil || len(lists) == 0 {
+		return err
+	}
+	if err := r.Refresh(ctx); err != nil { // the view may not have the removal yet
+		return err
+	}
+	gone := formerPeople(r.View())
+	for _, b := range lists {
+		id, chair := b.message.ID.String(), u.keeper.speaker(ctx, card.Voter{Key: b.message.ClientKey})
+		found, err := u.keeper.Cards(ctx, chat.CardQuery{Room: r.ID.String(), Username: chair, IDs: []string{id}})
+		if err != nil {
+			return err
+		}
+		if len(found) == 0 || !found[0].Chair {
+			continue
+		}
+		for _, item := range found[0].Items {
+			if item.Done || !gone[item.ID] {
+				continue
+			}
+			lower := chat.Draft{Room: r.ID.String(), Username: chair, Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoLower, Item: item.ID}}
+			if _, err := send(ctx, lower); err != nil && chat.CodeOf(err) != chat.CodeNotFound { // another chair may have been faster
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// formerPeople returns the ids of the people who have written in a room and no longer can.
+func formerPeople(v *roomview.View) map[string]bool {
+	gone := map[string]bool{}
+	for _, authors := range v.Authors {
+		for _, a := range authors {
+			gone[card.Voter{Key: a.Person}.ID()] = true
+		}
+	}
+	for _, p := range v.Phones.List {
+		gone[card.Voter{Key: p.Person}.ID()] = true
+	}
+	for key := range v.Writers(func(ordering.DeviceKey, storage.Author) bool { return true }) {
+		delete(gone, card.Voter{Key: key}.ID())
+	}
+	return gone
+}

@@ -1,0 +1,55 @@
+package erasure
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/node/internal/replica"
+	"tertulia/storage"
+)
+
+// eraseResults erases the posted results of erased cards, and the edits that earlier versions made to them. It starts
+// from the erased moves and not from deletions, so it also finds a result that arrived after its card was erased, or
+// that an earlier version left on the disk.
+func (x *Eraser) eraseResults(ctx context.Context, r *replica.Room) error {
+	var texts []storage.Row
+	for after, more := uint64(0), true; more; {
+		moves, err := x.host.Store.ErasedFramingMoves(ctx, r.ID, after, chat.MaxPage)
+		if err != nil {
+			return err
+		}
+		for i := range moves {
+			found, err := x.resultsAfter(ctx, r, &moves[i])
+			if err != nil {
+				return err
+			}
+			texts, after = append(texts, found...), moves[i].Arrival
+		}
+		more = len(moves) == chat.MaxPage
+	}
+	return x.Forget(ctx, texts)
+}
+
+// resultsAfter returns the result that the device of a closing move has posted, with its edits, unless they are erased.
+func (x *Eraser) resultsAfter(ctx context.Context, r *replica.Room, move *storage.Row) (texts []storage.Row, err error) {
+	if move.Line.ReplyTo == nil {
+		return nil, nil
+	}
+	for _, author := range r.View().Authors[move.ID.Origin.Device] {
+		result, found, err := x.host.Store.Client(ctx, r.ID, author.Person, card.ResultID(move.Line.ReplyTo.String()))
+		var wordings []storage.Row
+		if found {
+			wordings, err = x.history.Wordings(ctx, r, &result, chat.MaxPage)
+		}
+		if err != nil {
+			return nil, err
+		}
+		for _, row := range wordings {
+			if !row.Line.Empty() {
+				texts = append(texts, row)
+			}
+		}
+	}
+	return texts, nil
+}

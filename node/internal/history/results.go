@@ -1,0 +1,51 @@
+package history
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/internal/card"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// asResult replaces the content of a posted result with this node's own count of the card id. Nothing that the
+// sender wrote is kept, since an older or modified node may have written anything.
+func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message, id string) {
+	m.Text, m.File, m.Album, m.Forwarded, m.Card, m.ReplyTo = "", nil, "", "", "", ""
+	of, err := h.Row(ctx, r, id)
+	if err != nil || entrytext.IsResult(&of) {
+		m.Unreadable = true
+		return
+	}
+	m.ReplyTo = of.ID.String()
+	switch original := h.MessageOf(ctx, r, of); {
+	case original.Deleted():
+		m.Take(&chat.Message{Kind: chat.KindDeleted})
+		m.DeletedBy = original.DeletedBy
+		return
+	case original.Hidden, original.Forgotten():
+		return // without a text, the result reads as forgotten
+	}
+	c, err := h.Count(ctx, r, m.ReplyTo)
+	if err != nil { // the card's key or its opening may still arrive
+		m.Unreadable = true
+		return
+	}
+	m.Result, m.Text = &c, card.Result(&c)
+	if !c.Closed || m.State == chat.Final && c.State != chat.Final { // the short form would pass for a final result
+		m.Text = card.Report(&c, c.Language)
+	}
+}
+
+// Misstates reports whether a stored line must not be exported with its signed text: it is a result that differs from
+// this node's count or whose card is gone, or it edits a result.
+func (h *History) Misstates(ctx context.Context, r *replica.Room, row *storage.Row) bool {
+	if row.Kind == ordering.LineEdited && row.Line.ReplyTo != nil {
+		of, err := h.Row(ctx, r, row.Line.ReplyTo.String())
+		return err == nil && entrytext.IsResult(&of)
+	}
+	return entrytext.IsResult(row) && h.MessageOf(ctx, r, *row).Text != row.Line.Text
+}
