@@ -146,12 +146,11 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	chair.taps(button("Close the vote"), openDialog.with(button("Close the vote")))
 	bia.sees(row("Result · Decision").with(wording("Opened by Caio, not by an administrator")))
 	wall.do("holds", `!document.querySelector(".verdict")`)
-	host := h.host.attach("Ana")
-	fmt.Fprintln(host.stdin, `{"decision":"Shall we buy a pump?","voters":["Bia"]}`)
-	pump := host.expect("the host's decision", 1, func(l line) bool { return l.Event == "message" && strings.Contains(l.Text, "pump") }).ID
+	fmt.Fprintln(h.ana.stdin, `{"decision":"Shall we buy a pump?","voters":["Bia"]}`)
+	pump := h.ana.expect("the host's decision", 1, func(l line) bool { return l.Event == "message" && strings.Contains(l.Text, "pump") }).ID
 	bia.taps(row("Shall we buy a pump?").with(choice("radio", "For")))
 	wall.sees(wording("1 of 1 have voted"))
-	fmt.Fprintf(host.stdin, `{"close":%q}`+"\n", pump)
+	fmt.Fprintf(h.ana.stdin, `{"close":%q}`+"\n", pump)
 	wall.sees(wording("Carried"), wording("Final result"))
 	wall.do("resize", 1920, 1080)
 	wall.picture("wall")

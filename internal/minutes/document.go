@@ -24,6 +24,7 @@ const (
 	paragraph shape = "text"
 	roll      shape = "roll" // names; it is indented in a text, so that none passes for a verdict
 	verdict   shape = "verdict"
+	warning   shape = "warning"
 	fact      shape = "fact"    // label: text
 	person    shape = "person"  // label is a name, and text a key
 	count     shape = "count"   // label is an option, text its votes, and note the voters
@@ -35,6 +36,7 @@ type block struct {
 	shape                   shape
 	lead, label, text, note string
 	index                   uint64 // of the message that it is about
+	formatted               bool   // the marks in text are rendered
 }
 
 // part is a section with its name for a Fault.
@@ -54,6 +56,7 @@ func (m *Minutes) document() []part {
 		{shape: fact, label: w.when, text: m.From.Format(minute) + " – " + end + m.From.Format(" (UTC-07:00)")},
 		{shape: fact, label: w.author, text: m.Author.Name, note: when(m.isShared(m.Author), Digits(m.Author.Key))},
 	}
+	head = append(head, m.warnings()...)
 	keys, names := []block{{shape: section, text: w.keys}}, []string{}
 	for _, v := range m.Present {
 		keys, names = append(keys, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)}), append(names, m.called(v))
@@ -70,13 +73,38 @@ func (m *Minutes) document() []part {
 	for _, text := range w.proves {
 		proof = append(proof, block{shape: paragraph, text: text})
 	}
+	if m.version() >= 2 {
+		proof = append(proof, block{shape: paragraph, text: m.addedWords().administrators})
+	}
 	proof = append(proof, m.authorsKey(),
 		block{shape: fact, label: w.roomID, text: m.Room.String()}, block{shape: fact, label: w.places, text: fmt.Sprintf("%d – %d", s.First, s.Last)},
 		block{shape: fact, label: w.order, text: s.Order}, block{shape: fact, label: w.digest, text: m.Digest})
 	return []part{
-		{"heading", head}, {"present", present}, {"decisions", m.results(w, w.decisions, true)}, {"results", m.results(w, w.results, false)},
+		{"heading", head}, {"present", present},
+		{"decisions", m.results(w, func(c *chat.Card) bool { return c.Majority != "" && !c.Unofficial }, block{shape: section, text: w.decisions})},
+		{"others", m.results(w, isOther, block{shape: section, text: m.addedWords().others}, block{shape: paragraph, text: m.addedWords().othersAre})},
+		{"results", m.results(w, func(c *chat.Card) bool { return c.Majority == "" }, block{shape: section, text: w.results})},
 		{"conversation", m.conversation(w)}, {"signatures", signed}, {"keys", keys}, {"proof", proof},
 	}
+}
+
+// isOther reports whether c is a decision that no administrator opened.
+func isOther(c *chat.Card) bool { return c.Majority != "" && c.Unofficial }
+
+// warnings returns the blocks that tell of votes without a result. Version 1 has none.
+func (m *Minutes) warnings() (list []block) {
+	if m.version() < 2 {
+		return nil
+	}
+	for _, c := range m.Cards {
+		if c.Type == chat.CardPoll && !c.Closed {
+			list = append(list, block{shape: warning, text: fmt.Sprintf(m.addedWords().stillOpen, c.Title)})
+		}
+	}
+	if m.strays > 0 {
+		list = append(list, block{shape: warning, text: fmt.Sprintf(m.addedWords().strays, m.strays)})
+	}
+	return list
 }
 
 func (m *Minutes) authorsKey() block {
@@ -101,7 +129,7 @@ func (m *Minutes) conversation(w *words) []block {
 			list = append(list, block{shape: subject, text: day, index: s.Index})
 		}
 		b := block{
-			shape: message, index: s.Index, lead: fmt.Sprintf("%d · %s", s.Index, at.Format("15:04")), label: m.writer(s), text: p.Text,
+			shape: message, index: s.Index, lead: fmt.Sprintf("%d · %s", s.Index, at.Format("15:04")), label: m.writer(s), text: p.Text, formatted: m.version() >= 2,
 			note: notes(
 				when(s.Gone, w.deleted), when(s.deleted && !s.Gone, w.later), when(s.Unread && !s.deleted, w.unread), when(p.Bot, w.bot),
 				when(p.From != "", fmt.Sprintf(w.forwarded, p.From)), when(s.edited, w.edited)),
@@ -137,14 +165,14 @@ func (m *Minutes) tellsResult(s, of *said) bool {
 	return c.Closed && c.Index < s.Index && s.Entry.Origin.Device == of.closer && s.payload.Text == card.Result(c)
 }
 
-// results returns the section of the decisions, or that of all other cards.
-func (m *Minutes) results(w *words, heading string, decisions bool) (list []block) {
+// results returns the section of the cards that match, below its heading. It is empty if none does.
+func (m *Minutes) results(w *words, match func(*chat.Card) bool, heading ...block) (list []block) {
 	for _, s := range m.said {
-		if s.board == nil || (m.Cards[s.card].Majority != "") != decisions {
+		if s.board == nil || !match(&m.Cards[s.card]) {
 			continue
 		}
 		if list == nil {
-			list = []block{{shape: section, text: heading}}
+			list = heading
 		}
 		for _, b := range m.result(w, s) {
 			b.index = s.Index
@@ -187,6 +215,9 @@ func (m *Minutes) result(w *words, s *said) []block {
 	default:
 		state = fmt.Sprintf(w.closed, m.calledAll(c.ClosedBy))
 	}
+	if m.version() >= 2 {
+		state = fmt.Sprintf(m.addedWords().openedBy, m.calledAll(c.Author)) + " " + state
+	}
 	if c.Type == chat.CardPoll {
 		return m.poll(w, c, state, lateOn(s))
 	}
@@ -217,7 +248,7 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []
 	}
 	facts := fmt.Sprintf(w.voted, c.Voted) + when(c.Several, " "+w.several)
 	if c.Majority != "" {
-		list[0].label = w.decision
+		list[0].label = cmp.Or(when(c.Unofficial, m.addedWords().vote), w.decision)
 		missing := slices.DeleteFunc(slices.Clone(c.Missing), func(p chat.Person) bool {
 			return slices.ContainsFunc(late.uncounted, func(l chat.Person) bool { return l.ID == p.ID })
 		})
@@ -228,7 +259,7 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []
 		state += " " + fmt.Sprintf(w.changed, cmp.Or(when(!c.HideNames, m.calledAll(late.changed...)), strconv.Itoa(n)))
 	}
 	list = append(list, block{shape: paragraph, text: facts + " " + state + when(!counted, " "+w.hidden)})
-	if c.Verdict != "" {
+	if c.Verdict != "" && !c.Unofficial {
 		list = append(list, block{shape: verdict, text: w.verdicts[c.Verdict]})
 	}
 	return list

@@ -17,8 +17,11 @@ import (
 	"tertulia/ordering"
 )
 
-// Version is the version of the minutes that this package draws up.
-const Version = 1
+// Version is the version of the minutes that this package draws up. It also reads and verifies all earlier ones.
+//
+// Version 2 lists decisions that no administrator opened apart, warns of open votes, renders the formatting of
+// messages, and leaves out posted results.
+const Version = 2
 
 // Role says what an Exhibit shows.
 type Role string
@@ -37,7 +40,7 @@ type Exhibit struct {
 	Role  Role   `json:"role"`
 	Index uint64 `json:"message,omitempty"` // in the final order
 
-	Admin  bool   `json:"admin,omitempty"`  // card.Played.Admin
+	Admin  bool   `json:"admin,omitempty"`  // card.Played.Admin; of a move that opens a card: the card is official
 	Gone   bool   `json:"gone,omitempty"`   // the message was deleted within the stretch
 	Unread bool   `json:"unread,omitempty"` // nobody can read it, or it is a move on a card that was deleted while open
 	About  uint64 `json:"about,omitempty"`  // the index of the message in the stretch that it corrects
@@ -59,6 +62,16 @@ func (x *Exhibit) IsMove() bool {
 // Is reports whether the entry is of a kind, and a person has signed it.
 func (x *Exhibit) Is(k ordering.Kind) bool { return x.Entry.Client != nil && x.Entry.Kind == k }
 
+// IsPostedResult reports whether the entry is a posted result that minutes of the given version leave out. Minutes
+// count the votes themselves, so they need neither that text nor its edits.
+func (x *Exhibit) IsPostedResult(version int) bool {
+	if version < 2 || !x.Is(ordering.LineMessage) {
+		return false
+	}
+	_, ok := card.ResultOf(x.Entry.Client.ID)
+	return ok
+}
+
 // Minutes is what a stretch of a room says.
 type Minutes struct {
 	Room    ordering.RoomID
@@ -73,11 +86,14 @@ type Minutes struct {
 	Later    int // messages that were deleted after the stretch
 	Unshown  int // messages, corrections and moves that are left out for another reason
 
+	strays   int // votes on polls that began before the stretch
 	evidence []Exhibit
 	said     []*said
 	names    map[ordering.PersonKey]string
 	bearers  map[string]ordering.PersonKey // of each name; zero if there are several
 }
+
+func (m *Minutes) version() int { return m.Opening.Stretch.Version }
 
 // Signer is a person who has signed.
 type Signer struct {
@@ -92,6 +108,7 @@ type said struct {
 	payload         ordering.Payload
 	edited, deleted bool
 	board           *card.Board        // nil unless it is a card
+	official        bool               // an administrator opened its card; known from version 2 on
 	card            int                // its place in Minutes.Cards
 	closer          ordering.DeviceKey // that wrote its close
 	closed          time.Time          // by that device's clock
@@ -145,7 +162,8 @@ func (r *reading) take(x *Exhibit) error {
 	if r.To = r.timeOf(x); x.Index == r.Opening.Stretch.First {
 		r.From = r.To
 	}
-	message, edit, acts := x.Is(ordering.LineMessage), x.Is(ordering.LineEdited), x.IsMove() || x.Is(ordering.LineJoined)
+	message := x.Is(ordering.LineMessage) && !x.IsPostedResult(r.version())
+	edit, acts := x.Is(ordering.LineEdited), x.IsMove() || x.Is(ordering.LineJoined)
 	shown := message && !x.Unread && !r.deleted[x.Index] || acts && !x.Unread || edit && x.About > 0 && !r.deleted[x.About]
 	switch {
 	case shown && err != nil, x.Gone && !r.deleted[x.Index]:
@@ -175,6 +193,8 @@ func (r *reading) take(x *Exhibit) error {
 		of.payload.Text, of.edited = p.Text, true
 	case x.IsMove() && of != nil:
 		r.play(of, x, by, p.Text)
+	case x.IsMove() && card.Decode(p.Text).Do == chat.DoVote:
+		r.strays++
 	}
 	return nil
 }
@@ -192,10 +212,10 @@ func (r *reading) say(s *said) {
 func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
 	move := card.Decode(text)
 	if of.board == nil {
-		if since := card.Types[move.Opens()].Since; of.Entry.Client.Key != by.Key || since == 0 || since > Version {
+		if since := card.Types[move.Opens()].Since; of.Entry.Client.Key != by.Key || since == 0 || since > r.version() {
 			return
 		}
-		of.board = card.New(of.Entry.ID().String(), by.Key)
+		of.board, of.official = card.New(of.Entry.ID().String(), by.Key), x.Admin
 	}
 	err := of.board.Play(card.Played{
 		Move: move, By: by, Time: r.timeOf(x), Admin: x.Admin, Home: x.Entry.Origin.Device == of.Entry.Origin.Device, Index: x.Index,
@@ -232,6 +252,7 @@ func (m *Minutes) showCards() {
 	for _, s := range m.said {
 		if s.board != nil {
 			c, _ := s.board.Show(reader)
+			c.Unofficial = m.version() >= 2 && !s.official
 			s.card, m.Cards = len(m.Cards), append(m.Cards, c)
 		}
 	}
@@ -240,8 +261,8 @@ func (m *Minutes) showCards() {
 // digest covers all that the minutes say. It has messages by the order hash, so a later deletion does not change it.
 func (m *Minutes) digest() string {
 	h, o, s := sha256.New(), m.Opening, m.Opening.Stretch
-	fmt.Fprintf(h, "tertulia minutes v1\n%x %x\n%x %x %x\n%d %d %s %s %d\n",
-		m.Room[:], m.Author.Key[:], s.Room, o.Title, o.Language, s.First, s.Last, s.Before, s.Order, s.Zone)
+	fmt.Fprintf(h, "tertulia minutes v%d\n%x %x\n%x %x %x\n%d %d %s %s %d\n",
+		s.Version, m.Room[:], m.Author.Key[:], s.Room, o.Title, o.Language, s.First, s.Last, s.Before, s.Order, s.Zone)
 	for _, x := range m.evidence {
 		if x.Role == Place {
 			fmt.Fprintf(h, "%t %t %t %d\n", x.Admin, x.Gone, x.Unread, x.About)

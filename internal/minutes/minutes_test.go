@@ -2,6 +2,7 @@ package minutes
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ed25519"
 	"crypto/sha256"
 	"errors"
@@ -41,10 +42,13 @@ type room struct {
 	clock   uint64
 	genesis Exhibit
 	places  []Exhibit
+
+	version  int    // of the minutes that drawUp returns
+	clientID string // of the next entry; "" for a unique one
 }
 
 func newRoom() *room {
-	r := new(room)
+	r := &room{version: 1}
 	r.genesis = r.write(Office, ana, ordering.KindGenesis, nil)
 	r.id = ordering.RoomID(r.genesis.Hash)
 	return r
@@ -55,7 +59,8 @@ func (r *room) write(role Role, by member, kind ordering.Kind, payload []byte) E
 	device := ordering.DeviceKey(by.voter().Key)
 	e := ordering.Entry{Room: r.id, Origin: ordering.Origin{Device: device}, Seq: r.clock, TS: r.clock, WallMS: 1790000000000 + int64(r.clock)*47000, Kind: kind, Body: payload}
 	if kind.Encrypted() {
-		e.Client, e.Body = ordering.SignClient(by.key, r.id, 0, device, fmt.Sprint(r.clock), payload), []byte("sealed")
+		e.Client, e.Body = ordering.SignClient(by.key, r.id, 0, device, cmp.Or(r.clientID, fmt.Sprint(r.clock)), payload), []byte("sealed")
+		r.clientID = ""
 	}
 	sealed := ordering.Seal(e).Erase()
 	hash := sealed.Hash()
@@ -87,7 +92,7 @@ func (r *room) open(by member, o card.Opening) *ordering.EntryID {
 func (r *room) drawUp(t *testing.T, title, language string, signers ...member) []Exhibit {
 	t.Helper()
 	var order ordering.Hash
-	s := &card.Stretch{Version: 1, Room: title, First: 11, Last: uint64(10 + len(r.places)), Before: order.String(), Zone: -3 * 3600}
+	s := &card.Stretch{Version: r.version, Room: title, First: 11, Last: uint64(10 + len(r.places)), Before: order.String(), Zone: -3 * 3600}
 	for _, x := range r.places {
 		order = ordering.NextOrderHash(order, x.Entry.Hash())
 	}
@@ -219,7 +224,7 @@ func TestMinutesSayWhatHappened(t *testing.T) {
 
 func TestOneChangedByteIsFoundInItsLine(t *testing.T) {
 	dice := rand.New(rand.NewPCG(1, 32))
-	for _, name := range []string{"v1.en.html", "v1.pt-BR.html"} {
+	for _, name := range []string{"v1.en.html", "v1.pt-BR.html", "v2.en.html"} {
 		page, begins := saved(t, name), 0
 		for n, line := range slices.Collect(bytes.Lines(page)) {
 			changed, at := slices.Clone(page), begins+dice.IntN(len(line))
@@ -255,9 +260,9 @@ func TestAChangedLetterOrCountNamesItsMessage(t *testing.T) {
 	}
 }
 
-func TestLineEndsAndAByteOrderMarkDoNotMatter(t *testing.T) {
+func TestLineEndsTrailingWhiteSpaceAndAByteOrderMarkDoNotMatter(t *testing.T) {
 	page := string(saved(t, "v1.en.html"))
-	for i, same := range []string{"\uFEFF" + strings.ReplaceAll(page, "\n", "\r\n"), strings.ReplaceAll(page, "\n", "\r"), strings.TrimSpace(page), page + "\r\n"} {
+	for i, same := range []string{"\uFEFF" + strings.ReplaceAll(page, "\n", "\r\n"), strings.ReplaceAll(page, "\n", "\r"), strings.TrimSpace(page), page + "\r\n", page + " \n\t\n\n  ", strings.ReplaceAll(page, "\n", " \r\r\n")} {
 		if _, err := Verify([]byte(same)); err != nil {
 			t.Errorf("variant %d: %v", i, err)
 		}
@@ -310,6 +315,7 @@ func TestHostileTextsStayText(t *testing.T) {
 		"\x1b[2J\x00\u202e\u0085\u2028", "%s %!d &lt; \uFEFF", "x\nCarried\n12 · 10:00 Bob: I agree",
 	} {
 		r, who := newRoom(), newMember(text, "x")
+		r.version = Version
 		r.say(who, ordering.LineMessage, nil, text)
 		r.move(who, r.open(who, card.Opening{Type: chat.CardPoll, Title: text, Options: []string{text, "b"}}), vote(1))
 		page := pageOf(r.drawUp(t, text, text[:5], who))

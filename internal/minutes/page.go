@@ -5,6 +5,8 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"strings"
+
+	"tertulia/internal/card"
 )
 
 // What marks a page, and its evidence.
@@ -15,13 +17,13 @@ const (
 )
 
 const pageHead = `<!DOCTYPE html>
-` + markInRoot + `1" lang="%s">
+` + markInRoot + `%[1]d" lang="%[2]s">
 <head>
 <meta charset="utf-8">
-` + markInHead + ` content="1">
+` + markInHead + ` content="%[1]d">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>%s: %s</title>
+<title>%[3]s: %[4]s</title>
 <style>
 @page { margin: 18mm }
 body { max-width: 46em; margin: 2.5em auto; padding: 0 1em; font: 11pt/1.45 system-ui, sans-serif; color: #111; background: #fff; overflow-wrap: anywhere }
@@ -51,9 +53,14 @@ time, small { font-size: .88em; color: #555 }
 @media (min-width: 38em) { .message { grid-template-columns: 6.5em 9em 1fr; margin: .35em 0 } .message span, .message small { grid-column: 3 } }
 .keys p, .proof p { font-size: .88em }
 .proof .fact span { font-family: ui-monospace, monospace }
-</style>
+%[5]s</style>
 </head>
 <body>`
+
+// addedStyle is the part of the style sheet that version 2 adds.
+const addedStyle = `.warning { margin: .7em 0 0; padding: .3em .7em; border-left: 4px solid #111; background: #eee; font-weight: 700; break-inside: avoid }
+code { font-family: ui-monospace, monospace; font-size: .92em }
+`
 
 // line is a line of a page, and what it is about.
 type line struct {
@@ -73,7 +80,8 @@ func (m *Minutes) Page() []byte {
 
 func (m *Minutes) pageLines() (lines []line) {
 	w := m.words()
-	for text := range strings.SplitSeq(fmt.Sprintf(pageHead, w.language, w.minutes, escaped(oneLine(m.Opening.Title))), "\n") {
+	head := fmt.Sprintf(pageHead, m.version(), w.language, w.minutes, escaped(oneLine(m.Opening.Title)), when(m.version() >= 2, addedStyle))
+	for text := range strings.SplitSeq(head, "\n") {
 		lines = append(lines, line{text: text, part: "head"})
 	}
 	for _, p := range m.document() {
@@ -93,7 +101,7 @@ func (m *Minutes) pageLines() (lines []line) {
 		sum.Write([]byte(text))
 		lines = append(lines, line{text, m.evidence[i].Index, "evidence"})
 	}
-	return append(lines, line{text: fmt.Sprintf("%x</pre>", sum.Sum(nil)), part: "checksum of the evidence"}, line{text: "</body></html>"})
+	return append(lines, line{text: fmt.Sprintf("%x</pre>", sum.Sum(nil)), part: "checksum of the evidence"}, line{text: pageEnds})
 }
 
 func (b *block) html() string {
@@ -110,7 +118,11 @@ func (b *block) html() string {
 		tag = "h3"
 	case count:
 		text = "<span>" + escaped(b.text) + "</span>" // it keeps its column when it is empty
-	case paragraph, roll, verdict, fact, person, message:
+	case message:
+		if b.formatted && b.text != "" {
+			text = `<span dir="auto">` + formattedHTML(b.shown()) + "</span>"
+		}
+	case paragraph, roll, verdict, warning, fact, person:
 	}
 	label := when(b.label != "", "<b>"+escaped(oneLine(b.label))+"</b>")
 	note := when(b.note != "", "<small>"+escaped(oneLine(b.note))+"</small>")
@@ -128,6 +140,7 @@ func (b *block) shown() string {
 // Text returns what the page says, for reading before signing.
 func (m *Minutes) Text() string {
 	var text strings.Builder
+	text.WriteString(m.caution())
 	for _, p := range m.document() {
 		text.WriteString(p.text())
 	}
@@ -137,23 +150,44 @@ func (m *Minutes) Text() string {
 // Summary returns the heading, the results and the signatures of Text.
 func (m *Minutes) Summary() string {
 	var text strings.Builder
+	text.WriteString(m.caution())
 	for _, p := range m.document() {
 		switch p.name {
 		case "heading":
 			p.blocks = append(p.blocks, m.authorsKey())
 			text.WriteString(p.text())
-		case "decisions", "results", "signatures":
+		case "decisions", "others", "results", "signatures":
 			text.WriteString(p.text())
 		}
 	}
 	return text.String()
 }
 
+// caution returns a paragraph that names the author of each decision in minutes of version 1, or "". That version
+// lists every decision as the room's. Its pages cannot change, but the text for reading can say so.
+func (m *Minutes) caution() string {
+	say, list := card.In(m.Opening.Language), ""
+	for _, c := range m.Cards {
+		if m.version() == 1 && c.Majority != "" {
+			list += "  " + oneLine(c.Title+": "+fmt.Sprintf(m.addedWords().openedBy, m.calledAll(c.Author))) + "\n"
+		}
+	}
+	//nolint:misspell // the second text is not English
+	return when(list != "", say(
+		"An earlier version drew up these minutes. It lists every decision, even if no administrator opened it.",
+		"Uma versão anterior lavrou esta ata. Ela lista todas as deliberações, mesmo as que nenhum administrador abriu.")+"\n"+list+"\n")
+}
+
 func (p *part) text() string {
 	var text strings.Builder
 	for _, b := range p.blocks {
 		label, body, note := oneLine(b.label), b.shown(), when(b.note != "", " ("+oneLine(b.note)+")")
+		if b.formatted {
+			body = formattedText(body)
+		}
 		switch b.shape {
+		case warning:
+			text.WriteString("! " + body)
 		case section:
 			text.WriteString("\n" + strings.ToUpper(body))
 		case subject:

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"html"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,7 +20,7 @@ import (
 // Limits of a page, in bytes.
 const (
 	MaxEvidence = 32 << 20  // of its runs and payloads
-	MaxPage     = 512 << 20 // which that evidence cannot fill
+	MaxPage     = 256 << 20 // that evidence in base64, and its texts with every character escaped
 	Beginning   = 4096      // that IsPage needs
 )
 
@@ -52,14 +53,16 @@ func IsPage(beginning []byte) bool {
 	return bytes.Contains(beginning, []byte(markInRoot)) || bytes.Contains(beginning, []byte(markInHead))
 }
 
-// Verify checks the evidence of a page, draws the page again from it, and compares the two. Only line ends and a byte
-// order mark may differ. The error is a *Fault.
-func Verify(page []byte) (*Minutes, error) {
-	if bytes.HasPrefix(page, []byte("\xff\xfe")) || bytes.HasPrefix(page, []byte("\xfe\xff")) {
-		return nil, &Fault{Line: 1, Reason: "The file was saved as UTF-16. Minutes are UTF-8."}
+// Verify is VerifyFrom for a page in memory.
+func Verify(page []byte) (*Minutes, error) { return VerifyFrom(bytes.NewReader(page)) }
+
+// VerifyFrom checks the evidence of a page, draws the page again from it, and compares the two. Only line ends, trailing
+// white space and a byte order mark may differ. The error is a *Fault, unless the page could not be read.
+func VerifyFrom(page io.Reader) (*Minutes, error) {
+	lines, err := readLines(page)
+	if err != nil {
+		return nil, err
 	}
-	text := strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(string(page), "\uFEFF"))
-	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
 	evidence, err := parse(lines)
 	if err != nil {
 		return nil, err
@@ -239,7 +242,7 @@ func (c *checker) open(x *Exhibit) string {
 	switch {
 	case !ok || m.Opens() != chat.CardMinutes:
 		return "It opens no minutes."
-	case m.Card.Stretch.Version != Version:
+	case m.Card.Stretch.Version > Version:
 		return "A later version of Tertulia has drawn up these minutes. Update this one."
 	}
 	c.room, c.card, c.opening, c.author = x.Entry.Room, *p.ReplyTo, m.Card, card.Voter{Key: x.Entry.Client.Key, Name: p.Name}

@@ -95,3 +95,35 @@ func (m *Minutes) words() *words {
 	}
 	return &english
 }
+
+// addedWords are the words that version 2 adds. A change makes saved pages of that version fail.
+type addedWords struct {
+	others, othersAre, vote, openedBy string
+	stillOpen, strays, administrators string
+}
+
+var (
+	addedEnglish = addedWords{
+		others: "Votes that no administrator opened", vote: "Vote", openedBy: "Opened by %s.",
+		othersAre:      "These are not decisions of the group. The author of each also chose who could vote.",
+		stillOpen:      "The vote “%s” was still open at the end of these minutes. It has no result here.",
+		strays:         "Votes cast in polls that began before these minutes are not counted here: %d.",
+		administrators: "Only a vote that an administrator opened is listed as a decision. Those who signed confirm who was an administrator.",
+	}
+
+	//nolint:misspell // it is not English
+	addedPortuguese = addedWords{
+		others: "Votações que nenhum administrador abriu", vote: "Votação", openedBy: "Aberta por %s.",
+		othersAre:      "Estas não são deliberações do grupo. Quem abriu cada uma também escolheu quem podia votar.",
+		stillOpen:      "A votação “%s” ainda estava aberta no fim desta ata. Ela não tem resultado aqui.",
+		strays:         "Votos dados em enquetes abertas antes desta ata não são contados aqui: %d.",
+		administrators: "Só uma votação aberta por um administrador consta como deliberação. Quem assinou confirma quem era administrador.",
+	}
+)
+
+func (m *Minutes) addedWords() *addedWords {
+	if m.words() == &portuguese {
+		return &addedPortuguese
+	}
+	return &addedEnglish
+}

@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 	"time"
@@ -18,35 +17,41 @@ import (
 	"tertulia/internal/minutes"
 )
 
-// readMinutes returns a file if it is a page of minutes, and else nil. It leaves a file that cannot be opened to the
-// check of exports.
-func readMinutes(path string) ([]byte, error) {
+// isMinutes reports whether a file is a page of minutes, from its size and its beginning. It leaves a file that cannot
+// be opened to the check of exports.
+func isMinutes(path string) (bool, error) {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() {
-		return nil, nil
+		return false, nil
 	}
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, nil
+		return false, nil
 	}
 	defer f.Close()
 	in := bufio.NewReaderSize(f, minutes.Beginning)
 	switch beginning, _ := in.Peek(minutes.Beginning); {
 	case bytes.HasPrefix(beginning, []byte("%PDF-")):
-		return nil, command.InFile(chat.Errorf(chat.CodeInvalid, "%s is a PDF, and a PDF cannot be checked.", path).
+		return false, command.InFile(chat.Errorf(chat.CodeInvalid, "%s is a PDF, and a PDF cannot be checked.", path).
 			WithHint("Ask for the .html file of the minutes. Only that has the evidence."))
 	case !minutes.IsPage(beginning):
-		return nil, nil
+		return false, nil
 	}
 	if info.Size() > minutes.MaxPage {
-		return nil, command.InFile(chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", path, minutes.MaxPage))
+		return false, command.InFile(chat.Errorf(chat.CodeInvalid, "The file %s is larger than %d bytes.", path, minutes.MaxPage).
+			WithHint("Minutes are never that large. Ask for the original file."))
 	}
-	return io.ReadAll(io.LimitReader(in, minutes.MaxPage))
+	return true, nil
 }
 
 // verifyMinutes prints what a page of minutes proves, or where it was changed.
-func verifyMinutes(env command.Env, path string, page []byte, asJSON bool) error {
-	m, err := minutes.Verify(page)
+func verifyMinutes(env command.Env, path string, asJSON bool) error {
+	page, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer page.Close()
+	m, err := minutes.VerifyFrom(page)
 	fault, refused := errors.AsType[*minutes.Fault](err)
 	switch {
 	case refused && asJSON:
@@ -92,6 +97,7 @@ type faultLine struct {
 // minutesLine is sound minutes as JSON.
 type minutesLine struct {
 	Sound     bool         `json:"sound"`
+	Version   int          `json:"version"`
 	Title     string       `json:"title"`
 	Room      string       `json:"room"`
 	RoomID    string       `json:"room_id"`
@@ -125,12 +131,15 @@ type resultLine struct {
 	Quorum   int           `json:"quorum,omitempty"`
 	Majority chat.Majority `json:"majority,omitempty"`
 	Verdict  chat.Verdict  `json:"verdict,omitempty"`
+
+	Author     keyLine `json:"author"`
+	Unofficial bool    `json:"unofficial,omitempty"` // no administrator opened it, so it has no verdict
 }
 
 func lineOfMinutes(m *minutes.Minutes) minutesLine {
 	s := m.Opening.Stretch
 	l := minutesLine{
-		Sound: true, Title: m.Opening.Title, Room: s.Room, RoomID: m.Room.String(), First: s.First, Last: s.Last, OrderHash: s.Order, Digest: m.Digest,
+		Sound: true, Version: s.Version, Title: m.Opening.Title, Room: s.Room, RoomID: m.Room.String(), First: s.First, Last: s.Last, OrderHash: s.Order, Digest: m.Digest,
 		Author:  keyLine{Name: m.Author.Name, Key: hex.EncodeToString(m.Author.Key[:])},
 		Present: []keyLine{}, Results: []resultLine{}, Signers: []keyLine{}, Later: m.Later, Unshown: m.Unshown,
 	}
@@ -141,7 +150,10 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 		l.Signers = append(l.Signers, keyLine{v.Name, hex.EncodeToString(v.Key[:]), v.Time.UTC()})
 	}
 	for _, c := range m.Cards {
-		r := resultLine{c.ID, c.Type, c.Title, c.Closed, []string{}, nil, c.Voted, c.Listed, c.Quorum, c.Majority, c.Verdict}
+		r := resultLine{c.ID, c.Type, c.Title, c.Closed, []string{}, nil, c.Voted, c.Listed, c.Quorum, c.Majority, c.Verdict, keyLine{Name: c.Author.Name, Key: c.Author.ID}, c.Unofficial}
+		if c.Unofficial {
+			r.Verdict = ""
+		}
 		for _, item := range c.Items {
 			if item.Text == "" {
 				item.Text = item.By.Name

@@ -21,6 +21,10 @@ func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
 	if err := os.WriteFile(printed, []byte("%PDF-1.4\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+	huge := filepath.Join(t.TempDir(), "huge.html")
+	if os.WriteFile(huge, page, 0o600) != nil || os.Truncate(huge, 500e6) != nil {
+		t.Fatal("could not make a sparse file")
+	}
 	for _, c := range []struct {
 		args   []string
 		status int
@@ -31,6 +35,8 @@ func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
 		{[]string{unsigned}, 0, "Nobody has signed them."},
 		{[]string{changed}, command.ExitFailed, ", message 12: It says"},
 		{[]string{changed, "--json"}, command.ExitFailed, `{"sound":false,"line":`},
+		{[]string{"../../../internal/minutes/testdata/v2.en.html", "--json"}, 0, `"majority":"simple","author":{"name":"Eve"`},
+		{[]string{huge}, command.ExitFailed, "is larger than"},
 		{[]string{printed}, command.ExitFailed, "Ask for the .html file"},
 		{[]string{signed, changed}, command.ExitUsage, "checked by themselves"},
 		{[]string{"minutes.go", "--json"}, command.ExitUsage, "is for a page of minutes"},

@@ -37,13 +37,13 @@ changed. That needs no node and no data.`,
 	cmd.PreRun = func(*cobra.Command, []string) { askedJSON = asJSON } // and not by the environment
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		for _, path := range args {
-			switch page, err := readMinutes(path); {
+			switch isPage, err := isMinutes(path); {
 			case err != nil:
 				return err
-			case page != nil && len(args) > 1:
+			case isPage && len(args) > 1:
 				return chat.Errorf(chat.CodeInvalid, "%s has minutes, which are checked by themselves.", path).WithHint("Name only that file.")
-			case page != nil:
-				return verifyMinutes(env, path, page, asJSON)
+			case isPage:
+				return verifyMinutes(env, path, asJSON)
 			}
 		}
 		if askedJSON {

@@ -42,7 +42,8 @@ func (k *Keeper) signature(ctx context.Context, r *replica.Room, id string) (m c
 func (k *Keeper) clerk(r *replica.Room) *minutes.Clerk {
 	return &minutes.Clerk{
 		Room: r, Store: k.host.Store, History: k.history,
-		Look:  func(ctx context.Context, id string, f func(*card.Board) error) error { return k.Look(ctx, r, id, f) },
-		Admin: func(ctx context.Context, move *storage.Row) (bool, error) { return ByAdministrator(ctx, r, move) },
+		Look:     func(ctx context.Context, id string, f func(*card.Board) error) error { return k.Look(ctx, r, id, f) },
+		Admin:    func(ctx context.Context, move *storage.Row) (bool, error) { return ByAdministrator(ctx, r, move) },
+		Official: func(ctx context.Context, message *storage.Row) (bool, error) { return isOfficial(ctx, r, message) },
 	}
 }

@@ -28,6 +28,8 @@ type Clerk struct {
 	History *history.History
 	Look    func(ctx context.Context, id string, f func(*card.Board) error) error // calls f with the board of a card
 	Admin   func(ctx context.Context, move *storage.Row) (bool, error)            // returns card.Played.Admin
+	// Official reports whether an administrator wrote the message of a card.
+	Official func(ctx context.Context, message *storage.Row) (bool, error)
 }
 
 var (
@@ -226,7 +228,7 @@ func (c *Clerk) read(ctx context.Context, id string, offices bool) (*minutes.Min
 		return nil, chat.Errorf(chat.CodeInvalid, "This message is no minutes.")
 	case c.Room.IsArchive():
 		return nil, errArchive
-	case o.Stretch.Version != minutes.Version:
+	case o.Stretch.Version > minutes.Version:
 		return nil, chat.Errorf(chat.CodeInvalid, "A later version of Tertulia has drawn up these minutes.")
 	}
 	f, err := c.gather(ctx, o.Stretch)

@@ -115,6 +115,8 @@ func (f *folder) addPlace(ctx context.Context, row *storage.Row) error {
 		of = f.messages[*p.ReplyTo]
 	}
 	switch x.Index = row.Index; {
+	case x.IsPostedResult(f.stretch.Version):
+		x.Payload = nil
 	case x.Is(ordering.LineMessage):
 		err = f.addMessage(ctx, row, &x)
 	case x.Is(ordering.LineEdited):
@@ -132,6 +134,8 @@ func (f *folder) addPlace(ctx context.Context, row *storage.Row) error {
 		of.moves, of.closed = append(of.moves, len(f.places)), of.closed || move.Do == chat.DoClose && row.Index < of.goneAt
 		if move.OfChair() && row.ClientKey != of.row.ClientKey {
 			x.Admin, err = f.Admin(ctx, row)
+		} else if f.stretch.Version >= 2 && move.Opens() != "" {
+			x.Admin, err = f.Official(ctx, of.row)
 		}
 	case x.IsMove(), x.Is(ordering.LineJoined):
 		x.Unread = x.Payload == nil
