@@ -25,7 +25,7 @@ const (
 // Why a file is not shown.
 var (
 	ErrTooLarge = errors.New("picture: too large")
-	ErrBroken   = errors.New("picture: no JPEG, PNG, GIF or lossy WebP")
+	ErrBroken   = errors.New("picture: no JPEG, PNG, GIF or still WebP")
 )
 
 // decoding is held while a picture is decoded, since a large one takes hundreds of MB for a moment.
@@ -34,7 +34,6 @@ var decoding sync.Mutex
 // Decode returns the picture in a file with the right side up, and with at most so many pixels on its longer side.
 func Decode(file []byte, most int) (*image.RGBA, error) {
 	orientation := orientationOf(file)
-	file = plainWebP(file)
 	if _, err := check(file); err != nil {
 		return nil, err
 	}
@@ -49,7 +48,7 @@ func Decode(file []byte, most int) (*image.RGBA, error) {
 
 // Size returns the size of the picture in a file with the right side up. It decodes no pixels.
 func Size(file []byte) (image.Point, error) {
-	size, err := check(plainWebP(file))
+	size, err := check(file)
 	if turns[orientationOf(file)].swap {
 		size.X, size.Y = size.Y, size.X
 	}
@@ -64,6 +63,9 @@ func check(file []byte) (image.Point, error) {
 	c, format, err := image.DecodeConfig(bytes.NewReader(file))
 	if err != nil {
 		return image.Point{}, fmt.Errorf("%w: %w", ErrBroken, err)
+	}
+	if webpChunk(file, "ANIM") != nil { // the decoder reads the size of an animation, but none of its frames
+		return image.Point{}, ErrBroken
 	}
 	pixels := maxPixels
 	if c.ColorModel == color.RGBA64Model || c.ColorModel == color.NRGBA64Model || c.ColorModel == color.Gray16Model {
