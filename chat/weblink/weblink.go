@@ -30,10 +30,13 @@ func At(text string, i int) (length int, address string) {
 		return 1, ""
 	}
 	length, address = linkAt(text[i:])
-	if before, _ := utf8.DecodeLastRuneInString(text[:i]); address == "" || !mayPrecedeLink(before) {
+	before, _ := utf8.DecodeLastRuneInString(text[:i])
+	// Many scripts have no spaces, so an address with its scheme may follow any letter beyond ASCII.
+	if hasScheme := length == len(address); address == "" || !mayPrecedeLink(before) && !(hasScheme && before >= utf8.RuneSelf) {
 		return length, ""
 	}
-	return length, address
+	link := withoutItalics(text[:i], address)
+	return length - (len(address) - len(link)), link
 }
 
 // linkAt finds the address that s, which begins with a word, begins with. It is
@@ -52,7 +55,7 @@ func linkAt(s string) (length int, address string) {
 // before the host, or whose host has letters beyond ASCII, can pass for another
 // and cannot be clicked.
 func schemeLink(s, scheme string) (length int, address string) {
-	length = max(linkEnd(s), len(scheme))
+	length = max(linkEnd(s, len(scheme)), len(scheme))
 	rest := s[len(scheme):length]
 	if length > maxLinkBytes {
 		return length, ""
@@ -109,7 +112,7 @@ func bareLink(s string) (length int, address string) {
 	}
 	length = len(host)
 	if path {
-		length = max(linkEnd(s), length)
+		length = max(linkEnd(s, 0), length)
 	}
 	if length > maxLinkBytes {
 		return length, ""
@@ -124,28 +127,6 @@ func cutLast(s, sep string) (before, after string, found bool) {
 	return s, "", false
 }
 
-// linkEnd is where an address that s begins with ends. Marks that end a sentence
-// are left out, and a bracket that was opened before it.
-func linkEnd(s string) int {
-	if end := strings.IndexFunc(s, notInLink); end >= 0 {
-		s = s[:end]
-	}
-	if len(s) > maxLinkBytes {
-		return len(s)
-	}
-	for s != "" {
-		switch last := s[len(s)-1]; {
-		case strings.IndexByte(".,;:!?'*_~", last) >= 0,
-			last == ')' && strings.Count(s, ")") > strings.Count(s, "("),
-			last == ']' && strings.Count(s, "]") > strings.Count(s, "["):
-			s = s[:len(s)-1]
-		default:
-			return len(s)
-		}
-	}
-	return 0
-}
-
 // mayPrecedeLink says that an address can begin behind r: r belongs to no other
 // word, and to no address.
 func mayPrecedeLink(r rune) bool {
@@ -154,13 +135,6 @@ func mayPrecedeLink(r rune) bool {
 
 func isWordByte(c byte) bool {
 	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'
-}
-
-func notInLink(r rune) bool {
-	if r < utf8.RuneSelf {
-		return r <= ' ' || r == 0x7f || strings.ContainsRune("\"<>\\^`{|}", r)
-	}
-	return !unicode.IsLetter(r) && !unicode.IsDigit(r)
 }
 
 func notInHost(r rune) bool {

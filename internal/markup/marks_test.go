@@ -11,7 +11,7 @@ func TestUnderscoresAndBarsMarkWords(t *testing.T) {
 		"an __italic__ word.":         "an i<italic> word.",
 		"it was ||the butler||!":      "it was h<the butler>!",
 		"**__both__** __**so**__":     "bi<both> bi<so>",
-		"||see https://a.de/x_||":     "h<see >h<https://a.de/x>h<_>",
+		"||see https://a.de/x_||":     "h<see >h<https://a.de/x_>",
 		"||a ||b|| c||":               "h<a >h<b>h< c>",
 		"*a __b__ c*":                 "i<a >i<b>i< c>",
 		"`__init__` and __this__":     "__init__ and i<this>",
