@@ -27,6 +27,14 @@ const bufferBytes = 16 << 10
 // ahead as far as r has bytes ready, but it never waits for a byte beyond the end of a line.
 func NewReader(r io.Reader) io.Reader { return &reader{decoder: newDecoder(r)} }
 
+// NewReaderWithoutNUL is like [NewReader], but drops NUL characters instead of refusing them. It is for
+// files that are known to be text, and that their owner cannot be asked to write again.
+func NewReaderWithoutNUL(r io.Reader) io.Reader {
+	d := newDecoder(r)
+	d.dropNUL = true
+	return &reader{decoder: d}
+}
+
 // Decode returns the text of b, as [NewReader] reads it, or "" and an error.
 func Decode(b []byte) (string, error) {
 	d := &decoder{raw: b, ended: io.EOF, line: 1, atStart: true}
@@ -67,6 +75,7 @@ type decoder struct {
 	line     int  // counted from 1
 	atStart  bool // of a line
 	afterCR  bool
+	dropNUL  bool
 }
 
 func newDecoder(r io.Reader) *decoder {
@@ -109,6 +118,9 @@ func (d *decoder) next() ([]byte, error) {
 		d.raw = d.raw[size:]
 		if r == '\n' && d.afterCR {
 			d.afterCR = false
+			continue
+		}
+		if r == 0 && d.dropNUL {
 			continue
 		}
 		d.afterCR, d.atStart = r == '\r', r == '\r' || r == '\n'

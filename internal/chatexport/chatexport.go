@@ -45,7 +45,8 @@ type Report struct {
 	Files    int // that came with messages of WhatsApp, Telegram or Slack
 	Missing  int // files that messages name and the export lacks
 	TooLarge int // files that were left out for their size
-	Undated  int // lines that begin like a message, with a date that cannot be read; each continues the message before
+	Undated  int // messages whose date cannot be read; each has the time of the message before
+	Pasted   int // lines that begin like a message, but were kept as text of the message before
 }
 
 // Archive is a conversation that was imported.

@@ -39,24 +39,27 @@ type Reading struct {
 
 // stamp is the date and the time that begin a message of WhatsApp, in the spelling of the phone.
 type stamp struct {
-	style   style
-	written string // the date
-	date    [3]int
-	clock   [3]int // hour, minute and second; the hour is -1 if a word beside it is not known
-	likely  Order  // by the spelling
-	logged  bool   // it has seconds right before a dash, as logs have and phones do not
+	style    style
+	written  string // the date
+	date     [3]int
+	clock    [3]int // hour, minute and second; the hour is -1 if a word beside it is not known
+	likely   Order  // by the spelling
+	fullYear bool   // the year has four digits
+	logged   bool   // it has seconds right before a dash, as logs have and phones do not
 }
 
-// style is what all stamps of one export share. A line in another style was pasted into a message.
+// style is what the stamps of one phone share. A line in another style was pasted into a message, or is from
+// an export that was appended to the file.
 type style struct {
 	timeFirst    bool
+	monthName    bool
 	between, end string // of the date's numbers; of the stamp
 }
 
 // Parts of a stamp. The words around its numbers are looked up in dayParts.
 const (
 	datePattern    = `((\p{Nd}{1,4})\p{Cf}*([./年-])[ \p{Cf}]*(\p{Nd}{1,2})\p{Cf}*[./月-][ \p{Cf}]*(\p{Nd}{1,4}))日?`
-	clockPattern   = `(\p{Nd}{1,2})(?:[:.]| ?h ?)(\p{Nd}\p{Nd})(?:[:.](\p{Nd}\p{Nd}))?`
+	clockPattern   = `(\p{Nd}{1,2})(?:[:.]| ?h ?)(\p{Nd}\p{Nd})(?:(?:[:.]| min )(\p{Nd}\p{Nd}))?`
 	wordsPattern   = `((?:[^\p{Nd}\]:–-]|-\pL)*)`
 	betweenPattern = `((?:[^\p{Nd}\]:–-]|-\pL)+)`
 	endPattern     = `(\]\p{Zs}?|[–:-]\p{Zs})`
@@ -85,11 +88,13 @@ const (
 var dayParts = func() map[string]dayPart {
 	parts := map[string]dayPart{"": wholeDay}
 	for part, words := range map[dayPart]string{
-		wholeDay:  "at à às alle um om uhr klo kl h hs г р ч น be พศ",
-		morning:   "am 上午 早上 清晨 凌晨 午前 오전 ص πμ öö sa pg vorm morgens vormittags inthemorning damanhã damadrugada delamañana delamadrugada fm dop ap सुबह पूर्वाह्न",
-		afternoon: "pm 下午 傍晚 午後 오후 م μμ ös ch ptg nachm nachmittags abends intheafternoon intheevening datarde delatarde em odp ip du शाम अपराह्न",
-		noon:      "中午 noon mittags meiodia delmediodía दोपहर",
-		night:     "晚上 午夜 半夜 midnight nachts atnight danoite meianoite delanoche रात",
+		wholeDay: "at à às alle um om uhr klo kl h hs s г р ч น be พศ",
+		morning: "am 上午 早上 清晨 凌晨 午前 오전 ص πμ öö sa pg vorm morgens vormittags inthemorning damanhã damadrugada delamañana delamadrugada fm dop ap सुबह पूर्वाह्न " +
+			"vm pd чam de rn ກ່ອນທ່ຽງ priekšp priešpiet претпл дп to ጥዋት sf",
+		afternoon: "pm 下午 傍晚 午後 오후 م μμ ös ch ptg nachm nachmittags abends intheafternoon intheevening datarde delatarde em odp ip du शाम अपराह्न " +
+			"nm md чpm in ຫຼັງທ່ຽງ pēcp popiet попл pop пп tk ከሰዓት ym",
+		noon:  "中午 noon mittags meiodia delmediodía दोपहर",
+		night: "晚上 午夜 半夜 midnight nachts atnight danoite meianoite delanoche रात",
 	} {
 		for word := range strings.FieldsSeq(words) {
 			parts[word] = part
@@ -123,6 +128,21 @@ func (p dayPart) hour(h int) int {
 
 // cutStamp returns the stamp that begins a line, and the rest of the line.
 func cutStamp(line string) (s stamp, rest string, found bool) {
+	if s, rest, found = cutNumericStamp(line); found {
+		return s, rest, true
+	}
+	begin := line[:min(len(line), maxStampBytes)]
+	if numeric, monthName := inNumbers(begin); numeric != begin {
+		if s, rest, found = cutNumericStamp(numeric + line[len(begin):]); found {
+			s.style.monthName = monthName
+			return s, rest, true
+		}
+	}
+	return stamp{}, line, false
+}
+
+// cutNumericStamp is cutStamp for dates of three numbers.
+func cutNumericStamp(line string) (s stamp, rest string, found bool) {
 	begin := line[:min(len(line), maxStampBytes)]
 	var date, clock []string
 	var between, after string
@@ -136,6 +156,7 @@ func cutStamp(line string) (s stamp, rest string, found bool) {
 	}
 	s.style.between, s.style.end = date[2], strings.Replace(strings.TrimSpace(m[11]), "–", "-", 1)
 	s.written, s.date = date[0], [3]int{number(date[1]), number(date[3]), number(date[4])}
+	s.fullYear = max(s.date[0], s.date[2]) > 99
 	words, part := between+after, dayParts[strings.ToLower(between)]
 	if second := dayParts[strings.ToLower(after)]; part == wholeDay || second == unknownPart {
 		part = second
@@ -278,11 +299,16 @@ func doubt(s *stamp, likely, other Order) *Doubt {
 	return &Doubt{s.written, [2]Reading{{likely, local(s.wall(likely))}, {other, local(s.wall(other))}}}
 }
 
+// fewestSenseless returns the number of dates that make no sense in the best order. It is above zero
+// for a file that mixes orders.
+func (v *survey) fewestSenseless() int {
+	return min(v.tallies[0].senseless, v.tallies[1].senseless, v.tallies[2].senseless)
+}
+
 // refute returns an error if more dates are senseless in an order than in the best.
 func (v *survey) refute(order Order) error {
-	least := min(v.tallies[0].senseless, v.tallies[1].senseless, v.tallies[2].senseless)
 	for _, t := range v.tallies {
-		if t.order == order && t.senseless > least {
+		if t.order == order && t.senseless > v.fewestSenseless() {
 			return chat.Errorf(chat.CodeInvalid, "Line %d has the date %s, which is none in the order %s.", t.line, t.example, string(order)).
 				WithHint("Leave out --date-order.")
 		}

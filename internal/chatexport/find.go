@@ -193,7 +193,7 @@ func (s *source) kindOf(name string) (kind, error) {
 	sample, err := text.Peek(sampleBytes)
 	sample = bytes.TrimSpace(sample)
 	inner := bytes.TrimSpace(bytes.TrimPrefix(sample, []byte("[")))
-	ending := ending(name)
+	ending, undated := ending(name), undatedMessage(string(sample))
 	switch {
 	case beginsLikeWhatsApp(string(sample)):
 		return kindWhatsApp, nil
@@ -205,6 +205,8 @@ func (s *source) kindOf(name string) (kind, error) {
 		return kindUnknown, errForPeople
 	case len(sample) == 0 && errors.Is(err, io.EOF):
 		return kindUnknown, chat.Errorf(chat.CodeInvalid, "The file is empty.")
+	case undated > 0:
+		return kindUnknown, unknownDate(undated)
 	case ending != ".txt" && ending != ".html" && ending != ".json":
 		return kindUnknown, s.ctx.Err()
 	case err != nil && !errors.Is(err, io.EOF):

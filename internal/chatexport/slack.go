@@ -112,6 +112,7 @@ type slackProfile struct {
 	Real    scalar `json:"real_name"`
 	Display scalar `json:"display_name"`
 	Name    scalar `json:"name"`
+	BotID   scalar `json:"bot_id"` // of a bot that is listed as a person
 }
 
 func (p slackProfile) name() string { return string(cmp.Or(p.Real, p.Display, p.Name)) }
@@ -164,6 +165,7 @@ func (x *slackExport) readListed(j *jsonReader, list string) error {
 	})
 	name := cmp.Or(string(own.Real), profile.name(), string(own.Name))
 	x.learn(id, name)
+	x.learn(profile.BotID, name)
 	if err != nil || slices.Contains(slackPeople, list) || id == "" {
 		return err
 	}
@@ -183,7 +185,13 @@ type slackHead struct {
 	Subtype scalar       `json:"subtype"`
 	User    scalar       `json:"user"`
 	Profile slackProfile `json:"user_profile"`
+	BotID   scalar       `json:"bot_id"`
+	Bot     slackProfile `json:"bot_profile"`
 }
+
+// slackService matches the link to an integration in the system line that adds or removes it. Older exports
+// have the name of a bot nowhere else.
+var slackService = regexp.MustCompile(`/services/(B\w+)\|([^<>]+)>`)
 
 // isRecord reports whether a row only records a change of another one, which has the result.
 func (h *slackHead) isRecord() bool {
@@ -199,7 +207,10 @@ func (x *slackExport) add(dir string, days []string) error {
 				return errors.Join(j.skip(), j.notMessage())
 			}
 			return j.array(func() error {
-				var row slackHead
+				var row struct {
+					slackHead
+					Text scalar
+				}
 				if err := j.decode(&row); err != nil || row.isRecord() {
 					return err
 				}
@@ -207,6 +218,12 @@ func (x *slackExport) add(dir string, days []string) error {
 					return j.notMessage()
 				}
 				x.learn(row.User, row.Profile.name())
+				x.learn(row.BotID, row.Bot.name())
+				if strings.HasPrefix(string(row.Subtype), "bot_") && row.Subtype != "bot_message" {
+					if m := slackService.FindStringSubmatch(string(row.Text)); m != nil {
+						x.learn(scalar(m[1]), x.names.Text(m[2]))
+					}
+				}
 				if first == "" {
 					first = fmt.Sprint(row.TS, " ", row.User)
 				}
@@ -295,12 +312,10 @@ func (x *slackExport) day(file string, emit func(feed.Message) error) error {
 type slackRow struct {
 	slackHead
 	slack.Message
-	Thread   scalar       `json:"thread_ts"`
-	Username scalar       `json:"username"`
-	BotID    scalar       `json:"bot_id"`
-	Bot      slackProfile `json:"bot_profile"`
-	Files    []slackFile  `json:"files"`
-	File     *slackFile   `json:"file"` // in older exports
+	Thread   scalar      `json:"thread_ts"`
+	Username scalar      `json:"username"`
+	Files    []slackFile `json:"files"`
+	File     *slackFile  `json:"file"` // in older exports
 	Comment  struct {
 		User scalar
 	} `json:"comment"`
@@ -319,7 +334,7 @@ func (x *slackExport) messages(row *slackRow, dir string) []feed.Message {
 	user := cmp.Or(row.User, row.Comment.User)
 	m := feed.Message{ID: string(row.TS), Time: unixTime(row.TS), Text: x.names.Words(row.Message)}
 	person := cmp.Or(x.names[string(user)], row.Profile.name())
-	m.Sender, m.SenderID = cmp.Or(person, string(row.Username), row.Bot.name(), string(user), string(row.BotID), "Slack"), string(user)
+	m.Sender, m.SenderID = cmp.Or(person, string(row.Username), row.Bot.name(), x.names[string(row.BotID)], string(user), string(row.BotID), "Slack"), string(user)
 	if slackEvent.MatchString(string(row.Subtype)) {
 		text, named := strings.CutPrefix(cmp.Or(m.Text, strings.ReplaceAll(string(row.Subtype), "_", " ")), "@")
 		if !named && user != "" && user != "USLACKBOT" {

@@ -65,6 +65,19 @@ func TestADayOfSlackAloneHasNamesTimesAndTexts(t *testing.T) {
 	}
 }
 
+func TestABotOfSlackHasTheNameThatTheExportGivesItAnywhere(t *testing.T) {
+	tree{
+		"users.json": `[{"id": "U1", "name": "ana"}, {"id": "U2", "name": "timer", "profile": {"bot_id": "B2"}}]`,
+		"ops/2024-01-05.json": `[
+			{"subtype": "bot_message", "bot_id": "B1", "text": "up :simple_smile: :thinking_face: :flag-br: :man-shrugging:", "ts": "1"},
+			{"subtype": "bot_message", "bot_id": "B2", "text": "ring", "ts": "2"},
+			{"subtype": "bot_message", "bot_id": "B3", "text": "rain", "ts": "3"},
+			{"subtype": "bot_message", "bot_id": "B3", "bot_profile": {"name": "Weather"}, "text": "sun", "ts": "4"},
+			{"subtype": "bot_remove", "user": "U1", "text": "removed <https://x.example/services/B1|Q&amp;A>", "ts": "5"}]`,
+	}.read(t, "").has(t, 0, "ops", "1 Q&A: up 🙂 🤔 🇧🇷 🤷\u200d♂\ufe0f (bot)", "2 timer: ring (bot)", "3 Weather: rain (bot)", "4 Weather: sun (bot)",
+		"5 * ana removed Q&A https://x.example/services/B1")
+}
+
 func FuzzSlack(f *testing.F) {
 	fuzz(f, "2023-11-14.json", workspace["general/2023-11-14.json"], workspace["general/2023-11-15.json"])
 }

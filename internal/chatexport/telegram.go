@@ -188,6 +188,7 @@ type telegramRow struct {
 	Text      any             `json:"text"`
 	Entities  json.RawMessage `json:"text_entities"`
 	Rich      any             `json:"rich_message"`
+	Buttons   any             `json:"inline_bot_buttons"`
 
 	Actor       scalar   `json:"actor"`
 	Action      scalar   `json:"action"`
@@ -205,6 +206,8 @@ type telegramRow struct {
 	Place    scalar `json:"place_name"`
 	Address  scalar `json:"address"`
 	Game     scalar `json:"game_title"`
+	GameText scalar `json:"game_description"`
+	GameLink scalar `json:"game_link"`
 	Location struct {
 		Latitude, Longitude scalar
 	} `json:"location_information"`
@@ -280,7 +283,27 @@ func (r *telegramRow) content() string {
 		location = fmt.Sprintf("https://www.openstreetmap.org/?mlat=%s&mlon=%s", l.Latitude, l.Longitude)
 	}
 	return join("\n", forwarded, r.text(), string(r.Sticker), join(", ", r.Place, r.Address), location,
-		join(" ", r.Contact.First, r.Contact.Last, r.Contact.Phone), join("\n", r.Game, r.Invoice.Title, r.Invoice.Description), r.Poll.text(), r.Tasks.text())
+		join(" ", r.Contact.First, r.Contact.Last, r.Contact.Phone), join("\n", r.Game, r.GameText, r.GameLink, r.Invoice.Title, r.Invoice.Description),
+		r.Poll.text(), r.Tasks.text(), buttons(r.Buttons, "\n"))
+}
+
+// buttons returns the labels of a bot's buttons, a line for each row, with the addresses of those that open one.
+func buttons(v any, between string) string {
+	switch v := v.(type) {
+	case []any:
+		texts := make([]string, len(v))
+		for i, item := range v {
+			texts[i] = buttons(item, " | ")
+		}
+		return join(between, texts...)
+	case map[string]any:
+		switch address, _ := v["data"].(string); v["type"] {
+		case "url", "auth", "web_view", "simple_web_view":
+			return entity("text_link", cmp.Or(marked(v["text"]), address), address)
+		}
+		return marked(v["text"]) // the data of other buttons is only for the bot
+	}
+	return ""
 }
 
 func (l *telegramList) text() string {

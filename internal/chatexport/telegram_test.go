@@ -77,4 +77,11 @@ func TestEmphasisInsideAWordLeavesTheWordWhole(t *testing.T) {
 	tree{"result.json": export}.read(t, "").has(t, 0, "Garden", "Ana: Новости untied **whole**, 很**重要**")
 }
 
+func TestTheButtonsOfATelegramBotBecomeText(t *testing.T) {
+	const export = `{"name": "Shop", "messages": [{"date_unixtime": "1700000000", "from": "Shop", "text": "", "inline_bot_buttons": [
+		[{"type": "callback", "text": "Yes", "dataBase64": "eQ", "data": ""}, {"type": "callback", "text": "No", "data": "n"}],
+		[{"type": "url", "text": "Prices", "data": "https://example.org/prices"}]]}]}`
+	tree{"result.json": export}.read(t, "").has(t, 0, "Shop", "Shop: Yes | No\nPrices (https://example.org/prices)")
+}
+
 func FuzzTelegram(f *testing.F) { fuzz(f, "result.json", telegramChatSample, telegramAccount) }

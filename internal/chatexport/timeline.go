@@ -1,7 +1,8 @@
 package chatexport
 
 import (
-	"slices"
+	"cmp"
+	"regexp"
 	"strings"
 	"time"
 
@@ -13,82 +14,154 @@ const maxJump = 24 * time.Hour
 
 // datedLine is a line of WhatsApp's export.
 type datedLine struct {
-	number             int
-	text, rest, sender string    // rest follows the stamp
-	wall               time.Time // zero unless the line begins a message
+	number     int
+	text, rest string    // rest follows the stamp
+	wall       time.Time // zero unless the line begins a message
 }
 
-// datedLines calls each for every line. A message can have lines that look like messages, such as
-// an agenda. They come from nobody who has written before, and the time jumps there and back.
-// So lines are held from such a jump on, until a later stamp decides.
+// timeline decides which lines of WhatsApp's export begin a message, and at what time.
+//
+// The export does not mark the end of a message, so a line with a stamp can also be text that somebody typed or
+// pasted. Joining a real message to the one before it would put words into another person's mouth. So a line with a
+// stamp in the file's style begins a message whatever its date is, except in an agenda (see [timeline.mayBeAgenda]).
+// Every line with a stamp that stays text is counted in the report.
+type timeline struct {
+	*whatsApp
+	each func(datedLine) error
+
+	order    Order     // of the dates at this place of the file
+	previous stamp     // of the last message
+	last     time.Time // of the last message
+	spoken   bool      // the last message is a person's, not a system line
+
+	held      []datedLine // a possible agenda, until the time of the next message decides
+	heldBytes int
+}
+
+// datedLines calls each for every line of the export, in order.
 func (w *whatsApp) datedLines(order Order, each func(datedLine) error) error {
-	var (
-		held    []datedLine
-		size    int       // of held, in bytes
-		last    time.Time // of the message before held; zero after a system line
-		senders = map[string]bool{}
-	)
-	release := func() error {
-		dropJumps(last, held)
-		for _, l := range held {
-			if !l.wall.IsZero() {
-				if last = l.wall; l.sender == "" {
-					last = time.Time{}
-				} else if len(senders) < maxSenders && !senders[l.sender] {
-					senders[strings.Clone(l.sender)] = true
-				}
-			}
-			if err := each(l); err != nil {
-				return err
-			}
-		}
-		held, size = held[:0], 0
-		return nil
-	}
-	err := w.lines(func(number int, line string, at *stamp, rest string) error {
-		l, wait := datedLine{number: number, text: line, rest: rest}, len(held) > 0
-		if at != nil {
-			l.sender, _ = cutSender(rest)
-			if l.wall = at.wall(order); l.wall.IsZero() {
-				w.source.report.Undated++
-			} else if l.wall.Before(last) && w.isPasted(l) {
-				l.wall = time.Time{}
-			} else {
-				wait = !last.IsZero() && !senders[l.sender] && l.wall.Sub(last).Abs() > maxJump
-			}
-		}
-		if held, size = append(held, l), size+len(line)+1; wait && size <= chat.MaxTextBytes {
-			return nil
-		}
-		return release()
-	})
-	if err != nil {
+	t := &timeline{whatsApp: w, each: each, order: order, previous: w.dates.first}
+	t.last, _ = t.read(&w.dates.first)
+	if err := w.lines(t.add); err != nil {
 		return err
 	}
-	return release()
+	return t.release(time.Time{})
 }
 
-// isPasted reports whether a line that goes back in time belongs to the message before it:
-// its sender has no other line, and it has neither a file nor WhatsApp's own words.
-func (w *whatsApp) isPasted(l datedLine) bool {
-	if w.written[l.sender] != 1 || len(w.written) == maxSenders {
-		return false
+// add takes the next line. at is nil unless the line begins with a stamp.
+func (t *timeline) add(number int, line string, at *stamp, rest string) error {
+	l := datedLine{number: number, text: line, rest: rest}
+	if at == nil {
+		return t.keep(l)
 	}
-	_, text := cutSender(l.rest)
-	file, _ := w.cutFile(text)
-	return file == "" && !isMarked(text) && !isOmitted(l.text, text)
+	sender, text := cutSender(rest)
+	wall, order := t.read(at)
+	agenda := t.mayBeAgenda(at, sender, text)
+	switch {
+	case t.isPasted(at, sender, wall), agenda && wall.IsZero():
+		t.source.report.Pasted++
+		return t.keep(l)
+	case agenda && wall.Sub(t.last).Abs() > maxJump:
+		l.wall = wall
+		return t.hold(l)
+	case wall.IsZero():
+		t.source.report.Undated++
+	}
+	l.wall = cmp.Or(wall, t.last)
+	if err := t.release(l.wall); err != nil {
+		return err
+	}
+	t.order, t.previous, t.last, t.spoken = order, *at, l.wall, sender != ""
+	return t.each(l)
 }
 
-// dropJumps takes the time from the lines that lie far ahead of the next message, and from system lines far before the last.
-func dropJumps(last time.Time, lines []datedLine) {
-	var next time.Time
-	for i, l := range slices.Backward(lines) {
-		switch {
-		case l.wall.IsZero():
-		case !next.IsZero() && (l.wall.Sub(next) > maxJump || l.sender == "" && last.Sub(l.wall) > maxJump):
-			lines[i].wall = time.Time{}
-		case !l.wall.Before(last):
-			next = l.wall
+// read returns the time of a stamp and the order of its date, or the zero time if the date makes no sense.
+// The order can change within a file that was joined from several exports. That shows in a date which is
+// senseless in the present order, or in another spelling. The reading nearest to the last message is taken then.
+func (t *timeline) read(at *stamp) (time.Time, Order) {
+	wall, order := at.wall(t.order), t.order
+	respelled := at.style != t.previous.style || at.fullYear != t.previous.fullYear
+	doubted := at.style != t.previous.style || respelled && (wall.Before(t.last) || t.dates.fewestSenseless() > 0)
+	if !wall.IsZero() && !doubted {
+		return wall, order
+	}
+	for _, o := range Orders() {
+		other := at.wall(o)
+		if other.IsZero() || o == YearFirst && !respelled && !at.fullYear { // 31/02/23 is a mistake, and not in 2031
+			continue
+		}
+		if wall.IsZero() || other.Sub(t.last).Abs() < wall.Sub(t.last).Abs() {
+			wall, order = other, o
 		}
 	}
+	return wall, order
+}
+
+// isPasted reports whether a line with a stamp in another style than the file's was pasted into a message.
+// A pasted message is older than the one that quotes it, while an appended export continues the chat with its people.
+// A style that has more lines than the first is the file's own, too.
+func (t *timeline) isPasted(at *stamp, sender string, wall time.Time) bool {
+	if at.style == t.style || at.style == t.previous.style || t.styles[at.style] > t.styles[t.style] {
+		return false
+	}
+	return t.written[sender] < 2 || !wall.Truncate(time.Minute).After(t.last)
+}
+
+// phoneNumber matches how WhatsApp names people who are not among the contacts.
+var phoneNumber = regexp.MustCompile(`\+\d[\d ()-]{6}`)
+
+// mayBeAgenda reports whether a line with a stamp can be an item of an agenda in a person's message, such as
+// "20/11/2023, 18:00 - General meeting". An item is at a full quarter of an hour, and unlike a system line it has
+// none of WhatsApp's words and names nobody in the chat. Only a later item can have a colon, as in "Dinner: pizza",
+// and only if no other line has that as its sender.
+func (t *timeline) mayBeAgenda(at *stamp, sender, text string) bool {
+	if !t.spoken || at.clock[1]%15 != 0 || at.clock[2] != 0 || isMarked(text) {
+		return false
+	}
+	if sender != "" {
+		file, _ := t.cutFile(text)
+		return len(t.held) > 0 && t.written[sender] == 1 && file == "" && !isOmitted("", text)
+	}
+	text = plainName(text)
+	for name := range t.written {
+		if strings.Contains(text, name) && chat.Mentions("@"+text, name) {
+			return false
+		}
+	}
+	return !noticeWords.MatchString(text) && !phoneNumber.MatchString(text)
+}
+
+// keep passes on a line that continues the one before it.
+func (t *timeline) keep(l datedLine) error {
+	if len(t.held) > 0 {
+		return t.hold(l)
+	}
+	return t.each(l)
+}
+
+// hold adds a line to the possible agenda. What is too long for one message is no agenda.
+func (t *timeline) hold(l datedLine) error {
+	if t.held, t.heldBytes = append(t.held, l), t.heldBytes+len(l.text)+1; t.heldBytes > chat.MaxTextBytes {
+		return t.release(time.Time{})
+	}
+	return nil
+}
+
+// release passes on the held lines. next is the time of the message after them, or zero if it is not known.
+// They are an agenda as long as they lie outside the time between the messages around them.
+func (t *timeline) release(next time.Time) error {
+	agenda := !next.IsZero() && !next.Before(t.last)
+	for _, l := range t.held {
+		if !l.wall.IsZero() {
+			if agenda = agenda && (l.wall.Before(t.last) || l.wall.Sub(next) > maxJump); agenda {
+				l.wall = time.Time{}
+				t.source.report.Pasted++
+			}
+		}
+		if err := t.each(l); err != nil {
+			return err
+		}
+	}
+	t.held, t.heldBytes = t.held[:0], 0
+	return nil
 }

@@ -46,7 +46,9 @@ type whatsApp struct {
 	openers []opening // of the first two people
 	someone string    // the first sender
 
-	written map[string]int // the number of lines with a stamp, by sender
+	style   style          // of the first stamp
+	styles  map[style]int  // the number of lines with a stamp, by its style
+	written map[string]int // the number of lines with a stamp of any style, by sender
 }
 
 // opening is the first plain text of a person. Openings tell most chats apart, since the export has no id.
@@ -71,14 +73,33 @@ func beginsLikeWhatsApp(sample string) bool {
 	return false
 }
 
+// anyMessage matches the first line of a message whose stamp has a time and another number, in any spelling.
+var anyMessage = regexp.MustCompile(`^\P{Nd}{0,20}(\p{Nd}.{0,40}\P{Nd}\p{Nd}{1,2}[:.]\p{Nd}\p{Nd}.{0,20}?|\p{Nd}{1,2}[:.]\p{Nd}\p{Nd}[^\p{Nd}:].{0,30}?\p{Nd}.{0,20}?)(\]| -) ([^:]{1,64}): `)
+
+// undatedMessage returns the number of the line, among the first of sample, that looks like a message of WhatsApp, or 0.
+func undatedMessage(sample string) int {
+	lines := strings.SplitN(sample, "\n", maxTitleLines+2)
+	return 1 + slices.IndexFunc(lines[:min(len(lines), maxTitleLines+1)], func(line string) bool {
+		m := anyMessage.FindStringSubmatch(line)
+		return m != nil && !logLevel.MatchString(m[3])
+	})
+}
+
 func openWhatsApp(s *source, file string) (*whatsApp, error) {
-	w := &whatsApp{source: s, file: file, written: map[string]int{}}
+	w := &whatsApp{source: s, file: file, styles: map[style]int{}, written: map[string]int{}}
 	undated, isLog := 0, w.nameOfFile() == ""
 	err := w.lines(func(number int, line string, at *stamp, rest string) error {
 		if at == nil {
 			return nil
 		}
 		sender, text := cutSender(rest)
+		if sender != "" && (len(w.written) < maxSenders || w.written[sender] > 0) {
+			w.written[strings.Clone(sender)]++
+		}
+		w.styles[at.style]++
+		if w.style = cmp.Or(w.style, at.style); at.style != w.style {
+			return nil
+		}
 		if dated := w.dates.add(at, number); sender == "" {
 			return nil
 		} else if dated {
@@ -109,25 +130,22 @@ func unknownDate(line int) error {
 		WithHint("Set the phone to English, the Gregorian calendar and 24 hours, and export the chat again.")
 }
 
-// lines calls each for every line. at is nil unless the line begins with a stamp in the style of the first.
+// lines calls each for every line. at is nil unless the line begins with a stamp.
 func (w *whatsApp) lines(each func(number int, line string, at *stamp, rest string) error) error {
 	f, err := w.source.Open(w.file)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
-	lines := bufio.NewScanner(charset.NewReader(f))
+	lines := bufio.NewScanner(charset.NewReaderWithoutNUL(f))
 	lines.Buffer(nil, maxRowBytes)
-	var first style
 	number := 1
 	for ; lines.Scan(); number++ {
 		line := lines.Text()
 		s, rest, found := cutStamp(line)
 		var at *stamp
 		if found {
-			if first = cmp.Or(first, s.style); s.style == first {
-				at = &s
-			}
+			at = &s
 		}
 		if err := each(number, line, at, rest); err != nil {
 			return err
@@ -141,9 +159,6 @@ func (w *whatsApp) lines(each func(number int, line string, at *stamp, rest stri
 
 // note learns from the first line of a message who is in the chat.
 func (w *whatsApp) note(line string, at *stamp, sender, text string) {
-	if len(w.written) < maxSenders {
-		w.written[strings.Clone(sender)]++
-	}
 	if w.someone == "" {
 		w.someone, w.group = sender, sender
 	}
@@ -161,7 +176,10 @@ func (w *whatsApp) note(line string, at *stamp, sender, text string) {
 
 // isNotice reports whether a text has the form that iOS gives to system lines.
 func (w *whatsApp) isNotice(line, text string) bool {
-	if w.dates.first.style.end == "-" || !isMarked(text) || isMarked(line) {
+	if !isMarked(text) || isMarked(line) {
+		return false
+	}
+	if at, _, _ := cutStamp(line); at.style.end == "-" || isOmitted(line, text) {
 		return false
 	}
 	file, _ := w.cutFile(text)
@@ -312,14 +330,6 @@ func (w *whatsApp) message(line, all string) (m feed.Message, media bool) {
 // mention matches a name that WhatsApp has put between marks of direction.
 var mention = regexp.MustCompile(`@\x{2068}[^\x{2068}\x{2069}\n]*\x{2069}`)
 
-// isAbout reports whether a text of WhatsApp's own names its sender, as in "Ana: Ana left", or says that the chat is encrypted.
-func isAbout(text, sender string) bool {
-	text = plainName(text)
-	return strings.HasPrefix(strings.TrimPrefix(text, "~ "), sender+" ") || strings.HasSuffix(text, " "+sender) || encrypted.MatchString(text)
-}
-
-var encrypted = regexp.MustCompile(`end-to-end|Ende-zu-Ende|ponta a ponta|extremo a extremo|bout en bout|сквозным`)
-
 var afterSender = regexp.MustCompile(`:(\p{Zs}|$)`)
 
 // cutSender returns the sender and the text, or "" and a system line. A colon between quotation
@@ -365,37 +375,6 @@ func isMarked(text string) bool { return strings.TrimLeft(text, directionMarks) 
 var marks = strings.NewReplacer("\u200e", "", "\u200f", "")
 
 func withoutMarks(text string) string { return strings.TrimSpace(marks.Replace(text)) }
-
-// WhatsApp's own words, in the usual languages.
-var (
-	editedWords = []string{
-		"This message was edited", "Mensagem editada", "Esta mensagem foi editada", "Se editó este mensaje.", "Diese Nachricht wurde bearbeitet.",
-		"Diese Nachricht wurde bearbeitet", "Ce message a été modifié", "Questo messaggio è stato modificato", "Dit bericht is bewerkt", "Сообщение изменено", //nolint:misspell // Italian
-	}
-	omittedWords = []string{
-		"<Media omitted>", "<Mídia oculta>", "<Arquivo de mídia oculto>", "<Ficheiro não revelado>", "<Multimedia omitido>", "<Medien ausgeschlossen>",
-		"<Médias omis>", "<Media omessi>", "<Media weggelaten>", "<Без медиафайлов>", "<Medya dahil edilmedi>", "<Media tidak disertakan>",
-	}
-	attachedWords = []string{
-		"attached", "anexado", "anexo", "adjunto", "Anhang", "angehängt", "pièce jointe", "allegato", "bijgevoegd", "прикреплено",
-		"file attached", "arquivo anexado", "ficheiro anexado", "archivo adjunto", "Datei angehängt", "fichier joint", "file allegato", "bestand bijgevoegd", "файл добавлен",
-	}
-)
-
-// withoutEdited takes away the note at the end of a message that was edited.
-func withoutEdited(text string) string {
-	body, closed := strings.CutSuffix(strings.TrimRightFunc(text, unicode.IsSpace), ">")
-	if i := strings.LastIndexByte(body, '<'); closed && i >= 0 && slices.Contains(editedWords, body[i+1:]) {
-		return strings.TrimRight(body[:i], " "+directionMarks)
-	}
-	return text
-}
-
-// isOmitted reports whether a message without a file stands for one that was not exported.
-func isOmitted(line, text string) bool {
-	first, _, _ := strings.Cut(text, "\n")
-	return slices.Contains(omittedWords, strings.Trim(first, " "+directionMarks)) || strings.HasPrefix(line, "\u200e[") && strings.Contains(text, "\u200e")
-}
 
 // sentFiles calls each with the path of every file that the chat names.
 func (w *whatsApp) sentFiles(each func(file string)) error {

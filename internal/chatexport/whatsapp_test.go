@@ -60,6 +60,15 @@ var spellings = [][3]string{
 	{"14. 11. 2023 12:05 dop. - ", "14. 11. 2023 12:05 odp. - ", "14. 11. 2023 10:05 odp. - "},
 	{"14.11.2023 klo 12.05.00 ap. - ", "14.11.2023 klo 12.05.00 ip. - ", "14.11.2023 klo 22.05.00 - "},
 	{"[14/11/2566 BE, 00:05:00] ", "[14/11/2566 BE, 12:05:00] ", "[14/11/2566 BE, 10:05:00 PM] "},
+	{"[2023-11-14 00 h 05 min 00 s] ", "[2023-11-14 12 h 05 min 00 s] ", "[2023-11-14 22 h 05 min 00 s] "},
+	{"2023. 11. 14. de. 12:05 - ", "2023. 11. 14. du. 12:05 - ", "2023. 11. 14. du. 10:05 - "},
+	{"14.11.23, 12:05 дп - ", "14.11.23, 12:05 пп - ", "14.11.23, 10:05 пп - "},
+	{"00:05, 14 Nov 2023 - ", "12:05, 14 Nov 2023 - ", "22:05, 14 Nov 2023 - "},
+	{"Nov 14, 2023, 12:05 AM - ", "Nov 14, 2023, 12:05 PM - ", "November 14, 2023, 10:05 PM - "},
+	{"14 de nov. de 2023 00:05 - ", "14 de nov. de 2023 12:05 - ", "14 de novembro de 2023 22:05 - "},
+	{"[14-Nov-23, 00:05:00] ", "[14-Nov-23, 12:05:00] ", "[14-Nov-23, 22:05:00] "},
+	{"[11/14/R5, 0:05:00] ", "[11/14/R5, 12:05:00] ", "[11/14/R5, 22:05:00] "},
+	{"[R5/11/14 0:05:00] ", "[令和5/11/14 12:05:00] ", "[R05/11/14 22:05:00] "},
 	{"14/11/66 00:05 - ", "14/11/66 12:05 - ", "14/11/2566 22:05 - "},
 	{"\u200e[14/11/2023, 00:05:00] ", "[14/11/2023, 12:05:00] ", "\u200e[14/11/2023, 22:05:00] "},
 }
@@ -80,11 +89,13 @@ func TestEverySpellingOfDatesGivesTheSameConversation(t *testing.T) {
 
 func TestADateThatCannotBeReadIsNamed(t *testing.T) {
 	const name = "WhatsApp Chat with Ana.txt"
-	for _, date := range []string{"۱۴۰۲/۸/۲۳،\u200f ۱۵:۰۵", "14/11/23, 3:05 tea-time", "14 Nov 2023, 15:05"} {
+	for _, date := range []string{"۱۴۰۲/۸/۲۳،\u200f ۱۵:۰۵", "14/11/23, 3:05 tea-time", "14 marrask. 2023, 15:05", "3:05PM, Nov 14"} {
 		for _, path := range []string{name, ""} {
 			_, err := tryRead(t, tree{name: date + " - Ana: hi\n"}.write(t, path), "")
 			refuses(t, date, err, "The date in line 1 cannot be read", "24 hours")
 		}
+		_, err := tryRead(t, tree{"export": date + " - Ana: hi\n"}.write(t, "export"), "")
+		refuses(t, date+" in a file of another name", err, "The date in line 1 cannot be read")
 	}
 }
 
@@ -101,7 +112,10 @@ func TestAFileInTheFirstLineHasItsSender(t *testing.T) {
 func TestDatesThatJumpThereAndBackArePartOfAMessage(t *testing.T) {
 	const agenda = "Ana: Agenda\n01/11/2023, 18:00 - Last meeting\n20/11/2023, 18:00 - General meeting\nin the hall\n21/11/2023, 19:00 - Dinner: pizza"
 	for _, day := range []string{"14", "16"} {
-		tree{"Board.txt": "14/11/2023, 09:02 - " + agenda + "\n" + day + "/11/2023, 09:03 - Bob: ok"}.read(t, "").has(t, 0, "Board", agenda, "Bob: ok")
+		r := tree{"Board.txt": "14/11/2023, 09:02 - " + agenda + "\n" + day + "/11/2023, 09:03 - Bob: ok"}.read(t, "")
+		if r.has(t, 0, "Board", agenda, "Bob: ok"); r.report.Pasted != 3 {
+			t.Error(r.report)
+		}
 	}
 	readChat(t, "14/11/2023, 09:00 - Ana: a\n17/11/2023, 09:00 - Bob joined\n17/11/2023, 08:00 - Bob: b\n25/11/2023, 09:00 - Ana: c\n18/11/2023, 09:00 - Bob: late\n30/11/2023, 09:00 - Bob left").
 		has(t, 0, "Ana, Bob", "Ana: a", "* Bob joined", "Bob: b", "Ana: c", "Bob: late", "* Bob left")
@@ -116,10 +130,67 @@ func TestAMentionHasNoMarksOfDirection(t *testing.T) {
 	readChat(t, "14/11/2023, 09:02 - Bob: @\u2068Ana\u2069 and \u2068mine\u2069").has(t, 0, "Bob", "Bob: @Ana and \u2068mine\u2069")
 }
 
-func TestAnEarlierLineOfAStrangerIsPartOfAMessage(t *testing.T) {
-	const pasted = "Ana: Look\n[13/01/2024, 09:59:00] Chef: you are fired"
-	tree{"Work.txt": "[13/01/2024, 10:01:00] " + pasted + "\n[13/01/2024, 10:00:00] Bob: late\n[13/01/2024, 10:02:00] Bob: oh\n[13/01/2024, 10:02:00] Eva: once"}.
-		read(t, "").has(t, 0, "Work", pasted, "Bob: late", "Bob: oh", "Eva: once")
+func TestALineOfAPersonIsAMessageWhateverItsDate(t *testing.T) {
+	for _, date := range []string{"20/03/2022", "01/02/2022", "03/03/2099", "01/01/1970", "03/03/9022", "31/02/2022"} {
+		r := tree{"Choir.txt": "03/03/2022, 10:00 - Ina: a\n" + date + ", 09:00 - Uwe: b\n" + date + ", 09:00 - Eva: only once\n04/03/2022, 10:00 - Ina: c\n25/03/2022, 10:00 - Uwe: d"}.read(t, "")
+		r.has(t, 0, "Choir", "Ina: a", "Uwe: b", "Eva: only once", "Ina: c", "Uwe: d")
+		if _, err := time.Parse("02/01/2006", date); err != nil || !strings.Contains(date, "/20") {
+			if r.report.Undated != 2 || !r.times[1].Equal(r.times[0]) {
+				t.Errorf("%s: %v, %v", date, r.report, r.times)
+			}
+		}
+	}
+	tree{"Work.txt": "[13/01/2024, 10:01:00] Ana: a\n[13/01/2024, 09:59:00] Eva: sent while offline"}.read(t, "").has(t, 0, "Work", "Ana: a", "Eva: sent while offline")
+}
+
+func TestASystemLineIsNoAgendaWhateverItsDate(t *testing.T) {
+	for _, line := range []string{"10:07 - Zoe liittyi", "10:00 - Uwe liittyi", "10:00 - +358 40 5550100 liittyi", "10:00 - You were added"} {
+		for _, date := range []string{"20/03/2022", "13/01/2022", "13/01/1970"} {
+			tree{"Choir.txt": "03/03/2022, 10:00 - Ina: a\n" + date + ", " + line + "\n04/03/2022, 10:00 - Uwe: b"}.read(t, "").
+				has(t, 0, "Choir", "Ina: a", "* "+line[len("10:00 - "):], "Uwe: b")
+		}
+	}
+}
+
+func TestTheOrderOfDatesCanChangeWithinAFile(t *testing.T) {
+	want := []time.Time{at(2022, 4, 29, 10, 0, 0), at(2022, 4, 30, 10, 0, 0), at(2022, 5, 2, 10, 0, 0), at(2022, 5, 13, 10, 0, 0), at(2022, 6, 1, 10, 0, 0)}
+	for _, days := range [][]string{
+		{"4/29/22", "30/4/22", "2/5/22", "13/5/22", "1/6/22"},
+		{"4/29/22", "4/30/22", "2/5/2022", "13/5/2022", "1/6/2022"},
+		{"4/29/22", "4/30/22", "02.05.22", "13.05.22", "01.06.22"},
+		{"29/4/22", "30/4/22", "2022-05-02", "2022-05-13", "1/6/22"},
+	} {
+		r := readChat(t, onDays("", days...))
+		if r.has(t, 0, "Ana, Bob", "Ana: hi", "Bob: hi", "Ana: hi", "Bob: hi", "Ana: hi"); !slices.Equal(r.times, want) {
+			t.Errorf("%q: %v", days, r.times)
+		}
+	}
+}
+
+func TestANULDoesNotRefuseTheChat(t *testing.T) {
+	readChat(t, "14/11/2023, 09:02 - Ana: a\x00b\n\x0014/11/2023, 09:03 - Bob: c\n\x00\x00\x00").has(t, 0, "Ana, Bob", "Ana: ab", "Bob: c")
+}
+
+func TestANoticeThatIOSFilesUnderAPersonIsASystemLine(t *testing.T) {
+	for text, want := range map[string]string{
+		"Your security code with Uwe changed.": "* ", "Kod zabezpieczeń dla Uwe został zmieniony.": "* ", "Uweさんが退出しました": "* ", "You blocked this contact": "* ",
+		"Voice call, 3 min": "Uwe: ", "POLL:\nHas Uwe left?": "Uwe: ", "Location: https://example.org/?q=Uwe": "Uwe: ",
+	} {
+		readChat(t, "[14.11.23, 22:00:00] Ina: a\n[14.11.23, 22:01:00] Uwe: \u200e"+text+"\n[14.11.23, 22:02:00] Uwe: b").has(t, 0, "Ina, Uwe", "Ina: a", want+text, "Uwe: b")
+	}
+}
+
+func TestOmittedFilesAreCountedInEveryLanguage(t *testing.T) {
+	const android, ios = "14/11/2023, 22:00 - Ana: ", "[14/11/2023, 22:00:00] Ana: "
+	for line, want := range map[string]int{
+		android + "<Pominięto multimedia>": 1, android + "<Медіафайл пропущено>": 1, android + "<メディアなし>": 1, android + "\u200f<המדיה לא נכללה>": 1,
+		"\u200e" + ios + "\u200ekuva jätetty pois": 1, ios + "\u200eBild weggelassen": 1, "\u200f" + ios + "\u200fהתמונה הושמטה": 1, ios + "image omitted": 1,
+		android + "<grin>": 0, android + "<3>": 0, android + "<a href>": 0, android + "that was omitted": 0, ios + "\u200eThis message was deleted.": 0,
+	} {
+		if got := readChat(t, line).report.Missing; got != want {
+			t.Errorf("%q: %d files are missing", line, got)
+		}
+	}
 }
 
 func onDays(suffix string, days ...string) (text string) {
@@ -236,7 +307,7 @@ func TestWhatsAppFromAndroidHasSystemLinesFilesAndLongMessages(t *testing.T) {
 			`Ana "Nana" Silva: at nine`,
 			"+55 11 5550-0100: This message was deleted",
 			"Bob:")
-		if r.report.Files != 3 || r.report.Missing != 2 || r.report.Undated != 1 {
+		if r.report.Files != 3 || r.report.Missing != 2 || r.report.Pasted != 3 {
 			t.Error(r.report)
 		}
 	}

@@ -28,5 +28,6 @@ func ImportText(lang locale.Language, report *chatexport.Report) string {
 	count(phrase.PluralImportMissing, report.Missing)
 	count(phrase.PluralImportTooLarge, report.TooLarge)
 	count(phrase.PluralImportUndated, report.Undated)
+	count(phrase.PluralImportPasted, report.Pasted)
 	return strings.Join(sentences, " ")
 }

@@ -4,6 +4,7 @@ package slack
 
 import (
 	"cmp"
+	_ "embed"
 	"regexp"
 	"strings"
 	"sync"
@@ -158,17 +159,24 @@ func link(label, address string) string {
 	return strings.TrimSpace(label + " " + address)
 }
 
+// ownCodes has a line for each code of Slack that the catalog lacks, or has for another emoji: the code, a space
+// and the emoji. These are the short names of the package emoji-datasource 16.0.0, and Slack's own simple_smile.
+//
+//go:embed emoji.txt
+var ownCodes string
+
 var emojiByCode = sync.OnceValue(func() map[string]string {
-	all := map[string]string{"large_green_circle": "🟢", "large_yellow_circle": "🟡", "large_orange_circle": "🟠"}
-	for i := range rune(5) {
-		all["skin-tone-"+string('2'+i)] = string(0x1f3fb + i)
-	}
+	all := map[string]string{}
 	for _, group := range catalog.Groups() {
 		for _, e := range group {
 			for _, code := range e.Codes {
 				all[code] = e.Text
 			}
 		}
+	}
+	for line := range strings.Lines(ownCodes) {
+		code, emoji, _ := strings.Cut(strings.TrimSpace(line), " ")
+		all[code] = emoji
 	}
 	return all
 })

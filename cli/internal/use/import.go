@@ -139,7 +139,10 @@ func printImport(env command.Env, json bool, report chatexport.Report) error {
 		env.Tell(fmt.Sprintf("Left out %s of more than 1 GiB.", command.Count(report.TooLarge, "file")), "")
 	}
 	if report.Undated > 0 {
-		env.Tell(fmt.Sprintf("Found %s with a date that cannot be read. Each such line is kept as a part of the message before it.", command.Count(report.Undated, "line")), "")
+		env.Tell(fmt.Sprintf("Found %s with a date that cannot be read. Each has the time of the message before it.", command.Count(report.Undated, "message")), "")
+	}
+	if report.Pasted > 0 {
+		env.Tell(fmt.Sprintf("Found %s with a date in what looks like pasted text or an agenda. Each is kept as a part of the message before it.", command.Count(report.Pasted, "line")), "")
 	}
 	return printRooms(env, json, rooms...)
 }

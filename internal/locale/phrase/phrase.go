@@ -680,7 +680,8 @@ const (
 	PluralImportAdded    = "messages imported"
 	PluralImportMissing  = "files that an export lacks"
 	PluralImportTooLarge = "files too large to import"
-	PluralImportUndated  = "lines with an unreadable date"
+	PluralImportUndated  = "messages with an unreadable date"
+	PluralImportPasted   = "pasted lines with a date"
 	PluralDays           = "days"
 	PluralLeft           = "bytes left"
 )

@@ -1,0 +1,67 @@
+package chatexport
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// months has the numbers of the months by their short and long names, in lower case, as CLDR has them for
+// English, Portuguese, Spanish, German, French, Italian, Dutch, Indonesian, Turkish and Russian.
+var months = func() map[string]int {
+	numbers := map[string]int{}
+	for i, names := range []string{ //nolint:misspell // not English
+		"jan january janeiro ene enero januar janv janvier gen gennaio januari oca ocak янв января",
+		"feb february fev fevereiro febrero februar févr février febbraio februari şub şubat февр февраля",
+		"mar march março marzo märz mars mrt maart maret mart мар марта",
+		"apr april abr abril avr avril aprile nis nisan апр апреля",
+		"may mai maio mayo mag maggio mei mayıs мая",
+		"jun june junho junio juni juin giu giugno haz haziran июн июня",
+		"jul july julho julio juli juil juillet lug luglio tem temmuz июл июля",
+		"aug august ago agosto août augustus agu agustus ağu ağustos авг августа",
+		"sep september set setembro sept septiembre septembre settembre eyl eylül сент сентября",
+		"oct october out outubro octubre okt oktober octobre ott ottobre eki ekim окт октября",
+		"nov november novembro noviembre novembre kas kasım нояб ноября",
+		"dec december dez dezembro dic diciembre dezember déc décembre dicembre des desember ara aralık дек декабря",
+	} {
+		for name := range strings.FieldsSeq(names) {
+			numbers[name] = i + 1
+		}
+	}
+	return numbers
+}()
+
+// eras has, for the eras of the Japanese calendar, the Gregorian year before their first.
+var eras = map[string]int{"H": 1988, "平成": 1988, "R": 2018, "令和": 2018}
+
+var (
+	dayThenMonth = regexp.MustCompile(`\b(\d{1,2})\.?[ /-](?:de )?(\pL+)\.?,?[ /-](?:de )?(\d{4}|\d\d)([^\d:]|$)`)
+	monthThenDay = regexp.MustCompile(`(\pL+)\.? (\d{1,2}),? (\d{4})\b`)
+	eraYear      = regexp.MustCompile(`(H|R|平成|令和) ?(\d{1,2}|元)`)
+)
+
+// inNumbers rewrites the first date of text that has the name of a month, or a year of the Japanese calendar,
+// as three Gregorian numbers. It returns text unchanged if there is no such date.
+func inNumbers(text string) (numeric string, monthName bool) {
+	if !strings.ContainsAny(text, "0123456789") { // most lines of text end here
+		return text, false
+	}
+	named := func(whole, day, name, year, after string) (string, bool) {
+		if len(year) == 2 {
+			year = "20" + year
+		}
+		return strings.Replace(text, whole, fmt.Sprintf("%s-%d-%s%s", year, months[strings.ToLower(name)], day, after), 1), true
+	}
+	if m := dayThenMonth.FindStringSubmatch(text); m != nil && months[strings.ToLower(m[2])] > 0 {
+		return named(m[0], m[1], m[2], m[3], m[4])
+	}
+	if m := monthThenDay.FindStringSubmatch(text); m != nil && months[strings.ToLower(m[1])] > 0 {
+		return named(m[0], m[2], m[1], m[3], "")
+	}
+	if m := eraYear.FindStringSubmatch(text); m != nil {
+		year := eras[m[1]] + number(strings.Replace(m[2], "元", "1", 1))
+		return strings.Replace(text, m[0], strconv.Itoa(year), 1), false
+	}
+	return text, false
+}
