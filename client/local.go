@@ -15,6 +15,7 @@ import (
 	"unicode"
 
 	"tertulia/chat"
+	"tertulia/internal/bounded"
 	"tertulia/internal/charset"
 )
 
@@ -53,7 +54,7 @@ func Local(dir string) (*Client, error) {
 	if tokenFile == "" {
 		return newClient(dial, "", localPatience, uncompressed), nil
 	}
-	token, err := os.ReadFile(tokenFile)
+	token, err := bounded.ReadFile(tokenFile, bounded.SmallFile)
 	if err != nil {
 		return nil, chat.Errorf(chat.CodeForbidden, "The node's token cannot be read.").WithCause(err).WithHint("Its file is %s.", tokenFile)
 	}

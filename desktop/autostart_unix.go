@@ -14,6 +14,8 @@ import (
 	"strings"
 
 	"github.com/natefinch/atomic"
+
+	"tertulia/internal/bounded"
 )
 
 // Autostarts reports whether the desktop runs command when the person logs in.
@@ -22,7 +24,7 @@ func Autostarts(command []string) bool {
 	if err != nil {
 		return false
 	}
-	text, err := os.ReadFile(e.file)
+	text, err := bounded.ReadFile(e.file, bounded.SmallFile)
 	// A desktop's own settings switch an entry off with one of these lines.
 	off := bytes.Contains(text, []byte("\nHidden=true")) || bytes.Contains(text, []byte("\nX-GNOME-Autostart-enabled=false"))
 	return err == nil && !off && bytes.Contains(text, []byte(e.command))

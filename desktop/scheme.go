@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/godbus/dbus/v5"
+
+	"tertulia/internal/bounded"
 )
 
 // The portal's setting of the colour scheme, and its values. Any other value is no preference.
@@ -119,7 +121,7 @@ func gtkSettings() map[string]string {
 	if err != nil {
 		return nil
 	}
-	text, _ := os.ReadFile(filepath.Join(dir, "gtk-3.0", "settings.ini")) // most desktops have none
+	text, _ := bounded.ReadFile(filepath.Join(dir, "gtk-3.0", "settings.ini"), bounded.SmallFile) // most desktops have none
 	settings := map[string]string{}
 	for line := range strings.Lines(string(text)) {
 		key, value, _ := strings.Cut(line, "=")

@@ -13,7 +13,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -22,6 +21,7 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 
 	"tertulia/chat"
+	"tertulia/internal/bounded"
 )
 
 // Key encrypts the files of a data directory.
@@ -247,7 +247,7 @@ func Foreign(dir string) error {
 // read returns the zero slot when there is no file.
 func read(dir string) (slot, error) {
 	name := filepath.Join(dir, FileName)
-	text, err := os.ReadFile(name)
+	text, err := bounded.ReadFile(name, bounded.SmallFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return slot{}, nil
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/natefinch/atomic"
 
 	"tertulia/chat"
+	"tertulia/internal/bounded"
 	"tertulia/node/invite"
 	"tertulia/p2p"
 )
@@ -40,7 +41,7 @@ func placeOf(link invite.Attach) string {
 
 func (p *person) read() (map[string]string, error) {
 	known := make(map[string]string)
-	text, err := os.ReadFile(filepath.Join(p.dir, personsFile))
+	text, err := bounded.ReadFile(filepath.Join(p.dir, personsFile), bounded.SmallFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return known, nil
 	}

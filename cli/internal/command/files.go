@@ -16,6 +16,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/cli/systemd"
+	"tertulia/internal/bounded"
 	"tertulia/internal/charset"
 	"tertulia/storage"
 )
@@ -170,16 +171,12 @@ func readText(what, name string, most int64) (string, error) {
 // readSmall returns the bytes of a file that has at most so many.
 func readSmall(what, name string, most int64) (string, error) {
 	wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The %s cannot be read from %s.", what, name)}
-	info, err := os.Stat(name)
-	if err == nil && info.IsDir() {
+	if info, err := os.Stat(name); err == nil && info.IsDir() {
 		return "", wrong.WithHint("It is a folder. Name a file in it.")
 	}
-	if err == nil && info.Size() > most {
+	text, err := bounded.ReadFile(name, most)
+	if errors.Is(err, bounded.ErrTooLarge) {
 		return "", wrong.WithHint("The file has more than %d bytes, so it is another one.", most)
-	}
-	var text []byte
-	if err == nil {
-		text, err = os.ReadFile(name)
 	}
 	if wrong.Err = err; err != nil {
 		return "", wrong.WithHint("%s", ReadHint(err))

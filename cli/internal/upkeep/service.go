@@ -19,6 +19,7 @@ import (
 	"tertulia/cli/systemd"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/bounded"
 	"tertulia/internal/userfile"
 )
 
@@ -123,7 +124,7 @@ func (s service) install(ctx context.Context) error {
 		return chat.Errorf(chat.CodeConflict, "The package has installed the service already.").
 			WithHint("Its settings are in /etc/tertulia.toml. Start it with: sudo systemctl enable --now tertulia")
 	}
-	old, err := os.ReadFile(s.file)
+	old, err := bounded.ReadFile(s.file, bounded.SmallFile)
 	switch {
 	case err == nil && string(old) != text && !s.replace:
 		return chat.Errorf(chat.CodeConflict, "%s is there already and says something else.", s.file).

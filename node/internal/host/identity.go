@@ -17,6 +17,7 @@ import (
 	"github.com/natefinch/atomic"
 
 	"tertulia/chat"
+	"tertulia/internal/bounded"
 	"tertulia/node/internal/naming"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -119,7 +120,7 @@ func LoadKey(path string, data datakey.Key, known []byte, first bool) (ed25519.P
 // with the data's key, unless a version before encryption wrote it. The public half that the data knows,
 // if any, must be that of the key.
 func ReadSeed(path string, data datakey.Key, known []byte, first bool) (seed []byte, sealed bool, _ error) {
-	b, err := os.ReadFile(path)
+	b, err := bounded.ReadFile(path, bounded.SmallFile)
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && first:
 		return nil, false, nil

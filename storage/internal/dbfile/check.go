@@ -7,13 +7,13 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/ncruces/go-sqlite3"
 
 	"tertulia/chat"
+	"tertulia/internal/bounded"
 	"tertulia/storage/datakey"
 	"tertulia/storage/internal/datadir"
 )
@@ -112,7 +112,7 @@ func checkPages(ctx context.Context, db *sql.DB, path string) error {
 // IsForeign reports whether the device key in dir was sealed with another key. Then a database that
 // seems damaged has another key, too.
 func IsForeign(dir string, key datakey.Key) bool {
-	device, readErr := os.ReadFile(filepath.Join(dir, datadir.DeviceKeyName))
+	device, readErr := bounded.ReadFile(filepath.Join(dir, datadir.DeviceKeyName), bounded.SmallFile)
 	_, sealErr := key.Open(device)
 	return readErr == nil && sealErr != nil
 }

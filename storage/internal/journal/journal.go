@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
+	"tertulia/internal/bounded"
 	"tertulia/ordering"
 	"tertulia/storage/datakey"
 	"tertulia/storage/internal/datadir"
@@ -58,7 +59,7 @@ var buffers = sync.Pool{New: func() any { return new([2]ordering.Encoder) }}
 
 // Read has the records after the number j.Last decoded, and counts them. They end where one is missing.
 func (j *File) Read(decode func(*ordering.Decoder)) error {
-	b, err := os.ReadFile(j.Path)
+	b, err := bounded.ReadFile(j.Path, 2*MaxBytes) // the file grows in steps, so it can be larger than its records
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
 	}
