@@ -94,7 +94,7 @@ var closed = []struct {
 	own   []string // packages of this module
 	other []string // import paths that begin so
 }{
-	{"chat", nil, nil},
+	{"chat", []string{"chat/emoji"}, nil},
 	{"chat/emoji", nil, nil},
 	{"chat/emoji/catalog", []string{"chat/search"}, nil},
 	{"chat/weblink", nil, nil},

@@ -2,44 +2,79 @@ package chat
 
 import (
 	"iter"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 )
 
-// Mentions reports whether text has name as a whole word, in small letters or capitals.
-func Mentions(text, name string) bool {
+// atSigns begin a mention. Chinese and Japanese keyboards type the full-width form.
+const atSigns = "@＠"
+
+// Mentions reports whether text has name as a whole word, ignoring case. In scripts that put no space after a
+// name, such as Japanese, a name that follows "@" also counts when the text goes on directly.
+// It does not know the names of other people; see [MentionsAmong].
+func Mentions(text, name string) bool { return MentionsAmong(text, name, slices.Values([]string{})) }
+
+// MentionsAmong is like [Mentions], but ignores name where it is part of the longer name of another person:
+// "@Ana Maria" does not mention Ana if people has Ana Maria. It iterates over people only if text has name.
+func MentionsAmong(text, name string, people iter.Seq[string]) bool {
 	text, name = strings.ToLower(text), strings.ToLower(strings.TrimSpace(name))
-	if name == "" {
+	found := slices.Collect(occurrences(text, name))
+	if len(found) == 0 {
 		return false
 	}
-	for at := 0; ; {
-		i := strings.Index(text[at:], name)
-		if i < 0 {
-			return false
+	taken := make([]bool, len(text)) // the bytes that belong to longer names
+	for other := range people {
+		// A name that only adds punctuation, such as "@Ana", must not take Ana's mentions away.
+		other = strings.ToLower(other)
+		if before, after, contains := strings.Cut(other, name); !contains || !strings.ContainsFunc(before+after, inName) {
+			continue
 		}
-		before, _ := utf8.DecodeLastRuneInString(text[:at+i])
-		after, _ := utf8.DecodeRuneInString(text[at+i+len(name):])
-		if !inName(before) && !inName(after) {
-			return true
+		for from := range occurrences(text, other) {
+			for i := range len(other) {
+				taken[from+i] = true
+			}
 		}
-		at += i + len(name)
+	}
+	return slices.ContainsFunc(found, func(from int) bool { return !taken[from] })
+}
+
+// occurrences yields the offsets at which text has name, other than inside a word.
+func occurrences(text, name string) iter.Seq[int] {
+	return func(yield func(int) bool) {
+		for end := 0; name != ""; {
+			i := strings.Index(text[end:], name)
+			if i < 0 {
+				return
+			}
+			from := end + i
+			end = from + len(name)
+			before, _ := utf8.DecodeLastRuneInString(text[:from])
+			first, _ := utf8.DecodeRuneInString(name)
+			begins := !inName(before) || isUnspaced(before) != isUnspaced(first)
+			if begins && endsName(name, text[end:], strings.ContainsRune(atSigns, before)) && !yield(from) {
+				return
+			}
+		}
 	}
 }
 
 // Addressed yields where text has "@" and one of names, the longest that fits: the first byte, and the one
-// behind the last. It looks at up to limit "@" signs.
+// behind the last. The sign may also be the full-width "＠". It looks at up to limit such signs.
 func Addressed(text string, names []string, limit int) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
 		to := 0
 		for range limit {
-			i := strings.IndexByte(text[to:], '@')
+			i := strings.IndexAny(text[to:], atSigns)
 			if i < 0 {
 				return
 			}
 			from := to + i
-			to = from + 1 + longestName(text[from+1:], names)
-			if before, _ := utf8.DecodeLastRuneInString(text[:from]); to > from+1 && !inName(before) && !yield(from, to) {
+			_, sign := utf8.DecodeRuneInString(text[from:])
+			to = from + sign + longestName(text[from+sign:], names)
+			before, _ := utf8.DecodeLastRuneInString(text[:from])
+			if to > from+sign && (!inName(before) || isUnspaced(before)) && !yield(from, to) {
 				return
 			}
 		}
@@ -49,15 +84,36 @@ func Addressed(text string, names []string, limit int) iter.Seq2[int, int] {
 // longestName returns the length of the longest name that text begins with.
 func longestName(text string, names []string) (longest int) {
 	for _, name := range names {
-		if n := len(name); n > longest && n <= len(text) && strings.EqualFold(text[:n], name) {
-			if after, _ := utf8.DecodeRuneInString(text[n:]); !inName(after) {
-				longest = n
-			}
+		if n := len(name); n > longest && n <= len(text) && strings.EqualFold(text[:n], name) && endsName(name, text[n:], true) {
+			longest = n
 		}
 	}
 	return longest
 }
 
+// endsName reports whether name can end where rest begins. A script without spaces does not show where a word
+// ends, so between two of its letters only a name that is addressed with "@" can end.
+func endsName(name, rest string, addressed bool) bool {
+	last, _ := utf8.DecodeLastRuneInString(name)
+	next, _ := utf8.DecodeRuneInString(rest)
+	switch {
+	case !inName(next):
+		return true
+	case unicode.IsMark(next): // it changes the last letter of the name
+		return false
+	case isUnspaced(last) && isUnspaced(next):
+		return addressed
+	}
+	return isUnspaced(last) || isUnspaced(next)
+}
+
 func inName(r rune) bool {
 	return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r) || r == '_'
+}
+
+// isUnspaced reports whether r is of a script that puts no space after a name. Korean has spaces, but attaches
+// particles and honorifics. Unicode assigns the sign for a long Japanese vowel to no script.
+func isUnspaced(r rune) bool {
+	return r == 'ー' || unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul,
+		unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar, unicode.Tibetan)
 }

@@ -1,13 +1,17 @@
 package chat
 
-import "slices"
+import (
+	"slices"
+
+	"tertulia/chat/emoji"
+)
 
 // maxReactions is how many different emoji are shown under a message.
 const maxReactions = 20
 
 // Reaction is an emoji under a message, and who put it there, the first one first.
 type Reaction struct {
-	Emoji string
+	Emoji string // in the form of [emoji.Qualified], however each person spelled it
 	By    []Person
 	Mine  bool // a person of this node is among them
 }
@@ -28,9 +32,9 @@ func (m *Message) Take(c *Message) {
 	case c.Kind == KindUnpinned:
 		m.Pinned, m.PinnedBy = false, Person{}
 	case c.Kind == KindReacted:
-		m.react(c.Text, by, c.Mine)
+		m.react(emoji.Qualified(c.Text), by, c.Mine)
 	case c.Kind == KindUnreacted:
-		m.unreact(c.Text, by, c.Mine)
+		m.unreact(emoji.Qualified(c.Text), by, c.Mine)
 	}
 }
 
@@ -45,8 +49,8 @@ func (m *Message) empty() {
 	m.Album, m.Card, m.Result, m.Pinned, m.PinnedBy = "", "", nil, false, Person{}
 }
 
-func (m *Message) react(emoji string, by Person, mine bool) {
-	i := slices.IndexFunc(m.Reactions, func(r Reaction) bool { return r.Emoji == emoji })
+func (m *Message) react(sign string, by Person, mine bool) {
+	i := slices.IndexFunc(m.Reactions, func(r Reaction) bool { return r.Emoji == sign })
 	switch {
 	case i >= 0 && slices.ContainsFunc(m.Reactions[i].By, func(p Person) bool { return p.ID == by.ID }):
 	case i >= 0:
@@ -54,14 +58,14 @@ func (m *Message) react(emoji string, by Person, mine bool) {
 		r := &m.Reactions[i]
 		r.By, r.Mine = append(slices.Clone(r.By), by), r.Mine || mine
 	case len(m.Reactions) < maxReactions:
-		m.Reactions = append(slices.Clone(m.Reactions), Reaction{Emoji: emoji, By: []Person{by}, Mine: mine})
+		m.Reactions = append(slices.Clone(m.Reactions), Reaction{Emoji: sign, By: []Person{by}, Mine: mine})
 	}
 }
 
-func (m *Message) unreact(emoji string, by Person, mine bool) {
+func (m *Message) unreact(sign string, by Person, mine bool) {
 	var left []Reaction
 	for _, r := range m.Reactions {
-		if r.Emoji == emoji {
+		if r.Emoji == sign {
 			r.By = slices.DeleteFunc(slices.Clone(r.By), func(p Person) bool { return p.ID == by.ID })
 			r.Mine = r.Mine && !mine // one person writes at most nodes
 		}

@@ -78,6 +78,8 @@ func TestARoomTellsOfAMentionUntilItIsReadOrDeleted(t *testing.T) {
 		return id
 	}
 	bob(chat.Draft{Text: "hello"}, false)
+	must(a.Send(t.Context(), chat.Draft{Room: lobby, Username: name + " Lima", Text: "hello", UntilFinal: true}))(t)
+	bob(chat.Draft{Text: "@" + name + " Lima, look"}, false)
 	own := a.say("I am " + name).ID
 	id := bob(chat.Draft{Text: "@" + name + ", look"}, true)
 	bob(chat.Draft{Kind: chat.KindDeleted, ReplyTo: id}, false)

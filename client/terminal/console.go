@@ -47,8 +47,7 @@ type console struct {
 	shown  bool // its earlier messages are on the screen
 	stuck  stuck
 	readTo uint64   // index up to which the others know that the person has read
-	people []string // names of people and rooms, for Tab
-	rooms  []string
+	rooms  []string // their names, for Tab
 
 	refreshing bool // the node is being asked how far messages have come
 	stale      bool // something has changed since it was asked
@@ -138,7 +137,7 @@ func (c *console) readRecent(ctx context.Context, room chat.Room) (r recent, err
 }
 
 func (c *console) showRecent(r recent) {
-	c.people, c.rooms = r.people, r.rooms
+	c.pane.people, c.rooms = r.people, r.rooms
 	if c.shown {
 		return // connected again: the stream brings what is new
 	}
@@ -273,10 +272,7 @@ func (c *console) complete(before, word string) []string {
 		}
 		return all
 	default:
-		all = slices.Clone(c.people)
-		for _, i := range slices.Backward(c.pane.items) {
-			all = append(all, i.Sender)
-		}
+		all = slices.Collect(c.pane.names)
 	}
 	var found []string
 	for _, name := range all {

@@ -317,7 +317,10 @@ func TestAMessageToThePersonRingsTheBell(t *testing.T) {
 	p := sit(t, apitest.Serve(t, n), 60, 30)
 	p.press("lunch?" + enter)
 	awaitSaid(t, n, "Ana: lunch?")
-	n.Put("lobby", bob("n2/2", "Anabel, no"))
+	namesake := bob("n3/1", "hello")
+	namesake.Sender = "Ana Lima"
+	n.Put("lobby", namesake)
+	n.Put("lobby", bob("n2/2", "@Ana Lima or Anabel, no"))
 	p.until("Anabel, no")
 	if bells, highlighted := p.called(); bells > 0 || highlighted {
 		t.Errorf("%d bells, highlighted: %t, for nobody here", bells, highlighted)

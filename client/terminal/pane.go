@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/emoji"
 	"tertulia/chat/jsonline"
 	"tertulia/internal/zone"
 )
@@ -34,6 +35,7 @@ type pane struct {
 	screen *screen
 	print  *Printer
 	name   string                      // of the person
+	people []string                    // names of the people who were in the room when it was opened
 	items  []*item                     // in the order of the screen, at most lastNumber
 	number int                         // the last one given
 	ids    [lastNumber + 1]chat.Source // by number, also of messages in rooms that were left
@@ -92,7 +94,21 @@ func (p *pane) toMe(m chat.Message) bool {
 		return false
 	}
 	to := p.withID(m.ReplyTo)
-	return chat.Mentions(m.Text, p.name) || to != nil && to.progress != notOwn
+	return chat.MentionsAmong(m.Text, p.name, p.names) || to != nil && to.progress != notOwn
+}
+
+// names yields the names of the room's people, and then those of the senders on the screen, who may have come later.
+func (p *pane) names(yield func(string) bool) {
+	for _, name := range p.people {
+		if !yield(name) {
+			return
+		}
+	}
+	for _, i := range slices.Backward(p.items) {
+		if !yield(i.Sender) {
+			return
+		}
+	}
 }
 
 // numberOf returns the number that a message has, else a new one.
@@ -180,10 +196,10 @@ func (p *pane) change(m chat.Message, known bool) {
 }
 
 // reacted reports whether the person has put an emoji under a message.
-func (p *pane) reacted(id, emoji string) bool {
+func (p *pane) reacted(id, typed string) bool {
 	i := p.withID(id)
 	return i != nil && slices.ContainsFunc(i.Reactions, func(r chat.Reaction) bool {
-		return r.Emoji == emoji && slices.ContainsFunc(r.By, func(by chat.Person) bool { return by.Name == p.name })
+		return r.Emoji == emoji.Qualified(typed) && slices.ContainsFunc(r.By, func(by chat.Person) bool { return by.Name == p.name })
 	})
 }
 

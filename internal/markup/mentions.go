@@ -2,6 +2,7 @@ package markup
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"tertulia/chat"
 )
@@ -40,6 +41,12 @@ func (m Mentions) Mark(passages []Passage) {
 	}
 }
 
+// NameIn returns a mention without its first character, the "@".
+func NameIn(mention string) string {
+	_, sign := utf8.DecodeRuneInString(mention)
+	return mention[sign:]
+}
+
 func (m Mentions) split(s Span, names []string) (parts []Span) {
 	if s.Manner != MannerPlain {
 		return []Span{s}
@@ -53,7 +60,7 @@ func (m Mentions) split(s Span, names []string) (parts []Span) {
 	}
 	for from, to := range chat.Addressed(s.Text, names, MaxMentions) {
 		upTo(from, MentionNone)
-		if strings.EqualFold(s.Text[from+1:to], m.Me) {
+		if strings.EqualFold(NameIn(s.Text[from:to]), m.Me) {
 			upTo(to, MentionMe)
 		} else {
 			upTo(to, MentionOther)

@@ -170,8 +170,12 @@ func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool)
 		newest = page.Messages
 	}
 	alert := alertOf(r.Settings.Notify, s.Alert())
+	people := func(yield func(string) bool) {
+		members, _ := s.node.Members(ctx, r.ID) // without them, a longer name of another person counts as a mention
+		NameBook{}.With(members).All(yield)
+	}
 	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
-		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.Mentions(m.Text, s.view.Username) || answersMine(ctx, s.node, r.ID, m)
+		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.MentionsAmong(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
 	})
 }
 

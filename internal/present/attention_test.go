@@ -101,7 +101,8 @@ func TestARoomThatWantsMentionsTellsOfNamesAndAnswersAlone(t *testing.T) {
 	}
 	look()
 	n.Arrive("b", "Bob", "nothing for anybody", "")
-	n.Arrive("b", "Bob", "an answer to Bob", "m/3")
+	n.People = []chat.Member{{People: []chat.Person{{ID: "1", Name: "Ana Lima"}}}}
+	n.Arrive("b", "Bob", "an answer to Bob, for @Ana Lima", "m/3")
 	if look() != 0 {
 		t.Errorf("a message without a mention caused a notification: %v", *notes)
 	}

@@ -45,6 +45,15 @@ func (b NameBook) With(members []chat.Member) NameBook {
 	return b
 }
 
+// All yields the names in the book.
+func (b NameBook) All(yield func(string) bool) {
+	for _, p := range b {
+		if !yield(p.Name) {
+			return
+		}
+	}
+}
+
 // Of returns the messages with their authors' current names. System lines keep their names, and so do the messages
 // of somebody who took the name of another person.
 func (b NameBook) Of(messages []chat.Message) []chat.Message {
@@ -77,16 +86,13 @@ func FaceKey(m *chat.Member) string {
 
 // mentionedIn returns the names that a text mentions after "@". It knows the names in the book, and me.
 func (b NameBook) mentionedIn(text, me string) markup.Mentions {
-	if !strings.Contains(text, "@") {
+	if !strings.ContainsAny(text, "@＠") {
 		return markup.Mentions{}
 	}
-	names := []string{me}
-	for _, p := range b {
-		names = append(names, p.Name)
-	}
+	names := slices.AppendSeq([]string{me}, b.All)
 	m := markup.Mentions{Me: me}
 	for from, to := range chat.Addressed(text, names, markup.MaxMentions) {
-		m.Names += text[from+1:to] + "\n"
+		m.Names += markup.NameIn(text[from:to]) + "\n"
 	}
 	return m
 }

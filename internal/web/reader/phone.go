@@ -125,6 +125,7 @@ func (p *Phone) complete(ctx context.Context, r *chat.Room) {
 	r.Typing = slices.DeleteFunc(slices.Clone(r.Typing), func(o chat.Person) bool { return o.ID == p.person })
 	newest, _ := p.newest(ctx) // the session reads a page, too, and tells of an error
 	mark, _ := p.Mark()
+	p.unread.people = p.Names(ctx)
 	r.Unread, r.FirstUnread, r.Mentions = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {
 		q.Room = r.ID
 		page, _ := p.audience.Page(ctx, q)

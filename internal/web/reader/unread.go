@@ -13,8 +13,9 @@ const maxMentions = 32
 // unread counts the messages that a person on a phone has not read. It looks at each final one once.
 type unread struct {
 	of      chat.Person
-	finals  []news // after the mark, up to scanned
-	scanned string // a position
+	people  present.NameBook // of the room
+	finals  []news           // after the mark, up to scanned
+	scanned string           // a position
 }
 
 // news is an unread message.
@@ -75,7 +76,7 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []news) {
 		if !present.Spoken(m) || m.SenderID == u.of.ID || m.Deleted() {
 			continue
 		}
-		x := news{m.ID, m.Position, chat.Mentions(m.Text, u.of.Name)}
+		x := news{m.ID, m.Position, chat.MentionsAmong(m.Text, u.of.Name, u.people.All)}
 		if m.ReplyTo != "" && !x.mentions {
 			answered := present.IndexOf(messages, m.ReplyTo)
 			x.mentions = answered >= 0 && messages[answered].SenderID == u.of.ID

@@ -14,14 +14,14 @@ import (
 func TestTheCountIsThatOfAllMessagesAfterTheMark(t *testing.T) {
 	for seed := range uint64(10) {
 		dice, me := rand.New(rand.NewPCG(seed, 0)), chat.Person{ID: "me", Name: "Kim"}
-		u, mark := unread{of: me}, Mark{}
+		u, mark := unread{of: me, people: present.NameBook{"other": {Name: "Kim Lee"}}}, Mark{}
 		var all []chat.Message
 		final, read := 0, 0
 		for step := range 60 {
 			for range []int{0, 1, 2, 150, 700}[min(dice.IntN(4)+dice.IntN(12)/11, 4)] {
 				all = append(all, chat.Message{
 					ID: fmt.Sprint(len(all)), Kind: chat.KindText, SenderID: []string{"me", "other", "other"}[dice.IntN(3)],
-					Text: []string{"for Kim", "hello"}[min(dice.IntN(100), 1)], Position: fmt.Sprintf("%s%016x", chat.BeforeTentative, len(all)),
+					Text: []string{"for Kim", "for Kim Lee"}[min(dice.IntN(100), 1)], Position: fmt.Sprintf("%s%016x", chat.BeforeTentative, len(all)),
 				})
 			}
 			for ; final < len(all)-dice.IntN(4); final++ {

@@ -149,6 +149,7 @@ func checkDraft(d *chat.Draft) error {
 	case d.Kind == chat.KindDeleted || d.Kind.Pins():
 		d.Text = ""
 	case d.Kind == chat.KindReacted || d.Kind == chat.KindUnreacted:
+		d.Text = emoji.Qualified(d.Text) // older versions show each spelling as a reaction of its own
 		if !emoji.IsOne(d.Text) {
 			return chat.Errorf(chat.CodeInvalid, "A reaction is one emoji.").WithHint("As in: 👍")
 		}

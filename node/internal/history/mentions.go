@@ -2,11 +2,13 @@ package history
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
+	"tertulia/ordering"
 	"tertulia/storage"
 )
 
@@ -90,13 +92,19 @@ func (a addressee) isMeantBy(ctx context.Context, row *storage.Row, text string)
 	switch {
 	case a.wrote(row), a.history.people.Blocks.Hides(ctx, row.ClientKey):
 		return false
-	case chat.Mentions(text, a.name):
+	case chat.MentionsAmong(text, a.name, a.people):
 		return true
 	case row.Line.ReplyTo == nil:
 		return false
 	}
 	answered, err := a.history.Row(ctx, a.room, row.Line.ReplyTo.String())
 	return err == nil && a.wrote(&answered)
+}
+
+// people yields the names of all who write in the room.
+func (a addressee) people(yield func(string) bool) {
+	everybody := func(ordering.DeviceKey, storage.Author) bool { return true }
+	maps.Values(a.room.View().Writers(everybody))(yield)
 }
 
 func (a addressee) wrote(row *storage.Row) bool {
