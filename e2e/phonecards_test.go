@@ -146,16 +146,6 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	chair.taps(button("Close the vote"), openDialog.with(button("Close the vote")))
 	bia.sees(row("Result · Decision").with(wording("Opened by Caio, not by an administrator")))
 	wall.do("holds", `!document.querySelector(".verdict")`)
-	fmt.Fprintln(h.ana.stdin, `{"decision":"Shall we buy a pump?","voters":["Bia"]}`)
-	pump := h.ana.expect("the host's decision", 1, func(l line) bool { return l.Event == "message" && strings.Contains(l.Text, "pump") }).ID
-	bia.taps(row("Shall we buy a pump?").with(choice("radio", "For")))
-	wall.sees(wording("1 of 1 have voted"))
-	fmt.Fprintf(h.ana.stdin, `{"close":%q}`+"\n", pump)
-	wall.sees(wording("Carried"), wording("Final result"))
-	wall.do("resize", 1920, 1080)
-	wall.picture("wall")
-	wall.isAccessible("the projector")
-	wall.do("holds", `!document.querySelector("button, a") && [...document.querySelectorAll(".column")].every((c) => c.scrollHeight <= c.clientHeight)`)
 
 	chair.starts("Poll", "Question", "How many plots?")
 	chair.do("fill", named("textbox", "Option 1"), "Twelve")
@@ -172,6 +162,17 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	bia.isAccessible("a closed quiz")
 	bia.picture("quiz")
 	wall.picture("wall-quiz")
+
+	fmt.Fprintln(h.ana.stdin, `{"decision":"Shall we buy a pump?","voters":["Bia"]}`)
+	pump := h.ana.expect("the host's decision", 1, func(l line) bool { return l.Event == "message" && strings.Contains(l.Text, "pump") }).ID
+	bia.taps(row("Shall we buy a pump?").with(choice("radio", "For")))
+	wall.sees(wording("1 of 1 have voted"))
+	fmt.Fprintf(h.ana.stdin, `{"close":%q}`+"\n", pump)
+	wall.sees(wording("Carried"), wording("Final result"))
+	wall.do("resize", 1920, 1080)
+	wall.picture("wall")
+	wall.isAccessible("the projector")
+	wall.do("holds", `!document.querySelector("button, a") && [...document.querySelectorAll(".column")].every((c) => c.scrollHeight <= c.clientHeight)`)
 
 	chair.starts("Minutes", "Title", "Spring meeting")
 	chair.taps(button("Create"))
