@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -192,4 +193,24 @@ func TestARepeatedDecisionAboutAMailboxShowsNoLine(t *testing.T) {
 	if last := shown[len(shown)-1]; last.Kind != chat.KindMailboxRemoved || shown[len(shown)-2].Kind != chat.KindMailboxAdded {
 		t.Errorf("the room ends with %+v", last)
 	}
+}
+
+func TestWhatIsFinalIsFinalForAMemberThatMeetsOnlyTheMailbox(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	box, link := postOffice(t, "box")
+	ana.uses(link, false, bob)
+	bob.stop()
+	ana.say("for later")
+	ana.untilRead("for later", isFinal)
+	index := ana.state(lobby).FinalIndex
+	box.until("it has the final list", func() bool { return box.kept().View().Order.FinalIndex == index })
+	ana.stop()
+	box.until("it has saved the attestation", func() bool {
+		return must(box.host.Store.Get(t.Context(), host.SettingAttestations+box.kept().ID.String()))(t) != nil
+	})
+	box.stop()
+	box.again()
+	bob.again().untilRead("for later", isFinal)
 }

@@ -17,7 +17,7 @@ const (
 const bareClaims = 34
 
 // Signal is a message about the order: a *Raft, *Bully, *Standing, *Ack, *SealAsk,
-// *SealOK, *CutWant, *CutHave or *Votes. A lost signal is sent again, or a later one replaces it.
+// *SealOK, *CutWant, *CutHave, *Votes or *Attestation. A lost signal is sent again, or a later one replaces it.
 type Signal interface {
 	Message
 	signal() signalKind
@@ -35,6 +35,8 @@ const (
 	signalCutWant  signalKind = 7
 	signalCutHave  signalKind = 8
 	signalVotes    signalKind = 9
+
+	signalAttestation signalKind = 10
 )
 
 // Raft has a message of the control log. Only package control can read it.
@@ -258,6 +260,9 @@ func EncodeSignal(s Signal) []byte {
 		e.pledge(s.Pledge)
 	case *Votes:
 		e.votes(s.Pledges)
+	case *Attestation:
+		e.attestation(s)
+		e.Raw(s.Sig[:])
 	}
 	return e.B
 }
@@ -350,6 +355,8 @@ func DecodeSignal(b []byte) (Signal, error) {
 	case signalVotes:
 		d.Check(len(d.B) > 0)
 		s = &Votes{Pledges: d.votes()}
+	case signalAttestation:
+		s = d.attestation()
 	default:
 		d.Fail(ErrUnknown)
 	}

@@ -72,7 +72,7 @@ type Log struct {
 	pending  Save        // by Compact, for the next Ready
 	backlog  []Committed
 	held     *Snapshot
-	heldFed  bool // a member that need not be the leader has sent it
+	heldFrom source
 	answers  map[ordering.Origin]answer
 	ticks    uint64 // as a leader
 	ledTerm  uint64 // the term of the last tick
@@ -82,6 +82,16 @@ type Log struct {
 	replaced bool    // see Replaced
 	ended    bool    // by Installed
 }
+
+// source says who supplied a snapshot. A snapshot from a later source replaces one from an earlier source, even if
+// its index is lower, so that a snapshot that cannot be installed does not block the log.
+type source uint8
+
+const (
+	fromMailbox source = iota
+	fromFeed
+	fromLeader
+)
 
 // Envelope is a message for another replica.
 type Envelope struct {

@@ -241,10 +241,14 @@ func (l *Log) stepSnap(m *message, st raft.BasicStatus) ordering.Reason {
 		l.answerSnap(m)
 		return ""
 	}
-	if l.held != nil && l.held.Index >= s.Index && !(l.heldFed && !m.fed) {
+	from := fromLeader
+	if m.fed {
+		from = fromFeed
+	}
+	if l.held != nil && l.held.Index >= s.Index && from <= l.heldFrom {
 		return ""
 	}
-	l.heldFed = m.fed
+	l.heldFrom = from
 	if t, ok := l.tail.termOf(l.store, s.Index); ok && t == s.Term {
 		l.answerSnap(m)
 		return ""

@@ -20,4 +20,6 @@ const (
 	ApartForEver Mutant = "apart-for-ever"
 	// CopySettles (M13): a restored mailbox settles again after one member, which may have missed what it made final.
 	CopySettles Mutant = "copy-settles"
+	// FinalsStayAtMailbox (M14): a mailbox forwards no attestation, so a member that meets nobody else sees nothing as final.
+	FinalsStayAtMailbox Mutant = "finals-stay-at-mailbox"
 )

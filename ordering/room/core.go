@@ -20,7 +20,7 @@
 //	           a replica that was set back to an older disk learns of it (standing.go, pledge.go)
 //	finality   puts entries in their final order (finality.go), with a leader (election.go,
 //	           leader.go, planning.go) or without (lamport.go, viewchange.go), and helps
-//	           replicas that lack the control log (catchup.go)
+//	           replicas that lack the control log (catchup.go), also through mailboxes (attestations.go)
 //
 // A message's way: Say or Receive puts it into the graph, where it is tentative at once, and
 // exchange pushes it on. In an epoch with a leader, the leader proposes it to the control log, and
@@ -151,6 +151,8 @@ type Saved struct {
 	Kept    []ordering.Checkpoint
 	Seen    []ordering.Seen
 	Seal    []byte
+
+	Attestations []byte
 }
 
 // stored is everything that finality goes on from.
@@ -449,6 +451,23 @@ func (c *Core) Fetching() bool {
 	return c.exchange.fetch.wants || c.now.Before(c.exchange.fetch.slowAt())
 }
 
+// CatchUp reports whether this replica holds every entry that a connected peer held at some moment after since. If
+// the peer has not sent its vector since then, CatchUp asks for it, and the owner calls again later. Entries of former
+// members do not count, because they may be refused for good.
+func (c *Core) CatchUp(now time.Time, d ordering.DeviceKey, since time.Time) bool {
+	c.now = now
+	p := c.peers.connected[d]
+	if p == nil || !p.met {
+		return false
+	}
+	if p.vectorAt.Before(since) {
+		c.exchange.sendVector(p, true)
+		return false
+	}
+	wants, _ := c.exchange.lacking(c.graph.Reach(), p.holds)
+	return !slices.ContainsFunc(wants, func(w ordering.Want) bool { return !c.peers.former(w.Origin.Device) })
+}
+
 // Loaded takes runs from the own disk, in acceptance order, as the answer to Ready.Load.
 func (c *Core) Loaded(now time.Time, runs []ordering.Run) {
 	c.now = now
@@ -501,8 +520,11 @@ func (c *Core) Ready() Ready {
 	}
 	c.peers.markCalm()
 	c.standings.tick()
+	if c.finality != nil {
+		c.finality.attestations.makeReady()
+	}
 	r := c.ready
-	r.Follows = !c.opened && len(r.Persist) == 0 && r.Control.Follows() && r.Seal == nil && len(r.Seen) == 0 && r.Install == nil
+	r.Follows = !c.opened && len(r.Persist) == 0 && r.Control.Follows() && r.Seal == nil && len(r.Seen) == 0 && r.Install == nil && r.Attestations == nil
 	if c.cfg.Mutant == mutant.PromiseLazily {
 		r.Follows = r.Install == nil
 	}

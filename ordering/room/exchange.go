@@ -288,6 +288,7 @@ func (x *exchange) handleDigest(p *peer, m *ordering.Digest) {
 }
 
 func (x *exchange) handleVector(p *peer, m *ordering.Have) {
+	p.vectorAt = x.now
 	clear(p.holds)
 	p.holds.Merge(m.Vector)
 	x.holders.replace(p.device, m.Vector)

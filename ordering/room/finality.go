@@ -24,6 +24,8 @@ type finality struct {
 	waiting []control.Committed // committed, and not applied to the list yet (P12)
 	members int                 // the graph's MembersVersion when it was last looked at
 
+	attestations *attestations
+
 	electDue bool   // something changed on which elections depend
 	feedDue  bool   // an observer may lack committed records
 	inReady  bool   // the Ready has records or messages of the log
@@ -109,7 +111,8 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 	}
 	f := &finality{
 		ledger: l, leader: newLeader(l), install: &install{ledger: l}, waiting: log.Backlog(), marked: isNew,
-		bully: election.New(election.Config{Self: s.cfg.Self, Hold: s.cfg.Waits.Hold, Seed: s.cfg.Seed, Mutant: s.cfg.Mutant}),
+		attestations: loadAttestations(l, disk.Attestations),
+		bully:        election.New(election.Config{Self: s.cfg.Self, Hold: s.cfg.Waits.Hold, Seed: s.cfg.Seed, Mutant: s.cfg.Mutant}),
 	}
 	s.status = log.Status()
 	f.openEpoch(seal)
@@ -425,6 +428,9 @@ func (f *finality) handle(d ordering.DeviceKey, s ordering.Signal) error {
 		f.handleViewChange(d, s)
 	case *ordering.Votes:
 		f.handleVotes(s.Pledges)
+	case *ordering.Attestation:
+		f.wake() // its proof of a seat may show a recovery
+		return f.attestations.handle(d, s)
 	case *ordering.Standing: // see standings
 	}
 	return nil
@@ -483,7 +489,8 @@ func (f *finality) deadline() time.Time {
 	if f.silent {
 		return time.Time{}
 	}
-	return earliest(f.bully.Deadline(), f.leader.deadline(), f.install.deadline(), f.lamportDeadline(), f.queueDeadline(), f.recoverDeadline())
+	return earliest(f.bully.Deadline(), f.leader.deadline(), f.install.deadline(), f.lamportDeadline(), f.queueDeadline(), f.recoverDeadline(),
+		f.attestations.due)
 }
 
 // queueDeadline returns when a run is next to be proposed, or offered to the leader.

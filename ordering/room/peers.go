@@ -69,8 +69,13 @@ type peer struct {
 	owed    bool            // it asked for our vector before it was met
 	failed  time.Time       // no fetch from it before then
 
+	vectorAt time.Time // when its last vector arrived
 	fetched  time.Time // when the last fetch from it began
 	failures int       // fetches in a row that failed or brought nothing
+
+	// For attestations.
+	attested  attested
+	forwarded forwarded
 }
 
 // known is what a replica said of itself, and what we remember of it on disk.

@@ -20,6 +20,8 @@ type Ready struct {
 	Seal    []byte           // what this replica sealed last; nil: unchanged
 	Seen    []ordering.Seen  // what other replicas showed of themselves
 	Install *control.Install // then the owner makes a new Core from its disk
+	// Attestations are those that a mailbox keeps, replaced whole; nil: unchanged.
+	Attestations []byte
 	// Follows says that all of this follows from what is durable, here and at others. So it must survive
 	// the process, but not a power cut.
 	Follows bool
@@ -34,7 +36,8 @@ type Ready struct {
 
 // Durable reports whether there is something to commit.
 func (r Ready) Durable() bool {
-	return len(r.Persist) > 0 || len(r.Final) > 0 || !r.Control.Empty() || r.Mark != nil || r.Seal != nil || len(r.Seen) > 0 || r.Install != nil
+	return len(r.Persist) > 0 || len(r.Final) > 0 || !r.Control.Empty() || r.Mark != nil || r.Seal != nil || len(r.Seen) > 0 || r.Install != nil ||
+		r.Attestations != nil
 }
 
 // Empty reports whether there is nothing to do.

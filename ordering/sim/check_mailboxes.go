@@ -75,5 +75,13 @@ func (w *World) unmailed(n, mailbox *node) string {
 	return ""
 }
 
+// unattested says whether a member still lacks a part of the final list that was attested; "" if it does not.
+func (w *World) unattested(n *node, attested uint64) string {
+	if n.disk.index < attested {
+		return fmt.Sprintf("n%d has %d finals, and %d were attested%s", n.i, n.disk.index, attested, w.describeNodes())
+	}
+	return ""
+}
+
 // mayLag reports whether a node need not learn what is final: an older member sends a mailbox no Ack.
 func (n *node) mayLag() bool { return n.mailbox && n.w.anyOlder() }

@@ -42,6 +42,13 @@ func (c *canon) checkSent(n *node, m ordering.Message) {
 	case *ordering.CutHave:
 		c.checkTips(n, m.Epoch, m.Have)
 		c.checkPledge(n, m.Pledge)
+	case *ordering.Attestation:
+		if m.FinalIndex > d.index {
+			w.failf(n.i, "M14", "sends an attestation of final %d with %d on disk", m.FinalIndex, d.index)
+		}
+		if m.From == n.self && m.Ack != nil {
+			c.checkAck(n, m.Ack)
+		}
 	case *ordering.Votes:
 		for _, p := range m.Pledges {
 			if p.Origin == n.self && !n.lies {

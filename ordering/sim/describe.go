@@ -197,6 +197,8 @@ func (w *World) describeEpochMessage(m ordering.Message) string {
 		return fmt.Sprintf("CUTWANT epoch=%d term=%d cut=%s", m.Epoch, m.Term, describeTips(m.Cut))
 	case *ordering.CutHave:
 		return fmt.Sprintf("CUTHAVE epoch=%d term=%d have=%s", m.Epoch, m.Term, describeTips(m.Have))
+	case *ordering.Attestation:
+		return fmt.Sprintf("attestation of %s final=%d", w.who(m.From), m.FinalIndex)
 	case *ordering.Votes:
 		s := "votes"
 		for _, p := range m.Pledges {

@@ -29,6 +29,8 @@ type disk struct {
 	removal ordering.Ref // of its own device, if that was set aside
 	synced  *disk        // what a power cut leaves of it; nil: all
 
+	attestations []byte
+
 	// For the checks.
 	term, vote uint64
 	agreed     uint64 // committed records up to here were checked
@@ -91,7 +93,7 @@ func (d *disk) image() *disk {
 
 // saved returns the state from which a new core resumes.
 func (d *disk) saved(c *canon) room.Saved {
-	s := room.Saved{Control: d.control, Mark: d.mark, Seal: d.seal}
+	s := room.Saved{Control: d.control, Mark: d.mark, Seal: d.seal, Attestations: d.attestations}
 	s.Control.Log = slices.Clone(d.control.Log)
 	for _, o := range slices.SortedFunc(maps.Keys(d.emitted), ordering.Origin.Compare) {
 		s.Emitted = append(s.Emitted, d.emitted[o])
@@ -204,6 +206,9 @@ func (n *node) apply(r *room.Ready) {
 	}
 	if r.Seal != nil {
 		d.seal = r.Seal
+	}
+	if r.Attestations != nil {
+		d.attestations = r.Attestations
 	}
 	if r.Mark != nil {
 		d.mark = r.Mark

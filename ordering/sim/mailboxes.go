@@ -174,7 +174,8 @@ func (w *World) healMailboxes() {
 }
 
 // takeTurns is one more act: the members are online one at a time. Each gets what the others wrote before (M1). If
-// only mailboxes vote, what it writes becomes final meanwhile (M3).
+// only mailboxes vote, what it writes becomes final meanwhile (M3). What a sole voter has made final is final for
+// those who come after it (M14).
 func (w *World) takeTurns() {
 	mailboxes, members := split(w.staying())
 	if len(mailboxes) == 0 || w.anyOlder() || !w.creator().core.Graph().IsMailbox(mailboxes[0].self.Device) {
@@ -188,14 +189,22 @@ func (w *World) takeTurns() {
 		n.kill()
 	}
 	w.boxDice.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
+	var attested uint64 // the length of the final list when the last sole voter went
 	for _, n := range members[:min(len(members), 3)] {
 		w.run(within(w.boxDice, 0, 3*time.Second), nil)
 		n.revive()
 		w.messages++
 		n.say("alone", w.draft(n, w.messages))
 		w.await("M1", 30*time.Second, func() string { return w.unmailed(n, mailboxes[0]) })
+		w.await("M14", 30*time.Second, func() string { return w.unattested(n, attested) })
 		if final {
 			w.await("M3", 30*time.Second, func() string { return w.disagreement([]*node{n, mailboxes[0]}) })
+		} else if w.fail == nil && slices.Equal(n.core.Order().Voters, []ordering.Origin{n.self}) {
+			w.run(3*time.Second, nil)
+			index := n.disk.index
+			if w.run(2*time.Second, nil); n.disk.index == index && mailboxes[0].disk.index == index && n.core.HasSeat(n.self.Device) {
+				attested = index
+			}
 		}
 		n.kill()
 	}

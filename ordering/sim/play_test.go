@@ -221,6 +221,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"copy":             scripted("43_restored_voter", "P-1"),
 	"never-together":   scripted("44_never_together", "M1"),
 	"mailbox-seat":     scripted("44_never_together", "M3"),
+	"attested":         scripted("52_finals_through_a_mailbox", "M14"),
 	"settling":         scripted("45_settling_mailbox", "M3"),
 	"settling-mode":    scripted("45_settling_mailbox", "M4"),
 	"restored-mailbox": scripted("48_restored_mailbox", "P-1"),

@@ -29,6 +29,8 @@ const (
 	SettingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
 	SettingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector
 
+	SettingAttestations = "attestations/" // + room id: the attestations that this mailbox forwards
+
 	SettingMailbox       = "mailbox"         // set if the node is one
 	SettingMailboxLink   = "mailbox/link/"   // + its id: a link of this mailbox, as JSON
 	SettingMailboxLimits = "mailbox/limits"  // chat.MailboxLimits as JSON

@@ -117,12 +117,13 @@ func (r *Room) restore(ctx context.Context, c *core.Core) error {
 
 // SavedOrder reads where the order of a room stood, without the recent part of the final list.
 func SavedOrder(ctx context.Context, store *storage.Store, room ordering.RoomID) (s core.Saved, err error) {
-	var errs [5]error
+	var errs [6]error
 	s.Control, s.Mark, errs[0] = store.Control(ctx, room)
 	s.Emitted, errs[1] = store.Emitted(ctx, room)
 	s.Kept, errs[2] = store.Kept(ctx, room)
 	s.Seal, errs[3] = store.Get(ctx, host.SettingSeal+room.String())
 	s.Seen, errs[4] = store.Seen(ctx, room)
+	s.Attestations, errs[5] = store.Get(ctx, host.SettingAttestations+room.String())
 	return s, errors.Join(errs[:]...)
 }
 
@@ -159,6 +160,12 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	}
 	if ready.Seal != nil {
 		w.Put = map[string][]byte{host.SettingSeal + r.ID.String(): ready.Seal}
+	}
+	if ready.Attestations != nil {
+		if w.Put == nil {
+			w.Put = map[string][]byte{}
+		}
+		w.Put[host.SettingAttestations+r.ID.String()] = ready.Attestations
 	}
 	r.fill(w, ready.Persist)
 	if err := r.eraseOverlaps(w, ready.Persist); err != nil {

@@ -147,6 +147,8 @@ func carries(f *wire.Room) int {
 		return len(m.Data)
 	case *ordering.Relay:
 		return len(m.Data)
+	case *ordering.Attestation:
+		return len(m.Snapshot)
 	}
 	return 0
 }

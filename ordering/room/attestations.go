@@ -1,0 +1,184 @@
+package room
+
+import (
+	"slices"
+	"time"
+
+	"tertulia/ordering"
+	"tertulia/ordering/mutant"
+)
+
+// attestations carries finality through mailboxes that have no seat (M14). Such a mailbox is not trusted with the
+// order, so it only stores and forwards what seat holders and members of the view have signed. To its receiver, an
+// attestation is a snapshot and an Ack that arrive late, and safety does not depend on when messages arrive.
+type attestations struct {
+	*ledger
+	kept    []*ordering.Attestation     // at a mailbox: the newest of each signer
+	unsaved map[ordering.DeviceKey]bool // the signers of those that are not on disk
+	due     time.Time                   // when this replica has to attest again; zero means never
+}
+
+// attested is the last attestation that this replica sent to a mailbox.
+type attested struct {
+	at         time.Time
+	finalIndex uint64
+}
+
+// forwarded is what a mailbox last forwarded to a member, and in answer to which standing.
+type forwarded struct {
+	list     []*ordering.Attestation
+	standing *ordering.Standing
+	at       time.Time
+}
+
+// loadAttestations reads what save wrote. It skips damaged data, because signers attest again when they next connect.
+func loadAttestations(l *ledger, saved []byte) *attestations {
+	as := &attestations{ledger: l, unsaved: make(map[ordering.DeviceKey]bool)}
+	for d := (ordering.Decoder{B: saved}); len(d.B) > 0 && d.Err == nil; {
+		s, _ := ordering.DecodeSignal(d.Bytes(ordering.MaxSignal))
+		if a, ok := s.(*ordering.Attestation); ok {
+			as.kept = append(as.kept, a)
+		}
+	}
+	return as
+}
+
+// makeReady adds what is due to the Ready. The standings of this Ready must be in it already.
+func (as *attestations) makeReady() {
+	if as.silent {
+		return
+	}
+	as.attest()
+	as.save()
+	as.forward()
+}
+
+// attest sends an attestation to each mailbox without a seat: after each standing, and when the final list has grown.
+// Growth is attested at most once a second, unless this replica is about to stop.
+func (as *attestations) attest() {
+	if as.due = (time.Time{}); as.frozen() || !as.vouches(as.cfg.Self) {
+		return
+	}
+	for _, b := range as.graph.Mailboxes() {
+		p := as.peers.connected[b.Device]
+		if p == nil || !p.met || b.Former || as.peers.hasSeat(b.Device) {
+			continue
+		}
+		grown, next := p.attested.finalIndex != as.list.Index(), p.attested.at.Add(StandingInterval)
+		switch {
+		case p.attested.at.Before(p.told.at), grown && (as.peers.own.Draining || !as.now.Before(next)):
+			p.attested = attested{as.now, as.list.Index()}
+			as.send(b.Device, as.sign())
+		case grown:
+			as.due = earliest(as.due, next)
+		}
+	}
+}
+
+// vouches reports whether others need the word of a replica to learn what is final.
+func (as *attestations) vouches(v ordering.Origin) bool {
+	return as.status.Conf.Seats(v) || as.isLamport() && slices.Contains(as.list.Epoch().View, v)
+}
+
+func (as *attestations) sign() *ordering.Attestation {
+	a := &ordering.Attestation{From: as.cfg.Self, FinalIndex: as.list.Index(), Seat: as.log.Proof()}
+	if snapshot := as.log.Attest(); len(snapshot) <= ordering.MaxAttestedSnapshot {
+		a.Snapshot = snapshot
+	}
+	if ack, ok := as.holdback.Answer(); ok {
+		a.Ack = &ack
+	}
+	a.Sign(as.cfg.Key, as.cfg.Room)
+	return a
+}
+
+// handle takes an attestation that a connected device sent. A mailbox keeps those that come from their signers, and
+// a member applies those that a mailbox forwards.
+func (as *attestations) handle(sender ordering.DeviceKey, a *ordering.Attestation) error {
+	signer := a.From.Device
+	switch {
+	case signer == as.cfg.Self.Device || !as.peers.mayOrder(signer):
+	case !a.Verify(as.cfg.Room):
+		return ordering.Refuse(ordering.BadSignature, ordering.EntryID{})
+	case sender == signer && as.graph.IsMailbox(as.cfg.Self.Device):
+		as.keep(a)
+	case as.graph.IsMailbox(sender):
+		as.log.Learn(a.From, a.Seat)
+		as.log.HoldAttested(signer, a.Snapshot)
+		if a.Ack != nil {
+			as.holdback.Hear(a.From, *a.Ack)
+		}
+	}
+	return nil
+}
+
+// keep replaces the attestation of a signer. It also drops those of devices that have left the room.
+func (as *attestations) keep(a *ordering.Attestation) {
+	if slices.ContainsFunc(as.kept, func(old *ordering.Attestation) bool { return old.From == a.From && old.FinalIndex > a.FinalIndex }) {
+		return
+	}
+	as.kept = append(slices.DeleteFunc(as.kept, func(old *ordering.Attestation) bool {
+		return old.From.Device == a.From.Device || !as.peers.mayOrder(old.From.Device)
+	}), a)
+	as.unsaved[a.From.Device] = true
+}
+
+// save stores the attestations when one of them could not be had again: its signer has disconnected, or this Core is
+// about to end. Saving each as it arrives would cost a write to the database every second.
+func (as *attestations) save() {
+	due := len(as.unsaved) > 0 && (as.peers.own.Draining || as.ready.Install != nil)
+	for signer := range as.unsaved {
+		due = due || as.peers.connected[signer] == nil
+	}
+	if !due {
+		return
+	}
+	var e ordering.Encoder
+	for _, a := range as.kept {
+		e.Bytes(ordering.EncodeSignal(a))
+	}
+	as.ready.Attestations = e.B
+	clear(as.unsaved)
+}
+
+// forward sends attestations to each member that has fetched the entries but lags behind in the final list. It sends
+// them again when that member has advanced, since installing a snapshot discards the Acks, and otherwise only rarely.
+func (as *attestations) forward() {
+	if len(as.kept) == 0 || as.cfg.Mutant == mutant.FinalsStayAtMailbox {
+		return
+	}
+	for _, p := range as.peers.all() {
+		s := as.peers.standing(as.peers.live[p.device])
+		if !p.met || p.lacks > 0 || s == nil || s.FinalIndex >= as.list.Index() {
+			continue
+		}
+		list, last := as.usefulTo(p, s), p.forwarded
+		if len(list) == 0 || slices.Equal(list, last.list) && !as.mayRepeat(last, s) {
+			continue
+		}
+		p.forwarded = forwarded{list, s, as.now}
+		for _, a := range list {
+			as.send(p.device, a)
+		}
+	}
+}
+
+func (as *attestations) mayRepeat(last forwarded, s *ordering.Standing) bool {
+	advanced := s.FinalIndex != last.standing.FinalIndex || s.Commit != last.standing.Commit || s.Clock != last.standing.Clock
+	return advanced || s != last.standing && as.now.Sub(last.at) >= DigestInterval
+}
+
+// usefulTo returns the attestations of signers that neither this mailbox nor a member can reach, if one of them is
+// ahead of the member. It leaves out those that are ahead of this mailbox, which could not supply their final list.
+func (as *attestations) usefulTo(p *peer, s *ordering.Standing) (list []*ordering.Attestation) {
+	ahead := false
+	for _, a := range as.kept {
+		if d := a.From.Device; as.peers.connected[d] == nil && !p.hears[d] && as.vouches(a.From) && a.FinalIndex <= as.list.Index() {
+			list, ahead = append(list, a), ahead || a.FinalIndex > s.FinalIndex
+		}
+	}
+	if !ahead {
+		return nil
+	}
+	return list
+}
