@@ -159,6 +159,11 @@ type Card struct {
 	State    State  // Final once its close is: then it never changes again
 	Index    uint64 // the place of a final close
 
+	// Overdue says that Until has passed, so the card takes no more moves, but it is not closed yet. The node that
+	// closes it first collects the moves that members and mailboxes hold.
+	Overdue          bool
+	AwaitedMailboxes []string // the names of the mailboxes that this node must reach before it closes an overdue card
+
 	Chair  bool // the reader may close it
 	Barred bool // the reader is not on the list of a decision
 	Late   bool // the reader's last move came behind the close, and does not count

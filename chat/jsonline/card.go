@@ -41,6 +41,9 @@ type Card struct {
 	First   string     `json:"first,omitempty"`
 	Last    string     `json:"last,omitempty"`
 
+	Overdue          bool     `json:"overdue,omitempty"`
+	AwaitedMailboxes []string `json:"awaited_mailboxes,omitempty"`
+
 	Chair      bool   `json:"chair,omitempty"`
 	Barred     bool   `json:"barred,omitempty"`
 	Late       bool   `json:"late,omitempty"`
@@ -69,6 +72,7 @@ func CardOf(c *chat.Card, room string) Card {
 		Event: string(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
 		Time: Time(c.Time), Until: timeOrNone(c.Until), HideNames: c.HideNames, Unofficial: c.Unofficial, Seconds: c.Seconds, First: c.First, Last: c.Last,
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late, Closed: c.Closed, ClosedBy: c.ClosedBy.Name, CloseIndex: c.Index, State: string(c.State),
+		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes,
 	}
 	if c.Type == chat.CardPoll {
 		l.poll(c)

@@ -17,7 +17,10 @@ import (
 	"tertulia/internal/sending"
 )
 
-const cardPause = 50 * time.Millisecond // between two reads of cards, so that one covers many votes
+const (
+	cardPause    = 50 * time.Millisecond // between two reads of cards, so that one covers many votes
+	overduePause = 7 * time.Second       // after its closing time, by when a card is closed unless the close has to wait
+)
 
 // cardReader prints the cards of the present room when they appear or change.
 type cardReader struct {
@@ -83,6 +86,9 @@ func (r *cardReader) show(all []cards.News) {
 			r.print.json(news.Line)
 		} else if !r.cfg.Quiet {
 			r.print.statusLines(news.Words)
+		}
+		if watch := r.Watch; !news.Until.IsZero() { // no line of the room says that a close is delayed
+			r.after(max(time.Until(news.Until), 0)+overduePause, func() { watch.Stale(news.Line.ID) })
 		}
 		if vote, sent := r.votes[news.Line.ID]; news.Late && sent {
 			r.refuse(vote, card.ErrLate)

@@ -128,6 +128,8 @@ func Of(c *chat.Card, r Reader) *View {
 	open := r.Plays && !c.Closed
 	draw(v, c, r, open)
 	switch {
+	case c.Overdue:
+		drawOverdue(v, c, r)
 	case c.Closed && c.Type != chat.CardPoll:
 		v.Status = r.tr(phrase.CardClosed)
 	case !c.Closed && !c.Until.IsZero():

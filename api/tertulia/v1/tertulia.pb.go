@@ -11875,6 +11875,10 @@ type Card struct {
 	State string `protobuf:"bytes,11,opt,name=state,proto3" json:"state,omitempty"`
 	// The place of a final close.
 	Index uint64 `protobuf:"varint,12,opt,name=index,proto3" json:"index,omitempty"`
+	// Its closing time has passed, so it takes no more moves, but it is not closed yet.
+	Overdue bool `protobuf:"varint,20,opt,name=overdue,proto3" json:"overdue,omitempty"`
+	// The names of the mailboxes that this node must reach before it closes an overdue card.
+	AwaitedMailboxes []string `protobuf:"bytes,21,rep,name=awaited_mailboxes,json=awaitedMailboxes,proto3" json:"awaited_mailboxes,omitempty"`
 	// The reader may close it.
 	Chair bool `protobuf:"varint,13,opt,name=chair,proto3" json:"chair,omitempty"`
 	// The reader is not on the list of a decision.
@@ -12011,6 +12015,20 @@ func (x *Card) GetIndex() uint64 {
 		return x.Index
 	}
 	return 0
+}
+
+func (x *Card) GetOverdue() bool {
+	if x != nil {
+		return x.Overdue
+	}
+	return false
+}
+
+func (x *Card) GetAwaitedMailboxes() []string {
+	if x != nil {
+		return x.AwaitedMailboxes
+	}
+	return nil
 }
 
 func (x *Card) GetChair() bool {
@@ -14518,7 +14536,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\achoices\x18\x02 \x03(\x03R\achoices\x12\x12\n" +
 	"\x04item\x18\x03 \x01(\tR\x04item\x12\x12\n" +
 	"\x04text\x18\x04 \x01(\tR\x04text\x12\x18\n" +
-	"\aseconds\x18\x05 \x01(\x03R\aseconds\"\xd3\x04\n" +
+	"\aseconds\x18\x05 \x01(\x03R\aseconds\"\x9a\x05\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -14536,7 +14554,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\tclosed_by\x18\n" +
 	" \x01(\v2\x13.tertulia.v1.PersonR\bclosedBy\x12\x14\n" +
 	"\x05state\x18\v \x01(\tR\x05state\x12\x14\n" +
-	"\x05index\x18\f \x01(\x04R\x05index\x12\x14\n" +
+	"\x05index\x18\f \x01(\x04R\x05index\x12\x18\n" +
+	"\aoverdue\x18\x14 \x01(\bR\aoverdue\x12+\n" +
+	"\x11awaited_mailboxes\x18\x15 \x03(\tR\x10awaitedMailboxes\x12\x14\n" +
 	"\x05chair\x18\r \x01(\bR\x05chair\x12\x16\n" +
 	"\x06barred\x18\x0e \x01(\bR\x06barred\x12\x12\n" +
 	"\x04late\x18\x0f \x01(\bR\x04late\x12\x16\n" +

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
@@ -42,6 +43,7 @@ type News struct {
 	Line  jsonline.Card // for programs
 	Words []string      // for people; none if it is not worth their attention
 	Late  bool          // it is now certain that the reader's vote does not count
+	Until time.Time     // the closing time of a card that is new and open; the caller then calls Stale
 }
 
 // NewWatch returns the watch of a room. name returns what commands call a card.
@@ -61,6 +63,9 @@ func (w *Watch) Came(m *chat.Message) {
 		note(w.stale, m.ReplyTo)
 	}
 }
+
+// Stale notes that a card has to be read again.
+func (w *Watch) Stale(id string) { note(w.stale, id) }
 
 // Sent notes that the node has taken a draft of the reader under an id.
 func (w *Watch) Sent(d *chat.Draft, id string) {
@@ -117,6 +122,9 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 			continue
 		}
 		n := News{Line: line, Words: w.words(c, k, slices.Contains(q.IDs, c.ID)), Late: c.Late && c.State == chat.Final && !k.late}
+		if k.line.ID == "" && !c.Closed {
+			n.Until = c.Until
+		}
 		k.line, k.late = line, k.late || n.Late
 		all = append(all, n)
 	}
@@ -148,6 +156,9 @@ func (w *Watch) words(c *chat.Card, k *known, live bool) []string {
 		v.Warning = "" // News.Late says it
 	}
 	if was.items != nil {
+		if c.Overdue && (!k.line.Overdue || !slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes)) {
+			return append([]string{head(c, v, w.name(c.ID))}, notes(v)...)
+		}
 		if changed, worth := k.gist.news(was, v); worth {
 			return append([]string{head(c, v, w.name(c.ID))}, items(changed, k.numbers)...)
 		}
@@ -168,7 +179,7 @@ func (w *Watch) full(c *chat.Card, v *cardview.View) []string {
 		return lines
 	}
 	lines = slices.Concat(lines, items(v.Items, w.of(c).numbers), notes(v))
-	if !c.Closed {
+	if !c.Closed && !c.Overdue {
 		lines = append(lines, "  "+cardview.Looks[c.Type].How)
 	}
 	return lines

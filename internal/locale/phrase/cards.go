@@ -25,6 +25,14 @@ const (
 	RemovalHand   = "A removed person is taken off the list of speakers."
 )
 
+// A card whose closing time has passed, until it is closed.
+const (
+	CardOverdue          = "Time is up"
+	CardCollecting       = "It closes when the computer of {{.Name}} or of an administrator has collected what was sent in time."
+	CardAwaitsMailbox    = "Not closed yet: votes that were cast in time may be at a mailbox that cannot be reached ({{.Names}}). It closes by itself once they are fetched."
+	CardCloseUncollected = "Votes that are still at the mailbox will not count."
+)
+
 // How far a card is.
 const (
 	CardCloses         = "Closes: {{.When}}"

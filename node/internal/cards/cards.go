@@ -7,6 +7,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/card"
@@ -25,6 +26,7 @@ type Keeper struct {
 	people  *people.People
 	rooms   *registry.Registry
 	history *history.History
+	started time.Time // when Run began; only Run uses it
 
 	mu     sync.Mutex
 	tables map[ordering.RoomID]*table
@@ -69,7 +71,12 @@ func (k *Keeper) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card,
 		}
 		slices.SortFunc(boards, func(a, b *board) int { return slices.Compare(a.message.Place(), b.message.Place()) })
 		for _, b := range boards {
-			list = append(list, b.show(r, reader))
+			c := b.show(r, reader)
+			c.Overdue = !c.Closed && !c.Until.IsZero() && !time.Now().Before(c.Until)
+			if o := t.overdue[c.ID]; o != nil && c.Overdue {
+				c.AwaitedMailboxes = o.mailboxes
+			}
+			list = append(list, c)
 		}
 		return nil
 	})

@@ -2,6 +2,7 @@ package cards
 
 import (
 	"context"
+	"encoding/hex"
 	"slices"
 	"time"
 
@@ -45,6 +46,7 @@ func (k *Keeper) Run(ctx context.Context, ready <-chan struct{}, send func(conte
 	case <-ready:
 	case <-ctx.Done():
 	}
+	k.started = time.Now()
 	next := map[*replica.Room]time.Time{}
 	for _, r := range k.rooms.All() {
 		next[r] = time.Now()
@@ -131,12 +133,9 @@ func (c *chores) at(t time.Time) {
 
 func (k *Keeper) findChores(ctx context.Context, t *table, work *chores) error {
 	list, err := t.listed(ctx)
+	late := make(map[string]*overdue)
 	for _, b := range list {
-		id, home := b.message.ID.String(), b.message.ID.Origin.Device == k.host.Device
-		until := b.Until()
-		if !home {
-			until = until.Add(standIn)
-		}
+		id := b.message.ID.String()
 		switch end := b.Close(); {
 		case end != nil && end.Index == 0:
 			work.waits = true // it may yet be void
@@ -144,17 +143,61 @@ func (k *Keeper) findChores(ctx context.Context, t *table, work *chores) error {
 			if err := k.tellResult(ctx, t, id, end.By, work); err != nil {
 				return err
 			}
-		case end != nil, b.Until().IsZero(), !home && !t.room.View().Room.Admin:
-		case time.Now().Before(until):
-			work.at(until)
+		case end != nil, b.Until().IsZero():
+		case time.Now().Before(b.Until()):
+			work.at(b.Until())
 		default:
-			work.drafts = append(work.drafts, chat.Draft{
-				Room: t.room.ID.String(), Username: k.speaker(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
-				Move: &chat.Move{Do: chat.DoClose}, ClientID: clientClose + id,
-			})
+			if late[id], err = k.closeOverdue(ctx, t, b, work); err != nil {
+				return err
+			}
 		}
 	}
+	t.overdue = late
 	return err
+}
+
+// overdue is the state of an open card whose closing time has passed.
+type overdue struct {
+	collection *collection // nil unless this node has begun to close the card
+	mailboxes  []string    // that the close waits for
+}
+
+// closeOverdue drafts the close of a card whose time is up, if this node may close it and has collected the moves
+// that others hold. It tells readers whenever the card reads differently.
+func (k *Keeper) closeOverdue(ctx context.Context, t *table, b *board, work *chores) (*overdue, error) {
+	id, v := b.message.ID.String(), t.room.View()
+	before, now := t.overdue[id], new(overdue)
+	due, home := b.Until(), b.message.ID.Origin.Device == k.host.Device
+	if !home {
+		due = due.Add(standIn)
+	}
+	switch {
+	case !home && !v.Room.Admin:
+	case time.Now().Before(due):
+		work.at(due)
+	default:
+		if before != nil && before.collection != nil {
+			now.collection = before.collection
+		} else {
+			now.collection = newCollection(v, due, k.started)
+		}
+		again, err := now.collection.advance(ctx, t.room, k.host.Net.Offline())
+		if err != nil {
+			return nil, err
+		}
+		if now.mailboxes = now.collection.awaitedMailboxes(v); !again.IsZero() {
+			work.at(again)
+			break
+		}
+		work.drafts = append(work.drafts, chat.Draft{
+			Room: t.room.ID.String(), Username: k.speaker(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
+			Move: &chat.Move{Do: chat.DoClose}, ClientID: clientClose + id,
+		})
+	}
+	if before == nil || !slices.Equal(before.mailboxes, now.mailboxes) {
+		k.host.Notify(chat.Changes{Rooms: map[string]string{v.Room.ID: hex.EncodeToString(b.message.Place())}})
+	}
+	return now, nil
 }
 
 // speaker returns under which name the node acts for somebody: theirs if it has their key, and else its own person's.

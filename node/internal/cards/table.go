@@ -27,6 +27,8 @@ type table struct {
 	boards map[string]*board
 	frames []*board // the newest cards, oldest first, with no moves but those that open and close them
 	framed uint64   // the edition of frames
+
+	overdue map[string]*overdue // by the id of the card
 }
 
 // board is a card, and how far it was read.

@@ -102,6 +102,17 @@ func (r *Room) HealthChanged() {
 // Woke says that the machine has slept. It does not wait.
 func (r *Room) Woke() { r.hint(func() { r.core.Woke(time.Now()) }) }
 
+// CatchUp returns those of some connected peers whose entries are all here, as they held them at some moment after
+// since. It asks the others which entries they hold, so a later call may return them too.
+func (r *Room) CatchUp(ctx context.Context, peers []ordering.DeviceKey, since time.Time) ([]ordering.DeviceKey, error) {
+	if len(peers) == 0 {
+		return nil, nil
+	}
+	return ask(ctx, r.shared, func() []ordering.DeviceKey {
+		return slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return r.broken || !r.core.CatchUp(time.Now(), d, since) })
+	})
+}
+
 // RecoverOrder goes on without the voters that are lost (P11).
 func (r *Room) RecoverOrder(ctx context.Context) error {
 	return r.do(ctx, func() error { return r.core.Recover(time.Now()) })

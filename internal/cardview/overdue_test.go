@@ -1,0 +1,23 @@
+package cardview
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
+
+func TestAnOverduePollOffersNoVoteAndNamesTheMailboxThatItAwaits(t *testing.T) {
+	c := chat.Card{
+		CardSpec: chat.CardSpec{Type: chat.CardPoll, Until: time.Unix(1, 0)}, Items: []chat.CardItem{{ID: "1", Chosen: true}, {ID: "2"}},
+		Voted: 1, Chair: true, Overdue: true, AwaitedMailboxes: []string{"garage"},
+	}
+	v := Of(&c, Reader{Now: time.Unix(9, 0), Plays: true})
+	if v.Items[1].Tap != nil || !strings.HasPrefix(v.Status, "Time is up") || !strings.Contains(v.Warning, "garage") {
+		t.Errorf("it reads %+v", v)
+	}
+	if len(v.Actions) != 1 || !strings.Contains(v.Actions[0].Sure, "will not count") {
+		t.Errorf("the chair is offered %+v", v.Actions)
+	}
+}

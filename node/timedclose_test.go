@@ -1,0 +1,57 @@
+package node
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+)
+
+// voteWhileTheChairIsAway opens a timed poll at the chair, stops the chair, and has the voter choose the second option
+// in time. It returns after the closing time, with the poll and the running voter.
+func voteWhileTheChairIsAway(t *testing.T, chair, voter *rig) (id string, running *rig) {
+	t.Helper()
+	for life := 2 * time.Second; ; life *= 2 { // a slow machine may need longer
+		spec := lunch()
+		spec.Until = time.Now().Add(life)
+		sent, err := chair.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec})
+		if err != nil {
+			continue
+		}
+		voter.untilCard(sent.ID, "it is there", func(chat.Card) bool { return true })
+		voter.stop() // or the chair would hand over its seat, and the vote would be final at once
+		chair.stop()
+		voter = voter.again()
+		if voter.move(sent.ID, chat.Move{Do: chat.DoVote, Choices: []int{2}}) == nil {
+			voter.untilCard(sent.ID, "its time is up", func(c chat.Card) bool { return c.Overdue })
+			return sent.ID, voter
+		}
+		chair = chair.again()
+	}
+}
+
+func TestATimedCloseWaitsForTheVotesAtAMailbox(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	box, link := postOffice(t, "box")
+	ana.uses(link, false, bob)
+	id, bob := voteWhileTheChairIsAway(t, ana, bob)
+	bob.say("I have voted")
+	bob.untilRead("I have voted", isMailed)
+	bob.stop()
+	box.stop()
+
+	ana = ana.again()
+	ana.untilCard(id, "it waits for the mailbox", func(c chat.Card) bool { return c.Closed || slices.Equal(c.AwaitedMailboxes, []string{"box"}) })
+	box.again()
+	ana.untilResult(id, 0, 1)
+}
+
+func TestATimedCloseCollectsTheVotesOfMembersAfterAStart(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	id, _ := voteWhileTheChairIsAway(t, all[0], all[1])
+	all[0].again().untilResult(id, 0, 1)
+}
