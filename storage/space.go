@@ -38,6 +38,13 @@ func Space(dir string) (used, free uint64, err error) {
 	return used, free, nil
 }
 
+// HasPermissions reports whether the file system of dir can keep other users out. FAT, exFAT and
+// some network shares cannot.
+func HasPermissions(dir string) bool { return datadir.HasPermissions(dir) }
+
+// LowSpace is the number of free bytes below which people are warned of a full disk.
+const LowSpace = 512 << 20
+
 // Fits reports whether the disk of dir has so many bytes free, or does not tell.
 func Fits(dir string, bytes uint64) bool {
 	free, err := datadir.FreeSpace(dir)

@@ -18,7 +18,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return fmt.Sprintf("ALARM: from message %d on, the final order here is not that of another member.", w.Index),
 			"Keep the data directory as it is. To see the difference, export the room here and at another member, and compare: tertulia verify FILE OTHER"
 	case chat.WarnDisk:
-		return "The disk takes no writes, so nothing new can be said or kept.", "Free some space, or check the disk. The node goes on by itself."
+		return "The disk takes no writes, so nothing new can be said or kept.", "Free some space or check the disk, then send again what was refused. No restart is needed."
 	case chat.WarnDiskLow:
 		return fmt.Sprintf("The disk has only %d MB left.", w.Bytes/1e6), "Free some space. When the disk is full, nothing new can be said or kept."
 	case chat.WarnMajority:

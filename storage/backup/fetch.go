@@ -6,9 +6,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 
 	"filippo.io/age"
+
+	"tertulia/storage/internal/datadir"
 )
 
 // Fetch writes to w the archive that a node sends which runs on dir. Send has the node
@@ -25,9 +26,8 @@ func Fetch(dir string, w io.Writer, send func(keyFile string, w io.Writer) error
 	}
 	defer os.Remove(f.Name())
 	defer f.Close()
-	_, err = fmt.Fprintln(f, key.Recipient())
-	if err == nil && runtime.GOOS != "windows" {
-		err = f.Chmod(0o644) // root may ask a node of another user
+	if _, err = fmt.Fprintln(f, key.Recipient()); err == nil {
+		err = datadir.Chmod(f.Name(), 0o644) // root may ask a node of another user
 	}
 	if err != nil {
 		return notWritten(f.Name(), err)

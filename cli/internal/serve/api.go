@@ -122,30 +122,70 @@ func (s *socket) listenUnix(dir string) error {
 	return err
 }
 
-// listenPrivate listens on a unix socket that only its owner can use. The socket is in
-// dir, or in a temporary directory when its path would be too long.
+// listenPrivate listens on a unix socket that only its owner can use. The socket is in dir if
+// possible. It is in a temporary directory if its path would be too long, or if the file system
+// of dir has no sockets or no permissions, as on a USB stick or a network share.
 func (s *socket) listenPrivate(dir, name string) error {
 	path := filepath.Join(dir, name)
-	if len(path) > maxSocketPathBytes {
-		private, err := os.MkdirTemp("", "tertulia-") // mode 0700
-		if err != nil {
-			return chat.Errorf(chat.CodeDisk, "There is no place for the socket %s.", name).WithCause(err)
+	err := s.listenAt(path)
+	if err == nil {
+		return nil
+	}
+	for _, parent := range socketParents() {
+		private, mkdirErr := os.MkdirTemp(parent, "tertulia-") // mode 0700
+		if mkdirErr != nil {
+			continue
 		}
-		path = filepath.Join(private, name)
-		s.files = []string{path, private}
+		if s.listenAt(filepath.Join(private, name)) == nil {
+			s.files = []string{private}
+			return nil
+		}
+		os.Remove(private)
 	}
-	if err := os.Remove(path); err != nil && !os.IsNotExist(err) {
-		return chat.Errorf(chat.CodeDisk, "%s is in the way of a socket.", path).WithCause(err)
+	return chat.Errorf(chat.CodeDisk, "Nothing can listen on %s.", path).WithCause(err)
+}
+
+// socketParents returns the directories in which a socket's temporary directory may be made, the
+// best first.
+func socketParents() (dirs []string) {
+	if dir := os.Getenv("RUNTIME_DIRECTORY"); dir != "" { // systemd hides the /tmp of the service from other programs
+		dirs = append(dirs, dir)
 	}
+	dirs = append(dirs, os.TempDir())
+	if runtime.GOOS != "windows" {
+		dirs = append(dirs, "/tmp") // $TMPDIR may be on the same stick as the data
+	}
+	return dirs
+}
+
+// listenAt listens on a private unix socket at path, and replaces a file that is there. It leaves
+// no file behind if it fails.
+func (s *socket) listenAt(path string) error {
+	if len(path) > maxSocketPathBytes {
+		return fmt.Errorf("the path of a socket may have at most %d bytes", maxSocketPathBytes)
+	}
+	os.Remove(path) // if this fails, so does Listen
 	l, err := net.Listen("unix", path)
 	if err != nil {
-		return chat.Errorf(chat.CodeDisk, "Nothing can listen on %s.", path).WithCause(err)
+		os.Remove(path) // some FUSE drivers create a regular file before they fail
+		return err
+	}
+	if runtime.GOOS != "windows" && !restrictToOwner(path) { // on Windows, the directory protects the socket
+		l.Close()
+		return errors.New("the socket cannot be made private")
 	}
 	s.listener, s.address = l, "unix:"+path
-	if err := os.Chmod(path, 0o600); err != nil && runtime.GOOS != "windows" { // there, the folder protects it
-		return chat.Errorf(chat.CodeDisk, "%s cannot be made private.", path).WithCause(err)
-	}
 	return nil
+}
+
+// restrictToOwner sets the mode of a file to 0600, and reports whether other users have lost
+// access. Some file systems accept the change and ignore it.
+func restrictToOwner(path string) bool {
+	if os.Chmod(path, 0o600) != nil {
+		return false
+	}
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().Perm()&0o077 == 0
 }
 
 // remove closes the listener, which removes its socket, and the other files.

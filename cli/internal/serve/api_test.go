@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/client"
 )
 
 func TestTheSocketIsPrivateAndReplacesADeadOne(t *testing.T) {
@@ -49,6 +50,34 @@ func TestTheSocketIsPrivateAndReplacesADeadOne(t *testing.T) {
 				t.Errorf("left behind: %s", filepath.Dir(path))
 			}
 		}
+	}
+}
+
+func TestASocketThatCannotBeMadeInTheDataDirectoryIsMadeElsewhere(t *testing.T) {
+	dir := t.TempDir()
+	for _, name := range []string{"api.sock", "window.sock"} { // a directory with content makes bind fail, as exFAT does
+		if err := os.MkdirAll(filepath.Join(dir, name, "content"), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Setenv("TMPDIR", filepath.Join(dir, "missing"))
+	s, err := listenAPI(dir, "", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.remove()
+	c, err := client.Local(dir)
+	if err != nil {
+		t.Fatalf("commands do not find the node: %v", err)
+	}
+	c.Close()
+	w, err := listenWindow(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer w.remove()
+	if path, _ := windowPath(dir); path != w.listener.Addr().String() {
+		t.Errorf("a second start looks for the window at %q", path)
 	}
 }
 

@@ -30,7 +30,6 @@ const (
 	doctorWait  = 10 * time.Second       // for the node to answer
 	durableSize = 4 << 10                // bytes of a write that is timed
 	durableRuns = 9                      // writes that are timed; the median counts
-	fullDisk    = 32 << 20               // bytes free
 	slowDisk    = 100 * time.Millisecond // a durable write that holds up a conversation
 	lostAfter   = time.Hour              // that a node has run before members that it does not reach may be lost
 )
@@ -156,7 +155,7 @@ func (x *examination) examineDisk(dir string) {
 		x.wrong("disk", fmt.Sprintf("The disk takes no writes: %v.", cmp.Or(errors.Unwrap(err), err)), "Free some space, or look at the permissions of "+dir)
 		return
 	}
-	if x.free < fullDisk {
+	if x.free < storage.LowSpace {
 		x.wrong("disk", fmt.Sprintf("The disk is nearly full: %d MB are free.", x.free/1e6), "Free some space.")
 		return
 	}

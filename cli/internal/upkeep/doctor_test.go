@@ -1,6 +1,7 @@
 package upkeep
 
 import (
+	"errors"
 	"net/netip"
 	"os"
 	"path/filepath"
@@ -20,13 +21,24 @@ import (
 // commands run on a machine with a network and a fast disk, whatever this one has.
 var commands = commandtest.Of(func(env command.Env) []*cobra.Command {
 	return commandsOn(env, machine{
-		addrs: func() []netip.Addr { return []netip.Addr{netip.MustParseAddr("192.0.2.1")} },
+		addrs:          func() []netip.Addr { return []netip.Addr{netip.MustParseAddr("192.0.2.1")} },
+		hasPermissions: func(dir string) bool { return filepath.Base(dir) != "exfat" },
 		durableWrite: func(dir string) (time.Duration, error) {
 			_, err := durableWrite(dir)
 			return time.Millisecond, err
 		},
 	})
 })
+
+func TestTheDoctorAdvisesNoChmodOnAFileSystemWithoutPermissions(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "exfat")
+	if err := errors.Join(os.Mkdir(dir, 0o700), os.Chmod(dir, 0o777)); err != nil {
+		t.Fatal(err)
+	}
+	if _, out, _ := commands.Run(t, "doctor", "--data", dir); strings.Contains(out, "chmod") || !strings.Contains(out, "tertulia passphrase") {
+		t.Error(out)
+	}
+}
 
 func TestTheBundleTellsNothingThatPeopleWroteOrChose(t *testing.T) {
 	const secret = "Ana-of-10.1.2.3"

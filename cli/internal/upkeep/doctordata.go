@@ -34,8 +34,13 @@ func (x *examination) examineOwner(dir string) bool {
 		return false
 	}
 	owner, err := systemd.Owner(dir)
-	switch {
-	case info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows":
+	switch open := info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows"; {
+	case open && !x.machine.hasPermissions(dir):
+		x.findings = append(x.findings, finding{
+			Check: "data", advice: true, Message: fmt.Sprintf("The file system of %s has no permissions, so others on this computer can look into it.", dir),
+			Hint: "A passphrase keeps them from reading the data: tertulia passphrase --data " + client.ShellWord(dir),
+		})
+	case open:
 		x.wrong("data", fmt.Sprintf("Others on this computer can look into %s.", dir), "Close it: chmod 700 "+client.ShellWord(dir))
 	case err == nil && os.Geteuid() != 0 && owner != command.SystemUsername():
 		x.wrong("data", fmt.Sprintf("%s belongs to %s, not to you.", dir, owner), fmt.Sprintf("Run this as %s: sudo -u %s tertulia doctor --data %s", owner, owner, client.ShellWord(dir)))

@@ -7,8 +7,8 @@ import (
 	"tertulia/internal/testenv"
 )
 
-func TestTheDoctorFindsAFullDiskWithoutANode(t *testing.T) {
-	dir := testenv.SmallDisk(t, 512<<10)
+func TestTheDoctorFindsLittleSpaceWhereTheNodeWarnsOfIt(t *testing.T) {
+	dir := testenv.SmallDisk(t, 400<<20)
 	var x examination
 	x.machine.durableWrite = durableWrite
 	x.examineDisk(dir)

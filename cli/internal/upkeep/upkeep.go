@@ -10,11 +10,12 @@ import (
 
 	"tertulia/cli/internal/command"
 	"tertulia/p2p"
+	"tertulia/storage"
 )
 
 // Commands returns the commands that look after a node.
 func Commands(env command.Env) []*cobra.Command {
-	return commandsOn(env, machine{p2p.NetworkAddrs, durableWrite})
+	return commandsOn(env, machine{p2p.NetworkAddrs, durableWrite, storage.HasPermissions})
 }
 
 func commandsOn(env command.Env, m machine) []*cobra.Command {
@@ -26,6 +27,7 @@ func commandsOn(env command.Env, m machine) []*cobra.Command {
 
 // machine is what the doctor measures of this computer.
 type machine struct {
-	addrs        func() []netip.Addr
-	durableWrite func(dir string) (time.Duration, error)
+	addrs          func() []netip.Addr
+	durableWrite   func(dir string) (time.Duration, error)
+	hasPermissions func(dir string) bool
 }

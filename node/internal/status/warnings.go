@@ -19,7 +19,6 @@ import (
 
 // From when on an administrator is warned.
 const (
-	lowDisk   = 512 << 20          // bytes free
 	clockOff  = 10 * time.Second   // between the clocks of two members
 	longLag   = 5 * time.Minute    // that a connected member lacks a final message
 	maxLagged = 16                 // members of a room that are looked at
@@ -31,7 +30,7 @@ func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
 	if !rp.host.DiskOK() {
 		all = append(all, chat.Warning{Kind: chat.WarnDisk})
 	}
-	if s.Free < lowDisk {
+	if s.Free < storage.LowSpace {
 		all = append(all, chat.Warning{Kind: chat.WarnDiskLow, Bytes: s.Free})
 	}
 	if rp.bootstrap && s.Outside == chat.OutsideNo {

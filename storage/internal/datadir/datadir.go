@@ -5,11 +5,13 @@ package datadir
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
+	"strings"
+	"syscall"
 
 	"tertulia/chat"
 )
@@ -38,7 +40,7 @@ func Exists(path string) bool {
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-// MakePrivate makes dir so that only its owner can look inside.
+// MakePrivate makes dir so that only its owner can look inside, if its file system has permissions.
 func MakePrivate(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
@@ -53,7 +55,49 @@ func MakePrivate(dir string) error {
 		return chat.Errorf(chat.CodeInvalid, "%s has other files in it and can be read by others.", dir).
 			WithHint("Name a directory of its own with --data; it is made if it is not there.")
 	}
-	return os.Chmod(dir, 0o700)
+	return Chmod(dir, 0o700)
+}
+
+// Chmod is os.Chmod, except that it succeeds on a file system without permissions. Some drivers
+// of FAT and of network shares refuse every change of a mode.
+func Chmod(path string, mode fs.FileMode) error {
+	err := os.Chmod(path, mode)
+	if err == nil || runtime.GOOS == "windows" {
+		return nil
+	}
+	dir := path
+	if !isDir(path) {
+		dir = filepath.Dir(path)
+	}
+	if !HasPermissions(dir) {
+		return nil
+	}
+	return err
+}
+
+func isDir(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+// HasPermissions reports whether the file system of dir stores the modes of files. It finds out
+// with a temporary file, and returns true if that file cannot be created.
+func HasPermissions(dir string) bool {
+	f, err := os.CreateTemp(dir, ".mode-")
+	if err != nil {
+		return true
+	}
+	defer os.Remove(f.Name())
+	defer f.Close()
+	for _, mode := range []fs.FileMode{0o640, 0o600} { // the mount options may give every file one of the two
+		if f.Chmod(mode) != nil {
+			return false
+		}
+		if info, err := f.Stat(); err == nil && info.Mode().Perm() != mode {
+			return false
+		}
+	}
+	return true
 }
 
 // HasDatabase reports whether dir has a database.
@@ -62,21 +106,20 @@ func HasDatabase(dir string) bool {
 	return err == nil
 }
 
-// foreign reports whether a directory has files and is none of ours.
+// beforeDatabase lists what a data directory can contain before its database exists: after a
+// first start that failed, a passphrase that was set, an attach link, or a restore. The Finder
+// of macOS adds the last name.
+var beforeDatabase = []string{lockName, "key.json", "settings.toml", "attached", "restoring", "restored", ".DS_Store"}
+
+// foreign reports whether dir has no database, and contains files that are not Tertulia's.
 func foreign(dir string) (bool, error) {
 	if HasDatabase(dir) {
 		return false, nil
 	}
-	d, err := os.Open(dir)
-	if err != nil {
-		return false, err
-	}
-	defer d.Close()
-	names, err := d.Readdirnames(1)
-	if errors.Is(err, io.EOF) {
-		err = nil
-	}
-	return len(names) > 0, err
+	entries, err := os.ReadDir(dir)
+	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		return !slices.Contains(beforeDatabase, strings.TrimPrefix(e.Name(), "._")) // on FAT, macOS keeps attributes in ._NAME
+	}), err
 }
 
 // CreatePrivate makes an empty file for its owner alone, and makes sure that the
@@ -105,5 +148,8 @@ func SyncDir(dir string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(d.Sync(), d.Close())
+	if err = d.Sync(); errors.Is(err, syscall.EINVAL) || errors.Is(err, errors.ErrUnsupported) {
+		err = nil // some network and FUSE file systems cannot sync a directory
+	}
+	return errors.Join(err, d.Close())
 }

@@ -66,7 +66,7 @@ func Explain(path string, err error) error {
 	case IsFull(err) || IsDisk(err) && !IsDamage(err) && noSpace(path):
 		return &chat.Error{
 			Code: chat.CodeDisk, Message: "The disk is full.", Err: err,
-			Hint: "Nothing new can be kept. Free some space; what was already written is safe, and writing goes on by itself.",
+			Hint: "Free some space, then send again what was refused. What was already written is safe, and no restart is needed.",
 		}
 	case IsDamage(err):
 		return Damaged(path, err)
