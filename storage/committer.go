@@ -200,14 +200,21 @@ func (c *committer) hasSpace() bool {
 	return err == nil && free >= minFreeBytes
 }
 
+// limitLog keeps the write-ahead log short on a nearly full disk, and during a conversion. A
+// conversion rewrites every row, and a long log would take more space than the conversion frees.
+// No round may be under way.
+func (c *committer) limitLog() {
+	if short := c.w.words.Renewing || c.w.converting || !c.hasSpace(); short != c.shortLog && dbfile.LimitLog(c.w.Conn, short) == nil {
+		c.shortLog = short
+	}
+}
+
 // toDatabase commits the backlog and the jobs in one synced transaction. The error is the disk's.
 func (c *committer) toDatabase(group []*job) error {
 	if c.round != nil {
 		c.endRound(<-c.ended)
 	}
-	if short := !c.hasSpace(); short != c.shortLog && dbfile.LimitLog(c.w.Conn, short) == nil {
-		c.shortLog = short
-	}
+	c.limitLog()
 	c.forecast = newForecast(c.asIs, &c.stamps)
 	r := c.newRound(true)
 	err := c.w.commit(r, group)
@@ -242,6 +249,9 @@ func (c *committer) plan() {
 		}
 		if calm && c.mayConvert() {
 			r.chores = append(r.chores, newJob("convert", 0, convertSome))
+		}
+		if c.tidyDue || c.shortLog {
+			c.limitLog()
 		}
 		c.round, c.tidyDue = r, false
 		go func() {

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"tertulia/ordering"
@@ -36,6 +38,24 @@ func killAtProgress(t *testing.T, dir string, before int) (left int) {
 		must(fmt.Fscanln(out, &left))(t)
 	}
 	return left
+}
+
+func TestTheLogStaysShortDuringAConversion(t *testing.T) {
+	room := testRoom(1)
+	a := newAuthor(1, room)
+	var all []Entry
+	for i := range 2500 {
+		all = append(all, a.encrypted(testKey, fmt.Sprint("n", i), ordering.Payload{Name: "Ana", Text: strings.Repeat("word ", 40)}))
+	}
+	dir := earlier(t, rowsOfVersion22, &Write{Room: room, Keys: []ordering.RoomKey{testKey}, Entries: all})
+	s := must(Open(dir, datakey.Access{}))(t)
+	defer s.Close()
+	for must(s.Unconverted(t.Context()))(t) > 0 {
+		check(t, s.committer.toDatabase([]*job{newJob("convert", 0, convertSome)}))
+		if size := must(os.Stat(filepath.Join(dir, DatabaseFile+"-wal")))(t).Size(); size > 2<<20 {
+			t.Fatalf("the log has %d bytes", size)
+		}
+	}
 }
 
 func TestConvertingOutlastsKillsAndShrinksTheDatabase(t *testing.T) {

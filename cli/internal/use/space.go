@@ -44,7 +44,11 @@ func spaceLine(s chat.Space) any {
 	for _, f := range s.Largest {
 		largest = append(largest, object{"room": f.Room, "room_id": f.RoomID, "id": f.Message, "name": f.Name, "bytes": f.Size})
 	}
-	return object{"used_bytes": s.Used, "free_bytes": s.Free, "limit_days": s.Limits.Days, "limit_bytes": s.Limits.Bytes, "rooms": rooms, "largest": largest}
+	line := object{"used_bytes": s.Used, "free_bytes": s.Free, "limit_days": s.Limits.Days, "limit_bytes": s.Limits.Bytes, "rooms": rooms, "largest": largest}
+	if s.Unconverted > 0 {
+		line["unconverted_percent"] = s.Unconverted
+	}
+	return line
 }
 
 func printSpace(env command.Env, s chat.Space) error {

@@ -27,7 +27,7 @@ const (
 	writerCacheKiB  = 8192
 	walLimitBytes   = 64 << 20 // kept of the write-ahead log after a checkpoint
 	checkpointPages = 4000     // of 4 KiB
-	shortLogPages   = 64       // in place of both, on a disk that is nearly full
+	shortLogPages   = 64       // in place of both, on a disk that is nearly full and during a conversion
 )
 
 // File is a SQLite database and what it is encrypted with.
