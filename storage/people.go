@@ -60,6 +60,7 @@ const (
 	AuthorLinked                          // the device was linked to another one of the person
 	AuthorPhone                           // on a page that the device serves
 	AuthorRemoved                         // such a person was removed from the room
+	AuthorLeft                            // the person has left the room once, while the device stayed
 )
 
 // IsBot reports whether only programs write under the name.

@@ -237,7 +237,7 @@ func RoomWords(r chat.Room) string {
 	if r.State != chat.Joined { // its members are not known yet
 		about = string(r.Order)
 	}
-	if r.State == chat.Joining {
+	if r.State == chat.Joining || r.Order == "" {
 		about = "order not known yet"
 	}
 	if r.Private() {

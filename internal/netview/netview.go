@@ -338,20 +338,12 @@ func (m *Member) connection() string {
 		return m.way()
 	case chat.PeerSuspected:
 		return m.lang.Tr(phrase.Silent)
-	case chat.PeerLeft:
-		if m.apart {
-			return m.lang.Tr(phrase.Apart)
-		}
-		return m.lang.Tr(phrase.Away)
-	case chat.PeerJoined, chat.PeerForked:
+	case chat.PeerLeft, chat.PeerJoined, chat.PeerForked: // after a crash, members that were met are PeerJoined too
 	}
 	if m.apart {
 		return m.lang.Tr(phrase.Apart)
 	}
-	if !m.seen.IsZero() {
-		return m.lang.Tr(phrase.Away)
-	}
-	return m.lang.Tr(phrase.NeverMet)
+	return m.lang.Tr(phrase.Away)
 }
 
 // way says by which way a connected member is reached.

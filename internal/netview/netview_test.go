@@ -155,8 +155,7 @@ func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
 		"through a relay":              {state: chat.PeerConnected, relayed: true},
 		"through a relay, < 1 ms":      {state: chat.PeerConnected, relayed: true, rtt: 300 * time.Microsecond},
 		"does not answer":              {state: chat.PeerSuspected, rtt: time.Second},
-		"offline":                      {state: chat.PeerLeft},
-		"not met yet":                  {state: chat.PeerJoined},
+		"offline":                      {state: chat.PeerJoined},
 	} {
 		if got := m.connection(); got != want {
 			t.Errorf("connection = %q, want %q", got, want)

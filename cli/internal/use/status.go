@@ -228,7 +228,7 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 		return
 	}
 	about := string(r.State)
-	if r.State != chat.Joining { // else its order is not known yet
+	if r.State != chat.Joining && r.Order != "" { // else its order is not known yet
 		about = string(r.Order) + ", " + about
 	}
 	say("  %s (%.12s), %s: %d final, %d not yet", r.Name, r.ID, about, r.FinalIndex, r.Tentative)

@@ -416,7 +416,6 @@ const (
 	Apart          = "kept apart by routers"
 	ApartFrom      = "Routers keep this computer apart from {{.Names}}. Messages still arrive, through other members. To connect the two, open this computer's port in your router, or use a relay."
 	Silent         = "does not answer"
-	NeverMet       = "not met yet"
 	ListSame       = "same"
 	ListBehind     = "behind"
 	ListAhead      = "ahead"

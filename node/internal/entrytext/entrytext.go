@@ -53,6 +53,8 @@ func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 		a.Marks = storage.AuthorAtHome
 	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientPhone):
 		a.Marks = storage.AuthorPhone
+	case e.Kind == ordering.LineLeft && e.Client.ID == ClientLeft:
+		a.Marks = storage.AuthorLeft
 	case e.Kind.Said() && l.Bot:
 		a.Marks = storage.AuthorProgram
 	case e.Kind.Said():

@@ -43,6 +43,7 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 		}
 		return found, err
 	}
+	var silent error // of a room in which person names a member, but no writer
 	for _, r := range g.Readable(ctx) {
 		key, name, err := r.View().PersonCalled(person)
 		if v := r.View(); v.Pair.Kind == chat.Direct && v.Room.With.ID == person { // also one who has not written there
@@ -50,6 +51,9 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 		}
 		switch c := (Contact{key, name, r}); {
 		case chat.CodeOf(err) == chat.CodeNotFound:
+			if r.View().HasSilentMember(person) {
+				silent = err
+			}
 		case err != nil:
 			return found, err
 		case people.PersonOf(key, name).ID == person: // nobody can take the id of another as a name
@@ -60,6 +64,9 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 		case found.Key != key:
 			return found, chat.Errorf(chat.CodeAmbiguous, "Several people are called %q.", person).WithHint("Say where the person writes, with --room.")
 		}
+	}
+	if found.Room == nil && silent != nil {
+		return found, silent
 	}
 	if found.Room == nil {
 		return found, chat.Errorf(chat.CodeNotFound, "Nobody called %q writes in a room of this node.", person).

@@ -100,8 +100,11 @@ func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
 	case 1:
 		return found[0], nil
 	case 0:
-		return nil, chat.Errorf(chat.CodeNotFound, "There is no room %q on this node.", ref).
-			WithHint("`tertulia rooms` lists the rooms; an invite lets this node join another.")
+		err := chat.Errorf(chat.CodeNotFound, "There is no room %q on this node.", ref)
+		if ref != "" && slices.ContainsFunc(rooms, func(r *replica.Room) bool { return strings.HasPrefix(r.ID.String(), strings.ToLower(ref)) }) {
+			return nil, err.WithHint("Name the room by the beginning of its id, with 6 characters or more.")
+		}
+		return nil, err.WithHint("`tertulia rooms` lists the rooms; an invite lets this node join another.")
 	}
 	ids := make([]string, len(found))
 	for i, r := range found {

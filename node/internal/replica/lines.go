@@ -162,6 +162,13 @@ func (ls *lines) quiet(e *ordering.Entry) bool {
 	return e.Client != nil && (ok && e.Client.Key == own.Person || ls.People.Blocks.Has(e.Client.Key))
 }
 
+// writtenHere reports whether a human who is at home on this node wrote a line here, while the
+// node has no person of its own. All who write there then share one count of unread messages.
+func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line) bool {
+	return l != nil && !l.Bot && e.Client != nil && e.Origin.Device == ls.Host.Device &&
+		ls.People.Chosen() == "" && ls.Authors.AtHome(ls.Host.Device, e.Client.Key)
+}
+
 // isHistory reports whether an entry was there when this node was let into a group. In a direct conversation,
 // it would be meant for the person here.
 func (ls *lines) isHistory(e *ordering.Entry) bool {

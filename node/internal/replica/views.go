@@ -170,7 +170,7 @@ func (vs *views) showPeople(v, old *roomview.View) {
 // showRoom fills in what a list shows of the room.
 func (vs *views) showRoom(v *roomview.View) {
 	v.Room = chat.Room{
-		ID: vs.ID.String(), Name: v.Meta.Name, Order: entrytext.OrderOf(v.Mode()),
+		ID: vs.ID.String(), Name: v.Meta.Name, Order: v.KnownOrder(),
 		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(), Phones: v.Room.Phones,
 		Members: len(v.Member) - len(v.Firsts), Online: v.Present() - v.OnlineTwice(), FinalIndex: v.Order.FinalIndex,
 		Settings: vs.settings, Merges: vs.separation.Merges, Rules: v.Rules,

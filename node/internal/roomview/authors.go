@@ -117,9 +117,13 @@ func (as Authors) Take(said []storage.Author) {
 	}
 }
 
-// Owner returns who gives a device its title: the first of those whose device it is.
+// Owner returns who gives a device its title: the first of those whose device it is. One who has
+// left the room counts only if all of them have.
 func (as Authors) Owner(d ordering.DeviceKey) (owner storage.Author, known bool) {
-	i := slices.IndexFunc(as[d], storage.Author.IsOwner)
+	i := slices.IndexFunc(as[d], func(a storage.Author) bool { return a.IsOwner() && a.Marks&storage.AuthorLeft == 0 })
+	if i < 0 {
+		i = slices.IndexFunc(as[d], storage.Author.IsOwner)
+	}
 	if i < 0 {
 		return owner, false
 	}
@@ -199,6 +203,10 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 			break
 		}
 	}
+	if len(called) == 0 && v.HasSilentMember(ref) {
+		return key, "", chat.Errorf(chat.CodeNotFound, "%s is a member of %s, but nobody has opened the room on that computer yet.", ref, v.Meta.Name).
+			WithHint("Only then is the person known here. Ask them to open it, or to write a message there.")
+	}
 	if len(called) == 0 {
 		return key, "", chat.Errorf(chat.CodeNotFound, "Nobody called %q writes in %s.", ref, v.Meta.Name).
 			WithHint("`tertulia members` lists the members, and with --json all who write.")
@@ -213,6 +221,16 @@ func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, er
 			WithHint("Name one by the node id, or by the sender_id in `tertulia members --json`.")
 	}
 	return key, name, nil
+}
+
+// HasSilentMember reports whether ref is the node id or the title of a member at which no person is known.
+func (v *View) HasSilentMember(ref string) bool {
+	for d := range v.Member {
+		if len(v.Authors[d]) == 0 && (ref == v.Names[d] || ref == v.Titles[d]) {
+			return true
+		}
+	}
+	return false
 }
 
 // Writers returns those who write at members, as far as match takes them, with their names.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -66,6 +67,15 @@ type View struct {
 // Mode is the order of the open epoch or, until the room's beginning is here, the
 // one that it is said to have.
 func (v *View) Mode() ordering.Mode { return cmp.Or(v.Order.Mode, v.Meta.Mode) }
+
+// KnownOrder returns the room's order, or "" while the room is being joined or could not be: only
+// the complete history says which order is in force.
+func (v *View) KnownOrder() chat.Order {
+	if v.Meta.State == string(chat.Joining) || v.Meta.State == string(chat.Failed) && v.Entries == 0 {
+		return ""
+	}
+	return entrytext.OrderOf(v.Mode())
+}
 
 // Eligible reports whether a device may be told of the room.
 func (v *View) Eligible(d ordering.DeviceKey) bool {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
@@ -96,7 +95,7 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 		return chat.RoomStatus{}, err
 	}
 	s := chat.RoomStatus{
-		Name: v.Meta.Name, ID: r.ID.String(), Order: entrytext.OrderOf(v.Mode()), State: chat.RoomState(v.Meta.State),
+		Name: v.Meta.Name, ID: r.ID.String(), Order: v.KnownOrder(), State: chat.RoomState(v.Meta.State),
 		Epoch: v.Order.Epoch, Term: v.Order.Term, FinalIndex: v.Order.FinalIndex,
 		OrderHash: r.ID.String(), // of the empty final list
 		Tentative: tentative, Clocks: make(map[string]uint64), Parked: v.Parked, Diverged: v.Order.Diverged,
