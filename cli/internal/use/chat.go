@@ -71,6 +71,9 @@ func chatCommand(env command.Env) *cobra.Command {
 		cfg.Colour = cfg.Width > 0 && os.Getenv("NO_COLOR") == ""
 		cfg.Replay = cmd.Flags().Changed("from")
 		if !flags.json && !cfg.Quiet {
+			if !cfg.Bot && flags.remote == nil {
+				tellOfSystemName(ctx, env, c, cfg.Room, cfg.Username)
+			}
 			tellCauses(ctx, env, c, cfg.Room)
 		}
 		if err = terminal.Run(ctx, c, cfg); err != nil && cfg.Quiet {

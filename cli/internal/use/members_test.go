@@ -141,3 +141,13 @@ func TestANewcomerReadsWhetherAnAdministratorIsThere(t *testing.T) {
 		}
 	}
 }
+
+func TestMembersSaysWhyItListsNobody(t *testing.T) {
+	for state, want := range map[chat.RoomState]string{chat.Joining: "still being joined", chat.Failed: "could not be joined"} {
+		n := apitest.New()
+		n.AddRoom("club", state)
+		if code, out, told := commands.Ask(t, n, "members", "club", "--json"); code != command.ExitDone || out != "" || !strings.Contains(told, want) {
+			t.Errorf("%s: status %d, %q, %q", state, code, out, told)
+		}
+	}
+}

@@ -18,7 +18,7 @@ import (
 func Commands(env command.Env) []*cobra.Command {
 	return []*cobra.Command{
 		chatCommand(env), statusCommand(env), historyCommand(env), searchCommand(env), exportCommand(env), importCommand(env), minutesCommand(env),
-		roomsCommand(env), membersCommand(env), inviteCommand(env), phonesCommand(env), devicesCommand(env), pictureCommand(env),
+		roomsCommand(env), membersCommand(env), inviteCommand(env), phonesCommand(env), devicesCommand(env), nameCommand(env), pictureCommand(env),
 		attachLinkCommand(env), webhookCommand(env), spaceCommand(env), cardsCommand(env), mailboxCommand(env),
 	}
 }
