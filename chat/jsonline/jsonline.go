@@ -353,6 +353,7 @@ type Sent struct {
 	Index     uint64 `json:"index,omitempty"`
 
 	Uncleaned chat.Uncleaned `json:"uncleaned,omitempty"` // of its file
+	Unmailed  string         `json:"unmailed,omitempty"`  // why no mailbox of the room has its file: full or pending
 }
 
 // SentOf returns the line of s.

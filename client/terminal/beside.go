@@ -42,6 +42,7 @@ func (s *session) done(in input, show func(), err error) {
 // commandSent takes the node's answer for a message that a command made. With UntilFinal, the command is not done
 // before that message is final. The message may be in another room, so the stream of this room cannot tell.
 func (s *session) commandSent(in input, d chat.Draft, sent chat.Sent) {
+	s.noteWritten(d.Room)
 	if !s.cfg.UntilFinal {
 		return
 	}

@@ -93,9 +93,6 @@ func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 		return func() { c.print.replyRooms(rooms) }, err
 	case "/room", "/direct", "/notes":
 		return c.changeRoom(in, room)
-	case "/msg", "/dm", "/query":
-		return nil, chat.Errorf(chat.CodeInvalid, "There is no command %s; the line was not sent.", in.command).
-			WithHint("/direct NAME goes to the conversation with one person; then write there.")
 	case "/block", "/unblock":
 		return c.block(in, room)
 	case "/read":
@@ -110,8 +107,7 @@ func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 	case "/accept", "/refuse":
 		return c.answer(in, room)
 	}
-	return nil, chat.Errorf(chat.CodeInvalid, "There is no command %s; the line was not sent.", Escape(in.command)).
-		WithHint("/help lists the commands; // begins a message with a slash.")
+	return nil, noCommand(in)
 }
 
 // answerNewcomer tells somebody who asks to join the room whether that is so.

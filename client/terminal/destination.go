@@ -10,28 +10,7 @@ import (
 
 // moves reports whether the line leads to another room, or was probably meant to.
 func (in input) moves() bool {
-	switch typed := strings.ToLower(in.command); typed {
-	case "":
-		return false
-	case "/rooms", "/":
-		return in.argument != ""
-	case "/msg", "/dm", "/query", "/join":
-		return true
-	default:
-		return slices.ContainsFunc([]string{"/room", "/direct", "/notes"}, func(c string) bool { return strings.HasPrefix(typed, c) || nearly(typed, c) })
-	}
-}
-
-// nearly reports whether two words differ by one letter at most, or by two neighbours that are swapped.
-func nearly(typed, word string) bool {
-	a, b := []rune(typed), []rune(word)
-	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
-		a, b = a[1:], b[1:]
-	}
-	for len(a) > 0 && len(b) > 0 && a[len(a)-1] == b[len(b)-1] {
-		a, b = a[:len(a)-1], b[:len(b)-1]
-	}
-	return len(a) <= 1 && len(b) <= 1 || len(a) == 2 && len(b) == 2 && a[0] == b[1] && a[1] == b[0]
+	return slices.Contains(roomCommands, in.meant) || (in.meant == "/rooms" || in.command == "/") && in.argument != ""
 }
 
 // changeRoom goes where a line leads. An error tells a person who will read the next line.

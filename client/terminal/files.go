@@ -80,14 +80,11 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	d.File, d.Album = name, in.album
 	sent, err := t.node.Send(t.ctx, d)
 	unmailed := ""
-	if err == nil && !t.print.JSON {
-		unmailed = t.awaitMailbox(d.Room, sent.ID, filepath.Base(path))
+	if err == nil {
+		unmailed = t.awaitMailbox(d.Room, sent.ID)
 	}
 	return func() {
-		t.print.sentFile(sent, uncleaned)
-		if unmailed != "" {
-			t.print.status(unmailed)
-		}
+		t.print.sentFile(sent, filepath.Base(path), uncleaned, unmailed)
 		t.watchUploads()
 		done(in, d, sent)
 	}, err
@@ -280,10 +277,16 @@ func (t *transfers) cancelFile(id string, room chat.Room) (show func(), err erro
 	}, t.node.CancelFile(t.ctx, room.ID, id)
 }
 
-func (p *Printer) sentFile(s chat.Sent, uncleaned chat.Uncleaned) {
-	if line := jsonline.SentOf(s); p.JSON {
-		line.Uncleaned = uncleaned
+func (p *Printer) sentFile(s chat.Sent, name string, uncleaned chat.Uncleaned, unmailed string) {
+	switch {
+	case p.JSON:
+		line := jsonline.SentOf(s)
+		line.Uncleaned, line.Unmailed = uncleaned, unmailed
 		p.json(line)
+	case unmailed == mailboxFull:
+		p.status(name + " does not wait at the mailbox: it has no space. Stay online until the others have the file.")
+	case unmailed == mailboxPending:
+		p.status(name + " has not reached the mailbox yet. Stay online until it has.")
 	}
 }
 

@@ -29,6 +29,7 @@ type input struct {
 	clientID string
 	written  time.Time
 	command  string // with its slash
+	meant    string // the command that command is or resembles, if it was typed
 	argument string
 	problem  *chat.Error
 	transfer *transfer      // of a command that moves a file
@@ -54,7 +55,7 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		return input{text: line[1:]}, true
 	case strings.HasPrefix(line, "/"):
 		name, argument, _ := strings.Cut(line[1:], " ")
-		return input{command: "/" + name, argument: strings.TrimSpace(argument)}, true
+		return input{command: "/" + name, meant: intended("/" + name), argument: strings.TrimSpace(argument)}, true
 	case jsonMode && array.MatchString(line):
 		return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A JSON array was not sent.").
 			WithHint("Write each of its objects on a line, as jq -c '.[]' does.")}, true
@@ -105,6 +106,9 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "A JSON line has no text and was not sent."), clientID: said.ClientID}, true
 		}
 		return input{kind: d.Kind, text: d.Text, replyTo: d.ReplyTo, clientID: d.ClientID}, true
+	}
+	if in, ok := misspelledMove(line); ok {
+		return in, true
 	}
 	return input{text: line}, true
 }

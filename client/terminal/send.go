@@ -28,6 +28,8 @@ type sendQueue struct {
 	awaited string  // client id of the newest message that was sent, until the room's stream brings it
 	astray  bool    // the last change of room has failed, and no person has seen that
 
+	wroteIn []string // ids of the rooms to which a message or a file was sent
+
 	refused  []string // the first lines that were refused, as an error names them
 	refusals int
 }
@@ -201,6 +203,7 @@ func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
 		s.refuse(in, o.Err)
 		s.own.refused(in, room)
 	} else {
+		s.noteWritten(room.ID)
 		s.print.sent(o.Sent)
 		s.own.sent(in, room, o.ID, finalID)
 		s.cards.sent(in, o.ID)
@@ -210,6 +213,12 @@ func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
 	}
 	if (o.Err != nil || o.Duplicate) && s.awaited == in.clientID { // it does not come back
 		s.awaited = ""
+	}
+}
+
+func (s *session) noteWritten(room string) {
+	if !slices.Contains(s.wroteIn, room) {
+		s.wroteIn = append(s.wroteIn, room)
 	}
 }
 

@@ -193,13 +193,35 @@ func TestPipedLinesBehindAFailedChangeOfRoomAreNotSent(t *testing.T) {
 func TestAMistypedChangeOfRoomHasFailedToo(t *testing.T) {
 	for command, sent := range map[string]bool{
 		"/driect": false, "/Direct": false, "/rom": false, "/rooom": false, "/nötes": false, "/dm": false,
-		"/rooms": false, "/roomclub": false, "/ room": false,
+		"/rooms": false, "/roomclub": false, "/ room": false, "/room\tclub": false,
+		"/dirkt": false, "/dir": false, "/pm": false, "/whisper": false, " /room": false, "\t/direct": false, `\room`: false,
+		"/boot": true, "/notes/today.txt": true,
 		"/usr/bin": true, "/hlep": true, "/vote": true,
 	} {
 		n := apitest.New()
 		err := pipe(t, apitest.Serve(t, n), terminal.Config{}, command+" bob\npsst")
 		if got := said(t, n); strings.Contains(got, "psst") != sent || err == nil && !sent {
 			t.Errorf("%s: %v, and the lobby has %q", command, err, got)
+		}
+	}
+}
+
+func TestTextThatOnlyResemblesACommandIsSent(t *testing.T) {
+	for _, line := range []string{" /usr/bin is full", `\o/`, " /help", `\notes are due`, " /room", " /roomy hall", "//room x"} {
+		n := apitest.New()
+		if err := pipe(t, apitest.Serve(t, n), terminal.Config{}, line+"\nnext"); err != nil || !strings.Contains(said(t, n), "next") {
+			t.Errorf("%q: %v", line, err)
+		}
+	}
+}
+
+func TestAnUnknownCommandGetsASuggestion(t *testing.T) {
+	for line, want := range map[string]string{
+		"/dirkt bob": "Did you mean /direct NAME", "/pm bob": "Did you mean /direct NAME", "/hlep": "Did you mean /help", "/vtoe 1": "Did you mean /vote",
+		"/HISTORY": "Did you mean /history", `\room club`: "Write /room at the very beginning", "/usr/bin": "/help lists",
+	} {
+		if got := answerTo(t, apitest.New(), line); !strings.Contains(got, want) {
+			t.Errorf("%s: %s", line, got)
 		}
 	}
 }

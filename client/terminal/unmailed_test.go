@@ -53,3 +53,43 @@ func TestAPipeIsToldToNameAMessageByItsID(t *testing.T) {
 		}
 	}
 }
+
+// changedRooms is a node whose rooms a test changes.
+type changedRooms struct {
+	chat.Node
+	change func(*chat.Room)
+}
+
+func (n changedRooms) Room(ctx context.Context, ref string) (chat.Room, error) {
+	room, err := n.Node.Room(ctx, ref)
+	room.Members, room.Online, room.Last = 2, 1, &chat.Message{Mine: true, Received: 1}
+	n.change(&room)
+	return room, err
+}
+
+func TestAPipeIsToldThatNobodyHasItsMessage(t *testing.T) {
+	for name, change := range map[string]func(*chat.Room){
+		"away":            func(*chat.Room) {},
+		"away, full box":  func(r *chat.Room) { r.Mailboxes = []chat.Mailbox{{Online: true, Full: chat.FullForAll}} },
+		"online":          func(r *chat.Room) { r.Online = 2 },
+		"received":        func(r *chat.Room) { r.Last.Received = 2 },
+		"at the mailbox":  func(r *chat.Room) { r.Last.Mailed = true },
+		"a mailbox is on": func(r *chat.Room) { r.Mailboxes = []chat.Mailbox{{Online: true}} },
+	} {
+		got := answerTo(t, changedRooms{apitest.New(), change}, "hello")
+		if strings.Contains(got, "Nobody else has your last message in lobby") != strings.HasPrefix(name, "away") {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
+func TestAProgramIsToldThatAFileDoesNotWaitAtTheMailbox(t *testing.T) {
+	inFolder(t)
+	for full, want := range map[chat.Fullness]string{chat.FullForFiles: "full", "": "pending"} {
+		v := talk(t, apitest.Serve(t, withMailbox{newFileNode(func(context.Context) {}), chat.Mailbox{Full: full}}), terminal.Config{JSON: true})
+		v.say(`{"file":"a.txt"}`)
+		if sent := v.until("sent"); sent["unmailed"] != want {
+			t.Errorf("got %s, want unmailed: %s", sent, want)
+		}
+	}
+}

@@ -16,8 +16,14 @@ func uploadWarning(file string) (message, hint string) {
 // mailWait is how long a mailbox has to take a file, before its sender is told that it is not there.
 const mailWait = 2 * time.Second
 
-// awaitMailbox says why the file of an own message does not wait at a mailbox; "" if it does, or the room has none.
-func (t *transfers) awaitMailbox(ref, id, file string) string {
+// The reasons why a file is not at a mailbox, as jsonline.Sent.Unmailed has them.
+const (
+	mailboxFull    = "full"
+	mailboxPending = "pending"
+)
+
+// awaitMailbox returns the reason why the file of an own message does not wait at a mailbox; "" if it does, or the room has none.
+func (t *transfers) awaitMailbox(ref, id string) string {
 	ctx, cancel := context.WithTimeout(t.ctx, mailWait)
 	defer cancel()
 	room, _ := t.node.Room(ctx, ref)
@@ -38,9 +44,9 @@ func (t *transfers) awaitMailbox(ref, id, file string) string {
 		}
 	}
 	if !slices.ContainsFunc(room.Mailboxes, hasSpace) {
-		return file + " does not wait at the mailbox: it has no space. Stay online until the others have the file."
+		return mailboxFull
 	}
-	return file + " has not reached the mailbox yet. Stay online until it has."
+	return mailboxPending
 }
 
 // watchUploads tells a person from now on of the files that need this computer to stay online.

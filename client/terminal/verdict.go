@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -23,7 +24,28 @@ func (s *session) verdict() error {
 	if err == nil && s.cfg.UntilFinal && s.own.count > 0 && !s.cfg.JSON && !s.cfg.Quiet {
 		s.print.status("all your messages are final")
 	}
+	if !s.cfg.JSON && !s.cfg.Quiet {
+		s.tellUndelivered()
+	}
 	return err
+}
+
+// tellUndelivered names the rooms in which the messages of this conversation are only on the
+// node, because nobody who could take them is online. It is silent if the node does not answer.
+func (s *session) tellUndelivered() {
+	ctx, cancel := context.WithTimeout(s.ctx, stallAfter)
+	defer cancel()
+	takes := func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll }
+	for _, id := range s.wroteIn {
+		r, err := s.node.Room(ctx, id)
+		if err != nil || r.Last == nil || !r.Last.Mine || r.Last.Received > 1 || r.Last.Mailed {
+			continue
+		}
+		hasReaders := r.Members > 1 && r.Kind != chat.Notes || r.Kind == chat.Direct
+		if hasReaders && r.Online <= 1 && r.PhonesHere == 0 && !slices.ContainsFunc(r.Mailboxes, takes) {
+			s.print.status("Nobody else has your last message in " + r.Name + " yet. Leave the node running: it sends the message when somebody can be reached.")
+		}
+	}
 }
 
 // undone returns nil if everything was done (with UntilFinal: is final), else an
@@ -144,7 +166,7 @@ func (s *session) named(in input) string {
 		text = strings.TrimSpace(fmt.Sprintf("%s %.*s", in.command, maxArgumentRunes, in.argument))
 	}
 	name := fmt.Sprintf("“%s”", Escape(text))
-	if s.console == nil && in.clientID != "" {
+	if s.cfg.JSON && in.clientID != "" {
 		name += fmt.Sprintf(" (%s)", Escape(in.clientID))
 	}
 	return name
