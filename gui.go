@@ -183,6 +183,7 @@ func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, desk she
 		quit   sync.Once // a second Quit of the toolkit panics
 	)
 	a.Lifecycle().SetOnStarted(func() {
+		shell.TakeSignals(cancel)
 		group.Go(func() {
 			runErr = win.Run(ctx)
 			quit.Do(func() { fyne.Do(a.Quit) })
