@@ -50,6 +50,16 @@ const (
 	connsHigh = 128
 )
 
+// connWatermarks returns the number of connections down to which libp2p trims, and the number at which it starts.
+// A bootstrap node leaves room for two connections with each node that has a reservation, because trimming does not
+// spare these.
+func connWatermarks(cfg Config) (low, high int) {
+	if cfg.Bootstrap {
+		return connsLow + 2*relayPlaces, connsHigh + 2*relayPlaces
+	}
+	return connsLow, connsHigh
+}
+
 // newHost returns a host with the options of a node, and more.
 func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	gologshim.SetDefaultHandler(quietHandler{cfg.Log.Handler()})
@@ -57,11 +67,12 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	if err != nil {
 		return nil, fmt.Errorf("p2p: read the device key: %w", err)
 	}
-	resources, err := transports.NewResources(cfg.Mailbox)
+	resources, err := transports.NewResources(cfg.Mailbox || cfg.Bootstrap, relayLoad)
 	if err != nil {
 		return nil, fmt.Errorf("p2p: set limits: %w", err)
 	}
-	conns, err := connmgr.NewConnManager(connsLow, connsHigh)
+	low, high := connWatermarks(cfg)
+	conns, err := connmgr.NewConnManager(low, high)
 	if err != nil {
 		return nil, fmt.Errorf("p2p: set limits: %w", errors.Join(err, resources.Close()))
 	}

@@ -16,6 +16,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/p2p/internal/netaddr"
+	"tertulia/p2p/internal/transports"
 )
 
 // Relaying. Routers keep two members apart that both reach a third one. That one passes on
@@ -35,6 +36,9 @@ const (
 	placeWait          = 5 * time.Second    // for the answer of a relay
 	maxBetween         = 3                  // members asked to relay to one peer
 )
+
+// relayLoad is what the host's resource manager has to allow, so that the limits above are the ones that apply.
+var relayLoad = transports.Relay{Circuits: relayPlaces * relayCircuits, CircuitsPerPeer: relayCircuits, BufferBytes: relayBuffer}
 
 // relayTag protects the connection with a relay, as memberTag does with a member.
 const relayTag = "relay"

@@ -1,12 +1,15 @@
 package transports
 
 import (
+	"math"
 	"net/netip"
 	"time"
 
 	"github.com/libp2p/go-libp2p"
 	"github.com/libp2p/go-libp2p/core/network"
 	rcmgr "github.com/libp2p/go-libp2p/p2p/host/resource-manager"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
+	relayv2 "github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/relay"
 	"github.com/libp2p/go-libp2p/x/rate"
 )
 
@@ -19,17 +22,44 @@ const (
 	newConnsAtOnce    = 256
 )
 
-// What libp2p is told that a node with many connections may use.
+// What libp2p is told that a node with many connections may use. The memory is an upper bound for accounting:
+// each TCP stream counts with its whole receive window, which is allocated only while data waits in it.
 const (
 	manyMemory = 16 << 30
 	manyFiles  = 4096
 )
 
-// NewResources returns the limits of a node's host. They follow from the computer's memory, but with many, even a
-// small one takes about a thousand connections.
-func NewResources(many bool) (network.ResourceManager, error) {
+// relayPeerMemory is libp2p's default quota, in bytes, for one peer's pending requests to the relay service.
+const relayPeerMemory = 1 << 20
+
+// Relay describes the load that a host's relay service has to carry.
+type Relay struct {
+	Circuits        int // in total
+	CircuitsPerPeer int
+	BufferBytes     int // of one circuit, in each direction
+}
+
+// allow replaces libp2p's limits for the relay service, which count a request to renew a reservation against the
+// same quota of streams as the circuits. Here only memory limits the circuits. The service reserves their buffers
+// at a priority that cannot use the last fifth of the quota, so a full relay can still renew reservations.
+func (r Relay) allow(limits *rcmgr.ScalingLimitConfig) {
+	streams := func(n int, memory int64) rcmgr.BaseLimit {
+		return rcmgr.BaseLimit{Streams: n, StreamsInbound: n, StreamsOutbound: n, Memory: memory}
+	}
+	var fixed rcmgr.BaseLimitIncrease
+	total := streams(math.MaxInt32, int64(r.Circuits)*int64(2*r.BufferBytes)*256/int64(network.ReservationPriorityHigh))
+	limits.AddServiceLimit(relayv2.ServiceName, total, fixed)
+	limits.AddProtocolLimit(proto.ProtoIDv2Hop, total, fixed)
+	limits.AddProtocolLimit(proto.ProtoIDv2Stop, total, fixed)
+	limits.AddServicePeerLimit(relayv2.ServiceName, streams(2*r.CircuitsPerPeer, relayPeerMemory), fixed)
+}
+
+// NewResources returns the limits of a node's host. They scale with the computer's memory, unless many is set: then
+// even a small server accepts about a thousand connections.
+func NewResources(many bool, relay Relay) (network.ResourceManager, error) {
 	limits := rcmgr.DefaultLimits
 	libp2p.SetDefaultServiceLimits(&limits)
+	relay.allow(&limits)
 	loopback4, loopback6 := netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")
 	some := rate.Limit{RPS: newConnsPerSecond, Burst: newConnsAtOnce}
 	scaled := limits.AutoScale()
