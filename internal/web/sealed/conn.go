@@ -36,8 +36,10 @@ type Conn struct {
 	Request *http.Request // that opened it
 
 	ctx     context.Context
-	pieces  chan []byte // plaintexts, but no heartbeats
-	file    []byte      // the rest of the last PieceFile
+	heard   chan struct{} // buffered; signals that a frame has arrived since the last receive
+	trailer *time.Timer   // fires trailerDelay after the last message
+	pieces  chan []byte   // plaintexts, but no heartbeats
+	file    []byte        // the rest of the last PieceFile
 	silent  atomic.Int32
 	reading sync.Mutex // guards in, and the order of pieces
 	in      *noise.CipherState
@@ -48,17 +50,52 @@ type Conn struct {
 	control *http.ResponseController
 }
 
+func newConn(ctx context.Context, w http.ResponseWriter, r *http.Request) *Conn {
+	return &Conn{
+		Request: r, ctx: ctx, w: w, control: http.NewResponseController(w),
+		pieces: make(chan []byte), heard: make(chan struct{}, 1), trailer: time.NewTimer(trailerDelay),
+	}
+}
+
+// WatchSilence calls report with true when the page has sent no frame for the duration limit, and with false when
+// it sends one again. It returns when ctx ends. Only one goroutine may call it.
+func (c *Conn) WatchSilence(ctx context.Context, limit time.Duration, report func(silent bool)) {
+	timeout := time.NewTimer(limit)
+	defer timeout.Stop()
+	for silent := false; ; {
+		was := silent
+		select {
+		case <-ctx.Done():
+			return
+		case <-timeout.C:
+			silent = true
+		case <-c.heard:
+			silent = false
+			timeout.Reset(limit)
+		}
+		if silent != was {
+			report(silent)
+		}
+	}
+}
+
 // beat sends heartbeats until the channel ends or the page has fallen silent. All channels beat at the same
 // moment, so that an idle node wakes once for all.
+//
+// An extra heartbeat follows each burst of messages, because some versions of WebKit withhold a chunk of a streamed
+// response until the next chunk arrives (WebKit bug 322545).
 func (c *Conn) beat() {
-	next := time.NewTimer(heartbeat)
+	untilBeat := func() time.Duration { return heartbeat - time.Duration(time.Now().UnixNano())%heartbeat }
+	next := time.NewTimer(untilBeat())
 	defer next.Stop()
-	for time.Duration(c.silent.Add(1))*heartbeat <= silence {
-		next.Reset(heartbeat - time.Duration(time.Now().UnixNano())%heartbeat)
+	for time.Duration(c.silent.Load())*heartbeat < silence {
 		select {
 		case <-c.ctx.Done():
 			return
+		case <-c.trailer.C:
 		case <-next.C:
+			c.silent.Add(1)
+			next.Reset(untilBeat())
 		}
 		if c.send(make([]byte, lengthBytes, lengthBytes+tagBytes)) != nil {
 			return
@@ -81,6 +118,10 @@ func (c *Conn) receive(body io.Reader) error {
 	piece, err := c.in.Decrypt(frame[:0], nil, frame)
 	if err != nil {
 		return err
+	}
+	select {
+	case c.heard <- struct{}{}:
+	default:
 	}
 	if c.silent.Store(0); len(piece) == 0 {
 		return nil
@@ -167,6 +208,7 @@ func (c *Conn) sendPieces(b []byte, kind, last byte) error {
 		}
 		b = b[n:]
 	}
+	c.trailer.Reset(trailerDelay)
 	return nil
 }
 

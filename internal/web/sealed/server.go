@@ -31,7 +31,9 @@ var Suite = noise.NewCipherSuite(noise.DH25519, noise.CipherChaChaPoly, noise.Ha
 const (
 	heartbeat = 1500 * time.Millisecond // a page gives up a silent node after about two of them
 	patience  = 30 * time.Second        // for one frame to be written or read
-	silence   = time.Minute             // after which a page counts as gone; it sends a heartbeat every 20 s
+	silence   = time.Minute             // after which the channel of a silent page is closed
+
+	trailerDelay = 50 * time.Millisecond // between the last message of a burst and the extra heartbeat
 )
 
 type channelID [16]byte
@@ -63,7 +65,7 @@ func (s *Server) Handle(mux *http.ServeMux) {
 func (s *Server) stream(w http.ResponseWriter, r *http.Request) {
 	ctx, end := context.WithCancel(r.Context())
 	defer end()
-	c := &Conn{Request: r, ctx: ctx, w: w, control: http.NewResponseController(w), pieces: make(chan []byte)}
+	c := newConn(ctx, w, r)
 	var id channelID
 	rand.Read(id[:])
 	_ = c.control.SetReadDeadline(time.Now().Add(patience)) // the server's own writer has deadlines

@@ -1,0 +1,76 @@
+package sealed
+
+import (
+	"bytes"
+	"encoding/binary"
+	"net/http/httptest"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/flynn/noise"
+)
+
+func testCipher() *noise.CipherState { return noise.UnsafeNewCipherState(Suite, [32]byte{}, 0) }
+
+// newTestConn returns a channel that writes to a recorder. It skips the handshake.
+func newTestConn(t *testing.T) (*Conn, *httptest.ResponseRecorder) {
+	w := httptest.NewRecorder()
+	c := newConn(t.Context(), w, nil)
+	c.in, c.out = testCipher(), testCipher()
+	return c, w
+}
+
+// advance moves the fake clock of a synctest bubble, and waits for the goroutines that this wakes.
+func advance(d time.Duration) {
+	<-time.After(d)
+	synctest.Wait()
+}
+
+func TestOneEmptyFrameFollowsEachBurstOfMessages(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const empty = lengthBytes + tagBytes
+		c, w := newTestConn(t)
+		go c.beat()
+		advance(heartbeat - time.Duration(time.Now().UnixNano())%heartbeat)
+		advance(trailerDelay)
+		for _, burst := range []func(){func() { c.Send("one"); c.Send("two") }, func() { c.Write([]byte("file")) }} {
+			burst()
+			w.Body.Reset()
+			if advance(trailerDelay); w.Body.Len() != empty {
+				t.Errorf("%d bytes follow the burst, want %d", w.Body.Len(), empty)
+			}
+		}
+		w.Body.Reset()
+		if advance(10 * heartbeat); w.Body.Len() != 10*empty {
+			t.Errorf("an idle channel sends %d frames in the time of 10 heartbeats", w.Body.Len()/empty)
+		}
+	})
+}
+
+func TestEachSilenceOfAPageAndItsEndAreReportedOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const limit = 8 * time.Second
+		c, _ := newTestConn(t)
+		page := testCipher()
+		var reports []bool
+		go c.WatchSilence(t.Context(), limit, func(silent bool) { reports = append(reports, silent) })
+		beatAfter := func(d time.Duration, want ...bool) {
+			t.Helper()
+			advance(d)
+			frame, _ := page.Encrypt(binary.BigEndian.AppendUint16(nil, tagBytes), nil, nil)
+			if err := c.receive(bytes.NewReader(frame)); err != nil {
+				t.Fatal(err)
+			}
+			if synctest.Wait(); !slices.Equal(reports, want) {
+				t.Errorf("a heartbeat after %v: the reports are %v, want %v", d, reports, want)
+			}
+			reports = nil
+		}
+		beatAfter(limit - 1)
+		beatAfter(limit - 1)
+		beatAfter(limit, true, false)
+		beatAfter(5*limit, true, false)
+	})
+}
