@@ -15,7 +15,8 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 	if !ok || room.ID == "" {
 		return cardview.Shown{}
 	}
-	shown, late, err := s.cards.Read(ctx, node, room.ID, s.feed.Messages, cardview.Reader{Lang: s.language(), Now: s.Now(), Plays: MayWrite(room)})
+	reader := cardview.Reader{Lang: s.language(), Now: s.Now(), Plays: MayWrite(room)}
+	shown, late, err := s.cards.Read(ctx, node, room.ID, s.feed.Messages, reader)
 	if code := chat.CodeOf(err); code != chat.CodeLater && code != chat.CodeUnreachable { // an earlier version has no cards
 		s.report(ctx, err)
 	}
@@ -24,6 +25,11 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 			s.refuse(chat.Draft{Room: room.ID, Kind: chat.KindMove, ReplyTo: id}, lateVote(v))
 		}
 	}
+	var previous cardview.Shown
+	if snap := s.latest.Load(); snap != nil {
+		previous = snap.Cards
+	}
+	shown.ByID = s.cards.NameAwayVoters(s.feed.members, previous.ByID, reader)
 	if node, ok := s.node.(informer); ok {
 		shown.ByID = s.votes.mark(ctx, node, room, shown.ByID, s.language().Tr(phrase.MeetUnsent))
 	}

@@ -21,6 +21,7 @@ const (
 const (
 	MeetUnsent    = "Your vote waits to be sent. Nobody else has it yet."
 	MeetNoQuorum  = "The quorum is not reached: {{.Some}} of the {{.All}} votes needed."
+	MeetAway      = "Away: {{.Names}}. A vote that still waits on a phone will not count."
 	MeetNotVoted  = "Not voted yet: {{.Some}} of {{.All}}."
 	MeetSignFinal = "A signature cannot be taken back."
 	MeetAtLeast   = "at least {{.Count}} online"

@@ -41,6 +41,7 @@ type Desk struct {
 
 	ticks map[string]uint32 // by card: the ticks that are no vote yet
 	panel *panel            // nil unless it is open
+	asked *question         // the last one, or nil
 	wakes map[int64]bool    // the Unix times for which clocks wait
 	later func(time.Duration, func())
 }
@@ -65,6 +66,9 @@ func (d *Desk) Follow() bool {
 	})
 	if d.panel != nil {
 		d.panel.follow()
+	}
+	if d.asked != nil {
+		d.asked.follow(d.shown.Cards.ByID)
 	}
 	return d.Bar.set(d.shown.Cards.Docked)
 }
@@ -142,7 +146,7 @@ func (d *Desk) do(v *cardview.View, a *cardview.Action) {
 			d.play(move)
 			return
 		}
-		d.AskSure(v.Title, a.Sure, a.Label, func(s *kit.Sheet) { d.submit(s, move, nil) })
+		d.confirm(v, a, move)
 	}
 }
 

@@ -1,0 +1,43 @@
+package cardview
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+)
+
+func TestTheQuestionBeforeACloseNamesThePhonesThatAreAway(t *testing.T) {
+	phone := func(name string, here bool) chat.Person {
+		return chat.Person{ID: name, Name: name, Phone: true, Here: here}
+	}
+	kim, lee, mei, noor, otto := phone("Kim", false), phone("Lee", true), phone("Mei", false), phone("Noor", false), phone("Otto", false)
+	members := []chat.Member{
+		{Self: true, State: chat.PeerConnected, People: []chat.Person{{ID: "Ana", Name: "Ana"}, kim, lee, mei, noor}},
+		{State: chat.PeerConnected, People: []chat.Person{noor}},
+		{State: chat.PeerLeft, People: []chat.Person{kim, otto}},
+	}
+	for name, c := range map[string]struct {
+		card chat.Card
+		want string
+	}{
+		"a poll":                    {chat.Card{}, "Away: Kim, Mei, Otto."},
+		"a poll with a vote":        {chat.Card{Voted: 1, Items: []chat.CardItem{{Count: 1, People: []chat.Person{mei}}}}, "Away: Kim, Otto."},
+		"a decision":                {chat.Card{Listed: 4, Voted: 1, Missing: []chat.Person{kim, lee, noor}}, "Away: Kim."},
+		"a decision with all votes": {chat.Card{Listed: 4, Voted: 4}, ""},
+	} {
+		c.card.ID, c.card.Type, c.card.Chair = "poll", chat.CardPoll, true
+		shelf, r := Shelf{}, Reader{Lang: locale.English, Plays: true}
+		if _, _, err := shelf.Read(t.Context(), &oneCard{Card: c.card}, "room", nil, r); err != nil {
+			t.Fatal(err)
+		}
+		views := shelf.NameAwayVoters(members, nil, r)
+		if shelf.NameAwayVoters(members, views, r)["poll"] != views["poll"] {
+			t.Errorf("%s: an unchanged view has another pointer", name)
+		}
+		if got := views["poll"].Actions[0].Sure; !strings.HasPrefix(got, c.want) || strings.Contains(got, "Away") != (c.want != "") {
+			t.Errorf("%s: the question is %q, want %q first", name, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,41 @@
+package cards
+
+import (
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/chat"
+	"tertulia/internal/cardview"
+	"tertulia/internal/locale/phrase"
+	"tertulia/ui/internal/kit"
+)
+
+// question is the sheet that asks for confirmation of a move. Its text follows the card, because votes arrive and
+// phones leave while the sheet is open.
+type question struct {
+	sheet       *kit.Sheet
+	text        *widget.RichText
+	card, label string // identify the action
+}
+
+// confirm asks the question of an action, and sends the move if the person agrees.
+func (d *Desk) confirm(v *cardview.View, a *cardview.Action, move chat.Draft) {
+	q := &question{text: kit.Paragraph(a.Sure, theme.SizeNameText, kit.ColorMuted, false), card: v.ID, label: a.Label}
+	q.sheet = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Cancel), a.Label, kit.Column(2, q.text), func() { d.submit(q.sheet, move, nil) })
+	q.sheet.Action.Importance = widget.DangerImportance
+	q.sheet.First = q.sheet.Dismiss
+	q.sheet.Show()
+	d.asked = q
+}
+
+func (q *question) follow(cards map[string]*cardview.View) {
+	v := cards[q.card]
+	if v == nil || !q.sheet.Popup.Visible() {
+		return
+	}
+	for i := range v.Actions {
+		if a := &v.Actions[i]; a.Label == q.label && kit.SetParagraph(q.text, a.Sure) {
+			q.sheet.Fit()
+		}
+	}
+}
