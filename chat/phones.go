@@ -10,7 +10,7 @@ import (
 // those of [Node], and so has its client. Guests without an owner's link are refused.
 type Phones interface {
 	// OpenPhones returns an address once the node listens there. Without Expires, that is the newest valid
-	// address for the same purpose, if there is one: a printed code stays the same.
+	// address for the same purpose, if there is one that has not admitted MaxPhonePeople yet: a printed code stays the same.
 	OpenPhones(ctx context.Context, o PhoneOptions) (PhoneAddress, error)
 	// PhoneAddresses lists the valid addresses of this node, oldest first. Changes.Node tells when they, or
 	// their people, have changed.
@@ -50,13 +50,14 @@ type PhoneAddress struct {
 	People     []Visitor // who came by it, the first one first
 	Installers string    // the folder of OfferInstallers, or ""
 	Projector  bool      // it opens the view for a wall, and has no People
+	Full       bool      // it admits no more people; those who came by it can still return
 }
 
 // Visitor is a person who came by a [PhoneAddress]. With Mine, it is one browser of the node's own person.
 type Visitor struct {
 	Person
 	Came    time.Time
-	Online  bool // the page is open now
+	Online  bool // the page is open now, and can be reached
 	Waiting bool // an administrator has not let the person in yet
 }
 
@@ -94,6 +95,15 @@ type Visit struct {
 	// Ended ends with the context of the call, or when the address or the person's right does. Then its cause
 	// is an [Error]: CodeExpired for the address, and CodeForbidden for a removal.
 	Ended context.Context
+	// Presence takes the reports on whether the page can be reached. It is nil for a projector.
+	Presence Presence
+}
+
+// Presence records whether the page of a [Visit] can be reached.
+type Presence interface {
+	// SetAway shows the person as away, or as present again, without ending the visit. A person with several pages
+	// is away when all of them are.
+	SetAway(away bool)
 }
 
 // PageServer is another member that serves a room to phones.

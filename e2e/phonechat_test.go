@@ -132,6 +132,22 @@ func TestALongHistoryScrollsOnAPhoneWithoutJumps(t *testing.T) {
 	p.do("holds", `document.title === "lobby"`)
 }
 
+func TestThePageSaysThatChromiumHoldsADocumentBack(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	p, hint := h.joins(h.address, "Bia"), saying("status", "choose “Keep”")
+	save := func(name string) {
+		path := fileWith(t, name, []byte("the agenda"))
+		p.sendsFile("Files", path, "")
+		p.saves(saying("button", name), path)
+	}
+	if save("agenda.txt"); ask[int](p, "count", hint) > 0 {
+		t.Error("the page warns of a type that Chromium saves at once")
+	}
+	save("agenda.pdf")
+	p.sees(hint)
+}
+
 func TestAPhoneRefusesALargeFileAndOffersInstallers(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
@@ -140,6 +156,7 @@ func TestAPhoneRefusesALargeFileAndOffersInstallers(t *testing.T) {
 	p := h.joins(h.address, "Bia")
 	p.taps(button("Menu"), button("Get Tertulia for a computer"))
 	p.isAccessible("installers")
+	p.sees(openDialog.with(wording("choose “Keep”")))
 	if name := p.saves(saying("link", "amd64.deb"), installer); name != "tertulia_1.0.0_amd64.deb" {
 		t.Errorf("the installer is saved as %q", name)
 	}

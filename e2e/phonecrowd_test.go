@@ -73,7 +73,8 @@ func openPupil(ctx context.Context, url string, i int) (*webtest.Page, error) {
 
 // beat sends the heartbeats of a page.
 func beat(p *webtest.Page) {
-	time.AfterFunc(20*time.Second, func() {
+	const period = 4500 * time.Millisecond // a page answers the node's heartbeats, which reach all pages at once
+	time.AfterFunc(period-time.Duration(time.Now().UnixNano())%period, func() {
 		if p.Say(nil) == nil {
 			beat(p)
 		}

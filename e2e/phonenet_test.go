@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 )
@@ -90,4 +91,37 @@ func TestAPhoneGoesOnThroughAnotherMember(t *testing.T) {
 			p.sees(openDialog.with(wording("You are Bia. You write through the computer of Bruno.")))
 		})
 	}
+}
+
+func TestAPhoneWithoutNetworkIsAwayInTheQuestionBeforeAClose(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	chair, far := h.joins(h.address, "Caio"), h.village.laptop(2)
+	far.browser("chromium").joins(h.address, "Bia")
+	chair.starts("Poll", "Question", "Lunch?")
+	chair.do("fill", named("textbox", "Option 1"), "Soup")
+	chair.do("fill", named("textbox", "Option 2"), "Salad")
+	chair.taps(button("Create"), button("Close the vote"))
+	lost, away := time.Now(), openDialog.with(wording("Away: Bia."))
+	far.plug(false)
+	chair.sees(away)
+	t.Logf("the phone is away after %s", time.Since(lost))
+	if list := h.host.command("phones", "list"); strings.Count(list, ", away") != 1 || strings.Count(list, ", here") != 1 {
+		t.Errorf("the list of phones is\n%s", list)
+	}
+	far.plug(true)
+	chair.do("lacks", away)
+}
+
+func TestAProjectorHidesItsCodeWhileTheNodeDoesNotAnswer(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	wall := h.projector()
+	h.host.plug(false)
+	wall.sees(saying("status", "The computer does not answer."))
+	wall.do("holds", `!document.querySelector(".qr, code")`)
+	wall.picture("wall-lost")
+	h.host.plug(true)
+	wall.sees(wording("Scan to join"))
+	wall.picture("wall-back")
 }

@@ -294,6 +294,36 @@ func TestAnAddressTakesSoManyPeople(t *testing.T) {
 	if room := a.state(lobby); room.Phones != chat.MaxPhonePeople || room.PhonesHere != 1 || room.Total != chat.MaxPhonePeople+1 {
 		t.Errorf("the room is %+v", room)
 	}
+	next := a.openPhones()
+	if all := must(a.PhoneAddresses(t.Context()))(t); next.ID == address.ID || len(all) != 2 || !all[0].Full || all[1].Full {
+		t.Errorf("the full address is not marked, or is handed out again as %s", next.ID)
+	}
+}
+
+func TestAPersonIsAwayWhileAllTheirPagesAre(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	pass := passOf(a.openPhones(), 1, "Kim")
+	ctx, closePage := context.WithCancel(t.Context())
+	defer closePage()
+	first, other := must(a.Visit(ctx, pass, nil))(t), a.visit(pass)
+	check := func(when string, want bool) {
+		t.Helper()
+		listed := must(a.PhoneAddresses(t.Context()))(t)[0].People[0].Online
+		if here := a.state(lobby).PhonesHere; listed != want || (here == 1) != want {
+			t.Errorf("%s: Online is %t and PhonesHere is %d", when, listed, here)
+		}
+	}
+	first.Presence.SetAway(true)
+	first.Presence.SetAway(true)
+	check("one page is away", true)
+	other.Presence.SetAway(true)
+	check("both pages are away", false)
+	first.Presence.SetAway(false)
+	check("one page is back", true)
+	closePage()
+	a.until("the visit has ended", func() bool { return a.state(lobby).PhonesHere == 0 })
+	first.Presence.SetAway(false)
+	check("a closed page is reported back", false)
 }
 
 func BenchmarkThreeThousandPhonesJoin(b *testing.B) {

@@ -35,7 +35,8 @@ func (s *Session) noteLost(why error) bool {
 		if was := s.latest.Load(); was != nil {
 			snap = *was
 		}
-		snap.Link, snap.View = s.link, s.view
+		s.looks++ // open sheets then read from the node again, and notice the change
+		snap.Link, snap.View, snap.Looks = s.link, s.view, s.looks
 		s.deliver(&snap)
 	}
 	return why != nil

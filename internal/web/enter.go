@@ -86,7 +86,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	if err != nil {
 		return err
 	}
-	return s.newVisit(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e)
+	return s.newVisit(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e, h.FastBeats)
 }
 
 func (s *server) isLocal(c *sealed.Conn) bool {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"reflect"
-	"slices"
 	"sync"
 	"time"
 
@@ -40,7 +39,7 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 	var shown view.Wall
 	var results view.Results
 	for changed := (chat.Changes{All: true}); ctx.Err() == nil; {
-		wall, err := s.wallAfter(ctx, &in, shown, &results, changed, cardview.Reader{Lang: lang, Now: time.Now().In(zone)})
+		wall, err := s.wallAfter(ctx, &in, c.Request.Host, shown, &results, changed, cardview.Reader{Lang: lang, Now: time.Now().In(zone)})
 		if err == nil && !reflect.DeepEqual(wall, shown) {
 			shown, err = wall, c.Send(frame{Wall: &wall, Now: time.Now().UnixMilli()})
 		}
@@ -62,16 +61,13 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 }
 
 // wallAfter brings a wall up to date. Only the code to join is read with the rights of the node's person.
-func (s *server) wallAfter(ctx context.Context, in *chat.Visit, wall view.Wall, results *view.Results, changed chat.Changes, r cardview.Reader) (view.Wall, error) {
+func (s *server) wallAfter(ctx context.Context, in *chat.Visit, host string, wall view.Wall, results *view.Results, changed chat.Changes, r cardview.Reader) (view.Wall, error) {
 	if changed.All || changed.Node {
 		addresses, err := s.node.PhoneAddresses(ctx)
 		if err != nil {
 			return wall, err
 		}
-		addresses = slices.DeleteFunc(addresses, func(a chat.PhoneAddress) bool { return a.Mine || a.Projector || a.RoomID != in.RoomID })
-		if wall.Address = ""; len(addresses) > 0 {
-			wall.Address = addresses[len(addresses)-1].URL
-		}
+		wall.Address = joinURL(addresses, in.RoomID, host)
 		wall.QR = squaresOf(wall.Address)
 	}
 	ctx = chat.WithGuest(ctx, in.Guest)

@@ -12,6 +12,7 @@ import (
 type hello struct {
 	Secret, Lang, Zone string
 	Offset             int
+	FastBeats          bool
 
 	Ticket   string
 	Download *download

@@ -23,8 +23,12 @@ const (
 	maxPosts     = 8  // from the session, that wait for the page
 )
 
-// visit is a page that is in. One goroutine runs its session, one serves its calls, and one draws. If the page is
-// slow, only the last waits, and newer snapshots replace the one that is next.
+// awayAfter is the silence after which a person is shown as away. A page sends a frame at least every 5 s. Its
+// channel stays open for longer, so that a pause in the Wi-Fi does not abort its transfers.
+const awayAfter = 8 * time.Second
+
+// visit is a page that is in. One goroutine runs its session, one serves its calls, one watches for silence, and one
+// draws. If the page is slow, only the last waits, and newer snapshots replace the one that is next.
 type visit struct {
 	*server
 	chat.Visit
@@ -56,8 +60,9 @@ func (s *server) newVisit(c *sealed.Conn, in chat.Visit, may *allowance, lang lo
 	return v
 }
 
-// serve returns why the visit has ended.
-func (v *visit) serve(e *enter) error {
+// serve returns why the visit has ended. Without fastBeats the page is of an earlier version, whose heartbeats are
+// too rare to tell by them that it is away.
+func (v *visit) serve(e *enter, fastBeats bool) error {
 	defer v.end(nil)
 	v.openSession(e)
 	ticket := rand.Text()
@@ -68,6 +73,9 @@ func (v *visit) serve(e *enter) error {
 	defer group.Wait()
 	group.Go(func() { v.session.Run(v.ctx) })
 	group.Go(func() { v.end(v.serveCalls()) })
+	if fastBeats {
+		group.Go(func() { v.conn.WatchSilence(v.ctx, awayAfter, v.Presence.SetAway) })
+	}
 	for {
 		select {
 		case f := <-v.posts:

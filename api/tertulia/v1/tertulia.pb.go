@@ -11050,7 +11050,9 @@ type PhoneAddress struct {
 	// The folder of OfferInstallers; may be empty.
 	Installers string `protobuf:"bytes,10,opt,name=installers,proto3" json:"installers,omitempty"`
 	// As in OpenPhonesRequest.
-	Projector     bool `protobuf:"varint,11,opt,name=projector,proto3" json:"projector,omitempty"`
+	Projector bool `protobuf:"varint,11,opt,name=projector,proto3" json:"projector,omitempty"`
+	// It admits no more people; those who came by it can still return.
+	Full          bool `protobuf:"varint,12,opt,name=full,proto3" json:"full,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11158,6 +11160,13 @@ func (x *PhoneAddress) GetInstallers() string {
 func (x *PhoneAddress) GetProjector() bool {
 	if x != nil {
 		return x.Projector
+	}
+	return false
+}
+
+func (x *PhoneAddress) GetFull() bool {
+	if x != nil {
+		return x.Full
 	}
 	return false
 }
@@ -14472,7 +14481,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data\"\xb3\x02\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\"\xc7\x02\n" +
 	"\fPhoneAddress\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03url\x18\x02 \x01(\tR\x03url\x12\x16\n" +
@@ -14487,7 +14496,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"installers\x18\n" +
 	" \x01(\tR\n" +
 	"installers\x12\x1c\n" +
-	"\tprojector\x18\v \x01(\bR\tprojector\"\x8a\x01\n" +
+	"\tprojector\x18\v \x01(\bR\tprojector\x12\x12\n" +
+	"\x04full\x18\f \x01(\bR\x04full\"\x8a\x01\n" +
 	"\aVisitor\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12 \n" +
 	"\fcame_unix_ms\x18\x02 \x01(\x03R\n" +

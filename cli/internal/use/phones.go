@@ -21,7 +21,7 @@ import (
 	"tertulia/internal/zone"
 )
 
-const wifiAdvice = "Scan it with a phone on the same Wi-Fi. If that has no internet, stay connected and turn mobile data off."
+const wifiAdvice = "Scan it with the Camera app of a phone on the same Wi-Fi. If that has no internet, stay connected and turn mobile data off."
 
 func phonesCommand(env command.Env) *cobra.Command {
 	var o chat.PhoneOptions
@@ -191,6 +191,7 @@ type addressLine struct {
 	Mine       bool          `json:"mine,omitempty"`
 	Local      bool          `json:"local,omitempty"`
 	Projector  bool          `json:"projector,omitempty"`
+	Full       bool          `json:"full,omitempty"`
 	Expires    string        `json:"expires,omitempty"` // absent: never
 	Installers string        `json:"installers,omitempty"`
 	People     []visitorLine `json:"people"`
@@ -208,7 +209,7 @@ type visitorLine struct {
 func addressLines(all []chat.PhoneAddress) []addressLine {
 	lines := make([]addressLine, len(all))
 	for i, a := range all {
-		l := addressLine{URL: a.URL, ID: a.ID, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Installers: a.Installers, People: []visitorLine{}}
+		l := addressLine{URL: a.URL, ID: a.ID, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Full: a.Full, Installers: a.Installers, People: []visitorLine{}}
 		if !a.Expires.IsZero() {
 			l.Expires = jsonline.Time(a.Expires)
 		}
@@ -237,7 +238,9 @@ func addressWords(a chat.PhoneAddress) string {
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s  %s, %s", a.ID, terminal.Escape(opens), end)
-	if len(a.People) == 0 {
+	if a.Full {
+		b.WriteString(", admits no more people")
+	} else if len(a.People) == 0 {
 		b.WriteString(", not used yet")
 	}
 	if !a.Mine && a.URL != "" {

@@ -44,4 +44,5 @@ const (
 	PageQR            = "QR code"
 	PageInstall       = "Get Tertulia for a computer"
 	PageInstallAbout  = "These files come from the computer that serves this page. Install them only if you trust its owner and this network."
+	PageKeepDownload  = "The browser may hold a download back, because this page has no HTTPS. To get the file, choose “Keep” in the browser’s downloads."
 )

@@ -122,3 +122,14 @@ func TestTheScriptNeverMakesMarkupOfText(t *testing.T) {
 		t.Errorf("the source has %s", found)
 	}
 }
+
+// Safari before 15.4 drops a whole rule if one of its selectors has :focus-visible.
+func TestFocusVisibleOnlyAddsToTheStyle(t *testing.T) {
+	for _, rule := range regexp.MustCompile(`[^{}]*:focus-visible[^{}]*`).FindAllString(get(Path()+"page.css", "").Body.String(), -1) {
+		for selector := range strings.SplitSeq(rule, ",") {
+			if !strings.Contains(selector, ":focus-visible") || strings.Contains(selector, ":not(:focus-visible") {
+				t.Errorf("an older Safari loses %q with the rule %q", selector, rule)
+			}
+		}
+	}
+}

@@ -107,6 +107,7 @@ var words = map[string]string{
 	"PageInstall":       phrase.PageInstall,
 	"PageInstallAbout":  phrase.PageInstallAbout,
 	"PageInviteNeeds":   phrase.PageInviteNeeds,
+	"PageKeepDownload":  phrase.PageKeepDownload,
 	"PageLater":         phrase.PageLater,
 	"PageMenu":          phrase.PageMenu,
 	"PageMessages":      phrase.PageMessages,
@@ -207,5 +208,7 @@ var words = map[string]string{
 	"PollNotSecret":     phrase.PollNotSecret,
 	"PollRight":         phrase.PollRight,
 	"PollYouVoted":      phrase.PollYouVoted,
+	"ProjectorCamera":   phrase.ProjectorCamera,
+	"ProjectorLost":     phrase.ProjectorLost,
 	"ProjectorJoin":     phrase.ProjectorJoin,
 }

@@ -52,10 +52,13 @@ type visitor struct {
 
 	kept   bool // on the disk: the person was let in
 	visits int  // that are open, or wait
-	online int  // that are open
+	online int  // that are open, and not away
 }
 
 func (a *address) expired(now time.Time) bool { return !a.Expires.IsZero() && !now.Before(a.Expires) }
+
+// usedUp reports whether an address has admitted as many people as it can. Service.mu is held.
+func (a *address) usedUp() bool { return len(a.visitors) >= chat.MaxPhonePeople }
 
 func (a *address) visitorsKey() string { return host.SettingVisitor + a.ID + "/" }
 
@@ -103,11 +106,13 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 	defer s.host.Notify(chat.Changes{Node: true})
 	s.tidy(ctx)
 	a := want
+	s.mu.Lock()
 	for _, old := range s.addresses {
-		if o.Expires == 0 && old.Room == want.Room && old.Local == want.Local && old.Projector == want.Projector {
+		if o.Expires == 0 && old.Room == want.Room && old.Local == want.Local && old.Projector == want.Projector && !old.usedUp() {
 			a = old
 		}
 	}
+	s.mu.Unlock()
 	if a == want {
 		err = s.add(ctx, a)
 	} else {
@@ -284,7 +289,7 @@ func spell(name [10]byte) string { return strings.ToLower(base32.StdEncoding.Enc
 
 // shown returns an address as people see it. mu is held.
 func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
-	c := chat.PhoneAddress{ID: a.ID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Expires: a.Expires, Installers: s.folder}
+	c := chat.PhoneAddress{ID: a.ID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Expires: a.Expires, Installers: s.folder, Full: a.usedUp()}
 	if a.Local {
 		bases = []string{s.place.urlAt(loopback)}
 	}
@@ -299,6 +304,7 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 	if r := s.rooms.Room(a.Room); r != nil {
 		v = r.View()
 		c.Room, c.RoomID = v.Meta.Name, v.Room.ID
+		c.Full = c.Full || !a.Projector && !v.Phones.HasPlace(s.host.Device)
 	}
 	for _, p := range slices.SortedFunc(maps.Keys(a.visitors), func(p, q ordering.PersonKey) int {
 		if order := a.visitors[p].Came.Compare(a.visitors[q].Came); order != 0 {

@@ -15,7 +15,7 @@ import (
 // room is what this node has of one room's phones, beside what the room's history says.
 type room struct {
 	id      ordering.RoomID
-	here    map[ordering.PersonKey]int // open visits
+	here    map[ordering.PersonKey]int // visits that count as present
 	removed int                        // people who were removed when the visits were last looked at
 
 	notices   map[ordering.DeviceKey]*notice

@@ -39,7 +39,21 @@ type visit struct {
 	visitor *visitor // nil for a projector
 	person  ordering.PersonKey
 	end     context.CancelCauseFunc
-	online  bool
+	online  bool // it counts as present
+	left    bool // it has ended, and never counts again
+}
+
+// presence implements chat.Presence for a visit.
+type presence struct {
+	service *Service
+	visit   *visit
+}
+
+// SetAway implements chat.Presence.
+func (p presence) SetAway(away bool) {
+	p.service.mu.Lock()
+	defer p.service.mu.Unlock()
+	p.service.setOnline(p.visit, !away)
 }
 
 // opens returns the address that a secret opens, or nil. For the secret of another member's address, that is the
@@ -113,7 +127,7 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 		leave()
 		return chat.Visit{}, context.Cause(ended)
 	}
-	in := chat.Visit{Door: s.doorOf(x.address), Person: s.browser(x.person), Ended: ended}
+	in := chat.Visit{Door: s.doorOf(x.address), Person: s.browser(x.person), Ended: ended, Presence: presence{s, x}}
 	if r != nil {
 		in.Person = r.View().PersonOf(x.person, name)
 		in.Guest = &chat.Guest{Key: key, Grant: chat.Grant{ID: x.address.ID, Kind: chat.GrantPhone, Username: name, Room: r.ID.String()}}
@@ -275,8 +289,7 @@ func (s *Service) enter(ended context.Context, x *visit) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err = cmp.Or(err, ended.Err()); err == nil {
-		x.online = true
-		s.count(x, +1)
+		s.setOnline(x, true)
 	}
 	return err
 }
@@ -294,13 +307,19 @@ func (s *Service) leave(x *visit) {
 	if x.visitor.visits--; x.visitor.visits == 0 && !x.visitor.kept {
 		delete(x.address.visitors, x.person)
 	}
-	if x.online {
-		s.count(x, -1)
-	}
+	s.setOnline(x, false)
+	x.left = true
 }
 
-// count notes that a page was opened or closed. mu is held.
-func (s *Service) count(x *visit, by int) {
+// setOnline counts a visit as present or not, and notifies readers of a change. mu is held.
+func (s *Service) setOnline(x *visit, online bool) {
+	if x.left || x.online == online {
+		return
+	}
+	by := -1
+	if x.online = online; online {
+		by = +1
+	}
 	x.visitor.online += by
 	changed := chat.Changes{Node: true}
 	if !x.address.Mine {

@@ -94,6 +94,7 @@ type view struct {
 	addresses []chat.PhoneAddress // oldest first
 	opened    bool                // the node has given the code, so it may be shown
 	opening   bool
+	lost      bool                      // the node did not answer the last read, so the code may be dead
 	look      func()                    // reads the addresses again
 	paper     struct{ id, link string } // the code as it was first shown, or last printed
 	window    fyne.Size                 // for which the sheet is arranged
@@ -137,7 +138,7 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	}
 	words.Objects = append(words.Objects, v.code.trouble.Text, v.access.Text, kit.Small(kit.Tr(phrase.PhonesAdvice)), v.code.address, v.limit)
 	if !v.mine {
-		words.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MeetWall), theme.ComputerIcon(), func() { d.project(room, v.Notice) }))))
+		words.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MeetWall), theme.ComputerIcon(), func() { d.project(room, v.network.chosen, v.Notice) }))))
 	}
 	v.top, v.words = container.NewStack(), words
 	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // at the right is the bar that scrolls
@@ -147,14 +148,28 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	v.First = v.Dismiss
 	v.network.sheet, v.network.OnChoose, v.network.fold.OnSize = v.Sheet, v.draw, v.fit
 	v.people.sheet, v.people.list.OnSize = v.Sheet, v.fit
-	v.look = sheets.Follow(d.Host, v.Sheet, v.read, func(now []chat.PhoneAddress) {
-		v.addresses, v.opened = now, v.opened && (len(now) > 0 || !v.mine)
-		v.draw()
-	})
+	v.follow()
 	v.draw()
 	v.Show()
 	d.open = v
 	return v
+}
+
+// follow keeps the sheet up to date with the node. A failed read is a result, too.
+func (v *view) follow() {
+	type result struct {
+		addresses []chat.PhoneAddress
+		err       error
+	}
+	v.look = sheets.Follow(v.dialogs.Host, v.Sheet, func(ctx context.Context) (result, error) {
+		addresses, err := v.read(ctx)
+		return result{addresses, err}, nil
+	}, func(now result) {
+		if v.lost = chat.CodeOf(now.err) == chat.CodeUnreachable; now.err == nil {
+			v.addresses, v.opened = now.addresses, v.opened && (len(now.addresses) > 0 || !v.mine)
+		}
+		v.draw()
+	})
 }
 
 // arrange gives the sheet and the code their sizes, and puts the code beside the words or above them.
@@ -227,8 +242,12 @@ func (v *view) draw() {
 		v.code.withhold("", "")
 	case !v.opened:
 		v.code.withhold("", kit.Tr(phrase.PhonesShow))
+	case v.lost:
+		v.code.withhold(kit.Tr(phrase.NodeSeeking), "")
 	case a.ID == "":
 		v.code.withhold(kit.Tr(phrase.PhonesEnded), kit.Tr(phrase.PhonesNew))
+	case a.Full:
+		v.code.withhold(kit.Tr(phrase.PhonesFull), kit.Tr(phrase.PhonesNew))
 	case link == "":
 		v.code.withhold(kit.Tr(phrase.PhonesNoNetwork), "")
 	default:

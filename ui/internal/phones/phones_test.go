@@ -1,6 +1,7 @@
 package phones
 
 import (
+	"context"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -112,6 +113,43 @@ func TestTheSheetSaysWhyThereIsNoCode(t *testing.T) {
 	s.Press(phrase.PhonesNew)
 	if s.says(typed); s.Reads("The disk is full.") {
 		t.Error("the refusal stays")
+	}
+}
+
+func TestTheEnlargedCodeGoesWhenItIsFull(t *testing.T) {
+	s, v := openRoom(t)
+	test.Tap(v.code.square)
+	s.change(func(n *fakenode.Node) { n.Addresses[0].Full = true })
+	if s.says(phrase.PhonesFull); v.code.wall.shown || s.Button(phrase.PhonesNew) == nil {
+		t.Error("the code stays, or no new one is offered")
+	}
+}
+
+// unreachable is a node on another computer that has stopped answering.
+type unreachable struct{ chat.Phones }
+
+func (unreachable) PhoneAddresses(context.Context) ([]chat.PhoneAddress, error) {
+	return nil, chat.Errorf(chat.CodeUnreachable, "No node answers.")
+}
+
+func TestNoCodeIsShownWhileTheNodeDoesNotAnswer(t *testing.T) {
+	s := newStage(t)
+	s.dialogs.Node = unreachable{s.Node}
+	v := s.dialogs.show("", *s.Room("a"))
+	v.open(0)
+	if s.says(phrase.NodeSeeking); v.code.link != "" {
+		t.Errorf("the sheet shows %q", v.code.link)
+	}
+}
+
+func TestTheProjectorOpensInTheChosenNetwork(t *testing.T) {
+	s, v := openRoom(t)
+	b := &browser{App: s.Host.App}
+	s.Host.App = b
+	v.network.choices()[1].Action()
+	s.Press(phrase.MeetWall)
+	if s.Until("the browser", func() bool { return b.opened != nil }); b.opened.Host != "10.42.0.1:23456" {
+		t.Errorf("the browser opens %v", b.opened)
 	}
 }
 

@@ -18,10 +18,11 @@ import (
 )
 
 // ShowProjector opens the view of a room for a wall in the browser, and shows its address for another computer.
-func (d *Dialogs) ShowProjector(room chat.Room) { d.project(room, d.Notice) }
+func (d *Dialogs) ShowProjector(room chat.Room) { d.project(room, "", d.Notice) }
 
-// project says in notice what fails before there is a sheet.
-func (d *Dialogs) project(room chat.Room, notice *kit.Notice) {
+// project says in notice what fails before there is a sheet. It prefers the address at host, because a projector
+// shows the code for the network in which it was opened.
+func (d *Dialogs) project(room chat.Room, host string, notice *kit.Notice) {
 	present.Fetch(d.Calls, func(ctx context.Context) (chat.PhoneAddress, error) {
 		return d.Node.OpenPhones(ctx, chat.PhoneOptions{Room: room.ID, Projector: true})
 	}, func(a chat.PhoneAddress, err error) {
@@ -31,6 +32,9 @@ func (d *Dialogs) project(room chat.Room, notice *kit.Notice) {
 		case a.URL == "":
 			notice.Warn(kit.Tr(phrase.PhonesNoNetwork), "")
 		default:
+			if i := slices.IndexFunc(a.Others, func(u string) bool { return strings.Contains(u, "://"+host+"/") }); i >= 0 {
+				a.URL = a.Others[i]
+			}
 			d.showProjector(&a)
 		}
 	})

@@ -10,6 +10,8 @@ export interface Hello {
   /** The name of the time zone, and its offset in minutes east of UTC. */
   zone: string;
   offset: number;
+  /** The page sends a frame at least every 5 s, so the node may show the person as away after a longer silence. */
+  fastBeats: boolean;
 }
 
 /** The second message. It may follow Hello at once. The node answers with `entered` or `ended`. */

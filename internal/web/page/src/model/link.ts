@@ -13,7 +13,7 @@ import { common, saved } from "./saved";
 import { reason, standalone, state, toast, touch, update } from "./state";
 import { applyView, setHead } from "./view";
 
-/** After this silence the page looks for another server, if it knows one. */
+/** After this silence the page looks for another server, if it knows one, and a projector hides its code. */
 const silentMs = 3300;
 /** The last server is tried this long before the others. */
 const headStartMs = 400;
@@ -116,7 +116,7 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
   if (pauseMs) await sleep(pauseMs);
   const since = Date.now();
   for (let failures = 0; !signal.aborted; failures++) {
-    const channel = new Channel(server, signal, () => (others().length > 0 ? silentMs : patientMs));
+    const channel = new Channel(server, signal, () => (others().length > 0 || state.stage === "wall" ? silentMs : patientMs));
     const began = Date.now();
     let notice: string;
     let silent = false;
@@ -155,7 +155,7 @@ function endedElsewhere(): string | undefined {
 async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | undefined> {
   await channel.open();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
-  channel.send({ secret, lang, zone, offset: -new Date().getTimezoneOffset() });
+  channel.send({ secret, lang, zone, offset: -new Date().getTimezoneOffset(), fastBeats: true });
   let host = channel.server.host;
   let changed = false;
   for (;;) {

@@ -4,6 +4,8 @@ import type { Aim, Card, Door, Head, Refusal, Room, Row, Wall } from "../protoco
 import { t } from "../words";
 
 const toastMs = 6000;
+/** A long toast stays for this long per character. */
+const readingMs = 80;
 
 export interface State {
   /** "ended" is final. */
@@ -102,7 +104,8 @@ let toastTimer = 0;
 
 export function toast(text: string): void {
   clearTimeout(toastTimer);
-  toastTimer = setTimeout(() => update({ toast: undefined }), text === t("Copied") ? toastMs / 4 : toastMs);
+  const ms = text === t("Copied") ? toastMs / 4 : Math.max(toastMs, text.length * readingMs);
+  toastTimer = setTimeout(() => update({ toast: undefined }), ms);
   update({ toast: text });
 }
 

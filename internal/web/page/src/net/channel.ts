@@ -9,7 +9,8 @@ export const maxPiece = 60_000;
 const maxPostBytes = 256_000;
 const maxMessageBytes = 32 << 20;
 const maxPostMs = 60_000;
-const heartbeatMs = 20_000;
+/** The page answers every third heartbeat of the node. It needs no timer, which a hidden tab would delay. */
+const heartbeatMs = 3200;
 /** A node sends something at least this often. */
 export const nodeBeatMs = 1500;
 /** How long a node may be silent where nothing is gained by giving up. */

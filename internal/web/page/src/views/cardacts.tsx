@@ -9,8 +9,8 @@ import { download } from "../net/transfer";
 import type { Action, Card, Move } from "../protocol";
 import { t } from "../words";
 import { CardView, Closing, Countdown, useUpdates } from "./card";
-import { saveFile } from "./file";
 import { IconButton } from "./icons";
+import { saveFile } from "./save";
 import { useAnswer } from "./search";
 import { Choice, closeSheet, confirm, openSheet, Prompt, Sheet } from "./sheet";
 
@@ -22,7 +22,7 @@ export function perform(room: string, card: Card, action: Action): void {
   const moveWith = (more?: Partial<Move>) => ({ do: action.do ?? "", choices, item, ...more });
   const move = (more?: Partial<Move>) => void play(room, id, moveWith(more));
   const needs = {
-    choices: () => (sure ? confirm(card.title || card.kind, sure, label, move) : move()),
+    choices: () => (sure ? confirm(card.title || card.kind, <Question id={id} action={action} />, label, move) : move()),
     text: () => {
       const ask = (text: string) => submit({ clientId: newId(), room, kind: "move", replyTo: id, move: moveWith({ text }) });
       openSheet(<Prompt title={label} label={t("MeetQuestion")} button={t("Send")} submit={ask} />);
@@ -42,6 +42,12 @@ export function perform(room: string, card: Card, action: Action): void {
     page: () => save("html", room, id),
   };
   needs[action.needs ?? "choices"]?.();
+}
+
+/** The question before an action. It follows the card, because votes arrive and phones leave while it is open. */
+function Question({ id, action }: { id: string; action: Action }) {
+  useUpdates();
+  return <>{cardOf(id)?.actions?.find(({ label }) => label === action.label)?.sure ?? action.sure}</>;
 }
 
 export function duration(seconds: number): string {

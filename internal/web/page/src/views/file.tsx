@@ -8,10 +8,8 @@ import type { Attachment, Row } from "../protocol";
 import { t } from "../words";
 import { usePicture } from "./face";
 import { Icon, IconButton } from "./icons";
+import { saveFile } from "./save";
 import { openSheet, Sheet } from "./sheet";
-
-/** How long the browser has to take a file that is saved. */
-const saveMs = 60_000;
 
 interface Props {
   room: string;
@@ -19,13 +17,6 @@ interface Props {
   file: Attachment;
   /** The address of a photo that was sent from this page. */
   local?: string;
-}
-
-/** Hands a file to the browser. */
-export function saveFile(file: File, name: string): void {
-  const href = URL.createObjectURL(file);
-  Object.assign(document.createElement("a"), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), saveMs);
 }
 
 /** Saves a file. `toggle` starts and cancels; `share` is set in between. A download goes on when its row leaves the list. */

@@ -2,6 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { t } from "../words";
 import { Icon } from "./icons";
+import { holdsDownloads } from "./save";
 
 interface Installer {
   name: string;
@@ -31,6 +32,7 @@ export function useInstallers(wanted: boolean): Installer[] {
 export const Installers = ({ list }: { list: Installer[] }) => (
   <div class="scrolls">
     <p class="muted">{t("PageInstallAbout")}</p>
+    {holdsDownloads && <p>{t("PageKeepDownload")}</p>}
     {list.map(({ name, size }) => (
       <a key={name} class="choice" href={`/installers/${encodeURIComponent(name)}`} download>
         <Icon name="save" />

@@ -122,7 +122,7 @@ export function Choice({ icon, label, danger, run }: { icon: IconName; label: st
 }
 
 /** Asks before something that cannot be undone. */
-export function confirm(title: string, about: string, label: string, run: () => unknown): void {
+export function confirm(title: string, about: ComponentChildren, label: string, run: () => unknown): void {
   const agree = () => {
     closeSheet();
     run();

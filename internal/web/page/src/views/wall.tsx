@@ -12,7 +12,9 @@ import { QR } from "./invite";
 const [largest, smallest, step] = [150, 30, 5];
 
 export function WallView({ wall }: { wall: Wall }) {
-  const { poll, lists = [], address, qr } = wall;
+  const { poll, lists = [], address } = wall;
+  // Without a connection the code may be dead: the node may have stopped, or moved to another address.
+  const qr = state.online ? wall.qr : undefined;
   const main = [poll ?? [], lists].flat();
   const side = main.splice(2);
   return (
@@ -20,7 +22,7 @@ export function WallView({ wall }: { wall: Wall }) {
       <header>
         <h1 dir="auto">{wall.room}</h1>
         <p class="error" role="status">
-          {!state.online && t("NodeSeeking")}
+          {!state.online && t("ProjectorLost")}
         </p>
       </header>
       {main.length > 0 && <Column cards={main} />}
@@ -30,6 +32,7 @@ export function WallView({ wall }: { wall: Wall }) {
             <section class="join">
               <QR lines={qr} />
               <b>{t("ProjectorJoin")}</b>
+              <small>{t("ProjectorCamera")}</small>
               <code>{typed(address ?? "")}</code>
             </section>
           )}

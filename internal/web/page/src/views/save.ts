@@ -1,0 +1,20 @@
+// Saving a file through the browser.
+import { toast } from "../model/state";
+import { t } from "../words";
+
+/** How long the browser has to take a file that is saved. */
+const saveMs = 60_000;
+
+/** On a page without HTTPS, Chromium holds a download back until the person confirms it, even from a blob. */
+export const holdsDownloads = !isSecureContext && /Chrome\//.test(navigator.userAgent);
+
+/** The extensions that Chromium exempts from this, as in its insecure_download_blocking.cc. */
+const exempt = /\.(txt|css|json|[ct]sv|jpe?g|png|gif|tiff?|ico|webp|aac|midi|ogg|wav|webm|mp[34]|mpeg|mov|wmv)$/i;
+
+/** Hands a file to the browser. A page cannot learn whether the browser has held the file back, so it warns. */
+export function saveFile(file: File, name: string): void {
+  const href = URL.createObjectURL(file);
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), saveMs);
+  if (holdsDownloads && !exempt.test(name)) toast(t("PageKeepDownload"));
+}
