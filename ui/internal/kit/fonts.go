@@ -75,7 +75,9 @@ func StyleFor(text string, style fyne.TextStyle) fyne.TextStyle {
 func PutText(t *canvas.Text, x, y, w, h float32) fyne.CanvasObject {
 	// The base line lies below the highest font that the text uses. These marks have no shape, and use the theme's.
 	const strut = "\u200e\u200f\u200e"
-	if t.TextStyle.TabWidth = 0; needsRoom(t.Text) {
+	// The font of code is lower than its fallbacks, so one character from those would push the whole text down.
+	mayFallBack := t.TextStyle.Monospace && strings.ContainsFunc(t.Text, func(r rune) bool { return r > unicode.MaxLatin1 })
+	if t.TextStyle.TabWidth = 0; mayFallBack || needsRoom(t.Text) {
 		measure := fyne.CurrentApp().Driver().RenderedTextSize
 		usual, base := measure(" ", t.TextSize, t.TextStyle, nil)
 		t.TextStyle.TabWidth = tallStyle

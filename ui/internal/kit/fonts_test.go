@@ -151,7 +151,7 @@ func TestALineKeepsWhatStandsAboveAndBelowItsLetters(t *testing.T) {
 			}
 		}
 		_, base := draw("H", style, size/2)
-		for _, text := range []string{"H   في", "H   ที่"} {
+		for _, text := range []string{"H   في", "H   ที่", "H   😀", "H   ⏎", "H   שלום"} {
 			if _, last := draw(text, style, size/2); last < base-1 || last > base+1 {
 				t.Errorf("%+v: %q stands on row %d, and other text on %d", style, text, last, base)
 			}
