@@ -59,7 +59,7 @@ func (a *audience) join(urls []string, n int) time.Duration {
 // openPupil opens a page from an address of its own, and has it look at the room.
 func openPupil(ctx context.Context, url string, i int) (*webtest.Page, error) {
 	from := &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(i/250), byte(i%250+1))}}
-	who := webtest.Person{Name: fmt.Sprintf("Pupil %d", i), Zone: "America/Sao_Paulo", Client: &http.Client{Transport: &http.Transport{DialContext: from.DialContext}}}
+	who := webtest.Person{Name: fmt.Sprintf("Pupil %d", i), Zone: "America/Sao_Paulo", FastBeats: true, Client: &http.Client{Transport: &http.Transport{DialContext: from.DialContext}}}
 	p, err := webtest.Open(ctx, url, who)
 	if err == nil {
 		err = p.Until(func() bool { return p.Aim.Kind != "" })

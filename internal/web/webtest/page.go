@@ -19,6 +19,7 @@ type Person struct {
 	Name, Key  string
 	Lang, Zone string
 	Read, At   string
+	FastBeats  bool         // the caller sends heartbeats as often as a browser
 	Client     *http.Client // nil: the default one
 }
 
@@ -80,7 +81,7 @@ func Open(ctx context.Context, address string, who Person) (*Page, error) {
 	}
 	seed := sha256.Sum256([]byte(cmp.Or(who.Key, who.Name)))
 	_ = p.Say( // after a refusal the channel is gone, and Next tells why
-		Object{"secret": code[chat.PhoneCodeKey:], "lang": who.Lang, "zone": who.Zone},
+		Object{"secret": code[chat.PhoneCodeKey:], "lang": who.Lang, "zone": who.Zone, "fastBeats": who.FastBeats},
 		Object{"seed": seed[:], "name": who.Name, "read": who.Read, "at": who.At},
 	)
 	return p, nil
