@@ -20,6 +20,13 @@ type Device struct {
 	Linked time.Time // zero for a device that was never linked
 }
 
+// IsLastAdmin reports whether other people are among members, and none of them is an administrator while this node is.
+// The person's linked devices do not count, because they leave a room together with this node.
+func IsLastAdmin(members []Member) bool {
+	persons := ByPerson(members)
+	return len(persons) > 1 && !slices.ContainsFunc(persons, func(m Member) bool { return m.Self != (m.Admin > 0) })
+}
+
 // ByPerson returns members with the linked devices of each person as one. That one is online, or an
 // administrator, if any of them is.
 func ByPerson(members []Member) []Member {

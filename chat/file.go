@@ -14,6 +14,10 @@ type File struct {
 	// Arriving goes with FileComing: a member is sending the file, or the file waits behind others that are being sent.
 	Arriving bool
 
+	// Unfetched is set in an own message while no other person and no mailbox is known to have all of the file. The
+	// message then does not count as read, whoever has seen it.
+	Unfetched bool
+
 	// Of a picture, as its sender tells: its size in pixels as it is shown, and a blurred preview. They are zero if
 	// the sender did not tell.
 	Width, Height int

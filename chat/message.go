@@ -107,7 +107,8 @@ type Message struct {
 	// from 1.
 	Arrival uint64
 	// Received is how many of Room.Members are known to have the message, this node
-	// included; 0 unless it is Mine, or a removal that this node made.
+	// included; 0 unless it is Mine, or a removal that this node made. A message with a
+	// file counts only where the file is complete, too.
 	Received int
 	// Mailed says that a mailbox is known to have the message. It is set only where Received is.
 	Mailed bool

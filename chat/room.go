@@ -44,6 +44,10 @@ type Room struct {
 	// LoneAdmin is set if nobody but this node is an administrator, and there are at least
 	// SeveralMembers members: it should name a second one.
 	LoneAdmin bool
+	// UndeliveredFiles counts the files of the last 30 days that were sent from this node, also by
+	// its phones, and that no other member and no mailbox has.
+	UndeliveredFiles int
+
 	Rules     []Rule
 	Newcomers []Newcomer // newcomers that wait until an administrator lets them in; only administrators know of them
 	Refused   []Newcomer // those that an administrator did not let in within the last day; one can still do so

@@ -33,11 +33,11 @@ func (r *Room) HasTentative() bool { return r.Last != nil && r.Last.State == Ten
 // Equal reports whether two rooms read the same.
 func (r *Room) Equal(o *Room) bool {
 	return r.ID == o.ID && r.Name == o.Name && r.Order == o.Order && r.State == o.State && r.Progress == o.Progress &&
-		r.Members == o.Members && r.Online == o.Online && r.Phones == o.Phones && r.PhonesHere == o.PhonesHere && r.Unread == o.Unread && r.Mentioned == o.Mentioned && r.Total == o.Total &&
+		r.Members == o.Members && r.Online == o.Online && r.Phones == o.Phones && r.PhonesHere == o.PhonesHere && r.Unread == o.Unread && r.Mentioned == o.Mentioned && r.Total == o.Total && r.UndeliveredFiles == o.UndeliveredFiles &&
 		r.FinalIndex == o.FinalIndex && r.FirstUnread == o.FirstUnread && r.Settings == o.Settings && slices.Equal(r.Mentions, o.Mentions) &&
 		reflect.DeepEqual(r.Last, o.Last) &&
 		r.Kind == o.Kind && r.With == o.With && r.Seen.Equal(o.Seen) && slices.Equal(r.Outsiders, o.Outsiders) &&
-		r.Waiting.Reason == o.Waiting.Reason && r.Waiting.Index == o.Waiting.Index && r.Waiting.Enough == o.Waiting.Enough && r.Waiting.Away == o.Waiting.Away && r.Waiting.Unlinked == o.Waiting.Unlinked && slices.Equal(r.Waiting.Members, o.Waiting.Members) &&
+		r.Waiting.Reason == o.Waiting.Reason && r.Waiting.Index == o.Waiting.Index && r.Waiting.Enough == o.Waiting.Enough && r.Waiting.Away == o.Waiting.Away && r.Waiting.Unlinked == o.Waiting.Unlinked && r.Waiting.Restored == o.Waiting.Restored && slices.Equal(r.Waiting.Members, o.Waiting.Members) &&
 		r.Admin == o.Admin && r.LoneAdmin == o.LoneAdmin && slices.Equal(r.Rules, o.Rules) && slices.Equal(r.Newcomers, o.Newcomers) && slices.Equal(r.Refused, o.Refused) && slices.Equal(r.Forked, o.Forked) && slices.Equal(r.Readers, o.Readers) &&
 		slices.Equal(r.Typing, o.Typing) && slices.Equal(r.Merges, o.Merges) && slices.Equal(r.Mailboxes, o.Mailboxes) && slices.Equal(r.Settlers, o.Settlers)
 }

@@ -8,6 +8,7 @@ type Waiting struct {
 	Enough   int      // WaitReturn: how many of Members have to return; 0 = all
 	Away     bool     // WaitApproval: none of Members is online
 	Unlinked bool     // WaitRemoved: the person did so, on another device
+	Restored bool     // WaitReturn: the votes lie with earlier copies of Members or, without any, of this node
 	Index    uint64   // WaitDiffers: the first position at which the orders differ
 }
 

@@ -10,7 +10,7 @@ type Warning struct {
 	RoomID  string   //
 	Members []string // names for people
 	Enough  int      // WarnMajority: how many of Members have to return; 0 = all
-	Creator bool     // WarnMajority: this node made the room, and can go on without them
+	Creator bool     // WarnMajority, WarnOldVoter: this node made the room, and can go on without them
 	Bytes   uint64   // WarnDiskLow: that are free
 	Index   uint64   // WarnOrder: the first position at which the orders differ
 	Time    time.Duration
@@ -48,12 +48,14 @@ const (
 	WarnNewer       WarningKind = "newer"       // Members have a newer one
 	WarnLoneAdmin   WarningKind = "lone-admin"  // nobody but this node is an administrator of a room: see Room.LoneAdmin
 	WarnNewcomer    WarningKind = "newcomer"    // Members ask to join a room: see Room.Newcomers
+	WarnNoApproval  WarningKind = "no-approval" // a room has lost its last administrator, and thereby the approval of newcomers
+	WarnOldVoter    WarningKind = "old-voter"   // Members, or without any this node, were restored or moved, and their earlier copies have the votes
 	WarnNoNetwork   WarningKind = "no-network"  // this computer is in no network
 	WarnFirewall    WarningKind = "firewall"    // Members, or with a Room the inviters, are heard on the local network but not reached
 	WarnTooOld      WarningKind = "too-old"     // the program of Members is too old to talk with this one
 	WarnTooNew      WarningKind = "too-new"     // this one is too old to talk with theirs
 	WarnStalled     WarningKind = "stalled"     // a majority is present, and nothing has become final for Time; Members has the leader, if it is another node
-	WarnUpload      WarningKind = "upload"      // members are fetching File, which was sent from here, and none has all of it yet
+	WarnUpload      WarningKind = "upload"      // File was sent from here, and no other member or mailbox has all of it yet
 
 	WarnMailboxFull  WarningKind = "mailbox-full"  // Members are mailboxes without space; none: this node is the mailbox
 	WarnMailboxAway  WarningKind = "mailbox-away"  // nothing becomes final until Members, which settle the order, can be reached
@@ -72,5 +74,5 @@ const (
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
 	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
-	WarnRestored, WarnMailboxWaits, WarnMailboxRestored,
+	WarnNoApproval, WarnOldVoter, WarnRestored, WarnMailboxWaits, WarnMailboxRestored,
 }

@@ -83,6 +83,9 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.De
 	case m.Creator:
 		return chat.Errorf(chat.CodeForbidden, "The person that made a room stays its administrator.")
 	}
+	if deed == ordering.Withdraw {
+		n.endRules(ctx, r, devices)
+	}
 	v := r.View()
 	for _, d := range devices {
 		if v.IsAdmin(d) == (deed == ordering.Appoint) {

@@ -16,6 +16,7 @@ import (
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
 	"tertulia/storage"
+	"tertulia/storage/files"
 )
 
 // Info tells all that this node knows of one message.
@@ -73,7 +74,15 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	if err != nil {
 		return info, err
 	}
+	file, tracked := n.cache.Deliveries.Of(ctx, r, &row)
 	for d, has := range holds {
+		switch {
+		case !tracked || d == row.ID.Origin.Device:
+		case d == n.host.Device:
+			has = has && n.cache.Store.Has(files.ID(row.Line.File.ID))
+		default:
+			has = slices.Contains(file.Holders, d)
+		}
 		if has {
 			info.Holders = append(info.Holders, v.Titles[d])
 		} else {

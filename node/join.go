@@ -171,6 +171,7 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 		return n.archives.DropArchive(ctx, r)
 	}
 	inside := r.View().Inside()
+	n.endRules(ctx, r, r.View().DevicesWith(n.host.Device))
 	err = r.Resign(ctx)
 	n.membersChanged()
 	if err == nil && inside {

@@ -124,7 +124,7 @@ func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
 	n.share(d)
 	n.tellPeer(d, n.rooms.NameOf(d), chat.PeerConnected)
 	n.host.Notify(chat.Changes{Node: true})
-	n.cache.TryAgain()
+	n.cache.PeerUp(d)
 	n.cache.LookAtLimits()
 }
 

@@ -2,11 +2,13 @@ package node
 
 import (
 	"context"
+	"slices"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
 )
 
@@ -38,4 +40,19 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 		return r.Refresh(ctx) // for a caller that looks at once
 	}
 	return chat.Errorf(chat.CodeInvalid, "No room has the rule %q.", rule)
+}
+
+// endRules turns the rules of a room off if its last administrators are among the devices that are about to lose the
+// right. A room without administrators has no rules in any case, but a decision gives all members a line that says so.
+func (n *Node) endRules(ctx context.Context, r *replica.Room, losing []ordering.DeviceKey) {
+	v := r.View()
+	stays := func(m dag.Member) bool { return m.Admin > 0 && !slices.Contains(losing, m.Device) }
+	if !v.Inside() || !v.Room.Admin || v.Room.Members == 1 || slices.ContainsFunc(v.Members, stays) {
+		return
+	}
+	for _, rule := range v.Rules {
+		if err := n.SetRule(ctx, r.ID.String(), rule, false); err != nil { // the members get a warning instead
+			r.Log.Warn("could not end a rule", "rule", string(rule), "err", err)
+		}
+	}
 }

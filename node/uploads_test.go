@@ -1,28 +1,135 @@
 package node
 
 import (
+	"io"
 	"slices"
+	"strings"
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/storage/files"
 )
+
+// fetchesOnRequest makes every file of the lobby wait until somebody asks for it, as a large file does.
+func fetchesOnRequest(nodes ...*rig) {
+	for _, r := range nodes {
+		r.succeeds(r.SetRoomSettings(r.t.Context(), lobby, chat.RoomSettings{FetchBelow: -1}))
+	}
+}
+
+func (r *rig) warnsOfUpload(name string) bool {
+	return slices.ContainsFunc(must(r.Status(r.t.Context()))(r.t).Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnUpload && w.File == name })
+}
+
+// wantUnfetched fails unless an own message counts as delivered to nobody.
+func (r *rig) wantUnfetched(id string) {
+	r.t.Helper()
+	if m := r.untilShown(id); m.Received != 1 || m.Mailed || !m.File.Unfetched {
+		r.t.Errorf("%s: received %d, mailed %t, unfetched %t", r.NodeID(), m.Received, m.Mailed, m.File.Unfetched)
+	}
+}
 
 func TestASenderIsWarnedUntilAMemberHasAllOfTheFile(t *testing.T) {
 	t.Parallel()
 	a, b, goOn := haltingPair(t)
-	warned := func() bool {
-		return slices.ContainsFunc(must(a.View(t.Context()))(t).Warnings, func(w chat.Warning) bool {
-			return w.Kind == chat.WarnUpload && w.File == "beach.bin" && w.RoomID == a.inner().ID.String()
-		})
-	}
 	data := randomBytes(300 << 10)
 	id := a.sends("beach.bin", data, "").ID
-	a.until("the sender is warned", warned)
+	a.until("the sender is warned", func() bool { return a.warnsOfUpload("beach.bin") })
+	a.wantUnfetched(id)
 	close(goOn)
 	b.untilShown(id)
 	b.receives(id, data)
-	file := files.ID(must(a.host.Store.Files(t.Context(), a.inner().ID, 1))(t)[0].Line.File.ID)
-	defer a.cache.Serving(a.inner(), b.device(), file)() // the file is still asked for
-	a.until("the warning ends", func() bool { return !warned() })
+	a.until("the warning ends", func() bool { return !a.warnsOfUpload("beach.bin") })
+}
+
+func TestAFileIsDeliveredOnlyToThoseWhoFetchedIt(t *testing.T) {
+	t.Parallel()
+	nodes := party(t, "n1", "n2", "n3")
+	a, b := nodes[0], nodes[1]
+	fetchesOnRequest(nodes...)
+	data := randomBytes(1000)
+	film, unwanted, text := a.sends("film", data, "").ID, a.sends("unwanted", data, "").ID, a.say("and a text").ID
+	a.until("all have the text", func() bool { return a.shown(text).Received == 3 })
+	a.wantUnfetched(film)
+	if info := must(a.Info(t.Context(), lobby, film))(t); len(info.Missing) != 2 || a.state(lobby).UndeliveredFiles != 2 {
+		t.Errorf("%v lack the film, and %d files are undelivered", info.Missing, a.state(lobby).UndeliveredFiles)
+	}
+
+	b.receives(film, data)
+	a.until("one has the film", func() bool { return a.shown(film).Received == 2 })
+	for _, r := range nodes {
+		r.stop()
+	}
+	a = a.again()
+	a.wantUnfetched(unwanted)
+	a.until("it warns after a restart", func() bool { return a.warnsOfUpload("unwanted") })
+	if m := a.shown(film); m.Received != 2 || m.File.Unfetched || a.warnsOfUpload("film") {
+		t.Errorf("after a restart, %d have the film", m.Received)
+	}
+	a.does(chat.KindDeleted, unwanted, "")
+	for _, r := range nodes[1:] { // a deletion erases the file once it is final
+		r.again().host.Net.Meet(a.Addrs())
+	}
+	a.until("a deleted file is not waited for", func() bool { return a.state(lobby).UndeliveredFiles == 0 })
+}
+
+func TestASenderLearnsOfADownloadThatHappenedWhileItWasAway(t *testing.T) {
+	t.Parallel()
+	ana, bob, box, _ := mailboxOfTwo(t, false)
+	fetchesOnRequest(bob)
+	data := randomBytes(1000)
+	id := ana.sends("film", data, "a film").ID
+	ana.untilRead("a film", isMailed)
+	bob.untilShown(id)
+	ana.stop()
+	bob.receives(id, data)
+	bob.stop()
+	box.stop()
+
+	ana = ana.again()
+	if m := ana.shown(id); !m.Mailed || m.Received != 1 || m.File.Unfetched || ana.state(lobby).UndeliveredFiles != 0 {
+		t.Errorf("after a restart: mailed %t, received %d", m.Mailed, m.Received)
+	}
+	bob.again().host.Net.Meet(ana.Addrs())
+	ana.until("Bob has the film", func() bool { return ana.shown(id).Received == 2 })
+}
+
+func TestAFileAtALinkedDeviceHasReachedNobodyElse(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	laptop := desk.linkNew("laptop")
+	laptop.untilLinked(laptop)
+	fetchesOnRequest(bob)
+	allConnected(desk, laptop, bob)
+	data := randomBytes(1000)
+	id := desk.sends("film", data, "").ID
+	laptop.untilShown(id)
+	desk.until("the laptop has the film", func() bool { return len(must(desk.Info(t.Context(), lobby, id))(t).Holders) == 2 })
+	desk.wantUnfetched(id)
+	laptop.wantUnfetched(id)
+	bob.untilShown(id)
+	bob.receives(id, data)
+	for _, r := range []*rig{desk, laptop} {
+		r.until("Bob has the film", func() bool { return r.shown(id).Received == 2 })
+	}
+}
+
+func TestAPhonesFileKeepsItsHostOnline(t *testing.T) {
+	t.Parallel()
+	nodes := hosts(t, "Ana", "Bob")
+	ana := nodes[0]
+	fetchesOnRequest(nodes...)
+	kim := ana.visit(passOf(ana.openPhones(), 1, "Kim"))
+	file := must(ana.AddFile(kim.ctx, "film", strings.NewReader("a film"), chat.FileOptions{}))(t)
+	id := must(ana.Send(kim.ctx, chat.Draft{Room: lobby, File: file}))(t).ID
+	nodes[1].untilShown(id)
+	unfetched := func() bool { return must(ana.Info(kim.ctx, lobby, id))(t).Message.File.Unfetched }
+	if ana.succeeds(ana.ReadFile(kim.ctx, lobby, id, io.Discard)); !unfetched() {
+		t.Error("the file counts as fetched by its own sender")
+	}
+	if ana.succeeds(ana.ReadFile(t.Context(), lobby, id, io.Discard)); unfetched() {
+		t.Error("the host has opened the file, and that does not count")
+	}
+	if got := ana.state(lobby).UndeliveredFiles; got != 1 {
+		t.Errorf("%d files wait for Bob", got)
+	}
 }

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -11,7 +12,7 @@ func (r *rig) warned(kind chat.WarningKind) (of string, ok bool) {
 	r.t.Helper()
 	for _, w := range must(r.Status(r.t.Context()))(r.t).Warnings {
 		if w.Kind == kind {
-			return w.Members[0], true
+			return strings.Join(w.Members[:min(1, len(w.Members))], ""), true
 		}
 	}
 	return "", false

@@ -58,7 +58,7 @@ func Message(m chat.Message) *pb.Message {
 		Card:          string(m.Card),
 	}
 	if f := m.File; f != nil {
-		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur}
+		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Unfetched: f.Unfetched, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur}
 	}
 	if m.Result != nil {
 		sent.Result = card(*m.Result)
@@ -76,7 +76,7 @@ func Message(m chat.Message) *pb.Message {
 func ChatMessage(m *pb.Message) chat.Message {
 	var file *chat.File
 	if f := m.GetFile(); f != nil {
-		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere(), Failure: chat.FileFailure(f.GetFailure()), Arriving: f.GetArriving(), Width: int(f.GetWidth()), Height: int(f.GetHeight()), Blur: f.GetBlur()}
+		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere(), Failure: chat.FileFailure(f.GetFailure()), Arriving: f.GetArriving(), Unfetched: f.GetUnfetched(), Width: int(f.GetWidth()), Height: int(f.GetHeight()), Blur: f.GetBlur()}
 	}
 	return chat.Message{
 		File:       file,
@@ -151,6 +151,8 @@ func Room(r chat.Room) *pb.RoomInfo {
 		Total:      r.Total,
 		FinalIndex: r.FinalIndex,
 
+		UndeliveredFiles: int64(r.UndeliveredFiles),
+
 		Waiting:     waiting(r.Waiting),
 		FirstUnread: r.FirstUnread,
 		Readers:     Readers(r.Readers),
@@ -204,6 +206,8 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		Mentions:   r.GetMentions(),
 		Total:      r.GetTotal(),
 		FinalIndex: r.GetFinalIndex(),
+
+		UndeliveredFiles: int(r.GetUndeliveredFiles()),
 
 		Waiting:     chatWaiting(r.GetWaiting()),
 		FirstUnread: r.GetFirstUnread(),
@@ -533,11 +537,11 @@ func waiting(w chat.Waiting) *pb.Waiting {
 	if w.Reason == "" {
 		return nil
 	}
-	return &pb.Waiting{Reason: string(w.Reason), Members: w.Members, Index: w.Index, Enough: int64(w.Enough), Away: w.Away, Unlinked: w.Unlinked}
+	return &pb.Waiting{Reason: string(w.Reason), Members: w.Members, Index: w.Index, Enough: int64(w.Enough), Away: w.Away, Unlinked: w.Unlinked, Restored: w.Restored}
 }
 
 func chatWaiting(w *pb.Waiting) chat.Waiting {
-	return chat.Waiting{Reason: chat.WaitReason(w.GetReason()), Members: w.GetMembers(), Index: w.GetIndex(), Enough: int(w.GetEnough()), Away: w.GetAway(), Unlinked: w.GetUnlinked()}
+	return chat.Waiting{Reason: chat.WaitReason(w.GetReason()), Members: w.GetMembers(), Index: w.GetIndex(), Enough: int(w.GetEnough()), Away: w.GetAway(), Unlinked: w.GetUnlinked(), Restored: w.GetRestored()}
 }
 
 // each keeps nil for an empty list, as the wire does.

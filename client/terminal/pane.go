@@ -271,6 +271,8 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 	switch {
 	case !m.Mine || m.Sender != p.name || !m.Kind.Said():
 		return notOwn
+	case m.File != nil && m.File.Unfetched:
+		return ownStored
 	case slices.ContainsFunc(readers, func(r chat.Reader) bool { return m.Index > 0 && r.UpTo >= m.Index && r.ID != m.SenderID }):
 		return ownRead
 	case m.Received > 1 || m.Mailed:

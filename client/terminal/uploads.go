@@ -10,7 +10,7 @@ import (
 )
 
 func uploadWarning(file string) (message, hint string) {
-	return fmt.Sprintf("No member has all of %s yet.", file), "Stay online until it has been sent."
+	return fmt.Sprintf("No member has all of %s yet.", file), "Stay online until somebody has downloaded it."
 }
 
 // mailWait is how long a mailbox has to take a file, before its sender is told that it is not there.
@@ -88,7 +88,7 @@ func (p *Printer) uploads(before, now []string) {
 	}
 	for _, file := range before {
 		if !slices.Contains(now, file) {
-			p.status("No member is fetching " + file + " from this computer any more.")
+			p.status("You need not stay online for " + file + " any more.")
 		}
 	}
 }

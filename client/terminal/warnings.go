@@ -27,6 +27,15 @@ func WarningWords(w chat.Warning) (message, hint string) {
 			hint = "People can go on writing. If too many of these computers are lost for good, this node can go on without them: tertulia rooms recover ROOM"
 		}
 		return "Nothing becomes final until " + words.Returned(w.Members, w.Enough) + ".", hint
+	case chat.WarnOldVoter:
+		hint = "People can go on writing. If the earlier copy is gone for good, the node that made the room can go on without it"
+		if w.Creator {
+			hint = "People can go on writing. If the earlier copy is gone for good, go on without it"
+		}
+		return words.OldVoter(w.Members), fmt.Sprintf("%s: tertulia rooms recover %.12s --yes", hint, w.RoomID)
+	case chat.WarnNoApproval:
+		return fmt.Sprintf("%s has no administrator any more, so newcomers need no approval: whoever has an invite can join.", w.Room),
+			"To approve newcomers again, make a new room."
 	case chat.WarnFork:
 		return fmt.Sprintf("Two computers write as %s, or one says different things to different members. It has no say in the order any more.", people),
 			"If the data directory was copied, stop the copy."

@@ -23,6 +23,8 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 		text = phrase.FirewallInviter
 	case len(w.Members) == 0 && text == phrase.Stalled:
 		text = phrase.StalledHere
+	case len(w.Members) == 0 && text == phrase.OldVoter:
+		text = phrase.OldVoterHere
 	case w.OnlyFiles && text == phrase.MailboxFull:
 		text = phrase.MailboxFullFiles
 	}
@@ -46,12 +48,14 @@ var CauseHeadlines = map[chat.WarningKind]string{
 }
 
 var causeTexts = map[chat.WarningKind]string{
-	chat.WarnNoNetwork: phrase.NoNetwork,
-	chat.WarnFirewall:  phrase.Firewall,
-	chat.WarnTooOld:    phrase.TooOld,
-	chat.WarnTooNew:    phrase.TooNew,
-	chat.WarnStalled:   phrase.Stalled,
-	chat.WarnUpload:    phrase.Upload,
+	chat.WarnNoNetwork:  phrase.NoNetwork,
+	chat.WarnFirewall:   phrase.Firewall,
+	chat.WarnTooOld:     phrase.TooOld,
+	chat.WarnTooNew:     phrase.TooNew,
+	chat.WarnStalled:    phrase.Stalled,
+	chat.WarnUpload:     phrase.Upload,
+	chat.WarnOldVoter:   phrase.OldVoter,
+	chat.WarnNoApproval: phrase.NoApproval,
 
 	chat.WarnMailboxFull:    phrase.MailboxFull,
 	chat.WarnMailboxAway:    phrase.MailboxAway,
@@ -85,10 +89,10 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 	return banner, closed
 }
 
-// warnsOtherwise reports whether the warnings about mailboxes may differ for two states of a room. They are read with
+// warnsOtherwise reports whether the warnings about mailboxes and old voters may differ for two states of a room. They are read with
 // the whole view, and a node tells only that the room has changed.
 func warnsOtherwise(was, now *chat.Room) bool {
 	settled := slices.ContainsFunc(now.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Votes })
-	return !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) ||
+	return was.Waiting.Restored != now.Waiting.Restored || !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) ||
 		len(now.Settlers) > 0 && !settled && (was.Online != now.Online || was.HasTentative() != now.HasTentative())
 }

@@ -26,6 +26,9 @@ func WaitsAtMailbox(r *chat.Room) bool {
 // lines of one computer arrive in order, so the newest speaks for all.
 func lastUndelivered(r *chat.Room) bool {
 	m := r.Last
+	if m != nil && m.File != nil && m.File.State != chat.FileHere { // another device of the person delivers the file
+		return false
+	}
 	return m != nil && (m.Mine || m.Kind == chat.KindRemoved && m.Received > 0) && !delivered(m) && m.Kind != chat.KindJoined
 }
 
@@ -56,7 +59,7 @@ func Undelivered(v *chat.View) []chat.Room {
 	return slices.DeleteFunc(slices.Clone(v.Rooms), func(r chat.Room) bool {
 		// A line that was written here for somebody else, as for a phone, has no count of receivers.
 		written := r.Waiting.Reason == chat.WaitNobody && r.HasTentative() && r.Last != nil && !r.Last.Mine && !r.Last.Mailed && r.Last.Origin == v.NodeID
-		uploads := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnUpload && w.RoomID == r.ID })
+		uploads := r.UndeliveredFiles > 0
 		return !hasAudience(&r) || !lastUndelivered(&r) && !written && !uploads
 	})
 }
@@ -78,6 +81,8 @@ func DeliveryText(lang locale.Language, s *Snapshot) string {
 		return ""
 	case last.Received <= 1 && last.Mailed:
 		return lang.Tr(phrase.MailboxHasLast)
+	case last.Received <= 1 && last.File != nil:
+		return lang.Tr(phrase.LastFileNone)
 	case last.Received <= 1:
 		return lang.Tr(phrase.LastToNobody)
 	case last.Received == 2 && r.Online <= 1 && r.Kind != chat.Direct: // after a start, it is not known who had it

@@ -26,8 +26,10 @@ func TestMessagesAreUndeliveredOnlyWhereSomebodyWaitsForThem(t *testing.T) {
 		}, true, "no network. Keep Tertulia open"},
 		{"on its way", func(_ *chat.View, r *chat.Room) { r.Waiting.Reason = "" }, true, ""},
 		{"a file on its way", func(v *chat.View, r *chat.Room) {
-			r.Last.Received, v.Warnings = 2, []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a"}}
+			r.Last.Received, r.UndeliveredFiles, v.Warnings = 2, 1, []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a"}}
 		}, true, "with Tertulia open"},
+		{"a file before a delivered text", func(_ *chat.View, r *chat.Room) { r.Last.Received, r.UndeliveredFiles = 2, 1 }, true, ""},
+		{"a file at a linked device", func(_ *chat.View, r *chat.Room) { r.Last.File = &chat.File{State: chat.FileElsewhere} }, false, ""},
 		{"a phone wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "here", State: chat.Tentative} }, true, ""},
 		{"another member wrote last", func(_ *chat.View, r *chat.Room) { r.Last = &chat.Message{Origin: "there", State: chat.Tentative} }, false, ""},
 		{"one member has it", func(_ *chat.View, r *chat.Room) { r.Last.Received = 2 }, false, ""},
@@ -62,5 +64,29 @@ func TestTheLastOwnMessageIsFoundBelowThoseOfOthers(t *testing.T) {
 		if s.Newer = true; DeliveryText(locale.English, &s) != "" {
 			t.Error("a message of an older page is taken for the last one")
 		}
+	}
+}
+
+func TestAFileThatNobodyFetchedIsNeitherDeliveredNorRead(t *testing.T) {
+	picture := func(id string, received int) chat.Message {
+		return chat.Message{
+			ID: id, Kind: chat.KindText, Mine: true, SenderID: "ana", State: chat.Final, Index: 1, Received: received,
+			File: &chat.File{Type: "image/png", State: chat.FileHere, Unfetched: received == 1},
+		}
+	}
+	unfetched, fetched := picture("1", 1), picture("2", 2)
+	room := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2, Last: &unfetched, Readers: []chat.Reader{{Person: chat.Person{ID: "bob"}, UpTo: 9}}}
+	if got := LastStanding(locale.English, &room); got != StandingHere {
+		t.Errorf("the file stands at %d", got)
+	}
+	if got := DeliveryText(locale.English, &Snapshot{Room: "a", View: chat.View{Rooms: []chat.Room{room}}}); got != phrase.LastFileNone {
+		t.Errorf("the network page says %q", got)
+	}
+	l := Stretch{lang: locale.English, Room: room}
+	if got := l.albumRow([]*chat.Message{&unfetched, &fetched}).Stand; got != StandingHere {
+		t.Errorf("an album whose first picture is unfetched stands at %d", got)
+	}
+	if got := l.albumRow([]*chat.Message{&fetched, &fetched}).Stand; got != StandingRead {
+		t.Errorf("a fetched album stands at %d", got)
 	}
 }

@@ -112,7 +112,15 @@ func (l Stretch) albumRow(pictures []*chat.Message) Row {
 		}
 	}
 	whole.ReplyTo, whole.Pinned = pictures[0].ReplyTo, pinned
-	whole.State, whole.Index, whole.Received, whole.Mailed = last.State, last.Index, last.Received, last.Mailed
+	whole.State, whole.Index, whole.File = last.State, last.Index, new(*whole.File)
+	least := last // the ticks are those of the picture that has come least far
+	for _, m := range pictures {
+		if delivered(least) && !delivered(m) {
+			least = m
+		}
+		whole.File.Unfetched = whole.File.Unfetched || m.File.Unfetched
+	}
+	whole.Received, whole.Mailed = least.Received, least.Mailed
 	r := l.row(&whole)
 	r.Album, r.ids, r.Reactions = listOf(tiles), idsOf(pictures), reactionsOf(l.lang, pictures...)
 	return r

@@ -61,7 +61,7 @@ func TestTheBannerNamesTheMailboxThatAMessageWaitsFor(t *testing.T) {
 		"mailbox attic cannot be reached": {Name: "attic"},
 		"mailbox attic is full":           {Name: "attic", Online: true, Full: chat.FullForAll},
 		"until the mailbox has it":        {Name: "attic", Online: true},
-		"until somebody has received it":  {Name: "attic", Online: true, Full: chat.FullForFiles},
+		"until somebody has downloaded":   {Name: "attic", Online: true, Full: chat.FullForFiles},
 	} {
 		room := chat.Room{
 			ID: "a", State: chat.Joined, Members: 2, Online: 1, Waiting: chat.Waiting{Reason: chat.WaitNobody},

@@ -34,10 +34,17 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 		return lang.Tr(phrase.DeleteArchiveSure, room)
 	case !MayWrite(r):
 		return lang.Tr(phrase.RemoveRoomSure, room)
-	case len(members) == 1 && r.Kind != chat.Direct:
+	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct:
 		return lang.Tr(phrase.LeaveLast, room)
-	case IsAdmin(members) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && !m.Self }):
-		return lang.Tr(phrase.LeaveSure, room) + " " + lang.Tr(phrase.LeaveRuler)
+	case chat.IsLastAdmin(members) && !r.Private():
+		text := lang.Tr(phrase.LeaveSure, room) + " " + lang.Tr(phrase.LeaveRuler)
+		if slices.Contains(r.Rules, chat.RuleAsk) {
+			text += " " + lang.Tr(phrase.LeaveEndsAsk)
+		}
+		if slices.Contains(r.Rules, chat.RuleClass) {
+			text += " " + lang.Tr(phrase.LeaveEndsClass)
+		}
+		return text
 	}
 	return lang.Tr(phrase.LeaveSure, room)
 }

@@ -1,6 +1,7 @@
 package present
 
 import (
+	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -53,5 +54,17 @@ func TestWhyOneCannotWriteIsToldInPortuguese(t *testing.T) {
 	r.Waiting = chat.Waiting{Reason: chat.WaitRemoved, Members: []string{"Ana"}}
 	if got := ClosedText(locale.Portuguese, &r); got != "Ana removeu você desta conversa. Para voltar, peça um novo convite a Ana." {
 		t.Errorf("who removed one is told as %q", got)
+	}
+}
+
+func TestTheOnlyAdminIsToldWhatLeavingEndsAlsoWithALinkedDevice(t *testing.T) {
+	room := chat.Room{State: chat.Joined, Members: 2, Rules: []chat.Rule{chat.RuleAsk}}
+	members := []chat.Member{{PeerID: "desk", Self: true, Admin: 1}, {PeerID: "laptop", LinkedTo: "desk", Admin: 2}, {PeerID: "bob"}}
+	if got := LeaveText(locale.English, &room, members); !strings.HasSuffix(got, phrase.LeaveRuler+" "+phrase.LeaveEndsAsk) {
+		t.Errorf("the only admin reads %q", got)
+	}
+	members[2].Admin = 3
+	if got := LeaveText(locale.English, &room, members); strings.Contains(got, phrase.LeaveRuler) {
+		t.Errorf("one of two admins reads %q", got)
 	}
 }

@@ -217,7 +217,7 @@ func (l Stretch) receipts(r *Row, m *chat.Message) {
 	} else if l.deserted(m) {
 		r.Stand = StandingNone
 	}
-	if m.State != chat.Final {
+	if m.State != chat.Final || m.File != nil && m.File.Unfetched {
 		return
 	}
 	var names []string

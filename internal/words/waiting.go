@@ -25,6 +25,9 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitNobody:
 		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
 	case chat.WaitReturn:
+		if w.Restored {
+			return OldVoter(w.Members) + fmt.Sprintf(" What helps: tertulia rooms recover %.12s", room)
+		}
 		return "Messages become final when " + Returned(w.Members, w.Enough) + "."
 	case chat.WaitAnswer:
 		return "Messages become final after an answer from " + List(w.Members) + "."
@@ -84,6 +87,16 @@ func Waiting(room string, w chat.Waiting) string {
 		return "The room could not be saved on the disk. Free some space, then join again."
 	}
 	return "The room could not be joined (" + string(w.Reason) + ")." + newInvite // by a newer member
+}
+
+// OldVoter says that nothing becomes final because the votes lie with earlier copies of some members or, without any,
+// of this node.
+func OldVoter(members []string) string {
+	who := "This node"
+	if len(members) > 0 {
+		who = "The computer of " + List(members)
+	}
+	return who + " was restored or moved, and its earlier copy still has the vote on the order. Nothing becomes final."
 }
 
 // RoomWaiting is Waiting for a room whose mailboxes and last message are known.

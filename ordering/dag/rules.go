@@ -6,7 +6,24 @@ import "tertulia/ordering"
 // administrator any more has none.
 func (g *Graph) HasRule(r ordering.Rule) bool { return g.members.hasRule(g.members.all, r) }
 
-// hasRule reports whether the newest decision about a rule that counts turns it on.
+// RuleLapsed reports whether the room would have a rule if it still had an administrator.
+func (g *Graph) RuleLapsed(r ordering.Rule) bool {
+	m := &g.members
+	return m.all != nil && m.turnedOn(m.all, r) && len(m.admins(m.all)) == 0
+}
+
+// turnedOn reports whether the newest decision about a rule that counts turns it on.
+func (m *membership) turnedOn(set *facts, r ordering.Rule) bool {
+	var newest *fact
+	for i, f := range m.where(set, func(f *fact) bool { return f.deed == ordering.Restrict && f.rule == r }) {
+		if m.counts(set, i) && (newest == nil || earlier(newest, f)) {
+			newest = f
+		}
+	}
+	return newest != nil && newest.on
+}
+
+// hasRule is HasRule for a set of facts.
 func (m *membership) hasRule(set *facts, r ordering.Rule) bool {
 	if set == nil {
 		return false
@@ -15,13 +32,7 @@ func (m *membership) hasRule(set *facts, r ordering.Rule) bool {
 	if known {
 		return has
 	}
-	var newest *fact
-	for i, f := range m.where(set, func(f *fact) bool { return f.deed == ordering.Restrict && f.rule == r }) {
-		if m.counts(set, i) && (newest == nil || earlier(newest, f)) {
-			newest = f
-		}
-	}
-	has = newest != nil && newest.on && len(m.admins(set)) > 0
+	has = m.turnedOn(set, r) && len(m.admins(set)) > 0
 	if set.rules == nil {
 		set.rules = make(map[ordering.Rule]bool)
 	}

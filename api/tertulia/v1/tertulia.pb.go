@@ -603,6 +603,8 @@ type File struct {
 	Failure string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
 	// With loading: a member is sending the file, or the file waits behind others that are being sent.
 	Arriving bool `protobuf:"varint,8,opt,name=arriving,proto3" json:"arriving,omitempty"`
+	// In an own message: no other person and no mailbox is known to have all of the file.
+	Unfetched bool `protobuf:"varint,12,opt,name=unfetched,proto3" json:"unfetched,omitempty"`
 	// Of a picture, as its sender tells: its size in pixels as it is shown; 0 if it is not told.
 	Width  int64 `protobuf:"varint,9,opt,name=width,proto3" json:"width,omitempty"`
 	Height int64 `protobuf:"varint,10,opt,name=height,proto3" json:"height,omitempty"`
@@ -694,6 +696,13 @@ func (x *File) GetFailure() string {
 func (x *File) GetArriving() bool {
 	if x != nil {
 		return x.Arriving
+	}
+	return false
+}
+
+func (x *File) GetUnfetched() bool {
+	if x != nil {
+		return x.Unfetched
 	}
 	return false
 }
@@ -2032,7 +2041,10 @@ type Waiting struct {
 	// With approval: none of the members, who are administrators, is online.
 	Away bool `protobuf:"varint,5,opt,name=away,proto3" json:"away,omitempty"`
 	// With removed: the person did so, on another device.
-	Unlinked      bool `protobuf:"varint,6,opt,name=unlinked,proto3" json:"unlinked,omitempty"`
+	Unlinked bool `protobuf:"varint,6,opt,name=unlinked,proto3" json:"unlinked,omitempty"`
+	// With return: the votes lie with earlier copies of the members, which were restored or moved since.
+	// Without members, it is an earlier copy of this node.
+	Restored      bool `protobuf:"varint,7,opt,name=restored,proto3" json:"restored,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2105,6 +2117,13 @@ func (x *Waiting) GetAway() bool {
 func (x *Waiting) GetUnlinked() bool {
 	if x != nil {
 		return x.Unlinked
+	}
+	return false
+}
+
+func (x *Waiting) GetRestored() bool {
+	if x != nil {
+		return x.Restored
 	}
 	return false
 }
@@ -2194,6 +2213,8 @@ type RoomInfo struct {
 	Forked []string `protobuf:"bytes,20,rep,name=forked,proto3" json:"forked,omitempty"`
 	// Nobody but this node is an administrator, and there are several members.
 	LoneAdmin bool `protobuf:"varint,21,opt,name=lone_admin,json=loneAdmin,proto3" json:"lone_admin,omitempty"`
+	// The files of the last 30 days that were sent from this node, and that no other member and no mailbox has.
+	UndeliveredFiles int64 `protobuf:"varint,36,opt,name=undelivered_files,json=undeliveredFiles,proto3" json:"undelivered_files,omitempty"`
 	// ask: an administrator lets newcomers in. class: only administrators invite people, and
 	// only their devices settle the order.
 	Rules []string `protobuf:"bytes,22,rep,name=rules,proto3" json:"rules,omitempty"`
@@ -2402,6 +2423,13 @@ func (x *RoomInfo) GetLoneAdmin() bool {
 		return x.LoneAdmin
 	}
 	return false
+}
+
+func (x *RoomInfo) GetUndeliveredFiles() int64 {
+	if x != nil {
+		return x.UndeliveredFiles
+	}
+	return 0
 }
 
 func (x *RoomInfo) GetRules() []string {
@@ -13752,7 +13780,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05album\x18' \x01(\tR\x05album\x12\x12\n" +
 	"\x04card\x18( \x01(\tR\x04card\x12)\n" +
 	"\x06result\x182 \x01(\v2\x11.tertulia.v1.CardR\x06result\x12\x16\n" +
-	"\x06mailed\x18) \x01(\bR\x06mailed\"\xf4\x01\n" +
+	"\x06mailed\x18) \x01(\bR\x06mailed\"\x92\x02\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -13761,7 +13789,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05state\x18\x05 \x01(\tR\x05state\x12\x12\n" +
 	"\x04here\x18\x06 \x01(\x03R\x04here\x12\x18\n" +
 	"\afailure\x18\a \x01(\tR\afailure\x12\x1a\n" +
-	"\barriving\x18\b \x01(\bR\barriving\x12\x14\n" +
+	"\barriving\x18\b \x01(\bR\barriving\x12\x1c\n" +
+	"\tunfetched\x18\f \x01(\bR\tunfetched\x12\x14\n" +
 	"\x05width\x18\t \x01(\x03R\x05width\x12\x16\n" +
 	"\x06height\x18\n" +
 	" \x01(\x03R\x06height\x12\x12\n" +
@@ -13845,17 +13874,18 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x02at\x18\x06 \x01(\tR\x02at\x12\x1d\n" +
 	"\n" +
 	"own_device\x18\a \x01(\bR\townDevice\x12\x14\n" +
-	"\x05phone\x18\b \x01(\bR\x05phone\"\x99\x01\n" +
+	"\x05phone\x18\b \x01(\bR\x05phone\"\xb5\x01\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +
 	"\x05index\x18\x03 \x01(\x04R\x05index\x12\x16\n" +
 	"\x06enough\x18\x04 \x01(\x03R\x06enough\x12\x12\n" +
 	"\x04away\x18\x05 \x01(\bR\x04away\x12\x1a\n" +
-	"\bunlinked\x18\x06 \x01(\bR\bunlinked\"2\n" +
+	"\bunlinked\x18\x06 \x01(\bR\bunlinked\x12\x1a\n" +
+	"\brestored\x18\a \x01(\bR\brestored\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\x85\t\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xb2\t\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -13880,7 +13910,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06merges\x18\x13 \x03(\v2\x12.tertulia.v1.MergeR\x06merges\x12\x16\n" +
 	"\x06forked\x18\x14 \x03(\tR\x06forked\x12\x1d\n" +
 	"\n" +
-	"lone_admin\x18\x15 \x01(\bR\tloneAdmin\x12\x14\n" +
+	"lone_admin\x18\x15 \x01(\bR\tloneAdmin\x12+\n" +
+	"\x11undelivered_files\x18$ \x01(\x03R\x10undeliveredFiles\x12\x14\n" +
 	"\x05rules\x18\x16 \x03(\tR\x05rules\x123\n" +
 	"\tnewcomers\x18\x17 \x03(\v2\x15.tertulia.v1.NewcomerR\tnewcomers\x12\x14\n" +
 	"\x05admin\x18\x18 \x01(\bR\x05admin\x12/\n" +

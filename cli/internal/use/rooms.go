@@ -1,6 +1,7 @@
 package use
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -184,14 +185,14 @@ An administrator who took the votes back from a lost mailbox can do it, too.
 			return err
 		}
 		i := slices.IndexFunc(status.Warnings, func(w chat.Warning) bool {
-			return (w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway || w.Kind == chat.WarnMailboxRestored || w.Kind == chat.WarnMailboxDropped && w.Enough > 0) && w.RoomID == room
+			return (w.Kind == chat.WarnMajority || w.Kind == chat.WarnOldVoter || w.Kind == chat.WarnMailboxAway || w.Kind == chat.WarnMailboxRestored || w.Kind == chat.WarnMailboxDropped && w.Enough > 0) && w.RoomID == room
 		})
 		switch {
 		case i < 0:
 			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")
 		case !sure:
 			message, hint := terminal.WarningWords(status.Warnings[i])
-			if status.Warnings[i].Creator {
+			if w := status.Warnings[i]; w.Creator && w.Kind != chat.WarnOldVoter {
 				hint = fmt.Sprintf("If too many of these computers are lost for good, go on without them: tertulia rooms recover %.12s --yes", room)
 			}
 			return chat.Errorf(chat.CodeInvalid, "%s", message).WithHint("%s", hint)
@@ -199,7 +200,11 @@ An administrator who took the votes back from a lost mailbox can do it, too.
 		if err := c.RecoverRoom(ctx, room); err != nil {
 			return err
 		}
-		env.Tell(fmt.Sprintf("The room goes on without %s. Messages become final again.", strings.Join(status.Warnings[i].Members, ", ")), "")
+		lost := strings.Join(status.Warnings[i].Members, ", ")
+		if status.Warnings[i].Kind == chat.WarnOldVoter {
+			lost = "the earlier copy of " + cmp.Or(lost, "this node")
+		}
+		env.Tell(fmt.Sprintf("The room goes on without %s. Messages become final again.", lost), "")
 		return nil
 	})
 	return cmd
@@ -224,28 +229,6 @@ func tellIfLater(ctx context.Context, env command.Env, c *client.Client, room, w
 	if i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room }); err == nil && i >= 0 && len(rooms[i].Waiting.Members) > 0 {
 		env.Tell(what+" when enough members can be reached, such as "+strings.Join(rooms[i].Waiting.Members, ", ")+".", "")
 	}
-}
-
-func roomLeaveCommand(env command.Env) *cobra.Command {
-	var erase bool
-	cmd := &cobra.Command{Use: "leave NAME", Short: "Leave a room for good"}
-	cmd.Flags().BoolVar(&erase, "delete", false, "also delete its messages and files from this node")
-	flags := addClientFlags(cmd)
-	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
-		room, err := roomToLeave(ctx, env, c, args[0])
-		if err != nil {
-			return err
-		}
-		was, err := c.Room(ctx, room)
-		if err != nil {
-			return err
-		}
-		if err := c.LeaveRoom(ctx, room); err != nil || !erase || was.State == chat.Archived {
-			return err
-		}
-		return c.DeleteRoom(ctx, room, false)
-	})
-	return cmd
 }
 
 func roomDeleteCommand(env command.Env) *cobra.Command {

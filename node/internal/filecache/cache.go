@@ -3,6 +3,7 @@
 //
 // A message has the key and the id of its file; the file itself comes from any member that has it. Small ones are fetched at
 // once, others when somebody asks for them. fetch.go gives each its turns, and pull.go moves the pieces.
+// deliveries.go tracks who has the files that were sent from here.
 package filecache
 
 import (
@@ -42,10 +43,9 @@ type Cache struct {
 	// OnWhole, if set, is told of the rooms of a file that has come.
 	OnWhole func(*replica.Room)
 	// Named is set at a mailbox, which reads no message. It reports whether a room names a file; the zero room stands for any.
-	Named  func(ordering.RoomID, files.ID) bool
-	mailed sync.Map // by room and mailbox: the set of files that are whole there
+	Named func(ordering.RoomID, files.ID) bool
 
-	Uploads     uploads
+	Deliveries  *Deliveries
 	WrongPieces wrongPieces
 
 	changed  chan struct{} // one place: files may be over the limits
@@ -64,7 +64,7 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Stor
 	return &Cache{
 		host: h, people: p, rooms: rooms, Store: s, places: make(chan struct{}, fetchesNow), changed: make(chan struct{}, 1),
 		fetches: make(map[files.ID]*Fetch), failed: make(map[files.ID]*Fetch),
-		placesOf: make(map[ordering.DeviceKey]chan struct{}),
+		placesOf: make(map[ordering.DeviceKey]chan struct{}), Deliveries: newDeliveries(h, &p.Linked, s),
 	}
 }
 
@@ -90,10 +90,18 @@ func (c *Cache) Came(r *replica.Room, w *storage.Write) {
 	for i := range w.Entries {
 		if e := &w.Entries[i]; e.Line != nil {
 			c.fetchSmall(r, e.Entry.Origin.Device, e.Line.File)
+			c.Deliveries.came(r, e.Entry, e.Line.File)
 		}
 	}
 	for i := range w.Opened {
-		c.fetchSmall(r, w.Opened[i].ID.Origin.Device, w.Opened[i].Line.File)
+		o := &w.Opened[i]
+		c.fetchSmall(r, o.ID.Origin.Device, o.Line.File)
+		if o.Line.File == nil {
+			continue
+		}
+		if e, _, err := c.host.Store.Entry(context.Background(), r.ID, o.ID); err == nil { // else the next start tracks it
+			c.Deliveries.came(r, e, o.Line.File)
+		}
 	}
 }
 
@@ -125,12 +133,13 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 // Resume fetches the files of the last messages that did not come before the program ended, and deletes those that
 // no message names.
 func (c *Cache) Resume(ctx context.Context) {
+	c.Deliveries.since() // stores the time at the first start
 	if err := c.Drop(ctx, c.Store.Found); err != nil && ctx.Err() == nil {
 		c.host.Log.Warn("could not delete files that no message names", "err", err)
 	}
 	for _, r := range c.rooms.All() {
 		rows, err := c.host.Store.Files(ctx, r.ID, lastFiles)
-		if err != nil {
+		if err = cmp.Or(err, c.Deliveries.resume(ctx, r, rows)); err != nil {
 			r.Log.Warn("could not look for files", "err", err)
 		}
 		for i := range rows {
@@ -153,19 +162,21 @@ func (c *Cache) Drop(ctx context.Context, list []files.ID) error {
 	if err != nil {
 		return err
 	}
+	var unnamed []files.ID
 	c.mu.Lock()
-	defer c.mu.Unlock()
 	for _, id := range list {
 		if named[ordering.Hash(id)] || c.Named != nil && c.Named(ordering.RoomID{}, id) {
 			continue
 		}
+		unnamed = append(unnamed, id)
 		if x := c.fetches[id]; x != nil {
 			x.cancel()
 		}
 		delete(c.failed, id)
 		err = errors.Join(err, c.Store.Remove(id))
 	}
-	return err
+	c.mu.Unlock()
+	return errors.Join(err, c.Deliveries.dropped(ctx, list, unnamed))
 }
 
 // decline deletes a file, or ends its fetch. It does not come again by itself.
@@ -234,5 +245,8 @@ func (c *Cache) Read(ctx context.Context, r *replica.Room, row *storage.Row, w i
 		return chat.Errorf(chat.CodeBusy, "Too many files are fetched already.").WithHint("Try again in a moment.")
 	}
 	defer f.Close()
-	return f.WriteTo(w, row.Line.File.Key)
+	if err = f.WriteTo(w, row.Line.File.Key); err == nil {
+		c.Deliveries.noteRead(ctx, r, row)
+	}
+	return err
 }

@@ -10,7 +10,6 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
-	"tertulia/p2p/wire"
 	"tertulia/storage/files"
 )
 
@@ -178,16 +177,11 @@ func (s *sweep) findSent(ctx context.Context) error {
 }
 
 // hasWhole asks a member whether it has all of a file.
-func (s *sweep) hasWhole(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID) (has bool) {
+func (s *sweep) hasWhole(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID) bool {
 	if slices.Contains(s.silent, d) {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(ctx, copyWait)
-	defer cancel()
-	err := s.host.Net.File(ctx, d, wire.FileRequest{Room: r.ID, File: ordering.Hash(id), First: wire.IfWhole}, func(_ int, hashes []byte) error {
-		has = files.IDOf(hashes) == id
-		return nil
-	})
+	has, err := hasWhole(ctx, s.host, r.ID, d, id)
 	if err != nil {
 		s.silent = append(s.silent, d)
 	}

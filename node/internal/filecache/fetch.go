@@ -156,8 +156,13 @@ func (c *Cache) bring(ctx context.Context, x *Fetch) error {
 	}
 }
 
-// TryAgain has what is missing asked for at once: a member has come.
-func (c *Cache) TryAgain() {
+// PeerUp retries all fetches at once, and asks a peer that has connected which of this node's files it has.
+func (c *Cache) PeerUp(d ordering.DeviceKey) {
+	c.host.Go(func(ctx context.Context) {
+		for _, r := range c.rooms.All() {
+			c.Deliveries.connected(ctx, r, d)
+		}
+	})
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, x := range c.fetches {

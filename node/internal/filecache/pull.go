@@ -217,7 +217,9 @@ func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileReques
 	if c.Named != nil && !c.Named(r.ID, files.ID(req.File)) {
 		return nil
 	}
-	if req.Count == 0 && req.First == wire.IfWhole && !c.keeps(files.ID(req.File)) {
+	if req.Count > 0 || req.First != wire.IfWhole {
+		defer c.Deliveries.requested(r, d, files.ID(req.File))
+	} else if !c.keeps(files.ID(req.File)) {
 		return nil
 	}
 	f, err := c.Store.Read(files.ID(req.File))
@@ -228,7 +230,6 @@ func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileReques
 	if req.Count == 0 {
 		return send(&wire.FileHashes{Hashes: f.Hashes()})
 	}
-	defer c.Serving(r, d, files.ID(req.File))()
 	for i := req.First; i < req.First+min(req.Count, piecesAsked); i++ {
 		piece, err := f.Piece(i)
 		if err == nil && piece != nil {

@@ -205,19 +205,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	}
 	removal := row.Kind == ordering.LineRemoved && row.ID.Origin.Device == v.Origin.Device && host.PhoneOf(ctx) == nil // which no person signs
 	if m.Mine = h.isMine(ctx, row.ClientKey); m.Mine || removal || onPhone && host.PhoneOf(ctx) != nil {
-		m.Received = 1
-		if row.ID.Origin.Device != v.Origin.Device {
-			m.Received = 2 // the person wrote it at another node, which has it, too
-		}
-		for _, by := range v.Held {
-			if by.Origin == row.ID.Origin {
-				m.Received += by.By(row.ID.Seq)
-				m.Mailed = row.ID.Seq <= by.Mailed && (row.Line.File == nil || h.cache.IsMailed(v, row.Line.File))
-			}
-		}
-		if r.WasDelivered(row.ID) {
-			m.Received = max(m.Received, 2)
-		}
+		h.addDelivery(ctx, r, &m, &row)
 	}
 	return m
 }

@@ -51,6 +51,7 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 	if host.PhoneOf(ctx) != nil {
 		return h.forPhones(ctx, r, v, c)
 	}
+	c.UndeliveredFiles = h.cache.Deliveries.Undelivered(ctx, v)
 	total, unread, err := h.host.Store.Counts(ctx, r.ID)
 	if unread == storage.MaxUnread && c.State != chat.Joining {
 		unread, err = h.host.Store.Unread(ctx, r.ID, chat.MaxUnread)

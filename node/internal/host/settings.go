@@ -30,6 +30,8 @@ const (
 	SettingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector
 
 	SettingAttestations = "attestations/" // + room id: the attestations that this mailbox forwards
+	SettingHolders      = "holders/"      // + file id: the keys of the devices that have confirmed a complete copy, concatenated
+	SettingHoldersSince = "holders_since" // when this directory began to record these, in Unix milliseconds
 
 	SettingMailbox       = "mailbox"         // set if the node is one
 	SettingMailboxLink   = "mailbox/link/"   // + its id: a link of this mailbox, as JSON

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/mailbox"
 	"tertulia/ordering"
@@ -15,7 +16,7 @@ import (
 
 // How long after its message was written a file is offered.
 const (
-	ownFilesFor   = 30 * host.Day
+	ownFilesFor   = filecache.DeliveryPeriod
 	otherFilesFor = 7 * host.Day
 )
 
@@ -53,7 +54,7 @@ func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
 			}
 		}
 	}
-	t.cache.NoteMailed(t.room, t.mailbox, maps.Clone(t.whole))
+	t.cache.Deliveries.NoteMailed(ctx, t.room.ID, t.mailbox, maps.Clone(t.whole))
 	return pending, nil
 }
 

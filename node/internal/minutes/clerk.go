@@ -80,7 +80,7 @@ func (c *Clerk) notFinal() error {
 		w.Members, w.Enough = v.TitlesOf(away), enough
 	}
 	switch names := strings.Join(w.Members, ", "); {
-	case !slices.Contains([]chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer}, w.Reason):
+	case w.Restored, !slices.Contains([]chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer}, w.Reason):
 		return errNotFinal
 	case w.Enough > 0 && w.Enough < len(w.Members):
 		return errNotFinal.WithHint("It waits for %d of these to be online: %s. Until then, minutes can end with an earlier message.", w.Enough, names)

@@ -57,7 +57,7 @@ func (vs *views) show() {
 	sameMembers := old != nil && vs.census == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {
 		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
-		v.Mailboxes, v.Settlers = old.Mailboxes, old.Settlers
+		v.Mailboxes, v.Settlers, v.AskLapsed = old.Mailboxes, old.Settlers, old.AskLapsed
 		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
 	} else {
 		vs.showMembers(v)
@@ -145,6 +145,7 @@ func (vs *views) showMembers(v *roomview.View) {
 	}
 	v.Firsts, v.Founder, v.Room.Phones = v.FirstDevices(), g.Founder(), v.CountPhones()
 	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
+	v.AskLapsed = g.RuleLapsed(ordering.Ask)
 	vs.presence.Plan(time.Now()) // new members are told what is known
 }
 

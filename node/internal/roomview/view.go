@@ -33,6 +33,7 @@ type View struct {
 	Unknown    bool // it comes from a linked device, and no genesis says yet whether it is private
 	Member     map[ordering.DeviceKey]bool
 	Firsts     map[ordering.DeviceKey]ordering.DeviceKey // of members that are further devices of a person
+	AskLapsed  bool                                      // newcomers need no approval only because the room has no administrator any more
 	Overruled  []ordering.EntryID                        // decisions without effect
 	Near       []ordering.DeviceKey                      // members with whom this device stays connected, sorted
 	Quick      []ordering.DeviceKey                      // those whose failure it has to notice at once
@@ -126,6 +127,8 @@ func (v *View) Waiting() chat.Waiting {
 		return v.Because(chat.WaitRemoved)
 	case others <= 0:
 		return chat.Waiting{Reason: chat.WaitAlone}
+	case len(v.oldVoters()) > 0:
+		return v.waitingForOld(v.oldVoters())
 	case v.Present() == 0 && !slices.ContainsFunc(v.Online, v.IsMailbox):
 		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device)}
 	case len(v.Order.WaitingFor) == 0:
@@ -144,8 +147,14 @@ func (v *View) VotersAway(reached []ordering.DeviceKey) (away []ordering.Origin,
 		away := slices.DeleteFunc(slices.Clone(half), func(o ordering.Origin) bool {
 			return o.Device == v.Origin.Device || slices.Contains(reached, o.Device) || v.Heard[o.Device]
 		})
-		if len(away) > 0 && 2*len(away) >= len(half) {
-			return away, len(away) - (len(half)-1)/2
+		missing := len(away)
+		for _, o := range half { // an old instance does not answer although its device is reached
+			if !slices.Contains(away, o) && v.isOldInstance(o) {
+				missing++
+			}
+		}
+		if len(away) > 0 && 2*missing >= len(half) {
+			return away, min(len(away), missing-(len(half)-1)/2)
 		}
 	}
 	return nil, 0
@@ -231,7 +240,7 @@ type Reader struct {
 
 // ShouldProgress reports whether entries wait for their place, and no known reason keeps them from it.
 func (v *View) ShouldProgress() bool {
-	if v.Order.Tentative == 0 || !v.Self || v.Room.State != chat.Joined || v.Order.Diverged > 0 {
+	if v.Order.Tentative == 0 || !v.Self || v.Room.State != chat.Joined || v.Order.Diverged > 0 || v.Room.Waiting.Restored {
 		return false
 	}
 	full := func(d ordering.DeviceKey) bool {

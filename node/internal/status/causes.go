@@ -39,7 +39,18 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 	for _, v := range views {
 		all = append(append(all, rp.mailboxWarnings(ctx, v, now)...), restored(v)...)
 	}
-	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Uploads.Warnings(views))
+	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Deliveries.Warnings(ctx, views), lapsedApprovals(views))
+}
+
+// lapsedApprovals warns of the rooms that lost the approval of newcomers without a line in their history, as when the
+// last two administrators leave at the same time.
+func lapsedApprovals(views []*roomview.View) (all []chat.Warning) {
+	for _, v := range views {
+		if v.AskLapsed && v.Inside() {
+			all = append(all, chat.Warning{Kind: chat.WarnNoApproval, Room: v.Room.Name, RoomID: v.Room.ID})
+		}
+	}
+	return all
 }
 
 // obstacleWarnings names the members that an obstacle keeps away, once for all rooms. A room that is being joined

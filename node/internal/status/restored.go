@@ -9,7 +9,7 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// restored tells of a room that stands still because a device that settles it was restored or moved (M13).
+// restored tells of a room that stands still because a device that votes in it, or settles it (M13), was restored or moved.
 func restored(v *roomview.View) []chat.Warning {
 	var w chat.Warning
 	var who []ordering.Origin
@@ -23,6 +23,8 @@ func restored(v *roomview.View) []chat.Warning {
 		w.Kind = chat.WarnMailboxWaits
 	case !v.Inside() || v.Kept:
 		return nil
+	case v.Room.Waiting.Restored:
+		return []chat.Warning{{Kind: chat.WarnOldVoter, Room: v.Room.Name, RoomID: v.Room.ID, Members: v.Room.Waiting.Members, Creator: v.CreatorAlone("") == nil}}
 	case len(old) > 0:
 		w.Kind, who = chat.WarnMailboxRestored, old
 		w.Admin, w.Member = v.Private() || v.Room.Admin, v.Member[old[0].Device]

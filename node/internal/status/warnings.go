@@ -84,8 +84,10 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		all = append(all, w)
 	}
 	if v.Self && v.Order.Diverged == 0 {
-		away := slices.DeleteFunc(slices.Clone(v.Order.WaitingFor), func(o ordering.Origin) bool { return slices.Contains(v.Online, o.Device) })
-		if len(away) > 0 && !settlersAre(v, away) && (!v.Private() || v.Stranded()) && !rp.host.Net.HasTwin() { // they may talk with the twin
+		away := slices.DeleteFunc(slices.Clone(v.Order.WaitingFor), func(o ordering.Origin) bool {
+			return o.Device == v.Origin.Device || slices.Contains(v.Online, o.Device)
+		})
+		if len(away) > 0 && !v.Room.Waiting.Restored && !settlersAre(v, away) && (!v.Private() || v.Stranded()) && !rp.host.Net.HasTwin() { // they may talk with the twin
 			enough := 0
 			if voters, some := v.VotersAway(v.Online); some > 0 {
 				away, enough = voters, some

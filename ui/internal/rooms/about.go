@@ -92,7 +92,12 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 		}
 		mailbox = append(mailbox, fold(phrase.Mailbox, parts...))
 	}
+	creator := slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self })
 	if room.Private() {
+		if creator && room.Waiting.Restored {
+			mailbox = append(mailbox, kit.Small(kit.Tr(phrase.RecoverOldNeeds)),
+				kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Recover), nil, next(d.askRecover)))))
+		}
 		return slices.Concat([]fyne.CanvasObject{kit.Padded(0, 4, 8, 0, card), usual}, mailbox, []fyne.CanvasObject{fold(phrase.Advanced, rare)})
 	}
 	rules := present.IsAdmin(members) && present.MayWrite(&room)
@@ -105,8 +110,12 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 	}
 	if stuck(&room) {
 		names, _ := kit.Lang().Enough(&room.Waiting)
-		order.Add(kit.Small(kit.Tr(phrase.RecoverNeeds, locale.Args{"Names": names})))
-		if rules && slices.ContainsFunc(members, func(m chat.Member) bool { return m.Creator && m.Self }) {
+		needs := phrase.RecoverNeeds
+		if room.Waiting.Restored {
+			needs = phrase.RecoverOldNeeds
+		}
+		order.Add(kit.Small(kit.Tr(needs, locale.Args{"Names": names})))
+		if rules && creator {
 			order.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Recover), nil, next(d.askRecover)))))
 		}
 	}
@@ -226,9 +235,13 @@ func waitsForFormer(r *chat.Room, members []chat.Member) bool {
 
 // askRecover goes on without members whose computers are lost, so that messages keep their places again.
 func (d *Dialogs) askRecover(room chat.Room) {
+	about := phrase.RecoverAbout
+	if room.Waiting.Restored {
+		about = phrase.RecoverOldAbout
+	}
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.Recover), kit.Tr(phrase.Cancel), kit.Tr(phrase.Recover),
-		kit.Paragraph(kit.Tr(phrase.RecoverAbout, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)}), theme.SizeNameText, theme.ColorNameForeground, false),
+		kit.Paragraph(kit.Tr(about, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)}), theme.SizeNameText, theme.ColorNameForeground, false),
 		func() {
 			s.Action.Disable()
 			d.Calls.Do(func(ctx context.Context) error { return d.Node.RecoverRoom(ctx, room.ID) }, s.Done)

@@ -1,0 +1,78 @@
+package use
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+)
+
+func roomLeaveCommand(env command.Env) *cobra.Command {
+	var erase, sure bool
+	cmd := &cobra.Command{Use: "leave NAME", Short: "Leave a room for good"}
+	cmd.Flags().BoolVar(&erase, "delete", false, "also delete its messages and files from this node")
+	cmd.Flags().BoolVar(&sure, "yes", false, "leave without a question, also as the only administrator")
+	flags := addClientFlags(cmd)
+	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
+		room, err := roomToLeave(ctx, env, c, args[0])
+		if err != nil {
+			return err
+		}
+		was, err := c.Room(ctx, room)
+		if err != nil {
+			return err
+		}
+		if was.Admin {
+			members, err := c.Members(ctx, room)
+			if err == nil && chat.IsLastAdmin(members) {
+				err = warnLastAdmin(ctx, env, &was, sure)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		if err := c.LeaveRoom(ctx, room); err != nil || !erase || was.State == chat.Archived {
+			return err
+		}
+		return c.DeleteRoom(ctx, room, false)
+	})
+	return cmd
+}
+
+// warnLastAdmin says what a room loses with its only administrator, and returns an error if the room is not to be left.
+// A person at a terminal is asked. A script goes on as in earlier versions, unless leaving would end a rule of the room.
+func warnLastAdmin(ctx context.Context, env command.Env, room *chat.Room, sure bool) error {
+	warning := fmt.Sprintf("You are the only administrator of %s. Without you, nobody can rename it or remove members, and you do not get the right back if you return.", room.Name)
+	if slices.Contains(room.Rules, chat.RuleAsk) {
+		warning += " The approval of newcomers ends: whoever has an invite can join."
+	}
+	if slices.Contains(room.Rules, chat.RuleClass) {
+		warning += " Every member can then invite people."
+	}
+	promote := fmt.Sprintf("To hand the room over first: tertulia members promote %.12s MEMBER", room.ID)
+	switch {
+	case !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err):
+		env.Tell(warning, promote)
+		fmt.Fprint(env.Err, "Leave all the same? [y/N] ")
+		answer, err := command.ReadLine(ctx, env.In)
+		if err != nil && !errors.Is(err, io.EOF) {
+			return err
+		}
+		if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(answer))) {
+			return chat.Errorf(chat.CodeConflict, "The room was not left.")
+		}
+	case !sure && len(room.Rules) > 0:
+		return chat.Errorf(chat.CodeConflict, "The room was not left. %s", warning).WithHint("To leave all the same, add --yes. %s", promote)
+	default:
+		env.Tell(warning, "")
+	}
+	return nil
+}

@@ -1,0 +1,217 @@
+package filecache
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+	"tertulia/storage/files"
+)
+
+const (
+	// DeliveryPeriod is for how long after its message an own file is offered to mailboxes, and warned of.
+	DeliveryPeriod = 30 * host.Day
+
+	uploadGrace       = 2 * time.Second // a file that is delivered within this time causes no warning
+	maxUploadWarnings = 10              // of a room; the oldest files come first
+)
+
+// Deliveries tracks who has the bytes of the files that were sent from this device, by its person or by a phone, or
+// from a linked device. A member that has a message need not have its file, so ticks and warnings depend on this.
+type Deliveries struct {
+	host    *host.Host
+	linked  *people.Linked
+	store   *files.Store
+	holders holders
+	prober  prober
+	since   func() time.Time // when this data directory began to record holders
+	mailed  sync.Map         // by room and mailbox: the set of files that the mailbox has reported as complete
+
+	mu   sync.Mutex
+	sent map[ordering.RoomID][]sentFile // the files for which peers are probed; elements are never modified
+}
+
+type sentFile struct {
+	entry   ordering.EntryID
+	id      files.ID
+	name    string
+	written time.Time
+	warnAt  time.Time
+}
+
+func newDeliveries(h *host.Host, linked *people.Linked, store *files.Store) *Deliveries {
+	ds := &Deliveries{host: h, linked: linked, store: store, holders: holders{store: h.Store}, sent: make(map[ordering.RoomID][]sentFile)}
+	ds.prober = prober{host: h, confirmed: ds.confirm, queues: make(map[ordering.DeviceKey]*probeQueue)}
+	started := time.Now().UnixMilli()
+	ds.since = sync.OnceValue(func() time.Time {
+		ctx := context.Background()
+		stored, err := h.Store.Get(ctx, host.SettingHoldersSince)
+		if ms, invalid := strconv.ParseInt(string(stored), 10, 64); invalid == nil {
+			return time.UnixMilli(ms)
+		}
+		if err == nil {
+			_ = h.Store.Put(ctx, host.SettingHoldersSince, strconv.AppendInt(nil, started, 10)) // the next start tries again
+		}
+		return time.UnixMilli(started)
+	})
+	return ds
+}
+
+// sentFileOf reports whether the holders of a message's file are tracked. Earlier versions recorded no holders. Of the
+// files that they sent, only the recent large ones are tracked, because members fetch small files without being asked.
+func (ds *Deliveries) sentFileOf(id ordering.EntryID, wallMS int64, f *ordering.File) (_ sentFile, tracked bool) {
+	if by := id.Origin.Device; f == nil || by != ds.host.Device && !ds.linked.Has(by) {
+		return sentFile{}, false
+	}
+	written, since := entrytext.WrittenAt(wallMS), ds.since()
+	if f.Size >= chat.DefaultFetchBelow {
+		since = since.Add(-DeliveryPeriod)
+	}
+	return sentFile{entry: id, id: files.ID(f.ID), name: f.Name, written: written}, !written.Before(since)
+}
+
+// Delivery says who has all of a file.
+type Delivery struct {
+	Holders []ordering.DeviceKey
+	People  int  // the members among Holders. Linked devices count once, and those of this node's person do not count
+	Mailed  bool // a mailbox of the room has the file
+	Fetched bool // one of these has the file, or a former member, a phone or a phone's host has downloaded it
+}
+
+// Of returns the delivery of a message's file. If that is not tracked, only Mailed is known.
+func (ds *Deliveries) Of(ctx context.Context, r *replica.Room, row *storage.Row) (_ Delivery, tracked bool) {
+	if row.Line.File == nil || r.IsArchive() {
+		return Delivery{}, false
+	}
+	f, tracked := ds.sentFileOf(row.ID, row.WallMS, row.Line.File)
+	f.id = files.ID(row.Line.File.ID)
+	return ds.deliveryOf(ctx, r.View(), f), tracked
+}
+
+func (ds *Deliveries) deliveryOf(ctx context.Context, v *roomview.View, f sentFile) Delivery {
+	to := Delivery{Holders: ds.holders.of(ctx, f.id)}
+	var persons []ordering.DeviceKey
+	for _, d := range to.Holders {
+		if first := v.FirstOf(d); v.Member[d] && first != v.FirstOf(ds.host.Device) && !slices.Contains(persons, first) {
+			persons = append(persons, first)
+		}
+		to.Fetched = to.Fetched || d == localReader || v.Former(d) && !ds.linked.Has(d)
+	}
+	// A mailbox can lose a file, so its latest answer overrides the record. It answers only for the files that are offered.
+	offered := f.entry.Origin.Device == ds.host.Device && time.Since(f.written) < DeliveryPeriod
+	for _, b := range v.Mailboxes {
+		answer, answered := ds.mailed.Load([2][32]byte{v.Meta.ID, b.Device})
+		whole, _ := answer.(map[files.ID]bool)
+		to.Mailed = to.Mailed || !b.Former && (whole[f.id] || !(answered && offered) && slices.Contains(to.Holders, b.Device))
+	}
+	to.People = len(persons)
+	to.Fetched = to.Fetched || to.People > 0 || to.Mailed
+	return to
+}
+
+// undelivered returns the recent files that the members of a room can get only while this node is online.
+func (ds *Deliveries) undelivered(ctx context.Context, v *roomview.View) (list []sentFile) {
+	if reason := v.Room.Waiting.Reason; !v.Inside() || v.Room.Members <= 1 && v.Room.Kind != chat.Direct || reason == chat.WaitOver || reason == chat.WaitBlocked {
+		return nil
+	}
+	for _, f := range ds.sentIn(v.Meta.ID) {
+		if f.entry.Origin.Device != ds.host.Device || time.Since(f.written) >= DeliveryPeriod {
+			continue
+		}
+		if to := ds.deliveryOf(ctx, v, f); to.People == 0 && !to.Mailed && ds.store.Has(f.id) {
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
+// Undelivered counts the recent files that the members of a room can get only while this node is online.
+func (ds *Deliveries) Undelivered(ctx context.Context, v *roomview.View) int {
+	return len(ds.undelivered(ctx, v))
+}
+
+// Warnings names the undelivered files of some rooms.
+func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all []chat.Warning) {
+	for _, v := range views {
+		late := slices.DeleteFunc(ds.undelivered(ctx, v), func(f sentFile) bool { return time.Now().Before(f.warnAt) })
+		for _, f := range late[:min(len(late), maxUploadWarnings)] {
+			all = append(all, chat.Warning{Kind: chat.WarnUpload, Room: v.Room.Name, RoomID: v.Room.ID, File: naming.OfFile(f.name)})
+		}
+	}
+	return all
+}
+
+// NoteMailed takes the set of a room's files that are complete at a mailbox. The caller must not modify it afterwards.
+func (ds *Deliveries) NoteMailed(ctx context.Context, room ordering.RoomID, mailbox ordering.DeviceKey, whole map[files.ID]bool) {
+	for _, f := range ds.sentIn(room) {
+		if whole[f.id] {
+			ds.confirm(ctx, f.id, mailbox)
+		}
+	}
+	old, answered := ds.mailed.Swap([2][32]byte{room, mailbox}, whole)
+	if before, _ := old.(map[files.ID]bool); !maps.Equal(before, whole) || !answered && len(ds.sentIn(room)) > 0 {
+		ds.notify(room)
+	}
+}
+
+// noteRead records that the caller has read the file of a message, if the caller or the author is on a phone and the
+// two are different people.
+func (ds *Deliveries) noteRead(ctx context.Context, r *replica.Room, row *storage.Row) {
+	f, tracked := ds.sentFileOf(row.ID, row.WallMS, row.Line.File)
+	other := r.View().Phones.Find(row.ClientKey) != nil
+	if g := host.PhoneOf(ctx); g != nil {
+		other = g.Key != nil && people.PersonKey(g.Key) != row.ClientKey
+	}
+	if tracked && other {
+		ds.confirm(ctx, f.id, localReader)
+	}
+}
+
+// confirm records that a device has all of a file.
+func (ds *Deliveries) confirm(ctx context.Context, id files.ID, d ordering.DeviceKey) {
+	added, err := ds.holders.add(ctx, id, d)
+	if err != nil {
+		ds.host.Log.Warn("could not store who has a file", "file", id.String(), "err", err)
+	}
+	if !added {
+		return
+	}
+	for room, list := range ds.allSent() {
+		if slices.ContainsFunc(list, func(f sentFile) bool { return f.id == id }) {
+			ds.notify(room)
+		}
+	}
+}
+
+func (ds *Deliveries) notify(room ordering.RoomID) {
+	ds.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{room.String(): chat.BeforeAll}})
+}
+
+// dropped stops tracking the messages with one of some files that were erased. No message names the files in unnamed.
+func (ds *Deliveries) dropped(ctx context.Context, list, unnamed []files.ID) error {
+	for room, sent := range ds.allSent() {
+		for _, f := range sent {
+			if !slices.Contains(list, f.id) {
+				continue
+			}
+			row, err := ds.host.Store.Find(ctx, room, ordering.OriginTag(f.entry.Origin), f.entry.Seq)
+			if errors.Is(err, storage.ErrNotFound) || err == nil && row.Line.File == nil {
+				ds.untrack(room, f.entry)
+			}
+		}
+	}
+	return ds.holders.forget(ctx, unnamed)
+}

@@ -1,0 +1,122 @@
+package filecache
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"tertulia/node/internal/host"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+	"tertulia/storage/files"
+)
+
+// The backoff of a probe. It outlasts fetchTurn, after which a peer that still downloads sends a request that restarts it.
+const (
+	firstProbePause = 100 * time.Millisecond
+	lastProbePause  = fetchTurn
+)
+
+// hasWhole asks a peer whether it has all of a file.
+func hasWhole(ctx context.Context, h *host.Host, room ordering.RoomID, d ordering.DeviceKey, id files.ID) (has bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, copyWait)
+	defer cancel()
+	err = h.Net.File(ctx, d, wire.FileRequest{Room: room, File: ordering.Hash(id), First: wire.IfWhole}, func(_ int, hashes []byte) error {
+		has = files.IDOf(hashes) == id
+		return nil
+	})
+	return has, err
+}
+
+// prober polls peers until they confirm a file, because the protocol has no message for a finished download. Each
+// peer with pending probes has its own goroutine, so that a slow peer delays no other.
+type prober struct {
+	host      *host.Host
+	confirmed func(context.Context, files.ID, ordering.DeviceKey)
+
+	mu     sync.Mutex
+	queues map[ordering.DeviceKey]*probeQueue
+}
+
+type probeQueue struct {
+	probes map[roomFile]probe // guarded by prober.mu
+	added  chan struct{}      // buffered; signals a new probe
+}
+
+type roomFile struct {
+	room ordering.RoomID
+	file files.ID
+}
+
+type probe struct {
+	due   time.Time
+	pause time.Duration // before the next attempt; above lastProbePause there is none
+}
+
+// schedule probes a peer for a file soon, and with retry repeats that with a backoff.
+func (p *prober) schedule(d ordering.DeviceKey, f roomFile, retry bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	q := p.queues[d]
+	if q == nil {
+		q = &probeQueue{probes: make(map[roomFile]probe), added: make(chan struct{}, 1)}
+		p.queues[d] = q
+		p.host.Go(func(ctx context.Context) { p.run(ctx, d, q) })
+	}
+	next := probe{due: time.Now().Add(firstProbePause), pause: firstProbePause}
+	if _, pending := q.probes[f]; !retry && !pending {
+		next.pause = 2 * lastProbePause
+	}
+	q.probes[f] = next
+	select {
+	case q.added <- struct{}{}:
+	default:
+	}
+}
+
+// run sends the probes of one peer until none is left.
+func (p *prober) run(ctx context.Context, d ordering.DeviceKey, q *probeQueue) {
+	for {
+		f, next, ok := p.earliest(d, q)
+		if !ok {
+			return
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-q.added:
+			continue
+		case <-time.After(time.Until(next.due)):
+		}
+		has, err := hasWhole(ctx, p.host, f.room, d, f.file)
+		if has {
+			p.confirmed(ctx, f.file, d)
+		}
+		p.mu.Lock()
+		switch {
+		case err != nil && p.host.Connections.SessionOf(d) == 0:
+			clear(q.probes) // they are scheduled again when the peer connects
+		case !has && q.probes[f] != next: // it was rescheduled during the request
+		case has || next.pause > lastProbePause:
+			delete(q.probes, f)
+		default:
+			q.probes[f] = probe{due: time.Now().Add(next.pause), pause: 2 * next.pause}
+		}
+		p.mu.Unlock()
+	}
+}
+
+// earliest returns the probe that is due first. It removes a queue that is empty.
+func (p *prober) earliest(d ordering.DeviceKey, q *probeQueue) (f roomFile, first probe, ok bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for key, x := range q.probes {
+		if !ok || x.due.Before(first.due) {
+			f, first, ok = key, x, true
+		}
+	}
+	if !ok {
+		delete(p.queues, d)
+	}
+	return f, first, ok
+}

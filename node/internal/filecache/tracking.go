@@ -1,0 +1,112 @@
+package filecache
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+	"tertulia/storage/files"
+)
+
+// A peer is probed for a tracked file when the file is sent, when the peer requests the file, and when the peer connects.
+
+// resume tracks the files of DeliveryPeriod, and those among newest, which lists a room's last files from the newest on.
+func (ds *Deliveries) resume(ctx context.Context, r *replica.Room, newest []storage.Row) error {
+	add := func(row *storage.Row) {
+		if f, tracked := ds.sentFileOf(row.ID, row.WallMS, row.Line.File); tracked {
+			ds.track(ctx, r, f, false)
+		}
+	}
+	for _, row := range slices.Backward(newest) {
+		add(&row)
+	}
+	if len(newest) == lastFiles {
+		for row, err := range ds.host.Store.FilesSince(ctx, r.ID, time.Now().Add(-DeliveryPeriod)) {
+			if err != nil {
+				return err
+			}
+			add(&row)
+		}
+	}
+	if len(ds.sentIn(r.ID)) > 0 {
+		ds.notify(r.ID)
+	}
+	return nil
+}
+
+// came tracks the file of a message that was just stored.
+func (ds *Deliveries) came(r *replica.Room, e *ordering.Entry, file *ordering.File) {
+	f, tracked := ds.sentFileOf(e.ID(), e.WallMS, file)
+	if !tracked {
+		return
+	}
+	f.warnAt = time.Now().Add(uploadGrace)
+	ds.track(context.Background(), r, f, true)
+	ds.host.Go(func(ctx context.Context) {
+		select {
+		case <-ctx.Done():
+		case <-time.After(uploadGrace):
+			if slices.Contains(ds.undelivered(ctx, r.View()), f) {
+				ds.host.Notify(chat.Changes{Node: true})
+			}
+		}
+	})
+}
+
+// track adds a file, and probes the connected peers for it.
+func (ds *Deliveries) track(ctx context.Context, r *replica.Room, f sentFile, retry bool) {
+	ds.mu.Lock()
+	if !slices.ContainsFunc(ds.sent[r.ID], func(o sentFile) bool { return o.entry == f.entry }) {
+		ds.sent[r.ID] = append(ds.sent[r.ID], f)
+	}
+	ds.mu.Unlock()
+	for d := range ds.host.Connections.Where(func(host.Peer) bool { return true }) {
+		ds.probe(ctx, r, d, f.id, retry)
+	}
+}
+
+func (ds *Deliveries) untrack(room ordering.RoomID, entry ordering.EntryID) {
+	ds.mu.Lock()
+	ds.sent[room] = slices.DeleteFunc(slices.Clone(ds.sent[room]), func(f sentFile) bool { return f.entry == entry })
+	ds.mu.Unlock()
+	ds.notify(room)
+}
+
+// connected probes a peer for the files of a room.
+func (ds *Deliveries) connected(ctx context.Context, r *replica.Room, d ordering.DeviceKey) {
+	for _, f := range ds.sentIn(r.ID) {
+		ds.probe(ctx, r, d, f.id, false)
+	}
+}
+
+// requested probes a peer that is downloading a file.
+func (ds *Deliveries) requested(r *replica.Room, d ordering.DeviceKey, id files.ID) {
+	if slices.ContainsFunc(ds.sentIn(r.ID), func(f sentFile) bool { return f.id == id }) {
+		ds.probe(context.Background(), r, d, id, true)
+	}
+}
+
+func (ds *Deliveries) probe(ctx context.Context, r *replica.Room, d ordering.DeviceKey, id files.ID, retry bool) {
+	if v := r.View(); v.Keeps(d) && v.Meta.State != roomview.StateLeft && !slices.Contains(ds.holders.of(ctx, id), d) {
+		ds.prober.schedule(d, roomFile{r.ID, id}, retry)
+	}
+}
+
+func (ds *Deliveries) sentIn(room ordering.RoomID) []sentFile {
+	ds.mu.Lock()
+	defer ds.mu.Unlock()
+	return ds.sent[room]
+}
+
+func (ds *Deliveries) allSent() map[ordering.RoomID][]sentFile {
+	ds.mu.Lock()
+	defer ds.mu.Unlock()
+	return maps.Clone(ds.sent)
+}

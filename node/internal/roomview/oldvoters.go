@@ -1,0 +1,43 @@
+package roomview
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+	core "tertulia/ordering/room"
+)
+
+// A vote belongs to one instance of a device. A device that was restored from a backup, or moved, may return as a
+// new instance. It then seems to be online, but its old instance still has the vote and never answers.
+
+// isOldInstance reports whether a voter's device has returned as another instance that has no vote.
+func (v *View) isOldInstance(voter ordering.Origin) bool {
+	replaces := func(o ordering.Origin) bool {
+		return o.Device == voter.Device && !slices.Contains(v.Order.Voters, o) && !slices.Contains(v.Order.Outgoing, o)
+	}
+	return replaces(v.Origin) || slices.ContainsFunc(v.Order.Replicas, func(r core.Replica) bool { return replaces(r.Origin) })
+}
+
+// oldVoters returns the old instances among the voters, if the other voters are no majority. Only a recovery (P11)
+// helps then. Devices that settle the order are left out, because their repair differs (M13).
+func (v *View) oldVoters() []ordering.Origin {
+	for _, half := range [][]ordering.Origin{v.Order.Voters, v.Order.Outgoing} {
+		old := slices.DeleteFunc(slices.Clone(half), func(o ordering.Origin) bool {
+			return !v.isOldInstance(o) || !v.Member[o.Device] || slices.Contains(v.Settlers, o.Device)
+		})
+		if len(old) > 0 && 2*len(old) >= len(half) && len(v.Order.WaitingFor) > 0 {
+			return old
+		}
+	}
+	return nil
+}
+
+// waitingForOld tells that a room waits for old instances. It has no names if one of them is of this device.
+func (v *View) waitingForOld(old []ordering.Origin) chat.Waiting {
+	w := chat.Waiting{Reason: chat.WaitReturn, Restored: true}
+	if !slices.ContainsFunc(old, func(o ordering.Origin) bool { return o.Device == v.Origin.Device }) {
+		w.Members = v.TitlesOf(old)
+	}
+	return w
+}
