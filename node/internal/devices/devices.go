@@ -29,7 +29,7 @@ import (
 
 // One person on several devices. All have the person's key, and each is a member of its own in the
 // person's rooms. This file links and removes them, sync.go keeps them alike, letters.go does
-// so through a mailbox, and rooms.go has what rooms see of them.
+// so through a mailbox, rooms.go has what rooms see of them, and leaving.go follows the person out of a room.
 
 // Devices are those of this node's person.
 type Devices struct {

@@ -37,7 +37,7 @@ func (ds *Devices) Run(ctx context.Context) {
 	}
 	changes, talks, posts := ds.host.Changes(ctx), make(map[ordering.DeviceKey]talk), make(map[route]post)
 	for ctx.Err() == nil {
-		if err := errors.Join(ds.Edit(ctx, ds.observe), ds.follow(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
+		if err := errors.Join(ds.Edit(ctx, ds.observe), ds.noteFarewells(ctx), ds.follow(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)
 		}
 		ds.recoverStranded()
