@@ -49,6 +49,14 @@ func (g *gallery) AddFile(ctx context.Context, name string, file io.Reader, o ch
 	return id, err
 }
 
+// Send refuses a file called "busy" until it has been added a second time.
+func (g *gallery) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
+	if strings.HasPrefix(d.File, "busy") && len(g.Said("add file busy")) < 2 {
+		return chat.Sent{}, chat.Errorf(chat.CodeBusy, "Too many files are fetched already.")
+	}
+	return g.Node.Send(ctx, d)
+}
+
 // inGallery is a window with so many messages, of which some have a file.
 func inGallery(t *testing.T, count int, file []byte, files map[int]chat.File) (*fakenode.Node, *stage) {
 	t.Helper()
@@ -127,15 +135,19 @@ func TestAFileThatFailsStaysInTheSheetAndCancelSendsNothing(t *testing.T) {
 	}
 }
 
-func TestAFileThatTheNodeCannotCleanIsSentOnlyAfterAWarning(t *testing.T) {
+func TestNoFileOfABatchIsSentBeforeADamagedOneIsWarnedOf(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
-	s.win.uploads.AttachPaths([]string{tempFile(t, "cut")})
-	s.untilAttached(1)
+	s.win.uploads.AttachPaths([]string{tempFile(t, "whole"), tempFile(t, "cut")})
+	s.untilAttached(2)
 	s.Press(phrase.Send)
-	s.Until("the warning", func() bool { return strings.Contains(s.Words(), phrase.KeepsPlace) })
+	s.Until("the warning", func() bool { return strings.Contains(s.Words(), phrase.KeepsPlaceDamaged) })
+	if sent := n.Said("send"); len(sent) > 0 {
+		t.Errorf("before the warning it sent %q", sent)
+	}
 	s.Press(phrase.Send)
 	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
-	s.Said(n, "send", "send ")
+	s.Said(n, "send", "send ", "send ")
+	s.Said(n, "add file", "add file whole false", "add file cut false")
 }
 
 // clickFile clicks on the file of a message in view.

@@ -27,7 +27,7 @@ func TestSeveralFilesAreChosenByKeysAndATIFFIsWarnedOf(t *testing.T) {
 		c.Picker.Entry.TypedKey(&fyne.KeyEvent{Name: key})
 	}
 	s.Press(phrase.Open)
-	if files := s.untilAttached(2).Files; files[0].Telling || !strings.Contains(s.Words(), phrase.KeepsPlace) {
+	if files := s.untilAttached(2).Files; files[0].Uncleaned != "" || !strings.Contains(s.Words(), phrase.KeepsPlace) {
 		t.Errorf("the sheet says %q", s.Words())
 	}
 }

@@ -32,7 +32,7 @@ func photo(t *testing.T, width, height int) []byte {
 var aPhoto = chat.File{Name: "a.jpg", Type: "image/jpeg", Size: 9, State: chat.FileHere}
 
 func TestAPictureThatComesMovesNothing(t *testing.T) {
-	for _, file := range [][]byte{photo(t, 600, 700), []byte("GIF89a\x50\xc3\x50\xc3\x00\x00\x00")} {
+	for _, file := range [][]byte{photo(t, 600, 700), []byte("GIF89a\x50\xc3\x50\xc3\x00\x00\x00"), photo(t, 600, 700)[:900]} {
 		coming := aPhoto
 		coming.State, coming.Width, coming.Height = chat.FileComing, 600, 700
 		here := coming
@@ -43,6 +43,9 @@ func TestAPictureThatComesMovesNothing(t *testing.T) {
 		s.Until("the picture, or that it is none", func() bool {
 			if file[0] == 'G' {
 				return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == phrase.BadPicture })
+			}
+			if len(file) == 900 {
+				return slices.ContainsFunc(s.win.Words(), func(w Word) bool { return w.Text == phrase.DamagedPicture })
 			}
 			return s.win.room.List.Views["m/18"].Shown > 0
 		})

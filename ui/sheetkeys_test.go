@@ -78,7 +78,7 @@ func TestTheSheetKeepsItsFilesAndCaptionWhileTheyAreSent(t *testing.T) {
 
 func TestAFailureLeavesOnlyWhatWasNotSent(t *testing.T) {
 	n, s := inGallery(t, 3, nil, nil)
-	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "cut")})
+	s.win.uploads.AttachPaths([]string{tempFile(t, "a"), tempFile(t, "busy")})
 	test.Type(s.untilAttached(2).Caption, "look")
 	s.Press(phrase.Send)
 	s.untilAttached(1)

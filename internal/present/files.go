@@ -1,6 +1,9 @@
 package present
 
 import (
+	"errors"
+	"image/jpeg"
+	"image/png"
 	"slices"
 
 	"tertulia/chat"
@@ -43,4 +46,14 @@ func FileStatus(lang locale.Language, f *chat.File) string {
 		return lang.Tr(phrase.FileInvalid)
 	}
 	return lang.Tr(phrase.FileDisk)
+}
+
+// BadPictureText says why a picture is not shown. err is that of picture.Decode. A WebP file is never called damaged,
+// because its decoder has the same errors for the variants that it does not support.
+func BadPictureText(lang locale.Language, f *chat.File, err error) string {
+	unsupported := errors.As(err, new(jpeg.UnsupportedError)) || errors.As(err, new(png.UnsupportedError)) || f.Type == "image/webp"
+	if errors.Is(err, picture.ErrBroken) && !unsupported {
+		return lang.Tr(phrase.DamagedPicture)
+	}
+	return lang.Tr(phrase.BadPicture)
 }

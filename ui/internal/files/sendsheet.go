@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"errors"
 	"slices"
 	"strings"
 
@@ -108,8 +107,8 @@ func (s *SendSheet) update() {
 		remove := kit.NewIconButton("", theme.DeleteIcon(), func() { s.Remove(u) })
 		kit.SetEnabled(remove, idle)
 		s.list.Add(container.NewBorder(nil, nil, nil, kit.Padded(0, 0, 0, 10, container.NewCenter(remove)), s.line(u)))
-		if u.Telling {
-			s.list.Add(kit.Paragraph(kit.Tr(phrase.KeepsPlace), theme.SizeNameCaptionText, theme.ColorNameError, false))
+		if u.Uncleaned != "" {
+			s.list.Add(kit.Paragraph(kit.Tr(uncleanedText(u.Uncleaned)), theme.SizeNameCaptionText, theme.ColorNameError, false))
 		}
 	}
 	kit.SetVisible(s.Metadata, slices.ContainsFunc(s.Files, func(u *Upload) bool { return u.filmed }))
@@ -174,24 +173,62 @@ func (s *SendSheet) send() {
 	s.Progress.SetValue(0)
 	s.Progress.Show()
 	s.update()
-	s.sendFrom(0)
+	s.addFrom(0, false)
 }
 
-// sendFrom sends file i, and then those after it.
-func (s *SendSheet) sendFrom(i int) {
-	s.chooseAlbum(s.Files[i:])
-	u, d, o := s.Files[i], s.draft, chat.FileOptions{KeepMetadata: s.Metadata.Checked}
-	if d.Text = ""; i == 0 {
-		d.Text = strings.TrimSpace(s.Caption.Text)
+// addFrom hands file i and those after it to the node, which checks them. No message is sent before the node has all
+// files, and none is sent if it finds something of which the sheet has not warned yet.
+func (s *SendSheet) addFrom(i int, newWarning bool) {
+	o := chat.FileOptions{KeepMetadata: s.Metadata.Checked}
+	for i < len(s.Files) && s.Files[i].added != "" && s.Files[i].addedWhole == o.KeepMetadata {
+		i++
 	}
-	before, all := sizeOf(s.Files[:i]), max(sizeOf(s.Files), 1)
-	s.stop = s.calls.Try(func(ctx context.Context) error {
-		return u.send(ctx, s.node, d, o, func(bytes int64) {
+	switch {
+	case i == len(s.Files) && newWarning:
+		s.pause(nil)
+		return
+	case i == len(s.Files):
+		s.sendFrom(0)
+		return
+	}
+	u, before, all := s.Files[i], sizeOf(s.Files[:i]), max(sizeOf(s.Files), 1)
+	var added string
+	var uncleaned chat.Uncleaned
+	s.stop = s.calls.Try(func(ctx context.Context) (err error) {
+		added, uncleaned, err = u.add(ctx, s.node, o, func(bytes int64) {
 			s.calls.Post(func() { s.Progress.SetValue(float64(before+bytes) / float64(all)) })
 		})
+		return err
 	}, func(err error) {
 		if err != nil {
-			s.failAt(i, err)
+			s.pause(err)
+			return
+		}
+		newWarning = newWarning || uncleaned != "" && u.Uncleaned == ""
+		u.added, u.addedWhole, u.Uncleaned = added, o.KeepMetadata, cmp.Or(uncleaned, u.Uncleaned)
+		s.addFrom(i+1, newWarning)
+	})
+}
+
+// sendFrom sends the messages of file i and of those after it. After a failure, the sheet keeps the unsent files.
+func (s *SendSheet) sendFrom(i int) {
+	s.chooseAlbum(s.Files[i:])
+	d := s.draft
+	if d.Text, d.File, d.ClientID = "", s.Files[i].added, rand.Text(); i == 0 {
+		d.Text = strings.TrimSpace(s.Caption.Text)
+	}
+	s.stop = s.calls.Try(func(ctx context.Context) error {
+		_, err := s.node.Send(ctx, d)
+		return err
+	}, func(err error) {
+		if err != nil {
+			if s.Files = s.Files[i:]; i > 0 {
+				s.Caption.SetText("") // it went with the first file
+			}
+			for _, u := range s.Files {
+				u.added = "" // a node that restarts deletes the files that no message names
+			}
+			s.pause(err)
 			return
 		}
 		s.draft.ReplyTo = ""
@@ -204,17 +241,24 @@ func (s *SendSheet) sendFrom(i int) {
 	})
 }
 
-// failAt leaves file i and those after it in the sheet, and says why it was not sent.
-func (s *SendSheet) failAt(i int, err error) {
-	if s.Files = s.Files[i:]; i > 0 {
-		s.Caption.SetText("") // it went with the first file
-	}
-	telling := errors.Is(err, errTelling) // the sheet warns of it, and the person decides
-	s.Files[0].Telling = s.Files[0].Telling || telling
+// pause gives the sheet back to the person, with an error or a new warning.
+func (s *SendSheet) pause(err error) {
 	s.Progress.Hide()
-	if s.update(); !telling {
+	if s.update(); err != nil {
 		s.Notice.Fail(sheets.ReadError(err))
 	}
+}
+
+// uncleanedText says why a file keeps its place and camera.
+func uncleanedText(why chat.Uncleaned) string {
+	switch why {
+	case chat.UncleanedDamaged:
+		return phrase.KeepsPlaceDamaged
+	case chat.UncleanedPart:
+		return phrase.KeepsPlacePart
+	case chat.UncleanedFormat:
+	}
+	return phrase.KeepsPlace
 }
 
 func sizeOf(files []*Upload) (bytes int64) {

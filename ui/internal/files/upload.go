@@ -3,7 +3,6 @@ package files
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
 	"errors"
 	"image"
 	"io"
@@ -24,14 +23,15 @@ const (
 	progressEvery = 100 * time.Millisecond
 )
 
-var errTelling = errors.New("not cleaned, and the person was not warned")
-
 // Upload is a file that is about to be sent.
 type Upload struct {
 	chat.File
-	filmed  bool // a camera may have made it
-	Telling bool // its place and camera cannot be taken out
-	open    func() (io.ReadCloser, error)
+	filmed    bool           // a camera may have made it
+	Uncleaned chat.Uncleaned // why its place and camera cannot be removed; the sheet warns of that
+	open      func() (io.ReadCloser, error)
+
+	added      string // the node's name for the file, once the node has it
+	addedWhole bool   // it was added with its metadata
 }
 
 // fileUpload looks at a file.
@@ -50,7 +50,9 @@ func fileUpload(path string) (*Upload, error) {
 	head, err := u.read(picture.HeadBytes)
 	u.Type = picture.MediaType(head)
 	u.filmed = strings.HasPrefix(u.Type, "image/") || picture.HasBoxes(head)
-	u.Telling = picture.KeepsPlace(head)
+	if picture.KeepsPlace(head) {
+		u.Uncleaned = chat.UncleanedFormat
+	}
 	return u, err
 }
 
@@ -85,25 +87,17 @@ func previewOf(_ context.Context, u *Upload) (image.Image, error) {
 	return picture.Decode(file, pictures.PixelsAPoint*previewWidth)
 }
 
-// send sends the file with a message, unless ctx ends before the node has all of it. It tells how many bytes that has.
-// The error is errTelling if only the node finds that the file cannot be cleaned.
-func (u *Upload) send(ctx context.Context, node Node, d chat.Draft, o chat.FileOptions, tell func(bytes int64)) error {
+// add hands the file to the node, and tells how many bytes the node has. It returns the name for a chat.Draft, and
+// why the file's place and camera were not removed, if so.
+func (u *Upload) add(ctx context.Context, node Node, o chat.FileOptions, tell func(bytes int64)) (string, chat.Uncleaned, error) {
 	file, err := u.open()
 	if err != nil {
-		return err
+		return "", "", err
 	}
 	defer file.Close()
 	o.Uncleaned = new(chat.Uncleaned)
-	d.File, err = node.AddFile(ctx, u.Name, &meter{ctx: ctx, from: file, tell: tell}, o)
-	if err = errors.Join(err, ctx.Err()); err != nil {
-		return err
-	}
-	if *o.Uncleaned != "" && !u.Telling {
-		return errTelling
-	}
-	d.ClientID = rand.Text()
-	_, err = node.Send(ctx, d)
-	return err
+	name, err := node.AddFile(ctx, u.Name, &meter{ctx: ctx, from: file, tell: tell}, o)
+	return name, *o.Uncleaned, errors.Join(err, ctx.Err())
 }
 
 // meter reads until ctx ends, and tells now and then how far it is.

@@ -118,7 +118,7 @@ func (v *viewer) show(m *chat.Message) {
 		v.Zoom.Set(sizes)
 		v.play()
 		if kit.SetParagraph(v.status, ""); pictures.IsNoPicture(err) {
-			kit.SetParagraph(v.status, kit.Tr(phrase.BadPicture))
+			kit.SetParagraph(v.status, present.BadPictureText(kit.Lang(), m.File, err))
 		} else {
 			v.notice.Fail(err)
 		}

@@ -1,6 +1,7 @@
 package messages
 
 import (
+	"cmp"
 	"image"
 	"image/color"
 
@@ -10,7 +11,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
@@ -124,7 +124,7 @@ func (v *rowView) bindPictures(s *Shape, m Metrics) {
 			v.show(p.Image, at.X, at.Y, size.Width, size.Height)
 		}
 		if broken {
-			v.bindAbsent(&t.File, kit.Tr(phrase.BadPicture), at, size, shown == nil, m)
+			v.bindAbsent(&t.File, present.BadPictureText(kit.Lang(), &t.File, cmp.Or(v.gallery.Pictures.Err(p.file), v.gallery.tiles.Err(p.file))), at, size, shown == nil, m)
 		} else if t.State != chat.FileHere {
 			v.bindAbsent(&t.File, present.FileStatus(kit.Lang(), &t.File), at, size, shown == nil, m)
 		}

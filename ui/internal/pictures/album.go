@@ -35,6 +35,7 @@ type Album[K comparable] struct {
 type Slot[K comparable] struct {
 	key     K
 	picture image.Image // nil if it cannot be shown
+	err     error       // why it cannot be shown
 	done    bool
 }
 
@@ -50,6 +51,14 @@ func (a *Album[K]) Get(key K) (p image.Image, broken bool) {
 	a.Slots = append(a.Slots, s)
 	a.readNext()
 	return s.picture, s.done && s.picture == nil
+}
+
+// Err returns why a picture is broken, or nil if the album does not know.
+func (a *Album[K]) Err(key K) error {
+	if i := slices.IndexFunc(a.Slots, func(s *Slot[K]) bool { return s.key == key }); i >= 0 {
+		return a.Slots[i].err
+	}
+	return nil
 }
 
 // Trim drops the pictures that are out of view, except for so many that were asked for last.
@@ -92,7 +101,7 @@ func (a *Album[K]) readNext() {
 			a.Slots = slices.DeleteFunc(a.Slots, func(other *Slot[K]) bool { return other == s })
 			return
 		}
-		if s.done = true; err == nil {
+		if s.done, s.err = true, err; err == nil {
 			s.picture = p
 		}
 		a.OnRead(s.key)
