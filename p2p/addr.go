@@ -113,14 +113,14 @@ func (b *base) infos(addrs []string) []peer.AddrInfo {
 	return infos
 }
 
-// Addrs returns the full multiaddrs under which this node may be reached, those of the
+// Addrs returns the full multiaddrs under which this node may be reached, those of its DNS name and the
 // default route first and those of the loopback interface last.
 func (b *base) Addrs() []string {
 	return discovery.Full(peer.AddrInfo{ID: b.host.ID(), Addrs: b.own.Sort(b.host.Addrs())})
 }
 
 // AddrsOf returns the addresses that a device signed last or, if there are none, all that
-// are known of it. Those on which it is connected come first.
+// are known of it. Those under a DNS name and those on which it is connected come first.
 func (b *base) AddrsOf(d ordering.DeviceKey) []string {
 	info := discovery.Latest(b.host, idOf(d))
 	var used, others []ma.Multiaddr
@@ -128,7 +128,7 @@ func (b *base) AddrsOf(d ordering.DeviceKey) []string {
 	for _, a := range info.Addrs {
 		switch {
 		case linklocal.Is(a):
-		case slices.ContainsFunc(conns, func(c network.Conn) bool { return netaddr.IP(c.RemoteMultiaddr()) == netaddr.IP(a) }):
+		case netaddr.Name(a) != "", slices.ContainsFunc(conns, func(c network.Conn) bool { return netaddr.IP(c.RemoteMultiaddr()) == netaddr.IP(a) }):
 			used = append(used, a)
 		default:
 			others = append(others, a)

@@ -70,7 +70,12 @@ func New(cfg Config) (*Network, error) {
 // listen makes the host and everything that listens on it.
 func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	b.mdns = discovery.NewMDNS(idOf(b.self), func(found discovery.Neighbour) { n.heardNearby(found) })
-	roaming := []libp2p.Option{libp2p.AddrsFactory(b.own.Renew), libp2p.SwarmOpts(swarm.WithDialRanker(b.rank))}
+	b.own.Name = dnsName(b.cfg)
+	resolver, err := b.newResolver()
+	if err != nil {
+		return nil, err
+	}
+	roaming := []libp2p.Option{libp2p.AddrsFactory(b.own.Renew), libp2p.SwarmOpts(swarm.WithDialRanker(b.rank)), resolver}
 	if !netaddr.OnlyLoopback(b.cfg.Listen) {
 		roaming = append(roaming, libp2p.NATManager(b.mapPorts))
 	}
@@ -107,6 +112,9 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	held, err := newPlaces(b)
 	if err != nil {
 		return nil, err
+	}
+	if b.own.Name != "" {
+		held.tellAddrs() // the host has signed its addresses before the ports of the name were known
 	}
 	k := &keeper{base: b, peers: p, records: r, places: held, hello: hello, dials: make(chan struct{}, maxDials)}
 	k.health.Store(&Health{DiskOK: true})

@@ -28,6 +28,11 @@ type Config struct {
 	// Listen has multiaddrs that replace the default of all interfaces. Port 0 in them
 	// means Port.
 	Listen []string
+	// DNSName is a name under which others reach this node, as NAME or NAME:PORT. The node announces it before
+	// its IP addresses. The default is the first name in Listen.
+	DNSName string
+	// LookupIP resolves the DNS names of peers. The default is the system's resolver.
+	LookupIP func(ctx context.Context, name string) ([]net.IPAddr, error)
 	// Bootstrap makes the node serve others: relay, DHT, NAT checks.
 	Bootstrap     bool
 	NoMDNS, NoDHT bool

@@ -22,6 +22,7 @@ const formerLasts = 2 * time.Minute
 // Own makes the addresses of this node from the interfaces as they are now.
 type Own struct {
 	*netwatch.Watcher
+	Name string // the DNS name of the node as SplitName reads it, or ""; set before the host starts
 
 	mu     sync.Mutex
 	listen []ma.Multiaddr           // of the host; nil until it listens
@@ -85,11 +86,12 @@ func (o *Own) Announced() []ma.Multiaddr {
 
 // Renew is the host's address factory. It replaces the addresses of interfaces in libp2p's list by the present
 // ones. Those for containers are left out if there is a better one: elsewhere they lead to the dialler itself.
+// The addresses under the DNS name come first.
 func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 	state, now := o.State(), time.Now()
-	local := o.local()
+	named, local := o.named(), o.local()
 	if len(local) == 0 {
-		return addrs
+		return append(named, addrs...)
 	}
 	kindOf := func(a ma.Multiaddr) netwatch.Kind { return state[max(0, state.Index(IP(a)))].Kind }
 	if len(state) > 0 && kindOf(local[0]) < netwatch.Guests {
@@ -101,18 +103,21 @@ func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 		o.had[a.Addr()] = now
 	}
 	maps.DeleteFunc(o.had, func(_ netip.Addr, at time.Time) bool { return now.Sub(at) > formerLasts })
-	return append(local, slices.DeleteFunc(slices.Clone(addrs), func(a ma.Multiaddr) bool {
+	return slices.Concat(named, local, slices.DeleteFunc(slices.Clone(addrs), func(a ma.Multiaddr) bool {
 		_, had := o.had[IP(a)]
 		return had && !IsRelayed(a)
-	})...)
+	}))
 }
 
-// Sort puts the most useful of this node's addresses first: those of the default routes, then those at routers
-// and relays, then those of other interfaces.
+// Sort puts the most useful of this node's addresses first: those under its DNS name, then those of the default
+// routes, then those at routers and relays, then those of other interfaces.
 func (o *Own) Sort(addrs []ma.Multiaddr) []ma.Multiaddr {
 	state := o.State()
 	routes := len(state.Routes())
 	rank := func(a ma.Multiaddr) int {
+		if Name(a) != "" {
+			return -1
+		}
 		if i := state.Index(IP(a)); i >= 0 && !IsRelayed(a) {
 			return 2*i + 1
 		}
