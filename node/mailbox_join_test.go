@@ -68,6 +68,38 @@ func TestANewcomerJoinsWithoutMeetingAMember(t *testing.T) {
 	ana.again().untilRead("here I am", func(chat.Message) bool { return true })
 }
 
+func TestANewcomerWhoIsAwayHasTheNameFromTheRequest(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	must(0, bob.SetUsername(t.Context(), "Bob"))(t)
+	box, link := postOffice(t, "box")
+	ana.uses(link, false, bob)
+	invite := ana.invite(chat.InviteOptions{})
+	ana.until("it knows Bob", func() bool { return ana.inner().View().TitleOf(bob.device()) == "Bob" })
+	ana.untilKept(box, lobby)
+	ana.stop()
+	bob.stop()
+
+	titles := map[*rig]string{}
+	for name, title := range map[string]string{"Cleo": "Cleo", "Bob": "Bob (host-Bob)"} {
+		newcomer := start(t, loopback(t, "host-"+name))
+		must(0, newcomer.SetUsername(t.Context(), name))(t)
+		must(newcomer.JoinRoom(t.Context(), invite))(t)
+		newcomer.until("its request waits", func() bool { return newcomer.state(lobby).Waiting.Reason == chat.WaitMailbox })
+		newcomer.stop()
+		titles[newcomer] = title
+	}
+	for _, member := range []*rig{ana, bob, bob} { // the one that admits, another, and that one after a restart
+		member = member.again()
+		for newcomer, title := range titles {
+			member.until("the newcomer is "+title, func() bool { return member.inner().View().TitleOf(newcomer.device()) == title })
+		}
+		member.untilKept(box, lobby)
+		member.stop()
+	}
+}
+
 func TestAMailboxRemembersThatANewcomerWasRefused(t *testing.T) {
 	t.Parallel()
 	ana, bob := strict(t)

@@ -47,6 +47,8 @@ const (
 	SettingMailboxes = "mailboxes"      // those of the person, as JSON
 	SettingMailedBy  = "mailboxes/"     // + room id + "/" + peer id: which choice of that mailbox is in force in the room
 
+	SettingJoinerName = "joiner/" // + room id + "/" + device in hex + "/" + the reporting device in hex: the name that a newcomer gave
+
 	SettingPagePort   = "phones/port"       // of the page, in decimal
 	SettingInstallers = "phones/installers" // the folder whose installers the page offers
 	SettingAddress    = "phones/address/"   // + its id: an address of the page, as JSON

@@ -39,6 +39,7 @@ type errand struct {
 	session  uint64
 	newcomer ordering.DeviceKey // zero: the room itself is shown
 	invite   ordering.InviteKey
+	person   string // a newcomer may give a name only when it asks again
 }
 
 // errands has an attempt for each errand, which reports whether that is done.

@@ -167,7 +167,7 @@ func (k *Desk) planNewcomers(ctx context.Context, due errands) error {
 			continue
 		}
 		for _, d := range to {
-			due[errand{r.ID, d, peers[d].Session, c.Request.Origin.Device, c.Request.Invite}] = func(ctx context.Context) bool { return k.passOn(ctx, c, d) }
+			due[errand{r.ID, d, peers[d].Session, c.Request.Origin.Device, c.Request.Invite, c.Request.Person}] = func(ctx context.Context) bool { return k.passOn(ctx, c, d) }
 		}
 	}
 	return errs

@@ -105,6 +105,7 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 
 // letIn writes the Admit entry, and answers when it is durable.
 func (r *Room) letIn(c Joiner, answer chan<- wire.JoinReply) {
+	r.reportName(c)
 	a := ordering.Admit{Device: c.Device, Invite: c.Invite, Name: c.Node}
 	r.outbox.Say(Act(ordering.KindAdmit, a.Encode(), func(_ ordering.Ref, _ bool, err error) {
 		if err != nil {

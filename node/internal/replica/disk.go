@@ -270,7 +270,8 @@ func (r *Room) learn(accepted []dag.Accepted, keys []ordering.RoomKey) {
 			r.keys.take(e, r.core.Graph())
 			if e.Kind == ordering.KindAdmit {
 				if m, err := ordering.DecodeAdmit(e.Body); err == nil && m.Device != r.Host.Device {
-					r.Host.Emit(chat.Event{Type: chat.EventPeer, NodeID: m.Name, Title: m.Name, State: string(chat.PeerJoined)})
+					title := cmp.Or(r.lines.joiners.of(r.core.Graph(), m.Device), m.Name)
+					r.Host.Emit(chat.Event{Type: chat.EventPeer, NodeID: m.Name, Title: title, State: string(chat.PeerJoined)})
 				}
 			}
 		}

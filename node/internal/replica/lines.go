@@ -24,6 +24,7 @@ type lines struct {
 	keys        *keys
 	Authors     roomview.Authors
 	Phones      roomview.Phones
+	joiners     joinerNames
 	changedFrom string // the position from which on lines read otherwise than people were told
 	Wanted      map[ordering.KeyID]*Wanted
 	AskAt       time.Time // the earliest that members are asked for keys again
@@ -59,6 +60,9 @@ func (ls *lines) load(ctx context.Context) error {
 		}
 		ls.restored = len(asides) > 0
 	}
+	if err := ls.joiners.load(ctx, ls.Host.Store, ls.ID); err != nil {
+		return err
+	}
 	known, err := ls.Host.Store.Authors(ctx, ls.ID)
 	ls.Authors = make(roomview.Authors)
 	phones, _, others := roomview.Phones{}.With(known, nil, nil)
@@ -76,6 +80,9 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	others = ls.Authors.OnAllDevices(ls.Authors.News(others, ls.namesake))
 	phones, gone, _ := phones.With(ls.dismissed(w, &phones), nil, ls.namesake)
 	w.Authors = slices.Concat(others, news, gone)
+	if ls.joiners.save(w) {
+		ls.census = -1
+	}
 	if err := ls.Host.Store.Commit(ctx, w); err != nil {
 		return err
 	}
@@ -145,6 +152,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	}
 	if e.Kind == ordering.LinePortrait && l.Readable {
 		l.Portrait = entrytext.PortraitIn(e, p)
+		ls.joiners.take(e, p)
 	}
 	if e.Kind == ordering.LineRenamed && l.Readable {
 		l.Text = ls.Phones.FormerName(ls.Authors, e.Origin.Device, l.SenderKey, naming.Shown(l.Text, e.Origin.Tag()))

@@ -134,7 +134,7 @@ func (vs *views) showMembers(v *roomview.View) {
 	v.Authors, v.Phones = maps.Clone(vs.lines.Authors), vs.lines.Phones
 	v.NameOwners = v.WhoHasNames(vs.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
-	v.Titles = v.MakeTitles(vs.ctx, vs.People, g.Have())
+	v.Titles = v.MakeTitles(vs.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string { return vs.lines.joiners.of(g, d) })
 	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
 	v.NameMailboxes()
 	v.Member = make(map[ordering.DeviceKey]bool)

@@ -13,14 +13,15 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// MakeTitles returns what people call each device: as its owner is called in messages, else by its node id. Where
-// that looks like the name of a person or like another title, it gets an addition.
-func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.Vector) map[ordering.DeviceKey]string {
+// MakeTitles returns what people call each device: as its owner is called in messages, else by the name that given
+// returns from its request to join, else by its node id. Where that looks like the name of a person or like another
+// title, it gets an addition.
+func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.Vector, given func(ordering.DeviceKey) string) map[ordering.DeviceKey]string {
 	byClaim := slices.Clone(v.Members) // in the order in which they came
 	slices.SortStableFunc(byClaim, func(a, b dag.Member) int { return cmp.Compare(v.claim(ctx, ps, &a), v.claim(ctx, ps, &b)) })
 	titles, taken := make(map[ordering.DeviceKey]string, len(v.Members)), make(map[string]bool, len(v.Members))
 	for _, m := range byClaim {
-		title := v.Names[m.Device]
+		title := cmp.Or(given(m.Device), v.Names[m.Device])
 		keeper, named := v.NameOwners[naming.Outline(title)]
 		named = named && !v.Authors.IsProgramOf(m.Device, keeper)
 		if owner, known := v.Authors.Owner(m.Device); known {

@@ -1,0 +1,90 @@
+package replica
+
+import (
+	"context"
+	"encoding/hex"
+	"strings"
+
+	"github.com/google/uuid"
+
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/naming"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+	"tertulia/storage"
+)
+
+// An Admit entry has only the node id of a newcomer, and the newcomer may be away for days before it writes its
+// name. So the member that admits an absent newcomer first writes the name from the request. The line looks like a
+// profile picture without a version, which earlier programs ignore. Its text is the newcomer's device key in hex,
+// followed by the name.
+
+const clientJoinerName = ordering.ClientPortrait + "newcomer/" // + a random id
+
+// joinerNames has the names that newcomers gave, as members have reported them.
+type joinerNames struct {
+	prefix  string            // of the settings of this room
+	names   map[string][]byte // by the key of the setting
+	unsaved []string          // keys that the next commit stores
+}
+
+func (n *joinerNames) load(ctx context.Context, s *storage.Store, room ordering.RoomID) (err error) {
+	n.prefix, n.unsaved = host.SettingJoinerName+room.String()+"/", nil
+	n.names, err = s.Settings(ctx, n.prefix)
+	return err
+}
+
+func (n *joinerNames) key(joinerHex string, reporter ordering.DeviceKey) string {
+	return n.prefix + joinerHex + "/" + hex.EncodeToString(reporter[:])
+}
+
+// take notes the name that a line reports, if it is such a line.
+func (n *joinerNames) take(e *ordering.Entry, p *ordering.Payload) {
+	const digits = 2 * len(ordering.DeviceKey{})
+	if p == nil || !strings.HasPrefix(e.Client.ID, clientJoinerName) || len(p.Text) <= digits {
+		return
+	}
+	key := n.key(p.Text[:digits], e.Origin.Device)
+	name := naming.Shown(p.Text[digits:], "")
+	if _, err := hex.DecodeString(p.Text[:digits]); err != nil || name == "" || n.names[key] == nil && len(n.names) >= storage.MaxSettings {
+		return
+	}
+	n.names[key], n.unsaved = []byte(name), append(n.unsaved, key)
+}
+
+// save adds the new names to a commit, and reports whether there are any.
+func (n *joinerNames) save(w *storage.Write) bool {
+	keys := n.unsaved
+	if n.unsaved = nil; len(keys) > 0 && w.Put == nil {
+		w.Put = make(map[string][]byte)
+	}
+	for _, key := range keys {
+		w.Put[key] = n.names[key]
+	}
+	return len(keys) > 0
+}
+
+// of returns the name that a newcomer gave, or "". Only the member that admitted the newcomer is believed, so no
+// other member can rename a device.
+func (n *joinerNames) of(g *dag.Graph, d ordering.DeviceKey) string {
+	if len(n.names) == 0 {
+		return ""
+	}
+	admitted := g.Admissions(d, 1)
+	if len(admitted) == 0 {
+		return ""
+	}
+	return string(n.names[n.key(hex.EncodeToString(d[:]), admitted[0].Origin.Device)])
+}
+
+// reportName writes the name of a newcomer who may not be there to write it. The device signs the line, because a
+// server may have no person.
+func (r *Room) reportName(c Joiner) {
+	g := r.core.Graph()
+	waited := len(g.Mailboxes()) > 0 || g.HasRule(ordering.Ask)
+	if c.person == "" || !waited || !r.Host.Connections.Silent(c.Device) {
+		return
+	}
+	p := ordering.Payload{Name: r.Host.NodeID, Text: hex.EncodeToString(c.Device[:]) + c.person}
+	r.outbox.Say(r.Person(r.Host.Key, ordering.LinePortrait, clientJoinerName+uuid.NewString()[:8], p))
+}
