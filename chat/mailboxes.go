@@ -12,7 +12,8 @@ import (
 // of "" stands for the person's direct conversations, notes and devices. Guests without an owner's link are refused.
 type Mailboxes interface {
 	// AddMailbox returns when the mailbox has agreed, and the decision is on this node's disk. In a group, only an
-	// administrator can add one. Adding it again changes its addresses, or makes it settle.
+	// administrator can add one. Adding it again changes its addresses, or makes it settle. Any member can give the
+	// new link of a mailbox that the room has.
 	AddMailbox(ctx context.Context, o MailboxOptions) (Mailbox, error)
 	// Mailboxes lists those of a room.
 	Mailboxes(ctx context.Context, room string) ([]Mailbox, error)
@@ -61,6 +62,16 @@ type Fullness string
 const (
 	FullForFiles Fullness = "files"
 	FullForAll   Fullness = "all"
+)
+
+// Shortage says which limit has made a mailbox full.
+type Shortage string
+
+// The limits. The zero value means that the mailbox has not said which.
+const (
+	ShortOfDisk  Shortage = "disk"
+	ShortOfQuota Shortage = "quota"      // of the room
+	ShortOfFiles Shortage = "file-count" // of the room
 )
 
 // MailboxAdmin has the calls for the owner of a node that is a mailbox. Other nodes answer with CodeInvalid.

@@ -75,7 +75,7 @@ type Message struct {
 	Bot        bool     // a program wrote it
 	Verified   bool     // as Person.Verified, of the sender
 	Blocked    bool     // as Person.Blocked, of the sender in a group: people see it only if they ask
-	Implied    bool     // a system line that people are not shown: one of two has joined their own conversation
+	Implied    bool     // a system line that people are not shown: one of two has joined their own conversation, or follows the other's choice of mailbox
 	Namesake   Namesake // as Person.Namesake, of the sender, in the first line under that name alone
 	Tag        string   // the first 8 digits of SenderID where another has that name, or one like it, with a better claim
 	File       *File    // that comes with it, or nil

@@ -22,7 +22,16 @@ type Warning struct {
 	Admin     bool // WarnMailboxAway, WarnMailboxRestored, WarnNeedsMailbox: this node is an administrator, and can change that
 	Member    bool // WarnMailboxAway, WarnMailboxRestored: the first of Members is a member, not a mailbox
 
-	PeerID string // WarnMailboxAway, WarnMailboxDropped: of the first of Members
+	PeerID   string   // WarnMailboxAway, WarnMailboxUnreached, WarnMailboxDropped: of the first of Members
+	DNSName  string   // WarnMailboxAway, WarnMailboxUnreached: of the first of Members; "" if only addresses are known
+	Shortage Shortage // WarnMailboxFull
+}
+
+// StopsSettling reports whether the warning says that a node which has the votes of a room makes nothing final,
+// although it can be reached.
+func (w Warning) StopsSettling() bool {
+	return w.Kind == WarnRestored || w.Kind == WarnMailboxWaits || w.Kind == WarnMailboxRestored ||
+		(w.Kind == WarnMailboxDropped || w.Kind == WarnMailboxFull) && w.Enough > 0
 }
 
 // WarningKind says what a Warning is about. docs/reference.md tells what to do.
@@ -57,9 +66,13 @@ const (
 	WarnStalled     WarningKind = "stalled"     // a majority is present, and nothing has become final for Time; Members has the leader, if it is another node
 	WarnUpload      WarningKind = "upload"      // File was sent from here, and no other member or mailbox has all of it yet
 
-	WarnMailboxFull  WarningKind = "mailbox-full"  // Members are mailboxes without space; none: this node is the mailbox
-	WarnMailboxAway  WarningKind = "mailbox-away"  // nothing becomes final until Members, which settle the order, can be reached
+	WarnMailboxFull  WarningKind = "mailbox-full"  // Members are mailboxes without space; none: this node is the mailbox. With Enough above 0, nothing becomes final
+	WarnMailboxAway  WarningKind = "mailbox-away"  // nothing becomes final until Members, which settle the order, can be reached; the first is missing since Time
 	WarnNeedsMailbox WarningKind = "needs-mailbox" // a room has waited for a majority for a day; a mailbox that settles would end that
+
+	// WarnMailboxUnreached says that Members has a mailbox that was not reached for Time. It is given once for a
+	// mailbox, with one of its rooms, and not beside a WarnMailboxAway about the same mailbox.
+	WarnMailboxUnreached WarningKind = "mailbox-unreached"
 
 	// WarnMailboxDropped says that Members are mailboxes that are connected, and keep the room no more. With Enough
 	// above 0, nothing becomes final without their votes.
@@ -74,5 +87,5 @@ const (
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
 	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
-	WarnNoApproval, WarnOldVoter, WarnRestored, WarnMailboxWaits, WarnMailboxRestored,
+	WarnNoApproval, WarnOldVoter, WarnRestored, WarnMailboxWaits, WarnMailboxRestored, WarnMailboxUnreached,
 }

@@ -40,7 +40,9 @@ func (n *Node) watchClocks(ctx context.Context) error {
 		if now.Round(0).Sub(last.Round(0)) > sleepLook+sleepJump { // also if only the program was stopped
 			n.host.Net.Woke()
 			n.reporter.Stalls.Forget()
+			n.reporter.Outages.Forget()
 		}
+		n.reporter.Outages.Look(now, n.host, n.rooms.All())
 		if n.reporter.Stalls.Look(now, n.rooms.All()) {
 			n.host.Notify(chat.Changes{Node: true})
 		}

@@ -268,5 +268,11 @@ func TestARequestWaitsAtTheMailboxForEachNameOfANode(t *testing.T) {
 	bob.stop()
 	room, _ := ana.writeTo("Roberto", "oi")
 	ana.leavesFor(bob, box, room)
-	bob.again().untilSaid(room, chat.WaitRequest, "oi")
+	bob = bob.again()
+	bob.untilSaid(room, chat.WaitRequest, "oi")
+	for _, m := range must(bob.Page(t.Context(), chat.PageQuery{Room: room, Limit: chat.MaxPage}))(t).Messages {
+		if m.Kind == chat.KindMailboxAdded || m.Kind == chat.KindSettles {
+			t.Errorf("the history says that the asker chose the other person's mailbox: %+v", m.Change)
+		}
+	}
 }

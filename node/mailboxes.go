@@ -32,6 +32,9 @@ func (n *Node) AddMailbox(ctx context.Context, o chat.MailboxOptions) (added cha
 	if err == nil {
 		err = n.mailing.Use(ctx, r, l, o.Settle, o.Force)
 	}
+	if err == nil {
+		err = n.personal.Moved(ctx, l.Node)
+	}
 	if err != nil {
 		return added, err
 	}

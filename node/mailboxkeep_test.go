@@ -216,8 +216,13 @@ func TestAMailboxLeavesSpaceOnItsDisk(t *testing.T) {
 		full chat.Fullness
 	}{{100 << 20, chat.FullForFiles}, {1 << 20, chat.FullForAll}, {1 << 30, ""}} {
 		free.Store(step.free)
-		box.host.Notify(chat.Changes{})
+		if step.full == chat.FullForFiles { // from then on, it watches the disk by itself
+			box.host.Notify(chat.Changes{})
+		}
 		ana.untilFull(step.full)
+		if step.full != "" && (ana.untilWarned(chat.WarnMailboxFull).Shortage != chat.ShortOfDisk || box.untilWarned(chat.WarnMailboxFull).Shortage != chat.ShortOfDisk) {
+			t.Errorf("with %d bytes free, a warning does not name the disk", step.free)
+		}
 	}
 }
 

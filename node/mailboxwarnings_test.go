@@ -38,6 +38,21 @@ func TestAFullMailboxWarnsItsOwnerAndCountsOnlyMembers(t *testing.T) {
 	}
 }
 
+func TestTheWarningOfAFullMailboxNamesTheQuotaAndWhetherTheOrderStops(t *testing.T) {
+	t.Parallel()
+	for _, settle := range []bool{false, true} {
+		ana := party(t, "n1")[0]
+		box, link := postOffice(t, "box")
+		ana.uses(link, settle)
+		box.limitsTo(1)
+		for _, r := range []*rig{ana, box} {
+			if w := r.untilWarned(chat.WarnMailboxFull); w.Shortage != chat.ShortOfQuota || w.StopsSettling() != settle {
+				t.Errorf("%s warns: %+v", r.NodeID(), w)
+			}
+		}
+	}
+}
+
 func TestAMemberIsToldThatAConnectedMailboxHasDroppedTheRoom(t *testing.T) {
 	t.Parallel()
 	for _, settle := range []bool{false, true} {
@@ -71,6 +86,10 @@ func TestTheWarningOfASettlerThatIsAwaySaysThatItIsAMember(t *testing.T) {
 	if w := ana.untilWarned(chat.WarnMailboxAway); !w.Member || w.PeerID == "" {
 		t.Errorf("it warns: %+v", w)
 	}
+	later := time.Now().Add(2 * time.Hour)
+	ana.until("the warning says since when", func() bool {
+		return slices.ContainsFunc(ana.reporter.CausesAt(t.Context(), later), func(w chat.Warning) bool { return w.Kind == chat.WarnMailboxAway && w.Time > time.Hour })
+	})
 }
 
 func TestAMailboxThatLostARoomGetsItAgainFromAMemberOtherThanItsCreator(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"net"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -61,6 +62,7 @@ type Config struct {
 	Hold          time.Duration  // up so long, a higher rank takes over from the leader; 0: 10 s
 	Port          int            // TCP and QUIC; 0: the node's own, that of its first start
 	Listen        []string       // multiaddrs, with port 0 for Port; empty: all interfaces on Port
+	DNSName       string         // NAME or NAME:PORT under which others reach the node; links and invites carry it
 	Bootstrap     bool           // serves as bootstrap and relay, and keeps a lobby
 	Relay         bool           // relays for everybody, and is in no room
 	Mailbox       bool           // keeps rooms for their members, and is a member of none; the directory stays a mailbox's
@@ -76,6 +78,8 @@ type Config struct {
 	answers  func(handler) p2p.Handler // set by tests, for a member that lies
 	noMail   bool                      // set by tests, for a member whose program has no mailboxes
 	diskFits func(bytes uint64) bool   // set by tests, for a mailbox whose disk fills up
+
+	lookupIP func(context.Context, string) ([]net.IPAddr, error) // set by tests, in place of a name server
 }
 
 // Node is a node. Use Open, then Run.
@@ -136,7 +140,7 @@ func Open(cfg Config) (*Node, error) {
 	if cfg.Ordering == "" {
 		cfg.Ordering = chat.Lamport
 	}
-	if err := cmp.Or(checkMailbox(cfg, cfg.Mailbox), checkFirst(cfg)); err != nil {
+	if err := cmp.Or(checkMailbox(cfg, cfg.Mailbox), checkDNSName(cfg.DNSName), checkFirst(cfg)); err != nil {
 		return nil, err
 	}
 	store, err := storage.Open(cfg.Dir, cfg.Access)
@@ -274,7 +278,7 @@ func (n *Node) load(ctx context.Context) error {
 	}
 	network := p2p.Config{
 		Key: n.host.Key, Instance: n.host.Opened.Instance, Name: n.host.NodeID, Version: n.cfg.Version,
-		Listen: n.cfg.Listen, Bootstrap: n.cfg.Bootstrap || n.cfg.Relay,
+		Listen: n.cfg.Listen, DNSName: n.cfg.DNSName, LookupIP: n.cfg.lookupIP, Bootstrap: n.cfg.Bootstrap || n.cfg.Relay,
 		Mailbox: n.host.Mailbox, NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
 		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, Mail: n.mailbox.Serve, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
 	}

@@ -5,7 +5,6 @@ import (
 	"io"
 
 	"tertulia/chat"
-	"tertulia/node/internal/mailbox"
 	"tertulia/node/invite"
 )
 
@@ -86,7 +85,7 @@ func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 	s, err := n.reporter.Status(ctx)
 	if err == nil && n.owner(ctx) == nil {
 		s.Mailbox = n.mailbox.Status()
-		s.Warnings = append(s.Warnings, mailbox.Warnings(s.Mailbox)...)
+		s.Warnings = append(s.Warnings, n.mailbox.Warnings()...)
 		err = n.desk.Count(ctx, s.Mailbox.Rooms)
 	}
 	return s, err

@@ -51,6 +51,15 @@ func (n *Node) choosePort(ctx context.Context, cfg *p2p.Config) error {
 	return nil
 }
 
+// checkDNSName returns an error unless name is empty, or a name that the node can announce.
+func checkDNSName(name string) error {
+	if name == "" || p2p.CheckDNSName(name) == nil {
+		return nil
+	}
+	return chat.Errorf(chat.CodeInvalid, "%q is not a DNS name of at most %d characters.", name, p2p.MaxDNSName).
+		WithHint("Write it as --dns-name box.example.org, or as box.example.org:4001 if a router forwards another port.")
+}
+
 func drawPort() int { return lowestPort + rand.IntN(highestPort-lowestPort+1) }
 
 func cannotListen(refused *p2p.ListenError, cfg *p2p.Config) error {

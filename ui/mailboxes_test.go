@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
+	"tertulia/node/invite"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
@@ -100,6 +101,32 @@ func TestOnlyAdminsChangeMailboxes(t *testing.T) {
 	if s.openMailboxes(); s.Button(phrase.MailboxAdd) != nil || !s.Reads(phrase.MailboxAskAdmin) {
 		t.Errorf("a member reads %q", s.Words())
 	}
+}
+
+func TestAnyMemberPastesTheNewLinkOfAMailboxThatHasMoved(t *testing.T) {
+	link, err := invite.ParseMailbox(fakenode.MailboxLink())
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", PeerID: link.PeerID()})
+	changeNode(n, func() { n.People[0].Admin, n.State.Rooms[0].Admin = 0, false })
+	s.Until("the lost right", func() bool { return !s.room("a").Admin })
+	if s.win.room.OpenLink(link.String()); !s.Reads("If attic has moved") {
+		t.Fatalf("a click on the link opens %q", s.Words())
+	}
+	s.closeSheets()
+	s.openMailboxes()
+	s.Press(phrase.MailboxMoved)
+	s.pictureIfWanted("mailbox-moved")
+	field, other := sheetstest.OnTop[*kit.Entry](s)[0], link
+	other.Node.Device[0]++
+	field.SetText(other.String())
+	if s.Press(phrase.MailboxMovedNow); !s.Reads(phrase.MailboxOther) || len(n.Said("mailbox")) > 0 {
+		t.Fatal("another mailbox of the same name is accepted")
+	}
+	field.SetText(link.String())
+	s.Press(phrase.MailboxMovedNow)
+	s.Said(n, "mailbox", `mailbox add "a" false`)
 }
 
 func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {

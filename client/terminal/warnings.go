@@ -92,7 +92,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return fmt.Sprintf("This Tertulia is too old to talk with the one at %s.", people), "Update this one."
 	case chat.WarnUpload:
 		return uploadWarning(w.File)
-	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnNeedsMailbox, chat.WarnMailboxDropped, chat.WarnRestored, chat.WarnMailboxWaits, chat.WarnMailboxRestored:
+	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnMailboxUnreached, chat.WarnNeedsMailbox, chat.WarnMailboxDropped, chat.WarnRestored, chat.WarnMailboxWaits, chat.WarnMailboxRestored:
 		return words.MailboxWarning(w, client.ShellWord(words.List(w.Members[:min(1, len(w.Members))])))
 	case chat.WarnStalled:
 		return fmt.Sprintf("Nothing has become final for %s, though enough members are online.", inTime(w.Time)),

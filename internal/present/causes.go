@@ -28,7 +28,28 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 	case w.OnlyFiles && text == phrase.MailboxFull:
 		text = phrase.MailboxFullFiles
 	}
-	return lang.Tr(text, locale.Args{"Names": lang.Names(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": markup.VisibleLine(w.File)})
+	text = lang.Tr(text, locale.Args{"Names": lang.Names(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": markup.VisibleLine(w.File)})
+	return text + mailboxAdvice(lang, w)
+}
+
+// mailboxAdvice returns the sentences that follow the cause of a warning about a mailbox, each after a space.
+func mailboxAdvice(lang locale.Language, w chat.Warning) (text string) {
+	switch {
+	case w.Kind == chat.WarnMailboxAway && !w.Member:
+		return " " + lang.Tr(phrase.MailboxMayHaveMoved)
+	case w.Kind != chat.WarnMailboxFull:
+		return ""
+	case w.Enough > 0:
+		text = " " + lang.Tr(phrase.MailboxFullStops)
+	}
+	switch w.Shortage {
+	case chat.ShortOfDisk:
+		return text + " " + lang.Tr(phrase.MailboxFullDisk)
+	case chat.ShortOfQuota:
+		return text + " " + lang.Tr(phrase.MailboxFullQuota)
+	case chat.ShortOfFiles:
+	}
+	return text + " " + lang.Tr(phrase.MailboxFullAsk)
 }
 
 // CauseOf returns the warning that CauseText describes, or the zero Warning.

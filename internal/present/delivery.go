@@ -47,7 +47,7 @@ func undeliveredText(lang locale.Language, r *chat.Room) string {
 		if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
 			return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
 		}
-		return lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)})
+		return lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)}) + " " + lang.Tr(phrase.MailboxMayHaveMoved)
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
 	}

@@ -4,15 +4,18 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"time"
 
 	"tertulia/chat"
 )
 
+// LostAfter is how long a node that settles the order has to be out of reach before people are told how to go on
+// without it. Going on can change the order, so a restart must not lead anybody to it.
+const LostAfter = 5 * time.Minute
+
 // MailboxWarning says in English what a warning about mailboxes means, and what to do about it. first is the first of
 // its members, as a word for a shell.
 func MailboxWarning(w chat.Warning, first string) (message, hint string) {
-	disk := fmt.Sprintf("It leaves %d MiB of its disk free, and files leave %d MiB. It notices new space within a minute. ", chat.MailboxSpareOfEntries>>20, chat.MailboxSpareOfFiles>>20)
-	owner := disk + fmt.Sprintf("Its owner can free space or raise the quota, on the other computer: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
 	names := List(w.Members)
 	remove := fmt.Sprintf("tertulia mailbox remove %s --room %.12s", first, w.RoomID)
 	switch {
@@ -33,22 +36,16 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 		return names + " was restored from an older backup. It settles the order, so nothing becomes final.",
 			fmt.Sprintf("What became final after the backup may get another place. Without --room, the command is for all direct conversations and notes. "+
 				"%s, and let it settle again: tertulia mailbox settle %s --room %.12s --lost", hint, first, w.RoomID)
-	case w.Kind == chat.WarnMailboxFull && len(w.Members) == 0:
-		message = "This mailbox has no space for the room. It keeps what it has, and takes nothing new."
-		if w.OnlyFiles {
-			message = "This mailbox has no space for the room's files. It still takes messages."
-		}
-		return message, disk + fmt.Sprintf("If the disk has more, raise the quota: tertulia mailbox limits --room %.12s --quota SIZE", w.RoomID)
+	case w.Kind == chat.WarnMailboxFull:
+		return fullMessage(w), fullHint(w)
+	case w.Kind == chat.WarnMailboxUnreached:
+		return "The mailbox " + names + " cannot be reached. Messages arrive only while people are online together.", movedHint(w)
 	case w.Kind == chat.WarnMailboxDropped && w.Enough > 0:
 		return "The mailbox " + names + " does not keep the room any more. It settled the order, so nothing becomes final.",
 			fmt.Sprintf("It may have been restored from a backup that is older than the room. Its owner sees its link with `mailbox links`. "+
-				"To add it again with `mailbox add LINK --room %.12s --settle`, an administrator first takes the votes back: %s --lost", w.RoomID, remove)
+				"An administrator takes the votes back and adds it again: tertulia mailbox add LINK --room %.12s --settle --lost. To go on without it: %s --lost", w.RoomID, remove)
 	case w.Kind == chat.WarnMailboxDropped:
 		return "The mailbox " + names + " does not keep the room any more.", "An administrator can add its link again, or remove it: " + remove
-	case w.Kind == chat.WarnMailboxFull && w.OnlyFiles:
-		return "There is no space for files at " + names + ". Messages still wait in the mailbox.", owner
-	case w.Kind == chat.WarnMailboxFull:
-		return "There is no space at " + names + ". The mailbox keeps what it has, and takes nothing new.", owner
 	case w.Kind == chat.WarnNeedsMailbox:
 		return "Nothing has become final for a day, because most members are never online together.",
 			fmt.Sprintf("A mailbox can settle the order. Start one on a computer that is always on: tertulia --headless --mailbox. "+
@@ -61,6 +58,60 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 	if w.Member {
 		remove = fmt.Sprintf("tertulia mailbox settle %s --room %.12s --off", first, w.RoomID)
 	}
-	return "Nothing becomes final until " + names + " can be reached, where the order is settled.",
-		"People can go on writing and reading. If it is lost for good, " + who + " the votes back: " + remove + " --lost"
+	hint = "People can go on writing and reading."
+	if !w.Member {
+		hint += " " + movedHint(w)
+	}
+	if w.Time >= LostAfter {
+		hint = strings.TrimSuffix(hint, ".") + ". If it is lost for good, " + who + " the votes back: " + remove + " --lost"
+	}
+	return "Nothing becomes final until " + names + " can be reached, where the order is settled.", hint
+}
+
+// movedHint says how to find a mailbox that may have another address.
+func movedHint(w chat.Warning) string {
+	paste := fmt.Sprintf("ask its owner for its new link. Any member can paste that, and those who meet the member then find the mailbox too: "+
+		"tertulia mailbox add LINK --room %.12s", w.RoomID)
+	if w.DNSName != "" {
+		return "Its name " + w.DNSName + " is looked up at each attempt. If it has another name or port now, " + paste
+	}
+	return "If it has moved to another address, " + paste
+}
+
+// fullMessage says what a full mailbox refuses, why, and whether that stops the order.
+func fullMessage(w chat.Warning) string {
+	message := "This mailbox"
+	if len(w.Members) > 0 {
+		message = "The mailbox " + List(w.Members)
+	}
+	why := map[chat.Shortage]string{
+		chat.ShortOfDisk: ": its disk is nearly full", chat.ShortOfQuota: ": the room has reached its quota", chat.ShortOfFiles: ": the room has too many there",
+	}[w.Shortage]
+	if w.OnlyFiles {
+		return message + " has no space for files" + why + ". It still takes messages."
+	}
+	message += " has no space" + why + ". It keeps what it has, and takes nothing new."
+	if w.Enough > 0 {
+		message += " It settles the order, so nothing becomes final until it has space."
+	}
+	return message
+}
+
+// fullHint says what the owner of a full mailbox can do.
+func fullHint(w chat.Warning) string {
+	who, where := "You", ""
+	if len(w.Members) > 0 {
+		who, where = "Its owner", ", on the other computer"
+	}
+	reserve := fmt.Sprintf("It leaves %d MiB of its disk free, and files leave %d MiB. ", chat.MailboxSpareOfEntries>>20, chat.MailboxSpareOfFiles>>20)
+	limits := fmt.Sprintf("%s: tertulia mailbox limits --room %.12s", where, w.RoomID)
+	switch w.Shortage {
+	case chat.ShortOfDisk:
+		return reserve + who + " can free space on that disk. The mailbox then goes on by itself."
+	case chat.ShortOfQuota:
+		return who + " can raise the quota" + limits + " --quota SIZE"
+	case chat.ShortOfFiles:
+		return who + " can have files deleted sooner" + limits + " --file-days DAYS"
+	}
+	return reserve + who + " can free space or raise the quota" + limits + " --quota SIZE"
 }

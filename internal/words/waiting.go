@@ -111,7 +111,7 @@ func RoomWaiting(r *chat.Room) string {
 	text := List(r.Waiting.Members) + " has not accepted yet. "
 	switch {
 	case len(names) == 0:
-		return text + "No mailbox keeps this conversation yet. Your messages are saved, and sent when one does, or when you are both online."
+		return text + "Your messages are saved, and sent when you are both online, or through a mailbox if one of you has one."
 	case r.Last != nil && r.Last.Mailed:
 		return text + "Your messages wait at the mailbox " + List(names) + "."
 	case r.Last != nil && r.Last.Kind == chat.KindText:

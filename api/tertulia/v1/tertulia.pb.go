@@ -9377,8 +9377,12 @@ type Warning struct {
 	Admin bool `protobuf:"varint,14,opt,name=admin,proto3" json:"admin,omitempty"`
 	// With mailbox-away: the first of the members is a member, not a mailbox.
 	Member bool `protobuf:"varint,15,opt,name=member,proto3" json:"member,omitempty"`
-	// With mailbox-away and mailbox-dropped: of the first of the members.
-	PeerId        string `protobuf:"bytes,16,opt,name=peer_id,json=peerId,proto3" json:"peer_id,omitempty"`
+	// With mailbox-away, mailbox-unreached and mailbox-dropped: of the first of the members.
+	PeerId string `protobuf:"bytes,16,opt,name=peer_id,json=peerId,proto3" json:"peer_id,omitempty"`
+	// With mailbox-away and mailbox-unreached: of the first of the members. Empty if only addresses are known.
+	DnsName string `protobuf:"bytes,30,opt,name=dns_name,json=dnsName,proto3" json:"dns_name,omitempty"`
+	// With mailbox-full: "disk", "quota" or "file-count". Empty if the mailbox has not said which limit it has reached.
+	Shortage      string `protobuf:"bytes,31,opt,name=shortage,proto3" json:"shortage,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9521,6 +9525,20 @@ func (x *Warning) GetMember() bool {
 func (x *Warning) GetPeerId() string {
 	if x != nil {
 		return x.PeerId
+	}
+	return ""
+}
+
+func (x *Warning) GetDnsName() string {
+	if x != nil {
+		return x.DnsName
+	}
+	return ""
+}
+
+func (x *Warning) GetShortage() string {
+	if x != nil {
+		return x.Shortage
 	}
 	return ""
 }
@@ -14392,7 +14410,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vunconverted\x18  \x01(\x03R\vunconverted\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x84\x03\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xbb\x03\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -14411,7 +14429,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"only_files\x18\r \x01(\bR\tonlyFiles\x12\x14\n" +
 	"\x05admin\x18\x0e \x01(\bR\x05admin\x12\x16\n" +
 	"\x06member\x18\x0f \x01(\bR\x06member\x12\x17\n" +
-	"\apeer_id\x18\x10 \x01(\tR\x06peerId\"\r\n" +
+	"\apeer_id\x18\x10 \x01(\tR\x06peerId\x12\x19\n" +
+	"\bdns_name\x18\x1e \x01(\tR\adnsName\x12\x1a\n" +
+	"\bshortage\x18\x1f \x01(\tR\bshortage\"\r\n" +
 	"\vViewRequest\"\x98\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +

@@ -91,6 +91,24 @@ func ReadLine(ctx context.Context, in io.Reader) (string, error) {
 	return readUntilDone(ctx, newAnswers(in).line)
 }
 
+// ReadLinkInput reads lines until they are complete or the input ends, and returns them. So a link may be wrapped or
+// stand among other text, and the input may stay open after it. At a terminal, an empty line also ends the text.
+func ReadLinkInput(ctx context.Context, in io.Reader, complete func(text string) bool) (string, error) {
+	return readUntilDone(ctx, func() (text string, err error) {
+		for lines := newAnswers(in); len(text) < maxLinkBytes && !complete(text); {
+			line, err := lines.line()
+			if errors.Is(err, io.EOF) || err == nil && line == "" && IsTerminal(in) {
+				break
+			}
+			if err != nil {
+				return "", err
+			}
+			text += line + "\n"
+		}
+		return strings.TrimSpace(text), nil
+	})
+}
+
 // answers are the lines that prompts read, one after the other.
 type answers struct {
 	lines *charset.Lines

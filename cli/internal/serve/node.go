@@ -39,6 +39,7 @@ type nodeFlags struct {
 	priority  int
 	port      int
 	listen    []string
+	dnsName   string
 	bootstrap bool
 	relay     bool
 	mailbox   bool
@@ -81,6 +82,7 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	flags.IntVar(&f.priority, "priority", 0, "rank in elections; the highest leads, and among equals the highest node id")
 	flags.IntVar(&f.port, "port", 0, "TCP and QUIC port; 0 = the one of the first start")
 	flags.StringArrayVar(&f.listen, "listen", nil, "listen on this `MULTIADDR` instead of all interfaces; may be repeated")
+	flags.StringVar(&f.dnsName, "dns-name", "", "the DNS `NAME` of this computer, or NAME:PORT; links and invites carry it, so that members find the node after its address has changed")
 	flags.BoolVar(&f.bootstrap, "bootstrap", false, "serve as bootstrap and relay; create the room lobby when there is none")
 	flags.BoolVar(&f.relay, "relay", false, "with --headless: only connect others that their routers keep apart; be in no room")
 	flags.BoolVar(&f.mailbox, "mailbox", false, "with --headless: keep the encrypted messages and files of rooms for members who are away, and relay for them; be in no room")
@@ -244,6 +246,7 @@ func nodeConfig(env command.Env, f nodeFlags) (node.Config, error) {
 		Priority:  f.priority,
 		Port:      f.port,
 		Listen:    f.listen,
+		DNSName:   f.dnsName,
 		Bootstrap: f.bootstrap,
 		Relay:     f.relay,
 		Mailbox:   f.mailbox,

@@ -260,7 +260,7 @@ func (x *examination) examineWarnings(s *chat.Status) {
 		}
 		message, hint := terminal.WarningWords(w)
 		waits := w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway
-		if waits && (s.Uptime < lostAfter || reach.NamesCause(s.Warnings)) { // nothing says that they are lost
+		if w.Kind == chat.WarnMajority && s.Uptime < lostAfter || waits && reach.NamesCause(s.Warnings) { // nothing says that they are lost
 			hint = "People can go on writing. Their messages become final then."
 		}
 		x.findings = append(x.findings, finding{

@@ -130,7 +130,7 @@ func TestTheDoctorTellsMembersFromStrangersAndAdviceFromFaults(t *testing.T) {
 
 func TestTheDoctorCallsNoMailboxLostWithoutANetwork(t *testing.T) {
 	n := apitest.New()
-	away := chat.Warning{Kind: chat.WarnMailboxAway, Members: []string{"attic"}}
+	away := chat.Warning{Kind: chat.WarnMailboxAway, Members: []string{"attic"}, Time: lostAfter}
 	for lost, warnings := range map[bool][]chat.Warning{true: {away}, false: {{Kind: chat.WarnNoNetwork}, away}} {
 		n.Answers.Status = chat.Status{Uptime: lostAfter, Warnings: warnings}
 		if _, out, _ := commands.Ask(t, n, "doctor"); !strings.Contains(out, "attic") || strings.Contains(out, "--lost") != lost {

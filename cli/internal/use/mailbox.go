@@ -3,9 +3,7 @@ package use
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -16,6 +14,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/node/invite"
 )
 
 // personal names what a mailbox keeps without --room.
@@ -108,13 +107,23 @@ func mailboxLines(room *chat.Room, boxes ...chat.Mailbox) (lines []mailboxLine) 
 	return lines
 }
 
-// markDropped marks the mailboxes that warnings say keep their room no more, or settle nothing.
-func markDropped(lines []mailboxLine, warnings []chat.Warning) []mailboxLine {
+// markDropped marks the mailboxes that warnings say keep their room no more, or settle nothing. The line of a
+// mailbox of the person stands for the private ones among rooms.
+func markDropped(lines []mailboxLine, warnings []chat.Warning, rooms []chat.Room) []mailboxLine {
 	for i, l := range lines {
 		for _, w := range warnings {
-			if w.RoomID == l.RoomID && slices.Contains(w.Members, l.Name) {
-				lines[i].Dropped = lines[i].Dropped || w.Kind == chat.WarnMailboxDropped
-				lines[i].stopped += stoppedWords[w.Kind]
+			if !slices.Contains(w.Members, l.Name) {
+				continue
+			}
+			private := slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.ID == w.RoomID && r.Private() })
+			switch {
+			case l.RoomID == "" && private && w.StopsSettling():
+				lines[i].stopped = ", makes nothing final in some conversations"
+			case w.RoomID != l.RoomID:
+			case w.Kind == chat.WarnMailboxDropped:
+				lines[i].Dropped = true
+			case w.StopsSettling():
+				lines[i].stopped = cmp.Or(stoppedWords[w.Kind], stoppedWords[chat.WarnMailboxWaits])
 			}
 		}
 	}
@@ -125,10 +134,15 @@ var stoppedWords = map[chat.WarningKind]string{
 	chat.WarnMailboxWaits: ", makes nothing final for now", chat.WarnMailboxRestored: ", was restored from an older backup",
 }
 
+// stopped reports whether a warning says that the node which settles a room makes nothing final.
+func stopped(warnings []chat.Warning, room string) bool {
+	return slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.RoomID == room && w.StopsSettling() })
+}
+
 // tellStopped says why a node that settles the order of a room makes nothing final, and what helps. "" is every room.
 func tellStopped(env command.Env, warnings []chat.Warning, room string) {
 	for _, w := range warnings {
-		if (stoppedWords[w.Kind] != "" || w.Kind == chat.WarnRestored || w.Kind == chat.WarnMailboxDropped && w.Enough > 0) && (room == "" || w.RoomID == room) {
+		if w.StopsSettling() && (room == "" || w.RoomID == room) {
 			message, hint := terminal.WarningWords(w)
 			env.Tell(fmt.Sprintf("%s: %s", cmp.Or(w.Room, w.RoomID[:min(len(w.RoomID), 12)]), message), hint)
 		}
@@ -183,9 +197,10 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 			if rooms, err = m.node.Rooms(ctx); err != nil {
 				return err
 			}
-			rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool { return r.Private() })
 			for _, r := range rooms {
-				lines = append(lines, mailboxLines(&r, r.Mailboxes...)...)
+				if !r.Private() {
+					lines = append(lines, mailboxLines(&r, r.Mailboxes...)...)
+				}
 			}
 		}
 		switch {
@@ -196,13 +211,30 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 			env.Tell(cmp.Or(m.room.Name, "This node")+" uses no mailbox.", "Add one: tertulia mailbox add LINK --room ROOM. Without --room, it is for "+personal+".")
 		}
 		view, _ := m.node.View(ctx) // without it, one that has dropped the room seems away
+		lines = markDropped(lines, view.Warnings, rooms)
 		if !m.json {
+			defer tellMoved(env, lines)
 			defer tellStopped(env, view.Warnings, m.room.ID)
-			defer tellSettlers(env, rooms)
+			defer tellSettlers(env, slices.DeleteFunc(rooms, func(r chat.Room) bool { return r.Private() && m.room.ID == "" || stopped(view.Warnings, r.ID) }))
 		}
-		return printAll(env, m.json, markDropped(lines, view.Warnings), mailboxLine.words, slices.Clone[[]mailboxLine])
+		return printAll(env, m.json, lines, mailboxLine.words, slices.Clone[[]mailboxLine])
 	})
 	return cmd
+}
+
+// tellMoved says how to find the first mailbox that is away, in case it has moved.
+func tellMoved(env command.Env, lines []mailboxLine) {
+	if i := slices.IndexFunc(lines, func(l mailboxLine) bool { return !l.Online && !l.Dropped }); i >= 0 {
+		env.Tell(lines[i].Name+" cannot be reached.", "If it has moved, paste its new link: tertulia mailbox add LINK"+roomInHint(lines[i].RoomID))
+	}
+}
+
+// roomInHint returns the flag that names a room in a hint, or "" for the person's mailboxes.
+func roomInHint(id string) string {
+	if id == "" {
+		return ""
+	}
+	return fmt.Sprintf(" --room %.12s", id)
 }
 
 // tellSettlers names the members that settle the order of some rooms.
@@ -217,18 +249,29 @@ func tellSettlers(env command.Env, rooms []chat.Room) {
 }
 
 func mailboxAddCommand(env command.Env) *cobra.Command {
-	var settle bool
+	var settle, lost bool
 	var flags settleFlags
 	cmd := &cobra.Command{
 		Use:   "add LINK",
 		Short: "Use a mailbox by its link, by @FILE that has one, or by - for stdin",
 		Long: `With --room, an administrator adds the mailbox to a group, and all members use it.
-Without --room, it keeps ` + personal + `.`,
+Without --room, it keeps ` + personal + `.
+
+If a mailbox has moved, any member can add its new link. Those who meet that
+member then find the mailbox too.`,
 	}
 	cmd.Flags().BoolVar(&settle, "settle", false, "give it the room's votes, too; see tertulia mailbox settle --help")
+	cmd.Flags().BoolVar(&lost, "lost", false, "it has lost the room, as after a restore from an older backup: first do what remove --lost does")
 	flags.add(cmd)
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) error {
 		link, err := readMailboxLink(ctx, env, args[0])
+		if err == nil && lost {
+			err = m.removeLostCopy(ctx, link)
+		}
+		if err != nil {
+			return err
+		}
+		before, err := m.node.Mailboxes(ctx, m.room.ID)
 		if err != nil {
 			return err
 		}
@@ -246,17 +289,42 @@ Without --room, it keeps ` + personal + `.`,
 			}
 			defer m.tellCost()
 		}
-		return printResult(env, m.json, mailboxLines(&m.room, added)[0], "%s is a mailbox for %s now. It keeps messages and files, and cannot read them.%s", added.Name, m.about(), settles)
+		words := "%s is a mailbox for %s now. It keeps messages and files, and cannot read them.%s"
+		if l, err := invite.ParseMailbox(link); err == nil && slices.ContainsFunc(before, func(b chat.Mailbox) bool { return b.PeerID == l.PeerID() }) {
+			words = "%s was reached, and stays a mailbox for %s. Those who meet you learn its address.%s"
+		}
+		return printResult(env, m.json, mailboxLines(&m.room, added)[0], words, added.Name, m.about(), settles)
 	})
 	return cmd
+}
+
+// removeLostCopy goes on without the mailbox of a link, so that it can be added anew.
+func (m *mailboxUser) removeLostCopy(ctx context.Context, link string) error {
+	l, err := invite.ParseMailbox(link)
+	if err != nil {
+		return err
+	}
+	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
+	if err != nil {
+		return err
+	}
+	b, known := mailboxCalled(boxes, l.PeerID())
+	if !known {
+		return chat.Errorf(chat.CodeNotFound, "%s is no mailbox for %s.", l.Username, m.about()).WithHint("Leave out --lost to add it.")
+	}
+	_, _, err = m.removeAndRecover(ctx, b.Name, true)
+	return err
 }
 
 func readMailboxLink(ctx context.Context, env command.Env, arg string) (string, error) {
 	if arg != "-" {
 		return command.ReadLink(arg)
 	}
-	link, err := command.ReadLine(ctx, env.In)
-	if errors.Is(err, io.EOF) {
+	link, err := command.ReadLinkInput(ctx, env.In, func(text string) bool {
+		_, err := invite.ParseMailbox(text)
+		return err == nil
+	})
+	if err == nil && link == "" {
 		return "", chat.Errorf(chat.CodeInvalid, "The input has no link.")
 	}
 	return link, err
@@ -274,24 +342,14 @@ cannot: --lost lets the room go on without the voters that cannot be reached.
 	}
 	cmd.Flags().BoolVar(&lost, "lost", false, lostUsage)
 	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) error {
-		was, private, err := m.remove(ctx, args[0], lost)
+		was, recovered, err := m.removeAndRecover(ctx, args[0], lost)
 		if err != nil {
 			return err
 		}
-		line := removedLine{Name: was.Name, Room: m.room.Name, RoomID: m.room.ID}
-		switch {
-		case lost && m.room.ID == "":
-			line.Recovered, err = m.recoverPrivate(ctx, was.Name, private, func(room string) error {
-				return m.node.RemoveMailbox(ctx, room, cmp.Or(was.PeerID, was.Name))
-			})
-		case lost:
-			line.Recovered, err = m.recoverOrder(ctx, was.Name)
-		case was.Votes && !was.Online:
+		if !lost && was.Votes && !was.Online {
 			defer m.tellAway(was.Name, "remove "+client.ShellWord(was.Name))
 		}
-		if err != nil {
-			return err
-		}
+		line := removedLine{Name: was.Name, Room: m.room.Name, RoomID: m.room.ID, Recovered: recovered}
 		return printResult(env, m.json, line, "%s is no longer a mailbox for %s.", was.Name, m.about())
 	})
 	return cmd
@@ -302,6 +360,21 @@ type removedLine struct {
 	Room      string `json:"room"`
 	RoomID    string `json:"room_id"`
 	Recovered bool   `json:"recovered"`
+}
+
+// removeAndRecover removes a mailbox and, if it is lost, lets the rooms go on without its vote.
+func (m *mailboxUser) removeAndRecover(ctx context.Context, name string, lost bool) (was chat.Mailbox, recovered bool, err error) {
+	was, private, err := m.remove(ctx, name, lost)
+	switch {
+	case err != nil || !lost:
+	case m.room.ID == "":
+		recovered, err = m.recoverPrivate(ctx, was.Name, private, func(room string) error {
+			return m.node.RemoveMailbox(ctx, room, cmp.Or(was.PeerID, was.Name))
+		})
+	default:
+		recovered, err = m.recoverOrder(ctx, was.Name)
+	}
+	return was, recovered, err
 }
 
 // remove removes a mailbox, and returns how it was. One that is lost may have been removed before, and still vote.

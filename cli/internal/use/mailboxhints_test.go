@@ -2,11 +2,17 @@ package use
 
 import (
 	"context"
+	"errors"
+	"io"
 	"strings"
 	"testing"
+	"testing/iotest"
+	"time"
 
 	"tertulia/api/apitest"
 	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/node/invite"
 )
 
 type boxes = apitest.Mailboxes // as a field, it must not hide the method of that name
@@ -69,7 +75,7 @@ func TestOneCommandLeavesAPersonsLostMailboxBehind(t *testing.T) {
 
 func TestWarningsOfMailboxesNameTheCommandThatHelps(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
-	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnMailboxAway, RoomID: lobby, Members: []string{"srv"}, Admin: true, Member: true}}
+	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnMailboxAway, RoomID: lobby, Members: []string{"srv"}, Admin: true, Member: true, Time: time.Hour}}
 	n.says(t, "status", " srv --room "+lobby[:12]+" --off --lost", "mailbox remove")
 	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnMailboxDropped, RoomID: lobby, Members: []string{"pi"}}}
 	n.says(t, "status", "mailbox pi, online, does not keep the room any more", "pi, away")
@@ -81,4 +87,60 @@ func TestAMailboxGetsTheHintsOfAMailbox(t *testing.T) {
 	n.says(t, "invite", "tertulia mailbox rooms", "rooms join")
 	n.says(t, "mailbox list", "tertulia mailbox rooms", "mailbox add")
 	n.says(t, "status", "--room ab --quota SIZE", "other computer")
+}
+
+func TestAMailboxThatIsAwayMayHaveMovedLongBeforeItIsCalledLost(t *testing.T) {
+	n, lobby := changedLobby(t, func(*chat.Room) {})
+	away := chat.Warning{Kind: chat.WarnMailboxAway, RoomID: lobby, Members: []string{"pi"}, Admin: true, Time: time.Minute}
+	n.Answers.Status.Warnings = []chat.Warning{away}
+	n.says(t, "status", "new link", "--lost")
+	n.says(t, "rooms recover lobby", "--lost", "does not need")
+	n.says(t, "mailbox list --room lobby", "paste its new link", "--lost")
+	n.Answers.Status.Warnings[0].Time, n.Answers.Status.Warnings[0].DNSName = time.Hour, "pi.test"
+	n.says(t, "status", "pi.test is looked up", "another address")
+	n.says(t, "status", "--lost", "another address")
+	n.Answers.Status.Warnings[0].Kind = chat.WarnMailboxUnreached
+	n.says(t, "status", " LINK --room "+lobby[:12], "--lost")
+}
+
+func TestTheWarningOfAFullMailboxNamesOneCauseAndSaysThatTheOrderStops(t *testing.T) {
+	n, lobby := changedLobby(t, func(*chat.Room) {})
+	full := chat.Warning{Kind: chat.WarnMailboxFull, RoomID: lobby, Members: []string{"pi"}, Shortage: chat.ShortOfDisk}
+	n.Answers.Status.Warnings = []chat.Warning{full}
+	n.says(t, "status", "its disk is nearly full", "quota")
+	full.Shortage, full.Enough = chat.ShortOfQuota, 1
+	n.Answers.View.Warnings = []chat.Warning{full}
+	n.says(t, "mailbox list", "--quota SIZE", "disk")
+	n.says(t, "mailbox list", "nothing becomes final until it has space", ", settles the order")
+}
+
+func TestThePersonsMailboxIsNotSaidToSettleAboveAWarningThatItDoesNot(t *testing.T) {
+	n, id := changedLobby(t, func(r *chat.Room) { r.Kind = chat.Direct })
+	n.Personal = n.OfRooms[:1]
+	for _, kind := range []chat.WarningKind{chat.WarnMailboxDropped, chat.WarnMailboxRestored} {
+		n.Answers.View.Warnings = []chat.Warning{{Kind: kind, RoomID: id, Members: []string{"pi"}, Enough: 1}}
+		n.says(t, "mailbox list", "devices, makes nothing final in some conversations", "devices, settles")
+	}
+}
+
+func TestAddingALinkAgainSaysSoAndCanFirstLeaveALostCopyBehind(t *testing.T) {
+	n, lobby := changedLobby(t, func(*chat.Room) {})
+	link := invite.Mailbox{Username: "pi", Secret: "s"}
+	n.says(t, "mailbox add "+link.String()+" --room lobby --lost", "is no mailbox for lobby", "goes on")
+	n.OfRooms[0].PeerID = link.PeerID()
+	n.says(t, "mailbox add "+link.String()+" --room lobby --settle --lost", "stays a mailbox", "Leave out")
+	if calls := n.Calls(); len(calls) != 3 || !strings.HasPrefix(calls[0], "remove mailbox pi") || calls[1] != "recover "+lobby || !strings.Contains(calls[2], "Settle:true") {
+		t.Error(calls)
+	}
+}
+
+func TestALinkOnStdinMayStandAmongOtherLinesAndTheInputMayStayOpen(t *testing.T) {
+	link := invite.Mailbox{Username: "pi", Secret: "s"}
+	for _, text := range []string{mailboxLinkWords(chat.MailboxLink{ID: "ab", Link: link.String()}), "\nHere:\n" + link.String()[:40] + "\n" + link.String()[40:]} {
+		in := io.MultiReader(strings.NewReader(text+"\n"), iotest.ErrReader(errors.New("it waits for more")))
+		got, err := readMailboxLink(t.Context(), command.Env{In: in}, "-")
+		if l, _ := invite.ParseMailbox(got); err != nil || l.Secret != link.Secret {
+			t.Errorf("%q is read as %q, %v", text, got, err)
+		}
+	}
 }

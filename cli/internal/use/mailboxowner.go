@@ -119,7 +119,7 @@ func keptName(r chat.KeptRoom) string {
 	return fmt.Sprintf("%s (%.12s)", cmp.Or(r.Name, "a private conversation"), r.ID)
 }
 
-func keptWords(r chat.KeptRoom) string {
+func keptWords(r chat.KeptRoom, warnings []chat.Warning) string {
 	text := fmt.Sprintf("%s: %s of %s%s, %s, %d of %s online", keptName(r), chat.SizeText(r.EntryBytes+r.FileBytes), chat.SizeText(r.Limits.Bytes),
 		fullWords[r.Full], command.Count(r.Files, "file"), r.Online, command.Count(r.Members, "device"))
 	if r.Link != "" {
@@ -128,7 +128,9 @@ func keptWords(r chat.KeptRoom) string {
 	if r.Requests > 0 {
 		text += ", " + command.Count(r.Requests, "request") + " waiting"
 	}
-	if r.Votes {
+	if stopped(warnings, r.ID) {
+		text += ", nothing becomes final for now"
+	} else if r.Votes {
 		text += ", settled here"
 	}
 	return text
@@ -150,7 +152,7 @@ func newStatusMailbox(s *chat.MailboxStatus) *statusMailbox {
 func sayMailbox(say func(format string, args ...any), s *chat.MailboxStatus, warnings []chat.Warning) {
 	say("mailbox: keeps %s; each may take %s", command.Count(len(s.Rooms), "room"), mailboxLimitWords(s.Limits))
 	for _, r := range s.Rooms {
-		say("  %s", keptWords(r))
+		say("  %s", keptWords(r, warnings))
 		sayWarnings(say, "    ", warnings, r.ID)
 	}
 }
@@ -180,11 +182,17 @@ func linkID(ctx context.Context, c *client.Client, ref string) (string, error) {
 
 // kept returns what the node keeps as a mailbox.
 func kept(ctx context.Context, c *client.Client) (*chat.MailboxStatus, error) {
+	status, err := mailboxStatus(ctx, c)
+	return status.Mailbox, err
+}
+
+// mailboxStatus returns the status of a node that is a mailbox, and an error for any other.
+func mailboxStatus(ctx context.Context, c *client.Client) (chat.Status, error) {
 	status, err := c.Status(ctx)
 	if err == nil && status.Mailbox == nil {
 		err = chat.Errorf(chat.CodeInvalid, "This node is no mailbox.").WithHint("Run this on the mailbox. The mailboxes that this node uses: tertulia mailbox list")
 	}
-	return status.Mailbox, err
+	return status, err
 }
 
 // keptRoom returns the room of a mailbox that ref names. An id goes first, because strangers choose the names.
@@ -215,18 +223,18 @@ func keptRoomsCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "rooms", Short: "On a mailbox: list the rooms that it keeps"}
 	flags := addClientFlags(cmd)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, _ []string) error {
-		box, err := kept(ctx, c)
+		status, err := mailboxStatus(ctx, c)
 		if err != nil {
 			return err
 		}
+		box := status.Mailbox
 		if len(box.Rooms) == 0 && !flags.json {
 			env.Tell("This mailbox keeps no room yet.", "People need one of its links: tertulia mailbox links")
 		}
 		if !flags.json {
-			view, _ := c.View(ctx) // the list is right without it
-			defer tellStopped(env, view.Warnings, "")
+			defer tellStopped(env, status.Warnings, "")
 		}
-		return printAll(env, flags.json, box.Rooms, func(r chat.KeptRoom) string { return terminal.Escape(keptWords(r)) }, keptLines)
+		return printAll(env, flags.json, box.Rooms, func(r chat.KeptRoom) string { return terminal.Escape(keptWords(r, status.Warnings)) }, keptLines)
 	})
 	return cmd
 }

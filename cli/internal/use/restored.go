@@ -3,7 +3,6 @@ package use
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -11,7 +10,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
-	"tertulia/client"
 )
 
 // settleAgainWait bounds the call that gives the role back, which also an interrupted command makes.
@@ -62,12 +60,8 @@ func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 
 // errLacks says how rooms get back to a mailbox that has nothing of them.
 func (m *mailboxUser) errLacks(name string, rooms []string) error {
-	flag := ""
-	if m.room.ID != "" {
-		flag = fmt.Sprintf(" --room %.12s", m.room.ID)
-	}
 	return chat.Errorf(chat.CodeConflict, "%s does not keep these rooms, which may be newer than its backup: %s.", name, strings.Join(rooms, ", ")).
-		WithHint("First: tertulia mailbox remove %s%s --lost. Then: tertulia mailbox add LINK%s --settle", client.ShellWord(name), flag, flag)
+		WithHint("Take its votes back and add it again: tertulia mailbox add LINK%s --settle --lost", roomInHint(m.room.ID))
 }
 
 // leaveOldSelf recovers a room. Only its creator may do so without taking the votes back first.

@@ -49,8 +49,9 @@ func TestAPersonTakesTheVotesOfAllConversationsBackAtOnce(t *testing.T) {
 
 func TestAMailboxSaysWhomItWaitsForAndNamesNoLinkThatIsNone(t *testing.T) {
 	n, lobby := changedLobby(t, func(*chat.Room) {})
-	n.Answers.Status.Mailbox = &chat.MailboxStatus{Rooms: []chat.KeptRoom{{ID: lobby}}}
-	n.Answers.View.Warnings = []chat.Warning{{Kind: chat.WarnRestored, RoomID: lobby, Members: []string{"Cy", "Di", "Ed", "Flo"}}}
+	n.Answers.Status.Mailbox = &chat.MailboxStatus{Rooms: []chat.KeptRoom{{ID: lobby, Votes: true}}}
+	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnRestored, RoomID: lobby, Members: []string{"Cy", "Di", "Ed", "Flo"}}}
+	n.says(t, "mailbox rooms", "nothing becomes final for now", "settled here")
 	n.says(t, "mailbox rooms", "when these have been online: Cy, Di, Ed, Flo.", "by link")
 }
 
@@ -63,7 +64,7 @@ func TestTheHintForAFullMailboxNamesTheRoom(t *testing.T) {
 func TestARequestSaysWhetherItsMessagesWaitAtAMailbox(t *testing.T) {
 	pi := []chat.Mailbox{{Name: "pi"}}
 	for want, r := range map[string]chat.Room{
-		"No mailbox keeps":           {},
+		"if one of you has one":      {},
 		"goes to the mailbox pi":     {Mailboxes: pi},
 		"not reached the mailbox pi": {Mailboxes: pi, Last: &chat.Message{Kind: chat.KindText}},
 		"wait at the mailbox pi":     {Mailboxes: pi, Last: &chat.Message{Kind: chat.KindText, Mailed: true}},

@@ -16,6 +16,7 @@ import (
 	"tertulia/cli/internal/reach"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/words"
 )
 
 func roomsCommand(env command.Env) *cobra.Command {
@@ -33,7 +34,7 @@ func roomsCommand(env command.Env) *cobra.Command {
 				view, _ := c.View(ctx)                   // without it, the list says what it knows
 				defer tellStopped(env, view.Warnings, "")
 				for i, r := range rooms {
-					if r.Waiting.Reason == chat.WaitAnswer && slices.ContainsFunc(view.Warnings, func(w chat.Warning) bool { return w.RoomID == r.ID && stoppedWords[w.Kind] != "" }) {
+					if r.Waiting.Reason == chat.WaitAnswer && stopped(view.Warnings, r.ID) {
 						rooms[i].Waiting = chat.Waiting{} // no answer would help
 					}
 				}
@@ -191,6 +192,7 @@ An administrator who took the votes back from a lost mailbox can do it, too.
 		case i < 0:
 			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")
 		case !sure:
+			status.Warnings[i].Time = words.LostAfter // the person asks how to go on
 			message, hint := terminal.WarningWords(status.Warnings[i])
 			if w := status.Warnings[i]; w.Creator && w.Kind != chat.WarnOldVoter {
 				hint = fmt.Sprintf("If too many of these computers are lost for good, go on without them: tertulia rooms recover %.12s --yes", room)

@@ -158,8 +158,13 @@ func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait ti
 		return who.Votes && who.PeerID != peer
 	}
 	for until := time.Now().Add(wait); ; {
-		if who, err := m.settler(ctx, peer); err != nil || who.Votes {
+		who, err := m.settler(ctx, peer)
+		if err != nil || who.Votes {
 			return who.Votes, err
+		}
+		if who.Full == chat.FullForAll { // a recovery would not help
+			m.env.Tell(name+" is full, and makes nothing final until it has space.", "To see what its owner can do: tertulia status")
+			return false, nil
 		}
 		if len(room.Settlers) == 2 && slices.ContainsFunc(room.Settlers, votes) {
 			m.env.Tell("Of two nodes that settle, only one votes. With a third, all three do.", "")
@@ -203,11 +208,8 @@ func (m *mailboxUser) tellRecovery(name string, err error) (bool, error) {
 
 // tellAway says that a voter cannot hand back its vote. again is the command that takes --lost.
 func (m *mailboxUser) tellAway(name, again string) {
-	if m.room.ID != "" {
-		again += fmt.Sprintf(" --room %.12s", m.room.ID)
-	}
 	m.env.Tell(name+" has a vote, and cannot be reached. Messages may not become final until it is back and hands the vote over.",
-		"If it is lost for good: tertulia mailbox "+again+" --lost")
+		"If it is lost for good: tertulia mailbox "+again+roomInHint(m.room.ID)+" --lost")
 }
 
 // privateRoomsOf returns the notes and direct conversations in which a mailbox votes, also one that was removed.

@@ -30,6 +30,10 @@ const (
 	ClientLeft   = "tertulia/left"
 )
 
+// ClientAsked begins the client id of a decision by which a request for a direct conversation follows the choice of
+// mailbox that the other person has announced.
+const ClientAsked = "tertulia/asked/"
+
 // parentBytes is the length of a text's beginning.
 const parentBytes = 120
 
@@ -112,13 +116,16 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 }
 
 // InPair returns how a line reads in a private room. No page shows that one of the two has joined, or which devices
-// have rights. Neither deletes what the other wrote.
+// have rights, or that the asker has followed the other's choice of mailbox, which would read as the asker's own.
+// Neither deletes what the other wrote.
 func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 	if p == (ordering.Pair{}) {
 		return l
 	}
 	switch d, _ := DecisionIn(e); {
 	case e.Kind == ordering.LineJoined && (l.SenderKey == p.From || l.SenderKey == p.To), d.Deed == ordering.Appoint:
+		l.Changes, l.ReplyTo = true, nil
+	case (d.Deed == ordering.Mailbox || d.Deed == ordering.Settle) && d.On && e.Client != nil && strings.HasPrefix(e.Client.ID, ClientAsked):
 		l.Changes, l.ReplyTo = true, nil
 	case e.Kind == ordering.LineDecision && l.Changes:
 		return &storage.Line{}

@@ -159,7 +159,8 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Sender = cmp.Or(m.Sender, author.Name)
 	}
 	m.Tag = v.NameOwners.TagOf(row.ClientKey, m.Sender)
-	m.Blocked, m.Implied = !v.Private() && h.people.Blocks.Hides(ctx, row.ClientKey), row.Line.Changes && (m.Kind == chat.KindJoined || m.Kind == chat.KindPromoted)
+	m.Blocked = !v.Private() && h.people.Blocks.Hides(ctx, row.ClientKey)
+	m.Implied = row.Line.Changes && slices.Contains([]chat.Kind{chat.KindJoined, chat.KindPromoted, chat.KindMailboxAdded, chat.KindSettles}, m.Kind)
 	if f := h.FileOf(ctx, r, &row); f != nil {
 		m.File, m.Album = h.cache.FileOf(f), filecache.AlbumOf(f)
 	}

@@ -162,9 +162,14 @@ func (r Book) Inviters() []invite.Peer {
 	v := r.View()
 	var boxes, far, near []invite.Peer
 	for _, b := range v.Mailboxes {
-		if !b.Former && len(boxes) < mailboxesNamed {
-			boxes = append(boxes, invite.Peer{Device: b.Device, Addrs: b.Addrs})
+		if b.Former || len(boxes) == mailboxesNamed {
+			continue
 		}
+		at := invite.Peer{Device: b.Device, Addrs: b.Addrs}
+		if now := host.WorthTelling(r.Host.Net.AddrsOf(b.Device)); len(now) > 0 && slices.Contains(v.Connected, b.Device) {
+			at.Addrs = now // the mailbox may have moved since the decision that names it
+		}
+		boxes = append(boxes, at)
 	}
 	for _, d := range v.Connected {
 		switch addrs := host.WorthTelling(r.Host.Net.AddrsOf(d)); {

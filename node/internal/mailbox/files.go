@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/files"
@@ -48,7 +48,7 @@ type Offer struct {
 // Offered is the reply of OfferFiles.
 type Offered struct {
 	Fates []Fate // one for each offer
-	Full  chat.Fullness
+	roomview.Space
 	Since int64 // when the mailbox began its copy of the room, in Unix nanoseconds; another copy knows nothing of earlier calls
 }
 
@@ -102,8 +102,8 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	reply.Full, reply.Since = m.fullness(k), k.Since.UnixNano()
-	k.askers[d] = asker{reply.Full, k.askers[d].waits}
+	reply.Space, reply.Since = m.space(k), k.Since.UnixNano()
+	k.askers[d] = asker{reply.Space, k.askers[d].waits}
 	return reply, nil
 }
 

@@ -40,11 +40,19 @@ func (m *Mailbox) Status() *chat.MailboxStatus {
 }
 
 // Warnings tells the owner of the rooms that are full.
-func Warnings(s *chat.MailboxStatus) (all []chat.Warning) {
-	for _, r := range s.Rooms {
-		if r.Full != "" {
-			all = append(all, chat.Warning{Kind: chat.WarnMailboxFull, Room: r.Name, RoomID: r.ID, OnlyFiles: r.Full == chat.FullForFiles})
+func (m *Mailbox) Warnings() (all []chat.Warning) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, r := range m.rooms.All() {
+		k, v := m.kept[r.ID], r.View()
+		if k == nil || m.fullness(k) == "" {
+			continue
 		}
+		w := m.space(k).Warning(len(v.Order.Voters) == 1 && votes(v, m.host.Device))
+		if w.RoomID = v.Room.ID; !v.Private() {
+			w.Room = v.Meta.Name
+		}
+		all = append(all, w)
 	}
 	return all
 }

@@ -8,6 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 )
@@ -89,17 +90,46 @@ func (m *Mailbox) fullness(k *kept) chat.Fullness {
 	return ""
 }
 
-// measureDisk returns what the disk has no space for, and whether that is new.
-func (m *Mailbox) measureDisk() (full chat.Fullness, moved bool) {
+// space returns what a room has no space for, and which limit it has reached. The caller holds mu.
+func (m *Mailbox) space(k *kept) roomview.Space {
+	s := roomview.Space{Full: m.fullness(k), Shortage: chat.ShortOfDisk}
+	used := k.entryBytes + k.fileBytes
+	switch {
+	case s.Full == "":
+		s.Shortage = ""
+	case s.Full == m.disk:
+	case s.Full == chat.FullForAll || used >= m.fileQuota(k) || used+k.refused > m.fileQuota(k):
+		s.Shortage = chat.ShortOfQuota
+	case len(k.files) >= maxFiles:
+		s.Shortage = chat.ShortOfFiles
+	}
+	return s
+}
+
+// shortOfDisk reports whether more free disk space would let the mailbox take something that it refuses.
+func (m *Mailbox) shortOfDisk() bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	for _, k := range m.kept {
+		if k.refused > 0 && m.space(k).Shortage == chat.ShortOfDisk {
+			return true
+		}
+	}
+	return m.disk != ""
+}
+
+// measureDisk notes what the disk has no space for, and reports whether that has changed.
+func (m *Mailbox) measureDisk() (moved bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	var full chat.Fullness
 	if !m.DiskFits(chat.MailboxSpareOfFiles) {
 		if full = chat.FullForFiles; !m.DiskFits(chat.MailboxSpareOfEntries) {
 			full = chat.FullForAll
 		}
 	}
 	moved, m.disk = m.disk != full, full
-	return full, moved
+	return moved
 }
 
 // applyQuota stops or resumes the entries of a room, and tells the members what has changed. A removed mailbox takes
@@ -107,7 +137,8 @@ func (m *Mailbox) measureDisk() (full chat.Fullness, moved bool) {
 func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) error {
 	v := r.View()
 	m.mu.Lock()
-	full := m.fullness(k)
+	space := m.space(k)
+	full := space.Full
 	if full == "" {
 		k.refused = 0
 	}
@@ -115,8 +146,8 @@ func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) erro
 	for d, a := range k.askers {
 		if !v.Member[d] {
 			delete(k.askers, d)
-		} else if (full != a.knows || a.waits && k.fileCame) && slices.Contains(v.Connected, d) {
-			tell, k.askers[d] = append(tell, d), asker{knows: full}
+		} else if (space != a.knows || a.waits && k.fileCame) && slices.Contains(v.Connected, d) {
+			tell, k.askers[d] = append(tell, d), asker{knows: space}
 		}
 	}
 	k.fileCame = false
@@ -130,7 +161,7 @@ func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) erro
 	if full != k.logged && k.logged != "" && full != chat.FullForAll {
 		r.Log.Info("this mailbox has space for a room again", "files", full == "")
 	} else if full != k.logged {
-		r.Log.Warn("this mailbox has no space for a room", "for", string(full))
+		r.Log.Warn("this mailbox has no space for a room", "for", string(full), "limit", string(space.Shortage))
 	}
 	k.logged = full
 	m.tell(r.ID, tell)

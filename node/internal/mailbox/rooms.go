@@ -14,6 +14,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
 	"tertulia/storage/files"
@@ -56,8 +57,8 @@ type kept struct {
 
 // asker is a member that has asked how full the mailbox is.
 type asker struct {
-	knows chat.Fullness // by the last answer or news
-	waits bool          // for a file
+	knows roomview.Space // by the last answer or news
+	waits bool           // for a file
 }
 
 func newKept(r record, entryBytes int) *kept {

@@ -14,11 +14,11 @@ import (
 
 // Waits of a mailbox.
 const (
-	lookEvery   = time.Hour   // at the ages of files and rooms
-	lookAtDisk  = time.Minute // instead, while the disk is nearly full
-	unnamedDays = 1           // for which a room stays that no decision gives to this mailbox
-	removedDays = 7           // for which one stays after the removal, if no member shows that it has taken over
-	trialDays   = 30          // for which one stays on trial
+	lookEvery   = time.Hour       // at the ages of files and rooms
+	lookAtDisk  = 2 * time.Second // while something is refused for lack of disk space
+	unnamedDays = 1               // for which a room stays that no decision gives to this mailbox
+	removedDays = 7               // for which one stays after the removal, if no member shows that it has taken over
+	trialDays   = 30              // for which one stays on trial
 )
 
 // news is the call by which a mailbox tells a member that OfferFiles would answer otherwise now.
@@ -36,9 +36,12 @@ func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 	}
 	changes, timer := m.host.Changes(ctx), time.NewTimer(lookEvery)
 	defer timer.Stop()
+	var diskDue <-chan time.Time
 	for changed := (chat.Changes{All: true}); ctx.Err() == nil; {
-		disk, moved := m.measureDisk()
-		all := changed.All || moved
+		all := m.measureDisk() || changed.All
+		if diskDue == nil && m.shortOfDisk() {
+			diskDue = time.After(lookAtDisk)
+		}
 		for _, r := range m.rooms.All() {
 			if _, named := changed.Rooms[r.View().Room.ID]; named || all || changed.Node {
 				if err := m.look(ctx, r, all); err != nil && ctx.Err() == nil {
@@ -50,13 +53,11 @@ func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 			if err := m.expireLetters(ctx); err != nil && ctx.Err() == nil {
 				m.host.Log.Warn("could not delete old letters", "err", err)
 			}
-		}
-		if all && disk != "" {
-			timer.Reset(lookAtDisk)
-		} else if all {
 			timer.Reset(lookEvery)
 		}
 		select {
+		case <-diskDue:
+			changed, diskDue = chat.Changes{Node: true}, nil
 		case changed = <-changes:
 		case <-timer.C:
 			changed = chat.Changes{All: true}

@@ -34,7 +34,7 @@ func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
 			err = mailbox.Malformed
 		}
 		if err == nil {
-			err = t.note(ctx, reply.Full)
+			err = t.note(ctx, reply.Space)
 		}
 		if err != nil {
 			return false, err

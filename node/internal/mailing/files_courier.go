@@ -15,6 +15,7 @@ import (
 	"tertulia/node/internal/mailbox"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
@@ -239,9 +240,12 @@ func (t *route) forget() {
 }
 
 // note shows how full the mailbox is.
-func (t *route) note(ctx context.Context, full chat.Fullness) error {
-	if full != "" && full != chat.FullForFiles {
-		full = chat.FullForAll // a word of another version is not shown
+func (t *route) note(ctx context.Context, s roomview.Space) error {
+	if s.Full != "" && s.Full != chat.FullForFiles {
+		s.Full = chat.FullForAll // a word of another version is not shown
 	}
-	return t.room.NoteFull(ctx, t.mailbox, full)
+	if !slices.Contains([]chat.Shortage{chat.ShortOfDisk, chat.ShortOfQuota, chat.ShortOfFiles}, s.Shortage) {
+		s.Shortage = ""
+	}
+	return t.room.NoteFull(ctx, t.mailbox, s)
 }

@@ -24,6 +24,8 @@ type Client struct {
 	host   *host.Host
 	people *people.People
 	rooms  *registry.Registry
+
+	idPrefix string // of the client ids of its decisions
 }
 
 // New returns the client of a node.
@@ -73,18 +75,20 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 	addrs := slices.DeleteFunc(slices.Clone(l.Node.Addrs), func(a string) bool { return len(a) > ordering.MaxMailboxAddr })
 	addrs = addrs[:min(len(addrs), ordering.MaxMailboxAddrs)]
 	for _, b := range r.View().Mailboxes {
-		if b.Device == d && !b.Former && len(addrs) <= len(b.Addrs) && slices.Equal(b.Addrs[:len(addrs)], addrs) { // a linked device knows only the first
+		isNew := func(a string) bool { return !slices.Contains(b.Addrs, a) }
+		if b.Device == d && !b.Former && !slices.ContainsFunc(addrs, isNew) { // a linked device knows only some of them
 			return nil
 		}
 	}
-	return decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: l.Username, Addrs: addrs, On: true})
+	return c.decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: l.Username, Addrs: addrs, On: true})
 }
 
 // explain puts into words why a mailbox was asked in vain.
 func explain(err error, name string) error {
 	switch refusal, answered := errors.AsType[mailbox.Refusal](err); {
 	case !answered:
-		return chat.Errorf(chat.CodeBusy, "The mailbox %s cannot be reached.", name).WithCause(err).WithHint("Check that it runs, and that its port is open.")
+		return chat.Errorf(chat.CodeBusy, "The mailbox %s cannot be reached.", name).WithCause(err).
+			WithHint("Check that it runs, and that its port is open. If it has moved, ask its owner for the new link.")
 	case refusal == mailbox.NoPlace:
 		return chat.Errorf(chat.CodeBusy, "The mailbox %s has no place for another room.", name).WithHint("Ask its owner.")
 	case refusal == mailbox.UnknownLink:
@@ -109,7 +113,7 @@ func (c *Client) Remove(ctx context.Context, r *replica.Room, d ordering.DeviceK
 	if err := mayDecide(r); err != nil {
 		return err
 	}
-	return decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: r.View().TitleOf(d)})
+	return c.decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: r.View().TitleOf(d)})
 }
 
 // Settle writes that a mailbox or a member settles the order of a room, or does so no longer (M3).
@@ -121,12 +125,12 @@ func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceK
 	if err != nil || slices.Contains(v.Settlers, d) == on {
 		return err
 	}
-	return decide(ctx, r, ordering.Decision{Deed: ordering.Settle, Device: d, Name: v.TitleOf(d), On: on})
+	return c.decide(ctx, r, ordering.Decision{Deed: ordering.Settle, Device: d, Name: v.TitleOf(d), On: on})
 }
 
 // decide returns when a decision is durable and the view shows it.
-func decide(ctx context.Context, r *replica.Room, d ordering.Decision) error {
-	s, err := r.Decides(ctx, d, 0, nil)
+func (c *Client) decide(ctx context.Context, r *replica.Room, d ordering.Decision) error {
+	s, err := r.DecidesAs(ctx, c.idPrefix, d)
 	if err == nil {
 		err = r.SayAndWait(ctx, s)
 	}

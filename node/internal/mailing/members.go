@@ -42,14 +42,16 @@ func (c *Client) AllKnowSettling(r *replica.Room) error {
 }
 
 // Use adds a mailbox to a room, and has it settle if that is asked for. A member who may not decide that is only
-// connected with a mailbox that the room has.
+// connected with a mailbox that the room has. That is enough to find one that has moved: the mailbox signs its
+// addresses, and the network passes them on to the other members.
 func (c *Client) Use(ctx context.Context, r *replica.Room, l invite.Mailbox, settle, force bool) error {
 	d := l.Node.Device
 	if refusal := mayDecide(r); refusal != nil {
-		if !c.meet(ctx, r, l.Node) || settle && !slices.Contains(r.View().Settlers, d) {
+		known, err := c.meet(ctx, r, l)
+		if err == nil && (!known || settle && !slices.Contains(r.View().Settlers, d)) {
 			return refusal
 		}
-		return nil
+		return err
 	}
 	if settle {
 		if err := c.MaySettle(r, d, force); err != nil {
@@ -77,13 +79,16 @@ func (c *Client) MaySettle(r *replica.Room, d ordering.DeviceKey, force bool) er
 }
 
 // meet connects with a mailbox, and reports whether it is one of a room. This node may learn that from the mailbox.
-func (c *Client) meet(ctx context.Context, r *replica.Room, at invite.Peer) bool {
+// It is an error if the room has the mailbox, and the link does not lead to it.
+func (c *Client) meet(ctx context.Context, r *replica.Room, l invite.Mailbox) (bool, error) {
+	at := l.Node
 	c.host.Net.Remember(at.Device, host.FullAddrs(at))
-	if r.View().IsMailbox(at.Device) {
-		return true
-	}
-	if keeps, _ := mailbox.Keeps.Ask(ctx, c.host.Net, at.Device, r.ID, struct{}{}); !keeps { // also after an error
-		return false
+	keeps, err := mailbox.Keeps.Ask(ctx, c.host.Net, at.Device, r.ID, struct{}{})
+	switch known := r.View().IsMailbox(at.Device); {
+	case known && err != nil:
+		return true, explain(err, l.Username)
+	case known || !keeps:
+		return known, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, introductionWait)
 	defer cancel()
@@ -92,5 +97,5 @@ func (c *Client) meet(ctx context.Context, r *replica.Room, at invite.Peer) bool
 	for open := true; open && !r.View().IsMailbox(at.Device); {
 		_, open = <-changes
 	}
-	return r.View().IsMailbox(at.Device)
+	return r.View().IsMailbox(at.Device), nil
 }

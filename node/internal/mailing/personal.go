@@ -141,6 +141,24 @@ func (p *Personal) Add(ctx context.Context, l invite.Mailbox, settle, force bool
 	return p.show(c), nil
 }
 
+// Moved gives a mailbox of the person other addresses, which the person's groups and devices are then told. It does
+// nothing for any other mailbox.
+func (p *Personal) Moved(ctx context.Context, to invite.Peer) error {
+	if c, found := p.find(p2p.PeerIDOf(to.Device)); !found || slices.Equal(c.at.Node.Addrs, to.Addrs) {
+		return nil
+	}
+	return p.edit(ctx, func(l *list) error {
+		for i := range l.Choices {
+			if c := &l.Choices[i]; c.device() == to.Device {
+				c.at.Node = to
+				c.Link = c.at.String()
+			}
+		}
+		l.Version = max(l.Version+1, time.Now().UnixMilli())
+		return nil
+	})
+}
+
 // Remove takes a mailbox off the list, by its name or peer id. The rooms follow.
 func (p *Personal) Remove(ctx context.Context, name string) error {
 	return p.change(ctx, name, func(c *choice) { c.Removed = true })
@@ -232,10 +250,13 @@ func (p *Personal) Facts() map[ordering.DeviceKey]string {
 		} else if c.Settle {
 			how = factSettles
 		}
-		for l := c.at; len(l.Node.Addrs) > 0; l.Node.Addrs = l.Node.Addrs[:len(l.Node.Addrs)-1] {
-			if fact := how + l.String(); len(fact) <= wire.MaxFactValue {
-				facts[c.device()] = fact
-				break
+		l := c.at
+		l.Node.Addrs = nil
+		for _, a := range c.at.Node.Addrs {
+			longer := l
+			longer.Node.Addrs = append(slices.Clone(l.Node.Addrs), a)
+			if fact := how + longer.String(); len(fact) <= wire.MaxFactValue {
+				l, facts[c.device()] = longer, fact
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/invites"
 	"tertulia/node/internal/mailbox"
@@ -248,8 +249,8 @@ func (o *round) keep(ctx context.Context, r *replica.Room) {
 
 // mail adds a mailbox that agrees. The devices that are away are admitted first: a message gets its tick when the
 // mailbox has it, and its author may be gone then.
-func (o *round) mail(ctx context.Context, r *replica.Room, l invite.Mailbox, ask func(genesis []byte) error) error {
-	return o.client.add(ctx, r, l, func(genesis []byte) error {
+func (o *round) mail(ctx context.Context, by *Client, r *replica.Room, l invite.Mailbox, ask func(genesis []byte) error) error {
+	return by.add(ctx, r, l, func(genesis []byte) error {
 		err := ask(genesis)
 		if err == nil {
 			o.admit(ctx, r)
@@ -265,7 +266,7 @@ func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
 	if err != nil || string(done) == made {
 		return err
 	}
-	if err := o.mail(ctx, r, c.at, func(genesis []byte) error { return o.client.askToKeep(ctx, r, c.at, genesis) }); err != nil {
+	if err := o.mail(ctx, o.client, r, c.at, func(genesis []byte) error { return o.client.askToKeep(ctx, r, c.at, genesis) }); err != nil {
 		return err
 	}
 	if c.Settle && (c.Force || o.client.AllKnowSettling(r) == nil) || !c.Settle && done != nil {
@@ -278,14 +279,16 @@ func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
 
 // ask leaves a request at a mailbox of the person who is asked.
 func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
-	err := o.mail(ctx, r, c.at, func(genesis []byte) error {
+	by := *o.client
+	by.idPrefix = entrytext.ClientAsked
+	err := o.mail(ctx, &by, r, c.at, func(genesis []byte) error {
 		_, err := mailbox.AskPerson.Ask(ctx, o.client.host.Net, c.device(), r.ID, genesis)
 		return err
 	})
 	if err != nil || !c.Settle || o.client.AllKnowSettling(r) != nil {
 		return err
 	}
-	return o.client.Settle(ctx, r, c.device(), true)
+	return by.Settle(ctx, r, c.device(), true)
 }
 
 // admit lets devices into a private room, so that their keys wait at its mailbox (M2): those of the person who is

@@ -18,6 +18,11 @@ func (r *Room) Decides(ctx context.Context, d ordering.Decision, byCreator order
 	if byCreator != 0 && r.made() {
 		return Act(byCreator, body, nil), nil
 	}
+	return r.DecidesAs(ctx, "", d)
+}
+
+// DecidesAs returns the entry of what the node's person decides, with a client id that begins with a prefix.
+func (r *Room) DecidesAs(ctx context.Context, prefix string, d ordering.Decision) (*Saying, error) {
 	name, err := r.People.Person(ctx, "")
 	if err != nil {
 		return nil, err
@@ -27,7 +32,7 @@ func (r *Room) Decides(ctx context.Context, d ordering.Decision, byCreator order
 		return nil, err
 	}
 	d.By = name
-	return r.Decision(key, uuid.NewString(), d), nil
+	return r.Decision(key, prefix+uuid.NewString(), d), nil
 }
 
 // Decision makes the entry of a decision, with the client id and the signature of the person who decides.

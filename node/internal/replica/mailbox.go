@@ -2,11 +2,12 @@ package replica
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
-	"tertulia/chat"
 	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
 
@@ -64,8 +65,13 @@ func (o *outbox) grantAgain() {
 }
 
 // NoteFull shows what a mailbox has said of its space.
-func (r *Room) NoteFull(ctx context.Context, mailbox ordering.DeviceKey, full chat.Fullness) error {
-	return r.post(ctx, func() { r.fullAt[mailbox] = full })
+func (r *Room) NoteFull(ctx context.Context, mailbox ordering.DeviceKey, s roomview.Space) error {
+	return r.post(ctx, func() {
+		if r.fullAt[mailbox] != s {
+			r.fullAt = maps.Clone(r.fullAt) // views share the map
+			r.fullAt[mailbox] = s
+		}
+	})
 }
 
 // SetFull says whether this node, a mailbox, takes no more entries of the room. It then leaves the lead to other

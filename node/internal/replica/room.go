@@ -80,13 +80,13 @@ type shared struct {
 	meta     storage.Room
 	pair     ordering.Pair // as the genesis has it
 	settings chat.RoomSettings
-	peers    map[ordering.DeviceKey]uint64        // that share the room, and in which session
-	removal  ordering.Ref                         // by which this device was removed, as it was shown (see learnRemoval)
-	approval chat.Waiting                         // who can let this device in, as a member said last
-	fullAt   map[ordering.DeviceKey]chat.Fullness // of mailboxes, as they said last
-	full     bool                                 // this node is a mailbox, and takes no more of the room
-	broken   bool                                 // the disk took no writes; the core is not to be trusted
-	census   int                                  // MembersVersion that the view shows; -1: its titles are out of date
+	peers    map[ordering.DeviceKey]uint64         // that share the room, and in which session
+	removal  ordering.Ref                          // by which this device was removed, as it was shown (see learnRemoval)
+	approval chat.Waiting                          // who can let this device in, as a member said last
+	fullAt   map[ordering.DeviceKey]roomview.Space // of mailboxes, as they said last
+	full     bool                                  // this node is a mailbox, and takes no more of the room
+	broken   bool                                  // the disk took no writes; the core is not to be trusted
+	census   int                                   // MembersVersion that the view shows; -1: its titles are out of date
 }
 
 // New returns a room that is not loaded yet.
@@ -97,7 +97,7 @@ func New(e *Env, meta storage.Room) *Room {
 		inbox:  make(chan func(), inboxSize),
 		done:   make(chan struct{}),
 		peers:  make(map[ordering.DeviceKey]uint64),
-		fullAt: make(map[ordering.DeviceKey]chat.Fullness),
+		fullAt: make(map[ordering.DeviceKey]roomview.Space),
 		census: -1,
 	}
 	r := &Room{

@@ -33,12 +33,28 @@ func (v *View) NameMailboxes() {
 	}
 }
 
+// Space says what a mailbox has no space for in a room, and why. It is part of a mailbox's JSON replies.
+type Space struct {
+	Full     chat.Fullness
+	Shortage chat.Shortage
+}
+
+// Warning returns the warning about a full mailbox. needed says that nothing becomes final without its vote.
+func (s Space) Warning(needed bool) chat.Warning {
+	w := chat.Warning{Kind: chat.WarnMailboxFull, OnlyFiles: s.Full == chat.FullForFiles, Shortage: s.Shortage}
+	if needed && !w.OnlyFiles {
+		w.Enough = 1
+	}
+	return w
+}
+
 // ShowMailboxes fills in what a list shows of mailboxes and settling devices.
-func (v *View) ShowMailboxes(full map[ordering.DeviceKey]chat.Fullness) {
+func (v *View) ShowMailboxes(space map[ordering.DeviceKey]Space) {
+	v.Space = space
 	for _, b := range v.Mailboxes {
 		if d := b.Device; !b.Former {
 			v.Room.Mailboxes = append(v.Room.Mailboxes, chat.Mailbox{
-				Name: v.TitleOf(d), PeerID: p2p.PeerIDOf(d), Online: v.IsOnline(d), Full: full[d], Settles: slices.Contains(v.Settlers, d),
+				Name: v.TitleOf(d), PeerID: p2p.PeerIDOf(d), Online: v.IsOnline(d), Full: space[d].Full, Settles: slices.Contains(v.Settlers, d),
 				Votes: slices.ContainsFunc(v.Order.Voters, func(o ordering.Origin) bool { return o.Device == d }),
 			})
 		}

@@ -42,6 +42,7 @@ type View struct {
 	Founder    ordering.DeviceKey                        // the one that may recover the room
 	Rules      []chat.Rule
 	Mailboxes  []dag.Mailbox                    // also former ones
+	Space      map[ordering.DeviceKey]Space     // of the mailboxes, as they reported it last
 	Settlers   []ordering.DeviceKey             // with which the votes are to lie
 	Connected  []ordering.DeviceKey             // and answering
 	Online     []ordering.DeviceKey             // as people see it: connected, and those not in heard whose silence is brief

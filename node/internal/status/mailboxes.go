@@ -20,11 +20,7 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 	if !v.Inside() {
 		return nil
 	}
-	for _, b := range v.Room.Mailboxes {
-		if b.Full != "" {
-			all = append(all, chat.Warning{Kind: chat.WarnMailboxFull, Members: []string{b.Name}, OnlyFiles: b.Full == chat.FullForFiles})
-		}
-	}
+	all = fullMailboxes(v)
 	admin, explained := v.Private() || v.Room.Admin, false
 	away, enough := v.VotersAway(v.Online)
 	for _, d := range rp.dropped(v) {
@@ -41,6 +37,7 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 		first := away[slices.IndexFunc(away, func(o ordering.Origin) bool { return v.TitleOf(o.Device) == names[0] })].Device
 		all = append(all, chat.Warning{
 			Kind: chat.WarnMailboxAway, Members: names, PeerID: p2p.PeerIDOf(first), Enough: enough, Admin: admin, Member: v.Member[first],
+			Time: rp.Outages.length(first, now), DNSName: rp.dnsNameOf(first),
 		})
 	case !v.Private() && len(v.Settlers) == 0:
 		if since := rp.waitingSince(ctx, v); !since.IsZero() && now.Sub(since) >= adviseAfter {
@@ -49,6 +46,19 @@ func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now t
 	}
 	for i := range all {
 		all[i].Room, all[i].RoomID = v.Room.Name, v.Room.ID
+	}
+	return all
+}
+
+// fullMailboxes returns a warning for each mailbox of a room that lacks space.
+func fullMailboxes(v *roomview.View) (all []chat.Warning) {
+	stuck, _ := v.VotersAway(slices.DeleteFunc(slices.Clone(v.Online), func(d ordering.DeviceKey) bool { return v.Space[d].Full == chat.FullForAll }))
+	for _, b := range v.Mailboxes {
+		if space := v.Space[b.Device]; space.Full != "" && !b.Former {
+			w := space.Warning(slices.ContainsFunc(stuck, func(o ordering.Origin) bool { return o.Device == b.Device }))
+			w.Members = []string{v.TitleOf(b.Device)}
+			all = append(all, w)
+		}
 	}
 	return all
 }

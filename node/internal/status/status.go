@@ -32,7 +32,8 @@ type Reporter struct {
 	bootstrap bool   // others rely on reaching this node
 	Started   time.Time
 
-	Stalls Stalls
+	Stalls  Stalls
+	Outages Outages
 }
 
 // New returns a reporter for the program of a version. bootstrap says that others rely on reaching this node.
@@ -65,6 +66,7 @@ func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
 		s.Outside = chat.OutsideNo
 	}
 	s.Warnings = append(rp.Causes(ctx), rp.warnings(&s)...)
+	s.Warnings = append(s.Warnings, rp.UnreachedMailboxes(ctx, s.Warnings, time.Now())...)
 	rp.host.AddRefusals(s.Refused)
 	for _, r := range rp.rooms.All() {
 		v := r.View()

@@ -20,9 +20,13 @@ import (
 func (d *Dialogs) AskAdd(room string) *kit.Sheet { return d.askLink("", &room) }
 
 // AskWhere asks what the mailbox of a link is for: the person, or a group that the person is an admin of. It
-// suggests the open room if that is such a group, and lacks that mailbox.
+// suggests the open room if that is such a group, and lacks that mailbox. The link of a mailbox that is in use and
+// cannot be reached is taken for its new link.
 func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 	rooms, ids := d.Rooms(), []string{""}
+	if room, b, found := missing(rooms, link, open); found {
+		return d.askMoved(room, b, link)
+	}
 	for i := range rooms {
 		if r := &rooms[i]; MayChange(r) && !r.Private() {
 			ids = append(ids, r.ID)

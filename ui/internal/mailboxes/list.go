@@ -103,7 +103,7 @@ func (d *Dialogs) ShowMine() {
 // rows returns a row for each mailbox, with a menu if the person may change it. changed is called after a change.
 func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func()) (rows []fyne.CanvasObject) {
 	for _, b := range boxes {
-		words := kit.CardWords{Icon: theme.IconNameStorage, Title: markup.VisibleLine(b.Name), Below: stateOf(b)}
+		words := kit.CardWords{Icon: theme.IconNameStorage, Title: markup.VisibleLine(b.Name), Below: stateOf(b, d.stopped(room, b))}
 		if b.Online {
 			words.Dot = kit.ColorOnline
 		}
@@ -113,6 +113,10 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 			more.Label, menu = kit.Tr(phrase.More), container.NewCenter(more)
 		}
 		rows = append(rows, kit.Padded(0, 0, 8, 0, container.NewBorder(nil, nil, nil, menu, kit.NewCard(words))))
+		if !b.Online {
+			paste := kit.NewButton(kit.Tr(phrase.MailboxMoved), nil, func() { d.askMoved(room, b, "").OnHide = changed })
+			rows = append(rows, kit.Padded(2, 4, 8, 0, container.NewHBox(paste)))
+		}
 	}
 	return rows
 }
@@ -128,8 +132,16 @@ func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) []*fyne.Menu
 	return []*fyne.MenuItem{role, kit.DangerItem(kit.Tr(phrase.Remove), theme.DeleteIcon(), func() { d.askRemove(room, b).OnHide = changed })}
 }
 
+// stopped reports whether a warning says that a mailbox makes nothing final in a room or, for "", in a private one.
+func (d *Dialogs) stopped(room string, b chat.Mailbox) bool {
+	return slices.ContainsFunc(d.Warnings(), func(w chat.Warning) bool {
+		r, _ := present.FindRoom(d.Rooms(), w.RoomID)
+		return w.StopsSettling() && slices.Contains(w.Members, b.Name) && (w.RoomID == room || room == "" && r.Private())
+	})
+}
+
 // stateOf says whether a mailbox is online, has space, and settles the order.
-func stateOf(b chat.Mailbox) string {
+func stateOf(b chat.Mailbox, stopped bool) string {
 	words := []string{kit.Tr(phrase.Away)}
 	if b.Online {
 		words[0] = kit.Tr(phrase.Present)
@@ -141,6 +153,8 @@ func stateOf(b chat.Mailbox) string {
 		words = append(words, kit.Tr(phrase.MailboxNoSpace))
 	}
 	switch {
+	case stopped:
+		words = append(words, kit.Tr(phrase.SettlesNothing))
 	case b.Settles && b.Votes:
 		words = append(words, kit.Tr(phrase.Settles))
 	case b.Settles:

@@ -1,0 +1,73 @@
+package mailboxes
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/present"
+	"tertulia/node/invite"
+	"tertulia/ui/internal/kit"
+)
+
+// missing returns a room that has the mailbox of a link and does not reach it. The open room is preferred.
+func missing(rooms []chat.Room, link, open string) (room string, b chat.Mailbox, found bool) {
+	l, err := invite.ParseMailbox(link)
+	if err != nil {
+		return "", b, false
+	}
+	for _, r := range rooms {
+		i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.PeerID == l.PeerID() && !b.Online })
+		if i >= 0 && present.MayWrite(&r) && (!found || r.ID == open) {
+			room, b, found = r.ID, r.Mailboxes[i], true
+		}
+	}
+	return room, b, found
+}
+
+// askMoved asks for the new link of a mailbox that a room has. Any member may give it, and the role of the mailbox
+// stays as it is. link fills the field.
+func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet {
+	var s *kit.Sheet
+	field, remark := kit.NewEntry(kit.Tr(phrase.MailboxHint)), kit.NewRemark()
+	check := func() (good bool) {
+		switch l, err := invite.ParseMailbox(field.Text); {
+		case err != nil:
+			remark.Say(kit.Explain(err), strings.TrimSpace(field.Text) != "")
+		case l.PeerID() != b.PeerID:
+			remark.Say(kit.Tr(phrase.MailboxOther), true)
+		default:
+			remark.Say(kit.Tr(phrase.MailboxGood, named(b)), false)
+			return true
+		}
+		return false
+	}
+	submit := func() {
+		if !check() || !s.Begin() {
+			return
+		}
+		o := chat.MailboxOptions{Link: field.Text, Room: room}
+		remark.Say(kit.Tr(phrase.MailboxAsking), false)
+		d.Calls.Do(func(ctx context.Context) error {
+			_, err := d.Node.AddMailbox(ctx, o)
+			return err
+		}, func(err error) {
+			check()
+			if s.Done(err); err == nil {
+				d.Notice.Tell(kit.Tr(phrase.MailboxFound, named(b)), "", d.Calls.Post)
+			}
+		})
+	}
+	field.OnChanged, field.OnSubmitted = func(string) { check() }, func(string) { submit() }
+	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxMovedAbout, named(b))), kit.Asking(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxMoved), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxMovedNow), body, submit)
+	if s.First = field; link != "" {
+		field.SetText(link)
+		s.First = s.Action
+	}
+	remark.OnSize = s.Fit
+	s.Show()
+	return s
+}
