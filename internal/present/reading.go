@@ -129,7 +129,9 @@ func (s *Session) markRead(ctx context.Context) bool {
 		}
 	}
 	if err := s.node.MarkRead(ctx, f.room, now.position); err != nil {
-		slog.Warn("room not marked as read", "room", f.room, "err", err)
+		if ctx.Err() == nil {
+			slog.Warn("room not marked as read", "room", f.room, "err", err)
+		}
 		return false
 	}
 	s.owed.keep(room, func(id string) bool { // those below stay unread at the node

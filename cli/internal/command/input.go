@@ -88,7 +88,11 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 
 // ReadLine reads one line and no byte more: the conversation reads the rest.
 func ReadLine(ctx context.Context, in io.Reader) (string, error) {
-	return readUntilDone(ctx, newAnswers(in).line)
+	line, err := readUntilDone(ctx, newAnswers(in).line)
+	if errors.Is(err, bufio.ErrTooLong) {
+		return "", chat.Errorf(chat.CodeInvalid, "The line is longer than %d bytes.", maxSecretBytes)
+	}
+	return line, err
 }
 
 // ReadLinkInput reads lines until they are complete or the input ends, and returns them. So a link may be wrapped or

@@ -48,7 +48,7 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 }
 
 // warnLastAdmin says what a room loses with its only administrator, and returns an error if the room is not to be left.
-// A person at a terminal is asked. A script goes on as in earlier versions, unless leaving would end a rule of the room.
+// A person at a terminal is asked. A script only gets the warning, because scripts rely on the command to succeed.
 func warnLastAdmin(ctx context.Context, env command.Env, room *chat.Room, sure bool) error {
 	warning := fmt.Sprintf("You are the only administrator of %s. Without you, nobody can rename it or remove members, and you do not get the right back if you return.", room.Name)
 	if slices.Contains(room.Rules, chat.RuleAsk) {
@@ -57,22 +57,18 @@ func warnLastAdmin(ctx context.Context, env command.Env, room *chat.Room, sure b
 	if slices.Contains(room.Rules, chat.RuleClass) {
 		warning += " Every member can then invite people."
 	}
-	promote := fmt.Sprintf("To hand the room over first: tertulia members promote %.12s MEMBER", room.ID)
-	switch {
-	case !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err):
-		env.Tell(warning, promote)
-		fmt.Fprint(env.Err, "Leave all the same? [y/N] ")
-		answer, err := command.ReadLine(ctx, env.In)
-		if err != nil && !errors.Is(err, io.EOF) {
-			return err
-		}
-		if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(answer))) {
-			return chat.Errorf(chat.CodeConflict, "The room was not left.")
-		}
-	case !sure && len(room.Rules) > 0:
-		return chat.Errorf(chat.CodeConflict, "The room was not left. %s", warning).WithHint("To leave all the same, add --yes. %s", promote)
-	default:
+	if sure || !command.IsTerminal(env.In) || !command.IsTerminal(env.Err) {
 		env.Tell(warning, "")
+		return nil
+	}
+	env.Tell(warning, fmt.Sprintf("To hand the room over first: tertulia members promote %.12s MEMBER", room.ID))
+	fmt.Fprint(env.Err, "Leave all the same? [y/N] ")
+	answer, err := command.ReadLine(ctx, env.In)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return err
+	}
+	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(answer)) {
+		return chat.Errorf(chat.CodeConflict, "The room was not left.")
 	}
 	return nil
 }

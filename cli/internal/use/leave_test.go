@@ -33,18 +33,17 @@ func TestTheOnlyAdministratorIsWarnedBeforeLeaving(t *testing.T) {
 		rules    []chat.Rule
 		bobAdmin int
 		flags    []string
-		leaves   bool
 		told     string
 	}{
-		{nil, 0, nil, true, "only administrator"},
-		{ask, 0, nil, false, "approval of newcomers ends"},
-		{ask, 0, []string{"--yes"}, true, "approval of newcomers ends"},
-		{ask, 3, nil, true, ""},
+		{nil, 0, nil, "only administrator"},
+		{ask, 0, nil, "approval of newcomers ends"},
+		{ask, 0, []string{"--yes"}, "approval of newcomers ends"},
+		{ask, 3, nil, ""},
 	} {
 		n := administered{apitest.New(), c.rules, c.bobAdmin}
 		code, _, told := commands.Ask(t, n, append([]string{"rooms", "leave", "lobby"}, c.flags...)...)
 		left := strings.Contains(strings.Join(n.Calls(), "\n"), "leave room")
-		if left != c.leaves || (code == command.ExitDone) != c.leaves || !strings.Contains(told, c.told) || c.told == "" && told != "" {
+		if !left || code != command.ExitDone || !strings.Contains(told, c.told) || c.told == "" && told != "" {
 			t.Errorf("%+v: left %t, exits %d, tells %q", c, left, code, told)
 		}
 	}
