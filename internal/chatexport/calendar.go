@@ -11,7 +11,7 @@ import (
 // English, Portuguese, Spanish, German, French, Italian, Dutch, Indonesian, Turkish and Russian.
 var months = func() map[string]int {
 	numbers := map[string]int{}
-	for i, names := range []string{ //nolint:misspell // not English
+	for i, names := range []string{
 		"jan january janeiro ene enero januar janv janvier gen gennaio januari oca ocak янв января",
 		"feb february fev fevereiro febrero februar févr février febbraio februari şub şubat февр февраля",
 		"mar march março marzo märz mars mrt maart maret mart мар марта",

@@ -37,7 +37,7 @@ var (
 
 	// iosOmitted matches the placeholders of iOS. Its English ones are also known without the mark of direction.
 	iosOmitted = regexp.MustCompile(`^<?(image|video|audio|sticker|GIF|document|Contact card) omitted>?$|[\x{200e}\x{200f}].*(` +
-		`omitted|ocultad[ao]|omitid[ao]|weggelassen|absente?$|omis|omess[ao]|weggelaten|utelämna|pominięt|dahil edilmedi|tidak disertakan|` + //nolint:misspell // not English
+		`omitted|ocultad[ao]|omitid[ao]|weggelassen|absente?$|omis|omess[ao]|weggelaten|utelämna|pominięt|dahil edilmedi|tidak disertakan|` +
 		`отсутствует|опущен|הושמט|لم يتم إدراج|省略|忽略|略去|含まれていません|생략)`)
 
 	// noticeWords matches words that the system lines of WhatsApp have in the usual languages.

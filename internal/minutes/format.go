@@ -50,10 +50,10 @@ func appendLines(spans []span, text string) []span {
 	var run strings.Builder
 	var current style
 	flush := func() {
-		if text := run.String(); current&code != 0 {
-			spans = append(spans, span{text, current})
-		} else if text != "" {
-			spans = append(spans, span{namedLink.ReplaceAllString(text, "$1 ($2)"), current})
+		if merged := run.String(); current&code != 0 {
+			spans = append(spans, span{merged, current})
+		} else if merged != "" {
+			spans = append(spans, span{namedLink.ReplaceAllString(merged, "$1 ($2)"), current})
 		}
 		run.Reset()
 	}
@@ -79,7 +79,8 @@ func appendLines(spans []span, text string) []span {
 func piecesOf(line string) (pieces []span) {
 	const signs = "*_~|`"
 	open := map[string]int{} // the index of the piece that may begin each style
-	for i, end := 0, 0; i < len(line); i = end {
+	var end int
+	for i := 0; i < len(line); i = end {
 		if n := strings.IndexAny(line[i:], signs); n != 0 {
 			if end = i + n; n < 0 {
 				end = len(line)

@@ -172,7 +172,6 @@ func (m *Minutes) caution() string {
 			list += "  " + oneLine(c.Title+": "+fmt.Sprintf(m.addedWords().openedBy, m.calledAll(c.Author))) + "\n"
 		}
 	}
-	//nolint:misspell // the second text is not English
 	return when(list != "", say(
 		"An earlier version drew up these minutes. It lists every decision, even if no administrator opened it.",
 		"Uma versão anterior lavrou esta ata. Ela lista todas as deliberações, mesmo as que nenhum administrador abriu.")+"\n"+list+"\n")

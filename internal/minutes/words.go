@@ -111,7 +111,6 @@ var (
 		administrators: "Only a vote that an administrator opened is listed as a decision. Those who signed confirm who was an administrator.",
 	}
 
-	//nolint:misspell // it is not English
 	addedPortuguese = addedWords{
 		others: "Votações que nenhum administrador abriu", vote: "Votação", openedBy: "Aberta por %s.",
 		othersAre:      "Estas não são deliberações do grupo. Quem abriu cada uma também escolheu quem podia votar.",
