@@ -133,3 +133,20 @@ func TestAPhonesFileKeepsItsHostOnline(t *testing.T) {
 		t.Errorf("%d files wait for Bob", got)
 	}
 }
+
+func TestATextAtALinkedDeviceHasReachedNobodyElse(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	laptop := desk.linkNew("laptop")
+	laptop.untilLinked(laptop)
+	allConnected(desk, laptop, bob)
+	desk.until("the laptop counts as Ana's", func() bool { return desk.state(lobby).Members == 2 })
+	bob.stop()
+	id := must(desk.Send(t.Context(), chat.Draft{Room: lobby, Text: "hello"}))(t).ID
+	desk.until("the laptop has the text", func() bool { return len(must(desk.Info(t.Context(), lobby, id))(t).Holders) == 2 })
+	if n := desk.shown(id).Received; n != 1 {
+		t.Errorf("%d members are said to have the text", n)
+	}
+	bob.again()
+	desk.until("Bob has the text", func() bool { return desk.shown(id).Received == 2 })
+}

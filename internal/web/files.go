@@ -68,7 +68,7 @@ func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error
 		if err != nil {
 			return err
 		}
-		return sendPicture(c, drawn{"image/jpeg", jpeg})
+		return sendPicture(c, drawn{mediaType: "image/jpeg", data: jpeg})
 	}
 	if d.As == "blur" {
 		return v.sendBlur(ctx, c, d)
@@ -92,7 +92,7 @@ func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error
 		return err
 	}
 	if p.data == nil {
-		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.BadPicture)}
+		return &refusal{Code: chat.CodeInvalid, Text: present.BadPictureText(v.screen.Lang, f, p.failure)}
 	}
 	return sendPicture(c, p)
 }
@@ -111,7 +111,7 @@ func (v *visit) sendBlur(ctx context.Context, c *sealed.Conn, d *download) error
 	if err := png.Encode(&out, blur); err != nil {
 		return err
 	}
-	return sendPicture(c, drawn{"image/png", out.Bytes()})
+	return sendPicture(c, drawn{mediaType: "image/png", data: out.Bytes()})
 }
 
 func (v *visit) fileOf(ctx context.Context, d *download) (*chat.File, error) {

@@ -24,11 +24,12 @@ const (
 	keptBytes     = 32 << 20
 )
 
-// drawn is a picture that this node has encoded itself, so it has nothing but pixels, or a checked GIF that moves. The
-// zero value stands for a file that is no picture: finding that out may take as long as drawing.
+// drawn is a picture that this node has encoded itself, so it has nothing but pixels, or a checked GIF that moves. It
+// has no data if the file cannot be drawn. That is cached too, because finding it out may take as long as drawing.
 type drawn struct {
 	mediaType string
 	data      []byte
+	failure   error // why there is no data
 }
 
 type pictureKey struct {
@@ -71,7 +72,7 @@ func (ps *pictures) get(f *chat.File, large bool, read func(io.Writer) error) (d
 	}
 	p, err := draw(original.Bytes(), large)
 	if err != nil {
-		p = drawn{}
+		p = drawn{failure: err}
 	}
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
@@ -98,13 +99,13 @@ func draw(file []byte, large bool) (drawn, error) {
 		return drawn{}, err
 	}
 	if len(file) <= maxFilmBytes && picture.FilmOf(file) != nil {
-		return drawn{"image/gif", file}, nil
+		return drawn{mediaType: "image/gif", data: file}, nil
 	}
 	var out bytes.Buffer
 	if !pixels.Opaque() {
 		err = png.Encode(&out, pixels)
-		return drawn{"image/png", out.Bytes()}, err
+		return drawn{mediaType: "image/png", data: out.Bytes()}, err
 	}
 	err = jpeg.Encode(&out, pixels, &jpeg.Options{Quality: jpegQuality})
-	return drawn{"image/jpeg", out.Bytes()}, err
+	return drawn{mediaType: "image/jpeg", data: out.Bytes()}, err
 }

@@ -1,6 +1,7 @@
 package room
 
 import (
+	"maps"
 	"slices"
 
 	"tertulia/ordering"
@@ -60,20 +61,27 @@ func (c *Core) HeldVersion() uint64 { return c.exchange.holders.version }
 
 // Held returns who holds how much of each chain of this device.
 func (c *Core) Held() []Held {
+	return c.HeldByGroup(func(d ordering.DeviceKey) ordering.DeviceKey { return d })
+}
+
+// HeldByGroup is like Held, but counts the members of a group, such as the devices of one person, as one holder.
+// Group returns the device that stands for a member's group. The group of this device is left out.
+func (c *Core) HeldByGroup(group func(ordering.DeviceKey) ordering.DeviceKey) []Held {
 	var all []Held
+	own := group(c.cfg.Self.Device)
 	for o := range c.graph.Have() {
 		if o.Device != c.cfg.Self.Device {
 			continue
 		}
-		h := Held{Origin: o}
+		h, most := Held{Origin: o}, make(map[ordering.DeviceKey]uint64, len(c.exchange.holders.by))
 		for d, v := range c.exchange.holders.by {
-			if d != c.cfg.Self.Device && c.graph.IsMember(d) {
-				h.Seqs = append(h.Seqs, v[o])
+			if g := group(d); g != own && c.graph.IsMember(d) {
+				most[g] = max(most[g], v[o])
 			} else if c.graph.IsMailbox(d) {
 				h.Mailed = max(h.Mailed, v[o])
 			}
 		}
-		slices.Sort(h.Seqs)
+		h.Seqs = slices.Sorted(maps.Values(most))
 		all = append(all, h)
 	}
 	return all

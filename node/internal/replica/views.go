@@ -152,10 +152,12 @@ func (vs *views) showMembers(v *roomview.View) {
 // showPeople fills in what the view tells of receipts, anew where they changed.
 func (vs *views) showPeople(v, old *roomview.View) {
 	vs.presence.Admit(time.Now(), vs.presence.counting(v.Order.FinalIndex))
-	if version := vs.core.HeldVersion() + uint64(vs.core.Graph().MembersVersion()); old == nil || vs.shownHeld != version {
-		vs.shownHeld, v.Held = version, vs.core.Held()
-	} else {
+	if version := vs.core.HeldVersion() + uint64(vs.core.Graph().MembersVersion()); old != nil && vs.shownHeld == version && maps.Equal(v.Firsts, old.Firsts) {
 		v.Held = old.Held
+	} else if vs.shownHeld = version; len(v.Member)-len(v.Firsts) > 1 {
+		v.Held = vs.core.HeldByGroup(v.FirstOf) // a copy on the author's own laptop has reached nobody
+	} else {
+		v.Held = vs.core.Held()
 	}
 	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) { // so at most once a telling
 		v.Read = old.Read

@@ -2,7 +2,7 @@
 import { temporary } from "../net/calls";
 import { sleep } from "../net/channel";
 import { download } from "../net/transfer";
-import type { Transfer } from "../protocol";
+import type { Refusal, Transfer } from "../protocol";
 
 const maxPictures = 300;
 const maxBytes = 32 << 20;
@@ -10,13 +10,16 @@ const maxTries = 5;
 
 export type Picture = NonNullable<Transfer["download"]>;
 
+/** The address of a picture, the node's reason for not drawing it, or nothing if no answer came. */
+type Loaded = string | Refusal | undefined;
+
 /** The one that was used last comes last. */
 const cache = new Map<string, { url: string; size: number }>();
-const loading = new Map<string, { url: Promise<string | undefined>; stop: AbortController; users: number }>();
+const loading = new Map<string, { url: Promise<Loaded>; stop: AbortController; users: number }>();
 let bytes = 0;
 
-/** Returns the address of a picture, or nothing if it cannot be had. The download ends when all callers' signals have. */
-export async function picture(what: Picture, signal: AbortSignal): Promise<string | undefined> {
+/** Loads a picture. The download ends when all callers' signals have. */
+export async function picture(what: Picture, signal: AbortSignal): Promise<Loaded> {
   const key = `${what.as}/${what.room}/${what.id}`;
   const kept = cache.get(key);
   if (kept) {
@@ -36,11 +39,11 @@ export async function picture(what: Picture, signal: AbortSignal): Promise<strin
   return load.url;
 }
 
-async function fetchPicture(key: string, what: Picture, signal: AbortSignal) {
+async function fetchPicture(key: string, what: Picture, signal: AbortSignal): Promise<Loaded> {
   for (let tries = 0; tries < maxTries && !signal.aborted; tries++) {
     const got = await download(what, signal);
     if (got instanceof Blob) return keep(key, got);
-    if (!temporary(got)) return;
+    if (!temporary(got)) return got;
     await sleep(500 * 2 ** tries);
   }
 }

@@ -4,10 +4,11 @@ import { type Picture, picture } from "../model/pictures";
 import { inert, pictureTypes } from "../net/transfer";
 import type { Face } from "../protocol";
 
-/** The url is "" for a picture that cannot be had. */
+/** The url is "" for a picture that cannot be had. The failure then has the node's reason, if it gave one. */
 export function usePicture<T extends HTMLElement>(what?: Picture) {
   const box = useRef<T>(null);
   const [url, setUrl] = useState<string>();
+  const [failure, setFailure] = useState<string>();
   useEffect(() => {
     setUrl(undefined);
     if (!what || !box.current) return;
@@ -20,8 +21,9 @@ export function usePicture<T extends HTMLElement>(what?: Picture) {
         stop = mine;
         const got = await picture(what, mine.signal);
         if (mine.signal.aborted) return;
-        setUrl(got ?? "");
-        if (got) watcher.disconnect();
+        setUrl(typeof got === "string" ? got : "");
+        setFailure(typeof got === "object" ? got.text : undefined);
+        if (typeof got === "string") watcher.disconnect();
       },
       { root: box.current.closest(".scrolls"), rootMargin: "400px" },
     );
@@ -31,7 +33,7 @@ export function usePicture<T extends HTMLElement>(what?: Picture) {
       stop?.abort();
     };
   }, [what?.id, what?.as]);
-  return { box, url };
+  return { box, url, failure };
 }
 
 /**

@@ -116,9 +116,11 @@ export function Album({ room, album }: { room: string; album: NonNullable<Row["a
 function Thumbnail(props: Props) {
   const { room, id, file } = props;
   const as = file.here ? "thumbnail" : "blur";
-  const { box, url = props.local || undefined } = usePicture<HTMLButtonElement>(
-    (file.here || file.blur) && !props.local ? { as, room, id } : undefined,
-  );
+  const {
+    box,
+    failure,
+    url = props.local || undefined,
+  } = usePicture<HTMLButtonElement>((file.here || file.blur) && !props.local ? { as, room, id } : undefined);
   const show = () => openSheet(<Viewer {...props} small={url} />);
   return (
     <button
@@ -130,7 +132,9 @@ function Thumbnail(props: Props) {
       onClick={show}
     >
       {url ? <img src={url} alt={file.name} draggable={false} /> : <Icon name="photo" />}
-      {!(url && (file.here || props.local)) && <small>{url === "" && file.here ? t("BadPicture") : file.status}</small>}
+      {!(url && (file.here || props.local)) && (
+        <small>{url === "" && file.here ? failure || t("BadPicture") : file.status}</small>
+      )}
     </button>
   );
 }
