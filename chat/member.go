@@ -2,13 +2,14 @@ package chat
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
 // Member is a device that may write in a room.
 type Member struct {
 	Name        string   // node id, NAME or NAME~TAG
-	Title       string   // name for people: of its first owner, else Name; with an addition where another has that title
+	Title       string   // name for people: of its first owner or from its request to join, else Name; with an addition where another has that title
 	People      []Person // all who write there, in the order of their first messages
 	PeerID      string
 	Fingerprint string // 8 groups of 4 base32 characters, to compare aloud
@@ -28,12 +29,12 @@ func (m *Member) Outranks(o *Member) bool {
 }
 
 // Namesake says whether m may not be the one that its Title suggests: as Person.Namesake of the owner or,
-// where nobody has written yet, by the node id.
+// where nobody has written yet, by the name from the request to join, or the node id.
 func (m *Member) Namesake() Namesake {
 	if i := slices.IndexFunc(m.People, func(p Person) bool { return p.Owner }); i >= 0 {
 		return m.People[i].Namesake
 	}
-	if m.Title != m.Name { // it has an addition, since somebody else has the name
+	if m.Title != m.Name && strings.HasSuffix(m.Title, ")") { // it has an addition, since somebody else has the name
 		return NamesakeKnown
 	}
 	return ""

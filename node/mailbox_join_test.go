@@ -94,6 +94,10 @@ func TestANewcomerWhoIsAwayHasTheNameFromTheRequest(t *testing.T) {
 		member = member.again()
 		for newcomer, title := range titles {
 			member.until("the newcomer is "+title, func() bool { return member.inner().View().TitleOf(newcomer.device()) == title })
+			listed := chat.MembersCalled(must(member.Members(t.Context(), lobby))(t), newcomer.PeerID())[0]
+			if doubted := listed.Namesake() != ""; doubted != (title != "Cleo") {
+				t.Errorf("%s is taken for a namesake: %t", title, doubted)
+			}
 		}
 		member.untilKept(box, lobby)
 		member.stop()

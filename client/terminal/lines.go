@@ -71,7 +71,8 @@ func MemberWords(m chat.Member) string {
 		}
 	}
 	if len(m.People) == 0 {
-		text += doubtWords(m.Name, m.Namesake())
+		claimed, _, _ := strings.Cut(m.Title, " (") // without the addition
+		text += doubtWords(claimed, m.Namesake())
 	}
 	if m.Settles {
 		text += ", settles the order"
