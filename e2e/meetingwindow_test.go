@@ -62,3 +62,33 @@ func TestAPersonHoldsAVoteAndRaisesAHandWithTheMouse(t *testing.T) {
 	w.composes("thanks")
 	w.close()
 }
+
+// With E2E_DESKTOP and E2E_HEADLESS set to the installed programs, this test also checks the packages of a release.
+func TestAWindowAHeadlessNodeAndABrowserTalkAndVote(t *testing.T) {
+	h := newHall(t, "chromium")
+	h.ana.writes("welcome")
+	w := newWindow(newDesktop(t), h.village.laptop(2).member, "")
+	w.open("--join", strings.TrimSpace(h.host.command("invite")))
+	w.write("Bea")
+	w.clickOn(phrase.Continue)
+	w.read("welcome")
+	w.write("hello from the window")
+	w.keys("Return")
+	h.ana.hearsFrom("Bea", "hello from the window")
+	phone := h.joins(h.address, "Caio")
+	phone.sees(row("hello from the window"))
+	w.read("Caio")
+
+	h.ana.order(map[string]any{"decision": "Mend the roof", "voters": []string{"Ana", "Bea", "Caio"}})
+	id := h.ana.expect("the decision", 1, event("poll")).ID
+	h.ana.order(map[string]any{"vote": id, "choices": []int{chat.VoteFor}})
+	phone.taps(choice("radio", phrase.PollFor))
+	w.read("2 of 3 have voted")
+	w.clickOn(phrase.PollAgainst)
+	eventually(t, "three votes at the chair", func() bool { return strings.Contains(h.host.command("cards", "lobby"), "3 of 3 have voted") })
+	h.ana.order(map[string]any{"close": id})
+	eventually(t, "the result at the chair", func() bool { return strings.Contains(h.host.command("history"), "For: 2") })
+	w.read(phrase.Carried)
+	phone.sees(row("Final result").with(wording(phrase.Carried)))
+	w.close()
+}

@@ -38,7 +38,7 @@ func (h *hall) choir() {
 }
 
 // order gives a terminal a line of JSON.
-func (p *process) order(line map[string]string) {
+func (p *process) order(line any) {
 	p.t.Helper()
 	must(p.t, json.NewEncoder(p.stdin).Encode(line))
 }
