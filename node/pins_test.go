@@ -97,7 +97,8 @@ func TestAHiddenMessageIsGoneHereAndStillReachesOthers(t *testing.T) {
 	t.Parallel()
 	a := party(t, "n1")[0]
 	kept, data := a.say("kept").ID, randomBytes(1000)
-	id := a.sends("a.bin", data, "rude").ID
+	file := must(a.AddFile(t.Context(), "a.bin", bytes.NewReader(data), chat.FileOptions{}))(t)
+	id := must(a.Send(t.Context(), chat.Draft{Room: lobby, Text: "rude", File: file, Bot: true}))(t).ID // a bot's message counts as unread
 	a.does(chat.KindPinned, id, "")
 	a.untilFinalLine(must(a.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindEdited, ReplyTo: id, Text: "very rude"}))(t).ID)
 	before := a.state(lobby)

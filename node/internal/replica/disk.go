@@ -234,7 +234,7 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 			}
 			s := storage.Entry{Entry: e, Line: r.lines.Line(e, plain), Beside: a.Branch != ordering.Hash{}, Quiet: r.lines.quiet(e)}
 			s.Quiet = s.Quiet || s.Line != nil && e.Kind.Said() && s.Line.Empty() // it was deleted before it came
-			s.Quiet = s.Quiet || r.lines.writtenHere(e, s.Line)
+			s.Quiet = s.Quiet || r.lines.writtenHere(e, s.Line, w.Authors)
 			r.pending.take(e, r.core.Graph()) // a name may be final in the same commit
 			if author, ok := entrytext.AuthorOf(e, s.Line); ok {
 				w.Authors = append(w.Authors, author)

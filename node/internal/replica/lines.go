@@ -172,9 +172,14 @@ func (ls *lines) quiet(e *ordering.Entry) bool {
 
 // writtenHere reports whether a human who is at home on this node wrote a line here, while the
 // node has no person of its own. All who write there then share one count of unread messages.
-func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line) bool {
-	return l != nil && !l.Bot && e.Client != nil && e.Origin.Device == ls.Host.Device &&
-		ls.People.Chosen() == "" && ls.Authors.AtHome(ls.Host.Device, e.Client.Key)
+// Pending has the authors of the earlier lines in the same commit, where a person may have just joined.
+func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []storage.Author) bool {
+	if l == nil || l.Bot || e.Client == nil || e.Origin.Device != ls.Host.Device || ls.People.Chosen() != "" {
+		return false
+	}
+	return ls.Authors.AtHome(ls.Host.Device, e.Client.Key) || slices.ContainsFunc(pending, func(a storage.Author) bool {
+		return a.Device == ls.Host.Device && a.Person == e.Client.Key && a.Marks&storage.AuthorAtHome != 0
+	})
 }
 
 // isHistory reports whether an entry was there when this node was let into a group. In a direct conversation,
