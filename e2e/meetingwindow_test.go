@@ -67,7 +67,9 @@ func TestAPersonHoldsAVoteAndRaisesAHandWithTheMouse(t *testing.T) {
 func TestAWindowAHeadlessNodeAndABrowserTalkAndVote(t *testing.T) {
 	h := newHall(t, "chromium")
 	h.ana.writes("welcome")
-	w := newWindow(newDesktop(t), h.village.laptop(2).member, "")
+	bea := h.village.laptop(2).member
+	bea.addr = "/ip4/0.0.0.0/tcp/4001" // a window always gets --listen
+	w := newWindow(newDesktop(t), bea, "")
 	w.open("--join", strings.TrimSpace(h.host.command("invite")))
 	w.write("Bea")
 	w.clickOn(phrase.Continue)
