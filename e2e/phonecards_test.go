@@ -189,7 +189,7 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	}
 
 	h.host.kill()
-	wall.sees(saying("status", "Connecting"))
+	wall.sees(saying("status", "The computer does not answer."))
 	h.host.up()
 	h.host.command("rooms", "rename", "Garden club", "Pond club")
 	wall.sees(named("heading", "Pond club"))
