@@ -32,19 +32,26 @@ func TestOneEmptyFrameFollowsEachBurstOfMessages(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const empty = lengthBytes + tagBytes
 		c, w := newTestConn(t)
+		sent := func() int { // since the last call
+			c.writing.Lock()
+			defer c.writing.Unlock()
+			defer w.Body.Reset()
+			return w.Body.Len()
+		}
 		go c.beat()
 		advance(heartbeat - time.Duration(time.Now().UnixNano())%heartbeat)
 		advance(trailerDelay)
 		for _, burst := range []func(){func() { c.Send("one"); c.Send("two") }, func() { c.Write([]byte("file")) }} {
 			burst()
-			w.Body.Reset()
-			if advance(trailerDelay); w.Body.Len() != empty {
-				t.Errorf("%d bytes follow the burst, want %d", w.Body.Len(), empty)
+			sent()
+			advance(trailerDelay)
+			if n := sent(); n != empty {
+				t.Errorf("%d bytes follow the burst, want %d", n, empty)
 			}
 		}
-		w.Body.Reset()
-		if advance(10 * heartbeat); w.Body.Len() != 10*empty {
-			t.Errorf("an idle channel sends %d frames in the time of 10 heartbeats", w.Body.Len()/empty)
+		advance(10 * heartbeat)
+		if n := sent(); n != 10*empty {
+			t.Errorf("an idle channel sends %d frames in the time of 10 heartbeats", n/empty)
 		}
 	})
 }
@@ -54,8 +61,9 @@ func TestEachSilenceOfAPageAndItsEndAreReportedOnce(t *testing.T) {
 		const limit = 8 * time.Second
 		c, _ := newTestConn(t)
 		page := testCipher()
+		reported := make(chan bool, 16)
 		var reports []bool
-		go c.WatchSilence(t.Context(), limit, func(silent bool) { reports = append(reports, silent) })
+		go c.WatchSilence(t.Context(), limit, func(silent bool) { reported <- silent })
 		beatAfter := func(d time.Duration, want ...bool) {
 			t.Helper()
 			advance(d)
@@ -63,7 +71,11 @@ func TestEachSilenceOfAPageAndItsEndAreReportedOnce(t *testing.T) {
 			if err := c.receive(bytes.NewReader(frame)); err != nil {
 				t.Fatal(err)
 			}
-			if synctest.Wait(); !slices.Equal(reports, want) {
+			synctest.Wait()
+			for len(reported) > 0 {
+				reports = append(reports, <-reported)
+			}
+			if !slices.Equal(reports, want) {
 				t.Errorf("a heartbeat after %v: the reports are %v, want %v", d, reports, want)
 			}
 			reports = nil
