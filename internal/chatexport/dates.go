@@ -278,19 +278,24 @@ func (t tally) compare(other tally) int {
 
 // result returns the order in which the most dates make sense and the time runs backward the least.
 // Nearly every date with a short year could also begin with the year. That is believed only if
-// it fits better, or the spelling says so, or else all messages were written on one day of different years.
-func (v *survey) result() (Order, *Doubt) {
+// it fits better, or the spelling says so, or else all messages were written on one day of different years
+// or after now. It is offered as the other reading if the chat lasts no longer that way, as with a chat of one day.
+func (v *survey) result(now time.Time) (Order, *Doubt) {
 	best, second, yearFirst := v.tallies[0], v.tallies[1], v.tallies[2]
 	if c := best.compare(second); c > 0 || c == 0 && v.first.likely == MonthFirst {
 		best, second = second, best
 	}
+	ahead := func(t tally) bool { return t.day.After(now.Add(maxJump)) }
+	length := func(t tally) time.Duration { return v.last.wall(t.order).Sub(v.first.wall(t.order)) }
 	switch c := yearFirst.compare(best); {
 	case c < 0, c == 0 && v.first.likely == YearFirst:
 		return YearFirst, nil
-	case c == 0 && v.onlyEnd:
+	case c == 0 && (v.onlyEnd || ahead(best) && !ahead(yearFirst)):
 		return YearFirst, doubt(&v.last, YearFirst, best.order)
 	case best.compare(second) == 0 && v.twoWays != nil:
 		return best.order, doubt(v.twoWays, best.order, second.order)
+	case c == 0 && !ahead(yearFirst) && !yearFirst.day.Equal(best.day) && length(yearFirst) <= length(best):
+		return best.order, doubt(&v.last, best.order, YearFirst)
 	}
 	return best.order, nil
 }

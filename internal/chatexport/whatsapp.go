@@ -118,7 +118,7 @@ func openWhatsApp(s *source, file string) (*whatsApp, error) {
 	case w.someone == "":
 		return nil, unknownDate(undated)
 	}
-	w.order, w.doubt = w.dates.result()
+	w.order, w.doubt = w.dates.result(time.Now())
 	return w, nil
 }
 

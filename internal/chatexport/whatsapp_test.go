@@ -81,7 +81,8 @@ func TestEverySpellingOfDatesGivesTheSameConversation(t *testing.T) {
 		if want == "" {
 			want = r.String()
 		}
-		if !slices.Equal(r.times, []time.Time{at(2023, 11, 14, 0, 5, 0), at(2023, 11, 14, 12, 5, 0), at(2023, 11, 14, 22, 5, 0)}) || r.doubt != nil || r.String() != want {
+		doubtsMonth := r.doubt != nil && r.doubt.Readings[1].Order != YearFirst // 14/11/23 may also be in 2014
+		if !slices.Equal(r.times, []time.Time{at(2023, 11, 14, 0, 5, 0), at(2023, 11, 14, 12, 5, 0), at(2023, 11, 14, 22, 5, 0)}) || doubtsMonth || r.String() != want {
 			t.Errorf("%q: %v, %v", s, r, r.doubt)
 		}
 	}
@@ -215,6 +216,10 @@ func TestTheWholeFileDecidesBetweenDayAndMonth(t *testing.T) {
 		{"a doubt in the spelling of the United States", onDays(" AM", "3/4/23", "3/5/23"), "2023-03-04", DayFirst},
 		{"a short year first", onDays("", "23/11/30", "23/12/01"), "2023-11-30", ""},
 		{"a short year first, or one day of each year", onDays("", "23/11/14", "23/11/15", "23/11/16"), "2023-11-14", DayFirst},
+		{"one day that may begin with its year", onDays("", "23/11/14", "23/11/14"), "2014-11-23", YearFirst},
+		{"a month, or more than a year", onDays("", "23-11-14", "23-12-15"), "2014-11-23", YearFirst},
+		{"two days in a row, and not a year apart", onDays("", "14/11/23", "15/11/23"), "2023-11-14", ""},
+		{"one day that is the same both ways", onDays("", "23/11/23"), "2023-11-23", ""},
 	} {
 		r := readChat(t, c.text)
 		var other Order
@@ -223,6 +228,17 @@ func TestTheWholeFileDecidesBetweenDayAndMonth(t *testing.T) {
 		}
 		if got := r.times[0].Format(time.DateOnly); got != c.first || other != c.other {
 			t.Errorf("%s: the first day is %s, and the other order %q", c.name, got, other)
+		}
+	}
+}
+
+func TestAShortYearIsNotReadIntoTheFuture(t *testing.T) {
+	for day, want := range map[string]Order{"23/11/28": YearFirst, "28/11/23": DayFirst} {
+		var v survey
+		s, _, _ := cutStamp(onDays("", day))
+		v.add(&s, 1)
+		if order, doubt := v.result(at(2026, 1, 1, 0, 0, 0)); order != want || (doubt != nil) != (want == YearFirst) {
+			t.Errorf("%s is read as %s, with the doubt %v", day, order, doubt)
 		}
 	}
 }

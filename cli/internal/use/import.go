@@ -112,7 +112,7 @@ func askOrder(ctx context.Context, env command.Env, d *chatexport.Doubt) (chatex
 
 func tellDoubt(env command.Env, d *chatexport.Doubt, room chat.Room) {
 	taken, other := d.Readings[0], d.Readings[1]
-	env.Tell(fmt.Sprintf("The dates are ambiguous: they do not show which is the day and which the month. %s was read as %s.", d.Written, taken.Day.Format(importedDay)),
+	env.Tell(fmt.Sprintf("The dates are ambiguous: they do not show the order of day, month and year. %s was read as %s.", d.Written, taken.Day.Format(importedDay)),
 		fmt.Sprintf("If it is %s, import again with --date-order %s, and delete this archive: tertulia rooms leave %.12s", other.Day.Format(importedDay), other.Order, room.ID))
 }
 
