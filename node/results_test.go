@@ -85,6 +85,28 @@ func TestAResultIsTheReadersOwnCountWhateverItsTextSays(t *testing.T) {
 	}
 }
 
+func TestTheQuestionAndTheOptionsFindAResultOnce(t *testing.T) {
+	t.Parallel()
+	ana, bob, _ := meeting(t)
+	id := bob.openCard(roofDecision())
+	posted := ana.carries(id).ID
+	caughtUp(ana, bob)
+	for q, want := range map[chat.SearchQuery][]string{
+		{Text: "roof"}: {posted, id}, {Text: "roof", Limit: 1}: {posted, id}, {Text: "roof abstain"}: {posted, id},
+		{Text: "abstain"}: {posted, id}, {Text: "carried"}: {posted}, {Text: "roof", From: "Bob"}: {id},
+	} {
+		var got []string
+		for range len(want) + 1 {
+			for _, m := range must(bob.Search(t.Context(), q))(t) {
+				got, q.Before = append(got, m.ID), m.Arrival
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%+v finds %q, want %q", q, got, want)
+		}
+	}
+}
+
 func TestAResultOfNoClosedCardShowsNoneOfItsText(t *testing.T) {
 	t.Parallel()
 	ana := party(t, "n1")[0]

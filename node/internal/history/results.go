@@ -40,6 +40,26 @@ func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message
 	}
 }
 
+// postedResult returns the line with which the device that closed a card posted its result. A line that cannot be read
+// from the disk counts as missing.
+func (h *History) postedResult(ctx context.Context, r *replica.Room, of *storage.Row) (storage.Row, bool) {
+	changes, _ := h.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey)
+	asked := map[ordering.DeviceKey]bool{}
+	for i := range changes {
+		c, device := &changes[i], changes[i].ID.Origin.Device
+		if c.Kind != ordering.LineMove || asked[device] || card.Decode(c.Line.Text).Do != chat.DoClose {
+			continue
+		}
+		asked[device] = true
+		for _, author := range r.View().Authors[device] {
+			if row, found, _ := h.host.Store.Client(ctx, r.ID, author.Person, card.ResultID(of.ID.String())); found {
+				return row, true
+			}
+		}
+	}
+	return storage.Row{}, false
+}
+
 // Misstates reports whether a stored line must not be exported with its signed text: it is a result that differs from
 // this node's count or whose card is gone, or it edits a result.
 func (h *History) Misstates(ctx context.Context, r *replica.Room, row *storage.Row) bool {

@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/search"
+	"tertulia/internal/card"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -44,10 +45,13 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 		}
 		for i := range hits {
 			if m, ok := s.messageFor(ctx, &hits[i]); ok {
+				if result, ok := s.resultFor(ctx, &hits[i], &m, filter.Persons); ok {
+					list = append(list, result)
+				}
 				list = append(list, m)
 			}
-			if len(list) == limit {
-				return list, nil
+			if len(list) >= limit {
+				return list[:limit], nil
 			}
 		}
 		if len(hits) < page {
@@ -78,7 +82,7 @@ type corrected struct {
 
 // messageFor returns the message that is listed in the place of a hit, if any.
 func (s *sieve) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Message, ok bool) {
-	i := slices.IndexFunc(s.rooms, func(r *replica.Room) bool { return r.ID == hit.Room })
+	i := s.roomIndex(hit)
 	if i < 0 { // as a private room, for a guest
 		return m, false
 	}
@@ -96,6 +100,33 @@ func (s *sieve) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Messag
 	}
 	c.due, c.Arrival = false, hit.Arrival
 	return c.Message, true
+}
+
+// roomIndex returns the index in s.rooms of the room of a hit, or -1.
+func (s *sieve) roomIndex(hit *storage.Hit) int {
+	return slices.IndexFunc(s.rooms, func(r *replica.Room) bool { return r.ID == hit.Room })
+}
+
+// resultFor returns the posted result of a card that was found, if the query matches the result as it is shown but not
+// as it is indexed: the posted text lacks the question. The result is listed right before the card. It takes the
+// arrival of the card's opening move, which is never a hit, so that a page can end between the two.
+func (s *sieve) resultFor(ctx context.Context, hit *storage.Hit, found *chat.Message, from []storage.PersonID) (m chat.Message, ok bool) {
+	arrival := hit.Arrival + 1
+	if found.Card == "" || arrival == s.query.Before {
+		return m, false
+	}
+	r := s.rooms[s.roomIndex(hit)]
+	row, ok := s.history.postedResult(ctx, r, &hit.Row)
+	if !ok || from != nil && !slices.Contains(from, storage.PersonID(row.ClientKey[:])) {
+		return m, false
+	}
+	if m = s.history.MessageOf(ctx, r, row); m.Result == nil || !isFindable(&m) {
+		return m, false
+	}
+	matches := func(text string) bool { return search.Matches(s.query, &chat.Message{Text: text, Time: m.Time}) }
+	listed := matches(row.Line.Text) && matches(m.Text) // as a hit of its own
+	m.Arrival = arrival
+	return m, !listed && s.query.Has == "" && matches(card.Report(m.Result, m.Result.Language))
 }
 
 func (s *sieve) read(ctx context.Context, of messageIn) *corrected {
