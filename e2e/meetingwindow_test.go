@@ -35,9 +35,12 @@ func TestAPersonHoldsAVoteAndRaisesAHandWithTheMouse(t *testing.T) {
 		w.write(line)
 		w.keys("Return")
 	}
+	w.read("salad") // the last option adds a line to the form, which moves the button
+	w.still()
 	w.clickOn(phrase.Start)
 	w.gone(phrase.MeetOptions)
 	w.read(phrase.PollNoVotes)
+	w.still() // the list scrolls to the new poll
 	w.clickOn("salad")
 	w.read("1 vote")
 
