@@ -105,7 +105,7 @@ var closed = []struct {
 	{"chat/jsonline", []string{"chat", "internal/card"}, nil},
 	{"internal/transcript", []string{"chat", "chat/folder", "chat/jsonline", "internal/markup", "internal/zone"}, nil},
 	{"chat/folder", []string{"chat", "internal/received"}, nil},
-	{"internal/markup", []string{"chat", "chat/emoji", "chat/weblink"}, []string{"github.com/clipperhouse/uax29/"}},
+	{"internal/markup", []string{"chat", "chat/emoji", "chat/weblink"}, []string{"github.com/clipperhouse/uax29/", "golang.org/x/text"}},
 	{"ui/internal/textedit", []string{"internal/markup"}, nil},
 	{"ui/internal/kit", []string{"assets", "chat/emoji", "chat/picture", "internal/face", "internal/fold", "internal/locale/...", "internal/markup", "internal/zone", "ui/internal/textedit", "ui/internal/typeset"}, []string{"fyne.io/", "rsc.io/qr"}},
 	{"ordering", nil, nil},

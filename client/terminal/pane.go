@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/emoji"
 	"tertulia/chat/jsonline"
+	"tertulia/internal/markup"
 	"tertulia/internal/zone"
 )
 
@@ -94,7 +95,7 @@ func (p *pane) toMe(m chat.Message) bool {
 		return false
 	}
 	to := p.withID(m.ReplyTo)
-	return chat.MentionsAmong(m.Text, p.name, p.names) || to != nil && to.progress != notOwn
+	return markup.Mentioned(m.Text, p.name, p.names) || to != nil && to.progress != notOwn
 }
 
 // names yields the names of the room's people, and then those of the senders on the screen, who may have come later.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"tertulia/chat"
+	"golang.org/x/text/unicode/norm"
 )
 
 // MaxMentions limits the work for one message.
@@ -58,9 +58,9 @@ func (m Mentions) split(s Span, names []string) (parts []Span) {
 		}
 		done = end
 	}
-	for from, to := range chat.Addressed(s.Text, names, MaxMentions) {
+	for from, to := range Addressed(s.Text, names) {
 		upTo(from, MentionNone)
-		if strings.EqualFold(NameIn(s.Text[from:to]), m.Me) {
+		if strings.EqualFold(norm.NFC.String(NameIn(s.Text[from:to])), norm.NFC.String(m.Me)) {
 			upTo(to, MentionMe)
 		} else {
 			upTo(to, MentionOther)

@@ -175,7 +175,7 @@ func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool)
 		NameBook{}.With(members).All(yield)
 	}
 	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
-		return alert == chat.NotifyAll || r.Kind == chat.Direct || chat.MentionsAmong(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
+		return alert == chat.NotifyAll || r.Kind == chat.Direct || markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
 	})
 }
 

@@ -91,7 +91,7 @@ func (b NameBook) mentionedIn(text, me string) markup.Mentions {
 	}
 	names := slices.AppendSeq([]string{me}, b.All)
 	m := markup.Mentions{Me: me}
-	for from, to := range chat.Addressed(text, names, markup.MaxMentions) {
+	for from, to := range markup.Addressed(text, names) {
 		m.Names += markup.NameIn(text[from:to]) + "\n"
 	}
 	return m

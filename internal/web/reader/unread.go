@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/markup"
 	"tertulia/internal/present"
 )
 
@@ -76,7 +77,7 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []news) {
 		if !present.Spoken(m) || m.SenderID == u.of.ID || m.Deleted() {
 			continue
 		}
-		x := news{m.ID, m.Position, chat.MentionsAmong(m.Text, u.of.Name, u.people.All)}
+		x := news{m.ID, m.Position, markup.Mentioned(m.Text, u.of.Name, u.people.All)}
 		if m.ReplyTo != "" && !x.mentions {
 			answered := present.IndexOf(messages, m.ReplyTo)
 			x.mentions = answered >= 0 && messages[answered].SenderID == u.of.ID

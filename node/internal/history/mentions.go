@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
+	"tertulia/internal/markup"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -92,7 +93,7 @@ func (a addressee) isMeantBy(ctx context.Context, row *storage.Row, text string)
 	switch {
 	case a.wrote(row), a.history.people.Blocks.Hides(ctx, row.ClientKey):
 		return false
-	case chat.MentionsAmong(text, a.name, a.people):
+	case markup.Mentioned(text, a.name, a.people):
 		return true
 	case row.Line.ReplyTo == nil:
 		return false
