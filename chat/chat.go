@@ -38,6 +38,10 @@ type Person struct {
 	Namesake Namesake
 	Phone    bool // the person writes on a page that the device serves; known of a Member's people
 	Here     bool // with Phone: the page is open at this node
+
+	// With Phone, Elsewhere means that the page is open at another member, and Away that it is connected to no member
+	// in reach. Both are false if the member that serves the page runs an earlier version, which does not report this.
+	Elsewhere, Away bool
 }
 
 // Called returns how people are told of p.

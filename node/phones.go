@@ -68,6 +68,6 @@ func (n *Node) Members(ctx context.Context, ref string) ([]chat.Member, error) {
 		return nil, err
 	}
 	members, err := n.reporter.Members(ctx, ref)
-	n.phones.MarkHere(r.ID, members)
+	n.phones.MarkPresence(r.View(), members)
 	return members, err
 }

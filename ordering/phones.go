@@ -45,6 +45,7 @@ const (
 	MaxAddresses = 64
 	MaxAskers    = 512
 	MaxAnswers   = 1024
+	MaxPresent   = 8192
 )
 
 // Notice has all that a device says of phones in a room. It is not an entry: it replaces the one before, and any
@@ -84,7 +85,13 @@ type Serving struct {
 	Addresses []Address // none: the device does not serve the room
 	Askers    []Asker
 	Answers   []Answer
+
+	HasPresent bool           // false in the notices of earlier versions, which do not report who is present
+	Present    []PersonPrefix // the people whose pages are connected to the device
 }
+
+// PersonPrefix is the beginning of a PersonKey.
+type PersonPrefix [8]byte
 
 // Page says where a device serves its page.
 type Page struct {
@@ -134,6 +141,12 @@ func (s *Serving) Encode() []byte {
 		e.Raw(a.Person[:])
 		e.Flag(a.Accepted)
 	}
+	if s.HasPresent {
+		e.U32(uint32(len(s.Present)))
+		for _, p := range s.Present {
+			e.Raw(p[:])
+		}
+	}
 	return e.B
 }
 
@@ -152,5 +165,15 @@ func DecodeServing(b []byte) (s Serving, err error) {
 	for range d.Items(MaxAnswers, PersonSize+1) {
 		s.Answers = append(s.Answers, Answer{PersonKey(d.Hash()), d.Flag()})
 	}
-	return s, d.Err
+	if d.Err != nil {
+		return s, d.Err
+	}
+	// The last list is optional. Earlier versions accept any bytes here, so an unreadable list counts as absent.
+	for range d.Items(MaxPresent, len(PersonPrefix{})) {
+		var p PersonPrefix
+		d.Fill(p[:])
+		s.Present = append(s.Present, p)
+	}
+	s.HasPresent = d.Err == nil
+	return s, nil
 }

@@ -29,8 +29,19 @@ func TestANoticeIsForOneRoomAndVersion(t *testing.T) {
 	}
 }
 
+func TestWhoIsPresentFollowsTheFieldsThatEarlierVersionsRead(t *testing.T) {
+	earlier, nobody, two := aServing(), aServing(), aServing()
+	nobody.HasPresent, two.HasPresent, two.Present = true, true, []PersonPrefix{{6}, {7}}
+	for _, s := range []Serving{earlier, nobody, two} {
+		if got, err := DecodeServing(s.Encode()); err != nil || !reflect.DeepEqual(got, s) || !bytes.HasPrefix(s.Encode(), earlier.Encode()) {
+			t.Errorf("%+v reads %+v, %v", s, got, err)
+		}
+	}
+}
+
 func TestTheLargestServingFitsANoticeAndLongerListsAreRefused(t *testing.T) {
 	most := Serving{Page: Page{URL: strings.Repeat("u", MaxPageURL)}, Addresses: make([]Address, MaxAddresses), Answers: make([]Answer, MaxAnswers)}
+	most.HasPresent, most.Present = true, make([]PersonPrefix, MaxPresent)
 	for range MaxAskers {
 		most.Askers = append(most.Askers, Asker{Name: strings.Repeat("n", MaxName)})
 	}

@@ -22,11 +22,11 @@ func Readers(rs []chat.Reader) []*pb.Reader { return each(rs, Reader) }
 func ChatReaders(rs []*pb.Reader) []chat.Reader { return each(rs, ChatReader) }
 
 func person(p chat.Person) *pb.Person {
-	return &pb.Person{Name: p.Name, Id: p.ID, Bot: p.Bot, Owner: p.Owner, Verified: p.Verified, Blocked: p.Blocked, Namesake: string(p.Namesake), Tag: p.Tag, Phone: p.Phone, Here: p.Here}
+	return &pb.Person{Name: p.Name, Id: p.ID, Bot: p.Bot, Owner: p.Owner, Verified: p.Verified, Blocked: p.Blocked, Namesake: string(p.Namesake), Tag: p.Tag, Phone: p.Phone, Here: p.Here, Elsewhere: p.Elsewhere, Away: p.Away}
 }
 
 func chatPerson(p *pb.Person) chat.Person {
-	return chat.Person{Name: p.GetName(), ID: p.GetId(), Bot: p.GetBot(), Owner: p.GetOwner(), Verified: p.GetVerified(), Blocked: p.GetBlocked(), Namesake: chat.Namesake(p.GetNamesake()), Tag: p.GetTag(), Phone: p.GetPhone(), Here: p.GetHere()}
+	return chat.Person{Name: p.GetName(), ID: p.GetId(), Bot: p.GetBot(), Owner: p.GetOwner(), Verified: p.GetVerified(), Blocked: p.GetBlocked(), Namesake: chat.Namesake(p.GetNamesake()), Tag: p.GetTag(), Phone: p.GetPhone(), Here: p.GetHere(), Elsewhere: p.GetElsewhere(), Away: p.GetAway()}
 }
 
 func portrait(p chat.Portrait) *pb.PortraitInfo {

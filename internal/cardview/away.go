@@ -39,13 +39,13 @@ func (s *Shelf) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	return views
 }
 
-// awayPhones returns the people on phones who are known to be unreachable. Only the node that serves a page knows
-// whether the page is connected, so the people of another connected member are left out.
+// awayPhones returns the people on phones who are known to be unreachable. A connected member of an earlier
+// version does not report on its pages, so its people are left out.
 func awayPhones(members []chat.Member) (away []chat.Person) {
 	skip := map[string]bool{}
 	for i := range members {
 		for _, p := range members[i].People {
-			if p.Here || !members[i].Self && members[i].State == chat.PeerConnected {
+			if p.Here || p.Elsewhere || !p.Away && !members[i].Self && members[i].State == chat.PeerConnected {
 				skip[p.ID] = true
 			}
 		}

@@ -41,3 +41,13 @@ func TestTheQuestionBeforeACloseNamesThePhonesThatAreAway(t *testing.T) {
 		}
 	}
 }
+
+func TestThePhonesOfOtherMembersAreAwayAsTheseReport(t *testing.T) {
+	away := awayPhones([]chat.Member{
+		{Self: true, State: chat.PeerConnected, People: []chat.Person{{ID: "moved", Phone: true, Elsewhere: true}}},
+		{State: chat.PeerConnected, People: []chat.Person{{ID: "silent", Phone: true, Away: true}}},
+	})
+	if len(away) != 1 || away[0].ID != "silent" {
+		t.Errorf("away are %+v", away)
+	}
+}

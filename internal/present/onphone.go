@@ -39,20 +39,23 @@ func OnPhones(members []chat.Member) []OnPhone {
 
 // Card returns the card above a sentence that says through which computer the person writes.
 func (p *OnPhone) Card(lang locale.Language) Card {
-	if p.Here {
+	if p.Here || p.Elsewhere {
 		return p.card(lang, lang.Tr(phrase.Present))
 	}
 	return p.card(lang, lang.Tr(phrase.OnPhone))
 }
 
 func (p *OnPhone) card(lang locale.Language, below string) Card {
+	if p.Away {
+		below = lang.Tr(phrase.Away) + " · " + below
+	}
 	if p.Blocked {
 		below += " · " + lang.Tr(phrase.Blocked)
 	}
 	if doubt := shortDoubt(lang, p.Namesake); doubt != "" {
 		below = doubt + " · " + below // first, because a long line is cut
 	}
-	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Online: p.Here, Phone: true}
+	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Online: p.Here || p.Elsewhere, Phone: true}
 }
 
 // MayRemove reports whether this computer may remove the person: as an administrator, or because it serves the page.

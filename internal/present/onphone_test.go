@@ -55,3 +55,10 @@ func TestWithPhonesHereNobodyIsAlone(t *testing.T) {
 		t.Errorf("the banner says %q; nobody is online: %t", got, nobodyOnline([]chat.Room{r}))
 	}
 }
+
+func TestACardShowsThePresenceOfAPhoneAtAnotherMember(t *testing.T) {
+	got := Cards(locale.English, []chat.Member{{State: chat.PeerConnected, People: []chat.Person{{ID: "k", Phone: true, Away: true}, {ID: "l", Phone: true, Elsewhere: true}}}})
+	if !got[1].Online || got[2].Online || got[2].Below != "offline · on a phone" {
+		t.Errorf("the cards are %+v", got)
+	}
+}

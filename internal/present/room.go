@@ -210,7 +210,7 @@ func RoomState(lang locale.Language, r *chat.Room) string {
 		return lang.Tr(phrase.Removed)
 	case OthersOnline(r):
 		online := phrase.Online
-		if r.Phones > r.PhonesHere { // only the computer that serves a phone knows whether it is online
+		if r.Phones > r.PhonesHere { // the count omits the phones that other computers serve
 			online = phrase.MeetAtLeast
 		}
 		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(online, locale.Args{"Count": lang.Number(uint64(r.Online + r.PhonesHere))})

@@ -2659,7 +2659,12 @@ type Person struct {
 	// Of the people of a member: they write on a page that the device serves.
 	Phone bool `protobuf:"varint,9,opt,name=phone,proto3" json:"phone,omitempty"`
 	// With phone: the page is open at this node.
-	Here          bool `protobuf:"varint,10,opt,name=here,proto3" json:"here,omitempty"`
+	Here bool `protobuf:"varint,10,opt,name=here,proto3" json:"here,omitempty"`
+	// With phone: the page is open at another member.
+	Elsewhere bool `protobuf:"varint,11,opt,name=elsewhere,proto3" json:"elsewhere,omitempty"`
+	// With phone: the page is connected to no member in reach. Neither this nor
+	// elsewhere is set if the member that serves it runs an earlier version.
+	Away          bool `protobuf:"varint,12,opt,name=away,proto3" json:"away,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2760,6 +2765,20 @@ func (x *Person) GetPhone() bool {
 func (x *Person) GetHere() bool {
 	if x != nil {
 		return x.Here
+	}
+	return false
+}
+
+func (x *Person) GetElsewhere() bool {
+	if x != nil {
+		return x.Elsewhere
+	}
+	return false
+}
+
+func (x *Person) GetAway() bool {
+	if x != nil {
+		return x.Away
 	}
 	return false
 }
@@ -13956,7 +13975,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"removed_by\x18\x06 \x01(\tR\tremovedBy\x12\x1d\n" +
 	"\n" +
 	"refused_by\x18\a \x01(\tR\trefusedBy\x12\x14\n" +
-	"\x05phone\x18\b \x01(\bR\x05phone\"\xe2\x01\n" +
+	"\x05phone\x18\b \x01(\bR\x05phone\"\x94\x02\n" +
 	"\x06Person\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x10\n" +
@@ -13968,7 +13987,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\ablocked\x18\b \x01(\bR\ablocked\x12\x14\n" +
 	"\x05phone\x18\t \x01(\bR\x05phone\x12\x12\n" +
 	"\x04here\x18\n" +
-	" \x01(\bR\x04here\"J\n" +
+	" \x01(\bR\x04here\x12\x1c\n" +
+	"\telsewhere\x18\v \x01(\bR\telsewhere\x12\x12\n" +
+	"\x04away\x18\f \x01(\bR\x04away\"J\n" +
 	"\x06Reader\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x13\n" +
 	"\x05up_to\x18\x02 \x01(\x04R\x04upTo\"\xf7\x02\n" +

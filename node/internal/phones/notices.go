@@ -19,7 +19,7 @@ import (
 	"tertulia/storage"
 )
 
-// Each member says in one signed notice what it serves, who waits there, and what it has answered as an administrator.
+// Each member says in one signed notice what it serves, who is present or waits there, and what it has answered as an administrator.
 // Members pass the newest of each on, and judge its rights whenever they use it (docs/protocol.md#phones).
 
 // The pace of notices in a room.
@@ -114,6 +114,9 @@ func (s *Service) Hear(from ordering.DeviceKey, id ordering.RoomID, m *ordering.
 	}
 	// One of this device is from before its start. If it is out of date, the next one gets a higher version.
 	rm.notices[m.Device] = n
+	if old == nil || old.HasPresent != n.HasPresent || !slices.Equal(old.Present, n.Present) {
+		s.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{id.String(): ""}})
+	}
 	if m.Device != s.host.Device && (old == nil && len(n.Addresses) > 0 || old != nil && (old.Page != n.Page || !slices.Equal(old.Addresses, n.Addresses))) {
 		s.unkept[noticeKey(id, m.Device)], _ = wire.Encode(&wire.Room{Room: id, Msg: m}) // it came in such a frame
 	}
@@ -184,7 +187,7 @@ func (s *Service) dropNotices(rm *room, match func(ordering.DeviceKey) bool) {
 
 // sign brings this device's notice up to date. A device that never had anything to say has none. mu is held.
 func (s *Service) sign(rm *room, now time.Time) {
-	says := ordering.Serving{Askers: rm.askers()}
+	says := ordering.Serving{Askers: rm.askers(), HasPresent: true, Present: rm.reported}
 	for _, a := range rm.answers {
 		says.Answers = append(says.Answers, a.Answer)
 	}

@@ -2,7 +2,6 @@ package phones
 
 import (
 	"context"
-	"encoding/hex"
 	"slices"
 	"time"
 
@@ -23,6 +22,10 @@ type room struct {
 	missed    map[ordering.DeviceKey]census // peers that brought a notice which could not be judged then
 	quiet     time.Time                     // until then, nothing is told
 	shown     []server                      // as people were told
+
+	reported    []ordering.PersonPrefix // who is present according to this device's notice, sorted
+	reportAfter time.Time               // until then, reported does not change
+	reportDue   bool                    // here has changed since the last report
 
 	requests  map[ordering.PersonKey]*request
 	answers   []answer // oldest first
@@ -86,7 +89,8 @@ func (s *Service) settleRoom(rm *room, v *roomview.View, now time.Time) time.Tim
 		s.host.Emit(e)
 	}
 	rm.untold = nil
-	return earlier(earlier(lapses, expires), s.tell(rm, v, now))
+	next := earlier(earlier(lapses, expires), rm.reportPresence(now))
+	return earlier(next, s.tell(rm, v, now))
 }
 
 // Complete adds to a room what its view does not know of phones.
@@ -108,23 +112,6 @@ func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room
 			c.Newcomers = append(c.Newcomers, x.Newcomer)
 		} else {
 			c.Refused = append(c.Refused, x.Newcomer)
-		}
-	}
-}
-
-// MarkHere notes in a room's members whose pages are open at this node.
-func (s *Service) MarkHere(id ordering.RoomID, members []chat.Member) {
-	here := make(map[string]bool)
-	s.mu.Lock()
-	if rm := s.served[id]; rm != nil {
-		for p := range rm.here {
-			here[hex.EncodeToString(p[:8])] = true
-		}
-	}
-	s.mu.Unlock()
-	for _, m := range members {
-		for i, p := range m.People {
-			m.People[i].Here = p.Phone && here[p.ID]
 		}
 	}
 }

@@ -323,10 +323,11 @@ func (s *Service) setOnline(x *visit, online bool) {
 	x.visitor.online += by
 	changed := chat.Changes{Node: true}
 	if !x.address.Mine {
-		here := s.roomOf(x.address.Room).here
-		if here[x.person] += by; here[x.person] == 0 {
-			delete(here, x.person)
+		rm := s.roomOf(x.address.Room)
+		if rm.here[x.person] += by; rm.here[x.person] == 0 {
+			delete(rm.here, x.person)
 		}
+		rm.reportDue = true
 		changed.Rooms = map[string]string{x.address.Room.String(): ""}
 	}
 	s.host.Notify(changed)
