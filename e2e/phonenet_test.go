@@ -125,3 +125,45 @@ func TestAProjectorHidesItsCodeWhileTheNodeDoesNotAnswer(t *testing.T) {
 	wall.sees(wording("Scan to join"))
 	wall.picture("wall-back")
 }
+
+func TestAChairAtAnotherComputerSeesThatAPhoneIsAway(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second, far := h.village.laptop(2), h.village.laptop(3)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	other := second.phoneAddress("lobby").URL
+	chair := h.joins(other, "Caio")
+	chair.mayAsk(h.address)
+	far.browser("chromium").joins(h.address, "Bia").mayAsk(other)
+	chair.starts("Poll", "Question", "Lunch?")
+	chair.do("fill", named("textbox", "Option 1"), "Soup")
+	chair.do("fill", named("textbox", "Option 2"), "Salad")
+	chair.taps(button("Create"), button("Close the vote"))
+	lost := time.Now()
+	far.plug(false)
+	chair.sees(openDialog.with(wording("Away: Bia.")))
+	t.Logf("the phone is away after %s", time.Since(lost))
+	chair.taps(button("Cancel"), button("Menu"), openDialog.with(button("Members")))
+	offline := openDialog.with(wording("offline · on a phone"))
+	chair.sees(offline)
+	far.plug(true)
+	chair.do("lacks", offline)
+}
+
+func TestMyOwnPageHidesACodeThatIsDead(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	p, code := h.opens(h.host.phoneAddress("--mine").URL, device{}), named("img", "QR code")
+	p.taps(saying("button", "lobby"), button("Menu"), button("Invite phones"))
+	p.sees(code)
+	id := h.host.phoneAddress("lobby").ID
+	h.host.plug(false)
+	p.do("lacks", code)
+	h.host.command("phones", "revoke", id)
+	h.host.plug(true)
+	p.sees(saying("status", "This code has expired or was stopped."))
+	p.taps(button("New code"))
+	p.sees(code)
+	h.joins(ask[string](p, "value", named("textbox", "Address for phones")), "Bia")
+}

@@ -170,6 +170,7 @@ func (v *visit) search(shown *present.Snapshot, c *call, a *answer) error {
 }
 
 func (v *visit) members(shown *present.Snapshot, c *call, a *answer) error {
+	v.watching.Store(c.Watch)
 	members, err := v.reader.Members(v.ctx, c.Room)
 	me := ""
 	if !v.Mine {

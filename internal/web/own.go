@@ -1,8 +1,10 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	"rsc.io/qr"
 
@@ -10,6 +12,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/present"
+	"tertulia/node/invite"
 )
 
 // serveOwn serves the calls that only the node's own person has.
@@ -25,9 +28,10 @@ func (v *visit) serveOwn(c *call, a *answer) (err error) {
 	case "join":
 		opened, err = v.node.JoinRoom(v.ctx, c.Text)
 	case "invite":
-		a.Text, err = v.node.Invite(v.ctx, chat.InviteOptions{Room: c.Room})
+		a.Text, err = v.inviteLink(c.Room, c.Key)
+		a.Key = a.Text
 	case "phones":
-		err = v.openPhones(c.Room, a)
+		err = v.openPhones(c, a)
 	case "stop":
 		return v.stopPhones(c.Room)
 	case "leave":
@@ -45,18 +49,59 @@ func (v *visit) serveOwn(c *call, a *answer) (err error) {
 	return err
 }
 
-func (v *visit) openPhones(ref string, a *answer) error {
+// inviteLink returns a link to a room. If the page already shows a link, it returns the same invite with the current
+// addresses, and never makes a new one.
+func (v *visit) inviteLink(room, shown string) (string, error) {
+	if shown == "" {
+		return v.node.Invite(v.ctx, chat.InviteOptions{Room: room})
+	}
+	old, err := invite.Parse(shown, time.Time{})
+	if err != nil {
+		return "", err
+	}
+	invites, err := v.node.Invites(v.ctx, room)
+	for _, i := range invites {
+		if link, err := invite.Parse(i.Link, time.Time{}); err == nil && link.Secret == old.Secret {
+			return i.Link, nil
+		}
+	}
+	return "", cmp.Or(err, v.codeEnded())
+}
+
+// phoneAddress opens a room to phones. With an id it only looks that address up, so a stopped code stays stopped.
+func (v *visit) phoneAddress(room, id string) (chat.PhoneAddress, error) {
+	if id == "" {
+		return v.node.OpenPhones(v.ctx, chat.PhoneOptions{Room: room})
+	}
+	addresses, err := v.node.PhoneAddresses(v.ctx)
+	for _, address := range addresses {
+		if address.ID == id && address.RoomID == room {
+			return address, nil
+		}
+	}
+	return chat.PhoneAddress{}, cmp.Or(err, v.codeEnded())
+}
+
+func (v *visit) codeEnded() error {
+	return &refusal{Code: chat.CodeExpired, Text: v.screen.Lang.Tr(phrase.PhonesEnded)}
+}
+
+func (v *visit) openPhones(c *call, a *answer) error {
 	lang := v.screen.Lang
-	room, err := v.node.Room(v.ctx, ref)
+	room, err := v.node.Room(v.ctx, c.Room)
 	if err != nil {
 		return err
 	}
-	address, err := v.node.OpenPhones(v.ctx, chat.PhoneOptions{Room: room.ID})
+	address, err := v.phoneAddress(room.ID, c.Key)
 	if err != nil {
 		return err
 	}
-	if address.URL == "" {
-		return &refusal{Code: chat.CodeUnreachable, Text: lang.Tr(phrase.NoNetwork)}
+	if address.Full {
+		return &refusal{Code: chat.CodeExpired, Text: lang.Tr(phrase.PhonesFull)}
+	}
+	if a.Key = address.ID; address.URL == "" {
+		a.About = lang.Tr(phrase.NoNetwork) // not an error, because the page needs the key to ask again
+		return nil
 	}
 	if a.Text, a.About = address.URL, lang.Tr(phrase.WebCodeOpen); slices.Contains(room.Rules, chat.RuleAsk) {
 		a.About = lang.Tr(phrase.WebCodeAsk)

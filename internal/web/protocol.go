@@ -43,6 +43,7 @@ type call struct {
 	ID, Jump              int
 	Call, Room, Key, Text string
 	Seen, Following, Yes  bool
+	Watch                 bool
 	Keys                  []string
 	Before                uint64
 	Draft                 draft
@@ -63,6 +64,7 @@ type frame struct {
 	Missed   *missed       `json:"missed,omitempty"`
 	Wall     *view.Wall    `json:"wall,omitempty"`
 	Now      int64         `json:"now,omitempty"`
+	Stale    bool          `json:"stale,omitempty"`
 	Done     bool          `json:"done,omitempty"`
 }
 
@@ -113,6 +115,7 @@ type answer struct {
 	ID      int            `json:"id"`
 	Error   *refusal       `json:"error,omitempty"`
 	Text    string         `json:"text,omitempty"`
+	Key     string         `json:"key,omitempty"`
 	About   string         `json:"about,omitempty"`
 	Room    string         `json:"room,omitempty"`
 	Row     *view.Row      `json:"row,omitempty"`

@@ -44,6 +44,8 @@ type visit struct {
 	posts   chan func()
 	shown   atomic.Pointer[present.Snapshot]
 
+	watching atomic.Bool // the page wants one frame when its list of members may be stale
+
 	read   string // the mark that the page got last
 	looks  int    // of the snapshot at which the other servers were read
 	others []chat.PageServer
@@ -130,7 +132,9 @@ func (v *visit) send(f frame) {
 
 // draw sends what is new in a snapshot.
 func (v *visit) draw(s *present.Snapshot) {
-	v.shown.Store(s)
+	if old := v.shown.Swap(s); old.Looks != s.Looks && v.watching.Swap(false) {
+		v.send(frame{Stale: true})
+	}
 	u := v.screen.Update(s)
 	mark, read := v.marks.Mark()
 	ahead := mark.Room == s.Room && !s.Newer && len(s.Messages) > 0 && mark.Position > s.Messages[len(s.Messages)-1].Position // it is of the next snapshot

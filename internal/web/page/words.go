@@ -138,6 +138,7 @@ var words = map[string]string{
 	"PageYouAre":        phrase.PageYouAre,
 	"PhonesCopy":        phrase.PhonesCopy,
 	"PhonesEnded":       phrase.PhonesEnded,
+	"PhonesNew":         phrase.PhonesNew,
 	"PhonesStop":        phrase.PhonesStop,
 	"PhonesStopSure":    phrase.PhonesStopSure,
 	"PhonesStopTitle":   phrase.PhonesStopTitle,

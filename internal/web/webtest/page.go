@@ -33,6 +33,7 @@ type Answer struct {
 	ID                int
 	Error             *Refusal
 	Text, About, Room string
+	Key               string
 	Row               *view.Row
 	Hits              []view.Hit
 	Members           []view.Member

@@ -72,7 +72,7 @@ export type Call = { id?: number } & (
   /** Answers with `hits`. Without a room it searches all. If the answer has `before`, that asks for more. */
   | { call: "search"; room?: string; text: string; before?: number }
   /** Answers with `members` whose names have words that begin so; `text` says if there are more. */
-  | { call: "members"; room: string; text?: string }
+  | { call: "members"; room: string; watch?: boolean; text?: string }
   /** Answers with `words`: names that complete "@" and the text, or emoji that the text finds. */
   | { call: "mention" | "emoji"; text: string }
   /** Answers with `card`, which names all its people. */
@@ -82,8 +82,11 @@ export type Call = { id?: number } & (
   // The rest is for a Door with `mine`.
   /** The text is a name, or an invite. The room is opened, and the answer has `room`. */
   | { call: "create" | "join"; text: string }
-  /** Answers with `text` and `qr`: an invite, or an address for phones and its `about`. */
-  | { call: "invite" | "phones"; room: string }
+  /**
+   * Answers with `key`, `text` and `qr`: an invite, or an address for phones and its `about`. With the `key` of an
+   * earlier answer it returns that code as it is now, or the error "expired".
+   */
+  | { call: "invite" | "phones"; room: string; key?: string }
   /** Ends the room's addresses for phones. */
   | { call: "stop"; room: string }
   | { call: "leave"; room: string }
@@ -117,6 +120,8 @@ export interface Frame {
   missed?: { room: string; card: string };
   /** For a projector. It replaces the last one. */
   wall?: Wall;
+  /** The members may have changed. It is sent once after each call for them that had `watch`. */
+  stale?: boolean;
   /** With `entered` and `wall`: the node's Unix time in ms. */
   now?: number;
 }
@@ -165,6 +170,7 @@ export interface Answer {
   id: number;
   error?: Refusal;
   text?: string;
+  key?: string;
   /** Who can come by an address for phones, and until when. */
   about?: string;
   room?: string;

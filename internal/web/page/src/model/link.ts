@@ -181,6 +181,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
     else if (frame.refused && frame.missed) miss(frame.missed.room, frame.missed.card, reason(frame.refused));
     else if (frame.refused) toast(reason(frame.refused));
     else if (frame.answer) answered(frame.answer);
+    else if (frame.stale) update({ membersVersion: state.membersVersion + 1 });
     else if (frame.notify) void showNotification(frame.notify);
     else if (frame.others) saved.set("others", [...(last === own ? [] : [last]), ...(frame.others.servers ?? [])]);
     else rest();

@@ -34,6 +34,8 @@ export interface State {
   /** Why the person's last vote was refused, by card. */
   refused: Record<string, string | undefined>;
   wall?: Wall;
+  /** Grows when a list of members must be read again. */
+  membersVersion: number;
   /** By how many ms the node's clock is ahead. */
   skew: number;
   /** The last aim on this line, and the last read mark. */
@@ -67,6 +69,7 @@ export const state: State = {
   rooms: [],
   docked: [],
   refused: {},
+  membersVersion: 0,
   skew: 0,
   listing: true,
   text: "",

@@ -1,11 +1,16 @@
 // Ways into a conversation: creating, joining and inviting.
+import { useEffect, useState } from "preact/hooks";
 import { reason, state, toast } from "../model/state";
 import { act, reveal } from "../model/view";
-import { ask } from "../net/calls";
+import { ask, offline, temporary } from "../net/calls";
+import type { Answer } from "../protocol";
 import { t } from "../words";
 import { copy } from "./copy";
-import { useAnswer } from "./search";
 import { confirm, openSheet, Prompt, Sheet } from "./sheet";
+
+/** How often a code on the screen is checked, and how long it stays there without an answer. */
+const checkMs = 2000;
+const unansweredMs = 5000;
 
 const opening = (call: "create" | "join") => async (text: string) => {
   const { room, error } = await ask({ call, text });
@@ -21,14 +26,45 @@ export const askToJoin = (invite?: string) =>
 
 export const invite = (call: "invite" | "phones", room: string) => openSheet(<Invite key={call} call={call} room={room} />);
 
+/** Gets a code and keeps it current. A code that has ended is only replaced when `round` changes. */
+function useCode(call: "invite" | "phones", room: string, round: number): Partial<Answer> {
+  const [answer, setAnswer] = useState<Partial<Answer>>({});
+  useEffect(() => {
+    let current = true;
+    let timer = 0;
+    const check = async (key?: string) => {
+      timer = setTimeout(() => setAnswer({ error: offline() }), unansweredMs);
+      const got = await ask({ call, room, key });
+      clearTimeout(timer);
+      if (!current) return;
+      setAnswer(got);
+      if (!got.error || temporary(got.error)) timer = setTimeout(() => check(got.key ?? key), checkMs);
+    };
+    void check();
+    return () => {
+      current = false;
+      clearTimeout(timer);
+    };
+  }, [call, room, round]);
+  return answer;
+}
+
 function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
-  const { text, qr, about, error } = useAnswer({ call, room }) ?? {};
+  const [round, setRound] = useState(0);
+  const { text, qr, about, error } = useCode(call, room, round);
   const phones = call === "phones";
   const stop = async () => (await act({ call: "stop", room })) && toast(t("PhonesEnded"));
   return (
     <Sheet title={t("InviteTo", { Room: state.head.title })}>
       {qr && <QR lines={qr} />}
       <p role="status">{error ? reason(error) : phones ? about : t("InviteAbout")}</p>
+      {error?.code === "expired" && (
+        <div class="buttons">
+          <button type="button" class="button primary" onClick={() => setRound(round + 1)}>
+            {t("PhonesNew")}
+          </button>
+        </div>
+      )}
       {text && (
         <div class="buttons">
           <input

@@ -1,6 +1,6 @@
 // The members of a room.
-import { useState } from "preact/hooks";
-import { state } from "../model/state";
+import { useEffect, useState } from "preact/hooks";
+import { onEachUpdate, state } from "../model/state";
 import { act } from "../model/view";
 import type { Member } from "../protocol";
 import { t } from "../words";
@@ -11,7 +11,9 @@ import { confirm, Sheet } from "./sheet";
 
 export function Members({ room }: { room: string }) {
   const [text, setText] = useState("");
-  const answer = useAnswer({ call: "members", room, text });
+  const [version, setVersion] = useState(state.membersVersion);
+  useEffect(() => onEachUpdate(() => setVersion(state.membersVersion)), []);
+  const answer = useAnswer({ call: "members", room, text, watch: true }, version);
   const members = answer?.members ?? [];
   const remove = ({ key, title, removeAbout = "" }: Member) => {
     const blanks = { Name: title, Room: state.head.title };

@@ -11,8 +11,8 @@ import { Spans } from "./text";
 
 const pauseMs = 120;
 
-/** Makes a call once the person pauses. The last answer stays until the next has come. */
-export function useAnswer(call?: Call): Answer | undefined {
+/** Makes a call once the person pauses, and again for each version. The last answer stays until the next has come. */
+export function useAnswer(call?: Call, version?: number): Answer | undefined {
   const [answer, setAnswer] = useState<Answer>();
   useEffect(() => {
     if (!call) return setAnswer(undefined);
@@ -22,7 +22,7 @@ export function useAnswer(call?: Call): Answer | undefined {
       current = false;
       clearTimeout(timer);
     };
-  }, [JSON.stringify(call), state.online]);
+  }, [JSON.stringify(call), state.online, version]);
   return call && answer;
 }
 
