@@ -28,3 +28,51 @@ func TestHistoryIsNoNewsAndStaysDeliveredOverARestart(t *testing.T) {
 		}
 	}
 }
+
+func TestATextFromALinkedDeviceIsDeliveredOnlyOnceAnotherPersonHasIt(t *testing.T) {
+	for _, order := range []chat.Order{chat.Lamport, chat.Leader} {
+		t.Run(string(order), func(t *testing.T) {
+			t.Parallel()
+			desk, bob := start(t, loopback(t, "desk")), start(t, loopback(t, "n2"))
+			desk.succeeds(desk.SetUsername(t.Context(), "Ana"))
+			must(desk.CreateRoom(t.Context(), lobby, order))(t)
+			bob.join(desk.invite(chat.InviteOptions{}))
+			answered := bob.untilShown(desk.say("hello").ID).ID
+			desk.untilShown(bob.say("hello, Ana").ID)
+			bob.stop()
+			laptop := desk.linkNew("laptop")
+			laptop.untilLinked(laptop)
+			laptop.until("it counts as Ana's", func() bool { return laptop.state(lobby).Members == 2 })
+			missed := desk.say("anybody?").ID
+			if m, a := laptop.untilShown(missed), laptop.shown(answered); m.Received != 1 || a.Received != 2 {
+				t.Errorf("%d members have the missed text, and %d the answered one", m.Received, a.Received)
+			}
+
+			bob = bob.again()
+			laptop.until("Bob has the missed text", func() bool { return laptop.shown(missed).Received == 2 })
+			last := laptop.untilShown(desk.say("there you are").ID).ID
+			laptop.until("Bob has the last text", func() bool { return laptop.shown(last).Received == 2 })
+			bob.stop()
+			laptop.stop()
+			if n := laptop.again().untilShown(last).Received; n != 2 {
+				t.Errorf("after a restart, %d members have the last text", n)
+			}
+		})
+	}
+}
+
+func TestADirectRequestThatOnlyLinkedDevicesHaveIsNotDelivered(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	laptop := desk.linkNew("laptop")
+	laptop.untilLinked(laptop)
+	bob.stop()
+	room, id := desk.writeTo("Bob", "psst")
+	laptop.untilDirect(room, chat.WaitConsent, "psst")
+	for _, r := range []*rig{desk, laptop} {
+		r.until("both devices have the text, and it is undelivered", func() bool {
+			info := must(r.Info(t.Context(), room, id))(t)
+			return len(info.Holders) == 2 && info.Message.Received == 1
+		})
+	}
+}

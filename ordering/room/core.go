@@ -198,6 +198,7 @@ func Found(self ordering.Origin, key ed25519.PrivateKey, g ordering.Genesis, wal
 // run that ends with it, or 0; beside says that another entry stands in its place of the chain.
 func (c *Core) Restore(e *ordering.Entry, run int, beside bool) {
 	branch := c.graph.Restore(e, beside)
+	c.exchange.holders.noteDeps(e)
 	c.disk.learnMode(e)
 	if e.Seq > c.disk.emitted[e.Origin] {
 		c.disk.entries = append(c.disk.entries, storedEntry{e.Bare(), run, branch != ordering.Hash{}})
@@ -520,6 +521,7 @@ func (c *Core) Ready() Ready {
 	}
 	c.peers.markCalm()
 	c.standings.tick()
+	c.noteFinalHolders()
 	if c.finality != nil {
 		c.finality.attestations.makeReady()
 	}

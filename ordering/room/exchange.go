@@ -190,6 +190,7 @@ func (x *exchange) forgot(run ordering.Run) bool {
 func (x *exchange) accepted(runs []dag.Accepted, pushed bool) {
 	for _, a := range runs {
 		x.ready.Persist, x.grown = append(x.ready.Persist, a), x.now
+		x.holders.noteDeps(a.Run.Run().First())
 		if a.Branch != (ordering.Hash{}) {
 			x.foundFork(a)
 		}
@@ -282,7 +283,9 @@ func (x *exchange) sendVector(p *peer, answer bool) {
 }
 
 func (x *exchange) handleDigest(p *peer, m *ordering.Digest) {
-	if p.differs = m.Hash != x.graph.Sync().Hash(); p.differs && x.opens(p) {
+	if p.differs = m.Hash != x.graph.Sync().Hash(); !p.differs {
+		x.holders.linkedUpTo(p.device, x.graph.Sync())
+	} else if x.opens(p) {
 		x.sendVector(p, true)
 	}
 }

@@ -13,8 +13,55 @@ import (
 type holders struct {
 	self    ordering.DeviceKey
 	by      map[ordering.DeviceKey]ordering.Vector
-	version uint64 // grows when others hold more, or less, of what this device wrote
+	linked  []ordering.DeviceKey // the other devices of this device's person
+	version uint64               // grows when others hold more, or less, of what this device or a linked one wrote
 }
+
+// isOwn reports whether a chain is one of this device or of a linked device.
+func (h *holders) isOwn(o ordering.Origin) bool {
+	return o.Device == h.self || slices.Contains(h.linked, o.Device)
+}
+
+// noteDeps notes that the author of an entry holds the entry's dependencies. This needs no connection with the author.
+func (h *holders) noteDeps(e *ordering.Entry) {
+	if e.Origin.Device == h.self {
+		return
+	}
+	for _, dep := range e.Deps {
+		h.upTo(e.Origin.Device, dep.Origin, dep.Seq)
+	}
+}
+
+// linkedUpTo notes that a device holds the chains of the linked devices as far as v has them. Members confirm an
+// entry only to the device that wrote it, so for these chains their digests and final lists serve as evidence.
+func (h *holders) linkedUpTo(d ordering.DeviceKey, v ordering.Vector) {
+	if len(h.linked) == 0 {
+		return
+	}
+	for o, seq := range v {
+		if slices.Contains(h.linked, o.Device) {
+			h.upTo(d, o, seq)
+		}
+	}
+}
+
+// noteFinalHolders notes that the peers whose final list is at least as long as ours hold the entries of our list.
+func (c *Core) noteFinalHolders() {
+	h := &c.exchange.holders
+	if len(h.linked) == 0 || c.finality == nil {
+		return
+	}
+	list := c.finality.list
+	for _, o := range c.peers.instances() {
+		if s := c.peers.standing(o); s != nil && !s.Diverged && s.FinalIndex >= list.Index() {
+			h.linkedUpTo(o.Device, list.Emitted())
+		}
+	}
+}
+
+// SetLinked names the other devices of this device's person. Held and HeldByGroup then report their chains, too.
+// The order does not depend on this.
+func (c *Core) SetLinked(devices []ordering.DeviceKey) { c.exchange.holders.linked = devices }
 
 // upTo notes that a device holds a chain up to an entry.
 func (h *holders) upTo(d ordering.DeviceKey, o ordering.Origin, seq uint64) {
@@ -28,7 +75,7 @@ func (h *holders) upTo(d ordering.DeviceKey, o ordering.Origin, seq uint64) {
 	}
 	if old, ok := v[o]; seq > old && (ok || len(v) < ordering.MaxOrigins) {
 		v[o] = seq
-		if o.Device == h.self {
+		if h.isOwn(o) {
 			h.version++
 		}
 	}
@@ -43,7 +90,7 @@ func (h *holders) replace(d ordering.DeviceKey, v ordering.Vector) {
 	}
 }
 
-// Held counts the members that are known to hold a chain of this device up to a seq.
+// Held counts the members that are known to hold a chain of this device, or of a linked one, up to a seq.
 type Held struct {
 	Origin ordering.Origin
 	Seqs   []uint64 // one a member, ascending
@@ -70,7 +117,7 @@ func (c *Core) HeldByGroup(group func(ordering.DeviceKey) ordering.DeviceKey) []
 	var all []Held
 	own := group(c.cfg.Self.Device)
 	for o := range c.graph.Have() {
-		if o.Device != c.cfg.Self.Device {
+		if !c.exchange.holders.isOwn(o) {
 			continue
 		}
 		h, most := Held{Origin: o}, make(map[ordering.DeviceKey]uint64, len(c.exchange.holders.by))

@@ -18,8 +18,11 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 			m.Mailed = row.ID.Seq <= by.Mailed
 		}
 	}
-	// Another node has a message that the person wrote there, or that was delivered before the last start.
-	elsewhere := row.ID.Origin.Device != v.Origin.Device || r.WasDelivered(row.ID)
+	// Another member has a message that the person wrote as its guest, or that was delivered before the last start.
+	// A linked device counts as another member only in a room without other people.
+	writer := row.ID.Origin.Device
+	own := writer == v.Origin.Device || v.HasAudience() && v.FirstOf(writer) == v.FirstOf(v.Origin.Device)
+	elsewhere := !own || r.WasDelivered(row.ID)
 	if elsewhere {
 		m.Received = max(m.Received, 2)
 	}

@@ -10,7 +10,7 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// delivered says how far another member or a mailbox held this device's chains when the node last stopped. Members tell that
+// delivered says how far another member or a mailbox held the person's chains when the node last stopped. Members tell that
 // again when they meet; until then, old messages would look as if nobody had them.
 type delivered struct {
 	upTo ordering.Vector // does not change while the room runs

@@ -154,9 +154,11 @@ func (vs *views) showPeople(v, old *roomview.View) {
 	vs.presence.Admit(time.Now(), vs.presence.counting(v.Order.FinalIndex))
 	if version := vs.core.HeldVersion() + uint64(vs.core.Graph().MembersVersion()); old != nil && vs.shownHeld == version && maps.Equal(v.Firsts, old.Firsts) {
 		v.Held = old.Held
-	} else if vs.shownHeld = version; len(v.Member)-len(v.Firsts) > 1 {
+	} else if vs.shownHeld = version; v.HasAudience() {
+		vs.core.SetLinked(v.LinkedDevices())
 		v.Held = vs.core.HeldByGroup(v.FirstOf) // a copy on the author's own laptop has reached nobody
 	} else {
+		vs.core.SetLinked(nil)
 		v.Held = vs.core.Held()
 	}
 	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) { // so at most once a telling

@@ -68,6 +68,21 @@ func (v *View) DevicesWith(d ordering.DeviceKey) (list []ordering.DeviceKey) {
 	return list
 }
 
+// LinkedDevices returns the members that are other devices of this device's person.
+func (v *View) LinkedDevices() []ordering.DeviceKey {
+	if len(v.Firsts) == 0 {
+		return nil
+	}
+	all := v.DevicesWith(v.Origin.Device)
+	return all[:len(all)-1]
+}
+
+// HasAudience reports whether the room's messages are meant for another person. In a direct conversation
+// they are, even before that person has joined.
+func (v *View) HasAudience() bool {
+	return len(v.Member)-len(v.Firsts) > 1 || v.Pair.Kind == chat.Direct && !v.Over()
+}
+
 // OnlineTwice counts the devices that are online beside another one of the same person.
 func (v *View) OnlineTwice() (count int) {
 	online := func(d ordering.DeviceKey) bool {

@@ -58,7 +58,7 @@ type View struct {
 	Origin     ordering.Origin            // and under which it does
 	Order      core.Order
 	Guests     map[ordering.DeviceKey]bool // no members, and told of the room: seats of the control log, and who was vouched for
-	Held       []core.Held                 // of this device's chains, what others hold
+	Held       []core.Held                 // what others hold of the chains of this device and its linked devices
 	Readers    []Reader
 	Read       map[ReaderKey]uint64 // receipts that are known
 
