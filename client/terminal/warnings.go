@@ -1,7 +1,6 @@
 package terminal
 
 import (
-	"cmp"
 	"fmt"
 	"time"
 
@@ -95,8 +94,12 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnMailboxFull, chat.WarnMailboxAway, chat.WarnMailboxUnreached, chat.WarnNeedsMailbox, chat.WarnMailboxDropped, chat.WarnRestored, chat.WarnMailboxWaits, chat.WarnMailboxRestored:
 		return words.MailboxWarning(w, client.ShellWord(words.List(w.Members[:min(1, len(w.Members))])))
 	case chat.WarnStalled:
+		where := "on this computer"
+		if len(w.Members) > 0 {
+			where = "at " + people
+		}
 		return fmt.Sprintf("Nothing has become final for %s, though enough members are online.", inTime(w.Time)),
-			fmt.Sprintf("No message is lost. Restart Tertulia at %s. If that does not help, report it with: tertulia doctor --bundle FILE", cmp.Or(people, "this computer"))
+			fmt.Sprintf("No message is lost. Restart Tertulia %s. If that does not help, report it with: tertulia doctor --bundle FILE", where)
 	}
 	return "This node warns of something that this program does not know (" + string(w.Kind) + ").", "Update this program."
 }

@@ -303,7 +303,7 @@ func statusWords(s chat.Status, rooms []chat.Room) string {
 		say("  %s", conversionWords(s.Unconverted))
 	}
 	sayWarnings(say, "  ", s.Warnings, "")
-	reachWords(say, s)
+	reachWords(say, s, rooms)
 	if s.Mailbox != nil {
 		sayMailbox(say, s.Mailbox, s.Warnings)
 	}
@@ -330,7 +330,7 @@ type statusRelay struct {
 }
 
 // reachWords says how each peer is reached. If one is not, it says why and what to do.
-func reachWords(say func(format string, args ...any), s chat.Status) {
+func reachWords(say func(format string, args ...any), s chat.Status, rooms []chat.Room) {
 	say("peers: %d", len(s.Peers))
 	alone, apart := len(s.Peers) > 0, false
 	for _, p := range s.Peers {
@@ -349,7 +349,7 @@ func reachWords(say func(format string, args ...any), s chat.Status) {
 		apart = apart || len(p.HeardBy) > 0
 	}
 	if alone && s.Mailbox == nil && !reach.NamesCause(s.Warnings) {
-		say("  Nobody answers. Either the others are off, or this computer has no connection to the network.")
+		say("  %s", aloneWords(rooms))
 	}
 	if apart {
 		say("  Routers keep this computer from some members. Open its port in your router, or use a relay (--use-relay).")
@@ -357,4 +357,15 @@ func reachWords(say func(format string, args ...any), s chat.Status) {
 	if r := s.Relay; r.Connections > 0 || r.Bytes > 0 {
 		say("relays for others: %d connections now, %.1f MB since the start", r.Connections, float64(r.Bytes)/1e6)
 	}
+}
+
+// aloneWords explains why no peer is connected. A mailbox is meant to be always on, so its absence is named first.
+func aloneWords(rooms []chat.Room) string {
+	for _, r := range rooms {
+		if len(r.Mailboxes) > 0 && r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved {
+			return fmt.Sprintf("The mailbox %s may be off, or may have moved. No member answers either, so check this computer's connection, too. "+
+				"To add the mailbox's new link: tertulia mailbox add LINK --room %.12s", r.Mailboxes[0].Name, r.ID)
+		}
+	}
+	return "Nobody answers. Either the others are off, or this computer has no connection to the network."
 }

@@ -79,6 +79,22 @@ func TestStatusSaysHowEachPeerIsReachedOrWhyNot(t *testing.T) {
 	}
 }
 
+func TestStatusNamesAMailboxThatMayHaveMovedInsteadOfBlamingTheNetwork(t *testing.T) {
+	s := chat.Status{Peers: []chat.Peer{{Name: "attic", Title: "attic", State: chat.PeerLeft}}}
+	text := statusWords(s, []chat.Room{{ID: "a", State: chat.Joined, Mailboxes: []chat.Mailbox{{Name: "attic"}}}})
+	if strings.Contains(text, "Nobody answers") || !strings.Contains(text, "The mailbox attic may be off, or may have moved") {
+		t.Errorf("it says %s", text)
+	}
+}
+
+func TestAStalledRoomAsksToRestartItsLeaderOrElseThisComputer(t *testing.T) {
+	for want, leader := range map[string][]string{"Restart Tertulia at Ana.": {"Ana"}, "Restart Tertulia on this computer.": nil} {
+		if text := statusWords(chat.Status{Warnings: []chat.Warning{{Kind: chat.WarnStalled, Members: leader}}}, nil); !strings.Contains(text, want) {
+			t.Errorf("no %q in %s", want, text)
+		}
+	}
+}
+
 func TestEachWarningHasItsWordsAndItsPlaceInTheReference(t *testing.T) {
 	reference, err := os.ReadFile("../../../docs/reference.md")
 	if err != nil {
