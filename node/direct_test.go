@@ -211,3 +211,13 @@ func TestADirectRequestIsAnsweredOnAnyLinkedDevice(t *testing.T) {
 	}
 	laptop.untilDirect(chat.NotesName, "", "milk")
 }
+
+func TestADirectRequestReachesTheOwnerOfAHeadlessNodeWhoHasOnlyJoined(t *testing.T) {
+	t.Parallel()
+	ana, bob := acquainted(t, "Ana")[0], start(t, loopback(t, "n2"))
+	bob.succeeds(bob.JoinUser(t.Context(), bob.create("elsewhere").ID, "Bob"))
+	bob.join(ana.invite(chat.InviteOptions{}))
+	ana.until("Bob is known", func() bool { return len(ana.inner().View().Authors) == 2 })
+	room, _ := ana.writeTo("Bob", "psst")
+	bob.untilDirect(room, chat.WaitRequest, "psst")
+}

@@ -80,6 +80,16 @@ func isPersonID(ref string) bool {
 	return err == nil && len(b) == 8
 }
 
+// OwnsDevice reports whether some room lists a person as the owner of this device. Guests and bots are no owners.
+func (g *Registry) OwnsDevice(p ordering.PersonKey) bool {
+	for _, r := range g.All() {
+		if owner, known := r.View().Authors.Owner(g.Host.Device); known && owner.Person == p {
+			return true
+		}
+	}
+	return false
+}
+
 // HomesOf returns the members of all rooms at which a person is at home, with the name used there. The
 // person's own signature says so.
 func (g *Registry) HomesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {

@@ -53,10 +53,22 @@ func (j *joining) askerName() string {
 	return cmp.Or(j.People.Chosen(), j.People.Only())
 }
 
+// soleOwner returns the only person of a node without a chosen name, or nil. The request to join had that person's
+// name, and members also need the key to send a direct message. It returns nil in a private room, where the line
+// "joined" would accept the conversation.
+func (j *joining) soleOwner() *people.Profile {
+	name := j.People.Only()
+	key, ok := j.People.UsedKey(j.ctx, name)
+	if !ok || j.People.Chosen() != "" || j.pair != (ordering.Pair{}) || !j.Siblings.OwnsDevice(people.PersonKey(key)) {
+		return nil
+	}
+	return &people.Profile{Name: name, Key: key, Person: people.PersonKey(key)}
+}
+
 // present writes that this node's person, and the one who asked, have joined.
 func (j *joining) present() {
 	j.outbox.PresentSelf()
-	who := j.asker.Swap(nil)
+	who := cmp.Or(j.asker.Swap(nil), j.soleOwner())
 	if who == nil {
 		return
 	}

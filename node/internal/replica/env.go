@@ -35,6 +35,8 @@ type siblings interface {
 	RenewOthers(but *Room)
 	// NameOf returns a device's node id.
 	NameOf(ordering.DeviceKey) string
+	// OwnsDevice reports whether some room lists a person as the owner of this device.
+	OwnsDevice(ordering.PersonKey) bool
 }
 
 // pairs knows the direct conversations of a node.
