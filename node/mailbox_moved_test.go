@@ -13,6 +13,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/invite"
 	"tertulia/p2p"
+	"tertulia/storage"
 )
 
 // secondLoopback is an address to which a node can move without changing its port.
@@ -116,6 +117,28 @@ func TestAnyMembersPasteLeadsTheOthersToAMailboxThatHasMoved(t *testing.T) {
 	ana = ana.elsewhere(t)
 	must(ana.JoinRoom(t.Context(), bob.linkWithout(box)))(t)
 	ana.untilMailboxIsOnline()
+}
+
+func TestAMemberPassesOnAMailboxsNewAddressAfterItsOwnRestart(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	box, old := postOffice(t, "box")
+	ana.uses(old, false, bob)
+	ana.stop()
+	box.stop()
+	box, link := box.moved(t)
+	must(bob.AddMailbox(t.Context(), chat.MailboxOptions{Room: lobby, Link: link}))(t)
+	isNew := func(addr string) bool { return strings.HasPrefix(addr, box.addr) }
+	bob.until("it has stored the new address", func() bool {
+		return slices.ContainsFunc(must(bob.host.Store.Peers(t.Context()))(t), func(p storage.Peer) bool { return slices.ContainsFunc(p.Addrs, isNew) })
+	})
+	box.stop()
+	bob.stop()
+
+	bob.again()
+	ana = ana.again()
+	ana.until("it has the new address", func() bool { return slices.ContainsFunc(ana.host.Net.AddrsOf(box.device()), isNew) })
 }
 
 // linkWithout returns an invite that does not name a node.

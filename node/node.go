@@ -367,6 +367,13 @@ func (n *Node) greet(ctx context.Context) error {
 	for _, p := range peers {
 		n.host.Net.Remember(p.Device, p.Addrs)
 	}
+	signed, err := n.host.Store.Settings(ctx, host.SettingSignedAddrs)
+	if err != nil {
+		return err
+	}
+	for _, envelope := range signed {
+		n.host.Net.RestoreSignedAddrs(envelope)
+	}
 	for _, r := range n.rooms.All() {
 		n.startRoom(r)
 	}

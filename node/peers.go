@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -35,6 +36,7 @@ func (n *Node) membersChanged() {
 	}
 	n.tiesTold = n.tieChanges.Load()
 	addrs := map[ordering.DeviceKey][]string{} // of mailboxes, as remembered last
+	sharers := map[ordering.DeviceKey]bool{}   // the connected peers, and the mailboxes, whose addresses are passed on even while they are away
 	topics := map[ordering.RoomID][]ordering.DeviceKey{}
 	ties, sought := map[ordering.DeviceKey]p2p.Tie{}, 0
 	for _, r := range slices.Backward(n.rooms.All()) {
@@ -47,6 +49,7 @@ func (n *Node) membersChanged() {
 			present, ties[via] = append(present, via), max(ties[via], p2p.Calm)
 		}
 		for _, b := range v.Mailboxes {
+			sharers[b.Device] = true
 			if !b.Former {
 				ties[b.Device] = max(ties[b.Device], tieWith(v, b.Device))
 			}
@@ -84,6 +87,10 @@ func (n *Node) membersChanged() {
 	n.directs.Wake()
 
 	for d := range n.host.Connections.Where(func(host.Peer) bool { return true }) {
+		sharers[d] = true
+	}
+	delete(sharers, n.host.Device)
+	for d := range sharers {
 		n.shareLocked(d)
 	}
 	n.rooms.ReconcileAll()
@@ -137,14 +144,19 @@ func (n *Node) tellPeer(d ordering.DeviceKey, name string, state chat.PeerState)
 	n.host.Emit(e)
 }
 
-// PeerAddrs notes where a member listens, for the next start.
+// PeerAddrs notes where a member listens, for the next start. The addresses of a mailbox are also stored with
+// their signature, without which other members would not accept them.
 func (n handler) PeerAddrs(d ordering.DeviceKey) {
 	n.host.Go(func(ctx context.Context) {
 		name, addrs := n.rooms.NameOf(d), n.host.Net.AddrsOf(d)
 		if len(addrs) == 0 {
 			return
 		}
-		if err := n.host.Store.SavePeer(ctx, d, name, addrs, time.Now().UnixMilli()); err != nil {
+		var err error
+		if n.personal.Uses(d) {
+			err = n.host.Store.Put(ctx, host.SettingSignedAddrs+p2p.PeerIDOf(d), n.host.Net.SignedAddrs(d))
+		}
+		if err = errors.Join(err, n.host.Store.SavePeer(ctx, d, name, addrs, time.Now().UnixMilli())); err != nil {
 			n.host.Log.Warn("could not keep a peer's addresses", "peer", name, "err", err)
 		}
 	})

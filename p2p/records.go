@@ -104,6 +104,27 @@ func (r *records) learn(d ordering.DeviceKey, rec discovery.Signed) {
 	}
 }
 
+// SignedAddrs returns the newest addresses that a device has signed, in the form that RestoreSignedAddrs
+// takes. It returns nil if none are known. The caller must not change the result.
+func (r *records) SignedAddrs(d ordering.DeviceKey) []byte {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.signed[d].Bytes
+}
+
+// RestoreSignedAddrs takes a result of SignedAddrs from an earlier run, so that the addresses are passed on
+// even if their device is not reached in this run. It ignores an invalid record, and one that is dated in the
+// future: a sequence number is the signer's time, so a wrong clock would otherwise hide all later records.
+func (r *records) RestoreSignedAddrs(envelope []byte) {
+	rec, id, err := discovery.Unpack(envelope)
+	if err != nil || rec.Seq > uint64(time.Now().UnixNano()) {
+		return
+	}
+	if d, err := deviceOf(id); err == nil && d != r.self {
+		r.learn(d, rec)
+	}
+}
+
 // forgetStrangers makes place, but keeps those that are connected: they may be about to join.
 // Both mu are held.
 func (r *records) forgetStrangers() {

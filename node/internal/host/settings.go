@@ -47,6 +47,8 @@ const (
 	SettingMailboxes = "mailboxes"      // those of the person, as JSON
 	SettingMailedBy  = "mailboxes/"     // + room id + "/" + peer id: which choice of that mailbox is in force in the room
 
+	SettingSignedAddrs = "signed_addrs/" // + peer id: the newest addresses that a mailbox has signed, as a libp2p envelope
+
 	SettingJoinerName = "joiner/" // + room id + "/" + device in hex + "/" + the reporting device in hex: the name that a newcomer gave
 
 	SettingPagePort   = "phones/port"       // of the page, in decimal
