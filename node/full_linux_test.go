@@ -98,3 +98,21 @@ func TestAFileThatDoesNotFitFailsAndLeavesSpaceForMessages(t *testing.T) {
 	free()
 	b.receives(id, data)
 }
+
+func TestANodeStartsOnADiskWithoutAnySpace(t *testing.T) {
+	t.Parallel()
+	disk, _ := smallDisk(t, 32, 0)
+	cfg := loopback(t, "n1")
+	cfg.Dir = filepath.Join(disk, "data")
+	a := gather(t, cfg)[0]
+	id := a.say("the door code is 4711").ID
+	a.stop()
+	if os.WriteFile(filepath.Join(disk, "ballast"), make([]byte, 32<<20), 0o600) == nil {
+		t.Fatal("the disk is not full")
+	}
+	for range 2 {
+		a = a.again()
+		a.untilShown(id)
+		a.stop()
+	}
+}

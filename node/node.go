@@ -165,6 +165,7 @@ func Open(cfg Config) (*Node, error) {
 	if err != nil {
 		return nil, errors.Join(storage.StartError(cfg.Dir, err), n.closeDisk())
 	}
+	store.Reserve()
 	return n, nil
 }
 

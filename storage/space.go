@@ -14,10 +14,10 @@ import (
 )
 
 // Space returns how many bytes the files in the data directory dir take, and how many more
-// its disk has for this user.
+// its disk has for this user. The reserve holds no data, and is not counted.
 func Space(dir string) (used, free uint64, err error) {
 	err = filepath.WalkDir(dir, func(_ string, entry fs.DirEntry, err error) error {
-		if err != nil || !entry.Type().IsRegular() {
+		if err != nil || !entry.Type().IsRegular() || entry.Name() == reserveName {
 			return err
 		}
 		info, err := entry.Info()
