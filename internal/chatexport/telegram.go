@@ -384,6 +384,10 @@ func marked(text any) string {
 				if splits[i] && texts[i] != "" {
 					s = texts[i]
 				}
+			case "spoiler":
+				if splits[i] { // marks inside a word have no effect, and the text must stay covered
+					s = " " + s + " "
+				}
 			case "pre", "blockquote": // these have lines of their own
 				if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n") {
 					b.WriteByte('\n')
@@ -432,6 +436,8 @@ func entity(kind, text, address string) string {
 		return slack.Marked("*", text)
 	case "strikethrough":
 		return slack.Marked("~~", text)
+	case "spoiler":
+		return slack.Marked("||", text)
 	case "code":
 		return slack.Marked("`", text)
 	case "pre":

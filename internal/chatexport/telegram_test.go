@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"tertulia/internal/markup"
 )
 
 var telegramChatSample = `{"messages": [` + strings.ReplaceAll(`
@@ -85,3 +87,12 @@ func TestTheButtonsOfATelegramBotBecomeText(t *testing.T) {
 }
 
 func FuzzTelegram(f *testing.F) { fuzz(f, "result.json", telegramChatSample, telegramAccount) }
+
+func TestATelegramSpoilerStaysCovered(t *testing.T) {
+	for _, around := range [][2]string{{"it was the ", "!"}, {"the under", "s"}} {
+		text := marked([]any{around[0], map[string]any{"type": "spoiler", "text": "butler"}, around[1]})
+		if preview := markup.Preview(text); !strings.Contains(text, "butler") || strings.Contains(preview, "butler") {
+			t.Errorf("%q has the preview %q", text, preview)
+		}
+	}
+}
