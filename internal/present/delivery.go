@@ -76,9 +76,19 @@ func DeliveryText(lang locale.Language, s *Snapshot) string {
 	for i := len(s.Messages) - 1; i >= 0 && !own(last) && !s.Newer; i-- {
 		last = &s.Messages[i]
 	}
-	switch {
-	case !own(last):
+	if !own(last) {
 		return ""
+	}
+	text := receiversText(lang, &r, last)
+	if delivered(last) && r.UndeliveredFiles > 0 {
+		text += " " + lang.Tr(phrase.OlderFileNone)
+	}
+	return text
+}
+
+// receiversText says how many members of r have the message last.
+func receiversText(lang locale.Language, r *chat.Room, last *chat.Message) string {
+	switch {
 	case last.Received <= 1 && last.Mailed:
 		return lang.Tr(phrase.MailboxHasLast)
 	case last.Received <= 1 && last.File != nil:

@@ -67,6 +67,14 @@ func TestTheLastOwnMessageIsFoundBelowThoseOfOthers(t *testing.T) {
 	}
 }
 
+func TestADeliveredTextDoesNotHideAnUndeliveredFile(t *testing.T) {
+	last := &chat.Message{Kind: chat.KindText, Mine: true, Received: 2}
+	s := Snapshot{Room: "a", View: chat.View{Rooms: []chat.Room{{ID: "a", State: chat.Joined, Members: 2, Online: 2, Last: last, UndeliveredFiles: 1}}}}
+	if got, want := DeliveryText(locale.English, &s), phrase.LastToAll+" "+phrase.OlderFileNone; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestAFileThatNobodyFetchedIsNeitherDeliveredNorRead(t *testing.T) {
 	picture := func(id string, received int) chat.Message {
 		return chat.Message{
