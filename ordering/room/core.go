@@ -399,6 +399,11 @@ func (c *Core) Hear(now time.Time, d ordering.DeviceKey, m ordering.Message) err
 	c.now = now
 	p := c.peers.connected[d]
 	if p == nil {
+		// A busy owner may report a disconnection before the peer's last messages. An attestation is valid however
+		// late it is, and a signer that has stopped cannot repeat it (M14).
+		if a, ok := m.(*ordering.Attestation); ok && a.From.Device == d && c.graph.IsMailbox(c.cfg.Self.Device) {
+			return c.handleSignal(d, a, true)
+		}
 		return nil
 	}
 	switch m := m.(type) {
