@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"slices"
 	"testing"
 	"time"
@@ -202,10 +203,10 @@ func TestWhatIsFinalIsFinalForAMemberThatMeetsOnlyTheMailbox(t *testing.T) {
 	box, link := postOffice(t, "box")
 	ana.uses(link, false, bob)
 	bob.stop()
-	ana.say("for later")
+	id := ana.say("for later").ID
 	ana.untilRead("for later", isFinal)
-	index := ana.state(lobby).FinalIndex
-	box.until("it has the final list", func() bool { return box.kept().View().Order.FinalIndex == index })
+	index := ana.untilShown(id).Index
+	box.until("it has the final list", func() bool { return box.kept().View().Order.FinalIndex >= index })
 	ana.stop()
 	box.until("it has saved the attestation", func() bool {
 		return must(box.host.Store.Get(t.Context(), host.SettingAttestations+box.kept().ID.String()))(t) != nil
@@ -213,4 +214,52 @@ func TestWhatIsFinalIsFinalForAMemberThatMeetsOnlyTheMailbox(t *testing.T) {
 	box.stop()
 	box.again()
 	bob.again().untilRead("for later", isFinal)
+}
+
+// A busy mailbox may notice that a member has gone before it handles that member's last messages.
+func TestAMailboxKeepsAnAttestationThatItHandlesAfterTheSignerHasGone(t *testing.T) {
+	t.Parallel()
+	ana := party(t, "n1")[0]
+	box, link := postOffice(t, "box")
+	ana.uses(link, false)
+	ana.say("for later")
+	ana.untilRead("for later", isMailed)
+	ana.stop()
+	box.until("the signer has gone", func() bool { return len(box.kept().View().Connected) == 0 })
+
+	v := ana.inner().View()
+	last := &ordering.Attestation{From: v.Origin, FinalIndex: v.Order.FinalIndex + 1}
+	last.Sign(ana.host.Key, v.Meta.ID)
+	box.kept().Hear(ana.device(), last)
+	box.until("it has saved the attestation", func() bool {
+		saved := must(box.host.Store.Get(t.Context(), host.SettingAttestations+v.Meta.ID.String()))(t)
+		return bytes.Contains(saved, ordering.EncodeSignal(last))
+	})
+}
+
+func TestAMessageStillWaitsAtTheMailboxAfterItsAuthorRestarts(t *testing.T) {
+	t.Parallel()
+	for _, settle := range []bool{false, true} {
+		all := party(t, "n1", "n2")
+		ana, bob := all[0], all[1]
+		box, link := postOffice(t, "box")
+		ana.uses(link, settle, bob)
+		bob.stop()
+		mailed := ana.say("for later").ID
+		ana.untilRead("for later", func(m chat.Message) bool { return m.Mailed && isFinal(m) })
+		box.stop()
+		unmailed := ana.say("too late").ID
+		ana.stop()
+		ana = ana.again()
+		if settle { // A node that was killed has saved no receipts.
+			ana.succeeds(ana.host.Store.Put(t.Context(), host.SettingMailed+ana.inner().ID.String(), nil))
+			ana.stop()
+			ana = ana.again()
+		}
+		for _, id := range []string{mailed, unmailed} {
+			if m := ana.untilShown(id); m.Mailed != (id == mailed) || m.Received != 1 {
+				t.Errorf("settle %t, %q: mailed %t, received %d", settle, m.Text, m.Mailed, m.Received)
+			}
+		}
+	}
 }

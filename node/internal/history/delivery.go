@@ -18,6 +18,9 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 			m.Mailed = row.ID.Seq <= by.Mailed
 		}
 	}
+	// A mailbox repeats its receipts only when it is reached. Until then, the receipts saved at the last stop count.
+	// A crash saves none, but a mailbox also has every message that it made final.
+	m.Mailed = m.Mailed || len(v.Room.Mailboxes) > 0 && r.WasMailed(row.ID) || v.IsMailbox(row.Final.Leader.Device)
 	// Another member has a message that the person wrote as its guest, or that was delivered before the last start.
 	// A linked device counts as another member only in a room without other people.
 	writer := row.ID.Origin.Device

@@ -27,7 +27,8 @@ const (
 	SettingLimits   = "limits"    // chat.FileLimits as JSON
 	SettingGrant    = "grant/"    // + its id: a grant as JSON
 	SettingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
-	SettingHeld     = "held/"     // + room id: how far others hold what this device wrote, as an ordering.Vector
+	SettingHeld     = "held/"     // + room id: how far other members hold what this device wrote, as an ordering.Vector
+	SettingMailed   = "mailed/"   // + room id: the same for mailboxes
 
 	SettingAttestations = "attestations/" // + room id: the attestations that this mailbox forwards
 	SettingHolders      = "holders/"      // + file id: the keys of the devices that have confirmed a complete copy, concatenated

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 
@@ -13,31 +14,43 @@ import (
 // delivered says how far another member or a mailbox held the person's chains when the node last stopped. Members tell that
 // again when they meet; until then, old messages would look as if nobody had them.
 type delivered struct {
-	upTo ordering.Vector // does not change while the room runs
+	// Neither vector changes while the room runs.
+	upTo   ordering.Vector // held by another member
+	mailed ordering.Vector // held by a mailbox
 }
 
 func (d *delivered) load(ctx context.Context, r *shared) error {
-	b, err := r.Host.Store.Get(ctx, host.SettingHeld+r.ID.String())
-	if b != nil {
-		d.upTo = (&ordering.Decoder{B: b}).Vector()
+	read := func(setting string, into *ordering.Vector) error {
+		b, err := r.Host.Store.Get(ctx, setting+r.ID.String())
+		if b != nil {
+			*into = (&ordering.Decoder{B: b}).Vector()
+		}
+		return err
 	}
-	return err
+	return errors.Join(read(host.SettingHeld, &d.upTo), read(host.SettingMailed, &d.mailed))
 }
 
 func (d *delivered) save(r *shared, held []core.Held) {
-	now := ordering.Vector{}
-	maps.Copy(now, d.upTo)
-	for _, h := range held {
-		if most := slices.Max(append([]uint64{h.Mailed}, h.Seqs...)); most > now[h.Origin] {
-			now[h.Origin] = most
+	write := func(setting string, old ordering.Vector, highest func(core.Held) uint64) {
+		now := ordering.Vector{}
+		maps.Copy(now, old)
+		for _, h := range held {
+			if seq := highest(h); seq > now[h.Origin] {
+				now[h.Origin] = seq
+			}
+		}
+		if maps.Equal(now, old) {
+			return
+		}
+		var e ordering.Encoder
+		e.Vector(now)
+		if err := r.Host.Store.Put(context.WithoutCancel(r.ctx), setting+r.ID.String(), e.B); err != nil {
+			r.Log.Warn("could not keep which messages others have", "err", err)
 		}
 	}
-	if maps.Equal(now, d.upTo) {
-		return
-	}
-	var e ordering.Encoder
-	e.Vector(now)
-	if err := r.Host.Store.Put(context.WithoutCancel(r.ctx), host.SettingHeld+r.ID.String(), e.B); err != nil {
-		r.Log.Warn("could not keep which messages others have", "err", err)
-	}
+	write(host.SettingHeld, d.upTo, func(h core.Held) uint64 { return slices.Max(append([]uint64{0}, h.Seqs...)) })
+	write(host.SettingMailed, d.mailed, func(h core.Held) uint64 { return h.Mailed })
 }
+
+// WasMailed reports whether a mailbox had an own entry when the node last stopped.
+func (r *Room) WasMailed(id ordering.EntryID) bool { return id.Seq <= r.delivered.mailed[id.Origin] }
