@@ -136,3 +136,19 @@ func TestAMailboxThatNeverSawItsRemovalKeepsTheRoomThatIsAddedAgain(t *testing.T
 		t.Error("it would drop the room at the sight of the old removal")
 	}
 }
+
+func TestAMemberOfAnIdleRoomIsToldThatARestoredMailboxWaits(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	box, link := postOffice(t, "box")
+	ana.uses(link, true, bob)
+	ana.until("all is final", func() bool { return ana.inner().View().Order.Tentative == 0 })
+	box.stop()
+	bob.stop()
+	moveToAnotherMachine(t, box.cfg.Dir)
+	box.again().untilWarned(chat.WarnRestored)
+	ana.untilWarned(chat.WarnMailboxWaits)
+	bob.again()
+	ana.until("the warning is gone", func() bool { return !ana.isWarned(chat.WarnMailboxWaits, time.Now()) })
+}

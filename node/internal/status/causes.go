@@ -30,14 +30,14 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 		if v := r.View(); v.ShownTo(ctx) {
 			views = append(views, v)
 		} else if v.Kept && host.MayKnow(ctx) {
-			all = append(all, restored(v)...)
+			all = append(all, restored(v, false)...)
 		}
 	}
 	if rp.host.Net.Offline() && rp.Online() == 0 { // members on this computer need no network
 		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
 	}
 	for _, v := range views {
-		all = append(append(all, rp.mailboxWarnings(ctx, v, now)...), restored(v)...)
+		all = append(append(all, rp.mailboxWarnings(ctx, v, now)...), restored(v, rp.Stalls.isUnsettled(v.Room.ID))...)
 	}
 	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Deliveries.Warnings(ctx, views), lapsedApprovals(views))
 }
@@ -96,6 +96,9 @@ func obstacleKind(o p2p.Obstacle) chat.WarningKind {
 type Stalls struct {
 	mu    sync.Mutex
 	rooms map[string]stall // those that wait, by id
+	// unsettled has the ids of the rooms whose settling voter does not lead. An idle room has no other change
+	// that would make front ends read its warnings again.
+	unsettled []string
 }
 
 type stall struct {
@@ -108,10 +111,13 @@ type stall struct {
 func (s *Stalls) Look(now time.Time, rooms []*replica.Room) (changed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	old := s.rooms
-	s.rooms = nil
+	old, oldUnsettled := s.rooms, s.unsettled
+	s.rooms, s.unsettled = nil, nil
 	for _, r := range rooms {
 		v := r.View()
+		if settlerWaits(v) {
+			s.unsettled = append(s.unsettled, v.Room.ID)
+		}
 		was, waited := old[v.Room.ID]
 		next := stall{final: v.Order.FinalIndex, since: now}
 		if v.ShouldProgress() {
@@ -125,7 +131,14 @@ func (s *Stalls) Look(now time.Time, rooms []*replica.Room) (changed bool) {
 		}
 		changed = changed || (was.lasts >= StallAfter) != (next.lasts >= StallAfter)
 	}
-	return changed
+	return changed || !slices.Equal(oldUnsettled, s.unsettled)
+}
+
+// isUnsettled reports whether the settling voter of a room did not lead at the last look.
+func (s *Stalls) isUnsettled(room string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Contains(s.unsettled, room)
 }
 
 // Forget is for a node that slept, and so could not see the rooms go on.
@@ -140,7 +153,7 @@ func (s *Stalls) Warnings(views []*roomview.View) (all []chat.Warning) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, v := range views {
-		if at := s.rooms[v.Room.ID]; at.lasts >= StallAfter && at.final == v.Order.FinalIndex && len(restored(v)) == 0 {
+		if at := s.rooms[v.Room.ID]; at.lasts >= StallAfter && at.final == v.Order.FinalIndex && len(restored(v, false)) == 0 {
 			w := chat.Warning{Kind: chat.WarnStalled, Room: v.Room.Name, RoomID: v.Room.ID, Time: at.lasts}
 			if leader := v.Order.Leader; leader != (ordering.Origin{}) && leader != v.Origin {
 				w.Members = []string{v.TitleOf(leader.Device)}

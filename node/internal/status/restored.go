@@ -10,7 +10,8 @@ import (
 )
 
 // restored tells of a room that stands still because a device that votes in it, or settles it (M13), was restored or moved.
-func restored(v *roomview.View) []chat.Warning {
+// An idle room is warned of a waiting voter only if that is tracked by Stalls, which then also reports its end.
+func restored(v *roomview.View, tracked bool) []chat.Warning {
 	var w chat.Warning
 	var who []ordering.Origin
 	switch old := oldSelves(v); {
@@ -28,7 +29,7 @@ func restored(v *roomview.View) []chat.Warning {
 	case len(old) > 0:
 		w.Kind, who = chat.WarnMailboxRestored, old
 		w.Admin, w.Member = v.Private() || v.Room.Admin, v.Member[old[0].Device]
-	case settlerWaits(v):
+	case settlerWaits(v) && (tracked || v.Order.Tentative > 0):
 		w.Kind, who = chat.WarnMailboxWaits, v.Order.Voters
 	default:
 		return nil
@@ -57,10 +58,10 @@ func lacksVote(v *roomview.View) bool {
 	return o.Tentative > 0 && o.Leader == ordering.Origin{} && slices.Contains(v.Settlers, v.Origin.Device) && !slices.Contains(o.Voters, v.Origin)
 }
 
-// settlerWaits reports whether entries wait, and the only voter settles the order, is connected, and does not lead.
+// settlerWaits reports whether the only voter settles the order, is connected, and does not lead.
 func settlerWaits(v *roomview.View) bool {
 	o := &v.Order
-	return o.Tentative > 0 && o.Leader == ordering.Origin{} && len(o.Voters) == 1 && len(o.Outgoing) == 0 &&
+	return o.Leader == ordering.Origin{} && len(o.Voters) == 1 && len(o.Outgoing) == 0 &&
 		slices.Contains(v.Settlers, o.Voters[0].Device) && slices.Contains(v.Connected, o.Voters[0].Device) &&
 		slices.ContainsFunc(o.Replicas, func(r core.Replica) bool { return r.Origin == o.Voters[0] })
 }
