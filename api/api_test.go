@@ -60,7 +60,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	ana, at := chat.Person{Name: "Ana", ID: "00ff", Bot: true, Owner: true, Blocked: true, Verified: true, Namesake: chat.NamesakeVerified, Tag: "00ff", Phone: true, Here: true, Elsewhere: true, Away: true}, apitest.Start
 	last.Edited, last.DeletedBy, last.Reactions = true, ana, []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}, Mine: true}}
 	last.Pinned, last.PinnedBy, last.Forwarded, last.Hidden = true, ana, "Eve", true
-	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone = true, true, true, true
+	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone, last.Change.Moved = true, true, true, true, true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true, Unfetched: true, Width: 3, Height: 4, Blur: "00TI:j"}
 	last.Album, last.Card, last.Mailed = "a1", chat.CardPoll, true
 	n.Answers.Space = chat.Space{

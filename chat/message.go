@@ -149,6 +149,7 @@ type Change struct {
 	// OwnDevice: Who has linked a further device, made it an administrator, or removed it.
 	OwnDevice bool
 	Phone     bool // Who is a person on a phone
+	Moved     bool // KindMailboxAdded: the room had the mailbox Who already, and only its address has changed
 }
 
 // Draft is a message that a person wants to send.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/chat/jsonline"
 	"tertulia/node/internal/host"
 	"tertulia/node/invite"
 	"tertulia/p2p"
@@ -139,6 +140,25 @@ func TestAMemberPassesOnAMailboxsNewAddressAfterItsOwnRestart(t *testing.T) {
 	bob.again()
 	ana = ana.again()
 	ana.until("it has the new address", func() bool { return slices.ContainsFunc(ana.host.Net.AddrsOf(box.device()), isNew) })
+}
+
+func TestTheNewLinkOfAMailboxWritesThatItsAddressChanged(t *testing.T) {
+	t.Parallel()
+	ana := party(t, "n1")[0]
+	box, old := postOffice(t, "box")
+	ana.uses(old, false)
+	box.stop()
+	_, link := box.moved(t)
+	ana.uses(link, false)
+	var texts []string
+	for _, m := range ana.lines() {
+		if m.Kind == chat.KindMailboxAdded {
+			texts = append(texts, jsonline.ChangeWords(&m))
+		}
+	}
+	if len(texts) != 2 || !strings.Contains(texts[0], "added the mailbox box") || !strings.Contains(texts[1], "updated the address") {
+		t.Errorf("the lines are %q", texts)
+	}
 }
 
 // linkWithout returns an invite that does not name a node.

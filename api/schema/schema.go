@@ -104,7 +104,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Arrival:    m.GetArrival(),
 		Received:   int(m.GetReceived()),
 		Mailed:     m.GetMailed(),
-		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt(), OwnDevice: m.GetChange().GetOwnDevice(), Phone: m.GetChange().GetPhone()},
+		Change:     chat.Change{Who: m.GetChange().GetWho(), Old: m.GetChange().GetOld(), New: m.GetChange().GetNew(), By: m.GetChange().GetBy(), Overruled: m.GetChange().GetOverruled(), At: m.GetChange().GetAt(), OwnDevice: m.GetChange().GetOwnDevice(), Phone: m.GetChange().GetPhone(), Moved: m.GetChange().GetMoved()},
 		Bot:        m.GetBot(),
 		Verified:   m.GetVerified(),
 		Blocked:    m.GetBlocked(),
@@ -532,7 +532,7 @@ func change(c chat.Change) *pb.Change {
 	if c == (chat.Change{}) {
 		return nil
 	}
-	return &pb.Change{Who: c.Who, Old: c.Old, New: c.New, By: c.By, Overruled: c.Overruled, At: c.At, OwnDevice: c.OwnDevice, Phone: c.Phone}
+	return &pb.Change{Who: c.Who, Old: c.Old, New: c.New, By: c.By, Overruled: c.Overruled, At: c.At, OwnDevice: c.OwnDevice, Phone: c.Phone, Moved: c.Moved}
 }
 
 func waiting(w chat.Waiting) *pb.Waiting {

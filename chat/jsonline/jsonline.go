@@ -245,6 +245,9 @@ func changed(m *chat.Message) string {
 	case chat.KindDemoted:
 		return by + " withdrew the rights of " + c.Who + " as an administrator"
 	case chat.KindMailboxAdded:
+		if c.Moved {
+			return by + " updated the address of the mailbox " + c.Who
+		}
 		return by + " added the mailbox " + c.Who + ", which keeps messages but cannot read them"
 	case chat.KindMailboxRemoved:
 		return by + " removed the mailbox " + c.Who

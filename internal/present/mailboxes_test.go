@@ -9,6 +9,13 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
+func TestTheLineOfAMovedMailboxSaysThatItsAddressChanged(t *testing.T) {
+	m := chat.Message{Kind: chat.KindMailboxAdded, Mine: true, Change: chat.Change{By: "Ana", Who: "attic", Moved: true}}
+	if text := changeText(locale.English, &m); text != "The mailbox attic has a new address" {
+		t.Errorf("it reads %q", text)
+	}
+}
+
 func TestDecisionsAboutMailboxesAreSystemLines(t *testing.T) {
 	for kind, want := range map[chat.Kind]string{
 		chat.KindMailboxAdded: "Ana added the mailbox attic", chat.KindMailboxRemoved: "Ana removed the mailbox attic",

@@ -353,6 +353,9 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	if text, known := ownDeviceTexts[m.Kind]; known && c.OwnDevice {
 		return lang.Tr(text, locale.Args{"Name": author})
 	}
+	if c.Moved {
+		return lang.Tr(phrase.MailboxMovedLine, who)
+	}
 	if text, known := ownMailboxTexts[m.Kind]; known && Own(m) {
 		return lang.Tr(text, who)
 	}

@@ -1932,7 +1932,9 @@ type Change struct {
 	// The person has linked a further device, made it an administrator, or removed it.
 	OwnDevice bool `protobuf:"varint,7,opt,name=own_device,json=ownDevice,proto3" json:"own_device,omitempty"`
 	// who is a person on a phone.
-	Phone         bool `protobuf:"varint,8,opt,name=phone,proto3" json:"phone,omitempty"`
+	Phone bool `protobuf:"varint,8,opt,name=phone,proto3" json:"phone,omitempty"`
+	// Of a mailbox that was added: the room had it already, and only its address has changed.
+	Moved         bool `protobuf:"varint,9,opt,name=moved,proto3" json:"moved,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2019,6 +2021,13 @@ func (x *Change) GetOwnDevice() bool {
 func (x *Change) GetPhone() bool {
 	if x != nil {
 		return x.Phone
+	}
+	return false
+}
+
+func (x *Change) GetMoved() bool {
+	if x != nil {
+		return x.Moved
 	}
 	return false
 }
@@ -13901,7 +13910,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aVersion\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12 \n" +
 	"\ftime_unix_ms\x18\x02 \x01(\x03R\n" +
-	"timeUnixMs\"\xb1\x01\n" +
+	"timeUnixMs\"\xc7\x01\n" +
 	"\x06Change\x12\x10\n" +
 	"\x03who\x18\x01 \x01(\tR\x03who\x12\x10\n" +
 	"\x03old\x18\x02 \x01(\tR\x03old\x12\x10\n" +
@@ -13911,7 +13920,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x02at\x18\x06 \x01(\tR\x02at\x12\x1d\n" +
 	"\n" +
 	"own_device\x18\a \x01(\bR\townDevice\x12\x14\n" +
-	"\x05phone\x18\b \x01(\bR\x05phone\"\xb5\x01\n" +
+	"\x05phone\x18\b \x01(\bR\x05phone\x12\x14\n" +
+	"\x05moved\x18\t \x01(\bR\x05moved\"\xb5\x01\n" +
 	"\aWaiting\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x18\n" +
 	"\amembers\x18\x02 \x03(\tR\amembers\x12\x14\n" +

@@ -56,6 +56,7 @@ const (
 	SettleLostBusy  = "Going on without {{.Name}}…"
 
 	MailboxAddedLine   = "{{.By}} added the mailbox {{.Name}}"
+	MailboxMovedLine   = "The mailbox {{.Name}} has a new address"
 	MailboxRemovedLine = "{{.By}} removed the mailbox {{.Name}}"
 	SettlesLine        = "{{.By}} let {{.Name}} settle the order"
 	UnsettledLine      = "{{.By}} stopped {{.Name}} from settling the order"

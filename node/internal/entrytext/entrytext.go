@@ -34,6 +34,9 @@ const (
 // mailbox that the other person has announced.
 const ClientAsked = "tertulia/asked/"
 
+// ClientMoved begins the client id of a decision that gives new addresses to a mailbox that the room has already.
+const ClientMoved = "tertulia/moved/"
+
 // parentBytes is the length of a text's beginning.
 const parentBytes = 120
 

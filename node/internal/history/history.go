@@ -9,6 +9,7 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/card"
@@ -177,6 +178,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	case !m.Kind.Said():
 		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
 		m.Change.OwnDevice = entrytext.IsAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
+		m.Change.Moved = m.Kind == chat.KindMailboxAdded && strings.HasPrefix(row.ClientID, entrytext.ClientMoved)
 		m.Change.Phone = onPhone && row.Kind.Encrypted() || row.Deed == ordering.Dismiss
 	case row.Changed:
 		h.asChanged(ctx, r, &m, &row)

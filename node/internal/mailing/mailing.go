@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/mailbox"
 	"tertulia/node/internal/people"
@@ -130,7 +131,11 @@ func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceK
 
 // decide returns when a decision is durable and the view shows it.
 func (c *Client) decide(ctx context.Context, r *replica.Room, d ordering.Decision) error {
-	s, err := r.DecidesAs(ctx, c.idPrefix, d)
+	prefix := c.idPrefix
+	if prefix == "" && d.Deed == ordering.Mailbox && d.On && r.View().IsMailbox(d.Device) {
+		prefix = entrytext.ClientMoved
+	}
+	s, err := r.DecidesAs(ctx, prefix, d)
 	if err == nil {
 		err = r.SayAndWait(ctx, s)
 	}
