@@ -208,7 +208,7 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 // Why a move has no effect.
 var (
 	ErrNoCard = chat.Errorf(chat.CodeNotFound, "This message is no poll, list or minutes.").WithHint("`tertulia cards` lists them.")
-	ErrLate   = chat.Errorf(chat.CodeExpired, "The poll is closed. Your last vote came too late, and does not count.")
+	ErrLate   = chat.Errorf(chat.CodeExpired, "The poll takes no more votes. Your last vote came too late, and does not count.")
 	ErrClosed = chat.Errorf(chat.CodeExpired, "This is closed already.")
 
 	errNotChair   = chat.Errorf(chat.CodeForbidden, "Only its author or an administrator can do this.")

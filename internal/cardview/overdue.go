@@ -13,6 +13,9 @@ import (
 // drawOverdue changes the view of an open card whose closing time has passed. The node refuses every move but a close,
 // so the view offers no other, and it says what the close waits for.
 func drawOverdue(v *View, c *chat.Card, r Reader) {
+	if c.Type == chat.CardPoll {
+		v.Status = r.tr(phrase.CardSoFar, locale.Args{"Votes": v.Status})
+	}
 	v.Status, v.Due = join(r.tr(phrase.CardOverdue), v.Status), false
 	refused := func(a Action) bool { return a.Do != "" && a.Do != chat.DoClose }
 	v.Actions, v.More = slices.DeleteFunc(v.Actions, refused), slices.DeleteFunc(v.More, refused)

@@ -14,7 +14,7 @@ func TestAnOverduePollOffersNoVoteAndNamesTheMailboxThatItAwaits(t *testing.T) {
 		Voted: 1, Chair: true, Overdue: true, AwaitedMailboxes: []string{"garage"},
 	}
 	v := Of(&c, Reader{Now: time.Unix(9, 0), Plays: true})
-	if v.Items[1].Tap != nil || !strings.HasPrefix(v.Status, "Time is up") || !strings.Contains(v.Warning, "garage") {
+	if v.Items[1].Tap != nil || v.Status != "Time is up, not closed yet · 1 vote so far" || !strings.Contains(v.Warning, "garage") {
 		t.Errorf("it reads %+v", v)
 	}
 	if len(v.Actions) != 1 || !strings.Contains(v.Actions[0].Sure, "will not count") {

@@ -71,11 +71,11 @@ func (vs *votes) mark(ctx context.Context, node informer, room *chat.Room, cards
 	return cards
 }
 
-// lateVote is the error of a vote that came behind the close of a card.
+// lateVote is the error of a vote that came after a card's close or closing time. The card may still be open.
 func lateVote(card *cardview.View) error {
 	title := []rune(card.Title)
 	if len(title) > maxTitleRunes {
 		title = append(title[:maxTitleRunes], '…')
 	}
-	return chat.Errorf(chat.CodeExpired, "Your last vote on “%s” came after the close, and does not count.", string(title))
+	return chat.Errorf(chat.CodeExpired, "Your last vote on “%s” came too late, and does not count.", string(title))
 }

@@ -27,7 +27,8 @@ const (
 
 // A card whose closing time has passed, until it is closed.
 const (
-	CardOverdue          = "Time is up"
+	CardOverdue          = "Time is up, not closed yet"
+	CardSoFar            = "{{.Votes}} so far"
 	CardCollecting       = "It closes when the computer of {{.Name}} or of an administrator has collected what was sent in time."
 	CardAwaitsMailbox    = "Not closed yet: votes that were cast in time may be at a mailbox that cannot be reached ({{.Names}}). It closes by itself once they are fetched."
 	CardCloseUncollected = "Votes that are still at the mailbox will not count."

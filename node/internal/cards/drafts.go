@@ -85,7 +85,7 @@ func (k *Keeper) Move(ctx context.Context, r *replica.Room, by card.Voter, d *ch
 		case over && m.Do == chat.DoVote:
 			return card.ErrLate
 		case over && m.Do != chat.DoClose:
-			return card.ErrClosed
+			return chat.Errorf(chat.CodeExpired, "The closing time has passed.")
 		case len(m.Encode()) > ordering.MaxText:
 			return chat.Errorf(chat.CodeInvalid, "The move is too long.")
 		}
