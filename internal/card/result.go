@@ -40,10 +40,11 @@ func Report(c *chat.Card, language string) string {
 		translated.Items[i].Text = oneLine(translated.Items[i].Text) // an option must not pass for a verdict
 	}
 	lines := strings.Split(Result(&translated), "\n")
-	lines[0] = head + ": " + oneLine(c.Title)
 	if c.Verdict != "" && c.Unofficial {
+		head += say(" (unofficial)", " (não oficial)") // quotes and previews cut off the last line
 		lines = append(lines, fmt.Sprintf(say("Opened by %s, not by an administrator.", "Aberta por %s, não por um administrador."), c.Author.Called()))
 	}
+	lines[0] = head + ": " + oneLine(c.Title)
 	return strings.Join(lines, "\n")
 }
 

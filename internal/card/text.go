@@ -46,14 +46,31 @@ func In(language string) Say {
 
 // Text returns the message of a card.
 func (o *Opening) Text() string {
-	lines, options := []string{Types[o.Type].sign + " " + o.Title}, o.Options
+	options := o.Options
 	if o.Majority != "" {
 		options = wordsOf(o.Language).choices[:]
 	}
+	return Types[o.Type].sign + " " + o.Title + numberedLines(options)
+}
+
+// numberedLines returns a numbered list of options, with a line break before each.
+func numberedLines(options []string) string {
+	var list strings.Builder
 	for i, option := range options {
-		lines = append(lines, fmt.Sprintf("%d. %s", i+1, option))
+		fmt.Fprintf(&list, "\n%d. %s", i+1, option)
 	}
-	return strings.Join(lines, "\n")
+	return list.String()
+}
+
+// TranslateChoices returns the message of a poll in the given language if its options are those of a decision.
+// It returns any other text unchanged.
+func TranslateChoices(text, language string) string {
+	for _, w := range []*words{&english, &portuguese} {
+		if title, ok := strings.CutSuffix(text, numberedLines(w.choices[:])); ok {
+			return title + numberedLines(wordsOf(language).choices[:])
+		}
+	}
+	return text
 }
 
 // Result returns the message that tells how a closed card has ended, with its first chat.MaxOptions items. It is sent as

@@ -121,6 +121,7 @@ func drawDecision(v *View, c *chat.Card, r Reader) {
 	}
 	v.Notes = append(v.Notes, needs)
 	if c.Unofficial {
+		v.Kind = join(v.Kind, r.tr(phrase.CardUnofficialKind)) // lists of cards show no notes
 		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
 	}
 	if len(c.Missing) > 0 {

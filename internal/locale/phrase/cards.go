@@ -14,9 +14,11 @@ const (
 
 // Cards that no administrator opened.
 const (
-	CardUnofficial = "Opened by {{.Name}}, not by an administrator."
-	CardOthers     = "Votes that no administrator opened"
-	CardOthersKind = "Not decisions of the group"
+	CardUnofficial     = "Opened by {{.Name}}, not by an administrator."
+	CardUnofficialKind = "not by an administrator"
+	CardPostedBy       = "Posted automatically by the computer of {{.Name}}."
+	CardOthers         = "Votes that no administrator opened"
+	CardOthersKind     = "Not decisions of the group"
 )
 
 // What the removal of a person means for open cards.
