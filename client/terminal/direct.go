@@ -29,7 +29,7 @@ func privateWords(r *chat.Room) string {
 func PersonLines(people []chat.Person) []PersonLine {
 	lines := make([]PersonLine, len(people))
 	for i, p := range people {
-		lines[i] = PersonLine{p.Name, p.ID, p.Bot, p.Owner, p.Verified, string(p.Namesake), p.Tag, p.Blocked, p.Phone}
+		lines[i] = PersonLine{p.Name, p.ID, p.Bot, p.Owner, p.Verified, string(p.Namesake), p.Tag, p.Blocked, p.Phone, p.Here || p.Elsewhere, p.Away}
 	}
 	return lines
 }

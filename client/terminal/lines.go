@@ -38,6 +38,10 @@ type PersonLine struct {
 	Tag      string `json:"sender_tag,omitempty"`
 	Blocked  bool   `json:"blocked,omitempty"`
 	Phone    bool   `json:"phone,omitempty"` // writes on a page that the device serves
+
+	// With Phone, these say whether the page is connected to any member. Neither is set if that is not known.
+	Online bool `json:"online,omitempty"`
+	Away   bool `json:"away,omitempty"`
 }
 
 // MemberLines returns members as JSON values.
@@ -88,10 +92,21 @@ func MemberWords(m chat.Member) string {
 	}
 	for _, p := range m.People {
 		if p.Phone {
-			text += "\n  " + PersonWords(p) + ", on a phone" + doubtWords(p.Name, p.Namesake)
+			text += "\n  " + PersonWords(p) + ", on a phone" + presenceWords(p) + doubtWords(p.Name, p.Namesake)
 		}
 	}
 	return text
+}
+
+// presenceWords says whether a person on a phone is here or away. It returns "" if the serving member does not report that.
+func presenceWords(p chat.Person) string {
+	switch {
+	case p.Here, p.Elsewhere:
+		return ", here"
+	case p.Away:
+		return ", away"
+	}
+	return ""
 }
 
 // NewcomerLine is somebody who asks to join, as JSON.
@@ -160,6 +175,8 @@ func verifiedAt(m chat.Member) (names []string) {
 func guestsOf(m chat.Member, withPhones bool) (names []string) {
 	for _, p := range m.People {
 		switch {
+		case p.Phone && withPhones && p.Away:
+			names = append(names, p.Called()+" (phone, away)")
 		case p.Phone && withPhones:
 			names = append(names, p.Called()+" (phone)")
 		case p.Phone:

@@ -13,3 +13,10 @@ func TestADoubtAboutAPhoneStandsOnItsOwnLine(t *testing.T) {
 		t.Errorf("the host reads %q, and the phone %q", host, phone)
 	}
 }
+
+func TestWhoMarksAPhoneThatIsAway(t *testing.T) {
+	m := chat.Member{Title: "Ana", State: chat.PeerConnected, People: []chat.Person{{Name: "Kim", Phone: true, Away: true}, {Name: "Leo", Phone: true, Elsewhere: true}}}
+	if got := whoWords([]chat.Member{m}); got != "here: Ana with Kim (phone, away) and Leo (phone)" {
+		t.Errorf("prints %q", got)
+	}
+}

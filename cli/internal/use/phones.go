@@ -240,7 +240,7 @@ func addressWords(a chat.PhoneAddress) string {
 	fmt.Fprintf(&b, "%s  %s, %s", a.ID, terminal.Escape(opens), end)
 	if a.Full {
 		b.WriteString(", admits no more people")
-	} else if len(a.People) == 0 {
+	} else if len(a.People) == 0 && !a.Projector { // A projector has no people, even while it is open.
 		b.WriteString(", not used yet")
 	}
 	if !a.Mine && a.URL != "" {

@@ -175,3 +175,29 @@ func TestTheNameOfAPersonOnAPhoneIsNotTakenForYours(t *testing.T) {
 		t.Errorf("asks %q, and tells %q", n.Calls(), told)
 	}
 }
+
+func TestMembersSaysWhetherAPhoneIsHereOrAway(t *testing.T) {
+	for _, c := range []struct {
+		person     chat.Person
+		text, json string
+	}{
+		{chat.Person{Phone: true, Here: true}, "on a phone, here\n", `"phone":true,"online":true}`},
+		{chat.Person{Phone: true, Elsewhere: true}, "on a phone, here\n", `"phone":true,"online":true}`},
+		{chat.Person{Phone: true, Away: true}, "on a phone, away\n", `"phone":true,"away":true}`},
+		{chat.Person{Phone: true}, "on a phone\n", `"phone":true}`},
+	} {
+		n := serving()
+		n.Answers.Members[0].People = []chat.Person{c.person}
+		_, text, _ := commands.Ask(t, n, "members")
+		_, json, _ := commands.Ask(t, n, "members", "--json")
+		if !strings.HasSuffix(text, c.text) || !strings.Contains(json, c.json) {
+			t.Errorf("%+v: prints\n%s%s", c.person, text, json)
+		}
+	}
+}
+
+func TestAProjectorIsNotCalledUnused(t *testing.T) {
+	if got := addressWords(chat.PhoneAddress{ID: "ab12", Room: "lobby", Projector: true}); got != "ab12  lobby, on a projector, never ends" {
+		t.Errorf("prints %q", got)
+	}
+}
