@@ -163,6 +163,9 @@ type Card struct {
 	// closes it first collects the moves that members and mailboxes hold.
 	Overdue          bool
 	AwaitedMailboxes []string // the names of the mailboxes that this node must reach before it closes an overdue card
+	// Abandoned reports that no remaining member can close the card: its author has left, and the room has no
+	// administrator. The card stays open unless its author returns.
+	Abandoned bool
 
 	Chair  bool // the reader may close it
 	Barred bool // the reader is not on the list of a decision

@@ -209,6 +209,20 @@ func TestMinutesDoNotGiveAwayWhatAnOpenPollHides(t *testing.T) {
 	}
 }
 
+func TestAPollThatNobodyCanCloseSaysSoAndAllowsMinutes(t *testing.T) {
+	t.Parallel()
+	ana, bob := anaWithBob(t)
+	spec := lunch()
+	spec.HideCounts = true
+	hers, his := ana.openCard(spec), bob.openCard(lunch())
+	bob.untilCard(hers, "Ana can close it", func(c chat.Card) bool { return !c.Abandoned })
+	ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+	bob.untilCard(hers, "nobody can close it", func(c chat.Card) bool { return c.Abandoned })
+	bob.untilCard(his, "Bob can close it", func(c chat.Card) bool { return !c.Abandoned })
+	bob.says(chat.Draft{Kind: chat.KindMove, ReplyTo: his, Move: &chat.Move{Do: chat.DoClose}})
+	bob.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Without Ana", First: hers})
+}
+
 func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
 	t.Parallel()
 	ana, bob, _ := meeting(t)

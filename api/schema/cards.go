@@ -63,7 +63,7 @@ func card(c chat.Card) *pb.Card {
 	return &pb.Card{
 		Id: c.ID, RoomId: c.RoomID, Spec: CardSpec(&c.CardSpec), Author: somebody(c.Author), TimeUnixMs: UnixMS(c.Time), Unofficial: c.Unofficial,
 		Voted: int64(c.Voted), Quiz: c.Quiz, Closed: c.Closed, ClosedBy: somebody(c.ClosedBy), State: string(c.State), Index: c.Index,
-		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes,
+		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned,
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late,
 		Listed: int64(c.Listed), Missing: each(c.Missing, person), Verdict: string(c.Verdict), Seconds: int64(c.Seconds),
 		Items: each(c.Items, func(i chat.CardItem) *pb.CardItem {
@@ -79,7 +79,7 @@ func chatCard(c *pb.Card) chat.Card {
 	return chat.Card{
 		ID: c.GetId(), RoomID: c.GetRoomId(), CardSpec: chatCardSpec(c.GetSpec()), Author: chatPerson(c.GetAuthor()), Time: ChatTime(c.GetTimeUnixMs()), Unofficial: c.GetUnofficial(),
 		Voted: int(c.GetVoted()), Quiz: c.GetQuiz(), Closed: c.GetClosed(), ClosedBy: chatPerson(c.GetClosedBy()), State: chat.State(c.GetState()), Index: c.GetIndex(),
-		Overdue: c.GetOverdue(), AwaitedMailboxes: c.GetAwaitedMailboxes(),
+		Overdue: c.GetOverdue(), AwaitedMailboxes: c.GetAwaitedMailboxes(), Abandoned: c.GetAbandoned(),
 		Chair: c.GetChair(), Barred: c.GetBarred(), Late: c.GetLate(),
 		Listed: int(c.GetListed()), Missing: each(c.GetMissing(), chatPerson), Verdict: chat.Verdict(c.GetVerdict()), Seconds: int(c.GetSeconds()),
 		Items: each(c.GetItems(), func(i *pb.CardItem) chat.CardItem {

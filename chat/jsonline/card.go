@@ -43,6 +43,7 @@ type Card struct {
 
 	Overdue          bool     `json:"overdue,omitempty"`
 	AwaitedMailboxes []string `json:"awaited_mailboxes,omitempty"`
+	Abandoned        bool     `json:"abandoned,omitempty"`
 
 	Chair      bool   `json:"chair,omitempty"`
 	Barred     bool   `json:"barred,omitempty"`
@@ -72,7 +73,7 @@ func CardOf(c *chat.Card, room string) Card {
 		Event: string(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
 		Time: Time(c.Time), Until: timeOrNone(c.Until), HideNames: c.HideNames, Unofficial: c.Unofficial, Seconds: c.Seconds, First: c.First, Last: c.Last,
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late, Closed: c.Closed, ClosedBy: c.ClosedBy.Name, CloseIndex: c.Index, State: string(c.State),
-		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes,
+		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned,
 	}
 	if c.Type == chat.CardPoll {
 		l.poll(c)

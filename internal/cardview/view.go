@@ -128,6 +128,8 @@ func Of(c *chat.Card, r Reader) *View {
 	open := r.Plays && !c.Closed
 	draw(v, c, r, open)
 	switch {
+	case c.Abandoned && c.Type != chat.CardMinutes: // minutes need no close
+		drawAbandoned(v, c, r)
 	case c.Overdue:
 		drawOverdue(v, c, r)
 	case c.Closed && c.Type != chat.CardPoll:

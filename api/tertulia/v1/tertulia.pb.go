@@ -11962,6 +11962,8 @@ type Card struct {
 	Overdue bool `protobuf:"varint,20,opt,name=overdue,proto3" json:"overdue,omitempty"`
 	// The names of the mailboxes that this node must reach before it closes an overdue card.
 	AwaitedMailboxes []string `protobuf:"bytes,21,rep,name=awaited_mailboxes,json=awaitedMailboxes,proto3" json:"awaited_mailboxes,omitempty"`
+	// No remaining member can close it: its author has left, and the room has no administrator.
+	Abandoned bool `protobuf:"varint,31,opt,name=abandoned,proto3" json:"abandoned,omitempty"`
 	// The reader may close it.
 	Chair bool `protobuf:"varint,13,opt,name=chair,proto3" json:"chair,omitempty"`
 	// The reader is not on the list of a decision.
@@ -12112,6 +12114,13 @@ func (x *Card) GetAwaitedMailboxes() []string {
 		return x.AwaitedMailboxes
 	}
 	return nil
+}
+
+func (x *Card) GetAbandoned() bool {
+	if x != nil {
+		return x.Abandoned
+	}
+	return false
 }
 
 func (x *Card) GetChair() bool {
@@ -14628,7 +14637,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\achoices\x18\x02 \x03(\x03R\achoices\x12\x12\n" +
 	"\x04item\x18\x03 \x01(\tR\x04item\x12\x12\n" +
 	"\x04text\x18\x04 \x01(\tR\x04text\x12\x18\n" +
-	"\aseconds\x18\x05 \x01(\x03R\aseconds\"\x9a\x05\n" +
+	"\aseconds\x18\x05 \x01(\x03R\aseconds\"\xb8\x05\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -14648,7 +14657,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05state\x18\v \x01(\tR\x05state\x12\x14\n" +
 	"\x05index\x18\f \x01(\x04R\x05index\x12\x18\n" +
 	"\aoverdue\x18\x14 \x01(\bR\aoverdue\x12+\n" +
-	"\x11awaited_mailboxes\x18\x15 \x03(\tR\x10awaitedMailboxes\x12\x14\n" +
+	"\x11awaited_mailboxes\x18\x15 \x03(\tR\x10awaitedMailboxes\x12\x1c\n" +
+	"\tabandoned\x18\x1f \x01(\bR\tabandoned\x12\x14\n" +
 	"\x05chair\x18\r \x01(\bR\x05chair\x12\x16\n" +
 	"\x06barred\x18\x0e \x01(\bR\x06barred\x12\x12\n" +
 	"\x04late\x18\x0f \x01(\bR\x04late\x12\x16\n" +

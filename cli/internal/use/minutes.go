@@ -102,12 +102,26 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 		fmt.Fprintln(env.Out, sent.ID)
 		open, _ := c.Cards(ctx, chat.CardQuery{Room: room, Open: true}) // the minutes exist, so an error only costs the warning
 		if warning := cardview.OpenVoteWarning(open, locale.English); warning != "" {
-			env.Tell(warning, "Close the vote, and draw up the minutes again.")
+			env.Tell(warning, openVoteHint(open))
 		}
 		env.Tell("The minutes are drawn up. Read them before you sign.", fmt.Sprintf("tertulia minutes %.12s %s", room, sent.ID))
 		return nil
 	})
 	return cmd
+}
+
+// openVoteHint says what can be done about the newest open poll, which is the one that the warning names.
+func openVoteHint(open []chat.Card) string {
+	for _, c := range slices.Backward(open) {
+		switch {
+		case c.Type != chat.CardPoll || c.Closed:
+		case c.Abandoned:
+			return "Nobody here can close it: its author has left, and there is no administrator."
+		default:
+			return "Once its author or an administrator has closed it, draw up the minutes again."
+		}
+	}
+	return ""
 }
 
 func minutesSignCommand(env command.Env) *cobra.Command {

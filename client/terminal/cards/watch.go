@@ -156,7 +156,8 @@ func (w *Watch) words(c *chat.Card, k *known, live bool) []string {
 		v.Warning = "" // News.Late says it
 	}
 	if was.items != nil {
-		if c.Overdue && (!k.line.Overdue || !slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes)) {
+		if c.Abandoned && !k.line.Abandoned && c.Type != chat.CardMinutes ||
+			c.Overdue && (!k.line.Overdue || !slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes)) {
 			return append([]string{head(c, v, w.name(c.ID))}, notes(v)...)
 		}
 		if changed, worth := k.gist.news(was, v); worth {
@@ -179,7 +180,7 @@ func (w *Watch) full(c *chat.Card, v *cardview.View) []string {
 		return lines
 	}
 	lines = slices.Concat(lines, items(v.Items, w.of(c).numbers), notes(v))
-	if !c.Closed && !c.Overdue {
+	if !c.Closed && !c.Overdue && (!c.Abandoned || c.Type == chat.CardMinutes) {
 		lines = append(lines, "  "+cardview.Looks[c.Type].How)
 	}
 	return lines

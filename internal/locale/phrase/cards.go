@@ -31,6 +31,8 @@ const (
 const (
 	CardOverdue          = "Time is up, not closed yet"
 	CardSoFar            = "{{.Votes}} so far"
+	CardAbandoned        = "Nobody here can close it: {{.Name}} has left, and there is no administrator."
+	CardStaysInMinutes   = "Minutes still show a poll or list in full if it is already closed or already in them."
 	CardCollecting       = "It closes when the computer of {{.Name}} or of an administrator has collected what was sent in time."
 	CardAwaitsMailbox    = "Not closed yet: votes that were cast in time may be at a mailbox that cannot be reached ({{.Names}}). It closes by itself once they are fetched."
 	CardCloseUncollected = "Votes that are still at the mailbox will not count."

@@ -174,7 +174,7 @@ const (
 	Unverify         = "Mark as not verified"
 	CopyFingerprint  = "Copy code"
 	LeaveLast        = "You are the only member of “{{.Room}}”. Nobody can let you in again, and its messages are lost."
-	LeaveRuler       = "You are its only admin. Without you, nobody can rename it or remove members, so make somebody else an admin first."
+	LeaveRuler       = "You are its only admin. Without you, nobody can rename it, remove members or close the votes that you leave open, and no more group decisions are possible. Make somebody else an admin first."
 	LeaveEndsAsk     = "New members then need no approval."
 	LeaveEndsClass   = "Every member can then invite people."
 	Alone            = "Nobody else is here yet. Invite somebody."

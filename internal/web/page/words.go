@@ -61,6 +61,7 @@ var words = map[string]string{
 	"Copy":              phrase.Copy,
 	"CopyLink":          phrase.CopyLink,
 	"Delete":            phrase.Delete,
+	"DeleteCard":        phrase.CardStaysInMinutes,
 	"DeleteAbout":       phrase.DeleteAbout,
 	"DeleteForAll":      phrase.DeleteForAll,
 	"DeleteTitle":       phrase.DeleteTitle,

@@ -69,7 +69,7 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 	chosen := map[chat.CardType]*chat.Card{}
 	for i := range cards {
 		c := &cards[i]
-		if was := chosen[c.Type]; !c.Closed && !yields(c, was) || c.Type == chat.CardPoll && c.Closed && (was == nil || closedLater(c, was)) {
+		if was := chosen[c.Type]; !c.Closed && !yields(c, was) || c.Type == chat.CardPoll && c.Closed && (was == nil || was.Abandoned || closedLater(c, was)) {
 			chosen[c.Type] = c
 		}
 	}
@@ -92,9 +92,9 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 }
 
 // yields reports whether c must leave its place on the wall to other, which may be nil. Anybody can open a card, so
-// an unofficial one does not replace an administrator's that is still open.
+// an unofficial one does not replace an administrator's that is still open, unless nobody can close that one.
 func yields(c, other *chat.Card) bool {
-	return c.Unofficial && other != nil && !other.Unofficial && !other.Closed
+	return c.Unofficial && other != nil && !other.Unofficial && !other.Closed && !other.Abandoned
 }
 
 // isOther reports whether c is a decision that no administrator opened.

@@ -72,6 +72,7 @@ func (k *Keeper) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card,
 		slices.SortFunc(boards, func(a, b *board) int { return slices.Compare(a.message.Place(), b.message.Place()) })
 		for _, b := range boards {
 			c := b.show(r, reader)
+			c.Abandoned = b.isAbandoned(r.View())
 			c.Overdue = !c.Closed && !c.Until.IsZero() && !time.Now().Before(c.Until)
 			if o := t.overdue[c.ID]; o != nil && c.Overdue {
 				c.AwaitedMailboxes = o.mailboxes

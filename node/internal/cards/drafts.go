@@ -51,11 +51,12 @@ func (k *Keeper) Opening(ctx context.Context, r *replica.Room, by card.Voter, sp
 }
 
 // hidesNothingUpTo returns an error if a poll up to an index is open and hides its counts or its answer. Minutes carry both.
+// An abandoned poll is exempt, because it would prevent minutes forever.
 func (t *table) hidesNothingUpTo(ctx context.Context, index uint64) error {
 	list, err := t.listed(ctx)
 	for _, b := range list {
 		o, at := b.Opening(), b.message.Index
-		if b.Close() == nil && (o.HideCounts || len(o.Answer) > 0) && at > 0 && at <= index && !t.isGone(ctx, &b.message) {
+		if b.Close() == nil && (o.HideCounts || len(o.Answer) > 0) && at > 0 && at <= index && !t.isGone(ctx, &b.message) && !b.isAbandoned(t.room.View()) {
 			return chat.Errorf(chat.CodeInvalid, "The poll %q is still open, and minutes would show what it hides.", o.Title).WithHint("Close the poll first.")
 		}
 	}

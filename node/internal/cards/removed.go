@@ -115,3 +115,16 @@ func formerPeople(v *roomview.View) map[string]bool {
 	}
 	return gone
 }
+
+// isAbandoned reports whether a card is open and no remaining member can close it. Administrators and the author can
+// close any card, and the device that wrote it can close a timed one.
+func (b *board) isAbandoned(v *roomview.View) bool {
+	if b.Close() != nil || !v.Inside() || len(v.Admins()) > 0 {
+		return false
+	}
+	author := b.message.ClientKey
+	if v.Member[b.message.ID.Origin.Device] {
+		return b.Until().IsZero() && formerPeople(v)[card.Voter{Key: author}.ID()]
+	}
+	return len(v.Writers(func(_ ordering.DeviceKey, a storage.Author) bool { return a.Person == author })) == 0
+}

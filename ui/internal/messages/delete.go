@@ -68,6 +68,9 @@ func deleteWords(room *chat.Room, messages []chat.Message, forAll bool) string {
 	if room.Kind == chat.Notes {
 		about = kit.Tr(phrase.DeleteNote)
 	}
+	if slices.ContainsFunc(messages, func(m chat.Message) bool { return m.Card != "" && m.Card != chat.CardMinutes }) {
+		about += " " + kit.Tr(phrase.CardStaysInMinutes)
+	}
 	switch {
 	case !forAll:
 		return kit.Tr(phrase.DeleteForMe)

@@ -50,8 +50,9 @@ async function copyText(row: Row) {
 }
 
 export function MessageMenu({ room, row, item, at }: { room: string; row: Row; item?: Item; at: Point }) {
+  const about = row.card && row.card.type !== "minutes" ? `${t("DeleteAbout")} ${t("DeleteCard")}` : t("DeleteAbout");
   const remove = () =>
-    confirm(t("DeleteTitle"), t("DeleteAbout"), t("DeleteForAll"), () =>
+    confirm(t("DeleteTitle"), about, t("DeleteForAll"), () =>
       (row.album?.tiles ?? [row]).map(({ key }) => change(room, key, "deleted")),
     );
   const pin = () => change(room, row.key, row.pinned ? "unpinned" : "pinned");

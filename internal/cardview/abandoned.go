@@ -1,0 +1,23 @@
+package cardview
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+// drawAbandoned changes the view of an open card that no remaining member can close. The view promises no close, and
+// it is undocked, because it would otherwise stay above the conversation forever.
+func drawAbandoned(v *View, c *chat.Card, r Reader) {
+	if c.Overdue {
+		drawOverdue(v, c, r)
+	}
+	author := locale.Args{"Name": nameOf(&c.Author)}
+	v.Notes = slices.DeleteFunc(v.Notes, func(note string) bool {
+		return note == r.tr(phrase.PollHidden) || note == r.tr(phrase.CardCollecting, author)
+	})
+	v.Notes = append(v.Notes, r.tr(phrase.CardAbandoned, author))
+	v.Docked, v.Due = false, false
+}
