@@ -1,12 +1,16 @@
 package node
 
 import (
+	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
 	"tertulia/p2p/wire"
 	"tertulia/storage/files"
 )
@@ -58,4 +62,49 @@ func TestAnUnansweredRequestFetchesNoFiles(t *testing.T) {
 	if f := must(bob.Info(ctx, id, sent.ID))(t).Message.File; f.State != chat.FileElsewhere {
 		t.Errorf("the file is %s", f.State)
 	}
+}
+
+func TestLeavingIsFinishedAtTheNextStart(t *testing.T) {
+	t.Parallel()
+	a, ctx := party(t, "n1")[0], t.Context()
+	a.succeeds(a.inner().SayAndWait(ctx, replica.Act(ordering.KindLeave, nil, nil)))
+	a.stop()
+	a = a.again()
+	a.succeeds(a.DeleteRoom(ctx, lobby, false))
+}
+
+func TestLeavingIsFinishedWithoutItsCaller(t *testing.T) {
+	t.Parallel()
+	a := party(t, "n1")[0]
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	a.succeeds(a.LeaveRoom(ctx, lobby))
+	a.succeeds(a.DeleteRoom(t.Context(), lobby, false))
+}
+
+func TestAMessageIsDeliveredAfterLeaving(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana, bob := all[0], all[1]
+	bob.stop()
+	sent := ana.say("goodbye")
+	ana.succeeds(ana.LeaveRoom(t.Context(), lobby))
+	bob = bob.again()
+	bob.host.Net.Meet(ana.Addrs())
+	bob.untilShown(sent.ID)
+}
+
+func TestANameThatAnArchiveSharesDeletesNothing(t *testing.T) {
+	t.Parallel()
+	a, ctx := party(t, "n1")[0], t.Context()
+	a.say("hello")
+	id := a.inner().ID.String()
+	_, _, err := a.Import(ctx, "file", bytes.NewReader(bytes.Join(a.exported(lobby), []byte("\n"))))
+	a.succeeds(err)
+	_, err = a.ClearFiles(ctx, chat.Clearing{Room: lobby, Force: true})
+	wantCode(t, err, chat.CodeAmbiguous)
+	wantCode(t, a.LeaveRoom(ctx, lobby), chat.CodeAmbiguous)
+	a.succeeds(a.LeaveRoom(ctx, id))
+	wantCode(t, a.DeleteRoom(ctx, lobby, true), chat.CodeAmbiguous)
+	a.succeeds(a.DeleteRoom(ctx, id, true))
 }

@@ -158,9 +158,9 @@ func (n *Node) seek(ctx context.Context) error {
 
 // LeaveRoom writes that this device leaves. The room is no longer listed; what
 // was said stays on this disk until DeleteRoom, and the members are told as long as one is
-// reachable. An archive is deleted.
+// reachable. An archive is deleted. A name that several rooms have is refused.
 func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
-	r, err := n.rooms.Find(ctx, ref)
+	r, err := n.rooms.FindOnly(ctx, ref)
 	if err != nil {
 		return err
 	}
@@ -170,6 +170,7 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	if r.IsArchive() {
 		return n.archives.DropArchive(ctx, r)
 	}
+	ctx = n.host.Ctx // leaving takes several steps, which must finish even if the caller does not wait
 	inside := r.View().Inside()
 	n.endRules(ctx, r, r.View().DevicesWith(n.host.Device))
 	err = r.Resign(ctx)

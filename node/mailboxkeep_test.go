@@ -82,6 +82,9 @@ func TestAFileWaitsAtAMailboxUntilItsDaysAreOver(t *testing.T) {
 	if k := box.keeps()[0]; !box.cache.Store.Has(files.ID(id)) || k.Files != 1 || k.FileBytes < 3<<20 {
 		t.Fatalf("the message is mailed, and the mailbox keeps %+v", k)
 	}
+	if rooms := must(box.Space(t.Context()))(t).Rooms; rooms[0].Files != box.keeps()[0].FileBytes {
+		t.Errorf("the rooms of the mailbox take %+v", rooms)
+	}
 
 	other := ana.create("other").ID
 	must(ana.AddMailbox(t.Context(), chat.MailboxOptions{Room: other, Link: link}))(t)

@@ -29,7 +29,11 @@ func (n *Node) SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Clear
 
 // Space says what takes the disk. It lists the rooms that this node has left, too.
 func (n *Node) Space(ctx context.Context) (chat.Space, error) {
-	return n.cache.Space(ctx)
+	var kept []chat.KeptRoom
+	if n.owner(ctx) == nil {
+		kept = n.mailbox.Status().Rooms
+	}
+	return n.cache.Space(ctx, kept)
 }
 
 // Page returns messages of a room in predicted order.

@@ -43,7 +43,8 @@ func (c *Cache) kept(ctx context.Context, r *replica.Room) ([]keptFile, error) {
 }
 
 // Space says what takes the disk.
-func (c *Cache) Space(ctx context.Context) (chat.Space, error) {
+// A mailbox cannot read which files its messages name, so it passes its own counts in mailbox.
+func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space, error) {
 	used, free, err := storage.Space(c.host.Dir)
 	if err != nil {
 		return chat.Space{}, err
@@ -65,6 +66,9 @@ func (c *Cache) Space(ctx context.Context) (chat.Space, error) {
 		}
 		for _, f := range kept {
 			room.Files += f.size
+		}
+		if i := slices.IndexFunc(mailbox, func(k chat.KeptRoom) bool { return k.ID == room.ID }); i >= 0 {
+			room.Messages, room.Files = mailbox[i].EntryBytes, mailbox[i].FileBytes
 		}
 		if s.Rooms = append(s.Rooms, room); !room.Left {
 			largest = append(largest, kept...)

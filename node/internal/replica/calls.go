@@ -38,6 +38,7 @@ func (r *Room) Reopen(ctx context.Context) error {
 	if err := r.load(ctx); err != nil {
 		return err
 	}
+	r.finishResign()
 	r.separation.Restored()
 	r.views.show()
 	return nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 )
@@ -13,7 +14,9 @@ func (r *Room) Resign(ctx context.Context) error {
 	inside := r.View().Inside()
 	reason := ""
 	if inside {
-		if v := r.View(); len(v.Connected) == 0 && len(v.Member) > 1 {
+		v := r.View()
+		alone := len(v.Connected) == 0 && len(v.Member) == 1 // nobody can take over the seat
+		if len(v.Connected) == 0 && len(v.Member) > 1 {
 			reason = roomview.ReasonUntold
 		}
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
@@ -22,7 +25,7 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.SayAndWait(ctx, append(r.outbox.farewells(), Act(ordering.KindLeave, nil, nil))...); err != nil {
 			return err
 		}
-		if err := r.handOver(ctx, func() bool { return !r.core.HasSeat(r.Host.Device) }); err != nil {
+		if err := r.handOver(ctx, func() bool { return alone || !r.core.HasSeat(r.Host.Device) }); err != nil {
 			return err
 		}
 	}
@@ -32,6 +35,21 @@ func (r *Room) Resign(ctx context.Context) error {
 		r.views.show()
 		return err
 	})
+}
+
+// finishResign marks the room as left if the node stopped during Resign, after it had written the Leave entry.
+func (r *Room) finishResign() {
+	g := r.core.Graph()
+	if r.meta.State != string(chat.Joined) || r.Host.Mailbox || !g.EverWent(r.Host.Device) || r.keepsRoom() || r.isRemoved() {
+		return
+	}
+	r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", ""
+	if g.MemberCount() > 0 { // it is unknown whether a member received the entry
+		r.meta.Reason = roomview.ReasonUntold
+	}
+	if err := r.saveMeta(); err != nil { // the next start tries again
+		r.Log.Warn("could not store that this device has left", "err", err)
+	}
 }
 
 // GiveUp marks the room as left for a reason, and tells no member.
