@@ -13,6 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/client"
+	"tertulia/internal/present"
 )
 
 func roomLeaveCommand(env command.Env) *cobra.Command {
@@ -21,11 +22,7 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 	cmd.Flags().BoolVar(&erase, "delete", false, "also delete its messages and files from this node")
 	cmd.Flags().BoolVar(&sure, "yes", false, "leave without a question, also as the only administrator")
 	flags := addClientFlags(cmd)
-	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
-		room, err := roomToLeave(ctx, env, c, args[0])
-		if err != nil {
-			return err
-		}
+	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, room string, _ []string) error {
 		was, err := c.Room(ctx, room)
 		if err != nil {
 			return err
@@ -39,12 +36,27 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 				return err
 			}
 		}
+		warnUndelivered(ctx, env, c, room)
 		if err := c.LeaveRoom(ctx, room); err != nil || !erase || was.State == chat.Archived {
 			return err
 		}
 		return c.DeleteRoom(ctx, room, false)
 	})
 	return cmd
+}
+
+// warnUndelivered warns if only this node has a message or a file of the room with an id.
+func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id string) {
+	view, _ := c.View(ctx) // a missing warning must not prevent leaving
+	room, ok := present.FindRoom(present.Undelivered(&view), id)
+	switch {
+	case ok && room.UndeliveredFiles > 0:
+		env.Tell(fmt.Sprintf("A file that you sent in %s has reached nobody yet. The members may be unable to fetch it after you leave.", room.Name),
+			"To deliver your messages, keep this node running until a member has been online.")
+	case ok:
+		env.Tell(fmt.Sprintf("Your last message in %s has reached nobody yet.", room.Name),
+			"Keep this node running, and do not delete the room, until a member has been online.")
+	}
 }
 
 // warnLastAdmin says what a room loses with its only administrator, and returns an error if the room is not to be left.

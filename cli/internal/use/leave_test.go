@@ -48,3 +48,40 @@ func TestTheOnlyAdministratorIsWarnedBeforeLeaving(t *testing.T) {
 		}
 	}
 }
+
+func TestTheExactNameOfAnArchiveWinsOverAGroupInAnotherCase(t *testing.T) {
+	n := apitest.New()
+	n.AddRoom("Lobby", chat.Archived)
+	rooms, _ := n.Rooms(t.Context())
+	for _, r := range rooms {
+		if meant := roomsCalled(rooms, r.Name); len(meant) != 1 || meant[0].ID != r.ID {
+			t.Errorf("%s stands for %s", r.Name, idsOf(meant))
+		}
+	}
+	commands.Ask(t, n, "rooms", "leave", "Lobby", "--delete")
+	if got := strings.Join(n.Calls(), "|"); got != "leave room "+rooms[1].ID {
+		t.Errorf("calls %q", got)
+	}
+}
+
+func TestNothingIsErasedByAnAmbiguousName(t *testing.T) {
+	for _, line := range []string{"rooms leave LOBBY --delete", "rooms keep lobby 1d", "space clear lobby --force"} {
+		n := apitest.New()
+		code, _, told := commands.Ask(t, twins{n, chat.Archived}, strings.Fields(line)...)
+		if code != command.ExitFailed || !strings.Contains(told, "(ffffffffffff, an archive)") || len(n.Calls()) > 0 {
+			t.Errorf("%s exits %d, tells %q, calls %q", line, code, told, n.Calls())
+		}
+	}
+}
+
+func TestLeavingWarnsOfAnUndeliveredMessage(t *testing.T) {
+	for received, warns := range map[int]bool{1: true, 2: false} {
+		n := apitest.New()
+		room, _ := n.Room(t.Context(), "lobby")
+		room.Members, room.Last = 2, &chat.Message{Kind: chat.KindText, Mine: true, Received: received}
+		n.Answers.View.Rooms = []chat.Room{room}
+		if code, _, told := commands.Ask(t, n, "rooms", "leave", "lobby"); code != command.ExitDone || strings.Contains(told, "reached nobody") != warns {
+			t.Errorf("with %d receivers it exits %d, tells %q", received, code, told)
+		}
+	}
+}

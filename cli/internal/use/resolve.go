@@ -88,27 +88,40 @@ func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) 
 	return room.ID, err
 }
 
-// roomToLeave is roomID for a room that will be left for good. Its archive may have the same
-// name, so that counts, too.
-func roomToLeave(ctx context.Context, env command.Env, c *client.Client, ref string) (string, error) {
+// withOnlyRoom is withRoom for an action that cannot be undone. It refuses an ambiguous name.
+func withOnlyRoom(env command.Env, f *clientFlags, do func(ctx context.Context, c *client.Client, room string, args []string) error) func(*cobra.Command, []string) error {
+	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
+		room, err := onlyRoomID(ctx, env, c, args[0])
+		if err != nil {
+			return err
+		}
+		return do(ctx, c, room, args[1:])
+	})
+}
+
+// onlyRoomID is like roomID, but returns an error if ref matches several rooms, archives included.
+func onlyRoomID(ctx context.Context, env command.Env, c *client.Client, ref string) (string, error) {
 	rooms, err := c.Rooms(ctx)
 	if err != nil {
 		return "", err
 	}
 	meant := matching(rooms, ref)
-	switch {
-	case len(meant) < 2:
-		return roomID(ctx, env, c, ref)
-	case command.IsTerminal(env.In) && command.IsTerminal(env.Err):
-		return askRoom(ctx, env.In, env.Err, meant)
+	switch len(meant) {
+	case 0:
+		return roomID(ctx, env, c, ref) // for its error
+	case 1:
+		return meant[0].ID, nil
 	}
 	return "", chat.Errorf(chat.CodeAmbiguous, "%q stands for %d rooms: %s.", ref, len(meant), idsOf(meant)).
 		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
 }
 
 // roomsCalled returns the rooms that match ref. Archives, and rooms that could not be joined,
-// count only when no other room matches.
+// count only when no other room matches as closely: an exact name always wins.
 func roomsCalled(rooms []chat.Room, ref string) []chat.Room {
+	if ref != "" {
+		rooms = matching(rooms, ref)
+	}
 	sound := slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool { return r.State == chat.Failed || r.State == chat.Archived })
 	if meant := matching(sound, ref); len(meant) > 0 {
 		return chat.MeantByName(meant, func(r chat.Room) *chat.Room { return &r })
@@ -144,7 +157,11 @@ func matching(rooms []chat.Room, ref string) []chat.Room {
 func idsOf(rooms []chat.Room) string {
 	ids := make([]string, len(rooms))
 	for i, r := range rooms {
-		ids[i] = fmt.Sprintf("%s (%.12s)", r.Name, r.ID)
+		note := ""
+		if r.State == chat.Archived {
+			note = ", an archive"
+		}
+		ids[i] = fmt.Sprintf("%s (%.12s%s)", r.Name, r.ID, note)
 	}
 	return strings.Join(ids, ", ")
 }

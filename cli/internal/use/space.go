@@ -29,7 +29,11 @@ func spaceCommand(env command.Env) *cobra.Command {
 		if flags.json {
 			return jsonline.Write(env.Out, spaceLine(s))
 		}
-		return printSpace(env, s)
+		limits := limitWords(s.Limits)
+		if box, err := kept(ctx, c); err == nil {
+			limits = "Each room without limits of its own may take " + mailboxLimitWords(box.Limits) + ". " + env.Adapt("See: tertulia mailbox limits")
+		}
+		return printSpace(env, s, limits)
 	})
 	cmd.AddCommand(spaceClearCommand(env), spaceLimitCommand(env))
 	return cmd
@@ -51,13 +55,13 @@ func spaceLine(s chat.Space) any {
 	return line
 }
 
-func printSpace(env command.Env, s chat.Space) error {
+func printSpace(env command.Env, s chat.Space, limits string) error {
 	size := chat.SizeText
 	w := tabwriter.NewWriter(env.Out, 0, 0, 2, ' ', 0)
 	if s.Unconverted > 0 {
 		fmt.Fprintln(w, conversionWords(s.Unconverted))
 	}
-	fmt.Fprintf(w, "This node takes %s, and %s are free.\n%s\n\nMESSAGES\tFILES\tROOM\n", size(s.Used), size(s.Free), limitWords(s.Limits))
+	fmt.Fprintf(w, "This node takes %s, and %s are free.\n%s\n\nMESSAGES\tFILES\tROOM\n", size(s.Used), size(s.Free), limits)
 	for _, r := range s.Rooms {
 		name := terminal.Escape(r.Name)
 		if r.Left {
@@ -98,7 +102,7 @@ stays unless a member that is online has it, too.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&force, "force", false, "also files that may be nowhere else")
-	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
 		cleared, err := c.ClearFiles(ctx, chat.Clearing{Room: room, Message: strings.Join(args, ""), Force: force})
 		if err != nil {
 			return err
@@ -158,7 +162,7 @@ its place, and its encrypted form, which new members need. Other members may kee
 their texts.`,
 	}
 	flags := addClientFlags(cmd)
-	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {
+	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {
 		days, err := parseKeep(args[0])
 		if err != nil {
 			return err
