@@ -62,7 +62,7 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 // warnLastAdmin says what a room loses with its only administrator, and returns an error if the room is not to be left.
 // A person at a terminal is asked. A script only gets the warning, because scripts rely on the command to succeed.
 func warnLastAdmin(ctx context.Context, env command.Env, room *chat.Room, sure bool) error {
-	warning := fmt.Sprintf("You are the only administrator of %s. Without you, nobody can rename it or remove members, and you do not get the right back if you return.", room.Name)
+	warning := fmt.Sprintf("You are the only administrator of %s. Without you, nobody can rename it, remove members or close the votes that you leave open, and no more group decisions are possible. You do not get the right back if you return.", room.Name)
 	if slices.Contains(room.Rules, chat.RuleAsk) {
 		warning += " The approval of newcomers ends: whoever has an invite can join."
 	}
