@@ -172,7 +172,13 @@ func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	}
 	ctx = n.host.Ctx // leaving takes several steps, which must finish even if the caller does not wait
 	inside := r.View().Inside()
-	n.endRules(ctx, r, r.View().DevicesWith(n.host.Device))
+	leaving := r.View().DevicesWith(n.host.Device)
+	if inside {
+		if err := n.usher.LowerHands(ctx, r, leaving, n.Send); err != nil {
+			r.Log.Warn("could not take the leaving people off a list of speakers", "err", err)
+		}
+	}
+	n.endRules(ctx, r, leaving)
 	err = r.Resign(ctx)
 	n.membersChanged()
 	if err == nil && inside {

@@ -377,3 +377,30 @@ func TestAMemberThatLiesAboutPhonesAchievesNothing(t *testing.T) {
 }
 
 func second[T any](_ T, err error) error { return err }
+
+func TestThePhonesOfAMemberThatLeavesAreTakenOffTheListOfSpeakers(t *testing.T) {
+	t.Parallel()
+	nodes := gather(t, serving(t, "n1"), serving(t, "n2"))
+	ana, server := nodes[0], nodes[1]
+	must(0, ana.SetUsername(t.Context(), "Ana"))(t)
+	eve := server.visit(passOf(server.openPhones(), 1, "Eve"))
+	hands := ana.openCard(chat.CardSpec{Type: chat.CardSpeakers, Title: "Debate"})
+	caughtUp(ana, server)
+	must(server.Send(eve.ctx, chat.Draft{Room: eve.RoomID, Kind: chat.KindMove, ReplyTo: hands, Move: &chat.Move{Do: chat.DoHand}}))(t)
+	ana.untilCard(hands, "Eve is on the list", func(c chat.Card) bool { return len(c.Items) == 1 })
+	must(0, server.LeaveRoom(t.Context(), lobby))(t)
+	ana.untilCard(hands, "Eve is off the list", func(c chat.Card) bool { return len(c.Items) == 0 })
+}
+
+func TestTheOnlyChairTakesItsPeopleOffTheListOfSpeakersBeforeItLeaves(t *testing.T) {
+	t.Parallel()
+	ana, bob, cid, eve := meetingWithAPhone(t)
+	hands := ana.openCard(chat.CardSpec{Type: chat.CardSpeakers, Title: "Debate"})
+	must(0, ana.move(hands, chat.Move{Do: chat.DoHand}))(t)
+	must(0, bob.move(hands, chat.Move{Do: chat.DoHand}))(t)
+	must(ana.Send(eve.ctx, chat.Draft{Room: eve.RoomID, Kind: chat.KindMove, ReplyTo: hands, Move: &chat.Move{Do: chat.DoHand}}))(t)
+	caughtUp(ana, bob, cid)
+	bob.untilCard(hands, "all hands are up", func(c chat.Card) bool { return len(c.Items) == 3 })
+	must(0, ana.LeaveRoom(t.Context(), lobby))(t)
+	bob.untilCard(hands, "only Bob is on the list", func(c chat.Card) bool { return len(c.Items) == 1 && c.Items[0].By.Name == "Bob" })
+}

@@ -2,6 +2,7 @@ package cards
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 
@@ -28,7 +29,7 @@ func NewUsher(k *Keeper) *Usher { return &Usher{keeper: k, wake: make(chan struc
 // Came is called for each commit, on the room's goroutine.
 func (u *Usher) Came(r *replica.Room, w *storage.Write) {
 	if !slices.ContainsFunc(w.Entries, func(e storage.Entry) bool {
-		return e.Entry.Kind == ordering.LineRemoved || e.Entry.Kind == ordering.LineDecision || e.Entry.Kind == ordering.LineLeft
+		return e.Entry.Kind == ordering.LineRemoved || e.Entry.Kind == ordering.LineDecision || e.Entry.Kind == ordering.LineLeft || e.Entry.Kind == ordering.KindLeave
 	}) {
 		return
 	}
@@ -51,7 +52,7 @@ func (u *Usher) Run(ctx context.Context, ready <-chan struct{}, send func(contex
 			if _, due := u.due.LoadAndDelete(r.ID); !due && !first || !r.Running() || u.keeper.host.Mailbox {
 				continue
 			}
-			if err := u.lowerHands(ctx, r, send); err != nil && ctx.Err() == nil {
+			if err := u.LowerHands(ctx, r, nil, send); err != nil && ctx.Err() == nil {
 				r.Log.Debug("could not take a removed person off a list of speakers", "err", err)
 			}
 		}
@@ -63,7 +64,9 @@ func (u *Usher) Run(ctx context.Context, ready <-chan struct{}, send func(contex
 	return nil
 }
 
-func (u *Usher) lowerHands(ctx context.Context, r *replica.Room, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+// LowerHands takes former people off the lists that this node chairs. The devices in leaving count as gone already:
+// a node calls it before it leaves a room, because no other chair may remain to do so afterwards.
+func (u *Usher) LowerHands(ctx context.Context, r *replica.Room, leaving []ordering.DeviceKey, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
 	var lists []*board
 	err := u.keeper.at(ctx, r, func(t *table) error {
 		all, err := t.listed(ctx)
@@ -76,7 +79,12 @@ func (u *Usher) lowerHands(ctx context.Context, r *replica.Room, send func(conte
 	if err := r.Refresh(ctx); err != nil { // the view may not have the removal yet
 		return err
 	}
-	gone := formerPeople(r.View())
+	v := r.View()
+	staying := maps.Clone(v.Member)
+	for _, d := range leaving {
+		delete(staying, d)
+	}
+	gone := formerPeople(&roomview.View{Member: staying, Authors: v.Authors, Phones: v.Phones})
 	for _, b := range lists {
 		id, chair := b.message.ID.String(), u.keeper.speaker(ctx, card.Voter{Key: b.message.ClientKey})
 		found, err := u.keeper.Cards(ctx, chat.CardQuery{Room: r.ID.String(), Username: chair, IDs: []string{id}})
