@@ -74,3 +74,9 @@ func WithoutPhones(m *chat.Member) *chat.Member {
 	own.People = slices.DeleteFunc(slices.Clone(m.People), func(p chat.Person) bool { return p.Phone })
 	return &own
 }
+
+// ServesPhones reports whether people on phones are in a room through this node or through one of its linked devices,
+// which leave a room together with it. A phone that is away counts, because its screen may only be locked.
+func ServesPhones(r *chat.Room, members []chat.Member) bool {
+	return r.PhonesHere > 0 || slices.ContainsFunc(OnPhones(chat.ByPerson(members)), func(p OnPhone) bool { return p.Host.Self })
+}

@@ -2,6 +2,7 @@ package present
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -60,5 +61,14 @@ func TestACardShowsThePresenceOfAPhoneAtAnotherMember(t *testing.T) {
 	got := Cards(locale.English, []chat.Member{{State: chat.PeerConnected, People: []chat.Person{{ID: "k", Phone: true, Away: true}, {ID: "l", Phone: true, Elsewhere: true}}}})
 	if !got[1].Online || got[2].Online || got[2].Below != "offline · on a phone" {
 		t.Errorf("the cards are %+v", got)
+	}
+}
+
+func TestLeavingWarnsOfThePhonesThatThisComputerServes(t *testing.T) {
+	for here, warned := range []bool{false, true} {
+		room := chat.Room{State: chat.Joined, Phones: 1, PhonesHere: here}
+		if got := LeaveText(locale.English, &room, []chat.Member{{Self: true, Admin: 1}, {}}); strings.Contains(got, "phones") != warned {
+			t.Errorf("with %d phones here: %q", here, got)
+		}
 	}
 }

@@ -36,17 +36,21 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 		return lang.Tr(phrase.RemoveRoomSure, room)
 	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct:
 		return lang.Tr(phrase.LeaveLast, room)
-	case chat.IsLastAdmin(members) && !r.Private():
-		text := lang.Tr(phrase.LeaveSure, room) + " " + lang.Tr(phrase.LeaveRuler)
+	}
+	text := lang.Tr(phrase.LeaveSure, room)
+	if ServesPhones(r, members) {
+		text += " " + lang.Tr(phrase.LeavePhones)
+	}
+	if chat.IsLastAdmin(members) && !r.Private() {
+		text += " " + lang.Tr(phrase.LeaveRuler)
 		if slices.Contains(r.Rules, chat.RuleAsk) {
 			text += " " + lang.Tr(phrase.LeaveEndsAsk)
 		}
 		if slices.Contains(r.Rules, chat.RuleClass) {
 			text += " " + lang.Tr(phrase.LeaveEndsClass)
 		}
-		return text
 	}
-	return lang.Tr(phrase.LeaveSure, room)
+	return text
 }
 
 // waitingText says why messages of a room wait, and what to do, or returns "". Members that are away are no

@@ -27,16 +27,24 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if was.Admin {
-			members, err := c.Members(ctx, room)
-			if err == nil && chat.IsLastAdmin(members) {
-				err = warnLastAdmin(ctx, env, &was, sure)
-			}
-			if err != nil {
+		members, err := c.Members(ctx, room)
+		if err != nil && was.Admin {
+			return err
+		}
+		asks := !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err) // scripts rely on the command to succeed
+		lastAdmin, servesPhones := was.Admin && chat.IsLastAdmin(members), present.MayWrite(&was) && present.ServesPhones(&was, members)
+		if servesPhones {
+			env.Tell("People on phones take part through your computer. When you leave, they are disconnected and need another member's code.", "")
+		}
+		if lastAdmin {
+			warnLastAdmin(env, &was, asks)
+		}
+		warnUndelivered(ctx, env, c, room)
+		if asks && (lastAdmin || servesPhones) {
+			if err := confirmLeaving(ctx, env); err != nil {
 				return err
 			}
 		}
-		warnUndelivered(ctx, env, c, room)
 		if err := c.LeaveRoom(ctx, room); err != nil || !erase || was.State == chat.Archived {
 			return err
 		}
@@ -59,9 +67,8 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 	}
 }
 
-// warnLastAdmin says what a room loses with its only administrator, and returns an error if the room is not to be left.
-// A person at a terminal is asked. A script only gets the warning, because scripts rely on the command to succeed.
-func warnLastAdmin(ctx context.Context, env command.Env, room *chat.Room, sure bool) error {
+// warnLastAdmin says what a room loses with its only administrator. If a question follows, it also says how to avoid that.
+func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
 	warning := fmt.Sprintf("You are the only administrator of %s. Without you, nobody can rename it, remove members or close the votes that you leave open, and no more group decisions are possible. You do not get the right back if you return.", room.Name)
 	if slices.Contains(room.Rules, chat.RuleAsk) {
 		warning += " The approval of newcomers ends: whoever has an invite can join."
@@ -69,11 +76,15 @@ func warnLastAdmin(ctx context.Context, env command.Env, room *chat.Room, sure b
 	if slices.Contains(room.Rules, chat.RuleClass) {
 		warning += " Every member can then invite people."
 	}
-	if sure || !command.IsTerminal(env.In) || !command.IsTerminal(env.Err) {
+	if !asks {
 		env.Tell(warning, "")
-		return nil
+		return
 	}
 	env.Tell(warning, fmt.Sprintf("To hand the room over first: tertulia members promote %.12s MEMBER", room.ID))
+}
+
+// confirmLeaving asks the person at the terminal, and returns an error if the room is not to be left.
+func confirmLeaving(ctx context.Context, env command.Env) error {
 	fmt.Fprint(env.Err, "Leave all the same? [y/N] ")
 	answer, err := command.ReadLine(ctx, env.In)
 	if err != nil && !errors.Is(err, io.EOF) {

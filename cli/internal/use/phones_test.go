@@ -201,3 +201,16 @@ func TestAProjectorIsNotCalledUnused(t *testing.T) {
 		t.Errorf("prints %q", got)
 	}
 }
+
+func TestAMemberThatServesPhonesIsWarnedBeforeLeaving(t *testing.T) {
+	phone := []chat.Person{{Phone: true, Away: true}}
+	for host, warned := range []bool{true, true, false} {
+		n := apitest.New()
+		n.Answers.Members = []chat.Member{{PeerID: "desk", Self: true}, {PeerID: "laptop", LinkedTo: "desk"}, {PeerID: "bob", Admin: 1}}
+		n.Answers.Members[host].People = phone
+		code, _, told := commands.Ask(t, n, "rooms", "leave", "lobby")
+		if code != command.ExitDone || strings.Contains(told, "phones") != warned {
+			t.Errorf("with a phone at %s: exits %d, tells %q", n.Answers.Members[host].PeerID, code, told)
+		}
+	}
+}

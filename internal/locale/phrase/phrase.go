@@ -732,6 +732,7 @@ const (
 	OnlyPhones       = "People on phones are here: {{.Count}}."
 	OnlyPhonesAbout  = "They write through this computer. No other computer is connected."
 	QuitPhones       = "People on phones write through this computer: {{.Count}} online. If you quit, their conversation stops."
+	LeavePhones      = "People on phones take part through your computer. When you leave, they are disconnected and need another member’s code."
 	QuitPhonesTitle  = "Quit while phones are connected?"
 	QuitEarly        = "Not everything is delivered yet"
 	QuitUndelivered  = "A message or file that you sent in {{.Rooms}} has reached nobody yet. It can only be delivered while Tertulia is open."
