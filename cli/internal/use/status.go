@@ -335,8 +335,8 @@ func reachWords(say func(format string, args ...any), s chat.Status, rooms []cha
 	alone, apart := len(s.Peers) > 0, false
 	for _, p := range s.Peers {
 		name := p.Title
-		if p.Title != p.Name {
-			name += " (" + p.Name + ")"
+		if id := " (" + p.Name + ")"; p.Title != p.Name && !strings.HasSuffix(p.Title, id) {
+			name += id
 		}
 		if p.State == chat.PeerConnected {
 			say("  %-32s %-7s %8s  %s  %s", name, terminal.StateWords(p.State), p.RTT.Round(time.Microsecond), reach.Route(p), p.Addr)

@@ -143,3 +143,10 @@ func TestNamesInStatusCannotActOnTheTerminal(t *testing.T) {
 		t.Errorf("%q", text)
 	}
 }
+
+func TestStatusNamesTheNodeIDOfAPeerOnce(t *testing.T) {
+	text := statusWords(chat.Status{Peers: []chat.Peer{{Name: "desk", Title: "Ana"}, {Name: "laptop", Title: "Ana (laptop)"}}}, nil)
+	if strings.Count(text, "(desk)") != 1 || strings.Count(text, "(laptop)") != 1 {
+		t.Errorf("the status reads:\n%s", text)
+	}
+}
