@@ -273,3 +273,75 @@ func TestARequestArrivesAfterTheDeviceThatMadeItWasRemoved(t *testing.T) {
 		t.Errorf("Bob sees %+v", r)
 	}
 }
+
+func TestADeviceLearnsFromAMailboxThatItsPersonRemovedIt(t *testing.T) {
+	t.Parallel()
+	ctx := t.Context()
+	desk, bob := anaWithBob(t)
+	laptop := desk.linkNew("laptop")
+	box, link := postOffice(t, "box")
+	desk.announces(link, false, bob)
+	id, _ := bob.writeTo("Ana", "hello") // She does not answer, so the room has no line of hers.
+	desk.untilInside(id)
+	laptop.untilInside(id)
+	laptop.until("the room has the mailbox", func() bool { return len(laptop.state(id).Mailboxes) == 1 })
+	desk.until("it knows of all", func() bool {
+		return desk.replicaOf(id).View().Member[laptop.device()] && len(desk.state(id).Mailboxes) == 1
+	})
+	laptop.stop()
+	bob.stop()
+	desk.succeeds(desk.RemoveDevice(ctx, "laptop"))
+	desk.untilKept(box, id)
+	desk.stop()
+	for range 2 { // The second start reads the removal from the disk.
+		laptop = laptop.again()
+		laptop.until("it is out", func() bool { return laptop.state(id).Waiting.Reason == chat.WaitRemoved })
+		if w := laptop.state(id).Waiting; !w.Unlinked {
+			t.Errorf("the room waits for %+v", w)
+		}
+		_, err := laptop.Devices(ctx)
+		wantCode(t, err, chat.CodeForbidden)
+		laptop.stop()
+	}
+}
+
+func TestANewNameThatTwoLinkedDevicesAnnounceIsShownOnce(t *testing.T) {
+	t.Parallel()
+	desk, bob := anaWithBob(t)
+	laptop := desk.linkNew("laptop")
+	bob.stop()
+	for i, name := range []string{"Anna", "Ana", "Anna"} {
+		desk.stop()
+		laptop.succeeds(laptop.SetUsername(t.Context(), name))
+		last := laptop.say("renamed")
+		laptop.stop()
+		desk = desk.again()
+		desk.succeeds(desk.SetUsername(t.Context(), name)) // as if the book had arrived before the room's entries
+		desk.say("renamed too")
+		laptop = laptop.again()
+		laptop.host.Net.Meet(desk.Addrs())
+		desk.untilShown(last.ID)
+		laptop.untilShown(desk.say("met").ID)
+		desk.until("the books agree", func() bool {
+			here, there := desk.people.Linked.Book()[people.ChoiceName], laptop.people.Linked.Book()[people.ChoiceName]
+			return here == there && here.Value == name && !here.Pending
+		})
+		if shown := slices.DeleteFunc(desk.lines(), func(m chat.Message) bool { return m.Kind != chat.KindRenamed }); len(shown) != i+1 {
+			t.Fatalf("%d changes of name have %d lines", i+1, len(shown))
+		}
+	}
+}
+
+func TestAPeerIsNotCalledByItsNameInARoomThatItLeft(t *testing.T) {
+	t.Parallel()
+	ana, bob := anaWithBob(t)
+	ana.create("choir")
+	bob.join(ana.invite(chat.InviteOptions{Room: "choir"}))
+	bob.succeeds(bob.LeaveRoom(t.Context(), lobby))
+	ana.until("he has left", func() bool { return !ana.inner().View().Member[bob.device()] })
+	bob.succeeds(bob.SetUsername(t.Context(), "Robert"))
+	ana.until("he has his new name", func() bool { return ana.replicaOf("choir").View().TitleOf(bob.device()) == "Robert" })
+	if title := ana.rooms.TitleOf(bob.device()); title != "Robert" {
+		t.Errorf("the peer is called %s", title)
+	}
+}

@@ -39,7 +39,7 @@ func Waiting(room string, w chat.Waiting) string {
 		return "This is an archive. Nobody can write in it."
 	case chat.WaitRemoved:
 		if w.Unlinked {
-			return "You removed this device on another one of yours. It gets no new messages."
+			return "You removed this device on another one of yours. It gets no new messages. To use this computer again, link it with an empty data directory."
 		}
 		if len(w.Members) == 0 {
 			return "You were removed from this room. To come back, ask an administrator for a new invite."

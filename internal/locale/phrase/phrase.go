@@ -55,7 +55,7 @@ const (
 	DeviceJoin       = "Link this device"
 	DeviceRemove     = "Remove the device “{{.Name}}”?"
 	DeviceRemoveSure = "It can no longer write in your conversations or read new messages. It keeps what it has already. First download the files that only it has. Invites that it may know stop working."
-	DeviceGone       = "You removed this device on another one of yours. It gets no new messages."
+	DeviceGone       = "You removed this device on another one of yours. It gets no new messages. To use this computer again, link it with an empty data directory."
 	DeviceLinked     = "{{.Name}} linked another device"
 	DeviceRemoved    = "{{.Name}} removed one of their devices"
 

@@ -77,8 +77,12 @@ type linkCode struct {
 }
 
 // Removed reports whether the person has removed this device, and it has joined nothing since.
+// The book is cleared only when a linked device confirms the removal. Until then, one room that shows it is enough.
 func (ds *Devices) Removed() bool {
-	return len(ds.Book()) == 0 && ds.unlinkedFrom() > 0 && !slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() })
+	if len(ds.Book()) > 0 {
+		return slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool { return r.View().RemovedByConsent() && ds.Has(r.View().Remover) })
+	}
+	return ds.unlinkedFrom() > 0 && !slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() })
 }
 
 // unlinkedFrom counts the rooms from which the person has removed this device.
@@ -208,6 +212,8 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	switch {
 	case code.Node.Device == ds.host.Device:
 		return chat.Errorf(chat.CodeInvalid, "This device has made the code itself.").WithHint("Enter it on the new device.")
+	case len(ds.Book()) > 0 && ds.Removed():
+		return replica.ErrUnlinked
 	case len(ds.Book().Linked()) > 1:
 		return chat.Errorf(chat.CodeConflict, "This is a linked device of %s already.", ds.people.Chosen()).WithHint("Remove it on one of the others first.")
 	case slices.ContainsFunc(ds.rooms.Readable(ctx), inUse):

@@ -30,6 +30,9 @@ const (
 	ClientLeft   = "tertulia/left"
 )
 
+// ClientRenamed begins the client id of a change of name by a person with linked devices. Its number in the room follows.
+const ClientRenamed = "tertulia/renamed/"
+
 // ClientAsked begins the client id of a decision by which a request for a direct conversation follows the choice of
 // mailbox that the other person has announced.
 const ClientAsked = "tertulia/asked/"

@@ -22,17 +22,21 @@ type Contact struct {
 }
 
 // TitleOf returns what people call a device, by the first room that knows who
-// writes there or, without one, by the first that knows the device.
+// writes there or, without one, by the first that knows the device. Rooms that both devices are still in
+// come first, because a change of name reaches no others.
 func (g *Registry) TitleOf(d ordering.DeviceKey) string {
-	title := ""
+	var former, title string
 	for _, r := range g.All() {
 		v := r.View()
 		if len(v.Authors[d]) > 0 && v.Titles[d] != "" {
-			return v.Titles[d]
+			if v.Inside() && v.Member[d] {
+				return v.Titles[d]
+			}
+			former = cmp.Or(former, v.Titles[d])
 		}
 		title = cmp.Or(title, v.Titles[d])
 	}
-	return cmp.Or(title, g.NameOf(d))
+	return cmp.Or(former, title, g.NameOf(d))
 }
 
 // ContactCalled finds a person as personCalled does: in one room, or in all if ref is "".

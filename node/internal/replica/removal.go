@@ -97,7 +97,7 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 		s.Log.Warn("could not store that this device was removed", "err", err)
 		return false
 	}
-	s.removal = v.Run().First().Ref()
+	s.removal, s.unlinked = v.Run().First().Ref(), v.Run().First().Consented()
 	s.core.ShowRemoval(time.Now(), s.removal)
 	return true
 }
@@ -138,7 +138,7 @@ func (s *strangers) loadRemoval(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.removal = run.First().Ref()
+	s.removal, s.unlinked = run.First().Ref(), run.First().Consented()
 	return nil
 }
 

@@ -82,6 +82,7 @@ type shared struct {
 	settings chat.RoomSettings
 	peers    map[ordering.DeviceKey]uint64         // that share the room, and in which session
 	removal  ordering.Ref                          // by which this device was removed, as it was shown (see learnRemoval)
+	unlinked bool                                  // removal was written by a linked device, with the consent of this one
 	approval chat.Waiting                          // who can let this device in, as a member said last
 	fullAt   map[ordering.DeviceKey]roomview.Space // of mailboxes, as they said last
 	full     bool                                  // this node is a mailbox, and takes no more of the room

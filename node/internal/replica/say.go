@@ -31,6 +31,8 @@ type outbox struct {
 	Timed   []timed       // own messages that are not final yet, oldest first, at most maxTimed
 	finalAt time.Time     // when one of them last became final
 	paced   chan struct{} // closed when those who write too much may go on
+
+	renames int // the last number that renameID took; its line may not be stored yet
 }
 
 // Saying is an entry on its way in. An encrypted kind has its payload in plain, until

@@ -1,6 +1,8 @@
 package replica
 
 import (
+	"strconv"
+
 	"github.com/google/uuid"
 
 	"tertulia/chat"
@@ -31,8 +33,25 @@ func (o *outbox) PresentSelf() {
 		}
 		o.Say(o.Person(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
 	} else if known[i].Name != own.Name {
-		o.Say(o.Person(own.Key, ordering.LineRenamed, uuid.NewString(), ordering.Payload{Name: own.Name, Text: known[i].Name}))
+		o.Say(o.Person(own.Key, ordering.LineRenamed, o.renameID(own.Person), ordering.Payload{Name: own.Name, Text: known[i].Name}))
 	}
+}
+
+// maxNumberedRenames limits the search for an unused client id in renameID.
+const maxNumberedRenames = 1000
+
+// renameID returns the client id for a person's next change of name. A linked device may learn the new name before it
+// has the other device's line, and then writes the line too. Both take the first unused number, so that the room
+// hides the second line as a repeat (L7).
+func (o *outbox) renameID(p ordering.PersonKey) string {
+	for len(o.People.Linked.Book()) > 0 && o.renames < maxNumberedRenames {
+		o.renames++
+		id := entrytext.ClientRenamed + strconv.Itoa(o.renames)
+		if _, used, err := o.Host.Store.Client(o.ctx, o.ID, p, id); err == nil && !used {
+			return id
+		}
+	}
+	return uuid.NewString()
 }
 
 // farewells are the lines that those who write at this device leave.

@@ -53,6 +53,7 @@ func (vs *views) show() {
 	}
 	v.Remover = vs.removedBy()
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
+	v.Consented = vs.unlinked && !g.HoldsRef(vs.removal)
 	v.Guests = vs.guests(&v.Order)
 	sameMembers := old != nil && vs.census == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {

@@ -12,11 +12,16 @@ import (
 // Inside reports whether this device is a member that has the room.
 func (v *View) Inside() bool { return v.Self && v.Meta.State == string(chat.Joined) }
 
-// unlinked reports whether it was the person who removed this device. One that was away has only been shown
-// the removal, and its graph does not know.
+// unlinked reports whether it was the person who removed this device, from all rooms or as an administrator of this one.
 func (v *View) unlinked() bool {
 	own, _ := v.Authors.Owner(v.Origin.Device)
-	return v.Authors.AtHome(v.Remover, own.Person) || v.wasUnlinked(v.Origin.Device)
+	return v.Authors.AtHome(v.Remover, own.Person) || v.RemovedByConsent()
+}
+
+// RemovedByConsent reports whether a linked device has removed this one from the person's devices. A device that was
+// away has only been shown the removal, and may never have written in the room.
+func (v *View) RemovedByConsent() bool {
+	return v.Removed && (v.Consented || v.wasUnlinked(v.Origin.Device))
 }
 
 // Stranded reports whether nothing becomes final any more, because people have removed devices of theirs that vote

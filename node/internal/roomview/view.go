@@ -54,6 +54,7 @@ type View struct {
 	Kept       bool                       // this node is a mailbox
 	Removed    bool                       // it was removed
 	Remover    ordering.DeviceKey         // the administrator that removed it; zero if it was not
+	Consented  bool                       // it was shown a removal that has its consent, and that is not in the graph
 	Approval   chat.Waiting               // who can let it in
 	Origin     ordering.Origin            // and under which it does
 	Order      core.Order
