@@ -31,8 +31,8 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
 	left := slices.DeleteFunc(slices.Clone(n.rooms.All()), func(r *replica.Room) bool { return r.View().Meta.State != roomview.StateLeft })
-	r, err := registry.FindAmong(slices.Concat(left, n.rooms.Archives()), ref) // the caller may mean an archive of the same name
-	if chat.CodeOf(err) == chat.CodeNotFound || err == nil && r.IsArchive() {
+	r, err := registry.FindAmong(left, ref)
+	if chat.CodeOf(err) == chat.CodeNotFound {
 		err = chat.Errorf(chat.CodeNotFound, "This node has left no room %q.", ref).
 			WithHint("Leave it first. `tertulia space` lists the rooms that can be deleted.")
 	}

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"bytes"
 	"context"
 	"os"
 	"path/filepath"
@@ -92,19 +91,4 @@ func TestAMessageIsDeliveredAfterLeaving(t *testing.T) {
 	bob = bob.again()
 	bob.host.Net.Meet(ana.Addrs())
 	bob.untilShown(sent.ID)
-}
-
-func TestANameThatAnArchiveSharesDeletesNothing(t *testing.T) {
-	t.Parallel()
-	a, ctx := party(t, "n1")[0], t.Context()
-	a.say("hello")
-	id := a.inner().ID.String()
-	_, _, err := a.Import(ctx, "file", bytes.NewReader(bytes.Join(a.exported(lobby), []byte("\n"))))
-	a.succeeds(err)
-	_, err = a.ClearFiles(ctx, chat.Clearing{Room: lobby, Force: true})
-	wantCode(t, err, chat.CodeAmbiguous)
-	wantCode(t, a.LeaveRoom(ctx, lobby), chat.CodeAmbiguous)
-	a.succeeds(a.LeaveRoom(ctx, id))
-	wantCode(t, a.DeleteRoom(ctx, lobby, true), chat.CodeAmbiguous)
-	a.succeeds(a.DeleteRoom(ctx, id, true))
 }

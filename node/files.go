@@ -38,7 +38,7 @@ func (n *Node) ReadFile(ctx context.Context, ref, id string, w io.Writer) error 
 
 // ClearFiles takes files off the disk. They can be fetched again, and do not come by themselves.
 func (n *Node) ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error) {
-	r, err := n.rooms.FindOnly(ctx, what.Room)
+	r, err := n.rooms.Find(ctx, what.Room)
 	if err != nil {
 		return chat.Cleared{}, err
 	}

@@ -158,9 +158,9 @@ func (n *Node) seek(ctx context.Context) error {
 
 // LeaveRoom writes that this device leaves. The room is no longer listed; what
 // was said stays on this disk until DeleteRoom, and the members are told as long as one is
-// reachable. An archive is deleted. A name that several rooms have is refused.
+// reachable. An archive is deleted.
 func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
-	r, err := n.rooms.FindOnly(ctx, ref)
+	r, err := n.rooms.Find(ctx, ref)
 	if err != nil {
 		return err
 	}

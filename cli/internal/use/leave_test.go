@@ -64,8 +64,8 @@ func TestTheExactNameOfAnArchiveWinsOverAGroupInAnotherCase(t *testing.T) {
 	}
 }
 
-func TestNothingIsErasedByAnAmbiguousName(t *testing.T) {
-	for _, line := range []string{"rooms leave LOBBY --delete", "rooms keep lobby 1d", "space clear lobby --force"} {
+func TestNoRoomIsLeftByAnAmbiguousName(t *testing.T) {
+	for _, line := range []string{"rooms leave LOBBY --delete", "rooms leave lobby"} {
 		n := apitest.New()
 		code, _, told := commands.Ask(t, twins{n, chat.Archived}, strings.Fields(line)...)
 		if code != command.ExitFailed || !strings.Contains(told, "(ffffffffffff, an archive)") || len(n.Calls()) > 0 {

@@ -102,7 +102,7 @@ stays unless a member that is online has it, too.`,
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&force, "force", false, "also files that may be nowhere else")
-	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
 		cleared, err := c.ClearFiles(ctx, chat.Clearing{Room: room, Message: strings.Join(args, ""), Force: force})
 		if err != nil {
 			return err
@@ -162,7 +162,7 @@ its place, and its encrypted form, which new members need. Other members may kee
 their texts.`,
 	}
 	flags := addClientFlags(cmd)
-	cmd.RunE = withOnlyRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, id string, args []string) error {
 		days, err := parseKeep(args[0])
 		if err != nil {
 			return err

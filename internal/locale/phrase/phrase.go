@@ -177,7 +177,7 @@ const (
 	LeaveRuler       = "You are its only admin. Without you, nobody can rename it, remove members or close the votes that you leave open, and no more group decisions are possible. Make somebody else an admin first."
 	LeaveEndsAsk     = "New members then need no approval."
 	LeaveEndsClass   = "Every member can then invite people."
-	Alone            = "Nobody else is here yet. Invite somebody."
+	Alone            = "Nobody else is here. Invite somebody."
 	TypingOne        = "{{.Name}} is typing…"
 	TypingTwo        = "{{.Name}} and {{.Other}} are typing…"
 

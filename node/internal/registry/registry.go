@@ -74,37 +74,15 @@ func (g *Registry) Room(id ordering.RoomID) *replica.Room {
 
 // Find returns the room with a name, an id or a unique prefix of one.
 func (g *Registry) Find(ctx context.Context, ref string) (*replica.Room, error) {
-	return g.find(ctx, ref, preferGroups)
-}
-
-// FindOnly is Find for a call that cannot be undone. It refuses a name that several rooms have, even if only one is a group.
-func (g *Registry) FindOnly(ctx context.Context, ref string) (*replica.Room, error) {
-	return g.find(ctx, ref, preferNone)
-}
-
-// A preference narrows down the rooms that have the same name.
-type preference func(named []*replica.Room) []*replica.Room
-
-func preferNone(named []*replica.Room) []*replica.Room { return named }
-
-func preferGroups(named []*replica.Room) []*replica.Room {
-	return chat.MeantByName(named, func(r *replica.Room) *chat.Room { return &r.View().Room })
-}
-
-func (g *Registry) find(ctx context.Context, ref string, prefer preference) (*replica.Room, error) {
-	r, err := findAmong(g.Readable(ctx), ref, prefer)
+	r, err := FindAmong(g.Readable(ctx), ref)
 	if err != nil {
 		return nil, cmp.Or(g.mergedError(ctx, ref), err)
 	}
 	return r, nil
 }
 
-// FindAmong returns the only one of some rooms that has a name, an id or a unique prefix of one.
+// FindAmong returns the one of some rooms that has a name, an id or a unique prefix of one.
 func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
-	return findAmong(rooms, ref, preferNone)
-}
-
-func findAmong(rooms []*replica.Room, ref string, prefer preference) (*replica.Room, error) {
 	var named, prefixed []*replica.Room
 	for _, r := range rooms {
 		if v := r.View(); v.Meta.Name == ref && !(v.Private() && chat.LooksLikeID(ref)) {
@@ -114,7 +92,7 @@ func findAmong(rooms []*replica.Room, ref string, prefer preference) (*replica.R
 			prefixed = append(prefixed, r)
 		}
 	}
-	found := prefer(named)
+	found := chat.MeantByName(named, func(r *replica.Room) *chat.Room { return &r.View().Room })
 	if len(found) == 0 {
 		found = prefixed
 	}
