@@ -252,7 +252,7 @@ func RoomWords(r chat.Room) string {
 	if r.Phones > 0 {
 		about += ", " + count(uint64(r.Phones), "phone")
 	}
-	if r.State != chat.Joined { // its members are not known yet
+	if r.State != chat.Joined || r.Waiting.Reason == chat.WaitRemoved { // the current members are unknown
 		about = string(r.Order)
 	}
 	if r.State == chat.Joining || r.Order == "" {

@@ -41,14 +41,21 @@ func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
 	}
 }
 
-// OpenVoteWarning returns a warning for minutes if one of the cards before them is a poll that is still open, or "".
+// OpenVoteWarning returns a warning that names the open polls among the cards before some minutes, or "" if there are none.
 func OpenVoteWarning(earlier []chat.Card, lang locale.Language) string {
-	for _, c := range slices.Backward(earlier) {
+	var titles []string
+	for _, c := range earlier {
 		if c.Type == chat.CardPoll && !c.Closed {
-			return lang.Tr(phrase.MinutesOpenVote, locale.Args{"Title": markup.VisibleLine(c.Title)})
+			titles = append(titles, "“"+markup.VisibleLine(c.Title)+"”")
 		}
 	}
-	return ""
+	switch len(titles) {
+	case 0:
+		return ""
+	case 1:
+		return lang.Tr(phrase.MinutesOpenVote, locale.Args{"Title": titles[0]})
+	}
+	return lang.Tr(phrase.MinutesOpenMany, locale.Args{"Titles": lang.Names(titles)})
 }
 
 // warnOfOpenVote adds the OpenVoteWarning to v if it shows minutes that wait for the reader's signature. It returns v.

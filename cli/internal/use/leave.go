@@ -59,8 +59,8 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 	room, ok := present.FindRoom(present.Undelivered(&view), id)
 	switch {
 	case ok && room.UndeliveredFiles > 0:
-		env.Tell(fmt.Sprintf("A file that you sent in %s has reached nobody yet. The members may be unable to fetch it after you leave.", room.Name),
-			"To deliver your messages, keep this node running until a member has been online.")
+		env.Tell(fmt.Sprintf("A file that you sent in %s has reached nobody yet.", room.Name),
+			"Keep this node running, and do not delete the room, until somebody has downloaded the file.")
 	case ok:
 		env.Tell(fmt.Sprintf("Your last message in %s has reached nobody yet.", room.Name),
 			"Keep this node running, and do not delete the room, until a member has been online.")

@@ -31,6 +31,8 @@ func membersCommand(env command.Env) *cobra.Command {
 		}
 		if r, err := c.Room(ctx, id); err == nil && r.State == chat.Joining {
 			env.Tell(terminal.Escape(fmt.Sprintf("%s is still being joined, so not all of its members are known. %s", r.Name, terminal.WaitingWords(id, r.Waiting))), "")
+		} else if err == nil && r.Waiting.Reason == chat.WaitRemoved {
+			env.Tell(terminal.Escape(fmt.Sprintf("This device was removed from %s. The list shows the members of that time.", r.Name)), "")
 		} else if err == nil && r.State == chat.Failed && len(members) == 0 {
 			env.Tell(terminal.Escape(fmt.Sprintf("%s could not be joined, so its members are not known. %s", r.Name, terminal.WaitingWords(id, r.Waiting))), "")
 		}

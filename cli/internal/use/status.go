@@ -288,7 +288,10 @@ func sayWarnings(say func(format string, args ...any), indent string, warnings [
 func statusWords(s chat.Status, rooms []chat.Room) string {
 	waiting, mailboxes := make(map[string]chat.Waiting), make(map[string][]mailboxLine)
 	for _, r := range rooms {
-		waiting[r.ID], mailboxes[r.ID] = r.Waiting, markDropped(mailboxLines(&r, r.Mailboxes...), s.Warnings, nil)
+		waiting[r.ID] = r.Waiting
+		if r.Waiting.Reason != chat.WaitRemoved {
+			mailboxes[r.ID] = markDropped(mailboxLines(&r, r.Mailboxes...), s.Warnings, nil)
+		}
 	}
 	var b strings.Builder
 	say := func(format string, args ...any) {

@@ -9,6 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
+	"tertulia/client/terminal"
 )
 
 func TestStatusHasListsWhereThereIsNothing(t *testing.T) {
@@ -148,5 +149,14 @@ func TestStatusNamesTheNodeIDOfAPeerOnce(t *testing.T) {
 	text := statusWords(chat.Status{Peers: []chat.Peer{{Name: "desk", Title: "Ana"}, {Name: "laptop", Title: "Ana (laptop)"}}}, nil)
 	if strings.Count(text, "(desk)") != 1 || strings.Count(text, "(laptop)") != 1 {
 		t.Errorf("the status reads:\n%s", text)
+	}
+}
+
+func TestARemovedDeviceClaimsNoPresence(t *testing.T) {
+	room := chat.Room{ID: "a", State: chat.Joined, Order: "leader", Members: 2, Mailboxes: []chat.Mailbox{{Name: "attic"}}}
+	room.Waiting.Reason = chat.WaitRemoved
+	text := terminal.RoomWords(room) + statusWords(chat.Status{Rooms: []chat.RoomStatus{{ID: "a"}}}, []chat.Room{room})
+	if strings.Contains(text, "of 2 online") || strings.Contains(text, "attic") {
+		t.Errorf("it says %s", text)
 	}
 }

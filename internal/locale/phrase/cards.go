@@ -127,7 +127,8 @@ const (
 	MinutesSave     = "Save as a page"
 	MinutesSigners  = "Who signed"
 	MinutesNone     = "No signatures yet"
-	MinutesOpenVote = "The vote “{{.Title}}” is still open, so these minutes do not have its result."
+	MinutesOpenVote = "The vote {{.Title}} is still open, so these minutes do not have its result."
+	MinutesOpenMany = "The votes {{.Titles}} are still open, so these minutes do not have their results."
 )
 
 // Counts.
