@@ -10,7 +10,7 @@ import (
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
-	"tertulia/internal/guest"
+	"tertulia/internal/remote/guest"
 )
 
 const maxMinutesPart = 256 << 10 // bytes in one answer; clients of gRPC take 4 MiB by default

@@ -20,7 +20,7 @@ import (
 	"tertulia/api/tertulia/v1/tertuliav1connect"
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/guest"
+	"tertulia/internal/remote/guest"
 )
 
 // cardNode has one card, and keeps what it was asked.

@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"tertulia/api/schema"
 	"tertulia/api/tertulia/v1/tertuliav1connect"
 	"tertulia/chat"
-	"tertulia/internal/guest"
+	"tertulia/internal/remote/guest"
 )
 
 // mainMethod names the method of a node that serves a call, for the calls that are open to

@@ -18,7 +18,7 @@ import (
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/api/tertulia/v1/tertuliav1connect"
 	"tertulia/chat"
-	"tertulia/internal/guest"
+	"tertulia/internal/remote/guest"
 )
 
 // Limits on what clients may ask for.

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/charset"
-	"tertulia/internal/slack"
+	"tertulia/internal/convert/slack"
+	"tertulia/internal/text/charset"
 )
 
 // HookPath is where an incoming webhook is served: its token follows.

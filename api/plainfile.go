@@ -13,7 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
-	"tertulia/internal/userfile"
+	"tertulia/internal/file/userfile"
 )
 
 // fileFields may come with a file, in the query or in its form.

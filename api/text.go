@@ -14,7 +14,7 @@ import (
 
 	"tertulia/api/schema"
 	"tertulia/chat"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 )
 
 // The text of requests becomes UTF-8 here, or is refused. Files and binary protobuf are no text.

@@ -10,7 +10,7 @@ import (
 	"tertulia/api"
 	"tertulia/api/apitest"
 	"tertulia/chat"
-	"tertulia/internal/charset/charsettest"
+	"tertulia/internal/text/charset/charsettest"
 )
 
 const (

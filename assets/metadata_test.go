@@ -10,7 +10,7 @@ import (
 
 	"github.com/BurntSushi/toml"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 const (

@@ -17,7 +17,7 @@ import (
 
 	"tertulia/api/apitest"
 	"tertulia/chat"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 const soon = 30 * time.Second // for what should happen at once

@@ -11,7 +11,7 @@ import (
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
-	"tertulia/internal/guest"
+	"tertulia/internal/remote/guest"
 )
 
 var _ chat.Cards = (*Client)(nil)

@@ -7,7 +7,7 @@ import (
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
-	"tertulia/internal/userfile"
+	"tertulia/internal/file/userfile"
 )
 
 // Export calls each for every final message of a room, oldest first, with its JSON object, until

@@ -15,8 +15,8 @@ import (
 	"unicode"
 
 	"tertulia/chat"
-	"tertulia/internal/bounded"
-	"tertulia/internal/charset"
+	"tertulia/internal/file/bounded"
+	"tertulia/internal/text/charset"
 )
 
 const maxAddrBytes = 4096 // of the file DIR/api

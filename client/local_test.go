@@ -16,7 +16,7 @@ import (
 	"tertulia/api/apitest"
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/charset/charsettest"
+	"tertulia/internal/text/charset/charsettest"
 )
 
 func TestLocalFindsTheNodeOfADirectory(t *testing.T) {

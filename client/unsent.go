@@ -7,8 +7,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client/journal"
-	"tertulia/internal/guest"
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/guest"
+	"tertulia/internal/remote/sendretry"
 )
 
 // unsent are the messages of a person that are not known to be final. If a node dies for
@@ -38,7 +38,7 @@ func (c *Client) Keep(j *journal.Journal, person string) {
 
 // handOver has the node take what is unsent, even if its person says nothing more.
 func (c *Client) handOver(ctx context.Context) {
-	sending.Retry(ctx, minRedial, maxRedial, func() bool { return ctx.Err() == nil && chat.Temporary(c.handIn(ctx)) })
+	sendretry.Retry(ctx, minRedial, maxRedial, func() bool { return ctx.Err() == nil && chat.Temporary(c.handIn(ctx)) })
 }
 
 // handIn sends what is unsent, and forgets what is final already: no stream may bring it.
@@ -60,7 +60,7 @@ func (c *Client) handIn(ctx context.Context) error {
 		if o.Err != nil {
 			continue
 		}
-		messages, err := sending.Around(ctx, c, d, o.ID, near)
+		messages, err := sendretry.Around(ctx, c, d, o.ID, near)
 		if err != nil {
 			return err
 		}
@@ -117,7 +117,7 @@ func (u *unsent) handTo(ctx context.Context, node *Client) error {
 		return nil
 	}
 	for drafts := j.Drafts(); len(drafts) > 0; {
-		batch := sending.Batch(drafts)
+		batch := sendretry.Batch(drafts)
 		drafts = drafts[len(batch):]
 		for _, o := range node.sendAll(ctx, batch) {
 			if chat.Temporary(o.Err) {

@@ -10,7 +10,7 @@ import (
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/sendretry"
 )
 
 const (
@@ -70,7 +70,7 @@ func follow[Req, Resp any](ctx context.Context, open func(context.Context, *conn
 			stream.Close()
 		}
 		broken(failure(ctx, err))
-		sending.Wait(ctx, pause)
+		sendretry.Wait(ctx, pause)
 		pause = min(2*pause, maxRedial)
 	}
 }

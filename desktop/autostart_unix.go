@@ -15,7 +15,7 @@ import (
 
 	"github.com/natefinch/atomic"
 
-	"tertulia/internal/bounded"
+	"tertulia/internal/file/bounded"
 )
 
 // Autostarts reports whether the desktop runs command when the person logs in.

@@ -16,7 +16,7 @@ import (
 	"github.com/natefinch/atomic"
 
 	"tertulia/chat"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 	"tertulia/storage/datakey"
 )
 

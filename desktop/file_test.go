@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/charset/charsettest"
+	"tertulia/internal/text/charset/charsettest"
 	"tertulia/storage/datakey"
 )
 

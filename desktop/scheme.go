@@ -10,7 +10,7 @@ import (
 
 	"github.com/godbus/dbus/v5"
 
-	"tertulia/internal/bounded"
+	"tertulia/internal/file/bounded"
 )
 
 // The portal's setting of the colour scheme, and its values. Any other value is no preference.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // The programs of docs/bots.md run as they stand there.

@@ -14,7 +14,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // The measurements of docs/performance.md that need many nodes. `make classroom` runs them.

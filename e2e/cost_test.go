@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // spent is the processor time of a process, in all its threads.

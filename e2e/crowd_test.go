@@ -17,7 +17,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // listener is a client that reads a room.

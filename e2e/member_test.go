@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // member is a node on a directory of its own, that can be killed and started

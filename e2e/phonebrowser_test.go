@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 const pageFolder = "../internal/web/page"

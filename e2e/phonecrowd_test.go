@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 	"tertulia/internal/web/webtest"
 )
 

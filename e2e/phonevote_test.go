@@ -13,8 +13,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/cardview"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
+	"tertulia/internal/view/cardview"
 	"tertulia/internal/web/webtest"
 )
 

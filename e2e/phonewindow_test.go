@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestTheWindowOpensAConversationToPhonesAndStopsThat(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 const patience = 60 * time.Second // for anything that should happen soon

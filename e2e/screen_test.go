@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 const toolPatience = 20 * time.Second // for what a person's hand or eye would do at once

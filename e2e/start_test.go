@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"tertulia/client"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestASecondNodeOnADirectoryIsRefused(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // street is a network of houses, each a network namespace of its own. Some have a cable

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // Each released version has a folder in testdata/versions, which its own program has made. In it, Ana's node has

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // village is a street whose laptops all have a cable to the switch in the centre. The switch

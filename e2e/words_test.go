@@ -9,7 +9,7 @@ import (
 
 	"tertulia/desktop/desktoptest"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestOnALightDesktopAPersonInvitesInEachWayAndIsAskedBeforeQuittingTooEarly(t *testing.T) {

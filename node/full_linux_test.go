@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 // large is a text that finds no place on a full disk.

@@ -17,8 +17,8 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/folder"
 	"tertulia/chat/jsonline"
-	"tertulia/internal/feed"
-	"tertulia/internal/transcript"
+	"tertulia/internal/convert/importstream"
+	"tertulia/internal/convert/transcript"
 	"tertulia/node/internal/portable"
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
@@ -26,15 +26,15 @@ import (
 	"tertulia/storage/files"
 )
 
-var family = feed.Conversation{Source: "telegram", Key: "7", Name: "Family"}
+var family = importstream.Conversation{Source: "telegram", Key: "7", Name: "Family"}
 
 // told returns a message of another program, which was written so many minutes into a day.
-func told(minute int, sender, text string) feed.Message {
-	return feed.Message{ID: fmt.Sprint("m", minute), Sender: sender, Text: text, Time: time.Date(2023, 11, 14, 0, minute, 0, 0, time.UTC)}
+func told(minute int, sender, text string) importstream.Message {
+	return importstream.Message{ID: fmt.Sprint("m", minute), Sender: sender, Text: text, Time: time.Date(2023, 11, 14, 0, minute, 0, 0, time.UTC)}
 }
 
-func carrying(m feed.Message, name string, content []byte) feed.Message {
-	m.File = &feed.File{Name: name}
+func carrying(m importstream.Message, name string, content []byte) importstream.Message {
+	m.File = &importstream.File{Name: name}
 	if content != nil {
 		m.File.Open = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
 	}
@@ -43,9 +43,9 @@ func carrying(m feed.Message, name string, content []byte) feed.Message {
 
 // bring imports messages of the family, and then fails with an error unless that is nil.
 func (r *rig) bring(failure error, messages ...feed.Message) (added uint64, err error) {
-	_, added, err = feed.Import(r.t.Context(), r, family, func(yield func(feed.Message, error) bool) {
-		if !slices.ContainsFunc(messages, func(m feed.Message) bool { return !yield(m, nil) }) && failure != nil {
-			yield(feed.Message{}, failure)
+	_, added, err = importstream.Import(r.t.Context(), r, family, func(yield func(importstream.Message, error) bool) {
+		if !slices.ContainsFunc(messages, func(m importstream.Message) bool { return !yield(m, nil) }) && failure != nil {
+			yield(importstream.Message{}, failure)
 		}
 	})
 	return added, err
@@ -104,7 +104,7 @@ func TestAConversationOfAnotherProgramIsKeptWholeAndTravelsOn(t *testing.T) {
 	var photo bytes.Buffer
 	must(0, png.Encode(&photo, image.NewGray(image.Rect(0, 0, 2, 2))))(t)
 	notes := bytes.Repeat([]byte("+0\nend\n"), 50_000)
-	all := []feed.Message{
+	all := []importstream.Message{
 		told(0, "", "Ana founded the group"), carrying(told(1, "Ana", "the lighthouse"), "../sea.png", photo.Bytes()), told(2, "Ana", "nice"),
 		carrying(told(3, "\u202aBob\u202c", ""), "packing.txt", notes), carrying(told(4, strings.Repeat("é", 70), "gone"), "film.mp4", nil),
 	}
@@ -137,7 +137,7 @@ func TestAConversationOfAnotherProgramIsKeptWholeAndTravelsOn(t *testing.T) {
 	dir, exported := n.saveWithFiles("Family"), n.exported("Family")
 	must(0, n.LeaveRoom(t.Context(), "Family"))(t)
 	n.keepsOnly(0, 0)
-	if _, added, err := feed.ImportFile(t.Context(), n, os.DirFS(dir), "room.json"); err != nil || added != 5 {
+	if _, added, err := importstream.ImportFile(t.Context(), n, os.DirFS(dir), "room.json"); err != nil || added != 5 {
 		t.Fatalf("its export has %d messages: %v", added, err)
 	}
 	check(n)
@@ -152,15 +152,15 @@ func TestExportsOfOneConversationAreMergedInAnyOrder(t *testing.T) {
 	answer.ReplyTo = "m1"
 	for _, step := range []struct {
 		what   string
-		export []feed.Message
+		export []importstream.Message
 		added  uint64
 		want   string
 	}{
-		{"the first", []feed.Message{told(2, "A", "2"), carrying(told(4, "A", "4"), "a.txt", nil), answer}, 3, "A: 2|A: [a.txt] 4|B: 5"},
-		{"later, edited, with a gap", []feed.Message{told(2, "Ana", "two"), answer, told(6, "A", "6")}, 1, "A: 2|A: [a.txt] 4|B: 5|A: 6"},
-		{"beginning later", []feed.Message{told(6, "A", "6"), told(7, "B", "7")}, 1, "A: 2|A: [a.txt] 4|B: 5|A: 6|B: 7"},
-		{"with its file", []feed.Message{carrying(told(4, "A", "4"), "a.txt", []byte("a"))}, 0, "A: 2|A: 4|B: 5|A: 6|B: 7"},
-		{"earlier", []feed.Message{told(1, "B", "1"), told(2, "A", "2"), told(3, "B", "3")}, 2, "B: 1|A: 2|B: 3|A: 4|B: 5|A: 6|B: 7"},
+		{"the first", []importstream.Message{told(2, "A", "2"), carrying(told(4, "A", "4"), "a.txt", nil), answer}, 3, "A: 2|A: [a.txt] 4|B: 5"},
+		{"later, edited, with a gap", []importstream.Message{told(2, "Ana", "two"), answer, told(6, "A", "6")}, 1, "A: 2|A: [a.txt] 4|B: 5|A: 6"},
+		{"beginning later", []importstream.Message{told(6, "A", "6"), told(7, "B", "7")}, 1, "A: 2|A: [a.txt] 4|B: 5|A: 6|B: 7"},
+		{"with its file", []importstream.Message{carrying(told(4, "A", "4"), "a.txt", []byte("a"))}, 0, "A: 2|A: 4|B: 5|A: 6|B: 7"},
+		{"earlier", []importstream.Message{told(1, "B", "1"), told(2, "A", "2"), told(3, "B", "3")}, 2, "B: 1|A: 2|B: 3|A: 4|B: 5|A: 6|B: 7"},
 	} {
 		if added, err := n.bring(nil, step.export...); err != nil || added != step.added {
 			t.Fatalf("%s: %d added, %v", step.what, added, err)
@@ -180,7 +180,7 @@ func TestExportsOfOneConversationAreMergedInAnyOrder(t *testing.T) {
 func TestMessagesWithoutIdsOrWithTheSameAreAllKept(t *testing.T) {
 	n := start(t, loopback(t, "n1"))
 	for i, export := range [][]string{{"a", "ok", "ok"}, {"ok", "ok", "b"}, {"twice", "the same id"}, {"twice", "the same id"}} {
-		var messages []feed.Message
+		var messages []importstream.Message
 		for _, text := range export {
 			m := told(1, "A", text)
 			if i < 2 {
@@ -195,7 +195,7 @@ func TestMessagesWithoutIdsOrWithTheSameAreAllKept(t *testing.T) {
 
 func TestAFailedImportLeavesAllAsItWas(t *testing.T) {
 	n := start(t, loopback(t, "n1"))
-	var many []feed.Message
+	var many []importstream.Message
 	for i := range portable.ImportedAtOnce + 2 {
 		many = append(many, told(i, "A", "a"))
 	}
@@ -229,13 +229,13 @@ func TestTheFilesOfAnExportComeAlongUnlessTheyWereChanged(t *testing.T) {
 	dir := ana.saveWithFiles("plans")
 	saved := must(filepath.Glob(filepath.Join(dir, "room_files", "*")))(t)[0]
 	must(0, os.WriteFile(saved, []byte("nap"), 0o600))(t)
-	if _, _, err := feed.ImportFile(t.Context(), eva, os.DirFS(dir), "room.json"); err == nil || !strings.Contains(err.Error(), "its file is not the one") {
+	if _, _, err := importstream.ImportFile(t.Context(), eva, os.DirFS(dir), "room.json"); err == nil || !strings.Contains(err.Error(), "its file is not the one") {
 		t.Errorf("a changed file: %v", err)
 	}
 	eva.keepsOnly(0, 0)
 	must(0, os.Remove(saved))(t)
 	for range 2 { // first without the file
-		if _, _, err := feed.ImportFile(t.Context(), eva, os.DirFS(dir), "room.json"); err != nil {
+		if _, _, err := importstream.ImportFile(t.Context(), eva, os.DirFS(dir), "room.json"); err != nil {
 			t.Fatal(err)
 		}
 		must(0, os.WriteFile(saved, []byte("dig"), 0o600))(t)

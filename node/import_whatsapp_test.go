@@ -4,15 +4,15 @@ import (
 	"slices"
 	"testing"
 
-	"tertulia/internal/feed"
+	"tertulia/internal/convert/importstream"
 )
 
 func TestChatsOfWhatsAppThatBeginAlikeAreTwoArchives(t *testing.T) {
 	n := start(t, loopback(t, "n1"))
 	bring := func(name, into string, want uint64, messages ...feed.Message) {
 		t.Helper()
-		room, added, err := feed.Import(t.Context(), n, feed.Conversation{Source: feed.WhatsApp, Key: "Hi", Name: name}, func(yield func(feed.Message, error) bool) {
-			_ = slices.ContainsFunc(messages, func(m feed.Message) bool { return !yield(m, nil) })
+		room, added, err := importstream.Import(t.Context(), n, importstream.Conversation{Source: importstream.WhatsApp, Key: "Hi", Name: name}, func(yield func(importstream.Message, error) bool) {
+			_ = slices.ContainsFunc(messages, func(m importstream.Message) bool { return !yield(m, nil) })
 		})
 		if err != nil || room.Name != into || added != want {
 			t.Fatalf("%s added %d messages to %s, want %d to %s: %v", name, added, room.Name, want, into, err)

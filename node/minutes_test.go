@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
-	"tertulia/internal/minutes"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/meeting/minutes"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 	"tertulia/node/internal/access"
 	"tertulia/node/invite"
 )

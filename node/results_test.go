@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
-	"tertulia/internal/minutes"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/meeting/minutes"
 	"tertulia/ordering"
 	"tertulia/storage"
 )

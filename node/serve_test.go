@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"tertulia/node/internal/ration"
+	"tertulia/node/internal/fetchlimit"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
@@ -32,10 +32,10 @@ func TestAMemberThatFetchedTooMuchIsSlowedAndNotRefused(t *testing.T) {
 	runs, bytes, _ := fetch()
 	s := a.inner().Probe().Served
 	s.Mu.Lock()
-	s.Bytes[b.device()] = ration.FreeBytes
+	s.Bytes[b.device()] = fetchlimit.FreeBytes
 	s.Mu.Unlock()
 	again, _, took := fetch()
-	if least := time.Duration(bytes) * time.Second / ration.SlowBytes; again != runs || runs < 10 || took < least {
+	if least := time.Duration(bytes) * time.Second / fetchlimit.SlowBytes; again != runs || runs < 10 || took < least {
 		t.Errorf("%d runs, then %d in %s, want at least %s", runs, again, took, least)
 	}
 	if size, err := a.host.Store.Size(t.Context(), a.inner().ID); size < bytes/2 || size > bytes*2 || err != nil {

@@ -28,7 +28,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/protocol"
 	ma "github.com/multiformats/go-multiaddr"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/gate"

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/fold"
+	"tertulia/internal/text/fold"
 	"tertulia/ordering"
 	"tertulia/storage/internal/dbfile"
 	"tertulia/storage/internal/packed"

@@ -7,7 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/search"
-	"tertulia/internal/fold/foldtest"
+	"tertulia/internal/text/fold/foldtest"
 	"tertulia/ordering"
 )
 

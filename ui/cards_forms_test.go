@@ -10,7 +10,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"

@@ -18,8 +18,8 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"

@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/composer"
 )
 

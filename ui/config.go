@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/composer"
 )
 

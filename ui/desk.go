@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
 )

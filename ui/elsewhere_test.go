@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"

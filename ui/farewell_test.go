@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 )
 
 // leavingStage is a window in whose room "b" so many members have the person's last message.

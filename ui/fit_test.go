@@ -16,8 +16,8 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"

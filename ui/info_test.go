@@ -6,9 +6,9 @@ import (
 
 	"fyne.io/fyne/v2/test"
 
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
 )

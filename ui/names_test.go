@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
 

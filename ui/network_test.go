@@ -6,7 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"tertulia/internal/fakenode"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/drawtest"
 )
 

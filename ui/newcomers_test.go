@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 )
 
 func TestAnAdminAnswersNewcomersOneByOne(t *testing.T) {

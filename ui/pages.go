@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/netview"
-	"tertulia/internal/present"
+	"tertulia/internal/view/netview"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"

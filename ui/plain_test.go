@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )

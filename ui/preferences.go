@@ -13,8 +13,8 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 	"tertulia/ui/internal/welcome"

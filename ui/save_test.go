@@ -9,8 +9,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
-	"tertulia/internal/received/receivedtest"
+	"tertulia/internal/file/savefile/savefiletest"
+	"tertulia/internal/testing/fakenode"
 )
 
 func TestASavedFileIsMarkedAndHasASafeNameWhateverTheNodeCallsIt(t *testing.T) {
@@ -20,7 +20,7 @@ func TestASavedFileIsMarkedAndHasASafeNameWhateverTheNodeCallsIt(t *testing.T) {
 	_, s := inGallery(t, 1, []byte("at nine"), map[int]chat.File{0: {Name: `..\COM7.a:b`, State: chat.FileHere}})
 	s.clickFile("m/0")
 	s.Until("it is saved", s.win.notice.Root.Visible)
-	receivedtest.WantMark(t, filepath.Join(home, "_COM7.a_b"))
+	savefiletest.WantMark(t, filepath.Join(home, "_COM7.a_b"))
 }
 
 // browser is an application that notes the addresses that it is asked to open.

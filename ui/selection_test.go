@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 
-	"tertulia/internal/fakenode"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/messages"
 )

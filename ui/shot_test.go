@@ -12,8 +12,8 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"

@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/invites"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/welcome"
 )

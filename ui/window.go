@@ -17,7 +17,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/files"

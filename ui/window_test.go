@@ -10,8 +10,8 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
 

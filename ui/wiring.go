@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/archive"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/composer"

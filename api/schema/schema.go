@@ -10,7 +10,7 @@ import (
 
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
-	"tertulia/internal/words"
+	"tertulia/internal/locale/words"
 )
 
 // Message returns m as the service sends it.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/received"
+	"tertulia/internal/file/savefile"
 )
 
 // Node has the messages and their files.
@@ -23,7 +23,7 @@ func Beside(export string) string { return strings.TrimSuffix(export, filepath.E
 
 // Name returns what the file of a message is called in the folder: the id of the message, then its own name.
 func Name(m *chat.Message) string {
-	return received.Name(strings.NewReplacer("/", "-", `\`, "-").Replace(m.ID + "_" + m.File.Name))
+	return savefile.Name(strings.NewReplacer("/", "-", `\`, "-").Replace(m.ID + "_" + m.File.Name))
 }
 
 // Save writes the files of a room's final messages into dir, with tentative those of all messages. It makes dir when it
@@ -90,7 +90,7 @@ func save(ctx context.Context, n Node, m *chat.Message, dir string) error {
 		return err
 	}
 	defer os.Remove(f.Name()) // if it is still there
-	if err := received.Write(f, func(w io.Writer) error { return n.ReadFile(ctx, m.RoomID, m.ID, w) }); err != nil {
+	if err := savefile.Write(f, func(w io.Writer) error { return n.ReadFile(ctx, m.RoomID, m.ID, w) }); err != nil {
 		return err
 	}
 	return os.Rename(f.Name(), filepath.Join(dir, Name(m)))

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/received/receivedtest"
+	"tertulia/internal/file/savefile/savefiletest"
 )
 
 // oneFile is a node with one message, whose file has this name.
@@ -27,7 +27,7 @@ func TestTheFilesOfAnExportAreMarkedAndHaveSafeNames(t *testing.T) {
 	if saved, _, err := Save(t.Context(), oneFile("../a:b.lnk"), "lobby", false, dir); saved != 1 || err != nil {
 		t.Fatalf("Save = %d, %v", saved, err)
 	}
-	receivedtest.WantMark(t, filepath.Join(dir, "ana-1_..-a_b.lnk.download"))
+	savefiletest.WantMark(t, filepath.Join(dir, "ana-1_..-a_b.lnk.download"))
 }
 
 // deleting is a node at which the message "deleted" was deleted during an export.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 )
 
 // verb is a field that opens a card, and has its title, or makes a move, and has the id of its card.

@@ -6,7 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/weblink"
-	"tertulia/internal/fold"
+	"tertulia/internal/text/fold"
 )
 
 // Matches reports whether m has the words, the time and the content that q asks for.

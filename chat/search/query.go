@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/typed"
+	"tertulia/internal/text/userinput"
 )
 
 var (
@@ -42,7 +42,7 @@ func Parse(q *chat.SearchQuery, line string, now time.Time) error {
 func dayEnd(line string, from, to int, now time.Time) int {
 	const moreWords = 4
 	for _, word := range slices.Backward(nextWord.FindAllStringIndex(line[to:], moreWords)) {
-		if _, err := typed.Day(line[from:to+word[1]], now); err == nil {
+		if _, err := userinput.Day(line[from:to+word[1]], now); err == nil {
 			return to + word[1]
 		}
 	}
@@ -60,7 +60,7 @@ func Filter(q *chat.SearchQuery, name, value string, now time.Time) error {
 		q.Has = chat.Content(value)
 		return q.Has.Check()
 	}
-	day, err := typed.Day(value, now)
+	day, err := userinput.Day(value, now)
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func Filter(q *chat.SearchQuery, name, value string, now time.Time) error {
 		q.Since = day
 	}
 	if name != "since" {
-		q.Until = typed.NextDay(day)
+		q.Until = userinput.NextDay(day)
 	}
 	return nil
 }

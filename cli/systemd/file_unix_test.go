@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"testing"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestTheServiceGetsWhatRootMadeInItsDirectoryAndNothingElse(t *testing.T) {

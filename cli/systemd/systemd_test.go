@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestLinesOfTheLogHaveTheirPriority(t *testing.T) {

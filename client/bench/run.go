@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"tertulia/chat"
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/sendretry"
 )
 
 // The time of a run in which the leader dies.
@@ -97,7 +97,7 @@ func (g *group) write(ctx context.Context, run int, l load, writers []*user) (d 
 // killLeader kills the leader after a while, and starts it again later. A room in the
 // order lamport has a member that moves it from epoch to epoch: then that one dies.
 func (g *group) killLeader(ctx context.Context) (*death, error) {
-	if !sending.Wait(ctx, steadyTime) {
+	if !sendretry.Wait(ctx, steadyTime) {
 		return nil, ctx.Err()
 	}
 	rooms, err := g.rooms(ctx)
@@ -110,14 +110,14 @@ func (g *group) killLeader(ctx context.Context) (*death, error) {
 	}
 	d := &death{node: g.nodes[i], at: time.Now()}
 	d.node.kill()
-	if !sending.Wait(ctx, deadTime) {
+	if !sendretry.Wait(ctx, deadTime) {
 		return nil, ctx.Err()
 	}
 	if _, err := g.start(ctx, d.node); err != nil {
 		return nil, err
 	}
 	d.back = time.Now()
-	sending.Wait(ctx, steadyTime)
+	sendretry.Wait(ctx, steadyTime)
 	return d, ctx.Err()
 }
 

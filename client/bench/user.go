@@ -8,7 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/sendretry"
 )
 
 const (
@@ -61,7 +61,7 @@ func (u *user) listen(ctx context.Context) error {
 		u.stream.Close()
 		err := u.stream.Err()
 		for err != nil {
-			if !chat.Temporary(err) || !sending.Wait(ctx, retryPause) {
+			if !chat.Temporary(err) || !sendretry.Wait(ctx, retryPause) {
 				return err
 			}
 			err = u.attach(ctx)
@@ -116,7 +116,7 @@ func (u *user) send(ctx context.Context, text string) error {
 	defer cancel()
 	for {
 		_, err := u.node.client.Send(ctx, chat.Draft{Room: chat.DefaultRoom, Username: u.name, Text: text, ClientID: text})
-		if !chat.Temporary(err) || !sending.Wait(ctx, retryPause) {
+		if !chat.Temporary(err) || !sendretry.Wait(ctx, retryPause) {
 			return cause(ctx, err)
 		}
 	}

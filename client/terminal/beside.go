@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/sendretry"
 )
 
 // goBeside finishes a line while later lines go on. work must not touch the state of s; the function that it
@@ -48,7 +48,7 @@ func (s *session) commandSent(in input, d chat.Draft, sent chat.Sent) {
 	}
 	in.transfer, d.ClientID = nil, sent.ClientID
 	s.goBeside(in, func() (show func(), err error) {
-		sending.Retry(s.ctx, minPause, roomPoll, func() bool {
+		sendretry.Retry(s.ctx, minPause, roomPoll, func() bool {
 			id, _ := s.finalID(d, sent.ID) // after an error it asks again
 			return id == ""
 		})

@@ -13,8 +13,8 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/client"
 	"tertulia/client/terminal/cards"
-	"tertulia/internal/card"
-	"tertulia/internal/sending"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/remote/sendretry"
 )
 
 const (
@@ -63,8 +63,8 @@ func (r *cardReader) read() {
 	r.spawn(func() {
 		var found []chat.Card
 		var err error
-		sending.Wait(r.ctx, pause)
-		sending.Retry(r.ctx, minPause, maxPause, func() bool {
+		sendretry.Wait(r.ctx, pause)
+		sendretry.Retry(r.ctx, minPause, maxPause, func() bool {
 			found, err = r.node.Cards(r.ctx, q)
 			return chat.Temporary(err)
 		})

@@ -6,7 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/sendretry"
 )
 
 // CauseWords says in one line why a room does not get on, and what to do. warnings are those of a chat.View. It is ""
@@ -47,7 +47,7 @@ func (k *stuck) explainLater() {
 	k.asking = true
 	waits, id := k.newest, k.room
 	k.spawn(func() {
-		sending.Wait(k.ctx, stallAfter)
+		sendretry.Wait(k.ctx, stallAfter)
 		cause := k.askCause(id)
 		k.post(k.ctx, func() {
 			k.asking = false

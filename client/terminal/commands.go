@@ -9,7 +9,7 @@ import (
 	"tertulia/chat/search"
 	"tertulia/client"
 	"tertulia/client/terminal/cards"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
 )
 
 const (

@@ -12,9 +12,9 @@ import (
 	"tertulia/chat/emoji/catalog"
 	"tertulia/client"
 	"tertulia/client/terminal/internal/lineedit"
-	"tertulia/internal/fold"
-	"tertulia/internal/sending"
-	"tertulia/internal/words"
+	"tertulia/internal/locale/words"
+	"tertulia/internal/remote/sendretry"
+	"tertulia/internal/text/fold"
 )
 
 const (
@@ -206,7 +206,7 @@ func (c *console) refreshTicks() {
 	c.refreshing, c.stale = true, false
 	room := c.room.ID
 	c.spawn(func() {
-		sending.Wait(c.ctx, tickPause)                                              // one request for all changes of this time
+		sendretry.Wait(c.ctx, tickPause)                                            // one request for all changes of this time
 		page, _ := c.node.Page(c.ctx, chat.PageQuery{Room: room, Limit: tickLines}) // after an error the next change asks again
 		readers, _ := c.node.Readers(c.ctx, room)
 		c.post(c.ctx, func() {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"tertulia/chat"
-	"tertulia/internal/words"
+	"tertulia/internal/locale/words"
 )
 
 // RequestWords says that somebody asks for the direct conversation with the id room, and how to answer.

@@ -18,9 +18,9 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/chat/picture"
 	"tertulia/client"
-	"tertulia/internal/received"
-	"tertulia/internal/sending"
-	"tertulia/internal/userfile"
+	"tertulia/internal/file/savefile"
+	"tertulia/internal/file/userfile"
+	"tertulia/internal/remote/sendretry"
 )
 
 // fileLine says where the file of a message is now.
@@ -130,7 +130,7 @@ func (t *transfers) get(in input, room chat.Room) (show func(), err error) {
 	if now, _ := t.node.Room(t.ctx, room.ID); now.Online > 1 { // the first piece may be on its way
 		in.transfer.expect(t.silence)
 	}
-	sending.Retry(t.ctx, minPause, maxPause, func() bool {
+	sendretry.Retry(t.ctx, minPause, maxPause, func() bool {
 		show, err = t.saveFile(in, room, begun)
 		return chat.Temporary(err) && !errors.Is(err, client.ErrOver)
 	})
@@ -156,10 +156,10 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 		return nil, chat.Errorf(chat.CodeNotFound, "No file comes with this message.")
 	}
 	if path = in.path(strings.TrimSpace(path)); path == "" {
-		path = received.Name(f.Name)
+		path = savefile.Name(f.Name)
 	}
 	if there, err := os.Stat(path); err == nil && there.IsDir() {
-		path = filepath.Join(path, received.Name(f.Name))
+		path = filepath.Join(path, savefile.Name(f.Name))
 	}
 	message := cmp.Or(in.number, id)
 	if err := vacant(path, message); err != nil {
@@ -171,7 +171,7 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 	}
 	begun()
 	stop := t.followFile(room.ID, id, f.Here, t.meter(in))
-	err = received.Write(to, func(w io.Writer) error {
+	err = savefile.Write(to, func(w io.Writer) error {
 		return t.node.ReadFile(t.ctx, room.ID, id, io.MultiWriter(w, t.meter(in)))
 	})
 	stop()

@@ -6,7 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
 )
 
 // GrantLine is an attach link or a token as JSON.

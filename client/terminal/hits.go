@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"tertulia/chat/search"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // These leave other attributes as they are.

@@ -13,7 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 )
 
 // maxLineBytes limits a line of input. A message of chat.MaxTextBytes fits as JSON,

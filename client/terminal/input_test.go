@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"tertulia/internal/charset/charsettest"
+	"tertulia/internal/text/charset/charsettest"
 )
 
 // linesOf returns the texts in an input, or what is wrong in their place.

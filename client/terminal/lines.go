@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/words"
+	"tertulia/internal/locale/words"
 )
 
 // Rooms, members and invites as JSON (…Line) and on one line for people (…Words), for

@@ -6,7 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/sendretry"
 )
 
 const maxReaders = 10_000 // entries of listener.readers
@@ -87,7 +87,7 @@ func (l *listener) listen(ctx context.Context, room chat.Room, a client.Attach) 
 		if !l.post(ctx, lost) {
 			return
 		}
-		sending.Wait(ctx, pause)
+		sendretry.Wait(ctx, pause)
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/sendretry"
 )
 
 // loop lets other goroutines hand work to the one that owns the state of a conversation.
@@ -49,7 +49,7 @@ func (l *loop) post(ctx context.Context, f func()) bool {
 // after makes run call f after d.
 func (l *loop) after(d time.Duration, f func()) {
 	l.spawn(func() {
-		sending.Wait(l.ctx, d)
+		sendretry.Wait(l.ctx, d)
 		l.post(l.ctx, f)
 	})
 }

@@ -6,10 +6,10 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
-	"tertulia/internal/markup"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
 )
 
 // Message writes one line of a room's history.

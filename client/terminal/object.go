@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 )
 
 // objectPause limits the wait for the next line of an object, so that a program gets an answer to a stray {.

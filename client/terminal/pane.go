@@ -10,8 +10,8 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/emoji"
 	"tertulia/chat/jsonline"
-	"tertulia/internal/markup"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/markup"
 )
 
 // lastNumber is the highest number of a message; the next one has 1 again.

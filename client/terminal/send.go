@@ -11,7 +11,7 @@ import (
 	"tertulia/chat"
 	"tertulia/client"
 	"tertulia/client/terminal/cards"
-	"tertulia/internal/sending"
+	"tertulia/internal/remote/sendretry"
 )
 
 const (
@@ -69,7 +69,7 @@ func (s *session) take(in input) {
 		}
 	}
 	if in.command == "" && in.kind == "" && in.card == nil && s.console != nil {
-		m := sending.Tentative(d)
+		m := sendretry.Tentative(d)
 		m.Sender, m.SenderID = s.own.name, s.own.personID
 		s.print.pane.add(m)
 	}
@@ -134,14 +134,14 @@ func (s *session) sendNext() {
 	for i := 0; i < len(s.queue) && s.queue[i].command == ""; i++ {
 		drafts = append(drafts, s.draft(s.queue[i], room))
 	}
-	drafts = sending.Batch(drafts)
+	drafts = sendretry.Batch(drafts)
 	s.sending, s.queue = s.queue[:len(drafts)], s.queue[len(drafts):]
 	for _, in := range s.sending {
 		s.awaited = in.clientID
 		s.own.add(in, room)
 	}
 	s.spawn(func() {
-		sending.Retry(s.ctx, minPause, maxPause, func() bool {
+		sendretry.Retry(s.ctx, minPause, maxPause, func() bool {
 			drafts = drafts[s.send(drafts, room):]
 			return len(drafts) > 0
 		})
@@ -182,7 +182,7 @@ func (s *session) send(drafts []chat.Draft, room chat.Room) int {
 // finalID returns the id under which d is final already, or "". Its final line may have
 // been printed long before this conversation.
 func (s *session) finalID(d chat.Draft, id string) (string, error) {
-	near, err := sending.Around(s.ctx, s.node, d, id, 3)
+	near, err := sendretry.Around(s.ctx, s.node, d, id, 3)
 	if chat.Temporary(err) {
 		return "", err
 	}

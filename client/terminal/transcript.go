@@ -6,7 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
-	"tertulia/internal/transcript"
+	"tertulia/internal/convert/transcript"
 )
 
 // Transcript writes the history of a room for people to keep, in the words of the terminal: as plain

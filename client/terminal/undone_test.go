@@ -17,7 +17,7 @@ import (
 	"tertulia/chat"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/received/receivedtest"
+	"tertulia/internal/file/savefile/savefiletest"
 )
 
 // shortWait is a Config.Wait that a test outlasts. It only begins once the conversation is attached.
@@ -105,7 +105,7 @@ func TestAGetOutlastsTheWaitWhilePiecesArrive(t *testing.T) {
 		if got, _ := os.ReadFile("plan.pdf"); err != nil || string(got) != "n2/1" {
 			t.Errorf("%s: saved %q, %v", line, got, err)
 		}
-		receivedtest.WantMark(t, "plan.pdf")
+		savefiletest.WantMark(t, "plan.pdf")
 		os.Remove("plan.pdf")
 	}
 }

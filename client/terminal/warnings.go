@@ -6,7 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/words"
+	"tertulia/internal/locale/words"
 )
 
 // WarningWords says what is wrong, and what to do about it.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/words"
+	"tertulia/internal/locale/words"
 )
 
 // Facts become English sentences here. The window has its own, in each language.

@@ -1,8 +1,8 @@
 package locale
 
 import (
-	"tertulia/internal/markup"
-	"tertulia/internal/words"
+	"tertulia/internal/locale/words"
+	"tertulia/internal/text/markup"
 )
 
 // Explain says what went wrong, and what to do or "". Both are safe to show.

@@ -7,8 +7,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/markup"
 )
 
 // maxNamed is how many persons a sentence names; it counts the others.

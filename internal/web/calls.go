@@ -8,7 +8,7 @@ import (
 	"tertulia/chat/search"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/internal/web/reader"
 	"tertulia/internal/web/view"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
-	"tertulia/internal/cardview"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/view/cardview"
 	"tertulia/internal/web/sealed"
 	"tertulia/internal/web/view"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/internal/web/view"
 	"tertulia/internal/web/webtest"
 )

@@ -11,11 +11,11 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/internal/web/page"
 	"tertulia/internal/web/sealed"
-	"tertulia/internal/zone"
 )
 
 // Limits of what a page says.

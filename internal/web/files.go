@@ -11,7 +11,7 @@ import (
 	"tertulia/chat/picture"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/internal/web/sealed"
 )
 

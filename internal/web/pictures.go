@@ -11,7 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 // Limits of pictures for pages.

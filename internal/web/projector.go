@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
 	"tertulia/internal/web/sealed"
 	"tertulia/internal/web/view"
 )

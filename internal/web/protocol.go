@@ -2,7 +2,7 @@ package web
 
 import (
 	"tertulia/chat"
-	"tertulia/internal/cardview"
+	"tertulia/internal/view/cardview"
 	"tertulia/internal/web/view"
 )
 

@@ -11,7 +11,7 @@ import (
 	"regexp"
 
 	"tertulia/chat"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 )
 
 // Limits of a file, in bytes. The longest text, with every byte escaped, and the largest run are far below maxString.

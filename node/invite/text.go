@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"tertulia/chat"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
 	"tertulia/ordering"
 )
 

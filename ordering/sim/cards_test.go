@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/ordering"
 	"tertulia/ordering/linear"
 	"tertulia/ordering/room"

@@ -13,7 +13,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/userfile"
+	"tertulia/internal/file/userfile"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 	"tertulia/storage/files"

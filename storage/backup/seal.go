@@ -13,7 +13,7 @@ import (
 	"filippo.io/age"
 
 	"tertulia/chat"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 )

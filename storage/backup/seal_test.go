@@ -10,7 +10,7 @@ import (
 	"filippo.io/age"
 
 	"tertulia/chat"
-	"tertulia/internal/charset/charsettest"
+	"tertulia/internal/text/charset/charsettest"
 )
 
 func nothing(io.Writer) error { return nil }

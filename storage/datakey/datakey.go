@@ -21,7 +21,7 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 
 	"tertulia/chat"
-	"tertulia/internal/bounded"
+	"tertulia/internal/file/bounded"
 )
 
 // Key encrypts the files of a data directory.

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"tertulia/chat"
-	"tertulia/internal/charset/charsettest"
+	"tertulia/internal/text/charset/charsettest"
 )
 
 // ofBytes returns what version 0.2.0 made a lock with.

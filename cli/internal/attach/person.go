@@ -14,7 +14,7 @@ import (
 	"github.com/natefinch/atomic"
 
 	"tertulia/chat"
-	"tertulia/internal/bounded"
+	"tertulia/internal/file/bounded"
 	"tertulia/node/invite"
 	"tertulia/p2p"
 )

@@ -6,10 +6,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"tertulia/internal/typed"
+	"tertulia/internal/text/userinput"
 )
 
-// DurationFlag adds a flag for a length of time, in any spelling that [typed.Duration] reads.
+// DurationFlag adds a flag for a length of time, in any spelling that [userinput.Duration] reads.
 func DurationFlag(cmd *cobra.Command, p *time.Duration, name string, value time.Duration, usage string) {
 	*p = value
 	cmd.Flags().Var((*duration)(p), name, usage)
@@ -21,7 +21,7 @@ func (v *duration) String() string { return time.Duration(*v).String() }
 func (v *duration) Type() string   { return "duration" }
 
 func (v *duration) Set(text string) error {
-	d, err := typed.Duration(text)
+	d, err := userinput.Duration(text)
 	*v = duration(d)
 	return err
 }
@@ -52,7 +52,7 @@ func (v *durations) Set(texts string) error {
 		*v.all, v.given = nil, true
 	}
 	for text := range strings.SplitSeq(texts, ",") {
-		d, err := typed.Duration(text)
+		d, err := userinput.Duration(text)
 		if err != nil {
 			return err
 		}

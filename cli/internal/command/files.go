@@ -16,8 +16,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/cli/systemd"
-	"tertulia/internal/bounded"
-	"tertulia/internal/charset"
+	"tertulia/internal/file/bounded"
+	"tertulia/internal/text/charset"
 	"tertulia/storage"
 )
 

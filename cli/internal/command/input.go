@@ -14,7 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"tertulia/chat"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 	"tertulia/storage/datakey"
 )
 

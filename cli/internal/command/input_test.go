@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"tertulia/chat"
-	"tertulia/internal/charset/charsettest"
+	"tertulia/internal/text/charset/charsettest"
 	"tertulia/storage/datakey"
 )
 

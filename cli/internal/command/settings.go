@@ -16,7 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"tertulia/chat"
-	"tertulia/internal/typed"
+	"tertulia/internal/text/userinput"
 )
 
 // maxConfigBytes limits the file of --config.
@@ -132,7 +132,7 @@ func checkPaths(flag *pflag.Flag, values []string) error {
 func set(flags *pflag.FlagSet, name, source string, values []string) error {
 	for _, value := range values {
 		if err := flags.Set(name, value); err != nil {
-			if two, ok := errors.AsType[typed.AmbiguousError](err); ok {
+			if two, ok := errors.AsType[userinput.AmbiguousError](err); ok {
 				return two
 			}
 			return &chat.Error{

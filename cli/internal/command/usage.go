@@ -9,7 +9,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
-	"tertulia/internal/typed"
+	"tertulia/internal/text/userinput"
 )
 
 // Wrong usage is answered with a sentence that names the mistake, and a hint that says
@@ -104,7 +104,7 @@ func flagMistake(cmd *cobra.Command, err error) error {
 			WithHint("Write: --%s %s", bare.GetFlag().Name, name)
 	}
 	if bad, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
-		if two, ok := errors.AsType[typed.AmbiguousError](err); ok {
+		if two, ok := errors.AsType[userinput.AmbiguousError](err); ok {
 			return two
 		}
 		return chat.Errorf(chat.CodeInvalid, "--%s cannot be %q.", bad.GetFlag().Name, bad.GetValue()).

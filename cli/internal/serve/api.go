@@ -21,7 +21,7 @@ import (
 	"tertulia/api"
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
-	"tertulia/internal/charset"
+	"tertulia/internal/text/charset"
 	"tertulia/storage"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestAnAPIThatFindsTheDiskFullSaysSo(t *testing.T) {

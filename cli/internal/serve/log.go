@@ -13,7 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/cli/systemd"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
 )
 
 // newLogger returns a logger of human text. spec is a level, or a list of

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/charset/charsettest"
+	"tertulia/internal/text/charset/charsettest"
 	"tertulia/node/invite"
 )
 

@@ -16,7 +16,7 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/cli/internal/command"
 	"tertulia/client/bench"
-	"tertulia/internal/userfile"
+	"tertulia/internal/file/userfile"
 )
 
 // benchFlags are the flags of `tertulia bench`.

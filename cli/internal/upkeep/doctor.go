@@ -21,7 +21,7 @@ import (
 	"tertulia/cli/internal/reach"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/userfile"
+	"tertulia/internal/file/userfile"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
 )

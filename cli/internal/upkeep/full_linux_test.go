@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/testenv"
+	"tertulia/internal/testing/testenv"
 )
 
 func TestTheDoctorFindsLittleSpaceWhereTheNodeWarnsOfIt(t *testing.T) {

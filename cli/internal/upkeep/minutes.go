@@ -14,7 +14,7 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/cli/internal/command"
 	"tertulia/client/terminal"
-	"tertulia/internal/minutes"
+	"tertulia/internal/meeting/minutes"
 )
 
 // isMinutes reports whether a file is a page of minutes, from its size and its beginning. It leaves a file that cannot

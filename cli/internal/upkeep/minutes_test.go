@@ -11,7 +11,7 @@ import (
 )
 
 func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
-	const signed, unsigned = "../../../internal/minutes/testdata/v1.en.html", "../../../internal/minutes/testdata/v1.pt-BR.html"
+	const signed, unsigned = "../../../internal/meeting/minutes/testdata/v1.en.html", "../../../internal/meeting/minutes/testdata/v1.pt-BR.html"
 	page, err := os.ReadFile(signed)
 	changed := filepath.Join(t.TempDir(), "changed.html")
 	if err != nil || os.WriteFile(changed, bytes.Replace(page, []byte("costs 900"), []byte("costs 100"), 1), 0o600) != nil {
@@ -35,7 +35,7 @@ func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
 		{[]string{unsigned}, 0, "Nobody has signed them."},
 		{[]string{changed}, command.ExitFailed, ", message 12: It says"},
 		{[]string{changed, "--json"}, command.ExitFailed, `{"sound":false,"line":`},
-		{[]string{"../../../internal/minutes/testdata/v2.en.html", "--json"}, 0, `"majority":"simple","author":{"name":"Eve"`},
+		{[]string{"../../../internal/meeting/minutes/testdata/v2.en.html", "--json"}, 0, `"majority":"simple","author":{"name":"Eve"`},
 		{[]string{huge}, command.ExitFailed, "is larger than"},
 		{[]string{printed}, command.ExitFailed, "Ask for the .html file"},
 		{[]string{signed, changed}, command.ExitUsage, "checked by themselves"},

@@ -19,8 +19,8 @@ import (
 	"tertulia/cli/systemd"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/bounded"
-	"tertulia/internal/userfile"
+	"tertulia/internal/file/bounded"
+	"tertulia/internal/file/userfile"
 )
 
 // serviceFlags say which unit is meant, and what it starts.

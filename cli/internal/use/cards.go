@@ -14,7 +14,7 @@ import (
 	"tertulia/client"
 	"tertulia/client/terminal"
 	"tertulia/client/terminal/cards"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 )
 
 func cardsCommand(env command.Env) *cobra.Command {

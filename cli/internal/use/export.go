@@ -21,8 +21,8 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/transcript"
-	"tertulia/internal/userfile"
+	"tertulia/internal/convert/transcript"
+	"tertulia/internal/file/userfile"
 )
 
 func exportCommand(env command.Env) *cobra.Command {

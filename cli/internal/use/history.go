@@ -15,7 +15,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/transcript"
+	"tertulia/internal/convert/transcript"
 )
 
 func historyCommand(env command.Env) *cobra.Command {

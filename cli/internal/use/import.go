@@ -14,7 +14,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/client/terminal"
-	"tertulia/internal/chatexport"
+	"tertulia/internal/convert/chatexport"
 )
 
 // importedDay is how a day is written that must not be misread.

@@ -10,7 +10,7 @@ import (
 
 	"tertulia/api/apitest"
 	"tertulia/cli/internal/command"
-	"tertulia/internal/chatexport"
+	"tertulia/internal/convert/chatexport"
 )
 
 func TestImportSaysWhatItTookAndWhatItLacks(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/typed"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/userinput"
 )
 
 func inviteCommand(env command.Env) *cobra.Command {
@@ -93,7 +93,7 @@ func lengthWords(d time.Duration) string {
 	for _, unit := range []struct {
 		name   string
 		length time.Duration
-	}{{"day", typed.DayLength}, {"hour", time.Hour}, {"minute", time.Minute}, {"second", time.Second}} {
+	}{{"day", userinput.DayLength}, {"hour", time.Hour}, {"minute", time.Minute}, {"second", time.Second}} {
 		if n := int(d / unit.length); n > 0 {
 			words = append(words, command.Count(n, unit.name))
 		}
@@ -107,10 +107,10 @@ type lifetime time.Duration
 
 // Set parses s. 0 means that the invite never expires.
 func (l *lifetime) Set(s string) error {
-	if typed.Forever(s) {
+	if userinput.Forever(s) {
 		s = "0"
 	}
-	d, err := typed.Duration(s)
+	d, err := userinput.Duration(s)
 	switch {
 	case err != nil:
 		return err

@@ -13,7 +13,7 @@ import (
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
 	"tertulia/client"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 func roomLeaveCommand(env command.Env) *cobra.Command {

@@ -13,7 +13,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/typed"
+	"tertulia/internal/text/userinput"
 )
 
 // The commands for the owner of a mailbox.
@@ -314,7 +314,7 @@ func parseLimits(given func(flag string) bool, quota string, days int) (l chat.M
 		l.FileDays = cmp.Or(days, -1)
 	}
 	if given("quota") {
-		if l.Bytes, err = typed.Size(quota); err != nil || l.Bytes <= 0 {
+		if l.Bytes, err = userinput.Size(quota); err != nil || l.Bytes <= 0 {
 			err = chat.Errorf(chat.CodeInvalid, "--quota cannot be %q.", quota).WithHint("It takes a size above 0, as 500MB or 2GB.")
 		}
 	}

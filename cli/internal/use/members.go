@@ -13,8 +13,8 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
+	"tertulia/internal/view/cardview"
 )
 
 func membersCommand(env command.Env) *cobra.Command {

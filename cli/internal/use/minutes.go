@@ -15,8 +15,8 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
+	"tertulia/internal/view/cardview"
 )
 
 func minutesCommand(env command.Env) *cobra.Command {

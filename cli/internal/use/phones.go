@@ -18,7 +18,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
 )
 
 const wifiAdvice = "Scan it with the Camera app of a phone on the same Wi-Fi. If that has no internet, stay connected and turn mobile data off."

@@ -13,7 +13,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
 )
 
 func devicesCommand(env command.Env) *cobra.Command {

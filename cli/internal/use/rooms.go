@@ -16,7 +16,7 @@ import (
 	"tertulia/cli/internal/reach"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/words"
+	"tertulia/internal/locale/words"
 )
 
 func roomsCommand(env command.Env) *cobra.Command {

@@ -15,7 +15,7 @@ import (
 	"tertulia/cli/internal/command"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/typed"
+	"tertulia/internal/text/userinput"
 )
 
 func spaceCommand(env command.Env) *cobra.Command {
@@ -126,7 +126,7 @@ it has sent, and those that no member that is online has.`,
 		if l.Days, err = parseKeep(args[0]); err != nil {
 			return err
 		}
-		if l.Bytes, err = typed.Size(args[1]); err != nil {
+		if l.Bytes, err = userinput.Size(args[1]); err != nil {
 			return err
 		}
 		cleared, err := c.SetFileLimits(ctx, l)
@@ -188,21 +188,21 @@ their texts.`,
 
 // parseKeep reads a time in whole days. 0 stands for ever.
 func parseKeep(text string) (days int, err error) {
-	if typed.Forever(text) {
+	if userinput.Forever(text) {
 		return 0, nil
 	}
 	const hint = "Write 90d, 6w, 6 months, 1y or forever."
-	d, err := typed.Duration(text)
-	if _, two := errors.AsType[typed.AmbiguousError](err); two {
+	d, err := userinput.Duration(text)
+	if _, two := errors.AsType[userinput.AmbiguousError](err); two {
 		return 0, err
 	}
 	switch {
 	case d <= 0:
 		return 0, chat.Errorf(chat.CodeInvalid, "%q is no length of time.", text).WithHint(hint)
-	case d%typed.DayLength != 0:
+	case d%userinput.DayLength != 0:
 		return 0, chat.Errorf(chat.CodeInvalid, "%q is %s, but this counts in whole days.", text, lengthWords(d)).WithHint(hint)
 	}
-	return int(d / typed.DayLength), nil
+	return int(d / userinput.DayLength), nil
 }
 
 func roomFetchCommand(env command.Env) *cobra.Command {
@@ -220,7 +220,7 @@ command says what it is now.`,
 			return err
 		}
 		if len(args) > 0 {
-			size, err := typed.Size(args[0])
+			size, err := userinput.Size(args[0])
 			if err != nil {
 				return err
 			}

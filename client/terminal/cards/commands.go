@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
-	"tertulia/internal/fold"
-	"tertulia/internal/typed"
+	"tertulia/internal/text/fold"
+	"tertulia/internal/text/userinput"
+	"tertulia/internal/view/cardview"
 )
 
 // Command opens a card, makes a move on one, or shows cards.
@@ -229,7 +229,7 @@ func setSwitch(s *chat.CardSpec, word string) (err error) {
 		s.Answer, err = numbersIn(value)
 		return err
 	case name == "--closes-in":
-		d, err := typed.Duration(value)
+		d, err := userinput.Duration(value)
 		s.Until = time.Now().Add(d)
 		return err
 	case name == "--quorum":
@@ -327,7 +327,7 @@ func errNotListed(argument string) error {
 }
 
 func seconds(m *chat.Move, _ *chat.Card, _ numbers, argument string) error {
-	d, err := typed.Duration(argument)
+	d, err := userinput.Duration(argument)
 	m.Seconds = int(d.Seconds())
 	return err
 }

@@ -8,7 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
-	"tertulia/internal/cardview"
+	"tertulia/internal/view/cardview"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/view/cardview"
 )
 
 // numbers has the ids of a card's items, in the order of their numbers. An item keeps its number when the list

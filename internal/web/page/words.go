@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/cardview"
 )
 
 var blank = regexp.MustCompile(`\{\{\.(\w+)\}\}`)

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 // Limits of an audience.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
-	"tertulia/internal/present"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 )
 
 // movePause is how long changes are gathered while a card is open, unless a message comes or a card closes.

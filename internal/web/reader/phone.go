@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 // newestMessages is how many messages all phones of a room share, to count what is unread. Only a phone that

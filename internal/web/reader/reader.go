@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
-	"tertulia/internal/present"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 )
 
 // Own is the node as its own person sees it on a page.

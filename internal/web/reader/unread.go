@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 )
 
 // maxMentions is how many unread mentions are named.

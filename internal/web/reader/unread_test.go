@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 // Messages come in bursts, become final later, and are read now and then.

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 )
 
 // Docked has the cards that stay within reach, the newest first.

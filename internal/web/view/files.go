@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 )
 
 // File is the file of a row.

@@ -8,8 +8,8 @@ import (
 	"tertulia/chat/search"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 )
 
 // How much of a text a hit shows, in bytes.

@@ -6,11 +6,11 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/weblink"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 )
 
 // foldBytes is how much of a long message is sent before the reader asks for all.

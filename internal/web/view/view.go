@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/face"
 	"tertulia/internal/locale"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/monogram"
+	"tertulia/internal/view/present"
 )
 
 const (
@@ -224,13 +224,13 @@ func (sc *Screen) unread(r *chat.Room) string {
 // roomFace has the usual colour, whichever room is open.
 func roomFace(s *present.Snapshot, r *chat.Room) Face {
 	f := FaceOf(s, present.RoomFace(r), r.Name)
-	f.Color = face.Color(present.RoomFace(r))
+	f.Color = monogram.Color(present.RoomFace(r))
 	return f
 }
 
 // FaceOf returns the face of a person in the open room.
 func FaceOf(s *present.Snapshot, id, name string) Face {
-	f := Face{Color: s.Seating().Color(id), Letter: face.Letter(name)}
+	f := Face{Color: s.Seating().Color(id), Letter: monogram.Letter(name)}
 	if i := slices.IndexFunc(s.View.Portraits, func(p chat.Portrait) bool { return p.Person == id }); i >= 0 {
 		f.Portrait = id + "." + strconv.FormatInt(s.View.Portraits[i].Version, 10)
 	}

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
+	"tertulia/internal/view/cardview"
 )
 
 func TestAResultStandsBeforeAnOpenPollForAMinuteOrUntilAnotherOpens(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
+	"tertulia/internal/view/cardview"
 )
 
 // Card returns a card as a row or the bar above the conversation has it, or nil.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
+	"tertulia/internal/view/cardview"
 	"tertulia/internal/web/view"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"

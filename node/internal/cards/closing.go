@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/replica"
 	"tertulia/storage"
 )

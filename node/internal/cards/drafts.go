@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"

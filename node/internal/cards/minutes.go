@@ -5,7 +5,7 @@ import (
 	"io"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/minutes"
 	"tertulia/node/internal/replica"
 	"tertulia/storage"

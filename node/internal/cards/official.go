@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/replica"
 	"tertulia/storage"
 )

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"

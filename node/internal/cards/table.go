@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/replica"

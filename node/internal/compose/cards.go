@@ -12,7 +12,7 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"

@@ -5,7 +5,7 @@ import (
 	"context"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/filecache"
 	"tertulia/ordering"
 )

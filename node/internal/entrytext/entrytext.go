@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat/picture"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/naming"
 	"tertulia/ordering"
 	"tertulia/storage"

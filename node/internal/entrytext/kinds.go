@@ -8,7 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	"tertulia/storage"

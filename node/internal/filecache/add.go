@@ -8,7 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/userfile"
+	"tertulia/internal/file/userfile"
 	"tertulia/node/internal/naming"
 	"tertulia/node/photo"
 	"tertulia/ordering"

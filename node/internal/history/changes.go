@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"

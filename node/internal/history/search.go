@@ -10,7 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/search"
-	"tertulia/internal/card"
+	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 	"tertulia/storage"

@@ -17,7 +17,7 @@ import (
 	"github.com/natefinch/atomic"
 
 	"tertulia/chat"
-	"tertulia/internal/bounded"
+	"tertulia/internal/file/bounded"
 	"tertulia/node/internal/naming"
 	"tertulia/ordering"
 	"tertulia/storage"

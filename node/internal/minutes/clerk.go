@@ -1,5 +1,5 @@
 // Package minutes chooses the stretch of minutes, and gathers their evidence from a room's history. What they say is
-// worked out by tertulia/internal/minutes.
+// worked out by tertulia/internal/meeting/minutes.
 package minutes
 
 import (
@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
-	"tertulia/internal/minutes"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/meeting/minutes"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/replica"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/card"
-	"tertulia/internal/minutes"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/meeting/minutes"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/roomkey"
 	"tertulia/ordering"

@@ -11,13 +11,13 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/lookalike"
-	"tertulia/internal/received"
+	"tertulia/internal/file/savefile"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 )
 
 // OfFile returns a name under which a file can be saved everywhere, and which reads as what it is.
-func OfFile(name string) string { return received.Name(name) }
+func OfFile(name string) string { return savefile.Name(name) }
 
 // Clean checks a name that somebody entered: NFC, 1 to 64 characters, no
 // controls. What it is opens the error's sentence.

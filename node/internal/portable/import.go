@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
-	"tertulia/internal/feed"
+	"tertulia/internal/convert/importstream"
 	"tertulia/node/archive"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/replica"
@@ -27,7 +27,7 @@ func (as *Archives) ImportFile(ctx context.Context, name string, file io.Reader)
 		return nil, 0, errImporting
 	}
 	defer as.importing.Unlock()
-	i := &importer{Archives: as, name: name, in: feed.NewReader(file)}
+	i := &importer{Archives: as, name: name, in: importstream.NewReader(file)}
 	r, err := i.run(ctx)
 	if err != nil {
 		i.giveUp()
@@ -41,7 +41,7 @@ func (as *Archives) ImportFile(ctx context.Context, name string, file io.Reader)
 // a draft, which takes the archive's place when it is whole. It holds a bounded number of lines.
 type importer struct {
 	*Archives
-	in   *feed.Reader
+	in   *importstream.Reader
 	name string
 
 	id      ordering.RoomID // of the archive, if it is a new one
@@ -88,13 +88,13 @@ func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Co
 	case first.Entry != nil:
 		key = entrytext.RoomOf(first.Entry).String()
 	case first.Conversation != "":
-		if key = "\x00" + first.Conversation; first.Node != feed.WhatsApp {
+		if key = "\x00" + first.Conversation; first.Node != importstream.WhatsApp {
 			take = i.merge
 		}
 	}
 	i.name = cmp.Or(first.Room, i.name)
 	i.id = sha256.Sum256([]byte("tertulia archive v1\x00" + cmp.Or(key, first.ID+first.Sender+first.Message)))
-	byKey := key != "" && first.Node != feed.WhatsApp || first.Entry != nil
+	byKey := key != "" && first.Node != importstream.WhatsApp || first.Entry != nil
 	for _, r := range i.rooms.Archives() {
 		if byKey && r.ID != i.id {
 			continue

@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"tertulia/node/internal/ration"
+	"tertulia/node/internal/fetchlimit"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
@@ -30,7 +30,7 @@ type Probe struct {
 	Views      *views
 	Joining    *joining
 	Requests   *requests
-	Served     *ration.Ration
+	Served     *fetchlimit.Ration
 
 	Core     func() *core.Core
 	Meta     *storage.Room

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/fetchlimit"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/partition"
-	"tertulia/node/internal/ration"
 	"tertulia/node/internal/receipts"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -37,21 +37,21 @@ const (
 // post to the inbox and read the view.
 type Room struct {
 	*shared
-	keys       *keys           // which room key seals (roomkeys.go)
-	lines      *lines          // how entries read, and who wrote them (lines.go)
-	pending    *pendingChanges // the order and the names that the creator asked for (pending.go)
-	outbox     *outbox         // what waits to be said (say.go)
-	transfers  *transfers      // what is fetched from peers (sharing.go)
-	strangers  *strangers      // what devices that do not share the room are shown (strangers.go, removal.go)
-	presence   *presence       // how far people have read, and who is writing (presence.go)
-	separation *separation     // parts of the room that talked separately (separation.go)
-	orphans    *orphans        // what only an older copy of the directory has (setback.go)
-	sharing    *sharing        // with whom the room is shared now (sharing.go)
-	views      *views          // what others may know of the room (views.go)
-	joining    *joining        // until the history is here (join.go)
-	requests   *requests       // newcomers that people decide about (newcomers.go)
-	served     *ration.Ration  // what members fetched (serve.go)
-	delivered  delivered       // which own messages others had before the start (delivered.go)
+	keys       *keys              // which room key seals (roomkeys.go)
+	lines      *lines             // how entries read, and who wrote them (lines.go)
+	pending    *pendingChanges    // the order and the names that the creator asked for (pending.go)
+	outbox     *outbox            // what waits to be said (say.go)
+	transfers  *transfers         // what is fetched from peers (sharing.go)
+	strangers  *strangers         // what devices that do not share the room are shown (strangers.go, removal.go)
+	presence   *presence          // how far people have read, and who is writing (presence.go)
+	separation *separation        // parts of the room that talked separately (separation.go)
+	orphans    *orphans           // what only an older copy of the directory has (setback.go)
+	sharing    *sharing           // with whom the room is shared now (sharing.go)
+	views      *views             // what others may know of the room (views.go)
+	joining    *joining           // until the history is here (join.go)
+	requests   *requests          // newcomers that people decide about (newcomers.go)
+	served     *fetchlimit.Ration // what members fetched (serve.go)
+	delivered  delivered          // which own messages others had before the start (delivered.go)
 
 	started atomic.Bool
 	again   chan struct{} // one place: look again at whom the room is shared with
@@ -109,7 +109,7 @@ func New(e *Env, meta storage.Room) *Room {
 			Vouched: make(map[ordering.DeviceKey]voucher),
 		},
 		presence: &presence{shared: s, Book: receipts.NewBook()}, separation: &separation{shared: s, Tracker: partition.NewTracker()},
-		served: &ration.Ration{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
+		served: &fetchlimit.Ration{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
 	}
 	s.whole = r
 	r.Deletes.Store(1)

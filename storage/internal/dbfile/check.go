@@ -13,7 +13,7 @@ import (
 	"github.com/ncruces/go-sqlite3"
 
 	"tertulia/chat"
-	"tertulia/internal/bounded"
+	"tertulia/internal/file/bounded"
 	"tertulia/storage/datakey"
 	"tertulia/storage/internal/datadir"
 )

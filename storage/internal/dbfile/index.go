@@ -8,7 +8,7 @@ import (
 
 	"tertulia/chat/search"
 	"tertulia/chat/weblink"
-	"tertulia/internal/fold"
+	"tertulia/internal/text/fold"
 	"tertulia/ordering"
 	"tertulia/storage/internal/packed"
 )

@@ -11,7 +11,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
-	"tertulia/internal/bounded"
+	"tertulia/internal/file/bounded"
 	"tertulia/ordering"
 	"tertulia/storage/datakey"
 	"tertulia/storage/internal/datadir"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"tertulia/internal/fold"
+	"tertulia/internal/text/fold"
 )
 
 // Tokens that are no words begin with a control character.

@@ -14,11 +14,11 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
-	"tertulia/internal/chatexport"
+	"tertulia/internal/convert/chatexport"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )

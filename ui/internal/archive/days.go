@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
 	"tertulia/ui/internal/kit"
 )
 

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
 )

@@ -15,11 +15,11 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/folder"
+	"tertulia/internal/convert/transcript"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
-	"tertulia/internal/transcript"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )

@@ -9,9 +9,9 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/cardview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
-	"tertulia/internal/cardview"
+	"tertulia/internal/view/cardview"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )

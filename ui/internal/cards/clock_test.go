@@ -12,9 +12,9 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
-	"tertulia/internal/present"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/sheetstest"
 )

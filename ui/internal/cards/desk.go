@@ -11,9 +11,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 	"tertulia/ui/internal/typeset"

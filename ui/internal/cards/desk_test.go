@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"tertulia/internal/card"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
-	"tertulia/internal/present"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/sheetstest"
 )

@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
+	"tertulia/internal/view/cardview"
 	"tertulia/ui/internal/sheetstest"
 )
 

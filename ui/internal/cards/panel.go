@@ -10,8 +10,8 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/cardview"
 	"tertulia/ui/internal/kit"
 )
 

@@ -5,8 +5,8 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/cardview"
 	"tertulia/ui/internal/kit"
 )
 

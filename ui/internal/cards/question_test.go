@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
+	"tertulia/internal/view/cardview"
 	"tertulia/ui/internal/sheetstest"
 )
 

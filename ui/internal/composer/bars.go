@@ -8,7 +8,7 @@ import (
 
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )

@@ -10,7 +10,7 @@ import (
 	"tertulia/chat/emoji"
 	"tertulia/chat/emoji/catalog"
 	"tertulia/chat/search"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // completion suggests people after "@" and emoji after ":" in the composer.

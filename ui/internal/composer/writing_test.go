@@ -15,7 +15,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )

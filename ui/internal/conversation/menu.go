@@ -8,10 +8,10 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/messages"

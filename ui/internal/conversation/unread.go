@@ -11,7 +11,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
 

@@ -11,7 +11,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
-	"tertulia/internal/received"
+	"tertulia/internal/file/savefile"
 )
 
 // download writes a file among the downloads of the person, under a name that no other has, and returns its path.
@@ -25,7 +25,7 @@ func download(f *chat.File, content func(io.Writer) error) (string, error) {
 	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
 		folder = home
 	}
-	name := received.Name(f.Name) // a node elsewhere could give any name
+	name := savefile.Name(f.Name) // a node elsewhere could give any name
 	end := filepath.Ext(name)
 	stem := name[:len(name)-len(end)]
 	sum := sync.OnceValue(func() []byte { return sumOf(content) })
@@ -47,7 +47,7 @@ func writeNew(path string, content func(io.Writer) error) error {
 	if err != nil {
 		return err
 	}
-	return received.Write(to, content)
+	return savefile.Write(to, content)
 }
 
 // sumOf returns the hash of some content, nil if it cannot be read.

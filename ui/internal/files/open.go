@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/file/savefile"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/received"
+	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 )
@@ -20,7 +20,7 @@ import (
 func (d *Downloads) openSaved(m *chat.Message) {
 	d.withSaved(m, func(path string) {
 		open := func() { d.handOver(d.Open, path, path, phrase.FileNoProgram) }
-		if !received.IsProgram(path) {
+		if !savefile.IsProgram(path) {
 			open()
 			return
 		}

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/file/savefile"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
-	"tertulia/internal/received"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheets"
@@ -73,7 +73,7 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 		tell(kit.Tr(phrase.FilesWait, locale.Args{"Name": markup.VisibleLine(name)}))
 		d.saveFile(f, all[i].File, d.Notice, func(err error) {
 			if err == nil {
-				if saved++; received.IsProgram(d.saved[f]) {
+				if saved++; savefile.IsProgram(d.saved[f]) {
 					where = phrase.FilesWhere
 				}
 			} else {
@@ -93,7 +93,7 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 }
 
 func (d *Downloads) saveFileAs(f pictures.FileRef, name string) {
-	d.AskFile(kit.Tr(phrase.FileSaveAs), warningIf(received.NamesProgram(name)), kit.Tr(phrase.Save), filepath.Join("~", received.Name(name)), sheets.WriteTrouble, func(path string, done func(error)) {
+	d.AskFile(kit.Tr(phrase.FileSaveAs), warningIf(savefile.NamesProgram(name)), kit.Tr(phrase.Save), filepath.Join("~", savefile.Name(name)), sheets.WriteTrouble, func(path string, done func(error)) {
 		d.writeFile(f, func(content func(io.Writer) error) (string, error) { return path, writeNew(path, content) }, d.Notice, done)
 	})
 }
@@ -125,7 +125,7 @@ func (d *Downloads) writeFile(f pictures.FileRef, write func(content func(io.Wri
 }
 
 func (d *Downloads) tellSaved(f pictures.FileRef, n *kit.Notice) {
-	n.Say(kit.Tr(phrase.FileSaved)+": "+markup.VisibleLine(kit.ToHome(d.saved[f]))+".", warningIf(received.IsProgram(d.saved[f])))
+	n.Say(kit.Tr(phrase.FileSaved)+": "+markup.VisibleLine(kit.ToHome(d.saved[f]))+".", warningIf(savefile.IsProgram(d.saved[f])))
 	said := n.Text.Segments[0]
 	post := d.Calls.Post
 	time.AfterFunc(savedNoticeTime, func() {

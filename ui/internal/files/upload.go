@@ -13,8 +13,8 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/userfile"
-	"tertulia/internal/zone"
+	"tertulia/internal/file/userfile"
+	"tertulia/internal/locale/zone"
 	"tertulia/ui/internal/pictures"
 )
 

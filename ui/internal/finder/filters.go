@@ -11,7 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )

@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"tertulia/chat"
-	"tertulia/internal/cardview"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )

@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"

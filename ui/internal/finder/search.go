@@ -10,9 +10,9 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/search"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
-	"tertulia/internal/typed"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/userinput"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
@@ -67,7 +67,7 @@ func (s *Search) parse(q chat.SearchQuery, line string) chat.SearchQuery {
 	if err == nil {
 		return q
 	}
-	if _, two := errors.AsType[typed.AmbiguousError](err); two {
+	if _, two := errors.AsType[userinput.AmbiguousError](err); two {
 		s.Notice.Fail(err)
 	}
 	return chat.SearchQuery{}

@@ -6,9 +6,9 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/widget"
 
-	"tertulia/internal/fold"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/fold"
 )
 
 // CardsAtOnce is how many cards a CardList shows at first, and how many more after each click.

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // DrawFacts draws words and, below, the facts; jump is called with the message

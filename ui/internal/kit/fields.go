@@ -12,7 +12,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
-	"tertulia/internal/face"
+	"tertulia/internal/view/monogram"
 	"tertulia/ui/internal/textedit"
 )
 
@@ -508,11 +508,11 @@ func Face(who, name string, x, y, size float32) []fyne.CanvasObject {
 
 // RoomFace is Face in a colour that does not depend on the open room.
 func RoomFace(who, name string, x, y, size float32) []fyne.CanvasObject {
-	return faceIn(AvatarColors[face.Color(who)], who, name, x, y, size)
+	return faceIn(AvatarColors[monogram.Color(who)], who, name, x, y, size)
 }
 
 func faceIn(ground color.Color, who, name string, x, y, size float32) []fyne.CanvasObject {
-	if who == face.Notes {
+	if who == monogram.Notes {
 		mark := canvas.NewImageFromResource(theme.NewColoredResource(NotesIcon, theme.ColorNameForegroundOnPrimary))
 		return []fyne.CanvasObject{Put(canvas.NewCircle(theme.Color(theme.ColorNamePrimary)), x, y, size, size), Put(mark, x+size/4, y+size/4, size/2, size/2)}
 	}

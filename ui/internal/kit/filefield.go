@@ -14,7 +14,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
 )
 
 // Files are chosen by the clip beside the composer, dropped on the window, or pasted. All three lead to a SendSheet.

@@ -10,8 +10,8 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
-	"tertulia/internal/fold"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/fold"
 )
 
 // PickItem is one thing to choose: a room, a person, or a message that was found.

@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/test"
 	"rsc.io/qr"
 
-	"tertulia/internal/fakenode"
+	"tertulia/internal/testing/fakenode"
 )
 
 func TestACodeIsBlackOnWhiteWithItsQuietZoneAtAnySize(t *testing.T) {

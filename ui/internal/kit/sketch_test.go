@@ -8,9 +8,9 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat/emoji"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
-	"tertulia/internal/markup"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/typeset"
 )
 

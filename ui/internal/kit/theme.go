@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/face"
 	"tertulia/internal/locale"
+	"tertulia/internal/view/monogram"
 )
 
 // Colours of ours beyond those the toolkit names.
@@ -156,7 +156,7 @@ func palettes(shades map[fyne.ThemeColorName]shade) (light, dark palette) {
 }
 
 // AvatarColors tell authors apart; white text is readable on all of them.
-var AvatarColors = [face.Colors]color.NRGBA{
+var AvatarColors = [monogram.Colors]color.NRGBA{
 	rgb(0xcc3b33), rgb(0x00808c), rgb(0x2d6bd8), rgb(0x8a4fd3),
 	rgb(0xa85c00), rgb(0xc8358f), rgb(0x35841f), rgb(0x666b73),
 }
@@ -165,7 +165,7 @@ var AvatarColors = [face.Colors]color.NRGBA{
 var OnAvatar = rgb(0xffffff)
 
 // Seating has the colours of the people of the open room. It changes on the toolkit's goroutine.
-var Seating face.Seating
+var Seating monogram.Seating
 
 // AvatarColor returns the colour of a person in the open room.
 func AvatarColor(id string) color.NRGBA { return AvatarColors[Seating.Color(id)] }

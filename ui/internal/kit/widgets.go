@@ -15,8 +15,8 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/assets"
-	"tertulia/internal/face"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/monogram"
 )
 
 // Paint is a widget drawn by hand: place is called for every change of size
@@ -435,7 +435,7 @@ func Mono(text string) *widget.RichText {
 }
 
 // Initials is the first letter of name, for an avatar.
-func Initials(name string) string { return face.Letter(name) }
+func Initials(name string) string { return monogram.Letter(name) }
 
 // Layout implements fyne.Layout.
 func (Centered) Layout(objects []fyne.CanvasObject, size fyne.Size) {

@@ -7,7 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
 )

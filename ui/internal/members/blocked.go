@@ -8,7 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/kit"
 )
 

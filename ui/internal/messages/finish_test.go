@@ -7,9 +7,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/face"
 	"tertulia/internal/locale"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/monogram"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )
@@ -62,7 +62,7 @@ func TestRowsFollowTheColoursOfTheRoomInLightAndDark(t *testing.T) {
 		fyne.CurrentApp().Settings().SetTheme(kit.NewTheme(look, "", locale.English))
 		l.Refresh()
 		for c := range 2 {
-			kit.Seating = face.Seating{"ana": c}
+			kit.Seating = monogram.Seating{"ana": c}
 			l.SetRows(rows, false, false)
 			if got := l.Views[rows[3].Key].disc.FillColor; got != kit.AvatarColors[c] {
 				t.Errorf("with colour %d the face is %v", c, got)

@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"tertulia/internal/fakenode"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )

@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"

@@ -3,7 +3,7 @@ package messages
 import (
 	"regexp"
 
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // MailboxScheme begins a link to a mailbox.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"tertulia/internal/fakenode"
-	"tertulia/internal/markup"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/text/markup"
 )
 
 func TestAMailboxLinkInATextIsALinkUnlessItIsCode(t *testing.T) {

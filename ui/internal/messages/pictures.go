@@ -11,7 +11,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/files"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"

@@ -17,9 +17,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheetstest"

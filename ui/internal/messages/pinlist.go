@@ -13,12 +13,12 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
+	"tertulia/internal/convert/transcript"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
-	"tertulia/internal/transcript"
-	"tertulia/internal/zone"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
 )

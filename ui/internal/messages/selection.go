@@ -13,8 +13,8 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat/emoji"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
 

@@ -3,7 +3,7 @@ package messages
 import (
 	"fyne.io/fyne/v2"
 
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"

@@ -3,8 +3,8 @@ package messages
 import (
 	"fyne.io/fyne/v2"
 
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
 

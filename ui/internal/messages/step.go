@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
 

@@ -9,8 +9,8 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/markup"
-	"tertulia/internal/netview"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/netview"
 	"tertulia/ui/internal/kit"
 )
 

@@ -10,9 +10,9 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
-	"tertulia/internal/netview"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/netview"
 	"tertulia/ui/internal/drawtest"
 	"tertulia/ui/internal/kit"
 )

@@ -12,7 +12,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/poster"
 	"tertulia/ui/internal/sheets"

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"tertulia/chat/picture"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 // readWait is how long the node may take to hand over a picture that it has.

@@ -8,7 +8,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 // maxPlaying is how many GIFs move at once. Each holds its file and three frames.

@@ -12,9 +12,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 )
 
 type oneFile []byte

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"tertulia/chat/picture"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 // Sizes of thumbnails.

@@ -5,7 +5,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/present"
+	"tertulia/internal/view/present"
 )
 
 // Places changes how rooms stand in the list.

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"tertulia/chat"
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheetstest"

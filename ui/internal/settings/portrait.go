@@ -11,8 +11,8 @@ import (
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat/picture"
+	"tertulia/internal/file/userfile"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/userfile"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheets"

@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // maxUndoSteps is how far Undo goes back.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 func TestAStepIsAWholeCharacter(t *testing.T) {

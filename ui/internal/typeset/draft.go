@@ -5,7 +5,7 @@ import (
 	"sort"
 	"strings"
 
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // Draft is a message that is being written, in lines. It is set like the message that it will be, but its marks

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat/search"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // Around shortens a long line to the part around the first hit of a query. It measures nothing.

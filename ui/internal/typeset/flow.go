@@ -12,7 +12,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat/emoji"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // Sizes of a message's text, beside those of letters.

@@ -3,9 +3,9 @@ package typeset
 import (
 	"testing"
 
-	"tertulia/internal/fakenode"
 	"tertulia/internal/locale"
-	"tertulia/internal/present"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/present"
 )
 
 // The name before a message must not turn its direction.

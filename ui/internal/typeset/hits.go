@@ -7,7 +7,7 @@ import (
 	"unicode"
 
 	"tertulia/chat/search"
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 // escaped matches what markup.Visible writes for a character without a shape.

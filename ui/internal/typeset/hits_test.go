@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 func TestHitsAreBoldAlsoAroundEscapes(t *testing.T) {

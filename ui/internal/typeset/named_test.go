@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2/test"
 
-	"tertulia/internal/markup"
+	"tertulia/internal/text/markup"
 )
 
 func TestTheNameOfALinkIsReadInItsOwnDirection(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/markup"
-	"tertulia/internal/present"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/invites"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/network"

@@ -381,7 +381,7 @@ export interface Member {
   removeAbout?: string;
 }
 
-/** A card as it is drawn. `View` of internal/cardview says what each field means. */
+/** A card as it is drawn. `View` of internal/view/cardview says what each field means. */
 export interface Card {
   id: string;
   type: string;

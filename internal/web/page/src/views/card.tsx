@@ -10,7 +10,7 @@ import { Icon, IconButton } from "./icons";
 
 /** Of a list that can grow, a row shows so many items. */
 const rowItems = 5;
-/** As `Countdown` of internal/cardview. */
+/** As `Countdown` of internal/view/cardview. */
 const countdownMs = 600_000;
 
 /** Draws a component anew with each update, though its row or its sheet stays the same. */

@@ -1,0 +1,322 @@
+package chatexport
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/zone"
+)
+
+// Order is the order of day, month and year in a date.
+type Order string
+
+// The orders.
+const (
+	DayFirst   Order = "dmy"
+	MonthFirst Order = "mdy"
+	YearFirst  Order = "ymd"
+)
+
+// Orders returns all orders, the most usual first.
+func Orders() []Order { return []Order{DayFirst, MonthFirst, YearFirst} }
+
+// Doubt is a date of an export whose dates all make sense in two orders.
+type Doubt struct {
+	Written  string     // as the export has it
+	Readings [2]Reading // an import that is given no order takes the first
+}
+
+// Reading is the day that a date means in one order.
+type Reading struct {
+	Order Order
+	Day   time.Time
+}
+
+// stamp is the date and the time that begin a message of WhatsApp, in the spelling of the phone.
+type stamp struct {
+	style    style
+	written  string // the date
+	date     [3]int
+	clock    [3]int // hour, minute and second; the hour is -1 if a word beside it is not known
+	likely   Order  // by the spelling
+	fullYear bool   // the year has four digits
+	logged   bool   // it has seconds right before a dash, as logs have and phones do not
+}
+
+// style is what the stamps of one phone share. A line in another style was pasted into a message, or is from
+// an export that was appended to the file.
+type style struct {
+	timeFirst    bool
+	monthName    bool
+	between, end string // of the date's numbers; of the stamp
+}
+
+// Parts of a stamp. The words around its numbers are looked up in dayParts.
+const (
+	datePattern    = `((\p{Nd}{1,4})\p{Cf}*([./年-])[ \p{Cf}]*(\p{Nd}{1,2})\p{Cf}*[./月-][ \p{Cf}]*(\p{Nd}{1,4}))日?`
+	clockPattern   = `(\p{Nd}{1,2})(?:[:.]| ?h ?)(\p{Nd}\p{Nd})(?:(?:[:.]| min )(\p{Nd}\p{Nd}))?`
+	wordsPattern   = `((?:[^\p{Nd}\]:–-]|-\pL)*)`
+	betweenPattern = `((?:[^\p{Nd}\]:–-]|-\pL)+)`
+	endPattern     = `(\]\p{Zs}?|[–:-]\p{Zs})`
+
+	maxStampBytes = 100
+)
+
+var (
+	dateThenClock = regexp.MustCompile(`^[\p{Cf}\[]*` + datePattern + betweenPattern + clockPattern + wordsPattern + endPattern)
+	clockThenDate = regexp.MustCompile(`^[\p{Cf}\[]*` + clockPattern + betweenPattern + datePattern + wordsPattern + endPattern)
+)
+
+// dayPart is what the words beside a time say of its hour.
+type dayPart int
+
+const (
+	unknownPart dayPart = iota
+	wholeDay            // the hours go to 23
+	morning
+	afternoon
+	noon  // 11 to 4 o'clock
+	night // 6 in the evening to 5 in the morning
+)
+
+// dayParts has the words that phones put into a stamp, in small letters and without signs or spaces.
+var dayParts = func() map[string]dayPart {
+	parts := map[string]dayPart{"": wholeDay}
+	for part, words := range map[dayPart]string{
+		wholeDay: "at à às alle um om uhr klo kl h hs s г р ч น be พศ",
+		morning: "am 上午 早上 清晨 凌晨 午前 오전 ص πμ öö sa pg vorm morgens vormittags inthemorning damanhã damadrugada delamañana delamadrugada fm dop ap सुबह पूर्वाह्न " +
+			"vm pd чam de rn ກ່ອນທ່ຽງ priekšp priešpiet претпл дп to ጥዋት sf",
+		afternoon: "pm 下午 傍晚 午後 오후 م μμ ös ch ptg nachm nachmittags abends intheafternoon intheevening datarde delatarde em odp ip du शाम अपराह्न " +
+			"nm md чpm in ຫຼັງທ່ຽງ pēcp popiet попл pop пп tk ከሰዓት ym",
+		noon:  "中午 noon mittags meiodia delmediodía दोपहर",
+		night: "晚上 午夜 半夜 midnight nachts atnight danoite meianoite delanoche रात",
+	} {
+		for word := range strings.FieldsSeq(words) {
+			parts[word] = part
+		}
+	}
+	return parts
+}()
+
+// letters returns words without signs or spaces.
+func letters(words string) string {
+	return strings.Map(func(r rune) rune {
+		if !unicode.IsLetter(r) && !unicode.IsMark(r) {
+			return -1
+		}
+		return r
+	}, words)
+}
+
+// hour returns the hour of the day, or -1.
+func (p dayPart) hour(h int) int {
+	switch {
+	case p == unknownPart || h > 23:
+		return -1
+	case p == wholeDay || h > 12:
+		return h
+	case p == afternoon, p == noon && h != 11, p == night && h%12 > 5:
+		return h%12 + 12
+	}
+	return h % 12
+}
+
+// cutStamp returns the stamp that begins a line, and the rest of the line.
+func cutStamp(line string) (s stamp, rest string, found bool) {
+	if s, rest, found = cutNumericStamp(line); found {
+		return s, rest, true
+	}
+	begin := line[:min(len(line), maxStampBytes)]
+	if numeric, monthName := inNumbers(begin); numeric != begin {
+		if s, rest, found = cutNumericStamp(numeric + line[len(begin):]); found {
+			s.style.monthName = monthName
+			return s, rest, true
+		}
+	}
+	return stamp{}, line, false
+}
+
+// cutNumericStamp is cutStamp for dates of three numbers.
+func cutNumericStamp(line string) (s stamp, rest string, found bool) {
+	begin := line[:min(len(line), maxStampBytes)]
+	var date, clock []string
+	var between, after string
+	m := dateThenClock.FindStringSubmatch(begin)
+	if m != nil {
+		date, clock, between, after = m[1:6], m[7:10], letters(m[6]), letters(m[10])
+	} else if m = clockThenDate.FindStringSubmatch(begin); m != nil {
+		date, clock, between, after, s.style.timeFirst = m[5:10], m[1:4], letters(m[4]), letters(m[10]), true
+	} else {
+		return s, line, false
+	}
+	s.style.between, s.style.end = date[2], strings.Replace(strings.TrimSpace(m[11]), "–", "-", 1)
+	s.written, s.date = date[0], [3]int{number(date[1]), number(date[3]), number(date[4])}
+	s.fullYear = max(s.date[0], s.date[2]) > 99
+	words, part := between+after, dayParts[strings.ToLower(between)]
+	if second := dayParts[strings.ToLower(after)]; part == wholeDay || second == unknownPart {
+		part = second
+	}
+	s.clock = [3]int{part.hour(number(clock[0])), number(clock[1]), number(clock[2])}
+	s.logged = clock[2] != "" && words == "" && s.style.end == "-"
+	switch {
+	case (words == "AM" || words == "PM") && s.style.between == "/":
+		s.likely = MonthFirst
+	case slices.Contains([]string{"오전", "오후", "午前", "午後"}, words) || s.style.between == "年":
+		s.likely = YearFirst
+	default:
+		s.likely = DayFirst
+	}
+	return s, line[len(m[0]):], true
+}
+
+// number returns the value of digits of any script.
+func number(digits string) (n int) {
+	for _, r := range digits {
+		zero := r
+		for unicode.IsDigit(zero - 1) {
+			zero--
+		}
+		n = n*10 + int(r-zero)%10
+	}
+	return n
+}
+
+// wall returns what the clock of the phone showed, as a time in UTC. It is zero if the stamp makes no sense in this order.
+func (s *stamp) wall(order Order) time.Time {
+	const (
+		firstYear   = 2009 // of WhatsApp
+		buddhistEra = 543  // the years that Thailand's calendar is ahead
+	)
+	day, month, year := s.date[0], s.date[1], s.date[2]
+	switch order {
+	case MonthFirst:
+		day, month = month, day
+	case YearFirst:
+		day, year = year, day
+	case DayFirst:
+	}
+	switch {
+	case year < (firstYear+buddhistEra)%100:
+		year += 2000
+	case year < 100:
+		year += 2500 - buddhistEra
+	case year >= firstYear+buddhistEra:
+		year -= buddhistEra
+	}
+	t := time.Date(year, time.Month(month), day, s.clock[0], s.clock[1], s.clock[2], 0, time.UTC)
+	if year < firstYear || year > 2200 || t.Day() != day || int(t.Month()) != month || s.clock[0] < 0 || s.clock[1] > 59 || s.clock[2] > 59 {
+		return time.Time{}
+	}
+	return t
+}
+
+// local returns the time at which the clocks here show the same as wall.
+func local(wall time.Time) time.Time {
+	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone.Here())
+}
+
+// survey finds the order of the dates in an export.
+type survey struct {
+	first, last stamp
+	twoWays     *stamp // the first whose day and month differ, and could be each other
+	onlyEnd     bool   // the dates differ, and only in their last number
+	tallies     [3]tally
+}
+
+// tally says how well the dates fit an order.
+type tally struct {
+	order     Order
+	senseless int // dates
+	backward  int // steps to an earlier day
+	day       time.Time
+	example   string // the first senseless date
+	line      int    // of example
+}
+
+// add takes the next stamp, unless it makes sense in no order.
+func (v *survey) add(s *stamp, line int) (taken bool) {
+	var walls [3]time.Time
+	for i, order := range Orders() {
+		walls[i], v.tallies[i].order = s.wall(order), order
+	}
+	if walls == [3]time.Time{} {
+		return false
+	}
+	if v.first.written == "" {
+		v.first, v.last = *s, *s
+	}
+	if s.date != v.last.date {
+		v.onlyEnd = (v.onlyEnd || v.last.date == v.first.date) && [2]int(s.date[:2]) == [2]int(v.first.date[:2])
+	}
+	if v.last = *s; v.twoWays == nil && !walls[0].IsZero() && !walls[1].IsZero() && !walls[0].Equal(walls[1]) {
+		v.twoWays = new(*s)
+	}
+	for i, wall := range walls {
+		t, day := &v.tallies[i], wall.Truncate(24*time.Hour)
+		if wall.IsZero() {
+			if t.senseless++; t.senseless == 1 {
+				t.example, t.line = s.written, line
+			}
+			continue
+		}
+		if day.Before(t.day) {
+			t.backward++
+		}
+		t.day = day
+	}
+	return true
+}
+
+func (t tally) compare(other tally) int {
+	return cmp.Or(cmp.Compare(t.senseless, other.senseless), cmp.Compare(t.backward, other.backward))
+}
+
+// result returns the order in which the most dates make sense and the time runs backward the least.
+// Nearly every date with a short year could also begin with the year. That is believed only if
+// it fits better, or the spelling says so, or else all messages were written on one day of different years
+// or after now. It is offered as the other reading if the chat lasts no longer that way, as with a chat of one day.
+func (v *survey) result(now time.Time) (Order, *Doubt) {
+	best, second, yearFirst := v.tallies[0], v.tallies[1], v.tallies[2]
+	if c := best.compare(second); c > 0 || c == 0 && v.first.likely == MonthFirst {
+		best, second = second, best
+	}
+	ahead := func(t tally) bool { return t.day.After(now.Add(maxJump)) }
+	length := func(t tally) time.Duration { return v.last.wall(t.order).Sub(v.first.wall(t.order)) }
+	switch c := yearFirst.compare(best); {
+	case c < 0, c == 0 && v.first.likely == YearFirst:
+		return YearFirst, nil
+	case c == 0 && (v.onlyEnd || ahead(best) && !ahead(yearFirst)):
+		return YearFirst, doubt(&v.last, YearFirst, best.order)
+	case best.compare(second) == 0 && v.twoWays != nil:
+		return best.order, doubt(v.twoWays, best.order, second.order)
+	case c == 0 && !ahead(yearFirst) && !yearFirst.day.Equal(best.day) && length(yearFirst) <= length(best):
+		return best.order, doubt(&v.last, best.order, YearFirst)
+	}
+	return best.order, nil
+}
+
+func doubt(s *stamp, likely, other Order) *Doubt {
+	return &Doubt{s.written, [2]Reading{{likely, local(s.wall(likely))}, {other, local(s.wall(other))}}}
+}
+
+// fewestSenseless returns the number of dates that make no sense in the best order. It is above zero
+// for a file that mixes orders.
+func (v *survey) fewestSenseless() int {
+	return min(v.tallies[0].senseless, v.tallies[1].senseless, v.tallies[2].senseless)
+}
+
+// refute returns an error if more dates are senseless in an order than in the best.
+func (v *survey) refute(order Order) error {
+	for _, t := range v.tallies {
+		if t.order == order && t.senseless > v.fewestSenseless() {
+			return chat.Errorf(chat.CodeInvalid, "Line %d has the date %s, which is none in the order %s.", t.line, t.example, string(order)).
+				WithHint("Leave out --date-order.")
+		}
+	}
+	return nil
+}

@@ -1,0 +1,257 @@
+package chatexport
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"strings"
+
+	"golang.org/x/text/transform"
+
+	"tertulia/chat"
+	"tertulia/internal/text/charset"
+)
+
+// maxDepth limits how deep the values that are skipped lie in each other.
+const maxDepth = 1000
+
+// jsonReader walks through a JSON file of any size. It holds one value at a time, of at most maxRowBytes.
+type jsonReader struct {
+	name    string
+	decoder *json.Decoder
+	text    io.Reader
+	failure error // of text
+	read    int64 // bytes that the decoder has got
+	limit   int64 // of read
+	lines   int   // ends of lines that the decoder has got
+	raw     json.RawMessage
+}
+
+var errRow = errors.New("chatexport: a value is too large")
+
+// readJSON has read take the one value of a file.
+func (s *source) readJSON(name string, read func(*jsonReader) error) error {
+	f, err := s.Open(name)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	j := &jsonReader{name: name, text: transform.NewReader(charset.NewReader(f), hexEscapes{})}
+	j.decoder = json.NewDecoder(j)
+	j.decoder.UseNumber()
+	if err := read(j); err != nil {
+		return err
+	}
+	if j.next() != 0 {
+		return j.notJSON(j.line())
+	}
+	if !errors.Is(j.failure, io.EOF) {
+		return j.explain(j.failure)
+	}
+	return nil
+}
+
+// Read serves the decoder. It fills b, because the decoder scans white space again after each read.
+func (j *jsonReader) Read(b []byte) (n int, err error) {
+	if j.read > j.limit && j.failure == nil {
+		j.failure = errRow
+	}
+	b = b[:min(len(b), maxRowBytes/16)]
+	for n < len(b) && j.failure == nil {
+		var more int
+		more, j.failure = j.text.Read(b[n:])
+		n += more
+	}
+	if n == 0 {
+		return 0, j.failure
+	}
+	j.read += int64(n)
+	j.lines += bytes.Count(b[:n], []byte("\n"))
+	return n, nil
+}
+
+// more reports whether the array or the object has another item.
+func (j *jsonReader) more() bool {
+	j.limit = j.decoder.InputOffset() + maxRowBytes
+	return j.decoder.More()
+}
+
+// next returns the first sign of what follows, or 0 at the end of the file.
+func (j *jsonReader) next() byte {
+	j.more()
+	rest, _ := io.ReadAll(j.decoder.Buffered())
+	if rest = bytes.TrimSpace(rest); len(rest) == 0 {
+		return 0
+	}
+	return rest[0]
+}
+
+func (j *jsonReader) token() (json.Token, error) {
+	j.limit = j.decoder.InputOffset() + maxRowBytes
+	t, err := j.decoder.Token()
+	return t, j.explain(err)
+}
+
+// object calls each for every key. each takes the value. Anything but an object is skipped.
+func (j *jsonReader) object(each func(key string) error) error {
+	return j.items('{', func() error {
+		t, err := j.token()
+		if err != nil {
+			return err
+		}
+		key, _ := t.(string)
+		return each(key)
+	})
+}
+
+// array calls each to take every item. Anything but an array is skipped.
+func (j *jsonReader) array(each func() error) error { return j.items('[', each) }
+
+func (j *jsonReader) items(opening json.Delim, each func() error) error {
+	t, err := j.token()
+	if err != nil {
+		return err
+	}
+	if t != opening {
+		return j.skipAfter(t)
+	}
+	for j.more() {
+		if err := each(); err != nil {
+			return err
+		}
+	}
+	_, err = j.token()
+	return err
+}
+
+// skip passes over a value of any size.
+func (j *jsonReader) skip() error {
+	t, err := j.token()
+	if err != nil {
+		return err
+	}
+	return j.skipAfter(t)
+}
+
+// skipAfter passes over the rest of the value that begins with t.
+func (j *jsonReader) skipAfter(t json.Token) (err error) {
+	for depth := 0; err == nil; t, err = j.token() {
+		switch t {
+		case json.Delim('{'), json.Delim('['):
+			depth++
+		case json.Delim('}'), json.Delim(']'):
+			depth--
+		}
+		if depth == 0 {
+			return nil
+		}
+		if depth > maxDepth {
+			return errUnknown
+		}
+	}
+	return err
+}
+
+// decode takes a value into v, or only checks it if v is nil.
+func (j *jsonReader) decode(v any) error {
+	j.limit = j.decoder.InputOffset() + maxRowBytes
+	if err := j.decoder.Decode(&j.raw); err != nil {
+		return j.explain(err)
+	}
+	if charset.CheckJSON(j.raw) != nil {
+		return chat.Errorf(chat.CodeInvalid, "%s has half of a character (a lone surrogate) in the message that ends in line %d.", j.name, j.line()).
+			WithHint("The text was cut or damaged. Write that place again.")
+	}
+	if v != nil && json.Unmarshal(j.raw, v) != nil {
+		return j.notMessage()
+	}
+	return nil
+}
+
+// line returns the line of the file up to which the values were taken.
+func (j *jsonReader) line() int {
+	rest, _ := io.ReadAll(j.decoder.Buffered())
+	return j.lines - bytes.Count(rest, []byte("\n")) + 1
+}
+
+// explain makes a sentence of an error of the decoder.
+func (j *jsonReader) explain(err error) error {
+	if errors.Is(err, errRow) {
+		rest, _ := io.ReadAll(j.decoder.Buffered())
+		return rowTooLarge(j.name, j.lines-bytes.Count(bytes.TrimLeft(rest, " \t\n"), []byte("\n"))+1)
+	}
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+		return unreadable(j.name, err)
+	}
+	if _, ok := errors.AsType[*json.SyntaxError](err); !ok {
+		return err
+	}
+	// The mistake is here or inside the value that begins here. Its offset leaves out the tokens.
+	rest, _ := io.ReadAll(j.decoder.Buffered())
+	line := j.line()
+	if bad, ok := errors.AsType[*json.SyntaxError](json.NewDecoder(bytes.NewReader(rest)).Decode(new(json.RawMessage))); ok {
+		line += bytes.Count(rest[:min(max(int(bad.Offset)-1, 0), len(rest))], []byte("\n"))
+	}
+	return j.notJSON(line)
+}
+
+func (j *jsonReader) notJSON(line int) error {
+	return chat.Errorf(chat.CodeInvalid, "%s is not JSON in line %d.", j.name, line).WithHint("The file was changed or damaged. Export it again.")
+}
+
+func (j *jsonReader) notMessage() error {
+	return chat.Errorf(chat.CodeInvalid, "%s has something that is not a message with a time, up to line %d.", j.name, j.line()).WithHint(formatsHint)
+}
+
+// hexEscapes makes \u0001 of \x01. Telegram writes control characters so, although JSON has no such escape.
+type hexEscapes struct{ transform.NopResetter }
+
+func (hexEscapes) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+	for read < len(src) {
+		from, _, _ := bytes.Cut(src[read:], []byte(`\`))
+		if from = from[:min(len(from), len(dst)-written)]; len(from) == 0 {
+			from = src[read:min(read+2, len(src))] // an escape
+		}
+		to := from
+		if string(from) == `\x` {
+			to = []byte(`\u00`)
+		}
+		switch {
+		case len(to) > len(dst)-written:
+			return written, read, transform.ErrShortDst
+		case string(from) == `\` && !atEOF:
+			return written, read, transform.ErrShortSrc
+		}
+		written, read = written+copy(dst[written:], to), read+len(from)
+	}
+	return written, read, nil
+}
+
+// scalar is a JSON string or number as text. Exports of different years have either for one field.
+// Any other value is "".
+type scalar string
+
+func (s *scalar) UnmarshalJSON(b []byte) error {
+	switch c := b[0]; {
+	case c == '"' && !bytes.Contains(b, []byte(`\`)):
+		*s = scalar(b[1 : len(b)-1])
+	case c == '"':
+		return json.Unmarshal(b, (*string)(s))
+	case c == '-' || c >= '0' && c <= '9':
+		*s = scalar(b)
+	}
+	return nil
+}
+
+// join joins the texts that are not empty.
+func join[T ~string](between string, texts ...T) string {
+	var b strings.Builder
+	for _, text := range texts {
+		if text != "" && b.Len() > 0 {
+			b.WriteString(between)
+		}
+		b.WriteString(string(text))
+	}
+	return b.String()
+}

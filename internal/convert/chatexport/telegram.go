@@ -1,0 +1,470 @@
+package chatexport
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"path"
+	"strconv"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/convert/importstream"
+	"tertulia/internal/convert/slack"
+	"tertulia/internal/locale/zone"
+)
+
+// maxChats limits the conversations of one export.
+const maxChats = 20_000
+
+var errChats = chat.Errorf(chat.CodeInvalid, "The export has more than %d conversations.", maxChats).WithHint("Export fewer at a time.")
+
+// deletedAccount is Telegram's name for a person whose own is gone.
+const deletedAccount = "Deleted Account"
+
+// telegram is the result.json of Telegram Desktop: one chat, or an account with lists of chats.
+type telegram struct {
+	source *source
+	file   string
+	chats  []telegramChat // one for each list of messages, in the order of the file
+}
+
+type telegramChat struct {
+	id, name, kind scalar
+	begins         time.Time // zero if it has no messages
+}
+
+func openTelegram(s *source, file string) (*telegram, error) {
+	t := &telegram{source: s, file: file}
+	var begins time.Time
+	err := t.walk(func(j *jsonReader) error {
+		begins = time.Time{}
+		return j.array(func() error {
+			var row telegramHead
+			if err := j.decode(&row); err != nil {
+				return err
+			}
+			at := row.time()
+			switch {
+			case at.IsZero() && row.Type != "unsupported" && len(t.chats) == 0 && begins.IsZero():
+				return errUnknown // other programs have "messages" too
+			case at.IsZero() && row.Type != "unsupported":
+				return j.notMessage()
+			case begins.IsZero():
+				begins = at
+			}
+			return nil
+		})
+	}, func(c telegramChat) error {
+		c.begins = begins
+		if t.chats = append(t.chats, c); len(t.chats) > maxChats {
+			return errChats
+		}
+		return nil
+	})
+	if err == nil && len(t.chats) == 0 {
+		err = errUnknown
+	}
+	return t, err
+}
+
+// walk has list take the messages of each chat, and calls end after the last key of that chat.
+func (t *telegram) walk(list func(*jsonReader) error, end func(telegramChat) error) error {
+	var object func(j *jsonReader, top bool) error
+	object = func(j *jsonReader, top bool) error {
+		var c telegramChat
+		listed := false
+		err := j.object(func(key string) error {
+			switch {
+			case key == "id":
+				return j.decode(&c.id)
+			case key == "name":
+				return j.decode(&c.name)
+			case key == "type":
+				return j.decode(&c.kind)
+			case key == "messages" && listed:
+				return j.notMessage()
+			case key == "messages":
+				listed = true
+				return list(j)
+			case top && !listed && (key == "chats" || key == "left_chats"):
+				return j.object(func(key string) error {
+					if key != "list" {
+						return j.skip()
+					}
+					return j.array(func() error { return object(j, false) })
+				})
+			}
+			return j.skip()
+		})
+		if err != nil || !listed {
+			return err
+		}
+		return end(c)
+	}
+	return t.source.readJSON(t.file, func(j *jsonReader) error { return object(j, true) })
+}
+
+func (t *telegram) conversations(_ Order, take func(importstream.Conversation, messages) error) error {
+	chats := t.chats
+	return t.walk(func(j *jsonReader) error {
+		if len(chats) == 0 { // the file has changed since
+			return j.notMessage()
+		}
+		c := chats[0]
+		if chats = chats[1:]; c.begins.IsZero() {
+			return j.skip()
+		}
+		return take(c.conversation(), func(emit func(importstream.Message) error) error {
+			at := c.begins
+			return j.array(func() error {
+				var row telegramRow
+				if err := j.decode(&row); err != nil {
+					return err
+				}
+				at = cmp.Or(row.time(), at)
+				return emit(t.message(&row, at, &c))
+			})
+		})
+	}, func(telegramChat) error { return nil })
+}
+
+func (c *telegramChat) conversation() importstream.Conversation {
+	name := string(c.name)
+	switch {
+	case name != "":
+	case c.kind == "saved_messages":
+		name = "Saved Messages"
+	case c.kind == "personal_chat" || c.kind == "bot_chat":
+		name = deletedAccount
+	default:
+		name = "Telegram"
+	}
+	// People, groups and channels are numbered apart. A group or a channel can become public.
+	key := strings.NewReplacer("private_", "", "public_", "").Replace(string(c.kind)) + " " + string(c.id)
+	if c.id == "" {
+		key += fmt.Sprint(name, c.begins.Unix())
+	}
+	return importstream.Conversation{Source: "telegram", Key: key, Name: name}
+}
+
+// telegramHead is what every message has.
+type telegramHead struct {
+	ID   scalar `json:"id"`
+	Type scalar `json:"type"`
+	Date scalar `json:"date"` // by the clock of the computer that exported; older exports have only this
+	Unix scalar `json:"date_unixtime"`
+}
+
+func (h *telegramHead) time() time.Time {
+	if t := unixTime(h.Unix); !t.IsZero() {
+		return t
+	}
+	if t, err := time.Parse(time.RFC3339, string(h.Date)); err == nil {
+		return t
+	}
+	t, _ := time.ParseInLocation("2006-01-02T15:04:05", strings.Replace(string(h.Date), " ", "T", 1), zone.Here())
+	return t
+}
+
+// unixTime returns the time of seconds since 1970, with a fraction or without, or zero.
+func unixTime(seconds scalar) time.Time {
+	const year3000 = 32_503_680_000
+	f, err := strconv.ParseFloat(string(seconds), 64)
+	if err != nil || !(f > 0 && f < year3000) {
+		return time.Time{}
+	}
+	return time.UnixMicro(int64(f*1e6 + 0.5))
+}
+
+type telegramRow struct {
+	telegramHead
+	From      scalar          `json:"from"`
+	FromID    scalar          `json:"from_id"`
+	ReplyTo   scalar          `json:"reply_to_message_id"`
+	ReplyChat scalar          `json:"reply_to_peer_id"` // the answered message is in that other chat
+	Forwarded json.RawMessage `json:"forwarded_from"`
+	Text      any             `json:"text"`
+	Entities  json.RawMessage `json:"text_entities"`
+	Rich      any             `json:"rich_message"`
+	Buttons   any             `json:"inline_bot_buttons"`
+
+	Actor       scalar   `json:"actor"`
+	Action      scalar   `json:"action"`
+	Title       scalar   `json:"title"`
+	Members     []scalar `json:"members"`
+	Information scalar   `json:"information_text"`
+
+	Photo     scalar `json:"photo"`
+	File      scalar `json:"file"`
+	FileName  scalar `json:"file_name"`
+	MediaType scalar `json:"media_type"`
+	Sticker   scalar `json:"sticker_emoji"`
+	Card      scalar `json:"contact_vcard"`
+
+	Place    scalar `json:"place_name"`
+	Address  scalar `json:"address"`
+	Game     scalar `json:"game_title"`
+	GameText scalar `json:"game_description"`
+	GameLink scalar `json:"game_link"`
+	Location struct {
+		Latitude, Longitude scalar
+	} `json:"location_information"`
+	Contact struct {
+		First scalar `json:"first_name"`
+		Last  scalar `json:"last_name"`
+		Phone scalar `json:"phone_number"`
+	} `json:"contact_information"`
+	Invoice struct {
+		Title, Description scalar
+	} `json:"invoice_information"`
+	Poll  telegramList `json:"poll"`
+	Tasks telegramList `json:"todo_list"`
+}
+
+// telegramList is a poll or a list of tasks.
+type telegramList struct {
+	Question, Title any
+	Answers         []struct {
+		Text   any
+		Voters scalar
+	}
+}
+
+func (t *telegram) message(row *telegramRow, at time.Time, c *telegramChat) importstream.Message {
+	m := importstream.Message{ID: string(row.ID), Time: at}
+	if row.Type == "service" || row.Type == "unsupported" {
+		m.System, m.Text = true, join("\n", row.event(), row.text())
+		return m
+	}
+	m.Sender, m.SenderID, m.Text = string(cmp.Or(row.From, deletedAccount)), string(row.FromID), row.content()
+	if row.From == "" && row.FromID == "" && strings.HasSuffix(string(c.kind), "channel") {
+		m.Sender = string(c.name)
+	}
+	if row.ReplyChat == "" {
+		m.ReplyTo = string(row.ReplyTo)
+	}
+	switch place := string(cmp.Or(row.Photo, row.File, row.Card)); {
+	case strings.HasPrefix(place, "("): // "(File not included. …)"
+		m.File = t.source.attach(strings.ReplaceAll(string(cmp.Or(row.FileName, row.MediaType, row.fileKind())), "_message", " message"))
+	case place != "":
+		m.File = t.source.attach(cmp.Or(string(row.FileName), path.Base(place)), below(path.Dir(t.file), place))
+	case m.Text == "":
+		m.Text = "(a message without text)"
+	}
+	return m
+}
+
+func (r *telegramRow) fileKind() scalar {
+	if r.Photo != "" {
+		return "photo"
+	}
+	return "file"
+}
+
+func (r *telegramRow) text() string {
+	text := r.Text
+	if text == nil && r.Entities != nil {
+		json.Unmarshal(r.Entities, &text) //nolint:errcheck // it is part of a row that was decoded
+	}
+	return join("\n", marked(text), richText(r.Rich))
+}
+
+// content returns all that a message says, as text.
+func (r *telegramRow) content() string {
+	var forwarded, location string
+	if r.Forwarded != nil {
+		var from scalar
+		from.UnmarshalJSON(r.Forwarded) //nolint:errcheck // it is part of a row that was decoded
+		forwarded = "Forwarded from " + string(cmp.Or(from, deletedAccount)) + ":"
+	}
+	if l := r.Location; l.Latitude != "" {
+		location = fmt.Sprintf("https://www.openstreetmap.org/?mlat=%s&mlon=%s", l.Latitude, l.Longitude)
+	}
+	return join("\n", forwarded, r.text(), string(r.Sticker), join(", ", r.Place, r.Address), location,
+		join(" ", r.Contact.First, r.Contact.Last, r.Contact.Phone), join("\n", r.Game, r.GameText, r.GameLink, r.Invoice.Title, r.Invoice.Description),
+		r.Poll.text(), r.Tasks.text(), buttons(r.Buttons, "\n"))
+}
+
+// buttons returns the labels of a bot's buttons, a line for each row, with the addresses of those that open one.
+func buttons(v any, between string) string {
+	switch v := v.(type) {
+	case []any:
+		texts := make([]string, len(v))
+		for i, item := range v {
+			texts[i] = buttons(item, " | ")
+		}
+		return join(between, texts...)
+	case map[string]any:
+		switch address, _ := v["data"].(string); v["type"] {
+		case "url", "auth", "web_view", "simple_web_view":
+			return entity("text_link", cmp.Or(marked(v["text"]), address), address)
+		}
+		return marked(v["text"]) // the data of other buttons is only for the bot
+	}
+	return ""
+}
+
+func (l *telegramList) text() string {
+	lines := []string{marked(l.Question), marked(l.Title)}
+	for _, a := range l.Answers {
+		lines = append(lines, "- "+join(": ", marked(a.Text), string(a.Voters)))
+	}
+	return join("\n", lines...)
+}
+
+// telegramEvents has the sentences for the usual actions, after the name of the actor.
+var telegramEvents = map[scalar]string{
+	"create_group":          "created the group",
+	"create_channel":        "created the channel",
+	"edit_group_title":      "changed the name to",
+	"edit_group_photo":      "changed the picture",
+	"delete_group_photo":    "removed the picture",
+	"invite_members":        "added",
+	"remove_members":        "removed",
+	"join_group_by_link":    "joined by a link",
+	"join_group_by_request": "joined",
+	"joined_telegram":       "joined Telegram",
+	"migrate_to_supergroup": "made the group a supergroup",
+	"migrate_from_group":    "continues the group",
+	"pin_message":           "pinned a message",
+	"clear_history":         "cleared the history",
+	"phone_call":            "called",
+	"group_call":            "began a call",
+	"topic_created":         "created the topic",
+}
+
+// event returns the sentence of a service message.
+func (r *telegramRow) event() string {
+	if r.Type == "unsupported" {
+		return "Telegram did not export this message."
+	}
+	if r.Action == "" {
+		return string(cmp.Or(r.Information, "Telegram did not export this message."))
+	}
+	actor := string(cmp.Or(r.Actor, deletedAccount))
+	for i, name := range r.Members {
+		r.Members[i] = cmp.Or(name, deletedAccount)
+	}
+	members, title := join(", ", r.Members...), string(r.Title)
+	if title != "" {
+		title = "“" + title + "”"
+	}
+	words, known := telegramEvents[r.Action]
+	switch {
+	case !known:
+		return join(": ", string(r.Actor), join(" ", strings.ReplaceAll(string(r.Action), "_", " "), cmp.Or(title, members)))
+	case r.Action == "remove_members" && members == actor:
+		return actor + " left"
+	case r.Action == "invite_members" && members == actor:
+		return actor + " joined"
+	}
+	return join(" ", actor, words, cmp.Or(title, members))
+}
+
+// marked returns a text in our markup. The text is a string, an entity, or a list of both.
+func marked(text any) string {
+	switch v := text.(type) {
+	case string:
+		return v
+	case float64:
+		return strconv.FormatFloat(v, 'f', -1, 64)
+	case []any:
+		var b strings.Builder
+		texts := make([]string, len(v))
+		for i, part := range v {
+			texts[i] = ownText(part)
+		}
+		splits := slack.SplitWords(texts)
+		for i, part := range v {
+			s := marked(part)
+			switch entity, _ := part.(map[string]any); entity["type"] {
+			case "bold", "italic", "strikethrough":
+				if splits[i] && texts[i] != "" {
+					s = texts[i]
+				}
+			case "spoiler":
+				if splits[i] { // marks inside a word have no effect, and the text must stay covered
+					s = " " + s + " "
+				}
+			case "pre", "blockquote": // these have lines of their own
+				if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n") {
+					b.WriteByte('\n')
+				}
+				if i+1 < len(v) && !beginsLine(v[i+1]) {
+					s += "\n"
+				}
+			}
+			b.WriteString(s)
+		}
+		return b.String()
+	case map[string]any:
+		kind, _ := v["type"].(string)
+		address, _ := v["href"].(string)
+		return entity(kind, marked(v["text"]), address)
+	}
+	return ""
+}
+
+// ownText returns the text of a part without marks. It is "" for nested parts, and a line break for a part with lines of its own.
+func ownText(part any) string {
+	if entity, ok := part.(map[string]any); ok {
+		if entity["type"] == "pre" || entity["type"] == "blockquote" {
+			return "\n"
+		}
+		part = entity["text"]
+	}
+	s, _ := part.(string)
+	return s
+}
+
+// beginsLine reports whether a part of a text is empty or begins with the end of a line.
+func beginsLine(part any) bool {
+	if entity, ok := part.(map[string]any); ok {
+		part = entity["text"]
+	}
+	s, ok := part.(string)
+	return ok && (s == "" || s[0] == '\n')
+}
+
+func entity(kind, text, address string) string {
+	switch kind {
+	case "bold":
+		return slack.Marked("**", text)
+	case "italic":
+		return slack.Marked("*", text)
+	case "strikethrough":
+		return slack.Marked("~~", text)
+	case "spoiler":
+		return slack.Marked("||", text)
+	case "code":
+		return slack.Marked("`", text)
+	case "pre":
+		return "```\n" + strings.Trim(text, "\n") + "\n```"
+	case "blockquote":
+		return "> " + strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n", "\n> ")
+	case "text_link":
+		if label := strings.TrimRight(text, " \n"); address != "" && address != label {
+			return label + " (" + address + ")" + text[len(label):]
+		}
+	}
+	return text
+}
+
+// richText returns the words of a message that is made of blocks, a line for each.
+func richText(block any) string {
+	var lines []string
+	switch v := block.(type) {
+	case []any:
+		for _, part := range v {
+			lines = append(lines, richText(part))
+		}
+	case map[string]any:
+		lines = []string{marked(v["title"]), marked(v["text"])}
+		for _, key := range []string{"blocks", "block", "items", "rows", "cells", "caption"} {
+			lines = append(lines, richText(v[key]))
+		}
+	}
+	return join("\n", lines...)
+}

@@ -1,0 +1,124 @@
+package importstream
+
+import (
+	"bufio"
+	"errors"
+	"io"
+	"strconv"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/text/charset"
+	"tertulia/node/archive"
+)
+
+// maxRecord limits a record of a stream, in bytes. Only the signatures of an export come near it.
+const maxRecord = 32 << 20
+
+var errBroken = chat.Errorf(chat.CodeInvalid, "The file broke off before its end.").WithHint("Send it again.")
+
+// Reader reads what a node's Import is given: a stream of this package, or a file of package archive.
+type Reader struct {
+	in     *bufio.Reader
+	inFile bool  // the file of the last record has not ended
+	rest   int64 // bytes of its current part
+}
+
+// NewReader returns a Reader of r.
+func NewReader(r io.Reader) *Reader { return &Reader{in: bufio.NewReaderSize(r, partBytes)} }
+
+// Lines yields the records. An error ends them.
+func (r *Reader) Lines(yield func(archive.Line, error) bool) {
+	begin, err := r.in.Peek(len(magic))
+	if err != nil && !errors.Is(err, io.EOF) {
+		yield(archive.Line{}, err)
+		return
+	}
+	if string(begin) != magic {
+		archive.Read(r.in)(yield)
+		return
+	}
+	_, _ = r.in.Discard(len(magic)) // it is in the buffer
+	for {
+		line, err := r.next()
+		if errors.Is(err, io.EOF) || !yield(line, err) || err != nil {
+			return
+		}
+	}
+}
+
+// File returns the file of the record that was yielded last, or nil. It is valid until the next record.
+func (r *Reader) File() io.Reader {
+	if !r.inFile {
+		return nil
+	}
+	return (*parts)(r)
+}
+
+// next returns io.EOF after the last record.
+func (r *Reader) next() (archive.Line, error) {
+	if _, err := io.Copy(io.Discard, (*parts)(r)); err != nil {
+		return archive.Line{}, err
+	}
+	object, err := r.line()
+	if err != nil {
+		return archive.Line{}, err
+	}
+	if string(object)+"\n" == end {
+		return archive.Line{}, io.EOF
+	}
+	line, err := archive.Decode(object)
+	if err != nil || charset.CheckJSON(object) != nil {
+		return archive.Line{}, errBroken
+	}
+	sign, err := r.in.Peek(1)
+	r.inFile = err == nil && sign[0] == '+'
+	return line, early(err)
+}
+
+// line returns the next line, without its end.
+func (r *Reader) line() (line []byte, _ error) {
+	for len(line) <= maxRecord {
+		part, err := r.in.ReadSlice('\n')
+		if line = append(line, part...); err == nil {
+			return line[:len(line)-1], nil
+		}
+		if !errors.Is(err, bufio.ErrBufferFull) {
+			return nil, early(err)
+		}
+	}
+	return nil, errBroken
+}
+
+// early returns an error of the source. A stream has an end of its own, so that of the source is early.
+func early(err error) error {
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+		return errBroken
+	}
+	return err
+}
+
+// parts reads the file of a record.
+type parts Reader
+
+// Read implements io.Reader.
+func (p *parts) Read(b []byte) (int, error) {
+	if p.inFile && p.rest == 0 {
+		line, err := (*Reader)(p).line()
+		if err != nil {
+			return 0, err
+		}
+		digits, isPart := strings.CutPrefix(string(line), "+")
+		size, err := strconv.ParseUint(digits, 10, 31)
+		if !isPart || err != nil {
+			return 0, errBroken
+		}
+		p.rest, p.inFile = int64(size), size > 0
+	}
+	if !p.inFile {
+		return 0, io.EOF
+	}
+	n, err := p.in.Read(b[:min(int64(len(b)), p.rest)])
+	p.rest -= int64(n)
+	return n, early(err)
+}

@@ -1,0 +1,341 @@
+package minutes
+
+import (
+	"cmp"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+	"tertulia/ordering"
+)
+
+// shape says how a block is laid out. It is also the block's class in a page.
+type shape string
+
+const (
+	title     shape = "title"
+	section   shape = "section"
+	subject   shape = "subject"
+	paragraph shape = "text"
+	roll      shape = "roll" // names; it is indented in a text, so that none passes for a verdict
+	verdict   shape = "verdict"
+	warning   shape = "warning"
+	fact      shape = "fact"    // label: text
+	person    shape = "person"  // label is a name, and text a key
+	count     shape = "count"   // label is an option, text its votes, and note the voters
+	message   shape = "message" // with a lead
+)
+
+// block is one line of a page, and one paragraph of a text.
+type block struct {
+	shape                   shape
+	lead, label, text, note string
+	index                   uint64 // of the message that it is about
+	formatted               bool   // the marks in text are rendered
+}
+
+// part is a section with its name for a Fault.
+type part struct {
+	name   string
+	blocks []block
+}
+
+func (m *Minutes) document() []part {
+	w, s := m.words(), m.Opening.Stretch
+	const minute = "2006-01-02 15:04"
+	end := m.To.Format(minute)
+	end = strings.TrimPrefix(end, m.From.Format("2006-01-02 "))
+	head := []block{
+		{shape: title, label: w.minutes, text: m.Opening.Title},
+		{shape: fact, label: w.room, text: s.Room},
+		{shape: fact, label: w.when, text: m.From.Format(minute) + " – " + end + m.From.Format(" (UTC-07:00)")},
+		{shape: fact, label: w.author, text: m.Author.Name, note: when(m.isShared(m.Author), Digits(m.Author.Key))},
+	}
+	head = append(head, m.warnings()...)
+	keys, names := []block{{shape: section, text: w.keys}}, []string{}
+	for _, v := range m.Present {
+		keys, names = append(keys, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)}), append(names, m.called(v))
+	}
+	present := []block{{shape: section, text: fmt.Sprintf("%s (%d)", w.present, len(names))}, {shape: roll, text: cmp.Or(strings.Join(names, ", "), w.nobody)}}
+	signed := []block{{shape: section, text: w.signatures}}
+	for _, v := range m.Signers {
+		signed = append(signed, block{shape: person, label: v.Name, text: Digits(v.Key), note: notes(v.Time.Format(minute), when(!v.Present, w.absent))})
+	}
+	if len(m.Signers) == 0 {
+		signed = append(signed, block{shape: verdict, text: w.unsigned})
+	}
+	proof := []block{{shape: section, text: w.proof}}
+	for _, text := range w.proves {
+		proof = append(proof, block{shape: paragraph, text: text})
+	}
+	if m.version() >= 2 {
+		proof = append(proof, block{shape: paragraph, text: m.addedWords().administrators})
+	}
+	proof = append(proof, m.authorsKey(),
+		block{shape: fact, label: w.roomID, text: m.Room.String()}, block{shape: fact, label: w.places, text: fmt.Sprintf("%d – %d", s.First, s.Last)},
+		block{shape: fact, label: w.order, text: s.Order}, block{shape: fact, label: w.digest, text: m.Digest})
+	return []part{
+		{"heading", head}, {"present", present},
+		{"decisions", m.results(w, func(c *chat.Card) bool { return c.Majority != "" && !c.Unofficial }, block{shape: section, text: w.decisions})},
+		{"others", m.results(w, isOther, block{shape: section, text: m.addedWords().others}, block{shape: paragraph, text: m.addedWords().othersAre})},
+		{"results", m.results(w, func(c *chat.Card) bool { return c.Majority == "" }, block{shape: section, text: w.results})},
+		{"conversation", m.conversation(w)}, {"signatures", signed}, {"keys", keys}, {"proof", proof},
+	}
+}
+
+// isOther reports whether c is a decision that no administrator opened.
+func isOther(c *chat.Card) bool { return c.Majority != "" && c.Unofficial }
+
+// warnings returns the blocks that tell of votes without a result. Version 1 has none.
+func (m *Minutes) warnings() (list []block) {
+	if m.version() < 2 {
+		return nil
+	}
+	for _, c := range m.Cards {
+		if c.Type == chat.CardPoll && !c.Closed {
+			list = append(list, block{shape: warning, text: fmt.Sprintf(m.addedWords().stillOpen, c.Title)})
+		}
+	}
+	if m.strays > 0 {
+		list = append(list, block{shape: warning, text: fmt.Sprintf(m.addedWords().strays, m.strays)})
+	}
+	return list
+}
+
+func (m *Minutes) authorsKey() block {
+	return block{shape: fact, label: m.words().authorsKey, text: Digits(m.Author.Key)}
+}
+
+func (m *Minutes) conversation(w *words) []block {
+	list := []block{{shape: section, text: w.conversation}}
+	day, earlier, told := m.From.Format(time.DateOnly), map[ordering.EntryID]*said{}, map[*said]bool{}
+	for _, s := range m.said {
+		p, at := &s.payload, m.timeOf(s.Exhibit)
+		var of *said
+		if p.ReplyTo != nil {
+			of = earlier[*p.ReplyTo]
+		}
+		if earlier[s.Entry.ID()] = s; of != nil && !told[of] && m.tellsResult(s, of) {
+			told[of] = true
+			continue
+		}
+		if at.Format(time.DateOnly) != day {
+			day = at.Format(time.DateOnly)
+			list = append(list, block{shape: subject, text: day, index: s.Index})
+		}
+		b := block{
+			shape: message, index: s.Index, lead: fmt.Sprintf("%d · %s", s.Index, at.Format("15:04")), label: m.writer(s), text: p.Text, formatted: m.version() >= 2,
+			note: notes(
+				when(s.Gone, w.deleted), when(s.deleted && !s.Gone, w.later), when(s.Unread && !s.deleted, w.unread), when(p.Bot, w.bot),
+				when(p.From != "", fmt.Sprintf(w.forwarded, p.From)), when(s.edited, w.edited)),
+		}
+		if of != nil {
+			b.note = notes(fmt.Sprintf(w.answer, m.writer(of), m.timeOf(of.Exhibit).Format("15:04"), of.Index), b.note)
+		}
+		if p.File != nil {
+			b.note = notes(fmt.Sprintf(w.file, p.File.Name), b.note)
+		}
+		if s.board != nil && p.Text == s.board.Opening().Text() { // the results have all of it
+			b.text, b.note = "", notes(fmt.Sprintf(w.opened, m.Cards[s.card].Title), b.note)
+		}
+		list = append(list, b)
+	}
+	if m.Unshown > 0 {
+		list = append(list, block{shape: paragraph, text: fmt.Sprintf(w.unshown, m.Unshown)})
+	}
+	return list
+}
+
+func (m *Minutes) writer(s *said) string {
+	key := s.Entry.Client.Key
+	return m.called(card.Voter{Key: key, Name: cmp.Or(s.payload.Name, m.names[key])})
+}
+
+// tellsResult reports whether a message is, to the letter, the result that a node posts after it has closed a card.
+func (m *Minutes) tellsResult(s, of *said) bool {
+	if of.board == nil || s.board != nil || s.edited || s.payload.File != nil || s.payload.From != "" {
+		return false
+	}
+	c := &m.Cards[of.card]
+	return c.Closed && c.Index < s.Index && s.Entry.Origin.Device == of.closer && s.payload.Text == card.Result(c)
+}
+
+// results returns the section of the cards that match, below its heading. It is empty if none does.
+func (m *Minutes) results(w *words, match func(*chat.Card) bool, heading ...block) (list []block) {
+	for _, s := range m.said {
+		if s.board == nil || !match(&m.Cards[s.card]) {
+			continue
+		}
+		if list == nil {
+			list = heading
+		}
+		for _, b := range m.result(w, s) {
+			b.index = s.Index
+			list = append(list, b)
+		}
+	}
+	return list
+}
+
+// latecomers are the people who may vote in a poll, and did so behind its close.
+type latecomers struct {
+	uncounted []chat.Person
+	changed   []chat.Person // an earlier vote of theirs counts
+}
+
+func lateOn(s *said) (late latecomers) {
+	seen := map[ordering.PersonKey]bool{}
+	for _, v := range s.late {
+		if seen[v.Key] {
+			continue
+		}
+		seen[v.Key] = true
+		switch c, _ := s.board.Show(card.Reader{Key: v.Key}); {
+		case c.Barred:
+		case slices.ContainsFunc(c.Items, func(i chat.CardItem) bool { return i.Chosen }):
+			late.changed = append(late.changed, personOf(v))
+		default:
+			late.uncounted = append(late.uncounted, personOf(v))
+		}
+	}
+	return late
+}
+
+func (m *Minutes) result(w *words, s *said) []block {
+	c, state := &m.Cards[s.card], w.open
+	switch {
+	case !c.Closed:
+	case !c.Until.IsZero() && !s.closed.Before(c.Until):
+		state = fmt.Sprintf(w.until, m.local(c.Until.UnixMilli()).Format("15:04"))
+	default:
+		state = fmt.Sprintf(w.closed, m.calledAll(c.ClosedBy))
+	}
+	if m.version() >= 2 {
+		state = fmt.Sprintf(m.addedWords().openedBy, m.calledAll(c.Author)) + " " + state
+	}
+	if c.Type == chat.CardPoll {
+		return m.poll(w, c, state, lateOn(s))
+	}
+	heading, lines := card.Types[c.Type].Record(c, card.In(w.language), m.calledAll)
+	list := []block{{shape: subject, label: heading, text: c.Title}}
+	for _, l := range lines {
+		list = append(list, block{shape: count, label: l.Label, text: l.Value, note: notes(l.Notes...)})
+	}
+	if len(c.Items) == 0 {
+		state = w.nobody + " " + state
+	}
+	return append(list, block{shape: paragraph, text: state})
+}
+
+func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []block {
+	list, counted := []block{{shape: subject, label: cmp.Or(when(c.Quiz, w.quiz), w.poll), text: c.Title}}, c.Closed || !c.HideCounts
+	for i, item := range c.Items {
+		if c.Majority != "" {
+			item.Text = w.choices[i]
+		}
+		list = append(list, block{
+			shape: count, label: item.Text, text: when(counted, strconv.Itoa(item.Count)),
+			note: notes(when(slices.Contains(c.Answer, i+1), w.right), m.calledAll(item.People...)),
+		})
+	}
+	if n := len(late.uncounted); n > 0 {
+		list = append(list, block{shape: count, label: w.late, text: strconv.Itoa(n), note: when(!c.HideNames, m.calledAll(late.uncounted...))})
+	}
+	facts := fmt.Sprintf(w.voted, c.Voted) + when(c.Several, " "+w.several)
+	if c.Majority != "" {
+		list[0].label = cmp.Or(when(c.Unofficial, m.addedWords().vote), w.decision)
+		missing := slices.DeleteFunc(slices.Clone(c.Missing), func(p chat.Person) bool {
+			return slices.ContainsFunc(late.uncounted, func(l chat.Person) bool { return l.ID == p.ID })
+		})
+		list = append(list, block{shape: count, label: w.missing, text: strconv.Itoa(len(missing)), note: m.calledAll(missing...)})
+		facts = fmt.Sprintf(w.listed, c.Voted, c.Listed) + when(c.Quorum > 0, " "+fmt.Sprintf(w.quorum, c.Quorum)) + " " + fmt.Sprintf(w.needs, w.majorities[c.Majority])
+	}
+	if n := len(late.changed); n > 0 {
+		state += " " + fmt.Sprintf(w.changed, cmp.Or(when(!c.HideNames, m.calledAll(late.changed...)), strconv.Itoa(n)))
+	}
+	list = append(list, block{shape: paragraph, text: facts + " " + state + when(!counted, " "+w.hidden)})
+	if c.Verdict != "" && !c.Unofficial {
+		list = append(list, block{shape: verdict, text: w.verdicts[c.Verdict]})
+	}
+	return list
+}
+
+// Digits returns the beginning of a key as people compare it.
+func Digits(key ordering.PersonKey) string {
+	return fmt.Sprintf("%x %x %x %x", key[:2], key[2:4], key[4:6], key[6:8])
+}
+
+// called returns a name, with the digits of the key unless only this person has it.
+func (m *Minutes) called(v card.Voter) string {
+	if v.Name != "" && m.bearers[folded(v.Name)] == v.Key {
+		return v.Name
+	}
+	return cmp.Or(v.Name, "?") + " (" + Digits(v.Key) + ")"
+}
+
+// isShared reports whether somebody else in the minutes has a person's name.
+func (m *Minutes) isShared(v card.Voter) bool {
+	bearer, known := m.bearers[folded(v.Name)]
+	return known && bearer != v.Key
+}
+
+// calledAll names people in the order of the alphabet.
+func (m *Minutes) calledAll(people ...chat.Person) string {
+	voters, names := make([]card.Voter, len(people)), make([]string, len(people))
+	for i, p := range people {
+		voters[i].Name = p.Name
+		_, _ = hex.Decode(voters[i].Key[:], []byte(p.ID)) // personOf wrote it
+	}
+	slices.SortFunc(voters, byName)
+	for i, v := range voters {
+		names[i] = m.called(v)
+	}
+	return strings.Join(names, ", ")
+}
+
+func byName(a, b card.Voter) int {
+	return cmp.Or(strings.Compare(sortKey(a.Name), sortKey(b.Name)), slices.Compare(a.Key[:], b.Key[:]))
+}
+
+// sortKey returns a name without case, and without the accents of Latin-1. Like folded, it uses no table of Unicode.
+func sortKey(name string) string {
+	const plain = "aaaaaaaceeeeiiiidnoooooxouuuuyts" + "aaaaaaaceeeeiiiidnooooo/ouuuuyty" // from À to ÿ
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r >= 'A' && r <= 'Z':
+			return r + 'a' - 'A'
+		case r >= 'À' && r <= 'ÿ':
+			return rune(plain[r-'À'])
+		}
+		return r
+	}, name)
+}
+
+// folded returns what is equal in names that collide. It uses no table of Unicode, since those change.
+func folded(name string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r >= 'A' && r <= 'Z':
+			return r + 'a' - 'A'
+		case r <= ' ', r == 0xA0, r == 0xAD, r >= 0x2000 && r <= 0x200F, r >= 0x2060 && r <= 0x206F, r == 0xFEFF:
+			return -1
+		}
+		return r
+	}, name)
+}
+
+func when(so bool, text string) string {
+	if so {
+		return text
+	}
+	return ""
+}
+
+func notes(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " · ")
+}

@@ -1,0 +1,287 @@
+// Package minutes works out what minutes say from their evidence, writes them as a text or a page, and verifies such a
+// page (docs/protocol.md#minutes). It knows no node, disk or clock.
+//
+// A page is verified by drawing it again. So the rules, words and markup of a Version never change.
+package minutes
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+	"tertulia/ordering"
+)
+
+// Version is the version of the minutes that this package draws up. It also reads and verifies all earlier ones.
+//
+// Version 2 lists decisions that no administrator opened apart, warns of open votes, renders the formatting of
+// messages, and leaves out posted results.
+const Version = 2
+
+// Role says what an Exhibit shows.
+type Role string
+
+// The roles, in the order of the evidence.
+const (
+	Opening   Role = "opening"   // the move that opens the card of the minutes
+	Place     Role = "place"     // an entry of the stretch
+	Office    Role = "office"    // the room's first entry, or one that appoints an administrator
+	Deletion  Role = "deletion"  // of the message at Index; or the message itself, with its Release
+	Signature Role = "signature" // a move that signs
+)
+
+// Exhibit is a signed entry in the evidence. The digest covers Admin, Gone, Unread and About, which only members can check.
+type Exhibit struct {
+	Role  Role   `json:"role"`
+	Index uint64 `json:"message,omitempty"` // in the final order
+
+	Admin  bool   `json:"admin,omitempty"`  // card.Played.Admin; of a move that opens a card: the card is official
+	Gone   bool   `json:"gone,omitempty"`   // the message was deleted within the stretch
+	Unread bool   `json:"unread,omitempty"` // nobody can read it, or it is a move on a card that was deleted while open
+	About  uint64 `json:"about,omitempty"`  // the index of the message in the stretch that it corrects
+
+	Hash    []byte `json:"entry"`
+	Payload []byte `json:"payload,omitempty"` // the plaintext, or a plain body
+	Release []byte `json:"release,omitempty"`
+	Run     []byte `json:"run,omitempty"` // without bodies; only the first exhibit of a run has it
+
+	Entry *ordering.Entry `json:"-"`
+	line  int             // of the file
+}
+
+// IsMove reports whether the entry is a move on a card.
+func (x *Exhibit) IsMove() bool {
+	return x.Entry.Client != nil && x.Entry.Kind.IsMove(x.Entry.Client.ID)
+}
+
+// Is reports whether the entry is of a kind, and a person has signed it.
+func (x *Exhibit) Is(k ordering.Kind) bool { return x.Entry.Client != nil && x.Entry.Kind == k }
+
+// IsPostedResult reports whether the entry is a posted result that minutes of the given version leave out. Minutes
+// count the votes themselves, so they need neither that text nor its edits.
+func (x *Exhibit) IsPostedResult(version int) bool {
+	if version < 2 || !x.Is(ordering.LineMessage) {
+		return false
+	}
+	_, ok := card.ResultOf(x.Entry.Client.ID)
+	return ok
+}
+
+// Minutes is what a stretch of a room says.
+type Minutes struct {
+	Room    ordering.RoomID
+	Opening *card.Opening
+	Author  card.Voter
+	Digest  string
+
+	From, To time.Time
+	Present  []card.Voter // who joined, wrote or moved, by name; without one if all their entries were deleted
+	Cards    []chat.Card  // as they stand at the end of the stretch. A person's ID is the whole key
+	Signers  []Signer
+	Later    int // messages that were deleted after the stretch
+	Unshown  int // messages, corrections and moves that are left out for another reason
+
+	strays   int // votes on polls that began before the stretch
+	evidence []Exhibit
+	said     []*said
+	names    map[ordering.PersonKey]string
+	bearers  map[string]ordering.PersonKey // of each name; zero if there are several
+}
+
+func (m *Minutes) version() int { return m.Opening.Stretch.Version }
+
+// Signer is a person who has signed.
+type Signer struct {
+	card.Voter
+	Time    time.Time
+	Present bool
+}
+
+// said is a message of the stretch.
+type said struct {
+	*Exhibit
+	payload         ordering.Payload
+	edited, deleted bool
+	board           *card.Board        // nil unless it is a card
+	official        bool               // an administrator opened its card; known from version 2 on
+	card            int                // its place in Minutes.Cards
+	closer          ordering.DeviceKey // that wrote its close
+	closed          time.Time          // by that device's clock
+	late            []card.Voter       // who voted behind its close
+}
+
+// Read works out minutes from evidence whose signatures are trusted. It ignores the opening's digest. The error is a *Fault.
+func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []Exhibit) (*Minutes, error) {
+	m := &Minutes{
+		Room: room, Opening: o, Author: author, evidence: evidence,
+		names: map[ordering.PersonKey]string{}, bearers: map[string]ordering.PersonKey{},
+	}
+	r := reading{Minutes: m, deleted: map[uint64]bool{}, byID: map[ordering.EntryID]*said{}, present: map[ordering.PersonKey]bool{}}
+	for _, x := range evidence {
+		if x.Role == Deletion {
+			r.deleted[x.Index] = true
+		}
+	}
+	for i := range evidence {
+		if err := r.take(&evidence[i]); err != nil {
+			return nil, err
+		}
+	}
+	for i := range m.Present {
+		m.Present[i].Name = m.names[m.Present[i].Key]
+	}
+	slices.SortFunc(m.Present, byName)
+	m.showCards()
+	m.Digest = m.digest()
+	return m, nil
+}
+
+// reading is the state of Read.
+type reading struct {
+	*Minutes
+	deleted map[uint64]bool
+	byID    map[ordering.EntryID]*said
+	present map[ordering.PersonKey]bool
+}
+
+func (r *reading) take(x *Exhibit) error {
+	if x.Role != Place && x.Role != Signature {
+		return nil
+	}
+	p, err := ordering.DecodePayload(x.Payload)
+	if x.Role == Signature {
+		key := x.Entry.Client.Key
+		r.Signers = append(r.Signers, Signer{card.Voter{Key: key, Name: p.Name}, r.timeOf(x), r.present[key]})
+		return nil
+	}
+	if r.To = r.timeOf(x); x.Index == r.Opening.Stretch.First {
+		r.From = r.To
+	}
+	message := x.Is(ordering.LineMessage) && !x.IsPostedResult(r.version())
+	edit, acts := x.Is(ordering.LineEdited), x.IsMove() || x.Is(ordering.LineJoined)
+	shown := message && !x.Unread && !r.deleted[x.Index] || acts && !x.Unread || edit && x.About > 0 && !r.deleted[x.About]
+	switch {
+	case shown && err != nil, x.Gone && !r.deleted[x.Index]:
+		return x.fault("Its text is missing, and nothing shows that it was deleted.")
+	case !shown && len(x.Payload) > 0:
+		return x.fault("It has a text that does not belong in the minutes.")
+	case x.Unread, edit && x.About == 0:
+		r.Unshown++
+	}
+	if !message && !edit && !acts {
+		return nil
+	}
+	by := card.Voter{Key: x.Entry.Client.Key, Name: p.Name}
+	if r.meet(by); !edit && !r.present[by.Key] {
+		r.present[by.Key], r.Present = true, append(r.Present, by)
+	}
+	var of *said
+	if p.ReplyTo != nil {
+		of = r.byID[*p.ReplyTo]
+	}
+	switch {
+	case message:
+		r.say(&said{Exhibit: x, payload: p, deleted: r.deleted[x.Index]})
+	case edit && shown && (of == nil || of.Index != x.About || of.Entry.Client.Key != by.Key):
+		return x.fault("It corrects another message.")
+	case edit && shown && p.Text != "":
+		of.payload.Text, of.edited = p.Text, true
+	case x.IsMove() && of != nil:
+		r.play(of, x, by, p.Text)
+	case x.IsMove() && card.Decode(p.Text).Do == chat.DoVote:
+		r.strays++
+	}
+	return nil
+}
+
+func (r *reading) say(s *said) {
+	if r.said = append(r.said, s); r.byID[s.Entry.ID()] == nil {
+		r.byID[s.Entry.ID()] = s
+	}
+	if s.deleted && !s.Gone {
+		r.Later++
+	}
+}
+
+// play makes a move, which may have no effect.
+func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
+	move := card.Decode(text)
+	if of.board == nil {
+		if since := card.Types[move.Opens()].Since; of.Entry.Client.Key != by.Key || since == 0 || since > r.version() {
+			return
+		}
+		of.board, of.official = card.New(of.Entry.ID().String(), by.Key), x.Admin
+	}
+	err := of.board.Play(card.Played{
+		Move: move, By: by, Time: r.timeOf(x), Admin: x.Admin, Home: x.Entry.Origin.Device == of.Entry.Origin.Device, Index: x.Index,
+	})
+	switch {
+	case err == nil && move.Do == chat.DoClose:
+		of.closer, of.closed = x.Entry.Origin.Device, r.timeOf(x)
+	case errors.Is(err, card.ErrLate) && move.Do == chat.DoVote && len(move.Choices) > 0:
+		of.late = append(of.late, by)
+	}
+}
+
+// meet notes the name under which a person appears.
+func (m *Minutes) meet(v card.Voter) {
+	if v.Name == "" {
+		return
+	}
+	m.names[v.Key] = v.Name
+	if other, taken := m.bearers[folded(v.Name)]; taken && other != v.Key {
+		v.Key = ordering.PersonKey{}
+	}
+	m.bearers[folded(v.Name)] = v.Key
+}
+
+func personOf(v card.Voter) chat.Person {
+	return chat.Person{Name: v.Name, ID: hex.EncodeToString(v.Key[:])}
+}
+
+func (m *Minutes) showCards() {
+	reader := card.Reader{Names: true, Person: func(v card.Voter) chat.Person {
+		m.meet(v)
+		return personOf(v)
+	}}
+	for _, s := range m.said {
+		if s.board != nil {
+			c, _ := s.board.Show(reader)
+			c.Unofficial = m.version() >= 2 && !s.official
+			s.card, m.Cards = len(m.Cards), append(m.Cards, c)
+		}
+	}
+}
+
+// digest covers all that the minutes say. It has messages by the order hash, so a later deletion does not change it.
+func (m *Minutes) digest() string {
+	h, o, s := sha256.New(), m.Opening, m.Opening.Stretch
+	fmt.Fprintf(h, "tertulia minutes v%d\n%x %x\n%x %x %x\n%d %d %s %s %d\n",
+		s.Version, m.Room[:], m.Author.Key[:], s.Room, o.Title, o.Language, s.First, s.Last, s.Before, s.Order, s.Zone)
+	for _, x := range m.evidence {
+		if x.Role == Place {
+			fmt.Fprintf(h, "%t %t %t %d\n", x.Admin, x.Gone, x.Unread, x.About)
+		}
+	}
+	for _, c := range m.Cards {
+		fmt.Fprintf(h, "%s %s %d %d %s\n", c.ID, c.Type, c.Index, c.Voted, c.Verdict)
+		for _, item := range c.Items {
+			fmt.Fprintf(h, "%s %d %t\n", item.ID, item.Count, item.Done)
+		}
+	}
+	return hex.EncodeToString(h.Sum(nil))
+}
+
+// timeOf returns what the author's clock showed, in the zone of the minutes and with a year of four digits.
+func (m *Minutes) timeOf(x *Exhibit) time.Time { return m.local(x.Entry.WallMS) }
+
+// local returns a Unix time in milliseconds in the zone of the minutes.
+func (m *Minutes) local(ms int64) time.Time {
+	const latest = 253370764800000 // the year 9999
+	return time.UnixMilli(min(max(ms, 0), latest)).In(time.FixedZone("", m.Opening.Stretch.Zone/60*60))
+}

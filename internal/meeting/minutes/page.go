@@ -1,0 +1,225 @@
+package minutes
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"strings"
+
+	"tertulia/internal/meeting/card"
+)
+
+// What marks a page, and its evidence.
+const (
+	markInRoot     = `<html data-tertulia-minutes="`
+	markInHead     = `<meta name="tertulia-minutes"`
+	evidenceBegins = `<pre id="evidence" hidden>`
+)
+
+const pageHead = `<!DOCTYPE html>
+` + markInRoot + `%[1]d" lang="%[2]s">
+<head>
+<meta charset="utf-8">
+` + markInHead + ` content="%[1]d">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>%[3]s: %[4]s</title>
+<style>
+@page { margin: 18mm }
+body { max-width: 46em; margin: 2.5em auto; padding: 0 1em; font: 11pt/1.45 system-ui, sans-serif; color: #111; background: #fff; overflow-wrap: anywhere }
+@media print { body { max-width: none; margin: 0; padding: 0; font-size: 10pt } }
+h1, h2, h3 { line-height: 1.25; break-inside: avoid; break-after: avoid }
+h1 { margin: 0 0 .6em; font-size: 1.9em }
+h2 { margin: 1.7em 0 .6em; padding-bottom: .25em; border-bottom: 1.5px solid #111; font-size: 1.2em }
+h3 { margin: 1.3em 0 .4em; font-size: 1.05em }
+h1 b, h3 b { display: block; font-size: 9pt; letter-spacing: .08em; text-transform: uppercase; color: #555 }
+p { margin: .3em 0 }
+b, span, small { unicode-bidi: isolate }
+time, small { font-size: .88em; color: #555 }
+.fact, .person, .count, .message { display: grid; column-gap: 1em; align-items: baseline; overflow: clip }
+.fact, .person, .count, .verdict, .message, .proof p, .signatures p { break-inside: avoid }
+.fact { grid-template-columns: 11em auto 1fr }
+.fact b { font-weight: 400; color: #555 }
+.person { grid-template-columns: 1fr 12em 1fr }
+.person span { font-family: ui-monospace, monospace; font-size: .92em }
+.count { grid-template-columns: 1fr 3em 1fr; margin: 0; padding: .25em 0; border-bottom: 1px solid #ddd }
+.count, .count + .text { break-before: avoid }
+.count b { font-weight: 400 }
+.count span { font-weight: 700; text-align: right }
+.verdict { width: fit-content; margin: .5em 0; padding: .15em .7em; border: 1.5px solid #111; font-weight: 700; break-before: avoid }
+.message { grid-template-columns: 6.5em 1fr; margin: .55em 0 }
+.message span, .message small { grid-column: 2; justify-self: start }
+.message span { white-space: pre-wrap }
+@media (min-width: 38em) { .message { grid-template-columns: 6.5em 9em 1fr; margin: .35em 0 } .message span, .message small { grid-column: 3 } }
+.keys p, .proof p { font-size: .88em }
+.proof .fact span { font-family: ui-monospace, monospace }
+%[5]s</style>
+</head>
+<body>`
+
+// addedStyle is the part of the style sheet that version 2 adds.
+const addedStyle = `.warning { margin: .7em 0 0; padding: .3em .7em; border-left: 4px solid #111; background: #eee; font-weight: 700; break-inside: avoid }
+code { font-family: ui-monospace, monospace; font-size: .92em }
+`
+
+// line is a line of a page, and what it is about.
+type line struct {
+	text    string
+	message uint64
+	part    string
+}
+
+// Page returns the minutes as one HTML page that has no script and carries the evidence.
+func (m *Minutes) Page() []byte {
+	var page bytes.Buffer
+	for _, l := range m.pageLines() {
+		page.WriteString(l.text + "\n")
+	}
+	return page.Bytes()
+}
+
+func (m *Minutes) pageLines() (lines []line) {
+	w := m.words()
+	head := fmt.Sprintf(pageHead, m.version(), w.language, w.minutes, escaped(oneLine(m.Opening.Title)), when(m.version() >= 2, addedStyle))
+	for text := range strings.SplitSeq(head, "\n") {
+		lines = append(lines, line{text: text, part: "head"})
+	}
+	for _, p := range m.document() {
+		if len(p.blocks) == 0 {
+			continue
+		}
+		lines = append(lines, line{text: `<section class="` + p.name + `">`, part: p.name})
+		for _, b := range p.blocks {
+			lines = append(lines, line{b.html(), b.index, p.name})
+		}
+		lines = append(lines, line{text: "</section>", part: p.name})
+	}
+	lines = append(lines, line{text: evidenceBegins, part: "evidence"})
+	sum := sha256.New() // finds a change in a line that proves nothing that the page says
+	for i := range m.evidence {
+		text := m.evidence[i].encode()
+		sum.Write([]byte(text))
+		lines = append(lines, line{text, m.evidence[i].Index, "evidence"})
+	}
+	return append(lines, line{text: fmt.Sprintf("%x</pre>", sum.Sum(nil)), part: "checksum of the evidence"}, line{text: pageEnds})
+}
+
+func (b *block) html() string {
+	element := func(tag, text string) string {
+		return when(text != "", "<"+tag+` dir="auto">`+escaped(text)+"</"+tag+">")
+	}
+	tag, text := "p", element("span", b.shown())
+	switch b.shape {
+	case title:
+		tag = "h1"
+	case section:
+		tag = "h2"
+	case subject:
+		tag = "h3"
+	case count:
+		text = "<span>" + escaped(b.text) + "</span>" // it keeps its column when it is empty
+	case message:
+		if b.formatted && b.text != "" {
+			text = `<span dir="auto">` + formattedHTML(b.shown()) + "</span>"
+		}
+	case paragraph, roll, verdict, warning, fact, person:
+	}
+	label := when(b.label != "", "<b>"+escaped(oneLine(b.label))+"</b>")
+	note := when(b.note != "", "<small>"+escaped(oneLine(b.note))+"</small>")
+	return fmt.Sprintf(`<%s class="%s">%s%s%s%s</%[1]s>`, tag, b.shape, element("time", b.lead), label, text, note)
+}
+
+// shown returns the text of a block. Only a message has several lines.
+func (b *block) shown() string {
+	if b.shape == message {
+		return printable(b.text)
+	}
+	return oneLine(b.text)
+}
+
+// Text returns what the page says, for reading before signing.
+func (m *Minutes) Text() string {
+	var text strings.Builder
+	text.WriteString(m.caution())
+	for _, p := range m.document() {
+		text.WriteString(p.text())
+	}
+	return text.String()
+}
+
+// Summary returns the heading, the results and the signatures of Text.
+func (m *Minutes) Summary() string {
+	var text strings.Builder
+	text.WriteString(m.caution())
+	for _, p := range m.document() {
+		switch p.name {
+		case "heading":
+			p.blocks = append(p.blocks, m.authorsKey())
+			text.WriteString(p.text())
+		case "decisions", "others", "results", "signatures":
+			text.WriteString(p.text())
+		}
+	}
+	return text.String()
+}
+
+// caution returns a paragraph that names the author of each decision in minutes of version 1, or "". That version
+// lists every decision as the room's. Its pages cannot change, but the text for reading can say so.
+func (m *Minutes) caution() string {
+	say, list := card.In(m.Opening.Language), ""
+	for _, c := range m.Cards {
+		if m.version() == 1 && c.Majority != "" {
+			list += "  " + oneLine(c.Title+": "+fmt.Sprintf(m.addedWords().openedBy, m.calledAll(c.Author))) + "\n"
+		}
+	}
+	return when(list != "", say(
+		"An earlier version drew up these minutes. It lists every decision, even if no administrator opened it.",
+		"Uma versão anterior lavrou esta ata. Ela lista todas as deliberações, mesmo as que nenhum administrador abriu.")+"\n"+list+"\n")
+}
+
+func (p *part) text() string {
+	var text strings.Builder
+	for _, b := range p.blocks {
+		label, body, note := oneLine(b.label), b.shown(), when(b.note != "", " ("+oneLine(b.note)+")")
+		if b.formatted {
+			body = formattedText(body)
+		}
+		switch b.shape {
+		case warning:
+			text.WriteString("! " + body)
+		case section:
+			text.WriteString("\n" + strings.ToUpper(body))
+		case subject:
+			text.WriteString("\n" + when(label != "", label+": ") + body)
+		case title, fact:
+			text.WriteString(label + ": " + body + note)
+		case paragraph, verdict:
+			text.WriteString(body)
+		case roll:
+			text.WriteString("  " + body)
+		case person, count:
+			text.WriteString("  " + label + when(body != "", ": "+body) + note)
+		case message: // its further lines are indented, so that none passes for another message
+			text.WriteString(b.lead + " " + label + ":" + when(body != "", " "+strings.ReplaceAll(body, "\n", "\n    ")) + note)
+		}
+		text.WriteByte('\n')
+	}
+	return text.String()
+}
+
+// printable replaces the characters that steer a terminal or turn text around, and bytes that are no UTF-8.
+func printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == '\r', r == 0x2028, r == 0x2029:
+			return '\n'
+		case r < ' ' && r != '\n' && r != '\t', r >= 0x7F && r <= 0x9F, r >= 0x202A && r <= 0x202E, r >= 0x2066 && r <= 0x2069:
+			return '\uFFFD'
+		}
+		return r
+	}, strings.ReplaceAll(text, "\r\n", "\n"))
+}
+
+func oneLine(text string) string { return strings.ReplaceAll(printable(text), "\n", " ") }
+
+var escaped = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;", "\n", "<br>").Replace

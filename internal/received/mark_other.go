@@ -1,8 +1,0 @@
-//go:build !linux && !darwin && !windows
-
-package received
-
-import "os"
-
-// mark does nothing: these systems have no such mark.
-func mark(*os.File) error { return nil }

@@ -1,0 +1,46 @@
+package userinput
+
+import (
+	"math"
+	"regexp"
+	"strings"
+	"unicode"
+
+	"tertulia/chat"
+)
+
+const maxSize = 1e15 // bytes
+
+var sizeUnits = byName(map[string]float64{
+	"b byte bytes":                       1,
+	"k kb kilobyte kilobytes":            1e3,
+	"m mb mega megas megabyte megabytes": 1e6,
+	"g gb giga gigas gigabyte gigabytes": 1e9,
+	"t tb tera teras terabyte terabytes": 1e12,
+	"ki kib":                             1 << 10, "mi mib": 1 << 20, "gi gib": 1 << 30, "ti tib": 1 << 40,
+})
+
+// roundThousands matches 5.000 and 1.500: few people write a fraction so.
+var roundThousands = regexp.MustCompile(`^[1-9]\d{0,2}\.\d00 ?$`)
+
+// Size reads a number of bytes with its unit, as 5G, 1,5 GB or 500MiB. The word none is 0.
+func Size(text string) (int64, error) {
+	s := spaced(text)
+	if strings.EqualFold(s, "none") {
+		return 0, nil
+	}
+	digits := strings.TrimRightFunc(s, unicode.IsLetter)
+	unit := s[len(digits):]
+	n, grouped, ok := number(strings.TrimSpace(digits))
+	bytes := n * sizeUnits[strings.ToLower(unit)]
+	if roundThousands.MatchString(digits) && bytes*1000 <= maxSize {
+		grouped = math.Round(n * 1000)
+	}
+	switch {
+	case !ok || !(bytes >= 1 && bytes <= maxSize):
+		return 0, chat.Errorf(chat.CodeInvalid, "%q is no size.", text).WithHint("Write 500kB, 50MB, 2GB or none.")
+	case grouped != 0:
+		return 0, ambiguousNumber(text, n, grouped, unit)
+	}
+	return int64(bytes), nil
+}

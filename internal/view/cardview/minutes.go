@@ -1,0 +1,67 @@
+package cardview
+
+import (
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+func init() {
+	Looks[chat.CardMinutes] = Look{
+		draw: drawMinutes, Noun: "record of minutes", How: "/sign shows them, and signs them the second time",
+		Icon: "M4 4h16v2H4z M4 9h16v2H4z M4 14h16v2H4z M4 19h9v2H4z",
+	}
+}
+
+// signingTime is how long minutes stay within reach of those who have not signed.
+const signingTime = 24 * time.Hour
+
+func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
+	v.Kind, v.Status = r.tr(phrase.CardMinutes), r.tr(phrase.MinutesNone)
+	signers := make([]chat.Person, len(c.Items))
+	for i := range c.Items {
+		signers[i] = c.Items[i].By
+	}
+	if len(signers) > 0 {
+		v.Status, v.Notes = r.count(phrase.PluralSignatures, len(signers)), []string{r.names(signers, len(signers))}
+	}
+	read := Action{Label: r.tr(phrase.MinutesRead), Needs: NeedsReading}
+	if open && !slices.ContainsFunc(c.Items, func(s chat.CardItem) bool { return s.Own }) {
+		read.Label, read.Do, read.Primary, v.Due = r.tr(phrase.MinutesReadSign), chat.DoSign, true, true
+		read.Submit = r.tr(phrase.MinutesSign)
+	}
+	v.Docked = v.Due && r.Now.Sub(c.Time) < signingTime
+	v.Actions = []Action{read, {Label: r.tr(phrase.MinutesSave), Needs: NeedsPage}}
+	if len(signers) > maxNames {
+		v.More = []Action{{Label: r.tr(phrase.MinutesSigners), Needs: NeedsNames}}
+	}
+}
+
+// OpenVoteWarning returns a warning that names the open polls among the cards before some minutes, or "" if there are none.
+func OpenVoteWarning(earlier []chat.Card, lang locale.Language) string {
+	var titles []string
+	for _, c := range earlier {
+		if c.Type == chat.CardPoll && !c.Closed {
+			titles = append(titles, "“"+markup.VisibleLine(c.Title)+"”")
+		}
+	}
+	switch len(titles) {
+	case 0:
+		return ""
+	case 1:
+		return lang.Tr(phrase.MinutesOpenVote, locale.Args{"Title": titles[0]})
+	}
+	return lang.Tr(phrase.MinutesOpenMany, locale.Args{"Titles": lang.Names(titles)})
+}
+
+// warnOfOpenVote adds the OpenVoteWarning to v if it shows minutes that wait for the reader's signature. It returns v.
+func warnOfOpenVote(v *View, earlier []chat.Card, r Reader) *View {
+	if v != nil && v.Type == chat.CardMinutes && v.Docked {
+		v.Warning = OpenVoteWarning(earlier, r.Lang)
+	}
+	return v
+}

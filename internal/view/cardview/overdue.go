@@ -1,0 +1,35 @@
+package cardview
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+// drawOverdue changes the view of an open card whose closing time has passed. The node refuses every move but a close,
+// so the view offers no other, and it says what the close waits for.
+func drawOverdue(v *View, c *chat.Card, r Reader) {
+	if c.Type == chat.CardPoll {
+		v.Status = r.tr(phrase.CardSoFar, locale.Args{"Votes": v.Status})
+	}
+	v.Status, v.Due = join(r.tr(phrase.CardOverdue), v.Status), false
+	refused := func(a Action) bool { return a.Do != "" && a.Do != chat.DoClose }
+	v.Actions, v.More = slices.DeleteFunc(v.Actions, refused), slices.DeleteFunc(v.More, refused)
+	for i := range v.Items {
+		v.Items[i].Tap, v.Items[i].More = nil, nil
+	}
+	if len(c.AwaitedMailboxes) == 0 {
+		v.Notes = append(v.Notes, r.tr(phrase.CardCollecting, locale.Args{"Name": nameOf(&c.Author)}))
+		return
+	}
+	v.Warning = r.tr(phrase.CardAwaitsMailbox, locale.Args{"Names": markup.VisibleLine(strings.Join(c.AwaitedMailboxes, ", "))})
+	for i := range v.Actions {
+		if a := &v.Actions[i]; a.Do == chat.DoClose {
+			a.Sure = r.tr(phrase.CardCloseUncollected) + " " + a.Sure
+		}
+	}
+}

@@ -1,0 +1,139 @@
+package cardview
+
+import (
+	"slices"
+	"strconv"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+func init() {
+	Looks[chat.CardPoll] = Look{draw: drawPoll, Noun: "poll", How: "/vote NUMBER votes; /close ends it", Numbered: true}
+}
+
+// Majorities has the phrase of each majority.
+var Majorities = map[chat.Majority]string{
+	chat.MajoritySimple: phrase.MajoritySimple, chat.MajorityTwoThirds: phrase.MajorityTwoThirds,
+	chat.MajorityAbsolute: phrase.MajorityAbsolute, chat.MajorityUnanimous: phrase.MajorityUnanimous,
+}
+
+var (
+	verdicts = map[chat.Verdict]string{chat.Carried: phrase.Carried, chat.NotCarried: phrase.NotCarried, chat.NoQuorum: phrase.NoQuorum}
+	choices  = []string{phrase.PollFor, phrase.PollAgainst, phrase.PollAbstain}
+)
+
+func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
+	votes, counted := open && !c.Barred, c.Closed || !c.HideCounts
+	voted := slices.ContainsFunc(c.Items, func(i chat.CardItem) bool { return i.Chosen })
+	v.Kind, v.Status, v.Due = r.tr(phrase.CardPoll), r.tr(phrase.PollNoVotes), votes && !voted
+	if c.Quiz {
+		v.Kind = r.tr(phrase.CardQuiz)
+	}
+	if c.Voted > 0 {
+		v.Status = r.count(phrase.PluralVotes, c.Voted)
+	}
+	for i := range c.Items {
+		v.Items = append(v.Items, option(c, i, r, votes, counted))
+	}
+	if c.Majority != "" {
+		drawDecision(v, c, r)
+	}
+	if c.Several {
+		v.Kind = join(v.Kind, r.tr(phrase.CardSeveral))
+	}
+	if c.HideNames {
+		v.Kind, v.Notes = join(v.Kind, r.tr(phrase.CardUnnamed)), append(v.Notes, r.tr(phrase.PollNotSecret))
+	}
+	switch {
+	case v.Final:
+		v.Status = join(r.tr(phrase.CardFinal), v.Status)
+	case c.Closed:
+		v.Status, v.Notes = join(r.tr(phrase.CardProvisional), v.Status), append(v.Notes, r.tr(phrase.CardProvisionalWhy))
+	case c.HideCounts:
+		v.Notes = append(v.Notes, r.tr(phrase.PollHidden))
+	}
+	if c.Late {
+		v.Warning, v.Late = r.tr(phrase.CardLate), v.Final
+	}
+	if votes && c.Several {
+		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Needs: NeedsChoices, Primary: true})
+	}
+	if open && c.Chair {
+		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollEnd), Do: chat.DoClose, Sure: closeQuestion(c, r)})
+	}
+	if votes && voted {
+		v.More = append(v.More, Action{Label: r.tr(phrase.PollRetract), Do: chat.DoVote})
+	}
+	if counted && c.Voted > 0 && !c.HideNames || c.Listed-c.Voted > maxNames {
+		v.More = append(v.More, Action{Label: r.tr(phrase.PollNames), Needs: NeedsNames})
+	}
+	if counted {
+		v.More = append(v.More, Action{Label: r.tr(phrase.PollCSV), Needs: NeedsCSV})
+	}
+}
+
+func option(c *chat.Card, i int, r Reader, votes, counted bool) Item {
+	o := &c.Items[i]
+	item := Item{ID: o.ID, Mark: MarkRadio, Chosen: o.Chosen, Text: markup.VisibleLine(o.Text), Bar: counted}
+	if c.Several {
+		item.Mark = MarkCheck
+	} else if votes {
+		item.Tap = &Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Choices: []int{i + 1}}
+	}
+	if counted {
+		item.Count, item.Percent = r.number(o.Count), (200*o.Count+c.Voted)/(2*max(c.Voted, 1))
+	}
+	if counted && c.Majority == "" { // a share that includes abstentions is not what a majority is measured by
+		item.Share = strconv.Itoa(item.Percent) + "%"
+	}
+	if len(o.People) > 0 {
+		item.Detail = r.names(o.People, o.Count)
+	}
+	switch {
+	case !c.Closed:
+	case c.Quiz && slices.Contains(c.Answer, i+1):
+		says := phrase.PollRight
+		if o.Chosen {
+			says = phrase.PollOwnRight
+		}
+		item.Grade, item.Strong, item.Text = Right, true, join(item.Text, r.tr(says))
+	case c.Quiz:
+		if item.Grade = Wrong; o.Chosen {
+			item.Text = join(item.Text, r.tr(phrase.PollOwnWrong))
+		}
+	case c.Majority == "":
+		item.Strong = o.Count > 0 && !slices.ContainsFunc(c.Items, func(other chat.CardItem) bool { return other.Count > o.Count })
+	}
+	return item
+}
+
+func drawDecision(v *View, c *chat.Card, r Reader) {
+	v.Kind, v.Status = r.tr(phrase.CardDecision), r.tr(phrase.PollVotedOf, locale.Args{"Some": r.number(c.Voted), "All": r.number(c.Listed)})
+	for i := range min(len(choices), len(v.Items)) {
+		v.Items[i].Text = r.tr(choices[i])
+	}
+	needs := r.tr(phrase.PollNeeds, locale.Args{"Majority": r.tr(Majorities[c.Majority])})
+	if c.Quorum > 0 {
+		needs = join(needs, r.tr(phrase.PollQuorum, locale.Args{"Count": r.number(c.Quorum)}))
+	}
+	v.Notes = append(v.Notes, needs)
+	if c.Unofficial {
+		v.Kind = join(v.Kind, r.tr(phrase.CardUnofficialKind)) // lists of cards show no notes
+		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
+	}
+	if len(c.Missing) > 0 {
+		v.Notes = append(v.Notes, r.tr(phrase.PollMissing, locale.Args{"Names": r.names(c.Missing, c.Listed-c.Voted)}))
+	}
+	if c.Barred && r.Plays && !c.Closed {
+		v.Warning = r.tr(phrase.PollBarred, locale.Args{"Count": r.number(c.Listed)})
+		if c.Listed == 1 {
+			v.Warning = r.tr(phrase.PollBarredOne)
+		}
+	}
+	if c.Verdict != "" {
+		v.Verdict, v.Carried = r.tr(verdicts[c.Verdict]), c.Verdict == chat.Carried
+	}
+}

@@ -1,0 +1,547 @@
+// Package netview puts the status of a room's connections and replicas into the sentences and the table
+// that a reader sees, in one language. It knows no toolkit, and calls no node.
+package netview
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
+)
+
+// slowRTT is the round trip from which on messages do not seem to arrive at once.
+const slowRTT = 500 * time.Millisecond
+
+// State describes a room's connections and replicas. It is immutable.
+type State struct {
+	lang    locale.Language
+	cause   string           // why messages do not arrive, if that is known
+	kind    chat.WarningKind // of that cause
+	room    chat.Room
+	Status  chat.RoomStatus
+	peers   []chat.Peer
+	Members []Member // this node first, then the leader, then the members that are online; mailboxes last
+	Links   []chat.Link
+	wrong   []string // members that sent wrong pieces of a file
+}
+
+// Member is a device of the room as the network view shows it.
+type Member struct {
+	lang    locale.Language
+	Name    string // node id
+	Title   string // what people call it
+	Face    string // what its colour derives from
+	Self    bool
+	remote  bool // with Self: the node is on another computer
+	Leader  bool
+	mailbox bool // it is no member
+	state   chat.PeerState
+	rtt     time.Duration // 0 = not measured
+	relayed bool
+	near    bool   // connected over the local network
+	via     string // the member that relays, "" = none
+	apart   bool   // others are connected with it, and this node is not
+	seen    time.Time
+	clock   uint64
+	replica *chat.Replica // nil where it was not heard of yet
+}
+
+// Online reports whether the member can be reached.
+func (m *Member) Online() bool { return m.Self || m.state == chat.PeerConnected }
+
+// New puts together what the node says of a room and of its members. elsewhere says that the node
+// is on another computer.
+func New(lang locale.Language, room *chat.Room, status *chat.Status, members []chat.Member, elsewhere bool) *State {
+	n := &State{lang: lang, room: *room, peers: status.Peers}
+	n.cause = cmp.Or(present.CauseText(lang, status.Warnings, room.ID), present.CauseText(lang, status.Warnings, ""))
+	n.kind = cmp.Or(present.CauseOf(status.Warnings, room.ID).Kind, present.CauseOf(status.Warnings, "").Kind)
+	for _, w := range status.Warnings {
+		if w.Kind == chat.WarnWrongPiece && w.RoomID == room.ID {
+			n.wrong = w.Members
+		}
+	}
+	for i := range status.Rooms {
+		if status.Rooms[i].ID == room.ID {
+			n.Status = status.Rooms[i]
+		}
+	}
+	for i := range members {
+		n.Members = append(n.Members, n.member(&members[i], elsewhere))
+	}
+	for _, b := range room.Mailboxes {
+		m := n.member(&chat.Member{Name: b.Name, Title: b.Name, PeerID: b.PeerID}, elsewhere)
+		if m.mailbox, m.state = true, chat.PeerLeft; b.Online {
+			m.state = chat.PeerConnected
+		}
+		n.Members = append(n.Members, m)
+	}
+	rank := func(m *Member) int {
+		switch {
+		case m.mailbox:
+			return 4
+		case m.Self:
+			return 0
+		case m.Leader:
+			return 1
+		case m.Online():
+			return 2
+		}
+		return 3
+	}
+	slices.SortStableFunc(n.Members, func(a, b Member) int {
+		return cmp.Or(cmp.Compare(rank(&a), rank(&b)), cmp.Compare(a.Name, b.Name))
+	})
+	n.Links = n.allLinks()
+	return n
+}
+
+func (n *State) member(c *chat.Member, elsewhere bool) Member {
+	s := &n.Status
+	m := Member{
+		lang: n.lang, Name: c.Name, Title: c.Title, Face: present.FaceKey(c), Self: c.Self, remote: c.Self && elsewhere,
+		Leader: s.Order == chat.Leader && s.Leader != "" && s.Leader == c.Name,
+		state:  c.State, seen: c.Seen, clock: s.Clocks[c.Name],
+	}
+	for i := range n.peers {
+		if p := &n.peers[i]; p.Name == c.Name && !c.Self {
+			m.state, m.rtt, m.relayed, m.near, m.via, m.apart = p.State, p.RTT, p.Relayed, p.Near, p.Via, len(p.HeardBy) > 0
+			if p.State == chat.PeerSuspected && c.State == chat.PeerConnected { // its silence is brief
+				m.state = c.State
+			}
+		}
+	}
+	for i := range s.Replicas {
+		if s.Replicas[i].NodeID == c.Name {
+			m.replica = &s.Replicas[i]
+		}
+	}
+	return m
+}
+
+// title is what people call a node.
+func (n *State) title(node string) string { return cmp.Or(n.Status.Titles[node], node) }
+
+func (n *State) titles(nodes []string) []string {
+	list := make([]string, len(nodes))
+	for i, node := range nodes {
+		list[i] = n.title(node)
+	}
+	return list
+}
+
+// allLinks returns the links that the node reports. It completes the node's own links from its peers.
+func (n *State) allLinks() []chat.Link {
+	links := slices.Clone(n.Status.Links)
+	if len(n.Members) == 0 || !n.Members[0].Self {
+		return links
+	}
+	self := n.Members[0].Name
+	for i := range n.Members[1:] {
+		m := &n.Members[1+i]
+		at := slices.IndexFunc(links, func(l chat.Link) bool { return l.A == self && l.B == m.Name || l.A == m.Name && l.B == self })
+		switch {
+		case at >= 0:
+			links[at].RTT = cmp.Or(links[at].RTT, m.rtt)
+			links[at].Relayed = links[at].Relayed || m.relayed
+		case m.Online():
+			links = append(links, chat.Link{A: self, B: m.Name, RTT: m.rtt, Relayed: m.relayed})
+		}
+	}
+	return links
+}
+
+// agreement is the result of comparing the final lists of all members.
+type agreement struct {
+	same    int      // members with our list at our position, this one included
+	all     int      // members
+	differs []string // members whose list is another
+	at      uint64   // where: the first position that differs, 0 = none does
+	atMost  bool     // at is known to differ, and may not be the first
+}
+
+// agreement compares order hashes; lists of different lengths cannot be compared.
+func (n *State) agreement() agreement {
+	a := agreement{at: n.Status.Diverged}
+	for i := range n.Members {
+		m := &n.Members[i]
+		if m.mailbox && !n.Differs(m) {
+			continue
+		}
+		a.all++
+		switch n.standing(m) {
+		case standsSame:
+			a.same++
+		case standsApart:
+			a.differs = append(a.differs, m.Title)
+			if n.Status.Diverged == 0 && (a.at == 0 || m.replica.FinalIndex < a.at) {
+				a.at, a.atMost = m.replica.FinalIndex, true
+			}
+		case standsBehind, standsAhead, standsUnknown:
+		}
+	}
+	return a
+}
+
+// listStanding is how a member's final list compares with ours.
+type listStanding int
+
+const (
+	standsUnknown listStanding = iota
+	standsSame                 // same position, same hash
+	standsBehind               // another position: nothing to compare yet
+	standsAhead                // likewise
+	standsApart                // another list
+)
+
+func (n *State) standing(m *Member) listStanding {
+	r := m.replica
+	switch {
+	case m.Self:
+		return standsSame
+	case r == nil:
+		return standsUnknown
+	case r.Diverged, r.FinalIndex == n.Status.FinalIndex && r.OrderHash != n.Status.OrderHash:
+		return standsApart
+	case r.FinalIndex < n.Status.FinalIndex:
+		return standsBehind
+	case r.FinalIndex > n.Status.FinalIndex:
+		return standsAhead
+	}
+	return standsSame
+}
+
+// agreed says on how many members the order is the same.
+func (n *State) agreed() string {
+	a := n.agreement()
+	text := n.lang.Tr(phrase.SameOn, locale.Args{"Some": n.lang.Number(uint64(a.same)), "All": n.lang.Number(uint64(a.all))})
+	if count := len(a.differs); count > 0 {
+		text += "; " + n.lang.Plural(phrase.PluralDiffer, count, locale.Args{"Count": n.lang.Number(uint64(count))})
+	}
+	if rest := a.all - a.same - len(a.differs); rest > 0 {
+		text += "; " + n.lang.Plural(phrase.PluralUncompared, rest, locale.Args{"Count": n.lang.Number(uint64(rest))})
+	}
+	return text
+}
+
+// Alarm says where the members' orders differ, or returns "" if they agree.
+func (n *State) Alarm() string {
+	a := n.agreement()
+	if a.at == 0 {
+		return ""
+	}
+	text := n.lang.Tr(phrase.DiffersFrom, locale.Args{"Index": n.lang.Number(a.at)})
+	if a.atMost {
+		text = n.lang.Tr(phrase.DiffersAt, locale.Args{"Index": n.lang.Number(a.at)})
+	}
+	if len(a.differs) > 0 {
+		text += " " + n.lang.Tr(phrase.DiffersOn, locale.Args{"Names": n.lang.Names(a.differs)})
+	}
+	return text
+}
+
+// Summary says who is online, and what that means for new messages.
+func (n *State) Summary() (how, means string, tone present.Tone) {
+	r := &n.room
+	if !present.MayWrite(r) {
+		return present.RoomState(n.lang, r), present.ClosedText(n.lang, r), present.ToneWaiting
+	}
+	all, online := len(n.Members)-len(r.Mailboxes), 0
+	for i := range n.Members[:all] {
+		if n.Members[i].Online() {
+			online++
+		}
+	}
+	numbers := locale.Args{"Some": n.lang.Number(uint64(online)), "All": n.lang.Number(uint64(all))}
+	means, tone = n.lang.Tr(phrase.ReachAll), present.ToneGood
+	switch {
+	case online <= 1 && n.room.PhonesHere > 0:
+		how, means = n.lang.Tr(phrase.OnlyPhones, locale.Args{"Count": n.lang.Number(uint64(n.room.PhonesHere))}), n.lang.Tr(phrase.OnlyPhonesAbout)
+	case all <= 1:
+		how, means, tone = n.lang.Tr(phrase.NobodyElse), n.lang.Tr(phrase.InviteSomebody), present.ToneWaiting
+	case online == all && all == 2:
+		how = n.lang.Tr(phrase.BothConnected)
+	case online == all:
+		how = n.lang.Tr(phrase.AllConnected, numbers)
+	case online <= 1 && present.WaitsAtMailbox(r):
+		how, means = n.lang.Tr(phrase.MailboxOnline), n.lang.Tr(phrase.MailboxReach)
+	case online <= 1:
+		how, means, tone = n.lang.Tr(phrase.Nobody), n.lang.Tr(phrase.ReachNobody), present.ToneWaiting
+	default:
+		how, means = n.lang.Tr(phrase.SomeConnected, numbers), n.lang.Tr(phrase.ReachSome)
+	}
+	if online > 1 && slices.ContainsFunc(n.Members, func(m Member) bool { return m.Online() && m.rtt >= slowRTT }) {
+		means = n.lang.Tr(phrase.ReachSlow)
+	}
+	switch a := n.agreement(); {
+	case a.at > 0:
+		means, tone = n.lang.Tr(phrase.WaitDiffers), present.ToneError
+	case online <= 1 && all > 1 && n.kind == chat.WarnNoNetwork:
+		how, means = n.cause, n.lang.Tr(phrase.NoNetworkOpen)
+	case online <= 1 && all > 1 && present.CauseHeadlines[n.kind] != "":
+		how, means = n.lang.Tr(present.CauseHeadlines[n.kind]), n.cause
+	case n.cause != "":
+		means, tone = n.cause, present.ToneWaiting
+	case n.leaderless():
+		means, tone = means+" "+n.lang.Tr(phrase.Electing), present.ToneWaiting
+	case r.HasTentative() && len(r.Waiting.Members) > 0 && (r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitAnswer):
+		names, count := n.lang.Enough(&r.Waiting)
+		until := phrase.PluralSettles
+		if r.Waiting.Reason == chat.WaitReturn {
+			until = phrase.PluralReturns
+		}
+		means += " " + n.lang.Plural(until, count, locale.Args{"Names": names})
+	}
+	return how, means, tone
+}
+
+// leaderless says that a leader is wanted and there is none.
+func (n *State) leaderless() bool {
+	return n.Status.Order == chat.Leader && n.Status.Leader == ""
+}
+
+// held says what is held back, and whom it waits for.
+func (n *State) held() string {
+	s := &n.Status
+	text := n.lang.Tr(phrase.NothingHeld)
+	blanks := locale.Args{"Count": n.lang.Number(s.Tentative), "Names": n.lang.Names(n.titles(s.WaitingFor))}
+	switch {
+	case s.Tentative > 0 && len(s.WaitingFor) > 0:
+		text = n.lang.Plural(phrase.PluralHeldFor, int(min(s.Tentative, 1<<30)), blanks)
+	case s.Tentative > 0:
+		text = n.lang.Plural(phrase.PluralHeld, int(min(s.Tentative, 1<<30)), blanks)
+	}
+	if s.Parked > 0 {
+		text += " " + n.lang.Plural(phrase.PluralParked, s.Parked, locale.Args{"Count": n.lang.Number(uint64(s.Parked))})
+	}
+	return text
+}
+
+// connection says in words how a member is connected with this node.
+func (m *Member) connection() string {
+	switch {
+	case m.remote:
+		return m.lang.Tr(phrase.YourNode)
+	case m.Self:
+		return m.lang.Tr(phrase.ThisComputer)
+	}
+	switch m.state {
+	case chat.PeerConnected:
+		if m.rtt > 0 {
+			return m.way() + ", " + RoundTrip(m.lang, m.rtt)
+		}
+		return m.way()
+	case chat.PeerSuspected:
+		return m.lang.Tr(phrase.Silent)
+	case chat.PeerLeft, chat.PeerJoined, chat.PeerForked: // after a crash, members that were met are PeerJoined too
+	}
+	if m.apart {
+		return m.lang.Tr(phrase.Apart)
+	}
+	return m.lang.Tr(phrase.Away)
+}
+
+// way says by which way a connected member is reached.
+func (m *Member) way() string {
+	switch {
+	case m.via != "":
+		return m.lang.Tr(phrase.Through, locale.Args{"Name": markup.VisibleLine(m.via)})
+	case m.relayed:
+		return m.lang.Tr(phrase.Relayed)
+	case m.near:
+		return m.lang.Tr(phrase.OnNetwork)
+	}
+	return m.lang.Tr(phrase.OnInternet)
+}
+
+// Apart says what to do about members that only others reach, "" if there are none.
+func (n *State) Apart() string {
+	var names []string
+	for i := range n.Members {
+		if m := &n.Members[i]; m.apart && !m.Online() {
+			names = append(names, m.Title)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return n.lang.Tr(phrase.ApartFrom, locale.Args{"Names": n.lang.Names(names)})
+}
+
+// text says how a member's list compares with ours.
+func (s listStanding) text(lang locale.Language) string {
+	switch s {
+	case standsSame:
+		return lang.Tr(phrase.ListSame)
+	case standsBehind:
+		return lang.Tr(phrase.ListBehind)
+	case standsAhead:
+		return lang.Tr(phrase.ListAhead)
+	case standsApart:
+		return lang.Tr(phrase.ListApart)
+	case standsUnknown:
+	}
+	return "–"
+}
+
+// leads says who leads, or why nobody does.
+func (n *State) leads() string {
+	s := &n.Status
+	switch {
+	case s.Order != chat.Leader:
+		return n.lang.Tr(phrase.NobodyLeads)
+	case s.Leader == "":
+		return n.lang.Tr(phrase.NoLeaderNow, locale.Args{"Term": n.lang.Number(s.Term)})
+	}
+	return n.lang.Tr(phrase.Leads, locale.Args{"Leader": markup.VisibleLine(n.title(s.Leader)), "Term": n.lang.Number(s.Term)})
+}
+
+// TurnText describes a change of leader or epoch. It returns "" for other events.
+func (n *State) TurnText(t *chat.Turn) string {
+	switch t.Type {
+	case chat.EventLeader:
+		someone, nobody := phrase.Leads, phrase.NoLeaderNow
+		if t.Order == chat.Lamport {
+			someone, nobody = phrase.Coordinates, phrase.NoCoordinator
+		}
+		if t.Leader == "" {
+			return n.lang.Tr(nobody, locale.Args{"Term": n.lang.Number(t.Term)})
+		}
+		return n.lang.Tr(someone, locale.Args{"Leader": markup.VisibleLine(n.title(t.Leader)), "Term": n.lang.Number(t.Term)})
+	case chat.EventEpoch:
+		text := n.lang.Tr(phrase.TurnEpoch, locale.Args{"Epoch": n.lang.Number(t.Epoch), "Order": n.lang.OrderName(t.Order)})
+		if len(t.View) > 0 {
+			text += " · " + n.lang.Names(n.titles(t.View))
+		}
+		return text
+	case chat.EventPeer, chat.EventRoom, chat.EventTwin, chat.EventNewcomer, chat.EventRequest:
+	}
+	return ""
+}
+
+// TurnTime writes the time of a turn, with its date unless that is today.
+func TurnTime(t, now time.Time) string {
+	if locale.DayOf(t) == locale.DayOf(now) {
+		return zone.Local(t).Format("15:04:05")
+	}
+	return zone.Local(t).Format("02/01 15:04:05")
+}
+
+// Caption says in a word or two how the member is connected.
+func (m *Member) Caption() string {
+	switch {
+	case m.Self:
+		return m.lang.Tr(phrase.You)
+	case m.mailbox:
+		return m.lang.Tr(phrase.MailboxWord)
+	case m.Online() && m.relayed:
+		return m.way()
+	case m.Online():
+		return m.lang.Tr(phrase.Direct)
+	}
+	return m.connection()
+}
+
+// Presence says whether the member gets messages now.
+func (m *Member) Presence() string {
+	switch {
+	case m.Self:
+		return m.connection()
+	case m.mailbox && m.Online():
+		return m.withRole(m.lang.Tr(phrase.Present))
+	case m.mailbox:
+		return m.withRole(m.lang.Tr(phrase.Away))
+	case m.Online(), m.apart: // others pass the messages on
+		return m.lang.Tr(phrase.Present)
+	}
+	return m.lang.Absence(m.seen, time.Now())
+}
+
+// withRole puts before words that m is a mailbox, if it is one.
+func (m *Member) withRole(words string) string {
+	if m.mailbox {
+		return m.lang.Tr(phrase.MailboxWord) + ", " + words
+	}
+	return words
+}
+
+// final is how many messages are final at the member.
+func (m *Member) final() string {
+	if m.replica == nil {
+		return "–"
+	}
+	return m.lang.Number(m.replica.FinalIndex)
+}
+
+// RoundTrip writes a round-trip time.
+func RoundTrip(lang locale.Language, d time.Duration) string {
+	if d < time.Millisecond {
+		return "< 1 ms"
+	}
+	return lang.Number(uint64(d.Round(time.Millisecond)/time.Millisecond)) + " ms"
+}
+
+// Differs reports whether a member has another order than this node.
+func (n *State) Differs(m *Member) bool { return n.standing(m) == standsApart }
+
+// WrongPieces names the members that sent wrong pieces of a file, or returns "".
+func (n *State) WrongPieces() string {
+	if len(n.wrong) == 0 {
+		return ""
+	}
+	return n.lang.Tr(phrase.WrongPieces, locale.Args{"Names": n.lang.Names(n.wrong)})
+}
+
+// Facts describe the room's order. The first fact says whether all members agree on it.
+func (n *State) Facts() []markup.Fact {
+	const hashDigits = 16
+	l, s := n.lang, &n.Status
+	epoch := l.Number(s.Epoch) + ": " + l.OrderName(s.Order)
+	if len(s.View) > 0 {
+		epoch += " · " + l.Names(n.titles(s.View))
+	}
+	return []markup.Fact{
+		{Label: l.Tr(phrase.EveryOrder), Value: n.agreed()},
+		{Label: l.Tr(phrase.FinalList), Value: l.Tr(phrase.FinalUpTo, locale.Args{"Index": l.Number(s.FinalIndex), "Hash": markup.Cut(s.OrderHash, hashDigits)})},
+		{Label: l.Tr(phrase.Leader), Value: n.leads()},
+		{Label: l.Tr(phrase.InfoEpoch), Value: epoch},
+		{Label: l.Tr(phrase.HeldBack), Value: n.held()},
+	}
+}
+
+// Column is a column of the table of members.
+type Column struct {
+	Title   string
+	Figures bool // the cells are numbers
+	Text    func(m *Member) string
+}
+
+// Columns returns the columns that follow the members' names. The last one compares orders.
+func (n *State) Columns() []Column {
+	return []Column{
+		{n.lang.Tr(phrase.Connection), false, func(m *Member) string { return m.withRole(m.connection()) }},
+		{n.lang.Tr(phrase.Clock), true, func(m *Member) string { return n.lang.Number(m.clock) }},
+		{n.lang.Tr(phrase.FinalColumn), true, (*Member).final},
+		{n.lang.Tr(phrase.OrderColumn), false, func(m *Member) string {
+			text := n.standing(m).text(n.lang)
+			if m.replica != nil {
+				text += ", " + markup.Cut(m.replica.OrderHash, 8)
+			}
+			return text
+		}},
+	}
+}
+
+// Row returns a member's cells as one line, for a screen that is too narrow for columns.
+func (n *State) Row(m *Member) string {
+	words := m.withRole(m.connection())
+	for _, c := range n.Columns()[1:] {
+		words += " · " + c.Title + ": " + c.Text(m)
+	}
+	return words
+}

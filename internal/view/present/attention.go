@@ -1,0 +1,236 @@
+package present
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
+)
+
+const (
+	noticePause      = 4 * time.Second // between two notifications of one room
+	pageNews         = 30              // messages looked through when a room changes
+	maxNewsTextBytes = 200             // of a notification
+)
+
+// attention notifies a person who is not looking of new messages. Each room has at most one notification per
+// noticePause, which counts the messages of that time.
+type attention struct {
+	rooms map[string]*news // by id
+}
+
+// news is the state of one room's notifications.
+type news struct {
+	last    string // ID of the newest message when it was looked at
+	unread  int
+	arrival uint64 // of the last message that was considered
+	synced  bool   // the room had been fetched when it was looked at
+	count   int    // of messages for the next notification
+	newest  *chat.Message
+	told    bool            // there is a notification
+	waiting []chat.Newcomer // the newcomers that were waiting at the last check
+	next    time.Time       // the earliest time for the next notification
+}
+
+// changed reports whether a room may have messages that were not considered yet.
+func (n *news) changed(r *chat.Room) bool {
+	last := ""
+	if r.Last != nil {
+		last = r.Last.ID
+	}
+	was := *n
+	n.last, n.unread = last, r.Unread
+	return last != was.last || r.Unread > was.unread || !was.synced
+}
+
+// hear takes the newest messages of a room. If quiet is set, they cause no notification. Otherwise worth selects
+// those that do.
+func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Message) bool) {
+	known := n.arrival
+	for i := range messages {
+		m := &messages[i]
+		n.arrival = max(n.arrival, m.Arrival)
+		if m.Arrival > known && !quiet && !Own(m) && !m.Blocked && m.Kind.Said() && worth(m) {
+			n.count++
+			n.newest = m
+		}
+	}
+}
+
+// due returns the notification of a room that is due now, and resets its count.
+func (n *news) due(lang locale.Language, r *chat.Room, now time.Time) (Notification, bool) {
+	if n.count == 0 || now.Before(n.next) {
+		return Notification{}, false
+	}
+	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: newsText(lang, n.newest), Open: lang.Tr(phrase.Open)}
+	if n.count > 1 {
+		note.Title += " (" + lang.NewMessages(n.count) + ")"
+	}
+	n.count, n.newest, n.told, n.next = 0, nil, true, now.Add(noticePause)
+	return note, true
+}
+
+// knock returns a notification of somebody who asks to be let in, once for each.
+func (n *news) knock(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+	for i := range r.Newcomers {
+		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
+			note, ok = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: NewcomerText(lang, who), Open: lang.Tr(phrase.Open)}, true
+		}
+	}
+	n.waiting = r.Newcomers
+	n.told = n.told || ok
+	return note, ok
+}
+
+// forget drops the pending messages, and reports whether a notification must be withdrawn.
+func (n *news) forget() bool {
+	was := n.told
+	n.count, n.newest, n.told = 0, nil, false
+	return was
+}
+
+// newsText returns the text of a notification of m.
+func newsText(lang locale.Language, m *chat.Message) string {
+	text := PlainLine(lang, markup.Fold(markup.Visible(cardview.TextOf(m, lang)), 2*maxNewsTextBytes))
+	if m.Unreadable {
+		text = lang.Tr(phrase.Unreadable)
+	}
+	if short := markup.Cut(text, maxNewsTextBytes); short != text {
+		text = short + "…"
+	}
+	return markup.VisibleLine(m.Author()) + ": " + text
+}
+
+// attend looks for new messages, and sends the notifications that are due.
+func (s *Session) attend(ctx context.Context) {
+	if s.OnNotify == nil {
+		return
+	}
+	now, first := s.Now(), len(s.attention.rooms) == 0
+	for i := range s.view.Rooms {
+		r := &s.view.Rooms[i]
+		n, known := s.attention.rooms[r.ID]
+		if !known {
+			n = &news{}
+			s.attention.rooms[r.ID] = n
+		}
+		if SilentRequest(*r) {
+			continue
+		}
+		synced := r.State == chat.Joined && r.Progress.Want == 0
+		if n.changed(r) {
+			s.listen(ctx, r, n, !known || !synced || !n.synced)
+		}
+		quiet := s.watched(r.ID) || alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyNone
+		if first && !s.Seen() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
+			alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyAll {
+			n.count, n.newest = r.Unread, r.Last // the program has started in the tray, so nobody sees the list
+		}
+		if note, ok := n.begun(s.language(), r, quiet || first); ok {
+			s.OnNotify(note)
+		}
+		n.synced = synced
+		if note, ok := n.knock(s.language(), r, quiet); ok {
+			s.OnNotify(note)
+		}
+		if r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest || s.watched(r.ID) {
+			if n.forget() {
+				s.OnNotify(Notification{Room: r.ID})
+			}
+			continue
+		}
+		if note, ok := n.due(s.language(), r, now); ok {
+			s.OnNotify(note)
+		}
+	}
+	for id := range s.attention.rooms {
+		if !HasRoom(s.view.Rooms, id) {
+			delete(s.attention.rooms, id)
+		}
+	}
+}
+
+// listen reads the newest messages of a room; quiet only notes them.
+func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool) {
+	newest := s.feed.Messages // of the room, if the feed has them
+	if r.ID != s.feed.room || s.feed.Newer {
+		page, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Limit: pageNews})
+		if err != nil {
+			if ctx.Err() == nil {
+				slog.Warn("new messages not read", "room", r.ID, "err", err)
+			}
+			return
+		}
+		newest = page.Messages
+	}
+	alert := alertOf(r.Settings.Notify, s.Alert())
+	people := func(yield func(string) bool) {
+		members, _ := s.node.Members(ctx, r.ID) // without them, a longer name of another person counts as a mention
+		NameBook{}.With(members).All(yield)
+	}
+	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
+		return alert == chat.NotifyAll || r.Kind == chat.Direct || markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
+	})
+}
+
+// answersMine tells whether m answers a message of the person's own.
+func answersMine(ctx context.Context, node Node, room string, m *chat.Message) bool {
+	if m.ReplyTo == "" {
+		return false
+	}
+	page, err := node.Page(ctx, chat.PageQuery{Room: room, Around: m.ReplyTo, Limit: 1})
+	return err == nil && len(page.Messages) == 1 && page.Messages[0].Mine
+}
+
+// watched reports whether the person is looking at the room.
+func (s *Session) watched(room string) bool { return room == s.feed.room && s.seen.Load() }
+
+// nextNews returns the time of the next pending notification, or the zero time.
+func (s *Session) nextNews() time.Time {
+	var next time.Time
+	for _, n := range s.attention.rooms {
+		if n.count > 0 && (next.IsZero() || n.next.Before(next)) {
+			next = n.next
+		}
+	}
+	return next
+}
+
+// Notification tells a person who looks elsewhere of new messages in a room. It replaces the room's last one.
+type Notification struct {
+	Room  string // id
+	Title string
+	Text  string // "" takes the room's notification away
+	Open  string // the name of the action that opens the room
+}
+
+// alertOf returns the stricter of a room's choice and the reader's.
+func alertOf(room, reader chat.Notify) chat.Notify {
+	if room == chat.NotifyNone || room == chat.NotifyMentions && reader != chat.NotifyNone {
+		return room
+	}
+	return reader
+}
+
+// begun returns a notification of a direct conversation that has just come with a request or with messages.
+func (n *news) begun(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+	note = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Open: lang.Tr(phrase.Open)}
+	switch {
+	case quiet || r.Kind != chat.Direct || r.State != chat.Joined || n.synced:
+		return note, false
+	case r.Waiting.Reason == chat.WaitRequest:
+		note.Text = lang.Tr(phrase.Request)
+	case r.Unread > 0 && r.Last != nil:
+		note.Text = newsText(lang, r.Last)
+	default:
+		return note, false
+	}
+	n.told = true
+	return note, true
+}

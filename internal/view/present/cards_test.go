@@ -1,0 +1,124 @@
+package present
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/convert/transcript"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/view/cardview"
+)
+
+// cardNode has cards, and so many members have each move.
+type cardNode struct {
+	*fakenode.Node
+	cards    []chat.Card
+	received int
+}
+
+func (n *cardNode) Cards(context.Context, chat.CardQuery) ([]chat.Card, error) { return n.cards, nil }
+
+func (n *cardNode) Send(context.Context, chat.Draft) (chat.Sent, error) {
+	return chat.Sent{ID: "move"}, nil
+}
+
+func (n *cardNode) Info(_ context.Context, _, id string) (chat.Info, error) {
+	if id != "move" {
+		return chat.Info{}, card.ErrNoCard
+	}
+	return chat.Info{Message: chat.Message{Received: n.received}}, nil
+}
+
+func cardSession(cards ...chat.Card) (*cardNode, *Session, *chat.Room) {
+	n := &cardNode{Node: fakenode.New(), cards: cards, received: 1}
+	return n, Open(n, nil, locale.English, func(f func()) { f() }), &chat.Room{ID: "r", State: chat.Joined, Members: 3}
+}
+
+func cardOf(t chat.CardType, title string, items ...chat.CardItem) chat.Card {
+	return chat.Card{ID: title, CardSpec: chat.CardSpec{Type: t, Title: title}, Items: items}
+}
+
+var shedVote = chat.Draft{Room: "r", Kind: chat.KindMove, ReplyTo: "Shed", Move: &chat.Move{Do: chat.DoVote}}
+
+func TestACardSaysThatAVoteWaitsUntilAnotherMemberHasIt(t *testing.T) {
+	n, s, room := cardSession(cardOf(chat.CardPoll, "Shed"))
+	says := func(when, want string) {
+		t.Helper()
+		if got := s.readCards(t.Context(), room); got.ByID["Shed"].Warning != want || got.Docked[0] != got.ByID["Shed"] {
+			t.Errorf("%s the card says %q", when, got.ByID["Shed"].Warning)
+		}
+	}
+	room.Waiting.Reason = chat.WaitNobody
+	says("before the vote", "")
+	if err := s.handIn(t.Context(), t.Context(), shedVote); err != nil {
+		t.Fatal(err)
+	}
+	says("cut off", phrase.MeetUnsent)
+	room.Waiting.Reason = ""
+	v, _ := s.votes.byCard.Load("Shed")
+	v.(*vote).overdue.Store(true)
+	says("while the others only seem online", phrase.MeetUnsent)
+	n.received = 2
+	says("after the delivery", "")
+}
+
+func TestALateVoteNamesItsCard(t *testing.T) {
+	n, s, room := cardSession(cardOf(chat.CardPoll, "Shed"))
+	var said []string
+	s.OnRefused = func(_ chat.Draft, err error) { said = append(said, err.Error()) }
+	s.latest.Store(&Snapshot{Cards: s.readCards(t.Context(), room)})
+	s.refuse(shedVote, card.ErrLate)
+	n.cards[0].Closed, n.cards[0].Late, n.cards[0].State = true, true, chat.Final
+	s.cards.Changed(chat.Changes{All: true})
+	s.readCards(t.Context(), room)
+	if len(said) != 2 || !strings.Contains(said[0], "“Shed”") || said[1] != said[0] {
+		t.Errorf("the reader is told %q", said)
+	}
+}
+
+func TestAnOpenVoteComesFirstAndThenTheSpeaker(t *testing.T) {
+	_, s, room := cardSession(cardOf(chat.CardPoll, "due"), cardOf(chat.CardPoll, "voted", chat.CardItem{Chosen: true}),
+		cardOf(chat.CardSpeakers, "speaking", chat.CardItem{Now: true}), cardOf(chat.CardSpeakers, "empty"), cardOf(chat.CardQuestions, "questions"))
+	var got []string
+	for _, v := range s.readCards(t.Context(), room).Docked {
+		got = append(got, v.ID)
+	}
+	if want := []string{"due", "voted", "speaking", "questions", "empty"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestTheCountOfPeopleOnlineSaysWhenPhonesMayBeMissing(t *testing.T) {
+	for here, want := range map[int]string{0: "12 members, at least 3 online", 9: "12 members, 12 online"} {
+		if got := RoomState(locale.English, &chat.Room{State: chat.Joined, Members: 3, Online: 3, Phones: 9, PhonesHere: here}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAResultIsShownInTheReadersLanguageAndCannotBeEdited(t *testing.T) {
+	decision := cardOf(chat.CardPoll, "Shed", chat.CardItem{Text: "For", Count: 2}, chat.CardItem{Text: "Against"}, chat.CardItem{Text: "Abstain"})
+	decision.Majority, decision.Verdict, decision.Closed, decision.State = chat.MajoritySimple, chat.Carried, true, chat.Final
+	m := chat.Message{ID: "result", Kind: chat.KindText, Mine: true, ReplyTo: "Shed", Text: card.Result(&decision), Result: &decision}
+	lang := locale.Portuguese
+
+	var shelf cardview.Shelf
+	shown, _, _ := shelf.Read(t.Context(), &cardNode{}, "r", []chat.Message{m}, cardview.Reader{Lang: lang, Plays: true})
+	v := Stretch{lang: lang, cards: shown.ByID}.row(&m).Card
+	if v == nil || v.Verdict != "Aprovada" || v.Items[0].Text != "A favor" || len(v.Actions)+len(v.More)+len(shown.Docked) > 0 || MayEdit(&m) {
+		t.Errorf("the row has the card %+v", v)
+	}
+	_, preview := Preview(lang, &m)
+	printed, _ := PinsTranscript(lang, []chat.Message{m}, transcript.Page)
+	for where, text := range map[string]string{"preview": preview, "quote": QuoteOf(lang, m.ID, &m).Text, "notification": newsText(lang, &m), "print": string(printed)} {
+		if !strings.Contains(text, "Resultado: Shed") || !strings.Contains(text, "A favor: 2") || !strings.Contains(text, "Aprovada") {
+			t.Errorf("the %s is %q", where, text)
+		}
+	}
+}

@@ -1,0 +1,119 @@
+package present
+
+import (
+	"slices"
+	"strconv"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+// CauseText says why messages do not arrive or do not get their place, and what to do. It tells of the room with
+// an id or, for "", of the node. It is "" if no cause is known.
+func CauseText(lang locale.Language, warnings []chat.Warning, room string) string {
+	w := CauseOf(warnings, room)
+	if w.Kind == "" {
+		return ""
+	}
+	text := causeTexts[w.Kind]
+	switch {
+	case len(w.Members) == 0 && text == phrase.Firewall:
+		text = phrase.FirewallInviter
+	case len(w.Members) == 0 && text == phrase.Stalled:
+		text = phrase.StalledHere
+	case len(w.Members) == 0 && text == phrase.OldVoter:
+		text = phrase.OldVoterHere
+	case w.OnlyFiles && text == phrase.MailboxFull:
+		text = phrase.MailboxFullFiles
+	}
+	text = lang.Tr(text, locale.Args{"Names": lang.Names(w.Members), "Port": strconv.Itoa(w.Port), "Own": strconv.Itoa(w.OwnPort), "File": markup.VisibleLine(w.File)})
+	return text + mailboxAdvice(lang, w)
+}
+
+// mailboxAdvice returns the sentences that follow the cause of a warning about a mailbox, each after a space.
+func mailboxAdvice(lang locale.Language, w chat.Warning) (text string) {
+	switch {
+	case w.Kind == chat.WarnMailboxAway && !w.Member:
+		return " " + lang.Tr(phrase.MailboxMayHaveMoved)
+	case w.Kind != chat.WarnMailboxFull:
+		return ""
+	case w.Enough > 0:
+		text = " " + lang.Tr(phrase.MailboxFullStops)
+	}
+	switch w.Shortage {
+	case chat.ShortOfDisk:
+		return text + " " + lang.Tr(phrase.MailboxFullDisk)
+	case chat.ShortOfQuota:
+		return text + " " + lang.Tr(phrase.MailboxFullQuota)
+	case chat.ShortOfFiles:
+	}
+	return text + " " + lang.Tr(phrase.MailboxFullAsk)
+}
+
+// CauseOf returns the warning that CauseText describes, or the zero Warning.
+func CauseOf(warnings []chat.Warning, room string) chat.Warning {
+	i := slices.IndexFunc(warnings, func(w chat.Warning) bool { return w.RoomID == room && causeTexts[w.Kind] != "" })
+	if i < 0 {
+		return chat.Warning{}
+	}
+	return warnings[i]
+}
+
+// CauseHeadlines stand above causeTexts when nobody is reached.
+var CauseHeadlines = map[chat.WarningKind]string{
+	chat.WarnFirewall: phrase.FirewallHead,
+	chat.WarnTooOld:   phrase.VersionHead,
+	chat.WarnTooNew:   phrase.VersionHead,
+}
+
+var causeTexts = map[chat.WarningKind]string{
+	chat.WarnNoNetwork:  phrase.NoNetwork,
+	chat.WarnFirewall:   phrase.Firewall,
+	chat.WarnTooOld:     phrase.TooOld,
+	chat.WarnTooNew:     phrase.TooNew,
+	chat.WarnStalled:    phrase.Stalled,
+	chat.WarnUpload:     phrase.Upload,
+	chat.WarnOldVoter:   phrase.OldVoter,
+	chat.WarnNoApproval: phrase.NoApproval,
+
+	chat.WarnMailboxFull:    phrase.MailboxFull,
+	chat.WarnMailboxAway:    phrase.MailboxAway,
+	chat.WarnMailboxDropped: phrase.MailboxDropped,
+
+	chat.WarnMailboxWaits:    phrase.MailboxWaits,
+	chat.WarnMailboxRestored: phrase.MailboxRestored,
+	chat.WarnRestored:        phrase.RestoredHere,
+}
+
+// RoomTexts returns the text of the banner above a room, and the one that stands in place of the composer. A known
+// cause replaces the texts that say that the others are away.
+func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed string) {
+	banner, closed = waitingText(lang, r), ClosedText(lang, r)
+	cause := CauseText(lang, v.Warnings, r.ID)
+	if w := CauseOf(v.Warnings, r.ID); w.Kind == chat.WarnUpload && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full == "" }) {
+		cause = lang.Tr(phrase.MailboxUpload, locale.Args{"File": markup.VisibleLine(w.File)})
+	}
+	offline := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
+	asking := r.Waiting.Reason == chat.WaitInviters || r.Waiting.Reason == chat.WaitAdmission
+	switch {
+	case asking && offline:
+		closed = lang.Tr(phrase.NoNetworkJoin)
+	case asking && cause != "":
+		closed = cause
+	case offline && banner == undeliveredText(lang, r):
+		banner = lang.Tr(phrase.NoNetworkWait)
+	case banner == "", banner == undeliveredText(lang, r) && CauseOf(v.Warnings, r.ID).Kind == chat.WarnMailboxDropped:
+		banner = cause
+	}
+	return banner, closed
+}
+
+// warnsOtherwise reports whether the warnings about mailboxes and old voters may differ for two states of a room. They are read with
+// the whole view, and a node tells only that the room has changed.
+func warnsOtherwise(was, now *chat.Room) bool {
+	settled := slices.ContainsFunc(now.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Votes })
+	return was.Waiting.Restored != now.Waiting.Restored || !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) ||
+		len(now.Settlers) > 0 && !settled && (was.Online != now.Online || was.HasTentative() != now.HasTentative())
+}

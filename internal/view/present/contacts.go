@@ -1,0 +1,175 @@
+package present
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/fold"
+	"tertulia/internal/text/markup"
+)
+
+// Limits of the people whom one knows.
+const (
+	maxContactRooms = 500  // rooms whose members are read, newest first
+	maxContacts     = 5000 // people
+	MaxInvited      = 50   // people who are invited at once
+)
+
+// Contact is a person with whom the reader shares a room, and to whom they can write.
+type Contact struct {
+	chat.Person          // it has a Tag if another contact has its name
+	Rooms       []string // names of the groups that both are in
+	In          []string // ids of those
+	Direct      string   // id of their direct conversation, "" if there is none yet
+}
+
+// Title returns the contact's name as a list shows it.
+func (c *Contact) Title() string { return markup.VisibleLine(c.Called()) }
+
+// Known says where the reader knows the contact from, after a warning if the name is another person's.
+func (c *Contact) Known(lang locale.Language) string {
+	const named = 3 // rooms
+	text := lang.Tr(phrase.KnownDirectly)
+	if len(c.Rooms) > 0 {
+		text = lang.Tr(phrase.KnownFrom, locale.Args{"Rooms": strings.Join(c.Rooms[:min(len(c.Rooms), named)], ", ")})
+	}
+	if doubt := shortDoubt(lang, c.Namesake); doubt != "" {
+		return doubt + " · " + text
+	}
+	return text
+}
+
+// MembersNode is what ReadContacts needs of a node.
+type MembersNode interface {
+	Members(ctx context.Context, room string) ([]chat.Member, error)
+}
+
+// ReadContacts returns the people of some rooms, those of the first rooms first. It leaves out the reader, blocked
+// people, programs, people who write at another's computer or on a phone, and those whose request waits for an answer.
+func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]Contact, error) {
+	b := contactBook{index: map[string]int{}, out: map[string]bool{}}
+	for i := range rooms[:min(len(rooms), maxContactRooms)] {
+		switch r := &rooms[i]; {
+		case SilentRequest(*r):
+		case r.Waiting.Reason == chat.WaitRequest, r.Waiting.Reason == chat.WaitBlocked:
+			b.out[r.With.ID] = true
+		case !MayWrite(r), r.Kind == chat.Notes:
+		case r.Kind == chat.Direct:
+			b.add(r.With).Direct = r.ID
+		default:
+			members, err := node.Members(ctx, r.ID)
+			if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // it was left meanwhile
+				return nil, err
+			}
+			b.addMembers(r, members)
+		}
+	}
+	all := slices.DeleteFunc(b.all, func(c Contact) bool { return b.out[c.ID] })
+	tagNamesakes(all)
+	return all, nil
+}
+
+// contactBook collects contacts.
+type contactBook struct {
+	all   []Contact
+	index map[string]int  // by the person's id
+	out   map[string]bool // people who are no contacts after all
+}
+
+// add returns the contact of a person. In a full book that is one which is not kept.
+func (b *contactBook) add(p chat.Person) *Contact {
+	i, known := b.index[p.ID]
+	switch {
+	case known:
+	case len(b.all) == maxContacts:
+		return &Contact{}
+	default:
+		i = len(b.all)
+		b.index[p.ID], b.all = i, append(b.all, Contact{Person: p})
+	}
+	return &b.all[i]
+}
+
+func (b *contactBook) addMembers(r *chat.Room, members []chat.Member) {
+	for i := range members {
+		switch p := PersonOf(&members[i]); {
+		case p == nil, !p.Owner, p.Bot, p.Phone:
+		case members[i].Self, p.Blocked:
+			b.out[p.ID] = true
+		default:
+			if c := b.add(*p); !slices.Contains(c.In, r.ID) { // a person may have several devices
+				c.In, c.Rooms = append(c.In, r.ID), append(c.Rooms, markup.VisibleLine(r.Name))
+			}
+		}
+	}
+}
+
+// tagNamesakes gives people of one name the digits of their ids. A room only does so for its own members.
+func tagNamesakes(all []Contact) {
+	count := map[string]int{}
+	for i := range all {
+		count[fold.String(all[i].Name)]++
+	}
+	for i := range all {
+		if c := &all[i]; count[fold.String(c.Name)] > 1 && len(c.ID) >= 8 {
+			c.Tag = c.ID[:4] + " " + c.ID[4:8]
+		}
+	}
+}
+
+// DirectNode is what OpenDirect needs of a node.
+type DirectNode interface {
+	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
+	AnswerRequest(ctx context.Context, room string, accept bool) error
+}
+
+// OpenDirect opens the conversation with a person. It accepts that person's silent request, since the reader, who was
+// not told of it, asks for the same.
+func OpenDirect(ctx context.Context, node DirectNode, room, username, person string) (chat.Room, error) {
+	r, err := node.OpenDirect(ctx, room, username, person)
+	if err == nil && SilentRequest(r) {
+		err = node.AnswerRequest(ctx, r.ID, true)
+	}
+	return r, err
+}
+
+// InviteNode is what InviteAll needs of a node.
+type InviteNode interface {
+	View(ctx context.Context) (chat.View, error)
+	DirectNode
+	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
+	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
+}
+
+// InviteAll sends each person an invite to a room in their direct conversation. Each invite can be used once.
+// It returns the people who got none, and the first reason.
+func InviteAll(ctx context.Context, node InviteNode, room string, people []chat.Person) (missed []chat.Person, first error) {
+	v, err := node.View(ctx)
+	if err != nil {
+		return people, err
+	}
+	invite := func(p chat.Person) error {
+		direct, err := OpenDirect(ctx, node, "", v.Username, p.ID)
+		if err != nil {
+			return err
+		}
+		link, err := node.Invite(ctx, chat.InviteOptions{Room: room, Uses: 1})
+		if err != nil {
+			return err
+		}
+		_, err = node.Send(ctx, chat.Draft{Room: direct.ID, Username: v.Username, Text: link})
+		return err
+	}
+	for _, p := range people {
+		if err := invite(p); err != nil {
+			if missed = append(missed, p); first == nil {
+				first = err
+			}
+		}
+	}
+	return missed, first
+}

@@ -1,0 +1,104 @@
+package present
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+// hasAudience reports whether what the person writes in a room is meant for another computer.
+func hasAudience(r *chat.Room) bool {
+	return MayWrite(r) && r.Kind != chat.Notes && r.Waiting.Reason != chat.WaitAlone && (r.Members > 1 || r.Kind == chat.Direct)
+}
+
+// delivered reports whether another member or a mailbox has an own message.
+func delivered(m *chat.Message) bool { return m.Received > 1 || m.Mailed }
+
+// WaitsAtMailbox reports whether nobody else is online in a room, and a mailbox takes its messages.
+func WaitsAtMailbox(r *chat.Room) bool {
+	return hasAudience(r) && !OthersOnline(r) && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll })
+}
+
+// lastUndelivered reports whether the newest line of a room is the person's, and no other member or mailbox has it. The
+// lines of one computer arrive in order, so the newest speaks for all.
+func lastUndelivered(r *chat.Room) bool {
+	m := r.Last
+	if m != nil && m.File != nil && m.File.State != chat.FileHere { // another device of the person delivers the file
+		return false
+	}
+	return m != nil && (m.Mine || m.Kind == chat.KindRemoved && m.Received > 0) && !delivered(m) && m.Kind != chat.KindJoined
+}
+
+// waitsForOthers reports whether the person's messages cannot be delivered now.
+func waitsForOthers(r *chat.Room) bool {
+	return (r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent) && lastUndelivered(r) && r.PhonesHere == 0 && !WaitsAtMailbox(r)
+}
+
+// undeliveredText says whom such messages wait for, and that the program has to stay open.
+func undeliveredText(lang locale.Language, r *chat.Room) string {
+	text := phrase.WaitNobody
+	switch {
+	case r.Waiting.Reason == chat.WaitConsent:
+		text = phrase.WaitConsent
+	case len(r.Mailboxes) > 0: // none of them takes messages
+		if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
+			return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
+		}
+		return lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)}) + " " + lang.Tr(phrase.MailboxMayHaveMoved)
+	case r.Kind == chat.Direct:
+		text = phrase.WaitOther
+	}
+	return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(r.Name)})
+}
+
+// Undelivered returns the rooms with messages or files that only the node of v has.
+func Undelivered(v *chat.View) []chat.Room {
+	return slices.DeleteFunc(slices.Clone(v.Rooms), func(r chat.Room) bool {
+		// A line that was written here for somebody else, as for a phone, has no count of receivers.
+		written := r.Waiting.Reason == chat.WaitNobody && r.HasTentative() && r.Last != nil && !r.Last.Mine && !r.Last.Mailed && r.Last.Origin == v.NodeID
+		uploads := r.UndeliveredFiles > 0
+		return !hasAudience(&r) || !lastUndelivered(&r) && !written && !uploads
+	})
+}
+
+// DeliveryText says how many members have the person's last message in the open room. It is "" if the snapshot does
+// not have that message.
+func DeliveryText(lang locale.Language, s *Snapshot) string {
+	r, ok := s.OpenedRoom()
+	if !ok || !hasAudience(&r) {
+		return ""
+	}
+	own := func(m *chat.Message) bool { return m != nil && m.Mine && m.Kind.Said() }
+	last := r.Last
+	for i := len(s.Messages) - 1; i >= 0 && !own(last) && !s.Newer; i-- {
+		last = &s.Messages[i]
+	}
+	if !own(last) {
+		return ""
+	}
+	text := receiversText(lang, &r, last)
+	if delivered(last) && r.UndeliveredFiles > 0 {
+		text += " " + lang.Tr(phrase.OlderFileNone)
+	}
+	return text
+}
+
+// receiversText says how many members of r have the message last.
+func receiversText(lang locale.Language, r *chat.Room, last *chat.Message) string {
+	switch {
+	case last.Received <= 1 && last.Mailed:
+		return lang.Tr(phrase.MailboxHasLast)
+	case last.Received <= 1 && last.File != nil:
+		return lang.Tr(phrase.LastFileNone)
+	case last.Received <= 1:
+		return lang.Tr(phrase.LastToNobody)
+	case last.Received == 2 && r.Online <= 1 && r.Kind != chat.Direct: // after a start, it is not known who had it
+		return lang.Tr(phrase.LastToOne)
+	case last.Received >= r.Members:
+		return lang.Tr(phrase.LastToAll)
+	}
+	return lang.Tr(phrase.LastToSome, locale.Args{"Some": lang.Number(uint64(last.Received - 1)), "All": lang.Number(uint64(r.Members - 1))})
+}

@@ -1,0 +1,55 @@
+package present
+
+import (
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
+)
+
+func TestEmptyRoomsComeLastUnlessTheyAreInUse(t *testing.T) {
+	asks := chat.Waiting{Reason: chat.WaitRequest}
+	listed, _ := Arrange([]chat.Room{
+		{ID: "e", State: chat.Joined}, {ID: "d", State: chat.Joined}, {ID: "s", State: chat.Joined, Waiting: asks}, {ID: "j", State: chat.Joining},
+		{ID: "r", Waiting: asks, Last: &chat.Message{}}, {ID: "n", Last: &chat.Message{}},
+	}, "d")
+	got := ""
+	for _, r := range listed {
+		got += r.ID
+	}
+	if got != "djrne" {
+		t.Errorf("the list is %s", got)
+	}
+}
+
+func TestNobodyHasToAcceptBeforeAnythingIsWritten(t *testing.T) {
+	r := chat.Room{Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitConsent}}
+	before := RoomState(locale.English, &r)
+	r.Last = &chat.Message{}
+	if after := RoomState(locale.English, &r); before != phrase.Away || after != phrase.NotAccepted {
+		t.Errorf("it says %q, and after a message %q", before, after)
+	}
+}
+
+func TestARequestIsToldOfWithItsFirstMessage(t *testing.T) {
+	n := fakenode.New()
+	fakenode.TwoRooms(n)
+	l, notes, _ := earLoop(n)
+	look := func() int {
+		if err := l.refresh(t.Context(), chat.Changes{All: true}); err != nil {
+			t.Fatal(err)
+		}
+		return len(*notes)
+	}
+	before := look()
+	n.State.Rooms = append(n.State.Rooms, chat.Room{ID: "r", Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitRequest}})
+	if look() != before {
+		t.Errorf("without a message: %+v", *notes)
+	}
+	n.Messages["r"] = fakenode.Messages(1)
+	if look() != before+1 {
+		t.Errorf("with a message: %+v", *notes)
+	}
+}

@@ -1,0 +1,148 @@
+package present
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/text/markup"
+)
+
+// sentTogether returns n pictures of one album.
+func sentTogether(n int) []chat.Message {
+	ms := fakenode.Messages(n)
+	for i := range ms {
+		m := &ms[i]
+		m.Sender, m.SenderID, m.Time, m.Mine = ms[0].Sender, ms[0].SenderID, ms[0].Time, false
+		m.ID, m.Text, m.Album, m.File = fmt.Sprint(i), "", "a", &chat.File{Type: "image/jpeg", Width: 400, Height: 300}
+	}
+	return ms
+}
+
+// grouped lists the messages of each row.
+func grouped(ms []chat.Message) string {
+	var all []string
+	for _, r := range rowsOf(ms)[1:] {
+		all = append(all, strings.Join(slices.Collect(r.IDs()), "+"))
+	}
+	return strings.Join(all, " ")
+}
+
+func TestPicturesThatWereSentTogetherAreOneRow(t *testing.T) {
+	for want, change := range map[string]func(ms []chat.Message){
+		"0+1+2+3": func([]chat.Message) {},
+		"0+1 2+3": func(ms []chat.Message) { ms[2].Album, ms[3].Album = "b", "b" },
+		"0+1+2 3": func(ms []chat.Message) { ms[3].SenderID = "another" },
+		"0+2+3 1": func(ms []chat.Message) {
+			ms[1].DeletedBy, ms[1].File, ms[1].Album = chat.Person{ID: "x", Name: "X"}, nil, ""
+		},
+		"0 1+2+3":  func(ms []chat.Message) { ms[0].Text, ms[1].Text = "one caption", "another" },
+		"0+1 2 3":  func(ms []chat.Message) { ms[2].Blocked = true },
+		"0 1 2+3":  func(ms []chat.Message) { ms[1].File.Type = "application/pdf" },
+		"0+1+2 3 ": func(ms []chat.Message) { ms[3].Namesake = chat.NamesakeKnown },
+	} {
+		ms := sentTogether(4)
+		change(ms)
+		if got := grouped(ms); got != want {
+			t.Errorf("rows %q, want %q", got, want)
+		}
+	}
+	if got := grouped(sentTogether(12)); got != "0+1+2+3+4+5+6+7+8+9 10+11" {
+		t.Errorf("twelve pictures: %q", got)
+	}
+}
+
+func TestAnAlbumHasOneCaptionAndTheReactionsOfAllItsPictures(t *testing.T) {
+	ms := sentTogether(3)
+	ana, bia := chat.Person{ID: "a", Name: "Ana"}, chat.Person{ID: "b", Name: "Bia"}
+	ms[1].Text = "the garden"
+	ms[0].Reactions = []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}}}
+	ms[2].Reactions = []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana, bia}, Mine: true}}
+	r := rowsOf(ms)[1]
+	if r.Key != "1" || r.Body != "the garden" || r.File.Alone || !r.First || !r.Last || !r.Has("2") || r.Has("3") {
+		t.Errorf("the row: %+v", r)
+	}
+	want := []Reaction{{Emoji: "👍", Count: "2", Names: "Ana and Bia", Mine: true}}
+	if got := slices.Collect(r.Reactions.All()); !slices.Equal(got, want) || r.ReactionTo("👍") != "2" || r.ReactionTo("😮") != "1" {
+		t.Errorf("reactions %+v, want %+v", got, want)
+	}
+	if r != rowsOf(ms)[1] {
+		t.Error("the same album gives another row")
+	}
+}
+
+func TestManyWhoJoinAreOneLine(t *testing.T) {
+	ms := sentTogether(7)
+	for i := range ms {
+		ms[i].Kind, ms[i].File, ms[i].Change.Who = chat.KindJoined, nil, "P"+ms[i].ID
+	}
+	ms[5].Namesake = chat.NamesakeKnown
+	if got := grouped(ms); got != "0+1+2+3+4 5  6" {
+		t.Errorf("rows %q", got)
+	}
+	if got := rowsOf(ms)[1].Text; !strings.HasPrefix(got, "P0, P1, P2 and 2 ") || !strings.HasSuffix(got, " joined") {
+		t.Errorf("the line reads %q", got)
+	}
+}
+
+func TestAPictureKeepsItsShapeUnlessItIsAStrip(t *testing.T) {
+	for _, c := range []struct {
+		width, height int
+		want          Box
+	}{
+		{3000, 4000, Box{Width: 285, Height: 380}},
+		{4000, 3000, Box{Width: 300, Height: 225}},
+		{200, 120, Box{Width: 200, Height: 120}},
+		{16, 16, Box{Width: 100, Height: 100}},
+		{1, 1 << 30, Box{Width: 100, Height: 380}},
+		{1 << 30, 1, Box{Width: 300, Height: 67}},
+		{0, -1, Box{Width: 280, Height: 190}},
+	} {
+		if got := PictureBox(c.width, c.height, 300); got != c.want {
+			t.Errorf("%d × %d: %v, want %v", c.width, c.height, got, c.want)
+		}
+	}
+}
+
+func TestTilesFillTheAlbumWithoutOverlap(t *testing.T) {
+	sizes := [][2]int{{4, 3}, {3, 4}, {1, 9000}, {16, 9}, {0, 0}, {9000, 1}, {3, 4}}
+	for n := 2; n <= chat.MaxAlbum; n++ {
+		for step := range sizes {
+			tiles := make([]Tile, n)
+			for i := range tiles {
+				size := sizes[(n+i*step)%len(sizes)]
+				tiles[i].Width, tiles[i].Height = size[0], size[1]
+			}
+			boxes, height := AlbumBoxes(listOf(tiles), 380)
+			var x, y float32
+			for _, b := range boxes {
+				if b.X != x || b.Y != y || b.Width < 40 || b.Height < 40 {
+					t.Fatalf("%d tiles: %v", n, boxes)
+				}
+				if x += b.Width + TileGap; x == 380+TileGap {
+					x, y = 0, y+b.Height+TileGap
+				}
+			}
+			if len(boxes) != n || x != 0 || y != height+TileGap || height > 1.5*380 {
+				t.Fatalf("%d tiles, %v high: %v", n, height, boxes)
+			}
+		}
+	}
+}
+
+func TestASpoilerIsInNoPreviewOrQuote(t *testing.T) {
+	var lang locale.Language
+	for _, text := range []string{"it was ||the butler||", "it was ||the butler " + strings.Repeat("and so on ", 40) + "indeed||"} {
+		m := &chat.Message{ID: "m", Kind: chat.KindText, Text: text}
+		_, preview := Preview(lang, m)
+		for _, got := range []string{preview, QuoteOf(lang, m.ID, m).Text, PlainLine(lang, text)} {
+			if got != "it was "+markup.Covered {
+				t.Errorf("it reads %q", got)
+			}
+		}
+	}
+}

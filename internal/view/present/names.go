@@ -1,0 +1,98 @@
+package present
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+// tagOf returns the tag that follows the name of m's author.
+func tagOf(lang locale.Language, m *chat.Message) string {
+	if m.Bot {
+		return strings.TrimSpace(lang.Tr(phrase.Bot) + " " + m.Tag)
+	}
+	return m.Tag
+}
+
+// WithTag puts a tag in brackets after a name, unless it is "".
+func WithTag(name, tag string) string {
+	if tag == "" {
+		return name
+	}
+	return name + " (" + tag + ")"
+}
+
+// NameBook has people as they are called now, by their keys.
+type NameBook map[string]chat.Person
+
+// Namer is a Node with one room that keeps its NameBook for many sessions.
+type Namer interface {
+	Names(ctx context.Context) NameBook
+}
+
+// With adds the people of some members to b, and returns it.
+func (b NameBook) With(members []chat.Member) NameBook {
+	for i := range members {
+		for _, p := range members[i].People {
+			b[p.ID] = p
+		}
+	}
+	return b
+}
+
+// All yields the names in the book.
+func (b NameBook) All(yield func(string) bool) {
+	for _, p := range b {
+		if !yield(p.Name) {
+			return
+		}
+	}
+}
+
+// Of returns the messages with their authors' current names. System lines keep their names, and so do the messages
+// of somebody who took the name of another person.
+func (b NameBook) Of(messages []chat.Message) []chat.Message {
+	out, copied := messages, false
+	for i := range messages {
+		m := &messages[i]
+		if now := b[m.SenderID]; now.Name != "" && m.Namesake == "" && m.Kind.Said() && (m.Sender != now.Name || m.Tag != now.Tag) {
+			if !copied {
+				out, copied = slices.Clone(messages), true
+			}
+			out[i].Sender, out[i].Tag = now.Name, now.Tag
+		}
+	}
+	return out
+}
+
+// FaceKey returns the key that the colour of a member's face derives from. It is the key of the person who writes
+// there, so the face matches that person's messages.
+func FaceKey(m *chat.Member) string {
+	for _, p := range m.People {
+		if p.Owner {
+			return p.ID
+		}
+	}
+	if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return !p.Phone }); i >= 0 {
+		return m.People[i].ID
+	}
+	return m.PeerID
+}
+
+// mentionedIn returns the names that a text mentions after "@". It knows the names in the book, and me.
+func (b NameBook) mentionedIn(text, me string) markup.Mentions {
+	if !strings.ContainsAny(text, "@＠") {
+		return markup.Mentions{}
+	}
+	names := slices.AppendSeq([]string{me}, b.All)
+	m := markup.Mentions{Me: me}
+	for from, to := range markup.Addressed(text, names) {
+		m.Names += markup.NameIn(text[from:to]) + "\n"
+	}
+	return m
+}

@@ -1,0 +1,84 @@
+package present
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/testing/fakenode"
+	"tertulia/internal/text/markup"
+)
+
+func TestAProgramHereIsNotTakenForOneself(t *testing.T) {
+	ms := fakenode.Messages(2)
+	for i := range ms {
+		ms[i].Sender, ms[i].SenderID, ms[i].Mine = "Weather", "id-Weather", true
+	}
+	ms[0].Bot = true
+	var got []string
+	for _, r := range rowsOf(ms) {
+		if r.Kind == RowMessage {
+			got = append(got, fmt.Sprintf("%s %s mine=%t first=%t", r.Name, r.Tag, r.Mine, r.First))
+		}
+	}
+	if want := []string{"Weather bot mine=false first=true", "Weather  mine=true first=true"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestATakenNameStaysWhereItWasUsed(t *testing.T) {
+	now := NameBook{"1": {Name: "Mallory"}}.Of([]chat.Message{{Sender: "Ana", SenderID: "1", Namesake: chat.NamesakeKnown}, {Sender: "Mal", SenderID: "1", Kind: chat.KindText}})
+	if now[0].Sender != "Ana" || now[1].Sender != "Mallory" {
+		t.Errorf("they are shown as by %s and by %s", now[0].Sender, now[1].Sender)
+	}
+}
+
+func TestAPieceOfTheKeyStandsAfterTheNameThatItBelongsTo(t *testing.T) {
+	ms := fakenode.Messages(4)
+	for i := range ms {
+		ms[i].Sender, ms[i].Tag = "Helga", "44c1 2d13"
+	}
+	ms[0].Kind, ms[0].Change = chat.KindRemoved, chat.Change{Who: "root", By: "Helga"}
+	ms[1].Kind, ms[1].Mine, ms[1].Change = chat.KindJoined, false, chat.Change{Who: "Helga"}
+	ms[2].Kind, ms[2].Change = chat.KindRenamed, chat.Change{Who: "Helga", Old: "Eva", New: "Helga"}
+	var got []string
+	for _, r := range rowsOf(ms) {
+		if r.Kind == RowSystem {
+			got = append(got, r.Text)
+		}
+	}
+	if want := []string{"Helga (44c1 2d13) removed root", "Helga (44c1 2d13) joined", "Eva is now called Helga (44c1 2d13)"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestMentionsStandOut(t *testing.T) {
+	const text = "@ana, **@Ana Maria** @Anabela x@Ana `@Ana`"
+	passages, got := markup.Parse(text), map[markup.Mention]string{}
+	NameBook{"1": {Name: "Ana Maria"}}.mentionedIn(text, "Ana").Mark(passages)
+	for _, s := range passages[0].Spans {
+		got[s.Mention] += text[s.At : s.At+len(s.Text)]
+	}
+	if got[markup.MentionMe] != "@ana" || got[markup.MentionOther] != "@Ana Maria" || got[markup.MentionNone] != ",  @Anabela x@Ana @Ana" {
+		t.Errorf("the spans are %v", got)
+	}
+}
+
+func TestNotificationsAndTicksTellPeopleOfOneNameApart(t *testing.T) {
+	const tagged = "Clara (4b41 61c9)"
+	other := fakenode.Message(1, "Clara")
+	other.Tag = "4b41 61c9"
+	if got := newsText(locale.English, &other); got != tagged+": "+other.Text {
+		t.Errorf("the notification says %q", got)
+	}
+	mine := fakenode.Message(2, "Ana")
+	mine.Mine = true
+	fakenode.Finalize(&mine, 1)
+	room := chat.Room{Readers: []chat.Reader{{Person: chat.Person{Name: "Clara", ID: "00ff", Tag: other.Tag}, UpTo: 1}}}
+	rows := Stretch{Messages: []chat.Message{mine}, Now: fakenode.Start, Room: room}.Rows()
+	if got := rows[len(rows)-1].Readers; got != tagged {
+		t.Errorf("the ticks say %q", got)
+	}
+}

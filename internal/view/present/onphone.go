@@ -1,0 +1,82 @@
+package present
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+// OnPhone is a person on a phone, with the member that serves the page.
+type OnPhone struct {
+	chat.Person
+	Host *chat.Member
+}
+
+// OnPhones lists each person on a phone once. The Host of a person who wrote through several members is this node,
+// else one that is online.
+func OnPhones(members []chat.Member) []OnPhone {
+	var list []OnPhone
+	at := map[string]int{}
+	for i := range members {
+		m := &members[i]
+		for _, p := range m.People {
+			j, known := at[p.ID]
+			switch {
+			case !p.Phone:
+			case !known:
+				at[p.ID] = len(list)
+				list = append(list, OnPhone{p, m})
+			case m.Self, m.State == chat.PeerConnected && !list[j].Host.Self:
+				list[j].Host = m
+			}
+		}
+	}
+	return list
+}
+
+// Card returns the card above a sentence that says through which computer the person writes.
+func (p *OnPhone) Card(lang locale.Language) Card {
+	if p.Here || p.Elsewhere {
+		return p.card(lang, lang.Tr(phrase.Present))
+	}
+	return p.card(lang, lang.Tr(phrase.OnPhone))
+}
+
+func (p *OnPhone) card(lang locale.Language, below string) Card {
+	if p.Away {
+		below = lang.Tr(phrase.Away) + " · " + below
+	}
+	if p.Blocked {
+		below += " · " + lang.Tr(phrase.Blocked)
+	}
+	if doubt := shortDoubt(lang, p.Namesake); doubt != "" {
+		below = doubt + " · " + below // first, because a long line is cut
+	}
+	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Online: p.Here || p.Elsewhere, Phone: true}
+}
+
+// MayRemove reports whether this computer may remove the person: as an administrator, or because it serves the page.
+func (p *OnPhone) MayRemove(members []chat.Member) bool { return p.Host.Self || IsAdmin(members) }
+
+func throughText(lang locale.Language, host *chat.Member) string {
+	if host.Title == "" {
+		return lang.Tr(phrase.OnPhone)
+	}
+	return lang.Tr(phrase.OnPhoneAt, locale.Args{"Owner": markup.VisibleLine(host.Title)})
+}
+
+// WithoutPhones returns a copy of a member that has no people on phones.
+func WithoutPhones(m *chat.Member) *chat.Member {
+	own := *m
+	own.People = slices.DeleteFunc(slices.Clone(m.People), func(p chat.Person) bool { return p.Phone })
+	return &own
+}
+
+// ServesPhones reports whether people on phones are in a room through this node or through one of its linked devices,
+// which leave a room together with it. A phone that is away counts, because its screen may only be locked.
+func ServesPhones(r *chat.Room, members []chat.Member) bool {
+	return r.PhonesHere > 0 || slices.ContainsFunc(OnPhones(chat.ByPerson(members)), func(p OnPhone) bool { return p.Host.Self })
+}

@@ -1,0 +1,370 @@
+package present
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/monogram"
+)
+
+// LeaveLabel returns the label of the action that takes a room off the list.
+func LeaveLabel(lang locale.Language, r *chat.Room) string {
+	switch {
+	case r.State == chat.Archived:
+		return lang.Tr(phrase.DeleteArchive)
+	case AwaitsApproval(r), r.Waiting.Reason == chat.WaitMailbox:
+		return lang.Tr(phrase.CancelRequest)
+	case MayWrite(r):
+		return lang.Tr(phrase.Leave)
+	}
+	return lang.Tr(phrase.RemoveRoom)
+}
+
+// LeaveText says what that action does. members are those of the room.
+func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string {
+	room := locale.Args{"Room": markup.VisibleLine(r.Name)}
+	switch {
+	case r.State == chat.Archived:
+		return lang.Tr(phrase.DeleteArchiveSure, room)
+	case !MayWrite(r):
+		return lang.Tr(phrase.RemoveRoomSure, room)
+	case len(chat.ByPerson(members)) == 1 && r.Kind != chat.Direct:
+		return lang.Tr(phrase.LeaveLast, room)
+	}
+	text := lang.Tr(phrase.LeaveSure, room)
+	if ServesPhones(r, members) {
+		text += " " + lang.Tr(phrase.LeavePhones)
+	}
+	if chat.IsLastAdmin(members) && !r.Private() {
+		text += " " + lang.Tr(phrase.LeaveRuler)
+		if slices.Contains(r.Rules, chat.RuleAsk) {
+			text += " " + lang.Tr(phrase.LeaveEndsAsk)
+		}
+		if slices.Contains(r.Rules, chat.RuleClass) {
+			text += " " + lang.Tr(phrase.LeaveEndsClass)
+		}
+	}
+	return text
+}
+
+// waitingText says why messages of a room wait, and what to do, or returns "". Members that are away are no
+// reason: they get the messages when they return.
+func waitingText(lang locale.Language, r *chat.Room) string {
+	switch {
+	case len(r.Outsiders) > 0:
+		return lang.Tr(phrase.Outsiders, locale.Args{"Names": lang.Names(r.Outsiders)})
+	case r.With.Namesake != "":
+		return namesakeText(lang, r.With.Namesake, r.With.Name)
+	case !MayWrite(r):
+		return "" // the text in place of the composer explains it
+	case r.Waiting.Reason == chat.WaitDiffers:
+		return lang.Tr(phrase.WaitDiffers)
+	case len(r.Forked) > 0:
+		return lang.Tr(phrase.Forked, locale.Args{"Names": lang.Names(r.Forked)})
+	case waitsForOthers(r):
+		return undeliveredText(lang, r)
+	}
+	return ""
+}
+
+// ClosedText says why one cannot write in a room, and what to do; "" where one can.
+func ClosedText(lang locale.Language, r *chat.Room) string {
+	if MayWrite(r) {
+		return ""
+	}
+	text, ok := closedTexts[r.Waiting.Reason]
+	switch {
+	case !ok:
+		text = phrase.WaitNoInvite
+	case r.Waiting.Unlinked:
+		text = phrase.DeviceGone
+	case text == phrase.WaitRemoved && len(r.Waiting.Members) > 0:
+		text = phrase.WaitRemovedBy
+	case text == phrase.WaitApproval && r.Waiting.Away:
+		text = phrase.WaitNoAdmin
+	case text == phrase.WaitApproval && len(r.Waiting.Members) > 0:
+		text = phrase.WaitAdmins
+	}
+	return lang.Tr(text, locale.Args{"Names": lang.Names(r.Waiting.Members)})
+}
+
+// MayWrite reports whether the person can write in a room.
+func MayWrite(r *chat.Room) bool {
+	return r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved && !DirectClosed(r)
+}
+
+// closedTexts say why nobody can write in a room.
+var closedTexts = map[chat.WaitReason]string{
+	"":                 phrase.WaitMoment,
+	chat.WaitAdmission: phrase.WaitMoment,
+	chat.WaitHistory:   phrase.WaitMoment,
+	chat.WaitRestored:  phrase.WaitMoment,
+	chat.WaitInviters:  phrase.WaitInviters,
+	chat.WaitMember:    phrase.WaitInviters,
+	chat.WaitInvite:    phrase.WaitInvite,
+	chat.WaitOlder:     phrase.WaitOlder,
+	chat.WaitArchive:   phrase.WaitArchive,
+	chat.WaitRequest:   phrase.WaitRequest,
+	chat.WaitOver:      phrase.WaitOver,
+	chat.WaitBlocked:   phrase.WaitBlocked,
+	chat.WaitRemoved:   phrase.WaitRemoved,
+	chat.WaitCreator:   phrase.WaitCreator,
+	chat.WaitApproval:  phrase.WaitApproval,
+	chat.WaitMailbox:   phrase.WaitMailbox,
+	chat.WaitDeclined:  phrase.WaitDeclined,
+	chat.WaitExpired:   phrase.WaitExpired,
+	chat.WaitRevoked:   phrase.WaitRevoked,
+	chat.WaitUsedUp:    phrase.WaitUsedUp,
+	chat.WaitUnknown:   phrase.WaitNoInvite,
+	chat.WaitWrong:     phrase.WaitNoInvite,
+	chat.WaitTooOften:  phrase.WaitTooOften,
+	chat.WaitFull:      phrase.WaitFull,
+	chat.WaitNewer:     phrase.WaitNewer,
+	chat.WaitDisk:      phrase.WaitDisk,
+}
+
+// nobodyOnline says that there are others in some rooms, and neither they nor their mailboxes are online.
+func nobodyOnline(rooms []chat.Room) bool {
+	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return MayWrite(&r) && !r.Private() && r.Members > 1 })
+	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return OthersOnline(&r) || WaitsAtMailbox(&r) })
+}
+
+// OthersOnline reports whether another member of a room is online, or a person on a phone that this node serves.
+func OthersOnline(r *chat.Room) bool { return r.Online > 1 || r.PhonesHere > 0 }
+
+// directStates say why one cannot write in a direct conversation.
+var directStates = map[chat.WaitReason]string{chat.WaitRequest: phrase.Request, chat.WaitBlocked: phrase.Blocked, chat.WaitOver: phrase.NoMember}
+
+// DirectClosed reports whether a direct conversation is only requested, blocked or over.
+func DirectClosed(r *chat.Room) bool { return directStates[r.Waiting.Reason] != "" }
+
+// privateState is RoomState of a private room that this computer is in.
+func privateState(lang locale.Language, r *chat.Room) string {
+	switch {
+	case r.Kind == chat.Notes:
+		return lang.Tr(phrase.OnlyYou)
+	case DirectClosed(r):
+		return lang.Tr(directStates[r.Waiting.Reason])
+	case r.Waiting.Reason == chat.WaitConsent && r.Last != nil:
+		return lang.Tr(phrase.NotAccepted)
+	case r.Online > 1:
+		return lang.Tr(phrase.Present)
+	}
+	return lang.Absence(r.Seen, time.Now())
+}
+
+// RoomFace returns the key that a room's face derives from. A direct conversation has the face of the other
+// person.
+func RoomFace(r *chat.Room) string {
+	if r.Kind == chat.Notes {
+		return monogram.Notes
+	}
+	return cmp.Or(r.With.ID, r.ID)
+}
+
+// SuccessorOf returns the id of the room that has taken the place of one that is gone, "" if there is none.
+// That happens when two people ask each other at once.
+func SuccessorOf(gone string, before, now []chat.Room) string {
+	was, _ := FindRoom(before, gone)
+	i := slices.IndexFunc(now, func(r chat.Room) bool { return r.Kind == was.Kind && r.With.ID == was.With.ID && MayWrite(&r) })
+	if !was.Private() || i < 0 || HasRoom(now, gone) {
+		return ""
+	}
+	return now[i].ID
+}
+
+// MayInvite reports whether the person can invite others to a room.
+func MayInvite(r *chat.Room) bool { return MayWrite(r) && r.MayInvite() }
+
+// TypingText says who is writing, "" when nobody is.
+func TypingText(lang locale.Language, people []chat.Person) string {
+	switch len(people) {
+	case 0:
+		return ""
+	case 1:
+		return lang.Tr(phrase.TypingOne, locale.Args{"Name": markup.VisibleLine(people[0].Called())})
+	case 2:
+		return lang.Tr(phrase.TypingTwo, locale.Args{"Name": markup.VisibleLine(people[0].Called()), "Other": markup.VisibleLine(people[1].Called())})
+	}
+	return lang.Typing(len(people))
+}
+
+// RoomState says in words how a room stands.
+func RoomState(lang locale.Language, r *chat.Room) string {
+	switch {
+	case r.State == chat.Joining && r.Progress.Want > 0:
+		return lang.Tr(phrase.Fetching, locale.Args{"Have": lang.Number(r.Progress.Have), "Want": lang.Number(r.Progress.Want)})
+	case AwaitsApproval(r):
+		return lang.Tr(phrase.Knocking)
+	case r.State == chat.Joining:
+		return lang.Tr(phrase.Joining)
+	case r.State == chat.Failed:
+		return lang.Tr(phrase.JoinFailed)
+	case r.State == chat.Archived:
+		return lang.Tr(phrase.Archive)
+	case r.Private() && r.Waiting.Reason != chat.WaitRemoved:
+		return privateState(lang, r)
+	case !MayWrite(r):
+		return lang.Tr(phrase.Removed)
+	case OthersOnline(r):
+		online := phrase.Online
+		if r.Phones > r.PhonesHere { // the count omits the phones that other computers serve
+			online = phrase.MeetAtLeast
+		}
+		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(online, locale.Args{"Count": lang.Number(uint64(r.Online + r.PhonesHere))})
+	}
+	return lang.Members(r.Members + r.Phones)
+}
+
+// OrderAbout is the trade-off of an order, in one sentence.
+func OrderAbout(lang locale.Language, o chat.Order) string {
+	switch o {
+	case chat.Leader:
+		return lang.Tr(phrase.LeaderAbout)
+	case chat.Lamport:
+		return lang.Tr(phrase.LamportAbout)
+	}
+	return ""
+}
+
+// FindRoom returns the room with an id.
+func FindRoom(rooms []chat.Room, id string) (room chat.Room, ok bool) {
+	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == id })
+	if i < 0 {
+		return room, false
+	}
+	return rooms[i], true
+}
+
+// HasRoom reports whether one of rooms has an id.
+func HasRoom(rooms []chat.Room, id string) bool {
+	_, ok := FindRoom(rooms, id)
+	return ok
+}
+
+// SameRoom reports whether two rooms read the same.
+func SameRoom(a, b chat.Room) bool { return a.Equal(&b) }
+
+// IsAdmin says whether this computer may change the name, the order and the members of a room.
+func IsAdmin(members []chat.Member) bool {
+	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && m.Self })
+}
+
+// adminsOf returns the keys of the admins of a room in which only admins invite people. Their messages get a mark
+// there, because others may take their names. Other rooms need no mark.
+func adminsOf(r *chat.Room, members []chat.Member) map[string]bool {
+	if !slices.Contains(r.Rules, chat.RuleClass) {
+		return nil
+	}
+	admins := make(map[string]bool)
+	for i := range members {
+		for _, p := range members[i].People {
+			if members[i].Admin > 0 && p.Owner {
+				admins[p.ID] = true
+			}
+		}
+	}
+	return admins
+}
+
+// NewcomerText says who would like to join.
+func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
+	words, text := locale.Args{"Name": QuotedName(n.Name), "By": markup.VisibleLine(n.InvitedBy)}, phrase.WouldJoinBy
+	if n.Namesake != "" {
+		words["Name"] = WithTag(QuotedName(n.Name), lang.Tr(phrase.NamesakeShort))
+	}
+	switch {
+	case n.Phone && n.InvitedBy == "":
+		text = phrase.WouldJoinPhone
+	case n.Phone:
+		text = phrase.WouldJoinPhoneAt
+	case n.InvitedBy == "":
+		text = phrase.WouldJoin
+	}
+	if n.RemovedBy == "" {
+		return lang.Tr(text, words)
+	}
+	return lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
+}
+
+// Welcome returns the newcomers that can be let in all at once. One that was removed before, or has the name of
+// another person, needs an answer of its own.
+func Welcome(waiting []chat.Newcomer) []chat.Newcomer {
+	return slices.DeleteFunc(slices.Clone(waiting), func(n chat.Newcomer) bool { return n.RemovedBy != "" || n.Namesake != "" })
+}
+
+// QuotedName marks where the name of a newcomer begins and ends, so that it cannot pass for a part
+// of the sentence.
+func QuotedName(name string) string {
+	return "“" + strings.NewReplacer("“", "'", "”", "'", "„", "'", "\"", "'").Replace(markup.VisibleLine(name)) + "”"
+}
+
+// QuotedNames returns the names of newcomers, each in quotation marks.
+func QuotedNames(who []chat.Newcomer) []string {
+	names := make([]string, len(who))
+	for i := range who {
+		names[i] = QuotedName(who[i].Name)
+	}
+	return names
+}
+
+// AwaitsApproval reports whether the person waits until an admin lets them into a room.
+func AwaitsApproval(r *chat.Room) bool {
+	return r.State == chat.Joining && r.Waiting.Reason == chat.WaitApproval
+}
+
+// MayPin reports whether the person can pin messages in a room.
+func MayPin(r *chat.Room) bool { return MayWrite(r) && r.MayPin() }
+
+// Tone says how a sentence is meant. A front end has a colour for each.
+type Tone int
+
+// The tones.
+const (
+	TonePlain Tone = iota
+	ToneGood       // all is connected
+	ToneNews       // something is happening, or asks for the reader
+	ToneWaiting
+	ToneError
+)
+
+// RoomPreview returns the line below a room's name in the list: an author, if any, and a text.
+func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Tone) {
+	typing := TypingText(lang, r.Typing)
+	switch {
+	case r.State == chat.Joining, r.State == chat.Archived:
+		return "", RoomState(lang, r), ToneWaiting
+	case r.Waiting.Reason == chat.WaitRequest:
+		return "", RoomState(lang, r), ToneNews
+	case DirectClosed(r), r.Private() && r.Last == nil:
+		return "", RoomState(lang, r), TonePlain
+	case !MayWrite(r):
+		return "", RoomState(lang, r), ToneError
+	case len(r.Newcomers) > 0:
+		return "", NewcomerText(lang, &r.Newcomers[0]), ToneNews
+	case typing != "":
+		return "", typing, ToneNews
+	case r.Last == nil:
+		return "", lang.Members(r.Members + r.Phones), TonePlain
+	}
+	if who, text = Preview(lang, r.Last); r.Kind == chat.Notes || r.Kind == chat.Direct && r.Last.SenderID == r.With.ID {
+		who = ""
+	}
+	return who, text, TonePlain
+}
+
+// LastStanding says how far the last message of a room has come, if it is the person's own.
+func LastStanding(lang locale.Language, r *chat.Room) Standing {
+	if r.Last == nil || !Spoken(r.Last) || r.Last.Deleted() || !MayWrite(r) {
+		return StandingNone
+	}
+	var row Row
+	Stretch{lang: lang, Room: *r}.receipts(&row, r.Last)
+	return row.Stand
+}

@@ -1,0 +1,81 @@
+package present
+
+import (
+	"context"
+	"maps"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/view/cardview"
+)
+
+// voteGrace is how long a vote may be on its way before its card says so. Most arrive sooner, and move nothing.
+const voteGrace = 2 * time.Second
+
+// maxTitleRunes is how much of a card's title a refusal repeats.
+const maxTitleRunes = 60
+
+// informer is a node that tells who has a line.
+type informer interface {
+	Info(ctx context.Context, room, id string) (chat.Info, error)
+}
+
+// votes has the reader's last vote on each card, until another member has it.
+type votes struct {
+	byCard sync.Map // of *vote
+}
+
+type vote struct {
+	room, id string
+	overdue  atomic.Bool
+
+	plain, marked *cardview.View // the card as it was read last, and with the warning
+}
+
+func isVote(d *chat.Draft) bool { return d.Move != nil && d.Move.Do == chat.DoVote }
+
+// add notes a vote that the node has taken. wake has the cards read again.
+func (vs *votes) add(d *chat.Draft, id string, wake func()) {
+	v := &vote{room: d.Room, id: id}
+	vs.byCard.Store(d.ReplyTo, v)
+	wake()
+	time.AfterFunc(voteGrace, func() {
+		v.overdue.Store(true)
+		wake()
+	})
+}
+
+// mark returns the cards of a room with a warning on each where no other member has the reader's vote.
+func (vs *votes) mark(ctx context.Context, node informer, room *chat.Room, cards map[string]*cardview.View, warning string) map[string]*cardview.View {
+	vs.byCard.Range(func(key, value any) bool {
+		v, card := value.(*vote), cards[key.(string)]
+		if v.room != room.ID || card == nil || !v.overdue.Load() && room.Waiting.Reason != chat.WaitNobody {
+			return true
+		}
+		info, err := node.Info(ctx, room.ID, v.id)
+		switch {
+		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, err == nil && (info.Message.Received != 1 || info.Message.Mailed):
+			vs.byCard.CompareAndDelete(key, v)
+		case err == nil && card.Warning == "" && hasAudience(room) && room.PhonesHere == 0: // phones here see the vote
+			if v.plain != card {
+				marked := *card
+				v.plain, v.marked, marked.Warning = card, &marked, warning
+			}
+			cards = maps.Clone(cards)
+			cards[card.ID] = v.marked
+		}
+		return true
+	})
+	return cards
+}
+
+// lateVote is the error of a vote that came after a card's close or closing time. The card may still be open.
+func lateVote(card *cardview.View) error {
+	title := []rune(card.Title)
+	if len(title) > maxTitleRunes {
+		title = append(title[:maxTitleRunes], '…')
+	}
+	return chat.Errorf(chat.CodeExpired, "Your last vote on “%s” came too late, and does not count.", string(title))
+}
