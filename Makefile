@@ -28,7 +28,7 @@ OFFLINE := -exec "'$(CURDIR)/.ci/offline'"
 UNIT := $(PLAIN) go test $(OFFLINE) -tags ci -timeout 20m
 RACE := CGO_ENABLED=1 go test $(OFFLINE) -race -tags ci -timeout 45m
 E2E := $(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
-	.ci/twice $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin
+	.ci/test-with-retry $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin
 BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 
 # The end-to-end tests of `make test`, by the beginnings of their names.
@@ -80,11 +80,11 @@ test: ## install what tests lack; test every package, 300 worlds of the simulato
 	@.ci/need-go
 	@.ci/packages test
 	@$(MAKE) page-tools & $(MAKE) build; wait $$!
-	@.ci/beside 'short-tests main-e2e' pure-tests
+	@.ci/make-parallel 'short-tests main-e2e' pure-tests
 
 check: test ## test, then what is long: lint, other systems, the promises, all end-to-end tests, races, 5,000 worlds
 	@.ci/packages check
-	@.ci/beside 'compat other-e2e race' 'lint generated race-build cross long-tests'
+	@.ci/make-parallel 'compat other-e2e race' 'lint generated race-build cross long-tests'
 
 # Storage comes first: what its tests do to the disk looks like a fault to a node. The tests of nodes mostly wait.
 short-tests:
@@ -107,7 +107,7 @@ race-build:
 # One package after the other, again because of the disk. The last line is for the end-to-end tests of p2p.
 race: ## the packages with goroutines of their own, under the race detector
 	$(RACE) -p 1 $$(.ci/list race)
-	CGO_ENABLED=1 .ci/twice $(OFFLINE) -race -tags 'ci e2e' -run Process ./p2p
+	CGO_ENABLED=1 .ci/test-with-retry $(OFFLINE) -race -tags 'ci e2e' -run Process ./p2p
 
 main-e2e: page-tools
 	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
