@@ -25,7 +25,7 @@ const module = "tertulia"
 
 // topLevel lists what lies at the top, beside hidden files and what .gitignore names.
 var topLevel = strings.Fields(`
-	README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md LICENSE Makefile FyneApp.toml go.mod go.sum
+	README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE Makefile FyneApp.toml go.mod go.sum
 	main.go gui.go nogui.go glshim_linux.go protocol_test.go tidy_test.go
 	api assets bench chat cli client desktop docs e2e election internal node ordering p2p packaging storage ui`)
 
