@@ -23,12 +23,12 @@ LDFLAGS := -X main.commit=$(COMMIT)
 PLAIN := CGO_ENABLED=0
 LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 
-# The tests of each package run in a network of their own.
+# The tests of each package run in a network of their own. They skip vet, which is part of the linter.
 OFFLINE := -exec "'$(CURDIR)/.ci/offline'"
-UNIT := $(PLAIN) go test $(OFFLINE) -tags ci -timeout 20m
-RACE := CGO_ENABLED=1 go test $(OFFLINE) -race -tags ci -timeout 45m
+UNIT := $(PLAIN) go test -vet=off $(OFFLINE) -tags ci -timeout 20m
+RACE := CGO_ENABLED=1 go test -vet=off $(OFFLINE) -race -tags ci -timeout 45m
 E2E := $(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
-	.ci/test-with-retry $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin
+	.ci/test-with-retry -vet=off $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin
 BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 
 # The end-to-end tests of `make test`, by the beginnings of their names.
@@ -37,8 +37,8 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 	TwoBehindRouters WhatAKilledClientHadTaken TheDataAndThePeersOfEveryVersion APassphraseOpens InstallPutsAll \
 	APhoneScansTheCode | tr ' ' '|')
 
-.PHONY: help run three quick check compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
-	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build \
+.PHONY: help run three quick check nightly compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
+	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
 	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones vote scroll measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
@@ -74,7 +74,7 @@ uninstall: ## remove them from PREFIX
 	@packaging/install remove
 
 quick: bin/tertulia-headless lint ## for every commit: build, vet, lint, unit tests, fuzz corpora
-	$(UNIT) -short ./...
+	$(UNIT) -short -parallel 4 ./...
 
 test: ## install what tests lack; test every package, 300 worlds of the simulator, and the main ways end to end
 	@.ci/need-go
@@ -82,9 +82,12 @@ test: ## install what tests lack; test every package, 300 worlds of the simulato
 	@$(MAKE) page-tools & $(MAKE) build; wait $$!
 	@.ci/make-parallel 'short-tests main-e2e' pure-tests
 
-check: test ## test, then what is long: lint, other systems, the promises, all end-to-end tests, races, 5,000 worlds
+check: test ## what CI runs: test, then lint, generated files, other systems, the promises and the race detector
+	@.ci/make-parallel 'compat race' 'race-build lint generated cross'
+
+nightly: build ## what check leaves out: the other end-to-end tests, the long tests, 4,700 more worlds, vet for other systems
 	@.ci/packages check
-	@.ci/make-parallel 'compat other-e2e race' 'lint generated race-build cross long-tests'
+	@.ci/make-parallel 'other-e2e long-race' 'cross-vet long-tests'
 
 # Storage comes first: what its tests do to the disk looks like a fault to a node. The tests of nodes mostly wait.
 short-tests:
@@ -101,13 +104,19 @@ long-tests:
 	$(UNIT) -timeout 1h $$(.ci/list long)
 	$(UNIT) -timeout 1h -v -count=1 ./ordering/sim -run 'TestSim$$' -worlds 4700 -from $$(($(SEED) + 300)) | $(BRIEF)
 
+# Compiles for the race detector ahead of its tests, without linking.
 race-build:
-	$(RACE) -run '^$$' $$(.ci/list race) | { grep -v 'no test' || true; }
+	CGO_ENABLED=1 go list -export -test -deps -race -tags ci $$(.ci/list race) >/dev/null
 
-# One package after the other, again because of the disk. The last line is for the end-to-end tests of p2p.
-race: ## the packages with goroutines of their own, under the race detector
+# Storage is apart from the nodes, again because of the disk.
+race: ## the short tests of the packages that use goroutines or locks, under the race detector
+	$(RACE) -short $$(.ci/list race | grep -E '^./(storage|p2p)')
+	$(RACE) -short $$(.ci/list race | grep -vE '^./(storage|p2p)')
+
+# The last line is for the end-to-end tests of p2p.
+long-race:
 	$(RACE) -p 1 $$(.ci/list race)
-	CGO_ENABLED=1 .ci/test-with-retry $(OFFLINE) -race -tags 'ci e2e' -run Process ./p2p
+	CGO_ENABLED=1 .ci/test-with-retry -vet=off $(OFFLINE) -race -tags 'ci e2e' -run Process ./p2p
 
 main-e2e: page-tools
 	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
@@ -123,8 +132,11 @@ e2e: build bin/empty-window ## the end-to-end tests, the window under Xvfb and t
 compat: bin/tertulia-headless ## build each release from the git history, and check the two promises of docs/compatibility.md
 	@.ci/compat
 
-cross: ## compile and vet the code for Windows and macOS
+cross: ## compile the code for Windows and macOS
 	@.ci/cross
+
+cross-vet:
+	@VET=1 .ci/cross
 
 sim: ## N (30000) worlds of the simulator from SEED, or a hunt for MUTANT=name; MODE=leader|lamport|mixed; MAILBOXES=1
 	$(PLAIN) go test -tags ci -v -count=1 -timeout 24h ./ordering/sim -run 'TestSim$$' -worlds=$(N) -from=$(SEED) \
@@ -157,7 +169,7 @@ generated: # fails when the generated files are not current
 vet:
 	$(PLAIN) go vet -tags 'ci e2e dist' ./...
 
-lint: vet page-tools ## go vet, what .golangci.yml asks, and tsc and Biome for the page
+lint: page-tools ## the linters of .golangci.yml, which include go vet, and tsc and Biome for the page
 	$(LINT) run --allow-parallel-runners ./...
 	cd $(PAGE) && npm run --silent check
 
