@@ -42,7 +42,7 @@ func carrying(m importstream.Message, name string, content []byte) importstream.
 }
 
 // bring imports messages of the family, and then fails with an error unless that is nil.
-func (r *rig) bring(failure error, messages ...feed.Message) (added uint64, err error) {
+func (r *rig) bring(failure error, messages ...importstream.Message) (added uint64, err error) {
 	_, added, err = importstream.Import(r.t.Context(), r, family, func(yield func(importstream.Message, error) bool) {
 		if !slices.ContainsFunc(messages, func(m importstream.Message) bool { return !yield(m, nil) }) && failure != nil {
 			yield(importstream.Message{}, failure)

@@ -9,7 +9,7 @@ import (
 
 func TestChatsOfWhatsAppThatBeginAlikeAreTwoArchives(t *testing.T) {
 	n := start(t, loopback(t, "n1"))
-	bring := func(name, into string, want uint64, messages ...feed.Message) {
+	bring := func(name, into string, want uint64, messages ...importstream.Message) {
 		t.Helper()
 		room, added, err := importstream.Import(t.Context(), n, importstream.Conversation{Source: importstream.WhatsApp, Key: "Hi", Name: name}, func(yield func(importstream.Message, error) bool) {
 			_ = slices.ContainsFunc(messages, func(m importstream.Message) bool { return !yield(m, nil) })
