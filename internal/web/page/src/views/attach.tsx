@@ -6,7 +6,7 @@ import { state, toast, touch } from "../model/state";
 import { pictureTypes } from "../net/transfer";
 import { sizeInWords, t } from "../words";
 import { NewCards } from "./cardform";
-import { answering, fits } from "./composer";
+import { answering, fits } from "./draft";
 import { useLocalPicture } from "./face";
 import { Icon, IconButton } from "./icons";
 import { toEnd } from "./list";

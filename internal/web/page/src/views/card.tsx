@@ -5,7 +5,6 @@ import { waitsOn } from "../model/outbox";
 import { onEachUpdate, state } from "../model/state";
 import type { Action, Card, CardItem } from "../protocol";
 import { t } from "../words";
-import { openCards, perform } from "./cardacts";
 import { Icon, IconButton } from "./icons";
 
 /** Of a list that can grow, a row shows so many items. */
@@ -22,14 +21,18 @@ export function useUpdates(): void {
   }, []);
 }
 
-interface Props {
-  room: string;
+export interface CardProps {
   card: Card;
   /** It is in the list, which is one tab stop. */
   inRow?: boolean;
 }
 
-export function CardView({ room, card, inRow }: Props) {
+interface Handlers {
+  onAction: (action: Action) => void;
+  onShowAll: () => void;
+}
+
+export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handlers) {
   useUpdates();
   const [menu, setMenu] = useState<string>();
   const { items = [], more = [] } = card;
@@ -42,7 +45,7 @@ export function CardView({ room, card, inRow }: Props) {
   const waits = waitsOn(card.id);
   const shown = inRow && !options ? items.slice(0, rowItems) : items;
   const run = (action: Action) => {
-    perform(room, card, action);
+    onAction(action);
     setMenu(undefined);
   };
   // A second tap may come before the first is drawn, so this reads what is chosen anew.
@@ -96,7 +99,7 @@ export function CardView({ room, card, inRow }: Props) {
         ))}
       </div>
       {shown.length < items.length && (
-        <button type="button" class="button" tabIndex={tabIndex} onClick={() => openCards(room, [card.id])}>
+        <button type="button" class="button" tabIndex={tabIndex} onClick={onShowAll}>
           {t("MeetShowAll", { Count: items.length })}
         </button>
       )}

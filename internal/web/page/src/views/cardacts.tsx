@@ -8,7 +8,7 @@ import { line, offline } from "../net/calls";
 import { download } from "../net/transfer";
 import type { Action, Card, Move } from "../protocol";
 import { t } from "../words";
-import { CardView, Closing, Countdown, useUpdates } from "./card";
+import { CardBody, type CardProps, Closing, Countdown, useUpdates } from "./card";
 import { IconButton } from "./icons";
 import { saveFile } from "./save";
 import { useAnswer } from "./search";
@@ -16,7 +16,17 @@ import { Choice, closeSheet, confirm, openSheet, Prompt, Sheet } from "./sheet";
 
 const speakingSeconds = [30, 60, 120, 180, 300, 600];
 
-export function perform(room: string, card: Card, action: Action): void {
+/** Shows a card and performs the actions that the person chooses on it. */
+export const CardView = ({ room, card, inRow }: CardProps & { room: string }) => (
+  <CardBody
+    card={card}
+    inRow={inRow}
+    onAction={(action) => perform(room, card, action)}
+    onShowAll={() => openCards(room, [card.id])}
+  />
+);
+
+function perform(room: string, card: Card, action: Action): void {
   const { label, choices, item, sure } = action;
   const { id } = card;
   const moveWith = (more?: Partial<Move>) => ({ do: action.do ?? "", choices, item, ...more });
@@ -112,7 +122,7 @@ function Names({ room, id, title }: { room: string; id: string; title: string })
   );
 }
 
-export const openCards = (room: string, ids: string[]) => openSheet(<Cards room={room} ids={ids} />);
+const openCards = (room: string, ids: string[]) => openSheet(<Cards room={room} ids={ids} />);
 
 /** A card that closes meanwhile stays, with its result. */
 function Cards({ room, ids }: { room: string; ids: string[] }) {

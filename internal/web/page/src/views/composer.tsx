@@ -2,38 +2,19 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { giveBack, setAbout, setText } from "../model/compose";
 import { post } from "../model/outbox";
-import { state, toast, touch, update } from "../model/state";
+import { state, touch, update } from "../model/state";
 import { tell } from "../net/calls";
-import type { Row } from "../protocol";
-import { sizeInWords, t } from "../words";
+import { t } from "../words";
 import { edit } from "./actions";
 import { AttachMenu } from "./attach";
+import { answering, fits, summary } from "./draft";
 import { IconButton } from "./icons";
 import { toEnd } from "./list";
 import { useAnswer } from "./search";
 import { below, openSheet } from "./sheet";
 
 const typingMs = 2000;
-const maxQuoteChars = 200;
 const maxNames = 5;
-
-export const composerField = () => document.querySelector<HTMLTextAreaElement>(".composer textarea");
-
-export const summary = (row: Row) =>
-  (row.summary || row.text || (row.file ?? row.album?.tiles[0]?.file)?.name || "").slice(0, maxQuoteChars);
-
-/** Returns the message that the next one answers. */
-export function answering(): Row["quote"] {
-  const row = state.about?.edit ? undefined : state.about?.row;
-  return row && { key: row.key, name: row.name, text: summary(row), color: row.face?.color };
-}
-
-/** Reports whether a text can be sent, and says so if not. */
-export function fits(text: string): boolean {
-  const fits = new Blob([text]).size <= state.maxText;
-  if (!fits) toast(`${t("TooLong")} ${t("TooLongHint", { Size: sizeInWords(state.maxText) })}`);
-  return fits;
-}
 
 async function send(room: string) {
   const { about } = state;

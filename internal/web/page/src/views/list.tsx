@@ -34,7 +34,7 @@ function seekEnd() {
 }
 
 /** Prepares for a message that is about to grow, and whose button goes. */
-export function unfold(key: string): void {
+function unfold(key: string): void {
   const row = scroller?.messages().find((row) => row.dataset.key === key);
   row?.focus({ preventScroll: true });
   if (row) scroller?.hold(row);
@@ -126,7 +126,7 @@ export function List({ room }: { room: string }) {
       >
         <ol>
           {all.map(({ row, item }) => (
-            <RowView key={identity(row)} room={room} row={row} item={item} />
+            <RowView key={identity(row)} room={room} row={row} item={item} onGrow={unfold} />
           ))}
         </ol>
       </div>

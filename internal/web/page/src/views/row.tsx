@@ -6,12 +6,11 @@ import { act, go } from "../model/view";
 import type { Row } from "../protocol";
 import { t } from "../words";
 import { MessageMenu, react, reply } from "./actions";
-import { CardView } from "./card";
+import { CardView } from "./cardacts";
 import { Avatar, useLocalPicture } from "./face";
 import { Album, boxOf, FileView, Upload } from "./file";
 import { gestures } from "./gestures";
 import { Icon, IconButton } from "./icons";
-import { unfold } from "./list";
 import { below, openSheet, type Point } from "./sheet";
 import { Body } from "./text";
 
@@ -20,6 +19,8 @@ interface Props {
   row: Row;
   /** The draft, while the node has no row for it. */
   item?: Item;
+  /** Called just before the message expands, so that the list can keep its scroll position. */
+  onGrow: (key: string) => void;
 }
 
 /** One to three emoji: flags, keys, or pictures with their tones and joiners. */
@@ -46,7 +47,7 @@ export class RowView extends Component<Props> {
   }
 }
 
-function Message({ room, row: given, item }: Props) {
+function Message({ room, row: given, item, onGrow }: Props) {
   const [whole, setWhole] = useState<{ of?: string; row?: Row }>();
   const [revealed, setRevealed] = useState(false);
   const local = useLocalPicture(item?.blob);
@@ -54,11 +55,11 @@ function Message({ room, row: given, item }: Props) {
   const row = full ? { ...given, text: full.text, body: full.body, more: undefined } : given;
   const showAll = async () => {
     const answer = await act({ call: "whole", key: row.key });
-    unfold(row.key);
+    onGrow(row.key);
     setWhole({ of: given.text, row: answer?.row });
   };
   const reveal = () => {
-    unfold(row.key);
+    onGrow(row.key);
     setRevealed(true);
   };
   const menu = (at: Point) => openSheet(<MessageMenu room={room} row={row} item={item} at={at} />);
