@@ -10,70 +10,76 @@ import (
 	"tertulia/ui/internal/composer"
 )
 
-// Limits of what is kept over restarts.
+// Limits on the window state that is saved across restarts.
 const (
-	maxKeptRooms         = 256 // rooms whose place or draft is kept
+	maxKeptRooms         = 256 // rooms with a saved scroll position or draft
 	minKept              = 200 // width and height of the window, in pixels
 	maxKept      float32 = 20000
 )
 
-// Config is what the window needs. The functions never block; one that is nil is not there.
+// Config holds the window's dependencies. Its functions must not block unless noted. A nil function means
+// that the feature is unavailable.
 type Config struct {
-	Source   // what the window shows first
+	Source   // the node that the window shows first
 	Settings Settings
-	Trouble  error // shown at the start: Settings or State could not be read
+	Trouble  error // error reading Settings or State; causes a notice at startup
 
 	KeepSettings func(Settings)
 	Notify       func(Notification)
-	HasTray      func() bool // tells whether the desktop has a tray now; nil if it cannot have one
+	// HasTray reports whether the desktop currently has a tray. It is nil if the desktop never has one.
+	HasTray func() bool
 
-	Autostarts   func() bool         // tells whether the program starts with the computer
+	Autostarts   func() bool         // reports whether the program starts at login
 	SetAutostart func(on bool) error // may block
 
 	// Paste returns the files or the picture in the clipboard, and CopyPicture puts a PNG there. Both may block.
 	Paste       func() (paths []string, picture []byte, err error)
 	CopyPicture func(png []byte) error
 
-	// ChooseFiles waits for the desktop's own chooser. If it is nil or fails, the window shows one.
+	// ChooseFiles opens the desktop's file chooser and blocks until it closes. If ChooseFiles is nil or
+	// fails, the window shows its built-in chooser.
 	ChooseFiles func(ctx context.Context, title string) ([]string, error)
 
-	// OpenFile hands a file to the desktop's program for it, and ShowInFolder shows it in the file manager. Both may block.
+	// OpenFile opens a file in its default application, and ShowInFolder shows it in the file manager. Both
+	// may block.
 	OpenFile, ShowInFolder func(ctx context.Context, path string) error
 
-	HasPassphrase func() bool                  // tells whether a passphrase opens the data
-	SetPassphrase func(now, next string) error // "" is none; a wrong one is chat.CodeForbidden
+	HasPassphrase func() bool // reports whether a passphrase protects the data
+	// SetPassphrase changes the passphrase; "" means no passphrase. It fails with chat.CodeForbidden if now
+	// is wrong.
+	SetPassphrase func(now, next string) error
 
-	// Backup writes all data to a new file, chat.CodeConflict if it is there already.
-	// Restore has the program go on with the data in such a file once the window is
-	// closed; a wrong passphrase is chat.CodeForbidden.
+	// Backup writes all data to a new file, and fails with chat.CodeConflict if the file exists. Restore
+	// makes the program switch to the data in such a file after the window closes, and fails with
+	// chat.CodeForbidden if the passphrase is wrong.
 	Backup, Restore func(ctx context.Context, file, passphrase string) error
 
-	// Use returns what the nodes elsewhere have that attach links name, or with "" the node
-	// in this program. It is what the window shows after a restart, too. The code of an error
-	// is chat.CodeUnreachable if no node answers, chat.CodeExpired if a link is not valid any
-	// more, and chat.CodeForbidden if it does not allow all that a window does.
+	// Use returns a Source for the remote nodes named by the attach links, or for the local node if links is
+	// "". The choice persists across restarts. The error code is chat.CodeUnreachable if no node answers,
+	// chat.CodeExpired if a link is no longer valid, and chat.CodeForbidden if a link lacks permissions that
+	// the window needs.
 	Use func(ctx context.Context, links string) (Source, error)
 	// Links returns the attach links that were used last, "" if there are none.
 	Links func() string
 
-	Version string // of the program
+	Version string // the program's version
 	Commit  string
 	Dir     string // the data directory
 }
 
-// Notification tells a person who looks elsewhere of new messages in a room. It
-// takes the place of the room's last one.
+// Notification is a desktop notification about new messages in a room that the user is not viewing. It
+// replaces the room's previous notification.
 type Notification struct {
-	Room  string // id
+	Room  string // room ID
 	Title string
-	Text  string // "" takes the room's notification away
+	Text  string // "" withdraws the room's notification
 	Open  string // the label of the action that opens the room
 }
 
-// Look is light, dark, or as the system is.
+// Look is the colour scheme: light, dark, or the system's.
 type Look string
 
-// The looks.
+// The colour schemes.
 const (
 	LookSystem Look = "system"
 	LookLight  Look = "light"
@@ -103,18 +109,17 @@ const (
 	AccentAmber  Accent = "amber"
 )
 
-// Alert says of which messages a person is told in rooms that say nothing
-// stricter.
+// Alert selects which messages cause a notification. A room's own setting can restrict this further.
 type Alert string
 
-// The alerts.
+// The notification levels.
 const (
 	AlertAll      Alert = "all"
 	AlertMentions Alert = "mentions"
 	AlertNone     Alert = "none"
 )
 
-// Language is one of ours, or the system's.
+// Language is the language of the user interface: a supported language, or the system's.
 type Language string
 
 // The languages.
@@ -132,7 +137,7 @@ var (
 	allLanguages = []Language{LanguageSystem, LanguageEnglish, LanguagePortuguese}
 )
 
-// Settings are what a person chose.
+// Settings are the user's preferences.
 type Settings struct {
 	Language    Language `toml:"language"`
 	Look        Look     `toml:"look"`
@@ -140,7 +145,9 @@ type Settings struct {
 	Accent      Accent   `toml:"accent"`
 	Alert       Alert    `toml:"notify"`
 	CloseToTray bool     `toml:"close_to_tray"`
-	ToldOfTray  bool     `toml:"told_of_tray,omitempty"` // the person knows that closing does not end the program
+	// ToldOfTray records that the user was notified that closing the window leaves the program running in the
+	// tray.
+	ToldOfTray bool `toml:"told_of_tray,omitempty"`
 }
 
 // DefaultSettings returns the settings of a new installation.
@@ -151,8 +158,7 @@ func DefaultSettings() Settings {
 	}
 }
 
-// Mend puts the default where s has a value that there is not, and tells
-// whether it had to.
+// Mend replaces invalid values in s with their defaults and reports whether it changed anything.
 func (s *Settings) Mend() bool {
 	d := DefaultSettings()
 	mended := mend(&s.Language, allLanguages, d.Language)
@@ -170,38 +176,38 @@ func mend[T comparable](v *T, all []T, instead T) bool {
 	return true
 }
 
-// State is how the window was when it was last seen.
+// State is the window state that is saved across restarts.
 type State struct {
-	Width  float32              `toml:"width"` // 0 = as the program likes
+	Width  float32              `toml:"width"` // 0 = default size
 	Height float32              `toml:"height"`
 	Room   string               `toml:"room"`  // id of the open room
-	Rooms  map[string]RoomState `toml:"rooms"` // by id
-	Emoji  []string             `toml:"emoji"` // the last used first
+	Rooms  map[string]RoomState `toml:"rooms"` // by room ID
+	Emoji  []string             `toml:"emoji"` // recently used emoji, newest first
 
-	ListWidth float32 `toml:"list_width,omitempty"` // of the list of rooms; 0 = as the program likes
+	ListWidth float32 `toml:"list_width,omitempty"` // width of the room list; 0 = default
 }
 
-// RoomState is how a room was left.
+// RoomState is the saved state of one room's view.
 type RoomState struct {
 	Draft   string  `toml:"draft"`    // the text in the composer
-	ReplyTo string  `toml:"reply_to"` // ID of the message it answers
-	Edits   bool    `toml:"edits"`    // or corrects
+	ReplyTo string  `toml:"reply_to"` // ID of the message that the draft replies to
+	Edits   bool    `toml:"edits"`    // the draft edits ReplyTo instead of replying
 	Before  string  `toml:"before"`   // the draft from before the edit began
-	Top     string  `toml:"top"`      // ID of the message at the top of the view, "" at the end
-	Bottom  float32 `toml:"bottom"`   // of its lower edge below the header, in pixels
-	Advised bool    `toml:"advised"`  // the person was asked to name a second admin
+	Top     string  `toml:"top"`      // ID of the topmost visible message; "" if scrolled to the end
+	Bottom  float32 `toml:"bottom"`   // pixels from the header to the lower edge of Top
+	Advised bool    `toml:"advised"`  // the advice to name a second admin was dismissed
 
-	Mentions string `toml:"mentions,omitempty"` // IDs of messages for the person that were not seen, with spaces between them
+	Mentions string `toml:"mentions,omitempty"` // space-separated IDs of unseen mentions of the user
 
-	AdvisedClass bool `toml:"advised_class"` // and told that not everybody needs to invite people
+	AdvisedClass bool `toml:"advised_class"` // the advice to restrict inviting was dismissed
 
-	AdvisedMailbox bool `toml:"advised_mailbox,omitempty"` // and that a mailbox would make messages final
+	AdvisedMailbox bool `toml:"advised_mailbox,omitempty"` // the advice to add a mailbox was dismissed
 }
 
-// Mend drops what no window was like, and tells whether it had to.
+// Mend resets or truncates out-of-range values in s and reports whether it changed anything.
 func (s *State) Mend() bool {
 	mended := false
-	// Written so that what is not a number fails too.
+	// The comparison is written so that NaN fails too.
 	fits := func(v float32) bool { return v >= minKept && v <= maxKept }
 	if s.Width != 0 || s.Height != 0 {
 		if !fits(s.Width) || !fits(s.Height) {
@@ -230,7 +236,7 @@ func (s *State) Mend() bool {
 	return mended
 }
 
-// level returns the choice as a room has it.
+// level converts a to the equivalent per-room notification level.
 func (a Alert) level() chat.Notify {
 	switch a {
 	case AlertMentions:

@@ -12,10 +12,12 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// trayWait is how long a window that starts in the tray waits for one. At log-in, the tray may come later than the program.
+// trayWait is how long a window that starts hidden waits for a tray to appear. At login, the tray may start
+// later than this program.
 const trayWait = 10 * time.Second
 
-// ShowInTray takes the place of Show. The window stays closed, unless the desktop turns out to have no tray.
+// ShowInTray is an alternative to Show that starts with the window hidden. The window opens anyway if the
+// desktop turns out to have no tray.
 func (w *Window) ShowInTray() {
 	w.hidden, w.unopened = true, true
 	w.look()
@@ -24,7 +26,7 @@ func (w *Window) ShowInTray() {
 	}
 }
 
-// Raise brings the window to the front, from the tray too.
+// Raise brings the window to the front, restoring it from the tray if necessary.
 func (w *Window) Raise() {
 	w.hidden, w.unopened = false, false
 	w.look()
@@ -32,10 +34,10 @@ func (w *Window) Raise() {
 	w.win.RequestFocus()
 }
 
-// OnClosed has f called once the window is closed for good.
+// OnClosed registers f to be called when the window is closed, as opposed to hidden in the tray.
 func (w *Window) OnClosed(f func()) { w.win.SetOnClosed(f) }
 
-// OpenRoom brings the window to the front with a room in it.
+// OpenRoom raises the window and opens the given room.
 func (w *Window) OpenRoom(room string) {
 	w.Raise()
 	if present.HasRoom(w.shown.View.Rooms, room) {
@@ -43,13 +45,13 @@ func (w *Window) OpenRoom(room string) {
 	}
 }
 
-// OpenLink brings the window to the front and offers to join by an invite.
+// OpenLink raises the window and offers to join the room of an invite link.
 func (w *Window) OpenLink(link string) {
 	w.Raise()
 	w.OpenInvite(link)
 }
 
-// TrayChanged is to be called when the desktop's tray comes or goes.
+// TrayChanged must be called when the desktop's tray appears or disappears.
 func (w *Window) TrayChanged() {
 	if w.hidden && !w.tray.available() {
 		w.Raise()
@@ -58,8 +60,8 @@ func (w *Window) TrayChanged() {
 
 func (t *tray) available() bool { return t.exists != nil && t.exists() }
 
-// build puts the program into the desktop's tray, also into one that comes later. The toolkit
-// can only begin that before it runs.
+// build installs the tray menu, even if the desktop's tray has not appeared yet, because Fyne can only start
+// its tray support before the app runs.
 func (t *tray) build() {
 	app, ok := t.app.(desktop.App)
 	if !ok || t.exists == nil {
@@ -70,7 +72,7 @@ func (t *tray) build() {
 	app.SetSystemTrayMenu(fyne.NewMenu(kit.Tr(phrase.AppName), fyne.NewMenuItem(kit.Tr(phrase.Open), t.OnOpen), quit))
 }
 
-// quit ends the program. It asks first while others need it.
+// quit exits the program. It asks for confirmation if messages are undelivered or phones are connected.
 func (w *Window) quit() {
 	w.leaving.unsent = w.session.Waiting
 	if rooms, phones := w.leaving.atStake(); len(rooms) == 0 && phones == 0 {
@@ -104,7 +106,7 @@ func (t *tray) mark(unread bool) {
 	app.SetSystemTrayIcon(icon)
 }
 
-// close is what the window's close button does.
+// close handles the window's close button.
 func (w *Window) close() {
 	if !w.settings.CloseToTray || !w.tray.available() {
 		w.quit()
@@ -117,7 +119,7 @@ func (w *Window) close() {
 func (w *Window) hide() {
 	w.leaving.cancel()
 	w.hidden = true
-	w.look() // first: hiding takes a while
+	w.look() // before Hide, which is slow
 	w.win.Hide()
 	if !w.settings.ToldOfTray && w.config.Notify != nil {
 		w.config.Notify(Notification{Title: kit.Tr(phrase.TrayRuns), Text: kit.Tr(phrase.TrayRunsAbout), Open: kit.Tr(phrase.Open)})
@@ -129,7 +131,8 @@ func (w *Window) hide() {
 type tray struct {
 	OnOpen, OnQuit func()
 
-	app    fyne.App
-	exists func() bool // tells whether the desktop has a tray now; nil if it cannot have one
-	marked bool        // the icon has its dot
+	app fyne.App
+	// exists reports whether the desktop currently has a tray. It is nil if the desktop never has one.
+	exists func() bool
+	marked bool // the icon shows the unread dot
 }

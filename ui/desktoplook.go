@@ -8,14 +8,15 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// WatchDesktop tells whether the desktop is dark: once at first, and again after each change. It may block until the
-// program ends. Where it is nil, the toolkit decides.
+// WatchDesktop calls tell with whether the desktop is in dark mode, once at first and again after each
+// change. It may block until the program exits. If it is nil, Fyne chooses the colour scheme.
 var WatchDesktop func(tell func(dark bool))
 
-// desktopWait is how long the first window waits for that answer, so that it does not open in the wrong look.
+// desktopWait is how long the first window waits for WatchDesktop's first report, so that it does not open in
+// the wrong colour scheme.
 const desktopWait = 300 * time.Millisecond
 
-// followDesktop has the look "system" follow WatchDesktop.
+// followDesktop makes LookSystem track the colour scheme reported by WatchDesktop.
 func followDesktop(app fyne.App) {
 	if WatchDesktop == nil {
 		return
@@ -33,7 +34,7 @@ func followDesktop(app fyne.App) {
 		fyne.Do(func() {
 			if kit.DesktopLook != string(look) {
 				kit.DesktopLook = string(look)
-				app.Settings().SetTheme(app.Settings().Theme()) // draws all anew
+				app.Settings().SetTheme(app.Settings().Theme()) // forces a full redraw
 			}
 		})
 	})

@@ -14,21 +14,23 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// farewell is the question before the program ends while messages are undelivered, or phones write through it.
+// farewell is the dialog that confirms quitting while messages are undelivered or phones are connected
+// through this node.
 type farewell struct {
 	OnQuit, OnTray func()
 
-	shown   *present.Snapshot   // the snapshot in the window
-	unsent  func() []chat.Draft // that no node elsewhere has taken yet
+	shown   *present.Snapshot   // the currently displayed snapshot
+	unsent  func() []chat.Draft // drafts that no remote node has accepted yet
 	hasTray func() bool
 
-	sheet   *kit.Sheet // nil unless the question is open
+	sheet   *kit.Sheet // nil unless the dialog is open
 	words   *widget.RichText
-	promise bool // the sheet has said that the program ends once all is delivered
+	promise bool // the dialog announced an automatic exit after delivery
 }
 
-// atStake returns the names of the rooms with undelivered messages, and the number of people on phones.
-// A node elsewhere goes on without the window.
+// atStake returns the names of the rooms with undelivered messages, and the number of people connected by
+// phone. A remote node keeps running without the window, so in that case only drafts that it has not accepted
+// count.
 func (f *farewell) atStake() (rooms []string, phones int) {
 	v := &f.shown.View
 	if f.shown.Link.Elsewhere {
@@ -49,7 +51,7 @@ func (f *farewell) atStake() (rooms []string, phones int) {
 	return rooms, phones
 }
 
-// ask opens the question, unless it is open. Enter and Escape keep the program running.
+// ask opens the dialog, unless it is already open. Enter and Escape keep the program running.
 func (f *farewell) ask(win fyne.Window) {
 	if f.sheet != nil {
 		return
@@ -73,14 +75,15 @@ func (f *farewell) ask(win fyne.Window) {
 	s.Show()
 }
 
-// cancel closes the question, if it is open.
+// cancel closes the dialog if it is open.
 func (f *farewell) cancel() {
 	if f.sheet != nil {
 		f.sheet.Hide()
 	}
 }
 
-// follow brings an open question up to date.
+// follow updates the open dialog. If the dialog announced an automatic exit and nothing is pending any more,
+// follow quits.
 func (f *farewell) follow() {
 	if f.sheet == nil {
 		return
@@ -94,7 +97,7 @@ func (f *farewell) follow() {
 	}
 }
 
-// stakeText says what would wait or stop.
+// stakeText returns the warning about undelivered messages and connected phones.
 func stakeText(rooms []string, phones int) string {
 	undelivered := kit.Tr(phrase.QuitUndelivered, locale.Args{"Rooms": kit.Lang().Names(rooms)})
 	served := kit.Tr(phrase.QuitPhones, locale.Args{"Count": kit.Lang().Number(uint64(phones))})

@@ -15,18 +15,18 @@ import (
 	"tertulia/ui/internal/mailboxes"
 )
 
-// memory is what the window keeps of each room over a restart.
+// memory holds the per-room view state that is saved across restarts.
 type memory struct {
 	work    *composer.UnsentWork
-	places  map[string]present.Place // by room: where the person stopped reading
-	advised map[string]advised       // by room
+	places  map[string]present.Place // scroll position, by room ID
+	advised map[string]advised       // dismissed advice, by room ID
 	advice  string                   // the text of the advice that is shown
 
-	OnMembers, OnAbout func() // open the sheets that advice leads to
-	OnMailbox          func() // the same; nil if the node knows no mailboxes
+	OnMembers, OnAbout func() // open the dialogs that the advice bar links to
+	OnMailbox          func() // opens the add-mailbox dialog; nil without mailbox support
 }
 
-// recall returns the memory that s has.
+// recall restores a [memory] from the saved state s.
 func recall(s *State) *memory {
 	m := &memory{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji}, places: map[string]present.Place{}, advised: map[string]advised{}}
 	for id, r := range s.Rooms {
@@ -45,7 +45,7 @@ func recall(s *State) *memory {
 	return m
 }
 
-// keep hands over how the window is now, if that has changed.
+// keep saves the current window state if it has changed.
 func (w *Window) keep() {
 	keep := w.session.source.KeepState
 	if keep == nil || w.shown.Room == "" {
@@ -62,7 +62,7 @@ func (w *Window) keep() {
 	keep(s)
 }
 
-// stateNow returns what is to be kept of a window with this snapshot, size and draft.
+// stateNow returns the State to save for the given snapshot, window size and current draft.
 func (m *memory) stateNow(shown *present.Snapshot, size fyne.Size, writing composer.Draft) State {
 	s := State{Width: size.Width, Height: size.Height, Room: shown.Room, Emoji: m.work.LastEmoji, Rooms: map[string]RoomState{}}
 	for id, at := range m.places {
@@ -97,8 +97,7 @@ func (m *memory) stateNow(shown *present.Snapshot, size fyne.Size, writing compo
 	return s
 }
 
-// withUnsent is s with messages that were not sent before what is being
-// written.
+// withUnsent returns a copy of s in which the texts of unsent messages are prepended to their rooms' drafts.
 func withUnsent(s *State, unsent []chat.Draft) State {
 	out := *s
 	out.Rooms = map[string]RoomState{}
@@ -122,16 +121,19 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 	return out
 }
 
-// advised says which advice for a room the person has closed.
+// advised records which advice bars the user has dismissed in a room.
 type advised struct{ admin, class, mailbox bool }
 
 // adviceAfter is how many messages a small room has before its admin is asked to name a second one.
 const adviceAfter = 50
 
-// advise asks the only admin of an open room with several members and some history to name a second one, until
-// there is one or the person closes the bar. Then it tells admins of a large room that not everybody
-// needs to invite people. Advice appears only when the room is opened, and gives way to a bar of trouble.
-// Before all that, it suggests a mailbox to a room that needs one.
+// advise shows the first applicable advice that the user has not dismissed:
+//   - add a mailbox, if the room needs one;
+//   - name a second admin, if the user is the only admin of a room with many messages or members;
+//   - restrict who may invite, if the user is an admin of a large room.
+//
+// New advice appears only when the room has just been opened. No advice is shown while the room shows a
+// warning bar (trouble).
 func (m *memory) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.Warning, opened, trouble bool) {
 	id, heard := room.ID, m.advised[room.ID]
 	note := func() { m.advised[id] = heard }

@@ -10,8 +10,7 @@ import (
 	"tertulia/ui/internal/rooms"
 )
 
-// shortcut is a key that works wherever the cursor is, unless a menu or a sheet is
-// open.
+// shortcut is a key binding that works regardless of the focus, unless a menu or dialog is open.
 type shortcut struct {
 	key      fyne.KeyName
 	modifier fyne.KeyModifier
@@ -19,7 +18,7 @@ type shortcut struct {
 }
 
 func (w *Window) shortcuts() []shortcut {
-	// forChosen makes an action one of the room that the keys have marked in the list, else of the open room.
+	// forChosen binds an action to the room highlighted by keyboard in the list, or else to the open room.
 	forChosen := func(action func(*chat.Room) rooms.Action) func() {
 		return func() {
 			room, ok := w.rooms.Marked()
@@ -90,11 +89,11 @@ func (w *Window) addShortcuts() {
 	w.win.Canvas().AddShortcut(&fyne.ShortcutPaste{}, w.typedShortcut)
 }
 
-// shortcut does what a shortcut of the window asks for; false when it is none
-// of them. A field that is typed in gets shortcuts before the window does.
+// shortcut runs the window's binding for s and reports whether there is one. A focused text field receives
+// shortcuts before the window does.
 func (w *Window) shortcut(s fyne.Shortcut) bool {
 	c, ok := s.(*desktop.CustomShortcut)
-	if !ok || c.KeyName == fyne.KeyLeft && !w.panes.narrow { // which fields have a use for
+	if !ok || c.KeyName == fyne.KeyLeft && !w.panes.narrow { // in a wide window, leave Alt+Left to text fields
 		return false
 	}
 	for _, s := range w.shortcuts() {
@@ -108,11 +107,10 @@ func (w *Window) shortcut(s fyne.Shortcut) bool {
 	return false
 }
 
-// covered says that a menu or a sheet is over the window.
+// covered reports whether a menu or dialog is open.
 func (w *Window) covered() bool { return w.win.Canvas().Overlays().Top() != nil }
 
-// typedKey gets the keys that nothing has the focus for, as after a click on a
-// button.
+// typedKey handles keys when no widget has the focus, for example after a click on a button.
 func (w *Window) typedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyEscape:
@@ -136,7 +134,7 @@ func (w *Window) typedRune(r rune) {
 	}
 }
 
-// typedShortcut gets the shortcuts that the list of messages does not use. Pasted text goes to the composer.
+// typedShortcut handles the shortcuts that the message list does not use. Pasted text goes to the composer.
 func (w *Window) typedShortcut(s fyne.Shortcut) {
 	if w.shortcut(s) || !w.atRoom() || w.room.Editor.Field.Disabled() {
 		return
@@ -147,13 +145,12 @@ func (w *Window) typedShortcut(s fyne.Shortcut) {
 	}
 }
 
-// atRoom says that the messages of a room are in the window, and nothing over
-// them.
+// atRoom reports whether the conversation is visible and no menu or dialog covers it.
 func (w *Window) atRoom() bool {
 	return w.roomShown() && !w.covered()
 }
 
-// roomShown reports whether the conversation is drawn, if only behind a sheet.
+// roomShown reports whether the conversation is drawn, even if behind a dialog.
 func (w *Window) roomShown() bool {
 	return w.main.Visible() && w.room.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
 }
@@ -188,7 +185,7 @@ func (w *Window) escape() {
 		w.panes.showRooms()
 	case w.rooms.ShowArchived(false):
 	case !w.room.List.Stuck:
-		if room, _ := w.shown.OpenedRoom(); room.Unread == 0 { // at the end, all counts as read
+		if room, _ := w.shown.OpenedRoom(); room.Unread == 0 { // scrolling to the end would mark everything as read
 			w.room.ToNewest()
 		}
 	}
@@ -197,8 +194,8 @@ func (w *Window) escape() {
 
 func anyRoom(*chat.Room) bool { return true }
 
-// stepRoom opens the next room down the list, or up it where by is -1, that is
-// wanted; after the last comes the first.
+// stepRoom opens the next room in the list for which wanted is true, or the previous one if by is -1. It
+// wraps around.
 func (w *Window) stepRoom(by int, wanted func(*chat.Room) bool) {
 	if next := present.NextRoom(w.rooms.Rooms, w.shown.Room, by, wanted); next != "" {
 		w.openRoom(next)

@@ -10,17 +10,16 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// speak has the toolkit's own texts, such as the menu of a field, follow a language.
+// speak sets the language of Fyne's built-in texts, such as a text field's context menu.
 func speak(l locale.Language) error {
-	// The toolkit speaks the system's language and no other, so that is the name
-	// under which it has to find the texts of the one chosen.
+	// Fyne always uses the system locale, so register the chosen language's texts under that locale.
 	if err := lang.AddTranslationsForLocale(l.Catalog(), fyne.Locale(lang.SystemLocale().LanguageString())); err != nil {
 		return fmt.Errorf("ui: load translations: %w", err)
 	}
 	return nil
 }
 
-// resolve returns the language of the texts for a person's choice.
+// resolve returns the actual language for l, looking up the system locale for LanguageSystem.
 func (l Language) resolve() locale.Language {
 	if l == LanguageSystem {
 		return locale.Match(lang.SystemLocale().String())
@@ -28,7 +27,7 @@ func (l Language) resolve() locale.Language {
 	return locale.Language(l)
 }
 
-// apply gives app the look, the size of text and the language of s.
+// apply sets the theme, text size and language of app from s.
 func (s Settings) apply(app fyne.App) error {
 	l := s.Language.resolve()
 	kit.SetTextSize(string(s.TextSize))

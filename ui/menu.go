@@ -12,15 +12,15 @@ import (
 	"tertulia/ui/internal/rooms"
 )
 
-// roomMenus offer what can be done with a room.
+// roomMenus builds and shows the menus of room actions.
 type roomMenus struct {
 	dialogs *dialogs
 	pages   *pages
-	shown   *present.Snapshot // the snapshot in the window
-	at      fyne.Position     // of the menu that was opened last
+	shown   *present.Snapshot // the currently displayed snapshot
+	at      fyne.Position     // position of the last opened menu
 }
 
-// showForOpen offers what can be done with the open room, below its menu button.
+// showForOpen shows the open room's menu below its menu button.
 func (m *roomMenus) showForOpen(at fyne.Position) {
 	if room, ok := m.shown.OpenedRoom(); ok {
 		m.pop(false, room, at)
@@ -38,7 +38,8 @@ func (m *roomMenus) pop(listed bool, room chat.Room, at fyne.Position) {
 	})
 }
 
-// items returns the menu of a room in the list. It begins with the room's place there.
+// items returns the context menu of a room in the room list. It begins with the list actions, such as archive
+// and pin.
 func (m *roomMenus) items(room chat.Room, rules bool) []*fyne.MenuItem {
 	return m.itemsAt(true, room, rules)
 }
@@ -81,7 +82,7 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	return append(items, kit.DangerItem(present.LeaveLabel(kit.Lang(), &room), theme.LogoutIcon(), func() { m.dialogs.rooms.AskLeave(room) }))
 }
 
-// askMute asks for how long a room is muted, in place of its menu.
+// askMute replaces the room's menu with a menu of mute durations.
 func (m *roomMenus) askMute(room *chat.Room) {
 	var items []*fyne.MenuItem
 	for _, a := range m.dialogs.places.MuteTimes(room) {

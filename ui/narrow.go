@@ -8,32 +8,32 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// minRoomWidth is what the open room needs beside the rooms.
+// minRoomWidth is the minimum width of the conversation pane next to the room list.
 const minRoomWidth float32 = 380
 
-// The rooms can be dragged so much narrower and wider than sidebarWidth.
+// How much narrower and wider than sidebarWidth the user can drag the room list.
 const maxNarrowing, maxWidening float32 = 60, 340
 
-// sidebarWidth is the usual width of the rooms: larger text needs more.
+// sidebarWidth returns the default width of the room list, which grows with the text size.
 func sidebarWidth() float32 { return 300 + 14*max(kit.TextSizeBody-14, 0) }
 
-// panes lays out the rooms and the open room: side by side, or in a narrow
-// window one of them, with a way back from the room to the rooms.
+// panes lays out the room list and the open room side by side. A narrow window shows only one of them, with a
+// back button that returns to the list.
 type panes struct {
-	// OnChange is called when what is in the window has changed.
+	// OnChange is called when the set of visible panes changes.
 	OnChange func()
-	// OnTurn is called after that, if the person went to the other pane.
+	// OnTurn is called after OnChange if the user switched to the other pane.
 	OnTurn func()
-	// OnLayout is called when the panes are laid out, as after the window got another size. It may be nil.
+	// OnLayout is called after each layout, for example after a resize. It may be nil.
 	OnLayout func()
-	size     func() fyne.Size // of both panes
+	size     func() fyne.Size // total size of both panes
 
 	side, room fyne.CanvasObject
-	back       fyne.CanvasObject // in room, the way to the rooms
-	edge       fyne.CanvasObject // between the two
-	width      float32           // of the rooms, as the person has dragged it; 0 = sidebarWidth
+	back       fyne.CanvasObject // the back button in the room pane
+	edge       fyne.CanvasObject // the draggable divider
+	width      float32           // dragged width of the room list; 0 = sidebarWidth
 	narrow     bool
-	rooms      bool // in a narrow window the rooms are shown
+	rooms      bool // a narrow window shows the room list
 }
 
 // Layout implements fyne.Layout.
@@ -60,14 +60,14 @@ func (p *panes) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 	kit.Put(p.edge, side-kit.EdgeWidth/2, 0, kit.EdgeWidth, size.Height)
 }
 
-// fitSide returns the width nearest to wanted that the rooms can have in a window of a width.
+// fitSide clamps the wanted width of the room list to the range allowed for the given window width.
 func fitSide(wanted, window float32) float32 {
 	return max(min(wanted, sidebarWidth()+maxWidening, window-minRoomWidth), sidebarWidth()-maxNarrowing)
 }
 
 // drag moves the edge between the panes to x, or as near as it can go.
 func (p *panes) drag(x float32) {
-	p.width = fitSide(float32(int(x)), p.size().Width) // between two pixels, text is blurred
+	p.width = fitSide(float32(int(x)), p.size().Width) // fractional positions blur text
 	p.Layout(nil, p.size())
 }
 
@@ -77,10 +77,10 @@ func (p *panes) MinSize([]fyne.CanvasObject) fyne.Size {
 	return fyne.NewSize(kit.MinWidth, kit.MinHeight)
 }
 
-// showRooms is the way back in a narrow window.
+// showRooms switches a narrow window to the room list.
 func (p *panes) showRooms() { p.turn(true) }
 
-// showRoomPane turns a narrow window to the open room.
+// showRoomPane switches a narrow window to the open room.
 func (p *panes) showRoomPane() { p.turn(false) }
 
 func (p *panes) turn(rooms bool) {
@@ -93,7 +93,7 @@ func (p *panes) turn(rooms bool) {
 	p.OnTurn()
 }
 
-// paned follows what has come into the window or gone out of it.
+// paned updates the views after the visible panes have changed.
 func (w *Window) paned() {
 	w.room.Search.InRoom.SetNarrow(w.panes.narrow)
 	w.room.Header.SetNarrow(w.panes.narrow)
@@ -106,7 +106,7 @@ func (w *Window) setFront(front bool) {
 	w.look()
 }
 
-// look tells the session whether the person is looking at the open room.
+// look updates the session with whether the user can currently see the open room.
 func (w *Window) look() {
 	seen := w.front && !w.hidden && !w.pages.shared.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
 	if seen && !w.looking {

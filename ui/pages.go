@@ -17,23 +17,24 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// pages decides what stands in the place of the open room: its messages, its network or its files.
-// It also opens and closes the fields that search.
+// pages switches the room pane between the messages, the network page and the shared files. It also opens and
+// closes the search fields.
 type pages struct {
 	*sheets.Host
 	session *connection
-	shown   *present.Snapshot // the snapshot in the window
+	shown   *present.Snapshot // the currently displayed snapshot
 	panes   *panes
 
-	OnDone  func() // the cursor can go back to its usual place
-	OnCover func() // the files have covered the messages, or are gone
+	OnDone  func() // restores the default focus
+	OnCover func() // called when the shared files page opens or closes
 
 	room    *conversation.View
 	network *network.Page
 	shared  *files.SharedPage
 }
 
-// connectSearch has the two fields that search show what they find in list, and lead to it.
+// connectSearch wires up the in-room and global search fields, so that results appear in list and choosing a
+// result navigates to it.
 func (p *pages) connectSearch(list *rooms.List, shortcut func(fyne.Shortcut) bool, openRoom, openPerson func(id string)) {
 	c, s := p.room, p.room.Search
 	list.SetResults(s.InRoom.Results)
@@ -64,7 +65,7 @@ func (p *pages) openFinder() {
 	p.closeShared()
 	p.closeNetwork()
 	p.panes.showRoomPane()
-	if p.room.Search.Everywhere.Entry.Text != "" { // its results would hide these
+	if p.room.Search.Everywhere.Entry.Text != "" { // global results would hide the in-room results
 		p.room.Search.Everywhere.Clear()
 	}
 	p.room.Pins.MakeWay(true)
@@ -72,7 +73,7 @@ func (p *pages) openFinder() {
 	p.room.Search.InRoom.Open()
 }
 
-// stepFinder goes to the next hit. Without a search it begins one.
+// stepFinder goes to the next search hit, or opens the in-room search if it is closed.
 func (p *pages) stepFinder() {
 	if bar := p.room.Search.InRoom; bar.Root.Visible() {
 		bar.StepByKey()
@@ -88,27 +89,27 @@ func (p *pages) closeFinder() {
 	p.room.Search.EndRoomSearch()
 	p.room.Pins.MakeWay(false)
 	p.room.Cards.Bar.MakeWay(false)
-	if p.room.List.Lit != p.room.Editor.Reply.To.ID { // the last hit
+	if p.room.List.Lit != p.room.Editor.Reply.To.ID { // the highlight is a search hit, not the reply target
 		p.room.List.Unlight()
 	}
 	kit.Relayout(p.room.Root)
 	p.OnDone()
 }
 
-// openSearch puts the cursor into the field above the rooms.
+// openSearch focuses the global search field above the room list.
 func (p *pages) openSearch() {
 	p.closeFinder()
 	p.panes.showRooms()
 	p.Win.Canvas().Focus(p.room.Search.Everywhere.Entry)
 }
 
-// closeSearch shows the rooms again.
+// closeSearch clears the global search, which shows the room list again.
 func (p *pages) closeSearch() {
 	p.room.Search.Everywhere.Clear()
 	p.OnDone()
 }
 
-// openNetwork shows the open room's network, or its messages again.
+// openNetwork toggles between the open room's network page and its messages.
 func (p *pages) openNetwork() {
 	room, ok := p.shown.OpenedRoom()
 	if !ok || room.State == chat.Archived {
@@ -138,7 +139,7 @@ func (p *pages) closeNetwork() {
 	p.OnDone()
 }
 
-// seen shows what the node said of a room's network.
+// seen updates the network page with a status reported by the node.
 func (p *pages) seen(g *present.NetworkStatus, err error) {
 	room, ok := p.shown.OpenedRoom()
 	switch {
@@ -150,7 +151,7 @@ func (p *pages) seen(g *present.NetworkStatus, err error) {
 	}
 }
 
-// newPages makes the pages that can take the place of the room c.
+// newPages creates the pages that can replace the conversation view c.
 func newPages(c *conversation.View, l *connection, shown *present.Snapshot, pane *panes) *pages {
 	p := &pages{Host: c.Host, room: c, session: l, shown: shown, panes: pane, network: network.NewPage(), shared: files.NewSharedPage()}
 	p.network.OnClose = p.closeNetwork

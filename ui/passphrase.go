@@ -7,8 +7,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskPassphrase runs app until a person has entered a passphrase that open takes,
-// which it returns, or has given up: then it returns "".
+// AskPassphrase runs app with a passphrase prompt and returns the first passphrase that open accepts. It
+// returns "" if the user cancels.
 func AskPassphrase(app fyne.App, set Settings, open func(passphrase string) error) (string, error) {
 	win, err := bareWindow(app, set)
 	if err != nil {
@@ -22,7 +22,7 @@ func AskPassphrase(app fyne.App, set Settings, open func(passphrase string) erro
 			return
 		}
 		entered := field.Entry.Text
-		go func() { // it takes a moment, on purpose
+		go func() { // checking a passphrase is deliberately slow
 			err := open(entered)
 			fyne.Do(func() {
 				s.Action.Enable()
@@ -43,7 +43,7 @@ func AskPassphrase(app fyne.App, set Settings, open func(passphrase string) erro
 	return passphrase, nil
 }
 
-// ShowFailure runs app until a person has read why the program does not start.
+// ShowFailure runs app with a dialog that explains why the program cannot start, until the user closes it.
 func ShowFailure(app fyne.App, set Settings, message, hint string) error {
 	win, err := bareWindow(app, set)
 	if err != nil {
@@ -53,7 +53,7 @@ func ShowFailure(app fyne.App, set Settings, message, hint string) error {
 	return nil
 }
 
-// bareWindow makes a window for one sheet, before there is a node.
+// bareWindow creates a window for a single dialog, for use before the node is open.
 func bareWindow(app fyne.App, set Settings) (fyne.Window, error) {
 	followDesktop(app)
 	if err := set.apply(app); err != nil {
@@ -74,7 +74,7 @@ func runSheet(app fyne.App, win fyne.Window, s *kit.Sheet) {
 	app.Run()
 }
 
-// ShowError is ShowFailure for an error, which it tells in the language of the settings.
+// ShowError is like ShowFailure, but explains err in the configured language.
 func ShowError(app fyne.App, set Settings, err error) error {
 	message, hint := set.Language.resolve().Explain(err)
 	return ShowFailure(app, set, message, hint)

@@ -20,7 +20,7 @@ import (
 	"tertulia/ui/internal/welcome"
 )
 
-// show offers what a person may choose. Each choice is in force at once.
+// show opens the settings dialog. Each change takes effect immediately.
 func (p *preferences) show() {
 	var s *kit.Sheet
 	again := func(change func(*Settings)) {
@@ -41,7 +41,7 @@ func (p *preferences) show() {
 			open()
 		}))
 	}
-	// Three groups: the person, the window, the data.
+	// The settings form three groups: profile, window and data.
 	person := kit.Column(4,
 		kit.Setting(kit.Tr(phrase.YourName), p.nameSetting(hide)),
 		kit.Setting(kit.Tr(phrase.Portrait), p.dialogs.settings.PortraitSetting(func() *kit.Notice { return s.Notice })),
@@ -69,7 +69,7 @@ func (p *preferences) show() {
 	if p.config.Use != nil {
 		body.Add(kit.Setting(kit.Tr(phrase.Node), p.sourceSetting(hide)))
 	}
-	if p.config.SetPassphrase != nil && !p.shown.Link.Elsewhere { // it is for the data of this computer
+	if p.config.SetPassphrase != nil && !p.shown.Link.Elsewhere { // the passphrase protects only local data
 		body.Add(kit.Setting(kit.Tr(phrase.Passphrase), p.dialogs.settings.PassphraseSetting()))
 	}
 	if p.config.Backup != nil && !p.shown.Link.Elsewhere {
@@ -85,7 +85,8 @@ func (p *preferences) show() {
 	s.Show()
 }
 
-// nameSetting tells the person's name, and offers to change it unless an attach link says it.
+// nameSetting shows the user's name and a rename button. With a remote node there is no button, because the
+// attach link sets the name.
 func (p *preferences) nameSetting(hide func()) fyne.CanvasObject {
 	name := kit.Paragraph(markup.VisibleLine(p.shown.View.Username), theme.SizeNameText, theme.ColorNameForeground, true)
 	if p.shown.Link.Elsewhere {
@@ -97,7 +98,7 @@ func (p *preferences) nameSetting(hide func()) fyne.CanvasObject {
 	}), name)
 }
 
-// traySetting asks what closing the window does, where there is a choice.
+// traySetting returns the selector for what closing the window does, or a note if there is no tray.
 func (p *preferences) traySetting() fyne.CanvasObject {
 	if !p.hasTray() {
 		return kit.Small(kit.Tr(phrase.TrayMissing))
@@ -113,7 +114,8 @@ func (p *preferences) traySetting() fyne.CanvasObject {
 	})
 }
 
-// autostartSetting asks whether the program starts with the computer. The desktop keeps the answer.
+// autostartSetting returns the toggle for starting at login. The value is stored by the desktop, not in
+// Settings.
 func (p *preferences) autostartSetting(bar func() *kit.Notice) fyne.CanvasObject {
 	label := phrase.AutostartOpen
 	if p.hasTray() {
@@ -132,7 +134,7 @@ func (p *preferences) autostartSetting(bar func() *kit.Notice) fyne.CanvasObject
 	return container.NewHBox(box)
 }
 
-// choose changes the settings, keeps them, and lets them show.
+// choose calls change on the settings, then saves and applies the result.
 func (w *Window) choose(change func(*Settings)) {
 	now := w.settings
 	change(&now)
@@ -151,7 +153,7 @@ func (w *Window) choose(change func(*Settings)) {
 	}
 }
 
-// choiceNames has what a person can choose among, in the settings and for a room.
+// choiceNames maps each setting value to the phrase that labels it.
 var choiceNames = map[any]string{
 	LanguageSystem: phrase.AsSystem, LanguageEnglish: phrase.English, LanguagePortuguese: phrase.Portuguese,
 	LookSystem: phrase.AsSystem, LookLight: phrase.Light, LookDark: phrase.Dark,
@@ -167,7 +169,7 @@ func nameOf[T any](choice T) string {
 	return fmt.Sprint(choice)
 }
 
-// swatches are the accents to choose one of, by click or with the arrow keys.
+// swatches is the accent colour picker, operated by click or arrow keys.
 type swatches struct {
 	kit.Paint
 	OnChoose func(Accent)
@@ -176,7 +178,7 @@ type swatches struct {
 	focused bool
 }
 
-const swatchGap = 10 // between the last of them and the name of the chosen one
+const swatchGap = 10 // between the last swatch and the name of the selected accent
 
 func newSwatches(now Accent, chosen func(Accent)) *swatches {
 	s := &swatches{OnChoose: chosen, now: now}
@@ -195,7 +197,7 @@ func (s *swatches) draw(size fyne.Size) []fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	top := (size.Height - kit.SizeSwatch) / 2
 	for i, a := range allAccents {
-		// The theme's own answer for this accent, light or dark as it is now.
+		// Get this accent's colour from the theme, in the current light or dark scheme.
 		t := kit.NewTheme(string(lookNow()), string(a), kit.Lang())
 		c := t.Color(theme.ColorNamePrimary, theme.VariantLight)
 		x := float32(i) * kit.SizeSwatch
@@ -214,7 +216,7 @@ func (s *swatches) draw(size fyne.Size) []fyne.CanvasObject {
 	return append(objects, kit.Put(name, float32(len(allAccents))*kit.SizeSwatch+swatchGap, (size.Height-m.Height)/2, m.Width, m.Height))
 }
 
-// lookNow tells whether the window is light or dark.
+// lookNow returns the colour scheme in effect: LookLight or LookDark.
 func lookNow() Look {
 	if kit.Dark() {
 		return LookDark
@@ -268,17 +270,17 @@ func (s *swatches) TypedKey(e *fyne.KeyEvent) {
 	}
 }
 
-// preferences is the sheet of the settings. It stands in this package because Settings do.
+// preferences is the settings dialog. It is in this package because Settings is.
 type preferences struct {
 	dialogs  *dialogs
 	config   *Config
-	settings *Settings         // in force
-	shown    *present.Snapshot // the snapshot in the window
+	settings *Settings         // the current settings
+	shown    *present.Snapshot // the currently displayed snapshot
 	hasTray  func() bool
 	setName  func(ctx context.Context, name string) error
 
 	OnChange  func(change func(*Settings))
-	OnRebuild func() // a change needs every widget made anew, this sheet's too
+	OnRebuild func() // recreates all widgets, including this dialog
 	OnOwnNode func()
 }
 
@@ -298,7 +300,7 @@ func (w *Window) showSettings() {
 // elsewhere reports whether the window shows the conversations of a node on another computer.
 func (w *Window) elsewhere() bool { return w.session.source.Hold != nil }
 
-// sourceSetting tells which node has the conversations, and offers to use another one.
+// sourceSetting shows which node the window uses, with buttons to switch to another.
 func (p *preferences) sourceSetting(hide func()) fyne.CanvasObject {
 	if !p.shown.Link.Elsewhere {
 		return kit.NewButton(kit.Tr(phrase.Elsewhere), nil, func() {
@@ -317,13 +319,13 @@ func (p *preferences) sourceSetting(hide func()) fyne.CanvasObject {
 	return container.NewBorder(nil, nil, nil, container.NewHBox(change, back), kit.Paragraph(markup.VisibleLine(p.shown.View.NodeID), theme.SizeNameText, theme.ColorNameForeground, true))
 }
 
-// useOwn goes back to the node in this program.
+// useOwn switches back to the local node.
 func (w *Window) useOwn() {
 	w.useLinks(context.Background(), "", func(err error) { w.notice.Fail(err) })
 }
 
-// useLinks shows the conversations of the nodes that attach links name, unless done gets an
-// error. Nobody wants them any more once wanted has ended.
+// useLinks connects to the nodes named by the attach links, passes the result to done, and on success
+// switches the window to them. Cancelling wanted aborts the attempt.
 func (w *Window) useLinks(wanted context.Context, links string, done func(error)) {
 	present.Fetch(w.session.Calls, func(ctx context.Context) (Source, error) {
 		ctx, cancel := context.WithCancel(ctx)

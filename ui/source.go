@@ -15,19 +15,19 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
-// Node is what the window needs of a node, in this process or another.
+// Node is the interface that the window requires of a local or remote node.
 type Node interface{ chat.Interactive }
 
-// Source is a node, with what the window keeps of its conversations.
+// Source is a node together with the window state saved for it.
 type Source struct {
 	Node      Node
 	State     State
 	KeepState func(State)
 
-	// Hold is set for a node elsewhere, which need not answer at once. It keeps messages on
-	// this computer until they are final, also over a restart.
+	// Hold is set only for a remote node, which may be slow to answer. It stores messages locally, across
+	// restarts, until they are final.
 	Hold func(...chat.Draft) error
-	// Close is called once another source has taken the place of this one.
+	// Close is called after the window has switched to another source.
 	Close func()
 }
 
@@ -35,7 +35,7 @@ type Source struct {
 type connection struct {
 	*present.Session
 	source Source
-	kept   atomic.Pointer[State] // the last that source was given to keep
+	kept   atomic.Pointer[State] // the state last passed to source.KeepState
 
 	nearbyEvery time.Duration
 }
@@ -51,7 +51,7 @@ func (w *Window) connect(s Source) {
 	if notify := w.config.Notify; notify != nil {
 		l.OnNotify = func(n present.Notification) { notify(Notification(n)) }
 	}
-	// The views are made anew from time to time, so each call looks for the one there is.
+	// The views can be rebuilt, so these callbacks look them up through w on every call.
 	l.OnRefused = func(d chat.Draft, err error) {
 		if d.Kind == chat.KindMove {
 			w.room.Cards.Refused(err)
@@ -76,7 +76,7 @@ func (w *Window) connect(s Source) {
 	l.kept.Store(&s.State)
 }
 
-// use shows the conversations of another source from now on.
+// use switches the window to another source.
 func (w *Window) use(s Source) {
 	w.pages.closeShared()
 	w.pages.closeNetwork()
@@ -95,9 +95,8 @@ func (w *Window) use(s Source) {
 	was.End()
 }
 
-// Run brings the window up to date until ctx ends, then waits for calls of the
-// node under way and returns nil. A message that the node does not take any
-// more is kept as a draft.
+// Run keeps the window up to date until ctx ends, then waits for pending node calls and returns nil. Messages
+// that the node no longer accepts are saved as drafts.
 func (w *Window) Run(ctx context.Context) error {
 	defer w.posters.RemoveAll()
 	for l := w.session; l != nil; {

@@ -12,8 +12,8 @@ import (
 	"tertulia/ui/internal/welcome"
 )
 
-// OpenInvite offers to join by a link that came from outside the window. It
-// never joins by itself.
+// OpenInvite offers to join the room of an invite link received from outside the window. It never joins
+// without confirmation.
 func (w *Window) OpenInvite(link string) {
 	if w.main.Visible() {
 		w.offerInvite(link)
@@ -26,7 +26,8 @@ func (w *Window) OpenInvite(link string) {
 	}
 }
 
-// offerInvite asks whether to join, in place of an earlier such question. An invite to a room that the person is in opens that.
+// offerInvite opens the join dialog, replacing any earlier one. If the user is already in the room, it opens
+// the room instead.
 func (w *Window) offerInvite(link string) {
 	if w.offered != nil {
 		w.offered.Hide()
@@ -62,7 +63,7 @@ func (w *Window) buildOnboarding() {
 		o.Work(true)
 		w.session.Do(func(ctx context.Context) error { return w.session.source.Node.SetUsername(ctx, name) }, func(err error) {
 			done(err)
-			if o.Starting.Visible() { // it came before the answer, when nothing could be pressed
+			if o.Starting.Visible() { // this step appeared before the reply, while its controls were disabled
 				o.Focus()
 			}
 		})
@@ -74,7 +75,9 @@ func (w *Window) buildOnboarding() {
 	o.OnJoin = func(invite string) {
 		o.Work(true)
 		waiting := w.invited
-		w.invited = "" // taken, or another preferred; the room may be here before the answer is
+		// Clear the pending invite now: it is either used or superseded, and the room may appear before
+		// JoinRoom completes.
+		w.invited = ""
 		w.dialogs.invites.JoinRoom(invite, func(err error) {
 			if err != nil && w.invited == "" {
 				w.invited = waiting
@@ -90,7 +93,7 @@ func (w *Window) buildOnboarding() {
 		} else if w.config.Use != nil {
 			ways.Elsewhere = d.AskElsewhere
 		}
-		if w.config.Restore != nil && !w.elsewhere() && len(w.shown.View.Rooms) == 0 { // a backup takes the place of all data
+		if w.config.Restore != nil && !w.elsewhere() && len(w.shown.View.Rooms) == 0 { // restoring replaces all data
 			ways.Restore = d.AskRestore
 		}
 		ways.Show(w.win)
@@ -103,8 +106,8 @@ func (w *Window) buildOnboarding() {
 	o.OnFocus = w.win.Canvas().Focus
 }
 
-// welcome looks for rooms nearby while a first room is being chosen. When that
-// is over, an invite from outside that still waits is offered.
+// welcome runs discovery of nearby rooms while the user is choosing a first room. Once the main view is
+// visible, it offers any pending invite link.
 func (w *Window) welcome(choosing bool) {
 	switch {
 	case choosing && w.nearby == nil:

@@ -1,9 +1,13 @@
-// Package ui is the frame of the window. It owns the settings, the tray, the shortcuts and what is kept
-// over a restart. It knows nothing of networks, disks or orders.
+// Package ui implements the frame of the desktop window, using the Fyne toolkit. It owns the settings, the
+// tray icon, the keyboard shortcuts and the state that is saved across restarts. It contains no networking,
+// storage or ordering logic.
 //
-// A present.Session hands the window immutable snapshots. Each large view is a package below
-// ui/internal. A view gets a few inputs and On… callbacks, never the Window; wiring.go connects them.
-// All widgets live on the toolkit's goroutine, and hold no locks.
+// A [Window] displays one [Source] at a time: the local node or a remote one. A present.Session delivers
+// immutable snapshots of that node, and the window updates its views from each snapshot. Each large view is a
+// package below ui/internal. A view receives a few inputs and On… callbacks, never the Window; wiring.go
+// connects them.
+//
+// All widgets are used only on the toolkit's goroutine, and so need no locks.
 package ui
 
 import (
@@ -28,20 +32,20 @@ import (
 	"tertulia/ui/internal/welcome"
 )
 
-// Window is the one window of the program.
+// Window is the program's main window.
 type Window struct {
 	app     fyne.App
 	win     fyne.Window
 	session *connection
 
-	next chan *connection // takes the place of session in Run
+	next chan *connection // passes the replacement session to Run
 
 	config   Config
 	settings Settings
 	front    bool // the window has the focus
-	hidden   bool // it is in the tray
-	unopened bool // it has been there since the start
-	looking  bool // the person is looking at the open room
+	hidden   bool // the window is hidden in the tray
+	unopened bool // the window started in the tray and was never shown
+	looking  bool // the user can see the open room
 
 	memory     *memory
 	room       *conversation.View
@@ -59,16 +63,16 @@ type Window struct {
 	panes      *panes
 
 	shown   present.Snapshot
-	nearby  func()     // stops the look for rooms nearby while the first one is chosen; nil when there is none
-	invited string     // an invite from outside that waits for the window to be ready
-	offered *kit.Sheet // that asks about the last such invite
+	nearby  func()     // stops discovery of nearby rooms; nil if not running
+	invited string     // an invite link to offer once the main view is visible
+	offered *kit.Sheet // the join dialog for the last invite link
 	leaving farewell
 
-	revealed func() // to be called when another page of the window is shown
+	revealed func() // redoes the layout; call it after switching pages
 }
 
-// New makes the window; it shows nothing of the node before Run. It is to be
-// called, like every method but Run, on the toolkit's goroutine.
+// New creates the window, which shows no data until Run is called. New and all methods except Run must be
+// called on the toolkit's goroutine.
 func New(app fyne.App, config Config) (*Window, error) {
 	if config.Settings == (Settings{}) {
 		config.Settings = DefaultSettings()
@@ -85,7 +89,7 @@ func New(app fyne.App, config Config) (*Window, error) {
 	w.win.SetPadded(false)
 	w.win.SetMaster()
 	w.win.SetCloseIntercept(w.close)
-	size := fyne.NewSize(1100, 680) // fits a laptop with 768 lines
+	size := fyne.NewSize(1100, 680) // fits a laptop screen 768 pixels high
 	if config.State.Width > 0 {
 		size = fyne.NewSize(config.State.Width, config.State.Height)
 	}
@@ -101,7 +105,7 @@ func New(app fyne.App, config Config) (*Window, error) {
 	return w, nil
 }
 
-// build makes all widgets, in the language and the size of text that are set.
+// build creates all widgets with the current language and text size.
 func (w *Window) build() {
 	w.notice = kit.NewNotice()
 	was := cmp.Or(w.panes, &panes{width: w.config.State.ListWidth})
@@ -123,7 +127,7 @@ func (w *Window) build() {
 	w.tray.build()
 }
 
-// rebuild makes all widgets again and shows what was shown. No sheet is open.
+// rebuild recreates all widgets and restores their content. No dialog may be open.
 func (w *Window) rebuild() {
 	w.pages.closeShared()
 	w.pages.closeNetwork()
@@ -144,11 +148,11 @@ func (w *Window) rebuild() {
 	if at != (present.Place{}) {
 		w.room.List.GoTo(present.Aim{Kind: present.AimPlace, Key: at.ID, Bottom: at.Bottom})
 	}
-	w.session.LookAgain() // for rows in the language that is set now
+	w.session.LookAgain() // rebuilds the rows in the new language
 }
 
-// retitle has the window's title count what is unread, as a task bar shows it, and marks the
-// icon in the tray.
+// retitle puts the unread count into the window title, where task bars show it, and updates the dot on the
+// tray icon.
 func (w *Window) retitle() {
 	unread := present.UnreadIn(w.shown.View.Rooms)
 	w.tray.mark(unread > 0)
@@ -170,7 +174,7 @@ func (w *Window) buildMain() {
 	w.pages.connectSearch(w.rooms, w.shortcut, w.openRoom, func(person string) { w.dialogs.members.OpenDirect(person, w.notice.Fail) })
 	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, shown: &w.shown}
 	w.room.Header.OnMenu, w.room.Header.OnPhones = w.menu.showForOpen, w.forOpen(w.dialogs.invites.OnPhones)
-	if d := w.dialogs; d.phones != nil { // unlike the header's button, this way has a step before it
+	if d := w.dialogs; d.phones != nil { // from the invite dialog, unlike from the header, "back" returns to that dialog
 		d.invites.OnPhones = func(room chat.Room) { d.phones.ShowStep(room, func() { d.invites.ShowInvite(room) }) }
 	}
 
@@ -186,10 +190,10 @@ func (w *Window) buildMain() {
 	w.panes.size = w.main.Size
 }
 
-// show brings every widget up to the snapshot s.
+// show updates every widget from the snapshot s.
 func (w *Window) show(s *present.Snapshot) {
 	before := w.shown
-	if s.Room != before.Room { // before the bars of the next room move the list
+	if s.Room != before.Room { // save the scroll position before the new room's bars shift the list
 		w.memory.places[before.Room] = w.room.List.Place()
 	}
 	w.shown = *s
@@ -255,11 +259,11 @@ func (w *Window) show(s *present.Snapshot) {
 		w.pages.closeNetwork()
 	}
 	if s.Room == before.Room && s.Jumps == before.Jumps && s.Newer && w.room.List.Stuck {
-		// The person went to the end while an older page was on its way.
+		// The user scrolled to the end while an older page was loading.
 		w.session.GoToNewest()
 		return
 	}
-	// All that takes height from the list comes before the list goes to its place.
+	// Update everything that affects the list's height before scrolling the list.
 	w.memory.advise(w.notice.Advice, &room, s.View.Warnings, entered, trouble != "")
 	writesAgain := w.room.AllowWriting(&room, whyClosed)
 	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
@@ -295,7 +299,7 @@ func sameCompany(a, b chat.Room) bool {
 		slices.Equal(a.Mailboxes, b.Mailboxes) && slices.Equal(a.Settlers, b.Settlers)
 }
 
-// listRooms brings the list of rooms up to date.
+// listRooms refreshes the room list.
 func (w *Window) listRooms() {
 	drafts := map[string]string{}
 	for room, d := range w.memory.work.Drafts {
@@ -305,7 +309,7 @@ func (w *Window) listRooms() {
 	}
 	open := w.shown.Room
 	if w.panes.narrow && w.panes.rooms {
-		open = "" // so that each room can be chosen
+		open = "" // select no room, so that any room can be chosen
 	}
 	w.rooms.Set(&w.shown, open, drafts)
 }
@@ -322,7 +326,7 @@ func (w *Window) openRoom(room string) {
 	w.session.OpenRoom(room, w.memory.places[room])
 }
 
-// home puts the cursor into the composer, or into the view that replaces it.
+// home focuses the composer, or the view that replaces it.
 func (w *Window) home() {
 	w.room.List.Animate()
 	w.room.Cards.Redraw()
@@ -342,14 +346,14 @@ func (w *Window) home() {
 	w.win.Canvas().Focus(to)
 }
 
-// entered opens a room that was made or joined just now.
+// entered opens a newly created or joined room.
 func (w *Window) entered(room string) {
 	w.panes.showRoomPane()
 	w.rooms.Lift(room)
 	w.session.OpenRoom(room, present.Place{})
 }
 
-// forOpen makes show one of the open room, if there is one.
+// forOpen returns a function that calls show with the open room, if there is one.
 func (w *Window) forOpen(show func(chat.Room)) func() {
 	return func() {
 		if room, ok := w.shown.OpenedRoom(); ok {

@@ -25,7 +25,7 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// dialogs are the sheets of all views.
+// dialogs groups the dialogs of all views.
 type dialogs struct {
 	*sheets.Host
 	rooms    *rooms.Dialogs
@@ -37,10 +37,10 @@ type dialogs struct {
 	settings *settings.Dialogs
 	phones   *phones.Dialogs // nil if the node serves no phones
 
-	mailboxes *mailboxes.Dialogs // nil if the node knows none
+	mailboxes *mailboxes.Dialogs // nil if the node does not support mailboxes
 }
 
-// newDialogs gives each view's sheets their inputs.
+// newDialogs creates each view's dialogs and wires up their dependencies.
 func newDialogs(w *Window) *dialogs {
 	l, node, c := w.session, w.session.source.Node, &w.config
 	h := &sheets.Host{
@@ -84,7 +84,7 @@ func newDialogs(w *Window) *dialogs {
 	return d
 }
 
-// buildChat makes the views of the open room, and says what they do in the window.
+// buildChat creates the views of the open room and connects their callbacks to the window.
 func (w *Window) buildChat() {
 	d, node := w.dialogs, w.session.source.Node
 	e := composer.New(d.Host, node, &w.shown, w.session.Send, w.memory.work)
@@ -96,7 +96,7 @@ func (w *Window) buildChat() {
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
 	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.keep, w.look, w.home
 	c.OnInvite = func(link string) {
-		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) && present.IsInvite(link) { // from somebody whom one has accepted
+		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) && present.IsInvite(link) { // an invite from an accepted contact needs no confirmation
 			d.invites.JoinRoom(link, w.notice.Fail)
 			return
 		}

@@ -10,16 +10,14 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Word is a text that can be read in the window, or the name of a button that is a
-// picture.
+// Word is a text visible in the window, or the label of an icon button.
 type Word struct {
 	Text string
-	X, Y int // its middle, in pixels of the window
+	X, Y int // centre of the text, in window pixels
 }
 
-// Words lists the texts in the window, in the order of drawing. While a
-// menu or a sheet is open, only its words are there. Tests that use the window with
-// a mouse find by them where to click.
+// Words lists the visible texts in drawing order. While a menu or dialog is open, it lists only that
+// overlay's texts. Tests that drive the mouse use it to find where to click.
 func (w *Window) Words() []Word {
 	c := w.win.Canvas()
 	root := c.Overlays().Top()
@@ -48,9 +46,8 @@ func (w *Window) Words() []Word {
 	return words
 }
 
-// walkVisible visits all that is drawn of an object, with its place in the window
-// and the part of the window that it can be seen in, until one visit returns true.
-// The toolkit finds by it what was clicked, and keeps it to itself.
+// walkVisible visits the visible objects under o, with their window position and clip rectangle, until a
+// visit returns true. It links to the internal function that Fyne uses for hit testing.
 //
 //go:linkname walkVisible fyne.io/fyne/v2/internal/driver.WalkVisibleObjectTree
 func walkVisible(o fyne.CanvasObject, before func(o fyne.CanvasObject, at, clipAt fyne.Position, clip fyne.Size) bool, after func(o fyne.CanvasObject, at fyne.Position, parent fyne.CanvasObject)) bool

@@ -1,6 +1,5 @@
-// Package archive has the sheets that export the history of a room to a file and import one.
-// Package transcript lays out the files, and package chatexport reads them. This package does not
-// know the open room.
+// Package archive provides the dialogs that export a room's history to a file and import a history. Package
+// transcript formats the files, and package chatexport reads them.
 package archive
 
 import (
@@ -23,15 +22,15 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// Dialogs are the sheets that export the history of a room and import one.
+// Dialogs opens the export and import dialogs.
 type Dialogs struct {
 	*sheets.Host
 	Node Node
 
-	importing *importSheet // the last that was opened, or nil
+	importing *importSheet // the most recent import dialog, or nil
 }
 
-// Node is what exports and imports need of a node.
+// Node is the part of a node that export and import use.
 type Node interface {
 	Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error
 	Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error)
@@ -40,16 +39,17 @@ type Node interface {
 	ReadFile(ctx context.Context, room, id string, w io.Writer) error
 }
 
-// importSheet asks for an export, and imports it.
+// importSheet is the dialog that asks for a chat export and imports it.
 type importSheet struct {
 	*kit.Sheet
 	dialogs *Dialogs
 	file    *kit.FileField
-	stop    func() // ends the import that runs
-	asking  bool   // the question about the dates stands in its place
+	stop    func() // cancels the running import
+	asking  bool   // the date format question has replaced this dialog
 }
 
-// AskImport asks for a file, a folder or a zip with conversations, and shows each as an archive.
+// AskImport asks for a file, folder or zip of exported conversations, and imports each conversation as an
+// archive.
 func (d *Dialogs) AskImport() {
 	s := &importSheet{dialogs: d, stop: func() {}}
 	submit := func() { s.begin("") }
@@ -68,12 +68,12 @@ func (d *Dialogs) AskImport() {
 	d.importing = s
 }
 
-// OnDropped returns what takes the files that are dropped on the window: the sheet of the import
-// while it is open, else otherwise.
+// OnDropped returns a handler for files dropped on the window. The files go to the import dialog while it is
+// open, and to the handler otherwise at other times.
 func (d *Dialogs) OnDropped(otherwise func(fyne.Position, []fyne.URI)) func(fyne.Position, []fyne.URI) {
 	return func(at fyne.Position, files []fyne.URI) {
 		switch s := d.importing; {
-		case s != nil && s.asking: // an export must not be sent to the open room
+		case s != nil && s.asking: // ignore the drop, so that an export is not posted to the open room
 		case s == nil || !s.Popup.Visible():
 			otherwise(at, files)
 		case len(files) != 1:
@@ -91,7 +91,8 @@ func (s *importSheet) take(file fyne.URI) {
 	}
 }
 
-// begin imports the export. Without an order, it asks first if the dates leave a doubt.
+// begin starts the import. If no date order is given and the export's dates are ambiguous, it asks the user
+// first.
 func (s *importSheet) begin(order chatexport.Order) {
 	path := s.file.Path()
 	if path == "" {
@@ -136,7 +137,7 @@ func (s *importSheet) end(doubt *chatexport.Doubt, report chatexport.Report, err
 	}
 }
 
-// askOrder asks which day a date means, in place of the sheet.
+// askOrder temporarily replaces the dialog with one that asks how to read an ambiguous date.
 func (s *importSheet) askOrder(doubt *chatexport.Doubt) {
 	chosen := doubt.Readings[0]
 	days := kit.Selection(doubt.Readings[:], chosen, func(r chatexport.Reading) string { return kit.Lang().Date(r.Day, time.Time{}) },
@@ -157,7 +158,8 @@ func (s *importSheet) askOrder(doubt *chatexport.Doubt) {
 	ask.Show()
 }
 
-// showImported says what an import has brought and what it has left out. err ended it early, unless it is nil.
+// showImported shows what was imported and what was skipped. A non-nil err means that the import stopped
+// early.
 func (d *Dialogs) showImported(report chatexport.Report, err error) {
 	title := phrase.ImportMade
 	if err != nil {

@@ -12,9 +12,11 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// daysField offers the days of an export, and keeps their beginning in since. That is zero for the whole history.
+// daysField returns the dropdown for the period to export. It stores the start of the period in since, or the
+// zero time for the whole history.
 func (d *Dialogs) daysField(since *time.Time) *kit.Dropdown {
-	const ask = 3 // the choice that opens a calendar; the chosen day comes after it
+	// ask is the index of the option that opens a calendar. The chosen day becomes the next option.
+	const ask = 3
 	now := zone.Local(d.Calls.Now())
 	today := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location())
 	starts, chosen := [...]time.Time{{}, today, today.AddDate(0, 0, -6), {}, today}, 0
@@ -38,7 +40,7 @@ func (d *Dialogs) daysField(since *time.Time) *kit.Dropdown {
 	return list
 }
 
-// recent is a node whose messages from before a time only keep their places.
+// recent wraps a Node and replaces messages older than since with hidden placeholders.
 type recent struct {
 	Node
 	since time.Time

@@ -24,12 +24,12 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// formatNames has the formats of an export, as a person chooses among them.
+// formatNames maps each export format to the phrase that labels it.
 var formatNames = map[transcript.Format]string{
 	transcript.Page: phrase.FormatPage, transcript.Text: phrase.FormatText, transcript.JSON: phrase.FormatJSON, transcript.JSONLines: phrase.FormatLines,
 }
 
-// AskExport asks for a format, days and a file, and writes what the person sees of a room on those days to it.
+// AskExport asks for a format, a period and a file, and exports the room's visible messages from that period.
 func (d *Dialogs) AskExport(room chat.Room) {
 	plain := strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`/\:*?"<>|`, r) {
@@ -56,8 +56,8 @@ func (d *Dialogs) AskExport(room chat.Room) {
 	})
 }
 
-// formatField offers the formats. The choice and the ending of the file follow each other. A format for programs
-// has all days, since only a whole history can be verified.
+// formatField returns the format selector, and keeps it in sync with the file's extension. Machine-readable
+// formats disable the period selector, because only a complete history can be verified.
 func formatField(file *kit.FileField, format *transcript.Format, days *kit.Dropdown) fyne.CanvasObject {
 	all := transcript.Formats()
 	list := kit.Selection(all, *format, func(f transcript.Format) string { return kit.Tr(formatNames[f]) + " (." + string(f) + ")" }, func(f transcript.Format) {
@@ -79,7 +79,7 @@ func formatField(file *kit.FileField, format *transcript.Format, days *kit.Dropd
 	return kit.Labelled(kit.Tr(phrase.Format), list)
 }
 
-// withEnding returns a name that ends as the files of a format do. The ending of another format is replaced.
+// withEnding returns name with the file extension of format f, replacing the extension of any other format.
 func withEnding(name string, f transcript.Format) string {
 	switch has, known := transcript.FormatOf(name); {
 	case has == f:
@@ -90,7 +90,7 @@ func withEnding(name string, f transcript.Format) string {
 	return name + "." + string(f)
 }
 
-// export is the history of a room on its way to a file.
+// export holds the parameters and results of one export.
 type export struct {
 	lang   locale.Language
 	room   chat.Room
@@ -98,10 +98,10 @@ type export struct {
 	path   string
 
 	tentative      int // messages that are not final
-	saved, missing int // files
+	saved, missing int // numbers of attachments
 }
 
-// run writes the history to a new file, and its files into a folder beside that.
+// run writes the history to a new file, and the attachments to a folder next to it.
 func (x *export) run(ctx context.Context, node Node) error {
 	f, err := os.OpenFile(x.path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
@@ -147,7 +147,7 @@ func (x *export) writeObjects(ctx context.Context, node Node, out io.Writer) err
 	return transcript.WriteObjects(out, x.format, func(each func([]byte) error) error { return node.Export(ctx, x.room.ID, true, each) })
 }
 
-// words says what to know of an export that is done.
+// words returns the summary shown after the export has finished.
 func (x *export) words() string {
 	words := x.lang.Tr(phrase.ExportKeep)
 	switch x.format {

@@ -10,8 +10,8 @@ import (
 	"github.com/go-text/typesetting/shaping"
 )
 
-// ShareFonts makes a style of text use the same fonts of emoji and symbols as plain text. The toolkit reads copies
-// of 8 MB for each style.
+// ShareFonts makes a text style share the emoji and symbol fonts of plain text. Fyne otherwise keeps a
+// separate 8 MB copy for each style.
 func ShareFonts(style fyne.TextStyle) {
 	if style == (fyne.TextStyle{}) || style.Symbol { // the style of symbols has no fallbacks
 		return
@@ -26,13 +26,13 @@ func ShareFonts(style fyne.TextStyle) {
 	}
 }
 
-// fallbacks returns the faces of emoji and of symbols, which follow each other in the list of a style.
+// fallbacks returns the emoji face and the symbol face, which are adjacent in a style's list of faces.
 func fallbacks(style fyne.TextStyle) []*font.Face {
 	fonts := fontsOf(style, nil, nil).Fontmap
-	emoji := fonts.ResolveFace('🎉') // no font of text has it
+	emoji := fonts.ResolveFace('🎉') // a glyph that no text font contains
 	faces := *(*[]*font.Face)(reflect.ValueOf(fonts).Elem().FieldByName("faces").Addr().UnsafePointer())
 	at := slices.Index(faces, emoji)
-	if at < 1 || at+2 > len(faces) { // the person has chosen other fonts
+	if at < 1 || at+2 > len(faces) { // the user has configured custom fonts
 		return nil
 	}
 	return faces[at : at+2]

@@ -1,5 +1,6 @@
-// Package caches keeps the toolkit's caches of fonts and textures small. The toolkit has no setting for that, so the
-// package links to its internal names; the tests fail when these change. The toolkit's goroutine calls everything here.
+// Package caches keeps Fyne's font and texture caches small. Fyne has no setting for that, so the package
+// links to Fyne's internal names; the tests fail if those change. All functions must be called on the
+// toolkit's goroutine.
 package caches
 
 import (
@@ -11,15 +12,15 @@ import (
 	"fyne.io/fyne/v2/canvas"
 )
 
-// textKept is how long the texture of a text outlives its last painting, at least. The toolkit's own minute comes to
-// thousands of lines while a list scrolls. FYNE_CACHE would shorten it, but below 10 s an idle window is walked in
-// every frame.
+// textKept is the minimum time that a text's texture stays cached after it was last painted. Fyne's default
+// of one minute retains thousands of lines while a list scrolls. FYNE_CACHE could shorten it, but below 10 s
+// Fyne traverses an idle window on every frame.
 const textKept = time.Second
 
-// NewSweeper returns an invisible object. After each Refresh it frees the textures of texts that have left its window.
-// It is a raster because textures can be freed only while the toolkit paints.
+// NewSweeper returns an invisible object that, after each Refresh, frees the textures of texts that are no
+// longer visible in its window. It is a raster because textures can be freed only while the toolkit paints.
 func NewSweeper() fyne.CanvasObject {
-	var last time.Time // all that is in view was painted then or later
+	var last time.Time // everything visible was painted at or after this time
 	sweeper := &canvas.Raster{}
 	sweeper.Generator = func(w, h int) image.Image {
 		freeTexts(fyne.CurrentApp().Driver().CanvasForObject(sweeper), last.Add(-textKept))

@@ -19,8 +19,8 @@ import (
 // maxBarLabel is how wide the label of the bar's button may be, in points.
 const maxBarLabel = 150
 
-// Bar shows one of the open cards above the conversation: the most urgent that waits for the reader, or on which the
-// reader can act. A click opens them all.
+// Bar shows one open card above the conversation: the most urgent card that awaits the user's response or
+// offers an action. Clicking the bar opens a dialog with all open cards.
 type Bar struct {
 	Root   *fyne.Container
 	Line   *kit.Tappable
@@ -32,9 +32,9 @@ type Bar struct {
 	count int
 	clock string
 	dial  dial
-	away  bool // it makes way for the search
+	away  bool // hidden to make room for the search bar
 
-	floor     string // who speaks on another card
+	floor     string // name of the current speaker on another card
 	floorTime string
 	floorDial dial
 }
@@ -55,7 +55,7 @@ func (b *Bar) MakeWay(away bool) {
 	b.desk.Follow()
 }
 
-// set reports whether the bar has come or gone.
+// set updates the bar from the open cards and reports whether its visibility changed.
 func (b *Bar) set(docked []*cardview.View) bool {
 	was := b.Root.Visible()
 	if len(docked) == 0 || b.away {
@@ -82,12 +82,12 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	}
 	b.view, b.count = v, len(docked)
 	a := firstAction(v)
-	label, primary := kit.Tr(phrase.PollVote), true // a vote needs the options
+	label, primary := kit.Tr(phrase.PollVote), true // by default, open the card so that the user can pick an option
 	b.Action.OnTapped = func() { b.desk.Show(v.ID) }
 	if a != nil {
 		label, primary, b.Action.OnTapped = a.Label, a.Primary, func() {
 			b.desk.do(v, a)
-			kit.Uncover(b.desk.Win.Canvas()) // the cursor goes back, unless a sheet has opened
+			kit.Uncover(b.desk.Win.Canvas()) // restores the focus, unless a dialog has opened
 		}
 	}
 	b.Action.Text, b.Action.Importance = typeset.FitLine(label, maxBarLabel, kit.TextSizeBody, true), widget.MediumImportance
@@ -100,7 +100,8 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	return !was
 }
 
-// firstAction returns the first action of a view that makes a move, needs no ticks and ends nothing, or nil.
+// firstAction returns the first action of v that makes a move and needs neither selected options nor a
+// confirmation, or nil.
 func firstAction(v *cardview.View) *cardview.Action {
 	for i := range v.Actions {
 		if a := &v.Actions[i]; a.Do != "" && a.Sure == "" && a.Needs != cardview.NeedsChoices {

@@ -11,11 +11,12 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// maxOvertime is how long a speaker's clock runs on after the time is over. Then it was forgotten.
+// maxOvertime is how long a speaker's timer keeps running past the time limit. After that it is assumed to be
+// abandoned and is hidden.
 const maxOvertime = 10 * time.Minute
 
-// clock returns what the clock of a view says, or "", and has Redraw called when that changes. All clocks move on
-// the whole second, because each change paints the whole window.
+// clock returns the countdown text of v, or "", and schedules a Redraw for when the text changes. All
+// countdowns tick together on whole seconds, because each change repaints the whole window.
 func (d *Desk) clock(v *cardview.View) string {
 	ends, closes := v.ClosesMS, v.ClosesMS != 0
 	if s := speaker(v); s != nil && s.EndsMS != 0 {
@@ -34,7 +35,7 @@ func (d *Desk) clock(v *cardview.View) string {
 	return cardview.Clock(left)
 }
 
-// wake has Redraw called once at a whole second, however many ask for it.
+// wake schedules a Redraw at the given whole second. Requests for the same second are merged.
 func (d *Desk) wake(at time.Time) {
 	if d.wakes[at.Unix()] || d.Hidden() {
 		return
@@ -46,7 +47,7 @@ func (d *Desk) wake(at time.Time) {
 	})
 }
 
-// speaker returns the item of who speaks now, or nil.
+// speaker returns the item of the current speaker, or nil.
 func speaker(v *cardview.View) *cardview.Item {
 	for i := range v.Items {
 		if s := &v.Items[i]; s.EndsMS != 0 || s.Strong && s.Mark == "" && !v.Closed {
@@ -56,14 +57,14 @@ func speaker(v *cardview.View) *cardview.Item {
 	return nil
 }
 
-// dial is a drawn clock. It changes in place, so that a second lays out nothing around it.
+// dial is the drawn text of a countdown. It is updated in place, so that each tick needs no new layout.
 type dial struct {
 	text     *canvas.Text // nil if none is drawn
 	size     float32
 	right, y float32
 }
 
-// draw adds a clock that ends at right, and returns the room that any time takes.
+// draw adds the countdown to s, right-aligned at right, and returns the width to reserve for any value.
 func (c *dial) draw(s *kit.Sketch, clock string, size, right, y float32) float32 {
 	*c = dial{size: size, right: right, y: y}
 	c.text = c.ink(clock).Text(clock)
@@ -87,7 +88,8 @@ func (c *dial) set(clock string) {
 	c.text.Refresh()
 }
 
-// Tick brings the clock up to a look. It reports false if more has changed, so that the card must be drawn anew.
+// Tick updates the countdown in place from look. It reports false if anything else has changed, in which case
+// the card must be redrawn.
 func (d *Drawing) Tick(look Look) bool {
 	if d == nil || look.ticks != d.look.ticks {
 		return false

@@ -45,7 +45,7 @@ func (d *Desk) showDecision(members []chat.Member) {
 	f.fill = func() bool {
 		start()
 		f.spec.Voters, f.spec.Quorum = list.keys(), 0
-		if len(f.spec.Voters) == 0 { // which the node would take for everybody
+		if len(f.spec.Voters) == 0 { // the node would read an empty list as "everybody"
 			f.Notice.Warn(kit.Tr(phrase.MeetNoVoters), "")
 			return false
 		}
@@ -62,8 +62,8 @@ func (d *Desk) showDecision(members []chat.Member) {
 	f.show()
 }
 
-// votersOf returns the people of a room by name, without programs. silent are the members where nobody has
-// written yet: they have no key that a list could name.
+// votersOf returns the people in a room, sorted by name and excluding bots. silent names the member devices
+// whose owner has not posted yet, and so has no key to put on a voter list.
 func votersOf(members []chat.Member, username string) (people []kit.PickItem, silent []string) {
 	seen := map[string]bool{}
 	for _, m := range chat.ByPerson(members) {

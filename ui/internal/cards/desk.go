@@ -1,6 +1,8 @@
-// Package cards has the polls, lists and minutes of the open room: their drawing, the bar of those that are open, the
-// sheet in which they are chaired, and the forms that open them. It draws a cardview.View whatever its type, and does
-// not know the list of messages.
+// Package cards shows the cards of the open room: interactive messages such as polls, speaker lists and
+// minutes. It provides their drawing, the bar of open cards, the dialog for chairing them, and the forms that
+// create them. It draws any type of card from a cardview.View, and does not depend on the message list.
+//
+// An action on a card, such as a vote, is called a move. [Desk] turns clicks into moves.
 package cards
 
 import (
@@ -19,34 +21,34 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Node is what cards need of a node. It may also be a chat.Cards.
+// Node is the part of a node that cards use. It may also implement chat.Cards.
 type Node interface {
 	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
 	Members(ctx context.Context, room string) ([]chat.Member, error)
 }
 
-// Desk does what is pressed on the cards of the open room, wherever they are drawn.
+// Desk handles user actions on the open room's cards, wherever they are drawn.
 type Desk struct {
 	*sheets.Host
-	OnRedraw func()      // a tick or a clock has changed
-	OnOpened func()      // the person has opened a card
-	Hidden   func() bool // reports whether no card can be seen; call Redraw when that ends
+	OnRedraw func()      // called when a checkbox or countdown changes
+	OnOpened func()      // called after the user has created a card
+	Hidden   func() bool // reports whether all cards are out of sight; call Redraw when they reappear
 
 	Bar *Bar
 
 	node  Node
-	cards chat.Cards            // nil if the node knows none
-	shown *present.Snapshot     // the snapshot in the window
-	say   func(chat.Draft) bool // queues a move, and reports whether there was room for it
+	cards chat.Cards            // nil if the node does not support cards
+	shown *present.Snapshot     // the currently displayed snapshot
+	say   func(chat.Draft) bool // queues a move; false if the queue is full
 
-	ticks map[string]uint32 // by card: the ticks that are no vote yet
-	panel *panel            // nil unless it is open
-	asked *question         // the last one, or nil
-	wakes map[int64]bool    // the Unix times for which clocks wait
+	ticks map[string]uint32 // by card ID: bitmask of options checked but not yet submitted
+	panel *panel            // the cards dialog; nil unless open
+	asked *question         // the most recent confirmation dialog, or nil
+	wakes map[int64]bool    // Unix times with a scheduled redraw
 	later func(time.Duration, func())
 }
 
-// New returns a desk for the open room of shown.
+// New returns a [Desk] for the room that is open in shown.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool) *Desk {
 	d := &Desk{
 		Host: h, OnRedraw: func() {}, OnOpened: func() {}, Hidden: func() bool { return false },
@@ -58,7 +60,8 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	return d
 }
 
-// Follow brings the bar and the sheet up to the snapshot. It reports whether the bar has come or gone.
+// Follow updates the bar and any open dialogs from the snapshot. It reports whether the bar's visibility
+// changed.
 func (d *Desk) Follow() bool {
 	maps.DeleteFunc(d.ticks, func(id string, ticks uint32) bool {
 		v := d.shown.Cards.ByID[id]
@@ -73,13 +76,14 @@ func (d *Desk) Follow() bool {
 	return d.Bar.set(d.shown.Cards.Docked)
 }
 
-// Redraw draws the ticks and the clocks again.
+// Redraw redraws the checkboxes and countdowns.
 func (d *Desk) Redraw() {
 	d.Follow()
 	d.OnRedraw()
 }
 
-// Look returns how a view that is in sight looks now. If it has a clock, Redraw is called at the next second.
+// Look returns the current local state of a visible card. If the card has a countdown, it also schedules the
+// next Redraw.
 func (d *Desk) Look(v *cardview.View) Look {
 	if d == nil || v == nil {
 		return Look{}
@@ -91,7 +95,8 @@ func (d *Desk) Look(v *cardview.View) Look {
 	return Look{ticks: ticks, clock: d.clock(v)}
 }
 
-// Press does what a spot of a view is for. A menu opens at a place of the window.
+// Press performs the action of the clickable region s of v. If that opens a menu, at is the menu's position
+// in the window.
 func (d *Desk) Press(v *cardview.View, s *Spot, at fyne.Position) {
 	switch {
 	case s.action != nil:
@@ -106,7 +111,7 @@ func (d *Desk) Press(v *cardview.View, s *Spot, at fyne.Position) {
 		for i := range s.menu {
 			items[i] = fyne.NewMenuItem(s.menu[i].Label, func() { d.do(v, &s.menu[i]) })
 		}
-		if s.about != "" { // the items may have moved just before the click
+		if s.about != "" { // name the item, since items may have moved just before the click
 			name := bold(kit.ColorText).Text(typeset.FitLine(s.about, maxMenuHead, kit.TextSizeBody, true))
 			kit.PopMenuBelow(d.Win.Canvas(), at, kit.Padded(gap, gap, 2*gap, 2*gap, name), items...)
 			return
@@ -150,7 +155,7 @@ func (d *Desk) do(v *cardview.View, a *cardview.Action) {
 	}
 }
 
-// play queues a move. If the node refuses it, the session has Refused called.
+// play queues a move. If the node rejects it, the session calls Refused.
 func (d *Desk) play(move chat.Draft) {
 	if d.panel != nil {
 		d.panel.Notice.Hide()
@@ -160,16 +165,18 @@ func (d *Desk) play(move chat.Draft) {
 	}
 }
 
-// Refused says where the person looks why a move or a card was not taken.
+// Refused shows why a move or card was rejected: in the cards dialog if it is open, otherwise in the window's
+// notice.
 func (d *Desk) Refused(err error) {
 	if d.panel != nil {
 		d.panel.Fail(err)
 		return
 	}
-	d.Notice.FailBriefly(err, d.later) // it lies over the buttons of the newest card
+	d.Notice.FailBriefly(err, d.later) // briefly, because the notice covers the newest card's buttons
 }
 
-// submit sends the draft of a sheet. The sheet stays until the node has taken it. then may be nil.
+// submit sends draft and keeps the dialog s open until the node accepts it. On success it calls then, which
+// may be nil.
 func (d *Desk) submit(s *kit.Sheet, draft chat.Draft, then func()) {
 	if !s.Begin() {
 		return
@@ -187,8 +194,8 @@ func (d *Desk) submit(s *kit.Sheet, draft chat.Draft, then func()) {
 	})
 }
 
-// MessageItems are what the menu of a message offers: its card in a sheet, where keys reach it, or minutes that
-// begin with it. selected are the selected messages if it is one of them, oldest first.
+// MessageItems returns the card-related items of m's context menu: opening its card in a keyboard-accessible
+// dialog, and creating minutes. selected holds the selected messages, oldest first, if m is among them.
 func (d *Desk) MessageItems(m *chat.Message, selected []chat.Message) (items []*fyne.MenuItem) {
 	if v := d.shown.Cards.ByID[m.ID]; v != nil {
 		items = append(items, kit.Item(kit.Tr(phrase.Open), Icon, func() { d.Show(v.ID) }))

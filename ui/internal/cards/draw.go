@@ -17,7 +17,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// How many items a card shows until all are asked for.
+// How many items a card shows before the user expands it.
 const (
 	maxChoices = 10
 	maxItems   = 5
@@ -34,40 +34,41 @@ const (
 	maxMenuHead float32 = 220
 )
 
-// Width returns how wide a card is in a bubble that has room.
+// Width returns the preferred width of a card in a message bubble.
 func Width() float32 { return 24 * kit.TextSizeBody }
 
-// Look is what the window adds to a view. The ticks and the clock change no size.
+// Look is the window-local state of a card, which is not part of its cardview.View. The checked options and
+// the countdown do not affect the card's size.
 type Look struct {
-	ticks uint32 // a bit for each item
+	ticks uint32 // bitmask of checked items
 	clock string
-	whole bool // no item is left out
+	whole bool // expanded to show all items
 }
 
-// Drawing is a card at one width.
+// Drawing is a card laid out at a given width.
 type Drawing struct {
 	kit.Sketch
-	Spots []Spot // in the order in which keys reach them
+	Spots []Spot // in keyboard navigation order
 
 	view *cardview.View
 	look Look
 	dial dial
 }
 
-// Spot is a part of a drawing that can be pressed. One of its last four fields is set.
+// Spot is a clickable region of a Drawing. One of its last four fields is set.
 type Spot struct {
 	At    fyne.Position
 	Size  fyne.Size
-	key   string // stays the same while the items change places
+	key   string // an identifier that is stable when items are reordered
 	about string // the text of the item whose menu it opens
 
 	action *cardview.Action
 	menu   []cardview.Action
-	tick   uint32 // the bit of an item
+	tick   uint32 // the bit of the item to toggle
 	all    bool
 }
 
-// SpotAt returns the index of the spot at a place, or -1. A later spot may lie on an earlier one.
+// SpotAt returns the index of the spot at the given position, or -1. Where spots overlap, the later one wins.
 func SpotAt(spots []Spot, at fyne.Position) int {
 	for i := len(spots) - 1; i >= 0; i-- {
 		if in := at.Subtract(spots[i].At); in.X >= 0 && in.Y >= 0 && in.X < spots[i].Size.Width && in.Y < spots[i].Size.Height {
@@ -123,7 +124,7 @@ func (d *Drawing) items() {
 	if len(items) > 0 && (items[0].Bar || items[0].Mark == cardview.MarkRadio || items[0].Mark == cardview.MarkCheck) {
 		most = maxChoices
 	}
-	if !d.look.whole && len(items) > most+1 { // the link takes the room of an item
+	if !d.look.whole && len(items) > most+1 { // the "show all" link takes as much space as one item
 		items = items[:most]
 	}
 	for i := range items {
@@ -166,7 +167,7 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 		d.Y += 7
 	}
 	detail := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}
-	if item.Bar && voting(d.view) && !slices.Contains(d.view.Notes, kit.Tr(phrase.PollNotSecret)) { // one line waits for the names
+	if item.Bar && voting(d.view) && !slices.Contains(d.view.Notes, kit.Tr(phrase.PollNotSecret)) { // reserve exactly one line for the voters' names
 		d.Word(item.Detail, detail, left, d.Y, right-left)
 		d.Y += detail.Height()
 	} else if item.Detail != "" {
@@ -182,7 +183,8 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 	d.menu("menu "+item.ID, item.Text, item.More, top+gap/6)
 }
 
-// mark draws the control before an item. It returns where the text begins, and where the control ends below.
+// mark draws the control in front of an item. It returns the x where the item's text begins, and the y that
+// the item must extend to (0 if none).
 func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bottom float32) {
 	y := d.Y + (line-sizeMark)/2
 	switch {
@@ -201,7 +203,7 @@ func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bot
 		open := takesChoices(d.view)
 		box := &canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(kit.ColorMuted), StrokeWidth: 2, CornerRadius: 5}
 		switch ticked := d.look.ticks&bit != 0; {
-		case item.Chosen && (ticked || !open): // only a vote fills the box
+		case item.Chosen && (ticked || !open): // only a submitted vote fills the box
 			d.patch(theme.ColorNamePrimary, 5, 0, y, sizeMark, sizeMark)
 			d.icon(theme.ConfirmIcon(), theme.ColorNameForegroundOnPrimary, 2, y+2, sizeMark-4)
 		case open && ticked:
@@ -232,7 +234,7 @@ func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bot
 	return sizeMark + 10, 0
 }
 
-// figure draws the clock or the count at the end of an item's first line, and returns the room that it takes.
+// figure draws the countdown or count at the end of an item's first line, and returns its width.
 func (d *Drawing) figure(item *cardview.Item, ink kit.Ink, right float32) float32 {
 	switch {
 	case item.EndsMS != 0:
@@ -245,13 +247,13 @@ func (d *Drawing) figure(item *cardview.Item, ink kit.Ink, right float32) float3
 		share := small(kit.ColorClock)
 		wide += d.Ending(item.Share, share, right-wide, d.Y+ink.Height()-share.Height()-1) + gap
 	}
-	if item.Share != "" { // the text wraps the same whatever the figures are
+	if item.Share != "" { // reserve a fixed width, so that wrapping does not depend on the counts
 		return max(wide, typeset.TextWidth("100% 000", ink.Size, fyne.TextStyle{Bold: true}))
 	}
 	return wide
 }
 
-// clockInk is red once the time is over.
+// clockInk returns the text style of a countdown, which is red in overtime.
 func clockInk(clock string) kit.Ink {
 	if clock != "" && clock[0] == '+' {
 		return bold(theme.ColorNameError)
@@ -275,7 +277,7 @@ func (d *Drawing) buttons() {
 			d.Y += gap + high
 		}
 		x, y, ground, ink := float32(i%across)*(wide+gap), d.Y-high, theme.ColorNamePressed, bold(kit.ColorText)
-		idle := a.Needs == cardview.NeedsChoices && d.look.ticks == chosen(d.view) // it would change nothing
+		idle := a.Needs == cardview.NeedsChoices && d.look.ticks == chosen(d.view) // the checked options equal the submitted vote
 		if idle {
 			ground, ink.Color = theme.ColorNameHover, kit.ColorClock
 		} else if a.Primary {
@@ -312,13 +314,13 @@ func (d *Drawing) icon(icon fyne.Resource, ink fyne.ThemeColorName, x, y, size f
 	d.Add(canvas.NewImageFromResource(theme.NewColoredResource(icon, ink)), x, y, size, size)
 }
 
-// voting reports whether a view is a vote that is open. It keeps its height, so that nothing moves under the pointer.
-// The list of all its voters, which has no menu, is none.
+// voting reports whether v is an open vote. Such a card keeps a stable height, so that nothing moves under
+// the pointer. The full list of voters, which has no menu, does not count.
 func voting(v *cardview.View) bool {
 	return !v.Closed && len(v.More) > 0 && len(v.Items) > 0 && v.Items[0].Bar
 }
 
-// takesChoices reports whether the reader can tick items of a view.
+// takesChoices reports whether the user can check items of v.
 func takesChoices(v *cardview.View) bool {
 	for i := range v.Actions {
 		if v.Actions[i].Needs == cardview.NeedsChoices {
@@ -328,7 +330,7 @@ func takesChoices(v *cardview.View) bool {
 	return false
 }
 
-// chosen returns a bit for each item that the reader has voted for.
+// chosen returns a bitmask of the items that the user has voted for.
 func chosen(v *cardview.View) (bits uint32) {
 	for i := range v.Items {
 		if v.Items[i].Mark == cardview.MarkCheck && v.Items[i].Chosen {

@@ -15,7 +15,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Icon stands for polls, and for cards of all types.
+// Icon is the icon for polls and for cards in general.
 var Icon fyne.Resource = kit.PollIcon
 
 func iconOf(t chat.CardType) fyne.Resource {
@@ -25,10 +25,10 @@ func iconOf(t chat.CardType) fyne.Resource {
 	return Icon
 }
 
-// Offered reports whether the person can open cards in a room.
+// Offered reports whether the user can create cards in room.
 func (d *Desk) Offered(room *chat.Room) bool { return d.cards != nil && present.MayWrite(room) }
 
-// NewItems is the menu of the forms.
+// NewItems returns the menu items that create each type of card.
 func (d *Desk) NewItems() []*fyne.MenuItem {
 	items := []*fyne.MenuItem{
 		kit.Item(kit.Tr(phrase.MeetNewPoll), Icon, d.askPoll),
@@ -40,7 +40,7 @@ func (d *Desk) NewItems() []*fyne.MenuItem {
 	return append(items, kit.Item(kit.Tr(phrase.CardMinutes), iconOf(chat.CardMinutes), func() { d.askMinutes(nil) }))
 }
 
-// field is a sentence of a form that must not be empty.
+// field is a required text field of a form.
 type field struct {
 	*kit.WrappedEntry
 	root   fyne.CanvasObject
@@ -57,7 +57,7 @@ func newField(label, text string, limit int) *field {
 
 func (f *field) value() string { return strings.TrimSpace(strings.ReplaceAll(f.Text, "\n", " ")) }
 
-// check reports whether the text can be used. If not, it says why below the line, and puts the cursor there.
+// check reports whether the text is valid. If not, it shows the reason below the field and focuses the field.
 func (f *field) check(s *kit.Sheet) bool {
 	switch {
 	case f.value() == "":
@@ -71,14 +71,14 @@ func (f *field) check(s *kit.Sheet) bool {
 	return false
 }
 
-// blame puts the cursor into a field of a sheet, and scrolls to it and to the remark that says what is wrong.
+// blame focuses an invalid field, and scrolls the field and its error message into view.
 func blame(s *kit.Sheet, field fyne.Widget, why *kit.Remark) {
 	s.Canvas.Focus(field.(fyne.Focusable))
 	s.Reveal(field, 0, field.Size().Height)
 	s.Reveal(why.Text, 0, why.Text.Size().Height)
 }
 
-// form is the sheet that opens a card.
+// form is the dialog that creates a card.
 type form struct {
 	*kit.Sheet
 	title *field
@@ -87,11 +87,11 @@ type form struct {
 	fill  func() bool // completes spec, and reports whether it can be sent; may be nil
 }
 
-// newForm returns a form that has the field of the title so far.
+// newForm returns a form that contains only the title field.
 func (d *Desk) newForm(t chat.CardType, heading, label, title string) *form {
 	f := &form{title: newField(label, title, chat.MaxCardText), spec: chat.CardSpec{Type: t, Language: string(kit.Lang())}}
 	f.body = kit.Column(2, f.title.root)
-	draft := chat.Draft{Room: d.shown.Room, Username: d.shown.View.Username, ClientID: rand.Text()} // a second try opens no second card
+	draft := chat.Draft{Room: d.shown.Room, Username: d.shown.View.Username, ClientID: rand.Text()} // the client ID makes a retry idempotent
 	f.Sheet = kit.NewSheet(d.Win, kit.Tr(heading), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), f.body, func() {
 		if f.Notice.Hide(); !f.title.check(f.Sheet) || f.fill != nil && !f.fill() {
 			return
@@ -107,7 +107,7 @@ func (d *Desk) newForm(t chat.CardType, heading, label, title string) *form {
 
 func (f *form) add(parts ...fyne.CanvasObject) { f.body.Objects = append(f.body.Objects, parts...) }
 
-// fit lays the form out again. Wrapped text knows its height only once it has its width.
+// fit redoes the form's layout. It takes two passes, because the height of wrapped text depends on its width.
 func (f *form) fit() {
 	f.Fit()
 	kit.Relayout(f.body)
@@ -120,7 +120,7 @@ func (f *form) show() {
 	f.title.TypedShortcut(&fyne.ShortcutSelectAll{})
 }
 
-// toggle adds a check box for a field of the spec. While it is on, a note stands below it, unless that is "".
+// toggle adds a checkbox bound to on. A non-empty note is shown below it while it is checked.
 func (f *form) toggle(label, note string, on *bool) *kit.Toggle {
 	t, remark := kit.NewToggle(kit.Tr(label), *on), kit.NewRemark()
 	remark.OnSize = f.fit
@@ -149,7 +149,8 @@ func (d *Desk) askList(l *cardview.List) {
 	f.show()
 }
 
-// askMinutes opens minutes of today, or from one selected message on, or from the first to the last of several.
+// askMinutes opens the form that creates minutes. They cover today if no message is selected, everything from
+// a single selected message onward, or the range from the first to the last of several.
 func (d *Desk) askMinutes(selected []chat.Message) {
 	room, _ := d.shown.OpenedRoom()
 	f := d.newForm(chat.CardMinutes, phrase.CardMinutes, phrase.MeetTitle, room.Name)
@@ -172,5 +173,5 @@ func (d *Desk) askMinutes(selected []chat.Message) {
 	f.show()
 }
 
-// maxQuoted is how many letters of a message the form of minutes repeats.
+// maxQuoted is how many characters of a message the minutes form quotes.
 const maxQuoted = 60

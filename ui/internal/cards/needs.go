@@ -62,7 +62,7 @@ func (d *Desk) askSeconds(a *cardview.Action, move chat.Draft) {
 	s.Show()
 }
 
-// timeName names a span of time; 0 is no limit.
+// timeName formats a duration; 0 means no limit.
 func timeName(t time.Duration) string {
 	switch {
 	case t == 0:
@@ -77,10 +77,11 @@ func timeName(t time.Duration) string {
 	return kit.Tr(phrase.MeetSeconds, locale.Args{"Count": int(t.Seconds())})
 }
 
-// pageLines is how many lines of minutes the sheet shows at once. All are drawn, so their number has a limit.
+// pageLines is the number of lines per page in the minutes dialog. It is limited because every line of a page
+// is drawn.
 const pageLines = 200
 
-// read shows minutes as text, and offers the move if there is one.
+// read shows minutes as text in a dialog, with a button that submits move if the action has one.
 func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	var lines []string
 	page := 0
@@ -104,7 +105,7 @@ func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	}
 	back.OnTapped, on.OnTapped = func() { turn(-1) }, func() { turn(1) }
 	if s.First = s.Dismiss; s.Action != nil {
-		s.Action.Disable() // nobody signs what was not shown
+		s.Action.Disable() // no signing until the text has loaded
 		s.Pin(kit.Small(kit.Tr(phrase.MeetSignFinal)))
 	}
 	s.Notice.Say(kit.Tr(phrase.TakesLong), "")
@@ -129,7 +130,7 @@ func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	})
 }
 
-// whole reads a card with all its names.
+// whole fetches a card with its complete lists of names.
 func (d *Desk) whole(ctx context.Context, room, id string) (*chat.Card, error) {
 	found, err := d.cards.Cards(ctx, chat.CardQuery{Room: room, IDs: []string{id}, Names: true})
 	if err != nil {
@@ -172,7 +173,7 @@ func (d *Desk) savePage(v *cardview.View, a *cardview.Action) {
 	})
 }
 
-// save asks for a new file, has write fill it, and offers to open it.
+// save asks for a new file name, fills the file by calling write, and offers to open it.
 func (d *Desk) save(title, about, name string, write func(context.Context, io.Writer) error) {
 	d.AskFile(title, about, kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
 		d.Calls.Do(func(ctx context.Context) error {
@@ -189,7 +190,7 @@ func (d *Desk) save(title, about, name string, write func(context.Context, io.Wr
 	})
 }
 
-// create writes a file that does not exist yet. It leaves none after an error.
+// create writes data to a new file. It fails if the file exists, and removes a partly written file.
 func create(path string, data []byte) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {

@@ -15,25 +15,26 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// panel is a sheet of cards that follow the room. A card that ends while it is open stays, with its result.
+// panel is a dialog that shows a room's cards and updates them live. A card that closes while the dialog is
+// open stays visible with its result.
 type panel struct {
 	*kit.Sheet
 	desk  *Desk
 	room  string
-	only  string // the ID of its one card; "" for all that are open
+	only  string // ID of the only card to show; "" for all open cards
 	faces []*Face
 	body  *fyne.Container
 	none  *widget.RichText
 }
 
-// ShowOpen opens the sheet of all open cards.
+// ShowOpen opens a dialog with all open cards.
 func (d *Desk) ShowOpen() {
 	if room, ok := d.shown.OpenedRoom(); ok && (d.Offered(&room) || len(d.shown.Cards.Docked) > 0) {
 		d.Show("")
 	}
 }
 
-// Show opens a card in a sheet, with all its items.
+// Show opens a dialog with one card, expanded to all its items.
 func (d *Desk) Show(id string) {
 	if d.panel != nil {
 		d.panel.Hide()
@@ -90,16 +91,17 @@ func (p *panel) follow() {
 		p.Fit()
 		kit.Relayout(p.body)
 	}
-	if due != nil && p.Popup.Visible() { // but a vote must not be missed
+	if due != nil && p.Popup.Visible() { // scroll to a new vote, so that it is not missed
 		p.Reveal(due, 0, due.Min.Height)
-		p.Reveal(due, 0, 0) // its top, if it does not fit
+		p.Reveal(due, 0, 0) // prefer the card's top if it does not fit
 	}
 }
 
 // facePad is the space around the drawing in a Face, in points.
 const facePad float32 = 12
 
-// Face is a card in a sheet. The arrows choose one of its spots, and Enter or the space bar presses it.
+// Face is the widget for a card in a dialog. The arrow keys select one of its clickable spots, and Enter or
+// Space activates it.
 type Face struct {
 	kit.Paint
 	View *cardview.View
@@ -109,7 +111,7 @@ type Face struct {
 	look    Look
 	drawn   *Drawing
 	spots   []Spot
-	chosen  string // the key of the spot that the keys have chosen
+	chosen  string // key of the spot selected by keyboard
 	focused bool
 	pointed int // the index of the spot under the pointer, or -1
 }
@@ -121,7 +123,7 @@ func newFace(d *Desk, s *kit.Sheet, v *cardview.View, whole bool) *Face {
 	return f
 }
 
-// set reports whether the height has changed.
+// set displays v and reports whether the widget's height changed.
 func (f *Face) set(v *cardview.View) bool {
 	look, high := f.desk.Look(v), f.Min.Height
 	look.whole = f.look.whole
@@ -234,7 +236,7 @@ func (f *Face) TypedKey(k *fyne.KeyEvent) {
 	switch {
 	case k.Name == fyne.KeyReturn, k.Name == fyne.KeyEnter:
 		f.press(f.index())
-	case by == 0 || !f.choose(f.index()+by): // beyond its ends, the sheet scrolls
+	case by == 0 || !f.choose(f.index()+by): // past the first or last spot, scroll the dialog
 		kit.PassOn(f, k)
 	}
 }

@@ -16,8 +16,8 @@ import (
 // closingTimes are the choices of how long a vote stays open.
 var closingTimes = []time.Duration{0, 30 * time.Second, time.Minute, 2 * time.Minute, 5 * time.Minute, 15 * time.Minute, time.Hour, 24 * time.Hour, 7 * 24 * time.Hour}
 
-// voting adds what polls and decisions have in common. It returns the box that hides the counts, and a function that
-// sets the time of the close.
+// voting adds the controls shared by polls and decisions. It returns the "hide counts" checkbox, and a
+// function that sets the spec's closing time relative to now.
 func (f *form) voting(now func() time.Time) (hide *kit.Toggle, start func()) {
 	hide = f.toggle(phrase.MeetHideCounts, "", &f.spec.HideCounts)
 	f.toggle(phrase.MeetHideNames, phrase.PollNotSecret, &f.spec.HideNames)
@@ -30,13 +30,14 @@ func (f *form) voting(now func() time.Time) (hide *kit.Toggle, start func()) {
 	}
 }
 
-// options are the lines of a poll's options. There is always an empty one at the end, up to chat.MaxOptions.
+// options holds the input fields for a poll's options. There is always an empty field at the end, up to
+// chat.MaxOptions.
 type options struct {
 	form   *form
 	root   *fyne.Container
 	remark *kit.Remark
 	lines  []*kit.Entry
-	right  []*kit.Toggle // of each line
+	right  []*kit.Toggle // each option's "correct answer" checkbox
 	quiz   bool
 }
 
@@ -51,7 +52,7 @@ func (d *Desk) askPoll() {
 	f.toggle(phrase.MeetSeveral, "", &f.spec.Several)
 	quiz := f.toggle(phrase.CardQuiz, phrase.MeetQuizAbout, &o.quiz)
 	hide, start := f.voting(d.Calls.Now)
-	note, hidden := quiz.OnChanged, false // hidden is the person's choice before the quiz
+	note, hidden := quiz.OnChanged, false // hidden saves "hide counts" from before quiz mode
 	quiz.OnChanged = func(on bool) {
 		if on {
 			hidden = hide.Checked
@@ -70,7 +71,7 @@ func (d *Desk) askPoll() {
 	f.show()
 }
 
-// grow adds a line.
+// grow adds an empty option field.
 func (o *options) grow() {
 	i, line, right := len(o.lines), kit.NewEntry(kit.Tr(phrase.MeetAddOption)), kit.NewToggle(kit.Tr(phrase.PollRight), false)
 	o.lines, o.right = append(o.lines, line), append(o.right, right)
@@ -100,7 +101,7 @@ func (o *options) grow() {
 	}
 }
 
-// fill puts the lines that are not empty into the spec, and reports whether they will do.
+// fill copies the non-empty options into the spec and reports whether they are valid.
 func (o *options) fill() bool {
 	spec := &o.form.spec
 	spec.Options, spec.Answer = nil, nil

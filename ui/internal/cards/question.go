@@ -10,15 +10,15 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// question is the sheet that asks for confirmation of a move. Its text follows the card, because votes arrive and
-// phones leave while the sheet is open.
+// question is the dialog that confirms a move. Its text is updated from the card, because votes arrive and
+// phones leave while the dialog is open.
 type question struct {
 	sheet       *kit.Sheet
 	text        *widget.RichText
 	card, label string // identify the action
 }
 
-// confirm asks the question of an action, and sends the move if the person agrees.
+// confirm shows the action's confirmation question, and sends the move if the user agrees.
 func (d *Desk) confirm(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	q := &question{text: kit.Paragraph(a.Sure, theme.SizeNameText, kit.ColorMuted, false), card: v.ID, label: a.Label}
 	q.sheet = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Cancel), a.Label, kit.Column(2, q.text), func() { d.submit(q.sheet, move, nil) })

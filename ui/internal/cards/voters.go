@@ -13,14 +13,14 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// voters are the check boxes of the people who may vote. They scroll with their form. Of a long list, the beginning
-// is shown, and the field finds the others.
+// voters is the list of checkboxes that selects who may vote. It scrolls with its form. A long list is
+// truncated, and a search field finds the other people.
 type voters struct {
 	form   *form
 	people []kit.PickItem
-	out    map[string]bool // the keys of the people without a tick
-	found  []kit.PickItem  // the people who match the field
-	limit  int             // of boxes in the column
+	out    map[string]bool // unchecked people, by key
+	found  []kit.PickItem  // people who match the search
+	limit  int             // maximum number of checkboxes shown
 
 	all    *kit.Toggle
 	count  *widget.RichText
@@ -30,7 +30,7 @@ type voters struct {
 	more   *kit.Button
 }
 
-// addVoters adds the boxes to a form, all ticked.
+// addVoters adds the voter list to the form, with everybody checked.
 func (f *form) addVoters(people []kit.PickItem) *voters {
 	v := &voters{
 		form: f, people: people, out: map[string]bool{}, all: kit.NewToggle(kit.Tr(phrase.MeetEverybody), true),
@@ -45,7 +45,8 @@ func (f *form) addVoters(people []kit.PickItem) *voters {
 	return v
 }
 
-// enter turns the tick of the first person who was found. In the empty field it sends the form.
+// enter handles Enter in the search field: it toggles the first match, or submits the form if the field is
+// empty.
 func (v *voters) enter(text string) {
 	if strings.TrimSpace(text) == "" {
 		v.form.Action.OnTapped()
@@ -55,7 +56,7 @@ func (v *voters) enter(text string) {
 	}
 }
 
-// show has a box for each of the first people who match the field.
+// show displays checkboxes for the first limit people who match the search.
 func (v *voters) show(limit int) {
 	v.limit, v.found = limit, nil
 	for _, p := range v.people {
@@ -76,8 +77,8 @@ func (v *voters) show(limit int) {
 	v.refresh()
 	kit.Relayout(v.column)
 	v.form.fit()
-	v.form.Content.Refresh() // the scroll bar
-	if v.find.Text != "" {   // the first matches come into sight
+	v.form.Content.Refresh() // updates the scroll bar
+	if v.find.Text != "" {   // scroll the first matches into view
 		v.form.Reveal(v.find, 0, min(5*v.find.Size().Height, v.form.Canvas.Size().Height/3))
 	}
 }
@@ -105,7 +106,7 @@ func (v *voters) refresh() {
 	v.all.Refresh()
 }
 
-// keys returns the keys of the people with a tick.
+// keys returns the keys of the checked people.
 func (v *voters) keys() (keys []string) {
 	for _, p := range v.people {
 		if !v.out[p.Key] {

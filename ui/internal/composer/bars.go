@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// counter says below the composer how much still fits, when that is little.
+// counter shows the remaining bytes below the composer when the text nears its limit.
 type counter struct {
 	Root *fyne.Container
 	Text *canvas.Text
@@ -27,7 +27,7 @@ func newCounter() *counter {
 	return c
 }
 
-// ReplyBar says above the composer what is being answered.
+// ReplyBar shows, above the composer, the message being replied to or edited.
 type ReplyBar struct {
 	OnCancel func()
 
@@ -46,7 +46,7 @@ func newReplyBar() *ReplyBar {
 	return b
 }
 
-// set tells whether the bar came or went.
+// set shows the quote and reports whether the bar's visibility changed.
 func (b *ReplyBar) set(to present.Quote) bool {
 	if b.To == to {
 		return false
@@ -77,7 +77,8 @@ func (b *ReplyBar) place(size fyne.Size) []fyne.CanvasObject {
 	}
 }
 
-// set tells whether the counter came or went; it is gone below 0.
+// set shows the remaining bytes, or hides the counter if bytes is negative. It reports whether the visibility
+// changed.
 func (c *counter) set(bytes int) bool {
 	was := c.Root.Visible()
 	if bytes < 0 {

@@ -8,7 +8,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// React puts an emoji under a message of the open room, or takes one's own away.
+// React toggles the user's emoji reaction to a message in the open room.
 func (e *Editor) React(id, emoji string) {
 	m := e.shown.Message(id)
 	if m == nil {
@@ -21,7 +21,7 @@ func (e *Editor) React(id, emoji string) {
 	e.Change(chat.Draft{Kind: kind, ReplyTo: id, Text: emoji})
 }
 
-// Change sends what changes a message of the open room.
+// Change sends a draft that modifies a message in the open room, such as a reaction.
 func (e *Editor) Change(d chat.Draft) {
 	d.Room, d.Username = e.shown.Room, e.shown.View.Username
 	if !e.say(d) {
@@ -29,7 +29,7 @@ func (e *Editor) Change(d chat.Draft) {
 	}
 }
 
-// StartEdit has a message of one's own corrected in the place where messages are written.
+// StartEdit loads one of the user's messages into the composer for editing.
 func (e *Editor) StartEdit(m *chat.Message) {
 	before := e.Field.Text
 	if e.Reply.To.Edits {
@@ -43,7 +43,7 @@ func (e *Editor) StartEdit(m *chat.Message) {
 	e.Win.Canvas().Focus(e.Field)
 }
 
-// editLast has the last message of one's own corrected.
+// editLast starts editing the user's most recent editable message.
 func (e *Editor) editLast() {
 	for i := range slices.Backward(e.shown.Messages) {
 		if m := &e.shown.Messages[i]; present.MayEdit(m) {

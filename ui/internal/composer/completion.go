@@ -20,7 +20,7 @@ type completion struct {
 
 	composer *Field
 	List     *suggestions
-	word     string // before the cursor; the list is for this one
+	word     string // the word before the cursor that List completes
 }
 
 func newCompletion(in *Field) *completion {
@@ -29,7 +29,7 @@ func newCompletion(in *Field) *completion {
 	return c
 }
 
-// follow brings the list up to date with the text and the cursor.
+// follow updates the suggestions after the text or the cursor has changed.
 func (c *completion) follow() {
 	if word := c.wordAtCursor(); word != c.word {
 		c.word = word
@@ -55,7 +55,7 @@ func (c *completion) wordAtCursor() string {
 }
 
 func (c *completion) suggest(word string) (items []suggestion) {
-	if emoji.ForEmoticon(word) != "" { // Enter is to send it
+	if emoji.ForEmoticon(word) != "" { // no suggestions, so that Enter sends the emoticon
 		return nil
 	}
 	for _, e := range catalog.Complete(word) {
@@ -78,7 +78,7 @@ func (c *completion) suggest(word string) (items []suggestion) {
 	return items
 }
 
-// typed replaces a whole code, such as ":smile:", at its second colon.
+// typed replaces a complete emoji shortcode, such as ":smile:", when its closing colon is typed.
 func (c *completion) typed(r rune) {
 	if r == ':' && len(c.List.Items) == 1 {
 		c.pick(c.List.Items[0])
@@ -91,7 +91,7 @@ func (c *completion) pick(s suggestion) {
 	c.OnPick(s)
 }
 
-// buildCompletion says where suggestions come from, and what the button for emoji does.
+// buildCompletion connects the source of suggestions and the emoji button.
 func (e *Editor) buildCompletion() {
 	c := e.Field.Completion
 	c.People = func() []chat.Person {

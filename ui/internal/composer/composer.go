@@ -12,31 +12,31 @@ import (
 
 // Limits of the composer.
 const (
-	MaxComposerBytes = 16 << 10 // each key sets all lines anew
-	maxComposerLines = 7        // then it scrolls
-	nearComposerEnd  = 1 << 10  // so many bytes before the limit it begins to count
+	MaxComposerBytes = 16 << 10 // limited because each keystroke lays out all lines
+	maxComposerLines = 7        // visible lines; longer text scrolls
+	nearComposerEnd  = 1 << 10  // the counter appears this many bytes before the limit
 )
 
 // Field is where a message is written. Enter sends, Shift+Enter breaks the line.
 type Field struct {
 	kit.Area
 
-	// OnSend receives what was written, without space around it, never "".
+	// OnSend receives the trimmed text, which is never empty.
 	OnSend func(text string)
-	// OnTyped is called for every key that writes.
+	// OnTyped is called for every typed character.
 	OnTyped func()
 	// OnPage receives the keys that page the message list, step through hits or open a message's menu.
 	OnPage func(*fyne.KeyEvent)
 	// OnEscape is called for the Escape key.
 	OnEscape func()
-	// OnEditLast is called for the key up where nothing is written.
+	// OnEditLast is called when Up is pressed in an empty field.
 	OnEditLast func()
-	// OnShortcut is offered every shortcut first; true means that it was one
-	// of the window's.
+	// OnShortcut lets the window handle a shortcut before the text area does. It reports whether it handled
+	// the shortcut.
 	OnShortcut func(fyne.Shortcut) bool
-	// OnCopy is called when nothing of the text is selected.
+	// OnCopy handles the copy shortcut when no text is selected in the field.
 	OnCopy func(fyne.Clipboard) bool
-	// OnPaste gets what is pasted, and hands text on to field. It may be nil.
+	// OnPaste intercepts pasting, and calls field to paste text normally. It may be nil.
 	OnPaste func(from fyne.Clipboard, field func(fyne.Shortcut))
 	// OnLink is called to make a link of the selected text.
 	OnLink func()
@@ -84,8 +84,8 @@ func (c *Field) TypedKey(e *fyne.KeyEvent) {
 	c.Area.TypedKey(e)
 }
 
-// AcceptsTab implements fyne.Tabbable: Tab leads on from the composer, as from
-// every other field; else nobody without a mouse would get out of it. Only a suggestion takes it.
+// AcceptsTab implements fyne.Tabbable. The field consumes Tab only while suggestions are shown. Otherwise Tab
+// moves the focus, so that keyboard users can leave the composer.
 func (c *Field) AcceptsTab() bool { return c.Completion.List.Visible() }
 
 // TypedRune implements fyne.Focusable.
@@ -100,7 +100,7 @@ func (c *Field) TypedRune(r rune) {
 // TypedShortcut implements fyne.Shortcutable.
 func (c *Field) TypedShortcut(s fyne.Shortcut) {
 	key, ok := s.(*desktop.CustomShortcut)
-	if from, _ := c.Selection(); ok && key.KeyName == fyne.KeyEnd && from < len(c.Text) { // first to the end of the text
+	if from, _ := c.Selection(); ok && key.KeyName == fyne.KeyEnd && from < len(c.Text) { // move to the end of the text before scrolling the list
 		c.Area.TypedShortcut(s)
 		return
 	}
@@ -121,7 +121,7 @@ func (c *Field) TypedShortcut(s fyne.Shortcut) {
 	c.Area.TypedShortcut(s)
 }
 
-// Fill puts in what was being written, with the cursor behind it.
+// Fill replaces the text and puts the cursor at its end, without showing suggestions.
 func (c *Field) Fill(text string) {
 	c.SetText(text)
 	c.Completion.List.set(nil)
